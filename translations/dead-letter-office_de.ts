@@ -10098,6 +10098,399 @@
         <source>Blocked since %1 in partition %2</source>
         <translation>Seit %1 in Partition %2 blockiert</translation>
     </message>
+    <message>
+        <source>Reason: “%1”.</source>
+        <translation>Grund: „%1“.</translation>
+    </message>
+    <message>
+        <source>A delete was started, but its outcome is unknown.</source>
+        <translation>Das Löschen wurde begonnen, aber der Ausgang ist unbekannt.</translation>
+    </message>
+    <message>
+        <source>A redrive to %1 was started, but its outcome is unknown.</source>
+        <translation>Ein Redrive nach %1 wurde begonnen, aber der Ausgang ist unbekannt.</translation>
+    </message>
+    <message>
+        <source>It was redriven to %1.</source>
+        <translation>Sie wurde nach %1 zurückgeführt.</translation>
+    </message>
+    <message>
+        <source>A copy was sent to %1.</source>
+        <translation>Eine Kopie wurde an %1 gesendet.</translation>
+    </message>
+    <message>
+        <source>It was deleted.</source>
+        <translation>Sie wurde gelöscht.</translation>
+    </message>
+    <message>
+        <source>A copy was sent</source>
+        <translation>Eine Kopie wurde gesendet</translation>
+    </message>
+    <message>
+        <source>The destination already had its copy</source>
+        <translation>Das Ziel hatte die Kopie bereits</translation>
+    </message>
+    <message>
+        <source>Redriven by someone else</source>
+        <translation>Von jemand anderem zurückgeführt</translation>
+    </message>
+    <message>
+        <source>Deleted as a side effect</source>
+        <translation>Als Nebeneffekt gelöscht</translation>
+    </message>
+    <message>
+        <source>Saved because the broker may have dropped it</source>
+        <translation>Gesichert, weil der Broker sie verworfen haben könnte</translation>
+    </message>
+    <message>
+        <source>Restored to the DLQ</source>
+        <translation>In der DLQ wiederhergestellt</translation>
+    </message>
+    <message>
+        <source>Discarded, then reopened</source>
+        <translation>Verworfen, dann wieder geöffnet</translation>
+    </message>
+    <message>
+        <source>Had already left the DLQ</source>
+        <translation>War nicht mehr in der DLQ</translation>
+    </message>
+    <message>
+        <source>Time: %1.</source>
+        <translation>Zeit: %1.</translation>
+    </message>
+    <message>
+        <source>By %1 at %2.</source>
+        <translation>Von %1 am %2.</translation>
+    </message>
+    <message>
+        <source>See run %1.</source>
+        <translation>Siehe Lauf %1.</translation>
+    </message>
+    <message>
+        <source>Its copy failed again and went to the dead letters of %1.</source>
+        <translation>Ihre Kopie ist erneut fehlgeschlagen und kam zu den Dead Letters von %1.</translation>
+    </message>
+    <message>
+        <source>It is in the trash.</source>
+        <translation>Sie liegt im Papierkorb.</translation>
+    </message>
+    <message>
+        <source>A purge of the queue may have deleted it.</source>
+        <translation>Sie wurde möglicherweise beim Leeren der Queue gelöscht.</translation>
+    </message>
+    <message>
+        <source>A server-side redrive of the queue may have moved it.</source>
+        <translation>Ein serverseitiger Redrive der Queue hat sie möglicherweise verschoben.</translation>
+    </message>
+    <message>
+        <source>Your journal has no redrive or delete of it. Someone else may have handled it, or it may have expired.</source>
+        <translation>Ihr Journal verzeichnet weder Redrive noch Löschung. Möglicherweise hat jemand anderes sie bearbeitet, oder sie ist abgelaufen.</translation>
+    </message>
+    <message>
+        <source>The message was redriven.</source>
+        <translation>Die Nachricht wurde zurückgeführt.</translation>
+    </message>
+    <message>
+        <source>The message was discarded.</source>
+        <translation>Die Nachricht wurde verworfen.</translation>
+    </message>
+    <message>
+        <source>Redriven by someone else: its copy is in %1.</source>
+        <translation>Von jemand anderem zurückgeführt: Die Kopie liegt in %1.</translation>
+    </message>
+    <message numerus="yes">
+        <source>in %Ln DLQ(s)</source>
+        <translation>
+            <numerusform>in %Ln DLQ</numerusform>
+            <numerusform>in %Ln DLQs</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>in %1 of %Ln DLQ(s)</source>
+        <translation>
+            <numerusform>in %1 von %Ln DLQ</numerusform>
+            <numerusform>in %1 von %Ln DLQs</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Redriven, held</source>
+        <translation>Zurückgeführt, gehalten</translation>
+    </message>
+    <message>
+        <source>Redriven, failed again</source>
+        <translation>Zurückgeführt, erneut fehlgeschlagen</translation>
+    </message>
+    <message>
+        <source>Redriven</source>
+        <translation>Zurückgeführt</translation>
+    </message>
+    <message>
+        <source>Run %1: %2</source>
+        <translation>Lauf %1: %2</translation>
+    </message>
+    <message>
+        <source>Run %1</source>
+        <translation>Lauf %1</translation>
+    </message>
+    <message>
+        <source>By %1</source>
+        <translation>Von %1</translation>
+    </message>
+    <message>
+        <source>in the trash</source>
+        <translation>im Papierkorb</translation>
+    </message>
+    <message>
+        <source>The history</source>
+        <translation>Der Verlauf</translation>
+    </message>
+    <message>
+        <source>%1 and %2 more</source>
+        <translation>%1 und %2 weitere</translation>
+    </message>
+    <message>
+        <source>because reading counts as a delivery</source>
+        <translation>weil das Lesen als Zustellung zählt</translation>
+    </message>
+    <message>
+        <source>because each read is audited</source>
+        <translation>weil jedes Lesen protokolliert wird</translation>
+    </message>
+    <message>
+        <source>because there is no connection</source>
+        <translation>weil keine Verbindung besteht</translation>
+    </message>
+    <message>
+        <source>because a sign-in is needed</source>
+        <translation>weil eine Anmeldung nötig ist</translation>
+    </message>
+    <message>
+        <source>because access was denied</source>
+        <translation>weil der Zugriff verweigert wurde</translation>
+    </message>
+    <message>
+        <source>because the search was cancelled</source>
+        <translation>weil die Suche abgebrochen wurde</translation>
+    </message>
+    <message>
+        <source>because reading could lose or move messages</source>
+        <translation>weil beim Lesen Nachrichten verloren gehen oder verschoben werden könnten</translation>
+    </message>
+    <message>
+        <source>because a request failed</source>
+        <translation>weil eine Anfrage fehlgeschlagen ist</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln possible DLQ(s) on %1 were not searched. Mark each as a DLQ or as a live queue.</source>
+        <translation>
+            <numerusform>%Ln mögliche DLQ auf %1 wurde nicht durchsucht. Markieren Sie sie als DLQ oder als Queue in Betrieb.</numerusform>
+            <numerusform>%Ln mögliche DLQs auf %1 wurden nicht durchsucht. Markieren Sie jede als DLQ oder als Queue in Betrieb.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>About %Ln message(s) on %1 could not be seen.</source>
+        <translation>
+            <numerusform>Etwa %Ln Nachricht auf %1 war nicht sichtbar.</numerusform>
+            <numerusform>Etwa %Ln Nachrichten auf %1 waren nicht sichtbar.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln message(s) on %1 could not be read.</source>
+        <translation>
+            <numerusform>%Ln Nachricht auf %1 war nicht lesbar.</numerusform>
+            <numerusform>%Ln Nachrichten auf %1 waren nicht lesbar.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln message(s) on %1 could not be decoded, decrypted or tested.</source>
+        <translation>
+            <numerusform>%Ln Nachricht auf %1 ließ sich nicht dekodieren, entschlüsseln oder prüfen.</numerusform>
+            <numerusform>%Ln Nachrichten auf %1 ließen sich nicht dekodieren, entschlüsseln oder prüfen.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Too many messages match, so some are left out. Use a more specific search.</source>
+        <translation>Es gibt zu viele Treffer, daher fehlen einige. Grenzen Sie die Suche ein.</translation>
+    </message>
+    <message>
+        <source>The history could not be searched.</source>
+        <translation>Der Verlauf konnte nicht durchsucht werden.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln message(s) in retry queues on %1 were not searched.</source>
+        <translation>
+            <numerusform>%Ln Nachricht in Retry-Queues auf %1 wurde nicht durchsucht.</numerusform>
+            <numerusform>%Ln Nachrichten in Retry-Queues auf %1 wurden nicht durchsucht.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Queues cannot be listed on %1, so only the DLQs that you have entered were searched.</source>
+        <translation>Auf %1 lassen sich Queues nicht auflisten. Daher wurden nur die von Ihnen eingetragenen DLQs durchsucht.</translation>
+    </message>
+    <message>
+        <source>The history does not list the messages of purges and server-side redrives.</source>
+        <translation>Der Verlauf enthält nicht die Nachrichten aus geleerten Queues und serverseitigen Redrives.</translation>
+    </message>
+    <message numerus="yes">
+        <source>The history has no readable payload for %Ln message(s).</source>
+        <translation>
+            <numerusform>Der Verlauf hat für %Ln Nachricht keine lesbare Payload.</numerusform>
+            <numerusform>Der Verlauf hat für %Ln Nachrichten keine lesbare Payload.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 was not searched, %2.</source>
+        <translation>%1 wurde nicht durchsucht, %2.</translation>
+    </message>
+    <message>
+        <source>%1 were not searched, %2.</source>
+        <translation>%1 wurden nicht durchsucht, %2.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln DLQ(s) on %1 were not searched, %2.</source>
+        <translation>
+            <numerusform>%Ln DLQ auf %1 wurde nicht durchsucht, %2.</numerusform>
+            <numerusform>%Ln DLQs auf %1 wurden nicht durchsucht, %2.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln value(s)</source>
+        <translation>
+            <numerusform>%Ln Wert</numerusform>
+            <numerusform>%Ln Werte</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln value(s) of %1</source>
+        <translation>
+            <numerusform>%Ln Wert von %1</numerusform>
+            <numerusform>%Ln Werte von %1</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Searching…</source>
+        <translation>Suche läuft…</translation>
+    </message>
+    <message>
+        <source>Not found %1</source>
+        <translation>Nicht gefunden %1</translation>
+    </message>
+    <message>
+        <source>%1 open</source>
+        <translation>%1 offen</translation>
+    </message>
+    <message>
+        <source>%1 deleted</source>
+        <translation>%1 gelöscht</translation>
+    </message>
+    <message>
+        <source>%1 with unknown outcome</source>
+        <translation>%1 mit unbekanntem Ergebnis</translation>
+    </message>
+    <message>
+        <source>%1 not found yet</source>
+        <translation>%1 noch nicht gefunden</translation>
+    </message>
+    <message>
+        <source>%1 not found %2</source>
+        <translation>%1 nicht gefunden %2</translation>
+    </message>
+    <message numerus="yes">
+        <source>including %Ln incidental match(es)</source>
+        <translation>
+            <numerusform>darunter %Ln Zufallstreffer</numerusform>
+            <numerusform>darunter %Ln Zufallstreffer</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Searching %1… %Ln message(s) so far</source>
+        <translation>
+            <numerusform>Suche in %1… bisher %Ln Nachricht</numerusform>
+            <numerusform>Suche in %1… bisher %Ln Nachrichten</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Searched %Ln message(s) and the history</source>
+        <translation>
+            <numerusform>%Ln Nachricht und den Verlauf durchsucht</numerusform>
+            <numerusform>%Ln Nachrichten und den Verlauf durchsucht</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Searched %Ln message(s)</source>
+        <translation>
+            <numerusform>%Ln Nachricht durchsucht</numerusform>
+            <numerusform>%Ln Nachrichten durchsucht</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Open, failed again</source>
+        <translation>Offen, erneut fehlgeschlagen</translation>
+    </message>
+    <message>
+        <source>Open</source>
+        <translation>Offen</translation>
+    </message>
+    <message>
+        <source>Not found</source>
+        <translation>Nicht gefunden</translation>
+    </message>
+    <message>
+        <source>The search has not finished.</source>
+        <translation>Die Suche ist noch nicht beendet.</translation>
+    </message>
+    <message numerus="yes">
+        <source>Replaced %Ln message(s) near the delivery limit with a fresh copy.</source>
+        <translation>
+            <numerusform>%Ln Nachricht nahe am Zustelllimit wurde durch eine neue Kopie ersetzt.</numerusform>
+            <numerusform>%Ln Nachrichten nahe am Zustelllimit wurden durch neue Kopien ersetzt.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Could not renew a message near the delivery limit. %1</source>
+        <translation>Eine Nachricht nahe am Zustelllimit konnte nicht erneuert werden. %1</translation>
+    </message>
+    <message numerus="yes">
+        <source>The broker may have dropped %Ln message(s) at the delivery limit.</source>
+        <translation>
+            <numerusform>Der Broker hat möglicherweise %Ln Nachricht am Zustelllimit verworfen.</numerusform>
+            <numerusform>Der Broker hat möglicherweise %Ln Nachrichten am Zustelllimit verworfen.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Saved %Ln message(s) in the trash.</source>
+        <translation>
+            <numerusform>%Ln Nachricht wurde im Papierkorb gesichert.</numerusform>
+            <numerusform>%Ln Nachrichten wurden im Papierkorb gesichert.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Could not release %Ln message(s), which others cannot see for up to %1 s.</source>
+        <translation>
+            <numerusform>%Ln Nachricht ließ sich nicht freigeben und ist für andere bis zu %1 s unsichtbar.</numerusform>
+            <numerusform>%Ln Nachrichten ließen sich nicht freigeben und sind für andere bis zu %1 s unsichtbar.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The list is too long (limit: %L1 values). Split it into shorter lists.</source>
+        <translation>Die Liste ist zu lang (Limit: %L1 Werte). Teilen Sie sie in kürzere Listen auf.</translation>
+    </message>
+    <message>
+        <source>The list has no values.</source>
+        <translation>Die Liste enthält keine Werte.</translation>
+    </message>
+    <message>
+        <source>A spreadsheet has rounded a long number to %1. Import the column as text, and copy it again.</source>
+        <translation>Eine Tabellenkalkulation hat eine lange Zahl auf %1 gerundet. Importieren Sie die Spalte als Text und kopieren Sie sie erneut.</translation>
+    </message>
+    <message>
+        <source>No column is named like the field. Keep only one of these columns: %1.</source>
+        <translation>Keine Spalte heißt wie das Feld. Behalten Sie nur eine dieser Spalten: %1.</translation>
+    </message>
+    <message>
+        <source>Expected values with commas between them. Put a value that contains brackets in quotes.</source>
+        <translation>Erwartet werden durch Kommas getrennte Werte. Setzen Sie einen Wert mit Klammern in Anführungszeichen.</translation>
+    </message>
 </context>
 <context>
     <name>UrlTr</name>
@@ -11858,6 +12251,97 @@ Nicht verfügbar: %2</translation>
     </message>
 </context>
 <context>
+    <name>dlo::CombinedRedriveController</name>
+    <message>
+        <source>Unlock…</source>
+        <translation>Entsperren…</translation>
+    </message>
+</context>
+<context>
+    <name>dlo::CombinedReviewDialog</name>
+    <message>
+        <source>Not selected.</source>
+        <translation>Nicht ausgewählt.</translation>
+    </message>
+    <message>
+        <source>Show warnings</source>
+        <translation>Warnungen anzeigen</translation>
+    </message>
+    <message>
+        <source>Redrive search results</source>
+        <translation>Suchergebnisse erneut senden</translation>
+    </message>
+    <message>
+        <source>Connections to redrive on</source>
+        <translation>Verbindungen für den Redrive</translation>
+    </message>
+    <message>
+        <source>Checking…</source>
+        <translation>Wird geprüft…</translation>
+    </message>
+    <message>
+        <source>Left out</source>
+        <translation>Ausgelassen</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln warning(s)</source>
+        <translation>
+            <numerusform>%Ln Warnung</numerusform>
+            <numerusform>%Ln Warnungen</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 left out</source>
+        <translation>%1 ausgelassen</translation>
+    </message>
+    <message>
+        <source>Dry run passed</source>
+        <translation>Probelauf bestanden</translation>
+    </message>
+    <message>
+        <source>There are notes on the failure causes.</source>
+        <translation>Es gibt Notizen zu den Fehlerursachen.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln message(s)</source>
+        <translation>
+            <numerusform>%Ln Nachricht</numerusform>
+            <numerusform>%Ln Nachrichten</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 of %2 ready</source>
+        <translation>%1 von %2 bereit</translation>
+    </message>
+    <message>
+        <source>%1 being checked</source>
+        <translation>%1 in Prüfung</translation>
+    </message>
+    <message>
+        <source>Read the warnings for %1 first.</source>
+        <translation>Lesen Sie erst die Warnungen zu %1.</translation>
+    </message>
+    <message>
+        <source>Unlock %1…</source>
+        <translation>%1 entsperren…</translation>
+    </message>
+    <message>
+        <source>Redrive %1 and discard %2</source>
+        <translation>%1 erneut senden und %2 verwerfen</translation>
+    </message>
+    <message numerus="yes">
+        <source>Redrive %Ln message(s)</source>
+        <translation>
+            <numerusform>%Ln Nachricht erneut senden</numerusform>
+            <numerusform>%Ln Nachrichten erneut senden</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>A connection has changed. Nothing was sent.</source>
+        <translation>Eine Verbindung hat sich geändert. Nichts wurde gesendet.</translation>
+    </message>
+</context>
+<context>
     <name>dlo::CommandPalette</name>
     <message>
         <source>Command palette</source>
@@ -11884,14 +12368,6 @@ Nicht verfügbar: %2</translation>
         <translation>Drücken Sie die Eingabetaste, um diesen Link zu öffnen.</translation>
     </message>
     <message>
-        <source>Search queues and commands</source>
-        <translation>Queues und Befehle suchen</translation>
-    </message>
-    <message>
-        <source>Search queues and commands, or paste a link</source>
-        <translation>Queues und Befehle suchen oder einen Link einfügen</translation>
-    </message>
-    <message>
         <source>Queues and commands</source>
         <translation>Queues und Befehle</translation>
     </message>
@@ -11908,8 +12384,28 @@ Nicht verfügbar: %2</translation>
         <translation>In %1 öffnen</translation>
     </message>
     <message>
-        <source>No matching command, and no such queue in the open connections.</source>
-        <translation>Kein passender Befehl und keine solche Queue in den offenen Verbindungen.</translation>
+        <source>Search messages, queues and commands</source>
+        <translation>Nachrichten, Queues und Befehle suchen</translation>
+    </message>
+    <message>
+        <source>Enter an ID, filter, queue or command, or paste a list or link</source>
+        <translation>ID, Filter, Queue oder Befehl eingeben oder eine Liste oder einen Link einfügen</translation>
+    </message>
+    <message>
+        <source>Search all messages for %1</source>
+        <translation>Alle Nachrichten nach %1 durchsuchen</translation>
+    </message>
+    <message>
+        <source>Searches the DLQs of all connections, and the history.</source>
+        <translation>Durchsucht die DLQs aller Verbindungen und den Verlauf.</translation>
+    </message>
+    <message>
+        <source>%1 Press Enter to use this correction.</source>
+        <translation>%1 Die Eingabetaste übernimmt diese Korrektur.</translation>
+    </message>
+    <message>
+        <source>Searches for the text exactly as typed.</source>
+        <translation>Sucht den Text genau wie eingegeben.</translation>
     </message>
 </context>
 <context>
@@ -12038,10 +12534,6 @@ Nicht verfügbar: %2</translation>
         <translation>Cluster %1</translation>
     </message>
     <message>
-        <source>Find a queue or command (%1)</source>
-        <translation>Queue oder Befehl suchen (%1)</translation>
-    </message>
-    <message>
         <source>%1 · locked</source>
         <translation>%1 · gesperrt</translation>
     </message>
@@ -12051,6 +12543,10 @@ Nicht verfügbar: %2</translation>
             <numerusform>%Ln Alarm</numerusform>
             <numerusform>%Ln Alarme</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>Find a message, queue or command (%1)</source>
+        <translation>Nachricht, Queue oder Befehl suchen (%1)</translation>
     </message>
 </context>
 <context>
@@ -12469,6 +12965,40 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Sign-in</source>
         <translation>Anmeldung</translation>
+    </message>
+</context>
+<context>
+    <name>dlo::ConnectionReview</name>
+    <message numerus="yes">
+        <source>%Ln message(s) name no source and return to the only source of their DLQ.</source>
+        <translation>
+            <numerusform>%Ln Nachricht nennt keine Quelle und geht an die einzige Quelle ihrer DLQ zurück.</numerusform>
+            <numerusform>%Ln Nachrichten nennen keine Quelle und gehen an die einzige Quelle ihrer DLQ zurück.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Your drafts are not sent.</source>
+        <translation>Ihre Entwürfe werden nicht gesendet.</translation>
+    </message>
+    <message>
+        <source>Not connected to the broker.</source>
+        <translation>Keine Verbindung zum Broker.</translation>
+    </message>
+    <message>
+        <source>The connection now leads to another broker. Search again.</source>
+        <translation>Die Verbindung führt jetzt zu einem anderen Broker. Suchen Sie erneut.</translation>
+    </message>
+    <message>
+        <source>The broker is not responding.</source>
+        <translation>Der Broker antwortet nicht.</translation>
+    </message>
+    <message>
+        <source>Another run is in progress on this connection.</source>
+        <translation>Auf dieser Verbindung ist ein anderer Lauf aktiv.</translation>
+    </message>
+    <message>
+        <source>The search results are out of date. Search again.</source>
+        <translation>Die Suchergebnisse sind veraltet. Suchen Sie erneut.</translation>
     </message>
 </context>
 <context>
@@ -14535,6 +15065,10 @@ Nicht verfügbar: %2</translation>
         <source>Not changed: the payload is still loading. Try again in a moment.</source>
         <translation>Nicht geändert: Die Payload wird noch geladen. Versuchen Sie es gleich erneut.</translation>
     </message>
+    <message>
+        <source>Name messages b&amp;y this field</source>
+        <translation>Nac&amp;hrichten nach diesem Feld benennen</translation>
+    </message>
 </context>
 <context>
     <name>dlo::FileController</name>
@@ -14640,6 +15174,33 @@ queue:  group:  partition:  error:  header:  payload:  id:  trace:  size:&gt;1MB
     </message>
 </context>
 <context>
+    <name>dlo::FilterListRow</name>
+    <message>
+        <source>Search everywhere</source>
+        <translation>Überall suchen</translation>
+    </message>
+    <message>
+        <source>Field of the listed values</source>
+        <translation>Feld der aufgelisteten Werte</translation>
+    </message>
+    <message>
+        <source>Look for each value in all DLQs, the journal and the trash</source>
+        <translation>Jeden Wert in allen DLQs, im Journal und im Papierkorb suchen</translation>
+    </message>
+    <message>
+        <source>%1 of %1 values found</source>
+        <translation>%1 von %1 Werten gefunden</translation>
+    </message>
+    <message>
+        <source>%1 of %2 values not in the loaded messages: %3</source>
+        <translation>%1 von %2 Werten nicht in den geladenen Nachrichten: %3</translation>
+    </message>
+    <message>
+        <source>Any field</source>
+        <translation>Beliebiges Feld</translation>
+    </message>
+</context>
+<context>
     <name>dlo::FilterMenu</name>
     <message>
         <source>Re&amp;name</source>
@@ -14680,6 +15241,10 @@ queue:  group:  partition:  error:  header:  payload:  id:  trace:  size:&gt;1MB
     <message>
         <source>Remove the saved filter “%1”?</source>
         <translation>Gespeicherten Filter „%1“ entfernen?</translation>
+    </message>
+    <message>
+        <source>Too long to save (limit: %L1 characters)</source>
+        <translation>Zu lang zum Speichern (Limit: %L1 Zeichen)</translation>
     </message>
 </context>
 <context>
@@ -16862,6 +17427,10 @@ Nicht verfügbar: %2</translation>
         <source>Payload</source>
         <translation>Payload</translation>
     </message>
+    <message>
+        <source>Message</source>
+        <translation>Nachricht</translation>
+    </message>
 </context>
 <context>
     <name>dlo::LetterTableView</name>
@@ -16939,6 +17508,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Loading was stopped. Press F5 to load the messages.</source>
         <translation>Das Laden wurde angehalten. F5 lädt die Nachrichten.</translation>
+    </message>
+    <message>
+        <source>Search everywhere</source>
+        <translation>Überall suchen</translation>
     </message>
 </context>
 <context>
@@ -17026,8 +17599,16 @@ Nicht verfügbar: %2</translation>
         <translation>Die verlinkte Nachricht wurde in %1 nicht gefunden.</translation>
     </message>
     <message>
-        <source>It may have been redriven or deleted.</source>
-        <translation>Sie wurde vielleicht erneut zugestellt oder gelöscht.</translation>
+        <source>Link to the list copied without the filter, which is too long for a link.</source>
+        <translation>Link zur Liste ohne den Filter kopiert, der für einen Link zu lang ist.</translation>
+    </message>
+    <message>
+        <source>It may be among the messages that could not be read.</source>
+        <translation>Sie ist möglicherweise unter den Nachrichten, die nicht gelesen werden konnten.</translation>
+    </message>
+    <message>
+        <source>The message was not found in %1.</source>
+        <translation>Die Nachricht wurde in %1 nicht gefunden.</translation>
     </message>
 </context>
 <context>
@@ -17707,6 +18288,10 @@ Nicht verfügbar: %2</translation>
         <source>&amp;Fix</source>
         <translation>&amp;Korrektur</translation>
     </message>
+    <message>
+        <source>S&amp;earch results</source>
+        <translation>Sucher&amp;gebnisse</translation>
+    </message>
 </context>
 <context>
     <name>dlo::MessageReview</name>
@@ -18090,6 +18675,67 @@ Nicht verfügbar: %2</translation>
     </message>
 </context>
 <context>
+    <name>dlo::NameChoice</name>
+    <message>
+        <source>The choice could not be saved, so it lasts only until the connection is closed: %1</source>
+        <translation>Die Auswahl konnte nicht gespeichert werden und gilt nur, bis die Verbindung geschlossen wird: %1</translation>
+    </message>
+    <message>
+        <source>Identifying field</source>
+        <translation>Kennzeichnendes Feld</translation>
+    </message>
+</context>
+<context>
+    <name>dlo::NameController</name>
+    <message>
+        <source>Name messages b&amp;y %1</source>
+        <translation>Nac&amp;hrichten nach %1 benennen</translation>
+    </message>
+    <message>
+        <source>Name messages b&amp;y this field</source>
+        <translation>Nac&amp;hrichten nach diesem Feld benennen</translation>
+    </message>
+</context>
+<context>
+    <name>dlo::NameFieldMenu</name>
+    <message>
+        <source>&amp;Name messages in %1 by</source>
+        <translation>&amp;Nachrichten in %1 benennen nach</translation>
+    </message>
+    <message>
+        <source>&amp;Name messages by</source>
+        <translation>&amp;Nachrichten benennen nach</translation>
+    </message>
+    <message>
+        <source>&amp;Automatic</source>
+        <translation>&amp;Automatisch</translation>
+    </message>
+    <message>
+        <source>&amp;Automatic (%1)</source>
+        <translation>&amp;Automatisch (%1)</translation>
+    </message>
+    <message>
+        <source>&amp;Broker&apos;s ID</source>
+        <translation>ID des &amp;Brokers</translation>
+    </message>
+    <message>
+        <source>&amp;Other field…</source>
+        <translation>Anderes &amp;Feld…</translation>
+    </message>
+    <message>
+        <source>Identifying field</source>
+        <translation>Kennzeichnendes Feld</translation>
+    </message>
+    <message>
+        <source>&amp;Use field</source>
+        <translation>Feld &amp;verwenden</translation>
+    </message>
+    <message>
+        <source>A message without this field keeps its ID.</source>
+        <translation>Eine Nachricht ohne dieses Feld behält ihre ID.</translation>
+    </message>
+</context>
+<context>
     <name>dlo::NextStepController</name>
     <message numerus="yes">
         <source>%Ln message(s) of other queues or consumer groups are not included.</source>
@@ -18311,6 +18957,48 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Go to the “%1” pane</source>
         <translation>Zum Bereich „%1“ wechseln</translation>
+    </message>
+</context>
+<context>
+    <name>dlo::PastRunDialog</name>
+    <message>
+        <source>Messages of run %1</source>
+        <translation>Nachrichten von Lauf %1</translation>
+    </message>
+    <message>
+        <source>Messages in this run</source>
+        <translation>Nachrichten in diesem Lauf</translation>
+    </message>
+    <message numerus="yes">
+        <source>Not listed: %Ln message(s) on which the run made no attempt.</source>
+        <translation>
+            <numerusform>Nicht aufgeführt: %Ln Nachricht, die der Lauf nicht bearbeitet hat.</numerusform>
+            <numerusform>Nicht aufgeführt: %Ln Nachrichten, die der Lauf nicht bearbeitet hat.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>dlo::PastRunModel</name>
+    <message>
+        <source>%1, failed again</source>
+        <comment>the outcome of an action</comment>
+        <translation>%1, erneut fehlgeschlagen</translation>
+    </message>
+    <message>
+        <source>Message</source>
+        <translation>Nachricht</translation>
+    </message>
+    <message>
+        <source>Source</source>
+        <translation>Quelle</translation>
+    </message>
+    <message>
+        <source>Outcome</source>
+        <translation>Ergebnis</translation>
+    </message>
+    <message>
+        <source>Details</source>
+        <translation>Details</translation>
     </message>
 </context>
 <context>
@@ -20139,6 +20827,47 @@ Nicht verfügbar: %2</translation>
     </message>
 </context>
 <context>
+    <name>dlo::RunCardList</name>
+    <message>
+        <source>Redrives</source>
+        <translation>Redrives</translation>
+    </message>
+    <message>
+        <source>Latest redrive on %1</source>
+        <translation>Letzter Redrive auf %1</translation>
+    </message>
+</context>
+<context>
+    <name>dlo::RunExportButton</name>
+    <message>
+        <source>E&amp;xport CSV…</source>
+        <translation>CSV e&amp;xportieren…</translation>
+    </message>
+    <message>
+        <source>Export run results</source>
+        <translation>Ergebnisse des Laufs exportieren</translation>
+    </message>
+    <message>
+        <source>CSV table (*.csv)</source>
+        <translation>CSV-Tabelle (*.csv)</translation>
+    </message>
+    <message numerus="yes">
+        <source>Exported %Ln result(s) to %1.</source>
+        <translation>
+            <numerusform>%Ln Ergebnis nach %1 exportiert.</numerusform>
+            <numerusform>%Ln Ergebnisse nach %1 exportiert.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Could not export to %1: %2</source>
+        <translation>Export nach %1 fehlgeschlagen: %2</translation>
+    </message>
+    <message>
+        <source>Cancel e&amp;xport (%1%)</source>
+        <translation>E&amp;xport abbrechen (%1 %)</translation>
+    </message>
+</context>
+<context>
     <name>dlo::RunListModel</name>
     <message>
         <source>%1: %2</source>
@@ -20410,6 +21139,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>No runs yet. To start one, select several messages and choose Redrive or Delete. Interrupted runs can be resumed here.</source>
         <translation>Noch keine Läufe. Wählen Sie mehrere Nachrichten und dann Redrive oder Löschen. Unterbrochene Läufe lassen sich hier fortsetzen.</translation>
+    </message>
+    <message>
+        <source>&amp;Messages…</source>
+        <translation>Na&amp;chrichten…</translation>
     </message>
 </context>
 <context>
@@ -20804,6 +21537,17 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Suggestion: %1</source>
         <translation>Vorschlag: %1</translation>
+    </message>
+</context>
+<context>
+    <name>dlo::SearchLine</name>
+    <message>
+        <source>Pasted list</source>
+        <translation>Eingefügte Liste</translation>
+    </message>
+    <message>
+        <source>Reading the list…</source>
+        <translation>Liste wird gelesen…</translation>
     </message>
 </context>
 <context>
@@ -21677,10 +22421,6 @@ Nicht verfügbar: %2</translation>
         <translation>Nachrichten im Papierkorb</translation>
     </message>
     <message>
-        <source>Queue, ID, error, reason, user or payload</source>
-        <translation>Queue, ID, Fehler, Grund, Benutzer oder Payload</translation>
-    </message>
-    <message>
         <source>Search the trash</source>
         <translation>Papierkorb durchsuchen</translation>
     </message>
@@ -21794,8 +22534,15 @@ Nicht verfügbar: %2</translation>
         <translation>Papierkorb</translation>
     </message>
     <message>
-        <source>Encrypted and encoded payloads are not searched.</source>
-        <translation>Verschlüsselte und kodierte Payloads werden nicht durchsucht.</translation>
+        <source>Text, reason, user, a filter such as /orderId = 17, or pasted IDs</source>
+        <translation>Text, Grund, Benutzer, ein Filter wie /orderId = 17 oder eingefügte IDs</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln message(s) not fully searched: erased, encrypted or not decodable</source>
+        <translation>
+            <numerusform>%Ln Nachricht nicht vollständig durchsucht: gelöscht, verschlüsselt oder nicht dekodierbar</numerusform>
+            <numerusform>%Ln Nachrichten nicht vollständig durchsucht: gelöscht, verschlüsselt oder nicht dekodierbar</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -22597,10 +23344,6 @@ Nicht verfügbar: %2</translation>
         <translation>&amp;Papierkorb…</translation>
     </message>
     <message>
-        <source>Find &amp;queue</source>
-        <translation>&amp;Queue suchen</translation>
-    </message>
-    <message>
         <source>R&amp;emove mark</source>
         <translation>Markierung ent&amp;fernen</translation>
     </message>
@@ -22653,12 +23396,16 @@ Nicht verfügbar: %2</translation>
         <translation>Status und Zeitraum wählen, die vom Broker gelesen werden</translation>
     </message>
     <message>
-        <source>Find a queue or consumer group in all connections</source>
-        <translation>Eine Queue oder Consumer-Gruppe in allen Verbindungen suchen</translation>
-    </message>
-    <message>
         <source>&amp;Overview in a separate window</source>
         <translation>Über&amp;sicht in eigenem Fenster</translation>
+    </message>
+    <message>
+        <source>&amp;Search</source>
+        <translation>Ü&amp;berall suchen</translation>
+    </message>
+    <message>
+        <source>Find a message, queue or consumer group in all connections</source>
+        <translation>Eine Nachricht, Queue oder Consumer-Gruppe in allen Verbindungen suchen</translation>
     </message>
 </context>
 <context>
@@ -22706,6 +23453,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Overview</source>
         <translation>Übersicht</translation>
+    </message>
+    <message>
+        <source>Search results</source>
+        <translation>Suchergebnisse</translation>
     </message>
 </context>
 <context>

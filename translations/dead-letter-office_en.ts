@@ -1073,6 +1073,139 @@
             <numerusform>%Ln expire within a day, the first in %1</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>in %Ln DLQ(s)</source>
+        <translation>
+            <numerusform>in %Ln DLQ</numerusform>
+            <numerusform>in %Ln DLQs</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>in %1 of %Ln DLQ(s)</source>
+        <translation>
+            <numerusform>in %1 of %Ln DLQ</numerusform>
+            <numerusform>in %1 of %Ln DLQs</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln possible DLQ(s) on %1 were not searched. Mark each as a DLQ or as a live queue.</source>
+        <translation>
+            <numerusform>%Ln possible DLQ on %1 was not searched. Mark it as a DLQ or as a live queue.</numerusform>
+            <numerusform>%Ln possible DLQs on %1 were not searched. Mark each as a DLQ or as a live queue.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>About %Ln message(s) on %1 could not be seen.</source>
+        <translation>
+            <numerusform>About %Ln message on %1 could not be seen.</numerusform>
+            <numerusform>About %Ln messages on %1 could not be seen.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln message(s) on %1 could not be read.</source>
+        <translation>
+            <numerusform>%Ln message on %1 could not be read.</numerusform>
+            <numerusform>%Ln messages on %1 could not be read.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln message(s) on %1 could not be decoded, decrypted or tested.</source>
+        <translation>
+            <numerusform>%Ln message on %1 could not be decoded, decrypted or tested.</numerusform>
+            <numerusform>%Ln messages on %1 could not be decoded, decrypted or tested.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln message(s) in retry queues on %1 were not searched.</source>
+        <translation>
+            <numerusform>%Ln message in retry queues on %1 was not searched.</numerusform>
+            <numerusform>%Ln messages in retry queues on %1 were not searched.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>The history has no readable payload for %Ln message(s).</source>
+        <translation>
+            <numerusform>The history has no readable payload for %Ln message.</numerusform>
+            <numerusform>The history has no readable payload for %Ln messages.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln DLQ(s) on %1 were not searched, %2.</source>
+        <translation>
+            <numerusform>%Ln DLQ on %1 was not searched, %2.</numerusform>
+            <numerusform>%Ln DLQs on %1 were not searched, %2.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln value(s)</source>
+        <translation>
+            <numerusform>%Ln value</numerusform>
+            <numerusform>%Ln values</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln value(s) of %1</source>
+        <translation>
+            <numerusform>%Ln value of %1</numerusform>
+            <numerusform>%Ln values of %1</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>including %Ln incidental match(es)</source>
+        <translation>
+            <numerusform>including %Ln incidental match</numerusform>
+            <numerusform>including %Ln incidental matches</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Searching %1… %Ln message(s) so far</source>
+        <translation>
+            <numerusform>Searching %1… %Ln message so far</numerusform>
+            <numerusform>Searching %1… %Ln messages so far</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Searched %Ln message(s) and the history</source>
+        <translation>
+            <numerusform>Searched %Ln message and the history</numerusform>
+            <numerusform>Searched %Ln messages and the history</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Searched %Ln message(s)</source>
+        <translation>
+            <numerusform>Searched %Ln message</numerusform>
+            <numerusform>Searched %Ln messages</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Replaced %Ln message(s) near the delivery limit with a fresh copy.</source>
+        <translation>
+            <numerusform>Replaced %Ln message near the delivery limit with a fresh copy.</numerusform>
+            <numerusform>Replaced %Ln messages near the delivery limit with a fresh copy.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>The broker may have dropped %Ln message(s) at the delivery limit.</source>
+        <translation>
+            <numerusform>The broker may have dropped %Ln message at the delivery limit.</numerusform>
+            <numerusform>The broker may have dropped %Ln messages at the delivery limit.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Saved %Ln message(s) in the trash.</source>
+        <translation>
+            <numerusform>Saved %Ln message in the trash.</numerusform>
+            <numerusform>Saved %Ln messages in the trash.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Could not release %Ln message(s), which others cannot see for up to %1 s.</source>
+        <translation>
+            <numerusform>Could not release %Ln message, which others cannot see for up to %1 s.</numerusform>
+            <numerusform>Could not release %Ln messages, which others cannot see for up to %1 s.</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>Verification</name>
@@ -1178,6 +1311,30 @@
     </message>
 </context>
 <context>
+    <name>dlo::CombinedReviewDialog</name>
+    <message numerus="yes">
+        <source>%Ln warning(s)</source>
+        <translation>
+            <numerusform>%Ln warning</numerusform>
+            <numerusform>%Ln warnings</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln message(s)</source>
+        <translation>
+            <numerusform>%Ln message</numerusform>
+            <numerusform>%Ln messages</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Redrive %Ln message(s)</source>
+        <translation>
+            <numerusform>Redrive %Ln message</numerusform>
+            <numerusform>Redrive %Ln messages</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>dlo::CommonDialog</name>
     <message numerus="yes">
         <source>Compared %1 messages with %Ln other(s).</source>
@@ -1211,6 +1368,16 @@
         <translation>
             <numerusform>A run of %Ln message is scheduled on this connection.</numerusform>
             <numerusform>A run of %Ln messages is scheduled on this connection.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>dlo::ConnectionReview</name>
+    <message numerus="yes">
+        <source>%Ln message(s) name no source and return to the only source of their DLQ.</source>
+        <translation>
+            <numerusform>%Ln message names no source and returns to the only source of its DLQ.</numerusform>
+            <numerusform>%Ln messages name no source and return to the only source of their DLQ.</numerusform>
         </translation>
     </message>
 </context>
@@ -1769,6 +1936,16 @@
     </message>
 </context>
 <context>
+    <name>dlo::PastRunDialog</name>
+    <message numerus="yes">
+        <source>Not listed: %Ln message(s) on which the run made no attempt.</source>
+        <translation>
+            <numerusform>Not listed: %Ln message on which the run made no attempt.</numerusform>
+            <numerusform>Not listed: %Ln messages on which the run made no attempt.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>dlo::PayloadPanel</name>
     <message numerus="yes">
         <source>%Ln byte(s) changed, %1 identical</source>
@@ -1916,6 +2093,16 @@
     </message>
 </context>
 <context>
+    <name>dlo::RunExportButton</name>
+    <message numerus="yes">
+        <source>Exported %Ln result(s) to %1.</source>
+        <translation>
+            <numerusform>Exported %Ln result to %1.</numerusform>
+            <numerusform>Exported %Ln results to %1.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>dlo::RunMarks</name>
     <message numerus="yes">
         <source>Run started: %Ln message(s)</source>
@@ -2024,6 +2211,13 @@
         <translation>
             <numerusform>%Ln message with an unfinished action will be kept.</numerusform>
             <numerusform>%Ln messages with an unfinished action will be kept.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln message(s) not fully searched: erased, encrypted or not decodable</source>
+        <translation>
+            <numerusform>%Ln message not fully searched: erased, encrypted or not decodable</numerusform>
+            <numerusform>%Ln messages not fully searched: erased, encrypted or not decodable</numerusform>
         </translation>
     </message>
 </context>
