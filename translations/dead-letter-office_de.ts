@@ -1719,6 +1719,13 @@
     </message>
 </context>
 <context>
+    <name>HistorySearch</name>
+    <message>
+        <source>Payload changed</source>
+        <translation>Payload geändert</translation>
+    </message>
+</context>
+<context>
     <name>ImportCollector</name>
     <message>
         <source>This has the ID of the message in line %1, but another payload.</source>
@@ -7253,11 +7260,11 @@
     </message>
     <message>
         <source>%1 of about %2 redriven</source>
-        <translation>%1 von etwa %2 zurückgesendet</translation>
+        <translation>%1 von etwa %2 zurückgeführt</translation>
     </message>
     <message>
         <source>%1 redriven</source>
-        <translation>%1 zurückgesendet</translation>
+        <translation>%1 zurückgeführt</translation>
     </message>
     <message>
         <source>%1: %2</source>
@@ -10491,6 +10498,22 @@
         <source>Expected values with commas between them. Put a value that contains brackets in quotes.</source>
         <translation>Erwartet werden durch Kommas getrennte Werte. Setzen Sie einen Wert mit Klammern in Anführungszeichen.</translation>
     </message>
+    <message>
+        <source>cannot tell whether it held</source>
+        <translation>unklar, ob der Redrive gehalten hat</translation>
+    </message>
+    <message>
+        <source>Only in another field: %1</source>
+        <translation>Nur in einem anderen Feld: %1</translation>
+    </message>
+    <message>
+        <source>Search again to see the new error</source>
+        <translation>Erneut suchen, um den neuen Fehler zu sehen</translation>
+    </message>
+    <message>
+        <source>If the connection is locked, unlock it and retry.</source>
+        <translation>Falls die Verbindung gesperrt ist, entsperren Sie sie und versuchen Sie es erneut.</translation>
+    </message>
 </context>
 <context>
     <name>UrlTr</name>
@@ -13243,6 +13266,33 @@ Nicht verfügbar: %2</translation>
     </message>
 </context>
 <context>
+    <name>dlo::CoverageNotice</name>
+    <message>
+        <source>Details</source>
+        <translation>Details</translation>
+    </message>
+    <message>
+        <source>Connect…</source>
+        <translation>Verbinden…</translation>
+    </message>
+    <message>
+        <source>Retry</source>
+        <translation>Wiederholen</translation>
+    </message>
+    <message>
+        <source>Search them too</source>
+        <translation>Auch durchsuchen</translation>
+    </message>
+    <message>
+        <source>What was not searched</source>
+        <translation>Was nicht durchsucht wurde</translation>
+    </message>
+    <message>
+        <source>Searching hides their messages briefly, and may raise each delivery count by one.</source>
+        <translation>Die Suche verbirgt ihre Nachrichten kurz und kann jeden Zustellzähler um eins erhöhen.</translation>
+    </message>
+</context>
+<context>
     <name>dlo::CredentialDialog</name>
     <message>
         <source>Sign in</source>
@@ -15192,12 +15242,12 @@ queue:  group:  partition:  error:  header:  payload:  id:  trace:  size:&gt;1MB
         <translation>%1 von %1 Werten gefunden</translation>
     </message>
     <message>
-        <source>%1 of %2 values not in the loaded messages: %3</source>
-        <translation>%1 von %2 Werten nicht in den geladenen Nachrichten: %3</translation>
-    </message>
-    <message>
         <source>Any field</source>
         <translation>Beliebiges Feld</translation>
+    </message>
+    <message>
+        <source>%1 of %2 not listed: %3</source>
+        <translation>%1 von %2 nicht gelistet: %3</translation>
     </message>
 </context>
 <context>
@@ -15288,6 +15338,85 @@ queue:  group:  partition:  error:  header:  payload:  id:  trace:  size:&gt;1MB
     <message>
         <source>The filter “%1” already exists. Replace it?</source>
         <translation>Der Filter „%1“ existiert bereits. Ersetzen?</translation>
+    </message>
+</context>
+<context>
+    <name>dlo::FindActions</name>
+    <message>
+        <source>&amp;Back to results</source>
+        <translation>&amp;Zu den Ergebnissen</translation>
+    </message>
+    <message>
+        <source>Return to the results of the search</source>
+        <translation>Zu den Ergebnissen der Suche zurückkehren</translation>
+    </message>
+    <message>
+        <source>&amp;Open result</source>
+        <translation>&amp;Ergebnis öffnen</translation>
+    </message>
+    <message>
+        <source>Show the message in its queue or in the history</source>
+        <translation>Die Nachricht in ihrer Queue oder im Verlauf anzeigen</translation>
+    </message>
+    <message>
+        <source>C&amp;ancel search</source>
+        <translation>Suche &amp;abbrechen</translation>
+    </message>
+    <message>
+        <source>Stop searching and keep what was found</source>
+        <translation>Die Suche beenden und die bisherigen Treffer behalten</translation>
+    </message>
+    <message>
+        <source>&amp;Search the remaining DLQs</source>
+        <translation>Übrige &amp;DLQs durchsuchen</translation>
+    </message>
+    <message>
+        <source>Also search the DLQs where reading counts as a delivery or is audited</source>
+        <translation>Auch die DLQs durchsuchen, bei denen Lesen als Zustellung zählt oder protokolliert wird</translation>
+    </message>
+    <message>
+        <source>&amp;Retry search</source>
+        <translation>Suche &amp;wiederholen</translation>
+    </message>
+    <message>
+        <source>Search what has failed or was cancelled</source>
+        <translation>Fehlgeschlagene oder abgebrochene Teile der Suche wiederholen</translation>
+    </message>
+    <message>
+        <source>&amp;Connect and search…</source>
+        <translation>&amp;Verbinden und suchen…</translation>
+    </message>
+    <message>
+        <source>Open a connection that was not searched</source>
+        <translation>Eine nicht durchsuchte Verbindung öffnen</translation>
+    </message>
+    <message>
+        <source>&amp;What was not searched</source>
+        <translation>Was &amp;nicht durchsucht wurde</translation>
+    </message>
+    <message>
+        <source>List each DLQ that was not searched, with the reason</source>
+        <translation>Jede nicht durchsuchte DLQ mit dem Grund auflisten</translation>
+    </message>
+    <message>
+        <source>C&amp;lose search</source>
+        <translation>Suche &amp;schließen</translation>
+    </message>
+    <message>
+        <source>End the search and discard its results</source>
+        <translation>Die Suche beenden und ihre Ergebnisse verwerfen</translation>
+    </message>
+    <message>
+        <source>Review a redrive of the open messages in the selected rows, or else in all rows</source>
+        <translation>Einen Redrive der offenen Nachrichten in den ausgewählten oder sonst in allen Zeilen prüfen</translation>
+    </message>
+    <message>
+        <source>Save the search results as a CSV file</source>
+        <translation>Die Suchergebnisse als CSV-Datei speichern</translation>
+    </message>
+    <message>
+        <source>Search for a message first.</source>
+        <translation>Suchen Sie zuerst nach einer Nachricht.</translation>
     </message>
 </context>
 <context>
@@ -15388,6 +15517,158 @@ queue:  group:  partition:  error:  header:  payload:  id:  trace:  size:&gt;1MB
     <message>
         <source>Nothing replaced: the expression takes too long.</source>
         <translation>Nichts ersetzt: Der Ausdruck braucht zu lange.</translation>
+    </message>
+</context>
+<context>
+    <name>dlo::FindController</name>
+    <message>
+        <source>Nothing was searched.</source>
+        <translation>Es wurde nichts durchsucht.</translation>
+    </message>
+    <message>
+        <source>Go back to the search results first.</source>
+        <translation>Kehren Sie zuerst zu den Suchergebnissen zurück.</translation>
+    </message>
+    <message>
+        <source>This search does not need it.</source>
+        <translation>Bei dieser Suche ist das nicht nötig.</translation>
+    </message>
+    <message>
+        <source>The results are already shown.</source>
+        <translation>Die Ergebnisse werden bereits angezeigt.</translation>
+    </message>
+    <message>
+        <source>The search has ended.</source>
+        <translation>Die Suche ist beendet.</translation>
+    </message>
+    <message>
+        <source>Nothing was found.</source>
+        <translation>Es wurde nichts gefunden.</translation>
+    </message>
+    <message>
+        <source>These rows have no open message that can be redriven.</source>
+        <translation>Diese Zeilen enthalten keine offene Nachricht, für die ein Redrive möglich ist.</translation>
+    </message>
+    <message>
+        <source>Wait for the search to end, or cancel it.</source>
+        <translation>Warten Sie das Ende der Suche ab oder brechen Sie sie ab.</translation>
+    </message>
+    <message>
+        <source>Someone else has redriven this message.</source>
+        <translation>Jemand anderes hat diese Nachricht zurückgeführt.</translation>
+    </message>
+    <message>
+        <source>It stays open in your list until you discard it.</source>
+        <translation>Sie bleibt in Ihrer Liste offen, bis Sie sie verwerfen.</translation>
+    </message>
+    <message>
+        <source>Connect to “%1” and search again to open this message.</source>
+        <translation>Verbinden Sie sich mit „%1“ und suchen Sie erneut, um diese Nachricht zu öffnen.</translation>
+    </message>
+    <message>
+        <source>Connections</source>
+        <translation>Verbindungen</translation>
+    </message>
+    <message>
+        <source>Export search results</source>
+        <translation>Suchergebnisse exportieren</translation>
+    </message>
+    <message>
+        <source>CSV files (*.csv)</source>
+        <translation>CSV-Dateien (*.csv)</translation>
+    </message>
+    <message>
+        <source>Results saved to %1.</source>
+        <translation>Ergebnisse in %1 gespeichert.</translation>
+    </message>
+</context>
+<context>
+    <name>dlo::FindModel</name>
+    <message>
+        <source>Enter hides the messages of this value.</source>
+        <translation>Die Eingabetaste blendet die Nachrichten dieses Werts aus.</translation>
+    </message>
+    <message>
+        <source>Enter lists the messages of this value.</source>
+        <translation>Die Eingabetaste listet die Nachrichten dieses Werts auf.</translation>
+    </message>
+    <message>
+        <source>Value</source>
+        <translation>Wert</translation>
+    </message>
+    <message>
+        <source>Message</source>
+        <translation>Nachricht</translation>
+    </message>
+    <message>
+        <source>State</source>
+        <translation>Status</translation>
+    </message>
+    <message>
+        <source>Match</source>
+        <translation>Treffer</translation>
+    </message>
+    <message>
+        <source>Where</source>
+        <translation>Wo</translation>
+    </message>
+    <message>
+        <source>When</source>
+        <translation>Wann</translation>
+    </message>
+    <message>
+        <source>Why</source>
+        <translation>Warum</translation>
+    </message>
+</context>
+<context>
+    <name>dlo::FindPage</name>
+    <message>
+        <source>Search progress</source>
+        <translation>Fortschritt der Suche</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>Abbrechen</translation>
+    </message>
+    <message>
+        <source>Export CSV…</source>
+        <translation>CSV exportieren…</translation>
+    </message>
+    <message>
+        <source>Search results</source>
+        <translation>Suchergebnisse</translation>
+    </message>
+    <message>
+        <source>Field</source>
+        <translation>Feld</translation>
+    </message>
+    <message>
+        <source>The field that holds the values, and how many of them it has</source>
+        <translation>Das Feld mit den Werten und wie viele davon es enthält</translation>
+    </message>
+    <message>
+        <source>Redrive…</source>
+        <translation>Redrive…</translation>
+    </message>
+    <message>
+        <source>Redrive %L1 selected…</source>
+        <translation>Redrive der Auswahl (%L1)…</translation>
+    </message>
+    <message>
+        <source>Redrive %L1…</source>
+        <translation>Redrive für %L1…</translation>
+    </message>
+</context>
+<context>
+    <name>dlo::FindTable</name>
+    <message>
+        <source>Search results</source>
+        <translation>Suchergebnisse</translation>
+    </message>
+    <message>
+        <source>&amp;Copy</source>
+        <translation>&amp;Kopieren</translation>
     </message>
 </context>
 <context>
