@@ -137,7 +137,7 @@ void FilterListRow::showSurvey(const ListSurvey &survey)
         fillFields(survey.fields);
     const QString total = locale().toString(survey.values);
     m_counts->setText(survey.missing.isEmpty() ? tr("%1 of %1 values found").arg(total)
-                                               : tr("%1 of %2 values not in the loaded messages: %3")
+                                               : tr("%1 of %2 not listed: %3")
                                                      .arg(locale().toString(survey.missing.size()), total,
                                                           sentences::ofValues(survey.missing)));
 }

@@ -69,7 +69,8 @@ NamedThing thingOf(const QString &word)
             for (const QString &each : words.split(u' '))
                 all.insert(singularWord(each), thing);
         };
-        add(NamedThing::Order, u"order booking bestell bestellung auftrag buchung commande pedido ordine"_s);
+        // Magento calls its order number "increment_id".
+        add(NamedThing::Order, u"order increment booking bestell bestellung auftrag buchung commande pedido ordine"_s);
         add(NamedThing::Document,
             u"invoice payment refund shipment delivery parcel consignment tracking ticket case claim policy contract "
             "reservation return rma po purchase quote receipt subscription transfer payout charge dispute trade loan "

@@ -166,7 +166,7 @@ QString listSample(QStringView text)
 
 bool ValueList::isList(QStringView text)
 {
-    static const QRegularExpression separator(uR"([\n\t,;]|\A(?:\S++ ++){4})"_s);
+    static const QRegularExpression separator(uR"([\n\t,;]|\A(?:\S++ ++){2})"_s);
     static const QRegularExpression number(
         uR"(\A(?:[\d.]+,\d\d?|\d\d?(?:,\d{3})+|\d+(?:,\d{3})+\.\d+|\d{3}(?:,000)+)\z)"_s);
     static const QRegularExpression word(uR"(\A\p{L}[\p{L}_.-]*\z)"_s);

@@ -3,6 +3,7 @@
 
 #include "letters/search/valuetable.h"
 
+#include "letters/names/namescore.h"
 #include "letters/search/fieldproposal.h"
 
 #include <QRegularExpression>
@@ -23,14 +24,15 @@ constexpr qsizetype maxTitleRows = 8;
 constexpr qsizetype longRow = 5; //!< so many similar cells are a list and not the columns of a table
 constexpr char noSeparator = '\x1f';
 
-//! Removes a bullet, quotes, and the marks with which spreadsheets keep leading zeros.
+//! Removes a bullet, a remark, quotes, and the marks with which spreadsheets keep leading zeros.
 QString bareCell(QString cell)
 {
     static const QRegularExpression bullet(uR"(\A(?:[•◦▪‣·]\s*|(?:[-*+–]|\d{1,6}[.)])\s+(?:\[[ xX]\]\s+)?))"_s);
     static const QRegularExpression quoted(uR"re(\A(?|=?"(.*)"|['‘‚`“„](.*)['’‘`”“]|'(.*))\z)re"_s);
     if (cell.isEmpty() || (cell.front().isLetterOrNumber() && !cell.contains(u' ')))
         return cell;
-    cell.remove(bullet);
+    static const QRegularExpression remark(uR"(\A[#\w-]*\d{3}[\w-]*\K +(?:\(\p{L}.*\)|[-–—] \p{L}.*)\z)"_s);
+    cell.remove(bullet).remove(remark);
     const auto inner = quoted.match(cell);
     return inner.hasMatch() ? inner.captured(1).trimmed() : cell;
 }
@@ -135,9 +137,10 @@ char ValueTable::findSeparator() const
     if (const char separator = std::ranges::max({'\t', '|', ';', ','}, {}, linesWith); linesWith(separator) > 0)
         return separator;
     const QStringList words = inner.simplified().split(u' ').mid(0, sampledCells);
-    return lines.size() == 1 && words.size() >= longRow && words.front().size() > 3 && haveOneShape(words)
-        ? ' '
-        : noSeparator;
+    // Up to four short groups of digits may be one card or telephone number.
+    const bool areSeveral = words.size() >= longRow
+        || (words.size() > 2 && std::ranges::all_of(words, [](const QString &word) { return word.size() > 4; }));
+    return lines.size() == 1 && areSeveral && words.front().size() > 3 && haveOneShape(words) ? ' ' : noSeparator;
 }
 
 QStringList ValueTable::cellsFrom(qsizetype row) const
@@ -250,7 +253,7 @@ void ValueTable::chooseColumn(const QStringList &headers)
             return 2;
         return !subject.isEmpty() && fieldSubject(header) == subject ? 1 : 0;
     };
-    std::vector<std::tuple<int, bool, bool, bool>> scores;
+    std::vector<std::tuple<int, bool, bool, bool, bool>> scores;
     qsizetype identifiers = 0;
     for (qsizetype column = 0; column < std::min(std::max(headers.size(), m_rows.front().size()), sampledCells);
          ++column) {
@@ -261,7 +264,9 @@ void ValueTable::chooseColumn(const QStringList &headers)
             && (!isRowCounter(cells) || (isNamed && !fieldSubject(header).isEmpty()));
         const bool isVaried = QSet<QString>(cells.begin(), cells.end()).size() * 2 > m_rows.size();
         identifiers += hasIds && isNamed ? 1 : 0;
-        scores.emplace_back(agreement(header), hasIds, isNamed, isVaried);
+        const bool namesMessage
+            = hasIds && isNamed && nameScore({.names = {header}, .values = cells}, cells.size(), {}) > 0;
+        scores.emplace_back(agreement(header), hasIds, isNamed, namesMessage, isVaried);
     }
     m_column = std::ranges::max_element(scores) - scores.begin();
     m_header = headers.value(*m_column);

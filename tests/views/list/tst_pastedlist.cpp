@@ -66,8 +66,7 @@ private Q_SLOTS:
     {
         Bar window;
         paste(window.line, column(1000, 200));
-        QTRY_COMPARE(window.label("filterListCounts"),
-                     u"15 of 200 values not in the loaded messages: 1185, 1186, 1187 and 12 more"_s);
+        QTRY_COMPARE(window.label("filterListCounts"), u"15 of 200 not listed: 1185, 1186, 1187 and 12 more"_s);
         QCOMPARE(window.line->text(), u"/orderId in (1000, 1001, 1002 and 197 more)"_s);
         QCOMPARE(window.letters.rowCount(), 185);
 

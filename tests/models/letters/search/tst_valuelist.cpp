@@ -87,6 +87,9 @@ private Q_SLOTS:
         row("Name,orderId\nAna\tRuiz,007\nBo | Li,8812", "orderId");
         row("007\tno number\n8812\tTR-1");
         row("a,b", "", "a|b");
+        row("- 007 (urgent)\n- 8812 - paid twice");
+        row("40020 40021 40022", "", "40020|40021|40022");
+        row("Kundennr.;Bestellnummer;Betrag\n40530;007;12,50\n40531;8812;1,00", "Bestellnummer");
     }
     void readsPastedText()
     {
@@ -103,6 +106,7 @@ private Q_SLOTS:
                                  "8812\n",
                                  "8812,",
                                  "8812 8813",
+                                 "4111 1111 1111 1111",
                                  "\"a,b\"",
                                  "4,99",
                                  "1,000",
