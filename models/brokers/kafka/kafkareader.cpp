@@ -25,7 +25,7 @@ namespace {
 constexpr qint64 readerMiB = qint64(1024) * 1024;
 constexpr qint64 firstWindowOffsets = 400; //!< of all partitions together, like the next
 constexpr qint64 allWindowsBytes = 96 * readerMiB; //!< large, because each window ends with wasted prefetch
-// Many searches run at once, and none needs an early first page.
+// Many searches run at once, so each holds one small window. None needs an early first page.
 constexpr qint64 firstSearchOffsets = 2000;
 constexpr qint64 searchWindowsBytes = 8 * readerMiB;
 constexpr size_t lettersInPage = 2000;
@@ -89,7 +89,7 @@ public:
     KafkaReader(std::shared_ptr<KafkaConnection> connection, LetterQuery query, ReadAhead ahead, TopicLister lister)
         : m_connection(std::move(connection))
         , m_query(std::move(query))
-        , m_ahead(ahead)
+        , m_ahead(m_query.prefilter ? ReadAhead::None : ahead)
         , m_lister(std::move(lister))
     { }
 
