@@ -46,10 +46,14 @@ class Connection(socketserver.BaseRequestHandler):
             sink.shutdown(socket.SHUT_WR)
 
 
+class Listener(socketserver.ThreadingTCPServer):
+    request_queue_size = 512  # a full backlog delays a connection by a second
+
+
 @contextlib.contextmanager
 def delay_relay(target, seconds):
     """Yields the port that leads to the port `target`."""
-    with socketserver.ThreadingTCPServer(("127.0.0.1", 0), Connection) as server:
+    with Listener(("127.0.0.1", 0), Connection) as server:
         server.daemon_threads = True
         server.target, server.port, server.delay = (
             target,
