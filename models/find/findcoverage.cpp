@@ -10,9 +10,10 @@ namespace dlo {
 
 bool FindGap::canRetry() const
 {
-    return std::ranges::contains(
-        std::array{Reason::NeedsSignIn, Reason::Failed, Reason::Cancelled, Reason::Unseen, Reason::HistoryFailed},
-        reason);
+    return mayNeedUnlock
+        || std::ranges::contains(std::array{Reason::NeedsSignIn, Reason::Failed, Reason::Cancelled, Reason::Unseen,
+                                            Reason::HistoryFailed},
+                                 reason);
 }
 
 bool FindCoverage::isComplete() const

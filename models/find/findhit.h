@@ -29,6 +29,7 @@ struct FindAction
     QString fix = {}; //!< the run's change in words, if any
     QString destination = {};
     bool isOutcomeUnknown = false;
+    bool isInProgress = false; //!< the outcome is unknown only because a running program awaits the response
     bool isInTrash = false;
     std::optional<Verification::State> verification = std::nullopt; //!< of this message's redrive
     std::optional<LetterKey> failedAgainAs = std::nullopt;

@@ -187,6 +187,11 @@ bool FindQuery::isList() const
     return m_private->list.has_value();
 }
 
+bool FindQuery::isNamedValue() const
+{
+    return !m_private->name.isEmpty();
+}
+
 const QStringList &FindQuery::values() const
 {
     return m_private->values;

@@ -55,6 +55,7 @@ public:
     [[nodiscard]] static FindQuery ofList(ValueList list, std::optional<FieldPath> field);
 
     [[nodiscard]] bool isList() const;
+    [[nodiscard]] bool isNamedValue() const; //!< such as "Order ID: 8812", which is not read as a filter
     [[nodiscard]] const QStringList &values() const; //!< of a filter: its text alone
     [[nodiscard]] const QString &header() const; //!< ValueList::header
     [[nodiscard]] const std::optional<FieldPath> &field() const;

@@ -21,10 +21,12 @@ struct FindRow
     QString name = {}; //!< the list's value, or the message's name
     FindHits hits = {}; //!< open ones first, then the newest; empty if none was found
     FieldMatch match = {}; //!< of hit()
+    QString otherField = {}; //!< a field that has the list's value, but is not the chosen one
 
     [[nodiscard]] const FindHit *hit() const { return hits.empty() ? nullptr : hits.front().get(); }
     [[nodiscard]] FindState state() const { return hits.empty() ? FindState::NotFound : hits.front()->state; }
     [[nodiscard]] bool isOutcomeUnknown() const;
+    [[nodiscard]] bool isInProgress() const { return isOutcomeUnknown() && hit()->action->isInProgress; }
     [[nodiscard]] bool hasFailedAgain() const;
     //! When an open message failed, or when another was redriven or deleted.
     [[nodiscard]] std::optional<EpochMs> time() const;
@@ -51,7 +53,8 @@ struct FindResults
     bool isPending = true; //!< the search is running, so a value without a hit may still be found
     std::vector<FindRow> rows = {}; //!< of a filter without matches: none
     std::array<qsizetype, 4> counts = {}; //!< rows by FindState, without those of unknown outcome
-    qsizetype unknownOutcomes = 0;
+    qsizetype unknownOutcomes = 0; //!< without those in progress
+    qsizetype inProgress = 0;
     qsizetype bestRows = 0; //!< of a filter: those that are not incidental matches
     qsizetype exactRows = 0; //!< of a filter; they come first
     QString field = {}; //!< of a list; empty until one is known

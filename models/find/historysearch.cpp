@@ -258,6 +258,7 @@ private:
                                 .fix = status.fix,
                                 .destination = fate.destination,
                                 .isOutcomeUnknown = fate.isOutcomeUnknown,
+                                .isInProgress = fate.isInProgress,
                                 .isInTrash = fate.isInTrash,
                                 .verification = status.verification,
                                 .failedAgainAs = fate.failedAgainAs,

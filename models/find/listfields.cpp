@@ -19,7 +19,8 @@ ListFields::ListFields(const MergeInput &input, const std::vector<FindHits> &mes
         return;
     }
     tally(input, messages);
-    m_chosen = input.field.isEmpty() ? propose() : input.field;
+    m_isProposed = input.field.isEmpty();
+    m_chosen = m_isProposed ? propose() : input.field;
     const auto same
         = std::ranges::find(m_choices, keyOf(m_chosen), [this](const FindField &each) { return keyOf(each.path); });
     if (!m_chosen.isEmpty() && same != m_choices.end())
@@ -41,8 +42,11 @@ bool ListFields::refersToOtherMessage(const FindHit &hit, const FieldMatch &matc
 
 bool ListFields::counts(const FindHit &hit, const FieldMatch &match) const
 {
-    return m_query.field()
-        || (!m_chosen.isEmpty() && keyOf(match.field) == keyOf(m_chosen) && !refersToOtherMessage(hit, match));
+    if (m_query.field())
+        return true;
+    if (m_chosen.isEmpty() || refersToOtherMessage(hit, match))
+        return false;
+    return keyOf(match.field) == keyOf(m_chosen) || (m_isProposed && matchesSameSubject(hit, match, m_chosen));
 }
 
 void ListFields::tally(const MergeInput &input, const std::vector<FindHits> &messages)
@@ -81,6 +85,13 @@ QString ListFields::propose() const
     for (const FindField &each : m_choices)
         tallies.push_back({each.path, each.values * (m_identifyingKeys.contains(keyOf(each.path)) ? 2 : 1)});
     return proposeField(m_query.header(), tallies);
+}
+
+bool matchesSameSubject(const FindHit &hit, const FieldMatch &match, const QString &field)
+{
+    const QString subject = fieldSubject(field);
+    return !subject.isEmpty() && fieldSubject(match.field) == subject && isIdentifierName(match.field)
+        && (hit.name.field == match.field || fieldSubject(hit.name.field) != subject);
 }
 
 } // namespace dlo

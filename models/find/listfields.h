@@ -25,9 +25,14 @@ private:
 
     FindQuery m_query;
     QString m_chosen;
+    bool m_isProposed = false;
     std::vector<FindField> m_choices;
     QSet<QString> m_identifyingKeys;
     mutable QHash<QString, QString> m_keys; //!< caches fieldKey()
 };
+
+/*! Whether \a match is in an ID of the same subject as \a field, such as order_number for orderId. A message that is
+    named by such an ID is not found by its other ones. */
+[[nodiscard]] bool matchesSameSubject(const FindHit &hit, const FieldMatch &match, const QString &field);
 
 } // namespace dlo

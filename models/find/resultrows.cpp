@@ -8,8 +8,8 @@
 #include <QRegularExpression>
 
 #include <algorithm>
+#include <functional>
 #include <ranges>
-#include <span>
 
 namespace dlo {
 
@@ -51,24 +51,25 @@ void addFilterRows(FindResults &results, const MergeInput &input, std::vector<Fi
     std::ranges::stable_sort(results.rows, {}, [](const FindRow &row) { return row.match.rank; });
 }
 
-//! The rows that the user most likely means. Order 8812 is neither customer 8812 nor order 188123.
-std::span<const FindRow> intendedRows(const FindResults &results)
+//! Tests for the rows that the user most likely means. Order 8812 is neither customer 8812 nor order 188123.
+std::function<bool(const FindRow &)> intentOf(const FindResults &results)
 {
     static const QRegularExpression singleWord(QStringLiteral("^[^\\s:=~/$\"']+$"));
-    const std::span rows(results.rows);
+    const std::vector<FindRow> &rows = results.rows;
     if (results.isList || rows.empty())
-        return rows;
+        return [](const FindRow &) { return true; };
     if (const auto first = std::ranges::find_if(rows, matchesByName);
         first != rows.end() && first->match.rank != MatchRank::Part) {
-        const auto isAlike
-            = [first](const FindRow &row) { return row.match.rank == first->match.rank && matchesByName(row); };
-        return {first, std::find_if_not(first, rows.end(), isAlike)};
+        return [best = first->match](const FindRow &row) {
+            return row.match.rank == best.rank
+                && (matchesByName(row) || matchesSameSubject(*row.hit(), row.match, best.field));
+        };
     }
     if (results.exactRows > 0)
-        return rows.first(size_t(results.exactRows));
-    if (!rows.front().value.contains(singleWord))
-        return rows;
-    return {rows.begin(), std::ranges::find(rows, MatchRank::Part, [](const FindRow &row) { return row.match.rank; })};
+        return [](const FindRow &row) { return row.match.isExact; };
+    return [isPhrase = !rows.front().value.contains(singleWord)](const FindRow &row) {
+        return isPhrase || row.match.rank != MatchRank::Part;
+    };
 }
 
 void addListRows(FindResults &results, const MergeInput &input, const std::vector<FindHits> &messages)
@@ -82,7 +83,13 @@ void addListRows(FindResults &results, const MergeInput &input, const std::vecto
     for (const auto &hit : messages | std::views::join) {
         for (const FieldMatch &match : hit->matches) {
             FindRow &row = results.rows[size_t(match.value)];
-            if (!fields.counts(*hit, match) || (!row.hits.empty() && row.hits.back() == hit))
+            if (!fields.counts(*hit, match)) {
+                // A message without an identifying field may well be the wanted one.
+                if (row.otherField.isEmpty() || hit->name.field.isEmpty() || hit->name.field == match.field)
+                    row.otherField = match.field;
+                continue;
+            }
+            if (!row.hits.empty() && row.hits.back() == hit)
                 continue;
             if (row.hits.empty())
                 row.match = match;
@@ -102,13 +109,18 @@ FindResults buildResults(const MergeInput &input)
         addListRows(results, input, messages);
     else
         addFilterRows(results, input, std::move(messages));
-    for (const FindRow &row : results.rows)
-        ++(row.isOutcomeUnknown() ? results.unknownOutcomes : results.counts[size_t(row.state())]);
-    const auto intended = intendedRows(results);
-    results.bestRows = std::ssize(intended);
+    const auto isIntended = intentOf(results);
     FindHits wanted;
-    for (const FindRow &row : intended)
-        std::ranges::copy(row.hits, std::back_inserter(wanted));
+    for (const FindRow &row : results.rows) {
+        if (row.isOutcomeUnknown())
+            ++(row.isInProgress() ? results.inProgress : results.unknownOutcomes);
+        else
+            ++results.counts[size_t(row.state())];
+        if (isIntended(row)) {
+            ++results.bestRows;
+            std::ranges::copy(row.hits, std::back_inserter(wanted));
+        }
+    }
     results.open = openMessagesOf(wanted, input.writers);
     return results;
 }

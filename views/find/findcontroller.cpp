@@ -235,19 +235,27 @@ void FindController::collectOpenMessages()
 //! A queue is read only for a message that the search has read there, or where reading has no effect.
 void FindController::openHit(const FindHit &hit)
 {
-    const Session *session = m_workspace.session(hit.connection);
+    Session *session = m_workspace.session(hit.connection);
     const qint64 entry = hit.action ? hit.action->entry : 0;
     const bool isOpen = hit.state == FindState::Open;
     const bool isListed = isOpen ? hit.letter && m_workspace.profiles().find(hit.connection)
                                  : session && session->policy().listsHandled() && (hit.letter || entry == 0);
-    if (isListed)
+    if (isListed) {
+        const bool isUnmarked = hit.action && hit.action->fate == LetterFate::RedrivenByOther;
         Q_EMIT messageRequested(hit.connection, hit.key, !isOpen);
-    else if (entry > 0)
+        if (isUnmarked)
+            Q_EMIT notified(Banner::Kind::Info,
+                            {tr("Someone else has redriven this message."),
+                             tr("It stays open in your list until you discard it.")});
+    } else if (entry > 0) {
+        if (session) // The trash restores to the current connection.
+            m_workspace.setCurrent(session);
         Q_EMIT entryRequested(entry);
-    else
+    } else {
         Q_EMIT notified(
             Banner::Kind::Info,
             {tr("Connect to “%1” and search again to open this message.").arg(visible(hit.connectionName)), {}});
+    }
 }
 
 void FindController::chooseConnection()

@@ -19,7 +19,7 @@ namespace {
 pill::Tone toneOfResult(const FindRow &row)
 {
     if (row.isOutcomeUnknown())
-        return pill::Tone::Warning;
+        return row.isInProgress() ? pill::Tone::Neutral : pill::Tone::Warning;
     if (row.state() == FindState::Open || row.hasFailedAgain())
         return pill::Tone::Problem;
     const bool hasHeld = row.state() == FindState::Redriven && row.hit()->action

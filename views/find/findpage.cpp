@@ -74,7 +74,7 @@ void FindPage::buildLayout()
     m_searched->setAlignment(Qt::AlignTrailing | Qt::AlignVCenter);
     m_progress->setFixedSize(12 * style::gap, style::gap);
     m_field->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
-    m_field->setMinimumContentsLength(14);
+    m_field->setMinimumContentsLength(18);
     m_redrive->setProperty(theme::primary, true);
     setRedriveCount(999, true); // The usual texts then move no other button.
     m_redrive->setMinimumWidth(m_redrive->sizeHint().width());

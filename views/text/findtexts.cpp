@@ -45,8 +45,11 @@ QString place(const QString &connection, const QString &queue)
 //! "in 30 DLQs" or "in 27 of 30 DLQs".
 QString extent(const FindCoverage &coverage)
 {
-    if (coverage.searchedDlqs == coverage.dlqs)
-        return Tr::tr("in %Ln DLQ(s)", nullptr, int(coverage.dlqs));
+    const bool isTotalUnknown = std::ranges::any_of(coverage.gaps, [](const FindGap &gap) {
+        return !gap.connection.isEmpty() && gap.queue.isEmpty() && !gap.isNote();
+    });
+    if (coverage.searchedDlqs == coverage.dlqs || isTotalUnknown)
+        return Tr::tr("in %Ln DLQ(s)", nullptr, int(coverage.searchedDlqs));
     return Tr::tr("in %1 of %Ln DLQ(s)", nullptr, int(coverage.dlqs)).arg(number(coverage.searchedDlqs));
 }
 
@@ -76,6 +79,8 @@ QStringList actionParts(const FindHit &hit)
     parts.removeAll(QString());
     if (!action.who.isEmpty() && (action.entry == 0 || parts.isEmpty()))
         parts += Tr::tr("By %1").arg(oneLine(action.who));
+    if (action.verification == Verification::State::CannotTell)
+        parts += Tr::tr("cannot tell whether it held");
     if (hit.state == FindState::Deleted && action.isInTrash && !action.isOutcomeUnknown)
         parts += Tr::tr("in the trash");
     return parts;
@@ -200,6 +205,7 @@ QString summary(const FindResults &results, const FindCoverage &coverage)
     add(Tr::tr("%1 open"), results.count(FindState::Open));
     add(Tr::tr("%1 redriven"), results.count(FindState::Redriven));
     add(Tr::tr("%1 deleted"), results.count(FindState::Deleted));
+    add(Tr::tr("%1 in progress"), results.inProgress);
     add(Tr::tr("%1 with unknown outcome"), results.unknownOutcomes);
     if (const qsizetype missing = results.count(FindState::NotFound); results.isPending)
         add(Tr::tr("%1 not found yet"), missing);
@@ -225,7 +231,7 @@ QString progress(const FindCoverage &coverage)
 QString state(const FindRow &row, bool isPending)
 {
     if (row.isOutcomeUnknown())
-        return Tr::tr("Outcome unknown");
+        return row.isInProgress() ? Tr::tr("In progress") : Tr::tr("Outcome unknown");
     switch (row.state()) {
     case FindState::Open:
         return row.hasFailedAgain() ? Tr::tr("Open, failed again") : Tr::tr("Open");
@@ -252,7 +258,10 @@ QString why(const FindRow &row)
 {
     const FindHit *hit = row.hit();
     if (!hit)
-        return {};
+        return row.otherField.isEmpty() ? QString()
+                                        : Tr::tr("Only in another field: %1").arg(fieldName(row.otherField));
+    if (hit->state == FindState::Open && hit->isRepeatFailure && !hit->letter && !hit->action)
+        return Tr::tr("Search again to see the new error");
     QStringList parts = hit->action ? actionParts(*hit) : QStringList();
     if (hit->state == FindState::Open && !hit->cause.isEmpty())
         parts.prepend(oneLine(hit->cause));
@@ -275,6 +284,8 @@ std::vector<GapText> gaps(const FindCoverage &coverage)
     std::vector<GapText> texts;
     for (const auto &group : sorted | std::views::chunk_by(isSameKind)) {
         GapText text{.gap = group.front(), .sentence = sentenceOf(group)};
+        if (std::ranges::any_of(group, &FindGap::mayNeedUnlock))
+            text.sentence += u' ' + Tr::tr("If the connection is locked, unlock it and retry.");
         std::ranges::transform(group, std::back_inserter(text.details), detailOf);
         text.details.removeAll(QString());
         texts.push_back(std::move(text));

@@ -47,7 +47,8 @@ std::expected<FindQuery, ExitCode> findQueryOfText(CommandOutput &out, const QSt
         return std::unexpected(out.fail(ExitCode::Usage,
                                         u"Invalid search. %1"_s.arg(sentences::ofSearchErrorAt(query.error())),
                                         {.code = u"invalid-filter"_s}));
-    if (const auto filter = LetterSearch::read(text, now); !query->isList() && filter && !filter->isObvious())
+    if (const auto filter = LetterSearch::read(text, now);
+        !query->isList() && !query->isNamedValue() && filter && !filter->isObvious())
         out.warn(u"filter-reading"_s, sentences::ofSearchReading(*filter) + u'.');
     return *query;
 }

@@ -149,6 +149,10 @@ Result<EntryFate> withRelatedActions(JournalFile &file, const FateRow &row, Entr
 {
     if (!result.fate)
         return result;
+    if (result.isOutcomeUnknown && isOpen(row.entry.step) && row.entry.step != Step::Unknown) {
+        auto owner = file.query(u"SELECT owner FROM entries WHERE id=?"_s, {row.entry.id});
+        result.isInProgress = owner.next() && file.isWorkedOn(owner.value(0).toString(), row.entry.id);
+    }
     const bool isDeleted = result.fate == LetterFate::Deleted || result.fate == LetterFate::DeletedAlong
         || result.fate == LetterFate::Rescued;
     const auto isPublished = isDeleted ? hasOtherEntry(file, row, "id>? AND action='push' AND step='done'"_L1) : false;

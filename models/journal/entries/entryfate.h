@@ -19,6 +19,7 @@ struct EntryFate
     //! Nothing: the action has had no effect so far, or the deleted message was published again.
     std::optional<LetterFate> fate = std::nullopt;
     bool isOutcomeUnknown = false;
+    bool isInProgress = false; //!< the outcome is unknown only because a running program awaits the response
     bool isInTrash = false;
     EpochMs at = 0;
     QString who = {};

@@ -249,7 +249,7 @@ private Q_SLOTS:
         m_search->follow({{.broker = entry().broker, .key = secret.key(), .matches = {{.field = u"/orderId"_s}}}});
         const qint64 first = act(secret, entry(), Step::Sending);
         update();
-        QVERIFY(actionOf(first).isOutcomeUnknown);
+        QVERIFY(actionOf(first).isOutcomeUnknown && actionOf(first).isInProgress);
         QVERIFY(await(test::releaseEntry(m_journal.get(), first, Step::Failed)));
         const qint64 second = act(secret, entry(), Step::Done);
         update();

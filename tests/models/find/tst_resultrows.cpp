@@ -134,6 +134,45 @@ private Q_SLOTS:
         QCOMPARE(buildResults(m_input).count(FindState::NotFound), 1);
     }
 
+    void queuesMayCallTheOrderDifferently()
+    {
+        const auto add = [this](int number, const QString &matched, const MessageName &name) {
+            FindHit hit = message(number);
+            hit.matches.front().field = matched;
+            hit.name = name;
+            list(hit);
+        };
+        add(1, u"/orderId"_s, {u"8812"_s, u"/orderId"_s});
+        add(2, u"/after/order_number"_s, {u"8812"_s, u"/after/order_number"_s});
+        add(3, u"payload:OrderId"_s, {});
+        add(4, u"/customerId"_s, {});
+        add(5, u"/orderRef"_s, {u"9000"_s, u"/orderId"_s});
+        QCOMPARE(buildResults(m_input).openMessageCount(), 3);
+        useList();
+        QCOMPARE(buildResults(m_input).openMessageCount(), 3);
+        m_input.field = u"/orderId"_s;
+        QCOMPARE(buildResults(m_input).openMessageCount(), 2);
+    }
+
+    void missingValueNamesTheFieldThatHasIt()
+    {
+        useList();
+        list(message(1));
+        m_input.field = u"/invoiceId"_s;
+        QCOMPARE(onlyRow().state(), FindState::NotFound);
+        QCOMPARE(onlyRow().otherField, u"/orderId");
+    }
+
+    void runningActionIsNoUnknownOutcome()
+    {
+        list(message(1));
+        redrive(1, {.at = readAt + 1, .isOutcomeUnknown = true, .isInProgress = true});
+        const FindResults results = buildResults(m_input);
+        QCOMPARE(results.inProgress, 1);
+        QCOMPARE(results.unknownOutcomes, 0);
+        QVERIFY(results.open.empty());
+    }
+
     void outputOmitsDecryptedText()
     {
         FindHit hit = message(1);

@@ -434,6 +434,17 @@ private Q_SLOTS:
         check(u"production"_s, window());
         openRemainingMenuEntries();
 
+        ConnectionProfile signedOut;
+        signedOut.id = signedOut.name = u"signed out"_s;
+        signedOut.url = QUrl(u"http://signed-out.invalid"_s);
+        signedOut.credentialKind = CredentialKind::Token;
+        QVERIFY(m_fixture->profiles.put(signedOut));
+        window().search(u"Order ID\n1\n2\n404404"_s);
+        QTRY_VERIFY(m_fixture->find<QAction>("actionConnectForSearch")->isEnabled());
+        QTRY_VERIFY(m_fixture->find<QWidget>("findExport")->isEnabled());
+        check(u"search results"_s, window());
+        openRemainingMenuEntries();
+
         QStringList neverOpened;
         for (const QAction *action : test::actionsBelow(*window().menuBar())) {
             if (opensAWindow(action) && !m_opened.contains(action))
