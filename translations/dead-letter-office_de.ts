@@ -15554,14 +15554,6 @@ queue:  group:  partition:  error:  header:  payload:  id:  trace:  size:&gt;1MB
         <translation>Warten Sie das Ende der Suche ab oder brechen Sie sie ab.</translation>
     </message>
     <message>
-        <source>Someone else has redriven this message.</source>
-        <translation>Jemand anderes hat diese Nachricht zurückgeführt.</translation>
-    </message>
-    <message>
-        <source>It stays open in your list until you discard it.</source>
-        <translation>Sie bleibt in Ihrer Liste offen, bis Sie sie verwerfen.</translation>
-    </message>
-    <message>
         <source>Connect to “%1” and search again to open this message.</source>
         <translation>Verbinden Sie sich mit „%1“ und suchen Sie erneut, um diese Nachricht zu öffnen.</translation>
     </message>
@@ -15580,6 +15572,10 @@ queue:  group:  partition:  error:  header:  payload:  id:  trace:  size:&gt;1MB
     <message>
         <source>Results saved to %1.</source>
         <translation>Ergebnisse in %1 gespeichert.</translation>
+    </message>
+    <message>
+        <source>Wait for the messages that are in progress.</source>
+        <translation>Warten Sie auf die Nachrichten, die noch in Arbeit sind.</translation>
     </message>
 </context>
 <context>
