@@ -34,9 +34,9 @@ RunsDialog::RunsDialog(Journal &journal, Session *session, QWidget *parent)
     , m_empty(wrappedLabel("runsEmpty"_L1, this))
     , m_details(wrappedLabel("runsDetails"_L1, this))
     , m_onlyDied(checkBox("runsOnlyDied"_L1, tr("Only runs with repeat &failures"), this))
-    , m_messages(plainButton("runsMessages"_L1, tr("&Messages…"), this))
     , m_goOn(plainButton("runsGoOn"_L1, tr("&Resume…"), this))
     , m_giveUp(plainButton("runsGiveUp"_L1, tr("&Abandon…"), this))
+    , m_messages(plainButton("runsMessages"_L1, tr("&Messages…"), this))
 {
     setAttribute(Qt::WA_DeleteOnClose);
     setObjectName("runsDialog"_L1);
@@ -85,7 +85,7 @@ void RunsDialog::buildLayout()
     connect(m_onlyDied, &QCheckBox::toggled, this, &RunsDialog::fill);
     auto *ways = new QHBoxLayout;
     ways->setSpacing(8);
-    for (auto *button : {m_messages, m_goOn, m_giveUp})
+    for (auto *button : {m_goOn, m_giveUp, m_messages})
         ways->addWidget(button);
     ways->addStretch(1);
     auto *column = dialogColumn(this);

@@ -59,9 +59,9 @@ private:
     PlainLabel *m_details;
     QCheckBox *m_onlyDied;
     std::vector<RedriveSummary> m_all;
-    QPushButton *m_messages;
     QPushButton *m_goOn;
     QPushButton *m_giveUp;
+    QPushButton *m_messages;
     QTimer m_later; //!< the journal changes often while a run goes on
     QTimer m_poll; //!< for checks and other processes, which the journal does not signal
     bool m_reading = false;
