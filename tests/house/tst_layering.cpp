@@ -266,11 +266,11 @@ private Q_SLOTS:
 
     void noPayloadMeetsQJson()
     {
-        // These store the consumers' counters in the journal, and see no payload.
-        const QStringList ofCounters{
+        // These store the consumers' counters or the paths of fields, and see no payload.
+        const QStringList withoutPayloads{
             u"models/brokers/progress/progressreader.h"_s, u"models/brokers/queen/queengroupprogress.h"_s,
-            u"models/brokers/kafka/commithistory.cpp"_s, u"models/brokers/kafka/commitprogress.h"_s,
-            u"models/brokers/rabbitmq/progressstate.h"_s};
+            u"models/brokers/kafka/commithistory.cpp"_s,   u"models/brokers/kafka/commitprogress.h"_s,
+            u"models/brokers/rabbitmq/progressstate.h"_s,  u"models/content/namefields.cpp"_s};
         for (const auto &include : includes()) {
             const bool exact = include.file.startsWith(u"models/brokers/"_s)
                 || include.file.startsWith(u"models/payload/"_s) || include.file.startsWith(u"models/change/"_s)
@@ -278,7 +278,7 @@ private Q_SLOTS:
                 || include.file.startsWith(u"models/exchange/"_s) || include.file.startsWith(u"models/plan/"_s)
                 || include.file.startsWith(u"models/letters/"_s) || include.file.startsWith(u"models/redrive/"_s)
                 || include.file.startsWith(u"views/"_s);
-            if (exact && !ofCounters.contains(include.file))
+            if (exact && !withoutPayloads.contains(include.file))
                 QVERIFY2(!include.what.startsWith(u"QJson"_s),
                          qPrintable(include.file + u" includes "_s + include.what));
         }

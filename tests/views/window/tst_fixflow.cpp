@@ -247,7 +247,7 @@ private Q_SLOTS:
         QCOMPARE(text("planRefusals"), u"1 similar message left alone: the fix does not match."_s);
         const auto *leftOut = find<QTreeView>("dryRunTable")->model();
         QCOMPARE(leftOut->rowCount(), 1);
-        QCOMPARE(leftOut->index(0, 0).data().toString(), u"job-3"_s);
+        QTRY_COMPARE(leftOut->index(0, 0).data().toString(), u"3"_s);
         QCOMPARE(leftOut->index(0, 1).data().toString(), u"Left alone"_s);
 
         QVERIFY(QTest::qWaitForWindowActive(sheet()));

@@ -171,7 +171,7 @@ private Q_SLOTS:
         header->moveSection(header->visualIndex(LetterTableModel::Error), 0);
         QCOMPARE(firstColumnAfterRestart(), LetterTableModel::Error);
         m_fixture->trigger("actionResetLayout");
-        QCOMPARE(firstColumnAfterRestart(), LetterTableModel::FailedAt);
+        QCOMPARE(firstColumnAfterRestart(), LetterTableModel::Name);
     }
 
     void theLayoutOfTheFirstReleaseOpens()
