@@ -161,7 +161,7 @@ void DlqReading::recordOutcome()
         m_gaps.push_back(error && error->kind != ErrorKind::Cancelled ? m_source.gap(*error, m_target.queue)
                                                                       : m_source.gap(NotConnected, m_target.queue));
     if (!m_isSearched && m_gaps.back().reason == ReadRisk)
-        m_gaps.back().mayNeedUnlock = m_source.profile.readOnly;
+        m_gaps.back().mayNeedUnlock = isProtected(m_source.profile);
     const ReadReport &report = m_outcome.report;
     for (const auto &[reason, count] :
          {std::pair(Unseen, m_outcome.unseen), std::pair(Unreadable, m_outcome.unreadable),

@@ -90,8 +90,16 @@ QString ListFields::propose() const
 bool matchesSameSubject(const FindHit &hit, const FieldMatch &match, const QString &field)
 {
     const QString subject = fieldSubject(field);
-    return !subject.isEmpty() && fieldSubject(match.field) == subject && isIdentifierName(match.field)
-        && (hit.name.field == match.field || fieldSubject(hit.name.field) != subject);
+    const QString matched = fieldSubject(match.field);
+    if (subject.isEmpty() || matched.isEmpty())
+        return false;
+    const bool isName = hit.name.field == match.field;
+    if (matched == subject)
+        return isName || (isIdentifierName(match.field) && fieldSubject(hit.name.field) != subject);
+    // A SalesOrder is probably the order, but a short number may equal that of a WorkOrder by chance.
+    constexpr qsizetype distinctiveLength = 9;
+    return isName && hit.name.text.size() >= distinctiveLength
+        && (matched.endsWith(subject) || subject.endsWith(matched));
 }
 
 } // namespace dlo

@@ -202,7 +202,10 @@ void FindController::updateActions(const FindCoverage &coverage)
     permit(m_actions.retry, coverage.canRetry(), nothingLeft);
     permit(m_actions.connectMore, !connectionsToOpen(coverage).isEmpty(), nothingLeft);
     permit(m_actions.details, !coverage.gaps.empty(), nothingLeft);
-    permit(m_actions.redrive, m_openCount > 0, tr("These rows have no open message that can be redriven."));
+    if (m_page.model().results().inProgress > 0)
+        permit(m_actions.redrive, false, tr("Wait for the messages that are in progress."));
+    else
+        permit(m_actions.redrive, m_openCount > 0, tr("These rows have no open message that can be redriven."));
     permit(m_actions.exportCsv, !coverage.isRunning, tr("Wait for the search to end, or cancel it."));
     if (coverage.gaps.empty())
         m_actions.details->setChecked(false);
@@ -241,12 +244,7 @@ void FindController::openHit(const FindHit &hit)
     const bool isListed = isOpen ? hit.letter && m_workspace.profiles().find(hit.connection)
                                  : session && session->policy().listsHandled() && (hit.letter || entry == 0);
     if (isListed) {
-        const bool isUnmarked = hit.action && hit.action->fate == LetterFate::RedrivenByOther;
         Q_EMIT messageRequested(hit.connection, hit.key, !isOpen);
-        if (isUnmarked)
-            Q_EMIT notified(Banner::Kind::Info,
-                            {tr("Someone else has redriven this message."),
-                             tr("It stays open in your list until you discard it.")});
     } else if (entry > 0) {
         if (session) // The trash restores to the current connection.
             m_workspace.setCurrent(session);

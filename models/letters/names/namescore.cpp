@@ -163,6 +163,8 @@ int pointsForSubject(const SplitName &name, const SampledField &field, const QSt
         return 0;
     // A "code" or "key" is more often a category or a secret.
     const bool isVague = name.suffix.isEmpty() || isOneOfWords(name.suffix, u"code key");
+    if (thing == NamedThing::Order && name.suffix == u"key") // WooCommerce's gives access to the order.
+        return 0;
     if (isBusinessThing(thing))
         return isVague && !areDistinctive(field.values)
             ? 0

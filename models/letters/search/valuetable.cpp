@@ -24,15 +24,16 @@ constexpr qsizetype maxTitleRows = 8;
 constexpr qsizetype longRow = 5; //!< so many similar cells are a list and not the columns of a table
 constexpr char noSeparator = '\x1f';
 
-//! Removes a bullet, a remark, quotes, and the marks with which spreadsheets keep leading zeros.
+//! Removes a bullet, a label, a remark, quotes, and the marks with which spreadsheets keep leading zeros.
 QString bareCell(QString cell)
 {
     static const QRegularExpression bullet(uR"(\A(?:[•◦▪‣·]\s*|(?:[-*+–]|\d{1,6}[.)])\s+(?:\[[ xX]\]\s+)?))"_s);
     static const QRegularExpression quoted(uR"re(\A(?|=?"(.*)"|['‘‚`“„](.*)['’‘`”“]|'(.*))\z)re"_s);
     if (cell.isEmpty() || (cell.front().isLetterOrNumber() && !cell.contains(u' ')))
         return cell;
+    static const QRegularExpression label(uR"(\A\p{L}+ #(?=\d{3}))"_s);
     static const QRegularExpression remark(uR"(\A[#\w-]*\d{3}[\w-]*\K +(?:\(\p{L}.*\)|[-–—] \p{L}.*)\z)"_s);
-    cell.remove(bullet).remove(remark);
+    cell.remove(bullet).remove(label).remove(remark);
     const auto inner = quoted.match(cell);
     return inner.hasMatch() ? inner.captured(1).trimmed() : cell;
 }
@@ -253,7 +254,7 @@ void ValueTable::chooseColumn(const QStringList &headers)
             return 2;
         return !subject.isEmpty() && fieldSubject(header) == subject ? 1 : 0;
     };
-    std::vector<std::tuple<int, bool, bool, bool, bool>> scores;
+    std::vector<std::tuple<int, bool, int, bool, bool>> scores;
     qsizetype identifiers = 0;
     for (qsizetype column = 0; column < std::min(std::max(headers.size(), m_rows.front().size()), sampledCells);
          ++column) {
@@ -264,9 +265,9 @@ void ValueTable::chooseColumn(const QStringList &headers)
             && (!isRowCounter(cells) || (isNamed && !fieldSubject(header).isEmpty()));
         const bool isVaried = QSet<QString>(cells.begin(), cells.end()).size() * 2 > m_rows.size();
         identifiers += hasIds && isNamed ? 1 : 0;
-        const bool namesMessage
-            = hasIds && isNamed && nameScore({.names = {header}, .values = cells}, cells.size(), {}) > 0;
-        scores.emplace_back(agreement(header), hasIds, isNamed, namesMessage, isVaried);
+        const int asName
+            = hasIds && !header.isEmpty() ? nameScore({.names = {header}, .values = cells}, cells.size(), {}) : 0;
+        scores.emplace_back(agreement(header), hasIds, asName, isNamed, isVaried);
     }
     m_column = std::ranges::max_element(scores) - scores.begin();
     m_header = headers.value(*m_column);

@@ -150,6 +150,11 @@ private Q_SLOTS:
         QCOMPARE(buildResults(m_input).openMessageCount(), 3);
         useList();
         QCOMPARE(buildResults(m_input).openMessageCount(), 3);
+        m_input.query = FindQuery::ofList({.values = {u"8812"_s}, .header = u"Order ID"_s}, std::nullopt);
+        add(6, u"/WorkOrder"_s, {u"8812"_s, u"/WorkOrder"_s});
+        QCOMPARE(buildResults(m_input).openMessageCount(), 3);
+        add(7, u"/SalesOrder"_s, {u"0000008812"_s, u"/SalesOrder"_s});
+        QCOMPARE(buildResults(m_input).openMessageCount(), 4);
         m_input.field = u"/orderId"_s;
         QCOMPARE(buildResults(m_input).openMessageCount(), 2);
     }

@@ -88,6 +88,9 @@ private Q_SLOTS:
         row("007\tno number\n8812\tTR-1");
         row("a,b", "", "a|b");
         row("- 007 (urgent)\n- 8812 - paid twice");
+        row("Order #007\nOrder #8812");
+        row("Ticket ID,Order ID\n901,007\n902,8812", "Order ID");
+        row("Sold-To Party;Sales Order\n04352;04301\n04353;04302", "Sales Order", "04301|04302");
         row("40020 40021 40022", "", "40020|40021|40022");
         row("Kundennr.;Bestellnummer;Betrag\n40530;007;12,50\n40531;8812;1,00", "Bestellnummer");
     }
