@@ -26,6 +26,19 @@ bool isOfSecret(const QString &name)
     return std::ranges::any_of(names, [&name](QLatin1StringView each) { return name == each; });
 }
 
+//! Whether \a option confirms an action or turns off a guard. A typing error must not lead to one.
+bool isOverride(const CommandOption &option)
+{
+    static constexpr std::array words{"yes"_L1, "accept"_L1, "allow"_L1, "anyway"_L1, "force"_L1, "unlock"_L1};
+    static constexpr std::array names{"all"_L1,        "all-copies"_L1,   "any-order"_L1,     "arrived-up-to"_L1,
+                                      "as"_L1,         "decrypted"_L1,    "not-encrypted"_L1, "overwrite"_L1,
+                                      "plain-text"_L1, "side-effects"_L1, "whole-groups"_L1};
+    const QStringList parts = option.name.split(u'-');
+    return std::ranges::any_of(words, [&parts](QLatin1StringView word) { return parts.contains(word); })
+        || std::ranges::any_of(names, [&option](QLatin1StringView name) { return option.name == name; })
+        || (option.name == "run"_L1 && option.value.isEmpty());
+}
+
 QString secretsElsewhere()
 {
     return u"Credentials are not accepted as arguments, because other users of this "
@@ -98,8 +111,10 @@ std::expected<void, QString> CommandPage::readOption(const QString &word, QStrin
         if (isOfSecret(wanted))
             return std::unexpected(secretsElsewhere());
         QStringList names;
-        for (const CommandOption &each : options)
-            names << each.name;
+        for (const CommandOption &each : options) {
+            if (!isOverride(each))
+                names << each.name;
+        }
         return std::unexpected(u"Unknown option \"%1\".%2 See dead-letter-office %3 --help."_s.arg(
             given, didYouMean(wanted, names, u"--"_s), name));
     }

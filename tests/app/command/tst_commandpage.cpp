@@ -5,6 +5,7 @@
 #include "core/nearestname.h"
 #include "command/runcommand.h"
 
+#include <QRegularExpression>
 #include <QSet>
 #include <QTest>
 
@@ -30,6 +31,24 @@ class TestCommandPage : public QObject
     }
 
 private Q_SLOTS:
+    void noOverrideIsSuggested()
+    {
+        const QRegularExpression harmful(
+            u"mean \"--(yes|accept|unlock|read-anyway|overwrite|decrypted|plain-text|not-encrypted|any-order|all|side-effects)"_s);
+        for (const CommandEntry &command : commandList()) {
+            for (const CommandOption &option : command.page.options) {
+                for (const QString &typed : {option.name.left(3), option.name.chopped(1), option.name.toUpper()}) {
+                    const QString error = command.page.read({u"--"_s + typed}).error_or(QString());
+                    QVERIFY2(!error.contains(harmful), qPrintable(error));
+                }
+            }
+        }
+        for (const QString &typed : {u"--yes"_s, u"--drun"_s})
+            QCOMPARE(redrivePage().read({typed}).error(),
+                     u"Unknown option \"%1\". See dead-letter-office redrive --help."_s.arg(typed));
+        QVERIFY(redrivePage().read({u"--dry"_s}).error().contains(u"Did you mean \"--dry-run\"?"_s));
+    }
+
     void reads()
     {
         const auto read = page().read(
