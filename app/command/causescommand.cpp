@@ -143,7 +143,7 @@ QCoro::Task<ExitCode> runCauses(CommandContext *context)
     if (const auto may = mayList(*context, **opened); may != ExitCode::Done)
         co_return may;
     Broker *broker = (*opened)->broker.get();
-    LetterStream stream(*context, *broker, queryOf(context->arguments()), ReadAhead::Allowed);
+    LetterStream stream(*context, *broker, queryOf(context->arguments(), broker->clock()), ReadAhead::Allowed);
     filter.needCauses();
     EntryList failures;
     while (true) {

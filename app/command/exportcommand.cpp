@@ -163,7 +163,8 @@ QCoro::Task<ExitCode> runExport(CommandContext *context)
         co_return opened.error();
     if (const auto may = mayList(*context, **opened); may != ExitCode::Done)
         co_return may;
-    LetterStream stream(*context, *(*opened)->broker, queryOf(context->arguments()), ReadAhead::Allowed);
+    LetterStream stream(*context, *(*opened)->broker, queryOf(context->arguments(), (*opened)->broker->clock()),
+                        ReadAhead::Allowed);
     const auto as = format == "csv"_L1 ? ExportFormat::Csv : ExportFormat::Letters;
     const bool decrypted = context->arguments().has(u"decrypted"_s);
     const auto columns = withHandledColumns((*opened)->broker->info().capabilities);

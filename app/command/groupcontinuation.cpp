@@ -92,7 +92,7 @@ QCoro::Task<std::expected<SavedPlan, ExitCode>> GroupContinuation::next(CommandC
             const QString group = letter.address.partition.value_or(QString());
             // A group ends at a message that the plan left out, that is newer than the plan, or that failed again.
             if (!m_lastSequences.contains(group) || !isLaterSequence(letter.sequence, m_lastSequences.value(group))
-                || letter.enqueuedAt > m_head.madeAt || m_copies.contains(letter.messageId))
+                || letter.enqueuedAt > broker->clock().fromLocal(m_head.madeAt) || m_copies.contains(letter.messageId))
                 ended.insert(group);
             if (!ended.contains(group))
                 followers.push_back(letter);

@@ -130,7 +130,7 @@ QCoro::Task<Result<std::vector<DeadLetter>>> LetterStream::next()
 
 QCoro::Task<Result<std::vector<DeadLetter>>> readSample(CommandContext *context, Broker *broker, std::size_t count)
 {
-    LetterStream stream(*context, *broker, queryOf(context->arguments()), ReadAhead::None);
+    LetterStream stream(*context, *broker, queryOf(context->arguments(), broker->clock()), ReadAhead::None);
     std::vector<DeadLetter> sample;
     while (sample.size() < count) {
         auto page = co_await stream.next();

@@ -73,7 +73,7 @@ QCoro::Task<ExitCode> runList(CommandContext *context)
         may != ExitCode::Done)
         co_return may;
     const bool decrypted = context->arguments().has(u"decrypted"_s);
-    LetterStream stream(*context, *(*opened)->broker, queryOf(context->arguments()),
+    LetterStream stream(*context, *(*opened)->broker, queryOf(context->arguments(), (*opened)->broker->clock()),
                         limit ? ReadAhead::None : ReadAhead::Allowed);
     const FailureRules rules = (*opened)->broker->failureRules();
     const bool withState = stream.query().range.states != StateFilter::Open;

@@ -272,7 +272,7 @@ QCoro::Task<std::expected<std::vector<DeadLetter>, ExitCode>> lettersToPlan(Comm
     const auto ids = context->arguments().values(u"id"_s);
     QSet<QString> missing(ids.begin(), ids.end());
     QSet<QString> unseen = missing;
-    LetterQuery query = queryOf(context->arguments());
+    LetterQuery query = queryOf(context->arguments(), broker->clock());
     // With a weak identity, only the whole queue shows whether a message is still unique.
     const bool mayStop = !ids.isEmpty() && broker->info().capabilities.identity == Identity::Strong;
     if (mayStop && ids.size() == 1)

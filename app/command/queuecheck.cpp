@@ -24,7 +24,7 @@ ExitCode refuse(CommandContext &context, Permission why)
 
 ExitCode mayReadRange(CommandContext &context, const CommandConnection &connection)
 {
-    const ReadRange range = queryOf(context.arguments()).range;
+    const ReadRange range = queryOf(context.arguments(), connection.broker->clock()).range;
     if (range.since && range.until && *range.since >= *range.until)
         return context.out().failUsage(u"--since must be earlier than --until."_s);
     if (range.states == StateFilter::Open || connection.broker->info().capabilities.readsRanges)
@@ -119,9 +119,9 @@ std::optional<StateFilter> stateFilterOf(const QString &text)
     return at < 0 ? std::nullopt : std::optional(StateFilter(at));
 }
 
-std::optional<EpochMs> momentOf(const QString &text)
+std::optional<EpochMs> momentOf(const QString &text, const BrokerClock &clock)
 {
-    const auto at = typedvalue::pastTime(text, QDateTime::currentDateTimeUtc());
+    const auto at = typedvalue::pastTime(text, QDateTime::currentDateTimeUtc().addMSecs(clock.lead()));
     return at ? std::optional(*at) : std::nullopt;
 }
 
@@ -138,7 +138,7 @@ std::vector<CommandOption> stateOptions()
 std::vector<CommandOption> timeOptions()
 {
     const auto validate = [](const QString &value) {
-        return momentOf(value)
+        return momentOf(value, {})
             ? QString()
             : u"a time such as 2026-07-01T10:00:00Z (year first; a zone as Z or an offset), or a duration such as 1h30m"_s;
     };
@@ -162,14 +162,14 @@ std::vector<CommandOption> queryOptions()
             unlockOption()};
 }
 
-LetterQuery queryOf(const CommandArguments &arguments)
+LetterQuery queryOf(const CommandArguments &arguments, const BrokerClock &clock)
 {
     LetterQuery query{.queue = arguments.words.value(0), .whateverItDoes = arguments.has(u"read-anyway"_s)};
     if (arguments.has(u"group"_s))
         query.group = arguments.value(u"group"_s);
     query.range = {.states = stateFilterOf(arguments.value(u"state"_s)).value_or(StateFilter::Open),
-                   .since = momentOf(arguments.value(u"since"_s)),
-                   .until = momentOf(arguments.value(u"until"_s))};
+                   .since = momentOf(arguments.value(u"since"_s), clock),
+                   .until = momentOf(arguments.value(u"until"_s), clock)};
     return query;
 }
 

@@ -25,8 +25,8 @@ QCoro::Task<ExitCode> checkQueue(CommandContext *context, Broker *broker, QStrin
 [[nodiscard]] std::vector<CommandOption> queryOptions(); //!< with timeOptions()
 [[nodiscard]] std::vector<CommandOption> timeOptions();
 [[nodiscard]] std::vector<CommandOption> stateOptions();
-//! By the arguments: the first word is a queue, --group a group.
-[[nodiscard]] LetterQuery queryOf(const CommandArguments &arguments);
+//! By the arguments: the first word is a queue, --group a group. Durations count back from \a clock.
+[[nodiscard]] LetterQuery queryOf(const CommandArguments &arguments, const BrokerClock &clock);
 //! For the head of a file.
 [[nodiscard]] LettersSource sourceOf(const CommandConnection &connection);
 

@@ -178,11 +178,11 @@ CommandPage queuesPage()
 
 QCoro::Task<ExitCode> runQueues(CommandContext *context)
 {
-    const auto since = queryOf(context->arguments()).range.since;
     const auto opened = co_await context->open();
     if (!opened)
         co_return opened.error();
     Broker &broker = *(*opened)->broker;
+    const auto since = queryOf(context->arguments(), broker.clock()).range.since;
     auto selection = co_await queuesOfArguments(context, *opened);
     if (!selection)
         co_return selection.error();
@@ -208,7 +208,8 @@ QCoro::Task<ExitCode> runQueues(CommandContext *context)
     QMap<QString, ArrivalCount> arrivals;
     if (since) {
         const auto history = context->historyOf(broker);
-        arrivals = co_await countArrivals(&broker, queues, *since, history.first, history.second);
+        arrivals
+            = co_await countArrivals(&broker, queues, broker.clock().toLocal(*since), history.first, history.second);
         if (context->isInterrupted())
             co_return context->out().fail(Error{.kind = ErrorKind::Cancelled});
         warnOfUncounted(*context, arrivals);

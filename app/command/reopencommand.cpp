@@ -20,7 +20,7 @@ QCoro::Task<std::expected<std::vector<LetterKey>, ExitCode>> lettersToReopen(Com
     const QStringList given = context->arguments().values(u"id"_s);
     const QSet<QString> ids(given.begin(), given.end());
     QSet<QString> missing = ids;
-    LetterQuery query = queryOf(context->arguments());
+    LetterQuery query = queryOf(context->arguments(), broker->clock());
     query.range.states = ids.isEmpty() ? StateFilter::Handled : StateFilter::All;
     LetterStream stream(*context, *broker, query, ReadAhead::Allowed);
     std::vector<LetterKey> keys;

@@ -72,7 +72,7 @@ ExitCode tellSeveral(CommandContext *context, const std::vector<DeadLetter> &fou
 QCoro::Task<QString> fateOfMissing(CommandContext *context, Broker *broker, QString queue, QString id)
 {
     const auto [journal, key] = context->historyOf(*broker);
-    const QString group = queryOf(context->arguments()).group.value_or(QString());
+    const QString group = context->arguments().value(u"group"_s);
     const auto missing = co_await lookUpMissing(journal, key, queue, group, id);
     co_return missing && (missing->action || missing->queueAction) ? fatetexts::ofMissing(*missing, sentences::utcTime)
                                                                    : QString();
@@ -82,7 +82,7 @@ QCoro::Task<std::expected<DeadLetter, ExitCode>> findLetter(CommandContext *cont
 {
     const QString queue = context->arguments().words.at(0);
     const QString id = context->arguments().words.at(1);
-    LetterQuery query = queryOf(context->arguments());
+    LetterQuery query = queryOf(context->arguments(), broker->clock());
     if (!context->arguments().has(u"state"_s) && broker->info().capabilities.readsRanges)
         query.range.states = StateFilter::All; // an ID names one message, handled or not
     query.onlyRow = id;

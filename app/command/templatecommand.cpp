@@ -86,7 +86,7 @@ QCoro::Task<ExitCode> runTemplate(CommandContext *context)
     if (const auto may = mayList(*context, **opened); may != ExitCode::Done)
         co_return may;
     Broker *broker = (*opened)->broker.get();
-    LetterStream stream(*context, *broker, queryOf(context->arguments()), ReadAhead::Allowed);
+    LetterStream stream(*context, *broker, queryOf(context->arguments(), broker->clock()), ReadAhead::Allowed);
     std::vector<DeadLetter> letters;
     for (bool hasMore = true; hasMore;) {
         auto page = co_await filter.next(&stream);

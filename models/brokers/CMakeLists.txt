@@ -2,6 +2,7 @@ dlo_add_library(NAME brokers ROOT ${PROJECT_SOURCE_DIR}/models
     SOURCES
         broker.cpp
         broker.h
+        brokerclock.cpp brokerclock.h
         brokeridentity.cpp brokeridentity.h
         identityguard.cpp identityguard.h
         rabbitmq/clusternames.cpp rabbitmq/clusternames.h
@@ -49,6 +50,7 @@ dlo_add_library(NAME brokers ROOT ${PROJECT_SOURCE_DIR}/models
         queen/queenauth.cpp queen/queenauth.h
         queen/queenchange.cpp queen/queenchange.h
         queen/queenclient.cpp queen/queenclient.h
+        queen/queenclock.cpp queen/queenclock.h
         queen/queencounts.cpp
         queen/queenencryption.cpp queen/queenencryption.h
         queen/queenerrors.cpp queen/queenerrors.h

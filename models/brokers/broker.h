@@ -4,6 +4,7 @@
 #pragma once
 
 #include "brokers/abilities.h"
+#include "brokers/brokerclock.h"
 #include "brokers/capabilities.h"
 #include "brokers/endpointoptions.h"
 #include "brokers/failures/failurerules.h"
@@ -55,6 +56,9 @@ public:
     virtual QCoro::Task<Result<BrokerInfo>> probe() = 0;
     //! What the last successful probe() found, corrected by what later answers taught (a 403, a missing route).
     [[nodiscard]] virtual const BrokerInfo &info() const = 0;
+    //! Known after probe() if the broker reports its time.
+    [[nodiscard]] const BrokerClock &clock() const { return m_clock; }
+    void observeClock(const ClockSample &sample) { m_clock.observe(sample); }
 
     //! Set by makeBroker() from the endpoint's options.
     [[nodiscard]] const FailureRules &failureRules() const { return m_failureRules; }
@@ -210,6 +214,7 @@ Q_SIGNALS:
     void infoChanged();
 
 private:
+    BrokerClock m_clock;
     FailureRules m_failureRules;
     DeadLetterMarks m_deadLetterMarks;
     QStringList m_addedQueues;
@@ -220,5 +225,11 @@ private:
     std::shared_ptr<QueueDecoders> m_decoders;
     std::shared_ptr<QueueExpectations> m_expectations;
 };
+
+//! An unknown clock if \a broker is null.
+[[nodiscard]] inline BrokerClock clockOf(const Broker *broker)
+{
+    return broker ? broker->clock() : BrokerClock();
+}
 
 } // namespace dlo

@@ -49,7 +49,8 @@ MessageDecoder MessageDecoder::of(const Broker *broker)
     const Capabilities &can = broker->info().capabilities;
     Settings settings{.decoders = broker->decoders(),
                       .numbersPartitions = can.numbersPartitions,
-                      .expectations = broker->expectations()};
+                      .expectations = broker->expectations(),
+                      .clock = broker->clock()};
     // The accessor changes nothing; like the other abilities it is not const.
     if (const auto registry = const_cast<Broker *>(broker)->schemaRegistry())
         settings.schemas = registry->source();

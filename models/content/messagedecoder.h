@@ -26,12 +26,14 @@ public:
         std::vector<HeaderType> headerTypes = {};
         bool numbersPartitions = false;
         std::shared_ptr<const QueueExpectations> expectations = nullptr; //!< for diagnose()
+        BrokerClock clock = {};
     };
 
     MessageDecoder() = default; //!< only detects encodings
     explicit MessageDecoder(Settings settings);
     [[nodiscard]] static MessageDecoder of(const Broker *broker); //!< \a broker may be null
     [[nodiscard]] const Settings &settings() const;
+    [[nodiscard]] const BrokerClock &clock() const { return settings().clock; } //!< of the messages' times
 
     [[nodiscard]] DecodedMessage::Outcome decode(const DeadLetter &letter) const;
     //! The result refers to the bytes of \a letter, and must not outlive it. \a hasChain: of the same letter.

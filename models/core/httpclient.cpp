@@ -197,6 +197,8 @@ void HttpClient::Private::ended(const std::shared_ptr<HttpTransfer> &transfer)
     ++*count;
     const auto leave = qScopeGuard([count] { --*count; });
     const QPointer<HttpClient> client(q);
+    if (const auto sample = transfer->clockSample(); sample && transfer->request().component == Component::Broker)
+        Q_EMIT q->clockSampled(*sample);
     // The caller runs on first, so that whoever is deleted by a listener of exchanged() has no coroutine left that
     // waits. From here on this object may be gone.
     transfer->done().open();

@@ -84,6 +84,9 @@ public:
 Q_SIGNALS:
     //! After every exchange, successful or not.
     void exchanged(const dlo::HttpExchange &exchange);
+    //! From the Date header of a broker's successful response, before its caller resumes. Do not delete the client
+    //! here.
+    void clockSampled(const dlo::ClockSample &sample);
 
 private:
     class Private;

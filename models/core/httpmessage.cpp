@@ -18,9 +18,11 @@ namespace {
 //! The one form that RFC 9110, section 5.6.7, lets a sender write: "Sun, 06 Nov 1994 08:49:37 GMT".
 QDateTime fromHttpDate(const QByteArray &text)
 {
-    QDateTime time = QLocale::c().toDateTime(QString::fromLatin1(text.trimmed()), u"ddd, dd MMM yyyy HH:mm:ss 'GMT'"_s);
-    time.setTimeZone(QTimeZone::UTC);
-    return time;
+    const QString date = QString::fromLatin1(text.trimmed());
+    const QTime time = QTime::fromString(date.mid(17, 8), Qt::ISODate);
+    if (!time.isValid() || date.mid(25) != " GMT"_L1)
+        return {};
+    return {QLocale::c().toDate(date.first(16), u"ddd, dd MMM yyyy"_s), time, QTimeZone::UTC};
 }
 
 } // namespace
@@ -48,9 +50,14 @@ std::optional<std::chrono::milliseconds> HttpResponse::retryAfter() const
     if (!until.isValid())
         return std::nullopt;
     // The server's own clock, when it tells it: ours may be wrong.
-    const QDateTime date = fromHttpDate(header("date"));
-    const QDateTime now = date.isValid() ? date : QDateTime::currentDateTimeUtc();
-    return std::clamp(std::chrono::milliseconds(now.msecsTo(until)), 0ms, most);
+    const qint64 now = date().value_or(QDateTime::currentMSecsSinceEpoch());
+    return std::clamp(std::chrono::milliseconds(until.toMSecsSinceEpoch() - now), 0ms, most);
+}
+
+std::optional<qint64> HttpResponse::date() const
+{
+    const QDateTime time = fromHttpDate(header("date"));
+    return time.isValid() ? std::optional(time.toMSecsSinceEpoch()) : std::nullopt;
 }
 
 } // namespace dlo

@@ -63,6 +63,16 @@ struct HttpResponse
     [[nodiscard]] QByteArray header(QByteArrayView name) const;
     //! Retry-After as a duration: seconds or an HTTP date, 0..1 h; nothing when absent or not readable.
     [[nodiscard]] std::optional<std::chrono::milliseconds> retryAfter() const;
+    //! The Date header in milliseconds since 1970; nothing when absent or not readable.
+    [[nodiscard]] std::optional<qint64> date() const;
+};
+
+//! A server's time, taken between two times of this computer. In milliseconds since 1970.
+struct ClockSample
+{
+    qint64 serverTime = 0;
+    qint64 sentAt = 0;
+    qint64 receivedAt = 0;
 };
 
 //! What happened in one exchange, for the activity list; secrets removed, bodies cut to previewBytes.

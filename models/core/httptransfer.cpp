@@ -458,6 +458,15 @@ bool HttpTransfer::mayHaveHappened(bool neverSent) const
     return m_reply && !m_request.idempotent && !neverSent && !(m_upload && m_upload->certainlyUnsent());
 }
 
+std::optional<ClockSample> HttpTransfer::clockSample() const
+{
+    if (!m_result || m_result->status / 100 != 2 || !m_result->header("age").isEmpty())
+        return std::nullopt;
+    return m_result->date().transform([this](qint64 time) {
+        return ClockSample{time, m_exchange.startedAt.toMSecsSinceEpoch(), QDateTime::currentMSecsSinceEpoch()};
+    });
+}
+
 void HttpTransfer::describe()
 {
     const QByteArray &received = m_result ? m_result->body : m_body;

@@ -61,6 +61,8 @@ public:
     Result<HttpResponse> takeResult() { return std::move(m_result); }
     //! What happened, without secrets; after the end.
     [[nodiscard]] const HttpExchange &exchange() const { return m_exchange; }
+    //! Before takeResult(). Nothing for an error or a cached response, which a proxy may have dated.
+    [[nodiscard]] std::optional<ClockSample> clockSample() const;
 
 Q_SIGNALS:
     //! Directly before ended(), whose handler resumes the caller.

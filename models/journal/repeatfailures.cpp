@@ -52,13 +52,24 @@ Result<std::optional<JournalEntry>> cameOf(JournalFile &file, const QString &bro
         if (found) {
             std::erase_if(*found, [&letter](const JournalEntry &entry) {
                 return repeatmatch::destinationOf(entry) != letter.queue || entry.letter == letter
-                    || !repeatmatch::failedAfter(letter.failedAt, entry.at);
+                    || !repeatmatch::mayBeFailureOf(entry, letter.failedAt);
             });
         }
     }
     if (!found)
         return fail(found.error());
     return found->empty() ? std::nullopt : std::optional(std::move(found->front()));
+}
+
+Result<QHash<QString, EpochMs>> latestByTransactionId(JournalFile &file, const QString &broker)
+{
+    auto rows = file.query(
+        u"SELECT new_transaction_id, max(died_at) FROM entries INDEXED BY died_sent_as WHERE broker=? AND died_at IS NOT NULL AND new_transaction_id<>'' GROUP BY 1"_s,
+        {broker});
+    QHash<QString, EpochMs> times;
+    while (rows.next())
+        times.insert(rows.row().value(0).toString(), rows.row().value(1).toLongLong());
+    return rows.result(std::move(times));
 }
 
 Result<QHash<LetterKey, LetterKey>> ofRun(JournalFile &file, qint64 run)

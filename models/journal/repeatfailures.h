@@ -16,6 +16,8 @@ namespace dlo::repeatfailures {
 [[nodiscard]] Result<std::optional<JournalEntry>> cameOf(JournalFile &file, const QString &broker,
                                                          const LetterKey &letter);
 [[nodiscard]] Result<QHash<LetterKey, LetterKey>> ofRun(JournalFile &file, qint64 run);
+//! By the transaction ID of a copy: its latest recorded failure, by the broker's clock.
+[[nodiscard]] Result<QHash<QString, EpochMs>> latestByTransactionId(JournalFile &file, const QString &broker);
 
 struct Found
 {

@@ -17,4 +17,10 @@ bool failedAfter(EpochMs failedAt, EpochMs sentAt)
     return failedAt == 0 || failedAt + clockTolerance >= sentAt;
 }
 
+bool mayBeFailureOf(const JournalEntry &sent, EpochMs failedAt)
+{
+    const EpochMs recorded = sent.diedAgainAt.value_or(0);
+    return failedAfter(failedAt, recorded > 0 ? std::min(recorded, sent.at) : sent.at);
+}
+
 } // namespace dlo::repeatmatch

@@ -23,12 +23,14 @@ enum class MatchedBy : std::uint8_t
 //! When a dead letter can be the repeat failure of a sent message.
 namespace repeatmatch {
 
-//! In milliseconds. The clocks of the broker and this computer are assumed to differ by less.
+//! In milliseconds. The clocks of a broker's servers and consumers are assumed to differ by less.
 inline constexpr EpochMs clockTolerance = 120'000;
 
 [[nodiscard]] const QString &destinationOf(const JournalEntry &sent);
-//! Allows for clockTolerance. True if \a failedAt is 0, which means unknown.
+//! Both by the broker's clock. Allows for clockTolerance. True if \a failedAt is 0, which means unknown.
 [[nodiscard]] bool failedAfter(EpochMs failedAt, EpochMs sentAt);
+//! For the history, which has no connection: the recorded failure of \a sent gives a time by the broker's clock.
+[[nodiscard]] bool mayBeFailureOf(const JournalEntry &sent, EpochMs failedAt);
 
 } // namespace repeatmatch
 

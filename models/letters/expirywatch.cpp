@@ -68,6 +68,11 @@ void ExpiryWatch::setClock(std::function<EpochMs()> clock)
     look();
 }
 
+EpochMs ExpiryWatch::now() const
+{
+    return m_letters ? m_letters->decoder().clock().fromLocal(m_clock()) : m_clock();
+}
+
 void ExpiryWatch::look()
 {
     ++m_generation;
@@ -77,7 +82,7 @@ void ExpiryWatch::look()
         return take({});
     }
     m_minute.start();
-    onWorker([letters = m_letters->store().snapshot(), now = m_clock(), overdue = m_countsOverdue] {
+    onWorker([letters = m_letters->store().snapshot(), now = now(), overdue = m_countsOverdue] {
         return Figures::of(*letters, now, overdue);
     }).then(this, [this, generation = m_generation](const Figures &figures) {
         if (generation == m_generation)

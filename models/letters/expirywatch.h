@@ -43,7 +43,7 @@ public:
     void setCountsOverdue(bool counts);
     void setClock(std::function<EpochMs()> clock); //!< another one, for tests
     [[nodiscard]] const Figures &figures() const { return m_figures; }
-    [[nodiscard]] EpochMs now() const { return m_clock(); }
+    [[nodiscard]] EpochMs now() const; //!< by the broker's clock
     void look(); //!< now, instead of a moment later
 
 Q_SIGNALS:

@@ -54,7 +54,8 @@ bool ForeignCopies::isCopyOf(const RedriveSearch::Copy &copy, const Message &mes
     if (!copy.id.contains(u'.'))
         return copy.from == message.item->redrivenFrom && copy.id.startsWith(transactionIdPrefix(letter));
     if (!id.contains(u'.')) // its sender has a failure mapping that finds the original position
-        return copy.from == message.item->redrivenFrom && copy.sentAt >= letter.failedAt.value_or(0);
+        return copy.from == message.item->redrivenFrom
+            && copy.sentAt >= std::max<EpochMs>(0, letter.failedAt.value_or(0)) - BrokerClock::assumedSkew;
     if (recordorigin::positionOf(copy.id) != recordorigin::positionOf(id)
         || recordorigin::areDifferentRecords(copy.id, id))
         return false;

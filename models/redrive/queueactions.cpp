@@ -17,7 +17,7 @@ namespace dlo::queueactions {
 
 namespace {
 
-//! How far the broker's clock, by which letters fail and moves begin, and ours may be apart.
+//! Allows for the request's delay, and for a clock that has drifted since.
 constexpr std::chrono::milliseconds clocksApart = std::chrono::minutes(5);
 
 std::optional<QString> groupOf(const LetterKey &all)
@@ -33,14 +33,16 @@ enum class Left : std::uint8_t
     Older, //!< it did not take place, or not yet
 };
 
-Left leftOf(const std::vector<DeadLetter> &letters, EpochMs at)
+Left leftOf(const std::vector<DeadLetter> &letters, EpochMs sentAt, const BrokerClock &clock)
 {
+    const EpochMs at = clock.fromLocal(sentAt);
+    const EpochMs margin = std::max<EpochMs>(clocksApart.count(), clock.uncertainty());
     bool unclear = false;
     for (const DeadLetter &letter : letters) {
         const auto failed = letter.failedAt;
-        if (failed && *failed < at - clocksApart.count())
+        if (failed && *failed < at - margin)
             return Left::Older;
-        unclear = unclear || !failed || *failed <= at + clocksApart.count();
+        unclear = unclear || !failed || *failed <= at + margin;
     }
     return unclear ? Left::Unclear : Left::Nothing;
 }
@@ -88,9 +90,10 @@ QCoro::Task<> resolvePurge(Action *action)
     DlqScan scan(
         action->context->broker(),
         {.query = {.queue = entry.letter.queue, .group = groupOf(entry.letter)}, .budget = {.deadline = limit}});
+    const BrokerClock clock = action->context->broker()->clock();
     auto left = Left::Nothing;
     while (const auto letters = co_await scan.next()) {
-        left = std::max(left, leftOf(*letters, entry.at));
+        left = std::max(left, leftOf(*letters, entry.at, clock));
         if (left == Left::Older)
             scan.cancel();
     }
@@ -112,16 +115,17 @@ QCoro::Task<> resolveMove(Action *action)
     QueueMover *mover = action->context->broker()->mover();
     if (!mover)
         co_return action->conclude(Outcome::Unknown, {}, missingAbilityError());
+    const EpochMs sentAt = action->context->broker()->clock().fromLocal(entry.at);
     const auto known = co_await mover->moves(entry.letter.queue);
     if (!known)
         co_return action->conclude(Outcome::Unknown, {}, known.error());
     const auto found = std::ranges::find_if(*known, [&](const MoveTask &task) {
-        return task.startedAt ? *task.startedAt >= entry.at - clocksApart.count() : !task.hasEnded();
+        return task.startedAt ? *task.startedAt >= sentAt - clocksApart.count() : !task.hasEnded();
     });
     if (found == known->end())
         co_return concludeNotHappened(action, VerdictCode::NoMove);
     // One that began before and has ended, or goes elsewhere, may be an earlier one or somebody else's.
-    if (found->destination.value_or(QString()) != entry.to.queue || (found->hasEnded() && found->startedAt < entry.at))
+    if (found->destination.value_or(QString()) != entry.to.queue || (found->hasEnded() && found->startedAt < sentAt))
         co_return action->conclude(Outcome::Unknown, VerdictCode::OtherMove);
     action->verdict.move = *found;
     action->conclude(Outcome::Done, VerdictCode::MoveFound);

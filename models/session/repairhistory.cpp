@@ -115,7 +115,7 @@ Result<std::vector<DeadLetter>> heldRepairs(JournalFile &file, const QString &br
 }
 
 Result<std::vector<DeadLetter>> withoutRemoved(JournalFile &file, const QString &broker, const QString &queue,
-                                               const std::vector<DeadLetter> &messages)
+                                               const std::vector<DeadLetter> &messages, const BrokerClock &clock)
 {
     const auto purgedAt = verificationstore::lastEmptied(file, broker, {queue}).and_then([&file](qint64 entry) {
         return file.query(u"SELECT changed_at FROM entries WHERE id=?"_s, {entry}).number();
@@ -133,7 +133,7 @@ Result<std::vector<DeadLetter>> withoutRemoved(JournalFile &file, const QString 
                   .hasRow();
         if (!wasDead)
             return fail(wasDead.error());
-        if (!*wasDead && (!message.enqueuedAt || *message.enqueuedAt > *purgedAt))
+        if (!*wasDead && (!message.enqueuedAt || clock.toLocal(*message.enqueuedAt) > *purgedAt))
             kept.push_back(message);
     }
     return kept;

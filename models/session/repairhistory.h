@@ -3,6 +3,7 @@
 
 #pragma once
 
+#include "brokers/brokerclock.h"
 #include "brokers/values.h"
 #include "journal/journalfile.h"
 #include "session/savedfixesfile.h"
@@ -18,6 +19,7 @@ namespace dlo::repairhistory {
 //! \a messages of \a queue, without those that were, or may have been, dead letters once.
 [[nodiscard]] Result<std::vector<DeadLetter>> withoutRemoved(JournalFile &file, const QString &broker,
                                                              const QString &queue,
-                                                             const std::vector<DeadLetter> &messages);
+                                                             const std::vector<DeadLetter> &messages,
+                                                             const BrokerClock &clock);
 
 } // namespace dlo::repairhistory

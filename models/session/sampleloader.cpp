@@ -120,8 +120,8 @@ QCoro::Task<SampleLoader::Messages> readProcessed(SampleLoader::Connection conne
     auto samples = co_await sampler->sample(letters);
     if (samples.empty() || !connection.journal)
         co_return samples;
-    const auto kept
-        = co_await callJournal(connection.journal, repairhistory::withoutRemoved, connection.key, queue, samples);
+    const auto kept = co_await callJournal(connection.journal, repairhistory::withoutRemoved, connection.key, queue,
+                                           samples, clockOf(connection.broker));
     co_return kept.value_or(SampleLoader::Messages());
 }
 

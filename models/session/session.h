@@ -88,6 +88,7 @@ public:
     [[nodiscard]] QString addressKey() const; //!< brokerKey()
     //! Whether a plan or run with this \a key and \a identity is for this broker.
     [[nodiscard]] bool isBrokerOf(const QString &key, const QString &identity) const;
+    [[nodiscard]] BrokerClock brokerClock() const { return clockOf(m_broker.get()); }
     [[nodiscard]] Broker *client() const { return m_broker.get(); } //!< for models; null: none
 
     void setKeyRing(const std::shared_ptr<KeyRing> &keys);

@@ -22,15 +22,20 @@ size_t messageOf(const DeadLetter &letter)
 
 } // namespace
 
-CopyIndex::Copy CopyIndex::Copy::of(const JournalEntry &entry)
+CopyIndex::Copy CopyIndex::Copy::of(const JournalEntry &entry, const BrokerClock &clock)
 {
+    const EpochMs at = clock.fromLocal(entry.at);
+    // Whatever the clocks say, it was sent after its original had failed. failedAfter() adds the tolerance again.
+    const EpochMs latest = at - repeatmatch::clockTolerance - 1;
+    const EpochMs uncertainty = latest - std::clamp(entry.letter.failedAt, latest - clock.uncertainty(), latest);
     return {.id = entry.id,
-            .at = entry.at,
+            .at = at,
             .queue = repeatmatch::destinationOf(entry),
             .transactionId = entry.newTransactionId,
             .messageId = entry.newMessageId,
             .from = entry.letter,
-            .content = entry.contentHash};
+            .content = entry.contentHash,
+            .uncertainty = uncertainty};
 }
 
 QString CopyIndex::sourceIdOf(const DeadLetter &letter)
@@ -97,8 +102,12 @@ bool CopyIndex::mayBe(const Copy &sent, const DeadLetter &letter)
         && sent.transactionId != sent.from.transactionId;
     const bool byIdAlone
         = letter.sourceQueue.isEmpty() && letter.address.group.isEmpty() && (hasMessageId || hasRedriveId);
+    const EpochMs failedAt = letter.failedAt.value_or(0);
+    const bool hasNewId = hasRedriveId || (hasMessageId && letter.messageId == letter.rowId);
+    const bool followsOriginal = hasNewId && failedAt >= sent.from.failedAt
+        && (!sent.previousFailureAt || !repeatmatch::failedAfter(*sent.previousFailureAt, failedAt));
     return (byIdAlone || sent.queue == letter.home().queue) && sent.from != letter.key()
-        && (letter.isLogRecord() || repeatmatch::failedAfter(letter.failedAt.value_or(0), sent.at));
+        && (letter.isLogRecord() || followsOriginal || repeatmatch::failedAfter(failedAt, sent.at));
 }
 
 const CopyIndex::Copy *CopyIndex::last(const QMultiHash<QString, qint64> &ids, const QString &id,
@@ -107,10 +116,15 @@ const CopyIndex::Copy *CopyIndex::last(const QMultiHash<QString, qint64> &ids, c
     const Copy *last = nullptr;
     if (id.isEmpty())
         return last;
+    // The last one that was sent before the failure or, if the clocks show none, the first.
+    const auto rank = [&letter](const Copy &sent) {
+        const bool isBefore = letter.isLogRecord() || repeatmatch::failedAfter(letter.failedAt.value_or(0), sent.at);
+        return std::pair(isBefore, isBefore ? sent.at : -sent.at);
+    };
     const auto [first, end] = ids.equal_range(id);
     for (auto it = first; it != end; ++it) {
         const auto sent = m_sent.constFind(*it);
-        if (mayBe(*sent, letter) && (last == nullptr || last->at < sent->at))
+        if (mayBe(*sent, letter) && (last == nullptr || rank(*last) < rank(*sent)))
             last = &*sent;
     }
     return last;

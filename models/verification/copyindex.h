@@ -3,6 +3,7 @@
 
 #pragma once
 
+#include "brokers/brokerclock.h"
 #include "brokers/values.h"
 #include "journal/repeatmatch.h"
 
@@ -18,7 +19,8 @@
 namespace dlo {
 
 /*! The copies that were sent to one broker, indexed by their IDs. A dead letter is a copy's repeat failure if it comes
- * from the copy's destination, failed after the send, and has its transaction ID or message ID.
+ * from the copy's destination, failed after the send, and has its transaction ID or message ID. With an ID that the
+ * send created, it only has to be newer than the original, so that no error of this computer's clock hides it.
  *
  * A copy without IDs, such as a Queen replay whose response was lost, is matched by its payload if no other copy or
  * dead letter has the same one. Pure; one thread at a time. */
@@ -28,14 +30,18 @@ public:
     struct Copy
     {
         qint64 id = 0; //!< JournalEntry::id
-        EpochMs at = 0;
+        EpochMs at = 0; //!< by the broker's clock
         QString queue = {}; //!< the destination
         QString transactionId = {}; //!< empty: unknown
         QString messageId = {};
         LetterKey from = {}; //!< the original dead letter
         QByteArray content = {}; //!< the hash of the payload; empty: unknown
+        EpochMs uncertainty = 0; //!< how much earlier than \c at it may have been sent
+        //! When an earlier copy with the same transaction ID failed, by the broker's clock.
+        std::optional<EpochMs> previousFailureAt = std::nullopt;
 
-        [[nodiscard]] static Copy of(const JournalEntry &entry);
+        [[nodiscard]] static Copy of(const JournalEntry &entry, const BrokerClock &clock);
+        [[nodiscard]] EpochMs earliestAt() const { return at - uncertainty; }
     };
     struct Found
     {

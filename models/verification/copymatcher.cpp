@@ -39,7 +39,7 @@ void CopyMatcher::add(const CopyIndex::Copy &sent, const std::optional<DeadLette
     m_originals.insert(sent.from);
     m_originalTimes.insert(sent.from.failedAt);
     m_origins.insert(sent.from.queue);
-    m_firstSentAt = std::min(m_firstSentAt, sent.at);
+    m_firstSentAt = std::min(m_firstSentAt, sent.earliestAt());
     m_hasPositions = m_hasPositions && !sent.messageId.isEmpty();
     if (original)
         m_identities.insert(sent.id,
@@ -80,10 +80,12 @@ bool CopyMatcher::mayBeAnother(const DeadLetter &letter, const CopyIndex::Copy &
 {
     constexpr EpochMs usualSendDelay = 1000;
     const bool hasRedriveId = !letter.transactionId.isEmpty() && letter.transactionId == copy.transactionId;
+    if (hasRedriveId && CopyIndex::sourceIdOf(letter) == copy.messageId)
+        return false;
     if (letter.failedAt >= copy.at || letter.failureTime() >= copy.at) {
         if (hasRedriveId || letter.enqueuedAt <= copy.at + usualSendDelay)
             return false;
-    } else if (!repeatmatch::failedAfter(letter.statedFailedAt.value_or(0), copy.at)
+    } else if (!repeatmatch::failedAfter(letter.statedFailedAt.value_or(0), copy.earliestAt())
                || (!hasRedriveId && letter.failureTime() && letter.enqueuedAt.value_or(copy.at) < copy.at)) {
         return true;
     } else if (hasRedriveId) {

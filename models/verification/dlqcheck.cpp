@@ -39,7 +39,7 @@ DlqCheck::DlqCheck(std::shared_ptr<FailureFinder> finder, FailureFinder::Search 
 FailureFinder::Search DlqCheck::searchFor(const TrackedRedrive &redrive, const DestinationCopies &copies) const
 {
     FailureFinder::Search search = m_settings;
-    search.sentAt = copies.firstSentAt - repeatmatch::clockTolerance;
+    search.sentAt = m_finder->clock().fromLocal(copies.firstSentAt) - repeatmatch::clockTolerance;
     search.hasHeld = redrive.wasHeld;
     return search;
 }
@@ -69,7 +69,7 @@ QCoro::Task<> DlqCheck::read(const TrackedRedrives *redrives, Reading reading, C
     EpochMs oldest = std::numeric_limits<EpochMs>::max(); // a repeat failure may have the timestamp of its original
     for (const auto &redrive : *redrives | std::views::values | std::views::filter(&TrackedRedrive::isChecked)) {
         for (const DestinationCopies &copies : redrive.destinations | std::views::values) {
-            oldest = std::min({oldest, copies.oldestFailureAt, copies.firstSentAt});
+            oldest = std::min({oldest, copies.oldestFailureAt, m_finder->clock().fromLocal(copies.firstSentAt)});
             partitions.unite(copies.partitions);
         }
         for (const auto &[queue, target] : targetsOf(redrive)) {

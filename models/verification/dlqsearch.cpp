@@ -58,7 +58,7 @@ void DlqSearch::addOriginal(const CopyIndex::Copy &copy, const DeadLetter &origi
     if (m_matcher.sent().sent(copy.id).id != 0)
         m_matcher.add(copy, original);
     Redrive &redrive = m_redrives[m_redriveOf.value(copy.id)];
-    redrive.firstSentAt = std::min(redrive.firstSentAt, copy.at);
+    redrive.firstSentAt = std::min(redrive.firstSentAt, copy.earliestAt());
     redrive.contents.add(CopyMatcher::identityOf(original, failure), copy.content, payload);
 }
 

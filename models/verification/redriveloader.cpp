@@ -50,11 +50,18 @@ QCoro::Task<Result<TrackedRedrives>> RedriveLoader::load(QPointer<Broker> broker
         co_return fail(entries.error_or(closedError()));
     if (entries->empty())
         co_return {};
+    const auto failures = co_await callJournal(m_journal, repeatfailures::latestByTransactionId, m_brokerKey);
+    if (!failures || !broker || !m_journal)
+        co_return fail(failures.error_or(closedError()));
     m_search->setRules(CopyMatcher::Rules::of(broker, m_journal->idKey()));
-    auto adding = QtConcurrent::run([&, identity = broker->info().identity] {
+    auto adding = QtConcurrent::run([&, identity = broker->info().identity, clock = broker->clock()] {
         for (const JournalEntry &entry : std::exchange(*entries, {})) {
-            if ((!scope.includes || scope.includes(entry)) && !identity.contradicts(entry.account))
-                addEntry(entry, isNew && isNew(entry));
+            if ((scope.includes && !scope.includes(entry)) || identity.contradicts(entry.account))
+                continue;
+            auto copy = CopyIndex::Copy::of(entry, clock);
+            if (const auto previous = failures->constFind(copy.transactionId); previous != failures->cend())
+                copy.previousFailureAt = *previous;
+            addEntry(entry, copy, isNew && isNew(entry));
         }
     });
     co_await qCoro(adding).waitForFinished();
@@ -74,16 +81,15 @@ QCoro::Task<Result<TrackedRedrives>> RedriveLoader::load(QPointer<Broker> broker
     co_return read.transform([this] { return std::move(m_redrives); });
 }
 
-void RedriveLoader::addEntry(const JournalEntry &entry, bool isNew)
+void RedriveLoader::addEntry(const JournalEntry &entry, const CopyIndex::Copy &copy, bool isNew)
 {
     const RedriveId id{.run = entry.run, .entry = entry.run == 0 ? entry.id : 0};
-    const auto copy = CopyIndex::Copy::of(entry);
     m_search->addCopy(id, copy, isNew);
     TrackedRedrive &redrive = m_redrives[id];
     redrive.entries += entry.id;
     DestinationCopies &copies = redrive.destinations[copy.queue];
     copies.queue = copy.queue;
-    copies.add({copy.from, copy.at, entry.changedAt, copy.transactionId, copy.messageId});
+    copies.add({copy.from, entry.at, entry.changedAt, copy.transactionId, copy.messageId});
 }
 
 Result<void> RedriveLoader::readRecords(JournalFile &file, const Scope &scope, EpochMs now)

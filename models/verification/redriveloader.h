@@ -28,7 +28,7 @@ public:
     QCoro::Task<Result<TrackedRedrives>> load(QPointer<Broker> broker, Scope scope, EntryFilter isNew, EpochMs now);
 
 private:
-    void addEntry(const JournalEntry &entry, bool isNew);
+    void addEntry(const JournalEntry &entry, const CopyIndex::Copy &copy, bool isNew);
     Result<void> readRecords(JournalFile &file, const Scope &scope, EpochMs now);
     QCoro::Task<Result<void>> loadOriginals(QList<qint64> entries, bool withPayloads);
     void addOriginal(verificationstore::Original original);

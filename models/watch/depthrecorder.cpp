@@ -77,6 +77,8 @@ void DepthRecorder::Follower::onSampled()
     for (DepthSample &sample : samples) {
         if (!sample.oldest)
             sample.oldest = m_oldest.of(sample.key, sample.depth);
+        if (sample.oldest)
+            sample.oldest = m_session.brokerClock().toLocal(*sample.oldest);
     }
     keep(at, std::move(samples));
 }

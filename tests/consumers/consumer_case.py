@@ -6,6 +6,7 @@ import json
 import os
 import time
 import unittest
+from pathlib import Path
 
 from program import Program
 
@@ -49,6 +50,28 @@ class ProgramCase(unittest.TestCase):
     def redrive(self, *options, action="republish"):
         self.plan(*options, action=action)
         self.command("redrive", "plan.jsonl", "--run")
+
+    def shift_clock(self, minutes):
+        """From now on the program's clock is fast, or slow if `minutes` is negative."""
+        [library] = Path("/usr/lib").glob("*/faketime/libfaketime.so.1")
+        # Otherwise ASan's allocator reads the clock, and deadlocks while the library loads.
+        sanitizer = "allocator_release_to_os_interval_ms=-1:verify_asan_link_order=0"
+        self.program.env |= {
+            "ASAN_OPTIONS": f"{os.environ.get('ASAN_OPTIONS', '')}:{sanitizer}",
+            "LD_PRELOAD": str(library),
+            "FAKETIME": f"{minutes:+}m",
+            "FAKETIME_DONT_FAKE_MONOTONIC": "1",
+            "NO_FAKE_STAT": "1",
+        }
+
+    def check_wrong_clocks(self, fail_copy, recent):
+        """The DLQ has one new message. `recent` selects the last five minutes."""
+        for run, minutes in enumerate((-10, 10), 1):
+            self.shift_clock(minutes)
+            self.assertEqual(len(self.letters(*recent)), 1)
+            self.redrive()
+            fail_copy()
+            self.command("verify", str(run), "--wait", "60", exit_codes=(6,))
 
 
 class ConsumerChecks:

@@ -178,6 +178,16 @@ class Healthy(HealthyCase, SqsCase):
         self.assertCountEqual([each["n"] for each in self.received], REDRIVEN)
 
 
+class WrongClock(SqsCase):
+    tries = 1
+
+    def test_failed_copy_is_found(self):
+        self.queue.send_message(MessageBody=json.dumps(order(0)))
+        self.await_dead(1)
+        recent = ("--filter", "enqueued:5min")
+        self.check_wrong_clocks(lambda: self.await_dead(1), recent)
+
+
 class HealthyFifo(Healthy):
     suffix = ".fifo"
 

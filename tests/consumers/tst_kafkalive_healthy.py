@@ -9,6 +9,7 @@ import unittest
 
 from healthy_case import ORDERS, REDRIVEN, HealthyCase, body
 from kafka_case import KafkaCase, spring_headers
+from kafka_case import record as order_record
 
 
 def connect_headers(topic, partition, offset):
@@ -88,6 +89,23 @@ class HealthyKafka(HealthyCase, KafkaCase):
         self.commit("billing-dlt", self.dlq)  # the default handler, which only logs
         self.assert_quiet_redrive()
         self.assert_delivered()
+
+    def test_wrong_clock(self):
+        """Shifts the consumer's clock, because librdkafka's timed waits fail under libfaketime."""
+
+        def fail_last(minutes):
+            headers = spring_headers(self.source, 0, len(self.stored()) - 1)
+            stamp = {"timestamp": int((time.time() + 60 * minutes) * 1000)}
+            self.kafka.produce(self.dlq, [order_record({"n": 0}, headers) | stamp])
+            self.commit("billing", self.source)
+
+        self.create("payments", "payments-dlt")
+        self.kafka.produce(self.source, [order_record({"n": 0}, {})])
+        fail_last(-10)
+        for run, minutes in enumerate((-10, 10), 1):
+            self.redrive()
+            fail_last(minutes)
+            self.command("verify", str(run), "--wait", "60", exit_codes=(6,))
 
     def test_connect(self):
         self.fail_orders(connect_headers, "payments-dlq")

@@ -2,9 +2,11 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """What `verify` concludes from the counters of a real Queen."""
 
+import os
 import unittest
 
 from consumer_case import ProgramCase, records
+from queen_server import Server
 from queen_tenant import Tenant
 
 OBSERVED, ESTIMATED = ("held", "observed"), ("held", "estimated")
@@ -87,6 +89,28 @@ class Verify(ProgramCase):
         self.queen.acknowledge(first, "billing", "Still wrong")
         verify.communicate(timeout=120)
         self.assertEqual(verify.returncode, 6)
+
+    def test_database_zone_and_wrong_clock(self):
+        server = Server.create(self.program.home / "queen", os.getpid())
+        self.addCleanup(server.remove)
+        self.queen = self.enterContext(Tenant(server))
+        self.connection = ("--url", server.url, "--option", f"tenant={self.queen.id}")
+        self.queen.configure(self.dlq, {"retryLimit": 0})
+        self.queen.dead_letter(self.dlq, "p", [("a", "1")], ["billing"])
+        cases = (("America/New_York", -10), ("Asia/Kolkata", 10))
+        for run, (zone, minutes) in enumerate(cases, 1):
+            server.database.query(f"ALTER SYSTEM SET timezone = '{zone}'")
+            server.database.query("SELECT pg_reload_conf()")
+            self.wait_for(
+                lambda zone=zone: server.database.query("SHOW timezone") == [zone], zone
+            )
+            self.shift_clock(minutes)
+            self.assertEqual(self.letters("--until", "5min"), [])
+            self.redrive("--since", "5min", "--until", "0s")
+            copies = self.queen.pop(self.dlq, "p", "billing", 2)
+            self.assertEqual(len(copies), 1)
+            self.queen.acknowledge(copies, "billing", "Still wrong")
+            self.command("verify", str(run), "--wait", "60", exit_codes=(6,))
 
     def test_new_partition(self):
         self.fail_orders()

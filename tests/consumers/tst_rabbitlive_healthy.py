@@ -50,6 +50,14 @@ class HealthyRabbit(HealthyCase):
             self.rabbit.dead_letter("work", self.dlq, orders())
         self.assert_quiet_and_delivered()
 
+    def test_wrong_clock(self):
+        self.rabbit.declare_dlq("work", self.dlq)
+        self.rabbit.dead_letter("work", self.dlq, orders()[:1])
+        self.await_statistics()
+        self.check_wrong_clocks(
+            lambda: self.rabbit.reject_all("work", self.dlq), ("--since", "5min")
+        )
+
     def test_quorum(self):
         route = {"x-dead-letter-exchange": "", "x-dead-letter-routing-key": self.dlq}
         self.rabbit.declare_queue(self.dlq, "quorum")

@@ -81,6 +81,7 @@ FakeBroker::FakeBroker(QObject *parent)
     , payloadCheckAnswer([](QByteArrayView) { return std::nullopt; })
     , curlAnswer([](CurlOf what, const DeadLetter &letter) { return u"curl %1 %2"_s.arg(int(what)).arg(letter.rowId); })
 {
+    observeClock({}); // it agrees with this computer's
     m_info.product = u"Queen"_s;
     m_info.generation = u"1.6"_s;
     m_info.version = u"1.6.0"_s;

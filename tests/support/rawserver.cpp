@@ -34,7 +34,7 @@ public:
         m_flushing.callOnTimeout(socket, &QTcpSocket::flush);
         m_received = socket->readAll();
         const RawScript &next = server.m_scripts.empty() ? server.m_always : server.m_scripts.front();
-        if (server.m_asideRequest.isEmpty() && (next.empty() || next.front().kind != RawStep::Kind::Read))
+        if (server.m_asides.empty() && (next.empty() || next.front().kind != RawStep::Kind::Read))
             takeScript();
         run();
     }
@@ -59,8 +59,10 @@ private:
     {
         m_hasScript = true;
         m_script = m_server.m_always;
-        if (!m_server.m_asideRequest.isEmpty() && m_received.startsWith(m_server.m_asideRequest)) {
-            m_script = {RawStep::write(m_server.m_asideResponse), RawStep::close()};
+        const auto aside = std::ranges::find_if(m_server.m_asides,
+                                                [this](const auto &each) { return m_received.startsWith(each.first); });
+        if (aside != m_server.m_asides.end()) {
+            m_script = {RawStep::write(aside->second), RawStep::close()};
         } else if (!m_server.m_scripts.empty()) {
             m_script = std::move(m_server.m_scripts.front());
             m_server.m_scripts.pop_front();
@@ -187,8 +189,7 @@ void RawServer::respondWith(std::function<QByteArray(const RawRequest &)> respon
 
 void RawServer::serveAside(const QByteArray &target, const QByteArray &body)
 {
-    m_asideRequest = "GET " + target + ' ';
-    m_asideResponse = answer(body, "200 OK", "Connection: close\r\n");
+    m_asides.emplace_back("GET " + target, answer(body, "200 OK", "Connection: close\r\n"));
 }
 
 RawServer &RawServer::always(RawScript script)

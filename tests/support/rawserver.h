@@ -77,7 +77,7 @@ public:
 
     RawServer &then(RawScript script);
     RawServer &always(RawScript script);
-    //! Answers a GET of \a target with \a body whenever it comes, without recording it or using up a script.
+    //! Answers each GET that starts with \a target with \a body, without recording it or using up a script.
     void serveAside(const QByteArray &target, const QByteArray &body);
     //! Instead of always(), for requests that come in no fixed order: one response for each connection.
     void respondWith(std::function<QByteArray(const RawRequest &)> responder);
@@ -110,8 +110,7 @@ private:
     std::deque<RawScript> m_scripts;
     RawScript m_always{RawStep::close()};
     std::function<QByteArray(const RawRequest &)> m_responder;
-    QByteArray m_asideRequest;
-    QByteArray m_asideResponse;
+    std::vector<std::pair<QByteArray, QByteArray>> m_asides; //!< the start of a request, and its response
     std::vector<RawRequest> m_requests;
     std::vector<std::unique_ptr<Connection>> m_open;
     int m_connections = 0;

@@ -151,7 +151,7 @@ QString GroupRows::text(int row, int column) const
     case FirstSeen:
     case LastSeen: {
         constexpr EpochMs hour = 3'600'000;
-        const EpochMs now = QDateTime::currentMSecsSinceEpoch();
+        const EpochMs now = letters() ? letters()->decoder().clock().now() : QDateTime::currentMSecsSinceEpoch();
         const auto time = column == FirstSeen ? found.first : found.last;
         if (!time)
             return u"–"_s;

@@ -129,12 +129,13 @@ LetterHeading::LetterHeading(QWidget *parent)
     fold(true);
 }
 
-void LetterHeading::showLetter(const DeadLetter &letter)
+void LetterHeading::showLetter(const DeadLetter &letter, const BrokerClock &clock)
 {
     const auto error = letter.error.trimmed();
     const bool same = error == m_errorText;
     m_errorText = error;
     m_failedAt = letter.failureTime();
+    m_brokerClock = clock;
     m_retries = letter.retries;
     updateTitle();
     if (!same) {
@@ -218,8 +219,7 @@ void LetterHeading::updateTitle()
 
 void LetterHeading::updateFacts()
 {
-    QStringList facts{m_failedAt ? sentences::ago(*m_failedAt, QDateTime::currentMSecsSinceEpoch())
-                                 : tr("Failure time not reported")};
+    QStringList facts{m_failedAt ? sentences::ago(*m_failedAt, m_brokerClock.now()) : tr("Failure time not reported")};
     if (m_retries && m_countsReceives)
         facts << tr("%Ln receive(s), including reads", nullptr, *m_retries);
     else if (m_retries)

@@ -3,6 +3,7 @@
 
 #pragma once
 
+#include "brokers/brokerclock.h"
 #include "brokers/values.h"
 
 #include <QTimer>
@@ -23,7 +24,7 @@ class LetterHeading : public QWidget
     Q_OBJECT
 public:
     explicit LetterHeading(QWidget *parent = nullptr);
-    void showLetter(const DeadLetter &letter);
+    void showLetter(const DeadLetter &letter, const BrokerClock &clock = {});
     void showName(const QString &name, const QString &field); //!< \a field is empty for the broker's ID
     void showDiagnosis(const QString &diagnosis); //!< in place of the error's first line, unless empty
     void showHint(const QString &hint); //!< below the error
@@ -49,6 +50,7 @@ private:
     QString m_diagnosis;
     QString m_address;
     std::optional<EpochMs> m_failedAt;
+    BrokerClock m_brokerClock;
     std::optional<int> m_retries;
     bool m_countsReceives = false;
     QWidget *m_top;

@@ -209,7 +209,7 @@ void LetterPane::connectWidgets()
             if (session
                 && session->policy().partitionKind() == PartitionKind::Number) // the heading names the place in the DLQ
                 letter->address.partition = letter->address.partitionId;
-            m_heading->showLetter(*letter);
+            m_heading->showLetter(*letter, session ? session->brokerClock() : BrokerClock());
             m_names->showName();
         }
     });

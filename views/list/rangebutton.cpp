@@ -57,7 +57,10 @@ void RangeButton::addTimes(QMenu *menu)
     };
     // The start is fixed when it is chosen, so that a refresh drops no row; the button shows it.
     const auto last = [this](qint64 hours) {
-        return [this, hours] { setTimes(QDateTime::currentMSecsSinceEpoch() - hours * 3'600'000, std::nullopt); };
+        return [this, hours] {
+            if (m_session)
+                setTimes(m_session->brokerClock().now() - hours * 3'600'000, std::nullopt);
+        };
     };
     add(u"rangeAnyTime"_s, tr("Any &time"), [this] { setTimes(std::nullopt, std::nullopt); });
     add(u"rangeHour"_s, tr("&Last hour"), last(1));

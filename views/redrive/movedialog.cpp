@@ -191,7 +191,7 @@ void MoveDialog::countExpiring()
         m_expiry->show();
         return;
     }
-    const auto now = QDateTime::currentMSecsSinceEpoch();
+    const auto now = m_session->brokerClock().now();
     const auto count = [letters = m_session->letters().store().snapshot(), queues = m_session->queues(),
                         to = request().destination, now] {
         ExpiryCount result;
@@ -213,8 +213,9 @@ void MoveDialog::warnOfRecentFailures()
 {
     if (m_session->loader().query().queue != m_queue)
         return;
-    onWorker([letters = m_session->letters().store().snapshot(), readAt = m_session->loader().startedAt()] {
-        RecentFailures recent(readAt);
+    onWorker([letters = m_session->letters().store().snapshot(), readAt = m_session->loader().startedAt(),
+              clock = m_session->brokerClock()] {
+        RecentFailures recent(readAt, clock);
         recent.add(*letters);
         return recent.latest();
     }).then(this, [this](std::optional<EpochMs> at) {

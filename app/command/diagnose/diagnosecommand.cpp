@@ -201,7 +201,7 @@ QCoro::Task<ExitCode> runDiagnose(CommandContext *context)
         co_return opened.error();
     if (const auto may = isFile ? ExitCode::Done : mayList(*context, **opened); may != ExitCode::Done)
         co_return may;
-    LetterQuery query = queryOf(arguments);
+    LetterQuery query = queryOf(arguments, (*opened)->broker->clock());
     if (arguments.words.isEmpty())
         query.queue.reset();
     if (isFile && !arguments.has(u"state"_s))

@@ -32,6 +32,7 @@ EzghClient::EzghClient(const BrokerEndpoint &endpoint, EzghRoutes routes, QObjec
 {
     setAddedQueues(enteredQueues(endpoint.options));
     connect(&m_ezgh->link.http(), &HttpClient::exchanged, this, &Broker::exchanged);
+    connect(&m_ezgh->link.http(), &HttpClient::clockSampled, this, &Broker::observeClock);
 }
 
 EzghClient::~EzghClient()

@@ -9,7 +9,7 @@ namespace dlo::ezgh {
 
 namespace {
 
-constexpr EpochMs clockTolerance = 30'000; //!< by which the broker's clock may be ahead
+constexpr EpochMs clockTolerance = 30'000; //!< between the broker's servers
 
 struct LastPeek
 {
@@ -75,7 +75,7 @@ QCoro::Task<std::optional<bool>> EzghProgress::hasOldMessages(const DestinationC
         co_return last.hasOldMessages;
     last.at = now;
     if (const auto page = co_await m_peeker->pageOf(queue.id, {}, 1)) // without it, the counts decide
-        last.hasOldMessages = beginsBefore(*page, copies->lastSentAt + clockTolerance);
+        last.hasOldMessages = beginsBefore(*page, clockOf(m_broker).fromLocal(copies->lastSentAt) + clockTolerance);
     history->samples["peek"_L1] = last.toJson();
     co_return last.hasOldMessages;
 }

@@ -68,9 +68,10 @@ QStringList KafkaFailureFinder::dlqsOf(const DestinationCopies &copies, bool tak
 FailureFinder::Targets KafkaFailureFinder::targetsOf(const DestinationCopies &copies, const Search &search) const
 {
     Targets targets;
+    const EpochMs since = search.sentAt - clock().uncertainty();
     // The writer of a record chooses its timestamp, so a DLQ is read whole until the redrive has held.
     for (const QString &dlq : dlqsOf(copies, search.takesAnyOrigin))
-        targets.try_emplace(dlq, Place::OwnDlq, search.hasHeld ? std::optional(search.sentAt) : std::nullopt);
+        targets.try_emplace(dlq, Place::OwnDlq, search.hasHeld ? std::optional(since) : std::nullopt);
     if (search.hasHeld)
         return targets;
     for (const Queue &topic : listing().queues) {

@@ -3,6 +3,7 @@
 
 #include "brokers/kafka/kafkaredrivesearch.h"
 
+#include "brokers/brokerclock.h"
 #include "brokers/kafka/kafkacopy.h"
 
 #include <QDateTime>
@@ -100,7 +101,7 @@ QCoro::Task<bool> KafkaRedriveSearch::search(QString topic, Searched *searched)
 
 QCoro::Task<Result<KafkaRedriveSearch::Stretch>> KafkaRedriveSearch::stretchSince(QString topic, EpochMs since)
 {
-    constexpr EpochMs clockMargin = 60'000;
+    constexpr EpochMs clockMargin = BrokerClock::assumedSkew; // a copy has the time of its sender's computer
     Transport &transport = *m_kafka->transport;
     auto describing = m_kafka->topic(topic, Freshness::Fresh);
     auto configuring = m_kafka->config(topic);

@@ -10,6 +10,7 @@ namespace dlo {
 FailureFinder::FailureFinder(Broker &broker)
     : m_broker(&broker)
     , m_can(broker.info().capabilities)
+    , m_clock(broker.clock())
 { }
 
 QCoro::Task<Result<void>> FailureFinder::load(QSet<failurequeues::Route> routes)
@@ -58,9 +59,19 @@ QCoro::Task<Result<bool>> FailureFinder::keepsFailures(const DestinationCopies *
     co_return !m_mayDropFailures.value(queue);
 }
 
+EpochMs FailureFinder::earliestFailure(const DestinationCopies &copies, const Search &search) const
+{
+    // A copy fails after its original. The send time only shortens the read, and allows for a clock that has changed
+    // since, or for any time zone if the clock is unknown.
+    constexpr EpochMs hour = 3'600'000;
+    const EpochMs limit = search.sentAt - (m_clock.isKnown() ? hour : 13 * hour);
+    const bool isOfOtherClock = copies.newestFailureAt > m_clock.fromLocal(copies.lastSentAt); // as in an import
+    return isOfOtherClock ? limit : std::max(limit, copies.newestFailureAt);
+}
+
 FailureFinder::Targets FailureFinder::targetsOf(const DestinationCopies &copies, const Search &search) const
 {
-    const EpochMs since = std::max(search.sentAt, copies.newestFailureAt);
+    const EpochMs since = earliestFailure(copies, search);
     Targets targets;
     for (const QString &dlq : dlqsOf(copies, search.takesAnyOrigin))
         targets.try_emplace(dlq, Place::OwnDlq, since);

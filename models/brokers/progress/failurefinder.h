@@ -57,6 +57,8 @@ public:
     virtual QCoro::Task<Result<void>> load(QSet<failurequeues::Route> routes);
     [[nodiscard]] const failurequeues::Listing &listing() const { return m_listing; }
 
+    [[nodiscard]] const BrokerClock &clock() const { return m_clock; }
+
     //! The DLQs of the destination, and those that the copies came from.
     [[nodiscard]] virtual QStringList dlqsOf(const DestinationCopies &copies, bool takesAnyOrigin) const;
     //! A failure in the destination is lost for certain, so repairing the route later proves nothing.
@@ -84,8 +86,12 @@ protected:
     [[nodiscard]] QPointer<Broker> broker() const { return m_broker; }
 
 private:
+    //! How far back a DLQ is read, by the broker's clock.
+    [[nodiscard]] EpochMs earliestFailure(const DestinationCopies &copies, const Search &search) const;
+
     QPointer<Broker> m_broker;
     Capabilities m_can;
+    BrokerClock m_clock;
     failurequeues::Listing m_listing;
     QHash<QString, bool> m_mayDropFailures; //!< by destination
 };

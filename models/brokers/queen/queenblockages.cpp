@@ -295,6 +295,7 @@ private:
                 cursor = {
                     .waitingSince = now - row.ageMs, .unchangedSince = now, .hasProgressed = known != previous.end()};
             cursor.row = row;
+            cursor.row.zoneOffset = zoneOffset();
         }
         std::erase_if(m_queues, [](const auto &entry) { return entry.second.cursors.empty(); });
     }
@@ -414,9 +415,11 @@ private:
         co_return co_await m_link->get(std::nullopt, request, std::move(parse));
     }
 
-    [[nodiscard]] static QString timeText(EpochMs time)
+    [[nodiscard]] EpochMs zoneOffset() const { return m_link ? m_link->zoneOffset() : 0; }
+
+    [[nodiscard]] QString timeText(EpochMs time) const
     {
-        return QDateTime::fromMSecsSinceEpoch(time, QTimeZone::UTC).toString(Qt::ISODateWithMs);
+        return QDateTime::fromMSecsSinceEpoch(time - zoneOffset(), QTimeZone::UTC).toString(Qt::ISODateWithMs);
     }
 
     QPointer<QueenLink> m_link;

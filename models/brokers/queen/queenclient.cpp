@@ -59,6 +59,8 @@ QueenClient::QueenClient(const BrokerEndpoint &endpoint, PageSize pageSize, QObj
     , m_pageSize(pageSize)
 {
     connect(&m_link.http(), &HttpClient::exchanged, this, &Broker::exchanged);
+    connect(&m_link.http(), &HttpClient::clockSampled, this,
+            [this](const ClockSample &sample) { m_queenClock.observeServer(sample); });
     connect(&m_link, &QueenLink::infoChanged, this, &Broker::infoChanged);
 }
 
@@ -89,6 +91,9 @@ QCoro::Task<Result<BrokerInfo>> QueenClient::probe()
         co_return fail(identity.error_or(closedError()));
     probed->info.identity = *identity;
     m_link.setProbed(probed->generation, probed->info);
+    co_await m_queenClock.measure();
+    if (!QueenLink::isOpen(link))
+        co_return fail(closedError());
     co_return BrokerInfo(probed->info);
 }
 
@@ -130,6 +135,7 @@ std::shared_ptr<ProgressReader> QueenClient::progressReader()
 
 QCoro::Task<Result<std::vector<DepthReading>>> QueenClient::depth()
 {
+    m_queenClock.refresh(); // the poll does not wait for it
     return fetchDepth(&m_link);
 }
 

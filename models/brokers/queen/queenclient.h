@@ -4,6 +4,7 @@
 #pragma once
 
 #include "brokers/broker.h"
+#include "brokers/queen/queenclock.h"
 #include "brokers/queen/queenencryption.h"
 #include "brokers/queen/queenlink.h"
 #include "brokers/queen/queenpager.h"
@@ -69,8 +70,9 @@ private:
                                                     const std::optional<Destination> &to) const;
 
     QueenLink m_link;
+    QueenClock m_queenClock{&m_link, clock()};
     QueueEncryption m_encryption{&m_link};
-    QueenSampler m_sampler{&m_link};
+    QueenSampler m_sampler{&m_link, clock()};
     std::shared_ptr<QueenPusher> m_pusher = std::make_shared<QueenPusher>(&m_link);
     PageSize m_pageSize;
 };

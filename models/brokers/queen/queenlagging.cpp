@@ -34,7 +34,7 @@ std::optional<EpochMs> LaggingPartition::leasedAt() const
     if (id.data3 >> 12 != 7)
         return std::nullopt;
     // A long poll makes its ID before the message arrives.
-    return std::max(createdAt, (EpochMs(id.data1) << 16) | id.data2);
+    return std::max(createdAt, ((EpochMs(id.data1) << 16) | id.data2) + zoneOffset);
 }
 
 Result<std::vector<LaggingPartition>> readLagging(const QByteArray &body, Generation /*generation*/)

@@ -19,6 +19,7 @@ struct LaggingPartition
     QString lease = {}; //!< new for each delivery. An acknowledgement clears it, but expiry does not
     bool isAloneInPartition = true; //!< no other group lags there
     bool isAloneInQueue = true;
+    EpochMs zoneOffset = 0; //!< of createdAt; the time in a lease is in UTC
 
     //! Empty unless the lease is a version 7 UUID, which begins with its time.
     [[nodiscard]] std::optional<EpochMs> leasedAt() const;

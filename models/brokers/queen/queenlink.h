@@ -40,6 +40,9 @@ public:
     [[nodiscard]] Generation generation() const { return m_generation; }
     [[nodiscard]] const BrokerInfo &info() const { return m_info; }
     void setProbed(Generation generation, BrokerInfo info);
+    //! How far the times in responses are ahead of UTC. Those in requests are read as UTC. See QueenClock.
+    [[nodiscard]] EpochMs zoneOffset() const { return m_zoneOffset; }
+    void setZoneOffset(EpochMs offset) { m_zoneOffset = offset; }
 
     //! Every waiting call returns Cancelled.
     void close();
@@ -113,6 +116,7 @@ private:
     std::shared_ptr<IdentityGuard> m_guard;
     Generation m_generation = Generation::Rust16;
     BrokerInfo m_info;
+    EpochMs m_zoneOffset = 0;
     std::optional<std::chrono::milliseconds> m_patience;
 };
 

@@ -53,10 +53,10 @@ Result<SampledPage> readSampledPage(QByteArray body, Generation /*generation*/)
 }
 
 //! From the cheapest to the widest. 1.x lists only its deduplication window, so old failures need recent messages.
-std::vector<Query> sampleQueries(const DeadLetter &failed)
+std::vector<Query> sampleQueries(const DeadLetter &failed, EpochMs brokerNow, EpochMs zoneOffset)
 {
-    const QDateTime now = QDateTime::currentDateTimeUtc();
-    const QDateTime then = failed.failedAt ? QDateTime::fromMSecsSinceEpoch(*failed.failedAt, QTimeZone::UTC) : now;
+    const QDateTime now = QDateTime::fromMSecsSinceEpoch(brokerNow - zoneOffset, QTimeZone::UTC);
+    const QDateTime then = now.addMSecs(failed.failedAt.value_or(brokerNow) - brokerNow);
     const auto iso = [](const QDateTime &time) { return time.toString(Qt::ISODateWithMs); };
     const Query::value_type completed("status", u"completed"_s);
     const Query::value_type since("from", iso(then - 1h));
@@ -78,7 +78,8 @@ QCoro::Task<std::vector<DeadLetter>> QueenSampler::sample(std::vector<DeadLetter
     if (m_link->generation() == Generation::Cpp015) // its list has no payloads
         co_return samples;
     const DeadLetter newest = std::ranges::max(failed, {}, &DeadLetter::failedAt);
-    for (const std::vector<Query> queries = sampleQueries(newest); const Query &query : queries) {
+    const std::vector<Query> queries = sampleQueries(newest, m_clock.now(), m_link->zoneOffset());
+    for (const Query &query : queries) {
         const HttpRequest request{.url = m_link->paths().route("/api/v1/messages", query),
                                   .timeout = 10s,
                                   .maxBody = qint64(32) * 1024 * 1024};

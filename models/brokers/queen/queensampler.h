@@ -3,6 +3,7 @@
 
 #pragma once
 
+#include "brokers/brokerclock.h"
 #include "brokers/processedsampler.h"
 
 namespace dlo::queen {
@@ -13,14 +14,16 @@ class QueenLink;
 class QueenSampler final : public ProcessedSampler
 {
 public:
-    explicit QueenSampler(QueenLink *link)
+    QueenSampler(QueenLink *link, BrokerClock clock)
         : m_link(link)
+        , m_clock(std::move(clock))
     { }
 
     QCoro::Task<std::vector<DeadLetter>> sample(std::vector<DeadLetter> failed) override;
 
 private:
     QueenLink *m_link;
+    BrokerClock m_clock;
 };
 
 } // namespace dlo::queen

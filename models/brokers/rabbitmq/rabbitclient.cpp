@@ -59,8 +59,10 @@ RabbitClient::RabbitClient(const BrokerEndpoint &endpoint, QObject *parent)
                                           std::bind_front(rereadIdentity, m_probeApi, m_rabbit->settings.clusterNames));
     m_rabbit->management->setGuard(m_guard);
     m_rabbit->setPorts(std::nullopt, managementRefusal(endpoint));
-    for (const auto &api : {m_rabbit->management, m_probeApi})
+    for (const auto &api : {m_rabbit->management, m_probeApi}) {
         connect(&api->http(), &HttpClient::exchanged, this, &Broker::exchanged);
+        connect(&api->http(), &HttpClient::clockSampled, this, &Broker::observeClock);
+    }
     setAddedQueues(enteredQueues(endpoint.options));
     setDeadLetterMarks(dlo::deadLetterMarks(endpoint.options));
     setRescueLog(endpoint.rescues);

@@ -10,9 +10,6 @@
 #include "brokers/signin/httpsignin.h"
 #include "core/offload.h"
 
-#include <QLocale>
-#include <QTimeZone>
-
 #include <algorithm>
 
 using namespace Qt::StringLiterals;
@@ -45,10 +42,8 @@ QByteArray apiRootOf(const QUrl &url)
 //! How far the server's clock is ahead. The Date header has whole seconds, so a small difference is none.
 EpochMs serverClockLead(const HttpResponse &response)
 {
-    const QString text = QString::fromLatin1(response.header("date"));
-    const QDateTime date(QLocale::c().toDate(text.mid(5, 11), u"dd MMM yyyy"_s),
-                         QTime::fromString(text.mid(17, 8), u"HH:mm:ss"_s), QTimeZone::UTC);
-    const EpochMs lead = date.isValid() ? date.toMSecsSinceEpoch() - QDateTime::currentMSecsSinceEpoch() : 0;
+    const EpochMs now = QDateTime::currentMSecsSinceEpoch();
+    const EpochMs lead = response.date().value_or(now) - now;
     return std::abs(lead) > 5000 ? lead : 0;
 }
 

@@ -31,6 +31,7 @@ SqsClient::SqsClient(const BrokerEndpoint &endpoint, AwsEnvironment environment,
     , m_archive(std::make_unique<CloudWatchArchive>(m_sqs->link))
 {
     connect(&m_sqs->link->http(), &HttpClient::exchanged, this, &Broker::exchanged);
+    connect(&m_sqs->link->http(), &HttpClient::clockSampled, this, &Broker::observeClock);
     m_sqs->catalogue->setPrefix(endpoint.options.value(queuePrefixOption));
     setAddedQueues(enteredQueues(endpoint.options));
     setDeadLetterMarks(dlo::deadLetterMarks(endpoint.options));

@@ -6,9 +6,6 @@
 #include "brokers/jsonread.h"
 #include "core/errorcode.h"
 
-#include <QLocale>
-#include <QTimeZone>
-
 #include <algorithm>
 #include <array>
 
@@ -182,10 +179,7 @@ Error errorOf(const HttpResponse &response, Intent intent)
 
 std::optional<qint64> clockAhead(const HttpResponse &response, qint64 here)
 {
-    auto time = QLocale::c().toDateTime(QString::fromLatin1(response.header("date")).trimmed(),
-                                        u"ddd, dd MMM yyyy HH:mm:ss 'GMT'"_s);
-    time.setTimeZone(QTimeZone::UTC);
-    return time.isValid() ? std::optional(time.toMSecsSinceEpoch() - here) : std::nullopt;
+    return response.date().transform([here](qint64 time) { return time - here; });
 }
 
 Error clockSkew(Error error, qint64 serverAheadMs)

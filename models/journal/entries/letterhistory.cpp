@@ -31,7 +31,7 @@ bool mayHaveBecome(const JournalEntry &sending, const DeadLetter &letter)
 {
     const LetterKey key = letter.key();
     return sending.letter != key && repeatmatch::destinationOf(sending) == letter.home().queue
-        && repeatmatch::failedAfter(key.failedAt, sending.at);
+        && repeatmatch::mayBeFailureOf(sending, key.failedAt);
 }
 
 class Reader

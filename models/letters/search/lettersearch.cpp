@@ -115,8 +115,9 @@ SearchMatch hasNumber(const LetterEntry &letter, SearchField field, const Search
     return retries ? SearchMatch(numbers.has(*retries)) : SearchMatch::unknown(SearchGap::NotReported);
 }
 
-SearchMatch hasTime(const LetterEntry &letter, SearchField field, const SearchStretch &stretch)
+SearchMatch hasTime(const LetterEntry &letter, SearchField field, const SearchStretch &typed, const BrokerClock &clock)
 {
+    const SearchStretch stretch = typed.by(clock);
     const auto at = field == SearchField::Failed ? letter.failureTime()
         : field == SearchField::Expires          ? letter.expiresAt()
                                                  : letter.enqueuedAt();
@@ -125,7 +126,7 @@ SearchMatch hasTime(const LetterEntry &letter, SearchField field, const SearchSt
     if (at || field != SearchField::Failed)
         return SearchMatch(at && stretch.has(*at));
     const auto earliest = letter.failedAt(); // a copied timestamp
-    return earliest && stretch.has(*earliest) && stretch.has(QDateTime::currentMSecsSinceEpoch())
+    return earliest && stretch.has(*earliest) && stretch.has(clock.now())
         ? SearchMatch(true)
         : SearchMatch::unknown(SearchGap::NotReported);
 }
@@ -154,7 +155,7 @@ public:
         case SearchNode::Kind::Numbers:
             return hasNumber(m_letter, node.field, node.numbers);
         case SearchNode::Kind::Time:
-            return hasTime(m_letter, node.field, node.stretch);
+            return hasTime(m_letter, node.field, node.stretch, m_decoder.clock());
         case SearchNode::Kind::List:
             return testList(node);
         case SearchNode::Kind::Json:

@@ -50,7 +50,7 @@ std::optional<SearchStretch> readTimeRange(QStringView first, QStringView second
     const auto before = readPiece(typedvalue::trimmed(second), sense);
     if ((first.isEmpty() && second.isEmpty()) || (!from && !first.isEmpty()) || (!before && !second.isEmpty()))
         return std::nullopt;
-    SearchStretch stretch;
+    SearchStretch stretch{.isFromRelative = from && from->isAge, .isBeforeRelative = before && before->isAge};
     if (from) // Ahead "1h..3h" begins in an hour
         stretch.from = from->isAge && sense.ahead ? from->before : from->from;
     if (before) // "3h..1h" ends an hour ago
@@ -59,6 +59,12 @@ std::optional<SearchStretch> readTimeRange(QStringView first, QStringView second
 }
 
 } // namespace
+
+SearchStretch SearchStretch::by(const BrokerClock &clock) const
+{
+    return {.from = from && isFromRelative ? clock.fromLocal(*from) : from,
+            .before = before && isBeforeRelative ? clock.fromLocal(*before) : before};
+}
 
 std::optional<SearchStretch> readStretch(QStringView text, const QDateTime &now, TimeSense timeSense)
 {
@@ -74,13 +80,16 @@ std::optional<SearchStretch> readStretch(QStringView text, const QDateTime &now,
         return std::nullopt;
     if (piece->isAge && (after || before)) {
         const EpochMs edge = sense.ahead ? piece->before : piece->from;
-        return after == sense.ahead ? SearchStretch{.from = edge} : SearchStretch{.before = edge};
+        return after == sense.ahead ? SearchStretch{.from = edge, .isFromRelative = true}
+                                    : SearchStretch{.before = edge, .isBeforeRelative = true};
     }
     if (after)
         return SearchStretch{.from = with ? piece->from : piece->before};
     if (before)
         return SearchStretch{.before = with ? piece->before : piece->from};
-    return SearchStretch{piece->from, piece->before};
+    if (piece->isAge && !sense.ahead) // a writer whose clock is ahead dates the newest messages in the future
+        return SearchStretch{.from = piece->from, .isFromRelative = true};
+    return SearchStretch{piece->from, piece->before, piece->isAge, piece->isAge};
 }
 
 typedvalue::TimeFault stretchFault(QStringView text, const QDateTime &now)

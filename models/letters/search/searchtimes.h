@@ -3,6 +3,7 @@
 
 #pragma once
 
+#include "brokers/brokerclock.h"
 #include "brokers/values.h"
 #include "core/typedtime.h"
 
@@ -19,7 +20,11 @@ struct SearchStretch
 {
     std::optional<EpochMs> from = std::nullopt;
     std::optional<EpochMs> before = std::nullopt;
+    bool isFromRelative = false; //!< a duration from now, by this computer's clock
+    bool isBeforeRelative = false;
 
+    //! With its relative ends by \a clock. A date or a time of day stands for what the broker reports.
+    [[nodiscard]] SearchStretch by(const BrokerClock &clock) const;
     [[nodiscard]] bool has(EpochMs time) const { return (!from || time >= *from) && (!before || time < *before); }
     bool operator==(const SearchStretch &) const = default;
 };

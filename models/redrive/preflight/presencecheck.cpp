@@ -66,7 +66,8 @@ struct PresenceCheck::Pass
         constexpr size_t mostNewLetters = 2000;
         recent.add(row);
         if (broker && broker->info().capabilities.reading != ReadEffect::None && newLetters.size() < mostNewLetters
-            && row.enqueuedAt.value_or(begun) >= begun - RecentRedrives::periodMs && !selection->contains(key))
+            && (!row.enqueuedAt || broker->clock().toLocal(*row.enqueuedAt) >= begun - RecentRedrives::periodMs)
+            && !selection->contains(key))
             newLetters.push_back(row);
         if (const auto planned = selection->rowOf(key); planned || selection->contains(key))
             order->addSent(row, planned);
@@ -178,7 +179,7 @@ PresenceCheck::PassPtr PresenceCheck::begin(const QPointer<Broker> &broker, Lett
         *pass->order = OvertakeCheck(RedriveLanes::orderOf(broker->info().capabilities));
     pass->clock = m_clock;
     pass->begun = m_clock();
-    pass->recent = RecentFailures(pass->begun);
+    pass->recent = RecentFailures(pass->begun, clockOf(broker));
     return pass;
 }
 

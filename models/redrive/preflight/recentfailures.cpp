@@ -49,17 +49,19 @@ std::optional<qint64> usualGap(std::vector<qint64> &seconds)
 
 } // namespace
 
-bool RecentFailures::isRecent(std::optional<EpochMs> at) const
+std::optional<EpochMs> RecentFailures::recentTime(std::optional<EpochMs> failedAt) const
 {
     constexpr EpochMs history = 3'600'000;
-    constexpr EpochMs clockSkew = 600'000;
-    return at && *at > m_readAt - history && *at < m_readAt + clockSkew;
+    if (!failedAt)
+        return std::nullopt;
+    const EpochMs at = m_clock.toLocal(*failedAt);
+    return at > m_readAt - history && at < m_readAt + BrokerClock::assumedSkew ? std::optional(at) : std::nullopt;
 }
 
 void RecentFailures::add(const DeadLetter &letter)
 {
-    const auto at = letter.failureTime();
-    if (!at || !isRecent(at))
+    const auto at = recentTime(letter.failureTime());
+    if (!at)
         return;
     const Cause error{queueOfFailure(letter), letter.error};
     if (m_byError.size() < mostErrorTexts || m_byError.contains(error))
@@ -69,7 +71,7 @@ void RecentFailures::add(const DeadLetter &letter)
 void RecentFailures::add(const EntryList &letters)
 {
     for (const auto &entry : letters) {
-        if (const auto at = entry.failureTime(); at && isRecent(at))
+        if (const auto at = recentTime(entry.failureTime()))
             addSecond(m_bySignature[causeOfFailure(entry)], *at);
     }
 }

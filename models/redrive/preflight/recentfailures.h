@@ -3,6 +3,7 @@
 
 #pragma once
 
+#include "brokers/brokerclock.h"
 #include "brokers/values.h"
 
 #include <QDateTime>
@@ -19,8 +20,10 @@ class LetterEntry;
 class RecentFailures
 {
 public:
-    explicit RecentFailures(EpochMs readAt = QDateTime::currentMSecsSinceEpoch())
+    //! \a readAt, readAt() and latest() are by this computer's clock.
+    explicit RecentFailures(EpochMs readAt = QDateTime::currentMSecsSinceEpoch(), BrokerClock clock = {})
         : m_readAt(readAt)
+        , m_clock(std::move(clock))
     { }
 
     [[nodiscard]] EpochMs readAt() const { return m_readAt; }
@@ -37,10 +40,12 @@ private:
     using Cause = std::pair<QString, QString>; //!< the queue, and an error or its signature
     using Seconds = std::vector<qint64>; //!< in which something failed; RabbitMQ's times are no finer
 
-    [[nodiscard]] bool isRecent(std::optional<EpochMs> at) const;
+    //! \a failedAt by this computer's clock, if it is recent.
+    [[nodiscard]] std::optional<EpochMs> recentTime(std::optional<EpochMs> failedAt) const;
     [[nodiscard]] const QHash<Cause, EpochMs> &occurring();
 
     EpochMs m_readAt;
+    BrokerClock m_clock;
     QHash<Cause, Seconds> m_byError;
     QHash<Cause, Seconds> m_bySignature;
     std::optional<QHash<Cause, EpochMs>> m_occurring; //!< with their last failures

@@ -158,10 +158,11 @@ struct CauseOutcomes
 };
 
 //! When \a letter says that it failed after a redrive to \a queue, if that was since \a since; otherwise 0.
-EpochMs statedRepeatFailure(const DeadLetter &letter, const QString &queue, EpochMs since)
+EpochMs statedRepeatFailure(const DeadLetter &letter, const QString &queue, EpochMs since, const BrokerClock &clock)
 {
     const auto stated = letter.home().queue == queue ? StatedRedrive::of(letter) : std::nullopt;
-    const EpochMs at = stated ? std::max(letter.failureTime(), stated->at).value_or(0) : 0;
+    const auto failedAt = letter.failureTime().transform([&clock](EpochMs time) { return clock.toLocal(time); });
+    const EpochMs at = stated ? std::max(failedAt, stated->at).value_or(0) : 0;
     return at >= since ? at : 0;
 }
 
@@ -177,7 +178,8 @@ void judgeUnchanged(RecentRedrives &found, const RecentRedrives::Query &query, c
             ownFailure = history.failures.value(addressOf(key).value_or(key));
         }
         if (ownFailure == 0 && query.redriven.contains(row))
-            ownFailure = statedRepeatFailure(query.letters[row], queue, query.now - RecentRedrives::periodMs);
+            ownFailure = statedRepeatFailure(query.letters[row], queue, query.now - RecentRedrives::periodMs,
+                                             query.rules.decoder().clock());
         if (ownFailure == 0 && hasAllHeld)
             continue;
         const RedrivenCause cause = query.letters.visit(

@@ -20,8 +20,8 @@ RepeatFailureCheck::RepeatFailureCheck(PreflightContext &shared)
     : PreflightCheck(shared)
 {
     const bool isListed = shared.listed.entries && shared.listed.coverage != LoadedList::Coverage::None;
-    if (const EpochMs readAt = isListed ? shared.listed.readAt : plan().madeAt; readAt > 0)
-        m_planned = RecentFailures(readAt);
+    const EpochMs readAt = isListed ? shared.listed.readAt : plan().madeAt;
+    m_planned = RecentFailures(readAt > 0 ? readAt : QDateTime::currentMSecsSinceEpoch(), clockOf(broker()));
 }
 
 void RepeatFailureCheck::add(const CheckedMessage &message)

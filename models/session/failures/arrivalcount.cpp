@@ -16,7 +16,7 @@ namespace {
 
 struct ArrivedMessages
 {
-    EpochMs since = 0;
+    EpochMs since = 0; //!< by the broker's clock
     KeySet keys = {};
     QSet<LetterKey> restored = {};
     ArrivalCount::Gap gap = ArrivalCount::Gap::None;
@@ -118,7 +118,7 @@ QCoro::Task<QMap<QString, ArrivalCount>> countArrivals(Broker *broker, std::vect
         if (can.deadLetterQueues && !queue.isDeadLetterQueue())
             continue;
         ArrivedMessages &arrived = found[queue.name];
-        arrived.since = since;
+        arrived.since = broker->clock().fromLocal(since);
         if (can.reading == ReadEffect::Received)
             arrived.giveUp(ArrivalCount::Gap::ReadingDelivers);
         else if (!can.can(Ability::ListLetters))

@@ -193,14 +193,17 @@ FailureRecords DlqTimeline::withRemovals() const
     return all;
 }
 
-std::map<QString, DlqTimeline::Built> DlqTimeline::build() const
+std::map<QString, DlqTimeline::Built> DlqTimeline::build(const BrokerClock &clock) const
 {
     if (m_isComplete.isEmpty())
         return {};
     FailureRecords all = withRemovals();
     std::ranges::sort(all.rows, {}, &FailureRecord::time);
     std::vector<HistoryBuilder> builders(size_t(all.groups().size()));
-    for (const FailureRecord &record : all.rows) {
+    for (FailureRecord &record : all.rows) {
+        record.time = clock.toLocal(record.time);
+        if (record.expiresAt != 0)
+            record.expiresAt = clock.toLocal(record.expiresAt);
         builders.front().add(record);
         if (record.group != 0)
             builders[record.group].add(record);

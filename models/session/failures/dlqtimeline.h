@@ -3,6 +3,7 @@
 
 #pragma once
 
+#include "brokers/brokerclock.h"
 #include "brokers/capabilities.h"
 #include "depth/failurehistory.h"
 #include "session/failures/failurerecords.h"
@@ -27,8 +28,9 @@ public:
     void addRemovals(const JournalRemovals &removals);
     void clearRemovals() { m_journal = {}; }
 
-    //! By consumer group; the empty name stands for the queue. Has only what was read.
-    [[nodiscard]] std::map<QString, Built> build() const;
+    //! By consumer group; the empty name stands for the queue. Has only what was read. Times are by this computer's
+    //! clock.
+    [[nodiscard]] std::map<QString, Built> build(const BrokerClock &clock = {}) const;
     [[nodiscard]] const std::shared_ptr<const FailureRecords> &records() const { return m_records; } //!< sorted
 
 private:

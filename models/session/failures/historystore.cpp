@@ -17,7 +17,7 @@ struct HistoryStore::WorkerState
     std::map<QString, DlqTimeline> timelines = {};
     QHash<QString, Entry> entries = {};
 
-    void apply(const QString &queue, Update &update, Identity identity)
+    void apply(const QString &queue, Update &update, Identity identity, const BrokerClock &clock)
     {
         DlqTimeline &timeline = timelines[queue];
         if (update.clearsAll)
@@ -31,7 +31,7 @@ struct HistoryStore::WorkerState
             timeline.apply(std::move(read));
         Entry entry{.records = timeline.records(),
                     .isProvisional = update.awaitsSamples && timeline.records()->needsSamples()};
-        auto groups = timeline.build();
+        auto groups = timeline.build(clock);
         for (auto &[group, built] : groups | std::views::reverse) { // the queue itself comes last
             if (!entry.isProvisional)
                 known.learn({queue, group}, built.history, built.traits);
@@ -142,11 +142,11 @@ void HistoryStore::build()
         ? QString()
         : KnownCauses::fileFor(m_session.journal().file(), m_session.addressKey());
     auto work = [this, file, dlqs, updates = std::exchange(m_waiting, {}),
-                 identity = m_session.info().capabilities.identity] mutable {
+                 identity = m_session.info().capabilities.identity, clock = m_session.brokerClock()] mutable {
         if (!m_state)
             m_state = std::make_unique<WorkerState>(KnownCauses(file));
         for (auto &[queue, update] : updates)
-            m_state->apply(queue, update, identity);
+            m_state->apply(queue, update, identity, clock);
         return std::pair(m_state->entries, m_state->total(dlqs));
     };
     WorkerResult(m_worker.run(std::move(work))).then(this, [this](const auto &result) {

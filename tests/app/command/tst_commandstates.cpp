@@ -55,7 +55,7 @@ private Q_SLOTS:
         const auto arguments = read({u"--until"_s, text});
         QCOMPARE(arguments.has_value(), expected != 0);
         if (arguments)
-            QCOMPARE(queryOf(*arguments).range.until, expected);
+            QCOMPARE(queryOf(*arguments, {}).range.until, expected);
         else
             QVERIFY(arguments.error().startsWith(u"--until must be a time"));
     }
@@ -63,7 +63,7 @@ private Q_SLOTS:
     void aDurationCountsBackFromNow()
     {
         const qint64 before = QDateTime::currentMSecsSinceEpoch();
-        const qint64 now = queryOf(*read({u"--since=2h"_s})).range.since.value_or(0) + 7'200'000;
+        const qint64 now = queryOf(*read({u"--since=2h"_s}), {}).range.since.value_or(0) + 7'200'000;
         QVERIFY(now >= before && now <= QDateTime::currentMSecsSinceEpoch());
         QVERIFY(!read({u"--state=done"_s}));
     }

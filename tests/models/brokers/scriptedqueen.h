@@ -20,6 +20,7 @@ public:
               .kind = QStringLiteral("queen"), .url = m_server.url(), .credential = std::move(credential)}))
     {
         m_server.serveAside("/api/v1/resources/queues?stats=cached", R"({"queues":[]})"); // its identity
+        m_server.serveAside("/api/v1/analytics/retention?from=", "{}"); // its clock
     }
 
     //! "folder/name" of a recorded answer.

@@ -85,7 +85,9 @@ void CopyIndexTest::byIds_data()
     letter = dead(u"new-1"_s);
     letter.address.partitionId = u"elsewhere"_s;
     QTest::newRow("in another partition") << letter << byTransaction;
-    QTest::newRow("before it was sent") << dead(u"new-1"_s, -repeatmatch::clockTolerance - 1) << Found();
+    const EpochMs original = sent(1).from.failedAt - sentAt;
+    QTest::newRow("before its original") << dead(u"new-1"_s, std::min(original, -repeatmatch::clockTolerance) - 1)
+                                         << Found();
     QTest::newRow("before it was sent, by a clock that is behind")
         << dead(u"new-1"_s, -repeatmatch::clockTolerance) << byTransaction;
     letter = dead(u"new-1"_s);

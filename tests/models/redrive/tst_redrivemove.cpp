@@ -144,13 +144,15 @@ private Q_SLOTS:
                        {.at = at, .broker = u"broker"_s, .action = RedriveAction::MoveAll, .letter = all.key()}, all));
         QVERIFY(id.has_value());
         QVERIFY(await(releaseEntry(m_journal.get(), *id, Step::Unknown)).has_value());
+        constexpr EpochMs lead = -600'000; // this computer's clock is fast
+        m_broker->observeClock({.serverTime = lead});
         std::vector<MoveTask> told;
         for (const int minutes : began) {
             MoveTask task{.id = u"m"_s, .queue = u"orders-dead"_s, .state = MoveState::Done};
             if (minutes == 1000)
                 task.state = MoveState::Running;
             else
-                task.startedAt = at + qint64(minutes) * 60'000;
+                task.startedAt = at + lead + qint64(minutes) * 60'000;
             told.push_back(task);
         }
         m_broker->moveLists.alwaysAnswer(told);

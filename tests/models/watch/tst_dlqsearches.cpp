@@ -152,7 +152,7 @@ private Q_SLOTS:
         QTRY_VERIFY(hasHeld());
         std::vector<DeadLetter> letters(200);
         for (int i = 0; DeadLetter & letter : letters) {
-            letter = dead(i + 10, i == 14 ? u"dlq:1"_s : QString::number(i), i < 15 ? -i : -3'600'000);
+            letter = dead(i + 10, i == 14 ? u"dlq:1"_s : QString::number(i), i < 15 ? -i : -7'200'000);
             ++i;
         }
         m_broker->setPageSize(10);

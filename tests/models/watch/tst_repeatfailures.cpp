@@ -165,7 +165,9 @@ void DiedAgainTest::notWhatLayThereBefore()
     beginByList();
     auto elsewhere = dead(6, u"dlq:1"_s, 1000);
     elsewhere.address.queue = u"emails"_s;
-    list({dead(5, u"dlq:1"_s, -repeatmatch::clockTolerance - 60'000), elsewhere, sampleLetter(1)});
+    auto older = dead(5, u"dlq:1"_s);
+    older.failedAt = sampleLetter(1).key().failedAt - 1;
+    list({older, elsewhere, sampleLetter(1)});
     settle();
     QVERIFY(m_told.empty());
     QCOMPARE(follower().followed(), 1);
