@@ -20,6 +20,16 @@ using namespace Qt::StringLiterals;
 
 namespace dlo {
 
+namespace {
+
+QString spellingsOf(const CommaReadings &readings)
+{
+    return u" Use %1 for any of the values, or %2 for the whole text."_s.arg(filterArgument(readings.asList()),
+                                                                             filterArgument(readings.asText()));
+}
+
+} // namespace
+
 LetterFilter::LetterFilter(CommandContext &context)
     : m_context(context)
     , m_progress(context.out())
@@ -78,7 +88,8 @@ ExitCode LetterFilter::readArguments()
     m_line = arguments.value(u"filter"_s);
     if (const auto taken = isSaved ? takeSavedFilter() : ExitCode::Done; taken != ExitCode::Done)
         return taken;
-    const auto search = LetterSearch::read(m_line, QDateTime::currentDateTime(m_zone));
+    const QDateTime now = QDateTime::currentDateTime(m_zone);
+    const auto search = LetterSearch::read(m_line, now);
     if (!search) {
         const QString &corrected = search.error().corrected;
         return out.fail(ExitCode::Usage,
@@ -92,9 +103,11 @@ ExitCode LetterFilter::readArguments()
         return out.fail(ExitCode::Usage, u"The filter is empty. To select every message, leave the option out."_s,
                         {.code = u"empty-filter"_s});
     m_search = *search;
+    m_commas = CommaReadings::of(m_line, now);
     m_needsCauses |= m_search.needsCauses();
     if (!m_search.isObvious())
-        out.warn(u"filter-reading"_s, sentences::ofSearchReading(m_search) + u'.' + phraseOffer());
+        out.warn(u"filter-reading"_s,
+                 sentences::ofSearchReading(m_search) + u'.' + (m_commas ? spellingsOf(*m_commas) : phraseOffer()));
     return ExitCode::Done;
 }
 
@@ -103,8 +116,12 @@ QCoro::Task<std::vector<DeadLetter>> LetterFilter::matchesOf(std::vector<DeadLet
     std::vector results(page.size(), Observation<SearchGap>(true));
     if (!m_search.isEmpty()) { // on a worker, which can wait for a registry
         auto testing = QtConcurrent::run([&] {
-            std::ranges::transform(LetterEntry::ofAll(page), results.begin(),
-                                   std::bind_front(&LetterSearch::test, &m_search));
+            std::ranges::transform(LetterEntry::ofAll(page), results.begin(), [this](const LetterEntry &letter) {
+                const auto match = m_search.test(letter);
+                if (m_commas)
+                    m_commas->add(letter, match.value() == Observed::Yes);
+                return match;
+            });
         });
         co_await qCoro(testing).waitForFinished();
     }
@@ -161,6 +178,8 @@ QCoro::Task<std::expected<std::vector<DeadLetter>, ExitCode>> LetterFilter::next
             }
         }
         m_search.setDecoder(MessageDecoder::of(&stream->broker()));
+        if (m_commas)
+            m_commas->setDecoder(m_search.decoder());
         if (auto matches = co_await matchesOf(*std::move(page)); !matches.empty()) {
             m_progress.show(progress()); // the caller may drop the stream
             co_return matches;
@@ -168,6 +187,17 @@ QCoro::Task<std::expected<std::vector<DeadLetter>, ExitCode>> LetterFilter::next
     }
     m_progress.clear();
     co_return std::vector<DeadLetter>();
+}
+
+ExitCode LetterFilter::checkCommas(RedriveAction action) const
+{
+    if (!m_commas || !m_commas->differ() || (action != RedriveAction::Remove && !m_commas->hasWholeText()))
+        return ExitCode::Done;
+    return m_context.out().fail(
+        ExitCode::Refused,
+        u"No plan was written: a comma in the filter can separate values or be part of one, and the two readings select different messages."_s
+            + spellingsOf(*m_commas),
+        {.code = u"ambiguous-filter"_s});
 }
 
 void LetterFilter::report(const LetterStream &stream)

@@ -8,6 +8,7 @@
 #include "command/commandsamples.h"
 #include "command/letterstream.h"
 #include "command/progressline.h"
+#include "letters/search/commareadings.h"
 #include "letters/search/lettersearch.h"
 
 #include <QTimeZone>
@@ -35,6 +36,8 @@ public:
     QCoro::Task<std::expected<std::vector<DeadLetter>, ExitCode>> next(LetterStream *stream);
     //! At the end: how many matched, and what to try if none did.
     void report(const LetterStream &stream);
+    //! At the end, for a plan: refuses if a comma may have been meant as text, and that matters.
+    [[nodiscard]] ExitCode checkCommas(RedriveAction action) const;
 
     [[nodiscard]] const QString &line() const { return m_line; } //!< empty without a filter
     [[nodiscard]] const QTimeZone &zone() const { return m_zone; } //!< of the times in line()
@@ -56,6 +59,7 @@ private:
     QString m_line;
     QTimeZone m_zone = QTimeZone::UTC;
     LetterSearch m_search;
+    std::optional<CommaReadings> m_commas;
     qint64 m_limit = std::numeric_limits<qint64>::max();
     qint64 m_tested = 0;
     qint64 m_matched = 0;

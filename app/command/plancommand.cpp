@@ -473,6 +473,8 @@ QCoro::Task<ExitCode> runPlan(CommandContext *context)
     auto letters = co_await lettersToPlan(context, (*opened)->broker.get(), &filter, savedFix, &listing);
     if (!letters)
         co_return letters.error();
+    if (const auto checked = filter.checkCommas(head->action); checked != ExitCode::Done)
+        co_return checked;
     Broker &broker = *(*opened)->broker;
     if (const auto kept = co_await keepPassed(context, &broker, &*letters); kept != ExitCode::Done)
         co_return kept;

@@ -59,6 +59,7 @@ dlo_add_library(NAME letters ROOT ${PROJECT_SOURCE_DIR}/models
         search/jsontest.cpp
         search/jsontest.h
         search/fieldproposal.cpp search/fieldproposal.h
+        search/commareadings.cpp search/commareadings.h
         search/listparser.cpp search/listparser.h
         search/listsurvey.cpp search/listsurvey.h
         search/listtest.cpp search/listtest.h

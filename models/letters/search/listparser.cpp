@@ -217,7 +217,8 @@ SearchNode ListParser::finish(const ValueSet::Pointer &values, SearchSpan span, 
                     .field = m_scope.name == u"payload:" ? SearchField::Payload : SearchField::Anywhere,
                     .list = ListTest(m_scope, values),
                     .termSpan = {m_from, end() - m_from},
-                    .valuesSpan = span};
+                    .valuesSpan = span,
+                    .isNegatedList = m_isNegated};
     node.spelled = abbreviated(*node.list);
     if (m_nameField) {
         node = anyOfNames(*m_nameField, m_scope.name, values->values());

@@ -56,6 +56,7 @@ struct SearchNode
     std::optional<ListTest> list = std::nullopt;
     SearchSpan termSpan = {}; //!< of a list
     SearchSpan valuesSpan = {};
+    bool isNegatedList = false; //!< its term has "!=" or "not in"; a Not node above it applies that
 };
 
 } // namespace dlo

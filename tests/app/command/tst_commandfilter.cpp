@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
+#include "command/exitcode.h"
 #include "redrivefixture.h"
 
 #include "brokers/failures/errorsignature.h"
@@ -109,6 +110,29 @@ private Q_SLOTS:
         QCOMPARE(empty.code, 2);
         QVERIFY2(empty.error.contains("The filter is empty"), empty.error.constData());
         QVERIFY(!QFile::exists(m_plan));
+    }
+
+    void anAmbiguousCommaIsRefused()
+    {
+        const auto add = [this](const QString &id, const QByteArray &payload) {
+            m_broker->addDeadLetter(u"refunds"_s, u"p"_s, u"g"_s, id, payload, u"denied"_s);
+        };
+        add(u"e"_s, "{\"roles\":\"read\"}");
+        const QStringList typed{u"--reason=old"_s, u"--json"_s, u"--filter=/roles = read,write"_s};
+        const Ended refused = plan(u"delete"_s, typed);
+        QCOMPARE(refused.code, int(ExitCode::Refused));
+        QVERIFY(refused.error.contains("ambiguous-filter") && !QFile::exists(m_plan));
+        QCOMPARE(plan(u"replay"_s, typed).code, 0);
+
+        add(u"f"_s, "{\"roles\":\"read,write\"}");
+        const Ended replay = plan(u"replay"_s, {typed.last()});
+        QCOMPARE(replay.code, int(ExitCode::Refused));
+        for (const QString &filter : {u"/roles in (read,write)"_s, u"/roles = \"read,write\""_s}) {
+            QVERIFY2(replay.error.contains(u"--filter '%1'"_s.arg(filter).toUtf8()), replay.error.constData());
+            const Ended pasted = plan(u"delete"_s, {typed.first(), u"--filter"_s, filter});
+            QCOMPARE(pasted.code, 0);
+            QVERIFY2(pasted.error.contains("1 of 6 matched"), pasted.error.constData());
+        }
     }
 
     void pastedTextIsOfferedAsAPhrase()
