@@ -163,13 +163,13 @@ void JournalDiedTest::diesOnce()
     const auto id = act(1, RedriveAction::Replay, Step::Done);
     const EpochMs changed = await(m_journal->entry(id))->changedAt;
     QSignalSpy spy(m_journal.get(), &Journal::changed);
-    QCOMPARE(await(m_journal->noteDiedAgain(id, sampleLetter(2).key(), 5, MatchedBy::MessageId)), true);
+    QCOMPARE(await(m_journal->noteDiedAgain(id, sampleLetter(2).key(), changed + 5, MatchedBy::MessageId)), true);
     QCOMPARE(spy.count(), 1);
     // In another group too: that is no second death of the entry.
     QCOMPARE(await(m_journal->noteDiedAgain(id, sampleLetter(2, u"orders"_s, u"mail"_s).key(), 9)), false);
     const auto kept = await(m_journal->entry(id));
     QVERIFY(kept);
-    QCOMPARE(kept->diedAgainAt, std::optional<EpochMs>(5));
+    QCOMPARE(kept->diedAgainAt, std::optional<EpochMs>(changed + 5));
     QCOMPARE(kept->diedAs, sampleLetter(2).key());
     QCOMPARE(kept->diedBy, MatchedBy::MessageId);
     QCOMPARE(kept->changedAt, changed);
