@@ -71,4 +71,5 @@ dlo_add_library(NAME content ROOT ${PROJECT_SOURCE_DIR}/models
         pointerpattern.h
         plainwords.cpp
         plainwords.h
+    OPTIMISE chain/encryptedvalue.cpp encodingdetection.cpp
     LINK dlo_payload dlo_brokers dlo_storage dlo_core)

@@ -88,7 +88,7 @@ dlo_add_library(NAME core ROOT ${PROJECT_SOURCE_DIR}/models
         errorcode.cpp
         errorcode.h
         enumcodes.h
-    OPTIMISE needle.cpp
+    OPTIMISE base64style.cpp needle.cpp
     LINK dlo_platform Qt6::Core Qt6::Concurrent Qt6::Network QCoro6::Core OpenSSL::Crypto ZLIB::ZLIB)
 # For the User-Agent.
 set_source_files_properties(httptransfer.cpp PROPERTIES COMPILE_DEFINITIONS DLO_VERSION="${PROJECT_VERSION}")

@@ -118,6 +118,7 @@ dlo_add_library(NAME payload ROOT ${PROJECT_SOURCE_DIR}/models
         schema/localschema.h
         aesgcm.cpp
         aesgcm.h
+    OPTIMISE decode/base64codec.cpp decode/suggest.cpp
     LINK dlo_json dlo_core OpenSSL::Crypto ZLIB::ZLIB zstd::libzstd_shared LZ4::lz4_shared Snappy::snappy jsoncons
         PkgConfig::Protobuf)
 # jsoncons takes longer than all its neighbours together.
