@@ -2877,10 +2877,6 @@
         <translation>Der AMQP-Port ist nicht erreichbar, daher kann eine solche Nachricht nicht durch eine neue Kopie ersetzt werden.</translation>
     </message>
     <message>
-        <source>The limit is a queue argument, which no policy can raise.</source>
-        <translation>Das Limit ist ein Queue-Argument, das keine Policy erhöhen kann.</translation>
-    </message>
-    <message>
         <source>To raise the limit, add delivery-limit to the queue&apos;s policy. If it has none, run: %1</source>
         <translation>Um das Limit zu erhöhen, ergänzen Sie delivery-limit in der Policy der Queue. Hat sie keine, führen Sie aus: %1</translation>
     </message>
@@ -2947,6 +2943,21 @@
     <message>
         <source>The last attempt to replace such a message with a fresh copy failed, or this user may not write to amq.default.</source>
         <translation>Der letzte Versuch, eine solche Nachricht durch eine neue Kopie zu ersetzen, ist fehlgeschlagen, oder dieser Benutzer darf nicht in amq.default schreiben.</translation>
+    </message>
+    <message>
+        <source>The limit is a queue argument, which no policy can raise. A shovel can move the messages to a queue with a higher limit.</source>
+        <translation>Das Limit ist ein Queue-Argument, das keine Policy erhöhen kann. Ein Shovel kann die Nachrichten in eine Queue mit höherem Limit verschieben.</translation>
+    </message>
+    <message>
+        <source>To continue, allow renewal in the window, or add --unlock NAME to this command.</source>
+        <translation>Erlauben Sie im Fenster das Erneuern, oder ergänzen Sie diesen Befehl um --unlock NAME.</translation>
+    </message>
+    <message numerus="yes">
+        <source>The queue was not read, because a message has %Ln delivery attempt(s) left.</source>
+        <translation>
+            <numerusform>Die Queue wurde nicht gelesen, weil eine Nachricht noch %Ln Zustellversuch hat.</numerusform>
+            <numerusform>Die Queue wurde nicht gelesen, weil eine Nachricht noch %Ln Zustellversuche hat.</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -10510,9 +10521,27 @@
         <source>Search again to see the new error</source>
         <translation>Erneut suchen, um den neuen Fehler zu sehen</translation>
     </message>
+    <message numerus="yes">
+        <source>The queue was not read, because a message has %Ln receive(s) left before the queue&apos;s own redrive policy moves it to another queue.</source>
+        <translation>
+            <numerusform>Die Queue wurde nicht gelesen, weil einer Nachricht noch %Ln Empfang bleibt, bevor die Redrive-Richtlinie der Queue sie in eine andere Queue verschiebt.</numerusform>
+            <numerusform>Die Queue wurde nicht gelesen, weil einer Nachricht noch %Ln Empfänge bleiben, bevor die Redrive-Richtlinie der Queue sie in eine andere Queue verschiebt.</numerusform>
+        </translation>
+    </message>
     <message>
-        <source>If the connection is locked, unlock it and retry.</source>
-        <translation>Falls die Verbindung gesperrt ist, entsperren Sie sie und versuchen Sie es erneut.</translation>
+        <source>To continue, raise the maximum receive count in this queue&apos;s redrive policy, or remove the policy.</source>
+        <translation>Erhöhen Sie die maximale Empfangsanzahl in der Redrive-Richtlinie dieser Queue, oder entfernen Sie die Richtlinie.</translation>
+    </message>
+    <message>
+        <source>Renewal prevents that: it replaces a message near its delivery limit with a copy.</source>
+        <translation>Das Erneuern verhindert dies: Es ersetzt eine Nachricht nahe am Zustelllimit durch eine Kopie.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln message(s) left the queue during the read. Its redrive policy may have moved them.</source>
+        <translation>
+            <numerusform>%Ln Nachricht hat die Queue während des Lesens verlassen, möglicherweise durch deren Redrive-Richtlinie.</numerusform>
+            <numerusform>%Ln Nachrichten haben die Queue während des Lesens verlassen, möglicherweise durch deren Redrive-Richtlinie.</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -13291,6 +13320,10 @@ Nicht verfügbar: %2</translation>
         <source>Searching hides their messages briefly, and may raise each delivery count by one.</source>
         <translation>Die Suche verbirgt ihre Nachrichten kurz und kann jeden Zustellzähler um eins erhöhen.</translation>
     </message>
+    <message>
+        <source>Allow renewal</source>
+        <translation>Erneuern erlauben</translation>
+    </message>
 </context>
 <context>
     <name>dlo::CredentialDialog</name>
@@ -15417,6 +15450,14 @@ queue:  group:  partition:  error:  header:  payload:  id:  trace:  size:&gt;1MB
     <message>
         <source>Search for a message first.</source>
         <translation>Suchen Sie zuerst nach einer Nachricht.</translation>
+    </message>
+    <message>
+        <source>Allow re&amp;newal and retry</source>
+        <translation>E&amp;rneuern erlauben und wiederholen</translation>
+    </message>
+    <message>
+        <source>Let reads renew messages near their delivery limit. Redrives and deletes stay locked</source>
+        <translation>Beim Lesen Nachrichten nahe am Zustelllimit erneuern. Redrive und Löschen bleiben gesperrt</translation>
     </message>
 </context>
 <context>
@@ -18160,6 +18201,38 @@ Nicht verfügbar: %2</translation>
     </message>
 </context>
 <context>
+    <name>dlo::LossNotice</name>
+    <message>
+        <source>Dismiss</source>
+        <translation>Ausblenden</translation>
+    </message>
+    <message numerus="yes">
+        <source>The broker has probably dropped %Ln message(s) from %1, which could not be saved. Export the list before you refresh it.</source>
+        <translation>
+            <numerusform>Der Broker hat wahrscheinlich %Ln Nachricht aus %1 entfernt, die nicht gesichert werden konnte. Exportieren Sie die Liste, bevor Sie sie aktualisieren.</numerusform>
+            <numerusform>Der Broker hat wahrscheinlich %Ln Nachrichten aus %1 entfernt, die nicht gesichert werden konnten. Exportieren Sie die Liste, bevor Sie sie aktualisieren.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln message(s) left %1 during a read. Check the target of its redrive policy.</source>
+        <translation>
+            <numerusform>%Ln Nachricht hat %1 während des Lesens verlassen. Prüfen Sie das Ziel der Redrive-Richtlinie.</numerusform>
+            <numerusform>%Ln Nachrichten haben %1 während des Lesens verlassen. Prüfen Sie das Ziel der Redrive-Richtlinie.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>The broker has probably dropped %Ln message(s) from %1 at the delivery limit.</source>
+        <translation>
+            <numerusform>Der Broker hat am Zustelllimit wahrscheinlich %Ln Nachricht aus %1 entfernt.</numerusform>
+            <numerusform>Der Broker hat am Zustelllimit wahrscheinlich %Ln Nachrichten aus %1 entfernt.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Copies are saved on this computer. Resolve the unfinished actions, then restore the messages from the trash.</source>
+        <translation>Kopien sind auf diesem Computer gesichert. Klären Sie die offenen Aktionen, und stellen Sie die Nachrichten dann aus dem Papierkorb wieder her.</translation>
+    </message>
+</context>
+<context>
     <name>dlo::MainWindow</name>
     <message>
         <source>Dead Letter Office</source>
@@ -20508,10 +20581,6 @@ Nicht verfügbar: %2</translation>
         <source>This queue has its own redrive policy: a message that exceeds the maximum receive count goes to another queue. Reading here counts as a receive.</source>
         <translation>Diese Queue hat eine eigene Redrive-Richtlinie: Überschreitet eine Nachricht die maximale Empfangsanzahl, wird sie in eine andere Queue verschoben. Auch das Lesen hier zählt als Empfang.</translation>
     </message>
-    <message>
-        <source>Read these messages only if that is acceptable.</source>
-        <translation>Lesen Sie diese Nachrichten nur, wenn das vertretbar ist.</translation>
-    </message>
     <message numerus="yes">
         <source>About %Ln more message(s) in this queue could not be retrieved.</source>
         <translation>
@@ -20538,22 +20607,11 @@ Nicht verfügbar: %2</translation>
         </translation>
     </message>
     <message numerus="yes">
-        <source>%Ln message(s) reached the delivery limit and may have been dropped by the broker.</source>
-        <translation>
-            <numerusform>%Ln Nachricht hat das Zustelllimit erreicht und wurde vom Broker möglicherweise verworfen.</numerusform>
-            <numerusform>%Ln Nachrichten haben das Zustelllimit erreicht und wurden vom Broker möglicherweise verworfen.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>%Ln message(s) were saved locally and can be restored from the trash.</source>
         <translation>
             <numerusform>%Ln Nachricht wurde lokal gesichert und lässt sich aus dem Papierkorb wiederherstellen.</numerusform>
             <numerusform>%Ln Nachrichten wurden lokal gesichert und lassen sich aus dem Papierkorb wiederherstellen.</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>Export this list now: it may hold the only copy.</source>
-        <translation>Exportieren Sie diese Liste jetzt: Sie enthält möglicherweise die einzige Kopie.</translation>
     </message>
     <message numerus="yes">
         <source>Retention removed up to %Ln message(s) during the read.</source>
@@ -20565,6 +20623,22 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Select a DLQ to read its messages.</source>
         <translation>Wählen Sie eine DLQ, um ihre Nachrichten zu lesen.</translation>
+    </message>
+    <message>
+        <source>Allow renewal</source>
+        <translation>Erneuern erlauben</translation>
+    </message>
+    <message>
+        <source>Reads stop before that count is reached. Receives by other clients count too.</source>
+        <translation>Das Lesen endet, bevor diese Anzahl erreicht ist. Empfänge anderer Clients zählen mit.</translation>
+    </message>
+    <message>
+        <source>Without renewal, you can read the queue only a few times.</source>
+        <translation>Ohne Erneuern lässt sich die Queue nur wenige Male lesen.</translation>
+    </message>
+    <message>
+        <source>Renewal replaces a message near the limit with a copy at the end of this queue. Redrives and deletes stay locked.</source>
+        <translation>Das Erneuern ersetzt eine Nachricht nahe am Limit durch eine Kopie am Ende dieser Queue. Redrive und Löschen bleiben gesperrt.</translation>
     </message>
 </context>
 <context>

@@ -372,6 +372,16 @@
     </message>
 </context>
 <context>
+    <name>PassText</name>
+    <message numerus="yes">
+        <source>The queue was not read, because a message has %Ln delivery attempt(s) left.</source>
+        <translation>
+            <numerusform>The queue was not read, because a message has %Ln delivery attempt left.</numerusform>
+            <numerusform>The queue was not read, because a message has %Ln delivery attempts left.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>RabbitForecast</name>
     <message numerus="yes">
         <source>A message is assumed to fail within %n second(s) of its acknowledgement.</source>
@@ -1206,6 +1216,20 @@
             <numerusform>Could not release %Ln messages, which others cannot see for up to %1 s.</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>The queue was not read, because a message has %Ln receive(s) left before the queue&apos;s own redrive policy moves it to another queue.</source>
+        <translation>
+            <numerusform>The queue was not read, because a message has %Ln receive left before the queue&apos;s own redrive policy moves it to another queue.</numerusform>
+            <numerusform>The queue was not read, because a message has %Ln receives left before the queue&apos;s own redrive policy moves it to another queue.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln message(s) left the queue during the read. Its redrive policy may have moved them.</source>
+        <translation>
+            <numerusform>%Ln message left the queue during the read. Its redrive policy may have moved them.</numerusform>
+            <numerusform>%Ln messages left the queue during the read. Its redrive policy may have moved them.</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>Verification</name>
@@ -1879,6 +1903,30 @@
     </message>
 </context>
 <context>
+    <name>dlo::LossNotice</name>
+    <message numerus="yes">
+        <source>The broker has probably dropped %Ln message(s) from %1, which could not be saved. Export the list before you refresh it.</source>
+        <translation>
+            <numerusform>The broker has probably dropped %Ln message from %1, which could not be saved. Export the list before you refresh it.</numerusform>
+            <numerusform>The broker has probably dropped %Ln messages from %1, which could not be saved. Export the list before you refresh it.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln message(s) left %1 during a read. Check the target of its redrive policy.</source>
+        <translation>
+            <numerusform>%Ln message left %1 during a read. Check the target of its redrive policy.</numerusform>
+            <numerusform>%Ln messages left %1 during a read. Check the target of its redrive policy.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>The broker has probably dropped %Ln message(s) from %1 at the delivery limit.</source>
+        <translation>
+            <numerusform>The broker has probably dropped %Ln message from %1 at the delivery limit.</numerusform>
+            <numerusform>The broker has probably dropped %Ln messages from %1 at the delivery limit.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>dlo::MessageReview</name>
     <message numerus="yes">
         <source>Payload unchanged: sent byte for byte (%Ln byte(s))</source>
@@ -2044,13 +2092,6 @@
         <translation>
             <numerusform>%Ln message near the delivery limit was replaced with a fresh copy at the end of the queue.</numerusform>
             <numerusform>%Ln messages near the delivery limit were replaced with fresh copies at the end of the queue.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln message(s) reached the delivery limit and may have been dropped by the broker.</source>
-        <translation>
-            <numerusform>%Ln message reached the delivery limit and may have been dropped by the broker.</numerusform>
-            <numerusform>%Ln messages reached the delivery limit and may have been dropped by the broker.</numerusform>
         </translation>
     </message>
     <message numerus="yes">

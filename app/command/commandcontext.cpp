@@ -5,6 +5,7 @@
 
 #include "brokers/signin/signinoptions.h"
 #include "command/acceptedmapping.h"
+#include "brokers/deliverystore.h"
 #include "brokers/descriptor.h"
 #include "brokers/endpointoptions.h"
 #include "brokers/retrytime.h"
@@ -536,10 +537,12 @@ QCoro::Task<CommandContext::Opened> CommandContext::open(ConnectionProfile profi
     // An unsaved connection is free of another account's lock only if it names its own account.
     connection->lock = lockOf(profile, info->isAccount ? std::nullopt : std::optional(info->identity));
     *key = co_await journalKey(matcher(profile, info->identity));
+    connection->broker->setDeliveryStore(std::make_shared<DeliveryStore>(journalFile(), key));
     if (descriptorFor(profile.kind).needsRescueLog() && !m_leavesFilesAlone) {
         connection->broker->setRescueLog(journalRescues(
             journal(), [origin = originOf(*connection)] { return origin.stamp({}); },
             [mayWrite = !connection->lock] { return mayWrite; }));
+        co_await warnOfDropped(this, connection->broker.get());
     }
     if (!connection->lock)
         warnOfSeparateJournal(m_out, profile, m_profiles->profiles());

@@ -120,7 +120,8 @@ ExitCode CommandOutput::fail(const Error &error, const QString &journal)
     });
     const bool isElsewhere = !std::ranges::contains(
         std::array{Component::Broker, Component::Program, Component::Journal}, error.component);
-    if (!isJson() && !message.next.isEmpty() && (isExplained || isElsewhere || error.code == ErrorCode::SignInRequired))
+    const bool needsAdvice = error.code == ErrorCode::SignInRequired || error.deliveriesLeft;
+    if (!isJson() && !message.next.isEmpty() && (isExplained || isElsewhere || needsAdvice))
         note(message.next);
     return code;
 }

@@ -105,7 +105,7 @@ CommandOption readAnywayOption()
     return {
         u"read-anyway"_s,
         {},
-        u"Receive from the DLQ even if it has other consumers, or if that may move, drop or rewrite its messages."_s};
+        u"Receive from the DLQ even if it has other consumers, or if that uses up deliveries or rewrites its messages."_s};
 }
 
 ExitCode mayCarryOut(CommandContext &context, const CommandConnection &connection, const PlanHead &plan)

@@ -47,7 +47,7 @@ QString optionHint(const Error &error)
 {
     if (error.code == ErrorCode::FifoNeedsGroup || error.code == ErrorCode::KafkaDestinationPartition)
         return u" Write the plan with --to-queue and --to-partition."_s;
-    return isReadRisk(error) ? u" To accept the risk, use --read-anyway."_s : QString();
+    return isReadRisk(error) && !error.deliveriesLeft ? u" To accept the risk, use --read-anyway."_s : QString();
 }
 
 QString sentenceOf(const RedriveRow &row, bool isDryRun)

@@ -157,7 +157,7 @@ std::vector<CommandOption> queryOptions()
             {u"read-anyway"_s,
              {},
              u"Read the queue even if it is not known to be a DLQ, if it has other consumers, or if its own "
-             "redrive policy or delivery limit may move or drop the messages that are read. A plan for such a "
+             "redrive policy or delivery limit counts each read. Reads stop before that limit. A plan for such a "
              "queue may delete live messages. To read a DLQ without this option, see the mark command."_s},
             unlockOption()};
 }

@@ -5,6 +5,7 @@
 
 #include "command/commandcontext.h"
 #include "command/counted.h"
+#include "journal/entries/journalrescues.h"
 #include "views/text/sentences.h"
 
 using namespace Qt::StringLiterals;
@@ -43,9 +44,29 @@ bool warnOfRead(CommandContext &context, qint64 unseen, const ReadReport &report
         context.out().warn(
             u"expired"_s,
             u"Retention removed up to %1 during the read."_s.arg(counted(report.expired, u"message", u"messages")));
+    if (report.moved > 0)
+        context.out().warn(u"moved"_s,
+                           u"%1 left the queue during the read. Check the target of its redrive policy."_s.arg(
+                               counted(report.moved, u"message", u"messages")));
     warnOfUnreleased(context, report.unreleased);
     warnOfRenewals(context, report.renewals);
     return unseen > 0;
+}
+
+QCoro::Task<> warnOfDropped(CommandContext *context, const Broker *broker)
+{
+    const auto [journal, key] = context->historyOf(*broker);
+    if (!journal)
+        co_return;
+    const auto entries = co_await journal->unfinished();
+    if (!entries)
+        co_return;
+    const auto dropped = countDropped(*entries, key);
+    for (const auto &[queue, count] : dropped.asKeyValueRange())
+        context->out().warn(
+            u"dropped-earlier"_s,
+            u"The broker has probably dropped %1 from %2 at the delivery limit. Copies are saved: see the "
+            "resolve and trash commands."_s.arg(counted(count, u"message", u"messages"), queue));
 }
 
 void warnOfUnreleased(CommandContext &context, const Unreleased &unreleased)

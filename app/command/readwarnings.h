@@ -5,12 +5,17 @@
 
 #include "brokers/readreport.h"
 
+#include <QCoroTask>
+
 namespace dlo {
 
+class Broker;
 class CommandContext;
 
 //! Warns of messages that a read missed (LetterPage::unseen) or left hidden. True if it missed any.
 bool warnOfRead(CommandContext &context, qint64 unseen, const ReadReport &report);
 void warnOfUnreleased(CommandContext &context, const Unreleased &unreleased);
+//! Warns of the messages that earlier reads have dropped, until the user resolves their journal entries.
+QCoro::Task<> warnOfDropped(CommandContext *context, const Broker *broker);
 
 } // namespace dlo

@@ -88,6 +88,7 @@ dlo_add_library(NAME brokers ROOT ${PROJECT_SOURCE_DIR}/models
         sqs/sqscatalogue.cpp sqs/sqscatalogue.h
         sqs/sqsclient.cpp sqs/sqsclient.h
         sqs/sqserrors.cpp sqs/sqserrors.h
+        sqs/sqsreceiveguard.cpp sqs/sqsreceiveguard.h
         sqs/sqshold.cpp sqs/sqshold.h sqs/sqssearch.cpp
         sqs/sqslimits.cpp sqs/sqslimits.h
         sqs/sqslink.cpp sqs/sqslink.h
@@ -130,6 +131,10 @@ dlo_add_library(NAME brokers ROOT ${PROJECT_SOURCE_DIR}/models
         markhandled.cpp
         markhandled.h
         probedinfo.h
+        deliverybudget.cpp
+        deliverybudget.h
+        deliverystore.cpp
+        deliverystore.h
         deptharchive.h
         processedsampler.h
         progress/blockage.h
@@ -287,6 +292,8 @@ dlo_add_library(NAME brokers ROOT ${PROJECT_SOURCE_DIR}/models
         rabbitmq/passcontext.h
         rabbitmq/passerrors.cpp
         rabbitmq/passerrors.h
+        rabbitmq/passguard.cpp
+        rabbitmq/passguard.h
         rabbitmq/passrules.cpp
         rabbitmq/passrules.h
         rabbitmq/passservices.cpp

@@ -26,6 +26,7 @@ namespace dlo {
 
 class ActionPreview;
 class BlockageProbe;
+class DeliveryStore;
 class DepthArchive;
 class FailureFinder;
 class ProcessedSampler;
@@ -78,6 +79,9 @@ public:
     //! May be null, and may be set after probe(). Set by makeBroker() from the endpoint.
     [[nodiscard]] const std::shared_ptr<RescueLog> &rescueLog() const { return m_rescueLog; }
     void setRescueLog(std::shared_ptr<RescueLog> log) { m_rescueLog = std::move(log); }
+    //! Null: delivery counts are remembered only for this connection.
+    [[nodiscard]] const std::shared_ptr<DeliveryStore> &deliveryStore() const { return m_deliveryStore; }
+    void setDeliveryStore(std::shared_ptr<DeliveryStore> store) { m_deliveryStore = std::move(store); }
 
     //! May be null. Only carried here, for RepublishRules.
     [[nodiscard]] const std::shared_ptr<QueueDecoders> &decoders() const { return m_decoders; }
@@ -222,6 +226,7 @@ private:
     RetryTimes m_retryTimes;
     bool m_acceptsReadRisks = false;
     std::shared_ptr<RescueLog> m_rescueLog;
+    std::shared_ptr<DeliveryStore> m_deliveryStore;
     std::shared_ptr<QueueDecoders> m_decoders;
     std::shared_ptr<QueueExpectations> m_expectations;
 };

@@ -62,9 +62,13 @@ struct ReadReport
     //! The transaction IDs of the unreadable rows. Empty unless every one of them was identified.
     QStringList unreadableIds = {};
     bool hasProducerTimes = false; //!< the records' timestamps may have been copied from their sources
+    qint64 moved = 0; //!< left the queue during the read, perhaps by its own redrive policy
 };
 
-//! A refusal to read that LetterQuery::whateverItDoes overrides.
+//! The code of a refusal to read that ends once RescueLog::mayRenew().
+inline constexpr QLatin1StringView renewalNotAllowed("reading-without-renewal-read-only");
+
+//! A refusal to read. LetterQuery::whateverItDoes overrides it, unless Error::deliveriesLeft is set.
 [[nodiscard]] inline bool isReadRisk(const Error &error)
 {
     return error.kind == ErrorKind::Rejected

@@ -27,7 +27,7 @@ public:
     Q_DISABLE_COPY_MOVE(RescueLog)
     virtual ~RescueLog() = default;
 
-    //! False while the connection is read-only: then nothing may be published or acknowledged.
+    //! False while the connection is locked, unless the user has allowed renewals.
     [[nodiscard]] virtual bool mayRenew() const = 0;
     //! Returns once \a letter is on disk. Also works while the connection is read-only.
     virtual QCoro::Task<Result<qint64>> save(DeadLetter letter) = 0;

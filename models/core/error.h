@@ -66,6 +66,8 @@ struct Error
     //! How long the server asked us to wait (Retry-After).
     std::optional<std::chrono::milliseconds> retryAfter = std::nullopt;
     Component component = Component::Broker;
+    //! Set when a read is refused because a message has only so many deliveries left. No confirmation overrides that.
+    std::optional<int> deliveriesLeft = std::nullopt;
 
     static constexpr qsizetype maxServerText = 2000;
 };

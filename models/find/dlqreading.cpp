@@ -160,8 +160,6 @@ void DlqReading::recordOutcome()
     if (!m_isSearched)
         m_gaps.push_back(error && error->kind != ErrorKind::Cancelled ? m_source.gap(*error, m_target.queue)
                                                                       : m_source.gap(NotConnected, m_target.queue));
-    if (!m_isSearched && m_gaps.back().reason == ReadRisk)
-        m_gaps.back().mayNeedUnlock = isProtected(m_source.profile);
     const ReadReport &report = m_outcome.report;
     for (const auto &[reason, count] :
          {std::pair(Unseen, m_outcome.unseen), std::pair(Unreadable, m_outcome.unreadable),
@@ -170,7 +168,8 @@ void DlqReading::recordOutcome()
             m_gaps.emplace_back(m_source.gap(reason, m_target.queue, count)).unseenReason = report.unseenReason;
     }
     const RenewalReport &renewals = report.renewals;
-    if (report.unreleased.count + renewals.renewed + renewals.dropped + renewals.saved > 0 || renewals.error)
+    if (report.unreleased.count + report.moved + renewals.renewed + renewals.dropped + renewals.saved > 0
+        || renewals.error)
         m_sideEffects.push_back({m_source.profile.name, m_target.queue, report});
 }
 

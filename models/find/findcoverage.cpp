@@ -10,7 +10,7 @@ namespace dlo {
 
 bool FindGap::canRetry() const
 {
-    return mayNeedUnlock
+    return needsRenewal() || (error && error->deliveriesLeft)
         || std::ranges::contains(std::array{Reason::NeedsSignIn, Reason::Failed, Reason::Cancelled, Reason::Unseen,
                                             Reason::HistoryFailed},
                                  reason);

@@ -44,10 +44,11 @@ struct FindGap
     qint64 messages = 0; //!< 0: all, or unknown
     std::optional<Error> error = std::nullopt;
     UnseenReason unseenReason = UnseenReason::Hidden;
-    bool mayNeedUnlock = false; //!< with ReadRisk: a locked connection cannot renew messages near their delivery limit
 
     [[nodiscard]] bool isNote() const { return reason >= Reason::RetryQueue; }
     [[nodiscard]] bool needsConfirmation() const { return reason <= Reason::Audited; }
+    //! The connection is locked, so it may not renew messages near their delivery limit.
+    [[nodiscard]] bool needsRenewal() const { return error && error->code == renewalNotAllowed; }
     [[nodiscard]] bool canRetry() const;
 };
 

@@ -415,7 +415,7 @@ void LetterLoader::fail(Error error)
     // Cancelled: the connection was closed. Nothing went wrong, nor does it matter after stop().
     if (error.kind == ErrorKind::Cancelled || m_state == State::Stopped) {
         interrupt(State::Stopped);
-    } else if (error.code == ErrorCode::ReadingMovesLetters) {
+    } else if (error.code == ErrorCode::ReadingMovesLetters && !error.deliveriesLeft) {
         hold(Held::MovesLetters);
     } else if (isReadRisk(error)) {
         m_error = std::move(error);

@@ -3,6 +3,7 @@
 
 #include "session/session.h"
 
+#include "brokers/deliverystore.h"
 #include "brokers/brokerregistry.h"
 #include "journal/marks/journalmarks.h"
 #include "journal/entries/journalrescues.h"
@@ -225,7 +226,8 @@ void Session::replaceBroker(Result<std::unique_ptr<Broker>> made)
             origin.broker = *key;
             return origin.stamp({});
         },
-        [lock = QPointer(&m_writeLock)] { return lock && !lock->isLocked(); }));
+        [lock = QPointer(&m_writeLock)] { return lock && lock->mayRenew(); }));
+    m_broker->setDeliveryStore(std::make_shared<DeliveryStore>(m_journal.file(), m_brokerKey));
     connect(m_broker.get(), &Broker::exchanged, &m_activity, &ActivityModel::add);
     connect(m_broker.get(), &Broker::infoChanged, this, [this] {
         m_info = m_broker->info();

@@ -48,7 +48,14 @@ void WriteLock::lock()
 {
     m_unlockedUntil.setRemainingTime(0);
     m_unlockedAt = 0;
+    m_isRenewalAllowed = false;
     m_timer.stop();
+    Q_EMIT changed();
+}
+
+void WriteLock::allowRenewal()
+{
+    m_isRenewalAllowed = true;
     Q_EMIT changed();
 }
 

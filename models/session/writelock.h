@@ -35,6 +35,9 @@ public:
     //! False, and nothing changes, unless \a typedName is exactly unlockName().
     bool unlock(const QString &typedName);
     void lock();
+    //! Lets reads replace messages near their delivery limit, and nothing else, until the next lock().
+    void allowRenewal();
+    [[nodiscard]] bool mayRenew() const { return m_isRenewalAllowed || !isLocked(); }
     void guard(Redriver &redriver); //!< it refuses to write while this is locked
     void setClock(std::function<EpochMs()> clock) { m_clock = std::move(clock); } //!< the wall clock, for tests
 
@@ -50,6 +53,7 @@ private:
     std::function<EpochMs()> m_clock = &QDateTime::currentMSecsSinceEpoch;
     QDeadlineTimer m_unlockedUntil{0};
     EpochMs m_unlockedAt = 0;
+    bool m_isRenewalAllowed = false;
     QTimer m_timer;
 };
 

@@ -347,6 +347,23 @@ class ChainedDlqs(SqsCase):
         )
 
 
+class RepeatedReads(SqsCase):
+    def test_reads_from_two_data_folders_move_nothing(self):
+        attic = self.create(f"{self.source}-attic")
+        self.dead.set_attributes(Attributes={"RedrivePolicy": redrive_policy(attic, 6)})
+        self.dead.send_message(MessageBody="precious")
+        reads = ("list", self.dlq, "--read-anyway")
+        for n in range(10):
+            self.program.env["XDG_DATA_HOME"] = str(self.program.home / str(n % 2))
+            result = self.command(*reads, exit_codes=(0 if n < 4 else 5,))
+        self.assertIn("raise the maximum receive count", result.stderr)
+        self.assertEqual((self.depth(self.dead), self.depth(attic)), (1, 0))
+        self.dead.set_attributes(
+            Attributes={"RedrivePolicy": redrive_policy(attic, 99)}
+        )
+        self.assertEqual(len(self.letters("--read-anyway")), 1)
+
+
 class MoveTask(SqsCase):
     """On a standard queue: ElasticMQ moves nothing out of a FIFO queue."""
 

@@ -25,6 +25,7 @@ CoverageNotice::CoverageNotice(const FindActions &actions, QWidget *parent)
     , m_buttons{actionButton("findDetails", tr("Details"), actions.details, m_summary),
                 actionButton("findConnect", tr("Connect…"), actions.connectMore, m_summary),
                 actionButton("findRetry", tr("Retry"), actions.retry, m_summary),
+                actionButton("findAllowRenewal", tr("Allow renewal"), actions.allowRenewal, m_summary),
                 actionButton("findSearchMore", tr("Search them too"), actions.searchMore, m_summary)}
     , m_details(new QTextEdit(this))
 {

@@ -31,6 +31,8 @@ FindActions::FindActions(QObject *parent)
                      tr("Also search the DLQs where reading counts as a delivery or is audited"));
     retry = add("actionRetrySearch", u"refresh"_s, tr("&Retry search"), u"Shift+F5"_s,
                 tr("Search what has failed or was cancelled"));
+    allowRenewal = add("actionRenewForSearch", u"queue"_s, tr("Allow re&newal and retry"), u"Ctrl+Alt+Shift+F5"_s,
+                       tr("Let reads renew messages near their delivery limit. Redrives and deletes stay locked"));
     connectMore = add("actionConnectForSearch", u"connect"_s, tr("&Connect and search…"), u"Ctrl+Alt+Shift+C"_s,
                       tr("Open a connection that was not searched"));
     details = add("actionSearchDetails", u"info"_s, tr("&What was not searched"), u"Ctrl+Alt+Shift+D"_s,
@@ -48,7 +50,7 @@ FindActions::FindActions(QObject *parent)
 void FindActions::disableAll(const QString &reason) const
 {
     for (QAction *action :
-         {showResults, open, cancel, searchMore, retry, connectMore, details, close, redrive, exportCsv})
+         {showResults, open, cancel, searchMore, retry, allowRenewal, connectMore, details, close, redrive, exportCsv})
         WindowActions::permit(action, reason);
 }
 

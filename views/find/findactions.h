@@ -22,6 +22,7 @@ struct FindActions
     QAction *cancel;
     QAction *searchMore;
     QAction *retry;
+    QAction *allowRenewal;
     QAction *connectMore;
     QAction *details;
     QAction *close;

@@ -82,6 +82,14 @@ void FindController::connectActions()
         m_page.table().setFocus();
         m_finder->retry();
     });
+    connect(m_actions.allowRenewal, &QAction::triggered, this, [this] {
+        const std::vector<FindGap> gaps = m_finder->coverage().gaps;
+        for (const FindGap &gap : gaps) {
+            if (Session *session = m_workspace.session(gap.connection); session && gap.needsRenewal())
+                session->writeLock().allowRenewal();
+        }
+        m_actions.retry->trigger();
+    });
     connect(m_actions.redrive, &QAction::triggered, this, [this] {
         m_isRedriveRequested = true;
         collectOpenMessages();
@@ -200,6 +208,7 @@ void FindController::updateActions(const FindCoverage &coverage)
     permit(m_actions.open, m_page.model().rowCount() > 0, tr("Nothing was found."));
     permit(m_actions.searchMore, coverage.needsConfirmation(), nothingLeft);
     permit(m_actions.retry, coverage.canRetry(), nothingLeft);
+    permit(m_actions.allowRenewal, std::ranges::any_of(coverage.gaps, &FindGap::needsRenewal), nothingLeft);
     permit(m_actions.connectMore, !connectionsToOpen(coverage).isEmpty(), nothingLeft);
     permit(m_actions.details, !coverage.gaps.empty(), nothingLeft);
     if (m_page.model().results().inProgress > 0)

@@ -38,6 +38,8 @@ dlo_add_library(NAME views_list ROOT ${PROJECT_SOURCE_DIR}
         rangebutton.h
         rangedialog.cpp
         rangedialog.h
+        lossnotice.cpp
+        lossnotice.h
         readnotice.cpp
         readnotice.h
         reopencontroller.cpp

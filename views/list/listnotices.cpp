@@ -8,6 +8,7 @@
 #include "views/common/dialogparts.h"
 #include "views/common/style.h"
 #include "views/list/expirynotice.h"
+#include "views/list/lossnotice.h"
 #include "views/list/readnotice.h"
 
 #include <QAction>
@@ -21,6 +22,7 @@ ListNotices::ListNotices(QWidget *parent)
     : QWidget(parent)
     , m_banner(hiddenBanner("lettersBanner"_L1, this))
     , m_expiry(new ExpiryNotice(this))
+    , m_loss(new LossNotice(this))
     , m_reading(new ReadNotice(this))
     , m_retry(new QAction(tr("Retry"), this))
     , m_rebind(new QAction(tr("Rebind…"), this))
@@ -33,6 +35,7 @@ ListNotices::ListNotices(QWidget *parent)
     auto *column = innerColumn(this, style::smallGap);
     column->addWidget(m_banner);
     column->addWidget(m_expiry);
+    column->addWidget(m_loss);
     column->addWidget(m_reading);
     connect(m_rebind, &QAction::triggered, this, &ListNotices::rebindRequested);
     connect(m_retry, &QAction::triggered, this, &ListNotices::retryRequested);
@@ -50,6 +53,7 @@ void ListNotices::setSession(Session *session)
     m_failedOffline = false;
     m_expiry->setNote(session ? descriptorFor(session->profile().kind).vocabulary().expiryNote : QString());
     m_expiry->setLetters(session ? &session->letters() : nullptr);
+    m_loss->setSession(session);
     m_reading->setSession(session);
     if (session) {
         connect(session, &Session::stateChanged, this, &ListNotices::updateUi);

@@ -10,6 +10,7 @@ namespace dlo {
 
 class Banner;
 class ExpiryNotice;
+class LossNotice;
 class ReadNotice;
 class Session;
 
@@ -23,6 +24,7 @@ public:
 
     void setSession(Session *session); //!< null: none
     [[nodiscard]] ReadNotice *readNotice() const { return m_reading; }
+    [[nodiscard]] LossNotice *lossNotice() const { return m_loss; }
 
 Q_SIGNALS:
     void retryRequested();
@@ -35,6 +37,7 @@ private:
     QPointer<Session> m_session;
     Banner *m_banner;
     ExpiryNotice *m_expiry;
+    LossNotice *m_loss;
     ReadNotice *m_reading;
     QAction *m_retry;
     QAction *m_rebind;

@@ -18,12 +18,20 @@ namespace dlo {
 ReadNotice::ReadNotice(QWidget *parent)
     : Banner(parent)
     , m_read(new QAction(tr("Read messa&ges"), this))
+    , m_allowRenewal(new QAction(tr("Allow renewal"), this))
 {
     setObjectName(u"lettersReading"_s);
     m_read->setObjectName(u"lettersReadAllTheSame"_s);
     connect(m_read, &QAction::triggered, this, [this] {
         if (m_session)
             m_session->loader().readAllTheSame();
+    });
+    m_allowRenewal->setObjectName(u"lettersAllowRenewal"_s);
+    connect(m_allowRenewal, &QAction::triggered, this, [this] {
+        if (!m_session)
+            return;
+        m_session->writeLock().allowRenewal();
+        m_session->loader().refresh();
     });
 }
 
@@ -67,7 +75,7 @@ void ReadNotice::reflect()
                         "refresh it or act on its messages.")},
                     m_read);
     case LetterLoader::Held::Risky:
-        return show(Kind::Warning, sentences::ofError(loader.error()), m_read);
+        return showRefusal(loader.error());
     case LetterLoader::Held::Live:
         return show(Kind::Warning,
                     {sentences::whyNot(Reason::LiveQueue),
@@ -82,9 +90,27 @@ void ReadNotice::reflect()
         return show(Kind::Warning,
                     {tr("This queue has its own redrive policy: a message that exceeds the maximum receive count goes "
                         "to another queue. Reading here counts as a receive."),
-                     tr("Read these messages only if that is acceptable.")},
+                     tr("Reads stop before that count is reached. Receives by other clients count too.")},
                     m_read);
     }
+}
+
+void ReadNotice::showRefusal(const Error &error)
+{
+    QAction *read = error.deliveriesLeft ? nullptr : m_read;
+    sentences::Message message = sentences::ofError(error);
+    if (error.code != renewalNotAllowed)
+        return show(Kind::Warning, message, read);
+    message.next = renewalAdvice();
+    if (read)
+        message.next += u' ' + tr("Without renewal, you can read the queue only a few times.");
+    show(Kind::Warning, message, m_allowRenewal, read);
+}
+
+QString ReadNotice::renewalAdvice()
+{
+    return tr("Renewal replaces a message near the limit with a copy at the end of this queue. Redrives and deletes "
+              "stay locked.");
 }
 
 //! Once closed, it stays away until there is something else to say.
@@ -93,11 +119,15 @@ void ReadNotice::tellUnseen()
     const LetterLoader &loader = m_session->loader();
     const bool isComplete = loader.state() == LetterLoader::State::Complete;
     const Unreleased unreleased = isComplete ? loader.report().unreleased : Unreleased();
+    const bool needsRenewal = isComplete && loader.unseen() > 0
+        && loader.report().unseenReason == UnseenReason::DeliveryLimit && !m_session->writeLock().mayRenew();
     QStringList what;
     QStringList next;
     if (const qint64 unseen = isComplete ? loader.unseen().value_or(0) : 0; unseen > 0) {
         what += tr("About %Ln more message(s) in this queue could not be retrieved.", nullptr, int(unseen));
         next += sentences::ofUnseen(loader.report().unseenReason);
+        if (needsRenewal)
+            next += renewalAdvice();
     }
     if (const qint64 expired = isComplete ? loader.report().expired : 0; expired > 0)
         what += tr("Retention removed up to %Ln message(s) during the read.", nullptr, int(expired));
@@ -111,23 +141,18 @@ void ReadNotice::tellUnseen()
     if (renewals.renewed > 0)
         what += tr("%Ln message(s) near the delivery limit were replaced with a fresh copy at the end of the queue.",
                    nullptr, int(renewals.renewed));
-    if (renewals.dropped > 0)
-        what += tr("%Ln message(s) reached the delivery limit and may have been dropped by the broker.", nullptr,
-                   int(renewals.dropped));
     if (renewals.error)
         next += sentences::ofError(*renewals.error).what;
-    if (renewals.saved > 0)
+    if (renewals.saved > renewals.dropped) // LossNotice reports the dropped ones
         what += tr("%Ln message(s) were saved locally and can be restored from the trash.", nullptr,
                    int(renewals.saved));
-    if (renewals.dropped > renewals.saved)
-        next += tr("Export this list now: it may hold the only copy.");
-    const bool isWarning = unreleased.count > 0 || renewals.dropped > 0 || renewals.error;
+    const bool isWarning = unreleased.count > 0 || renewals.error;
     const sentences::Message message{what.join(u' '), next.join(u' ')};
     const bool isNew = std::exchange(m_told, message.what + message.next) != message.what + message.next;
     if (what.isEmpty())
         dismiss();
     else if (isNew)
-        show(isWarning ? Kind::Warning : Kind::Info, message);
+        show(isWarning ? Kind::Warning : Kind::Info, message, needsRenewal ? m_allowRenewal : nullptr);
 }
 
 } // namespace dlo

@@ -27,10 +27,13 @@ public:
 
 private:
     void reflect();
+    void showRefusal(const Error &error);
+    [[nodiscard]] static QString renewalAdvice();
     void tellUnseen();
 
     QPointer<Session> m_session;
     QAction *m_read;
+    QAction *m_allowRenewal;
     QAction *m_mark = nullptr;
     QString m_told; //!< what tellUnseen() showed last
 };

@@ -82,6 +82,13 @@ std::optional<Message> ofSharedCode(const Error &error)
                               "visibility timeout expires. Nothing was deleted."),
                        later};
     case ErrorCode::ReadingMovesLetters:
+        if (error.deliveriesLeft)
+            return Message{
+                Tr::tr("The queue was not read, because a message has %Ln receive(s) left before the queue's own "
+                       "redrive policy moves it to another queue.",
+                       nullptr, *error.deliveriesLeft),
+                Tr::tr("To continue, raise the maximum receive count in this queue's redrive policy, or remove the "
+                       "policy.")};
         return Message{Tr::tr("This queue has its own redrive policy. Reading it may move messages to another queue."),
                        Tr::tr("You can still choose to read it in the window.")};
     case ErrorCode::NoQueue:

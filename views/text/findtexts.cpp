@@ -166,10 +166,13 @@ QString sentenceOf(std::span<const FindGap> gaps)
 QString detailOf(const FindGap &gap)
 {
     QStringList parts{place(gap.connectionName, gap.queue)};
-    if (gap.error)
-        parts += oneLine(sentences::ofError(*gap.error).what);
-    else if (gap.reason == FindGap::Reason::Unseen)
+    if (gap.error) {
+        const sentences::Message message = sentences::ofError(*gap.error);
+        const bool needsRemedy = gap.error->deliveriesLeft && !gap.needsRenewal();
+        parts += oneLine(message.what) + (needsRemedy ? u' ' + message.next : QString());
+    } else if (gap.reason == FindGap::Reason::Unseen) {
         parts += sentences::ofUnseen(gap.unseenReason);
+    }
     parts.removeAll(QString());
     return parts.join(u": ");
 }
@@ -284,8 +287,9 @@ std::vector<GapText> gaps(const FindCoverage &coverage)
     std::vector<GapText> texts;
     for (const auto &group : sorted | std::views::chunk_by(isSameKind)) {
         GapText text{.gap = group.front(), .sentence = sentenceOf(group)};
-        if (std::ranges::any_of(group, &FindGap::mayNeedUnlock))
-            text.sentence += u' ' + Tr::tr("If the connection is locked, unlock it and retry.");
+        if (std::ranges::any_of(group, &FindGap::needsRenewal))
+            text.sentence
+                += u' ' + Tr::tr("Renewal prevents that: it replaces a message near its delivery limit with a copy.");
         std::ranges::transform(group, std::back_inserter(text.details), detailOf);
         text.details.removeAll(QString());
         texts.push_back(std::move(text));
@@ -318,6 +322,9 @@ QStringList sideEffects(const FindCoverage &coverage)
         if (renewals.dropped > 0)
             parts += Tr::tr("The broker may have dropped %Ln message(s) at the delivery limit.", nullptr,
                             int(renewals.dropped));
+        if (effect.report.moved > 0)
+            parts += Tr::tr("%Ln message(s) left the queue during the read. Its redrive policy may have moved them.",
+                            nullptr, int(effect.report.moved));
         if (renewals.saved > 0)
             parts += Tr::tr("Saved %Ln message(s) in the trash.", nullptr, int(renewals.saved));
         if (const Unreleased &hidden = effect.report.unreleased; hidden.count > 0)

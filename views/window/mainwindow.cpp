@@ -33,6 +33,8 @@
 #include "views/list/lettercolumns.h"
 #include "views/list/letterspane.h"
 #include "views/list/lettertableview.h"
+#include "views/list/listnotices.h"
+#include "views/list/lossnotice.h"
 #include "views/list/readnotice.h"
 #include "views/list/repeatbadges.h"
 #include "views/masking/maskingcontroller.h"
@@ -177,6 +179,7 @@ QWidget *MainWindow::createQueuePage()
 {
     m_queuePanes = new QueuePanes(m_services, *m_links, *m_consumers);
     m_queuePanes->list().readNotice()->setMarkAction(m_marks->markListedAction());
+    m_queuePanes->list().notices()->lossNotice()->setResolveAction(m_services.letterActions->unfinished());
     connect(m_queuePanes->list().findChild<FilterBar *>(), &FilterBar::searchEverywhereRequested, this,
             &MainWindow::search);
     if (m_alerts)

@@ -49,10 +49,11 @@ void buildMenus(QMainWindow &window, const WindowActions &actions, const LetterA
     const auto sub = [&window](const QString &title, const QString &name, const Groups &groups) {
         return makeMenu(window, title, name, groups)->menuAction();
     };
-    QAction *results = sub(Menus::tr("S&earch results"), u"menuResults"_s,
-                           {{parts.find.showResults, parts.find.open},
-                            {parts.find.searchMore, parts.find.retry, parts.find.connectMore, parts.find.details},
-                            {parts.find.cancel, parts.find.close}});
+    QAction *results = sub(
+        Menus::tr("S&earch results"), u"menuResults"_s,
+        {{parts.find.showResults, parts.find.open},
+         {parts.find.searchMore, parts.find.retry, parts.find.allowRenewal, parts.find.connectMore, parts.find.details},
+         {parts.find.cancel, parts.find.close}});
     QAction *edit = sub(Menus::tr("&Edit"), u"menuEdit"_s,
                         {parts.edit.historyActions(),
                          parts.edit.selectionActions(),

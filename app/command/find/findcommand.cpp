@@ -165,7 +165,7 @@ CommandPage findPage()
                               u"Also search the DLQs where reading counts as a delivery or is audited."_s},
                              {u"read-anyway"_s,
                               {},
-                              u"Like --yes, but even if a DLQ has other consumers, or reading may move, drop or rewrite its messages."_s},
+                              u"Like --yes, but even if a DLQ has other consumers, or reading uses up deliveries or rewrites its messages."_s},
                              {u"format"_s, u"FORMAT"_s, u"text (default) or csv."_s, false, checkFormat},
                              {u"decrypted"_s, {}, u"Include values from decrypted payloads."_s},
                              unlockOption()}

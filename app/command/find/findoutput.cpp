@@ -108,8 +108,10 @@ void reportFindGaps(CommandOutput &out, const FindCoverage &coverage, bool hasMi
             text += u" (%1)"_s.arg(details.join(u"; "));
         if (gap.needsConfirmation())
             text += u" Use --yes to search there too."_s;
-        if (gap.reason == FindGap::Reason::ReadRisk)
-            text += gap.mayNeedUnlock ? u" Use --unlock NAME."_s : u" Use --read-anyway to accept the risk."_s;
+        if (gap.needsRenewal())
+            text += u" Use --unlock NAME."_s;
+        else if (gap.reason == FindGap::Reason::ReadRisk && !(gap.error && gap.error->deliveriesLeft))
+            text += u" Use --read-anyway to accept the risk."_s;
         if (!gap.isNote())
             out.warn(codeName(gap.reason), text);
         else if (hasMissingValues && !out.isJson())

@@ -98,7 +98,7 @@ std::optional<FailureFinder::Target> KafkaFailureFinder::otherTarget(const Queue
     if (mayServe && !m_consumedTopics.contains(topic.name))
         return Target{Place::OtherDlq};
     if (isCanary ? failurequeues::isCandidate(topic) : mayServe)
-        return Target{Place::Candidate, search.sentAt};
+        return Target{Place::Candidate, search.sentAt - clock().uncertainty()};
     return std::nullopt;
 }
 

@@ -41,13 +41,23 @@ public:
             = tr("To accept the risk, read the queue in the window, or add --read-anyway to this command.");
         if (const QString why = whyNoRenewal(error.code); !why.isEmpty()) {
             const QString remedy = error.serverText.isEmpty()
-                ? tr("The limit is a queue argument, which no policy can raise.")
+                ? tr("The limit is a queue argument, which no policy can raise. A shovel can move the messages to a "
+                     "queue with a higher limit.")
                 : tr("To raise the limit, add delivery-limit to the queue's policy. If it has none, run: %1")
                       .arg(escape(error.serverText));
-            return Explanation{tr("Reading this quorum queue counts as a delivery, and the broker drops a message that "
-                                  "exceeds the delivery limit.")
-                                   + u' ' + why,
-                               anyway + u' ' + remedy};
+            QStringList what{tr("Reading this quorum queue counts as a delivery, and the broker drops a message that "
+                                "exceeds the delivery limit."),
+                             why};
+            QStringList next;
+            if (error.code == passerror::readOnly)
+                next += tr("To continue, allow renewal in the window, or add --unlock NAME to this command.");
+            if (error.deliveriesLeft)
+                what.prepend(tr("The queue was not read, because a message has %Ln delivery attempt(s) left.", nullptr,
+                                *error.deliveriesLeft));
+            else
+                next += anyway;
+            next += remedy;
+            return Explanation{what.join(u' '), next.join(u' ')};
         }
         if (error.code == passerror::unknownLimit)
             return Explanation{tr("The type or delivery limit of this queue is unknown. If it is a quorum queue, "

@@ -4,12 +4,13 @@
 #pragma once
 
 #include "brokers/descriptor.h"
+#include "brokers/readreport.h"
 
 namespace dlo::rabbitmq {
 
 namespace passerror {
 // Rejected, and isReadRisk(). serverText is the command that raises the delivery limit, if one can.
-inline constexpr QLatin1StringView readOnly("reading-without-renewal-read-only");
+inline constexpr QLatin1StringView readOnly = renewalNotAllowed;
 inline constexpr QLatin1StringView noJournal("reading-without-renewal-no-journal");
 inline constexpr QLatin1StringView alarm("reading-without-renewal-alarm");
 inline constexpr QLatin1StringView httpOnly("reading-without-renewal-http-only");

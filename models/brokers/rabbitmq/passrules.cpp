@@ -27,16 +27,25 @@ std::optional<qint64> configuredLimit(const QueueFacts &facts)
     return argument >= 0 && policy >= 0 ? std::min(argument, policy) : std::max(argument, policy);
 }
 
+//! From 4.3 on, a message arrives with the count of its source queue, so an untouched one may be over the limit.
+bool countsFromZero(const QVersionNumber &version)
+{
+    return !version.isNull() && version < QVersionNumber(4, 3);
+}
+
+//! Statistics from the middle of a read show no returned messages, because all of them were held.
+bool hasReturnedCount(const QueueFacts &facts, const QVersionNumber &version)
+{
+    return countsFromZero(version) && facts.returned && facts.unacknowledged.value_or(0) == 0
+        && facts.unacknowledgedBytes.value_or(0) == 0;
+}
+
 bool isKnownSafe(const QueueFacts &facts, int limit, const QVersionNumber &version)
 {
     constexpr int outOfReach = 10'000;
     constexpr int coversStaleStatistics = 5;
-    // From 4.3 on, a message arrives with the count of its source queue, so an untouched one may be over the limit.
-    const bool startsAtZero = !version.isNull() && version < QVersionNumber(4, 3);
-    // Statistics from the middle of a read show no returned messages, because all of them were held.
-    const bool isUntouched
-        = facts.returned == 0 && facts.unacknowledged.value_or(0) == 0 && facts.unacknowledgedBytes.value_or(0) == 0;
-    return limit >= outOfReach || (startsAtZero && isUntouched && limit >= coversStaleStatistics);
+    const bool isUntouched = hasReturnedCount(facts, version) && facts.returned == 0;
+    return limit >= outOfReach || (isUntouched && limit >= coversStaleStatistics);
 }
 
 QLatin1StringView riskCodeOf(Renewal renewal)
@@ -79,6 +88,18 @@ std::optional<int> assumedLimit(const QueueFacts &facts)
     return int(std::min<qint64>(limit, std::numeric_limits<int>::max()));
 }
 
+int deliveriesOf(const Delivery &delivery)
+{
+    return delivery.redelivered ? std::min(delivery.deliveryCount, std::numeric_limits<int>::max() - 1) + 1 : 1;
+}
+
+bool showsSourceCount(const Delivery &delivery, qint64 position, const QueueFacts &facts, const QVersionNumber &version)
+{
+    // Returned messages are delivered first. The statistics lag, so the count must also be impossible in this queue.
+    const auto limit = assumedLimit(facts);
+    return limit && delivery.deliveryCount > *limit && hasReturnedCount(facts, version) && position >= facts.returned;
+}
+
 Danger dangerOf(const Delivery &delivery, std::optional<int> limit)
 {
     if (!limit)
@@ -98,6 +119,22 @@ std::optional<Error> lossRisk(const QueueFacts &facts, const QVersionNumber &ver
     if (!limit || renewal == Renewal::Possible || isKnownSafe(facts, *limit, version))
         return std::nullopt;
     return Error{.kind = ErrorKind::Rejected, .code = riskCodeOf(renewal), .serverText = raiseLimitCommand(facts)};
+}
+
+Error budgetRefusal(const QueueFacts &facts, Renewal renewal, int deliveriesLeft)
+{
+    return {.kind = ErrorKind::Rejected,
+            .code = riskCodeOf(renewal),
+            .serverText = raiseLimitCommand(facts),
+            .deliveriesLeft = deliveriesLeft};
+}
+
+DeliveryBudget::Evidence::State deliveredMessages(const QueueFacts &facts, const QVersionNumber &version)
+{
+    using State = DeliveryBudget::Evidence::State;
+    if (!hasReturnedCount(facts, version))
+        return State::Unknown;
+    return facts.returned == 0 ? State::Gone : State::Present;
 }
 
 QString raiseLimitCommand(const QueueFacts &facts)

@@ -3,6 +3,7 @@
 
 #pragma once
 
+#include "brokers/deliverybudget.h"
 #include "brokers/rabbitmq/amqpmessage.h"
 #include "brokers/rabbitmq/managementvalues.h"
 #include "core/error.h"
@@ -35,10 +36,20 @@ enum class Danger : std::uint8_t
 [[nodiscard]] std::optional<qint64> effectiveDeliveryLimit(const QueueFacts &facts, const QVersionNumber &version);
 //! Empty: unlimited. An unknown limit is taken to be RabbitMQ's default, or a lower one that is configured.
 [[nodiscard]] std::optional<int> assumedLimit(const QueueFacts &facts);
+//! Including this one.
+[[nodiscard]] int deliveriesOf(const Delivery &delivery);
+/*! Before 4.3, a dead letter's first delivery shows the count of its source queue, which the DLQ does not apply.
+    \a position: how many messages were ahead of it. */
+[[nodiscard]] bool showsSourceCount(const Delivery &delivery, qint64 position, const QueueFacts &facts,
+                                    const QVersionNumber &version);
 [[nodiscard]] Danger dangerOf(const Delivery &delivery, std::optional<int> limit);
 
 //! Why a pass might destroy a message.
 [[nodiscard]] std::optional<Error> lossRisk(const QueueFacts &facts, const QVersionNumber &version, Renewal renewal);
+//! The refusal of a pass that cannot renew messages, once they have only \a deliveriesLeft.
+[[nodiscard]] Error budgetRefusal(const QueueFacts &facts, Renewal renewal, int deliveriesLeft);
+//! Whether the statistics show messages that were delivered before.
+[[nodiscard]] DeliveryBudget::Evidence::State deliveredMessages(const QueueFacts &facts, const QVersionNumber &version);
 //! For a POSIX shell, with a placeholder for the vhost. Empty if a queue argument sets the limit.
 [[nodiscard]] QString raiseLimitCommand(const QueueFacts &facts);
 

@@ -50,6 +50,7 @@ public:
     [[nodiscard]] std::optional<Error> amqpError() const override { return m_rabbit->amqpError; }
     [[nodiscard]] FailureRules failureRules() const override { return m_rabbit->failureRules(); }
     [[nodiscard]] std::shared_ptr<RescueLog> rescues() const override { return m_rabbit->rescues(); }
+    [[nodiscard]] std::shared_ptr<DeliveryStore> deliveryStore() const override { return m_rabbit->deliveryStore(); }
     [[nodiscard]] std::shared_ptr<HandledMarks> marks() const override { return m_rabbit->marks; }
     [[nodiscard]] std::shared_ptr<RabbitConnection> connection() const override { return m_rabbit; }
     [[nodiscard]] std::shared_ptr<Holder> newHolder(const QString &queue) override

@@ -3,6 +3,7 @@
 
 #pragma once
 
+#include "brokers/deliverystore.h"
 #include "brokers/handledmarks.h"
 #include "brokers/rabbitmq/amqpholder.h"
 #include "brokers/rabbitmq/managementvalues.h"
@@ -55,6 +56,7 @@ public:
     [[nodiscard]] virtual std::optional<Error> amqpError() const = 0; //!< set if only HTTP is reachable
     [[nodiscard]] virtual FailureRules failureRules() const = 0;
     [[nodiscard]] virtual std::shared_ptr<RescueLog> rescues() const = 0; //!< may be null
+    [[nodiscard]] virtual std::shared_ptr<DeliveryStore> deliveryStore() const = 0; //!< may be null
     [[nodiscard]] virtual std::shared_ptr<HandledMarks> marks() const = 0; //!< may be null
     [[nodiscard]] virtual std::shared_ptr<Holder> newHolder(const QString &queue) = 0;
     //! Null: there are no transactions. Otherwise each Holder has amqp().

@@ -51,6 +51,7 @@ Result<Reservation> Claimant::loss() const
 QueueAccess::QueueAccess(std::shared_ptr<PassContext> context, QString queue)
     : m_context(std::move(context))
     , m_queue(std::move(queue))
+    , m_guard(m_context, m_queue)
 {
     m_idle.setSingleShot(true);
     m_idle.callOnTimeout([this] { endIfIdle(); });
@@ -61,7 +62,7 @@ QCoro::Task<bool> QueueAccess::pauseForStatistics()
     return m_context->pause(m_context->services().limits().statisticsLag / statisticsPolls);
 }
 
-QCoro::Task<Result<PassTerms>> QueueAccess::examine(QueueFacts facts, bool assumesUnlocked)
+QCoro::Task<Result<PassTerms>> QueueAccess::examine(QueueFacts facts, PassGuard::Purpose purpose)
 {
     PassServices &services = m_context->services();
     // A new queue shows its delivery limit only with its first statistics.
@@ -73,65 +74,27 @@ QCoro::Task<Result<PassTerms>> QueueAccess::examine(QueueFacts facts, bool assum
             co_return fail(later.error());
         facts = *std::move(later);
     }
-    PassTerms terms{.facts = std::move(facts)};
-    m_acceptsRisks = m_acceptsRisks || services.acceptsRisks();
-    terms.mayRewrite = m_acceptsRisks;
-    const auto log = services.rescues();
-    Renewal renewal = Renewal::Possible;
-    bool isDenied = false;
-    if (services.amqpError()) {
-        renewal = Renewal::HttpOnly;
-    } else if (!assumesUnlocked && (!log || !log->mayRenew())) {
-        renewal = log ? Renewal::ReadOnly : Renewal::NoJournal;
-    } else if (terms.facts.type == QueueType::Quorum && assumedLimit(terms.facts)) {
-        const auto alarm = co_await services.alarm();
-        renewal = !alarm || *alarm ? Renewal::Alarm : Renewal::Possible;
-        if (renewal == Renewal::Possible && !terms.mayRewrite) {
-            auto checking = services.mayPublishCopy(m_queue);
-            const auto isLossy = co_await services.hasAmqp10Clients();
-            isDenied = co_await checking == false;
-            if (!isLossy)
-                co_return fail(isLossy.error());
-            renewal = *isLossy ? Renewal::Lossy : renewal;
-        }
-    }
-    if (!services.amqpError()) {
-        const auto counts = co_await services.counts(m_queue);
-        if (counts)
-            terms.counts = *counts;
-        else if (counts.error().kind != ErrorKind::Forbidden)
-            co_return fail(counts.error());
-    }
-    terms.mayRenew = renewal == Renewal::Possible;
-    const auto loss = lossRisk(terms.facts, services.version(),
-                               terms.mayRenew && (m_renewalFailed || isDenied) ? Renewal::Failed : renewal);
-    terms.acceptsLoss = m_acceptsRisks && (!terms.mayRenew || m_renewalFailed);
-    if (m_acceptsRisks)
-        co_return terms;
-    terms.refusal = loss;
-    if (!loss && (terms.counts ? terms.counts->consumers : terms.facts.consumers.value_or(0)) > 0)
-        terms.refusal = Error{.kind = ErrorKind::Rejected, .code = passerror::hasConsumers};
-    co_return terms;
+    co_return co_await m_guard.examine(std::move(facts), purpose);
 }
 
 QCoro::Task<Result<void>> QueueAccess::check()
 {
     const auto self = shared_from_this();
-    if (m_pass || m_acceptsRisks)
+    if (m_pass)
         co_return {};
     auto facts = co_await m_context->services().facts(m_queue);
     if (!facts)
         co_return fail(facts.error());
     if (facts->type == QueueType::Stream)
         co_return {};
-    const auto terms = co_await examine(*std::move(facts), true);
+    const auto terms = co_await examine(*std::move(facts), PassGuard::Purpose::Preview);
     const auto refusal = terms ? terms->refusal : terms.error();
     if (refusal && !m_pass) // a pass of our own counts as a consumer
         co_return fail(*refusal);
     co_return {};
 }
 
-QCoro::Task<Result<void>> QueueAccess::beginPass(std::optional<QueueFacts> facts)
+QCoro::Task<Result<void>> QueueAccess::beginPass(std::optional<QueueFacts> facts, PassGuard::Purpose purpose)
 {
     if (!facts) {
         auto fresh = co_await m_context->services().facts(m_queue);
@@ -139,7 +102,7 @@ QCoro::Task<Result<void>> QueueAccess::beginPass(std::optional<QueueFacts> facts
             co_return fail(fresh.error());
         facts = *std::move(fresh);
     }
-    auto terms = co_await examine(*std::move(facts));
+    auto terms = co_await examine(*std::move(facts), purpose);
     if (!terms)
         co_return fail(terms.error());
     if (isInterrupted())
@@ -163,8 +126,6 @@ QCoro::Task<> QueueAccess::endPass()
     m_absence.reset();
     m_idle.stop();
     co_await pass->end();
-    if (const RenewalReport &renewals = pass->renewals(); renewals.renewed > 0 || renewals.error)
-        m_renewalFailed = renewals.error && !pass->isLost();
 }
 
 void QueueAccess::startIdleTimer()
@@ -177,8 +138,7 @@ void QueueAccess::startIdleTimer()
 QCoro::Task<> QueueAccess::keepOrder()
 {
     const auto pass = m_pass;
-    if (!pass || pass->untaken() > maxTakenForOrder || pass->terms().acceptsLoss
-        || (!pass->terms().mayRenew && assumedLimit(pass->terms().facts)))
+    if (!pass || pass->untaken() > maxTakenForOrder || (!pass->terms().mayRenew && assumedLimit(pass->terms().facts)))
         co_return;
     while (pass->wouldReorder() && !pass->isLost() && !pass->isOverdue() && m_reserved.isEmpty()
            && !m_context->isClosed()) {
@@ -270,7 +230,7 @@ QCoro::Task<Result<Snapshot>> QueueAccess::readInTurn(PassRead request)
         request.until.reset();
     if (shared) // a run may remove messages meanwhile
         request.onProgress = {};
-    auto starting = shared ? shared->recount() : beginPass(request.facts);
+    auto starting = shared ? shared->recount() : beginPass(request.facts, PassGuard::Purpose::Read);
     auto progress = co_await std::move(starting);
     const auto current = m_pass;
     if (!progress || !current)
@@ -343,7 +303,7 @@ QCoro::Task<qint64> QueueAccess::countHeldByOthers(qint64 accounted, qint64 remo
 
 QCoro::Task<Result<Snapshot>> QueueAccess::readOverHttp(QueueFacts facts)
 {
-    const auto terms = co_await examine(facts);
+    const auto terms = co_await examine(facts, PassGuard::Purpose::Read);
     if (!terms)
         co_return fail(terms.error());
     if (terms->refusal)
@@ -356,15 +316,56 @@ QCoro::Task<Result<Snapshot>> QueueAccess::readOverHttp(QueueFacts facts)
     const qint64 measured = std::max<qint64>(1, facts.readyMeasured.value_or(ready));
     const qint64 averageSize = std::max<qint64>(1, facts.readyBytes.value_or(0) / measured);
     const qint64 wanted = std::clamp<qint64>(maxBodyBytes / averageSize, 1, maxMessages);
-    auto taken = co_await m_context->services().get(m_queue, int(wanted));
+    // The request returns the messages before their counts can be seen, so try one first if others have read them.
+    if (terms->budget && terms->budget->record().deliveries == 0 && facts.returned > 1
+        && lossRisk(facts, m_context->services().version(), Renewal::HttpOnly)) {
+        const int limit = assumedLimit(facts).value_or(0);
+        auto probe = co_await getOverHttp(*terms, 1);
+        if (probe && terms->budget->left(limit) > 2) // it is now behind the other returned ones: restore the order
+            probe = co_await getOverHttp(*terms, std::min(*facts.returned - 1, wanted));
+        if (!probe)
+            co_return probe;
+        if (!terms->budget->allows(ReceivePurpose::Read, limit)) {
+            probe->unseen = std::max<qint64>(1, ready - std::ssize(probe->messages));
+            probe->report.unseenReason = UnseenReason::DeliveryLimit;
+            co_return probe;
+        }
+    }
+    auto taken = co_await getOverHttp(*terms, wanted);
     if (!taken)
-        co_return fail(taken.error());
+        co_return taken;
 
-    const auto deliveries = std::make_shared<const std::vector<Delivery>>(*std::move(taken));
-    const auto limit = assumedLimit(facts);
-    Snapshot snapshot{.deliveryLimit = knownLimit(facts)};
+    Snapshot snapshot = *std::move(taken);
+    const qint64 count = std::ssize(snapshot.messages);
+    if (count == wanted) {
+        snapshot.unseen = std::max<qint64>(ready == count ? 0 : 1, ready - count);
+        snapshot.report.unseenReason = UnseenReason::SizeLimit;
+    } else {
+        snapshot.unseen = co_await countHeldByOthers(count, 0, facts.consumers > 0);
+        snapshot.report.unseenReason = UnseenReason::HeldByOthers;
+    }
+    co_return snapshot;
+}
+
+QCoro::Task<Result<Snapshot>> QueueAccess::getOverHttp(PassTerms terms, qint64 count)
+{
+    auto taken = co_await m_context->services().get(m_queue, int(count));
+    if (!taken) {
+        if (terms.budget && (taken.error().mayHaveHappened || taken.error().kind == ErrorKind::TooLarge))
+            co_await terms.budget->observe(terms.budget->record().deliveries + 1);
+        co_return fail(taken.error());
+    }
+
+    const auto deliveries = std::make_shared<std::vector<Delivery>>(*std::move(taken));
+    const auto limit = assumedLimit(terms.facts);
+    const QVersionNumber version = m_context->services().version();
+    Snapshot snapshot{.deliveryLimit = knownLimit(terms.facts)};
     Rescues dropped;
-    for (const Delivery &each : *deliveries) {
+    int mostDeliveries = 0;
+    for (Delivery &each : *deliveries) {
+        if (showsSourceCount(each, std::ssize(snapshot.messages), terms.facts, version))
+            each.deliveryCount = 0;
+        mostDeliveries = std::max(mostDeliveries, deliveriesOf(each));
         const std::shared_ptr<const Delivery> delivery(deliveries, &each);
         snapshot.messages.push_back({each.fingerprint, delivery});
         if (dangerOf(each, limit) == Danger::Last)
@@ -374,15 +375,9 @@ QCoro::Task<Result<Snapshot>> QueueAccess::readOverHttp(QueueFacts facts)
                     {.queue = m_queue, .deliveryLimit = limit, .rules = m_context->services().failureRules()});
     co_await rescuer.save(dropped);
     co_await rescuer.conclude(dropped);
+    if (terms.budget)
+        co_await terms.budget->observe(mostDeliveries);
     snapshot.report.renewals = rescuer.report();
-    const qint64 count = std::ssize(*deliveries);
-    if (count == wanted) {
-        snapshot.unseen = std::max<qint64>(ready == count ? 0 : 1, ready - count);
-        snapshot.report.unseenReason = UnseenReason::SizeLimit;
-    } else {
-        snapshot.unseen = co_await countHeldByOthers(count, 0, facts.consumers > 0);
-        snapshot.report.unseenReason = UnseenReason::HeldByOthers;
-    }
     co_return snapshot;
 }
 
@@ -464,7 +459,7 @@ QCoro::Task<Result<Reservation>> QueueAccess::search(std::shared_ptr<Claimant> c
     }
     const bool isNew = !m_pass;
     if (isNew) {
-        if (const auto begun = co_await beginPass(std::nullopt); !begun)
+        if (const auto begun = co_await beginPass(std::nullopt, PassGuard::Purpose::Action); !begun)
             co_return fail(begun.error());
     }
     const auto pass = m_pass;

@@ -54,8 +54,7 @@ class QueueAccess : public std::enable_shared_from_this<QueueAccess>
 public:
     QueueAccess(std::shared_ptr<PassContext> context, QString queue);
 
-    //! Lasts for the connection, because the actions on what was read need passes too.
-    void acceptRisks() { m_acceptsRisks = true; }
+    void acceptRisks() { m_guard.acceptRisks(); }
     //! Afterwards nothing is held, unless a lease uses the pass.
     QCoro::Task<Result<Snapshot>> read(PassRead request);
     //! For a preview: the refusal that an action would meet on a connection that may write.
@@ -88,8 +87,8 @@ private:
         bool isCertain = true;
     };
 
-    QCoro::Task<Result<PassTerms>> examine(QueueFacts facts, bool assumesUnlocked = false);
-    QCoro::Task<Result<void>> beginPass(std::optional<QueueFacts> facts);
+    QCoro::Task<Result<PassTerms>> examine(QueueFacts facts, PassGuard::Purpose purpose);
+    QCoro::Task<Result<void>> beginPass(std::optional<QueueFacts> facts, PassGuard::Purpose purpose);
     QCoro::Task<> endPass();
     QCoro::Task<> keepOrder();
     QCoro::Task<> endIfIdle();
@@ -97,6 +96,7 @@ private:
     QCoro::Task<Result<void>> takeAll(std::shared_ptr<QueuePass> pass, PassRead request);
     [[nodiscard]] Snapshot snapshotOf(const QueuePass &pass) const;
     QCoro::Task<Result<Snapshot>> readOverHttp(QueueFacts facts);
+    QCoro::Task<Result<Snapshot>> getOverHttp(PassTerms terms, qint64 count);
     [[nodiscard]] qsizetype identicalAhead(RowId id) const;
     [[nodiscard]] std::optional<Result<Reservation>> reserveAtOnce(Claimant &claimant, const RowId &id);
     QCoro::Task<Result<Reservation>> search(std::shared_ptr<Claimant> claimant, RowId id, quint64 request);
@@ -110,6 +110,7 @@ private:
 
     std::shared_ptr<PassContext> m_context;
     QString m_queue;
+    PassGuard m_guard;
     std::shared_ptr<Turns> m_turns = std::make_shared<Turns>();
     std::shared_ptr<QueuePass> m_pass;
     QHash<QString, Reserved> m_reserved; //!< by row id, in m_pass
@@ -124,9 +125,7 @@ private:
     Error m_linkError;
     QTimer m_idle;
     int m_interruptions = 0;
-    bool m_acceptsRisks = false;
     bool m_awaitedStatistics = false;
-    bool m_renewalFailed = false;
 };
 
 //! The QueueAccess of each queue of a connection.

@@ -101,6 +101,14 @@ QCoro::Task<Result<void>> QueuePass::step(qint64 keepBytes)
     if (!taken)
         co_return fail(taken.error());
 
+    int mostDeliveries = 0;
+    qint64 position = m_admitted;
+    const QVersionNumber version = m_context->services().version();
+    for (Delivery &each : *taken) {
+        if (!m_terms.mayRenew && showsSourceCount(each, position++, m_terms.facts, version))
+            each.deliveryCount = 0;
+        mostDeliveries = std::max(mostDeliveries, deliveriesOf(each));
+    }
     const auto deliveries = std::make_shared<const std::vector<Delivery>>(*std::move(taken));
     const bool keep = m_keptBytes < keepBytes;
     std::vector<qsizetype> endangered;
@@ -109,6 +117,8 @@ QCoro::Task<Result<void>> QueuePass::step(qint64 keepBytes)
         const qsizetype index = admit(delivery, keep);
         if (dangerOf(each, m_limit) == Danger::None) {
             m_free[each.fingerprint].append(index);
+            m_entries[size_t(index)].deliveries = deliveriesOf(each);
+            ++m_heldByDeliveries[deliveriesOf(each)];
         } else {
             m_entries[size_t(index)].rescue = std::make_shared<Rescue>(delivery);
             endangered.push_back(index);
@@ -121,6 +131,8 @@ QCoro::Task<Result<void>> QueuePass::step(qint64 keepBytes)
     m_stepSize = nextStepSize(m_stepSize, *deliveries, m_limit, m_admitted);
     if (!endangered.empty())
         co_await rescue(std::move(endangered));
+    if (m_terms.budget) // not only at the end, which a killed process never reaches
+        co_await m_terms.budget->observe(mostDeliveries);
     if (const auto lost = m_holder->isLost())
         co_return fail(*lost);
     co_return {};
@@ -156,7 +168,7 @@ QCoro::Task<> QueuePass::rescue(std::vector<qsizetype> endangered)
         }
         m_open.push_back(entry.rescue);
         m_free[entry.message.fingerprint].append(index);
-        m_stoppedAtLimit = m_stoppedAtLimit || !(m_terms.acceptsLoss || (waits && entry.rescue->savedAs));
+        m_stoppedAtLimit = m_stoppedAtLimit || !waits || !entry.rescue->savedAs;
     }
 }
 
@@ -214,6 +226,8 @@ void QueuePass::noteAcknowledged(qsizetype index)
     Entry &entry = m_entries[size_t(index)];
     if (entry.rescue)
         entry.rescue->removed = true;
+    else if (--m_heldByDeliveries[entry.deliveries] <= 0)
+        m_heldByDeliveries.erase(entry.deliveries);
     entry = {.removed = true};
     ++m_removed;
 }
@@ -285,7 +299,25 @@ QCoro::Task<> QueuePass::end()
     }
     // If this fails, the connection is gone, and the broker takes everything back by itself.
     std::ignore = co_await holder->giveBack();
-    co_await m_rescuer.conclude(std::exchange(m_open, {}));
+    const Rescues returned = std::exchange(m_open, {});
+    co_await m_rescuer.conclude(returned);
+    if (m_terms.budget)
+        co_await updateBudget(returned);
+}
+
+QCoro::Task<> QueuePass::updateBudget(Rescues returned)
+{
+    const qint64 consumers = m_terms.counts ? m_terms.counts->consumers : m_terms.facts.consumers.value_or(0);
+    const bool hasSeenAll = m_untaken == 0 && consumers == 0 && !m_lost;
+    if (hasSeenAll) {
+        int highest = m_heldByDeliveries.empty() ? 0 : m_heldByDeliveries.rbegin()->first;
+        for (const auto &each : returned)
+            highest = std::max(highest, each->removed ? 0 : deliveriesOf(*each->delivery));
+        m_terms.budget->setDeliveries(highest);
+    }
+    if (m_terms.mayRenew && (hasSeenAll || renewals().renewed > 0 || renewals().error))
+        m_terms.budget->setRenewalFailed(renewals().error && !m_lost);
+    std::ignore = co_await m_terms.budget->save();
 }
 
 } // namespace dlo::rabbitmq

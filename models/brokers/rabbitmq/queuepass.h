@@ -3,23 +3,15 @@
 
 #pragma once
 
+#include "brokers/rabbitmq/passguard.h"
 #include "brokers/rabbitmq/rescuer.h"
 
 #include <QDeadlineTimer>
 #include <QHash>
 
-namespace dlo::rabbitmq {
+#include <map>
 
-//! What was found out about a queue before a pass.
-struct PassTerms
-{
-    QueueFacts facts = {};
-    std::optional<QueueCounts> counts = std::nullopt; //!< empty: the user may not declare the queue
-    bool mayRenew = false;
-    bool acceptsLoss = false; //!< go on past messages that cannot be renewed
-    bool mayRewrite = false; //!< the user accepts that a renewal loses the fields of AMQP 1.0
-    std::optional<Error> refusal = std::nullopt; //!< of the first step, so that an empty queue is never refused
-};
+namespace dlo::rabbitmq {
 
 struct SeenMessage
 {
@@ -85,6 +77,7 @@ private:
         SeenMessage message = {};
         DeliveryTag tag = {};
         std::shared_ptr<Rescue> rescue = {};
+        int deliveries = 0; //!< its key in m_heldByDeliveries; 0 with a rescue
         bool removed = false;
     };
     using Index = QHash<QByteArray, QList<qsizetype>>;
@@ -92,6 +85,7 @@ private:
     [[nodiscard]] static std::optional<qsizetype> takeFirst(Index &index, const QByteArray &fingerprint);
     [[nodiscard]] qsizetype admit(const std::shared_ptr<const Delivery> &delivery, bool keep);
     QCoro::Task<> rescue(std::vector<qsizetype> endangered);
+    QCoro::Task<> updateBudget(Rescues returned);
     void noteAcknowledged(qsizetype index);
     [[nodiscard]] Error withCause(const Error &error) const;
     void setCount(std::optional<QueueCounts> counts);
@@ -103,6 +97,7 @@ private:
     Rescues m_open; //!< not renewed so far
     std::shared_ptr<Holder> m_holder; //!< from the first step to the end
     std::vector<Entry> m_entries;
+    std::map<int, qint64> m_heldByDeliveries; //!< counts the held messages that need no rescue
     Index m_free;
     Index m_copies; //!< renewed entries, whose copies wait at the tail of the queue
     size_t m_drained = 0; //!< entries that drain() has kept for their renewed copies

@@ -48,7 +48,12 @@ public:
 
     //! The client's current one. May be null.
     [[nodiscard]] std::shared_ptr<RescueLog> rescues() const;
+    [[nodiscard]] std::shared_ptr<DeliveryStore> deliveryStore() const
+    {
+        return m_client ? m_client->deliveryStore() : nullptr;
+    }
     [[nodiscard]] FailureRules failureRules() const;
+    [[nodiscard]] BrokerClock clock() const { return m_client ? m_client->clock() : BrokerClock(); }
     [[nodiscard]] bool acceptsReadRisks() const { return m_client && m_client->acceptsReadRisks(); }
     //! With the client's current marks and added queues.
     [[nodiscard]] const std::shared_ptr<RabbitCatalogue> &catalogue() const;

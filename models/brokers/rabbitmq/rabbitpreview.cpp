@@ -285,7 +285,7 @@ QCoro::Task<> RabbitPreview::checkTimes(const PreviewedPush *push)
         return std::pair(sentAt, isTask ? FailureRules().read(item->headers, payload).discardedAfter : std::nullopt);
     };
     const auto [statedAt, deadline] = co_await offload(item->payload, read, quickToRead);
-    if (deadline && *deadline <= QDateTime::currentMSecsSinceEpoch())
+    if (deadline && *deadline <= m_rabbit->clock().now())
         m_expiredTasks.push_back(push->row);
     if (const auto sentAt = statedAt ? statedAt : publishTime(push->original))
         m_contradictsTimestamps |= std::exchange(m_latestPublished[item->to.queue], *sentAt) > *sentAt;

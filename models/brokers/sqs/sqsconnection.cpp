@@ -9,13 +9,14 @@ SqsConnection::SqsConnection(Broker *client, std::shared_ptr<SqsLink> opened)
     : link(std::move(opened))
     , catalogue(std::make_shared<SqsCatalogue>(link))
     , info(client)
+    , m_client(client)
 { }
 
 std::shared_ptr<SqsSearch> SqsConnection::searchOf(const QString &queue)
 {
     auto &search = m_searches[queue];
     if (!search)
-        search = std::make_shared<SqsSearch>(link, catalogue, queue);
+        search = std::make_shared<SqsSearch>(link, catalogue, queue, m_client ? m_client->deliveryStore() : nullptr);
     return search;
 }
 

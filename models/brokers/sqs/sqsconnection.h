@@ -7,6 +7,8 @@
 #include "brokers/sqs/sqsbatcher.h"
 #include "brokers/sqs/sqssearch.h"
 
+#include <QPointer>
+
 #include <deque>
 
 namespace dlo::sqs {
@@ -22,7 +24,7 @@ public:
     const std::shared_ptr<SqsCatalogue> catalogue;
     const std::shared_ptr<SqsBatcher> batcher = std::make_shared<SqsBatcher>(link);
     ProbedInfo info;
-    //! Queues for which the user has accepted that a receive may move letters (LetterQuery::whateverItDoes).
+    //! Queues for which the user has confirmed receives despite a redrive policy (LetterQuery::whateverItDoes).
     QSet<QString> readAnyway;
     bool acceptsReadRisks = false; //!< the same for all queues
 
@@ -36,6 +38,7 @@ public:
     void noteIds(const DeadLetter &letter);
 
 private:
+    QPointer<Broker> m_client;
     QHash<QString, std::shared_ptr<SqsSearch>> m_searches; //!< by queue
     QSet<QString> m_ids;
     std::deque<QString> m_idOrder; //!< the oldest goes first

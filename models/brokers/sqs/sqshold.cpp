@@ -42,10 +42,12 @@ bool isInternalError(const Error &error)
 
 } // namespace
 
-SqsHold::SqsHold(std::shared_ptr<SqsLink> link, std::shared_ptr<SqsCatalogue> catalogue, QString queue)
+SqsHold::SqsHold(std::shared_ptr<SqsLink> link, std::shared_ptr<SqsCatalogue> catalogue, QString queue,
+                 std::shared_ptr<DeliveryStore> deliveries)
     : m_link(std::move(link))
     , m_catalogue(std::move(catalogue))
     , m_queue(std::move(queue))
+    , m_guard(m_catalogue, m_queue, std::move(deliveries))
 { }
 
 qint64 SqsHold::depthFactor() const
@@ -92,13 +94,18 @@ QCoro::Task<Result<SqsHold::Catch>> SqsHold::receive(std::chrono::seconds wait)
         if (messages) {
             Catch caught{.messages = qsizetype(messages->size())};
             noteGroupFronts(*messages);
+            int receiveCount = 0;
             for (auto &message : *messages) {
+                receiveCount = std::max(receiveCount, message.letter.retries.value_or(1));
                 caught.unmet += m_held.contains(message.letter.rowId) ? 0 : 1;
                 keep({.message = std::move(message), .until = until});
             }
             if (caught.messages > 0 && !std::exchange(m_keepsHidden, true))
                 keepHidden();
-            co_return caught;
+            if (!m_guard.isActive())
+                co_return caught;
+            const auto noted = co_await m_guard.noteReceived(receiveCount, caught.unmet < caught.messages);
+            co_return noted.transform([caught] { return caught; });
         }
         Error error = messages.error();
         const bool lost = std::exchange(error.mayHaveHappened, false); // no message was changed or deleted
@@ -162,6 +169,14 @@ const Received *SqsHold::next(quint64 *from) const
         return nullptr;
     *from = found->first + 1;
     return &m_held.constFind(found->second)->message;
+}
+
+int SqsHold::highestReceiveCount() const
+{
+    int highest = 0;
+    for (const Held &held : m_held)
+        highest = std::max(highest, held.message.letter.retries.value_or(1));
+    return highest;
 }
 
 qint64 SqsHold::heldCount() const

@@ -5,6 +5,7 @@
 
 #include "brokers/readreport.h"
 #include "brokers/sqs/sqscatalogue.h"
+#include "brokers/sqs/sqsreceiveguard.h"
 #include "brokers/sqs/sqswire.h"
 #include "core/turns.h"
 
@@ -29,7 +30,8 @@ namespace dlo::sqs {
 class SqsHold : public std::enable_shared_from_this<SqsHold>
 {
 public:
-    SqsHold(std::shared_ptr<SqsLink> link, std::shared_ptr<SqsCatalogue> catalogue, QString queue);
+    SqsHold(std::shared_ptr<SqsLink> link, std::shared_ptr<SqsCatalogue> catalogue, QString queue,
+            std::shared_ptr<DeliveryStore> deliveries);
 
     [[nodiscard]] const QString &queue() const { return m_queue; }
     [[nodiscard]] const Patience &patience() const { return m_link->patience(); }
@@ -40,6 +42,9 @@ public:
 
     //! Reads the queue's attributes. Errors as SqsCatalogue::facts(). In one's turn.
     [[nodiscard]] QCoro::Task<Result<QueueFacts>> begin();
+    //! Ask it after begin() and before receive().
+    [[nodiscard]] SqsReceiveGuard &guard() { return m_guard; }
+    [[nodiscard]] int highestReceiveCount() const; //!< of the held messages
     //! The queue's attributes now; facts() stays as it is.
     [[nodiscard]] QCoro::Task<Result<QueueFacts>> recount() { return m_catalogue->facts(m_queue); }
 
@@ -120,6 +125,7 @@ private:
     std::shared_ptr<SqsLink> m_link;
     std::shared_ptr<SqsCatalogue> m_catalogue;
     QString m_queue;
+    SqsReceiveGuard m_guard;
     QueueFacts m_facts;
     std::shared_ptr<Turns> m_turns = std::make_shared<Turns>();
     //! An extension must not overtake the release of the same message.

@@ -132,8 +132,13 @@ QCoro::Task<Result<SqsReader::Ended>> SqsReader::readQueue(LetterPage *page)
         if (!facts->deadLetterArn.isEmpty() && !m_query.whateverItDoes)
             co_return fail(
                 rejected(ErrorCode::ReadingMovesLetters, shownName(facts->deadLetterArn, facts->parsedArn())));
+        if (const auto allowed = co_await hold->guard().begin(*facts, ReceivePurpose::Read); !allowed)
+            co_return fail(allowed.error());
         m_drain.emplace(hold);
         hold->addReader();
+    } else if (hold->size() == 0) {
+        if (const auto allowed = hold->guard().mayRepeat(); !allowed)
+            co_return fail(allowed.error());
     }
     QElapsedTimer elapsed;
     elapsed.start();
@@ -150,6 +155,12 @@ QCoro::Task<Result<SqsReader::Ended>> SqsReader::readQueue(LetterPage *page)
         co_return Ended::PageFull;
     m_report.areUnseenBehindGroups = (*end)->isBehindGroups && m_query.queue && m_unseen == 0;
     noteUnseen((*end)->missed, (*end)->reason);
+    if (hold->guard().isActive()) {
+        const qint64 remaining = std::max(m_told.size() + m_inPage.size(), (*end)->facts.lying().value_or(0));
+        m_report.moved += std::max<qint64>(0, hold->facts().lying().value_or(0) - remaining);
+        if ((*end)->missed == 0 && hold->size() >= remaining)
+            co_await hold->guard().noteComplete(hold->highestReceiveCount());
+    }
     co_return Ended::Queue;
 }
 

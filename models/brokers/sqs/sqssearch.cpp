@@ -26,8 +26,8 @@ Error notHad(const ErrorId &code, const QueueFacts &facts)
 } // namespace
 
 SqsSearch::SqsSearch(const std::shared_ptr<SqsLink> &link, const std::shared_ptr<SqsCatalogue> &catalogue,
-                     const QString &queue)
-    : m_hold(std::make_shared<SqsHold>(link, catalogue, queue))
+                     const QString &queue, const std::shared_ptr<DeliveryStore> &deliveries)
+    : m_hold(std::make_shared<SqsHold>(link, catalogue, queue, deliveries))
 { }
 
 QCoro::Task<SqsSearch::Found> SqsSearch::find(QString rowId)
@@ -82,6 +82,8 @@ QCoro::Task<SqsSearch::Found> SqsSearch::sweep()
         co_return Found();
     if (const auto facts = co_await m_hold->begin(); !facts)
         co_return fail(facts.error());
+    if (const auto allowed = co_await m_hold->guard().begin(m_hold->facts(), ReceivePurpose::Action); !allowed)
+        co_return fail(allowed.error());
     const std::function<bool()> allFound = [this] {
         serve();
         return m_wanted.empty();

@@ -13,7 +13,7 @@ class SqsSearch : public std::enable_shared_from_this<SqsSearch>
 {
 public:
     SqsSearch(const std::shared_ptr<SqsLink> &link, const std::shared_ptr<SqsCatalogue> &catalogue,
-              const QString &queue);
+              const QString &queue, const std::shared_ptr<DeliveryStore> &deliveries);
 
     [[nodiscard]] const std::shared_ptr<SqsHold> &hold() const { return m_hold; }
 

@@ -95,4 +95,14 @@ VerdictCode rescueCodeOf(const JournalEntry &entry)
     return isRescue(code) ? code : VerdictCode::None;
 }
 
+QMap<QString, int> countDropped(std::span<const JournalEntry> entries, const QString &broker)
+{
+    QMap<QString, int> counts;
+    for (const JournalEntry &entry : entries) {
+        if (entry.broker == broker && rescueCodeOf(entry) == VerdictCode::RescueFailed)
+            ++counts[entry.letter.queue];
+    }
+    return counts;
+}
+
 } // namespace dlo

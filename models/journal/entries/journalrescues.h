@@ -6,8 +6,11 @@
 #include "brokers/rescuelog.h"
 #include "journal/journal.h"
 
+#include <QMap>
+
 #include <functional>
 #include <memory>
+#include <span>
 
 namespace dlo {
 
@@ -19,5 +22,7 @@ namespace dlo {
 
 //! RescueUnknown, RescueFailed or RescueDoubled; None if \a entry is not a rescue.
 [[nodiscard]] VerdictCode rescueCodeOf(const JournalEntry &entry);
+//! By queue of \a broker, how many of \a entries saved a message that was released on its last delivery.
+[[nodiscard]] QMap<QString, int> countDropped(std::span<const JournalEntry> entries, const QString &broker);
 
 } // namespace dlo

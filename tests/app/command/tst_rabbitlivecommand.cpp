@@ -199,9 +199,9 @@ private Q_SLOTS:
 
     void lastDeliveryIsRenewedOrRestorable()
     {
-        m_server->declareDlq(m_source, m_dlq, RabbitServer::QueueType::Quorum, {{u"x-delivery-limit"_s, 2}});
+        m_server->declareDlq(m_source, m_dlq, RabbitServer::QueueType::Quorum, {{u"x-delivery-limit"_s, 4}});
         m_server->deadLetter(m_source, m_dlq, RabbitServer::withBodies({"precious"}));
-        m_server->spendDeliveries(m_dlq, 2);
+        m_server->spendDeliveries(m_dlq, 4);
         m_server->awaitStatistics(m_dlq);
         save(Environment::Production);
         run(u"list orders.dlq --unlock rabbit"_s);
@@ -209,14 +209,16 @@ private Q_SLOTS:
         QCOMPARE(run(u"journal --json"_s).out, QByteArray());
 
         // Locked, a read needs confirmation and saves what it cannot renew.
-        m_server->spendDeliveries(m_dlq, 2);
+        m_server->spendDeliveries(m_dlq, 4);
         m_server->awaitStatistics(m_dlq);
         QVERIFY(m_program->run({u"list"_s, m_dlq}).code != 0);
         QCOMPARE(m_server->ready(m_dlq), 1);
         QVERIFY(m_program->run({u"list"_s, m_dlq, u"--read-anyway"_s, u"--json"_s}).error.contains("rescued"));
         QCOMPARE(first(run(u"journal --unfinished --json"_s, 7))["note"_L1].toString(), u"rescue-failed"_s);
+        QVERIFY(run(u"queues --json"_s).error.contains("dropped-earlier"));
         save(Environment::Development);
         run(u"resolve --all"_s);
+        QVERIFY(!run(u"queues --json"_s).error.contains("dropped-earlier"));
         restore(first(run(u"trash --json"_s)));
         QCOMPARE(m_server->bodies(m_dlq), QByteArrayList{"precious"});
     }

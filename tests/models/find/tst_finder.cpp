@@ -179,14 +179,14 @@ private Q_SLOTS:
 
     void riskOnProductionIsRetriedAfterUnlocking()
     {
-        m_store->pages.failNext({.kind = ErrorKind::Rejected, .code = ErrorCode::ReadingMovesLetters});
+        m_store->pages.failNext({.kind = ErrorKind::Rejected, .code = renewalNotAllowed});
         FindSource store = source(u"store"_s, m_store.get());
         store.profile.environment = Environment::Production;
         m_finder = std::make_unique<MessageFinder>(queryOf(u"2001"_s), *m_journal, MessageFinder::Options());
         m_finder->setSource(store);
         finish();
         QCOMPARE(gaps(), u"read-risk:store/a");
-        QVERIFY(m_finder->coverage().gaps.front().mayNeedUnlock && m_finder->coverage().canRetry());
+        QVERIFY(m_finder->coverage().gaps.front().needsRenewal() && m_finder->coverage().canRetry());
         m_finder->retry();
         finish();
         QVERIFY(m_finder->coverage().isComplete());

@@ -162,7 +162,7 @@ private Q_SLOTS:
     {
         StubbedSqs sqs;
         sqs.stub.add(u"last"_s);
-        sqs.stub.add(u"orders-dlq"_s, u"last"_s);
+        sqs.stub.add(u"orders-dlq"_s, u"last"_s, 5);
         sqs.stub.put(u"orders-dlq"_s, u"m"_s, u"{}"_s);
         QVERIFY(!await(sqs.client->lease()->settle(StubbedSqs::letter(u"m"_s))));
         QCOMPARE(sqs.stub.count(u"ReceiveMessage"_s), 0);

@@ -67,6 +67,7 @@ public:
     rabbitmq::PassLimits passLimits{.idle = std::chrono::minutes(1), .statisticsLag = std::chrono::milliseconds(24)};
     QVersionNumber serverVersion{4, 0, 5};
     std::shared_ptr<MemoryRescueLog> log = std::make_shared<MemoryRescueLog>();
+    std::shared_ptr<DeliveryStore> store;
     std::optional<Error> noAmqp;
     std::optional<Error> publishError;
     std::optional<QString> alarmReason;
@@ -74,6 +75,7 @@ public:
     std::function<void(rabbitmq::QueueFacts &)> onFacts; //!< makes the statistics stale
     int countRequests = 0;
     bool mayDeclare = true;
+    bool mayPublish = true;
     qint64 consumers = 0;
     qint64 heldByOthers = 0;
     int passes = 0;
@@ -103,6 +105,7 @@ public:
     [[nodiscard]] std::optional<Error> amqpError() const override { return noAmqp; }
     [[nodiscard]] FailureRules failureRules() const override { return {}; }
     [[nodiscard]] std::shared_ptr<RescueLog> rescues() const override { return log; }
+    [[nodiscard]] std::shared_ptr<DeliveryStore> deliveryStore() const override { return store; }
     [[nodiscard]] std::shared_ptr<HandledMarks> marks() const override { return {}; }
     [[nodiscard]] std::shared_ptr<rabbitmq::Holder> newHolder(const QString & /*queue*/) override
     {
@@ -146,6 +149,7 @@ public:
         ready.push_back({message.body, 0});
         co_return {};
     }
+    QCoro::Task<std::optional<bool>> mayPublishCopy(QString /*queue*/) override { co_return mayPublish; }
     // NOLINTEND(performance-unnecessary-value-param)
 
 private:

@@ -161,9 +161,27 @@ private Q_SLOTS:
         m_log->writable = false;
         QCOMPARE(codeOf(read()), rabbitmq::passerror::readOnly);
         QCOMPARE(m_server->ready(m_dlq), 3);
-        QCOMPARE(read(true)->report.renewals.dropped, 3);
-        QCOMPARE(m_log->entries.size(), 3U);
-        QCOMPARE(m_server->ready(m_dlq), 0);
+        QCOMPARE(read(true)->report.renewals.dropped, 1);
+        QCOMPARE(m_log->entries.size(), 1U);
+        QCOMPARE(read(true).error_or(Error()).deliveriesLeft, 0);
+        QCOMPARE(m_server->ready(m_dlq), 2);
+    }
+
+    void theCountOfAQuorumSourceIsNoLoss()
+    {
+        m_server->declareQueue(m_dlq, Type::Quorum);
+        m_server->declareQueue(u"strict"_s, Type::Quorum,
+                               {{u"x-dead-letter-exchange"_s, u""_s}, {u"x-dead-letter-routing-key"_s, m_dlq}});
+        m_server->publish(u"strict"_s, RabbitServer::numbered(3));
+        m_server->spendDeliveries(u"strict"_s, 20);
+        m_server->startConsumer(u"strict"_s, 3);
+        m_server->stopConsumers();
+        QTRY_COMPARE(m_server->ready(m_dlq), 3);
+        m_server->awaitStatistics(m_dlq);
+        m_log->writable = false;
+        QCOMPARE(letters().size(), 3U);
+        QCOMPARE(read(true).value_or(LetterPage()).letters.size(), 3U);
+        QVERIFY(m_log->entries.empty());
     }
 
     void aConcurrentRunRemovesExactlyItsMessages()

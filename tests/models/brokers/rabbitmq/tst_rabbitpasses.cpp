@@ -282,14 +282,14 @@ private Q_SLOTS:
     void aReadOverHttpUsesTheLimitThatItWaitedFor()
     {
         m_queue->noAmqp = Error();
-        m_queue->settings.deliveryLimit = 1;
-        m_queue->fill(2, 1);
+        m_queue->settings.deliveryLimit = 5;
+        m_queue->fill(2, 5);
         m_queue->onFacts = [isNew = true](QueueFacts &facts) mutable {
             if (std::exchange(isNew, false))
                 facts.deliveryLimit.reset();
         };
-        QCOMPARE(read(true)->report.renewals.dropped, 2);
-        QCOMPARE(m_queue->log->entries.size(), 2U);
+        QCOMPARE(read(true)->report.renewals.dropped, 1);
+        QCOMPARE(m_queue->log->entries.size(), 1U);
     }
 
     void quotesTheQueueInThePolicyCommand()
@@ -303,7 +303,7 @@ private Q_SLOTS:
         m_queue->log->writable = false;
         m_queue->ready = {{"last", 20}, {"near", 19}, {"fresh", 0}};
         const auto page = read(true);
-        QCOMPARE(page->letters.size(), 3U);
+        QCOMPARE(page->letters.size(), 1U);
         QCOMPARE(page->report.renewals.dropped, 1);
         QCOMPARE(page->report.renewals.saved, 1);
         QCOMPARE(m_queue->bodies(), (QByteArrayList{"near", "fresh"}));

@@ -270,7 +270,7 @@ void TestSqsClient::refusesToReadWhatWouldMoveOn()
 {
     StubbedSqs sqs(2);
     sqs.stub.add(u"attic"_s);
-    sqs.stub.add(u"orders-dlq"_s, u"attic"_s, 1);
+    sqs.stub.add(u"orders-dlq"_s, u"attic"_s, 5);
     sqs.stub.put(u"orders-dlq"_s, u"m-0"_s, u"x"_s);
     const auto page = sqs.all();
     QCOMPARE(page.error().kind, ErrorKind::Rejected);

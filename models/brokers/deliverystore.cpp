@@ -1,0 +1,91 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#include "brokers/deliverystore.h"
+
+#include "brokers/jsonread.h"
+#include "core/savefile.h"
+
+#include <QCoroFuture>
+#include <QCryptographicHash>
+#include <QDir>
+#include <QtConcurrentRun>
+
+#include <algorithm>
+#include <limits>
+
+using namespace Qt::StringLiterals;
+
+namespace dlo {
+
+namespace {
+
+DeliveryRecord readDeliveryFile(const QString &path)
+{
+    constexpr qint64 maxBytes = 4096;
+    QFile file(path);
+    if (!QFileInfo(path).isFile() || !file.open(QIODevice::ReadOnly))
+        return {};
+    const auto json = jsonread::JsonAnswer::read(file.read(maxBytes));
+    if (!json)
+        return {};
+    jsonread::JsonMembers members(json->root());
+    const qint64 deliveries = members.count("deliveries").value_or(0);
+    return {.deliveries = int(std::min<qint64>(deliveries, std::numeric_limits<int>::max())),
+            .savedAt = members.count("savedAtMs").value_or(0),
+            .isInStatistics = members.flag("inStatistics").value_or(false),
+            .hasRenewalFailed = members.flag("renewalFailed").value_or(false)};
+}
+
+Result<void> writeDeliveryFile(const QString &path, const DeliveryRecord &record)
+{
+    const auto flag = [](bool value) { return value ? u"true"_s : u"false"_s; };
+    const QByteArray json = uR"({"version":1,"deliveries":%1,"savedAtMs":%2,"inStatistics":%3,"renewalFailed":%4})"_s
+                                .arg(QString::number(record.deliveries), QString::number(record.savedAt),
+                                     flag(record.isInStatistics), flag(record.hasRenewalFailed))
+                                .toUtf8();
+    QDir().mkpath(QFileInfo(path).absolutePath());
+    SaveFile file(path);
+    if (file.open(QIODevice::WriteOnly) && file.write(json) == json.size() && file.commit())
+        return {};
+    return fail({.kind = ErrorKind::Unavailable,
+                 .code = u"deliveries-not-saved"_s,
+                 .serverText = u"%1: %2"_s.arg(QDir::toNativeSeparators(path), file.errorString()),
+                 .component = Component::Settings});
+}
+
+} // namespace
+
+DeliveryStore::DeliveryStore(const QString &journalFile, std::shared_ptr<const QString> brokerKey)
+    : m_folder(QFileInfo(journalFile).absolutePath() + "/deliveries/"_L1)
+    , m_brokerKey(std::move(brokerKey))
+{ }
+
+QString DeliveryStore::pathOf(const QString &queue) const
+{
+    const QString key = *m_brokerKey + u'\n' + queue;
+    const QByteArray hash = QCryptographicHash::hash(key.toUtf8(), QCryptographicHash::Sha256);
+    return m_folder + QString::fromLatin1(hash.toHex().left(32)) + ".json"_L1;
+}
+
+QCoro::Task<DeliveryRecord> DeliveryStore::load(QString queue) const
+{
+    const QString path = pathOf(queue);
+    const auto turns = m_turns;
+    co_await Turns::enter(turns);
+    const DeliveryRecord record = co_await QtConcurrent::run([path] { return readDeliveryFile(path); });
+    Turns::leave(turns);
+    co_return record;
+}
+
+QCoro::Task<Result<void>> DeliveryStore::save(QString queue, DeliveryRecord record) const
+{
+    const QString path = pathOf(queue);
+    const auto turns = m_turns;
+    co_await Turns::enter(turns);
+    auto written = co_await QtConcurrent::run([path, record] { return writeDeliveryFile(path, record); });
+    Turns::leave(turns);
+    co_return written;
+}
+
+} // namespace dlo

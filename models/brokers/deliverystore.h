@@ -1,0 +1,42 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#pragma once
+
+#include "brokers/values.h"
+#include "core/result.h"
+#include "core/turns.h"
+
+namespace dlo {
+
+//! What earlier reads have observed of one queue.
+struct DeliveryRecord
+{
+    int deliveries = 0; //!< the highest delivery count of any message
+    EpochMs savedAt = 0; //!< by this computer's clock
+    bool isInStatistics = false; //!< the broker's statistics already showed these messages
+    bool hasRenewalFailed = false;
+};
+
+/*! Keeps a DeliveryRecord per queue of one broker, in small files that windows and commands share. GUI thread; the
+    files are accessed on a worker, in the order of the calls. */
+class DeliveryStore
+{
+public:
+    //! The files are kept beside \a journalFile. \a brokerKey is the journal's key, which a probe may change.
+    DeliveryStore(const QString &journalFile, std::shared_ptr<const QString> brokerKey);
+
+    //! A missing or damaged file gives an empty record.
+    QCoro::Task<DeliveryRecord> load(QString queue) const;
+    //! Unavailable "deliveries-not-saved".
+    QCoro::Task<Result<void>> save(QString queue, DeliveryRecord record) const;
+
+private:
+    [[nodiscard]] QString pathOf(const QString &queue) const;
+
+    QString m_folder;
+    std::shared_ptr<const QString> m_brokerKey;
+    std::shared_ptr<Turns> m_turns = std::make_shared<Turns>();
+};
+
+} // namespace dlo

@@ -1,0 +1,37 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#pragma once
+
+#include "views/common/banner.h"
+
+#include <QPointer>
+
+namespace dlo {
+
+class Session;
+
+/*! Reports the messages that reads have cost, whichever list is shown. Those that the journal has are reported until
+    their entries are resolved, and the others until the user acknowledges them. objectName "lettersLoss". */
+class LossNotice final : public Banner
+{
+    Q_OBJECT
+public:
+    explicit LossNotice(QWidget *parent = nullptr);
+
+    void setSession(Session *session); //!< null: none
+    void setResolveAction(QAction *action) { m_resolve = action; } //!< opens the unfinished actions
+
+private:
+    void collectUnsaved();
+    void updateUi();
+
+    QPointer<Session> m_session;
+    QAction *m_acknowledge;
+    QAction *m_resolve = nullptr;
+    QStringList m_unsaved; //!< a sentence for each read
+    bool m_isLoading = false;
+    QString m_shown;
+};
+
+} // namespace dlo
