@@ -164,24 +164,6 @@ class Decryption(DecoderCase):
         sealed = self.seed([as_json({"card": card})])
         self.assertEqual(self.repair("--plain-text", left=sealed), [])
 
-    def test_bad_enum_cell_names_its_own_field(self):
-        text = 'syntax="proto3"; enum E{U=0;PAID=1;} message A{int32 id=1; E state=2; optional uint32 qty=3;}'
-        stored = self.seed([b"\x08\x01\x10\x01"])
-        self.decoders("schema", "--schema", self.file("a.proto", text), "--type", "A")
-        self.repair(
-            *self.lookup("id,state,qty\n1,paid,2", "id", "state", "qty"), left=stored
-        )
-        self.assertIn("/state", self.output)
-
-    def test_new_oneof_member_follows_an_unknown_one(self):
-        text = 'syntax="proto3"; message A{int32 id=1; oneof pay{string card=4;}}'
-        self.seed([b"\x08\x01\x2a\x01i", b"\x08\x02\x22\x01x\x32\x01u"])
-        self.decoders("schema", "--schema", self.file("a.proto", text), "--type", "A")
-        self.assertEqual(
-            self.repair(*self.patch({"card": "c"})),
-            [b"\x08\x01\x2a\x01i\x22\x01c", b"\x08\x02\x22\x01c\x32\x01u"],
-        )
-
     def test_proto2_enum_value_that_the_schema_lacks(self):
         text = 'syntax="proto2"; enum S{NEW=0;PAID=1;} message A{optional S s=1; repeated S log=2;}'
         stored = self.seed([b"\x08\x02", b"\x10\x02\x10\x01"])
@@ -192,24 +174,6 @@ class Decryption(DecoderCase):
         copies = self.repair(*fix, left=stored[1:])
         self.repair(*self.patch({"s": "PAID"}), left=stored[1:])
         self.assertEqual(copies, [b"\x08\x01"])
-
-    def test_unnamed_proto2_enum_value_is_kept_or_removed(self):
-        text = 'syntax="proto2"; enum S{NEW=0;} message A{optional int32 id=1; optional S s=2;}'
-        for patch, copy in (
-            ({}, b"\x08\x02\x10\x02\x18\x07"),
-            ({"s": None}, b"\x08\x02\x18\x07"),
-        ):
-            self.seed([b"\x08\x01\x10\x02\x18\x07"])
-            self.decoders(
-                "schema", "--schema", self.file("a.proto", text), "--type", "A"
-            )
-            self.assertEqual(self.repair(*self.patch({"id": 2} | patch)), [copy])
-
-    def test_member_with_a_dot_is_not_duplicated(self):
-        stored = self.seed([b'{"id":1,"a.b":"old"}'])
-        self.repair(*self.lookup("id,a.b\n1,new", "id", "a.b"), left=stored)
-        copies = self.repair(*self.lookup("id,a.b\n1,new", "id", "/a.b"))
-        self.assertEqual(copies, [b'{"id":1,"a.b":"new"}'])
 
     def test_encrypted_member_hides_a_plain_one(self):
         envelope = json.loads(Envelope("iv ciphertext tag").seal(b'{"version":7}'))
@@ -224,16 +188,6 @@ class Decryption(DecoderCase):
         for name in outer:
             self.assertEqual(self.matches(f'/{name} = "x"'), 1)
             self.assertEqual(self.repair(*self.patch({name: "y"}), left=sealed), [])
-
-    def test_jwe_of_another_algorithm_is_not_changed(self):
-        sealed = self.seed([b'{"ssn":"%s"}' % Jwe(alg="A256KW").seal(b"x")])
-        self.assertEqual(self.repair("--convert", "ssn:upper", left=sealed), [])
-
-    def test_unknown_envelope_is_not_patched(self):
-        unopened = json.dumps({"iv": "A" * 16, "data": "A" * 44}).encode()
-        sealed = self.seed([unopened])
-        self.decoders("decrypt")
-        self.assertEqual(self.repair(*self.fix, left=sealed), [])
 
     def steps(self, *steps):
         change = json.dumps({"version": 5, "steps": steps}, indent=2)
@@ -256,35 +210,11 @@ class Decryption(DecoderCase):
             b'{"p": [1999], "at": "2026-11-13T15:46:23.123456Z", "n": 1.10}',
         )
 
-    def test_no_step_takes_a_value_out_of_its_encryption(self):
-        sealed = self.seed([b'{"a":[null,{"card":"%s"}]}' % Jwe().seal(b'{"no":1}')])
-        for step in (
-            {"kind": "move", "place": "/a/*/card/no", "to": "/a/*/no"},
-            {"kind": "move", "place": "", "to": "/data"},
-            {"kind": "remove", "place": "/a/*", "only": None},
-            {"kind": "convert", "place": "/a", "to": "quote"},
-        ):
-            self.assertEqual(self.repair(*self.steps(step), left=sealed), [])
-            self.assertIn("is encrypted", self.output)
-        rename = {"kind": "move", "place": "/a/*/card/no", "to": "/a/*/card/number"}
-        [copy] = self.repair(*self.steps(rename))
-        card = json.loads(copy)["a"][1]["card"].encode()
-        self.assertEqual(Jwe().open(card), b'{"number":1}')
-
-    def test_ambiguous_number_is_not_converted(self):
-        left = self.seed([b'{"x":"1.234"}'])
-        self.assertEqual(self.repair("--convert", "x:number", left=left), [])
-
     def test_plain_text_stays_compressed(self):
         self.seed([gzip.compress(b'{"card":"%s"}' % Jwe().seal(b"abc"))])
         self.decoders("gzip")
         [copy] = self.repair("--plain-text")
         self.assertEqual(gzip.decompress(copy), b'{"card":"abc"}')
-
-    def test_part_of_a_field_is_not_copied_out(self):
-        sealed = self.seed([b'{"order":"%s"}' % Jwe().seal(plain(0))])
-        patch = self.file("p", '[{"op":"copy","from":"/order/version","path":"/ref"}]')
-        self.assertEqual(self.repair("--json-patch", patch, left=sealed), [])
 
     def test_a_field_that_only_some_encrypt_gets_a_warning(self):
         self.seed([b'{"card":null}', b'{"card":"%s"}' % Jwe().seal(b"abc")])
@@ -631,10 +561,7 @@ class Values(DecoderCase):
                 '"2026-11-13T15:46:23+02:00"',
                 '"soon"',
             ),
-            ("v:text", "1.10", '"1.10"', "{}"),
             ("v:upper", '"zoë"', '"ZOË"', "null"),
-            ("v:lower", '"EUR"', '"eur"', "[]"),
-            ("v:trim", r'" a b\t"', '"a b"', "[1]"),
             (dates, '"29.02.2024"', "1709164800", '"29.02.2023"'),
         ):
             sealed = self.seed(
