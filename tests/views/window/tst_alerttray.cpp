@@ -11,6 +11,7 @@
 #include <QGuiApplication>
 #include <QMenu>
 #include <QSignalSpy>
+#include <QSystemTrayIcon>
 
 using namespace Qt::StringLiterals;
 using namespace dlo;
@@ -213,12 +214,17 @@ private Q_SLOTS:
     void badgesCanBeSeen()
     {
         TrayIcon icon(nullptr);
-        icon.setCount(std::nullopt, 0);
-        icon.setCount(17, 0);
-        icon.setCount(17, 1);
-        icon.setCount(0, 1);
-        icon.setCount(1'234'567, 2);
-        icon.setCount(0, 0);
+        const auto imageOf = [&icon](std::optional<qint64> letters, int alerts) {
+            icon.setCount(letters, alerts);
+            return icon.findChild<QSystemTrayIcon *>()->icon().pixmap(22).toImage();
+        };
+        const QList images{imageOf(std::nullopt, 0), imageOf(17, 0), imageOf(17, 1), imageOf(0, 1),
+                           imageOf(1'234'567, 2)};
+        for (const QImage &image : images) {
+            QVERIFY(!image.isNull());
+            QCOMPARE(images.count(image), 1);
+        }
+        QCOMPARE(imageOf(0, 0), images.first());
     }
 };
 
