@@ -307,7 +307,9 @@ class MainJob(DesktopCase):
 
     def reconnect(self):
         self.sign_in()
-        self.app.find(self.dlq, "label")  # the window returns to the last queue
+        # The window returns to the last queue, unless another test's DLQ has grown meanwhile.
+        place = rf"^{re.escape(self.dlq)}$|\d new dead letter"
+        self.app.find(re.compile(place), "label")
         self.open_dlq()
         self.card(f"{self.run_size} republished · ")
 
