@@ -8,9 +8,6 @@ string(REPLACE "|" ";" SOURCES "${SOURCES}")
 cmake_path(GET OUTPUT PARENT_PATH output_folder)
 file(MAKE_DIRECTORY ${output_folder})
 
-cmake_path(SET root NORMALIZE ${CMAKE_CURRENT_LIST_DIR}/../..)
-file(STRINGS ${root}packaging/tidy-exempt-tests.txt tidy_exempt)
-
 set(headers "")
 set(bodies "")
 foreach(source IN LISTS SOURCES)
@@ -42,10 +39,6 @@ foreach(source IN LISTS SOURCES)
     endif()
     string(CONCAT body "namespace in_${name} {\n#include \"${source}\" // NOLINT(bugprone-suspicious-include)\n"
         "const bool registered = dlo::test::registerTest(\"${name}\", ${entry});\n}\n")
-    cmake_path(RELATIVE_PATH source BASE_DIRECTORY ${root})
-    if(source IN_LIST tidy_exempt)
-        set(body "#ifndef __clang_analyzer__\n${body}#endif\n") # clang-tidy need not read it
-    endif()
     string(APPEND bodies "${body}")
 endforeach()
 
