@@ -6,10 +6,8 @@ foreach(name tst_queen_client tst_boto3_client tst_aws_sign_in tst_rabbitlive_pi
         tst_rabbitlive_routes tst_kafkalive_origin tst_evidence tst_rabbitlive_evidence tst_rabbitlive_batches tst_faultscript
         tst_rabbitlive_decoders tst_rabbitlive_canary tst_rabbitlive_verify tst_kafkalive_team
         tst_queenlive_find tst_rabbitlive_find tst_kafkalive_find
-        tst_diagnose tst_queenlive_samples tst_kafkalive_samples)
-    add_test(NAME ${name} COMMAND ${DLO_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/${name}.py -v)
-    set_tests_properties(${name} PROPERTIES LABELS live ENVIRONMENT DLO_PROGRAM=$<TARGET_FILE:dead-letter-office>)
-    dlo_set_up_test(${name})
+        tst_rabbitlive_reads tst_diagnose tst_queenlive_samples tst_kafkalive_samples)
+    dlo_add_script(${name})
 endforeach()
 set_property(TEST tst_queen_newer tst_evidence tst_faultscript tst_diagnose PROPERTY LABELS) # need only Python, so they are in the quick suite
 set_property(TEST tst_queen_client APPEND PROPERTY ENVIRONMENT PYTHONPATH=${PROJECT_SOURCE_DIR}/build/test-clients)
@@ -18,7 +16,7 @@ set_property(TEST tst_rabbitlive_pika tst_rabbitlivefault_pika tst_kafkalive_jav
     tst_queenlive_gateway tst_rabbitlivefault_signin tst_kafkalive_secretcommand tst_kafkalive_properties
     tst_queenlive_commands tst_rabbitlive_routes tst_kafkalive_origin tst_rabbitlive_evidence tst_rabbitlive_batches
     tst_rabbitlive_decoders tst_rabbitlive_canary tst_rabbitlive_verify tst_kafkalive_team tst_queenlive_samples tst_kafkalive_samples
-    APPEND PROPERTY ENVIRONMENT PYTHONPATH=${PROJECT_SOURCE_DIR}/tests/support)
+    tst_rabbitlive_reads APPEND PROPERTY ENVIRONMENT PYTHONPATH=${PROJECT_SOURCE_DIR}/tests/support)
 set_property(TEST tst_queenlive_find tst_rabbitlive_find tst_kafkalive_find
     APPEND PROPERTY ENVIRONMENT PYTHONPATH=${PROJECT_SOURCE_DIR}/tests/support:${PROJECT_SOURCE_DIR}/build/test-clients)
 add_library(powercut MODULE ../support/powercut.cpp)

@@ -2,12 +2,10 @@
 file(GLOB scripts CONFIGURE_DEPENDS tst_*.py)
 foreach(script IN LISTS scripts)
     cmake_path(GET script STEM name)
-    add_test(NAME ${name} COMMAND ${DLO_PYTHON} -B ${script} -v)
-    set_tests_properties(${name} PROPERTIES LABELS live COST 80)
-    set_property(TEST ${name} PROPERTY ENVIRONMENT DLO_PROGRAM=$<TARGET_FILE:dead-letter-office>
+    dlo_add_script(${name})
+    set_property(TEST ${name} APPEND PROPERTY ENVIRONMENT
         DLO_TEST_ARTIFACTS=${CMAKE_CURRENT_BINARY_DIR}/failures PYTHONPATH=${PROJECT_SOURCE_DIR}/tests/support)
-    dlo_set_up_test(${name})
-    set_tests_properties(${name} PROPERTIES TIMEOUT 1800)
+    set_tests_properties(${name} PROPERTIES COST 80 TIMEOUT 1800)
 endforeach()
 
 # The main job uses the shared brokers of tests/support/suite.cmake.

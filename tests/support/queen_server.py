@@ -84,7 +84,8 @@ class Server(LocalServer):
         if (folder / "server.json").exists():
             cls(folder).remove()
         # Each of the default eight shards wakes every 3 ms, which is expensive in an unoptimised build.
-        defaults = {} if full_speed else {"QUEEN_V2_FUSION_SHARDS": "2"}
+        idle = {"QUEEN_V2_FUSION_SHARDS": "1", "QUEEN_ACK_FUSION_HOLD_MS": "50"}
+        defaults = {} if full_speed else idle
         server = cls._prepare(
             folder,
             ["port", "databasePort"],
