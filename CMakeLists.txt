@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 cmake_minimum_required(VERSION 3.25)
 
-project(dead-letter-office VERSION 0.3.0 LANGUAGES CXX
+project(dead-letter-office VERSION 0.4.0 LANGUAGES CXX
         DESCRIPTION "Inspect, repair and redrive messages in dead-letter queues")
 
 option(DLO_WARNINGS_AS_ERRORS "Stop on any warning (as in CI)" OFF)

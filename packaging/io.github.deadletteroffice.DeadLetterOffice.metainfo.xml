@@ -25,8 +25,19 @@
     <binary>dead-letter-office</binary>
   </provides>
   <releases>
+    <release version="0.4.0" date="2027-01-02" type="development">
+      <description>
+        <p>Reads stop before a RabbitMQ delivery limit or an SQS redrive policy removes a message. A locked connection can be allowed to renew messages.</p>
+        <p>Verification and time filters allow for a broker whose clock or time zone differs from the computer's.</p>
+        <p>The plan command refuses a filter in which a comma is dangerously ambiguous.</p>
+      </description>
+    </release>
     <release version="0.3.0" date="2027-01-01">
       <description>
+        <p>Marks the faulty field of a payload and suggests a fix for all messages with that cause.</p>
+        <p>The overview shows what failed on all connections while you were away.</p>
+        <p>One search covers every DLQ and the history, for one ID or a pasted list.</p>
+        <p>Connections work through SSH tunnels, proxies and sign-in gateways.</p>
         <p>A dry run with --json prints its notes. Verification notices a RabbitMQ restart that closely follows a redrive.</p>
         <p>Two releases were numbered 0.2.0. The manual's page on upgrading has the steps for each.</p>
       </description>
