@@ -162,6 +162,7 @@ QStringList pages()
         u"docs/reference/failure-reasons.md"_s,
         u"docs/reference/file-formats.md"_s,
         u"docs/reference/limits.md"_s,
+        u"docs/reference/heuristics.md"_s,
         u"docs/reference/glossary.md"_s,
     };
     QStringList others;
