@@ -174,12 +174,13 @@ class Application(contextlib.ExitStack):
 
     def texts(self, within=None):
         """The names and descriptions of everything that is showing, without cells."""
-        return "\n".join(
-            text
-            for _, widget in (within or self.root).walk()
-            for text in (widget.name, widget.description())
-            if text
-        )
+
+        def read():
+            widgets = (within or self.root).walk()
+            texts = (text for _, w in widgets for text in (w.name, w.description()))
+            return ["\n".join(filter(None, texts))]
+
+        return self.wait(read, "widgets that stay while they are read")[0]
 
     def find_text(self, pattern, within=None):
         """Waits until texts() matches a regular expression, and returns the match."""
