@@ -61,6 +61,7 @@ class ProgramCase(unittest.TestCase):
             "LD_PRELOAD": str(library),
             "FAKETIME": f"{minutes:+}m",
             "FAKETIME_DONT_FAKE_MONOTONIC": "1",
+            "FAKETIME_FORCE_MONOTONIC_FIX": "0",  # it ends Qt's timed waits at once
             "NO_FAKE_STAT": "1",
         }
 
