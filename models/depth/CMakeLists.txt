@@ -54,4 +54,5 @@ dlo_add_library(NAME depth ROOT ${PROJECT_SOURCE_DIR}/models
         pollrotation.h
         depthbackfill.cpp
         depthbackfill.h
+    OPTIMISE depthsums.cpp failuretimeline.cpp
     LINK dlo_brokers dlo_exchange dlo_storage)

@@ -63,6 +63,9 @@ def install(full_speed: bool = False) -> Path:
                 *("--profile", profile, "--root", str(root)),
                 *("--config", "profile.dev.debug=0"),
                 *("--config", "profile.dev.debug-assertions=false"),
+                *("--config", "profile.dev.overflow-checks=false"),
+                *("--config", 'profile.dev.panic="abort"'),
+                *("--config", "profile.dev.incremental=false"),
             )
     return root / "bin/queen"
 
