@@ -14,11 +14,15 @@ DeliveryBudget::DeliveryBudget(QString queue)
     : m_queue(std::move(queue))
 { }
 
-QCoro::Task<> DeliveryBudget::load(std::shared_ptr<DeliveryStore> store, Evidence evidence)
+QCoro::Task<Result<void>> DeliveryBudget::load(std::shared_ptr<DeliveryStore> store, Evidence evidence)
 {
     m_store = std::move(store);
-    if (m_store)
-        m_record = co_await m_store->load(m_queue);
+    if (m_store) {
+        const auto record = co_await m_store->load(m_queue);
+        if (!record)
+            co_return fail(record.error());
+        m_record = *record;
+    }
     const std::chrono::milliseconds age(QDateTime::currentMSecsSinceEpoch() - m_record.savedAt);
     // Statistics that have never shown the messages may simply be older than they are.
     const bool areGone = evidence.state == Evidence::State::Gone && (m_record.isInStatistics || age >= evidence.lag);
@@ -28,6 +32,7 @@ QCoro::Task<> DeliveryBudget::load(std::shared_ptr<DeliveryStore> store, Evidenc
         std::ignore = co_await save();
     }
     m_record.isInStatistics = evidence.state == Evidence::State::Present;
+    co_return {};
 }
 
 int DeliveryBudget::left(int limit) const

@@ -38,7 +38,7 @@ public:
     explicit DeliveryBudget(QString queue);
 
     //! Reads the record, and clears it if its messages have left the queue. \a store may be null.
-    QCoro::Task<> load(std::shared_ptr<DeliveryStore> store, Evidence evidence);
+    QCoro::Task<Result<void>> load(std::shared_ptr<DeliveryStore> store, Evidence evidence);
     [[nodiscard]] const DeliveryRecord &record() const { return m_record; }
     //! How often every message can still be received and released.
     [[nodiscard]] int left(int limit) const;

@@ -20,21 +20,32 @@ namespace dlo {
 
 namespace {
 
-DeliveryRecord readDeliveryFile(const QString &path)
+Result<DeliveryRecord> readDeliveryFile(const QString &path)
 {
     constexpr qint64 maxBytes = 4096;
+    const auto unreadable = fail({.kind = ErrorKind::Unavailable,
+                                  .code = DeliveryStore::unreadableCode,
+                                  .serverText = QDir::toNativeSeparators(path),
+                                  .component = Component::Settings});
     QFile file(path);
+    if (!file.exists())
+        return {};
     if (!QFileInfo(path).isFile() || !file.open(QIODevice::ReadOnly))
-        return {};
+        return unreadable;
     const auto json = jsonread::JsonAnswer::read(file.read(maxBytes));
-    if (!json)
-        return {};
+    if (!json || !file.atEnd())
+        return unreadable;
     jsonread::JsonMembers members(json->root());
-    const qint64 deliveries = members.count("deliveries").value_or(0);
-    return {.deliveries = int(std::min<qint64>(deliveries, std::numeric_limits<int>::max())),
-            .savedAt = members.count("savedAtMs").value_or(0),
-            .isInStatistics = members.flag("inStatistics").value_or(false),
-            .hasRenewalFailed = members.flag("renewalFailed").value_or(false)};
+    const auto deliveries = members.count("deliveries");
+    const auto savedAt = members.count("savedAtMs");
+    const auto isInStatistics = members.flag("inStatistics");
+    const auto hasRenewalFailed = members.flag("renewalFailed");
+    if (members.count("version") != 1 || !deliveries || !savedAt || !isInStatistics || !hasRenewalFailed)
+        return unreadable;
+    return DeliveryRecord{.deliveries = int(std::min<qint64>(*deliveries, std::numeric_limits<int>::max())),
+                          .savedAt = *savedAt,
+                          .isInStatistics = *isInStatistics,
+                          .hasRenewalFailed = *hasRenewalFailed};
 }
 
 Result<void> writeDeliveryFile(const QString &path, const DeliveryRecord &record)
@@ -68,12 +79,12 @@ QString DeliveryStore::pathOf(const QString &queue) const
     return m_folder + QString::fromLatin1(hash.toHex().left(32)) + ".json"_L1;
 }
 
-QCoro::Task<DeliveryRecord> DeliveryStore::load(QString queue) const
+QCoro::Task<Result<DeliveryRecord>> DeliveryStore::load(QString queue) const
 {
     const QString path = pathOf(queue);
     const auto turns = m_turns;
     co_await Turns::enter(turns);
-    const DeliveryRecord record = co_await QtConcurrent::run([path] { return readDeliveryFile(path); });
+    auto record = co_await QtConcurrent::run([path] { return readDeliveryFile(path); });
     Turns::leave(turns);
     co_return record;
 }

@@ -23,11 +23,13 @@ struct DeliveryRecord
 class DeliveryStore
 {
 public:
+    static constexpr QLatin1StringView unreadableCode{"deliveries-unreadable"};
+
     //! The files are kept beside \a journalFile. \a brokerKey is the journal's key, which a probe may change.
     DeliveryStore(const QString &journalFile, std::shared_ptr<const QString> brokerKey);
 
-    //! A missing or damaged file gives an empty record.
-    QCoro::Task<DeliveryRecord> load(QString queue) const;
+    //! A missing file gives an empty record. Unavailable unreadableCode, with the path as serverText.
+    QCoro::Task<Result<DeliveryRecord>> load(QString queue) const;
     //! Unavailable "deliveries-not-saved".
     QCoro::Task<Result<void>> save(QString queue, DeliveryRecord record) const;
 

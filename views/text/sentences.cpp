@@ -3,6 +3,7 @@
 
 #include "views/text/sentences.h"
 
+#include "brokers/deliverystore.h"
 #include "brokers/endpointoptions.h"
 #include "content/maskmarker.h"
 #include "views/text/alertsentences.h"
@@ -184,6 +185,11 @@ Message ofError(const Error &error)
         return *known;
     if (const auto known = ofAlertRules(error))
         return *known;
+    if (error.code == DeliveryStore::unreadableCode)
+        return {Tr::tr("The queue was not read, because the file with its delivery count is damaged or unreadable: %1")
+                    .arg(error.serverText),
+                Tr::tr("Check the file's permissions, or delete it. Without it, the next read uses one delivery to "
+                       "learn the count.")};
     if (error.mayHaveHappened && isIdentityError(error)) {
         Error cause = error;
         cause.mayHaveHappened = false;

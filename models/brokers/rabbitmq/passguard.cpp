@@ -47,7 +47,8 @@ QCoro::Task<std::optional<Error>> PassGuard::checkBudget(PassTerms terms, Renewa
                                       .lag = services.limits().statisticsLag};
     if (terms.counts && terms.counts->ready == 0 && terms.counts->consumers == 0)
         evidence = {.state = DeliveryBudget::Evidence::State::Gone};
-    co_await m_budget->load(services.deliveryStore(), evidence);
+    if (const auto loaded = co_await m_budget->load(services.deliveryStore(), evidence); !loaded)
+        co_return loaded.error();
     if (terms.mayRenew && !m_budget->record().hasRenewalFailed)
         co_return std::nullopt;
 

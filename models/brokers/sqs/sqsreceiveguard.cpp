@@ -58,7 +58,8 @@ QCoro::Task<Result<void>> SqsReceiveGuard::begin(QueueFacts facts, ReceivePurpos
         evidence.state = *depth > 0 ? State::Present : State::Gone;
     if (facts.retentionSeconds)
         evidence.retention = std::chrono::seconds(*facts.retentionSeconds);
-    co_await m_budget.load(m_store, evidence);
+    if (const auto loaded = co_await m_budget.load(m_store, evidence); !loaded)
+        co_return loaded;
 
     if (m_budget.record().deliveries > 0) {
         if (!m_budget.allows(purpose, limit))

@@ -177,11 +177,21 @@ private Q_SLOTS:
         QVERIFY(!showsSourceCount({.redelivered = true, .deliveryCount = 20}, 1, facts, QVersionNumber(4, 2)));
     }
 
-    void aDamagedRecordCostsOneDelivery()
+    void aDamagedRecordStopsReadsUntilItIsDeleted()
     {
         spendBudget();
         QFile file(QDir(m_folders->filePath(u"0/deliveries"_s)).entryInfoList(QDir::Files).value(0).filePath());
-        QVERIFY(file.resize(5));
+        QVERIFY(file.open(QIODevice::ReadWrite | QIODevice::Unbuffered));
+        const QByteArray whole = file.readAll();
+        const auto changed = [&whole](const char *from, const char *to) { return QByteArray(whole).replace(from, to); };
+        for (const QByteArray &damaged : {QByteArray(), whole.left(5), "[]"_ba, "{}"_ba, changed(":1,", ":2,"),
+                                          changed(":10,", ":-1,"), changed("savedAtMs", "x")}) {
+            QVERIFY(file.resize(0));
+            file.write(damaged);
+            QCOMPARE(codeOf(read()), u"deliveries-unreadable"_s);
+        }
+        QCOMPARE(highestCount(), 10);
+        QVERIFY(file.remove());
         QVERIFY(read());
         QCOMPARE(read().error_or(Error()).deliveriesLeft, 9);
     }
