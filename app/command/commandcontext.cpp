@@ -538,6 +538,7 @@ QCoro::Task<CommandContext::Opened> CommandContext::open(ConnectionProfile profi
     connection->lock = lockOf(profile, info->isAccount ? std::nullopt : std::optional(info->identity));
     *key = co_await journalKey(matcher(profile, info->identity));
     connection->broker->setDeliveryStore(std::make_shared<DeliveryStore>(journalFile(), key));
+    co_await warnOfLosses(this, connection->broker.get());
     if (descriptorFor(profile.kind).needsRescueLog() && !m_leavesFilesAlone) {
         connection->broker->setRescueLog(journalRescues(
             journal(), [origin = originOf(*connection)] { return origin.stamp({}); },

@@ -3,10 +3,13 @@
 
 #include "command/readwarnings.h"
 
+#include "brokers/deliverystore.h"
 #include "command/commandcontext.h"
 #include "command/counted.h"
 #include "journal/entries/journalrescues.h"
 #include "views/text/sentences.h"
+
+#include <QDir>
 
 using namespace Qt::StringLiterals;
 
@@ -30,6 +33,21 @@ void warnOfRenewals(CommandContext &context, const RenewalReport &renewals)
                            u"The broker may have dropped %1 at the delivery limit."_s.arg(messages(renewals.dropped)));
     if (renewals.saved > 0)
         context.out().warn(u"rescued"_s, u"Saved %1 locally. See the trash command."_s.arg(messages(renewals.saved)));
+}
+
+QString describeLoss(const Loss &loss)
+{
+    const QString messages = counted(loss.count, u"message", u"messages");
+    switch (loss.kind) {
+    case Loss::Kind::Dropped:
+        return u"The broker has probably dropped %1 from %2, which could not be saved."_s.arg(messages, loss.queue);
+    case Loss::Kind::Moved:
+        return u"%1 left %2 during an earlier read. Check the target of its redrive policy."_s.arg(messages,
+                                                                                                   loss.queue);
+    case Loss::Kind::Unknown:
+        break;
+    }
+    return u"An earlier read has lost messages, but its report is damaged."_s;
 }
 
 } // namespace
@@ -67,6 +85,16 @@ QCoro::Task<> warnOfDropped(CommandContext *context, const Broker *broker)
             u"dropped-earlier"_s,
             u"The broker has probably dropped %1 from %2 at the delivery limit. Copies are saved: see the "
             "resolve and trash commands."_s.arg(counted(count, u"message", u"messages"), queue));
+}
+
+QCoro::Task<> warnOfLosses(CommandContext *context, const Broker *broker)
+{
+    LossLog &log = broker->deliveryStore()->lossLog();
+    co_await log.load();
+    for (const auto &[file, loss] : log.losses().asKeyValueRange())
+        context->out().warn(u"lost-earlier"_s,
+                            u"%1 Dismiss this report in the window, or delete %2"_s.arg(
+                                describeLoss(loss), QDir::toNativeSeparators(file)));
 }
 
 void warnOfUnreleased(CommandContext &context, const Unreleased &unreleased)

@@ -17,5 +17,7 @@ bool warnOfRead(CommandContext &context, qint64 unseen, const ReadReport &report
 void warnOfUnreleased(CommandContext &context, const Unreleased &unreleased);
 //! Warns of the messages that earlier reads have dropped, until the user resolves their journal entries.
 QCoro::Task<> warnOfDropped(CommandContext *context, const Broker *broker);
+//! Repeats the reports of the LossLog.
+QCoro::Task<> warnOfLosses(CommandContext *context, const Broker *broker);
 
 } // namespace dlo

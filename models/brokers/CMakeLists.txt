@@ -135,6 +135,8 @@ dlo_add_library(NAME brokers ROOT ${PROJECT_SOURCE_DIR}/models
         deliverybudget.h
         deliverystore.cpp
         deliverystore.h
+        losslog.cpp
+        losslog.h
         deptharchive.h
         processedsampler.h
         progress/blockage.h

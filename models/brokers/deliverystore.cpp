@@ -70,6 +70,7 @@ Result<void> writeDeliveryFile(const QString &path, const DeliveryRecord &record
 DeliveryStore::DeliveryStore(const QString &journalFile, std::shared_ptr<const QString> brokerKey)
     : m_folder(QFileInfo(journalFile).absolutePath() + "/deliveries/"_L1)
     , m_brokerKey(std::move(brokerKey))
+    , m_lossLog(journalFile, m_brokerKey)
 { }
 
 QString DeliveryStore::pathOf(const QString &queue) const

@@ -3,6 +3,7 @@
 
 #pragma once
 
+#include "brokers/losslog.h"
 #include "brokers/values.h"
 #include "core/result.h"
 #include "core/turns.h"
@@ -33,11 +34,14 @@ public:
     //! Unavailable "deliveries-not-saved".
     QCoro::Task<Result<void>> save(QString queue, DeliveryRecord record) const;
 
+    [[nodiscard]] LossLog &lossLog() { return m_lossLog; }
+
 private:
     [[nodiscard]] QString pathOf(const QString &queue) const;
 
     QString m_folder;
     std::shared_ptr<const QString> m_brokerKey;
+    LossLog m_lossLog;
     std::shared_ptr<Turns> m_turns = std::make_shared<Turns>();
 };
 

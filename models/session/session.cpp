@@ -215,6 +215,8 @@ void Session::replaceBroker(Result<std::unique_ptr<Broker>> made)
         m_runs.forEach([](RedriveRunner &run) { run.pause(); });
         return setState(State::Connecting, std::nullopt);
     }
+    const auto deliveries
+        = m_broker ? m_broker->deliveryStore() : std::make_shared<DeliveryStore>(m_journal.file(), m_brokerKey);
     releaseBroker();
     if (!made)
         return setState(State::Failed, made.error());
@@ -227,7 +229,7 @@ void Session::replaceBroker(Result<std::unique_ptr<Broker>> made)
             return origin.stamp({});
         },
         [lock = QPointer(&m_writeLock)] { return lock && lock->mayRenew(); }));
-    m_broker->setDeliveryStore(std::make_shared<DeliveryStore>(m_journal.file(), m_brokerKey));
+    m_broker->setDeliveryStore(deliveries);
     connect(m_broker.get(), &Broker::exchanged, &m_activity, &ActivityModel::add);
     connect(m_broker.get(), &Broker::infoChanged, this, [this] {
         m_info = m_broker->info();

@@ -3,6 +3,7 @@
 
 #include "views/list/lossnotice.h"
 
+#include "brokers/deliverystore.h"
 #include "journal/entries/journalrescues.h"
 #include "session/session.h"
 
@@ -23,8 +24,8 @@ LossNotice::LossNotice(QWidget *parent)
     dismiss();
     m_acknowledge->setObjectName(u"lettersDismissLoss"_s);
     connect(m_acknowledge, &QAction::triggered, this, [this] {
-        m_unsaved.clear();
-        updateUi();
+        if (m_log)
+            m_log->dismiss();
     });
 }
 
@@ -33,39 +34,53 @@ void LossNotice::setSession(Session *session)
     if (m_session)
         m_session->disconnectFrom(this);
     m_session = session;
-    m_isLoading = session && session->loader().state() == LetterLoader::State::Loading;
     if (session) {
         connect(session, &Session::permissionsChanged, this, &LossNotice::updateUi);
-        connect(&session->loader(), &LetterLoader::changed, this, &LossNotice::collectUnsaved);
+        connect(session, &Session::stateChanged, this, &LossNotice::loadLosses);
+        connect(session, &Session::brokerChanged, this, &LossNotice::loadLosses);
+    }
+    loadLosses();
+}
+
+void LossNotice::loadLosses()
+{
+    if (m_log)
+        m_log->disconnect(this);
+    const Broker *broker = m_session ? m_session->client() : nullptr;
+    m_log = broker ? &broker->deliveryStore()->lossLog() : nullptr;
+    if (m_log) {
+        connect(m_log, &LossLog::changed, this, &LossNotice::updateUi);
+        m_log->load();
     }
     updateUi();
 }
 
-void LossNotice::collectUnsaved()
+QString LossNotice::describe(const Loss &loss)
 {
-    const LetterLoader &loader = m_session->loader();
-    const bool wasLoading = std::exchange(m_isLoading, loader.state() == LetterLoader::State::Loading);
-    if (!wasLoading || loader.state() != LetterLoader::State::Complete)
-        return;
-    const QString queue = loader.query().queue.value_or(m_session->profile().name);
-    const ReadReport &report = loader.report();
-    if (const qint64 count = report.renewals.dropped - report.renewals.saved; count > 0)
-        m_unsaved += tr("The broker has probably dropped %Ln message(s) from %1, which could not be saved. Export the "
-                        "list before you refresh it.",
-                        nullptr, int(count))
-                         .arg(queue);
-    if (report.moved > 0)
-        m_unsaved += tr("%Ln message(s) left %1 during a read. Check the target of its redrive policy.", nullptr,
-                        int(report.moved))
-                         .arg(queue);
-    updateUi();
+    switch (loss.kind) {
+    case Loss::Kind::Dropped:
+        return tr("The broker has probably dropped %Ln message(s) from %1, which could not be saved. Export the "
+                  "list before you refresh it.",
+                  nullptr, int(loss.count))
+            .arg(loss.queue);
+    case Loss::Kind::Moved:
+        return tr("%Ln message(s) left %1 during a read. Check the target of its redrive policy.", nullptr,
+                  int(loss.count))
+            .arg(loss.queue);
+    case Loss::Kind::Unknown:
+        break;
+    }
+    return tr("An earlier read has lost messages, but its report is damaged.");
 }
 
 void LossNotice::updateUi()
 {
     const auto dropped
         = m_session ? countDropped(m_session->policy().unfinished(), m_session->broker()) : QMap<QString, int>();
-    QStringList what = m_unsaved;
+    const LossLog::Losses unsaved = m_log ? m_log->losses() : LossLog::Losses();
+    QStringList what;
+    for (const Loss &loss : unsaved)
+        what += describe(loss);
     for (const auto &[queue, count] : dropped.asKeyValueRange())
         what += tr("The broker has probably dropped %Ln message(s) from %1 at the delivery limit.", nullptr, count)
                     .arg(queue);
@@ -81,7 +96,7 @@ void LossNotice::updateUi()
              {text,
               tr("Copies are saved on this computer. Resolve the unfinished actions, then restore the messages from "
                  "the trash.")},
-             m_resolve, m_unsaved.isEmpty() ? nullptr : m_acknowledge);
+             m_resolve, unsaved.isEmpty() ? nullptr : m_acknowledge);
 }
 
 } // namespace dlo

@@ -9,7 +9,9 @@
 
 namespace dlo {
 
+class LossLog;
 class Session;
+struct Loss;
 
 /*! Reports the messages that reads have cost, whichever list is shown. Those that the journal has are reported until
     their entries are resolved, and the others until the user acknowledges them. objectName "lettersLoss". */
@@ -23,14 +25,14 @@ public:
     void setResolveAction(QAction *action) { m_resolve = action; } //!< opens the unfinished actions
 
 private:
-    void collectUnsaved();
+    [[nodiscard]] static QString describe(const Loss &loss);
+    void loadLosses();
     void updateUi();
 
     QPointer<Session> m_session;
     QAction *m_acknowledge;
     QAction *m_resolve = nullptr;
-    QStringList m_unsaved; //!< a sentence for each read
-    bool m_isLoading = false;
+    QPointer<LossLog> m_log;
     QString m_shown;
 };
 

@@ -3,6 +3,8 @@
 
 #include "brokers/rabbitmq/rescuer.h"
 
+#include "brokers/deliverystore.h"
+
 #include <QCoroFuture>
 #include <QtConcurrentRun>
 
@@ -11,6 +13,7 @@ namespace dlo::rabbitmq {
 Rescuer::Rescuer(std::shared_ptr<PassContext> context, LetterContext letters)
     : m_context(std::move(context))
     , m_log(m_context->services().rescues())
+    , m_store(m_context->services().deliveryStore())
     , m_letters(std::move(letters))
 { }
 
@@ -48,6 +51,7 @@ QCoro::Task<> Rescuer::save(Rescues rescues)
         saves.push_back(m_log->save(std::move(letter)));
     for (size_t i = 0; i < saves.size(); ++i) {
         const auto id = co_await std::move(saves[i]);
+        rescues[i]->wasSaved = id.has_value();
         if (id)
             rescues[i]->savedAs = *id;
         else
@@ -103,11 +107,15 @@ QCoro::Task<> Rescuer::finish(std::shared_ptr<Rescue> rescue, RescueLog::Outcome
 QCoro::Task<> Rescuer::conclude(Rescues rescues)
 {
     std::vector<QCoro::Task<>> entries;
+    Loss unsaved{.kind = Loss::Kind::Dropped, .queue = m_letters.queue};
     for (const auto &rescue : rescues) {
         const bool mayBeDropped = isLast(*rescue) && !rescue->copied && !rescue->removed;
         m_report.dropped += mayBeDropped ? 1 : 0;
+        unsaved.count += mayBeDropped && !rescue->wasSaved ? 1 : 0;
         entries.push_back(finish(rescue, mayBeDropped ? RescueLog::Outcome::NotRenewed : RescueLog::Outcome::Renewed));
     }
+    if (m_store)
+        entries.push_back(m_store->lossLog().add(unsaved));
     for (auto &entry : entries)
         co_await std::move(entry);
 }

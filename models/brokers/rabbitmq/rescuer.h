@@ -14,6 +14,7 @@ struct Rescue
 {
     std::shared_ptr<const Delivery> delivery = {};
     std::optional<qint64> savedAs = std::nullopt; //!< its open entry in the RescueLog
+    bool wasSaved = false;
     bool copied = false; //!< a fresh copy is in the queue
     bool removed = false; //!< the original is acknowledged
 };
@@ -41,6 +42,7 @@ private:
 
     std::shared_ptr<PassContext> m_context;
     std::shared_ptr<RescueLog> m_log;
+    std::shared_ptr<DeliveryStore> m_store; //!< may be null
     LetterContext m_letters;
     RenewalReport m_report;
 };

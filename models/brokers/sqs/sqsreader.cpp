@@ -157,7 +157,9 @@ QCoro::Task<Result<SqsReader::Ended>> SqsReader::readQueue(LetterPage *page)
     noteUnseen((*end)->missed, (*end)->reason);
     if (hold->guard().isActive()) {
         const qint64 remaining = std::max(m_told.size() + m_inPage.size(), (*end)->facts.lying().value_or(0));
-        m_report.moved += std::max<qint64>(0, hold->facts().lying().value_or(0) - remaining);
+        const qint64 moved = std::max<qint64>(0, hold->facts().lying().value_or(0) - remaining);
+        m_report.moved += moved;
+        co_await hold->guard().noteMoved(hold->facts().name, moved);
         if ((*end)->missed == 0 && hold->size() >= remaining)
             co_await hold->guard().noteComplete(hold->highestReceiveCount());
     }

@@ -94,4 +94,11 @@ QCoro::Task<> SqsReceiveGuard::noteComplete(int count)
     std::ignore = co_await m_budget.save();
 }
 
+QCoro::Task<> SqsReceiveGuard::noteMoved(QString queue, qint64 count)
+{
+    const Loss loss{.kind = Loss::Kind::Moved, .queue = std::move(queue), .count = count};
+    if (m_store)
+        co_await m_store->lossLog().add(loss);
+}
+
 } // namespace dlo::sqs

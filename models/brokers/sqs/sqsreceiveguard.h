@@ -26,6 +26,7 @@ public:
     [[nodiscard]] Result<void> mayRepeat() const;
     //! A read has seen every message, and \a count is the highest.
     QCoro::Task<> noteComplete(int count);
+    QCoro::Task<> noteMoved(QString queue, qint64 count);
 
 private:
     QCoro::Task<Result<int>> countOnArrival(QString queue);

@@ -16,8 +16,13 @@ class CommandSqsTest : public QObject
 
     static test::Ended run(const test::SqsStub &stub, const QString &queue, const QStringList &more = {})
     {
-        QFETCH_GLOBAL(const QString, line);
         test::Program program;
+        return run(program, stub, queue, more);
+    }
+    static test::Ended run(test::Program &program, const test::SqsStub &stub, const QString &queue,
+                           const QStringList &more)
+    {
+        QFETCH_GLOBAL(const QString, line);
         program.save({{.id = u"id"_s,
                        .name = u"sqs"_s,
                        .kind = u"sqs"_s,
@@ -72,6 +77,24 @@ private Q_SLOTS:
         const auto ended = run(sqs.stub, u"orders-dlq"_s);
         QVERIFY2(ended.error.contains("about 5 messages. The queue reached its limit"), ended.error.constData());
         QCOMPARE(ended.code, codeWithUnseen);
+    }
+
+    void movedMessagesAreReportedAgain()
+    {
+        const QString dlq = u"orders-dlq"_s;
+        test::StubbedSqs sqs;
+        sqs.stub.add(u"attic"_s);
+        sqs.stub.add(dlq, u"attic"_s, 100);
+        sqs.stub.put(dlq, u"m-0"_s, u"{}"_s);
+        sqs.stub.before = [&](const test::SqsStub::Request &request) {
+            if (request.operation == u"ReceiveMessage")
+                sqs.stub.queue(dlq).messages.clear();
+        };
+        test::Program program;
+        run(program, sqs.stub, dlq, {u"--read-anyway"_s});
+        QFile::remove(program.path(u"file"_s));
+        const auto later = run(program, sqs.stub, dlq, {});
+        QVERIFY2(later.error.count("1 message left orders-dlq during an earlier read") == 1, later.error.constData());
     }
 
     void whatCouldNotBeReleasedIsToldOnce()
