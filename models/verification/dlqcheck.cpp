@@ -16,6 +16,8 @@ void mergeTarget(FailureFinder::Targets &targets, const QString &queue, const Fa
     FailureFinder::Target &target = targets.try_emplace(queue, wanted).first->second;
     target.place = std::min(target.place, wanted.place);
     target.since = std::min(target.since, wanted.since);
+    if (target.firstOffsets != wanted.firstOffsets)
+        target.firstOffsets.clear();
 }
 
 Verification::Reason doubtIn(FailureFinder::Place place)

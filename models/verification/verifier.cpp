@@ -47,8 +47,11 @@ QCoro::Task<> Verifier::takeBaseline(QPointer<Broker> broker, QSet<failurequeues
     for (const Queue &queue : finder->listing().queues)
         m_settings.baselineDepths.insert(queue.name, queue.deadLetters.value_or(failurequeues::readyIn(queue)));
     QStringList dlqs;
-    for (const auto &[origin, destination] : std::as_const(routes))
+    for (const auto &[origin, destination] : std::as_const(routes)) {
         dlqs += finder->dlqsOf({.queue = destination, .origins = {origin}}, true);
+        const auto ends = co_await finder->endOffsets(destination);
+        m_settings.baselineOffsets.insert(destination, ends);
+    }
     dlqs.removeDuplicates();
     for (const QString &dlq : std::as_const(dlqs)) {
         if (co_await finder->read(dlq, {}, std::bind_front(&DlqSearch::addToBaseline, m_search)))

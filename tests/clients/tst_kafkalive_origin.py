@@ -453,6 +453,15 @@ class OriginTest(JavaClientCase):
             self.execute("--canary", "1", "--canary-wait", "1", code=code)
             self.assertEqual(len(self.values()), sent)
 
+    def test_canary_that_follows_its_original_by_a_fast_clock(self):
+        self.hide_other_tests()
+        ahead = {"timestamp": int(time.time() + 600) * 1000}
+        self.call("produce", self.source, [record("0", partition=1) | ahead], "None")
+        self.fill(*(record(str(n), *streams(self.source, offset=n)) for n in (0, 7)))
+        self.call("commit", self.prefix + "billing", self.source, 1, 2)
+        self.execute("--canary", "1", "--canary-wait", "1")
+        self.assertEqual(self.values(), [b"0", b"7"])
+
     def test_canary_that_only_another_group_has_read(self):
         self.hide_other_tests()
         self.call("commit", self.prefix + "archiver", self.source, 1, 9)
@@ -505,6 +514,7 @@ class OriginTest(JavaClientCase):
         self.assertIn("canary-died", self.canary_returns_to(*self.create("app-dlq")))
 
     def test_canary_that_is_retried_in_its_own_topic(self):
+        self.copy_fields = {"timestamp": int(time.time() - 600) * 1000}
         self.assertIn("in-retry-queue", self.canary_returns_to(self.source))
 
     def test_canary_that_is_retried_without_headers(self):

@@ -4,7 +4,13 @@
 #include "brokers/kafka/kafkafailurefinder.h"
 
 #include "brokers/kafka/kafkagroups.h"
+#include "brokers/kafka/kafkaletter.h"
+#include "brokers/kafka/topiclog.h"
 #include "core/errorcode.h"
+
+#include <QCoroFuture>
+#include <QDeadlineTimer>
+#include <QtConcurrentRun>
 
 #include <algorithm>
 
@@ -87,7 +93,9 @@ std::optional<FailureFinder::Target> KafkaFailureFinder::otherTarget(const Queue
 {
     const bool isCanary = search.baselineAt.has_value();
     if (isCanary && topic.name == destination)
-        return Target{Place::Destination, search.baselineAt};
+        return Target{.place = Place::Destination,
+                      .since = search.sentAt - clock().uncertainty(),
+                      .firstOffsets = search.baselineOffsets.value(destination)};
     if (listing().markedLive.contains(topic.name))
         return std::nullopt;
     const bool mayServe = listing().mayServe(topic, destination);
@@ -111,8 +119,44 @@ QCoro::Task<Result<bool>> KafkaFailureFinder::becomesReadable(QString topic)
     co_return stable.transform([&written](const auto &ranges) { return offsetsBehind(ranges, *written) == 0; });
 }
 
+QCoro::Task<FailureFinder::Offsets> KafkaFailureFinder::endOffsets(QString queue)
+{
+    co_return (co_await m_kafka->transport->highWatermarks(std::move(queue))).value_or(Offsets());
+}
+
+QCoro::Task<Result<void>> KafkaFailureFinder::readFrom(QString topic, Offsets firsts, Visit visit)
+{
+    constexpr qsizetype stepRecords = 2000;
+    constexpr qsizetype stepBytes = 4 << 20;
+    auto logs = co_await openLogs(m_kafka, QStringList(topic));
+    auto log = co_await awaitTransactions(m_kafka, m_kafka->transactions.listLimit, std::move(logs.front()));
+    if (!log)
+        co_return fail(log.error());
+    for (size_t i = 0; i < std::min(firsts.size(), log->partitions.size()); ++i)
+        log->partitions[i].begin = std::max(log->partitions[i].begin, firsts[i]);
+    std::erase_if(log->partitions, [](const OffsetRange &range) { return range.begin >= range.end; });
+    if (log->partitions.empty())
+        co_return {};
+    const LetterContext context{.topic = log->topic, .rules = m_kafka->failureRules()};
+    const auto fetch = m_kafka->transport->fetch(topic, log->partitions);
+    for (const QDeadlineTimer limit(std::chrono::minutes(5)); !limit.hasExpired();) {
+        auto step = co_await fetch->next(stepRecords, stepBytes);
+        if (!step)
+            co_return fail(step.error());
+        co_await QtConcurrent::run([&] {
+            for (Record &record : step->records)
+                visit(toLetter(std::move(record), context));
+        });
+        if (step->atEnd)
+            co_return {};
+    }
+    co_return fail({.kind = ErrorKind::Timeout, .code = ErrorCode::ListTooLong});
+}
+
 QCoro::Task<Result<void>> KafkaFailureFinder::read(QString queue, Target target, Visit visit)
 {
+    if (!target.firstOffsets.empty())
+        co_return withoutUsualErrors(co_await readFrom(queue, target.firstOffsets, std::move(visit)), target.place);
     Result<bool> isReadable = false;
     if (target.place == Place::OwnDlq)
         isReadable = co_await becomesReadable(queue);

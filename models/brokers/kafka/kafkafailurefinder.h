@@ -19,6 +19,7 @@ public:
     [[nodiscard]] QStringList dlqsOf(const DestinationCopies &copies, bool takesAnyOrigin) const override;
     [[nodiscard]] Targets targetsOf(const DestinationCopies &copies, const Search &search) const override;
     [[nodiscard]] QString unreadErrorQueue(const DestinationCopies &, const Search &) const override { return {}; }
+    QCoro::Task<Offsets> endOffsets(QString queue) override;
     QCoro::Task<Result<void>> read(QString queue, Target target, Visit visit) override;
     QCoro::Task<Result<void>> completeRead(QString queue, Target target, Visit visit, Result<void> listed) override;
 
@@ -27,6 +28,7 @@ private:
                                                     const Search &search) const;
     //! Waits for the transactions that are open now. False: one has not ended.
     QCoro::Task<Result<bool>> becomesReadable(QString topic);
+    QCoro::Task<Result<void>> readFrom(QString topic, Offsets firsts, Visit visit);
 
     std::shared_ptr<KafkaConnection> m_kafka;
     QSet<QString> m_consumedTopics;

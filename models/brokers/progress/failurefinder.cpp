@@ -113,6 +113,11 @@ bool FailureFinder::isHarmlessToRead(const QString &queue, bool isDue) const
         || (isDue && m_can.reading == ReadEffect::Received && m_listing.queue(queue).deadLetters == 0);
 }
 
+QCoro::Task<FailureFinder::Offsets> FailureFinder::endOffsets(QString /*queue*/)
+{
+    co_return {};
+}
+
 QCoro::Task<Result<void>> FailureFinder::read(QString queue, Target target, Visit visit)
 {
     return failurequeues::visitQueue(m_broker, std::move(queue), std::move(visit), target.since, StateFilter::All,

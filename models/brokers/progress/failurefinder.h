@@ -25,11 +25,13 @@ public:
         Candidate, //!< it only has the name of an error queue
         Destination,
     };
+    using Offsets = std::vector<qint64>; //!< by partition
     struct Target
     {
         Place place = Place::OwnDlq;
         std::optional<EpochMs> since = std::nullopt; //!< older messages may be skipped
         QSet<QString> partitions = {}; //!< of the copies
+        Offsets firstOffsets = {}; //!< if set, they take the place of \c since
     };
     using Targets = std::map<QString, Target>; //!< by queue
 
@@ -41,6 +43,7 @@ public:
         //! For a canary: when the queues were counted before anything was sent, and their depths.
         std::optional<EpochMs> baselineAt = std::nullopt;
         QHash<QString, qint64> baselineDepths = {};
+        QHash<QString, Offsets> baselineOffsets = {}; //!< endOffsets() of each destination
     };
     enum class Restart : std::uint8_t
     {
@@ -73,6 +76,8 @@ public:
     //! Reading \a queue now has no side effects. \a isDue: the copies have left their destination.
     [[nodiscard]] bool isHarmlessToRead(const QString &queue, bool isDue) const;
 
+    //! Where the next messages of a log will be written. Empty if that is unknown.
+    virtual QCoro::Task<Offsets> endOffsets(QString queue);
     //! ErrorCode::NotSeen if a message that may be a copy was hidden.
     virtual QCoro::Task<Result<void>> read(QString queue, Target target, Visit visit);
     //! The caller has listed the open dead letters of \a queue, with the result \a listed. Reads what that has missed.
