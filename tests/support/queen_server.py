@@ -41,6 +41,18 @@ CACHE = (
 )
 
 
+def unpack(folder: Path) -> Path:
+    """Copies the crate without its library, which compiles the broker's modules a second time."""
+    run("cargo", "info", "--quiet", f"queen-engine@{VERSION}")  # downloads it
+    home = Path(os.environ.get("CARGO_HOME") or Path.home() / ".cargo")
+    source = next(home.glob(f"registry/src/*/queen-engine-{VERSION}"), None)
+    if not source:
+        raise ServerError(f"cargo did not unpack queen-engine under {home}")
+    shutil.copytree(source, folder, dirs_exist_ok=True)
+    (folder / "src/lib.rs").write_text("")
+    return folder
+
+
 def install(full_speed: bool = False) -> Path:
     """Returns the broker's executable."""
     postgres_server.install()
@@ -59,7 +71,8 @@ def install(full_speed: bool = False) -> Path:
                 file=sys.stderr,
             )
             run(
-                *("cargo", "install", "--quiet", "--locked", f"queen-engine@{VERSION}"),
+                *("cargo", "install", "--quiet", "--locked"),
+                *("--path", unpack(root / "source")),
                 *("--profile", profile, "--root", str(root)),
                 *("--config", "profile.dev.debug=0"),
                 *("--config", "profile.dev.debug-assertions=false"),
@@ -67,6 +80,7 @@ def install(full_speed: bool = False) -> Path:
                 *("--config", 'profile.dev.panic="abort"'),
                 *("--config", "profile.dev.incremental=false"),
             )
+            shutil.rmtree(root / "source")
     return root / "bin/queen"
 
 
