@@ -6,6 +6,7 @@ It calls the D-Bus interfaces directly, because libatspi caches answers and supp
 """
 
 from dataclasses import dataclass, field
+from functools import cache
 from typing import NamedTuple
 
 from gi.repository import Gio, GLib
@@ -45,6 +46,11 @@ class Rect(NamedTuple):
         return self.x <= x < self.x + self.width and self.y <= y < self.y + self.height
 
 
+@cache
+def property_name(interface, name):
+    return GLib.Variant("(ss)", (f"org.a11y.atspi.{interface}", name))
+
+
 class Bus:
     def __init__(self, address):
         flags = Gio.DBusConnectionFlags
@@ -56,7 +62,12 @@ class Bus:
         self.connection.close_sync()
 
     def call(self, peer, path, method, signature="", *arguments):
-        """Returns the reply's values. `method` includes the interface."""
+        """Returns the reply's values."""
+        packed = GLib.Variant(f"({signature})", arguments) if signature else None
+        return self.reply(peer, path, method, packed).unpack()
+
+    def reply(self, peer, path, method, arguments=None):
+        """`method` includes the interface."""
         interface, _, member = method.rpartition(".")
         try:
             return self.connection.call_sync(
@@ -64,11 +75,11 @@ class Bus:
                 path,
                 interface,
                 member,
-                GLib.Variant(f"({signature})", arguments) if signature else None,
+                arguments,
                 None,
                 Gio.DBusCallFlags.NO_AUTO_START,
                 int(TIMEOUT * 1000),
-            ).unpack()
+            )
         except GLib.Error as error:
             if error.matches(Gio.io_error_quark(), Gio.IOErrorEnum.TIMED_OUT):
                 raise AssertionError(f"hang: no answer to {method}") from error
@@ -103,12 +114,17 @@ class Widget:
     @classmethod
     def read(cls, bus, peer, path, hidden=True):
         widget = cls(bus, peer, path)
-        bits = widget.call("Accessible.GetState")[0]
+        bits = widget.variant("GetState").get_child_value(0).get_uint32()
         widget.states = frozenset(s for s, bit in STATES.items() if bits >> bit & 1)
         if hidden or "showing" in widget.states:
-            widget.role = widget.call("Accessible.GetRoleName")
+            widget.role = widget.variant("GetRoleName").get_string()
             widget.name = widget.get("Accessible", "Name")
         return widget
+
+    def variant(self, member):
+        """The result of a method of Accessible. A walk makes too many calls for the slow unpack()."""
+        method = f"org.a11y.atspi.Accessible.{member}"
+        return self.bus.reply(self.peer, self.path, method).get_child_value(0)
 
     def call(self, method, signature="", *arguments):
         reply = self.bus.call(
@@ -125,8 +141,9 @@ class Widget:
 
     def get(self, interface, name):
         method = "org.freedesktop.DBus.Properties.Get"
-        interface = f"org.a11y.atspi.{interface}"
-        return self.bus.call(self.peer, self.path, method, "ss", interface, name)[0]
+        arguments = property_name(interface, name)
+        reply = self.bus.reply(self.peer, self.path, method, arguments)
+        return reply.get_child_value(0).get_variant().unpack()
 
     def now(self):
         return self.read(self.bus, self.peer, self.path)
@@ -152,7 +169,9 @@ class Widget:
         self.call("Action.DoAction", "i", 0)
 
     def children(self, hidden=False):
-        for _, path in self.call("Accessible.GetChildren"):
+        references = self.variant("GetChildren")
+        for index in range(references.n_children()):
+            path = references.get_child_value(index).get_child_value(1).get_string()
             try:
                 child = self.read(self.bus, self.peer, path, hidden)
             except Gone:
