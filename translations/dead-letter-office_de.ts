@@ -10543,6 +10543,14 @@
             <numerusform>%Ln Nachrichten haben die Queue während des Lesens verlassen, möglicherweise durch deren Redrive-Richtlinie.</numerusform>
         </translation>
     </message>
+    <message>
+        <source>The queue was not read, because the file with its delivery count is damaged or unreadable: %1</source>
+        <translation>Die Queue wurde nicht gelesen, weil die Datei mit ihrem Zustellzähler beschädigt oder nicht lesbar ist: %1</translation>
+    </message>
+    <message>
+        <source>Check the file&apos;s permissions, or delete it. Without it, the next read uses one delivery to learn the count.</source>
+        <translation>Prüfen Sie die Berechtigungen der Datei, oder löschen Sie sie. Ohne sie verbraucht das nächste Lesen eine Zustellung, um den Zähler zu ermitteln.</translation>
+    </message>
 </context>
 <context>
     <name>UrlTr</name>
@@ -18230,6 +18238,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Copies are saved on this computer. Resolve the unfinished actions, then restore the messages from the trash.</source>
         <translation>Kopien sind auf diesem Computer gesichert. Klären Sie die offenen Aktionen, und stellen Sie die Nachrichten dann aus dem Papierkorb wieder her.</translation>
+    </message>
+    <message>
+        <source>An earlier read has lost messages, but its report is damaged.</source>
+        <translation>Bei einem früheren Lesen gingen Nachrichten verloren, aber der Bericht darüber ist beschädigt.</translation>
     </message>
 </context>
 <context>
