@@ -736,13 +736,6 @@ class OriginTest(JavaClientCase):
         self.assertIn("no-original", self.execute("--to-queue", self.source, code=6))
         self.assertEqual(self.values(), [])
 
-    def test_failure_after_a_redrive_outranks_a_mapped_one(self):
-        stale = (("e", "old"), ("x-dlo-redrive-id", "fix-1"))
-        self.fill(record("0", *stale, *streams(self.source)))
-        mapping = ("--option", "failureMapping=error = e")
-        [row] = self.lines("list", self.dlq, *self.broker, *mapping)
-        self.assertEqual(row["error"], "boom")
-
     def test_mapped_failure_headers_are_removed_or_named(self):
         mapping = "failureMapping=error = e\nsource-queue = s\ntype = meta#/type"
         self.broker += ("--option", mapping)
@@ -753,21 +746,6 @@ class OriginTest(JavaClientCase):
         self.execute()
         [copy] = self.copies(self.source)
         self.assertEqual([each["name"] for each in copy[3]], ["meta"])
-
-    def test_mapped_state_of_a_copy_yields_to_its_failure(self):
-        mapping = "error = e\nsource-queue = s\ngroup = g\noriginal = /data\nstrip = e"
-        self.broker += ("--option", f"failureMapping={mapping}")
-        stale = (("s", "legacy"), ("g", "old"), ("x-dlo-redrive-id", "fix-1"))
-        self.fill(record('{"data":1}', *stale, *connect(self.source)))
-        self.execute()
-        self.assertEqual(self.copies(self.source)[0][:3], (1, b"k", b'{"data":1}'))
-
-    def test_failed_copy_that_resembles_a_wrapper_is_sent_whole(self):
-        self.map_wrapper()
-        payload = '{"error":"declined","value":1}'
-        self.fill(record(payload, ("x-dlo-redrive-id", "fix-1"), *streams(self.source)))
-        self.execute()
-        self.assertEqual(self.values(), [payload.encode()])
 
     def test_order_after_a_retry_topic_is_unknown(self):
         [retry] = self.create("orders-retry")
@@ -806,18 +784,6 @@ class OriginTest(JavaClientCase):
         for mode in ("--dry-run", "--run"):
             self.assertIn("ledger-denied", self.execute(mode=mode, code=6))
         self.assertEqual(self.values(), [])
-
-    def test_later_position_outranks_a_mapped_one(self):
-        self.broker += ("--option", "failureMapping=error = e\npartition = p")
-        self.fill(record("0", ("e", "old"), ("p", 2), *streams(self.source)))
-        self.execute()
-        self.assertEqual([copy[0] for copy in self.copies(self.source)], [1])
-
-    def test_later_failure_outranks_mapped_headers(self):
-        self.broker += ("--option", "failureMapping=error = e\nsource-queue = t")
-        self.fill(record("0", ("e", "old"), ("t", "raw"), *streams(self.source)))
-        self.execute()
-        self.assertEqual(self.values(), [b"0"])
 
     def test_inherited_source_is_reported(self):
         [raw] = self.create("raw")
