@@ -53,9 +53,8 @@ def unpack(folder: Path) -> Path:
     return folder
 
 
-def install(full_speed: bool = False) -> Path:
+def build(full_speed: bool = False) -> Path:
     """Returns the broker's executable."""
-    postgres_server.install()
     profile = "release" if full_speed else "dev"
     root = CACHE / f"queen-{VERSION}-{profile}"
     root.mkdir(parents=True, exist_ok=True)
@@ -82,6 +81,12 @@ def install(full_speed: bool = False) -> Path:
             )
             shutil.rmtree(root / "source")
     return root / "bin/queen"
+
+
+def install(full_speed: bool = False) -> Path:
+    """Returns the broker's executable."""
+    postgres_server.install()
+    return build(full_speed)
 
 
 class Server(LocalServer):
@@ -217,7 +222,8 @@ class Server(LocalServer):
 
 def main() -> None:
     parser, verbs = command_line(__doc__)
-    for verb in ("install", "start"):
+    verbs.add_parser("build", help="build only the broker, without its database")
+    for verb in ("build", "install", "start"):
         verbs.choices[verb].add_argument(
             "--full-speed",
             action="store_true",
@@ -237,7 +243,9 @@ def main() -> None:
     )
     arguments = parser.parse_args()
 
-    if arguments.verb == "install":
+    if arguments.verb == "build":
+        build(arguments.full_speed)
+    elif arguments.verb == "install":
         install(arguments.full_speed)
     elif arguments.verb == "start":
         environment = dict(setting.split("=", 1) for setting in arguments.set)
