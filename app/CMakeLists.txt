@@ -46,5 +46,7 @@ if(BUILD_SHARED_LIBS)
         get_target_property(dependencies ${library} LINK_LIBRARIES)
         target_link_libraries(dead-letter-office PRIVATE ${dependencies})
     endforeach()
-    target_link_options(dead-letter-office PRIVATE LINKER:--as-needed)
+    # The loader searches the libraries in the order of the link, and these have most of the symbols that it looks up.
+    target_link_options(dead-letter-office PRIVATE
+        $<TARGET_FILE:Qt6::Core> $<TARGET_FILE:Qt6::Gui> $<TARGET_FILE:Qt6::Widgets> LINKER:--as-needed)
 endif()

@@ -2,8 +2,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 
 add_custom_target(test-suites)
-add_library(dlo_no_ubsan INTERFACE)
-target_compile_options(dlo_no_ubsan INTERFACE -fno-sanitize=undefined)
+add_library(dlo_sanitized_tests INTERFACE)
+target_compile_options(dlo_sanitized_tests INTERFACE -fno-sanitize=undefined -g0)
 add_compile_definitions($<$<BOOL:${DLO_SCALE_TESTS}>:DLO_SCALE_TESTS>)
 
 find_program(DLO_PYTHON python3 REQUIRED)
@@ -119,9 +119,9 @@ function(dlo_add_test_batches target)
     target_include_directories(${target} PRIVATE ${folder})
     target_link_libraries(${target} PRIVATE dlo_testmain dlo_testsupport dlo_options)
     if(DLO_SANITIZE)
-        # The program is checked for undefined behaviour; checking the tests too would only slow the build. Linking an
-        # interface puts the option after those of dlo_options.
-        target_link_libraries(${target} PRIVATE dlo_no_ubsan)
+        # The program is checked for undefined behaviour and has line numbers; in the tests, both would only slow the
+        # build. Linking an interface puts the options after those of dlo_options.
+        target_link_libraries(${target} PRIVATE dlo_sanitized_tests)
     endif()
     dlo_use_precompiled(${target})
     add_dependencies(test-suites ${target})

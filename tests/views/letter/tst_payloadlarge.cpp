@@ -49,7 +49,7 @@ private:
     //! The limits are in bytes and the work is per token, so the quick suite has long values.
     static QByteArray item()
     {
-        return "{\"orderId\":8812,\"customer\":\"a name of some length" + QByteArray(scaled(2000, 0), '.')
+        return "{\"orderId\":8812,\"customer\":\"a name of some length" + QByteArray(scaled(2000, 0), '*')
             + "\",\"amount\":1.10},";
     }
     static QByteArray json(qsizetype atLeast) { return '[' + item().repeated(atLeast / item().size() + 1) + "0]"; }
