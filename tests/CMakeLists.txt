@@ -111,6 +111,7 @@ dlo_add_suite(app LINK dlo_app
 if(TEST tst_tour)
     set_tests_properties(tst_tour PROPERTIES TIMEOUT 1800)
     set_property(TEST tst_tour APPEND PROPERTY ENVIRONMENT QTEST_FUNCTION_TIMEOUT=1800000)
+    set_property(TEST tst_tour APPEND PROPERTY LABELS partly-slow)
 endif()
 dlo_add_suite(app/practice LINK dlo_practice DEFINE PRACTICE_SOURCES="${PROJECT_SOURCE_DIR}/app/practice")
 dlo_add_suite(app/command LINK dlo_program dlo_command dlo_watch dlo_sqsstub dlo_rabbitserver dlo_kafkafixtures

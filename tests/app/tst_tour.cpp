@@ -28,7 +28,10 @@ private Q_SLOTS:
     {
         QTest::addColumn<QStringList>("arguments");
         QTest::addColumn<int>("clicks");
-        QTest::newRow("light") << QStringList{} << 4;
+        if (qEnvironmentVariable("DLO_TEST_SLOW") != u"1") {
+            QTest::newRow("light") << QStringList{} << 4;
+            return;
+        }
         // One more, to tick "Keep originals".
         QTest::newRow("Queen C++ 0.15") << QStringList{u"--profile"_s, u"cpp-0.15"_s} << 5;
         QTest::newRow("Queen 2.x, dark") << QStringList{u"--profile"_s, u"raft-2"_s, u"--dark"_s} << 4;

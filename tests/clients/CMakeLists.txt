@@ -1,15 +1,17 @@
 # The main job on messages that other people's clients produce and receive. ./dev test --live installs the clients.
 foreach(name tst_queen_client tst_boto3_client tst_aws_sign_in tst_rabbitlive_pika tst_rabbitlivefault_pika
         tst_queenlive_identity tst_rabbitlive_identity
-        tst_kafkalive_java tst_queenlive_differential tst_queenlive_commands tst_queen_newer
+        tst_kafkalive_java tst_queenlive_differential tst_queenlive_commands
         tst_queenlive_gateway tst_rabbitlivefault_signin tst_kafkalive_secretcommand tst_kafkalive_properties
-        tst_rabbitlive_routes tst_kafkalive_origin tst_evidence tst_rabbitlive_evidence tst_rabbitlive_batches tst_faultscript
+        tst_rabbitlive_routes tst_kafkalive_origin tst_rabbitlive_evidence tst_rabbitlive_batches
         tst_rabbitlive_decoders tst_rabbitlive_canary tst_rabbitlive_verify tst_kafkalive_team
         tst_queenlive_find tst_rabbitlive_find tst_kafkalive_find
-        tst_rabbitlive_reads tst_diagnose tst_queenlive_samples tst_kafkalive_samples)
+        tst_rabbitlive_reads tst_queenlive_samples tst_kafkalive_samples)
     dlo_add_script(${name})
 endforeach()
-set_property(TEST tst_queen_newer tst_evidence tst_faultscript tst_diagnose PROPERTY LABELS) # need only Python, so they are in the quick suite
+foreach(name tst_queen_newer tst_evidence tst_faultscript tst_diagnose)
+    dlo_add_script(${name} QUICK)
+endforeach()
 set_property(TEST tst_queen_client APPEND PROPERTY ENVIRONMENT PYTHONPATH=${PROJECT_SOURCE_DIR}/build/test-clients)
 set_property(TEST tst_rabbitlive_pika tst_rabbitlivefault_pika tst_kafkalive_java tst_queenlive_differential
     tst_queenlive_identity tst_rabbitlive_identity

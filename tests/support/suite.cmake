@@ -32,12 +32,16 @@ function(dlo_add_test name program)
 endfunction()
 
 # A Python test of the current folder. It gets the label "slow" if slow-cases.txt lists all its cases, and "partly-slow" if some.
+# With QUICK, it needs no server and is part of the quick suite.
 function(dlo_add_script name)
     set(list ${PROJECT_SOURCE_DIR}/tests/slow-cases.txt)
     set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${list})
     dlo_add_test(${name} ${DLO_PYTHON} -X pycache_prefix=${PROJECT_BINARY_DIR}/pycache
         ${PROJECT_SOURCE_DIR}/tests/support/run_cases.py ${CMAKE_CURRENT_SOURCE_DIR}/${name}.py)
-    set_tests_properties(${name} PROPERTIES LABELS live ENVIRONMENT DLO_PROGRAM=$<TARGET_FILE:dead-letter-office>)
+    set_tests_properties(${name} PROPERTIES ENVIRONMENT DLO_PROGRAM=$<TARGET_FILE:dead-letter-office>)
+    if(NOT "QUICK" IN_LIST ARGN)
+        set_tests_properties(${name} PROPERTIES LABELS live)
+    endif()
     dlo_set_up_test(${name})
     file(STRINGS ${list} lines REGEX "^${name} ")
     if(lines STREQUAL "${name} *")
