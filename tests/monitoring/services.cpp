@@ -69,6 +69,8 @@ public:
     RealQueen()
     {
         endpoint = m_tenant.endpoint();
+        // Queen's metrics add up all tenants' queues of one name, so another test could make an old count look current.
+        queue += u'-' + endpoint.options.value(u"tenant"_s);
         dlq = queue;
         blockableGroup = consumerGroup;
     }
