@@ -213,6 +213,7 @@ private Q_SLOTS:
         QTest::keyClick(field, Qt::Key_Down);
         QTRY_COMPARE(column(FindModel::StateColumn), u"Not found|Not found|Open|Not found"_s);
         QTest::keyClick(field, Qt::Key_Up);
+        QTRY_COMPARE(column(FindModel::StateColumn), u"Open|Open|Not found|Open"_s);
         QTRY_COMPARE(button("findRedrive")->text(), u"Redrive 4…"_s);
 
         press(Qt::Key_Return);
