@@ -5,7 +5,12 @@
 
 #include "change/stepvalues.h"
 #include "content/decodedmessage.h"
+#include "content/jsondecimal.h"
 #include "content/jsonequal.h"
+#include "content/jsonsplice.h"
+#include "content/pointerpattern.h"
+#include "diagnosis/valueform.h"
+#include "repair/editdifference.h"
 #include "repair/generalisation.h"
 #include "repair/guardeddiff.h"
 
@@ -124,6 +129,26 @@ std::expected<DecodedEdit, NoFix> decodeEdit(PayloadEdit edit)
     return DecodedEdit{std::move(edit), std::move(mending), *std::move(before), *std::move(after)};
 }
 
+//! JSON tools print 10.50 as 10.5. That is no edit, unless the field is at fault or nothing else differs.
+void restoreReprintedNumbers(DecodedEdit &decoded, const std::vector<PayloadFault> &faults)
+{
+    constexpr size_t mostDifferences = 10'000;
+    const auto differences
+        = differencesBetween(decoded.before, decoded.after, mostDifferences).value_or(std::vector<EditDifference>());
+    const auto isNumber = [](const QByteArray &json) { return valueform::isNumeric(valueform::typeOf(json)); };
+    Splices originals;
+    for (const EditDifference &each : differences) {
+        if (each.kind != EditDifference::Kind::Changed || !isNumber(each.before) || !isNumber(each.after)
+            || std::is_neq(jsondecimal::compare(each.before, each.after))
+            || std::ranges::contains(faults, pointerpattern::of(decoded.before, each.pointer), &PayloadFault::field))
+            continue;
+        for (const JsonIndex::Token token : pointerpattern::values(decoded.after, each.pointer))
+            originals[token] = each.before;
+    }
+    if (!originals.empty() && (originals.size() < differences.size() || !decoded.mending.empty()))
+        decoded.after = JsonIndex::of(spliced(decoded.after, originals)).value_or(decoded.after);
+}
+
 std::expected<Change, NoFix> guardedFix(const DecodedEdit &decoded)
 {
     if (!decoded.before.isContainer(0) || decoded.before.kind(0) != decoded.after.kind(0))
@@ -157,9 +182,10 @@ std::expected<std::vector<Change>, EditRejection> readEdit(const PayloadEdit &ed
                                                            const std::vector<PayloadFault> &faults,
                                                            const Expectations &expected)
 {
-    const auto decoded = behindQueueLayers(edit).and_then(decodeEdit);
+    auto decoded = behindQueueLayers(edit).and_then(decodeEdit);
     if (!decoded)
         return std::unexpected(EditRejection{decoded.error()});
+    restoreReprintedNumbers(*decoded, faults);
     const Generalisation general
         = generalise(decoded->before, decoded->after, faults, expected.profileFor(decoded->after));
     if (!general.individualFields.isEmpty())
