@@ -27,7 +27,7 @@ ExitCode writeTemplate(CommandContext &context, const LookupTemplate &table)
 {
     CommandOutput &out = context.out();
     const QString file = context.arguments().words.at(1);
-    if (table.hasDecryptedKeys && !context.arguments().has(u"decrypted"_s))
+    if (table.hasDecryptedValues && !context.arguments().has(u"decrypted"_s))
         return out.fail(ExitCode::Output, u"The template contains decrypted values. Use --decrypted to write them."_s,
                         {.code = u"template-decrypted"_s});
     if (const auto written = table.write(file); !written)
@@ -52,14 +52,15 @@ ExitCode writeTemplate(CommandContext &context, const LookupTemplate &table)
 CommandPage templatePage()
 {
     const std::vector<CommandOption> options{{u"overwrite"_s, {}, u"Replace an existing file."_s},
-                                             {u"decrypted"_s, {}, u"Allow keys from decrypted payloads."_s}};
+                                             {u"decrypted"_s, {}, u"Allow keys and values from decrypted payloads."_s}};
     return {.name = u"template"_s,
             .arguments = u"QUEUE FILE"_s,
             .least = 2,
             .most = 2,
             .summary = u"Write a CSV file to fill in for `plan --lookup`."_s,
             .description
-            = u"The file has a row for each value of --match, and an empty column for each --set. A key that a "
+            = u"The file has a row for each value of --match, an empty column for each --set, and then their current "
+              u"values. A key that a "
               u"spreadsheet would alter or take for a formula begins with an apostrophe, which `plan` removes.\n\n"
               "Exit code 6 means that some messages have no row.\n\n"
               "JSON: one object with file, rows and withoutKey."_s,
@@ -103,7 +104,9 @@ QCoro::Task<ExitCode> runTemplate(CommandContext *context)
     }
     const bool lacksSome = warnOfRead(*context, stream.unseen(), stream.report()) || stream.unreadable() > 0;
     auto making = QtConcurrent::run(LookupTemplate::of, *ValueLookup::fieldsOf(*lookup),
-                                    RedrivePlan{.letters = std::move(letters)}, RepublishRules::of(broker));
+                                    RedrivePlan{.letters = std::move(letters)}, RepublishRules::of(broker),
+                                    context->arguments().has(u"decrypted"_s) ? LookupTemplate::Decrypted::Included
+                                                                             : LookupTemplate::Decrypted::KeysOnly);
     const ExitCode written = writeTemplate(*context, co_await qCoro(making).takeResult());
     co_return written == ExitCode::Done &&lacksSome ? ExitCode::Incomplete : written;
 }

@@ -8,17 +8,23 @@
 
 namespace dlo {
 
-//! A CSV file for a ValueLookup, with a row for each key and empty cells to fill in.
+//! A CSV file for a ValueLookup, with a row for each key, empty cells to fill in, and then their current values.
 struct LookupTemplate
 {
     QByteArray csv = {};
     qsizetype rows = 0;
     qsizetype withoutKey = 0; //!< messages
-    bool hasDecryptedKeys = false;
+    bool hasDecryptedValues = false;
+
+    enum class Decrypted : std::uint8_t
+    {
+        KeysOnly,
+        Included
+    };
 
     //! \a fields: ValueLookup::fieldsOf(). For a worker.
     [[nodiscard]] static LookupTemplate of(const std::vector<LookupField> &fields, const RedrivePlan &plan,
-                                           const RepublishRules &rules);
+                                           const RepublishRules &rules, Decrypted decrypted = Decrypted::Included);
     [[nodiscard]] Result<void> write(const QString &file) const;
 };
 

@@ -49,7 +49,8 @@ LookupForm::LookupForm(QWidget *parent)
     m_match->setPlaceholderText(tr("orderId, key or header:NAME. For another heading: orderId=Order no."));
     m_set->setObjectName("lookupSet"_L1);
     m_set->setPlaceholderText(u"customer.id, amount:number"_s);
-    m_template->setToolTip(tr("Write a CSV file with the matched field of each message, even if it was decrypted"));
+    m_template->setToolTip(
+        tr("Write a CSV file with the matched field and current values of each message, even if they were decrypted"));
     m_status->hide();
     auto *file = new QHBoxLayout;
     file->addWidget(m_file, 1);
@@ -143,7 +144,7 @@ void LookupForm::writeTemplate(const QString &file, const RedrivePlan &plan, con
         QStringList status{tr("Saved %Ln row(s). Fill in the file, then choose Reload.", nullptr, int(table->rows))};
         if (table->withoutKey > 0)
             status += tr("The field was not found in %Ln message(s).", nullptr, int(table->withoutKey));
-        if (table->hasDecryptedKeys)
+        if (table->hasDecryptedValues)
             status += tr("The file contains decrypted values.");
         showLine(m_status, status.join(u' '));
         m_file->setFile(file);
