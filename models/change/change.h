@@ -29,7 +29,7 @@ struct Changed
 
 /*! What is done to the payload of each message of a plan: the steps in fixstep.h, in order. A step that has nothing to
    do is skipped; if all are, the payload is refused with the first one's reason. Any other refusal of a step refuses
-   the payload. Except after step::Payload, the result is JSON.
+   the payload. Except after step::Payload and step::Payloads, the result is JSON.
 
    Exact: only the tokens concerned are replaced, everything else keeps its bytes: numbers, escapes, the order of
    members, names given twice elsewhere, white space. Values of the change are put in with the tokens that are written
@@ -65,6 +65,7 @@ class Change
 public:
     static constexpr qsizetype maxPayload = qsizetype(64) * 1024 * 1024; //!< bytes, before and after a change
     static constexpr qsizetype maxEditedPayload = qsizetype(32) * 1024 * 1024; //!< of step::Payload
+    static constexpr qsizetype maxEditedPayloads = qsizetype(24) * 1024 * 1024; //!< of step::Payloads, with their names
     static constexpr qsizetype maxSpecification = qsizetype(8) * 1024 * 1024; //!< bytes of a patch or value
     static constexpr int maxSpecificationDepth = 1'000;
     static constexpr int maxSteps = 100;

@@ -14,10 +14,11 @@ using savedmembers::Reader;
 using savedmembers::Writer;
 
 constexpr int stepsVersion = 5;
+constexpr int payloadsVersion = 6;
 
 //! The alternatives of FixStep in their order, then the kinds of change that are not one step.
-constexpr std::array kindNames{"payload", "jsonPatch", "mergePatch", "replace", "lookup", "convert", "mend",
-                               "set",     "add",       "remove",     "move",    "none",   "steps"};
+constexpr std::array kindNames{"payload", "jsonPatch", "mergePatch", "replace", "lookup",   "convert", "mend",
+                               "set",     "add",       "remove",     "move",    "payloads", "none",    "steps"};
 constexpr size_t noneKind = std::variant_size_v<FixStep>;
 constexpr size_t stepsKind = noneKind + 1;
 static_assert(kindNames.size() == stepsKind + 1);
@@ -37,6 +38,7 @@ struct StepMembers
     int version;
 
     void operator()(step::Payload &step) const { io.bytes(step.bytes); }
+    void operator()(step::Payloads &step) const { io.payloads(step.byMessage); }
     void operator()(step::Patch &step) const { io.member("text", step.text); }
     void operator()(step::Merge &step) const { io.member("text", step.text); }
     void operator()(step::Mend &step) const { io.word("defect", defectNames, step.defect); }
@@ -125,7 +127,9 @@ size_t savedKindOf(const FixSteps &steps)
 {
     if (steps.empty())
         return noneKind;
-    return steps.size() == 1 && isOlderKind(steps.front().index()) ? steps.front().index() : stepsKind;
+    const bool standsAlone
+        = isOlderKind(steps.front().index()) || std::holds_alternative<step::Payloads>(steps.front());
+    return steps.size() == 1 && standsAlone ? steps.front().index() : stepsKind;
 }
 
 int oldestVersionOf(const ChangeSpecification &change, bool extendedPatch)
@@ -136,6 +140,8 @@ int oldestVersionOf(const ChangeSpecification &change, bool extendedPatch)
             std::tie(old.fromFormat, old.toFormat) = std::tie(convert.fromFormat, convert.toFormat);
         return convert == old && convert.to <= step::Convert::To::Date;
     };
+    if (change.has<step::Payloads>())
+        return payloadsVersion;
     const auto *convert = change.only<step::Convert>();
     if (savedKindOf(change.steps) == stepsKind || (convert && !isOld(*convert)))
         return stepsVersion;
@@ -151,6 +157,8 @@ FixStep readSavedStep(Reader &in, size_t kind, int version)
     FixStep step = [kind]<size_t... index>(std::index_sequence<index...>) {
         return std::array{FixStep(std::in_place_index<index>)...}[kind];
     }(std::make_index_sequence<noneKind>());
+    if (version < payloadsVersion && std::holds_alternative<step::Payloads>(step))
+        in.fail(ChangeError::Code::UnknownKind, 0, kindNames[kind]);
     std::visit(StepMembers{in, version}, step);
     return step;
 }
@@ -158,7 +166,7 @@ FixStep readSavedStep(Reader &in, size_t kind, int version)
 std::expected<ChangeSpecification, ChangeError> readSavedChange(const JsonIndex &json)
 {
     Reader in(json, 0);
-    const int version = in.version(stepsVersion);
+    const int version = in.version(payloadsVersion);
     size_t kind = stepsKind;
     in.word("kind", kindNames, kind, version < stepsVersion ? Need::Required : Need::Optional);
     if (version < stepsVersion && kind != noneKind && !isOlderKind(kind))

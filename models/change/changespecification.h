@@ -36,7 +36,10 @@ struct ChangeSpecification
     {
         return steps.size() == 1 ? std::get_if<Step>(&steps.front()) : nullptr;
     }
-    [[nodiscard]] bool editsContent() const { return !steps.empty() && !has<step::Payload>(); }
+    [[nodiscard]] bool editsContent() const
+    {
+        return !steps.empty() && !has<step::Payload>() && !has<step::Payloads>();
+    }
 
     bool operator==(const ChangeSpecification &) const = default;
 };

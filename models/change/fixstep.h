@@ -6,6 +6,7 @@
 #include "json/jsonmend.h"
 
 #include <QByteArray>
+#include <QMap>
 #include <QStringList>
 
 #include <array>
@@ -22,6 +23,13 @@ struct Payload
 {
     QByteArray bytes = {};
     bool operator==(const Payload &) const = default;
+};
+
+//! A payload for each message, by SchemaContext::message. It cannot be combined with other steps.
+struct Payloads
+{
+    QMap<QString, QByteArray> byMessage = {};
+    bool operator==(const Payloads &) const = default;
 };
 
 //! A JSON Patch (RFC 6902), with the extensions in jsonpatch.h.
@@ -168,7 +176,7 @@ struct Move
 namespace dlo {
 
 using FixStep = std::variant<step::Payload, step::Patch, step::Merge, step::Replace, step::Lookup, step::Convert,
-                             step::Mend, step::Set, step::Add, step::Remove, step::Move>;
+                             step::Mend, step::Set, step::Add, step::Remove, step::Move, step::Payloads>;
 using FixSteps = std::vector<FixStep>;
 
 } // namespace dlo

@@ -33,6 +33,16 @@ void Writer::json(const QByteArray &name, const std::optional<QByteArray> &value
         member(QByteArray(name + "Json"), *value);
 }
 
+void Writer::payloads(const QMap<QString, QByteArray> &byMessage)
+{
+    std::vector<Writer> objects;
+    for (const auto &[message, payload] : byMessage.asKeyValueRange()) {
+        objects.emplace_back().member("message", message);
+        objects.back().bytes(payload);
+    }
+    array("payloads", objects);
+}
+
 void Writer::bytes(const QByteArray &value)
 {
     const bool isText = utf8::firstInvalid(value) < 0;
@@ -135,6 +145,20 @@ void Reader::bytes(QByteArray &value)
         value = *decoded;
     else
         fail(ChangeError::Code::BadText, *encoded, m_name);
+}
+
+void Reader::payloads(QMap<QString, QByteArray> &byMessage)
+{
+    for (const Token object : elements("payloads")) {
+        Reader each(m_index, object);
+        QString message;
+        each.member("message", message);
+        if (byMessage.contains(message))
+            each.fail(ChangeError::Code::BadText, object, "message");
+        each.bytes(byMessage[message]);
+        if ((m_error = each.finish()))
+            return;
+    }
 }
 
 size_t Reader::indexIn(Words words, Token value)

@@ -24,6 +24,14 @@ public:
         return accept({.bytes = payload.bytes, .places = payload.bytes == m_result.bytes ? 0 : 1});
     }
 
+    Done operator()(const step::Payloads &payloads)
+    {
+        const auto own = payloads.byMessage.constFind(m_schemas.message);
+        if (own == payloads.byMessage.cend())
+            return std::unexpected(Refusal{.code = Refusal::Code::NoPayloadForMessage});
+        return (*this)(step::Payload{*own});
+    }
+
     Done operator()(JsonDefect defect)
     {
         if (auto mended = jsonmend::mend(m_result.bytes, defect)) {
@@ -119,6 +127,14 @@ std::expected<StepSequence::Step, ChangeError> StepSequence::parse(FixStep &step
             return payload;
         return std::unexpected(ChangeError{.code = ChangeError::Code::TooLarge, .offset = Change::maxEditedPayload});
     };
+    const auto ofPayloads = [](step::Payloads &payloads) -> Parsed {
+        qsizetype size = 0;
+        for (const auto &[message, payload] : std::as_const(payloads.byMessage).asKeyValueRange())
+            size += message.size() + payload.size();
+        if (size <= Change::maxEditedPayloads)
+            return payloads;
+        return std::unexpected(ChangeError{.code = ChangeError::Code::TooLarge, .offset = Change::maxEditedPayloads});
+    };
     const auto ofLookup = [](step::Lookup &lookup) -> Parsed {
         auto parsed = ValueLookup::of(lookup);
         if (parsed)
@@ -133,7 +149,8 @@ std::expected<StepSequence::Step, ChangeError> StepSequence::parse(FixStep &step
             field.only = field.only.transform(minified);
         return FieldEdit::of(field);
     };
-    return std::visit(Overloaded{ofPayload, ofLookup, ofField, [](step::Mend &mend) -> Parsed { return mend.defect; },
+    return std::visit(Overloaded{ofPayload, ofPayloads, ofLookup, ofField,
+                                 [](step::Mend &mend) -> Parsed { return mend.defect; },
                                  [](step::Patch &patch) -> Parsed { return JsonPatch::of(patch.text); },
                                  [](step::Merge &merge) -> Parsed { return MergePatch::of(merge.text); },
                                  [](step::Replace &replace) -> Parsed { return Replacement::of(replace); },
@@ -148,7 +165,9 @@ std::expected<StepSequence, ChangeError> StepSequence::of(FixSteps &steps)
     StepSequence sequence;
     sequence.m_steps.resize(steps.size());
     for (size_t i = 0; i < steps.size(); ++i) {
-        auto parsed = steps.size() > 1 && std::holds_alternative<step::Payload>(steps[i])
+        const bool isWhole
+            = std::holds_alternative<step::Payload>(steps[i]) || std::holds_alternative<step::Payloads>(steps[i]);
+        auto parsed = steps.size() > 1 && isWhole
             ? std::unexpected(ChangeError{.code = ChangeError::Code::PayloadWithSteps})
             : parse(steps[i]);
         if (!parsed) {

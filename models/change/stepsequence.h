@@ -28,8 +28,8 @@ public:
     [[nodiscard]] std::expected<Changed, Refusal> apply(const QByteArray &text, const SchemaContext &schemas) const;
 
 private:
-    using Step = std::variant<step::Payload, JsonDefect, JsonPatch, MergePatch, Replacement, ValueLookup, Conversion,
-                              FieldEdit>;
+    using Step = std::variant<step::Payload, step::Payloads, JsonDefect, JsonPatch, MergePatch, Replacement,
+                              ValueLookup, Conversion, FieldEdit>;
     class Runner;
 
     [[nodiscard]] static std::expected<Step, ChangeError> parse(FixStep &step);

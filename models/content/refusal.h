@@ -62,7 +62,8 @@ struct Refusal
         AmbiguousType,
         AmbiguousNumber, //!< "1,234"
         NotConvertible,
-        NoTimeZone //!< the time has none, and the step names none
+        NoTimeZone, //!< the time has none, and the step names none
+        NoPayloadForMessage //!< in step::Payloads
     };
     Code code = Code::NotJson;
     int operation = -1; //!< of JSON Patch, from 0

@@ -76,6 +76,7 @@ struct SchemaContext
     //! Whether the queue's JSON Schema rejects the type of a value. Only for changes.
     std::function<bool(const QByteArray &json, const QString &pointer)> rejectsType = {};
     Spelling spelling = {}; //!< of its queue
+    QString message = {}; //!< its queue, consumer group and ID. Only for changes.
 };
 
 } // namespace dlo

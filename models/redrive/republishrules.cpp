@@ -42,6 +42,7 @@ SchemaContext RepublishRules::changeContextOf(const DeadLetter &letter, const QS
 {
     SchemaContext context = m_decoder.contextOf(letter, destination);
     const QString partition = m_numbersPartitions ? QString() : letter.address.partition.value_or(QString());
+    context.message = letter.address.queue + u'/' + letter.address.group + u'/' + letter.rowId;
     context.headerValue = [headers = letter.headers, partition](const QString &name) -> std::optional<QByteArray> {
         if (!name.isEmpty())
             return headerValue(headers, name);

@@ -50,6 +50,7 @@ struct StepNotes
     QStringList notes = {};
 
     void operator()(const step::Payload &) { }
+    void operator()(const step::Payloads &) { notes += u"edited export"_s; }
     void operator()(const step::Patch &patch)
     {
         const auto guarded = summarisePatch(patch);

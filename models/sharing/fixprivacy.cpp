@@ -23,6 +23,7 @@ public:
         , m_originals(originals)
     { }
 
+    bool operator()(const step::Payloads &) const { return true; }
     bool operator()(const step::Payload &step) const { return mayGoAnywhere(QString::fromUtf8(step.bytes), {}); }
     bool operator()(const step::Merge &step) const { return isPrivateAt({}, step.text); }
     bool operator()(const step::Patch &step) const

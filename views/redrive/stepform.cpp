@@ -139,6 +139,11 @@ void StepForm::build(const step::Payload &given)
     m_read = [given] { return given; };
 }
 
+void StepForm::build(const step::Payloads &given)
+{
+    m_read = [given] { return given; };
+}
+
 void StepForm::build(const step::Patch &given)
 {
     const auto text = addPatch(given.text, uR"([{"op": "replace", "path": "/currency", "value": "EUR"}])"_s);

@@ -35,6 +35,7 @@ Q_SIGNALS:
 
 private:
     void build(const step::Payload &given);
+    void build(const step::Payloads &given);
     void build(const step::Patch &given);
     void build(const step::Merge &given);
     void build(const step::Replace &given);

@@ -115,7 +115,7 @@ StepList::Row &StepList::insertRow(size_t position, const FixStep &step, bool is
     setFontWeight(words, QFont::DemiBold);
     auto *edit = stepButton("fixEdit"_L1, u"edit"_s, tr("Change step"), widget);
     edit->setCheckable(true);
-    edit->setEnabled(!std::holds_alternative<step::Payload>(step));
+    edit->setEnabled(!std::holds_alternative<step::Payload>(step) && !std::holds_alternative<step::Payloads>(step));
     auto *removal = stepButton("stepRemove"_L1, u"delete"_s, tr("Remove step"), widget);
     auto *line = new QHBoxLayout;
     line->addWidget(words, 1);

@@ -176,6 +176,8 @@ QString schemaSentence(const Refusal &refusal)
         return Tr::tr("Plain text was chosen, but no key or decoder opens the whole payload, or it is not encrypted.");
     case Code::LeavesEncryption:
         return Tr::tr("%1 is encrypted, and cannot be moved or copied to a place that is not.").arg(path);
+    case Code::NoPayloadForMessage:
+        return Tr::tr("The edited export has no payload for the message.");
     case Code::NoLookupKey:
         return Tr::tr("The message lacks the field to match, or it is not text.");
     case Code::KeyNotInTable:

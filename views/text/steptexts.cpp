@@ -24,6 +24,7 @@ class StepText
     Q_DECLARE_TR_FUNCTIONS(StepText)
 public:
     QString operator()(const step::Payload &) const { return tr("Replace the whole payload"); }
+    QString operator()(const step::Payloads &) const { return tr("Take each payload from the edited export"); }
     QString operator()(const step::Merge &) const { return tr("Apply JSON Merge Patch"); }
     QString operator()(const step::Patch &patch) const;
     QString operator()(const step::Replace &replace) const;

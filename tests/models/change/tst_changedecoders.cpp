@@ -66,6 +66,7 @@ private Q_SLOTS:
     void editsThatGiveNoFix();
     void version1IsReadAndStillWritten();
     void version2IsReadAndWritten();
+    void version5IsReadAndWritten();
     void eachFeatureNeedsVersion2();
     void invalidChanges_data();
     void invalidChanges();
@@ -184,6 +185,15 @@ void ChangeDecodersTest::version2IsReadAndWritten()
     const auto changed = change.apply("H4sIAAAAAAACA6tWKkstKs7Mz1OyMtdRKi1OLYrPTFGyMq0FAGlyOScZAAAA");
     QCOMPARE(documentThrough({DecoderId::Base64, DecoderId::Gzip}, changed.value().bytes).present(),
              requoted("{'version':3,'price':1.10,'userId':5}"));
+}
+
+//! As commit 8e6993a1 stored it in its journal.
+void ChangeDecodersTest::version5IsReadAndWritten()
+{
+    const QByteArray stored = storedChange(u"change-5.json"_s);
+    const Change change = Change::fromJson(stored).value();
+    QCOMPARE(change.toJson(), stored);
+    QCOMPARE(test::outcome(change.apply(requoted("{'qty':'2'}"))), requoted("{'qty':2}"));
 }
 
 void ChangeDecodersTest::eachFeatureNeedsVersion2()

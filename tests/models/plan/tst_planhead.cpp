@@ -132,7 +132,7 @@ private Q_SLOTS:
         row("canary", "\"letters\":5", "\"letters\":0", wrong, u"letters"_s);
         row("wait", "\"waitMs\":30000", "\"waitMs\":-1", wrong, u"waitMs"_s);
         row("no attempt", "\"attempts\":2", "\"attempts\":0", wrong, u"attempts"_s);
-        row("change of later", "\"change\":{\"version\":1", "\"change\":{\"version\":6", u"plan-change"_s, u"change"_s);
+        row("change of later", "\"change\":{\"version\":1", "\"change\":{\"version\":7", u"plan-change"_s, u"change"_s);
         row("change with more", "\"kind\":\"mergePatch\"", "\"kind\":\"mergePatch\",\"x\":1", u"plan-change"_s,
             u"change"_s);
         row("change as text", "\"change\":{", "\"change\":\"\",\"other\":{", u"plan-change"_s, u"change"_s);

@@ -179,7 +179,7 @@ private Q_SLOTS:
                                     << damaged;
         QTest::newRow("invalid patch") << with("replace", "swap") << damaged;
         QTest::newRow("newer file") << with("\"version\": 1", "\"version\": 2, \"x\": 1") << u"fixes-newer"_s;
-        QTest::newRow("newer change") << with("\"version\":2", "\"version\":6") << u"fixes-newer"_s;
+        QTest::newRow("newer change") << with("\"version\":2", "\"version\":7") << u"fixes-newer"_s;
     }
     void anUnreadableFileIsNeverWritten()
     {
