@@ -124,6 +124,7 @@ std::expected<ReadLetter, LineProblem> letterline::read(QByteArrayView line, Che
     readPayload(members, result, checksum);
     if (members.problem())
         return std::unexpected(*members.problem());
+    result.decodedPayload = members.bytes("decodedPayload"); // no import fails on it
     if (letter.error.isEmpty()) // files of release 0.1.0 have only the broker's own error
         FailureRules().annotate(letter);
     return result;

@@ -15,6 +15,8 @@ dlo_add_library(NAME plan ROOT ${PROJECT_SOURCE_DIR}/models
         brokerpayloads.h
         changescope.cpp
         changescope.h
+        editedexport.cpp
+        editedexport.h
         importtarget.cpp
         importtarget.h
         lookuptemplate.cpp

@@ -85,6 +85,8 @@ WindowActions::WindowActions(QObject *parent)
                    tr("Open a saved plan for this connection")))
     , importLetters(add("actionImportLetters", "import", tr("&Import messages…"), keys("Ctrl+Shift+I"),
                         tr("Publish messages from a file to this connection's queues")))
+    , applyEditedExport(add("actionApplyEditedExport", "import", tr("Apply &edited export…"), keys("Ctrl+Alt+Shift+I"),
+                            tr("Repair the listed messages with an export whose payloads you have edited")))
     , findLetters(add("actionFindLetters", "find", tr("&Find"), QKeySequence::Find,
                       tr("Filter the messages, or find text in the payload editor")))
     , findQueue(add("actionFindQueue", "find", tr("&Search"), keys("Ctrl+K"),

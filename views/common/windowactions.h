@@ -51,6 +51,7 @@ public:
     QAction *removeQueue;
     QAction *openPlan;
     QAction *importLetters;
+    QAction *applyEditedExport;
     QAction *findLetters;
     QAction *findQueue;
     QAction *unlock;

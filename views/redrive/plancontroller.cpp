@@ -18,6 +18,7 @@
 #include <QFileDialog>
 #include <QFileInfo>
 #include <QStandardPaths>
+#include <ranges>
 
 using namespace Qt::StringLiterals;
 
@@ -116,6 +117,65 @@ void PlanController::takePlan(FileWorkDialog *dialog, SavedPlan plan)
         plan.head.action = RedriveAction::Push; // nothing else can be done with letters that are not here
     dialog->deleteLater();
     m_flow.askPlan(plan, planfiletexts::noticeOfPlan(plan, isElsewhere));
+}
+
+void PlanController::applyEditedExport()
+{
+    chooseFile(tr("Apply edited export"), &PlanController::applyEditedFile);
+}
+
+void PlanController::applyEditedFile(const QString &file)
+{
+    if (!m_session || !m_session->client())
+        return;
+    delete m_reading;
+    m_folder = QFileInfo(file).absolutePath();
+    auto *dialog = new FileWorkDialog(tr("Apply edited export"), m_window);
+    m_reading = dialog;
+    const auto work = dialog->begin(tr("Reading %1…").arg(visible(QFileInfo(file).fileName())), 0);
+    onWorker([work, file, listed = m_session->letters().store().snapshot(),
+              rules = RepublishRules::of(m_session->client())] {
+        return EditedExport::read(file, userfile::Source::RegularFile, work->stop.get_token())
+            .and_then([&](const EditedExport &edited) {
+                std::vector<DeadLetter> candidates;
+                for (const LetterEntry &entry : *listed) {
+                    if (entry.handling().isOpen() && edited.has(entry.key()))
+                        candidates.push_back(entry.letter());
+                }
+                return edited.fixFor(std::move(candidates), rules);
+            });
+    }).then(dialog, [this, dialog, work](const std::expected<EditedExport::Fix, FileFault> &fix) {
+        if (work->stop.stop_requested())
+            dialog->deleteLater();
+        else if (fix)
+            takeEditedExport(dialog, *fix);
+        else
+            dialog->end(Banner::Kind::Error, {tr("Could not apply the file."), fix.error().sentence()});
+    });
+    dialog->show();
+}
+
+void PlanController::takeEditedExport(FileWorkDialog *dialog, const EditedExport::Fix &fix)
+{
+    constexpr std::size_t shownProblems = 3;
+    if (!m_session)
+        return;
+    QStringList lines;
+    if (fix.unchanged > 0)
+        lines += tr("%Ln unchanged row(s) left out.", nullptr, int(fix.unchanged));
+    if (!fix.problems.empty())
+        lines += tr("%Ln row(s) cannot be applied, and their messages stay:", nullptr, int(fix.problems.size()));
+    for (FileFault problem : fix.problems | std::views::take(shownProblems)) {
+        problem.file = QFileInfo(problem.file).fileName();
+        lines += problem.sentence();
+    }
+    if (fix.letters.empty())
+        return dialog->end(Banner::Kind::Warning,
+                           {tr("The file changes none of the listed messages."), lines.join(u'\n')});
+    dialog->deleteLater();
+    auto *review = new PlanReview(fix.change, PlannedLetters(fix.letters), m_session, m_window);
+    review->dialog()->setNotice(lines.join(u'\n'));
+    m_flow.review(review);
 }
 
 void PlanController::savePlan(PlanReview *question)

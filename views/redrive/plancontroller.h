@@ -3,6 +3,7 @@
 
 #pragma once
 
+#include "plan/editedexport.h"
 #include "plan/planfault.h"
 #include "plan/savedplan.h"
 
@@ -20,8 +21,8 @@ class BulkRedriveController;
 class PlanReview;
 class Session;
 
-/*! Plans and files: opens a plan, imports letters as one (both end in a PlanReview) and saves the plan of an
-   open review. Files are read and written on a worker. GUI thread. */
+/*! Plans and files: opens a plan, makes one of an import or an edited export (all end in a PlanReview) and saves the
+   plan of an open review. Files are read and written on a worker. GUI thread. */
 class PlanController : public QObject
 {
     Q_OBJECT
@@ -34,8 +35,10 @@ public:
 
     void openPlan(); //!< asks for the file
     void importLetters(); //!< the same
+    void applyEditedExport(); //!< the same
     void openPlanFile(const QString &file);
     void importFile(const QString &file);
+    void applyEditedFile(const QString &file); //!< to the open messages in the list
     void savePlan(PlanReview *question);
 
 private:
@@ -43,6 +46,7 @@ private:
 
     void chooseFile(const QString &title, void (PlanController::*then)(const QString &file));
     void takePlan(FileWorkDialog *dialog, SavedPlan plan);
+    void takeEditedExport(FileWorkDialog *dialog, const EditedExport::Fix &fix);
     [[nodiscard]] QString folder() const;
 
     BulkRedriveController &m_flow;

@@ -92,6 +92,20 @@ PlanReview::PlanReview(const SavedPlan &plan, Session *session, QWidget *window)
     findScope();
 }
 
+PlanReview::PlanReview(const Change &change, PlannedLetters letters, Session *session, QWidget *window)
+    : PlanReview(
+          {.head
+           = {.account = session->info().identity.toString(), .action = RedriveAction::Republish, .change = change},
+           .letters = std::move(letters)},
+          false, session, window)
+{
+    buildFields();
+    m_steps->setChange(change);
+    connectFields();
+    takeChange();
+    findScope();
+}
+
 PlanReview::PlanReview(const SavedFix &fix, PlannedLetters similar, SavedFixes &store, Session *session,
                        QWidget *window)
     : PlanReview(
@@ -158,9 +172,9 @@ void PlanReview::addOffers()
         m_dialog->fields().addWidget(button, 0, Qt::AlignLeading);
     offer->setToolTip(tr("The broker redrives the whole DLQ unchanged. No message passes through this computer."));
     const QString queue = m_given.letters.anyKey().queue;
-    offer->setVisible(m_given.head.action == RedriveAction::Republish && !m_fix && !m_given.letters.foundAt()
-                      && m_session->policy().hasDlqs() && m_session->loader().query().queue == queue
-                      && m_session->policy().mayMoveAll(queue)
+    offer->setVisible(m_given.head.action == RedriveAction::Republish && !m_fix && m_given.head.change.isNone()
+                      && !m_given.letters.foundAt() && m_session->policy().hasDlqs()
+                      && m_session->loader().query().queue == queue && m_session->policy().mayMoveAll(queue)
                       && MoveDialog::whyNotMarked(*m_session, queue).isEmpty());
     connect(offer, &QPushButton::clicked, this, [this] {
         m_dialog->reject();

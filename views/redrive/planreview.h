@@ -39,6 +39,8 @@ public:
     PlanReview(RedriveAction action, PlannedLetters letters, Session *session, QWidget *window);
     //! With the settings of \a plan, which has at least one message.
     PlanReview(const SavedPlan &plan, Session *session, QWidget *window);
+    //! Republishes \a letters with \a change.
+    PlanReview(const Change &change, PlannedLetters letters, Session *session, QWidget *window);
     //! Republishes those of \a similar that \a fix matches, and offers to save the fix in \a store.
     PlanReview(const SavedFix &fix, PlannedLetters similar, SavedFixes &store, Session *session, QWidget *window);
 

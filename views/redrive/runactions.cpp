@@ -22,6 +22,7 @@ RunActions::RunActions(const WindowActions &actions, BulkRedriveController &flow
 {
     connect(actions.openPlan, &QAction::triggered, m_plans, &PlanController::openPlan);
     connect(actions.importLetters, &QAction::triggered, m_plans, &PlanController::importLetters);
+    connect(actions.applyEditedExport, &QAction::triggered, m_plans, &PlanController::applyEditedExport);
     connect(actions.showProgress, &QAction::triggered, &flow, &BulkRedriveController::showProgress);
     connect(actions.listRuns, &QAction::triggered, &runs, &RunsController::open);
     connect(&runs, &RunsController::resumeRequested, &flow, &BulkRedriveController::resume);
@@ -38,7 +39,7 @@ void RunActions::reflect()
         WindowActions::permit(m_actions.showProgress,
                               has ? QString() : tr("This connection has no run or server-side redrive."));
     m_plans->setSession(m_flow.session());
-    for (auto *action : {m_actions.openPlan, m_actions.importLetters})
+    for (auto *action : {m_actions.openPlan, m_actions.importLetters, m_actions.applyEditedExport})
         WindowActions::permit(action,
                               m_flow.session() && !isFileConnection(m_flow.session()->profile())
                                   ? QString()

@@ -1,0 +1,147 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#include "plan/editedexport.h"
+
+#include "content/jsonequal.h"
+#include "content/maskmarker.h"
+#include "exchange/lettersreader.h"
+
+#include <algorithm>
+
+namespace dlo {
+
+namespace {
+
+//! A script may print every payload anew, also those that it leaves alone.
+bool differsBeyondFormatting(const QByteArray &one, const QByteArray &other)
+{
+    if (one == other)
+        return false;
+    const auto left = JsonIndex::of(one);
+    const auto right = JsonIndex::of(other);
+    return !left || !right || !jsonequal::tokensAreSame(*left, 0, *right, 0);
+}
+
+} // namespace
+
+std::expected<EditedExport, FileFault> EditedExport::read(const QString &file, userfile::Source source,
+                                                          const std::stop_token &stop)
+{
+    const auto device = userfile::open(file, source);
+    if (!device)
+        return std::unexpected(device.error());
+    EditedExport edited;
+    edited.m_file = file;
+    LettersReader reader(**device);
+    while (auto item = stop.stop_requested() ? std::nullopt : reader.next()) {
+        if (auto *row = std::get_if<ReadLetter>(&*item)) {
+            std::vector<ReadLetter> &same = edited.m_rowsByKey[row->letter.key()];
+            same.push_back(std::move(*row));
+        } else {
+            edited.m_unreadable.emplace_back(std::get<FileFault>(*item)).file = file;
+        }
+    }
+    if (reader.fault()) {
+        FileFault fault = reader.fault()->where;
+        fault.file = file;
+        return std::unexpected(fault);
+    }
+    if (reader.format().kind != ImportFormat::Kind::Export)
+        return std::unexpected(FileFault{
+            .file = file,
+            .detail
+            = tr("The file is not an export in JSON Lines. Export the messages, and change only their payloads.")});
+    return edited;
+}
+
+FileFault EditedExport::problemIn(const ReadLetter &row, const QString &sentence) const
+{
+    return {.file = m_file, .line = row.line, .detail = sentence};
+}
+
+std::expected<std::optional<QByteArray>, QString> EditedExport::editOf(const ReadLetter &row, const DeadLetter &letter,
+                                                                       const MessageDecoder &decoder)
+{
+    if (!row.letter.payload.isPresent())
+        return std::unexpected(tr("The row has no payload. Export decrypted payloads to edit them."));
+    const QByteArray payload = row.letter.payload.bytes();
+    if (maskmarker::isIntroduced(letter, payload, {}))
+        return std::unexpected(tr("The payload has masked values. Export the messages without masking."));
+    if (row.letter.protection == Protection::Envelope && row.payloadChanged)
+        return std::unexpected(tr("The payload is encrypted. Export decrypted payloads to edit them."));
+    // The list may have only the cipher text, which the review decrypts.
+    const bool isComparable = letter.payload.isPresent() && letter.protection != Protection::Envelope
+        && row.letter.protection != Protection::Envelope;
+    const bool isEdited = isComparable ? differsBeyondFormatting(letter.payload.bytes(), payload) : row.payloadChanged;
+
+    const auto decoded = row.decodedPayload ? decoder.decode(letter) : std::unexpected(Refusal());
+    if (row.decodedPayload && !decoded && !isEdited)
+        return std::unexpected(tr("The message cannot be decoded here, so its decodedPayload cannot be applied."));
+    const bool isTextEdited = decoded && differsBeyondFormatting(decoded->text(), *row.decodedPayload);
+    if (isEdited && isTextEdited)
+        return std::unexpected(tr("Both payload and decodedPayload were edited. Edit only one of them."));
+    if (!isEdited && !isTextEdited)
+        return std::nullopt;
+
+    const QByteArray before = isEdited ? letter.payload.bytes() : decoded->text();
+    const QByteArray after = isEdited ? payload : *row.decodedPayload;
+    if (const auto valid = jsontext::validate(after); !valid && jsontext::validate(before))
+        return std::unexpected(tr("The edited payload is not valid JSON. %1").arg(valid.error().reason()));
+    if (isEdited) {
+        DeadLetter edited = letter;
+        edited.payload = Slice::of(payload);
+        return decoder.unwrapped(edited).payload.bytes();
+    }
+    if (after.count(maskmarker::bytes) > before.count(maskmarker::bytes))
+        return std::unexpected(tr("The payload has masked values. Export the messages without masking."));
+    const auto encoded = decoded->encode(after);
+    if (!encoded)
+        return std::unexpected(tr("The edited decodedPayload does not fit the format or schema of the message."));
+    return *encoded;
+}
+
+std::expected<EditedExport::Fix, FileFault> EditedExport::fixFor(std::vector<DeadLetter> candidates,
+                                                                 const RepublishRules &rules) const
+{
+    Fix fix{.problems = m_unreadable};
+    step::Payloads payloads;
+    bool isDecrypted = false;
+    auto unmatched = m_rowsByKey;
+    for (DeadLetter &letter : candidates) {
+        const std::vector<ReadLetter> rows = unmatched.take(letter.key());
+        if (rows.size() != 1) {
+            for (const ReadLetter &row : rows)
+                fix.problems.push_back(
+                    problemIn(row, tr("The file has several rows for this message. Keep one of them.")));
+            continue;
+        }
+        const auto edit = editOf(rows.front(), letter, rules.decoder());
+        if (!edit) {
+            fix.problems.push_back(problemIn(rows.front(), edit.error()));
+        } else if (!*edit) {
+            ++fix.unchanged;
+        } else {
+            isDecrypted = isDecrypted || letter.protection != Protection::Plain;
+            payloads.byMessage.insert(rules.changeContextOf(letter).message, **edit);
+            fix.letters.push_back(std::move(letter));
+        }
+    }
+    for (const std::vector<ReadLetter> &rows : std::as_const(unmatched)) {
+        for (const ReadLetter &row : rows)
+            fix.problems.push_back(problemIn(row,
+                                             tr("The row matches none of the selected dead letters. Its message may be "
+                                                "gone, or its IDs were changed.")));
+    }
+    std::ranges::stable_sort(fix.problems, {}, &FileFault::line);
+    const auto change = Change::of({.steps = {payloads}, .decrypted = isDecrypted});
+    if (!change)
+        return std::unexpected(FileFault{
+            .file = m_file,
+            .detail
+            = tr("The edited payloads exceed %1 MiB. Split the file.").arg(Change::maxEditedPayloads / 1024 / 1024)});
+    fix.change = *change;
+    return fix;
+}
+
+} // namespace dlo

@@ -1,0 +1,132 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#include "content/maskmarker.h"
+#include "exchange/letterline.h"
+#include "plan/editedexport.h"
+#include "plan/savedplan.h"
+#include "support/fakebroker.h"
+
+#include <QFile>
+#include <QTemporaryDir>
+#include <QTest>
+
+using namespace dlo;
+using namespace Qt::StringLiterals;
+
+class TestEditedExport : public QObject
+{
+    Q_OBJECT
+
+    static DeadLetter with(DeadLetter letter, const QByteArray &payload)
+    {
+        letter.payload = Slice::of(payload);
+        return letter;
+    }
+
+    static DeadLetter listed(int number) { return with(test::sampleLetter(number), R"({"qty":"1"})"); }
+    static QByteArray row(int number, const QByteArray &payload)
+    {
+        return letterline::write(with(listed(number), payload)).trimmed();
+    }
+
+    std::expected<EditedExport::Fix, FileFault> fixOf(const QByteArrayList &rows,
+                                                      const std::vector<DeadLetter> &letters)
+    {
+        QFile file(m_dir.filePath(u"edited.jsonl"_s));
+        if (!file.open(QIODevice::WriteOnly) || file.write(rows.join('\n')) < 0 || !file.flush())
+            return std::unexpected(FileFault());
+        return EditedExport::read(file.fileName(), userfile::Source::RegularFile)
+            .and_then([&](const EditedExport &edited) { return edited.fixFor(letters, {}); });
+    }
+
+    static QByteArray sent(const Change &change, const DeadLetter &letter)
+    {
+        const SavedPlan plan{.head = {.action = RedriveAction::Republish, .change = change}};
+        return plan.redrivePlan()
+            .requestFor(letter, {})
+            .transform([](const RedriveRequest &request) { return request.payload; })
+            .value_or("refused");
+    }
+
+    QTemporaryDir m_dir;
+
+private Q_SLOTS:
+    void eachMessageGetsItsOwnBytes()
+    {
+        const std::vector letters{listed(1), listed(2), listed(3), listed(4)};
+        const auto fix
+            = fixOf({row(2, R"({"qty": 2.50})"), row(1, R"({"qty":1})"), row(3, R"({ "qty": "1" })")}, letters);
+        QVERIFY(fix && fix->problems.empty());
+        QCOMPARE(fix->letters.size(), 2U);
+        QCOMPARE(fix->unchanged, 1);
+        QVERIFY(fix->change.toJson().startsWith(R"({"version":6,"kind":"payloads")"));
+        const Change stored = Change::fromJson(fix->change.toJson()).value();
+        QCOMPARE(sent(stored, letters[0]), R"({"qty":1})");
+        QCOMPARE(sent(stored, letters[1]), R"({"qty": 2.50})");
+        QCOMPARE(sent(stored, letters[3]), "refused");
+    }
+
+    void aBadRowLeavesItsMessage_data()
+    {
+        QTest::addColumn<QByteArrayList>("rows");
+        QTest::addColumn<QString>("reason");
+        const auto add = [](const char *reason, const QByteArrayList &rows) {
+            QTest::newRow(reason) << rows << QString::fromUtf8(reason);
+        };
+        add("masked values", {row(2, R"({"qty":1,"name":")" + maskmarker::numbered(1) + R"("})")});
+        add("matches none", {row(9, "{}")});
+        add("several rows", {row(2, R"({"qty":1})"), row(2, R"({"qty":2})")});
+        add("not valid JSON", {row(2, R"({"qty":)")});
+        add("no payload", {letterline::write(listed(2), letterline::PayloadUse::LeftOut).trimmed()});
+        add("payload", {row(2, "x").replace(R"("payload":"x")", R"("payload":{"qty":1})")});
+    }
+
+    void aBadRowLeavesItsMessage()
+    {
+        QFETCH(QByteArrayList, rows);
+        QFETCH(QString, reason);
+        const auto fix = fixOf(QByteArrayList{row(1, R"({"qty":1})")} + rows, {listed(1), listed(2)});
+        QVERIFY(fix);
+        QCOMPARE(fix->letters.size(), 1U);
+        QCOMPARE(sent(fix->change, listed(2)), "refused");
+        QCOMPARE(std::ssize(fix->problems), rows.size());
+        QCOMPARE(fix->problems.front().line, 2);
+        QVERIFY2(fix->problems.front().detail.contains(reason), qPrintable(fix->problems.front().detail));
+    }
+
+    void decodedTextIsEncodedAgain()
+    {
+        const DeadLetter letter = with(listed(1), R"({"qty":"1","note":"enough to be recognised"})"_ba.toBase64());
+        QByteArray line = letterline::write(letter).trimmed();
+        letterline::addDecoded(line, R"({"qty":111,"note":"enough to be recognised"})");
+        QCOMPARE(QByteArray::fromBase64(sent(fixOf({line}, {letter}).value().change, letter)),
+                 R"({"qty":111,"note":"enough to be recognised"})");
+    }
+
+    void decryptedPayloadsMarkTheChange()
+    {
+        DeadLetter letter = listed(1);
+        letter.protection = Protection::DecryptedHere;
+        QVERIFY(fixOf({letterline::write(with(letter, "{}")).trimmed()}, {letter})
+                    .value()
+                    .change.specification()
+                    .decrypted);
+    }
+
+    void otherFilesAreRefused()
+    {
+        QVERIFY(fixOf({R"({"qty":1})"}, {listed(1)}).error().detail.contains(u"not an export"));
+    }
+
+    void theStepStandsAloneAndNeedsItsVersion()
+    {
+        QVERIFY(!Change::of({.steps = {step::Payloads(), step::Convert{u"/qty"_s}}}));
+        QVERIFY(!Change::fromJson(R"({"version":5,"kind":"payloads","payloads":[]})"));
+        QVERIFY(!Change::fromJson(
+            R"({"version":6,"kind":"payloads","payloads":[{"message":"a","text":""},{"message":"a","text":""}]})"));
+    }
+};
+
+QTEST_GUILESS_MAIN(TestEditedExport)
+#include "tst_editedexport.moc"
