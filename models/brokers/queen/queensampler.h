@@ -10,7 +10,8 @@ namespace dlo::queen {
 
 class QueenLink;
 
-//! Lists completed messages. The broker scans a request's whole time range, so that is widened only for a quiet queue.
+/*! Lists completed messages, and those that only other groups have yet to consume, which get the failing group in their
+    address. The broker scans a request's whole time range, so that is widened only for a quiet queue. */
 class QueenSampler final : public ProcessedSampler
 {
 public:
