@@ -33,7 +33,7 @@ dlo_add_suite(models/platform WITH ${system} LINK dlo_session
     DEFINE PLATFORM_HELPER="$<TARGET_FILE:platformhelper>" START platformhelper)
 dlo_add_suite(models/core LINK dlo_core)
 dlo_add_suite(models/storage LINK dlo_storage)
-dlo_add_suite(models/brokers LINK dlo_brokers dlo_fakebroker dlo_practice dlo_jsongenerator)
+dlo_add_suite(models/brokers LINK dlo_diagnosis dlo_brokers dlo_fakebroker dlo_practice dlo_jsongenerator)
 dlo_add_suite(models/brokers/ezgh LINK dlo_brokers dlo_practice)
 dlo_add_suite(models/brokers/sqs LINK dlo_brokers dlo_sqsstub dlo_motoserver LIVE tst_sqsmoto)
 dlo_add_suite(models/brokers/rabbitmq LINK dlo_plan dlo_watch dlo_fakebroker dlo_journalpeek dlo_rabbitserver)

@@ -301,6 +301,30 @@
         <source>Not tied to a queue</source>
         <translation>Keiner Queue zugeordnet</translation>
     </message>
+    <message>
+        <source>(no error text)</source>
+        <translation>(kein Fehlertext)</translation>
+    </message>
+    <message>
+        <source>Probably an outage. Redrive when it is over.</source>
+        <translation>Vermutlich ein Ausfall. Starten Sie den Redrive, wenn er vorbei ist.</translation>
+    </message>
+    <message>
+        <source>The payload is at fault. Fix it, and then redrive.</source>
+        <translation>Die Payload ist fehlerhaft. Korrigieren Sie sie vor dem Redrive.</translation>
+    </message>
+    <message>
+        <source>Probably a bug in the consumer. Redrive after a deploy.</source>
+        <translation>Vermutlich ein Programmfehler im Consumer. Starten Sie den Redrive nach einem Deployment.</translation>
+    </message>
+    <message>
+        <source>Probably a bug in %1. Redrive after a deploy.</source>
+        <translation>Vermutlich ein Programmfehler in %1. Starten Sie den Redrive nach einem Deployment.</translation>
+    </message>
+    <message>
+        <source>A redrive will probably fail again.</source>
+        <translation>Ein Redrive schlägt vermutlich erneut fehl.</translation>
+    </message>
 </context>
 <context>
     <name>ChainSettings</name>
@@ -505,6 +529,53 @@
     <message>
         <source>The destination queue stores them unencrypted.</source>
         <translation>Die Ziel-Queue speichert sie unverschlüsselt.</translation>
+    </message>
+</context>
+<context>
+    <name>EditedExport</name>
+    <message>
+        <source>The file is not an export in JSON Lines. Export the messages, and change only their payloads.</source>
+        <translation>Die Datei ist kein Export in JSON Lines. Exportieren Sie die Nachrichten und ändern Sie nur ihre Payloads.</translation>
+    </message>
+    <message>
+        <source>The row has no payload. Export decrypted payloads to edit them.</source>
+        <translation>Die Zeile hat keine Payload. Exportieren Sie entschlüsselte Payloads, um sie zu bearbeiten.</translation>
+    </message>
+    <message>
+        <source>The payload has masked values. Export the messages without masking.</source>
+        <translation>Die Payload enthält maskierte Werte. Exportieren Sie die Nachrichten ohne Maskierung.</translation>
+    </message>
+    <message>
+        <source>The payload is encrypted. Export decrypted payloads to edit them.</source>
+        <translation>Die Payload ist verschlüsselt. Exportieren Sie entschlüsselte Payloads, um sie zu bearbeiten.</translation>
+    </message>
+    <message>
+        <source>The message cannot be decoded here, so its decodedPayload cannot be applied.</source>
+        <translation>Die Nachricht lässt sich hier nicht dekodieren; decodedPayload kann daher nicht angewendet werden.</translation>
+    </message>
+    <message>
+        <source>Both payload and decodedPayload were edited. Edit only one of them.</source>
+        <translation>Sowohl payload als auch decodedPayload wurden geändert. Ändern Sie nur eines davon.</translation>
+    </message>
+    <message>
+        <source>The edited payload is not valid JSON. %1</source>
+        <translation>Die geänderte Payload ist kein gültiges JSON. %1</translation>
+    </message>
+    <message>
+        <source>The edited decodedPayload does not fit the format or schema of the message.</source>
+        <translation>Die geänderte decodedPayload passt nicht zum Format oder Schema der Nachricht.</translation>
+    </message>
+    <message>
+        <source>The file has several rows for this message. Keep one of them.</source>
+        <translation>Die Datei hat mehrere Zeilen für diese Nachricht. Behalten Sie eine davon.</translation>
+    </message>
+    <message>
+        <source>The row matches none of the selected dead letters. Its message may be gone, or its IDs were changed.</source>
+        <translation>Die Zeile passt zu keinem der ausgewählten Dead Letters. Die Nachricht ist vielleicht nicht mehr vorhanden, oder ihre IDs wurden geändert.</translation>
+    </message>
+    <message>
+        <source>The edited payloads exceed %1 MiB. Split the file.</source>
+        <translation>Die geänderten Payloads überschreiten %1 MiB. Teilen Sie die Datei auf.</translation>
     </message>
 </context>
 <context>
@@ -1693,6 +1764,13 @@
     <message>
         <source>Unblock the consumer first. The Consumer groups tab shows the message.</source>
         <translation>Beheben Sie zuerst die Blockade. Der Tab „Consumer-Gruppen“ zeigt die Nachricht.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln changed payload(s) would still break the rule that they failed on.</source>
+        <translation>
+            <numerusform>%Ln geänderte Payload würde die Regel, an der sie scheiterte, weiterhin verletzen.</numerusform>
+            <numerusform>%Ln geänderte Payloads würden die Regel, an der sie scheiterten, weiterhin verletzen.</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -4496,6 +4574,10 @@
     <message>
         <source>Decoded as %1 and encoded again</source>
         <translation>Als %1 dekodiert und wieder kodiert</translation>
+    </message>
+    <message>
+        <source>Take each payload from the edited export</source>
+        <translation>Jede Payload aus dem bearbeiteten Export übernehmen</translation>
     </message>
 </context>
 <context>
@@ -10551,6 +10633,10 @@
         <source>Check the file&apos;s permissions, or delete it. Without it, the next read uses one delivery to learn the count.</source>
         <translation>Prüfen Sie die Berechtigungen der Datei, oder löschen Sie sie. Ohne sie verbraucht das nächste Lesen eine Zustellung, um den Zähler zu ermitteln.</translation>
     </message>
+    <message>
+        <source>The edited export has no payload for the message.</source>
+        <translation>Der bearbeitete Export hat keine Payload für die Nachricht.</translation>
+    </message>
 </context>
 <context>
     <name>UrlTr</name>
@@ -14417,13 +14503,6 @@ Nicht verfügbar: %2</translation>
         <source>Messages that are left out</source>
         <translation>Ausgelassene Nachrichten</translation>
     </message>
-    <message numerus="yes">
-        <source>%Ln similar message(s) left alone: the fix does not match.</source>
-        <translation>
-            <numerusform>%Ln ähnliche Nachricht ausgelassen: Die Korrektur passt nicht.</numerusform>
-            <numerusform>%Ln ähnliche Nachrichten ausgelassen: Die Korrektur passt nicht.</numerusform>
-        </translation>
-    </message>
     <message>
         <source>Dry run pending</source>
         <translation>Probelauf steht aus</translation>
@@ -14438,6 +14517,13 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Dry run passed: %1 ready.</source>
         <translation>Probelauf bestanden: %1 bereit.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln similar message(s) left alone: the fix does not match, or is not enough.</source>
+        <translation>
+            <numerusform>%Ln ähnliche Nachricht ausgelassen: Die Korrektur passt nicht oder reicht nicht aus.</numerusform>
+            <numerusform>%Ln ähnliche Nachrichten ausgelassen: Die Korrektur passt nicht oder reicht nicht aus.</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -15858,6 +15944,21 @@ queue:  group:  partition:  error:  header:  payload:  id:  trace:  size:&gt;1MB
         <source>Choose</source>
         <translation>Wählen</translation>
     </message>
+    <message>
+        <source>Edit the first</source>
+        <translation>Erste bearbeiten</translation>
+    </message>
+    <message>
+        <source>Show the first message that the fix does not repair</source>
+        <translation>Die erste Nachricht anzeigen, die die Korrektur nicht repariert</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln message(s) would still break the rule, and are left out.</source>
+        <translation>
+            <numerusform>%Ln Nachricht würde die Regel weiterhin verletzen und wird ausgelassen.</numerusform>
+            <numerusform>%Ln Nachrichten würden die Regel weiterhin verletzen und werden ausgelassen.</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>dlo::FixController</name>
@@ -16118,10 +16219,6 @@ queue:  group:  partition:  error:  header:  payload:  id:  trace:  size:&gt;1MB
         <source>Each message needs its own value.</source>
         <translation>Jede Nachricht braucht einen eigenen Wert.</translation>
     </message>
-    <message>
-        <source>The error is not about the payload.</source>
-        <translation>Der Fehler betrifft nicht die Payload.</translation>
-    </message>
     <message numerus="yes">
         <source>%Ln message(s) (%1), %2 of payload</source>
         <translation>
@@ -16154,6 +16251,22 @@ queue:  group:  partition:  error:  header:  payload:  id:  trace:  size:&gt;1MB
     <message>
         <source>Next step</source>
         <translation>Nächster Schritt</translation>
+    </message>
+    <message>
+        <source>Edit one message</source>
+        <translation>Eine Nachricht bearbeiten</translation>
+    </message>
+    <message>
+        <source>Redrive after a deploy…</source>
+        <translation>Redrive nach Deployment…</translation>
+    </message>
+    <message>
+        <source>Will probably fail again</source>
+        <translation>Scheitert wohl erneut</translation>
+    </message>
+    <message>
+        <source>The payload is at fault. Your edit of one message becomes a fix for the others.</source>
+        <translation>Die Payload ist fehlerhaft. Ihre Änderung einer Nachricht wird zur Korrektur für die anderen.</translation>
     </message>
 </context>
 <context>
@@ -17148,10 +17261,6 @@ Schlüssel liegen im Schlüsselbund des Systems und im Speicher, nie in einer Da
         <translation>Ausgelassen</translation>
     </message>
     <message>
-        <source>The fix does not match this payload.</source>
-        <translation>Die Korrektur passt nicht zu dieser Payload.</translation>
-    </message>
-    <message>
         <source>Message</source>
         <translation>Nachricht</translation>
     </message>
@@ -17169,6 +17278,10 @@ Schlüssel liegen im Schlüsselbund des Systems und im Speicher, nie in einer Da
             <numerusform>und %Ln weitere Nachricht</numerusform>
             <numerusform>und %Ln weitere Nachrichten</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>The fix does not match this payload, or leaves it invalid.</source>
+        <translation>Die Korrektur passt nicht zu dieser Payload oder lässt sie ungültig.</translation>
     </message>
 </context>
 <context>
@@ -18154,10 +18267,6 @@ Nicht verfügbar: %2</translation>
         <translation>orderId, key oder header:NAME. Bei anderer Überschrift: orderId=Bestellnr.</translation>
     </message>
     <message>
-        <source>Write a CSV file with the matched field of each message, even if it was decrypted</source>
-        <translation>CSV-Datei mit dem Schlüsselfeld jeder Nachricht schreiben, auch wenn es entschlüsselt wurde</translation>
-    </message>
-    <message>
         <source>Match:</source>
         <translation>Schlüssel:</translation>
     </message>
@@ -18206,6 +18315,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Under Match, enter the field that identifies a message.</source>
         <translation>Geben Sie unter „Schlüssel“ das Feld ein, das eine Nachricht identifiziert.</translation>
+    </message>
+    <message>
+        <source>Write a CSV file with the matched field and current values of each message, even if they were decrypted</source>
+        <translation>CSV-Datei mit dem Schlüsselfeld und den aktuellen Werten jeder Nachricht schreiben, auch wenn sie entschlüsselt wurden</translation>
     </message>
 </context>
 <context>
@@ -19742,6 +19855,32 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Plans and messages (*.jsonl *.json *.ndjson);;All files (*)</source>
         <translation>Pläne und Nachrichten (*.jsonl *.json *.ndjson);;Alle Dateien (*)</translation>
+    </message>
+    <message>
+        <source>Apply edited export</source>
+        <translation>Bearbeiteten Export anwenden</translation>
+    </message>
+    <message>
+        <source>Could not apply the file.</source>
+        <translation>Die Datei konnte nicht angewendet werden.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln unchanged row(s) left out.</source>
+        <translation>
+            <numerusform>%Ln unveränderte Zeile ausgelassen.</numerusform>
+            <numerusform>%Ln unveränderte Zeilen ausgelassen.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln row(s) cannot be applied, and their messages stay:</source>
+        <translation>
+            <numerusform>%Ln Zeile kann nicht angewendet werden; ihre Nachricht bleibt:</numerusform>
+            <numerusform>%Ln Zeilen können nicht angewendet werden; ihre Nachrichten bleiben:</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The file changes none of the listed messages.</source>
+        <translation>Die Datei ändert keine der aufgelisteten Nachrichten.</translation>
     </message>
 </context>
 <context>
@@ -23769,6 +23908,14 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Find a message, queue or consumer group in all connections</source>
         <translation>Eine Nachricht, Queue oder Consumer-Gruppe in allen Verbindungen suchen</translation>
+    </message>
+    <message>
+        <source>Apply &amp;edited export…</source>
+        <translation>Bearbeiteten E&amp;xport anwenden…</translation>
+    </message>
+    <message>
+        <source>Repair the listed messages with an export whose payloads you have edited</source>
+        <translation>Die aufgelisteten Nachrichten mit einem Export reparieren, dessen Payloads Sie bearbeitet haben</translation>
     </message>
 </context>
 <context>

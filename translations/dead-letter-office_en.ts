@@ -360,6 +360,13 @@
             <numerusform>Consumer group “%1” is blocked in partition “%2”. %Ln redriven messages will wait behind the blocking message.</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>%Ln changed payload(s) would still break the rule that they failed on.</source>
+        <translation>
+            <numerusform>%Ln changed payload would still break the rule that it failed on.</numerusform>
+            <numerusform>%Ln changed payloads would still break the rule that they failed on.</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>MappingProposal</name>
@@ -1534,17 +1541,17 @@
 <context>
     <name>dlo::DryRunView</name>
     <message numerus="yes">
-        <source>%Ln similar message(s) left alone: the fix does not match.</source>
-        <translation>
-            <numerusform>%Ln similar message left alone: the fix does not match.</numerusform>
-            <numerusform>%Ln similar messages left alone: the fix does not match.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>Dry run: %1 ready, with %Ln warning(s).</source>
         <translation>
             <numerusform>Dry run: %1 ready, with %Ln warning.</numerusform>
             <numerusform>Dry run: %1 ready, with %Ln warnings.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln similar message(s) left alone: the fix does not match, or is not enough.</source>
+        <translation>
+            <numerusform>%Ln similar message left alone: the fix does not match, or is not enough.</numerusform>
+            <numerusform>%Ln similar messages left alone: the fix does not match, or is not enough.</numerusform>
         </translation>
     </message>
 </context>
@@ -1646,6 +1653,13 @@
         <translation>
             <numerusform>Save fix for %Ln message…</numerusform>
             <numerusform>Save fix for %Ln messages…</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln message(s) would still break the rule, and are left out.</source>
+        <translation>
+            <numerusform>%Ln message would still break the rule, and is left out.</numerusform>
+            <numerusform>%Ln messages would still break the rule, and are left out.</numerusform>
         </translation>
     </message>
 </context>
@@ -2000,6 +2014,23 @@
         <translation>
             <numerusform>%Ln byte changed, %1 identical</numerusform>
             <numerusform>%Ln bytes changed, %1 identical</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>dlo::PlanController</name>
+    <message numerus="yes">
+        <source>%Ln unchanged row(s) left out.</source>
+        <translation>
+            <numerusform>%Ln unchanged row left out.</numerusform>
+            <numerusform>%Ln unchanged rows left out.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln row(s) cannot be applied, and their messages stay:</source>
+        <translation>
+            <numerusform>%Ln row cannot be applied, and its message stays:</numerusform>
+            <numerusform>%Ln rows cannot be applied, and their messages stay:</numerusform>
         </translation>
     </message>
 </context>

@@ -37,6 +37,9 @@ dlo_add_library(NAME command ROOT ${PROJECT_SOURCE_DIR}/app
         paceoptions.cpp
         paceoptions.h
         plancommand.cpp
+        planfixes.cpp
+        planfixes.h
+        causejson.h
         planopening.cpp
         planopening.h
         planreport.cpp

@@ -3,6 +3,7 @@
 
 #include "command/command.h"
 
+#include "command/causejson.h"
 #include "diagnosis/cause.h"
 #include "command/counted.h"
 #include "command/jsonrecord.h"
@@ -26,19 +27,34 @@ namespace dlo {
 namespace {
 
 //! Keeps only what grouping by cause looks at, so that payloads do not fill the memory.
-std::vector<LetterEntry> withOnlyCauses(const std::vector<DeadLetter> &page, const MessageDecoder &decoder)
+struct ReducedFailures
 {
-    std::vector<DeadLetter> reduced(page.size());
-    for (std::size_t row = 0; row < page.size(); ++row) {
-        reduced[row].address.queue = page[row].address.queue;
-        reduced[row].failedAt = page[row].failureTime();
+    EntryList letters = {};
+    LegacyCauses legacy = {};
+    QHash<QString, FailureClass> classes = {}; //!< by cause
+
+    //! \a noted: the keys of the stored notes. For a worker.
+    void add(const std::vector<DeadLetter> &page, const QSet<QByteArray> &noted, const MessageDecoder &decoder)
+    {
+        std::vector<DeadLetter> reduced(page.size());
+        for (std::size_t row = 0; row < page.size(); ++row) {
+            reduced[row].address.queue = page[row].address.queue;
+            reduced[row].failedAt = page[row].failureTime();
+        }
+        const EntryList whole(LetterEntry::ofAll(page));
+        auto entries = LetterEntry::ofAll(std::move(reduced));
+        for (std::size_t row = 0; row < page.size(); ++row) {
+            const FailureCause &cause = failureCauseOf(whole[row], decoder);
+            entries[row].block().causes().preset(entries[row].at(), cause);
+            letters.push_back(std::move(entries[row]));
+            const bool isAlike = classes.value(cause.key, cause.failureClass) == cause.failureClass;
+            classes.insert(cause.key, isAlike ? cause.failureClass : FailureClass::Unclassified);
+        }
+        auto found = findLegacyCauses(whole, noted, decoder, false).value_or(LegacyCauses());
+        for (auto &&[key, names] : found.asKeyValueRange())
+            legacy[key].merge(names);
     }
-    const auto whole = LetterEntry::ofAll(page);
-    auto entries = LetterEntry::ofAll(std::move(reduced));
-    for (std::size_t row = 0; row < page.size(); ++row)
-        entries[row].block().signatureColumn().preset(entries[row].at(), signaturesOf(whole[row], decoder));
-    return entries;
-}
+};
 
 LetterGroups causesOf(const EntryList &failures)
 {
@@ -63,42 +79,49 @@ ConnectionNotes notesOf(CommandContext &context, const ConnectionProfile &profil
 
 //! \a given: the filter that the causes were counted under.
 void printCause(CommandOutput &out, const LetterGroups &causes, const LetterGroup &cause, const QString &given,
-                const CauseNote &note)
+                const CauseNote &note, const QHash<QString, FailureClass> &classes)
 {
     const auto text = cause.value.kind == GroupValue::Kind::Unknown ? std::nullopt : std::optional(cause.value.text);
     const auto filter = searchline::ofGroup(causes, cause.value).transform([&given](const searchline::Clause &clause) {
         return searchline::narrowed(given, {}, clause.line);
     });
+    const QString key = text.value_or(CauseKey::noError);
     if (out.isJson()) {
-        out.record(JsonRecord()
-                       .text("cause", text)
-                       .number("letters", cause.count)
-                       .number("firstFailedAtMs", cause.first)
-                       .number("lastFailedAtMs", cause.last)
-                       .text("filter", filter)
-                       .text("status", QString(storedName(note.status)))
-                       .textOrNull("owner", note.owner)
-                       .textOrNull("ticket", note.ticket)
-                       .textOrNull("note", note.text)
-                       .flag("noteUntied", note.isUntied)
-                       .take());
+        JsonRecord json;
+        json.text("cause", text)
+            .number("letters", cause.count)
+            .number("firstFailedAtMs", cause.first)
+            .number("lastFailedAtMs", cause.last)
+            .text("filter", filter)
+            .text("status", QString(storedName(note.status)))
+            .textOrNull("owner", note.owner)
+            .textOrNull("ticket", note.ticket)
+            .textOrNull("note", note.text)
+            .flag("noteUntied", note.isUntied);
+        describeCause(json, causetexts::title(key), classes.value(key));
+        out.record(json.take());
         return;
     }
     const QString last = cause.last ? sentences::utcTime(*cause.last) : u"-"_s;
     out.line(u"%1  %2  %3"_s.arg(QString::number(cause.count).rightJustified(8), last.leftJustified(24),
-                                 text.value_or(u"(no error text)"_s)));
+                                 causetexts::title(key)));
+    if (const QString advice = causetexts::advice(classes.value(key), CauseKey::parse(key).function); !advice.isEmpty())
+        out.line(QString(10, u' ') + advice);
+
     if (filter)
         out.line(QString(10, u' ') + filterArgument(*filter));
     if (!note.isEmpty())
         out.line(QString(10, u' ') + causetexts::line(note));
 }
 
-ExitCode printCauses(CommandOutput &out, const LetterGroups &causes, const QString &given, const ConnectionNotes &notes)
+ExitCode printCauses(CommandOutput &out, const LetterGroups &causes, const QString &given, const ConnectionNotes &notes,
+                     const QHash<QString, FailureClass> &classes)
 {
     if (!out.isJson() && !causes.groups.empty())
         out.line(u"MESSAGES  LAST FAILED               CAUSE"_s);
     for (const LetterGroup &cause : causes.groups) {
-        printCause(out, causes, cause, given, causetexts::combined(notes.ofCause(cause.value.key, cause.queues)));
+        printCause(out, causes, cause, given, causetexts::combined(notes.ofCause(cause.value.key, cause.queues)),
+                   classes);
         if (!out.drain() || platform::Interruption::signal() != 0)
             return ExitCode::Output;
     }
@@ -121,11 +144,13 @@ CommandPage causesPage()
         .most = 1,
         .summary = u"Count a queue's dead letters by failure cause."_s,
         .description
-        = u"A failure cause is a field and the rule that it breaks, or else an error text with placeholders for "
+        = u"A failure cause is a field and the rule that it breaks, or else the root exception with placeholders for "
           "its values. The most frequent comes first. Each has the --filter that selects its messages in `list`, "
           "`export` and `plan`; repeat any --group, --state, --since and --until there.\n\n"
-          "JSON: {cause, letters, firstFailedAtMs, lastFailedAtMs, filter, status, owner, ticket, note, noteUntied} "
-          "per cause. Notes are entered in the window; an untied one is from an earlier release and may be about "
+          "JSON: {cause, letters, firstFailedAtMs, lastFailedAtMs, filter, status, owner, ticket, note, noteUntied, "
+          "title, nextStep} "
+          "per cause; see `diagnose --help` for nextStep. Notes are entered in the window; an untied one is from an "
+          "earlier release and may be about "
           "another queue. cause is null for messages "
           "without an error text or a known fault, and filter is null for a cause that is too long to search for.\n\n"
           "Exit code 6 means that some messages are missing from the counts."_s,
@@ -145,26 +170,23 @@ QCoro::Task<ExitCode> runCauses(CommandContext *context)
     Broker *broker = (*opened)->broker.get();
     LetterStream stream(*context, *broker, queryOf(context->arguments(), broker->clock()), ReadAhead::Allowed);
     filter.needCauses();
-    EntryList failures;
+    const ConnectionNotes stored = notesOf(*context, (*opened)->profile);
+    ReducedFailures failures;
     while (true) {
         const auto page = co_await filter.next(&stream);
         if (!page)
             co_return page.error();
         if (page->empty())
             break;
-        auto reducing = QtConcurrent::run(withOnlyCauses, *page, MessageDecoder::of(broker));
-        auto entries = co_await qCoro(reducing).takeResult();
-        for (LetterEntry &entry : entries)
-            failures.push_back(std::move(entry));
+        auto reducing = QtConcurrent::run(
+            [&, decoder = MessageDecoder::of(broker)] { failures.add(*page, stored.keys(), decoder); });
+        co_await qCoro(reducing).waitForFinished();
     }
-    auto grouping = QtConcurrent::run(causesOf, failures);
+    auto grouping = QtConcurrent::run(causesOf, failures.letters);
     const LetterGroups causes = co_await qCoro(grouping).takeResult();
-    auto matching = QtConcurrent::run([failures, stored = notesOf(*context, (*opened)->profile)] {
-        const auto legacy = findLegacyCauses(failures, stored.keys(), {}, false);
-        return stored.withAliases(legacy.value_or(LegacyCauses()));
-    });
-    const ConnectionNotes notes = co_await qCoro(matching).takeResult();
-    const ExitCode printed = printCauses(context->out(), causes, filter.line(), notes);
+    const ExitCode printed
+        = printCauses(context->out(), causes, filter.line(), stored.withAliases(failures.legacy), failures.classes);
+
     filter.report(stream);
     if (QDateTime::currentDateTime(filter.zone()).offsetFromUtc() != 0)
         context->out().warn(u"filter-reading"_s,

@@ -4,6 +4,7 @@
 #include "command/commandsamples.h"
 
 #include "command/commandfiles.h"
+#include "command/counted.h"
 #include "diagnosis/queueexpectations.h"
 #include "journal/journal.h"
 #include "views/text/schemafilesentences.h"
@@ -46,11 +47,11 @@ ExitCode CommandSamples::readArguments()
 
 QCoro::Task<ExitCode> CommandSamples::load(Broker *broker, const std::vector<DeadLetter> *letters)
 {
-    std::map<QString, SampleLoader::Messages> byQueue;
+    std::map<QString, SampleLoader::Survey> byQueue;
     for (const DeadLetter &letter : *letters) {
         const QString &queue = letter.address.queue;
-        if (!m_sampled.contains(queue) && byQueue[queue].size() < SampleLoader::surveyedLetters)
-            byQueue[queue].push_back(letter);
+        if (!m_sampled.contains(queue) && byQueue[queue].wants(letter.sourceQueue))
+            byQueue[queue].letters.push_back(letter);
     }
     if (!broker->expectations())
         broker->setExpectations(std::make_shared<QueueExpectations>());
@@ -59,10 +60,16 @@ QCoro::Task<ExitCode> CommandSamples::load(Broker *broker, const std::vector<Dea
         const auto [journal, key] = m_context.historyOf(*broker);
         const SampleLoader::Connection connection{broker, journal, key};
         SampleLoader loader;
-        const Expectations found = co_await loader.load(connection, first, m_given);
+        const Expectations found = co_await loader.load(connection, first.letters, m_given);
         if (!m_given.file.empty() && found.source() != Expectations::Source::File)
             co_return commandfiles::fail(m_context,
                                          SampleLoader::unusableFile(m_context.arguments().value(u"healthy"_s)));
+        if (!m_given.file.empty() && found.sampleCount() < Expectations::fewestSamples)
+            m_context.out().warn(
+                u"few-healthy"_s,
+                u"The file has only %1. A full comparison needs at least %2."_s.arg(
+                    counted(found.sampleCount(), u"usable healthy message", u"usable healthy messages"),
+                    QString::number(Expectations::fewestSamples)));
         broker->expectations()->set(queue, found);
     }
     co_return ExitCode::Done;

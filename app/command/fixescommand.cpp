@@ -7,6 +7,7 @@
 #include "command/jsonrecord.h"
 #include "core/nearestname.h"
 #include "core/typedvalue.h"
+#include "diagnosis/cause/causekey.h"
 #include "views/text/changesentences.h"
 #include "views/text/steptexts.h"
 #include "core/errorcode.h"
@@ -76,7 +77,7 @@ QCoro::Task<ExitCode> runFixes(CommandContext *context)
             out.record(JsonRecord()
                            .text("name", fix.name)
                            .text("queue", fix.queue)
-                           .text("cause", fix.cause)
+                           .text("cause", CauseKey::unversioned(fix.cause))
                            .flag("decrypted", fix.change.specification().decrypted)
                            .texts("steps", steps)
                            .take());
@@ -84,7 +85,7 @@ QCoro::Task<ExitCode> runFixes(CommandContext *context)
         }
         out.line(fix.name);
         out.line(u"  Queue: "_s + fix.queue);
-        out.line(u"  Cause: "_s + fix.cause);
+        out.line(u"  Cause: "_s + CauseKey::unversioned(fix.cause));
         for (const QString &step : steps)
             out.line(u"  "_s + step);
     }

@@ -81,19 +81,21 @@ QByteArray historyJson(const std::vector<DeadLettering> &history)
 
 } // namespace
 
-QString heading(bool withState, bool withName)
+QString heading(bool withState, bool withSource, bool withName)
 {
     return column(u"FAILED (UTC)"_s, 24) + column(u"RETRIES"_s, 7) + column(u"BYTES"_s, 7) + column(u"GROUP"_s, 16)
         + column(u"PARTITION"_s, 14) + column(u"ID"_s, 36) + (withState ? column(u"STATE"_s, 9) : QString())
-        + (withName ? column(u"NAME"_s, 14) : QString()) + u"ERROR"_s;
+        + (withSource ? column(u"SOURCE"_s, 16) : QString()) + (withName ? column(u"NAME"_s, 14) : QString())
+        + u"ERROR"_s;
 }
 
-QString row(const DeadLetter &letter, bool withState, const std::optional<QString> &name)
+QString row(const DeadLetter &letter, bool withState, bool withSource, const std::optional<QString> &name)
 {
     const QString size = letter.payload.isPresent() ? QString::number(letter.payload.size()) : u"-"_s;
     return column(time(letter.failureTime()), 24) + column(number(letter.retries), 7) + column(size, 7)
         + column(letter.failedGroup(), 16) + column(letter.address.partition.value_or(u"-"_s), 14)
         + column(letter.rowId, 36) + (withState ? column(stateName(letter.handling.state), 9) : QString())
+        + (withSource ? column(letter.sourceQueue.isEmpty() ? u"-"_s : letter.sourceQueue, 16) : QString())
         + (name ? column(name->isEmpty() ? u"-"_s : *name, 14) : QString()) + letter.error;
 }
 

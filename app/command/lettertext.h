@@ -13,9 +13,10 @@ namespace dlo {
 namespace lettertext {
 
 //! Above the rows.
-[[nodiscard]] QString heading(bool withState, bool withName);
+[[nodiscard]] QString heading(bool withState, bool withSource, bool withName);
 //! Columns apart by two blanks or more, nothing cut, the error text last.
-[[nodiscard]] QString row(const DeadLetter &letter, bool withState, const std::optional<QString> &name);
+[[nodiscard]] QString row(const DeadLetter &letter, bool withState, bool withSource,
+                          const std::optional<QString> &name);
 //! All of one letter, its payload last.
 void show(CommandOutput &out, const DeadLetter &letter, const Failure &failure);
 //! The line of an export file, plus "failure" if the message states one.

@@ -11,6 +11,7 @@
 #include "command/lettersink.h"
 #include "command/readwarnings.h"
 #include "core/typedvalue.h"
+#include "diagnosis/cause/causekey.h"
 #include <ranges>
 
 using namespace Qt::StringLiterals;
@@ -79,6 +80,7 @@ QCoro::Task<ExitCode> runList(CommandContext *context)
     const bool withState = stream.query().range.states != StateFilter::Open;
     const MessageNamer namer = nameoutput::namerFor((*opened)->broker.get(), decrypted);
     bool withName = false;
+    bool withSource = false;
     bool hasHeading = false;
     while (true) {
         const auto letters = co_await filter.next(&stream);
@@ -98,11 +100,14 @@ QCoro::Task<ExitCode> runList(CommandContext *context)
         } else {
             if (!std::exchange(hasHeading, true)) {
                 withName = !std::ranges::all_of(names, &QString::isEmpty, &MessageName::field);
-                context->out().line(lettertext::heading(withState, withName));
+                withSource = std::ranges::any_of(*letters, [](const DeadLetter &letter) {
+                    return !CauseKey::sourceFor(letter.address.queue, letter.sourceQueue).isEmpty();
+                });
+                context->out().line(lettertext::heading(withState, withSource, withName));
             }
             for (const auto &[letter, name] : std::views::zip(*letters, names))
-                context->out().line(
-                    lettertext::row(letter, withState, withName ? std::optional(name.value()) : std::nullopt));
+                context->out().line(lettertext::row(letter, withState, withSource,
+                                                    withName ? std::optional(name.value()) : std::nullopt));
         }
         if (!context->out().drain()) // so that a reader who stops reading does not fill the memory
             co_return ExitCode::Output;

@@ -3,6 +3,7 @@
 
 #include "command/command.h"
 
+#include "command/planfixes.h"
 #include "content/chain/queuedecoders.h"
 #include "command/acceptedmapping.h"
 #include "redrive/preflight/frameworkcheck.h"
@@ -51,7 +52,8 @@ namespace {
 
 constexpr std::array actions{RedriveAction::Replay, RedriveAction::Republish, RedriveAction::Remove,
                              RedriveAction::Push};
-constexpr std::array changeOptions{"change"_L1, "json-patch"_L1, "merge-patch"_L1, "fix"_L1, "lookup"_L1};
+constexpr std::array changeOptions{"change"_L1, "json-patch"_L1, "merge-patch"_L1,
+                                   "fix"_L1,    "lookup"_L1,     "edited-export"_L1};
 
 QString noSuchLetterText(const QString &queue, const QString &id, const LetterFilter &filter)
 {
@@ -208,6 +210,10 @@ std::expected<Change, ExitCode> wantedChange(CommandContext *context, std::optio
     }
     if (const ExitCode checked = checkValueOptions(*context); checked != ExitCode::Done)
         return std::unexpected(checked);
+    if (given == "edited-export"_L1 && context->arguments().has(u"convert"_s))
+        return std::unexpected(context->out().failUsage(u"--edited-export and --convert cannot be combined."_s));
+    if (given == "edited-export"_L1) // filled in once the messages are read
+        return *Change::of({.steps = {step::Payloads()}});
     if (given.isEmpty())
         return Change();
     if (given == "lookup"_L1)
@@ -228,7 +234,8 @@ std::expected<PlanHead, ExitCode> wantedHead(CommandContext *context, std::optio
     QString named = context->arguments().value(u"action"_s);
     if (named == "delete"_L1 || named == "discard"_L1)
         named = u"remove"_s;
-    else if (!context->arguments().has(u"action"_s) && context->arguments().has(u"fix"_s))
+    else if (!context->arguments().has(u"action"_s)
+             && (context->arguments().has(u"fix"_s) || context->arguments().has(u"edited-export"_s)))
         named = u"republish"_s;
     const auto action = std::ranges::find(actions, named, [](RedriveAction each) { return journalrow::nameOf(each); });
     if (action == actions.end())
@@ -244,6 +251,8 @@ std::expected<PlanHead, ExitCode> wantedHead(CommandContext *context, std::optio
     const bool pushes = head.action == RedriveAction::Republish || head.action == RedriveAction::Push;
     if (!pushes && head.change != Change())
         return usage(u"A payload change requires --action republish or push."_s);
+    if (context->arguments().has(u"only-repaired"_s) && head.change.isNone())
+        return usage(u"--only-repaired requires a payload change."_s);
     if (context->arguments().has(u"keep-original"_s) && head.action != RedriveAction::Republish)
         return usage(u"--keep-original requires --action republish."_s);
     head.removeOriginal
@@ -294,8 +303,9 @@ QCoro::Task<std::expected<std::vector<DeadLetter>, ExitCode>> lettersToPlan(Comm
                 kept.headers = std::vector<Header>();
             }
         });
-    if (const auto limit = typedvalue::count(context->arguments().value(u"limit"_s));
-        limit && listsOldestFirst(broker->info().capabilities) && ids.isEmpty() && !savedFix)
+    if (const auto limit = typedvalue::count(context->arguments().value(u"limit"_s)); limit
+        && listsOldestFirst(broker->info().capabilities) && ids.isEmpty() && !savedFix
+        && !context->arguments().has(u"only-repaired"_s) && !context->arguments().has(u"edited-export"_s))
         filter->setLimit(*limit);
     std::vector<DeadLetter> taken;
     const bool takesMessageId = broker->info().capabilities.deadLetterQueues;
@@ -344,32 +354,6 @@ QCoro::Task<std::expected<std::vector<DeadLetter>, ExitCode>> lettersToPlan(Comm
     co_return taken;
 }
 
-QCoro::Task<std::vector<DeadLetter>> lettersOfFix(CommandContext *context, Broker *broker, SavedFix fix,
-                                                  std::vector<DeadLetter> candidates)
-{
-    const qint64 all = std::ssize(candidates);
-    auto future = QtConcurrent::run(scopeOfFix, fix.change, fix.cause, std::move(candidates),
-                                    RepublishRules::of(broker), stopOnInterrupt(context));
-    FixScope scope = co_await qCoro(future).takeResult();
-    const qint64 matched = std::ssize(scope.letters);
-    QString text = u"The fix matches %1 of %2 with its failure cause."_s.arg(
-        QString::number(matched), counted(scope.ofCause, u"message", u"messages"));
-    QStringList groups;
-    for (const DeadLetter &letter : scope.letters) {
-        if (!groups.contains(letter.failedGroup()))
-            groups += letter.failedGroup();
-    }
-    if (groups.size() > 1)
-        text += u" They are in the consumer groups %1; use --group for only one."_s.arg(groups.join(", "_L1));
-    JsonRecord json;
-    json.number("matched", matched).number("ofCause", scope.ofCause).number("read", all);
-    if (matched == 0)
-        context->out().warn(u"fix-no-match"_s, text);
-    else
-        context->out().note(text, JsonRecord().raw("fix", json.take()).take());
-    co_return std::move(scope.letters);
-}
-
 void reportPlan(CommandContext *context, const PlanWritten &written, const samemessage::Found &same,
                 const PreflightReport &expected)
 {
@@ -414,6 +398,9 @@ CommandPage planPage()
           "is patched as JSON, as `show` prints it, and encoded again with the same schema ID.\n\n"
           "--fix applies a saved fix (see `fixes`) to the messages that have its failure cause and the values that it "
           "expects. All others are left out of the plan. The action defaults to republish.\n\n"
+          "--edited-export includes the messages whose payload or decodedPayload differs in the file, also with "
+          "republish as the default. Exit code 6 means that a row was masked, unknown, repeated or invalid; its "
+          "message stays.\n\n"
           "Republish and push send the original message of a failure record and leave out error and retry headers. "
           "A message that names no source goes to its DLQ's default destination, or else to the DLQ's only source.\n\n"
           "A message that failed in several consumer groups has several dead letters. If each would produce its "
@@ -435,6 +422,11 @@ CommandPage planPage()
                              {u"json-patch"_s, u"FILE"_s, u"Apply a JSON Patch to each payload."_s},
                              {u"merge-patch"_s, u"FILE"_s, u"Apply a JSON Merge Patch to each payload."_s},
                              {u"fix"_s, u"NAME"_s, u"Apply the saved fix with this name."_s},
+                             {u"edited-export"_s, u"FILE"_s,
+                              u"Take the payloads from an export that you have edited."_s},
+                             {u"only-repaired"_s,
+                              {},
+                              u"Leave out messages that the change does not fit, or that would still break the rule."_s},
                              {u"to-queue"_s, u"QUEUE"_s, u"Send to this queue."_s},
                              {u"to-partition"_s, u"NAME"_s,
                               u"With --to-queue, send to this partition. Where partitions are numbered, \"key\" lets each key choose."_s},
@@ -457,7 +449,11 @@ QCoro::Task<ExitCode> runPlan(CommandContext *context)
     auto head = wantedHead(context, savedFix);
     if (!head)
         co_return head.error();
-    if (savedFix)
+    const auto edited = planfixes::readEditedExport(*context);
+    if (!edited)
+        co_return edited.error();
+    const bool onlyRepaired = savedFix || context->arguments().has(u"only-repaired"_s);
+    if (onlyRepaired)
         filter.needCauses();
     if (const auto may = mayWritePlan(context->out(), context->arguments().words.at(1)); may != ExitCode::Done)
         co_return may;
@@ -478,10 +474,21 @@ QCoro::Task<ExitCode> runPlan(CommandContext *context)
     Broker &broker = *(*opened)->broker;
     if (const auto kept = co_await keepPassed(context, &broker, &*letters); kept != ExitCode::Done)
         co_return kept;
-    if (savedFix) {
-        auto matching = lettersOfFix(context, &broker, *savedFix, std::move(*letters));
+    if (*edited) {
+        auto fix = co_await planfixes::fixOfExport(context, &broker, **edited, std::move(*letters));
+        if (!fix)
+            co_return fix.error();
+        head->change = fix->change;
+        letters = std::move(fix->letters);
+        listing.lacksSome |= !fix->problems.empty();
+    }
+    if (onlyRepaired) {
+        auto matching = planfixes::repairedBy(context, &broker, head->change,
+                                              savedFix.transform([](const SavedFix &fix) { return fix.cause; }),
+                                              std::move(*letters));
         letters = co_await matching;
     }
+
     keepOldest(context->arguments(), broker.info().capabilities, *letters);
     if (head->action == RedriveAction::Replay && !broker.info().capabilities.can(Ability::Replay))
         context->out().warn(

@@ -486,12 +486,8 @@ dlo_add_library(NAME brokers ROOT ${PROJECT_SOURCE_DIR}/models
         blocks/letterentry.h
         blocks/blockbuilder.cpp
         blocks/blockbuilder.h
-        blocks/signaturecolumn.cpp
-        blocks/signaturecolumn.h
-        failures/errorsignature.cpp
-        failures/errorsignature.h
-        failures/ruletext.cpp
-        failures/ruletext.h
+        blocks/rowcache.h
+        failures/failurecause.h
         letterpages.cpp
         letterpages.h
         redrivesearch.h
@@ -503,7 +499,7 @@ dlo_add_library(NAME brokers ROOT ${PROJECT_SOURCE_DIR}/models
         uncountedqueuelister.h
         dlqscan.cpp dlqscan.h
         pageselector.cpp pageselector.h
-    OPTIMISE blocks/*.cpp failures/errorsignature.cpp jsonread.cpp sha256.cpp values.cpp
+    OPTIMISE blocks/*.cpp jsonread.cpp sha256.cpp values.cpp
         failures/validation/errorreader.cpp failures/validation/patterntable.cpp failures/validation/quotedtext.cpp
         queen/queenletters.cpp queen/queenpager.cpp
     LINK dlo_json dlo_core Qt6::Concurrent OpenSSL::Crypto OpenSSL::SSL PkgConfig::RabbitMQ PkgConfig::RdKafka

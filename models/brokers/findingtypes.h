@@ -203,6 +203,11 @@ inline constexpr FindingType violatesSchema{
     .array = FindingArray::Effects,
     .text = QT_TRANSLATE_N_NOOP("Finding", "The queue's JSON Schema rejects %Ln payload(s)."),
     .remedy = QT_TRANSLATE_NOOP("Finding", "Repair them, or leave them out.")};
+inline constexpr FindingType stillInvalid{
+    .code = "still-invalid",
+    .level = FindingLevel::Warning,
+    .text = QT_TRANSLATE_N_NOOP("Finding", "%Ln changed payload(s) would still break the rule that they failed on."),
+    .remedy = QT_TRANSLATE_NOOP("Finding", "Repair them, or leave them out.")};
 inline constexpr FindingType schemaUnchecked{
     .code = "schema-unchecked",
     .level = FindingLevel::Note,
@@ -547,6 +552,7 @@ inline constexpr std::array all{&liveQueue,
                                 &accountUnchecked,
                                 &serverRedriveUnchecked,
                                 &violatesSchema,
+                                &stillInvalid,
                                 &schemaUnchecked,
                                 &fillsOneValue,
                                 &unknownFields,

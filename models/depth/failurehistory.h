@@ -19,7 +19,7 @@ struct CauseHistory
     qint64 count = 0; //!< still in the DLQ, including those without a failure time
     std::vector<EpochMs> arrivals = {}; //!< sorted; includes messages that have left
     std::vector<EpochMs> departures = {}; //!< sorted; of messages in \c arrivals
-    QStringList aliases = {}; //!< ErrorSignatures::aliases
+    QStringList aliases = {}; //!< otherNamesOf() some of its messages
     std::optional<EpochMs> firstFailure = std::nullopt; //!< the earliest ever read, also by earlier runs of the program
     //! When the program found it to be a new cause. Empty: it was there when the DLQ was first read.
     std::optional<EpochMs> discoveredAt = std::nullopt;

@@ -3,8 +3,42 @@ dlo_add_library(NAME diagnosis ROOT ${PROJECT_SOURCE_DIR}/models
     SOURCES
         cause.cpp
         cause.h
-        echoedvalues.cpp
-        echoedvalues.h
+        brokenrule.cpp
+        brokenrule.h
+        remainingfault.cpp
+        remainingfault.h
+        ruletext.cpp
+        ruletext.h
+        cause/cachecontext.cpp
+        cause/cachecontext.h
+        cause/causekey.cpp
+        cause/causekey.h
+        cause/errormask.cpp
+        cause/errormask.h
+        cause/errorword.cpp
+        cause/errorword.h
+        cause/eventtype.cpp
+        cause/eventtype.h
+        cause/exceptionchain.cpp
+        cause/exceptionchain.h
+        cause/failureclass.cpp
+        cause/failureclass.h
+        cause/failurereading.cpp
+        cause/failurereading.h
+        cause/payloadstrings.cpp
+        cause/payloadstrings.h
+        cause/stackframe.cpp
+        cause/stackframe.h
+        cause/statement.cpp
+        cause/statement.h
+        signature/echoedvalues.cpp
+        signature/echoedvalues.h
+        signature/errorsignature.cpp
+        signature/errorsignature.h
+        signature/printedexception.cpp
+        signature/printedexception.h
+        signature/signatures.cpp
+        signature/signatures.h
         diagnosis.h
         expectations.h
         fieldrole.h
@@ -31,5 +65,5 @@ dlo_add_library(NAME diagnosis ROOT ${PROJECT_SOURCE_DIR}/models
         schemaprofile.h
         valueform.cpp
         valueform.h
-    OPTIMISE cause.cpp echoedvalues.cpp
+    OPTIMISE cause.cpp cause/errormask.cpp cause/errorword.cpp cause/payloadstrings.cpp signature/errorsignature.cpp
     LINK dlo_content)

@@ -4,26 +4,30 @@
 #pragma once
 
 #include "content/messagedecoder.h"
+#include "diagnosis/cause/causekey.h"
 
-/* The failure cause of a message: a stable, untranslated text without payload values or array indexes, such as
-   "/insuredValue: expected number, got null". These functions may decode, so they belong on a worker. */
+// The failure cause of a message. These functions may decode, so they belong on a worker.
 namespace dlo {
 
-//! The cause with its aliases. Cached in the block of \a letter, and lives as long as that.
-[[nodiscard]] const ErrorSignatures &signaturesOf(const LetterEntry &letter, const MessageDecoder &decoder);
-[[nodiscard]] ErrorSignatures signaturesOf(const DeadLetter &letter, const MessageDecoder &decoder);
-
+/*! It depends on the message alone; only without an error text, healthy messages may narrow it. Cached in the block of
+    \a letter, and lives as long as that. */
+[[nodiscard]] const FailureCause &failureCauseOf(const LetterEntry &letter, const MessageDecoder &decoder);
+//! FailureCause::key
 [[nodiscard]] QString causeOf(const LetterEntry &letter, const MessageDecoder &decoder);
 [[nodiscard]] QString causeOf(const DeadLetter &letter, const MessageDecoder &decoder);
+//! As far as an error text alone tells it. Never waits.
+[[nodiscard]] FailureCause causeOfError(const QString &error);
+//! Whether a message with \a cause has that key once its payload is gone, as in the journal.
+[[nodiscard]] bool mayHaveCause(const FailureCause &cause, const QString &keyWithoutPayload);
 
-//! Whether \a stored is the cause of \a letter, or was in an earlier release.
+//! Nothing says why either failed, so an edit of one may repair the other.
+[[nodiscard]] bool differsOnlyInEventType(const FailureCause &one, const FailureCause &other);
+
+//! The versioned key, for what is stored about the cause.
+[[nodiscard]] QString storedCauseOf(const DeadLetter &letter, const MessageDecoder &decoder);
+//! The other names under which something about the cause may have been stored: its aliases, and its signatures.
+[[nodiscard]] QStringList otherNamesOf(const LetterEntry &letter, const MessageDecoder &decoder);
+//! Whether \a stored is the versioned key or one of those names.
 [[nodiscard]] bool hasCause(const LetterEntry &letter, const QString &stored, const MessageDecoder &decoder);
-[[nodiscard]] bool hasCause(const DeadLetter &letter, const QString &stored, const MessageDecoder &decoder);
-
-//! DeadLetter::error, or the message's stack trace if only that has the validator's text.
-[[nodiscard]] QString errorTextOf(const DeadLetter &letter, const MessageDecoder &decoder);
-
-//! Drops the cached causes that depend on payloads, after keys or decoders have changed. Any thread.
-void forgetCauses();
 
 } // namespace dlo

@@ -7,6 +7,7 @@
 #include "content/plainwords.h"
 #include "content/pointerpattern.h"
 #include "diagnosis/cause.h"
+#include "diagnosis/cause/failurereading.h"
 #include "diagnosis/comparison.h"
 #include "diagnosis/misplacedmember.h"
 #include "diagnosis/readablepayload.h"
@@ -148,6 +149,18 @@ bool Diagnosis::isBrokenJson() const
     return error.kind != ErrorReading::Kind::Unrelated && syntax.verdict != Valid && syntax.verdict != OtherFormat;
 }
 
+void Diagnosis::doubtNulls(const Expectations &expected)
+{
+    constexpr qsizetype enoughSamples = 100;
+    if (error.kind != ErrorReading::Kind::Silent || expected.source() == Expectations::Source::Schema
+        || expected.sampleCount() >= enoughSamples)
+        return;
+    for (PayloadFault &fault : faults) {
+        if (fault.violation.actual == Violation::Type::Null)
+            fault.basis = PayloadFault::Basis::Hint;
+    }
+}
+
 QStringList Diagnosis::pointers() const
 {
     QStringList all;
@@ -185,12 +198,22 @@ Diagnosis diagnose(const ErrorReading &error, QStringView errorText, const QByte
     return diagnosis;
 }
 
+Diagnosis diagnose(const LetterEntry &letter, const MessageDecoder &decoder)
+{
+    const FailureCause &cause = failureCauseOf(letter, decoder);
+    const FailureReading failure = cause.kind == ErrorReading::Kind::Validation
+        ? FailureReading::of(letter, decoder)
+        : FailureReading{.error = {cause.kind}, .errorText = letter.error() + u' ' + cause.key};
+    const auto payload = readPayload(letter.letter(), decoder);
+    const Expectations expected = expectationsFor(letter, decoder);
+    Diagnosis diagnosis = diagnose(failure.error, failure.errorText, payload ? payload->text : QByteArray(), expected);
+    diagnosis.doubtNulls(expected);
+    return diagnosis;
+}
+
 Diagnosis diagnose(const DeadLetter &letter, const MessageDecoder &decoder)
 {
-    const QString errorText = errorTextOf(letter, decoder);
-    const auto payload = readPayload(letter, decoder);
-    return diagnose(readError(errorText), errorText, payload ? payload->text : QByteArray(),
-                    expectationsFor(letter, decoder));
+    return diagnose(LetterEntry::of(letter), decoder);
 }
 
 } // namespace dlo

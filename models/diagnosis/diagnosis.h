@@ -9,6 +9,7 @@
 
 namespace dlo {
 
+class LetterEntry;
 class MessageDecoder;
 struct DeadLetter;
 
@@ -37,12 +38,15 @@ struct Diagnosis
 
     [[nodiscard]] bool isBrokenJson() const; //!< and the error is not Unrelated
     [[nodiscard]] QStringList pointers() const; //!< of all faults, with \c foundAt
+    //! Makes a hint of a null that only a small sample speaks against.
+    void doubtNulls(const Expectations &expected);
 };
 
 //! \a text is the decoded payload. Pure; any thread.
 [[nodiscard]] Diagnosis diagnose(const ErrorReading &error, QStringView errorText, const QByteArray &text,
                                  const Expectations &expected);
 //! Through the decoders and with the expectations of \a decoder. May wait, so it belongs on a worker.
+[[nodiscard]] Diagnosis diagnose(const LetterEntry &letter, const MessageDecoder &decoder);
 [[nodiscard]] Diagnosis diagnose(const DeadLetter &letter, const MessageDecoder &decoder);
 
 } // namespace dlo

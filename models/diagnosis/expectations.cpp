@@ -4,6 +4,7 @@
 #include "diagnosis/expectations.h"
 
 #include "content/plainwords.h"
+#include "diagnosis/cause/eventtype.h"
 #include "diagnosis/fieldrole.h"
 #include "diagnosis/fieldwalk.h"
 #include "diagnosis/schemaprofile.h"
@@ -138,6 +139,7 @@ struct Expectations::Data
     std::vector<EventType> types = {};
     std::vector<PayloadProfile> profiles = {}; //!< one for each of the types
     std::vector<PayloadProfile> ofSchema = {};
+    QSet<QString> typeNames = {};
 };
 
 Expectations Expectations::of(Source source, const QByteArrayList &samples, const QByteArray &schema)
@@ -157,6 +159,8 @@ Expectations Expectations::of(Source source, const QByteArrayList &samples, cons
               .sampleCount = std::ssize(documents),
               .tagFields = tagFieldsOf(documents),
               .ofSchema = profilesOfSchema(schema)};
+    for (const JsonIndex &document : documents)
+        data.typeNames += eventTypeInPayload(document.text());
     data.types = eventTypesOf(documents, data.tagFields);
     for (const EventType &type : data.types) {
         PayloadProfile &profile = data.profiles.emplace_back(source);
@@ -169,6 +173,26 @@ Expectations Expectations::of(Source source, const QByteArrayList &samples, cons
     return expectations;
 }
 
+struct Expectations::Sources
+{
+    QHash<QString, Expectations> bySource;
+    Expectations others;
+};
+
+Expectations Expectations::withSources(QHash<QString, Expectations> bySource, Expectations others) const
+{
+    Expectations all = *this;
+    all.m_sources = std::make_shared<const Sources>(std::move(bySource), std::move(others));
+    return all;
+}
+
+Expectations Expectations::forSource(const QString &sourceQueue) const
+{
+    if (m_sources)
+        return m_sources->bySource.value(sourceQueue, m_sources->others);
+    return source() == Source::DeadLetters ? Expectations() : *this;
+}
+
 Expectations::Source Expectations::source() const
 {
     return m_data ? m_data->source : Source::None;
@@ -177,6 +201,11 @@ Expectations::Source Expectations::source() const
 qsizetype Expectations::sampleCount() const
 {
     return m_data ? m_data->sampleCount : 0;
+}
+
+bool Expectations::hasEventType(const QString &type) const
+{
+    return m_data && m_data->typeNames.contains(type);
 }
 
 const PayloadProfile *Expectations::profileFor(const JsonIndex &document) const

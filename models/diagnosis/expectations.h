@@ -5,6 +5,7 @@
 
 #include <QByteArrayList>
 
+#include <QHash>
 #include <cstdint>
 #include <memory>
 
@@ -22,10 +23,11 @@ public:
         None,
         Processed, //!< read from the broker
         File,
-        HeldRepairs,
+        HeldCopies, //!< redriven messages that did not fail again
         Schema,
-        DeadLetters //!< they only tell types apart, and never lead to a suggestion
+        DeadLetters //!< no evidence; only signatures use them
     };
+    static constexpr qsizetype fewestSamples = 10; //!< with fewer, a comparison misses many faults
     static constexpr qsizetype mostSamples = 200; //!< of more, an even selection is used
 
     Expectations() = default;
@@ -33,15 +35,23 @@ public:
     //! for payloads that no healthy samples resemble. For a worker.
     [[nodiscard]] static Expectations of(Source source, const QByteArrayList &samples, const QByteArray &schema = {});
 
-    [[nodiscard]] bool isEmpty() const { return !m_data; }
+    //! The same for a DLQ whose source queues have their own. \a others are for a source that is not among them.
+    [[nodiscard]] Expectations withSources(QHash<QString, Expectations> bySource, Expectations others) const;
+    //! What applies to a message that failed in \a sourceQueue, which may be empty.
+    [[nodiscard]] Expectations forSource(const QString &sourceQueue) const;
+
+    [[nodiscard]] bool isEmpty() const { return !m_data && !m_sources; }
     [[nodiscard]] Source source() const; //!< of the samples
     [[nodiscard]] qsizetype sampleCount() const;
+    [[nodiscard]] bool hasEventType(const QString &type) const; //!< eventTypeInPayload() of a sample
     //! Of the samples that have the event type of \a document, or else of the schema. May be null.
     [[nodiscard]] const PayloadProfile *profileFor(const JsonIndex &document) const;
 
 private:
     struct Data;
+    struct Sources;
     std::shared_ptr<const Data> m_data;
+    std::shared_ptr<const Sources> m_sources;
 };
 
 } // namespace dlo

@@ -9,6 +9,8 @@
 #include "diagnosis/valueform.h"
 
 #include <QRegularExpression>
+#include <QVarLengthArray>
+#include <cctype>
 
 using namespace Qt::StringLiterals;
 
@@ -127,9 +129,20 @@ bool isTimeZone(const QString &field)
 
 bool isEventType(const QString &field)
 {
-    const QString name = wordsOf(pointerpattern::nameOf(field)).join(QString());
-    return " type kind event eventtype eventname detailtype messagetype typename action command operation op task job pattern "_L1
-        .contains(QString(u' ' + name + u' '));
+    return isEventTypeName(pointerpattern::nameOf(field).toUtf8());
+}
+
+bool isEventTypeName(QByteArrayView name)
+{
+    QVarLengthArray<char, 32> word{' '};
+    for (const char c : name) {
+        if (uchar(c) >= 0x80 || std::isalpha(uchar(c)) != 0)
+            word.append(char(std::tolower(uchar(c))));
+    }
+    word.append(' ');
+    return QByteArrayView(" type kind event eventtype eventname detailtype messagetype typename action command "
+                          "operation op task job pattern ")
+        .contains(QByteArrayView(word.data(), word.size()));
 }
 
 bool isVersion(const QString &field)

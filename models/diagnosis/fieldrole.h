@@ -19,6 +19,7 @@ namespace dlo::fieldrole {
 [[nodiscard]] bool isTime(const QString &field);
 [[nodiscard]] bool isTimeZone(const QString &field);
 [[nodiscard]] bool isEventType(const QString &field);
+[[nodiscard]] bool isEventTypeName(QByteArrayView name); //!< of a member
 [[nodiscard]] bool isVersion(const QString &field);
 //! The lower-case words of a name in any naming style.
 [[nodiscard]] QStringList wordsOf(const QString &name);

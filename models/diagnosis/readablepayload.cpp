@@ -43,10 +43,23 @@ std::optional<ReadablePayload> readPayload(const DeadLetter &letter, const Messa
     return payload;
 }
 
+bool isStoredAsJson(const LetterEntry &letter, const MessageDecoder &decoder)
+{
+    const QByteArrayView start = letter.payload().value_or(QByteArrayView()).trimmed();
+    return (start.startsWith('{') || start.startsWith('[')) && letter.protection() != Protection::Envelope
+        && !decoder.hasChain(letter);
+}
+
 Expectations expectationsFor(const DeadLetter &letter, const MessageDecoder &decoder)
 {
     const auto &queues = decoder.settings().expectations;
-    return queues ? queues->of(letter.address.queue) : Expectations();
+    return queues ? queues->of(letter.address.queue).forSource(letter.sourceQueue) : Expectations();
+}
+
+Expectations expectationsFor(const LetterEntry &letter, const MessageDecoder &decoder)
+{
+    const auto &queues = decoder.settings().expectations;
+    return queues ? queues->of(letter.queue()).forSource(letter.sourceQueue()) : Expectations();
 }
 
 } // namespace dlo

@@ -19,6 +19,10 @@ struct ReadablePayload
 
 //! May wait, so it belongs on a worker.
 [[nodiscard]] std::optional<ReadablePayload> readPayload(const DeadLetter &letter, const MessageDecoder &decoder);
+//! Its stored bytes can be searched in place of that.
+[[nodiscard]] bool isStoredAsJson(const LetterEntry &letter, const MessageDecoder &decoder);
+//! Those of the queue that it failed in.
 [[nodiscard]] Expectations expectationsFor(const DeadLetter &letter, const MessageDecoder &decoder);
+[[nodiscard]] Expectations expectationsFor(const LetterEntry &letter, const MessageDecoder &decoder);
 
 } // namespace dlo

@@ -48,8 +48,8 @@ std::optional<NamedValue> namedValueIn(const QString &text)
         uR"re(\A(?!(?i:not) )(["']?)([\p{L}_][\p{L}\p{N}_.-]*(?: (?i:id|number|no\.?|nr\.?)(?=: ))?)\1\s*(?::|==?)\s*(["']?)#?([\p{L}\p{N}][\p{L}\p{N}_@.+-]*)\3,?\z)re"_s);
     const auto match = pair.match(text);
     if (!match.hasMatch()
-        || (match.capturedLength(1) == 0
-            && searchFieldOf(match.capturedView(2)).value_or(SearchField::Id) != SearchField::Id))
+        || (match.capturedLength(1) == 0 && (isField(match.capturedView(2)) || SearchLexer(text).fieldName())
+            && searchFieldOf(match.capturedView(2)) != SearchField::Id))
         return std::nullopt;
     return NamedValue{match.captured(2), match.captured(4)};
 }

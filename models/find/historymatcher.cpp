@@ -3,28 +3,11 @@
 
 #include "find/historymatcher.h"
 
-#include "diagnosis/cause.h"
 #include "letters/groups/maskedgroups.h"
-#include "masking/messagemasker.h"
 
 #include <algorithm>
 
 namespace dlo {
-
-namespace {
-
-QString shownHistoryCause(const LetterEntry &letter, const HistoryMatcher::Reading &reading)
-{
-    QString cause = causeOf(letter, reading.decoder);
-    if (reading.masks.isEmpty())
-        return cause;
-    const MaskScan scan(reading.masks, letter.letter(), reading.decoder);
-    const MessageMasker masker(scan);
-    cause = maskedCause(cause, letter.error(), masker.failure(letter.error()));
-    return scan.isHidden() ? masker.failure(cause) : scan.values().removedFrom(cause);
-}
-
-} // namespace
 
 HistoryMatcher::HistoryMatcher(FindQuery query)
     : m_query(std::move(query))
@@ -91,7 +74,7 @@ std::optional<FindHit> HistoryMatcher::match(const StoredMessage &message, const
         : FindHit{.broker = message.broker,
                   .key = letter.key(),
                   .failedAt = letter.failureTime(),
-                  .cause = shownHistoryCause(letter, reading),
+                  .cause = maskedCause(letter, reading.masks, reading.decoder),
                   .name = m_query.field() ? MessageName() : reading.namer.nameOf(letter)};
     hit.connection = message.connection;
     hit.connectionName = message.connectionName;

@@ -27,13 +27,15 @@ auto yieldWorkerIf(bool mayWait)
     });
 }
 
-//! A short error says more about one message than its signature, which leaves out numbers and IDs.
+//! A short error says more about one message than its cause, which leaves out numbers and IDs.
 QString shortFailureText(const LetterEntry &letter, const MessageDecoder &decoder)
 {
     constexpr qsizetype maxLength = 120;
-    const ErrorSignatures &cause = signaturesOf(letter, decoder);
+    const FailureCause &cause = failureCauseOf(letter, decoder);
     const QString error = letter.error();
-    return cause.isRule || error.isEmpty() || error.size() > maxLength || error.contains(u'\n') ? cause.current : error;
+    return cause.isRule || error.isEmpty() || error.size() > maxLength || error.contains(u'\n')
+        ? CauseKey::parse(cause.key).statement
+        : error;
 }
 
 } // namespace

@@ -120,7 +120,8 @@ private:
         const bool readsPayload = term == SearchField::Anywhere || term == SearchField::Payload;
         if (readsPayload)
             visitPayloadFields(m_message, visitField);
-        if (term == SearchField::Anywhere || term == SearchField::Error || term == SearchField::Signature) {
+        if (term == SearchField::Anywhere || term == SearchField::Error || term == SearchField::Cause
+            || term == SearchField::Signature) {
             offerText(u"error:"_s, letter.error(), pattern);
             offerText(u"error:"_s, letter.exceptionType(), pattern);
         }

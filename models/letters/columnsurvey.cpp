@@ -3,6 +3,7 @@
 
 #include "letters/columnsurvey.h"
 
+#include "diagnosis/cause.h"
 #include "letters/lettercell.h"
 
 #include <QThreadPool>
@@ -26,13 +27,11 @@ void surveySample(ColumnSurvey &survey, const EntryList &letters, const MessageD
         const LetterEntry &letter = letters[i * letters.size() / count];
         const QString key = lettercell::recordKey(letter.headers());
         keys.insert(key);
+        const FailureCause cause = causeOfError(letter.error());
         for (const auto &[column, text] :
-             {std::pair(Key, key),
-              std::pair(Error,
-                        letter.signatures().isRule ? letter.signatures().current
-                                                   : lettercell::firstLine(letter.error())),
+             {std::pair(Key, key), std::pair(Error, cause.isRule ? cause.key : lettercell::firstLine(letter.error())),
               std::pair(TransactionId, letter.transactionId()), std::pair(MessageId, letter.messageId()),
-              std::pair(Queue, letter.sourceQueue().isEmpty() ? letter.queue() : letter.sourceQueue())}) {
+              std::pair(Queue, letter.failedQueue())}) {
             if (text.size() > survey.longest.value(column).size())
                 survey.longest.insert(column, lettercell::firstLine(text));
         }

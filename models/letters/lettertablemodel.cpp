@@ -3,9 +3,9 @@
 
 #include "letters/lettertablemodel.h"
 
-#include "diagnosis/cause.h"
 #include "content/headerfield.h"
 #include "core/displaytime.h"
+#include "diagnosis/cause/cachecontext.h"
 #include "letters/lettercell.h"
 #include "letters/letterdifference.h"
 #include "letters/payloadcells.h"

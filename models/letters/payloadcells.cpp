@@ -42,10 +42,11 @@ PayloadCells::Cells cellsOf(const LetterEntry &letter, const MessageDecoder &dec
                               .key = lettercell::recordKey(shown->letter().headers()),
                               .preview = previewOf(shown->text())};
     if (!faultField.isEmpty())
-        cells.fault = faultyValue(faultField.contains(u'*') ? diagnose(letter.letter(), decoder) : Diagnosis(),
-                                  faultField, *shown, !masks.isEmpty());
-    else if (const ErrorSignatures &cause = signaturesOf(letter, decoder); cause.isRule)
-        cells.fault = masks.isEmpty() ? cause.current : maskedCause(cause.current, letter.error(), cells.error);
+        cells.fault = faultyValue(faultField.contains(u'*') ? diagnose(letter, decoder) : Diagnosis(), faultField,
+                                  *shown, !masks.isEmpty());
+    else if (failureCauseOf(letter, decoder).isRule)
+        cells.fault = CauseKey::parse(maskedCause(letter, masks, decoder)).statement;
+
     FieldReader real(letter, decoder);
     cells.name = nameText(masks.isEmpty() ? *shown : real, *shown, savedNameField(letter, decoder));
     for (const FieldPath &path : paths) {

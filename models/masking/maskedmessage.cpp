@@ -5,6 +5,7 @@
 
 #include "content/maskmarker.h"
 #include "payload/decode/recordenvelope.h"
+#include <QRegularExpression>
 
 namespace dlo {
 
@@ -82,10 +83,24 @@ QString quickMaskedError(const MaskRules &rules, const DeadLetter &letter, const
     return isQuickToMask(letter, decoder) ? maskMessage(rules, letter, decoder).error : QString(maskmarker::text);
 }
 
-bool repeatsMaskedWord(const QString &derived, const QString &error, const QString &maskedError)
+QString withoutMaskedWords(const QString &derived, const QString &error, const QString &maskedError)
 {
-    return error != maskedError
-        && foldedWordsOf(derived).intersects(foldedWordsOf(error).subtract(foldedWordsOf(maskedError)));
+    if (error == maskedError)
+        return derived;
+    static const QRegularExpression word(QStringLiteral("[\\p{L}\\p{N}]+"));
+    const QSet<QString> masked = foldedWordsOf(error).subtract(foldedWordsOf(maskedError));
+    QString result;
+    qsizetype done = 0;
+    bool followsMasked = false; // several words in a row are one value
+    for (const auto &match : word.globalMatch(derived)) {
+        const bool isMasked = masked.contains(match.captured().toCaseFolded());
+        if (!isMasked || !followsMasked)
+            result += derived.sliced(done, match.capturedStart() - done)
+                + (isMasked ? QString(maskmarker::text) : match.captured());
+        followsMasked = isMasked;
+        done = match.capturedEnd();
+    }
+    return result + derived.sliced(done);
 }
 
 } // namespace dlo

@@ -60,7 +60,7 @@ private:
 [[nodiscard]] bool isQuickToMask(const DeadLetter &letter, const MessageDecoder &decoder);
 //! The masked error text, or only the marker unless isQuickToMask().
 [[nodiscard]] QString quickMaskedError(const MaskRules &rules, const DeadLetter &letter, const MessageDecoder &decoder);
-//! Whether \a derived, such as a failure cause, contains a word that masking removed from \a error.
-[[nodiscard]] bool repeatsMaskedWord(const QString &derived, const QString &error, const QString &maskedError);
+//! \a derived, such as a failure cause, with a marker for the words that masking removed from \a error.
+[[nodiscard]] QString withoutMaskedWords(const QString &derived, const QString &error, const QString &maskedError);
 
 } // namespace dlo

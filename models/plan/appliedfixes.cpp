@@ -66,7 +66,7 @@ FixesOfRun fixesOfRun(qint64 run, const SavedPlan &saved, const RepublishRules &
         fixes.isEncrypted |= letter->protection != Protection::Plain || (chain && chain->mayDecrypt());
         if (fixes.rows.size() == mostCauses || !putsFixToTest(*letter, plan.destinationOf(*letter).queue))
             continue;
-        const QString cause = causeOf(*letter, rules.decoder());
+        const QString cause = storedCauseOf(*letter, rules.decoder());
         const auto isSame
             = [&](const fixtable::Row &row) { return row.queue == letter->address.queue && row.cause == cause; };
         if (std::ranges::none_of(fixes.rows, isSame) && fixMayMatch(saved.head.change, *letter, rules))

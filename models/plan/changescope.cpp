@@ -5,33 +5,61 @@
 
 #include "content/decodedmessage.h"
 #include "diagnosis/cause.h"
+#include "diagnosis/remainingfault.h"
 #include "payload/decode/registrycodec.h"
 #include "content/chain/decoderchain.h"
 
 namespace dlo {
 
-bool fixMayMatch(const Change &fix, const DeadLetter &letter, const RepublishRules &rules)
+namespace {
+
+//! \a isStillInvalid is asked about the changed payload.
+FixEffect tryFix(const Change &fix, const DeadLetter &letter, const RepublishRules &rules, const auto &isStillInvalid)
 {
     const DeadLetter unwrapped = rules.decoder().unwrapped(letter);
     const auto payload = RedrivePlan::ownPayload(unwrapped);
-    if (!payload)
-        return true;
-    // A schema problem stays in the plan, so that the dry run names it.
+    if (!payload || fix.isNone())
+        return FixEffect::Repaired;
     const auto changed = fix.apply(*payload, rules.changeContextOf(unwrapped));
-    return changed ? !changed->unchanged || fix.isNone() : changed.error().concernsSchema();
+    if (!changed) // A schema problem stays in the plan, so that the dry run names it.
+        return changed.error().concernsSchema() ? FixEffect::Repaired : FixEffect::None;
+    if (changed->unchanged)
+        return FixEffect::None;
+    return isStillInvalid(changed->bytes) ? FixEffect::StillInvalid : FixEffect::Repaired;
 }
 
-FixScope scopeOfFix(const Change &fix, const QString &cause, std::vector<DeadLetter> candidates,
+} // namespace
+
+bool fixMayMatch(const Change &fix, const DeadLetter &letter, const RepublishRules &rules)
+{
+    return tryFix(fix, letter, rules, [](const QByteArray &) { return false; }) != FixEffect::None;
+}
+
+FixEffect effectOfFix(const Change &fix, const LetterEntry &letter, const RepublishRules &rules)
+{
+    return tryFix(fix, letter.letter(), rules, [&](const QByteArray &changed) {
+        return remainingFault(letter, changed, rules.decoder()).has_value();
+    });
+}
+
+FixScope scopeOfFix(const Change &fix, const std::optional<QString> &cause, std::vector<DeadLetter> candidates,
                     const RepublishRules &rules, const std::stop_token &stop)
 {
     FixScope scope;
     for (DeadLetter &letter : candidates) {
-        if (stop.stop_requested() || !hasCause(letter, cause, rules.decoder()))
+        if (stop.stop_requested())
+            break;
+        const LetterEntry entry = LetterEntry::of(letter);
+        if (cause && !hasCause(entry, *cause, rules.decoder()))
             continue;
         ++scope.ofCause;
-        if (fixMayMatch(fix, letter, rules))
+        const FixEffect effect = effectOfFix(fix, entry, rules);
+        if (effect == FixEffect::Repaired)
             scope.letters.push_back(std::move(letter));
+        else if (effect == FixEffect::StillInvalid)
+            scope.stillInvalid += letter.rowId;
     }
+
     return scope;
 }
 

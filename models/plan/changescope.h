@@ -15,15 +15,25 @@ namespace dlo {
 //! it.
 [[nodiscard]] bool fixMayMatch(const Change &fix, const DeadLetter &letter, const RepublishRules &rules);
 
-//! The messages that a saved fix applies to.
+enum class FixEffect : std::uint8_t
+{
+    None, //!< not fixMayMatch()
+    StillInvalid, //!< see remainingFault()
+    Repaired
+};
+[[nodiscard]] FixEffect effectOfFix(const Change &fix, const LetterEntry &letter, const RepublishRules &rules);
+
+//! The messages that a fix repairs.
 struct FixScope
 {
     std::vector<DeadLetter> letters = {};
     qint64 ofCause = 0; //!< candidates with the fix's failure cause, whether it matches them or not
+    QStringList stillInvalid = {}; //!< their IDs
 };
-//! Those of \a candidates that have \a cause and that \a fix may match.
-[[nodiscard]] FixScope scopeOfFix(const Change &fix, const QString &cause, std::vector<DeadLetter> candidates,
-                                  const RepublishRules &rules, const std::stop_token &stop);
+//! Without \a cause, all \a candidates count as having it.
+[[nodiscard]] FixScope scopeOfFix(const Change &fix, const std::optional<QString> &cause,
+                                  std::vector<DeadLetter> candidates, const RepublishRules &rules,
+                                  const std::stop_token &stop);
 
 //! Whether \a plan changes any payload for which DecodedMessage::rewrites().
 [[nodiscard]] bool rewritesUneditedFields(const RedrivePlan &plan, const RepublishRules &rules,

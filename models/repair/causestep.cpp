@@ -29,6 +29,16 @@ QStringList fieldsToFillIn(const Diagnosis &diagnosis)
     return fields;
 }
 
+//! The wrappers of one root exception can differ, and then say different things.
+FailureClass classOfAll(const LetterList &letters, const MessageDecoder &decoder)
+{
+    const auto classOf = [&decoder](const LetterEntry &letter) { return failureCauseOf(letter, decoder).failureClass; };
+    const FailureClass first = classOf(letters[0]);
+    return std::ranges::all_of(letters, [&](const LetterEntry &letter) { return classOf(letter) == first; })
+        ? first
+        : FailureClass::Unclassified;
+}
+
 CauseStep stepForLetters(const LetterList &letters, FixSources sources, const std::atomic_bool &cancelled)
 {
     if (letters.empty())
@@ -41,8 +51,10 @@ CauseStep stepForLetters(const LetterList &letters, FixSources sources, const st
     const auto excluded = qsizetype(letters.size() - similar.size());
     sources.shown = oldest;
     if (const auto offer = findFixOffer(sources, similar, cancelled)) {
-        if (offer->question || offer->matching == 0) // The question is asked beside the message.
+        if (offer->question) // It is asked beside the message.
             return {};
+        if (offer->matching == 0)
+            return {.kind = CauseStep::Kind::EditOne};
         return {.kind = CauseStep::Kind::ReviewFix,
                 .fix = offer->fix,
                 .source = offer->source,
@@ -50,14 +62,25 @@ CauseStep stepForLetters(const LetterList &letters, FixSources sources, const st
                 .letters = offer->candidates,
                 .excluded = excluded};
     }
-    const Diagnosis diagnosis = diagnose(oldest.letter(), sources.rules.decoder());
-    if (diagnosis.error.kind == ErrorReading::Kind::Unrelated)
-        return {.kind = CauseStep::Kind::Redrive, .letters = letters};
-    const QStringList fields = fieldsToFillIn(diagnosis);
-    if (fields.isEmpty())
+    const MessageDecoder &decoder = sources.rules.decoder();
+    switch (classOfAll(letters, decoder)) {
+    case FailureClass::Unclassified:
         return {};
+    case FailureClass::Outage:
+        return {.kind = CauseStep::Kind::Redrive, .letters = letters};
+    case FailureClass::Bug:
+        return {.kind = CauseStep::Kind::RedriveAfterDeploy, .letters = letters};
+    case FailureClass::Permanent:
+        return {.kind = CauseStep::Kind::FailsAgain};
+    case FailureClass::BadData:
+        break;
+    }
+    const QStringList fields = fieldsToFillIn(diagnose(oldest, decoder));
+    if (fields.isEmpty())
+        return {.kind = CauseStep::Kind::EditOne};
+
     return {.kind = CauseStep::Kind::FillIn,
-            .fix = {.queue = oldest.queue(), .cause = causeOf(oldest, sources.rules.decoder())},
+            .fix = {.queue = oldest.queue(), .cause = CauseKey::versioned(causeOf(oldest, decoder))},
             .missingFields = fields,
             .letters = std::move(similar),
             .excluded = excluded};

@@ -18,7 +18,10 @@ struct CauseStep
         ShowMessages, //!< there is no evidence for another step
         ReviewFix,
         FillIn, //!< a field is missing, and each message needs its own value
-        Redrive //!< the payload is not at fault
+        EditOne, //!< the payload is at fault, and an edit can give the fix
+        Redrive, //!< after an outage
+        RedriveAfterDeploy, //!< the consumer has a bug
+        FailsAgain
     };
 
     Kind kind = Kind::ShowMessages;
@@ -28,6 +31,12 @@ struct CauseStep
     QStringList missingFields = {};
     LetterList letters = {}; //!< to be reviewed
     qsizetype excluded = 0; //!< a fix covers only the queue and consumer group of the oldest message
+
+    [[nodiscard]] bool redrivesUnchanged() const { return kind == Kind::Redrive || kind == Kind::RedriveAfterDeploy; }
+    [[nodiscard]] bool opensReview() const
+    {
+        return redrivesUnchanged() || kind == Kind::ReviewFix || kind == Kind::FillIn;
+    }
 };
 
 using CauseSteps = QHash<QByteArray, CauseStep>; //!< by GroupValue::key

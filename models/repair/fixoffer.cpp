@@ -5,7 +5,9 @@
 
 #include "change/stepvalues.h"
 #include "diagnosis/cause.h"
+#include "diagnosis/queueexpectations.h"
 #include "diagnosis/readablepayload.h"
+#include "diagnosis/signature/signatures.h"
 #include "letters/groups/maskedgroups.h"
 #include "letters/groups/similarletters.h"
 #include "plan/changescope.h"
@@ -24,7 +26,12 @@ namespace {
 std::expected<std::vector<Change>, EditRejection> readMessageEdit(const MessageEdit &edit,
                                                                   const MessageDecoder &decoder)
 {
-    return readEdit(edit.payload, diagnose(edit.letter, decoder).faults, expectationsFor(edit.letter, decoder));
+    Expectations expected = expectationsFor(edit.letter, decoder);
+    // Other dead letters show no rule, but they do show that each message has its own value in a field.
+    if (const auto &queues = decoder.settings().expectations; expected.isEmpty() && queues
+        && queues->of(edit.letter.address.queue).source() == Expectations::Source::DeadLetters)
+        expected = queues->of(edit.letter.address.queue);
+    return readEdit(edit.payload, diagnose(edit.letter, decoder).faults, expected);
 }
 
 QStringList timeFormatsOf(const Change &fix)
@@ -55,7 +62,8 @@ public:
     [[nodiscard]] bool isForShown(const FixOffer &offer) const
     {
         const LetterEntry &shown = m_sources.shown;
-        return shown && shown.queue() == offer.fix.queue && causeOf(shown, m_decoder) == offer.fix.cause;
+        return shown && shown.queue() == offer.fix.queue
+            && CauseKey::versioned(causeOf(shown, m_decoder)) == offer.fix.cause;
     }
 
     [[nodiscard]] Offer ofEdit(Source source, const MessageEdit &edit) const
@@ -64,9 +72,9 @@ public:
         const bool isShown = source == Source::Edit && m_sources.shown;
         const DeadLetter listed = isShown ? m_sources.shown.letter() : edit.letter;
         FixOffer offer{.source = source,
-                       .fix = {.queue = listed.address.queue, .cause = causeOf(listed, m_decoder)},
+                       .fix = {.queue = listed.address.queue, .cause = storedCauseOf(listed, m_decoder)},
                        .headersEdited = edit.headersEdited,
-                       .candidates = similarLetters(m_all, listed, m_decoder)};
+                       .candidates = similarLetters(m_all, listed, m_decoder, Similarity::AnyEventType)};
         if (offer.candidates.empty() || m_cancelled)
             return std::nullopt;
         const auto readings = readMessageEdit(edit, m_decoder);
@@ -110,9 +118,10 @@ public:
             = diagnosis.isBrokenJson() || !diagnosis.faults.empty() ? readPayload(letter, m_decoder) : std::nullopt;
         if (!payload)
             return std::nullopt;
-        FixOffer offer{.source = Source::Suggested,
-                       .fix = {.queue = letter.address.queue, .cause = causeOf(m_sources.shown, m_decoder)},
-                       .includesShown = true};
+        FixOffer offer{
+            .source = Source::Suggested,
+            .fix = {.queue = letter.address.queue, .cause = CauseKey::versioned(causeOf(m_sources.shown, m_decoder))},
+            .includesShown = true};
         offer.candidates = messagesOfCause(offer.fix.cause);
         QByteArrayList similar;
         for (const LetterEntry &entry : sampleOf(offer.candidates, studied)) {
@@ -166,11 +175,10 @@ private:
             return withShownFirst(similarLetters(m_all, shown.letter(), m_decoder));
         const QRegularExpression masked(maskedCausePattern(cause));
         const auto matches = [&](const LetterEntry &entry) {
-            if (entry.queue() != shown.queue() || !entry.handling().isOpen())
+            if (entry.queue() != shown.queue() || entry.sourceQueue() != shown.sourceQueue()
+                || !entry.handling().isOpen())
                 return false;
-            const ErrorSignatures &names = signaturesOf(entry, m_decoder);
-            return names.current.contains(masked)
-                || std::ranges::any_of(names.aliases, [&masked](const QString &name) { return name.contains(masked); });
+            return otherNamesOf(entry, m_decoder).indexOf(masked) >= 0;
         };
         if (masked.pattern().isEmpty() || !matches(shown))
             return {};
@@ -181,6 +189,13 @@ private:
         return entries;
     }
 
+    //! Whether \a stored is the cause of the shown message as this release or the last names it, and not a wider one.
+    [[nodiscard]] bool isOwnName(const QString &stored) const
+    {
+        return stored == CauseKey::versioned(causeOf(m_sources.shown, m_decoder))
+            || stored == signaturesOf(m_sources.shown, m_decoder).first();
+    }
+
     //! Without an error text, one cause covers many faults. The fix must concern this one, and never scale blindly.
     [[nodiscard]] bool isSameFault(const SavedFix &held) const
     {
@@ -188,7 +203,7 @@ private:
         const Diagnosis diagnosis = diagnose(shownLetter(), m_decoder);
         if (diagnosis.error.kind != Silent)
             return diagnosis.error.kind != Unrelated;
-        if (held.cause != causeOf(m_sources.shown, m_decoder) && !diagnosis.faults.empty()) {
+        if (!isOwnName(held.cause) && !diagnosis.faults.empty()) {
             const auto example = exampleOf(held.change, shownLetter(), m_sources.rules);
             return example && diagnosis.pointers().contains(example->pointer);
         }
@@ -238,7 +253,9 @@ private:
     void count(FixOffer &offer) const
     {
         const bool canWait = offer.candidates.size() > tried && offer.example;
-        offer.matching = canWait ? std::nullopt : std::optional(countMatching(offer, m_sources.rules, m_cancelled));
+        offer.matching.reset();
+        if (!canWait)
+            std::tie(offer.matching, offer.leftovers) = countMatching(offer, m_sources.rules, m_cancelled);
     }
 
     const FixSources &m_sources;
@@ -257,7 +274,7 @@ std::expected<SavedFix, NoFix> fixOfEdit(const MessageEdit &edit, const MessageD
     if (timeFormatsOf(readings->front()) != timeFormatsOf(readings->back())) // day and month are equal in this message
         return std::unexpected(NoFix::NotReproducible);
     return SavedFix{
-        .queue = edit.letter.address.queue, .cause = causeOf(edit.letter, decoder), .change = readings->front()};
+        .queue = edit.letter.address.queue, .cause = storedCauseOf(edit.letter, decoder), .change = readings->front()};
 }
 
 std::optional<FixOffer> findFixOffer(const FixSources &sources, const EntryList &all, const std::atomic_bool &cancelled)
@@ -277,13 +294,19 @@ std::optional<FixOffer> findFixOffer(const FixSources &sources, const EntryList 
         .or_else([&] { return sent; });
 }
 
-qsizetype countMatching(const FixOffer &offer, const RepublishRules &rules, const std::atomic_bool &cancelled)
+std::pair<qsizetype, Leftovers> countMatching(const FixOffer &offer, const RepublishRules &rules,
+                                              const std::atomic_bool &cancelled)
 {
     qsizetype count = 0;
+    Leftovers leftovers;
     const size_t edited = offer.source == FixOffer::Source::Edit && offer.includesShown ? 1 : 0;
-    for (size_t at = edited; at < offer.candidates.size() && !cancelled; ++at)
-        count += fixMayMatch(offer.fix.change, offer.candidates[at].letter(), rules) ? 1 : 0;
-    return count;
+    for (size_t at = edited; at < offer.candidates.size() && !cancelled; ++at) {
+        const FixEffect effect = effectOfFix(offer.fix.change, offer.candidates[at], rules);
+        count += effect == FixEffect::Repaired ? 1 : 0;
+        if (effect == FixEffect::StillInvalid && leftovers.count++ == 0)
+            leftovers.first = offer.candidates[at];
+    }
+    return {count, leftovers};
 }
 
 } // namespace dlo

@@ -35,6 +35,13 @@ struct FixQuestion
     std::vector<Answer> answers = {};
 };
 
+//! The messages that a fix changes, but not enough: they would still break the rule.
+struct Leftovers
+{
+    qsizetype count = 0;
+    LetterEntry first = {};
+};
+
 //! A fix together with the messages that it could be applied to.
 struct FixOffer
 {
@@ -57,8 +64,9 @@ struct FixOffer
     bool headersEdited = false;
     LetterList candidates = {}; //!< the similar messages and, unless it was sent, the shown one
     bool includesShown = false;
-    //! Candidates that the fix changes, without an edited message. Nothing if they are many: see countMatching().
+    //! Candidates that the fix repairs, without an edited message. Nothing if they are many: see countMatching().
     std::optional<qsizetype> matching = 0;
+    Leftovers leftovers = {}; //!< counted with \c matching
 };
 
 //! What an offer can come from, in order of precedence. A suggestion comes last.
@@ -80,8 +88,8 @@ struct FixSources
 //! The offer to make for the messages in \a all, if any. For a worker.
 [[nodiscard]] std::optional<FixOffer> findFixOffer(const FixSources &sources, const EntryList &all,
                                                    const std::atomic_bool &cancelled);
-//! FixOffer::matching. For a worker.
-[[nodiscard]] qsizetype countMatching(const FixOffer &offer, const RepublishRules &rules,
-                                      const std::atomic_bool &cancelled);
+//! FixOffer::matching and FixOffer::leftovers. For a worker.
+[[nodiscard]] std::pair<qsizetype, Leftovers> countMatching(const FixOffer &offer, const RepublishRules &rules,
+                                                            const std::atomic_bool &cancelled);
 
 } // namespace dlo

@@ -3,7 +3,7 @@
 
 #include "repair/readings.h"
 
-#include "brokers/failures/ruletext.h"
+#include "diagnosis/ruletext.h"
 #include "content/exactstring.h"
 #include "content/pointerpath.h"
 

@@ -31,7 +31,7 @@ HealthySamples::HealthySamples(Session &session)
         for (const QString &queue : m_queues.keys())
             reload(queue);
     });
-    connect(&session.heldFixes(), &HeldFixes::changed, this, [this] {
+    connect(&session.heldFixes(), &HeldFixes::copiesHeld, this, [this] {
         for (const QString &queue : m_queues.keys()) {
             if (const auto source = of(queue).source();
                 source != Expectations::Source::File && source != Expectations::Source::Processed)
@@ -99,12 +99,13 @@ void HealthySamples::reload(const QString &queue)
 QCoro::Task<SampleLoader::Messages> HealthySamples::firstLetters(QString queue)
 {
     auto finding = QtConcurrent::run([queue, all = m_session.letters().store().snapshot()] {
-        SampleLoader::Messages letters;
-        for (auto it = all->begin(); it != all->end() && letters.size() < SampleLoader::surveyedLetters; ++it) {
-            if ((*it).queue() == queue)
-                letters.push_back((*it).letter());
+        SampleLoader::Survey survey;
+        for (const LetterEntry &letter : *all) {
+            if (letter.queue() == queue && survey.wants(letter.sourceQueue()))
+                survey.letters.push_back(letter.letter());
         }
-        return letters;
+
+        return survey.letters;
     });
     co_return co_await qCoro(finding).takeResult();
 }
@@ -146,21 +147,26 @@ void HealthySamples::publish(const QString &queue, const Expectations &found)
     Q_EMIT changed(queue);
 }
 
-QCoro::Task<std::expected<void, FileFault>> HealthySamples::takeFile(QString queue, QString path)
+QCoro::Task<std::expected<void, FileFault>> HealthySamples::takeFile(QString queue, QString sourceQueue, QString path)
 {
     const QPointer<HealthySamples> self(this);
-    const SampleLoader::Connection connection{.broker = m_session.client()};
+    const SampleLoader::Connection connection{m_session.client(), &m_session.journal(), m_session.broker()};
     auto letters = co_await firstLetters(queue);
     if (letters.empty())
-        letters.push_back({.address = {.queue = queue}});
+        letters.push_back({.address = {.queue = queue}, .sourceQueue = sourceQueue});
     auto reading = QtConcurrent::run(&SampleLoader::readFile, path, userfile::Source::RegularFile);
     const auto messages = co_await qCoro(reading).takeResult();
     if (!messages)
         co_return std::unexpected(messages.error());
-    const SampleLoader::Given given{.file = *messages};
+    if (!self)
+        co_return std::expected<void, FileFault>();
+    SampleLoader::Given given = stateOf(queue)->given;
+    std::erase_if(given.file, [&](const DeadLetter &earlier) { return earlier.sourceQueue == sourceQueue; });
+    for (const DeadLetter &message : *messages)
+        given.file.emplace_back(message).sourceQueue = sourceQueue;
     SampleLoader loader;
     const Expectations found = co_await loader.load(connection, letters, given);
-    if (found.source() != Expectations::Source::File)
+    if (found.forSource(sourceQueue).source() != Expectations::Source::File)
         co_return std::unexpected(SampleLoader::unusableFile(path));
     if (self) {
         const auto state = stateOf(queue);

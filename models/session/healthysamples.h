@@ -32,8 +32,9 @@ public:
     QCoro::Task<> prepare(QString queue, SampleLoader::Messages letters);
     //! After its schema was attached or detached. The broker is not asked again.
     void reload(const QString &queue);
-    //! Uses the messages in \a path until the connection is closed. After a fault, the samples stay as they were.
-    QCoro::Task<std::expected<void, FileFault>> takeFile(QString queue, QString path);
+    //! Uses the messages in \a path for one source, until the connection is closed. After a fault, the samples stay as
+    //! they were.
+    QCoro::Task<std::expected<void, FileFault>> takeFile(QString queue, QString sourceQueue, QString path);
 
 Q_SIGNALS:
     void changed(const QString &queue);

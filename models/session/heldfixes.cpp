@@ -43,10 +43,15 @@ QCoro::Task<> HeldFixes::read()
         co_return;
     const QPointer<HeldFixes> self(this);
     auto fixes = co_await readHeldFixes(&m_session.journal(), m_session.broker());
-    if (!self || fixes == m_fixes)
+    if (!self)
         co_return;
-    m_fixes = std::move(fixes);
-    Q_EMIT changed();
+    if (fixes != m_fixes) {
+        m_fixes = std::move(fixes);
+        Q_EMIT changed();
+    }
+    const auto revision = co_await callJournal(&m_session.journal(), repairhistory::holdRevision);
+    if (self && revision && std::exchange(m_holdRevision, *revision) != *revision)
+        Q_EMIT copiesHeld();
 }
 
 } // namespace dlo

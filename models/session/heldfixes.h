@@ -31,12 +31,14 @@ public:
 
 Q_SIGNALS:
     void changed();
+    void copiesHeld(); //!< with or without a fix
 
 private:
     QCoro::Task<> read();
 
     Session &m_session;
     std::vector<SavedFix> m_fixes;
+    qint64 m_holdRevision = 0;
     QTimer m_readSoon;
 };
 

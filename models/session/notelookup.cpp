@@ -4,6 +4,7 @@
 #include "session/notelookup.h"
 
 #include "content/maskmarker.h"
+#include "diagnosis/cause/causekey.h"
 #include "letters/groups/maskedgroups.h"
 
 #include <QRegularExpression>
@@ -56,11 +57,11 @@ CauseNotes withLegacyNotes(const CauseNotes &stored, const LegacyCauses &legacy)
     return notes;
 }
 
-CauseNote noteOf(const CauseNotes &stored, const ErrorSignatures &cause)
+CauseNote noteOf(const CauseNotes &stored, const QString &cause, const QStringList &otherNames)
 {
-    const QByteArray key = causeNoteKey(cause.current);
+    const QByteArray key = causeNoteKey(CauseKey::versioned(cause));
     LegacyCauses legacy;
-    for (const QString &alias : cause.aliases) {
+    for (const QString &alias : otherNames) {
         if (stored.contains(causeNoteKey(alias)))
             legacy[key].insert(causeNoteKey(alias));
     }

@@ -84,7 +84,12 @@ Result<std::vector<SavedFix>> heldFixes(JournalFile &file, const QString &broker
     return held;
 }
 
-Result<std::vector<DeadLetter>> heldRepairs(JournalFile &file, const QString &broker, const QString &queue)
+Result<qint64> holdRevision(JournalFile &file)
+{
+    return file.query(u"SELECT ifnull(max(covers), 0) + count(*) FROM verifications WHERE reason=''"_s).number();
+}
+
+Result<HeldCopies> heldCopies(JournalFile &file, const QString &broker, const QString &queue)
 {
     constexpr int mostOfRun = 50;
     constexpr int largestPayload = 256 * 1024;
@@ -94,24 +99,28 @@ Result<std::vector<DeadLetter>> heldRepairs(JournalFile &file, const QString &br
                   [](const QSqlQuery &row) { return RedriveId{row.value(0).toLongLong(), row.value(1).toLongLong()}; });
     if (!redrives)
         return fail(redrives.error());
-    std::vector<DeadLetter> repairs;
+    HeldCopies held;
     for (const RedriveId id : *redrives) {
-        if (std::ssize(repairs) >= Expectations::mostSamples || verifiedState(file, id) != Verification::State::Held)
+        if (std::ssize(held.repaired) >= Expectations::mostSamples
+            || verifiedState(file, id) != Verification::State::Held)
             continue;
         const auto [entries, key] = entriesOfRedrive(id);
         auto rows
-            = file.query(u"SELECT letter, sent_payload, to_queue FROM entries WHERE id IN (SELECT id FROM %1 LIMIT ?) "
-                         "AND +broker=? AND step='done' AND length(sent_payload)<=? AND %2"_s.arg(
-                             entries, journalrow::sentOtherBytes),
+            = file.query(u"SELECT letter, iif(%2, sent_payload, payload) AS sent, to_queue, %2 FROM entries "
+                         "WHERE id IN (SELECT id FROM %1 LIMIT ?) AND +broker=? AND step='done' AND action<>'remove' "
+                         "AND length(sent)<=?"_s.arg(entries, journalrow::sentOtherBytes),
                          {key, mostOfRun, broker, largestPayload});
         while (rows.next()) {
             const auto letter = readLetterRecord(rows.value(0).toByteArray());
+            const bool isRepaired = rows.value(3).toBool();
             if (letter && letter->address.queue == queue
-                && appliedfixes::returnsToConsumer(*letter, rows.value(2).toString()))
-                repairs.emplace_back(*letter).payload = Slice::of(rows.value(1).toByteArray());
+                && appliedfixes::returnsToConsumer(*letter, rows.value(2).toString())
+                && (isRepaired || std::ssize(held.unchanged) < Expectations::mostSamples))
+                (isRepaired ? held.repaired : held.unchanged).emplace_back(*letter).payload
+                    = Slice::of(rows.value(1).toByteArray());
         }
     }
-    return repairs;
+    return held;
 }
 
 Result<std::vector<DeadLetter>> withoutRemoved(JournalFile &file, const QString &broker, const QString &queue,

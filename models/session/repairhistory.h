@@ -13,9 +13,16 @@ namespace dlo::repairhistory {
 
 //! Those whose latest verified redrive has held, oldest first.
 [[nodiscard]] Result<std::vector<SavedFix>> heldFixes(JournalFile &file, const QString &broker);
-//! Recent dead letters of \a queue whose repair has held, with the repaired payload.
-[[nodiscard]] Result<std::vector<DeadLetter>> heldRepairs(JournalFile &file, const QString &broker,
-                                                          const QString &queue);
+//! Recent dead letters whose redrive has held, with the payload that was sent.
+struct HeldCopies
+{
+    std::vector<DeadLetter> repaired = {};
+    std::vector<DeadLetter> unchanged = {};
+};
+[[nodiscard]] Result<HeldCopies> heldCopies(JournalFile &file, const QString &broker, const QString &queue);
+//! A number that changes when another redrive has held.
+[[nodiscard]] Result<qint64> holdRevision(JournalFile &file);
+
 //! \a messages of \a queue, without those that were, or may have been, dead letters once.
 [[nodiscard]] Result<std::vector<DeadLetter>> withoutRemoved(JournalFile &file, const QString &broker,
                                                              const QString &queue,

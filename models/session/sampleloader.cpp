@@ -24,7 +24,7 @@ namespace dlo {
 
 namespace {
 
-constexpr qsizetype fewSamples = 5; //!< with fewer from the broker, the repairs that held may say more
+constexpr qsizetype fewSamples = 5; //!< with fewer from the broker, the copies that held may say more
 
 //! Decodes samples as the dead letters of a queue are decoded. For a worker.
 class SampleDecoder
@@ -89,22 +89,99 @@ Expectations expectationsOfDeadLetters(const SampleLoader::Messages &letters, co
     return Expectations::of(Expectations::Source::DeadLetters, texts);
 }
 
-Expectations chooseExpectations(const SampleLoader::Given &given, const SampleLoader::Messages &processed,
-                                const SampleLoader::Messages &repairs, const SampleLoader::Messages &letters,
-                                const MessageDecoder &decoder)
+//! The candidates for healthy messages.
+struct SampleSets
+{
+    SampleLoader::Messages file = {};
+    SampleLoader::Messages processed = {};
+    SampleLoader::Messages held = {};
+};
+
+const QString &originOfSample(const DeadLetter &sample)
+{
+    return sample.sourceQueue.isEmpty() ? sample.address.queue : sample.sourceQueue;
+}
+
+QSet<QString> namedSourcesOf(const SampleLoader::Messages &letters)
+{
+    QSet<QString> sources;
+    for (const DeadLetter &letter : letters)
+        sources += letter.sourceQueue;
+    sources.remove(QString());
+    return sources;
+}
+
+SampleLoader::Messages samplesWhere(const SampleLoader::Messages &samples, const auto &isWanted)
+{
+    SampleLoader::Messages wanted;
+    std::ranges::copy_if(samples, std::back_inserter(wanted), isWanted);
+    return wanted;
+}
+
+//! For dead letters like \a model.
+Expectations bestExpectations(const SampleSets &sets, QByteArray schema, const DeadLetter &model,
+                              const MessageDecoder &decoder)
 {
     using enum Expectations::Source;
-    const QByteArray schema = given.schema.isEmpty() ? attachedSchemaOf(letters.front(), decoder) : given.schema;
-    const SampleDecoder samples(decoder.settings(), letters.front());
-    if (const QByteArrayList texts = samples.texts(given.file, true); !texts.isEmpty())
+    if (schema.isEmpty())
+        schema = attachedSchemaOf(model, decoder);
+    const SampleDecoder samples(decoder.settings(), model);
+    if (const QByteArrayList texts = samples.texts(sets.file, true); !texts.isEmpty())
         return Expectations::of(File, texts, schema);
-    const QByteArrayList ofBroker = samples.texts(processed);
-    const QByteArrayList ofRepairs = ofBroker.size() < fewSamples ? samples.texts(repairs) : QByteArrayList();
-    if (ofRepairs.size() > ofBroker.size())
-        return Expectations::of(HeldRepairs, ofRepairs, schema);
+    const QByteArrayList ofBroker = samples.texts(sets.processed);
+    const QByteArrayList ofHeld = ofBroker.size() < fewSamples ? samples.texts(sets.held) : QByteArrayList();
+    if (ofHeld.size() > ofBroker.size())
+        return Expectations::of(HeldCopies, ofHeld, schema);
     if (!ofBroker.isEmpty())
         return Expectations::of(Processed, ofBroker, schema);
-    return schema.isEmpty() ? expectationsOfDeadLetters(letters, decoder) : Expectations::of(Schema, {}, schema);
+    return schema.isEmpty() ? Expectations() : Expectations::of(Schema, {}, schema);
+}
+
+//! As release 0.3.0 chose them for a whole DLQ. Signatures depend on them, so this must not change.
+Expectations expectationsForSignatures(SampleSets sets, const QByteArray &schema, SampleLoader::Messages letters,
+                                       const MessageDecoder &decoder)
+{
+    letters.resize(std::min(letters.size(), SampleLoader::surveyedLetters));
+    QStringList sources = namedSourcesOf(letters).values();
+    sources.sort();
+    sources = sources.mid(0, 3);
+    std::erase_if(sets.processed, [&sources](const DeadLetter &sample) {
+        return !sample.address.group.isEmpty() || (!sources.isEmpty() && !sources.contains(sample.address.queue));
+    });
+    const Expectations found = bestExpectations(sets, schema, letters.front(), decoder);
+    return found.isEmpty() ? expectationsOfDeadLetters(letters, decoder) : found;
+}
+
+Expectations chooseExpectations(const SampleLoader::Given &given, const SampleLoader::Messages &processed,
+                                const repairhistory::HeldCopies &copies, const SampleLoader::Messages &letters,
+                                const MessageDecoder &decoder)
+{
+    SampleLoader::Messages held = copies.repaired;
+    held.insert(held.end(), copies.unchanged.begin(), copies.unchanged.end());
+    const QSet<QString> named = namedSourcesOf(letters) + namedSourcesOf(held);
+    const auto isUnnamed = [&named](const DeadLetter &sample) { return !named.contains(originOfSample(sample)); };
+    const auto isForAll = [&](const DeadLetter &sample) { return sample.sourceQueue.isEmpty() && isUnnamed(sample); };
+    const SampleLoader::Messages forAll = samplesWhere(given.file, isForAll);
+
+    QHash<QString, Expectations> bySource;
+    for (const DeadLetter &model : letters) {
+        const QString &source = model.sourceQueue;
+        if (bySource.contains(source))
+            continue;
+        const auto isOwn = [&](const DeadLetter &sample) {
+            return source.isEmpty() ? isUnnamed(sample) : originOfSample(sample) == source;
+        };
+        const SampleLoader::Messages file = samplesWhere(given.file, isOwn);
+        const SampleSets own{file.empty() ? forAll : file, samplesWhere(processed, isOwn), samplesWhere(held, isOwn)};
+        bySource.insert(source, bestExpectations(own, given.schema, model, decoder));
+    }
+    const DeadLetter unknown{.address = {.queue = letters.front().address.queue}};
+    const Expectations all
+        = expectationsForSignatures({given.file, processed, copies.repaired}, given.schema, letters, decoder);
+    const Expectations others = bestExpectations({.file = forAll}, given.schema, unknown, decoder);
+    if (all.isEmpty() && std::ranges::all_of(bySource, &Expectations::isEmpty))
+        return {};
+    return all.withSources(bySource, others);
 }
 
 QCoro::Task<SampleLoader::Messages> readProcessed(SampleLoader::Connection connection, SampleLoader::Messages letters)
@@ -156,6 +233,15 @@ std::expected<SampleLoader::Messages, FileFault> SampleLoader::readFile(const QS
     return kept;
 }
 
+bool SampleLoader::Survey::wants(const QString &sourceQueue)
+{
+    constexpr qsizetype mostSources = 50;
+    const bool isNew = sources.size() < mostSources && !sources.contains(sourceQueue);
+    if (isNew)
+        sources += sourceQueue;
+    return isNew || letters.size() < surveyedLetters;
+}
+
 FileFault SampleLoader::unusableFile(const QString &path)
 {
     return {.file = path,
@@ -166,18 +252,19 @@ FileFault SampleLoader::unusableFile(const QString &path)
 QCoro::Task<Expectations> SampleLoader::load(Connection connection, Messages letters, Given given)
 {
     const MessageDecoder decoder = MessageDecoder::of(connection.broker);
-    Messages repairs;
-    if (given.file.empty()) {
+    repairhistory::HeldCopies copies;
+    const QSet<QString> inFile = namedSourcesOf(given.file);
+    if (given.file.empty() || (!inFile.isEmpty() && !inFile.contains(namedSourcesOf(letters)))) {
         if (!m_processed && connection.broker) {
             auto processed = co_await readProcessed(connection, letters);
             m_processed = std::move(processed);
         }
-        const auto held = co_await callJournal(connection.journal, repairhistory::heldRepairs, connection.key,
+        const auto held = co_await callJournal(connection.journal, repairhistory::heldCopies, connection.key,
                                                letters.front().address.queue);
-        repairs = held.value_or(Messages());
+        copies = held.value_or(repairhistory::HeldCopies());
     }
     auto choosing
-        = QtConcurrent::run(chooseExpectations, given, m_processed.value_or(Messages()), repairs, letters, decoder);
+        = QtConcurrent::run(chooseExpectations, given, m_processed.value_or(Messages()), copies, letters, decoder);
     co_return co_await qCoro(choosing).takeResult();
 }
 

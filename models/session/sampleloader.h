@@ -8,20 +8,29 @@
 #include "diagnosis/expectations.h"
 
 #include <QPointer>
+#include <QSet>
 
 namespace dlo {
 
 class Journal;
 
-/*! Finds out what the consumer of one queue accepts, for the window and the commands. In order of precedence: a file,
-    the broker, repairs that held, the JSON Schema and the dead letters themselves. Writes nothing. GUI thread. */
+/*! Finds out what the consumer of each source of one DLQ accepts, for the window and the commands. In order of
+    precedence: a file, the broker, redrives that held and the JSON Schema. Writes nothing. GUI thread. */
 class SampleLoader
 {
 public:
     using Messages = std::vector<DeadLetter>;
     static constexpr std::size_t surveyedLetters = 200;
 
-    //! Without \a file, the broker is asked.
+    //! The messages to pass to load(): the first surveyedLetters, and the first of each further source.
+    struct Survey
+    {
+        Messages letters = {};
+        QSet<QString> sources = {};
+
+        [[nodiscard]] bool wants(const QString &sourceQueue); //!< call it once for each message, in order
+    };
+    //! A message in \c file is for the source that it names, or else for all. For other sources, the broker is asked.
     struct Given
     {
         Messages file = {};
@@ -39,7 +48,7 @@ public:
     //! For a file whose messages gave no Expectations.
     [[nodiscard]] static FileFault unusableFile(const QString &path);
 
-    /*! \a letters: the first surveyedLetters of the queue, and at least one. The broker is asked only once, however
+    /*! \a letters: a Survey of the queue, with at least one message. The broker is asked only once, however
         often this is called. One call at a time, and keep the loader alive during it. */
     QCoro::Task<Expectations> load(Connection connection, Messages letters, Given given);
 

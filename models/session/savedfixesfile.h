@@ -19,7 +19,7 @@ struct SavedFix
 
     QString name = {}; //!< unique in the file
     QString queue = {}; //!< DeadLetter::address.queue
-    QString cause = {}; //!< errorSignature() of the message's error
+    QString cause = {}; //!< a versioned key, or a signature; see hasCause()
     Change change = {};
     std::optional<qint64> heldAt = std::nullopt; //!< only in HeldFixes: when it was last sent, in ms since the epoch
 

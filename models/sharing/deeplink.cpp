@@ -6,6 +6,8 @@
 #include "brokers/brokeridentity.h"
 #include "brokers/descriptor.h"
 #include "brokers/endpointoptions.h"
+#include "content/maskmarker.h"
+#include "diagnosis/cause/causekey.h"
 #include "letters/groups/maskedgroups.h"
 #include "letters/groups/searchline.h"
 
@@ -123,9 +125,11 @@ QString DeepLink::filterLine() const
 {
     if (cause.isEmpty())
         return filter;
-    const QString masked = maskedCausePattern(cause);
-    const QString clause
-        = masked.isEmpty() ? searchline::ofCause(cause) : u"signature:~"_s + searchline::quoted(masked);
+    const QString masked = searchline::quoted(maskedCausePattern(cause));
+    const QString clause = CauseKey::isVersioned(cause) ? searchline::ofCause(CauseKey::unversioned(cause))
+        : cause.contains(maskmarker::text)              ? u"(cause:~%1 or signature:~%1)"_s.arg(masked)
+                                                        : searchline::ofSignature(cause);
+
     return filter.isEmpty() ? clause : u"(%1) %2"_s.arg(filter, clause);
 }
 

@@ -28,7 +28,7 @@ public:
     QString queue = {};
     QString group = {};
     QString message = {}; //!< DeadLetter::rowId
-    QString cause = {}; //!< errorSignature()
+    QString cause = {}; //!< a versioned key, or a signature
     QString filter = {};
 
     [[nodiscard]] static DeepLink to(const ConnectionProfile &profile);

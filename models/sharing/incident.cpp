@@ -3,7 +3,6 @@
 
 #include "sharing/incident.h"
 
-#include "brokers/failures/errorsignature.h"
 #include "content/exactstring.h"
 #include "exchange/jsonmemberwrite.h"
 #include "exchange/jsonobject.h"

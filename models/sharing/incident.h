@@ -26,7 +26,7 @@ struct IncidentFix
 struct IncidentCause
 {
     QString queue = {};
-    QString cause = {}; //!< errorSignature() of the messages in the file
+    QString cause = {}; //!< causeOf() the messages in the file, or a signature of an earlier release
     QString sourceCause = {}; //!< that of the messages on the broker, unless it would reveal a masked value
     qint64 messages = 0;
     CauseNote note = {};

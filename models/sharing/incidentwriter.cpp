@@ -56,16 +56,21 @@ public:
         return masked;
     }
 
-    [[nodiscard]] const ErrorSignatures &ownCause(const LetterEntry &entry) const
+    [[nodiscard]] const MessageDecoder &decoder() const { return m_decoder; }
+
+    //! The failure cause on the broker, as far as it may be shown.
+    [[nodiscard]] QString sourceCause(const LetterEntry &entry) const
     {
-        return signaturesOf(entry, m_decoder);
+        const QString own = causeOf(entry, m_decoder);
+        const QString masked = withoutMaskedWords(own, entry.error(), error(entry));
+        return hasWordsBeyondError(entry, own) ? text(masked) : masked;
     }
 
     //! The failure cause that a reader of the file finds.
     [[nodiscard]] QString causeInFile(const LetterEntry &entry) const
     {
-        const QString &own = ownCause(entry).current;
-        if (m_rules.isEmpty() || (own == entry.signatures().current && error(entry) == entry.error()))
+        const QString &own = failureCauseOf(entry, m_decoder).key;
+        if (m_rules.isEmpty() || (!hasWordsBeyondError(entry, own) && error(entry) == entry.error()))
             return own;
         const MaskScan scan(m_rules, entry.letter(), m_decoder);
         DeadLetter masked = MessageMasker(scan, m_values, MessageMasker::Markers::Numbered).letter();
@@ -113,20 +118,24 @@ public:
 
     void add(const LetterEntry &entry)
     {
-        const ErrorSignatures &own = m_masking.ownCause(entry);
-        IncidentCause names{.queue = entry.queue(),
-                            .cause = m_masking.causeInFile(entry),
-                            .sourceCause = maskedCause(own.current, entry.error(), m_masking.error(entry))};
-        if (own.current != entry.signatures().current) // it has words from the payload or a header
-            names.sourceCause = m_masking.text(names.sourceCause);
+        const FailureCause &own = failureCauseOf(entry, m_masking.decoder());
+        const QStringList otherNames = otherNamesOf(entry, m_masking.decoder());
+        const IncidentCause names{
+            .queue = entry.queue(), .cause = m_masking.causeInFile(entry), .sourceCause = m_masking.sourceCause(entry)};
         IncidentCause &cause = m_causes.try_emplace({names.queue, names.cause, names.sourceCause}, names).first->second;
         ++cause.messages;
-        if (const CauseNote note = noteOf(m_sources.notes.ofQueue(names.queue), own);
+        if (const CauseNote note = noteOf(m_sources.notes.ofQueue(names.queue), own.key, otherNames);
             !note.isEmpty() && note != cause.note)
             cause.note = mergeNotes(cause.note, note);
-        for (const QString &name : QStringList(own.current) + own.aliases) {
-            if (m_described.insert({names.queue, names.cause, name}).second) // masking may join several causes
-                describe(cause, name, name != own.current);
+        const QString stored = CauseKey::versioned(own.key);
+        for (const QString &name : QStringList(stored) + otherNames) {
+            if (!m_described.insert({names.queue, names.cause, name}).second) // masking may join several causes
+                continue;
+            describe(cause, name, name != own.key);
+            if (name == stored)
+                std::ranges::copy_if(m_sources.runs, std::back_inserter(cause.runs), [&](const CauseAction &run) {
+                    return run.queue == cause.queue && run.concerns(own);
+                });
         }
     }
 
@@ -158,9 +167,6 @@ private:
             if (fix.queue == cause.queue && fix.cause == own)
                 addFix(cause, {fix.name, fix.change});
         }
-        std::ranges::copy_if(m_sources.runs, std::back_inserter(cause.runs), [&](const CauseAction &run) {
-            return run.queue == cause.queue && run.cause == own && (!isAlias || run.lacksPayload);
-        });
     }
 
     void addFix(IncidentCause &cause, const IncidentFix &fix)

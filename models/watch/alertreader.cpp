@@ -3,6 +3,7 @@
 
 #include "watch/alertreader.h"
 
+#include "diagnosis/cause/causekey.h"
 #include "watch/arrivalinputs.h"
 
 #include <algorithm>
@@ -226,8 +227,11 @@ void AlertReader::takeHistory(const QString &queue)
         auto &reading = readings.emplace_back(m_watched[key].depth == 0 ? AlertEngine::Reading{.key = key}
                                                                         : withAge({.key = key}));
         reading.errors.emplace();
-        for (const CauseHistory *cause : discovered)
-            reading.errors->push_back({cause->text, cause->aliases});
+        for (const CauseHistory *cause : discovered) {
+            QStringList names = cause->aliases; // alerts store what they show
+            std::ranges::transform(names, names.begin(), CauseKey::unversioned);
+            reading.errors->push_back({cause->text, names});
+        }
     }
     if (!readings.empty())
         Q_EMIT read(readings);

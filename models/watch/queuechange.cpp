@@ -3,6 +3,7 @@
 
 #include "watch/queuechange.h"
 
+#include "diagnosis/cause/causekey.h"
 #include "session/notelookup.h"
 
 #include <algorithm>
@@ -58,11 +59,11 @@ CauseChange causeChange(const CauseHistory &cause, const ChangeEvidence &evidenc
         && hasCauseEnded(cause.arrivals, evidence.isHistoryCurrent ? evidence.now : evidence.history->readAt);
 
     if (!evidence.notes.isEmpty())
-        change.note = noteOf(evidence.notes, {.current = cause.text, .aliases = cause.aliases});
+        change.note = noteOf(evidence.notes, cause.text, cause.aliases);
 
     std::optional<EpochMs> fixHeldAt;
     for (const auto &[name, at] : evidence.fixesHeldAt.asKeyValueRange()) {
-        if (at > fixHeldAt && (name == cause.text || cause.aliases.contains(name)))
+        if (at > fixHeldAt && (name == CauseKey::versioned(cause.text) || cause.aliases.contains(name)))
             fixHeldAt = at;
     }
 

@@ -13,6 +13,10 @@ WRONG_TYPE = (
     "1 validation error for Order\nqty\n"
     "  Input should be a valid integer [type=int_type, input_value='2', input_type=str]"
 )
+BAD_LOCALE = (
+    "1 validation error for Order\nlang\n  String should match pattern '^[a-z]{2}-[A-Z]{2}$' "
+    "[type=string_pattern_mismatch, input_value='x', input_type=str]"
+)
 TIMEOUT = "java.net.SocketTimeoutException: Read timed out"
 
 
@@ -81,6 +85,60 @@ class DiagnoseTest(unittest.TestCase):
         self.assertEqual(self.column("fields"), [["/qty"], ["/qty"], []])
         self.assertIn("Suggested fix, for 2 messages", self.diagnose().stdout)
         self.assertEqual(list(self.program.home.rglob("*.sqlite")), [])
+
+    def test_each_class_has_its_next_step(self):
+        errors = {
+            TIMEOUT: "redrive",
+            WRONG_TYPE: "fix-data",
+            "TypeError: Cannot read properties of undefined (reading 'id')": "await-deploy",
+            "upstream returned 404": "will-fail-again",
+            "something went wrong": None,
+        }
+        self.dump(*((error, [quoted(2)]) for error in errors))
+        self.assertEqual(self.column("nextStep"), list(errors.values()))
+        self.assertEqual(self.column("title")[3], "upstream returned 404")
+        text = self.diagnose().stdout
+        self.assertIn("Redrive after a deploy", text)
+        self.assertEqual(text.count("--healthy"), 1)
+
+    def test_a_payload_that_still_breaks_the_rule_is_left_out(self):
+        self.dump((BAD_LOCALE, [order(1, lang=each) for each in ("de_DE", "fr_fr")]))
+        edit = self.edit(order(1, lang="de_DE"), order(1, lang="de-DE"))
+        self.assertEqual(self.column("repaired", *edit), [order(1, lang="de-DE"), None])
+        self.assertIn("/lang", self.column("stillInvalid", *edit)[1])
+        self.assertIn("Left out: 1 message", self.diagnose(*edit).stdout)
+
+    def test_a_reprinted_number_is_no_edit(self):
+        payload = '{"qty":%s,"total":%s,"rate":%s}'
+        originals = [('"2"', "10.50", "1.0"), ('"3"', "2.0", "0.5")]
+        self.dump((WRONG_TYPE, [payload % each for each in originals]))
+        edit = self.edit(payload % originals[0], payload % (2, "10.5", 1))
+        self.assertEqual(
+            self.column("repaired", *edit),
+            [payload % (2, "10.50", "1.0"), payload % (3, "2.0", "0.5")],
+        )
+
+    def test_one_bad_value_of_a_map_is_not_enough(self):
+        error = "json: cannot unmarshal number into Go struct field Order.tags of type string"
+        maps = [{"store": 1}, {"cart": 2, "store": 3}]
+        self.dump((error, [order(1, tags=each) for each in maps]))
+        fixed = order(1, tags={"store": "1"})
+        edit = self.edit(order(1, tags=maps[0]), fixed)
+        self.assertEqual(self.column("repaired", *edit), [fixed, None])
+
+    def test_without_errors_an_edit_reaches_other_event_types(self):
+        payloads = [order(2, type=each, qty="2") for each in ("paid", "sent")]
+        self.dump((None, payloads))
+        self.assertEqual(len(set(self.column("cause"))), 2)
+        edit = self.edit(payloads[0], order(2, type="paid"))
+        self.assertEqual(self.column("changed", *edit), [True, True])
+        written = self.diagnose(*edit, "--write-change", "fix").stderr
+        self.assertRegex(written, "type paid.* or .*type sent")
+
+    def test_too_few_healthy_messages(self):
+        self.dump((None, [quoted(2)]))
+        warning = self.diagnose("--healthy", self.file("given", order(1))).stderr
+        self.assertRegex(warning, "only 1 usable .* at least 10")
 
     def test_healthy_files_and_a_schema(self):
         self.dump((None, [quoted(2), quoted(3)]))

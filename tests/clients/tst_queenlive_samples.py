@@ -8,7 +8,7 @@ import unittest
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 
 from local_server import ServerError
-from tst_diagnose import order, quoted
+from tst_diagnose import BAD_LOCALE, order, quoted
 from tst_queenlive_commands import QueenCase
 
 SILENT = "Max retries exceeded"
@@ -79,6 +79,36 @@ class SamplesTest(QueenCase):
         self.repair("--filter", rows["t31"]["filter"])
         self.assertEqual([each["qty"] for each in self.consume()], [35, 31, 32])
         self.assertEqual(self.queen.dead_ids("orders"), ["t34"])
+
+    def test_an_idle_group_hides_only_what_the_failing_group_has_not_passed(self):
+        self.queen.push("orders", "p", [("first", order(0))])
+        self.queen.acknowledge(self.queen.pop("orders", "p", "audit", 1), "audit", None)
+        self.process()
+        self.reject([31])
+        self.queen.push("orders", "p", [("waiting", quoted(35))])
+        [row] = self.rows("diagnose", "orders")
+        self.assertEqual(json.loads(row["repaired"])["qty"], 31)
+        self.assertRegex(row["evidence"], r"^\D*26(\D+26)?\D*$")
+
+    def test_a_half_repaired_message_stays_until_an_edited_export_repairs_it(self):
+        langs = {1: "de_DE", 2: "fr_fr", 3: "EN"}
+        self.reject(langs, lambda n: order(n, lang=langs[n]), BAD_LOCALE)
+        self.repair(*self.edit(order(1, lang="de_DE"), order(1, lang="de-DE")))
+        self.assertEqual([each["lang"] for each in self.consume()], ["de-DE"])
+        self.assertCountEqual(self.queen.dead_ids("orders"), ["t2", "t3"])
+
+        self.dlo("export", "orders", "edited")
+        file = self.program.home / "edited"
+        file.write_text(
+            file.read_text().replace("fr_fr", "fr-FR").replace("EN", "***MASKED***")
+        )
+        planned = self.dlo(
+            "plan", "orders", "plan.jsonl", "--edited-export", "edited", code=6
+        )
+        self.assertRegex(planned.stderr, r"line \d: The payload has masked values")
+        self.redrive()
+        self.assertEqual([each["lang"] for each in self.consume()], ["fr-FR"])
+        self.assertEqual(self.queen.dead_ids("orders"), ["t3"])
 
     def test_old_failures_and_healthy_messages_in_another_partition(self):
         self.process("other")

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 
 #include "monitoring/services.h"
+#include "diagnosis/cause/causekey.h"
 #include "redrive/redriverunner.h"
 #include "session/failures/arrivalcount.h"
 #include "session/failuresurvey.h"
@@ -74,7 +75,7 @@ public:
         QStringList parts;
         if (const auto found = history()) {
             for (const CauseHistory &cause : found->causes)
-                parts += u"%1 %2/%3%4"_s.arg(cause.text)
+                parts += u"%1 %2/%3%4"_s.arg(CauseKey::parse(cause.text).statement)
                              .arg(cause.count)
                              .arg(cause.arrivals.size())
                              .arg(cause.discoveredAt ? " new"_L1 : ""_L1);

@@ -347,8 +347,8 @@ void CausesPane::followFilter()
             const LetterGroup *typed = searchline::groupIn(line, m_rows->groups());
             const auto clause = typed ? searchline::ofGroup(m_rows->groups(), typed->value) : std::nullopt;
             m_cause = clause ? Cause{.key = typed->value.key, .clause = clause->line} : Cause();
-            if (clause && !searchline::without(line, clause->line)) // as a link writes it
-                m_cause.clause = searchline::ofCause(typed->value.text);
+            if (clause && !searchline::without(line, clause->line)) // as an older link writes it
+                m_cause.clause = searchline::ofSignature(typed->value.text);
         }
     }
     m_table->setHighlighted(m_cause.clause.isEmpty() ? -1 : m_rows->rowOf(m_cause.key));

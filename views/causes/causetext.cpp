@@ -47,7 +47,7 @@ QStringList wrap(const QString &text, const QFont &font, int width, int mostLine
 
 QList<Stretch> placeholders(const QString &line)
 {
-    static const QRegularExpression placeholder(uR"((?:<(?:n|id|date)>|(?<!\w)<[\w.]{2,}>))"_s);
+    static const QRegularExpression placeholder(uR"((?:<\*>|(?<!\w)<[\w.]{2,}>))"_s);
     QList<Stretch> found;
     for (const auto &match : placeholder.globalMatch(line))
         found.append({.start = int(match.capturedStart()), .length = int(match.capturedLength())});

@@ -23,7 +23,7 @@ struct Stretch
 
     bool operator==(const Stretch &) const = default;
 };
-//! Where \a line has a placeholder of errorSignature(), such as "<n>".
+//! Where \a line has a placeholder, such as "<*>".
 [[nodiscard]] QList<Stretch> placeholders(const QString &line);
 
 //! Where \a line names a payload field, such as "/placedAt" in "/placedAt: missing".

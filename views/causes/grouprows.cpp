@@ -112,8 +112,14 @@ QString GroupRows::stepText(const CauseStep &step)
     }
     case CauseStep::Kind::FillIn:
         return tr("Fill in from CSV…");
+    case CauseStep::Kind::EditOne:
+        return tr("Edit one message");
     case CauseStep::Kind::Redrive:
         return tr("Redrive…");
+    case CauseStep::Kind::RedriveAfterDeploy:
+        return tr("Redrive after a deploy…");
+    case CauseStep::Kind::FailsAgain:
+        return tr("Will probably fail again");
     case CauseStep::Kind::ShowMessages:
         break;
     }
@@ -129,8 +135,14 @@ QString GroupRows::stepReason(const CauseStep &step)
         return step.evidence ? fixtexts::evidence(*step.evidence) : describeChange(step.fix.change);
     case CauseStep::Kind::FillIn:
         return tr("Each message needs its own value.");
+    case CauseStep::Kind::EditOne:
+        return tr("The payload is at fault. Your edit of one message becomes a fix for the others.");
     case CauseStep::Kind::Redrive:
-        return tr("The error is not about the payload.");
+        return causetexts::advice(FailureClass::Outage);
+    case CauseStep::Kind::RedriveAfterDeploy:
+        return causetexts::advice(FailureClass::Bug);
+    case CauseStep::Kind::FailsAgain:
+        return causetexts::advice(FailureClass::Permanent);
     case CauseStep::Kind::ShowMessages:
         break;
     }

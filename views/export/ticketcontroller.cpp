@@ -153,9 +153,15 @@ QCoro::Task<void> TicketController::copy(Ticket ticket)
         = m_notes.notes(m_workspace.current()->profile().id, GroupBy().id()).ofQueue(ticket.sample.address.queue);
     const auto actions = co_await readCauseActions(journal, m_workspace.current()->broker(),
                                                    ticket.sample.address.queue, std::nullopt, ticket.decoder);
-    auto finding = QtConcurrent::run([ticket] { return signaturesOf(ticket.sample, ticket.decoder); });
-    const ErrorSignatures cause = co_await finding;
-    ticket.note = noteOf(notes, cause);
+    auto finding = QtConcurrent::run([ticket, notes] {
+        const LetterEntry sample = LetterEntry::of(ticket.sample);
+        const FailureCause &found = failureCauseOf(sample, ticket.decoder);
+        return std::pair(found, noteOf(notes, found.key, otherNamesOf(sample, ticket.decoder)));
+    });
+    const auto described = co_await finding;
+    const FailureCause &cause = described.first;
+    ticket.note = described.second;
+
     if (actions) {
         ticket.actions = *actions;
         std::erase_if(ticket.actions->actions, [&cause](const CauseAction &action) { return !action.concerns(cause); });

@@ -147,8 +147,8 @@ DeepLink linkToCause(DeepLink list, const DeadLetter &sample, const MaskRules &r
 {
     list.queue = sample.address.queue;
     const QString cause = causeOf(sample, decoder);
-    if (rules.isEmpty() || maskedCause(cause, sample.error, maskMessage(rules, sample, decoder).error) == cause)
-        list.cause = cause;
+    if (maskedCause(LetterEntry::of(sample), rules, decoder) == cause)
+        list.cause = CauseKey::versioned(cause);
     else
         list.message = sample.rowId;
     return list;
@@ -168,7 +168,7 @@ TicketText ticketText(const Ticket &ticket)
     QStringList blocks{
         "## "_L1 + TicketTr::tr("Dead letters in %1 (%2)").arg(queue, markdown::escaped(visible(ticket.connection))),
         TicketTr::tr("As of %1.").arg(ticketTime(ticket.at)), "### "_L1 + TicketTr::tr("Failure cause"),
-        ticketBlock(maskedCause(causeOf(ticket.sample, ticket.decoder), ticket.sample.error, masked.error))};
+        ticketBlock(maskedCause(LetterEntry::of(ticket.sample), ticket.rules, ticket.decoder))};
     CauseNote note = ticket.note;
     for (QString *text : {&note.text, &note.ticket})
         *text = MessageMasker(scan).text(*text);

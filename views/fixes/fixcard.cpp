@@ -74,6 +74,7 @@ FixCard::FixCard(const FixActions &actions, QWidget *parent)
     , m_example(elidedLabel("fixExample", this))
     , m_evidence(wrappedLabel("fixEvidence", this))
     , m_chooseAgain(cardButton("fixChooseAgain", tr("Back"), actions.choose, this))
+    , m_leftover(plainButton("fixLeftover", tr("Edit the first"), this))
     , m_applyHere(cardButton("fixApplyHere", tr("Apply here"), actions.applyHere, this))
     , m_template(cardButton("fixTemplate", tr("CSV template…"), actions.lookUp, this))
     , m_review(cardButton("fixReviewAll", tr("Review for all…"), actions.review, this))
@@ -95,6 +96,9 @@ FixCard::FixCard(const FixActions &actions, QWidget *parent)
     m_dismiss->setToolTip(actions.dismiss->statusTip());
     connect(m_dismiss, &QToolButton::clicked, actions.dismiss, &QAction::trigger);
 
+    m_leftover->setToolTip(tr("Show the first message that the fix does not repair"));
+    connect(m_leftover, &QPushButton::clicked, this, &FixCard::leftoverRequested);
+
     auto *top = new QHBoxLayout;
     top->addWidget(m_title, 1);
     top->addWidget(m_dismiss, 0, Qt::AlignTop);
@@ -102,7 +106,7 @@ FixCard::FixCard(const FixActions &actions, QWidget *parent)
     buttons->setSpacing(style::gap);
     buttons->addWidget(m_evidence, 1);
     buttons->addStretch();
-    for (auto *button : {m_chooseAgain, m_applyHere, m_template, m_review})
+    for (auto *button : {m_chooseAgain, m_leftover, m_applyHere, m_template, m_review})
         buttons->addWidget(button, 0, Qt::AlignBottom);
     m_answerGrid->setColumnStretch(0, 1);
     m_answerGrid->setSpacing(style::gap);
@@ -125,6 +129,7 @@ void FixCard::showOffer(const FixOffer &offer, const Context &context)
     showLine(m_evidence, noteOf(offer, context));
     showAnswers(offer);
     m_chooseAgain->setVisible(hasFix && m_chooseAgain->isEnabled());
+    m_leftover->setVisible(hasFix && offer.leftovers.count > 0);
     m_applyHere->setVisible(hasFix && offer.example && offer.source != FixOffer::Source::Edit);
     m_template->setVisible(offer.noFix == NoFix::IndividualValue && context.next != NextStep::SaveInFile);
     m_review->setText(reviewTextOf(offer, context.next));
@@ -173,9 +178,12 @@ QString FixCard::noteOf(const FixOffer &offer, const Context &context)
         return tr("Header edits cannot be applied to similar messages.");
     if (offer.noFix)
         return fixtexts::noFix(*offer.noFix);
-    if (offer.matching == 0)
-        return tr("It changes no similar message.");
     QStringList notes;
+    if (offer.leftovers.count > 0)
+        notes.append(
+            tr("%Ln message(s) would still break the rule, and are left out.", nullptr, int(offer.leftovers.count)));
+    if (offer.matching == 0)
+        return notes.value(0, tr("It changes no similar message."));
     if (offer.source == FixOffer::Source::Held)
         notes.append(tr("This fix has held for the same cause before."));
     else if (offer.evidence)

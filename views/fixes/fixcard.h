@@ -16,8 +16,8 @@ struct FixActions;
 struct FixOffer;
 
 /*! The card below the payload that offers a fix, or asks which one is meant. Object names: fixCard, fixTitle,
-    fixExample, fixEvidence, fixApplyHere, fixReviewAll, fixTemplate, fixChooseAgain, fixDismiss, and fixAnswer0 with
-    fixResult0 and so on. */
+    fixExample, fixEvidence, fixApplyHere, fixReviewAll, fixTemplate, fixLeftover, fixChooseAgain, fixDismiss, and
+   fixAnswer0 with fixResult0 and so on. */
 class FixCard final : public QFrame
 {
     Q_OBJECT
@@ -43,6 +43,7 @@ public:
 
 Q_SIGNALS:
     void answered(int index); //!< into FixQuestion::answers
+    void leftoverRequested();
 
 protected:
     void paintEvent(QPaintEvent *event) override;
@@ -64,6 +65,7 @@ private:
     PlainLabel *m_example;
     PlainLabel *m_evidence;
     QPushButton *m_chooseAgain;
+    QPushButton *m_leftover;
     QPushButton *m_applyHere;
     QPushButton *m_template;
     QPushButton *m_review;

@@ -81,6 +81,10 @@ FixController::FixController(const FixActions &actions, Workspace &workspace, Le
             search();
     });
     connect(m_card, &FixCard::answered, this, &FixController::answer);
+    connect(m_card, &FixCard::leftoverRequested, this, [this] {
+        if (m_offer && m_offer->leftovers.first)
+            Q_EMIT messageRequested(m_offer->leftovers.first.key());
+    });
     connect(&DisplayMask::instance(), &DisplayMask::changed, this, &FixController::showOffer);
     connect(&pane, &LetterPane::editChanged, this, &FixController::onEditChanged);
     connect(&pane, &LetterPane::editSent, this, &FixController::onEditSent);
@@ -275,7 +279,7 @@ void FixController::take(std::optional<FixOffer> offer, const FixSources &from)
         && offer->fix.cause == m_offer->fix.cause && offer->fix.change == m_offer->fix.change
         && offer->candidates.size() == m_offer->candidates.size();
     if (hasSameCount)
-        offer->matching = m_offer->matching;
+        std::tie(offer->matching, offer->leftovers) = std::tie(m_offer->matching, m_offer->leftovers);
     m_offer = std::move(offer);
     m_offerSources = from;
     if (!hasSameCount)
@@ -297,8 +301,8 @@ void FixController::count()
         [offer = *m_offer, rules = m_offerSources.rules](const std::atomic_bool &cancelled) {
             return std::optional(countMatching(offer, rules, cancelled));
         },
-        [this](qsizetype matching) {
-            m_offer->matching = matching;
+        [this](const std::pair<qsizetype, Leftovers> &counted) {
+            std::tie(m_offer->matching, m_offer->leftovers) = counted;
             showOffer();
         });
 }

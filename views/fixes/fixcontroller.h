@@ -46,6 +46,7 @@ public:
 Q_SIGNALS:
     void chosenForFile(const dlo::SavedFix &fix); //!< in an opened file, instead of a review
     void dismissed();
+    void messageRequested(const dlo::LetterKey &key); //!< for a second edit
 
 private:
     void sessionChanged() override;
@@ -93,7 +94,7 @@ private:
 
     QTimer m_searchSoon;
     LatestJob<std::optional<FixOffer>> m_search;
-    LatestJob<qsizetype> m_count;
+    LatestJob<std::pair<qsizetype, Leftovers>> m_count;
     std::optional<FixOffer> m_offer;
     FixSources m_offerSources; //!< that m_offer was found for
     std::optional<FixOffer::Source> m_reviewWanted; //!< the user accepted an offer that was out of date

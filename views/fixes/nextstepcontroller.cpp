@@ -136,13 +136,13 @@ void NextStepController::review(const QByteArray &key, const CauseStep &step)
     using enum CauseStep::Kind;
     const CauseStep::Kind offered = m_pane.rows()->steps().value(key).kind;
     showSteps({{key, step}});
-    if (!m_session || step.kind != offered || step.kind == ShowMessages)
+    if (!m_session || step.kind != offered || !step.opensReview())
         return m_pane.showCause(key);
     const RedriveAction action
-        = step.kind == Redrive ? m_session->policy().preferredRedrive() : RedriveAction::Republish;
+        = step.redrivesUnchanged() ? m_session->policy().preferredRedrive() : RedriveAction::Republish;
     if (const QString whyNot = runtexts::whyNotRun(m_session, action); !whyNot.isEmpty())
         return Q_EMIT notified(Banner::Kind::Info, {whyNot, {}});
-    if (step.kind == Redrive)
+    if (step.redrivesUnchanged())
         return m_redrives.ask(action, step.letters);
     auto *plan = new PlanReview(step.fix, PlannedLetters::of(step.letters), m_fixes.saved(), m_session, m_window);
     plan->dialog()->setNotice(notice(step));

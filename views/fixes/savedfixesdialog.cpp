@@ -3,6 +3,7 @@
 
 #include "views/fixes/savedfixesdialog.h"
 
+#include "diagnosis/cause/causekey.h"
 #include "masking/displaymask.h"
 #include "content/maskmarker.h"
 #include "views/common/dialogparts.h"
@@ -85,7 +86,8 @@ void SavedFixesDialog::fill()
         m_list->clear();
     m_fixes = m_store->fixes();
     for (int at = 0; const SavedFix &fix : m_fixes) {
-        const QString cause = DisplayMask::active().isEmpty() ? fix.cause : QString(maskmarker::text);
+        const QString cause
+            = DisplayMask::active().isEmpty() ? CauseKey::unversioned(fix.cause) : QString(maskmarker::text);
         const QSignalBlocker notARename(m_list);
         QTreeWidgetItem *item
             = at < m_list->topLevelItemCount() ? m_list->topLevelItem(at) : new QTreeWidgetItem(m_list);

@@ -109,8 +109,8 @@ bool DiagnosisController::lacksEvidence(const Diagnosis &diagnosis) const
     if (!m_current.session() || diagnosis.error.kind != ErrorReading::Kind::Silent
         || diagnosis.syntax.verdict != jsonmend::Inspection::Verdict::Valid)
         return false;
-    const Expectations expected = m_current.session()->healthySamples().of(m_current.shown()->address.queue);
-    return expected.isEmpty() || expected.source() == Expectations::Source::DeadLetters;
+    const auto shown = m_current.shown();
+    return m_current.session()->healthySamples().of(shown->address.queue).forSource(shown->sourceQueue).isEmpty();
 }
 
 void DiagnosisController::chooseHealthyFile()
@@ -122,20 +122,20 @@ void DiagnosisController::chooseHealthyFile()
     dialog->setObjectName("healthyFileDialog"_L1);
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     dialog->setFileMode(QFileDialog::ExistingFile);
-    connect(
-        dialog, &QFileDialog::fileSelected, this,
-        [this, session = QPointer(m_current.session()), queue = m_current.shown()->address.queue](const QString &path) {
-            if (session && session == m_current.session())
-                takeHealthyFile(queue, path);
-        });
+    connect(dialog, &QFileDialog::fileSelected, this,
+            [this, session = QPointer(m_current.session()), queue = m_current.shown()->address.queue,
+             source = m_current.shown()->sourceQueue](const QString &path) {
+                if (session && session == m_current.session())
+                    takeHealthyFile(queue, source, path);
+            });
     dialog->open();
 }
 
-QCoro::Task<void> DiagnosisController::takeHealthyFile(QString queue, QString path)
+QCoro::Task<void> DiagnosisController::takeHealthyFile(QString queue, QString sourceQueue, QString path)
 {
     const QPointer self(this);
     const QPointer session(m_current.session());
-    const auto taken = co_await session->healthySamples().takeFile(queue, std::move(path));
+    const auto taken = co_await session->healthySamples().takeFile(queue, sourceQueue, std::move(path));
     if (!self || !session)
         co_return;
     if (!taken) {
@@ -143,7 +143,7 @@ QCoro::Task<void> DiagnosisController::takeHealthyFile(QString queue, QString pa
                       {tr("Could not read the healthy messages."), taken.error().sentence()});
         co_return;
     }
-    const int count = int(session->healthySamples().of(queue).sampleCount());
+    const int count = int(session->healthySamples().of(queue).forSource(sourceQueue).sampleCount());
     m_notice.post(LetterNotice::Topic::Other, Banner::Kind::Info,
                   {tr("This queue is now compared with %Ln healthy message(s).", nullptr, count), {}});
 }

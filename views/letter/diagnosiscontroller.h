@@ -31,7 +31,7 @@ private:
     void update();
     void show(const Diagnosis &diagnosis);
     [[nodiscard]] bool lacksEvidence(const Diagnosis &diagnosis) const;
-    QCoro::Task<void> takeHealthyFile(QString queue, QString path);
+    QCoro::Task<void> takeHealthyFile(QString queue, QString sourceQueue, QString path);
 
     const CurrentLetter &m_current;
     LetterHeading &m_heading;

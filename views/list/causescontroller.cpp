@@ -3,7 +3,7 @@
 
 #include "views/list/causescontroller.h"
 
-#include "brokers/failures/ruletext.h"
+#include "diagnosis/ruletext.h"
 #include "diagnosis/diagnosis.h"
 #include "diagnosis/cause.h"
 #include "letters/groups/searchline.h"
@@ -30,9 +30,9 @@ namespace {
 //! Empty unless the cause of \a letter is about a value that it has.
 QString faultFieldOf(const LetterEntry &letter, const MessageDecoder &decoder)
 {
-    if (!signaturesOf(letter, decoder).isRule)
+    if (!failureCauseOf(letter, decoder).isRule)
         return {};
-    const Diagnosis diagnosis = diagnose(letter.letter(), decoder);
+    const Diagnosis diagnosis = diagnose(letter, decoder);
     const auto fault = std::ranges::find_if(diagnosis.faults, [](const PayloadFault &each) {
         return each.basis != PayloadFault::Basis::Hint && each.violation.rule != Violation::Rule::Missing;
     });

@@ -17,7 +17,9 @@ PlanScope scopeOf(const PlannedLetters &candidates, const std::optional<Change> 
     if (fix) {
         std::vector<quint32> matching;
         for (quint32 row = 0; row < candidates.size(); ++row)
-            (fixMayMatch(*fix, candidates[row], rules) ? matching : scope.leftAloneRows).push_back(row);
+            (effectOfFix(*fix, LetterEntry::of(candidates[row]), rules) == FixEffect::Repaired ? matching
+                                                                                               : scope.leftAloneRows)
+                .push_back(row);
         scope.letters = candidates.only(std::move(matching));
         scope.leftAlone = candidates.only(scope.leftAloneRows);
     }

@@ -17,7 +17,7 @@ namespace dlo {
 struct PlanScope
 {
     PlannedLetters letters = {};
-    PlannedLetters leftAlone = {}; //!< the fix does not match these, so they are not part of the plan
+    PlannedLetters leftAlone = {}; //!< the fix does not repair these, so they are not part of the plan
     std::vector<quint32> leftAloneRows = {}; //!< their positions among the candidates
     PlanTotals totals = {};
     std::vector<DeadLetter> unlike = {}; //!< unlikeInFidelity()
@@ -25,7 +25,7 @@ struct PlanScope
     DecoderUse decoders = {};
 };
 
-/*! With a \a fix, leaves out the \a candidates that it does not match, so that they neither count towards the error
+/*! With a \a fix, leaves out the \a candidates that it does not repair, so that they neither count towards the error
    rate nor stop a partition. For a worker, unless there is no fix and the candidates are few and in memory. */
 [[nodiscard]] PlanScope scopeOf(const PlannedLetters &candidates, const std::optional<Change> &fix,
                                 RedriveAction action, const Capabilities &can, const RepublishRules &rules,

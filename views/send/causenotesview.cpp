@@ -26,18 +26,25 @@ namespace dlo {
 
 namespace {
 
+LetterEntry entryFor(const LetterEntry &letter)
+{
+    return letter;
+}
+
+LetterEntry entryFor(const DeadLetter &letter)
+{
+    return LetterEntry::of(letter);
+}
+
 std::vector<CauseNotesView::Cause> causesWithNotes(const PlannedLetters &messages, const ConnectionNotes &notes,
                                                    const MessageDecoder &decoder)
 {
     std::map<std::tuple<QString, QString, QStringList>, qsizetype> counts;
     QSet<QString> queues;
     for (size_t row = 0; row < messages.size(); ++row) {
-        messages.visit(row, [&](const auto &stored) {
-            const ErrorSignatures &cause = signaturesOf(stored, decoder);
-            const QString queue = PlannedLetters::Columns::of(stored).queue;
-            queues.insert(queue);
-            ++counts[{cause.current, queue, cause.aliases}];
-        });
+        const LetterEntry letter = messages.visit(row, [](const auto &stored) { return entryFor(stored); });
+        queues.insert(letter.queue());
+        ++counts[{causeOf(letter, decoder), letter.queue(), otherNamesOf(letter, decoder)}];
     }
     std::vector<CauseNotesView::Cause> causes;
     for (const auto &[names, count] : counts) {
@@ -46,7 +53,7 @@ std::vector<CauseNotesView::Cause> causesWithNotes(const PlannedLetters &message
         if (causes.empty() || causes.back().signature != signature || causes.back().queue != shownQueue)
             causes.push_back({.signature = signature, .queue = shownQueue});
         causes.back().messages += count;
-        causes.back().note = mergeNotes(causes.back().note, noteOf(notes.ofQueue(queue), {signature, aliases}));
+        causes.back().note = mergeNotes(causes.back().note, noteOf(notes.ofQueue(queue), signature, aliases));
     }
     std::erase_if(causes, [](const CauseNotesView::Cause &cause) { return cause.note.isEmpty(); });
     std::ranges::stable_sort(causes, std::greater(), &CauseNotesView::Cause::messages);
@@ -106,7 +113,8 @@ void CauseNotesView::showCauses()
     const auto shown = count > mostLines ? mostLines - 1 : count;
     for (const Cause &cause : m_causes | std::views::take(shown)) {
         // A signature may repeat a masked value.
-        QString name = DisplayMask::activeFor(m_connection).isEmpty() ? cause.signature.simplified() : QString();
+        QString name = DisplayMask::activeFor(m_connection).isEmpty() ? causetexts::title(cause.signature).simplified()
+                                                                      : QString();
         if (name.size() > longestCause)
             name = name.left(longestCause) + u'…';
         const QString queue = cause.queue.isEmpty() ? QString() : u"%1 › "_s.arg(visible(cause.queue));

@@ -126,8 +126,8 @@ void DryRunView::showDryRun(const Preflight *dryRun)
     m_destinations->setText(finished ? sentences::destinations(finished->report()) : QString());
     QStringList reasons = finished ? dryRunReasons(finished->report()) : QStringList();
     if (!m_leftAlone.empty())
-        reasons.append(
-            tr("%Ln similar message(s) left alone: the fix does not match.", nullptr, int(m_leftAlone.size())));
+        reasons.append(tr("%Ln similar message(s) left alone: the fix does not match, or is not enough.", nullptr,
+                          int(m_leftAlone.size())));
     showLine(m_reasons, reasons.join(u'\n'));
 
     m_leftOut->setMessages(finished, m_leftAlone);

@@ -71,7 +71,7 @@ QString LeftOutModel::text(std::size_t row, int column) const
     if (row >= m_rows.size()) {
         if (column == Message)
             return nameOf(m_leftAlone[row - m_rows.size()]);
-        return column == Outcome ? tr("Left alone") : tr("The fix does not match this payload.");
+        return column == Outcome ? tr("Left alone") : tr("The fix does not match this payload, or leaves it invalid.");
     }
     if (!m_dryRun)
         return {};

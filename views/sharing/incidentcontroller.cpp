@@ -4,6 +4,7 @@
 #include "views/sharing/incidentcontroller.h"
 
 #include "content/maskmarker.h"
+#include "diagnosis/cause/causekey.h"
 #include "letters/groups/groupby.h"
 #include "repeats/redrivesummary.h"
 #include "session/groupnotes.h"
@@ -201,7 +202,7 @@ void IncidentController::askForSource(const Incident &incident)
         for (IncidentCause &cause : placed.causes) {
             if (cause.queue == named)
                 cause.queue = dialog->queue();
-            if (cause.sourceCause == errorSignature({})) // the broker may know the errors that the dump lacks
+            if (cause.sourceCause == CauseKey::noError) // the broker may know the errors that the dump lacks
                 cause.sourceCause = maskmarker::text;
         }
         continueOn(dialog->profileId(), placed);

@@ -3,10 +3,10 @@
 
 #include "views/text/causetexts.h"
 
+#include "diagnosis/cause/causekey.h"
 #include "views/text/visibletext.h"
 
 #include <QCoreApplication>
-#include <QRegularExpression>
 #include <QStringList>
 
 #include <algorithm>
@@ -24,11 +24,26 @@ struct CauseTexts
 
 QString title(const QString &cause)
 {
-    static const QRegularExpression exception(
-        QStringLiteral(R"(\A((?:[\w$]+(?:\.|::))*[A-Z][\w$]*(?:Exception|Error|Timeout|Fault)): (?=\S))"));
-    const auto match = exception.match(cause);
-    return match.hasMatch() ? QStringLiteral("%1 (%2)").arg(cause.sliced(match.capturedEnd()), match.captured(1))
-                            : cause;
+    return CauseKey::parse(cause).title(CauseTexts::tr("(no error text)"));
+}
+
+QString advice(FailureClass failureClass, const QString &function)
+{
+    switch (failureClass) {
+    case FailureClass::Outage:
+        return CauseTexts::tr("Probably an outage. Redrive when it is over.");
+    case FailureClass::BadData:
+        return CauseTexts::tr("The payload is at fault. Fix it, and then redrive.");
+    case FailureClass::Bug:
+        return function.isEmpty()
+            ? CauseTexts::tr("Probably a bug in the consumer. Redrive after a deploy.")
+            : CauseTexts::tr("Probably a bug in %1. Redrive after a deploy.").arg(visible(function));
+    case FailureClass::Permanent:
+        return CauseTexts::tr("A redrive will probably fail again.");
+    case FailureClass::Unclassified:
+        break;
+    }
+    return {};
 }
 
 QString status(CauseStatus status)

@@ -3,6 +3,7 @@
 
 #pragma once
 
+#include "brokers/failures/failurecause.h"
 #include "session/causenote.h"
 
 #include <QString>
@@ -10,8 +11,11 @@
 //! The text for a failure cause and its note. Translated plain text on one line, with hidden characters made visible.
 namespace dlo::causetexts {
 
-//! Puts the error's text before its class: "timed out (httpx.ReadTimeout)". Other causes are returned unchanged.
+//! CauseKey::title(). Hidden characters stay.
 [[nodiscard]] QString title(const QString &cause);
+//! The next step, as a sentence. Empty for an unclassified failure.
+[[nodiscard]] QString advice(FailureClass failureClass, const QString &function = {});
+
 //! "Investigating", "Fix ready"; "No status" for None.
 [[nodiscard]] QString status(CauseStatus status);
 //! "Fix ready · Owner: Ana · https://jira.example.com/PAY-7 · Deploys at noon", without the empty parts.

@@ -3,7 +3,7 @@
 
 #include "views/text/diagnosistexts.h"
 
-#include "brokers/failures/ruletext.h"
+#include "diagnosis/ruletext.h"
 #include "views/text/visibletext.h"
 
 #include <QCoreApplication>

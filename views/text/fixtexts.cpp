@@ -20,7 +20,7 @@ struct Tr
 QString agreeingSamples(const Evidence &evidence)
 {
     const QString samples = evidence.source == Expectations::Source::Processed ? Tr::tr("%L1 of %L2 processed messages")
-        : evidence.source == Expectations::Source::HeldRepairs                 ? Tr::tr("%L1 of %L2 repaired messages")
+        : evidence.source == Expectations::Source::HeldCopies                  ? Tr::tr("%L1 of %L2 repaired messages")
                                                                                : Tr::tr("%L1 of %L2 healthy messages");
     return samples.arg(evidence.agreeing).arg(evidence.total);
 }

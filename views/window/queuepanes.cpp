@@ -75,6 +75,7 @@ QueuePanes::QueuePanes(const WindowServices &services, LinkController &links, Co
     connectMessage();
     connectSummary();
     connectSharing(links);
+    connect(m_fixes, &FixController::messageRequested, m_list, &LettersPane::showLetter);
     connect(m_footer, &SummaryFooter::blockingMessageRequested, this, [this, &consumers](const Blockage &blockage) {
         if (Session *session = m_services.workspace.current())
             consumers.showBlockingMessage(*session, blockage);

@@ -3,12 +3,12 @@
 
 #include "command/diagnose/changeoutput.h"
 
-#include "command/diagnose/diagnosisoutput.h"
 #include "command/jsonrecord.h"
 #include "command/filterargument.h"
 #include "command/letterfilter.h"
 #include "command/queuecheck.h"
 #include "exchange/letterswriter.h"
+#include "letters/groups/searchline.h"
 #include "platform/shell.h"
 #include "storage/lockedfile.h"
 
@@ -24,15 +24,10 @@ constexpr auto changeFileOption = "write-change"_L1;
 QStringList planArguments(const CommandArguments &given, const DiagnosisReport::Cause &cause, const QString &filter,
                           bool namesGroup)
 {
-    QStringList words{u"plan"_s,
-                      cause.shown.queue(),
-                      u"repair.plan"_s,
-                      u"--action"_s,
-                      u"republish"_s,
-                      u"--change"_s,
-                      given.value(changeFileOption),
-                      u"--filter"_s,
-                      filterForShell(filterOfCause(cause, filter))};
+    QStringList words{
+        u"plan"_s,     cause.shown.queue(),           u"repair.plan"_s, u"--action"_s,         u"republish"_s,
+        u"--change"_s, given.value(changeFileOption), u"--filter"_s,    filterForShell(filter)};
+    words << u"--only-repaired"_s;
     if (namesGroup && !given.has(u"group"_s) && !cause.shown.failedGroup().isEmpty())
         words << u"--group"_s << cause.shown.failedGroup();
     if (cause.offer->fix.change.specification().decrypted)
@@ -48,6 +43,19 @@ QStringList planArguments(const CommandArguments &given, const DiagnosisReport::
         }
     }
     return words;
+}
+
+//! Selects the causes that have a fix. There is at least one.
+QString filterOfFixes(const DiagnosisReport &report, const QString &given)
+{
+    QStringList clauses;
+    for (const DiagnosisReport::Cause &cause : report.causes()) {
+        if (cause.hasFix())
+            clauses += searchline::ofCause(cause.text);
+    }
+    clauses.removeDuplicates();
+    const QString clause = clauses.size() == 1 ? clauses.first() : QString(u'(' + clauses.join(" or "_L1) + u')');
+    return searchline::without(given, clause) ? given : searchline::narrowed(given, {}, clause);
 }
 
 } // namespace
@@ -81,8 +89,9 @@ ExitCode write(CommandContext &context, const DiagnosisReport &report, const QSt
     const Change &change = chosen->offer->fix.change;
     const bool isOnlyOne = std::ranges::count_if(report.causes(), &Cause::hasFix) == 1;
     const bool groupsAgree = std::ranges::all_of(report.causes(), [&](const Cause &each) {
-        const bool isSame = each.text == chosen->text && each.shown.queue() == chosen->shown.queue();
-        return isSame ? each.hasFix() && each.offer->fix.change == change : !each.hasFix();
+        if (each.hasFix())
+            return report.areRelated(each, *chosen) && each.offer->fix.change == change;
+        return each.text != chosen->text || each.shown.queue() != chosen->shown.queue();
     });
     if (!isOnlyOne && !groupsAgree)
         return out.fail(
@@ -98,7 +107,7 @@ ExitCode write(CommandContext &context, const DiagnosisReport &report, const QSt
     if (!written)
         return out.fail(ExitCode::Output, u"Cannot write to \"%1\": %2"_s.arg(file, written.error().serverText),
                         notWritten(written.error().serverText));
-    const QStringList arguments = planArguments(context.arguments(), *chosen, filter, isOnlyOne);
+    const QStringList arguments = planArguments(context.arguments(), *chosen, filterOfFixes(report, filter), isOnlyOne);
     QString command = u"dead-letter-office"_s;
     for (const QString &word : arguments)
         command += u' ' + platform::shellWord(word);

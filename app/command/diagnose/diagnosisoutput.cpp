@@ -3,13 +3,16 @@
 
 #include "command/diagnose/diagnosisoutput.h"
 
+#include "command/causejson.h"
 #include "command/counted.h"
 #include "command/jsonrecord.h"
 #include "command/filterargument.h"
 #include "command/letterfilter.h"
 #include "command/stoponinterrupt.h"
+#include "diagnosis/cause/causekey.h"
 #include "json/utf8.h"
 #include "letters/groups/searchline.h"
+#include "views/text/causetexts.h"
 #include "views/text/diagnosistexts.h"
 #include "views/text/fixtexts.h"
 #include "views/text/steptexts.h"
@@ -71,6 +74,13 @@ QStringList stepsInWords(const Change &change, bool withDecrypted)
     return lines;
 }
 
+//! The filter line that selects the messages of \a cause among those that match \a given.
+QString filterOfCause(const DiagnosisReport::Cause &cause, const QString &given)
+{
+    const QString clause = searchline::ofCause(cause.text);
+    return searchline::without(given, clause) ? given : searchline::narrowed(given, {}, clause);
+}
+
 OfferWords offerInWords(const DiagnosisReport &report, const DiagnosisReport::Cause &cause, const QString &filter,
                         bool withDecrypted)
 {
@@ -123,7 +133,7 @@ QByteArray diagnosisJson(const DiagnosisReport &report, std::size_t row, const O
 {
     const LetterEntry &entry = report.letters()[row];
     const DiagnosisReport::Cause &cause = report.causes()[report.causeAt(row)];
-    const auto [diagnosis, repaired, repairedText, isDecrypted] = report.message(entry, cause);
+    const auto [diagnosis, repaired, repairedText, isDecrypted, remainingFault] = report.message(entry, cause);
     const bool isLeftOut = isDecrypted && !withDecrypted;
     const auto textOf = [isLeftOut](const std::optional<QByteArray> &bytes) {
         return bytes && !isLeftOut && bytes->isValidUtf8() ? std::optional(utf8::toString(*bytes)) : std::nullopt;
@@ -144,7 +154,10 @@ QByteArray diagnosisJson(const DiagnosisReport &report, std::size_t row, const O
         .textOrNull("noFix", words.noFix)
         .raw("question", questionJson(words))
         .flag("changed", repaired.has_value())
-        .text("repaired", textOf(repaired));
+        .text("repaired", textOf(repaired))
+        .textOrNull("sourceQueue", entry.sourceQueue())
+        .text("stillInvalid", remainingFault.transform(describeFault));
+    describeCause(json, cause.title, cause.failureClass);
     if (repaired && !isLeftOut && !repaired->isValidUtf8())
         json.text("repairedBase64", QString::fromLatin1(repaired->toBase64()));
     if (const auto text = textOf(repairedText))
@@ -158,32 +171,45 @@ QStringList diagnosisParagraph(const DiagnosisReport &report, const DiagnosisRep
     const QString &group = cause.shown.failedGroup();
     QStringList lines{u"%1 in %2%3: %4"_s.arg(counted(std::ssize(cause.letters), u"message", u"messages"),
                                               cause.shown.queue(), group.isEmpty() ? QString() : u" (%1)"_s.arg(group),
-                                              cause.text)};
+                                              cause.title)};
     const auto add = [&lines](const QString &pattern, const QString &text) {
         if (!text.isEmpty())
             lines += pattern.arg(text);
     };
+    const CauseKey key = CauseKey::parse(cause.text);
     const Diagnosis diagnosis = report.message(cause.shown, cause).diagnosis;
-    if (const QString heading = diagnosisHeading(diagnosis); !heading.startsWith(cause.text))
+    if (const QString heading = diagnosisHeading(diagnosis); !heading.startsWith(key.statement))
         add(u"  %1"_s, heading);
     for (const PayloadFault &fault : diagnosis.faults) {
         if (fault.basis == PayloadFault::Basis::Hint)
             add(u"  Differs from healthy messages: %1"_s, describeFault(fault));
     }
     if (cause.hasFix()) {
-        const auto changed = std::ranges::count_if(cause.letters, [&](const LetterEntry &entry) {
-            return !cancelled && report.message(entry, cause).repaired;
-        });
+        qsizetype changed = 0;
+        QStringList leftOut;
+        for (const LetterEntry &entry : cause.letters) {
+            const auto message = cancelled ? DiagnosisReport::Message() : report.message(entry, cause);
+            changed += message.repaired ? 1 : 0;
+            if (message.remainingFault)
+                leftOut += entry.rowId();
+        }
+
         lines += u"  %1, for %2:"_s.arg(namesOfSource(*cause.offer).second, counted(changed, u"message", u"messages"));
         for (const QString &each : words.steps)
             add(u"    %1"_s, each);
         add(u"  Example: %1"_s, words.example);
+        if (!leftOut.isEmpty())
+            lines
+                += u"  Left out: %1 that would still break the rule. Repair %2 next, with --before and --after."_s.arg(
+                    counted(leftOut.size(), u"message", u"messages"), leftOut.first());
+    } else if (!words.noFix.isEmpty()) {
+        add(u"  %1"_s, words.noFix);
     } else if (words.answers.empty()) {
-        const QString advice = diagnosis.error.kind == ErrorReading::Kind::Unrelated
-            ? u"The error does not concern the payload."_s
-            : u"Give healthy messages with --healthy, or one edit with --before and --after."_s;
-        add(u"  %1"_s, words.noFix.isEmpty() ? u"No fix found. "_s + advice : words.noFix);
+        add(u"  %1"_s, causetexts::advice(cause.failureClass, key.function));
+        if (cause.failureClass == FailureClass::BadData || cause.failureClass == FailureClass::Unclassified)
+            lines += u"  No fix found. Give healthy messages with --healthy, or one edit with --before and --after."_s;
     }
+
     add(u"  Which is right for message %1?"_s, words.askedAbout);
     for (int number = 1; const auto &[steps, example] : words.answers) {
         lines += u"    --answer %1  %2"_s.arg(QString::number(number++), steps.join("; "_L1));
@@ -215,15 +241,6 @@ QStringList diagnosisText(const DiagnosisReport &report, const std::vector<Offer
 }
 
 } // namespace
-
-QString filterOfCause(const DiagnosisReport::Cause &cause, const QString &given)
-{
-    const QString clause = searchline::ofCause(cause.text);
-    QString line = searchline::without(given, clause) ? given : searchline::narrowed(given, {}, clause);
-    for (const QString &other : cause.narrower)
-        line += u" not "_s + searchline::ofCause(other);
-    return line;
-}
 
 QCoro::Task<ExitCode> printDiagnosis(CommandContext *context, const DiagnosisReport *report, QString filter)
 {

@@ -8,8 +8,6 @@
 
 namespace dlo {
 
-//! The filter line that selects the messages of \a cause among those that match \a given.
-[[nodiscard]] QString filterOfCause(const DiagnosisReport::Cause &cause, const QString &given);
 //! A JSON object per message, or a paragraph per cause. \a filter: that the messages were read with.
 QCoro::Task<ExitCode> printDiagnosis(CommandContext *context, const DiagnosisReport *report, QString filter);
 

@@ -5,9 +5,11 @@
 
 #include "content/chain/decoderchain.h"
 #include "diagnosis/cause.h"
+#include "diagnosis/remainingfault.h"
+#include "letters/groups/chunks.h"
+#include "views/text/causetexts.h"
 
 #include <map>
-#include <set>
 
 namespace dlo {
 
@@ -20,23 +22,28 @@ DiagnosisReport::DiagnosisReport(EntryList letters, FixSources sources, std::opt
 void DiagnosisReport::group(const std::atomic_bool &cancelled)
 {
     std::map<std::tuple<QString, QString, QString>, std::size_t> numbers;
-    std::map<QString, std::set<QString>> byAlias;
+    const MessageDecoder &decoder = m_sources.rules.decoder();
+    QThreadPool &pool = *QThreadPool::globalInstance();
+    forEachChunk(pool, chunksOf(m_letters.size(), pool), [&](const Chunk &chunk) {
+        for (std::size_t row = chunk.from; row < chunk.to && !cancelled; ++row)
+            std::ignore = failureCauseOf(m_letters[row], decoder); // cached for the loop below
+    });
     for (std::size_t row = 0; row < m_letters.size() && !cancelled; ++row) {
         const LetterEntry &entry = m_letters[row];
-        const ErrorSignatures &names = signaturesOf(entry, m_sources.rules.decoder());
-        const QString &text = names.current;
-        for (const QString &alias : names.aliases)
-            byAlias[alias].insert(text);
-        const auto [found, isNew] = numbers.try_emplace({text, entry.queue(), entry.failedGroup()}, m_causes.size());
+        const FailureCause &own = failureCauseOf(entry, decoder);
+        const auto [found, isNew] = numbers.try_emplace({own.key, entry.queue(), entry.failedGroup()}, m_causes.size());
         if (isNew)
-            m_causes.push_back({.text = text, .shown = entry});
+            m_causes.push_back({.text = own.key,
+                                .title = causetexts::title(own.key),
+                                .failureClass = own.failureClass,
+                                .shown = entry});
         Cause &cause = m_causes[m_causeOfRow.emplace_back(found->second)];
         cause.letters.push_back(entry);
+        if (cause.failureClass != own.failureClass)
+            cause.failureClass = FailureClass::Unclassified;
         if (!cause.shown.handling().isOpen())
             cause.shown = entry;
     }
-    for (Cause &cause : m_causes)
-        std::ranges::remove_copy(byAlias[cause.text], std::back_inserter(cause.narrower), cause.text);
 }
 
 void DiagnosisReport::findOffers(const std::atomic_bool &cancelled)
@@ -45,18 +52,29 @@ void DiagnosisReport::findOffers(const std::atomic_bool &cancelled)
     const auto isEdited = [&](const LetterEntry &entry) {
         return !cancelled && m_edit && m_edit->isEditOf(entry.letter(), m_sources.rules.decoder());
     };
-    bool hasEdited = false;
+    std::vector<const Cause *> edited;
     for (Cause &cause : m_causes) {
-        if (const auto edited = std::ranges::find_if(cause.letters, isEdited); edited != cause.letters.end()) {
-            hasEdited = true;
-            cause.shown = *edited;
-            findOffer(cause, std::nullopt, cancelled);
+        if (const auto found = std::ranges::find_if(cause.letters, isEdited); found != cause.letters.end()) {
+            edited.push_back(&cause);
+            cause.shown = *found;
         }
     }
     for (Cause &cause : m_causes) {
-        if (!hasEdited && !cancelled)
+        const auto sharesEdit = [&](const Cause *other) {
+            return areRelated(cause, *other) && cause.shown.failedGroup() == other->shown.failedGroup();
+        };
+        if (!cancelled && (edited.empty() || std::ranges::any_of(edited, sharesEdit)))
             findOffer(cause, std::nullopt, cancelled);
     }
+}
+
+bool DiagnosisReport::areRelated(const Cause &one, const Cause &other) const
+{
+    const MessageDecoder &decoder = m_sources.rules.decoder();
+    return one.shown.queue() == other.shown.queue()
+        && (one.text == other.text
+            || (m_edit
+                && differsOnlyInEventType(failureCauseOf(one.shown, decoder), failureCauseOf(other.shown, decoder))));
 }
 
 void DiagnosisReport::answer(std::size_t cause, const Change &answer, const std::atomic_bool &cancelled)
@@ -104,15 +122,17 @@ bool DiagnosisReport::isDecrypted(const LetterEntry &entry) const
 DiagnosisReport::Message DiagnosisReport::message(const LetterEntry &entry, const Cause &cause) const
 {
     const RepublishRules &rules = m_sources.rules;
-    const DeadLetter letter = entry.letter();
-    Message message{.diagnosis = diagnose(letter, rules.decoder())};
+    Message message{.diagnosis = diagnose(entry, rules.decoder())};
     if (!cause.hasFix() || !entry.handling().isOpen())
         return message;
-    const DeadLetter original = rules.decoder().unwrapped(letter);
+    const DeadLetter original = rules.decoder().unwrapped(entry.letter());
     const SchemaContext context = rules.changeContextOf(original);
     const Change &fix = cause.offer->fix.change;
     const auto changed = fix.apply(original.payload.bytes(), context);
     if (!changed || changed->unchanged)
+        return message;
+    message.remainingFault = remainingFault(entry, changed->bytes, rules.decoder());
+    if (message.remainingFault)
         return message;
     message.repaired = changed->bytes;
     message.isDecrypted = fix.specification().decrypted || isDecrypted(entry);

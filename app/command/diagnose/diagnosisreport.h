@@ -17,7 +17,8 @@ public:
     struct Cause
     {
         QString text = {};
-        QStringList narrower = {}; //!< other causes that a filter on \c text matches too, by an alias
+        QString title = {};
+        FailureClass failureClass = FailureClass::Unclassified; //!< if all its messages have the same
         EntryList letters = {};
         LetterEntry shown = {}; //!< the edited message, or the first open one
         std::optional<FixOffer> offer = std::nullopt;
@@ -28,9 +29,10 @@ public:
     struct Message
     {
         Diagnosis diagnosis = {};
-        std::optional<QByteArray> repaired = std::nullopt; //!< only if the fix changes it
+        std::optional<QByteArray> repaired = std::nullopt; //!< only if the fix changes it, and no fault remains
         std::optional<QByteArray> repairedText = std::nullopt; //!< if \c repaired is encoded
         bool isDecrypted = false;
+        std::optional<PayloadFault> remainingFault = std::nullopt; //!< in what the fix makes of it
     };
 
     //! \a sources: the rules and the known fixes. With \a edit, only its offers count.
@@ -44,6 +46,8 @@ public:
     [[nodiscard]] const std::vector<Cause> &causes() const { return m_causes; } //!< in the order of letters()
     [[nodiscard]] std::size_t causeAt(std::size_t row) const { return m_causeOfRow[row]; }
     [[nodiscard]] Message message(const LetterEntry &entry, const Cause &cause) const;
+    //! They are one cause, perhaps in two consumer groups, or an edit applies to both.
+    [[nodiscard]] bool areRelated(const Cause &one, const Cause &other) const;
     [[nodiscard]] bool isDecrypted(const LetterEntry &entry) const;
 
 private:

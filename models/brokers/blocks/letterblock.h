@@ -3,8 +3,9 @@
 
 #pragma once
 
+#include "brokers/blocks/rowcache.h"
+#include "brokers/failures/failurecause.h"
 #include "brokers/values.h"
-#include "brokers/blocks/signaturecolumn.h"
 
 #include <QByteArray>
 #include <QString>
@@ -67,8 +68,8 @@ public:
     [[nodiscard]] QString traceId(quint32 at) const { return id(at, 3); }
     [[nodiscard]] bool hasProducer(quint32 at) const { return m_rows[at].producer != 0; }
     [[nodiscard]] QString error(quint32 at) const;
-    [[nodiscard]] const ErrorSignatures &signatures(quint32 at) const { return m_signatures.at(*this, at); }
-    [[nodiscard]] SignatureColumn &signatureColumn() const { return m_signatures; }
+    [[nodiscard]] RowCache<FailureCause> &causes() const { return m_causes; }
+    [[nodiscard]] RowCache<QStringList> &signatures() const { return m_signatures; }
     //! Name and type of the headers of all packed letters.
     [[nodiscard]] const std::vector<std::pair<QString, QString>> &headerNames() const { return m_headerNames; }
     [[nodiscard]] bool isPacked(quint32 at) const { return whole(at) == nullptr; }
@@ -144,7 +145,8 @@ private:
     QByteArray m_texts;
     Slice::Page m_payloads;
     std::vector<DeadLetter> m_whole;
-    mutable SignatureColumn m_signatures;
+    mutable RowCache<FailureCause> m_causes;
+    mutable RowCache<QStringList> m_signatures;
     qsizetype m_memory = 0;
 };
 

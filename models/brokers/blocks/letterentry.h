@@ -57,6 +57,8 @@ public:
     [[nodiscard]] LetterKey key() const { return m_block->key(m_at); }
     //! Lives as long as the block, as do group() and partitionId().
     [[nodiscard]] const QString &sourceQueue() const { return m_block->sourceQueue(m_at); }
+    //! The queue that it failed in, as far as that is known.
+    [[nodiscard]] const QString &failedQueue() const { return sourceQueue().isEmpty() ? queue() : sourceQueue(); }
     [[nodiscard]] const QString &queue() const { return m_block->queue(m_at); }
     [[nodiscard]] const QString &group() const { return m_block->group(m_at); }
     [[nodiscard]] const QString &failedGroup() const { return m_block->failedGroup(m_at); }
@@ -67,7 +69,6 @@ public:
     [[nodiscard]] QString transactionId() const { return m_block->transactionId(m_at); }
     [[nodiscard]] QString traceId() const { return m_block->traceId(m_at); }
     [[nodiscard]] QString error() const { return m_block->error(m_at); }
-    [[nodiscard]] const ErrorSignatures &signatures() const { return m_block->signatures(m_at); }
     [[nodiscard]] const QString &exceptionType() const { return m_block->exceptionType(m_at); }
     [[nodiscard]] std::optional<EpochMs> failedAt() const { return m_block->failedAt(m_at); }
     [[nodiscard]] std::optional<EpochMs> failureTime() const { return m_block->failureTime(m_at); }

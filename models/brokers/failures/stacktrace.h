@@ -13,8 +13,8 @@ namespace dlo::stacktrace {
 //! Type and message of the last exception in a Python traceback.
 [[nodiscard]] std::pair<QString, QString> pythonException(const QString &traceback);
 
-/*! "Type: message" of a trace from Python, Java, .NET, Node.js, Go, Ruby or PHP, without its frames. Of wrapped
-    exceptions, that is the innermost; in Python, the one raised last. Empty if \a text is no such trace. */
-[[nodiscard]] QString exceptionOf(QStringView text);
+//! Only the first frame of each exception stays, which marks the end of its message.
+[[nodiscard]] QString withoutFrames(QByteArrayView trace);
+[[nodiscard]] bool isHeaderName(const QString &name); //!< of a header that may hold a trace
 
 } // namespace dlo::stacktrace

@@ -19,7 +19,7 @@ namespace dlo::kafka {
 namespace {
 
 constexpr qint64 sampledRecords = 200; //!< at one place of a source topic
-constexpr int sampledTopics = 3;
+constexpr int sampledTopics = 8;
 constexpr qint64 comparedDeadLetters = 5000;
 constexpr qsizetype sampledBytes = qsizetype(16) * 1024 * 1024; //!< of each read
 

@@ -28,9 +28,9 @@ struct CauseAction
     QList<qint64> entries = {}; //!< of single actions
     QString verdict = {}; //!< translated; see redrivesummary::withVerdicts()
 
-    [[nodiscard]] bool concerns(const ErrorSignatures &other) const
+    [[nodiscard]] bool concerns(const FailureCause &other) const
     {
-        return lacksPayload ? other.has(cause) : other.current == cause;
+        return lacksPayload ? mayHaveCause(other, cause) : other.key == cause;
     }
 };
 

@@ -21,7 +21,7 @@ struct GroupBy
 {
     enum class Kind : std::uint8_t
     {
-        Signature, //!< the error without what varies (errorSignature)
+        Signature, //!< the failure cause (causeOf())
         Queue,
         Group, //!< of consumers
         Partition,

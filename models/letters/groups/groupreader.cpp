@@ -11,12 +11,9 @@ namespace dlo {
 
 namespace {
 
-//! Nothing is there for an error whose signature stands for no message.
 GroupValue valueOfText(const GroupBy &by, const QString &text)
 {
-    static const QString noMessage = errorSignature({});
-    return by.kind == GroupBy::Kind::Signature && text == noMessage ? GroupValue::ofKind(GroupValue::Kind::Unknown)
-                                                                    : GroupValue::ofText(text);
+    return by.kind == GroupBy::Kind::Signature ? GroupReader::valueOfCause(text) : GroupValue::ofText(text);
 }
 
 //! What \a by looks at, of all but Field.
@@ -92,7 +89,9 @@ GroupValue GroupReader::valueOf(const GroupBy &by, const LetterEntry &letter, co
 
 GroupValue GroupReader::valueOfCause(const QString &cause)
 {
-    return valueOfText({.kind = GroupBy::Kind::Signature}, cause);
+    GroupValue value = GroupValue::ofText(cause == CauseKey::noError ? QString() : cause);
+    value.key = GroupValue::ofText(CauseKey::versioned(cause)).key; // notes are stored under it
+    return value;
 }
 
 quint32 GroupReader::numberOfText(const QString &text)

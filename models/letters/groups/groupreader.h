@@ -22,7 +22,6 @@ public:
 
     //! The group's number among those seen so far, from 0.
     [[nodiscard]] quint32 numberOf(const LetterEntry &letter);
-    [[nodiscard]] quint32 numberOfText(const QString &text); //!< of a failure cause or a name
     [[nodiscard]] const std::vector<GroupValue> &groups() const { return m_groups; }
 
     //! The same of one letter alone.
@@ -32,6 +31,7 @@ public:
 
 private:
     [[nodiscard]] quint32 numberOf(const GroupValue &value);
+    [[nodiscard]] quint32 numberOfText(const QString &text); //!< of a failure cause or a name
 
     static constexpr qsizetype mostTexts = 20'000; //!< that are kept
 

@@ -8,25 +8,26 @@
 
 namespace dlo {
 
-QByteArray causeNoteKey(const QString &cause)
+QByteArray causeNoteKey(const QString &stored)
 {
-    static const QString noMessage = errorSignature({});
-    return GroupValue::ofText(cause == noMessage ? QString() : cause).key;
+    return GroupValue::ofText(stored == CauseKey::noError ? QString() : stored).key;
 }
 
 std::optional<LegacyCauses> findLegacyCauses(const EntryList &letters, const QSet<QByteArray> &legacyKeys,
                                              const MessageDecoder &decoder, const std::atomic_bool &cancelled)
 {
     LegacyCauses causes;
+    if (legacyKeys.isEmpty())
+        return causes;
     for (const LetterEntry &letter : letters) {
         if (cancelled)
             return std::nullopt;
-        const ErrorSignatures &signatures = signaturesOf(letter, decoder);
-        for (const QString &alias : signatures.aliases) {
-            if (const QByteArray key = causeNoteKey(alias); legacyKeys.contains(key))
-                causes[causeNoteKey(signatures.current)].insert(key);
+        for (const QString &name : otherNamesOf(letter, decoder)) {
+            if (const QByteArray key = causeNoteKey(name); legacyKeys.contains(key))
+                causes[causeNoteKey(CauseKey::versioned(causeOf(letter, decoder)))].insert(key);
         }
     }
+
     return causes;
 }
 

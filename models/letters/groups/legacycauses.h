@@ -16,13 +16,13 @@
 
 namespace dlo {
 
-//! For the key of a failure cause (GroupValue::key), the keys of its aliases.
+//! For the key of a failure cause (GroupValue::key), the keys of its otherNamesOf().
 using LegacyCauses = QHash<QByteArray, std::set<QByteArray>>;
 
-//! The GroupValue::key of \a cause.
-[[nodiscard]] QByteArray causeNoteKey(const QString &cause);
+//! The key of the note about \a stored, which is a versioned key or a signature.
+[[nodiscard]] QByteArray causeNoteKey(const QString &stored);
 
-//! Finds the causes of \a letters that have an alias among \a legacyKeys. Nothing if \a cancelled. For a worker.
+//! Finds the causes of \a letters that have another name among \a legacyKeys. Nothing if \a cancelled. For a worker.
 [[nodiscard]] std::optional<LegacyCauses> findLegacyCauses(const EntryList &letters, const QSet<QByteArray> &legacyKeys,
                                                            const MessageDecoder &decoder,
                                                            const std::atomic_bool &cancelled);

@@ -3,7 +3,6 @@
 
 #include "letters/groups/lettergroups.h"
 
-#include "diagnosis/cause.h"
 #include "letters/groups/chunks.h"
 #include "letters/groups/groupreader.h"
 
@@ -25,7 +24,6 @@ struct Part
 {
     std::vector<LetterGroup> groups = {}; //!< by the reader's numbers
     std::vector<quint32> numberOf = {}; //!< in the whole, of each of them
-    QHash<const ErrorSignatures *, quint32> aliased = {}; //!< the causes that have aliases, with the reader's numbers
 };
 
 //! What is kept of each letter between the two times that they are looked at: where the letters are in memory is all
@@ -58,11 +56,8 @@ Part readPart(const LetterSnapshot &snapshot, const GroupBy &by, const Chunk &ch
         const LetterEntry &letter = (*snapshot.letters)[row];
         if (!snapshot.has(letter))
             continue;
-        const auto *cause
-            = by.kind == GroupBy::Kind::Signature ? &signaturesOf(letter, snapshot.search.decoder()) : nullptr;
-        const quint32 number = cause ? reader.numberOfText(cause->current) : reader.numberOf(letter);
-        if (cause && !cause->aliases.isEmpty())
-            part.aliased.insert(cause, number);
+        const quint32 number = reader.numberOf(letter);
+
         if (number >= part.groups.size())
             part.groups.emplace_back();
         add(part.groups[number], letter);
@@ -151,23 +146,6 @@ void addQueues(LetterGroups &result, const std::vector<Part> &parts, const std::
     }
 }
 
-void addAliases(LetterGroups &result, const std::vector<Part> &parts, const std::vector<quint32> &place)
-{
-    constexpr qsizetype fewAliases = 8;
-    QSet<QString> names{errorSignature({})};
-    for (const LetterGroup &group : result.groups)
-        names.insert(group.value.text);
-    for (const Part &part : parts) {
-        for (const auto &[cause, number] : part.aliased.asKeyValueRange()) {
-            const quint32 to = place[part.numberOf[number]];
-            for (const QString &alias : cause->aliases) {
-                if (to != noGroup && (result.groups[to].aliases.size() < fewAliases || names.contains(alias)))
-                    result.groups[to].aliases.insert(alias);
-            }
-        }
-    }
-}
-
 } // namespace
 
 const LetterGroup *LetterGroups::find(const QByteArray &key) const
@@ -194,7 +172,7 @@ std::optional<LetterGroups> groupLetters(const LetterSnapshot &snapshot, const G
         return std::nullopt;
     LetterGroups result{.by = by};
     const auto place = arrange(joined(parts), result);
-    addAliases(result, parts, place);
+
     addQueues(result, parts, chunks, place, seen);
     return cancelled ? std::nullopt : std::optional(std::move(result));
 }

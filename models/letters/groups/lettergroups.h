@@ -25,8 +25,6 @@ struct LetterGroup
     std::optional<EpochMs> first = std::nullopt;
     std::optional<EpochMs> last = std::nullopt;
     QString maskedText = {}; //!< if not empty, shown instead of the value; see maskGroups()
-    //! Of a failure cause: a few of its aliases, and all that name another group. A filter matches them too.
-    QSet<QString> aliases = {};
     QSet<QString> queues = {}; //!< that its messages are in
 };
 

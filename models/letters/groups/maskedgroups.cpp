@@ -3,7 +3,6 @@
 
 #include "letters/groups/maskedgroups.h"
 
-#include "brokers/failures/errorsignature.h"
 #include "diagnosis/cause.h"
 #include "letters/groups/groupreader.h"
 #include "letters/groups/searchline.h"
@@ -21,11 +20,12 @@ namespace {
 QString maskedTextOfGroup(const GroupBy &by, const GroupValue &value, const DeadLetter &letter,
                           const MessageDecoder &decoder, const MaskRules &rules)
 {
-    const DeadLetter masked = maskedCopy(rules, letter, decoder);
     if (by.kind == GroupBy::Kind::Signature) {
-        const QString cause = maskedCause(value.text, letter.error, masked.error);
+        const QString cause = maskedCause(LetterEntry::of(letter), rules, decoder);
         return cause == value.text ? QString() : cause;
     }
+    const DeadLetter masked = maskedCopy(rules, letter, decoder);
+
     return GroupReader::valueOf(by, LetterEntry::of(masked), decoder.forPortable()) == value
         ? QString()
         : QString(maskmarker::text);
@@ -33,9 +33,22 @@ QString maskedTextOfGroup(const GroupBy &by, const GroupValue &value, const Dead
 
 } // namespace
 
-QString maskedCause(const QString &cause, const QString &error, const QString &maskedError)
+QString maskedCause(const LetterEntry &letter, const MaskRules &rules, const MessageDecoder &decoder)
 {
-    return repeatsMaskedWord(cause, error, maskedError) ? errorSignature(maskedError) : cause;
+    const QString &cause = failureCauseOf(letter, decoder).key;
+    if (rules.isEmpty())
+        return cause;
+    const MaskScan scan(rules, letter.letter(), decoder);
+    const MessageMasker masker(scan);
+    const QString text = withoutMaskedWords(cause, letter.error(), masker.failure(letter.error()));
+    return hasWordsBeyondError(letter, cause) ? masker.failure(text) : text;
+}
+
+bool hasWordsBeyondError(const LetterEntry &letter, const QString &cause)
+{
+    CauseKey key = CauseKey::parse(cause);
+    key.source.clear();
+    return key.text() != causeOfError(letter.error()).key;
 }
 
 QHash<QString, MaskedCauses> maskCauses(const EntryList &letters, const MaskRules &rules, const MessageDecoder &decoder)
@@ -47,16 +60,13 @@ QHash<QString, MaskedCauses> maskCauses(const EntryList &letters, const MaskRule
     QHash<QString, MaskedCauses> byQueue;
     QHash<std::pair<QString, QString>, int> checked;
     for (const LetterEntry &letter : letters) {
-        const QString &cause = signaturesOf(letter, decoder).current;
+        const QString &cause = failureCauseOf(letter, decoder).key;
         MaskedCauses &causes = byQueue[letter.queue()];
         if ((causes.texts.size() >= mostCauses && !causes.texts.contains(cause))
             || ++checked[{letter.queue(), cause}] > messagesPerCause)
             continue;
-        const MaskScan scan(rules, letter.letter(), decoder);
-        const MessageMasker masker(scan);
-        QString text = maskedCause(cause, letter.error(), masker.failure(letter.error()));
-        if (cause != letter.signatures().current) // it has words from the payload or a header
-            text = scan.isHidden() ? masker.failure(text) : scan.values().removedFrom(text);
+        QString text = maskedCause(letter, rules, decoder);
+
         if (const QString earlier = causes.texts.value(cause, cause); earlier != cause && earlier != text)
             text = text == cause ? earlier : QString(maskmarker::text); // each shows what the other hides
         causes.rules = rules;

@@ -8,8 +8,10 @@
 
 namespace dlo {
 
-//! \a cause, or that of \a maskedError if it would repeat a value that is masked in \a error. Any thread.
-[[nodiscard]] QString maskedCause(const QString &cause, const QString &error, const QString &maskedError);
+//! The failure cause of \a letter, without the values that \a rules mask in it. For a worker.
+[[nodiscard]] QString maskedCause(const LetterEntry &letter, const MaskRules &rules, const MessageDecoder &decoder);
+//! Whether \a cause, that of \a letter, may have words from its payload or its headers. Any thread.
+[[nodiscard]] bool hasWordsBeyondError(const LetterEntry &letter, const QString &cause);
 
 //! Sets LetterGroup::maskedText wherever \a rules mask the group's value in its first readable message. For a worker.
 void maskGroups(LetterGroups &groups, const LetterSnapshot &snapshot, const MaskRules &rules,

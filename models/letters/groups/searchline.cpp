@@ -5,7 +5,7 @@
 
 #include "content/exactstring.h"
 #include "json/jsonwrite.h"
-#include "brokers/failures/errorsignature.h"
+#include "diagnosis/cause/causekey.h"
 #include "letters/search/jsonliteral.h"
 #include "letters/search/searchlexer.h"
 #include "letters/search/searchnode.h"
@@ -117,28 +117,6 @@ std::optional<Clause> ofField(const LetterGroups &groups, const GroupValue &valu
     return Clause{.line = *line, .isExact = groups.untoldGroups == 0 && !groups.hasSeveral()};
 }
 
-/*! A part of the text is enough where no other group has it too: that reads better. A signature term also matches the
-   aliases of other causes, in which addresses and rejected values may not be masked. */
-Clause ofSignature(const LetterGroups &groups, const GroupValue &value)
-{
-    const QString text = value.kind == GroupValue::Kind::Unknown ? errorSignature({}) : value.text;
-    const bool isOneWord = !text.contains(u' ');
-    bool isOnlyOne = groups.untoldGroups == 0 && !hasHidden(text);
-    const TextPattern pattern(text, TextPattern::Kind::Contains);
-    QString exclusions;
-    for (const LetterGroup &group : groups.groups) {
-        if (group.value == value)
-            continue;
-        const QString &other = group.value.text;
-        if (pattern.matches(other) || (isOneWord && group.aliases.size() > 1)
-            || std::ranges::any_of(group.aliases, [&pattern](const QString &alias) { return pattern.matches(alias); }))
-            isOnlyOne = false;
-        if (group.aliases.contains(text))
-            exclusions += u" and not signature:~"_s + exactly(other);
-    }
-    return {.line = isOnlyOne ? u"signature:"_s + quoted(text) : ofCause(text) + exclusions};
-}
-
 std::optional<SearchNode::Kind> rootKindOf(QStringView line)
 {
     const auto node = SearchParser(line, QDateTime::currentDateTime()).read();
@@ -243,7 +221,12 @@ std::optional<QString> valueIs(const QString &place, const GroupValue &value, bo
 
 QString ofCause(const QString &cause)
 {
-    return u"signature:~"_s + exactly(cause);
+    return hasHidden(cause) ? u"cause:~"_s + exactly(cause) : u"cause:="_s + quoted(cause);
+}
+
+QString ofSignature(const QString &signature)
+{
+    return u"signature:~"_s + exactly(signature);
 }
 
 std::optional<Clause> ofGroup(const LetterGroups &groups, const GroupValue &value)
@@ -258,9 +241,9 @@ std::optional<Clause> ofGroup(const LetterGroups &groups, const GroupValue &valu
         return ofField(groups, value);
     if (!value.isWhole)
         return std::nullopt;
-    // The ID of such a grouping is the name of its search field.
-    return groups.by.kind == GroupBy::Kind::Signature ? ofSignature(groups, value)
-                                                      : ofName(groups.by.id(), groups, value);
+    if (groups.by.kind == GroupBy::Kind::Signature)
+        return Clause{ofCause(value.kind == GroupValue::Kind::Unknown ? QString(CauseKey::noError) : value.text)};
+    return ofName(groups.by.id(), groups, value); // the ID of such a grouping is the name of its search field
 }
 
 std::optional<QString> ofCommon(const CommonField &common)
@@ -272,9 +255,8 @@ std::optional<QString> ofCommon(const CommonField &common)
     case Kind::Header:
         return std::nullopt; // the language has no words for them
     case Kind::Signature:
-        return !value.isWhole       ? std::nullopt
-            : hasHidden(value.text) ? std::optional(u"signature:~"_s + exactly(value.text))
-                                    : std::optional(u"signature:"_s + quoted(value.text));
+        return value.isWhole ? std::optional(ofCause(value.text)) : std::nullopt;
+
     case Kind::Queue:
     case Kind::Group:
     case Kind::Partition:
@@ -344,7 +326,7 @@ const LetterGroup *groupIn(const QString &line, const LetterGroups &groups)
             continue;
         if (const auto clause = ofGroup(groups, group.value); clause && without(line, clause->line))
             return &group;
-        if (groups.by.kind == GroupBy::Kind::Signature && without(line, ofCause(group.value.text)))
+        if (groups.by.kind == GroupBy::Kind::Signature && without(line, ofSignature(group.value.text)))
             return &group;
     }
     return nullptr;

@@ -35,8 +35,10 @@ struct Clause
 //! Finds the letters of the group with \a value in \a groups; nothing where a line cannot say it.
 [[nodiscard]] std::optional<Clause> ofGroup(const LetterGroups &groups, const GroupValue &value);
 
-//! Finds the messages whose errorSignature() is \a cause, whatever else the list has.
+//! Finds the messages whose causeOf() is \a cause.
 [[nodiscard]] QString ofCause(const QString &cause);
+//! The same for a name from an earlier release or an incident file.
+[[nodiscard]] QString ofSignature(const QString &signature);
 
 //! Finds what \a common says of a group; nothing where a line cannot say it.
 [[nodiscard]] std::optional<QString> ofCommon(const CommonField &common);
@@ -49,7 +51,7 @@ struct Clause
 //! in brackets or one side of an "or".
 [[nodiscard]] std::optional<QString> without(const QString &line, const QString &clause);
 
-//! The group whose clause, or whose ofCause(), is such a term of \a line; null if there is none.
+//! The group whose clause, or whose ofSignature(), is such a term of \a line; null if there is none.
 [[nodiscard]] const LetterGroup *groupIn(const QString &line, const LetterGroups &groups);
 
 } // namespace dlo::searchline

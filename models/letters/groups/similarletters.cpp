@@ -6,15 +6,19 @@
 
 namespace dlo {
 
-LetterList similarLetters(const EntryList &all, const DeadLetter &letter, const MessageDecoder &decoder)
+LetterList similarLetters(const EntryList &all, const DeadLetter &letter, const MessageDecoder &decoder,
+                          Similarity similarity)
 {
     const LetterEntry own = LetterEntry::of(letter);
-    const QString &cause = signaturesOf(own, decoder).current;
+    const FailureCause &cause = failureCauseOf(own, decoder);
+    const auto isSimilar = [&](const FailureCause &other) {
+        return other.key == cause.key
+            || (similarity == Similarity::AnyEventType && differsOnlyInEventType(cause, other));
+    };
     std::vector<quint32> rows;
     for (size_t row = 0; row < all.size(); ++row) {
         const LetterEntry &entry = all[row];
-        if (entry.queue() != own.queue() || entry.group() != own.group()
-            || signaturesOf(entry, decoder).current != cause)
+        if (entry.queue() != own.queue() || entry.group() != own.group() || !isSimilar(failureCauseOf(entry, decoder)))
             continue;
         if (entry.keyHash() != own.keyHash() || entry.key() != own.key())
             rows.push_back(quint32(row));

@@ -8,9 +8,16 @@
 
 namespace dlo {
 
+enum class Similarity : std::uint8_t
+{
+    SameCause,
+    AnyEventType //!< also where differsOnlyInEventType()
+};
+
 //! The other messages in \a all (a LetterStore::snapshot()) with the queue, consumer group and failure cause
 //! (causeOf()) of \a letter, in the order of \a all. \a letter need not be in the list any more. Pure; reads
 //! every message, so call it on a worker.
-[[nodiscard]] LetterList similarLetters(const EntryList &all, const DeadLetter &letter, const MessageDecoder &decoder);
+[[nodiscard]] LetterList similarLetters(const EntryList &all, const DeadLetter &letter, const MessageDecoder &decoder,
+                                        Similarity similarity = Similarity::SameCause);
 
 } // namespace dlo

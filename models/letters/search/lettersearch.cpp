@@ -4,6 +4,7 @@
 #include "letters/search/lettersearch.h"
 
 #include "diagnosis/cause.h"
+#include "diagnosis/signature/signatures.h"
 #include "letters/search/searchnode.h"
 #include "letters/search/searchparser.h"
 #include "payload/decode/recordenvelope.h"
@@ -61,11 +62,12 @@ bool hasError(const LetterEntry &letter, const TextPattern &pattern)
         || (!letter.exceptionType().isEmpty() && pattern.matches(letter.exceptionType()));
 }
 
-//! A saved filter may name an alias.
-bool hasSignature(const ErrorSignatures &signatures, const TextPattern &pattern)
+//! Scripts pass a cause that a command has printed. A part of one must select what it did in earlier releases.
+bool hasSignature(const LetterEntry &letter, const TextPattern &pattern, const MessageDecoder &decoder)
 {
     const auto matches = [&pattern](const QString &name) { return pattern.matches(name); };
-    return matches(signatures.current) || std::ranges::any_of(signatures.aliases, matches);
+    return std::ranges::any_of(signaturesOf(letter, decoder), matches)
+        || pattern.spells(failureCauseOf(letter, decoder).key);
 }
 
 bool hasOutsidePayload(const LetterEntry &letter, const TextPattern &pattern)
@@ -90,8 +92,10 @@ bool hasText(const LetterEntry &letter, SearchField field, const TextPattern &pa
         return hasError(letter, pattern);
     case SearchField::Header:
         return hasHeaderLine(letter, pattern);
+    case SearchField::Cause:
+        return pattern.matches(failureCauseOf(letter, decoder).key);
     case SearchField::Signature:
-        return hasSignature(signaturesOf(letter, decoder), pattern);
+        return hasSignature(letter, pattern, decoder);
     case SearchField::Id:
         return hasId(letter, pattern);
     case SearchField::Trace:
@@ -284,12 +288,14 @@ std::expected<LetterSearch, SearchError> LetterSearch::read(const QString &line,
 bool LetterSearch::needsPayload() const
 {
     return m_root
-        && usesAny(*m_root, {SearchField::Anywhere, SearchField::Payload, SearchField::Size, SearchField::Signature});
+        && usesAny(*m_root,
+                   {SearchField::Anywhere, SearchField::Payload, SearchField::Size, SearchField::Cause,
+                    SearchField::Signature});
 }
 
 bool LetterSearch::needsCauses() const
 {
-    return m_root && usesAny(*m_root, {SearchField::Signature});
+    return m_root && usesAny(*m_root, {SearchField::Cause, SearchField::Signature});
 }
 
 QString LetterSearch::spelledOut(const QString &exists) const

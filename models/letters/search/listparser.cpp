@@ -63,7 +63,7 @@ ListParser::Read ListParser::readTerm(bool followsWord)
 {
     if (m_lexer.atJson())
         return readAfterPath();
-    if (const auto name = m_lexer.fieldName(isField))
+    if (const auto name = m_lexer.fieldName())
         return readAfterField(*searchFieldOf(name->text), name->text.toLower() + u':');
     if (Read named = readAfterName(followsWord))
         return named;
@@ -125,7 +125,7 @@ ListParser::Read ListParser::readAfterName(bool followsWord)
     m_lexer.seek(m_from + word.size());
     const bool isAny = word.compare(u"any", Qt::CaseInsensitive) == 0;
     m_mayBeProse = followsWord && !isAny;
-    if (const auto field = searchFieldOf(word); field && field != SearchField::Id)
+    if (const auto field = searchFieldOf(word); isField(word) && field != SearchField::Id)
         return readAfterField(*field, word.toLower() + u':');
     m_scope = ListScope::ofHeader(isAny ? QString() : word);
     return takeIn() ? readBracketed() : std::nullopt;

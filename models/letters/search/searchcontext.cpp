@@ -48,7 +48,7 @@ private:
         if (m_lexer.atJson())
             return json();
         const qsizetype from = m_lexer.offset();
-        if (const auto name = m_lexer.fieldName(isField)) {
+        if (const auto name = m_lexer.fieldName(SearchLexer::Line::BeingTyped)) {
             if (m_cursor <= name->offset + name->size)
                 return found(Kind::Term, name->offset, name->size);
             return value(from, *searchFieldOf(name->text));

@@ -20,7 +20,8 @@ enum class SearchField : std::uint8_t
     Partition,
     Error, //!< and the exception type
     Header, //!< a name, a value or "name=value"
-    Signature, //!< the error without what varies (errorSignature)
+    Cause, //!< causeOf()
+    Signature, //!< signaturesOf(), or a whole cause
     Id, //!< any of its ids
     Trace,
     Payload,
@@ -54,13 +55,14 @@ struct SearchFieldName
 
 //! As they are written before the colon, in the order in which they are offered.
 inline constexpr std::array searchFieldNames{
-    SearchFieldName{SearchField::Error, u"error"},       SearchFieldName{SearchField::Queue, u"queue"},
-    SearchFieldName{SearchField::Group, u"group"},       SearchFieldName{SearchField::Partition, u"partition"},
-    SearchFieldName{SearchField::Failed, u"failed"},     SearchFieldName{SearchField::Retries, u"retries"},
-    SearchFieldName{SearchField::Size, u"size"},         SearchFieldName{SearchField::Id, u"id"},
-    SearchFieldName{SearchField::Payload, u"payload"},   SearchFieldName{SearchField::Signature, u"signature"},
-    SearchFieldName{SearchField::Enqueued, u"enqueued"}, SearchFieldName{SearchField::Trace, u"trace"},
-    SearchFieldName{SearchField::Expires, u"expires"},   SearchFieldName{SearchField::Header, u"header"},
+    SearchFieldName{SearchField::Error, u"error"},         SearchFieldName{SearchField::Queue, u"queue"},
+    SearchFieldName{SearchField::Group, u"group"},         SearchFieldName{SearchField::Partition, u"partition"},
+    SearchFieldName{SearchField::Failed, u"failed"},       SearchFieldName{SearchField::Retries, u"retries"},
+    SearchFieldName{SearchField::Size, u"size"},           SearchFieldName{SearchField::Id, u"id"},
+    SearchFieldName{SearchField::Payload, u"payload"},     SearchFieldName{SearchField::Cause, u"cause"},
+    SearchFieldName{SearchField::Enqueued, u"enqueued"},   SearchFieldName{SearchField::Trace, u"trace"},
+    SearchFieldName{SearchField::Expires, u"expires"},     SearchFieldName{SearchField::Header, u"header"},
+    SearchFieldName{SearchField::Signature, u"signature"},
 };
 
 //! Case does not matter; nothing for any other word.
@@ -73,9 +75,10 @@ inline constexpr std::array searchFieldNames{
     return std::nullopt;
 }
 
+//! Not "cause", which is a word of many errors. It is a field only in "cause:value"; see SearchLexer::fieldName().
 [[nodiscard]] inline bool isField(QStringView name)
 {
-    return searchFieldOf(name).has_value();
+    return searchFieldOf(name).value_or(SearchField::Cause) != SearchField::Cause;
 }
 
 [[nodiscard]] inline bool isNumberField(SearchField field)

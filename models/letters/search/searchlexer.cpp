@@ -195,14 +195,15 @@ std::optional<SearchLexer::Piece> SearchLexer::comparedName()
     return piece;
 }
 
-std::optional<SearchLexer::Piece> SearchLexer::fieldName(bool (*isField)(QStringView))
+std::optional<SearchLexer::Piece> SearchLexer::fieldName(Line line)
 {
     skipSpace();
     qsizetype to = m_at;
     while (at(to).isLetter())
         ++to;
     const QStringView name = m_line.sliced(m_at, to - m_at);
-    if (at(to) != u':' || !isField(name))
+    const bool hasValue = line == Line::BeingTyped || (to + 1 < m_line.size() && !at(to + 1).isSpace());
+    if (at(to) != u':' || !(hasValue ? searchFieldOf(name).has_value() : isField(name)))
         return std::nullopt;
     Piece piece{.text = name.toString(), .offset = m_at, .size = name.size()};
     m_at = to + 1;

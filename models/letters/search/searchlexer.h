@@ -61,8 +61,14 @@ public:
     [[nodiscard]] Read<Piece> value(Comma comma = Comma::IsText);
     //! "retries" in "retries>=3", "customer.id" in "customer.id = 17". Nothing is taken unless a sign follows.
     [[nodiscard]] std::optional<Piece> comparedName();
-    //! "name:" with nothing between; the name. Nothing is taken when it is not that, or \a isField denies it.
-    [[nodiscard]] std::optional<Piece> fieldName(bool (*isField)(QStringView));
+    enum class Line : std::uint8_t
+    {
+        Complete,
+        BeingTyped
+    };
+    //! "name:" with nothing between; the name. Nothing is taken unless it is that of a field.
+
+    [[nodiscard]] std::optional<Piece> fieldName(Line line = Line::Complete);
     //! A JSON Pointer: up to white space, a bracket that closes, or "=", "!=", "<", ">", or "~" without 0 or 1 behind.
     [[nodiscard]] Piece pointer();
     //! A JSONPath: the same, but for what is in its own brackets and quotes.

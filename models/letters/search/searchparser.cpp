@@ -93,7 +93,7 @@ qsizetype SearchParser::scopeLength()
 {
     for (qsizetype length = 0;; length = m_lexer.offset()) {
         SearchLexer ahead = m_lexer;
-        const auto name = ahead.fieldName(isField);
+        const auto name = ahead.fieldName();
         const SearchField field = name ? *searchFieldOf(name->text) : SearchField::Anywhere;
         if (!(isNameField(field) || isNumberField(field) || isTimeField(field)) || ahead.atBreak() || !term())
             return length;
@@ -202,9 +202,9 @@ SearchParser::Read SearchParser::term()
         return *std::move(list);
     }
     SearchLexer ahead = m_lexer;
-    const auto withColon = ahead.fieldName(isField);
+    const auto withColon = ahead.fieldName();
     const auto name = withColon ? withColon : ahead.comparedName();
-    const bool hasField = name && isField(name->text);
+    const bool hasField = withColon || (name && isField(name->text));
     if (!hasField && !m_lexer.atJson() && !m_lexer.isNext(u'~'))
         return wordTerm();
     m_isDoubtful |= std::exchange(m_previous, Previous::Complete) == Previous::Word;
@@ -271,7 +271,11 @@ SearchParser::Read SearchParser::textTerm(SearchField field, TextPattern::Kind k
         failed.error().size = piece->offset + piece->size - failed.error().offset;
         return failed;
     }
-    node.spelled = prefixOf(field) + (isExpression ? u"~"_s : QString()) + SearchLexer::inQuotes(piece->text);
+    node.spelled = prefixOf(field)
+        + (isExpression                           ? u"~"_s
+               : kind == TextPattern::Kind::Exact ? u"="_s
+                                                  : QString())
+        + SearchLexer::inQuotes(piece->text);
     if (!piece->quoted && field != SearchField::Anywhere && !isNameField(field))
         m_previous = Previous::OpenValue;
     return node;
@@ -283,7 +287,7 @@ bool SearchParser::findValue()
     if (!m_lexer.atBreak())
         return true;
     SearchLexer ahead = m_lexer;
-    if (ahead.atEnd() || ahead.takeAnd() || ahead.takeOr() || ahead.takeWord(u"not") || ahead.fieldName(isField))
+    if (ahead.atEnd() || ahead.takeAnd() || ahead.takeOr() || ahead.takeWord(u"not") || ahead.fieldName())
         return false;
     m_lexer = ahead;
     m_isDoubtful = true;
@@ -297,6 +301,8 @@ SearchParser::Read SearchParser::fieldTerm(const Piece &name, bool hasColon)
     const auto missing = [this] { return fail(Code::MissingValue, {.offset = m_lexer.offset()}); };
     if (!findValue())
         return missing();
+    if (field == SearchField::Cause && m_lexer.takeAdjacent(u"="))
+        return textTerm(field, TextPattern::Kind::Exact);
     const qsizetype from = m_lexer.offset();
     SearchSign sign = SearchSign::None;
     if (!hasColon || isMeasure || isNameField(field)) {

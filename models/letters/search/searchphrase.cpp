@@ -16,10 +16,11 @@ namespace {
 qsizetype phraseFieldLength(QStringView text)
 {
     SearchLexer lexer(text);
-    const auto name = lexer.fieldName(isField);
+    const auto name = lexer.fieldName();
     const auto field = name ? searchFieldOf(name->text) : std::nullopt;
     const bool isKept = field == SearchField::Error
-        || ((field == SearchField::Payload || field == SearchField::Signature) && !lexer.atBreak());
+        || ((field == SearchField::Payload || field == SearchField::Cause || field == SearchField::Signature)
+            && !lexer.atBreak());
     return isKept ? lexer.offset() : 0;
 }
 

@@ -40,6 +40,7 @@ QStringList values(SearchField field, const SearchVocabulary &vocabulary, const 
     case SearchField::Partition:
         return vocabulary.partitions;
     case SearchField::Error:
+    case SearchField::Cause:
     case SearchField::Signature:
         return vocabulary.signatures;
     case SearchField::Failed:
@@ -106,11 +107,11 @@ std::vector<SearchSuggestion> SearchSuggestion::of(const SearchContext &context,
             add(place, place, context.from);
         break;
     case Kind::Value:
-        // "error:" looks for any part of an error, and what errors have in common is the signature.
+        // "error:" looks for any part of an error, and what errors have in common is the cause.
         const bool renames = context.field == SearchField::Error;
         for (const QString &value : fitting(values(context.field, vocabulary, today), context.typed, true)) {
             const QString text = isNumberField(context.field) ? value : SearchContext::written(value);
-            add(renames ? u"signature:"_s + text : text, value, renames ? context.termFrom : context.from);
+            add(renames ? u"cause:"_s + text : text, value, renames ? context.termFrom : context.from);
         }
         break;
     }

@@ -7,6 +7,7 @@
 #include "content/exactstring.h"
 #include "json/jsonindex.h"
 #include "content/pointerpath.h"
+#include "letters/groups/maskedgroups.h"
 #include "letters/search/searchlexer.h"
 #include "masking/maskedmessage.h"
 
@@ -136,10 +137,11 @@ SearchVocabulary SearchVocabulary::of(const std::vector<LetterStore::Entry> &let
         queues.add(letter.queue());
         groups.add(letter.failedGroup());
         partitions.add(letter.partition().value_or(letter.partitionId()));
-        const QString &cause = signaturesOf(letter, decoder).current;
+        const QString &cause = failureCauseOf(letter, decoder).key;
         ShownMessage shown(letter, decoder, masks);
-        if (masks.isEmpty() || !repeatsMaskedWord(cause, letter.error(), shown->letter().error()))
+        if (maskedCause(letter, masks, decoder) == cause)
             signatures.add(cause);
+
         if (i % step != 0 || places.isFull() || shown->stored().size() > largestPayload)
             continue;
         if (const JsonIndex *json = shown->find({}).json)

@@ -87,7 +87,7 @@ bool startsWithFilterSyntax(const QString &text)
 {
     SearchLexer lexer(text);
     if (lexer.atJson() || lexer.isNext(u'~') || lexer.takeMinus() || lexer.takeAnd() || lexer.takeOr()
-        || lexer.takeWord(u"not") || (lexer.fieldName(isField) && !lexer.atEnd()))
+        || lexer.takeWord(u"not") || (lexer.fieldName() && !lexer.atEnd()))
         return true;
     return lexer.comparedName() && !text.endsWith(u'=') && !text.startsWith(u"sep=");
 }
@@ -113,7 +113,7 @@ bool endsWithCondition(QStringView text)
     const QString end = withoutConjunction(text.right(1000).trimmed().toString());
     const QString lastLine = end.mid(end.lastIndexOf(u'\n'));
     for (const auto &match : condition.globalMatch(lastLine)) {
-        if (!match.hasCaptured(1) || isField(match.capturedView(1)))
+        if (!match.hasCaptured(1) || searchFieldOf(match.capturedView(1)))
             return true;
     }
     return !end.contains(u'\n') && !end.contains(u'\r') && end.contains(wordsAfterValue);

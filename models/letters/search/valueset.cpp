@@ -66,8 +66,7 @@ private:
         if (m_isBracketed || m_at == from || !m_text[m_at - 1].isSpace())
             return true;
         SearchLexer ahead(m_text.sliced(m_at));
-        return !(ahead.takeAnd() || ahead.takeOr() || ahead.takeWord(u"not") || ahead.atJson()
-                 || ahead.fieldName(isField));
+        return !(ahead.takeAnd() || ahead.takeOr() || ahead.takeWord(u"not") || ahead.atJson() || ahead.fieldName());
     }
 
     [[nodiscard]] bool endsValue() const

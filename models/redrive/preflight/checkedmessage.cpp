@@ -5,7 +5,8 @@
 
 #include "brokers/failures/retrystate.h"
 #include "content/chain/decoderchain.h"
-#include "diagnosis/queueexpectations.h"
+#include "diagnosis/readablepayload.h"
+#include "diagnosis/remainingfault.h"
 #include "json/jsonprecision.h"
 #include "payload/envelope.h"
 #include "redrive/fidelity.h"
@@ -53,13 +54,16 @@ void CheckedMessage::prepare(RedriveRequest made, const Rules &rules)
     const auto chain = rules.republish.decoder().chainOf(letter());
     mayBeDecrypted = chain && chain->mayDecrypt() && letter().protection != Protection::Envelope;
     changesEnvelope = isChanged && !chain && changesOnlyEnvelope(content.unedited, content.payload);
+    isStillInvalid = isChanged && request.payload != content.unedited
+        && request.destination().queue == letter().home().queue
+        && remainingFault(LetterEntry::of(letter()), request.payload, rules.republish.decoder());
     constexpr RedriveLanes::Row allCompared = 2000; // then a sample
     if (!isChanged || (row >= allCompared && row % 97 != 0))
         return;
     SchemaContext context = rules.republish.decoder().contextOf(letter(), queue());
-    if (const auto &expected = rules.republish.decoder().settings().expectations; !rules.constants.isEmpty())
+    if (!rules.constants.isEmpty())
         filled = filledFields(content.unedited, content.payload, context, rules.constants,
-                              expected ? expected->of(letter().address.queue) : Expectations());
+                              expectationsFor(letter(), rules.republish.decoder()));
     context.spelling = rules.spelling.orElse(context.spelling);
     if (isEdited() && !content.isSentDecrypted)
         spelling = doubtOfSpelling(content.unedited, content.payload, context);

@@ -40,6 +40,7 @@ struct CheckedMessage
     // From its payload:
     bool isChanged = false;
     bool isMissed = false; //!< the change leaves the payload as it is
+    bool isStillInvalid = false; //!< remainingFault()
     bool changesEnvelope = false;
     bool mayBeDecrypted = false;
     bool isPlainText = false; //!< it was encrypted at rest, and is sent as the broker decrypted it

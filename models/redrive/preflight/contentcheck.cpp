@@ -44,6 +44,8 @@ void ContentCheck::checkChange(const CheckedMessage &message)
     m_mayMisspell |= message.spelling == SpellingDoubt::Unconfirmed;
     if (message.isMissed)
         m_missed.push_back(message.row);
+    if (message.isStillInvalid && message.schema.isViolated.value() != Observed::Yes)
+        m_stillInvalid.push_back(message.row);
     if (message.changesEnvelope)
         m_changedEnvelopes.push_back(message.row);
     for (const FilledField &field : message.filled) {
@@ -121,6 +123,7 @@ QCoro::Task<> ContentCheck::finish()
     findings().addIf(!m_filledTwice.isEmpty(), {finding::fillsOneValue, 0, {namelist::quoted(m_filledTwice)}});
     findings().addIf(m_guessedSpellings > 0,
                      Finding(finding::base64Guessed, m_guessedSpellings).warnsIf(m_mayMisspell));
+    findings().addRows(finding::stillInvalid, std::move(m_stillInvalid));
     findings().addRows(finding::changesNothing, std::move(m_missed));
     findings().addRows(finding::changesEnvelope, std::move(m_changedEnvelopes));
     findings().addRows(finding::movesEnvelope, std::move(m_movedEnvelopes));

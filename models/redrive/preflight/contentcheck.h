@@ -32,6 +32,7 @@ private:
     Finding::Rows m_rounded;
     Finding::Rows m_withUnknownFields;
     Finding::Rows m_missed;
+    Finding::Rows m_stillInvalid;
     Finding::Rows m_changedEnvelopes;
     Finding::Rows m_movedEnvelopes;
     QSet<FilledField> m_filled;

@@ -4,7 +4,7 @@
 #include "redrive/preflight/recentfailures.h"
 
 #include "letters/entrylist.h"
-#include "brokers/failures/errorsignature.h"
+#include "diagnosis/cause.h"
 
 #include <algorithm>
 
@@ -21,7 +21,7 @@ const QString &queueOfFailure(const DeadLetter &letter)
 
 std::pair<QString, QString> causeOfFailure(const LetterEntry &entry)
 {
-    return {entry.sourceQueue().isEmpty() ? entry.queue() : entry.sourceQueue(), entry.signatures().current};
+    return {entry.failedQueue(), causeOfError(entry.error()).key};
 }
 
 void addSecond(std::vector<qint64> &seconds, EpochMs at)
@@ -72,7 +72,7 @@ void RecentFailures::add(const EntryList &letters)
 {
     for (const auto &entry : letters) {
         if (const auto at = recentTime(entry.failureTime()))
-            addSecond(m_bySignature[causeOfFailure(entry)], *at);
+            addSecond(m_byCause[causeOfFailure(entry)], *at);
     }
 }
 
@@ -81,9 +81,9 @@ const QHash<RecentFailures::Cause, EpochMs> &RecentFailures::occurring()
     if (m_occurring)
         return *m_occurring;
     for (const auto &[error, seconds] : std::as_const(m_byError).asKeyValueRange())
-        std::ranges::copy(seconds, std::back_inserter(m_bySignature[{error.first, errorSignature(error.second)}]));
+        std::ranges::copy(seconds, std::back_inserter(m_byCause[{error.first, causeOfError(error.second).key}]));
     QHash<Cause, EpochMs> found;
-    for (auto &&[cause, seconds] : m_bySignature.asKeyValueRange()) {
+    for (auto &&[cause, seconds] : m_byCause.asKeyValueRange()) {
         if (const auto gap = usualGap(seconds); gap && m_readAt / 1000 - seconds.front() <= 2 * *gap)
             found.insert(cause, seconds.front() * 1000);
     }
@@ -97,12 +97,7 @@ std::optional<EpochMs> RecentFailures::latest()
 
 bool RecentFailures::isOccurring(const DeadLetter &letter)
 {
-    if (m_signatures.size() == mostErrorTexts)
-        m_signatures.clear();
-    QString &signature = m_signatures[letter.error];
-    if (signature.isEmpty())
-        signature = errorSignature(letter.error);
-    return occurring().contains({queueOfFailure(letter), signature});
+    return occurring().contains({queueOfFailure(letter), causeOfError(letter.error).key});
 }
 
 bool RecentFailures::isOccurring(const LetterEntry &entry)

@@ -15,7 +15,7 @@ class EntryList;
 class LetterEntry;
 
 /*! Finds the failure causes that were still occurring when a DLQ was read: the time since their last failure was no
-    longer than twice the usual gap between their failures. A cause is a queue and an errorSignature(). A value; only
+    longer than twice the usual gap between their failures. A cause is a queue and a causeOfError(). A value; only
     add() of one letter is cheap enough for the GUI thread. */
 class RecentFailures
 {
@@ -37,7 +37,7 @@ public:
     [[nodiscard]] bool isOccurring(const LetterEntry &entry);
 
 private:
-    using Cause = std::pair<QString, QString>; //!< the queue, and an error or its signature
+    using Cause = std::pair<QString, QString>; //!< the queue, and an error or its cause
     using Seconds = std::vector<qint64>; //!< in which something failed; RabbitMQ's times are no finer
 
     //! \a failedAt by this computer's clock, if it is recent.
@@ -47,9 +47,8 @@ private:
     EpochMs m_readAt;
     BrokerClock m_clock;
     QHash<Cause, Seconds> m_byError;
-    QHash<Cause, Seconds> m_bySignature;
+    QHash<Cause, Seconds> m_byCause;
     std::optional<QHash<Cause, EpochMs>> m_occurring; //!< with their last failures
-    QHash<QString, QString> m_signatures; //!< a cache
 };
 
 } // namespace dlo

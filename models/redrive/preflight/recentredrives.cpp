@@ -31,11 +31,11 @@ struct RedrivenCause
 
     static RedrivenCause of(const DeadLetter &letter, const MessageDecoder &decoder)
     {
-        return {causeOf(letter, decoder), errorSignatures(letter.error).current, letter.payload.isPresent()};
+        return {causeOf(letter, decoder), causeOfError(letter.error).key, letter.payload.isPresent()};
     }
     static RedrivenCause of(const LetterEntry &letter, const MessageDecoder &decoder)
     {
-        return {causeOf(letter, decoder), letter.signatures().current, letter.payload().has_value()};
+        return {causeOf(letter, decoder), causeOfError(letter.error()).key, letter.payload().has_value()};
     }
     [[nodiscard]] bool matches(const RedrivenCause &other) const
     {

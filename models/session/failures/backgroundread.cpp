@@ -22,7 +22,8 @@ namespace {
 SampleLoader::Messages lettersForSamples(const std::vector<LetterEntry> &letters)
 {
     SampleLoader::Messages first;
-    if (std::ranges::any_of(letters, dependsOnSamples, &LetterEntry::signatures))
+    const auto needsThem = [](const LetterEntry &letter) { return dependsOnSamples(causeOfError(letter.error())); };
+    if (std::ranges::any_of(letters, needsThem))
         std::ranges::transform(letters | std::views::take(SampleLoader::surveyedLetters), std::back_inserter(first),
                                &LetterEntry::letter);
     return first;
@@ -42,7 +43,7 @@ QCoro::Task<> recordFailures(QPointer<Session> session, LetterQuery query, std::
     auto classifying = QtConcurrent::run([&letters, records, decoder = session->letters().decoder(),
                                           masks = DisplayMask::instance().rules(session->profile().id)] {
         for (const LetterEntry &letter : letters)
-            records->add(letter, signaturesOf(letter, decoder));
+            records->add(letter, decoder);
         return maskCauses(std::exchange(letters, {}), masks, decoder);
     });
     const auto masked = co_await qCoro(classifying).takeResult();

@@ -35,16 +35,16 @@ public:
             m_history.expiries.push_back(record.expiresAt);
     }
 
-    DlqTimeline::Built finish(const std::vector<ErrorSignatures> &names)
+    DlqTimeline::Built finish(const std::vector<RecordedCause> &names)
     {
         CauseTraits traits;
         for (auto &[index, cause] : m_causes) {
-            const ErrorSignatures &name = names[index];
-            cause.history.key = GroupReader::valueOfCause(name.current).key;
-            cause.history.text = name.current;
-            cause.history.aliases = name.aliases;
+            const RecordedCause &name = names[index];
+            cause.history.key = GroupReader::valueOfCause(name.key).key;
+            cause.history.text = name.key;
+            cause.history.aliases = name.otherNames;
             std::ranges::sort(cause.history.departures);
-            traits.insert(name.current, {cause.lastBrokerTime, dependsOnSamples(name)});
+            traits.insert(name.key, {cause.lastBrokerTime, name.dependsOnSamples, name.signatures});
             m_history.causes.push_back(std::move(cause.history));
         }
         std::ranges::sort(m_history.expiries);

@@ -1,6 +1,8 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
+#include "diagnosis/cause.h"
+#include "diagnosis/signature/signatures.h"
 #include "session/failures/failurerecords.h"
 
 #include <algorithm>
@@ -14,17 +16,25 @@ quint64 FailureRecord::idOf(const LetterEntry &letter)
     return quint64(letter.keyHash()) << 32 | quint32(failedAt ? *failedAt : letter.failureTime().value_or(0));
 }
 
-bool dependsOnSamples(const ErrorSignatures &cause)
+bool dependsOnSamples(const FailureCause &cause)
 {
-    return !cause.isFinal && (cause.kind == ErrorReading::Kind::Silent || cause.kind == ErrorReading::Kind::Validation);
+    return cause.kind == ErrorReading::Kind::Silent || (cause.kind == ErrorReading::Kind::Validation && !cause.isRule);
 }
 
-FailureRecord &FailureRecords::add(const LetterEntry &letter, const ErrorSignatures &cause)
+FailureRecord &FailureRecords::add(const LetterEntry &letter, const MessageDecoder &decoder)
 {
     using enum FailureRecord::Time;
+    constexpr qint64 namedFirst = 32;
+    constexpr qint64 namedStride = 61;
+    const FailureCause &cause = failureCauseOf(letter, decoder);
+    const quint32 index = indexOfCause({.key = cause.key, .dependsOnSamples = dependsOnSamples(cause)});
+    if (const qint64 number = m_causes[index].added++; number < namedFirst || number % namedStride == 0)
+        std::ignore = indexOfCause({.key = cause.key,
+                                    .otherNames = otherNamesOf(letter, decoder),
+                                    .signatures = signaturesOf(letter, decoder).first(1)});
     FailureRecord record{.id = FailureRecord::idOf(letter),
                          .expiresAt = letter.expiresAt().value_or(0),
-                         .cause = indexOfCause(cause),
+                         .cause = index,
                          .group = indexOfGroup(letter.failedGroup())};
     if (const auto failed = letter.failureTime()) {
         record.time = *failed;
@@ -66,21 +76,23 @@ const FailureRecord *FailureRecords::find(quint64 id) const
 
 bool FailureRecords::needsSamples() const
 {
-    return std::ranges::any_of(m_causes, dependsOnSamples);
+    return std::ranges::any_of(m_causes, &RecordedCause::dependsOnSamples);
 }
 
-quint32 FailureRecords::indexOfCause(const ErrorSignatures &cause)
+quint32 FailureRecords::indexOfCause(const RecordedCause &cause)
 {
-    constexpr qsizetype maxAliases = 32; // an alias may differ for every message
-    const auto index = m_causeIndexes.value(cause.current, quint32(m_causes.size()));
+    constexpr qsizetype maxNames = 64; // a signature may differ for every message
+    const auto index = m_causeIndexes.value(cause.key, quint32(m_causes.size()));
     if (index == m_causes.size()) {
-        m_causeIndexes.insert(cause.current, index);
+        m_causeIndexes.insert(cause.key, index);
         m_causes.push_back(cause);
     }
-    QStringList &aliases = m_causes[index].aliases;
-    for (const QString &alias : cause.aliases) {
-        if (aliases.size() < maxAliases && !aliases.contains(alias))
-            aliases += alias;
+    for (const auto member : {&RecordedCause::otherNames, &RecordedCause::signatures}) {
+        QStringList &names = m_causes[index].*member;
+        for (const QString &name : cause.*member) {
+            if (names.size() < maxNames && !names.contains(name))
+                names += name;
+        }
     }
     return index;
 }

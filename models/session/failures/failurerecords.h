@@ -4,6 +4,7 @@
 #pragma once
 
 #include "brokers/blocks/letterentry.h"
+#include "content/messagedecoder.h"
 
 #include <QHash>
 
@@ -36,8 +37,18 @@ struct FailureRecord
     [[nodiscard]] bool hasFailureTime() const { return timeKind >= Time::Stated; }
 };
 
-//! The cause gets another name when the healthy samples of its queue change.
-[[nodiscard]] bool dependsOnSamples(const ErrorSignatures &cause);
+//! The cause or its signature may change when the healthy samples of its queue change.
+[[nodiscard]] bool dependsOnSamples(const FailureCause &cause);
+
+//! A cause, with the other names of some of its messages. Signatures are too slow to find for all of them.
+struct RecordedCause
+{
+    QString key = {};
+    bool dependsOnSamples = false;
+    QStringList otherNames = {};
+    QStringList signatures = {}; //!< those among \c otherNames that release 0.3.0 showed
+    qint64 added = 0;
+};
 
 //! Dead letters of one DLQ, without their payloads. A value; any thread.
 class FailureRecords
@@ -45,20 +56,20 @@ class FailureRecords
 public:
     std::vector<FailureRecord> rows;
 
-    FailureRecord &add(const LetterEntry &letter, const ErrorSignatures &cause);
+    FailureRecord &add(const LetterEntry &letter, const MessageDecoder &decoder); //!< for a worker
     void append(const FailureRecords &other);
     void sort(); //!< by ID
     [[nodiscard]] const FailureRecord *find(quint64 id) const; //!< after sort(); null: none
 
-    [[nodiscard]] const std::vector<ErrorSignatures> &causes() const { return m_causes; }
+    [[nodiscard]] const std::vector<RecordedCause> &causes() const { return m_causes; }
     [[nodiscard]] const QStringList &groups() const { return m_groups; } //!< the first is empty
     [[nodiscard]] bool needsSamples() const;
 
 private:
-    [[nodiscard]] quint32 indexOfCause(const ErrorSignatures &cause);
+    [[nodiscard]] quint32 indexOfCause(const RecordedCause &cause);
     [[nodiscard]] quint16 indexOfGroup(const QString &group);
 
-    std::vector<ErrorSignatures> m_causes;
+    std::vector<RecordedCause> m_causes;
     QHash<QString, quint32> m_causeIndexes;
     QStringList m_groups{QString()};
 };

@@ -3,6 +3,7 @@
 
 #include "session/failures/knowncauses.h"
 
+#include "diagnosis/cause/causekey.h"
 #include "storage/lockedfile.h"
 
 #include <QCryptographicHash>
@@ -50,8 +51,8 @@ std::optional<KnownCauses::Cause> KnownCauses::Scope::earlierCause(const DepthKe
     // Other samples, decoders or releases give the same messages another name.
     const bool wasRead = !cause.arrivals.empty() && cause.arrivals.front() <= lastFailure;
     for (const QString &alias : cause.aliases) {
-        if (const auto found = causes.constFind(knownCauseHash(key, alias));
-            found != causes.cend() && (wasRead || cause.arrivals.empty() || !trait.dependsOnSamples))
+        if (const auto found = causes.constFind(knownCauseHash(key, alias)); found != causes.cend()
+            && (wasRead || cause.arrivals.empty() || !trait.dependsOnSamples || trait.signatures.contains(alias)))
             return *found;
     }
     const bool predatesFirstRead = trait.lastBrokerTime && *trait.lastBrokerTime <= baseline;
@@ -72,7 +73,7 @@ void KnownCauses::learn(const DepthKey &key, FailureHistory &history, const Caus
     for (CauseHistory &cause : history.causes) {
         if (cause.key.isEmpty())
             continue;
-        const QString hash = knownCauseHash(key, cause.text);
+        const QString hash = knownCauseHash(key, CauseKey::versioned(cause.text));
         const auto earlier = isFirstRead || before.causes.contains(hash)
             ? before.causes.value(hash)
             : before.earlierCause(key, cause, traits.value(cause.text));
@@ -92,7 +93,7 @@ void KnownCauses::annotate(const DepthKey &key, FailureHistory &history) const
 {
     const Scope scope = m_scopes.value(knownCauseHash(key));
     for (CauseHistory &cause : history.causes) {
-        const Cause known = scope.causes.value(knownCauseHash(key, cause.text));
+        const Cause known = scope.causes.value(knownCauseHash(key, CauseKey::versioned(cause.text)));
         cause.firstFailure = earliestFailure(cause, known.firstFailure);
         cause.discoveredAt = known.discoveredAt;
     }

@@ -16,6 +16,7 @@ struct CauseTrait
 {
     std::optional<EpochMs> lastBrokerTime = std::nullopt; //!< a wrong stated time could make a new cause look old
     bool dependsOnSamples = false;
+    QStringList signatures = {}; //!< under which release 0.3.0 knew its messages
 };
 using CauseTraits = QHash<QString, CauseTrait>; //!< by CauseHistory::text
 

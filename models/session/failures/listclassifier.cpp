@@ -25,7 +25,7 @@ std::map<QString, FailureRecords> recordsByQueue(const EntryList &letters, const
     std::vector<std::map<QString, FailureRecords>> parts(chunks.size());
     forEachChunk(pool, chunks, [&](const Chunk &chunk) {
         for (size_t i = chunk.from; i < chunk.to && !cancelled; ++i)
-            parts[chunk.number][letters[i].queue()].add(letters[i], signaturesOf(letters[i], decoder));
+            parts[chunk.number][letters[i].queue()].add(letters[i], decoder);
     });
     std::map<QString, FailureRecords> queues;
     for (auto &part : parts) {
@@ -85,7 +85,7 @@ void ListClassifier::cacheCauses()
     auto work = [letters = m_session.letters().store().snapshot(), decoder = m_session.letters().decoder(),
                  from = m_cachedRows](const std::atomic_bool &cancelled) {
         for (size_t row = from; row < letters->size() && !cancelled; ++row)
-            std::ignore = signaturesOf((*letters)[row], decoder);
+            std::ignore = failureCauseOf((*letters)[row], decoder);
         return std::optional<size_t>(letters->size());
     };
     m_caching.start(*QThreadPool::globalInstance(), this, std::move(work),

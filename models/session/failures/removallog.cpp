@@ -3,7 +3,6 @@
 
 #include "session/failures/removallog.h"
 
-#include "diagnosis/cause.h"
 #include "journal/entries/removalcursor.h"
 #include "journal/journalworker.h"
 #include "letters/groups/maskedgroups.h"
@@ -32,7 +31,7 @@ EntryList classifyRemovals(std::vector<DlqChange> changes, const MessageDecoder 
         if (changes[i].kind == DlqChange::Kind::Restored)
             ++ofQueue.restores[FailureRecord::idOf(letters[i])];
         else
-            ofQueue.removed.add(letters[i], signaturesOf(letters[i], decoder)).leftAt = changes[i].at;
+            ofQueue.removed.add(letters[i], decoder).leftAt = changes[i].at;
     }
     return letters;
 }

@@ -4,7 +4,6 @@
 #include "command/exitcode.h"
 #include "redrivefixture.h"
 
-#include "brokers/failures/errorsignature.h"
 #include "letters/search/searchmemory.h"
 #include "session/groupnotesfile.h"
 #include "session/savedfixesfile.h"
@@ -168,7 +167,7 @@ private Q_SLOTS:
         const auto causes = run({u"causes"_s, u"refunds"_s, u"--filter=/n > 100"_s, u"--json"_s}).lines();
         QCOMPARE(causes.size(), 2);
         const QJsonObject first = object(causes.constFirst());
-        QCOMPARE(first["cause"_L1].toString(), errorSignature(u"unknown version 7"_s));
+        QCOMPARE(first["cause"_L1].toString(), u"unknown version <*>"_s);
         QCOMPARE(first["letters"_L1].toInt(), 2);
         QCOMPARE(first["status"_L1].toString(), u"none"_s);
         QVERIFY(first["owner"_L1].isNull() && first["ticket"_L1].isNull() && first["note"_L1].isNull());
@@ -192,8 +191,8 @@ private Q_SLOTS:
                                                               "{\"op\":\"replace\",\"path\":\"/v\",\"value\":3}]"}}});
         const QString folder = QFileInfo(m_program->journalFile()).path();
         QVERIFY(change && QDir().mkpath(folder));
-        QVERIFY(SavedFixesFile(folder + u"/fixes.json"_s)
-                    .save({u"v7"_s, u"refunds"_s, errorSignature(u"unknown version 7"_s), *change}));
+        QVERIFY(
+            SavedFixesFile(folder + u"/fixes.json"_s).save({u"v7"_s, u"refunds"_s, u"unknown version <n>"_s, *change}));
         const QByteArray listed = m_program->run({u"fixes"_s}).out;
         QVERIFY2(listed.startsWith("v7\n  Queue: refunds\n") && listed.contains("/v: 7 → 3"), listed.constData());
         QCOMPARE(run({u"plan"_s, u"orders"_s, u"-"_s, u"--fix=v7"_s}).code, 2);

@@ -190,7 +190,7 @@ private Q_SLOTS:
         verifyGroups(u"/tenant"_s, {ofAcme, orders - ofAcme});
         verifyGroups(u"customer.id"_s, {orders});
         const auto common
-            = findCommonFields({.letters = snapshot(), .group = LettersOfGroup{{}, causeNoteKey(u"timeout"_s)}},
+            = findCommonFields({.letters = snapshot(), .group = LettersOfGroup{{}, causeNoteKey(u"v2|timeout"_s)}},
                                *QThreadPool::globalInstance(), false)
                   .value();
         QVERIFY(

@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-#include "brokers/failures/errorsignature.h"
+#include "diagnosis/signature/errorsignature.h"
 #include "brokers/failures/frameworks/phpserialized.h"
 #include "brokers/failures/mappingproposal.h"
 #include "brokers/failures/retrystate.h"
@@ -93,9 +93,10 @@ private Q_SLOTS:
     {
         QFETCH(QString, trace);
         QFETCH(QString, signature);
-        QCOMPARE(errorSignature(trace), signature);
+
         QCOMPARE(errorSignatures(trace).current, signature);
-        QVERIFY(errorSignatures(trace).has(legacyErrorSignature(trace))); // as in a saved fix
+        QVERIFY(
+            (errorSignatures(trace).aliases << signature).contains(legacyErrorSignature(trace))); // as in a saved fix
     }
 
     void symfonyStampIsRemovedAndReferencesFollow()

@@ -149,7 +149,7 @@ private Q_SLOTS:
                   {.steps = {step::Convert{.place = u"/feeCents"_s, .to = step::Convert::To::Scale, .amount = 2}}})
                   .value();
         RepairCase later{.expected = bookings(),
-                         .held = {{.queue = u"orders"_s, .cause = errorSignature({}), .change = cents}}};
+                         .held = {{.queue = u"orders"_s, .cause = u"(no message)"_s, .change = cents}}};
         for (const QByteArray &payload : {booking().replace("210", "2.10"), booking().replace("true", "'true'")}) {
             later.payloads = {payload};
             QCOMPARE(later.outcome(), booking());
@@ -215,7 +215,7 @@ private Q_SLOTS:
             .payloads = {"{'type':'room.booked','beds':'2'}"},
             .error
             = u"1 validation error for Event\n`room.booked`.beds\n  Input should be a valid integer [type=int_type, input_value='2', input_type=str]"_s};
-        QCOMPARE(tagged.offer().value().fix.cause, u"/beds: expected integer, got string"_s);
+        QCOMPARE(tagged.offer().value().fix.cause, u"v2|/beds: expected integer, got string"_s);
     }
 
     void anEditIsComparedWithHealthySpellings()

@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-#include "brokers/failures/errorsignature.h"
+#include "diagnosis/signature/errorsignature.h"
 
 #include <QTest>
 
@@ -56,7 +56,7 @@ void ErrorSignatureTest::folds_data()
 void ErrorSignatureTest::folds()
 {
     QFETCH(QString, error);
-    QTEST(errorSignature(error), "signature");
+    QTEST(errorSignatures(error).current, "signature");
     QTEST(legacyErrorSignature(error), "signature");
     QVERIFY(errorSignatures(error).aliases.isEmpty());
 }
@@ -98,7 +98,6 @@ void ErrorSignatureTest::refines_data()
 void ErrorSignatureTest::refines()
 {
     QFETCH(QString, error);
-    QTEST(errorSignature(error), "signature");
     QTEST(legacyErrorSignature(error), "legacy");
     const ErrorSignatures both = errorSignatures(error);
     QTEST(both.current, "signature");
@@ -108,7 +107,7 @@ void ErrorSignatureTest::refines()
 void ErrorSignatureTest::cutsLongTexts()
 {
     const auto error = u"0198f3b1-0000-7000-"_s.repeated(1'000'000);
-    QCOMPARE(errorSignature(error).size(), 120);
+    QCOMPARE(errorSignatures(error).current.size(), 120);
 }
 
 QTEST_GUILESS_MAIN(ErrorSignatureTest)

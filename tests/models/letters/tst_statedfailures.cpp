@@ -83,7 +83,7 @@ private Q_SLOTS:
         const DeadLetter masked = maskedCopy(MaskRules({}, {u"bag"_s}), letter, {});
         QCOMPARE(masked.error, u"***MASKED***");
         QVERIFY(masked.exceptionType.isEmpty());
-        QVERIFY(!maskedCause(errorSignature(letter.error), letter.error, masked.error).contains(u"Silva"));
+        QCOMPARE(maskedCause(LetterEntry::of(letter), MaskRules({}, {u"bag"_s}), {}), u"***MASKED***");
         QCOMPARE(maskedCopy(MaskRules({}, {u"tenant"_s}), letter, {}).error, u"no user José Silva");
     }
 };

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 
 #include "exchange/letterexport.h"
+#include "diagnosis/signature/signatures.h"
 #include "letters/letterloader.h"
 #include "letters/lettertablemodel.h"
 #include "plan/lettersimport.h"
@@ -173,8 +174,8 @@ private Q_SLOTS:
         std::vector<quint32> rows;
         for (const LetterEntry &entry : model.store().entries()) {
             const DeadLetter &letter = letters[rows.size()];
-            QCOMPARE(entry.signatures().current, u"HTTP %1 for order <n>"_s.arg(500 + rows.size() % 3));
-            QCOMPARE(entry.signatures().aliases.value(0), u"HTTP <n> for order <n>"_s);
+            QCOMPARE(signaturesOf(entry, {}).value(0), u"HTTP %1 for order <n>"_s.arg(500 + rows.size() % 3));
+            QCOMPARE(signaturesOf(entry, {}).value(1), u"HTTP <n> for order <n>"_s);
             QCOMPARE(PlannedLetters::Columns::of(entry).isLogRecord, letter.isLogRecord());
             QCOMPARE(PlannedLetters::Columns::of(entry).hasSequence, !letter.sequence.isEmpty());
             rows.push_back(quint32(rows.size()));

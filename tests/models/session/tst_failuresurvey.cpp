@@ -7,6 +7,7 @@
 #include "session/failures/backgroundread.h"
 #include "session/failuresurvey.h"
 #include "session/healthysamples.h"
+#include "session/schemastore.h"
 #include "support/journalsteps.h"
 
 #include <QSignalSpy>
@@ -342,6 +343,8 @@ private Q_SLOTS:
             letter.error.clear();
         there[0].payload = Slice::of("{\"orderId\":\"x\",\"version\":7}"_ba);
         connectTo(there);
+        const QByteArray schema = R"({"type":"object","properties":{"orderId":{"type":"integer"}}})";
+        QVERIFY(SchemaStore(SchemaStore::folderBeside(m_file)).attach(m_profile.id, orders, schema));
         m_broker->setPageSize(100);
         if (listsAllQueues)
             m_session->loader().load({});

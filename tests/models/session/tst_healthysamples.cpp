@@ -30,7 +30,7 @@ public:
         ++asked;
         std::vector<DeadLetter> samples;
         for (int number = 100; number < 110; ++number)
-            samples.push_back(sampleLetter(number));
+            samples.emplace_back(sampleLetter(number)).address.group.clear();
         co_return samples;
     }
     int asked = 0;
@@ -125,22 +125,53 @@ private Q_SLOTS:
         open(std::move(broker));
         openOrders();
         QTRY_COMPARE(samples().of(orders).source(), Source::DeadLetters);
+        QVERIFY(samples().of(orders).forSource({}).isEmpty());
         QVERIFY(SchemaStore(SchemaStore::folderBeside(m_file)).attach(m_profile.id, orders, "{\"required\":[\"a\"]}"));
         samples().reload(orders);
         QTRY_COMPARE(samples().of(orders).source(), Source::Schema);
         verify(send(7, setting("3")));
-        QTRY_COMPARE(samples().of(orders).source(), Source::HeldRepairs);
-        QVERIFY(await(samples().takeFile(orders, fileWith("{\n  \"a\": 1\n}\n{\n  \"a\": 2\n}\n"))));
+        QTRY_COMPARE(samples().of(orders).source(), Source::HeldCopies);
+        QVERIFY(await(samples().takeFile(orders, {}, fileWith("{\n  \"a\": 1\n}\n{\n  \"a\": 2\n}\n"))));
         QCOMPARE(samples().of(orders).source(), Source::File);
-        QCOMPARE(await(samples().takeFile(orders, fileWith("{\"a\":1}\n{\"a\":}\n"))).error().line, 2);
+        QCOMPARE(await(samples().takeFile(orders, {}, fileWith("{\"a\":1}\n{\"a\":}\n"))).error().line, 2);
         QCOMPARE(samples().of(orders).sampleCount(), 2);
+    }
+
+    void unchangedCopiesThatHeldAreHealthy()
+    {
+        open();
+        openOrders();
+        const JournalEntry entry{.broker = m_session->broker(), .action = RedriveAction::Replay, .to = {orders}};
+        const qint64 id = await(claimEntry(m_journal.get(), entry, sampleLetter(7))).value();
+        await(releaseEntry(m_journal.get(), id, Step::Done)).value();
+        verify(id);
+        QTRY_COMPARE(samples().of(orders).forSource({}).source(), Source::HeldCopies);
+        QVERIFY(samples().of(orders).source() != Source::HeldCopies); // signatures stay as they were
+    }
+
+    void eachSourceOfASharedDlqHasItsOwn()
+    {
+        auto broker = made();
+        std::vector letters{sampleLetter(2), sampleLetter(1)};
+        letters[0].sourceQueue = u"stock"_s;
+        letters[1].sourceQueue = u"billing"_s;
+        broker->setLetters(letters);
+        open(std::move(broker));
+        openOrders();
+        QVERIFY(await(samples().takeFile(orders, u"stock"_s, fileWith("{\"a\":1}"))));
+        QCOMPARE(samples().of(orders).forSource(u"stock"_s).sampleCount(), 1);
+        QVERIFY(samples().of(orders).forSource(u"billing"_s).isEmpty());
+        QVERIFY(await(samples().takeFile(orders, u"billing"_s, fileWith("{\"b\":1}\n{\"b\":2}"))));
+        QCOMPARE(samples().of(orders).forSource(u"stock"_s).sampleCount(), 1);
+        QCOMPARE(samples().of(orders).forSource(u"billing"_s).sampleCount(), 2);
+        QVERIFY(samples().of(orders).forSource(u"mail"_s).isEmpty());
     }
 
     void theSessionMayCloseWhileAFileIsRead()
     {
         open();
         samples().request(orders);
-        auto taking = samples().takeFile(orders, fileWith("{\"a\":1}"));
+        auto taking = samples().takeFile(orders, {}, fileWith("{\"a\":1}"));
         m_session.reset();
         QVERIFY(await(std::move(taking)));
     }

@@ -3,6 +3,7 @@
 
 #include "session/failures/knowncauses.h"
 
+#include <QCryptographicHash>
 #include <QFile>
 #include <QTemporaryDir>
 #include <QTest>
@@ -74,9 +75,30 @@ private Q_SLOTS:
     {
         KnownCauses known;
         learn(known, {cause("rejected", {1000})});
-        QCOMPARE(learn(known, {cause("/a", {1000, 2000}, {u"rejected"_s})}), "");
+        QCOMPARE(learn(known, {cause("/a", {1000, 2000}, {u"v2|rejected"_s})}), "");
         QCOMPARE(learn(known, {cause("/b", {1500, 3000})}), "");
-        QCOMPARE(learn(known, {cause("/c", {4000}, {u"rejected"_s})}), "/c");
+        QCOMPARE(learn(known, {cause("/c", {4000}, {u"v2|rejected"_s})}), "/c");
+    }
+
+    void aCauseThatTheLastReleaseKnewIsNotNew()
+    {
+        const auto hashOf = [](const QByteArray &signature) {
+            const QByteArray text = QByteArrayList{"orders", "", signature}.join('\0');
+            return QCryptographicHash::hash(text, QCryptographicHash::Sha256).first(8).toHex();
+        };
+        QFile file(path());
+        QVERIFY(file.open(QIODevice::WriteOnly));
+        file.write(R"({"version":1,"queues":{")" + hashOf("")
+                   + R"(":{"baselineMs":1000,"lastFailureMs":1000,"causes":{")" + hashOf("upstream returned <n>")
+                   + R"(":{},")" + hashOf("/a: missing") + R"(":{}}}}})");
+        file.close();
+        KnownCauses known(path());
+        QCOMPARE(learn(known, {cause("upstream returned 404", {5000}, {u"upstream returned <n>"_s})}), "");
+        QCOMPARE(learn(known, {cause("declined", {6000}, {u"declined"_s})}), "declined");
+
+        FailureHistory history{.causes = {cause("/a: missing [type paid]", {9000}, {u"/a: missing"_s})}, .readAt = now};
+        known.learn({u"orders"_s, {}}, history, {{history.causes[0].text, {9000, true, {u"/a: missing"_s}}}});
+        QVERIFY(!history.causes[0].isJustDiscovered);
     }
 
     void aTimeInTheFutureHidesNoCause()

@@ -21,7 +21,7 @@ class TestIncidentFile : public QObject
     Q_OBJECT
 
     QTemporaryDir m_dir;
-    const QString m_cause = u"no user <email>"_s;
+    const QString m_cause = u"no user <*>"_s;
     const CauseNote m_note{u"Ask the shop"_s, CauseStatus::Investigating, u"Ana"_s, u"https://t.example/7"_s};
 
     [[nodiscard]] QString path() const { return m_dir.filePath(u"incident.jsonl"_s); }

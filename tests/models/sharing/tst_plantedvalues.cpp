@@ -4,7 +4,8 @@
 #include "repair/derivedfix.h"
 #include "content/exactstring.h"
 #include "content/maskmarker.h"
-#include "brokers/failures/errorsignature.h"
+#include "diagnosis/cause.h"
+#include "diagnosis/signature/errorsignature.h"
 #include "masking/masksurvey.h"
 #include "plan/lettersimport.h"
 #include "sharing/filebroker.h"
@@ -165,7 +166,7 @@ private Q_SLOTS:
         QVERIFY2(!reveals(file, value), file.constData());
         const Incident incident = FileSummary::read(path(), false)->incident;
         QCOMPARE(incident.maskRules, rules);
-        QCOMPARE(incident.causes.at(0).cause, errorSignature(received().error));
+        QCOMPARE(incident.causes.at(0).cause, causeOfError(received().error).key);
     }
 
     void aValueIsGoneFromOtherMessagesNotesAndFixes()

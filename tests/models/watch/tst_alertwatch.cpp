@@ -341,7 +341,7 @@ private Q_SLOTS:
         QTest::addColumn<QString>("error");
         QTest::addColumn<QString>("shown");
         QTest::newRow("nothing private") << u"second error"_s << u"second error"_s;
-        QTest::newRow("placeholder") << u"no user ann@example.org"_s << u"no user <email>"_s;
+        QTest::newRow("placeholder") << u"no user ann@example.org"_s << u"no user <*>"_s;
         QTest::newRow("masked value") << u"no account for QUENBY"_s << u"no account for ***MASKED***"_s;
     }
     void aNewCauseLosesOnlyItsMaskedValues()

@@ -223,9 +223,9 @@ private Q_SLOTS:
 
     void aCauseComesBackAfterAFixHeld()
     {
-        QCOMPARE(judge({.text = u"old"_s, .arrivals = {10, 150}}, true, {.fixesHeldAt = {{u"old"_s, 50}}}).kind,
+        QCOMPARE(judge({.text = u"old"_s, .arrivals = {10, 150}}, true, {.fixesHeldAt = {{u"v2|old"_s, 50}}}).kind,
                  Kind::CameBack);
-        QCOMPARE(judge({.text = u"old"_s, .arrivals = {10, 150}}, true, {.fixesHeldAt = {{u"old"_s, 160}}}).kind,
+        QCOMPARE(judge({.text = u"old"_s, .arrivals = {10, 150}}, true, {.fixesHeldAt = {{u"v2|old"_s, 160}}}).kind,
                  Kind::Known);
     }
 

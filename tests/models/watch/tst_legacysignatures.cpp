@@ -20,11 +20,11 @@ class TestLegacySignatures : public QObject
     {
         FailureRecords records;
         for (const LetterEntry &letter : letters)
-            records.add(letter, signaturesOf(letter, {}));
+            records.add(letter, {});
         std::vector<SeenError> errors;
         errors.reserve(records.causes().size());
-        for (const ErrorSignatures &cause : records.causes())
-            errors.push_back({cause.current, cause.aliases});
+        for (const RecordedCause &cause : records.causes())
+            errors.push_back({cause.key, cause.otherNames});
         return errors;
     }
 
@@ -60,7 +60,7 @@ private Q_SLOTS:
         QCOMPARE(fresh.size(), 1U);
         QCOMPARE(fresh.front().signature, u"shop answered HTTP 503"_s);
         // The cause stays known when the message that linked it to the old alert is gone.
-        QVERIFY(known.take({{.signature = u"550 5.1.3 <email>: bad address"_s}}).empty());
+        QVERIFY(known.take({{.signature = u"550 5.1.3 <*>: bad address"_s}}).empty());
     }
 };
 

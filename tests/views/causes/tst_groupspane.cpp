@@ -152,7 +152,7 @@ private Q_SLOTS:
     void showsTheGroups()
     {
         addLetters();
-        QCOMPARE(cell(0, GroupRows::Value), u"unknown currency <n>"_s);
+        QCOMPARE(cell(0, GroupRows::Value), u"unknown currency <*>"_s);
         QCOMPARE(cell(0, GroupRows::Count), u"40"_s);
         QVERIFY(table()->model()->index(0, GroupRows::Count).data(Qt::ToolTipRole).toString().contains(u"67%"));
         QCOMPARE(cell(1, GroupRows::Value), u"time-out"_s);
@@ -193,7 +193,7 @@ private Q_SLOTS:
         QCOMPARE(filter.last().at(1).value<CausesPane::Then>(), CausesPane::Then::SelectOldest);
         QTest::keyClick(table(), Qt::Key_Return);
         QCOMPARE(filter.size(), 3);
-        QCOMPARE(filter.last().first().toString(), u"signature:\"time-out\""_s);
+        QCOMPARE(filter.last().first().toString(), u"cause:=\"time-out\""_s);
         QCOMPARE(filter.last().at(1).value<CausesPane::Then>(), CausesPane::Then::FocusList);
         find<QAction>("groupsSelect")->trigger();
         QCOMPARE(filter.last().at(1).value<CausesPane::Then>(), CausesPane::Then::SelectAll);
@@ -247,7 +247,7 @@ private Q_SLOTS:
         QTRY_COMPARE(cell(0, GroupRows::Value), u"a new one"_s);
         QTest::keyClick(choice->view(), Qt::Key_Down);
         QTest::keyClick(choice->view(), Qt::Key_Return);
-        QTRY_COMPARE(choice->currentText(), u"unknown currency <n> (40)"_s);
+        QTRY_COMPARE(choice->currentText(), u"unknown currency <*> (40)"_s);
         QCOMPARE(m_letters->rowCount(), 40);
         QTRY_COMPARE(choice->itemText(1), u"a new one (100)"_s);
     }
@@ -366,7 +366,7 @@ private Q_SLOTS:
     void longCausesWrapAndPlaceholdersAreFound()
     {
         const QFont font = table()->font();
-        const QString text = u"order <n>: <b>no</b> <email> "_s.repeated(20);
+        const QString text = u"order <*>: <b>no</b> <email> "_s.repeated(20);
         const QStringList lines = causetext::wrap(text, font, 200, 3);
         QCOMPARE(lines.size(), 3);
         QVERIFY(text.startsWith(lines[0] + lines[1]) && lines[2].endsWith(u'…'));
@@ -441,7 +441,7 @@ private Q_SLOTS:
             told << cells.join(u'|');
         }
         QVERIFY2(told.contains(u"Payload /country|IT|100%|0%"_s), qPrintable(told.join(u'\n')));
-        QCOMPARE(dialog->findChild<PlainLabel *>(u"commonTitle"_s)->fullText(), u"unknown currency <n>"_s);
+        QCOMPARE(dialog->findChild<PlainLabel *>(u"commonTitle"_s)->fullText(), u"unknown currency <*>"_s);
         QVERIFY(dialog->findChild<PlainLabel *>(u"commonAnswer"_s)->fullText().startsWith(u"Compared 40 messages"_s));
         rows->selectRow(int(told.indexOf(u"Payload /country|IT|100%|0%"_s)));
         QSignalSpy filter(m_pane.get(), &CausesPane::commonFilterRequested);

@@ -88,7 +88,7 @@ private Q_SLOTS:
     void aPictureHasALegendAndStaysMasked()
     {
         m_chart->addFailures(u"<b>Mail</b> to zebedee bounced"_s + QChar(0x202e), 1, {ago(2), ago(1)});
-        m_chart->letters.front().payload = Slice::of("{\"name\":\"zebedee\"}"_ba);
+        m_chart->letters.front().payload = Slice::of("{\"name\":\"zebedee\",\"type\":\"zebedee\"}"_ba);
         m_chart->connectBroker();
         QTRY_VERIFY(!pane().shownCauses().isEmpty() && !pane().drawing().isEmpty());
         QVERIFY2(description().contains(u"zebedee"), qPrintable(description()));

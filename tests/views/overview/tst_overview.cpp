@@ -287,7 +287,7 @@ private Q_SLOTS:
     void causesAreMasked()
     {
         f->fail(u"orders"_s, 1, u"Rumpelstiltskin was refused"_s);
-        f->letters[u"Shop"_s].front().payload = Slice::of(R"({"name":"Rumpelstiltskin"})"_ba);
+        f->letters[u"Shop"_s].front().payload = Slice::of(R"({"name":"Rumpelstiltskin","type":"Rumpelstiltskin"})"_ba);
         f->open();
         QTRY_COMPARE(attention(0), u"New: Rumpelstiltskin was refused, since 17:40"_s);
         DisplayMask::instance().setRules({{u"Shop"_s, MaskRules({u"/name"_s}, {})}});

@@ -4,7 +4,7 @@
 #include "../window/legibility.h"
 #include "manyfixture.h"
 
-#include "brokers/failures/errorsignature.h"
+#include "diagnosis/signature/errorsignature.h"
 #include "letters/groups/groupby.h"
 #include "masking/displaymask.h"
 #include "session/groupnotes.h"
@@ -54,7 +54,7 @@ class TestReviewDialog : public test::ManyFixture
     {
         m_notes->set({.connection = u"one"_s,
                       .by = GroupBy().id(),
-                      .key = GroupValue::ofText(errorSignature(error)).key,
+                      .key = GroupValue::ofText(errorSignatures(error).current).key,
                       .queue = m_letters.front().address.queue},
                      note, false);
     }
@@ -228,7 +228,7 @@ private Q_SLOTS:
         note(errors[0],
              {.text = u"At noon"_s, .status = CauseStatus::FixReady, .owner = u"Ana"_s, .ticket = u"PAY-7"_s});
         m_flow->ask(RedriveAction::Replay, LetterEntry::ofAll(m_letters));
-        const QString late = u"order <n> is late (%1): Fix ready · Owner: Ana · PAY-7 · At noon"_s;
+        const QString late = u"order <*> is late (%1): Fix ready · Owner: Ana · PAY-7 · At noon"_s;
         QTRY_COMPARE(noteLines(), (QStringList{late.arg(2), u"no stock (1): <b>ask</b>"_s}));
         note(u"no price"_s, {.status = CauseStatus::Resolved});
         note(u"no name"_s, {.status = CauseStatus::Resolved});

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 
 #include "fullwindow.h"
+#include "exchange/letterline.h"
 #include "masking/displaymask.h"
 #include "views/common/plainlabel.h"
 #include "views/fixes/fixcard.h"
@@ -108,6 +109,35 @@ private Q_SLOTS:
         QCOMPARE(m_fixture->find<QPlainTextEdit>("letterErrorWhole")->toPlainText(), notAnInteger());
         click("fixReviewAll");
         QTRY_VERIFY(isShown("dryRunResult") && text("dryRunResult").contains(u": 3 ready"_s));
+    }
+
+    void aHalfRepairedMessageIsOfferedForASecondEdit()
+    {
+        show({"{`lang`:`de_DE`}", "{`lang`:`en_GB`}", "{`lang`:`fr_fr`}"},
+             pydantic(u"lang"_s, u"String should match pattern '^[a-z]{2}-[A-Z]{2}$' [type=string_pattern_mismatch"_s));
+        replace("de_DE", "de-DE");
+        QTRY_VERIFY2(card().contains(u"Review for all 2…"_s), qPrintable(card()));
+        QVERIFY2(card().contains(u"1 message would still break the rule"_s), qPrintable(card()));
+        click("fixLeftover");
+        QTRY_VERIFY(editor()->toPlainText().contains(u"fr_fr"));
+    }
+
+    void anEditedExportOpensAReview()
+    {
+        show({"{`qty`:`two`}", "{`qty`:`six`}"}, notAnInteger());
+        DeadLetter edited = m_fixture->session->letters().entry(0).letter();
+        edited.payload = Slice::of(json("{`qty`:2}"));
+        QFile file(m_fixture->dir.filePath(u"edited.jsonl"_s));
+        QVERIFY(file.open(QIODevice::WriteOnly));
+        file.write(letterline::write(edited).trimmed() + '\n' + letterline::write(test::sampleLetter(99)));
+        file.close();
+        m_fixture->trigger("actionApplyEditedExport");
+        const std::unique_ptr<QFileDialog> dialog(m_fixture->find<QFileDialog>("planChooseFile"));
+        Q_EMIT dialog->fileSelected(file.fileName());
+        QTRY_VERIFY(isShown("dryRunResult") && text("dryRunResult").contains(u": 1 ready"_s));
+        const SavedPlan plan = m_fixture->window->findChild<PlanReview *>()->plan();
+        QVERIFY(plan.head.removeOriginal && plan.head.change.specification().has<step::Payloads>());
+        QCOMPARE(plan.letters[0].key(), edited.key());
     }
 
     void aMarkGoesWhenItsValueIsEdited()
@@ -255,3 +285,4 @@ private Q_SLOTS:
 
 QTEST_MAIN(TestFixCard)
 #include "tst_fixcard.moc"
+#include "views/redrive/planreview.h"

@@ -244,7 +244,7 @@ private Q_SLOTS:
         QTest::keyClick(editor, Qt::Key_Return, Qt::ControlModifier | Qt::ShiftModifier);
         QTRY_VERIFY(text("dryRunResult").contains(u": 3 ready"_s));
         QCOMPARE(text("planNotice"), u"Includes your edited message."_s);
-        QCOMPARE(text("planRefusals"), u"1 similar message left alone: the fix does not match."_s);
+        QCOMPARE(text("planRefusals"), u"1 similar message left alone: the fix does not match, or is not enough."_s);
         const auto *leftOut = find<QTreeView>("dryRunTable")->model();
         QCOMPARE(leftOut->rowCount(), 1);
         QTRY_COMPARE(leftOut->index(0, 0).data().toString(), u"3"_s);

@@ -195,14 +195,14 @@ private Q_SLOTS:
         type(u"retries:>0"_s);
         QCOMPARE(highlighted(), 1);
         click(0);
-        QCOMPARE(line(), u"retries:>0 and signature:\"unknown currency\""_s);
+        QCOMPARE(line(), u"retries:>0 and cause:=\"unknown currency\""_s);
         chooseAllCauses();
         QCOMPARE(line(), u"retries:>0"_s);
-        type(u"signature:\"time-out\""_s);
+        type(u"cause:=\"time-out\""_s);
         QCOMPARE(highlighted(), 1);
-        type(u"not signature:\"time-out\""_s);
+        type(u"not cause:=\"time-out\""_s);
         QCOMPARE(highlighted(), -1);
-        type(u"signature:\"unknown currency\""_s);
+        type(u"cause:=\"unknown currency\""_s);
         QCOMPARE(highlighted(), 0);
         type({});
         QCOMPARE(highlighted(), -1);
@@ -214,15 +214,15 @@ private Q_SLOTS:
         click(1);
         QCOMPARE(choice()->currentText(), u"time-out (10)"_s);
         QCOMPARE(typed(), QString());
-        QCOMPARE(m_session->letters().filter(), u"signature:\"time-out\""_s);
+        QCOMPARE(m_session->letters().filter(), u"cause:=\"time-out\""_s);
         type(u"partition:1 or partition:2"_s);
-        QCOMPARE(line(), u"(partition:1 or partition:2) and signature:\"time-out\""_s);
+        QCOMPARE(line(), u"(partition:1 or partition:2) and cause:=\"time-out\""_s);
         const int shown = letters()->model()->rowCount();
         type(u"(partition:1"_s); // half typed: the rows and the cause stay
         QVERIFY(m_session->letters().filterError() && choice()->currentIndex() == 2);
         QCOMPARE(letters()->model()->rowCount(), shown);
         type(u"retries:0"_s);
-        QCOMPARE(line(), u"retries:0 and signature:\"time-out\""_s);
+        QCOMPARE(line(), u"retries:0 and cause:=\"time-out\""_s);
         chooseAllCauses();
         QCOMPARE(m_session->letters().filter(), u"retries:0"_s);
         QCOMPARE(highlighted(), -1);
@@ -237,7 +237,7 @@ private Q_SLOTS:
     void onlyATermThatWasNotTypedIsHidden()
     {
         openWith(40);
-        const QString filter = u"signature:\"time-out\" retries:0"_s;
+        const QString filter = u"cause:=\"time-out\" retries:0"_s;
         type(filter);
         QCOMPARE(highlighted(), 1);
         QCOMPARE(typed(), filter);
@@ -284,7 +284,7 @@ private Q_SLOTS:
         click(1);
         m_fixture->find<QComboBox>("groupByKind")->setCurrentIndex(int(GroupBy::Kind::Queue));
         QTRY_COMPARE(choice()->currentText(), u"Queue: all (40)"_s);
-        QCOMPARE(typed(), u"signature:\"time-out\""_s);
+        QCOMPARE(typed(), u"cause:=\"time-out\""_s);
     }
 
     void aNewCauseDoesNotSlipIntoTheFilter()
@@ -303,7 +303,7 @@ private Q_SLOTS:
     {
         auto all = made(80);
         for (size_t i = 0; i < all.size(); i += 2) // more causes than fit the pane
-            all[i].error = i < 10 ? u"time-out"_s : u"rare r%1x"_s.arg(i);
+            all[i].error = i < 10 ? u"time-out"_s : QString(u"rare "_s + QString(qsizetype(i), u'x'));
         m_session = m_fixture->open(m_fixture->addProfile(u"payments"_s), all);
         QTRY_COMPARE(groups()->model()->rowCount(), 37);
         type(u"queue:orders"_s);
@@ -403,8 +403,8 @@ private Q_SLOTS:
         const auto stored = [&](const QString &queue) {
             return ConnectionNotes::select(file.read().value(), {id}, u"signature"_s).ofQueue(queue);
         };
-        const CauseNotes expected{{"tno user <email>", {.text = u"both"_s}},
-                                  {"tHTTP 404", {.text = u"gateway"_s, .isUntied = true}}};
+        const CauseNotes expected{{"tv2|no user <*>", {.text = u"both"_s}},
+                                  {"tv2|HTTP 404", {.text = u"gateway"_s, .isUntied = true}}};
         QTRY_VERIFY(stored(u"orders"_s) == expected);
         QCOMPARE(stored(u"mail"_s).size(), 3);
         QTRY_COMPARE(note(0), u"both"_s);
@@ -450,13 +450,13 @@ private Q_SLOTS:
         openWith(40);
         select(0);
         QTest::keyClick(groups(), Qt::Key_Return);
-        QCOMPARE(line(), u"signature:\"unknown currency\""_s);
+        QCOMPARE(line(), u"cause:=\"unknown currency\""_s);
         QTRY_COMPARE(letters()->model()->rowCount(), 30);
         QVERIFY(letters()->hasFocus());
         QCOMPARE(groups()->model()->rowCount(), 2); // the others are still there to choose
         select(1);
         QTest::keyClick(groups(), Qt::Key_Return);
-        QCOMPARE(line(), u"signature:\"time-out\""_s);
+        QCOMPARE(line(), u"cause:=\"time-out\""_s);
         QTRY_COMPARE(letters()->model()->rowCount(), 10);
     }
 
@@ -468,10 +468,10 @@ private Q_SLOTS:
         QTRY_COMPARE(m_session->letters().filter(), filter->text());
         select(0);
         QTest::keyClick(groups(), Qt::Key_Return);
-        QCOMPARE(line(), u"(partition:1 or partition:2) and signature:\"unknown currency\""_s);
+        QCOMPARE(line(), u"(partition:1 or partition:2) and cause:=\"unknown currency\""_s);
         select(1);
         QTest::keyClick(groups(), Qt::Key_Return);
-        QCOMPARE(line(), u"(partition:1 or partition:2) and signature:\"time-out\""_s);
+        QCOMPARE(line(), u"(partition:1 or partition:2) and cause:=\"time-out\""_s);
     }
 
     void selectsAllOfAGroup_data()

@@ -32,7 +32,7 @@ class TestHandOver : public QObject
     Q_OBJECT
 
     std::unique_ptr<FullWindow> m_ours;
-    const QString m_cause = u"unknown payload version <n>"_s;
+    const QString m_cause = u"unknown payload version <*>"_s;
 
     static std::vector<DeadLetter> letters()
     {

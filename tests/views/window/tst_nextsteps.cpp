@@ -49,7 +49,7 @@ class TestNextSteps : public QObject
             letter.error = at < 4 ? invalid.arg(u"qty\n  Input should be a valid integer [type=int_type"_s)
                 : at < 7          ? invalid.arg(u"customerId\n  Field required [type=missing"_s)
                 : at < 9          ? u"httpx.ReadTimeout: timed out"_s
-                                  : u"The warehouse is closed"_s;
+                                  : u"The warehouse says no"_s;
             letter.payload = Slice::of(at++ < 4 ? "{\"qty\":\"2\"}"_ba : "{\"qty\":2}"_ba);
         }
         return letters;
@@ -58,7 +58,7 @@ class TestNextSteps : public QObject
     {
         return {.name = name,
                 .queue = u"orders"_s,
-                .cause = u"The warehouse is closed"_s,
+                .cause = u"The warehouse says no"_s,
                 .change = Change::of({.steps = {step::Set{u"/qty"_s, "4711"}}}).value()};
     }
     void open(const std::vector<DeadLetter> &letters = fourCauses(), Environment environment = Environment::Development)
@@ -200,11 +200,27 @@ private Q_SLOTS:
         QTRY_COMPARE(cell(WrongType), u"Show messages"_s);
     }
 
+    void aBugWaitsForADeployAndAPermanentFailureOffersNoRedrive()
+    {
+        auto letters = test::sampleLetters(3);
+        letters[0].error = letters[1].error = u"TypeError: Cannot read properties of undefined (reading 'id')"_s;
+        letters[2].error = u"upstream returned 410"_s;
+        open(letters);
+        QCOMPARE(cell(0), u"Redrive after a deploy…"_s);
+        QCOMPARE(cell(1), u"Will probably fail again"_s);
+        press(1);
+        QTRY_COMPARE(m_session->letters().rowCount(), 1);
+        QVERIFY(!isShown("dryRunResult"));
+        m_fixture->window->showPane(Pane::Causes);
+        press(0);
+        QTRY_VERIFY(isShown("dryRunResult"));
+    }
+
     void onlyVisibleRowsAreExamined()
     {
         auto letters = test::sampleLetters(40);
         for (int at = 0; DeadLetter & letter : letters)
-            letter.error = u"rare r%1x"_s.arg(at++);
+            letter.error = u"rare "_s + QString(++at, u'x');
         open(letters);
         QCOMPARE(cell(39), QString());
         table()->scrollToBottom();

@@ -7,7 +7,10 @@
 #include "brokers/failures/validation/issuelist.h"
 #include "brokers/failures/validation/quotedtext.h"
 
+#include <QCache>
 #include <algorithm>
+#include <cctype>
+#include <mutex>
 
 using namespace Qt::StringLiterals;
 
@@ -151,11 +154,58 @@ ErrorReading readErrorAtDepth(QStringView text, int depth)
     return {silentErrors().matchFirst(text).empty() ? Other : Silent};
 }
 
+//! \a error with "0" for each number and ID. What may be the status of a failed request stays.
+QString shapeOfError(QStringView error)
+{
+    constexpr qsizetype shortestId = 8;
+    const auto isDigit = [](QChar c) { return c >= u'0' && c <= u'9'; };
+    const auto isHex = [](QChar c) { return c.unicode() < 0x80 && std::isxdigit(c.unicode()) != 0; };
+    const auto isInErrorWord
+        = [](QChar c) { return c.unicode() < 0x80 && (std::isalnum(c.unicode()) != 0 || c == u'_'); };
+    QString shape(error.size(), Qt::Uninitialized);
+    QChar *out = shape.data();
+    for (const QChar *at = error.begin(); at != error.end();) {
+        if (!isInErrorWord(*at)) {
+            *out++ = *at++;
+            continue;
+        }
+        const QStringView word(at, std::find_if_not(at, error.end(), isInErrorWord));
+        const bool isStatus = word.size() == 3 && (*at == u'4' || *at == u'5');
+        if (!isStatus && std::ranges::any_of(word, isDigit)
+            && (word.size() >= shortestId || std::ranges::all_of(word, isHex)))
+            *out++ = u'0';
+        else
+            out = std::ranges::copy(word, out).out;
+        at = word.end();
+    }
+    shape.truncate(out - shape.constData());
+    return shape;
+}
+
 } // namespace
 
 ErrorReading readError(QStringView error)
 {
     return readErrorAtDepth(error, 0);
+}
+
+ErrorReading readErrorCached(QStringView error)
+{
+    constexpr qsizetype longestCached = 16'384;
+    constexpr qsizetype mostCharacters = 1'000'000;
+    static std::mutex mutex;
+    static QCache<QString, ErrorReading::Kind> kinds(mostCharacters);
+    if (error.size() > longestCached)
+        return readError(error);
+    const QString shape = shapeOfError(error);
+    if (const std::scoped_lock lock(mutex); const auto *kind = kinds.object(shape))
+        return {.kind = *kind};
+    ErrorReading reading = readError(error);
+    if (reading.kind != ErrorReading::Kind::Validation) {
+        const std::scoped_lock lock(mutex);
+        kinds.insert(shape, new ErrorReading::Kind(reading.kind), error.size());
+    }
+    return reading;
 }
 
 } // namespace dlo

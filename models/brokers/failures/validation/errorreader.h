@@ -25,5 +25,7 @@ struct ErrorReading
 
 //! Also finds a validator's error inside a stack trace or another error. Any thread.
 [[nodiscard]] ErrorReading readError(QStringView error);
+//! The same, and fast for a text that is no validator's and differs from an earlier one only in IDs and numbers.
+[[nodiscard]] ErrorReading readErrorCached(QStringView error);
 
 } // namespace dlo

@@ -3,8 +3,11 @@
 
 #include "diagnosis/cause.h"
 #include "diagnosis/queueexpectations.h"
+#include "diagnosis/signature/errorsignature.h"
+#include "diagnosis/signature/signatures.h"
 #include "letters/groups/legacycauses.h"
 #include "letters/groups/lettergroupsmodel.h"
+#include "letters/groups/maskedgroups.h"
 #include "letters/groups/searchline.h"
 #include "letters/groups/similarletters.h"
 
@@ -57,10 +60,10 @@ private Q_SLOTS:
         row("no error, no JSON", "", "<order/>", "(no message)");
         row("outage", "HTTP Error 503: Service Unavailable", "{`a`:", "HTTP Error 503: Service Unavailable");
         row("quoted", "No such record: 'cus_A1b'", "{`customer`:`cus_A1b`}", "No such record: '<customer>'");
-        row("other field", "No such record: 'p_9x'", "{`items`:[{`sku`:`p_9x`}]}", "No such record: '<items.sku>'");
+        row("other field", "No such record: 'p_9x'", "{`items`:[{`sku`:`p_9x`}]}", "No such record: '<sku>'");
         row("encoded", "No such record: 'cus_A1b'", json("{`customer`:`cus_A1b`}").toBase64(),
             "No such record: '<customer>'");
-        row("escaped", "no tariff for São Paulo", "{`city`:`S\\u00e3o Paulo`}", "no tariff for <city>");
+        row("escaped", "no tariff for São Paulo", "{`city`:`S\\u00e3o Paulo`}", "no tariff for <*>");
         row("lookup", "KeyError: 'cus_A1b'", "{`customer`:`cus_A1b`}", "KeyError: '<customer>'");
         row("absent member", "KeyError: 'email'", "{`via`:`email`}", "KeyError: 'email'");
         row("plain word", "payment failed twice", "{`status`:`failed`}", "payment failed twice");
@@ -98,11 +101,8 @@ private Q_SLOTS:
                      " at [Source: REDACTED; line: 1, column: 13] (through reference chain: a.Order[`traceId`])\n\tat "
                      "a.C.d(C.java:2)\n")}};
         QCOMPARE(causeOf(letter, {}), u"/traceId: unknown field"_s);
-        QVERIFY(errorTextOf(letter, {}).contains(u"Unrecognized field"));
-        QVERIFY(hasCause(letter, u"Listener failed"_s, {}));
-        letter.error = u"Connection timed out"_s;
-        QCOMPARE(causeOf(letter, {}), letter.error);
-        QCOMPARE(errorTextOf(letter, {}), letter.error);
+
+        QVERIFY(hasCause(LetterEntry::of(letter), u"Listener failed"_s, {}));
     }
 
     //! As commit f4646484 names them.
@@ -130,22 +130,99 @@ private Q_SLOTS:
         QFETCH(QString, stored);
         const QString cause = causeOf(letter, {});
         QVERIFY(cause != stored);
-        QVERIFY(hasCause(letter, stored, {}));
-        QVERIFY(hasCause(letter, legacyErrorSignature(letter.error), {}));
-        QVERIFY(LetterSearch::read(searchline::ofCause(stored), {})->matches(letter));
+        QVERIFY(hasCause(LetterEntry::of(letter), stored, {}));
+        QVERIFY(hasCause(LetterEntry::of(letter), legacyErrorSignature(letter.error), {}));
+        QVERIFY(LetterSearch::read(searchline::ofSignature(stored), {})->matches(letter));
         const auto noted = findLegacyCauses(LetterEntry::ofAll({letter}), {causeNoteKey(stored)}, {}, false);
-        QVERIFY(noted->value(causeNoteKey(cause)).contains(causeNoteKey(stored)));
+        QVERIFY(noted->value(causeNoteKey(CauseKey::versioned(cause))).contains(causeNoteKey(stored)));
     }
 
-    void deadLettersAloneTellTypesApartPerEventType()
+    void otherDeadLettersCountOnlyForSignatures()
     {
         const auto expected = std::make_shared<QueueExpectations>();
         const QByteArrayList letters = QByteArrayList(20, json("{`type`:`paid`,`ref`:1,`fee`:1}"))
             + QByteArrayList(20, json("{`type`:`sent`,`ref`:`a`}"));
         expected->set(u"q"_s, Expectations::of(Expectations::Source::DeadLetters, letters));
         const MessageDecoder decoder({.expectations = expected});
-        QCOMPARE(causeOf(message("", "{`type`:`paid`,`ref`:`b`}"), decoder), u"/ref: expected number, got string"_s);
-        QCOMPARE(causeOf(message("", "{`type`:`sent`,`ref`:`b`}"), decoder), u"(no message)"_s);
+        const LetterEntry paid = LetterEntry::of(message("", "{`type`:`paid`,`ref`:`b`}"));
+        const LetterEntry sent = LetterEntry::of(message("", "{`type`:`sent`,`ref`:`b`}"));
+        QCOMPARE(causeOf(paid, decoder), u"(no message) [type paid]"_s);
+        QCOMPARE(causeOf(sent, decoder), u"(no message) [type sent]"_s);
+        QCOMPARE(signaturesOf(paid, decoder).first(), u"/ref: expected number, got string"_s);
+        QCOMPARE(signaturesOf(sent, decoder).first(), u"(no message)"_s);
+    }
+
+    void eventTypesThatTheConsumerAcceptsAreOneCause()
+    {
+        const auto expected = std::make_shared<QueueExpectations>();
+        expected->set(u"q"_s,
+                      Expectations::of(Expectations::Source::File,
+                                       QByteArrayList(20, json("{`type`:`paid`,`n`:1}"))
+                                           + QByteArrayList(20, json("{`type`:`sent`,`n`:1}"))));
+        const MessageDecoder decoder({.expectations = expected});
+        QCOMPARE(causeOf(message("", "{`type`:`paid`,`n`:1}"), decoder),
+                 causeOf(message("", "{`type`:`sent`,`n`:1}"), decoder));
+        QVERIFY(causeOf(message("", "{`type`:`ping`,`n`:1}"), decoder).endsWith(u"[type ping]"));
+    }
+
+    void searchTerms_data()
+    {
+        QTest::addColumn<QString>("line");
+        QTest::addColumn<bool>("matches");
+        const auto row
+            = [](const char *line, bool matches) { QTest::newRow(line) << QString::fromUtf8(json(line)) << matches; };
+        row("cause:404", true);
+        row("cause:503", false);
+        row("cause:~`returned 4..`", true);
+        row("cause:=`root cause: upstream returned 404 after <*>`", true);
+        row("cause:=`upstream returned 404`", false);
+        row("signature:404", false);
+        row("signature:`returned <n>`", true);
+        row("signature:`root cause: upstream returned 404 after <*>`", true);
+        row("signature:~`^root cause: upstream returned 404 after <\\\\*>$`", true);
+        row("signature:~`.*404.*`", false);
+        row("root cause: upstream", true); // words, as in earlier releases
+        row("cause=upstream", false);
+    }
+
+    void searchTerms()
+    {
+        QFETCH(QString, line);
+        const auto search = LetterSearch::read(line, {});
+        QVERIFY(search);
+        QTEST(search->matches(message("root cause: upstream returned 404 after 31ms", "{}")), "matches");
+    }
+
+    void aNoteStaysWithItsEventType()
+    {
+        const DeadLetter ping = message("unknown event type `ping`", "{`type`:`ping`}");
+        const DeadLetter refund = message("unknown event type `order.refunded`", "{`type`:`order.refunded`}");
+        QVERIFY(hasCause(LetterEntry::of(ping), storedCauseOf(ping, {}), {}));
+        QVERIFY(!hasCause(LetterEntry::of(refund), storedCauseOf(ping, {}), {}));
+        QVERIFY(!hasCause(LetterEntry::of(message("", "{`type`:`refund`}")), storedCauseOf(message("", "{}"), {}), {}));
+        QVERIFY(findLegacyCauses(LetterEntry::ofAll({refund}), {causeNoteKey(storedCauseOf(ping, {}))}, {}, false)
+                    ->isEmpty());
+    }
+
+    void theSourceIsNamedUnlessTheDlqSaysIt()
+    {
+        DeadLetter letter = message("boom", "{}");
+        letter.sourceQueue = u"stock"_s;
+        QCOMPARE(causeOf(letter, {}), u"boom [from stock]"_s);
+        letter.address.queue = u"stock.dlq"_s;
+        QCOMPARE(causeOf(letter, {}), u"boom"_s);
+    }
+
+    void aMaskedValueIsNotInTheCause()
+    {
+        const auto letter
+            = LetterEntry::of(message("no account for Ana Silva here", "{`name`:`Silva, Ana`,`first`:`Ana Silva`}"));
+        QVERIFY(!maskedCause(letter, MaskRules({u"/name"_s, u"/first"_s}, {}), {}).contains(u"Silva"));
+        const auto typed = LetterEntry::of(message("", "{`type`:`diagnosis.cancer`}"));
+        QVERIFY(!maskedCause(typed, MaskRules({u"/type"_s}, {}), {}).contains(u"cancer"));
+        DeadLetter decrypted = typed.letter();
+        decrypted.protection = Protection::DecryptedHere;
+        QVERIFY(!causeOf(decrypted, {}).contains(u"cancer"));
     }
 
     void groupsAndFiltersFollowTheHealthyMessages()
@@ -171,7 +248,7 @@ private Q_SLOTS:
         QTRY_COMPARE(causes.rowCount(), 3);
         QCOMPARE(list.rowCount(), 2);
         QCOMPARE(similarLetters(*list.store().snapshot(), faulty, list.decoder()).size(), 1U);
-        for (const LetterGroup &group : causes.groups().groups) { // "(no message)" is an alias of the other two
+        for (const LetterGroup &group : causes.groups().groups) {
             list.setFilter(searchline::ofGroup(causes.groups(), group.value)->line);
             QCOMPARE(list.rowCount(), group.count);
         }

@@ -4,6 +4,7 @@
 #include "groupfixture.h"
 #include "letters/groups/commonfields.h"
 #include "letters/groups/commontally.h"
+#include "letters/groups/groupreader.h"
 #include "letters/groups/searchline.h"
 
 #include <QDateTime>
@@ -41,7 +42,7 @@ struct Made
     //! Those with the error "made".
     CommonQuestion question() const
     {
-        return {.letters = letters, .group = LettersOfGroup{.by = {}, .key = GroupValue::ofText(u"made"_s).key}};
+        return {.letters = letters, .group = LettersOfGroup{.by = {}, .key = GroupReader::valueOfCause(u"made"_s).key}};
     }
 };
 

@@ -2,7 +2,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 
 #include "groupfixture.h"
-#include "brokers/failures/errorsignature.h"
 #include "letters/groups/groupreader.h"
 
 #include <QMap>
@@ -108,9 +107,9 @@ private Q_SLOTS:
             if (group.value.kind == GroupValue::Kind::Unknown)
                 QCOMPARE(group.count, 2);
             else
-                QVERIFY(group.value.text.contains(u"<n>"_s));
+                QVERIFY(group.value.text.contains(u"<*>"_s));
         }
-        QVERIFY(groups.find(GroupValue::ofText(errorSignature(u"Größe 1 — ошибка 2"_s)).key) != nullptr);
+        QVERIFY(groups.find(GroupReader::valueOfCause(u"Größe <*> — ошибка <*>"_s).key) != nullptr);
     }
 
     void tellsWhatIsAtAPlace_data()

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 
 #include "groupfixture.h"
+#include "letters/groups/groupreader.h"
 #include "letters/groups/lettergroupsmodel.h"
 #include "letters/lettertablemodel.h"
 #include "support/fakebroker.h"
@@ -82,10 +83,10 @@ private Q_SLOTS:
         m_model->setActive(true);
         QTRY_COMPARE(m_model->rowCount(), 5);
         QItemSelectionModel selection(m_model.get());
-        selection.select(m_model->index(m_model->rowOf(GroupValue::ofText(u"b"_s).key), 0),
+        selection.select(m_model->index(m_model->rowOf(GroupReader::valueOfCause(u"b"_s).key), 0),
                          QItemSelectionModel::Select | QItemSelectionModel::Rows);
-        const QPersistentModelIndex kept(m_model->index(m_model->rowOf(GroupValue::ofText(u"d"_s).key), 2));
-        const QPersistentModelIndex gone(m_model->index(m_model->rowOf(GroupValue::ofText(u"e"_s).key), 0));
+        const QPersistentModelIndex kept(m_model->index(m_model->rowOf(GroupReader::valueOfCause(u"d"_s).key), 2));
+        const QPersistentModelIndex gone(m_model->index(m_model->rowOf(GroupReader::valueOfCause(u"e"_s).key), 0));
         QSignalSpy resets(m_model.get(), &QAbstractItemModel::modelReset);
         m_letters->update(lettersOf({{u"b"_s, 9}, {u"f"_s, 8}, {u"a"_s, 7}, {u"d"_s, 6}}, 500));
         QTRY_COMPARE(rows(), (QStringList{u"b 9"_s, u"f 8"_s, u"a 7"_s, u"d 6"_s}));

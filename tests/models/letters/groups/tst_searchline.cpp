@@ -148,7 +148,7 @@ private Q_SLOTS:
             const LetterGroups groups = test::grouped(snapshot, by, m_pool);
             return searchline::ofGroup(groups, groups.groups.front().value)->line;
         };
-        QCOMPARE(line({}), u"signature:\"unknown version <n>\""_s);
+        QCOMPARE(line({}), u"cause:=\"unknown version <*>\""_s);
         QCOMPARE(line({.kind = GroupBy::Kind::Queue}), u"queue:orders"_s);
         QCOMPARE(line({.kind = GroupBy::Kind::Group}), u"group:\"bill ing\""_s);
         QCOMPARE(line({.kind = GroupBy::Kind::Partition}), u"partition:8812"_s);

@@ -119,7 +119,7 @@ private Q_SLOTS:
     }
 
     //! Behind "error:" what errors have in common is offered, as the field that finds it as a whole.
-    void errorsAreOfferedBySignature()
+    void errorsAreOfferedByCause()
     {
         const QString line = u"a error:unknown"_s;
         const auto vocabulary = SearchVocabulary::of(SearchVocabulary::sample(store()));
@@ -127,7 +127,7 @@ private Q_SLOTS:
         QVERIFY(!offered.empty());
         QCOMPARE(offered.front().from, 2);
         QCOMPARE(offered.front().size, 13);
-        QVERIFY(offered.front().text.startsWith(u"signature:\""_s));
+        QVERIFY(offered.front().text.startsWith(u"cause:\""_s));
         const auto search = LetterSearch::read(offered.front().text, QDateTime(today, QTime()));
         QVERIFY(search && search->matches(store().at(0)));
     }

@@ -1,17 +1,14 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-#include "brokers/failures/errorsignature.h"
+#include "diagnosis/brokenrule.h"
+#include "diagnosis/signature/errorsignature.h"
+#include "diagnosis/signature/printedexception.h"
 
-#include "brokers/failures/ruletext.h"
-#include "brokers/failures/stacktrace.h"
-
-#include <QCache>
 #include <QRegularExpression>
 
 #include <algorithm>
 #include <array>
-#include <mutex>
 #include <utility>
 #include <vector>
 
@@ -272,56 +269,6 @@ QString signatureWith(const QString &text, const SpecialStretches &stretches)
     return beginning(result.simplified());
 }
 
-//! \a error with "0" for each number and ID. What may be the status of a failed request stays.
-QString shapeOfError(QStringView error)
-{
-    constexpr qsizetype shortestId = 8;
-    QString shape(error.size(), Qt::Uninitialized);
-    QChar *out = shape.data();
-    for (const QChar *at = error.begin(); at != error.end();) {
-        if (!isWord(*at)) {
-            *out++ = *at++;
-            continue;
-        }
-        const QStringView word(at, std::find_if_not(at, error.end(), isWord));
-        const bool isStatus = word.size() == 3 && (*at == u'4' || *at == u'5');
-        if (!isStatus && std::ranges::any_of(word, isDigit)
-            && (word.size() >= shortestId || std::ranges::all_of(word, isHex)))
-            *out++ = u'0';
-        else
-            out = std::ranges::copy(word, out).out;
-        at = word.end();
-    }
-    shape.truncate(out - shape.constData());
-    return shape;
-}
-
-//! readError(), which is too slow for a million errors that differ only in an ID and are no validator's.
-ErrorReading readErrorOnce(QStringView error)
-{
-    constexpr qsizetype mostCharacters = 1'000'000;
-    static std::mutex mutex;
-    static QCache<QString, ErrorReading::Kind> kinds(mostCharacters);
-    if (error.size() > longestRead)
-        return readError(error);
-    const QString shape = shapeOfError(error);
-    if (const std::scoped_lock lock(mutex); const auto *kind = kinds.object(shape))
-        return {.kind = *kind};
-    ErrorReading reading = readError(error);
-    if (reading.kind != ErrorReading::Kind::Validation) {
-        const std::scoped_lock lock(mutex);
-        kinds.insert(shape, new ErrorReading::Kind(reading.kind), error.size());
-    }
-    return reading;
-}
-
-bool namesItsField(const Violation &violation)
-{
-    using enum Violation::Rule;
-    return violation.path && violation.rule != Syntax
-        && !(violation.path->isEmpty() && (violation.rule == Missing || violation.rule == Unknown));
-}
-
 } // namespace
 
 QString foldedError(QStringView error)
@@ -330,19 +277,9 @@ QString foldedError(QStringView error)
     return signatureWith(text, specialStretches(text));
 }
 
-QString errorSignature(QStringView error)
-{
-    return errorSignatures(error).current;
-}
-
 QString legacyErrorSignature(QStringView error)
 {
     return legacySignatureOf(readPart(error));
-}
-
-ErrorReading::Kind errorKind(QStringView error)
-{
-    return readErrorOnce(error).kind;
 }
 
 void ErrorSignatures::rename(const QString &cause)
@@ -357,30 +294,22 @@ ErrorSignatures errorSignatures(QStringView error)
 {
     // The forms of all releases, oldest first.
     const QString text = readPart(error);
-    const ErrorReading reading = readErrorOnce(error);
+    const ErrorReading reading = readErrorCached(error);
     ErrorSignatures signatures{.current = legacySignatureOf(text), .kind = reading.kind};
     if (const SpecialStretches stretches = specialStretches(text); !stretches.empty())
         signatures.rename(signatureWith(text, stretches));
-    if (const QString exception = stacktrace::exceptionOf(error.trimmed()); !exception.isEmpty())
+    if (const QString exception = printedException(error.trimmed()); !exception.isEmpty())
         signatures.rename(foldedError(exception));
-    if (reading.violations.empty() || !std::ranges::all_of(reading.violations, namesItsField))
+    const auto rule = statedRule(reading, error);
+    if (!rule)
         return signatures;
     // It names the key and no value, and the dictionary need not be the payload.
     signatures.isFinal = signatures.current.startsWith(u"KeyError: ");
     if (signatures.isFinal)
         return signatures;
-    QStringList rules;
-    for (const Violation &violation : reading.violations)
-        rules.append(ruletext::of(ruletext::fieldOf(*violation.path), violation));
-    signatures.rename(ruletext::joined(std::move(rules)));
+    signatures.rename(rule->text);
     signatures.isRule = true;
-    // Otherwise the error may be only the first line of a text whose path is in the stack trace. And only the
-    // payload tells the tag of a union in Pydantic's path from a member.
-    const bool mayHaveTags
-        = error.contains(u"validation error") || error.contains(u"'loc':") || error.contains(u"\"loc\":");
-    signatures.isFinal = std::ranges::none_of(reading.violations, [mayHaveTags](const Violation &each) {
-        return each.path->isEmpty() || each.isPathPartial || (mayHaveTags && each.path->size() > 1);
-    });
+    signatures.isFinal = rule->isFinal;
     return signatures;
 }
 

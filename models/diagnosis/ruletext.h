@@ -7,7 +7,7 @@
 #include "json/jsonmend.h"
 
 // A broken rule in words, without values. Notes, filters and fixes store the untranslated text, so a change of its
-// wording needs an alias (ErrorSignatures). Any thread.
+// wording would change keys and signatures. Any thread.
 namespace dlo::ruletext {
 
 enum class Language : std::uint8_t

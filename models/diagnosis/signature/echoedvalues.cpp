@@ -1,10 +1,10 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-#include "diagnosis/echoedvalues.h"
+#include "diagnosis/signature/echoedvalues.h"
 
-#include "brokers/failures/errorsignature.h"
-#include "brokers/failures/ruletext.h"
+#include "diagnosis/signature/errorsignature.h"
+#include "diagnosis/ruletext.h"
 #include "content/exactstring.h"
 #include "content/maskmarker.h"
 

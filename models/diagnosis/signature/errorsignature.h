@@ -5,11 +5,8 @@
 
 #include "brokers/failures/validation/errorreader.h"
 
-// The failure cause as far as an error text alone tells it; diagnosis/cause.h adds the payload. Any thread.
+// The signatures as far as an error text alone tells them. Frozen; see signatures.h. Any thread.
 namespace dlo {
-
-//! The rule and the field if a validator names them, otherwise foldedError() of the text or of a trace's exception.
-[[nodiscard]] QString errorSignature(QStringView error);
 
 /*! Masks what varies in an error text, so that equal causes look equal: IDs, dates, numbers, e-mail addresses and the
    rejected value in "currency EURO is not a valid code". HTTP and SMTP status codes and the numbers of standards stay.
@@ -20,7 +17,7 @@ namespace dlo {
    queen-http.md section 2 ("dlq-signatures, Folding"). */
 [[nodiscard]] QString legacyErrorSignature(QStringView error);
 
-//! A failure cause, with the other names under which its message may have been stored.
+//! The signature of release 0.3.0, with those of the releases before it.
 struct ErrorSignatures
 {
     QString current = {};
@@ -29,12 +26,9 @@ struct ErrorSignatures
     bool isRule = false; //!< \c current states a broken rule, not the error's words
     bool isFinal = false; //!< the rest of the message cannot change it
 
-    [[nodiscard]] bool has(const QString &stored) const { return current == stored || aliases.contains(stored); }
     void rename(const QString &cause); //!< the name so far becomes an alias
     bool operator==(const ErrorSignatures &) const = default;
 };
 [[nodiscard]] ErrorSignatures errorSignatures(QStringView error);
-//! The kind that readError() gives. Fast for a text that differs from an earlier one only in IDs and numbers.
-[[nodiscard]] ErrorReading::Kind errorKind(QStringView error);
 
 } // namespace dlo

@@ -1,9 +1,9 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-#include "brokers/failures/ruletext.h"
+#include "diagnosis/ruletext.h"
 
-#include "brokers/failures/errorsignature.h"
+#include "diagnosis/signature/errorsignature.h"
 
 #include <QCoreApplication>
 #include <QCryptographicHash>

@@ -1,0 +1,20 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#pragma once
+
+#include "content/messagedecoder.h"
+
+namespace dlo {
+
+enum class CacheInput : std::uint8_t
+{
+    Message,
+    HealthyMessages //!< as well
+};
+//! For the caches of a LetterBlock. Any thread.
+[[nodiscard]] RowCache<FailureCause>::Context cacheContextOf(const MessageDecoder &decoder, CacheInput input);
+//! Drops the cached causes, after keys or decoders have changed. Any thread.
+void forgetCauses();
+
+} // namespace dlo

@@ -1,0 +1,141 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#include "diagnosis/remainingfault.h"
+
+#include "content/jsondecimal.h"
+#include "content/plainwords.h"
+#include "content/pointerpattern.h"
+#include "diagnosis/cause.h"
+#include "diagnosis/readablepayload.h"
+#include "diagnosis/valueform.h"
+
+#include <QRegularExpression>
+
+namespace dlo {
+
+namespace {
+
+QByteArrayList valuesAt(const JsonIndex &document, const QString &field)
+{
+    QByteArrayList values;
+    for (const JsonIndex::Token token : pointerpattern::values(document, field))
+        values += document.value(token).toByteArray();
+    return values;
+}
+
+bool missesPattern(const QString &text, const QString &pattern)
+{
+    thread_local QRegularExpression expression; // the messages of a cause have the same
+    if (expression.pattern() != pattern)
+        expression.setPattern(pattern);
+    if (pattern.isEmpty() || !expression.isValid())
+        return false;
+    const auto match = expression.match(text);
+    return match.isValid() && !match.hasMatch();
+}
+
+//! Only by what the error states in full. Whether a limit itself is allowed is often unknown.
+bool breaksStatedRule(const Violation &violation, const QByteArray &json)
+{
+    using enum Violation::Rule;
+    const bool isString = json.startsWith('"');
+    const QString text = textOfValue(json);
+    const QByteArray limit = violation.limit.toLatin1();
+    const bool hasLimit = valueform::isNumeric(valueform::typeOf(limit)) && jsontext::validate(limit);
+    const bool isComparable = hasLimit && valueform::isNumeric(valueform::typeOf(json));
+    switch (violation.rule) {
+    case Pattern:
+        return isString && missesPattern(text, violation.limit);
+    case NotAllowed:
+        return isString && !violation.allowed.isEmpty() && !violation.allowed.contains(text);
+    case TooLong:
+        return isString && hasLimit && text.toUcs4().size() > limit.toLongLong();
+    case TooShort:
+        return isString && hasLimit && text.toUcs4().size() < limit.toLongLong();
+    case TooLarge:
+        return isComparable && std::is_gt(jsondecimal::compare(json, limit));
+    case TooSmall:
+        return isComparable && std::is_lt(jsondecimal::compare(json, limit));
+    case NulCharacter:
+        return text.contains(QChar::Null);
+    default:
+        return false;
+    }
+}
+
+/*! A validator may accept more than its message says, such as "4.99" for a number. So a changed value is trusted,
+   unless it breaks a rule that is stated in full. */
+bool stillHas(const PayloadFault &fault, const JsonIndex &before, const JsonIndex &after)
+{
+    const auto breaks = [&fault](const QByteArray &json) { return breaksStatedRule(fault.violation, json); };
+    const auto isUnchanged = [&](const QString &pointer) {
+        const QByteArrayList old = valuesAt(before, pointer);
+        return old == valuesAt(after, pointer)
+            && (!old.isEmpty() || !valuesAt(after, pointerpattern::parentOf(pointer)).isEmpty());
+    };
+    return std::ranges::any_of(fault.pointers, isUnchanged)
+        || std::ranges::any_of(valuesAt(after, fault.field), breaks);
+}
+
+//! Go reports only the first value of a map that has the wrong type, and names the map.
+bool hasOtherMapValue(const PayloadFault &fault, const JsonIndex &after)
+{
+    const Violation &violation = fault.violation;
+    if (violation.rule != Violation::Rule::Type || !violation.path || violation.path->isEmpty()
+        || violation.expected == Violation::Type::Object || violation.expected == Violation::Type::Array)
+        return false;
+    const auto isNamed = [&](const QString &field) {
+        return withoutStyle(violation.path->constLast()) == withoutStyle(pointerpattern::nameOf(field));
+    };
+    const QString map = isNamed(fault.field) ? fault.field : pointerpattern::parentOf(fault.field);
+    if (!isNamed(map))
+        return false;
+
+    bool isFound = false;
+    for (const JsonIndex::Token container : pointerpattern::values(after, map)) {
+        if (!after.isContainer(container))
+            continue;
+        after.forEach(container, [&](JsonIndex::Token, JsonIndex::Token value) {
+            isFound = isFound || (!after.isNull(value) && !valueform::hasType(after.token(value), violation.expected));
+            return !isFound;
+        });
+    }
+    return isFound;
+}
+
+} // namespace
+
+std::optional<PayloadFault> remainingFault(const LetterEntry &letter, const QByteArray &repaired,
+                                           const MessageDecoder &decoder)
+{
+    if (failureCauseOf(letter, decoder).failureClass != FailureClass::BadData)
+        return std::nullopt;
+    std::vector<PayloadFault> faults = diagnose(letter, decoder).faults;
+    std::erase_if(faults, [](const PayloadFault &fault) { return fault.basis == PayloadFault::Basis::Hint; });
+    // Of the differences from healthy messages, only the first is the cause.
+    if (!faults.empty() && faults.front().basis == PayloadFault::Basis::Comparison)
+        faults.resize(1);
+
+    DeadLetter message = decoder.unwrapped(letter.letter());
+    const auto documentOf = [&decoder](const DeadLetter &of) {
+        return JsonIndex::of(readPayload(of, decoder).value_or(ReadablePayload()).text);
+    };
+    const auto before = documentOf(message);
+    message.payload = Slice::of(repaired);
+    const auto after = documentOf(message);
+    if (!before || !after || !before->isContainer(0))
+        return std::nullopt;
+
+    const auto isTouched = [&](const PayloadFault &fault) {
+        return valuesAt(*before, fault.field) != valuesAt(*after, fault.field)
+            || hasOtherMapValue(fault, *before) != hasOtherMapValue(fault, *after);
+    };
+    const auto remains = [&](const PayloadFault &fault) {
+        return stillHas(fault, *before, *after) || hasOtherMapValue(fault, *after);
+    };
+    const auto found = std::ranges::find_if(faults, remains);
+    return found != faults.end() && std::ranges::any_of(faults, isTouched) ? std::optional(*found) : std::nullopt;
+}
+
+} // namespace dlo
