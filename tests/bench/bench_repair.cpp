@@ -1,8 +1,8 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-// bench_repair PROGRAM [MESSAGES]: fix_ratio, diagnose_growth and suggestion_ms for MESSAGES (100,000) of 1 KB.
-// docs/development/performance.md has the method.
+// bench_repair PROGRAM [MESSAGES]: fix_ratio, diagnose_growth, cause_ratio and suggestion_ms for MESSAGES (100,000) of
+// 1 KB. docs/development/performance.md has the method.
 
 #include "benchtools.h"
 
@@ -30,6 +30,7 @@
 
 #include <array>
 #include <cstdio>
+#include <numeric>
 
 using namespace dlo;
 using namespace dlo::bench;
@@ -182,6 +183,56 @@ void measureDiagnose(const QString &program, int count)
     std::printf("diagnose_tenth_s: %.2f\ndiagnose_s: %.2f\ndiagnose_growth: %.2f\n", tenth, all, all / tenth / 10);
 }
 
+//! A line of kcat -J as Spring Kafka leaves it, with one of four causes. No two stack traces are equal.
+QByteArray tracedRecord(int number)
+{
+    constexpr qsizetype traceBytes = 4096;
+    const QByteArray id = "ORD-" + QByteArray::number(number);
+    const std::array<QByteArray, 4> roots{
+        "java.net.SocketTimeoutException: Read timed out after " + QByteArray::number(30'000 + number) + "ms",
+        "org.springframework.web.client.HttpClientErrorException$Gone: 410 Gone on GET /orders/" + id,
+        "java.util.NoSuchElementException: No value present",
+        "org.postgresql.util.PSQLException: ERROR: duplicate key value violates unique constraint \"orders_pkey\"\n  "
+        "Detail: Key (id)=("
+            + id + ") already exists."};
+    const QByteArray message = "Listener failed; Failed to process order " + id;
+    const QByteArray end = "Caused by: com.shop.OrderException: Failed to process order " + id
+        + "\n\tat com.shop.OrderListener.handle(OrderListener.java:31)\n\t... 40 more\nCaused by: "
+        + roots[size_t(number) % roots.size()]
+        + "\n\tat java.base/java.util.Optional.get(Optional.java:143)\n\tat "
+          "com.shop.Labels.print(Labels.java:58)\n\t... 41 more\n";
+    QByteArray trace = "org.springframework.kafka.listener.ListenerExecutionFailedException: " + message + '\n';
+    for (int line = 100; trace.size() + end.size() < traceBytes; ++line)
+        trace += "\tat "
+                 "org.springframework.kafka.listener.KafkaMessageListenerContainer.invoke("
+                 "KafkaMessageListenerContainer.java:"
+            + QByteArray::number(line) + ")\n";
+    practice::ObjectWriter record(false);
+    record.text("topic", "orders-dlt").number("partition", 0).number("offset", number).text("tstype", "create");
+    record.number("ts", 1'790'000'000'000 + number).number("broker", 1);
+    record.raw("headers",
+               R"(["kafka_dlt-original-topic","orders","kafka_dlt-exception-message",)" + practice::quoted(message)
+                   + R"(,"kafka_dlt-exception-stacktrace",)" + practice::quoted(trace + end) + ']');
+    return record.text("key", QByteArray::number(number)).text("payload", order(number, Faults::None)).take();
+}
+
+void measureCauses(const QString &program, int count)
+{
+    const QTemporaryDir dir;
+    const QString dump = dir.filePath(u"dump.json"_s);
+    QFile output(dir.filePath(u"output"_s));
+    writeLines(dump, count, tracedRecord);
+    const double jq = medianSeconds([&] { execute(u"jq"_s, {u"-c"_s, u"."_s, dump}, output.fileName()); });
+    const double ours = medianSeconds(
+        [&] { execute(program, {u"diagnose"_s, u"--json"_s, u"--from-file"_s, dump}, output.fileName()); });
+    require(output.open(QIODevice::ReadOnly), "opening the results");
+    QHash<QByteArray, int> causes;
+    while (const auto row = practice::JsonDoc::parse(output.readLine().trimmed(), practice::JsonDoc::Rules::Verbatim))
+        ++causes[row->root()["cause"].text()];
+    require(causes.size() == 4 && std::reduce(causes.cbegin(), causes.cend()) == count, "finding the four causes");
+    std::printf("cause_s: %.2f\ncause_jq_s: %.2f\ncause_ratio: %.2f\n", ours, jq, ours / jq);
+}
+
 void measureSuggestion(int count)
 {
     using tour::Driver;
@@ -245,6 +296,7 @@ int main(int argc, char *argv[])
     std::setvbuf(stdout, nullptr, _IOLBF, BUFSIZ);
     measureFix(count);
     measureDiagnose(QString::fromLocal8Bit(argv[1]), count);
+    measureCauses(QString::fromLocal8Bit(argv[1]), count);
     measureSuggestion(count);
     return 0;
 }

@@ -4,6 +4,7 @@
 #include "fuzzinput.h"
 
 #include "brokers/failures/validation/errorreader.h"
+#include "diagnosis/cause.h"
 #include "diagnosis/violationplace.h"
 #include "json/jsonpointer.h"
 
@@ -15,6 +16,11 @@ int LLVMFuzzerTestOneInput(const std::uint8_t *data, std::size_t size)
     const qsizetype split = bytes.indexOf('\n') + 1;
     const ErrorReading reading = readError(QString::fromUtf8(bytes.sliced(split)));
     fuzz::require((reading.kind == ErrorReading::Kind::Validation) != reading.violations.empty());
+    const DeadLetter letter{.error = QString::fromUtf8(bytes.sliced(split)),
+                            .payload = Slice::of(bytes.first(split).toByteArray())};
+    const QString key = causeOf(letter, {});
+    fuzz::require(!key.isEmpty() && key.toUtf8().size() <= 1000 && key == causeOf(letter, {}));
+    fuzz::require(CauseKey::parse(key).title().size() <= 160);
     const auto document = JsonIndex::ofView(bytes.first(split));
     if (!document)
         return 0;
