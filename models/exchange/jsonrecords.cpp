@@ -34,6 +34,15 @@ void movePosition(qint64 &line, qint64 &column, QByteArrayView over)
     column += utf8::characters(over);
 }
 
+//! How many bytes continue a string, with whole escapes. A payload or a stack trace has hundreds of those.
+qsizetype stringPartOf(QByteArrayView bytes)
+{
+    qsizetype size = 0;
+    while (size + 1 < bytes.size() && bytes[size] != '"' && bytes[size] != '\n' && bytes[size + 1] != '\n')
+        size += bytes[size] == '\\' ? 2 : 1;
+    return size;
+}
+
 } // namespace
 
 FileFault JsonRecords::Record::faultAt(qsizetype offset, const QString &sentence) const
@@ -144,6 +153,7 @@ void JsonRecords::takeString(Record &record)
 {
     take(1, &record);
     for (;;) {
+        take(stringPartOf(QByteArrayView(m_buffer).sliced(m_at)), &record);
         takeUntil([](char c) { return c == '"' || c == '\\' || c == '\n'; }, &record);
         const int byte = current();
         if (byte < 0 || byte == '\n')
