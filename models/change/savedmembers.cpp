@@ -156,7 +156,8 @@ void Reader::payloads(QMap<QString, QByteArray> &byMessage)
         if (byMessage.contains(message))
             each.fail(ChangeError::Code::BadText, object, "message");
         each.bytes(byMessage[message]);
-        if ((m_error = each.finish()))
+        m_error = each.finish();
+        if (m_error)
             return;
     }
 }

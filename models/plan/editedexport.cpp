@@ -5,6 +5,9 @@
 
 #include "content/jsonequal.h"
 #include "content/maskmarker.h"
+#include "content/pointerpattern.h"
+#include "diagnosis/diagnosis.h"
+#include "diagnosis/valueform.h"
 #include "exchange/lettersreader.h"
 
 #include <algorithm>
@@ -13,14 +16,28 @@ namespace dlo {
 
 namespace {
 
-//! A script may print every payload anew, also those that it leaves alone.
-bool differsBeyondFormatting(const QByteArray &one, const QByteArray &other)
+/*! A script may print every payload anew, with other white space, escapes and numbers. An equal number is an edit only
+    in a field that \a letter was rejected for. */
+bool isEditOf(const QByteArray &before, const QByteArray &after, const DeadLetter &letter,
+              const MessageDecoder &decoder)
 {
-    if (one == other)
+    if (before == after)
         return false;
-    const auto left = JsonIndex::of(one);
-    const auto right = JsonIndex::of(other);
-    return !left || !right || !jsonequal::tokensAreSame(*left, 0, *right, 0);
+    const auto left = JsonIndex::of(before);
+    const auto right = JsonIndex::of(after);
+    if (!left || !right || !jsonequal::haveSameContent(before, after))
+        return true;
+    const auto numbersAt = [](const JsonIndex &json, const QString &field) {
+        QByteArrayList numbers;
+        for (const JsonIndex::Token token : pointerpattern::values(json, field)) {
+            if (valueform::isNumeric(valueform::typeOf(json.token(token))))
+                numbers += json.token(token).toByteArray();
+        }
+        return numbers;
+    };
+    return std::ranges::any_of(diagnose(letter, decoder).faults, [&](const PayloadFault &fault) {
+        return numbersAt(*left, fault.field) != numbersAt(*right, fault.field);
+    });
 }
 
 } // namespace
@@ -73,12 +90,13 @@ std::expected<std::optional<QByteArray>, QString> EditedExport::editOf(const Rea
     // The list may have only the cipher text, which the review decrypts.
     const bool isComparable = letter.payload.isPresent() && letter.protection != Protection::Envelope
         && row.letter.protection != Protection::Envelope;
-    const bool isEdited = isComparable ? differsBeyondFormatting(letter.payload.bytes(), payload) : row.payloadChanged;
+    const bool isEdited
+        = isComparable ? isEditOf(letter.payload.bytes(), payload, letter, decoder) : row.payloadChanged;
 
     const auto decoded = row.decodedPayload ? decoder.decode(letter) : std::unexpected(Refusal());
     if (row.decodedPayload && !decoded && !isEdited)
         return std::unexpected(tr("The message cannot be decoded here, so its decodedPayload cannot be applied."));
-    const bool isTextEdited = decoded && differsBeyondFormatting(decoded->text(), *row.decodedPayload);
+    const bool isTextEdited = decoded && isEditOf(decoded->text(), *row.decodedPayload, letter, decoder);
     if (isEdited && isTextEdited)
         return std::unexpected(tr("Both payload and decodedPayload were edited. Edit only one of them."));
     if (!isEdited && !isTextEdited)

@@ -67,6 +67,17 @@ private Q_SLOTS:
         QCOMPARE(sent(stored, letters[3]), "refused");
     }
 
+    void equalJsonIsAnEditOnlyInTheFaultyField()
+    {
+        std::vector letters{with(listed(1), R"({"qty":2.0,"to":"Zoë","p":1.50})"), with(listed(2), R"({"qty":2.0})")};
+        letters[0].error = letters[1].error
+            = u"json: cannot unmarshal number 2.0 into Go struct field Order.qty of type int"_s;
+        const auto fix
+            = fixOf({row(1, "{\"qty\": 2.0, \"to\": \"Zo\\u00eb\", \"p\": 1.5}"), row(2, R"({"qty":2})")}, letters);
+        QCOMPARE(fix.value().unchanged, 1);
+        QCOMPARE(sent(fix->change, letters[1]), R"({"qty":2})");
+    }
+
     void aBadRowLeavesItsMessage_data()
     {
         QTest::addColumn<QByteArrayList>("rows");
