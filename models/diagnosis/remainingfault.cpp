@@ -11,6 +11,7 @@
 #include "diagnosis/valueform.h"
 
 #include <QRegularExpression>
+#include <cmath>
 
 namespace dlo {
 
@@ -45,6 +46,9 @@ bool breaksStatedRule(const Violation &violation, const QByteArray &json)
     const bool hasLimit = valueform::isNumeric(valueform::typeOf(limit)) && jsontext::validate(limit);
     const bool isComparable = hasLimit && valueform::isNumeric(valueform::typeOf(json));
     switch (violation.rule) {
+    case Type:
+        return violation.expected == Violation::Type::Integer && valueform::typeOf(json) == Violation::Type::Number
+            && std::trunc(json.toDouble()) != json.toDouble();
     case Pattern:
         return isString && missesPattern(text, violation.limit);
     case NotAllowed:

@@ -13,7 +13,7 @@ namespace dlo {
 
 namespace {
 
-//! \a isStillInvalid is asked about the changed payload.
+//! \a isStillInvalid is asked about the changed payload, or about nothing if the fix cannot convert a value.
 FixEffect tryFix(const Change &fix, const DeadLetter &letter, const RepublishRules &rules, const auto &isStillInvalid)
 {
     const DeadLetter unwrapped = rules.decoder().unwrapped(letter);
@@ -21,24 +21,28 @@ FixEffect tryFix(const Change &fix, const DeadLetter &letter, const RepublishRul
     if (!payload || fix.isNone())
         return FixEffect::Repaired;
     const auto changed = fix.apply(*payload, rules.changeContextOf(unwrapped));
+    if (!changed && changed.error().code == Refusal::Code::NotConvertible && !fix.specification().has<step::Lookup>()
+        && isStillInvalid(nullptr))
+        return FixEffect::StillInvalid;
     if (!changed) // A schema problem stays in the plan, so that the dry run names it.
         return changed.error().concernsSchema() ? FixEffect::Repaired : FixEffect::None;
     if (changed->unchanged)
         return FixEffect::None;
-    return isStillInvalid(changed->bytes) ? FixEffect::StillInvalid : FixEffect::Repaired;
+    return isStillInvalid(&changed->bytes) ? FixEffect::StillInvalid : FixEffect::Repaired;
 }
 
 } // namespace
 
 bool fixMayMatch(const Change &fix, const DeadLetter &letter, const RepublishRules &rules)
 {
-    return tryFix(fix, letter, rules, [](const QByteArray &) { return false; }) != FixEffect::None;
+    return tryFix(fix, letter, rules, [](const QByteArray *) { return false; }) != FixEffect::None;
 }
 
 FixEffect effectOfFix(const Change &fix, const LetterEntry &letter, const RepublishRules &rules)
 {
-    return tryFix(fix, letter.letter(), rules, [&](const QByteArray &changed) {
-        return remainingFault(letter, changed, rules.decoder()).has_value();
+    return tryFix(fix, letter.letter(), rules, [&](const QByteArray *changed) {
+        return changed ? remainingFault(letter, *changed, rules.decoder()).has_value()
+                       : failureCauseOf(letter, rules.decoder()).failureClass == FailureClass::BadData;
     });
 }
 

@@ -108,6 +108,12 @@ class DiagnoseTest(unittest.TestCase):
         self.assertIn("/lang", self.column("stillInvalid", *edit)[1])
         self.assertIn("Left out: 1 message", self.diagnose(*edit).stdout)
 
+    def test_a_fraction_and_a_word_are_no_integers(self):
+        self.dump((WRONG_TYPE, [order(1, qty=each) for each in ("2", "2.5", "two")]))
+        edit = self.edit(order(1, qty="2"), order(1, qty=2))
+        self.assertEqual(self.column("changed", *edit), [True, False, False])
+        self.assertIn("Left out: 2 messages", self.diagnose(*edit).stdout)
+
     def test_a_reprinted_number_is_no_edit(self):
         payload = '{"qty":%s,"total":%s,"rate":%s}'
         originals = [('"2"', "10.50", "1.0"), ('"3"', "2.0", "0.5")]

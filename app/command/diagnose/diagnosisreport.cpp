@@ -7,6 +7,7 @@
 #include "diagnosis/cause.h"
 #include "diagnosis/remainingfault.h"
 #include "letters/groups/chunks.h"
+#include "plan/changescope.h"
 #include "views/text/causetexts.h"
 
 #include <map>
@@ -129,6 +130,8 @@ DiagnosisReport::Message DiagnosisReport::message(const LetterEntry &entry, cons
     const SchemaContext context = rules.changeContextOf(original);
     const Change &fix = cause.offer->fix.change;
     const auto changed = fix.apply(original.payload.bytes(), context);
+    if (!changed && !message.diagnosis.faults.empty() && effectOfFix(fix, entry, rules) == FixEffect::StillInvalid)
+        message.remainingFault = message.diagnosis.faults.front();
     if (!changed || changed->unchanged)
         return message;
     message.remainingFault = remainingFault(entry, changed->bytes, rules.decoder());
