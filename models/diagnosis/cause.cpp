@@ -84,11 +84,22 @@ private:
         m_cause.failureClass = FailureClass::BadData;
     }
 
+    //! A function was called wrongly, with something that the payload does not have.
+    bool isAboutAnArgument()
+    {
+        return m_failure.statement.contains(u"argument") && payload() && ruleInPayload({}).isEmpty();
+    }
+
     bool describeViolation()
     {
         const auto stated = statedRule(m_failure.error, m_failure.errorText);
         if (stated && m_failure.statement.startsWith(u"KeyError: ")) // the dictionary need not be the payload
             return false;
+        if (stated && isAboutAnArgument()) {
+            m_cause.kind = ErrorReading::Kind::Other;
+            m_cause.failureClass = FailureClass::Bug;
+            return false;
+        }
         if (stated) {
             m_key.statement = stated->text;
             if (m_failure.statement.contains(u"null", Qt::CaseInsensitive)) // a database takes an empty text
@@ -99,6 +110,9 @@ private:
             return true;
         if (const QString found = ruleInPayload({}); stated ? dropsUnionTag(found, stated->text) : !found.isEmpty())
             takeRule(found);
+        const auto isSyntax = [](const Violation &each) { return each.rule == Violation::Rule::Syntax; };
+        if (!m_cause.isRule && payload() && std::ranges::all_of(m_failure.error.violations, isSyntax))
+            m_cause.failureClass = FailureClass::Unclassified; // another document is broken, such as a response
         return m_cause.isRule;
     }
 

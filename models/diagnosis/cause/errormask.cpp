@@ -117,6 +117,8 @@ ErrorMask::ErrorMask(QString statement)
     static const QRegularExpression rejected(
         uR"re(()(?:^|: )(?!(?i:the|an?|this|field|property|attribute|parameter|argument|key|column|header) ))re"
         uR"re([A-Za-z][\w.]{0,63} (\S{0,64}) is not an? (?:valid|ISO|RFC)\b)re"_s);
+    static const QRegularExpression opaque( // a request ID, Base64, or the members of a Ruby object
+        uR"re(()(?|(?i:(?:request|host)[ _-]?id)[:=] ?([\w+/=-]{8,})|(?<![\w+/])([A-Za-z\d+/]{22,}+={1,2}+)(?![\w"'])|#<[A-Z][\w:]*+ ([^>]++)>))re"_s);
     // The first group stays, and the second is masked.
     const auto add = [this](const QRegularExpression &rule, bool mayMatch) {
         for (const QRegularExpressionMatch &match :
@@ -129,6 +131,7 @@ ErrorMask::ErrorMask(QString statement)
     };
     add(smtp, m_text.contains(u"5.") || m_text.contains(u"4."));
     add(address, m_text.contains(u'@'));
+    add(opaque, m_text.contains(u'=') || m_text.contains(u"id: ", Qt::CaseInsensitive) || m_text.contains(u"#<"));
     add(query, m_text.contains(u'?'));
     add(rejected, m_text.contains(u" is not a"));
 }

@@ -113,14 +113,15 @@ bool isTechnicalName(const ErrorWord &word, qsizetype digits)
     if (word.text.endsWith(u"Exception") || word.text.endsWith(u"Error")
         || (word.text.size() == 2 && word.text[0] == u'v'))
         return true;
-    const bool isQuotedName = digits <= 2 && word.text[0].isLetter() && !word.before.endsWith(u' ')
-        && followsPrevious(word)
+    const bool isQuotedName = digits <= 2 && word.text[0].isLetter()
+        && (!word.before.endsWith(u' ') || word.before.endsWith(u": ")) && followsPrevious(word)
         && isListedWord(word.previous, " column constraint relation table index field property attribute reading "_L1);
     return isQuotedName
         || isListedWord(
                word.text,
                " s3 ec2 utf8 utf-8 utf-16 utf8mb4 sha1 sha256 md5 base64 int16 int32 int64 uint32 uint64 float32 "
-               "float64 x509 ipv4 ipv6 oauth2 http2 k8s boto3 urllib3 psycopg2 sqlite3 mysql2 r2dbc okhttp3 "_L1);
+               "float64 x509 ipv4 ipv6 oauth2 http2 k8s boto3 urllib3 psycopg2 sqlite3 mysql2 r2dbc okhttp3 "
+               "resilience4j log4j neo4j "_L1);
 }
 
 //! A generated ID that happens to have no digit, unlike a name in camel case.

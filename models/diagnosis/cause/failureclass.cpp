@@ -58,6 +58,12 @@ const auto &classRules()
             uR"(bad SQL grammar|SQL syntax|syntax error at or near|Undefined(?:Column|Table|Function)|no such (?:column|table))"
             uR"(|\b(?:column|relation|table|function|operator) (?:\S+ (?:of relation \S+ )?)?do(?:es not|esn't) exist)"
             uR"(|Unknown column|Invalid (?:column|object) name|ORA-009(?:04|42))"_s),
+        // Their wording or status code is that of an outage.
+        ClassRule(
+            Permanent,
+            uR"(larger than max|(?:message|record|payload|entity)\W?(?:is )?too.?large|redirect count|too.?many.?redirects)"
+            uR"(|(?:unknown|unsupported) (?:protocol )?scheme|insufficient.?funds|(?:card|payment) (?:was )?declined|cannot be cancell?ed)"_s),
+        ClassRule(Unclassified, uR"(insufficient.?quota)"_s),
         ClassRule(Permanent, uR"(\b(?:402|404|405|410|413|55[0-4]|5\.\d\.\d+)\b)"_s),
         ClassRule(Outage, uR"(\b(?:408|421|423|425|429|50[2349]|52\d|4\.\d\.\d+)\b)"_s),
         // A denial may concern this message or all of them, and memory may run out on this message every time.
@@ -72,7 +78,7 @@ const auto &classRules()
             uR"(|no (?:healthy|available|live|reachable) (?:upstream|server|host|broker|node|instance|connection)|no ?brokers ?available|server.?selection)"
             uR"(|(?:^|: )(?:unexpected )?EOF$|prematurely|premature (?:close|end of c)|Remote.?Disconnected|server disconnected|failed to respond|other side closed)"
             uR"(|closed (?:the )?connection|connection (?:\w+ ){0,3}closed|ClosedChannel|actively refused|forcibly closed|transport-level|getaddrinfo)"
-            uR"(|nodename nor|server misbehaving|\bE(?:AGAIN|MFILE|BUSY)\b|cURL error (?:6|7|28|35|52|56)\b|SQLSTATE\W+(?:08|40|53|57P)\w+|TransientConnection)"
+            uR"(|can(?:'t|not) reach|OOM command|nodename nor|server misbehaving|\bE(?:AGAIN|MFILE|BUSY)\b|cURL error (?:6|7|28|35|52|56)\b|SQLSTATE\W+(?:08|40|53|57P)\w+|TransientConnection)"
             uR"(|(?:try|retry) (?:again|later|after|restarting)|temporary (?:failure|error)|overloaded|slow.?down|resource.?exhausted|too busy|server is busy)"
             uR"(|CallNotPermitted|circuit (?:\w+ ){0,2}open|bulkhead|RejectedExecution|under maintenance|pool (?:\w+ ){0,2}(?:exhausted|full|closed))"
             uR"(|(?:Read|Write|Connect|Open|Pool|Lock|Query|Request|Gateway)Timeout|Timeout::Error|Task.?Cancell?ed)"_s),

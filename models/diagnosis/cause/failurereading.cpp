@@ -28,7 +28,9 @@ FailureReading readingOfText(const QString &text)
 FailureReading readingOfChain(const ExceptionChain &chain, const QString &error)
 {
     constexpr qsizetype mostWrappers = 4;
-    FailureReading reading = readingOfText(chain.exceptions.value(0, error));
+    // asyncio cancels a task in order to raise its timeout.
+    const bool isCancelled = chain.exceptions.size() > 1 && chain.exceptions.first().endsWith(u"CancelledError");
+    FailureReading reading = readingOfText(chain.exceptions.value(isCancelled ? 1 : 0, error));
     // Python code often wraps an exception without "from". Otherwise the handled one, such as a cache miss, is noise.
     if (reading.failureClass == FailureClass::Unclassified && !chain.handled.isEmpty()) {
         FailureReading handled = readingOfText(chain.handled);
@@ -76,6 +78,22 @@ bool isOfEarlierFailure(const QString &stackTrace, const QString &error)
         && readErrorCached(error).kind == ErrorReading::Kind::Unrelated;
 }
 
+//! An error from a header is cut for the list, and a Python traceback has its exception at the end.
+QString wholeErrorOf(const LetterEntry &letter)
+{
+    constexpr qsizetype shortestCut = 3900;
+    constexpr qsizetype compared = 200;
+    QString error = letter.error();
+    if (error.size() < shortestCut)
+        return error;
+    for (const Header &header : letter.headers()) {
+        const QString text = QString::fromUtf8(header.value.value_or(QByteArray())).trimmed();
+        if (text.size() >= error.size() && text.startsWith(QStringView(error).first(compared)))
+            error = text;
+    }
+    return error;
+}
+
 } // namespace
 
 FailureReading FailureReading::of(const QString &error, const QString &exceptionType, const QString &stackTrace)
@@ -93,14 +111,15 @@ FailureReading FailureReading::of(const QString &error, const QString &exception
         reading.error = {Other};
     else if (reading.failureClass == FailureClass::Outage)
         reading.error = {Unrelated};
-    else if (chain || !stackTrace.isEmpty())
+    else if (chain ? chain->handled.isEmpty() || reading.failureClass != FailureClass::Permanent
+                   : !stackTrace.isEmpty())
         takeValidatorText(reading, error, stackTrace);
     return reading;
 }
 
 FailureReading FailureReading::of(const LetterEntry &letter, const MessageDecoder &decoder)
 {
-    const QString error = letter.error();
+    const QString error = wholeErrorOf(letter);
     const QString &type = letter.exceptionType();
     if (!type.isEmpty() || mayHaveTrace(letter, decoder)) { // a failure record has its trace in the body
         const QByteArrayView body

@@ -60,6 +60,9 @@ private Q_SLOTS:
         same("addresses", "dial tcp 10.0.3.7:5432: connection refused", "dial tcp 10.0.9.1:5432: connection refused");
         same("a number that is no status", "order 404 is late", "order 503 is late");
         same("an empty value", "currency  is not an ISO 4217 code", "currency US$ is not an ISO 4217 code");
+        same("request IDs", "Slow down (Extended Request ID: aB/cd+Efgh/ij+I=)",
+             "Slow down (Extended Request ID: Zy+xw/VutsR+q/k=)");
+        apart("numbered columns", "no such column: address2", "no such column: address3");
         same("line numbers", java(missing, "print", 31), java(missing, "print", 35));
         same("an outage in two functions", java(timeout, "print"), java(timeout, "cancel"));
         apart("statuses", "upstream returned 404", "upstream returned 503");
@@ -104,6 +107,9 @@ private Q_SLOTS:
         row("upstream returned 404", Permanent);
         row("duplicate key value violates unique constraint \"orders_pkey\"", Permanent);
         row("insert violates foreign key constraint \"fk_customer\"", Unclassified);
+        row("Payment declined: insufficient funds. Please try again later", Permanent);
+        row("code = ResourceExhausted desc = received message larger than max", Permanent);
+        row("Can't reach database server at db:5432", Outage);
         row("something went wrong", Unclassified);
         row("Max retries exceeded", Unclassified);
     }
@@ -112,6 +118,37 @@ private Q_SLOTS:
     {
         QFETCH(QString, error);
         QTEST(causeOfError(error).failureClass, "expected");
+    }
+
+    void aValidPayloadIsNotBlamed()
+    {
+        const auto classOf = [](const QString &error) {
+            const auto letter = LetterEntry::of({.error = error, .payload = Slice::of(R"({"qty":1})"_ba)});
+            return failureCauseOf(letter, {}).failureClass;
+        };
+        QCOMPARE(classOf(u"TypeError: price() got an unexpected keyword argument 'timeout'"_s), FailureClass::Bug);
+        QCOMPARE(classOf(u"TypeError: price() got an unexpected keyword argument 'qty'"_s), FailureClass::BadData);
+        QCOMPARE(classOf(u"Expecting value: line 1 column 1 (char 0)"_s), FailureClass::Unclassified);
+    }
+
+    void aHandledKeyErrorIsNoFaultOfThePayload()
+    {
+        const QByteArray trace = python("KeyError: 'rates'")
+                                     .replace("The above exception was the direct cause of the following exception",
+                                              "During handling of the above exception, another exception occurred")
+                                     .replace("RuntimeError: order 7 failed", "HTTPError: 405 Client Error");
+        QCOMPARE(causeOfError(QString::fromUtf8(trace)).failureClass, FailureClass::Permanent);
+    }
+
+    void aTracebackIsReadToItsEnd()
+    {
+        const QByteArray trace = "Traceback (most recent call last):\n"
+            + "  File \"/app/labels.py\", line 4, in print_label\n    go()\n"_ba.repeated(100)
+            + "ConnectionRefusedError: refused";
+        DeadLetter letter{.headers = {{u"ErrorMessage"_s, u"text"_s, trace}}};
+        FailureRules().annotate(letter);
+        QCOMPARE_LT(letter.error.size(), trace.size());
+        QCOMPARE(causeOf(letter, {}), u"ConnectionRefusedError: refused"_s);
     }
 
     void aTitleHasTheReasonAndTheFunction()
@@ -133,4 +170,5 @@ private Q_SLOTS:
 };
 
 QTEST_GUILESS_MAIN(TestFailureReading)
+#include "brokers/failures/failurerules.h"
 #include "tst_failurereading.moc"
