@@ -471,7 +471,9 @@ class Values(DecoderCase):
         file, fields = self.folder / "t.csv", ("--match=ref", "--set=qty")
         self.program.run("template", DLQ, file, *fields)
         heading, *rows = csv.reader(file.read_text("utf-8-sig").splitlines())
-        self.assertEqual(rows, [[f"'{key}", ""] for key in keys[:4]] + [[keys[4], ""]])
+        written = [f"'{key}" for key in keys[:4]] + keys[4:]
+        self.assertEqual(heading, ["ref", "qty", "qty (current)"])
+        self.assertEqual(rows, [[key, "", "0"] for key in written])
         with file.open("w") as out:
             csv.writer(out).writerows(
                 [heading, *((row[0], n + 1) for n, row in enumerate(rows))]

@@ -176,7 +176,8 @@ class MainJob(DesktopCase):
 
     def pick_cause(self):
         self.show_summary()
-        row = column(self.causes, "Failure cause").index(self.cause)
+        titles = column(self.causes, "Failure cause")
+        row = [title.startswith(self.cause) for title in titles].index(True)
         self.app.click(self.causes.cell(row))
         self.app.find("Dead letters", "table")
         self.check_counts(self.similar())
