@@ -110,6 +110,13 @@ class SamplesTest(QueenCase):
         self.assertEqual([each["lang"] for each in self.consume()], ["fr-FR"])
         self.assertEqual(self.queen.dead_ids("orders"), ["t3"])
 
+    def test_the_preflight_warns_only_of_a_payload_that_stays_invalid(self):
+        self.reject([1], lambda n: order(n, lang="fr_fr"), BAD_LOCALE)
+        for lang, warns in (("fr-fr", True), ("fr-FR", False)):
+            (self.program.home / "patch").write_text(json.dumps({"lang": lang}))
+            self.plan("republish", "--merge-patch", "patch")
+            self.assertEqual("still-invalid" in json.dumps(self.preflight()), warns)
+
     def test_old_failures_and_healthy_messages_in_another_partition(self):
         self.process("other")
         self.reject([31])
