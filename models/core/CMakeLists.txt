@@ -40,6 +40,8 @@ dlo_add_library(NAME core ROOT ${PROJECT_SOURCE_DIR}/models
         redactor.h
         redirectpolicy.cpp
         redirectpolicy.h
+        requestscheduler.cpp
+        requestscheduler.h
         signindemand.cpp
         signindemand.h
         result.h
