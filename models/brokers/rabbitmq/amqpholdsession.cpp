@@ -6,6 +6,7 @@
 #include "brokers/lease.h"
 #include "brokers/rabbitmq/amqpcodec.h"
 #include "brokers/rabbitmq/amqperrors.h"
+#include "brokers/rabbitmq/managementvalues.h"
 
 #include <QVersionNumber>
 
@@ -15,7 +16,6 @@ namespace dlo::rabbitmq {
 
 namespace {
 
-constexpr QByteArrayView holdConsumerTag("dead-letter-office");
 constexpr std::chrono::milliseconds recountAfterSilence(100);
 constexpr std::chrono::milliseconds uncountedEndSilence(1000);
 constexpr std::chrono::milliseconds queueCheckInterval(2000);
@@ -257,7 +257,7 @@ Result<bool> AmqpHoldSession::consume(Channel &channel, const TakeRequest &reque
                               = {.kind = AMQP_FIELD_KIND_I64, .value = {.i64 = request.streamOffset.value_or(0)}}};
     amqp_basic_consume_t start{};
     start.queue = bytesOfView(name);
-    start.consumer_tag = bytesOfView(holdConsumerTag);
+    start.consumer_tag = bytesOfView(readerConsumerTag);
     start.arguments = {.num_entries = request.streamOffset ? 1 : 0, .entries = &offset};
     channel.isConsuming = true;
     const auto started
@@ -275,7 +275,7 @@ Result<bool> AmqpHoldSession::consume(Channel &channel, const TakeRequest &reque
     if (!channel.isOpen)
         return fail(awaited ? errorOfStatus(AMQP_STATUS_CONNECTION_CLOSED) : awaited.error());
     amqp_basic_cancel_t cancel{};
-    cancel.consumer_tag = bytesOfView(holdConsumerTag);
+    cancel.consumer_tag = bytesOfView(readerConsumerTag);
     // Its prefetch is used up, so nothing more arrives. The last one waits, or a count would show it as a consumer.
     if (awaited && ready > request.count && std::ssize(channel.arrived) >= request.count)
         return m_connection.send(channel.number, AMQP_BASIC_CANCEL_METHOD, &cancel).transform([] { return false; });

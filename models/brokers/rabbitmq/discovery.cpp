@@ -119,7 +119,7 @@ private:
         //! The consumer of a stream takes nothing away, and may be our own last read.
         [[nodiscard]] bool isConsumed() const
         {
-            return facts->type != QueueType::Stream && facts->consumers.value_or(0) > 0;
+            return facts->type != QueueType::Stream && facts->consumers.value_or(0) > 0 && !facts->hasOnlyReaders;
         }
     };
 
@@ -293,7 +293,7 @@ std::vector<Queue> DeadLetterGraph::queues() const
         if (facts.messageTtl
             && (!node.retriesTo.empty() || (facts.deadLetterExchange && node.targets.empty() && !node.isConsumed())))
             queue.retryDelayMs = facts.messageTtl->count();
-        queue.errorQueue = node.holdsErrors && (facts.consumers == 0 || node.isNamedAfterSource)
+        queue.errorQueue = node.holdsErrors && (facts.consumers == 0 || facts.hasOnlyReaders || node.isNamedAfterSource)
             && node.retriesTo.empty() && !node.receivesRetries;
     }
     for (size_t i = 0; i < m_nodes.size(); ++i) {

@@ -69,6 +69,9 @@ struct MessageCounters
 
 /*! Statistics are unknown on a new queue, and lag by up to two of the server's intervals (5 s each by default).
     ready and unacknowledged are one sample. The other counts and the policy are a second, older or newer one. */
+//! Of the consumer with which this program reads a queue.
+inline constexpr QByteArrayView readerConsumerTag("dead-letter-office");
+
 struct QueueFacts
 {
     static constexpr qint64 unlimited = -1;
@@ -90,6 +93,7 @@ struct QueueFacts
     std::optional<qint64> readyMeasured = std::nullopt;
     std::optional<qint64> returned = std::nullopt; //!< ready messages that were delivered before (quorum queues)
     std::optional<qint64> consumers = std::nullopt;
+    bool hasOnlyReaders = false; //!< its consumers are reads by this program, on any computer
     //! A number or \c unlimited, which classic queues and streams always are.
     std::optional<qint64> deliveryLimit = std::nullopt;
     std::optional<qint64> deliveryLimitArgument = std::nullopt; //!< x-delivery-limit: no policy can raise it

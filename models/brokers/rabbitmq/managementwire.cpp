@@ -159,6 +159,15 @@ std::optional<MessageCounters> countersOf(const JsonMembers &statistics)
                            .autoAcknowledged = count("deliver_no_ack") + count("get_no_ack")};
 }
 
+//! Quorum queues from 4.3 count their messages by priority.
+bool hasOtherPriorities(const JsonMembers &queue)
+{
+    constexpr QLatin1StringView defaultPriority("4");
+    return std::ranges::any_of(JsonMembers(loose(queue, "messages_by_priority")).inOrder(), [&](const auto &each) {
+        return each.first != defaultPriority && each.second.toInteger() > 0;
+    });
+}
+
 bool hasRecentGets(const JsonMembers &statistics)
 {
     return std::ranges::any_of(
@@ -186,7 +195,7 @@ QueueFacts readQueue(JsonMembers &queue)
                      .counters = countersOf(statistics),
                      .isPolled = hasRecentGets(statistics),
                      .hasPriorities = looseCount(settings.arguments, "x-max-priority") > 0
-                         || looseCount(queue, "messages_ready_high") > 0,
+                         || looseCount(queue, "messages_ready_high") > 0 || hasOtherPriorities(queue),
                      .readyBytes = looseCount(queue, "message_bytes_ready"),
                      .unacknowledgedBytes = looseCount(queue, "message_bytes_unacknowledged"),
                      .readyMeasured = readyMeasuredOf(queue),
@@ -311,6 +320,21 @@ Result<QStringList> parseNames(const QByteArray &body)
 Result<QStringList> parseProtocols(const QByteArray &body)
 {
     return columnIn(body, "protocol");
+}
+
+Result<QStringList> parseReaders(const QByteArray &body)
+{
+    return objectIn(body, "name", [](JsonMembers &queue) {
+        QStringList readers;
+        for (const JsonValue &each : loose(queue, "consumer_details").elements()) {
+            JsonMembers consumer(each);
+            JsonMembers channel(loose(consumer, "channel_details"));
+            if (textOf(consumer, "consumer_tag").toUtf8() != readerConsumerTag)
+                return QStringList();
+            readers += u"%1 (%2)"_s.arg(textOf(channel, "user"), textOf(channel, "peer_host"));
+        }
+        return readers;
+    });
 }
 
 Result<std::optional<QString>> parseAlarm(const QByteArray &body)

@@ -20,7 +20,7 @@ inline constexpr QByteArrayView queueColumns
       "messages_ready_returned,messages_delayed,consumers,delivery_limit,auto_delete,message_stats.ack,"
       "message_stats.deliver_no_ack,message_stats.get_no_ack,message_stats.publish,message_stats.deliver_get,"
       "message_stats.redeliver,message_stats.get_details,message_stats.get_no_ack_details,"
-      "message_stats.get_empty_details,messages_ready_high";
+      "message_stats.get_empty_details,messages_ready_high,messages_by_priority";
 
 struct QueuePage
 {
@@ -52,6 +52,7 @@ void applyPolicies(QueueFacts &queue, const std::vector<Policy> &ofUsers,
 [[nodiscard]] Result<QHash<QString, std::optional<QString>>> parseAlternates(const QByteArray &body);
 [[nodiscard]] Result<std::vector<Binding>> parseBindings(const QByteArray &body);
 [[nodiscard]] Result<QStringList> parseProtocols(const QByteArray &body);
+[[nodiscard]] Result<QStringList> parseReaders(const QByteArray &body); //!< see RabbitManagement::readers()
 //! Reads a page of queues. Drops the leading zeros, with which the server fills the time that it has no samples of.
 [[nodiscard]] Result<PastDepths> parseSamples(const QByteArray &body, EpochMs step, EpochMs clockLead);
 //! For how many seconds the server keeps queue lengths; 0 if the overview does not say.

@@ -63,6 +63,10 @@ public:
             return Explanation{tr("The type or delivery limit of this queue is unknown. If it is a quorum queue, "
                                   "reading may drop messages that were delivered too often."),
                                tr("Check the access to the management API.") + u' ' + anyway};
+        if (error.code == passerror::hasConsumers && !error.serverText.isEmpty())
+            return Explanation{tr("%1 is reading this queue with Dead Letter Office, and holds its messages meanwhile.")
+                                   .arg(escape(error.serverText)),
+                               tr("Read again when that has finished.")};
         if (error.code == passerror::hasConsumers)
             return Explanation{tr("This queue has consumers. Reading keeps messages from them for a moment, and misses "
                                   "those that they hold."),

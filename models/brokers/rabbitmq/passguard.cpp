@@ -91,8 +91,12 @@ QCoro::Task<Result<PassTerms>> PassGuard::examine(QueueFacts facts, Purpose purp
 
     const bool hasFailed = terms.mayRenew && m_budget->record().hasRenewalFailed;
     terms.refusal = lossRisk(terms.facts, services.version(), hasFailed ? Renewal::Failed : *renewal);
-    if (!terms.refusal && (terms.counts ? terms.counts->consumers : terms.facts.consumers.value_or(0)) > 0)
-        terms.refusal = Error{.kind = ErrorKind::Rejected, .code = passerror::hasConsumers};
+    if (!terms.refusal && (terms.counts ? terms.counts->consumers : terms.facts.consumers.value_or(0)) > 0) {
+        const QStringList readers = co_await services.readers(m_queue);
+        terms.refusal = Error{.kind = ErrorKind::Rejected,
+                              .code = passerror::hasConsumers,
+                              .serverText = readers.join(u", ").left(Error::maxServerText)};
+    }
     co_return terms;
 }
 

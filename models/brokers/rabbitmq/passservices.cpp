@@ -74,6 +74,10 @@ public:
         co_return (co_await m_rabbit->catalogue()->cachedQueue(std::move(queue))).value_or(Queue()).sources;
     }
     void noteRemoved(const QString &queue) override { m_rabbit->catalogue()->noteRemoved(queue, 1); }
+    QCoro::Task<QStringList> readers(QString queue) override
+    {
+        co_return m_rabbit->hasManagement() ? co_await m_rabbit->management->readers(queue) : QStringList();
+    }
     QCoro::Task<Result<bool>> hasAmqp10Clients() override { return m_rabbit->hasAmqp10Clients(); }
     QCoro::Task<std::optional<bool>> mayPublishCopy(QString queue) override { return m_rabbit->mayWrite({}, {queue}); }
     [[nodiscard]] bool acceptsRisks() const override { return m_rabbit->acceptsReadRisks(); }

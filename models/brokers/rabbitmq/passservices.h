@@ -73,6 +73,7 @@ public:
     //! The queues that dead-letter into \a queue.
     virtual QCoro::Task<QStringList> sourcesOf(QString /*queue*/) { co_return QStringList(); }
     virtual void noteRemoved(const QString & /*queue*/) { }
+    virtual QCoro::Task<QStringList> readers(QString /*queue*/) { co_return QStringList(); } //!< as in RabbitManagement
     virtual QCoro::Task<Result<bool>> hasAmqp10Clients() { co_return false; }
     virtual QCoro::Task<std::optional<bool>> mayPublishCopy(QString /*queue*/) { co_return true; }
     [[nodiscard]] virtual bool acceptsRisks() const { return false; } //!< Broker::acceptsReadRisks()

@@ -226,6 +226,7 @@ QCoro::Task<Result<std::vector<Queue>>> RabbitCatalogue::read(Refresh refresh, s
             && queue.unacknowledged > reportedHeld)
             co_await awaitStatistics(&queue, patience);
     }
+    changed = co_await findReaders(&*facts, &described, &ifIdle) || changed;
     if (changed)
         described = co_await classify(std::move(*facts));
     if (isCancelled || api->http().isClosed())
@@ -264,6 +265,30 @@ QCoro::Task<std::vector<Queue>> RabbitCatalogue::classify(std::vector<QueueFacts
         co_return work();
     auto future = QtConcurrent::run(std::move(work));
     co_return co_await qCoro(future).takeResult();
+}
+
+//! Sets QueueFacts::hasOnlyReaders where a colleague's read would turn a DLQ into a live queue. True if it set one.
+QCoro::Task<bool> RabbitCatalogue::findReaders(std::vector<QueueFacts> *facts, const std::vector<Queue> *described,
+                                               const std::vector<Queue> *ifIdle)
+{
+    constexpr qint64 mostReaders = 3;
+    const auto wasDlq = [this](const QString &name) {
+        const auto known = std::ranges::find(m_cached, name, &Queue::name);
+        return known != m_cached.end() && known->isDeadLetterQueue();
+    };
+    std::vector<std::pair<QueueFacts *, QCoro::Task<QStringList>>> lookups;
+    for (size_t i = 0; m_management && i < facts->size() && lookups.size() < mostRecounts; ++i) {
+        QueueFacts &queue = (*facts)[i];
+        if (queue.consumers > 0 && queue.consumers <= mostReaders && !(*described)[i].isDeadLetterQueue()
+            && (i < ifIdle->size() ? (*ifIdle)[i].isDeadLetterQueue() : wasDlq(queue.name)))
+            lookups.emplace_back(&queue, m_management->readers(queue.name));
+    }
+    bool hasFound = false;
+    for (auto &[queue, lookup] : lookups) {
+        queue->hasOnlyReaders = (co_await lookup).size() >= queue->consumers;
+        hasFound = hasFound || queue->hasOnlyReaders;
+    }
+    co_return hasFound;
 }
 
 //! Our own pass is a consumer for a moment, which would turn a framework's error queue into a live queue.

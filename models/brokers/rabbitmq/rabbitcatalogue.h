@@ -73,6 +73,8 @@ private:
     [[nodiscard]] std::vector<size_t> toRecount(const std::vector<Queue> &queues, const std::vector<Queue> &ifIdle,
                                                 Refresh refresh, const std::optional<QStringList> &only) const;
     void discountOwnPasses(std::vector<QueueFacts> &facts);
+    QCoro::Task<bool> findReaders(std::vector<QueueFacts> *facts, const std::vector<Queue> *described,
+                                  const std::vector<Queue> *ifIdle);
     [[nodiscard]] bool isHeld(const QString &queue) const;
     [[nodiscard]] bool isStale(const QString &queue) const;
 

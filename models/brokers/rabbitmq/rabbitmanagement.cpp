@@ -47,20 +47,26 @@ EpochMs serverClockLead(const HttpResponse &response)
     return std::abs(lead) > 5000 ? lead : 0;
 }
 
-//! Percent-encoded regular expressions that together match \a queues. Each is short enough for a URL.
+//! Percent-encoded regular expressions that together match \a queues. From 4.2.6, the server refuses more than 1,024
+//! characters in one.
 QByteArrayList queueNamePatterns(const QStringList &queues)
 {
-    constexpr qsizetype maxBytes = 3000;
+    constexpr qsizetype maxBytes = 1000;
     constexpr qsizetype maxNames = 100;
-    QByteArrayList patterns;
-    for (auto queue = queues.cbegin(); queue != queues.cend();) {
-        QByteArrayList names;
-        for (qsizetype bytes = 0; queue != queues.cend() && bytes < maxBytes && names.size() < maxNames; ++queue) {
-            names += QUrl::toPercentEncoding(QRegularExpression::escape(*queue));
-            bytes += names.last().size();
+    std::vector<QByteArrayList> groups;
+    qsizetype bytes = 0;
+    for (const QString &queue : queues) {
+        const QByteArray name = QRegularExpression::escape(queue).toUtf8();
+        if (groups.empty() || bytes + name.size() >= maxBytes || groups.back().size() >= maxNames) {
+            groups.emplace_back();
+            bytes = 0;
         }
-        patterns += "%5E(" + names.join("%7C") + ")%24";
+        groups.back() += name;
+        bytes += name.size() + 1;
     }
+    QByteArrayList patterns;
+    for (const QByteArrayList &names : groups)
+        patterns += QByteArray("^(" + names.join('|') + ")$").toPercentEncoding();
     return patterns;
 }
 
@@ -460,6 +466,14 @@ QCoro::Task<Result<QueueFacts>> RabbitManagement::currentDepth(QString name)
         co_return fail(
             page.error_or(Error{.kind = ErrorKind::NotFound, .code = managementcode::noSuchQueue, .serverText = name}));
     co_return page->queues.front();
+}
+
+QCoro::Task<QStringList> RabbitManagement::readers(QString name)
+{
+    const ManagementCall call{.path = {u"queues"_s, m_state->settings.vhost, name},
+                              .query = "columns=name,consumer_details",
+                              .missing = managementcode::noSuchQueue};
+    co_return (co_await State::fetch(m_state, call, management::parseReaders)).value_or(QStringList());
 }
 
 QCoro::Task<Result<Topology>> RabbitManagement::topology()

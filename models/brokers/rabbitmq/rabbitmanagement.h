@@ -80,6 +80,8 @@ public:
     /*! Only the type and the ready and unacknowledged messages, whatever the statistics interval: as they are now in a
         classic queue, and as of the last tick (5 s) in a quorum queue. */
     QCoro::Task<Result<QueueFacts>> currentDepth(QString name);
+    //! Who is reading the queue with this program. Empty if it has another consumer, or if that cannot be told.
+    QCoro::Task<QStringList> readers(QString name);
     QCoro::Task<Result<Topology>> topology(); //!< queue names, exchanges and bindings as they are now
     //! Of each connection to the vhost. Without the monitoring tag, a user sees only their own.
     QCoro::Task<Result<QStringList>> clientProtocols();

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 
 #include "brokers/rabbitmq/managementmessages.h"
+#include "brokers/rabbitmq/discovery.h"
 #include "brokers/rabbitmq/managementwire.h"
 #include "brokers/rabbitmq/rabbitcatalogue.h"
 #include "brokers/rabbitmq/rabbitheaders.h"
@@ -10,7 +11,9 @@
 #include "support/rawserver.h"
 
 #include <QFile>
+#include <QRegularExpression>
 #include <QTest>
+#include <QUrlQuery>
 
 using namespace Qt::StringLiterals;
 using namespace std::chrono_literals;
@@ -78,6 +81,9 @@ private Q_SLOTS:
     void survivesDamagedResponses();
     void dropsLeadingZeros();
     void readsSamplesInBatchesAsFarAsRetained();
+    void namePatternsFitTheServersLimit();
+    void recognisesQuorumPriorities();
+    void aColleaguesReadIsNoConsumer();
     void readsMessages();
     void refusesInexactHeaders();
     void encodesNamesAndLogin();
@@ -199,6 +205,59 @@ void RabbitManagementTest::readsSamplesInBatchesAsFarAsRetained()
     QCOMPARE(server.requests().size(), 5U);
     QVERIFY(server.requests()[1].target.contains("lengths_age=3600&lengths_incr=60&"));
     QVERIFY(server.requests()[4].target.contains("lengths_age=86400&lengths_incr=180&"));
+}
+
+void RabbitManagementTest::namePatternsFitTheServersLimit()
+{
+    RawServer server;
+    server.respondWith([](const RawRequest &request) {
+        return RawServer::answer(request.target.contains("overview")
+                                     ? R"({"sample_retention_policies":{"basic":[3600]}})"
+                                     : R"({"items":[]})",
+                                 "200 OK", "Connection: close\r\n");
+    });
+    QStringList queues;
+    for (int i = 0; i < 60; ++i)
+        queues += u"payments.settlement-service.orders.%1.dlq"_s.arg(i);
+    QVERIFY(await(clientOf(server)->depthSamples(queues, 1'000'000)));
+    for (const RawRequest &request : server.requests()) {
+        const QString pattern
+            = QUrlQuery(QUrl::fromEncoded(request.target)).queryItemValue(u"name"_s, QUrl::FullyDecoded);
+        QCOMPARE_LE(pattern.size(), 1024);
+        if (!pattern.isEmpty())
+            queues.removeIf([expression = QRegularExpression(pattern)](const QString &queue) {
+                return queue.contains(expression);
+            });
+    }
+    QCOMPARE(queues, QStringList());
+}
+
+void RabbitManagementTest::recognisesQuorumPriorities()
+{
+    const auto hasPriorities = [](const QByteArray &counts) {
+        return management::parseQueue(R"({"name":"q","type":"quorum","messages_by_priority":)" + counts + '}')
+            .value()
+            .hasPriorities;
+    };
+    QVERIFY(hasPriorities(R"({"4":2,"9":1})"));
+    QVERIFY(!hasPriorities(R"({"4":2,"9":0})"));
+    QVERIFY(!hasPriorities("[]"));
+}
+
+void RabbitManagementTest::aColleaguesReadIsNoConsumer()
+{
+    const auto readers = [](const QByteArray &tag) {
+        return management::parseReaders(R"({"name":"q","consumer_details":[{"consumer_tag":")" + tag
+                                        + R"(","channel_details":{"user":"ann","peer_host":"10.0.0.7"}}]})")
+            .value();
+    };
+    QCOMPARE(readers("dead-letter-office"), QStringList{u"ann (10.0.0.7)"_s});
+    QCOMPARE(readers("amq.ctag-1"), QStringList());
+
+    std::vector<QueueFacts> facts{{.name = u"error"_s, .consumers = 1, .hasOnlyReaders = true}};
+    QVERIFY(discoverQueues(facts, {}).at(0).isDeadLetterQueue());
+    facts[0].hasOnlyReaders = false;
+    QVERIFY(!discoverQueues(facts, {}).at(0).isDeadLetterQueue());
 }
 
 void RabbitManagementTest::readsMessages()
