@@ -72,7 +72,7 @@ if(WIN32)
 endif()
 
 dlo_add_suite(monitoring SOURCES services.cpp
-    LINK dlo_watch dlo_practice dlo_sqsstub dlo_rabbitserver dlo_kafkafixtures dlo_queentenant)
+    LINK dlo_watch dlo_practice dlo_sqsstub dlo_rabbitserver dlo_kafkafixtures dlo_queentenant dlo_fakebroker)
 if(NOT DLO_SCALE_TESTS)
     dlo_add_test(tst_queenliveblockages test_monitoring tst_queenblockages watching:real)
     dlo_set_up_test(tst_queenliveblockages)

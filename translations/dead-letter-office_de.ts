@@ -3037,6 +3037,14 @@
             <numerusform>Die Queue wurde nicht gelesen, weil eine Nachricht noch %Ln Zustellversuche hat.</numerusform>
         </translation>
     </message>
+    <message>
+        <source>%1 is reading this queue with Dead Letter Office, and holds its messages meanwhile.</source>
+        <translation>%1 liest diese Queue mit Dead Letter Office und hält solange ihre Nachrichten.</translation>
+    </message>
+    <message>
+        <source>Read again when that has finished.</source>
+        <translation>Lesen Sie erneut, wenn das beendet ist.</translation>
+    </message>
 </context>
 <context>
     <name>PracticeBroker</name>
@@ -10179,10 +10187,6 @@
         <translation>Veraltet</translation>
     </message>
     <message>
-        <source>Open it to see causes: reading counts as a delivery</source>
-        <translation>Für Ursachen öffnen: Lesen zählt als Zustellung</translation>
-    </message>
-    <message>
         <source>The causes could not be read</source>
         <translation>Die Ursachen konnten nicht gelesen werden</translation>
     </message>
@@ -10636,6 +10640,14 @@
     <message>
         <source>The edited export has no payload for the message.</source>
         <translation>Der bearbeitete Export hat keine Payload für die Nachricht.</translation>
+    </message>
+    <message>
+        <source>Login rejected</source>
+        <translation>Anmeldung abgelehnt</translation>
+    </message>
+    <message>
+        <source>Not read: reading counts as a delivery</source>
+        <translation>Nicht gelesen: Das Lesen zählt als Zustellung</translation>
     </message>
 </context>
 <context>
@@ -12089,6 +12101,27 @@ Wenn Sie trotzdem schließen, bleibt das Ergebnis unbekannt. Sie können es spä
         <source>The DLQ has changed since it was read.</source>
         <translation>Die DLQ hat sich seit dem Lesen geändert.</translation>
     </message>
+    <message>
+        <source>Load messages</source>
+        <translation>Nachrichten laden</translation>
+    </message>
+    <message>
+        <source>Read %1.</source>
+        <comment>a time</comment>
+        <translation>Gelesen: %1.</translation>
+    </message>
+    <message>
+        <source>Only the messages that were read are counted.</source>
+        <translation>Nur die gelesenen Nachrichten werden gezählt.</translation>
+    </message>
+    <message>
+        <source>No dead letters.</source>
+        <translation>Keine Dead Letters.</translation>
+    </message>
+    <message>
+        <source>Load the messages first.</source>
+        <translation>Laden Sie zuerst die Nachrichten.</translation>
+    </message>
 </context>
 <context>
     <name>dlo::CausesPane</name>
@@ -13111,6 +13144,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Sign-in</source>
         <translation>Anmeldung</translation>
+    </message>
+    <message>
+        <source>Read messages without asking first</source>
+        <translation>Nachrichten ohne Nachfrage lesen</translation>
     </message>
 </context>
 <context>
@@ -17952,6 +17989,10 @@ Nicht verfügbar: %2</translation>
         <source>Search everywhere</source>
         <translation>Überall suchen</translation>
     </message>
+    <message>
+        <source>The messages have not been loaded.</source>
+        <translation>Die Nachrichten wurden nicht geladen.</translation>
+    </message>
 </context>
 <context>
     <name>dlo::LimitationNotice</name>
@@ -18242,6 +18283,11 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Filter: %1</source>
         <translation>Filter: %1</translation>
+    </message>
+    <message>
+        <source>read %1</source>
+        <comment>a time</comment>
+        <translation>gelesen: %1</translation>
     </message>
 </context>
 <context>
@@ -19296,6 +19342,17 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Last 7 days</source>
         <translation>Letzte 7 Tage</translation>
+    </message>
+    <message>
+        <source>Find the causes in the DLQs where reading counts as a delivery</source>
+        <translation>Die Ursachen in den DLQs ermitteln, in denen das Lesen als Zustellung zählt</translation>
+    </message>
+    <message numerus="yes">
+        <source>Read %Ln changed DLQ(s)</source>
+        <translation>
+            <numerusform>%Ln geänderte DLQ lesen</numerusform>
+            <numerusform>%Ln geänderte DLQs lesen</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -20703,6 +20760,36 @@ Nicht verfügbar: %2</translation>
     </message>
 </context>
 <context>
+    <name>dlo::ReadConsentDialog</name>
+    <message>
+        <source>Read changed DLQs</source>
+        <translation>Geänderte DLQs lesen</translation>
+    </message>
+    <message>
+        <source>Reading receives the messages, which briefly hides them from other consumers and counts as a delivery of each. They are released immediately, and nothing is read again until you ask.</source>
+        <translation>Das Lesen empfängt die Nachrichten. Es verbirgt sie kurz vor anderen Consumern und zählt für jede als Zustellung. Sie werden sofort wieder freigegeben, und erst auf Ihren Wunsch wird erneut gelesen.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1: %Ln DLQ(s)</source>
+        <translation>
+            <numerusform>%1: %Ln DLQ</numerusform>
+            <numerusform>%1: %Ln DLQs</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>&amp;Always read on this connection</source>
+        <translation>Bei dieser Verbindung &amp;immer lesen</translation>
+    </message>
+    <message>
+        <source>&amp;Always read on these connections</source>
+        <translation>Bei diesen Verbindungen &amp;immer lesen</translation>
+    </message>
+    <message>
+        <source>&amp;Read</source>
+        <translation>&amp;Lesen</translation>
+    </message>
+</context>
+<context>
     <name>dlo::ReadNotice</name>
     <message>
         <source>This broker logs who reads messages and when. Reading has no other effect.</source>
@@ -20790,6 +20877,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Renewal replaces a message near the limit with a copy at the end of this queue. Redrives and deletes stay locked.</source>
         <translation>Das Erneuern ersetzt eine Nachricht nahe am Limit durch eine Kopie am Ende dieser Queue. Redrive und Löschen bleiben gesperrt.</translation>
+    </message>
+    <message>
+        <source>Always read on this connection</source>
+        <translation>Bei dieser Verbindung immer lesen</translation>
     </message>
 </context>
 <context>

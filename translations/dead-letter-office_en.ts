@@ -1988,6 +1988,16 @@
     </message>
 </context>
 <context>
+    <name>dlo::OverviewPage</name>
+    <message numerus="yes">
+        <source>Read %Ln changed DLQ(s)</source>
+        <translation>
+            <numerusform>Read %Ln changed DLQ</numerusform>
+            <numerusform>Read %Ln changed DLQs</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>dlo::OverviewTable</name>
     <message numerus="yes">
         <source>and %Ln more</source>
@@ -2099,6 +2109,16 @@
         <translation>
             <numerusform>queue</numerusform>
             <numerusform>queues</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>dlo::ReadConsentDialog</name>
+    <message numerus="yes">
+        <source>%1: %Ln DLQ(s)</source>
+        <translation>
+            <numerusform>%1: %Ln DLQ</numerusform>
+            <numerusform>%1: %Ln DLQs</numerusform>
         </translation>
     </message>
 </context>

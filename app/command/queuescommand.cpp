@@ -6,7 +6,7 @@
 #include "command/jsonrecord.h"
 #include "command/queuecheck.h"
 #include "command/queuesoutput.h"
-#include "session/failures/arrivalcount.h"
+#include "dlq/arrivalcount.h"
 #include "views/text/sentences.h"
 
 #include <QHash>

@@ -105,6 +105,7 @@ dlo_add_library(NAME brokers ROOT ${PROJECT_SOURCE_DIR}/models
         transactionalsender.h
         letterreader.cpp
         letterreader.h
+        logposition.h
         descriptor.h
         ezgh/ezghdescriptor.h
         queen/queendescriptor.h
@@ -428,6 +429,9 @@ dlo_add_library(NAME brokers ROOT ${PROJECT_SOURCE_DIR}/models
         kafka/rdsampler.cpp kafka/rdsampler.h
         kafka/rdtransport.cpp
         kafka/rdtransport.h
+        kafka/rejectedlogins.h
+        kafka/topicposition.cpp
+        kafka/topicposition.h
         kafka/sharedread.h
         kafka/produceorder.h
         kafka/topiccensus.cpp

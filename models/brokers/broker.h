@@ -28,6 +28,7 @@ class ActionPreview;
 class BlockageProbe;
 class DeliveryStore;
 class DepthArchive;
+class DepthReader;
 class FailureFinder;
 class ProcessedSampler;
 class ProgressReader;
@@ -89,6 +90,9 @@ public:
     //! May be null. Only carried here, for MessageDecoder.
     [[nodiscard]] const std::shared_ptr<QueueExpectations> &expectations() const { return m_expectations; }
     void setExpectations(std::shared_ptr<QueueExpectations> expectations) { m_expectations = std::move(expectations); }
+    //! Null: depth() reads by itself what it cannot count otherwise.
+    [[nodiscard]] std::shared_ptr<DepthReader> depthReader() const { return m_depthReader.lock(); }
+    void setDepthReader(std::weak_ptr<DepthReader> reader) { m_depthReader = std::move(reader); }
     //! LetterQuery::whateverItDoes for every read and action of this connection.
     [[nodiscard]] bool acceptsReadRisks() const { return m_acceptsReadRisks; }
     void setAcceptsReadRisks(bool accepts) { m_acceptsReadRisks = accepts; }
@@ -229,6 +233,7 @@ private:
     std::shared_ptr<DeliveryStore> m_deliveryStore;
     std::shared_ptr<QueueDecoders> m_decoders;
     std::shared_ptr<QueueExpectations> m_expectations;
+    std::weak_ptr<DepthReader> m_depthReader;
 };
 
 //! An unknown clock if \a broker is null.

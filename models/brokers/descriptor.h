@@ -116,6 +116,7 @@ public:
     [[nodiscard]] virtual bool isSettledByMark(const LetterKey & /*letter*/) const { return needsHandledMarks(); }
     //! Reading may need a RescueLog, so even a command that only reads has to open the journal.
     [[nodiscard]] virtual bool needsRescueLog() const { return false; }
+    [[nodiscard]] virtual bool needsReadConsent() const { return false; } //!< see Capabilities::reading
 
     [[nodiscard]] virtual AddressFormat addressFormat() const;
     //! Override this and addressText() for an address that is not typed as one URL, such as a list of servers.

@@ -37,7 +37,7 @@ public:
         : selector(std::make_shared<PageSelector>(request.query, request.filter))
         , m_request(std::move(request))
     {
-        m_request.query.prefilter = selector->prefilter();
+        m_request.query.prefilter = m_request.observer ? nullptr : selector->prefilter();
         m_request.query.acceptsProvisional = false;
         reader = source(m_request.query, m_request.ahead);
     }
@@ -91,6 +91,8 @@ private:
             self->resolveQueueName();
             PageSelector::Selected selected;
             const auto select = [&] {
+                if (self->m_request.observer)
+                    self->m_request.observer(page->packed ? *page->packed : LetterEntry::ofAll(page->letters));
                 selected = self->selector->select(*page);
                 if (form == Form::Entries)
                     selected.pack();

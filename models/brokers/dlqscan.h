@@ -51,6 +51,8 @@ public:
         Filter filter = {}; //!< if set, only matches are returned and remembered
         Budget budget = {};
         std::function<bool()> isWanted = {}; //!< called before each page; false cancels the scan
+        //! With a filter: is given every page whole, on a worker. Pages may overlap.
+        std::function<void(const std::vector<LetterEntry> &)> observer = {};
     };
 
     enum class End : std::uint8_t

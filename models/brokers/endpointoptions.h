@@ -16,6 +16,8 @@ namespace dlo {
 
 //! The BrokerIdentity that the connection is bound to. The client refuses to work with another broker.
 inline constexpr QLatin1StringView accountOption("account");
+//! "yes": the user has agreed for good to reads that have side effects (Capabilities::reading).
+inline constexpr QLatin1StringView readConsentOption("readConsent");
 //! Queues that the user entered, separated by spaces. Broker::queues() returns these when it cannot list.
 inline constexpr QLatin1StringView queuesOption("queues");
 //! Queues that the user marked as DLQs, one a line: the name, then optionally a tab and the default destination.

@@ -73,14 +73,6 @@ QStringList repeatFailureQueuesOf(const Capabilities &can, const std::vector<Que
     return path.mid(1);
 }
 
-bool showsRepeatFailures(const QString &dlq, const std::vector<Queue> &queues, const QStringList &places)
-{
-    return places.contains(dlq) && std::ranges::all_of(places, [&](const QString &place) {
-               const auto queue = std::ranges::find(queues, place, &Queue::name);
-               return place == dlq || (queue != queues.end() && queue->deadLetters == 0);
-           });
-}
-
 QString soleSourceOf(const std::vector<Queue> &queues, const QString &name)
 {
     const auto found = std::ranges::find(queues, name, &Queue::name);

@@ -26,8 +26,6 @@ void applyDeadLetterMarks(std::vector<Queue> &queues, const DeadLetterMarks &mar
 //! The DLQs that a message can fail into after it went from the DLQ \a origin to \a destination. Empty: none is known.
 [[nodiscard]] QStringList repeatFailureQueuesOf(const Capabilities &can, const std::vector<Queue> &queues,
                                                 const QString &origin, const QString &destination);
-//! \a dlq is one of \a places, and the others are empty.
-[[nodiscard]] bool showsRepeatFailures(const QString &dlq, const std::vector<Queue> &queues, const QStringList &places);
 
 //! The one queue that sends its dead letters to \a name; empty where there are several or none.
 [[nodiscard]] QString soleSourceOf(const std::vector<Queue> &queues, const QString &name);

@@ -7,8 +7,11 @@
 
 #include <algorithm>
 #include <QStringList>
+#include <memory>
 
 namespace dlo {
+
+class LogPosition;
 
 //! Why a read missed messages (LetterPage::unseen).
 enum class UnseenReason : std::uint8_t
@@ -63,6 +66,8 @@ struct ReadReport
     QStringList unreadableIds = {};
     bool hasProducerTimes = false; //!< the records' timestamps may have been copied from their sources
     qint64 moved = 0; //!< left the queue during the read, perhaps by its own redrive policy
+    //! Of one log. With LetterQuery::expected, every page has it.
+    std::shared_ptr<const LogPosition> position = nullptr;
 };
 
 //! The code of a refusal to read that ends once RescueLog::mayRenew().

@@ -84,6 +84,7 @@ struct Queue
     bool isFull = false; //!< at a length limit, so that further dead letters are lost
     bool hasSingleActiveConsumer = false; //!< so the order of its messages matters
 
+    [[nodiscard]] bool isUnexamined() const { return isRoleUncertain && !pending && !isDeadLetterQueue(); }
     [[nodiscard]] bool isDeadLetterQueue() const { return marked || errorQueue || !sources.isEmpty(); }
 };
 
@@ -316,6 +317,10 @@ struct LetterQuery
     bool acceptsProvisional = false; //!< see LetterPage::isProvisional
     //! If set, a reader that would hold the whole queue in memory may leave out the messages that fail it.
     std::shared_ptr<const LetterPredicate> prefilter = nullptr;
+    //! About how many messages the caller will read, if it knows. A reader then sizes its requests for the least load
+    //! on the broker, instead of for an early first page.
+    qint64 expected = 0;
+    QByteArray after = {}; //!< a LogPosition::token(); a log leaves out what that read has covered
 
     bool operator==(const LetterQuery &) const = default;
     //! Brokers ignore filters they do not know: each row is compared again here before anyone acts on it.

@@ -24,19 +24,16 @@ constexpr EpochMs countsLagFor = 120'000;
 DepthSampler::DepthSampler(QObject *parent)
     : QObject(parent)
     , m_clock(&QDateTime::currentMSecsSinceEpoch)
-{
-    m_timer.setSingleShot(true);
-    connect(&m_timer, &QTimer::timeout, this, &DepthSampler::sampleNow);
-}
+{ }
 
 DepthSampler::~DepthSampler() = default;
 
 void DepthSampler::setBroker(Broker *broker)
 {
     ++m_generation;
-    m_timer.stop();
+    m_job.stop();
     m_sampling = false;
-    m_failures = 0;
+    m_job.clearFailures();
     m_error = std::nullopt;
     m_series.clear();
     m_readings.clear();
@@ -55,8 +52,8 @@ void DepthSampler::setInterval(std::chrono::milliseconds interval)
     for (auto &series : m_series) {
         series.setGapLimit(gapLimit());
     }
-    if (m_timer.isActive()) {
-        m_timer.start(nextDelay());
+    if (m_job.isActive()) {
+        m_job.start(nextDelay());
     }
 }
 
@@ -66,8 +63,8 @@ std::chrono::milliseconds DepthSampler::nextDelay() const
         // A queue that has just been selected is polled soon; the delay covers a run through the tree.
         return m_carriedOver.intersects(favoured()) ? std::min(m_interval, 500ms) : m_interval;
     }
-    const auto backedOff = m_interval * std::min(1 << std::min(m_failures, 4), 10);
-    return std::max(backedOff, m_error->retryAfter.value_or(0ms));
+    constexpr int slowest = 10;
+    return m_job.backOff(m_interval, slowest * m_interval);
 }
 
 QSet<QString> DepthSampler::favoured() const
@@ -84,8 +81,8 @@ QSet<QString> DepthSampler::favoured() const
 
 void DepthSampler::setFavoured(Interest interest, const QStringList &queues)
 {
-    if (std::exchange(m_favoured[interest], queues) != queues && m_timer.isActive() && nextDelay() < m_interval)
-        m_timer.start(nextDelay());
+    if (std::exchange(m_favoured[interest], queues) != queues && m_job.isActive() && nextDelay() < m_interval)
+        m_job.start(nextDelay());
 }
 
 void DepthSampler::favourBriefly(const QString &queue)
@@ -131,10 +128,10 @@ QStringList DepthSampler::queuesToPoll()
 
 void DepthSampler::sampleNow()
 {
-    if (m_sampling || !m_broker) {
+    if (m_sampling || !m_broker || m_job.scheduler().rejection()) {
         return;
     }
-    m_timer.stop();
+    m_job.stop();
     m_sampling = true;
     ++m_asked;
     m_askedAt = m_clock();
@@ -164,16 +161,16 @@ QCoro::Task<void> DepthSampler::sample(quint64 generation)
         takeError(readings.error());
     }
     m_duration = std::max<EpochMs>(0, m_sampledAt - m_askedAt);
-    m_timer.start(nextDelay());
+    m_job.start(nextDelay());
     Q_EMIT sampled();
 }
 
 void DepthSampler::take(const std::vector<DepthReading> &readings)
 {
-    m_failures = 0;
+    m_job.finish();
     m_error = std::nullopt;
     const auto now = m_clock();
-    m_sampledAt = now;
+    m_sampledAt = m_succeededAt = now;
     m_readings = readings;
     QSet<SeriesKey> told;
     for (const auto &reading : readings) {
@@ -191,7 +188,7 @@ void DepthSampler::take(const std::vector<DepthReading> &readings)
 
 void DepthSampler::takeError(const Error &error)
 {
-    ++m_failures;
+    m_job.finish(&error);
     m_error = error;
     const auto now = m_clock();
     m_sampledAt = now;

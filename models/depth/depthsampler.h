@@ -4,6 +4,7 @@
 #pragma once
 
 #include "brokers/broker.h"
+#include "core/requestscheduler.h"
 #include "depth/depthpoint.h"
 #include "depth/depthseries.h"
 #include "depth/pollrotation.h"
@@ -11,7 +12,6 @@
 #include <QHash>
 #include <QObject>
 #include <QPointer>
-#include <QTimer>
 
 #include <chrono>
 #include <functional>
@@ -37,6 +37,7 @@ public:
     ~DepthSampler() override;
     //! Forgets what was sampled and starts anew; null stops.
     void setBroker(Broker *broker);
+    void setScheduler(std::shared_ptr<RequestScheduler> scheduler) { m_job.setScheduler(std::move(scheduler)); }
     //! Pace, at least 100 ms; on errors it backs off to at most ten times as long, or to what Retry-After asks if that
     //! is longer.
     void setInterval(std::chrono::milliseconds interval);
@@ -45,7 +46,7 @@ public:
     [[nodiscard]] std::chrono::milliseconds nextDelay() const;
     //! Where the time of a sample comes from; the system's clock unless a test sets another.
     void setClock(std::function<EpochMs()> clock) { m_clock = std::move(clock); }
-    //! Now, unless one is under way.
+    //! Now, unless one is under way or the login was rejected.
     void sampleNow();
     //! With a QueuePoller, these queues are polled every time and the others in rotation (PollRotation).
     void setFavoured(Interest interest, const QStringList &queues);
@@ -66,6 +67,7 @@ public:
     {
         return m_sampledAt;
     } //!< by the clock, when it was told or failed; 0: never
+    [[nodiscard]] EpochMs succeededAt() const { return m_succeededAt; } //!< the last sampling without an error
     //! Nothing is known of the time between two samples further apart than this.
     [[nodiscard]] EpochMs gapLimit() const;
     [[nodiscard]] EpochMs now() const { return m_clock(); }
@@ -97,15 +99,16 @@ private:
     QHash<QString, EpochMs> m_favouredUntil;
     QSet<QString> m_carriedOver;
     EpochMs m_sampledAt = 0;
+    EpochMs m_succeededAt = 0;
     std::optional<Error> m_error;
-    QTimer m_timer;
+    ScheduledJob m_job{[this] { sampleNow(); }};
     std::chrono::milliseconds m_interval{10'000};
     std::function<EpochMs()> m_clock;
     quint64 m_generation = 0;
     quint64 m_asked = 0;
     EpochMs m_askedAt = 0;
     EpochMs m_duration = 0;
-    int m_failures = 0; //!< in a row
+
     bool m_sampling = false;
 };
 

@@ -59,6 +59,16 @@ qint64 FailureHistory::arrivedBetween(EpochMs after, EpochMs until) const
     return sum;
 }
 
+qint64 FailureHistory::arrivedAfter(EpochMs time) const
+{
+    return arrivedBetween(time, std::numeric_limits<EpochMs>::max()); // the broker's clock may be ahead
+}
+
+qint64 FailureHistory::removedAfter(EpochMs time) const
+{
+    return std::ssize(ownRemovals) - timesUpTo(ownRemovals, time);
+}
+
 void FailureHistory::add(const FailureHistory &other)
 {
     readAt = std::max(readAt, other.readAt);
@@ -77,6 +87,12 @@ void FailureHistory::add(const FailureHistory &other)
         if (!same)
             continue;
         cause.count += same->count;
+        if (same->firstWaiting)
+            cause.firstWaiting = std::min(cause.firstWaiting.value_or(*same->firstWaiting), *same->firstWaiting);
+        cause.lastWaiting = std::max(cause.lastWaiting, same->lastWaiting);
+        cause.queues += same->queues;
+        cause.sources += same->sources;
+        cause.sources.removeDuplicates();
         mergeSortedTimes(cause.arrivals, same->arrivals);
         mergeSortedTimes(cause.departures, same->departures);
         cause.firstFailure = std::min(cause.firstFailure, same->firstFailure);

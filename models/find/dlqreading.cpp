@@ -78,8 +78,14 @@ QCoro::Task<> DlqReading::read(std::stop_token stop)
     const LetterQuery query{.queue = m_target.queue.isEmpty() ? std::nullopt : std::optional(m_target.queue),
                             .whateverItDoes = m_source.client->acceptsReadRisks(),
                             .range = {.states = StateFilter::All}};
-    const auto scan = std::make_shared<DlqScan>(
-        m_source.client.data(), DlqScan::Request{.query = query, .ahead = ReadAhead::Allowed, .filter = filter});
+    DlqScan::Request request{.query = query, .ahead = ReadAhead::Allowed, .filter = filter};
+    const EpochMs startedAt = QDateTime::currentMSecsSinceEpoch();
+    const auto all = std::make_shared<std::vector<LetterEntry>>();
+    const bool feedsIndex = m_source.index && m_source.index->wantsMessages(m_target.queue);
+    if (feedsIndex)
+        request.observer
+            = [all](const std::vector<LetterEntry> &page) { all->insert(all->end(), page.begin(), page.end()); };
+    const auto scan = std::make_shared<DlqScan>(m_source.client.data(), request);
     // Cancelling ends this coroutine, so the call needs its own reference to the scan.
     const std::stop_callback onStop(stop, [&scan] { std::shared_ptr<DlqScan>(scan)->cancel(); });
     while (true) {
@@ -100,6 +106,9 @@ QCoro::Task<> DlqReading::read(std::stop_token stop)
             co_return;
         addPage(std::move(hits), masks);
     }
+    if (feedsIndex && m_source.index && m_outcome.reachedLastPage())
+        m_source.index->addMessages(m_target.queue, std::move(*all), startedAt,
+                                    m_outcome.unseen + m_outcome.unreadable == 0);
     if (m_outcome.error && m_outcome.error->kind == ErrorKind::NotFound) {
         const bool isDeleted = co_await isDeletedDlq(m_source.client, m_target.queue);
         if (stop.stop_requested())

@@ -117,7 +117,8 @@ void DlqScheduler::addTargets(const Connection *connection, const std::vector<Dl
             m_dlqs.push_back({.reading = std::move(reading)});
         }
         Dlq &dlq = m_dlqs[m_dlqIndex.value(key)];
-        dlq.isConfirmed |= m_confirmed.contains(connection->discovery.source().profile.id);
+        const FindSource &source = connection->discovery.source();
+        dlq.isConfirmed |= source.hasReadConsent || m_confirmed.contains(source.profile.id);
         if (!dlq.connections.contains(connection))
             dlq.connections += connection;
     }

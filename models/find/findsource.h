@@ -4,6 +4,7 @@
 #pragma once
 
 #include "brokers/broker.h"
+#include "dlq/dlqindex.h"
 #include "find/findcoverage.h"
 #include "masking/maskrules.h"
 #include "session/connectionprofile.h"
@@ -21,6 +22,8 @@ struct FindSource
     bool isConnecting = false;
     std::optional<Error> error = std::nullopt; //!< why it could not connect
     MaskRules masks = {};
+    QPointer<DlqIndex> index = nullptr; //!< it gets the reads that it may not make itself
+    bool hasReadConsent = false;
 
     [[nodiscard]] FindGap gap(FindGap::Reason reason, const QString &queue = {}, qint64 messages = 0) const
     {

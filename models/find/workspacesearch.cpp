@@ -26,7 +26,9 @@ FindSource findSourceOf(const Session &session)
             .client = session.isReady() ? session.client() : nullptr,
             .isConnecting = session.state() == Session::State::Connecting,
             .error = session.state() == Session::State::Failed ? session.error() : std::nullopt,
-            .masks = DisplayMask::activeFor(session.profile().id)};
+            .masks = DisplayMask::activeFor(session.profile().id),
+            .index = &session.index(),
+            .hasReadConsent = session.hasReadConsent()};
 }
 
 void setFindSources(MessageFinder *finder, Workspace &workspace)

@@ -45,6 +45,8 @@ dlo_add_library(NAME letters ROOT ${PROJECT_SOURCE_DIR}/models
         lettersorter.h
         letterstore.cpp
         letterstore.h
+        listcache.cpp
+        listcache.h
         lettertablecells.cpp
         lettertablejobs.cpp
         lettertablemodel.cpp

@@ -62,6 +62,7 @@ void LetterLoader::setBroker(Broker *broker)
     ++m_generation;
     m_broker = broker;
     m_pass.reset();
+    m_cache.clear();
     m_loaded = false;
     m_mayRead = false;
     m_mayMove = false;
@@ -71,19 +72,56 @@ void LetterLoader::setBroker(Broker *broker)
 
 void LetterLoader::load(const LetterQuery &query)
 {
-    if (m_loaded && query == m_query) {
-        refresh();
+    if (m_loaded && query == m_query)
+        return refresh();
+    std::ignore = m_cache.take(query);
+    changeQuery(query);
+    start(false);
+}
+
+void LetterLoader::select(const LetterQuery &query)
+{
+    const auto cached = m_broker && m_model ? m_cache.take(query) : std::nullopt;
+    if (!cached)
+        return load(query);
+    changeQuery(query);
+    reset(false);
+    const auto generation = m_generation;
+    const QPointer<LetterLoader> self = this;
+    m_isCached = m_isRequested = true;
+    m_startedAt = cached->startedAt;
+    m_memory->used = cached->bytes;
+    setState(State::Loading);
+    if (!self || generation != m_generation)
         return;
-    }
+    m_read = qint64(cached->letters->size());
+    m_readAt = cached->readAt;
+    m_unreadable = cached->unreadable;
+    m_unseen = cached->unseen;
+    m_report.unseenReason = cached->unseenReason;
+    m_model->append(std::vector<LetterEntry>(cached->letters->begin(), cached->letters->end()));
+    if (self && generation == m_generation)
+        setState(State::Complete);
+}
+
+void LetterLoader::changeQuery(const LetterQuery &query)
+{
+    if (m_loaded && m_model && m_state == State::Complete && spilled() == 0)
+        m_cache.add({.query = m_query,
+                     .letters = m_model->store().snapshot(),
+                     .bytes = m_memory->used,
+                     .startedAt = m_startedAt,
+                     .readAt = m_readAt,
+                     .unreadable = m_unreadable,
+                     .unseen = m_unseen,
+                     .unseenReason = m_report.unseenReason});
     m_query = query;
-    m_mayMove = query.whateverItDoes;
-    m_mayBeLive = query.whateverItDoes;
+    m_mayMove = m_mayBeLive = query.whateverItDoes;
+    m_isRequested = false;
     m_loaded = true;
     m_readAt = 0;
-    if (m_model) {
+    if (m_model)
         m_model->clear();
-    }
-    start(false);
 }
 
 void LetterLoader::setRange(const ReadRange &range)
@@ -123,9 +161,10 @@ void LetterLoader::resume()
     }
 }
 
-void LetterLoader::start(bool refreshing, bool followsAction)
+void LetterLoader::reset(bool followsAction)
 {
     ++m_generation;
+    m_isCached = false;
     m_startedAt = QDateTime::currentMSecsSinceEpoch();
     m_followsAction = followsAction;
     m_pass.reset();
@@ -144,6 +183,11 @@ void LetterLoader::start(bool refreshing, bool followsAction)
         return self && broker && self->m_broker == broker && self->canSpill(letter);
     };
     m_memory = std::make_shared<BlockMemory>(m_memory->limit, spill, maySpill);
+}
+
+void LetterLoader::start(bool refreshing, bool followsAction)
+{
+    reset(followsAction);
     if (!m_broker || !m_model) {
         setState(State::Idle);
         return;
@@ -156,7 +200,12 @@ void LetterLoader::start(bool refreshing, bool followsAction)
         hold(Held::Live);
     } else if (effect != ReadEffect::None && (!m_mayRead || lacksQueue)) {
         hold(effect == ReadEffect::Audited ? Held::Audited : Held::Received);
+    } else if (!m_isRequested && m_isDeferred && m_isDeferred(m_query)) {
+        hold(Held::NotRequested);
+    } else if (m_refusal) {
+        interrupt(State::Failed, *m_refusal);
     } else {
+        m_isRequested = true;
         auto query = m_query;
         query.whateverItDoes = m_mayMove;
         query.acceptsProvisional = !refreshing && !query.group && query.range.isDefault();
@@ -211,6 +260,7 @@ void LetterLoader::readAllTheSame()
         return;
     }
     const bool forRole = m_held == Held::Live || m_held == Held::UnknownRole;
+    m_isRequested = true;
     m_mayRead = m_mayRead || !forRole;
     m_mayBeLive = m_mayBeLive || forRole;
     m_mayMove = m_mayMove || m_held == Held::MovesLetters || m_held == Held::Risky;
@@ -346,9 +396,9 @@ QCoro::Task<void> LetterLoader::run()
     setState(State::Complete);
 }
 
-QCoro::Task<void> LetterLoader::catchUp()
+QCoro::Task<void> LetterLoader::catchUp(qint64 expected)
 {
-    if (m_state != State::Complete || !m_model) {
+    if (m_state != State::Complete || !m_model || m_refusal) {
         co_return;
     }
     // A page may still have a letter that was taken out of the table meanwhile: then it is left to the next time.
@@ -360,7 +410,9 @@ QCoro::Task<void> LetterLoader::catchUp()
     if (isLate()) {
         co_return;
     }
-    DlqScan scan(m_broker, {.query = m_query});
+    LetterQuery query = m_query;
+    query.expected = m_broker->info().capabilities.readsRanges ? 0 : expected; // a log would read it all
+    DlqScan scan(m_broker, {.query = query});
     const auto blocks = std::make_shared<BlockBuilder>(m_query, m_memory);
     std::vector<LetterEntry> fresh; // shown together: a part of them would hide the rest from the next time
     while (auto letters = co_await scan.next()) {
@@ -391,6 +443,7 @@ QCoro::Task<void> LetterLoader::catchUp()
     if (fresh.empty() && scan.outcome().unreadable <= m_unreadable) {
         co_return;
     }
+    m_isCached = false;
     m_read += std::ssize(fresh);
     m_unreadable = std::max(m_unreadable, scan.outcome().unreadable);
     m_readAt = QDateTime::currentMSecsSinceEpoch();

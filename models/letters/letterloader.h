@@ -6,6 +6,7 @@
 #include "brokers/broker.h"
 #include "brokers/blocks/blockbuilder.h"
 #include "letters/lettertablemodel.h"
+#include "letters/listcache.h"
 
 #include <QCoroTask>
 #include <QObject>
@@ -40,13 +41,19 @@ public:
 
     void setBroker(Broker *broker); //!< null: none; supersedes what runs
     void setQueues(std::vector<Queue> queues) { m_queues = std::move(queues); } //!< of the broker, as last read
+    [[nodiscard]] const std::vector<Queue> &queues() const { return m_queues; }
     void load(const LetterQuery &query); //!< another query clears the table first, the same one refreshes
+    //! For the user's choice of another list: shows its last read if that is cached, and otherwise loads it.
+    void select(const LetterQuery &query);
+    [[nodiscard]] bool isCached() const { return m_isCached; } //!< the list was not read since select()
+    [[nodiscard]] ListCache &cache() { return m_cache; }
     void setRange(const ReadRange &range); //!< load() of the same queue and group
     void refresh();
     void refreshAfterAction(); //!< refresh() to show the effect of an action, see followsAction()
     //! Adds what came since a Complete list was read, by reading only as far as the first page that ends with a known
     //! letter (Capabilities::newestFirst). Finds none that went. The state stays, but for an error.
-    QCoro::Task<void> catchUp();
+    //! \a expected: about how many, if that is known.
+    QCoro::Task<void> catchUp(qint64 expected = 0);
     void stop(); //!< what was read stays shown
     //! Goes on where stop() or an error interrupted the first reading of a list. What was read is not read again.
     void resume();
@@ -63,10 +70,19 @@ public:
         Risky, //!< the broker client sees another risk, which error() names
         Live, //!< they may be no dead letters at all (isLiveQueue())
         UnknownRole, //!< the broker could not tell whether the queue is live (Broker::role())
+        NotRequested, //!< see setDeferral()
     };
     [[nodiscard]] Held held() const { return m_held; } //!< of State::Held
     //! The person wants it: what is held is read. Until setBroker() nothing is held any more for the first two reasons.
     void readAllTheSame();
+    //! The user has agreed to the side effects of reading, until setBroker().
+    void allowReading() { m_mayRead = true; }
+    [[nodiscard]] bool isReadingAllowed() const { return m_mayRead; }
+    //! While \a isDeferred is true for a query, its first read is held until readAllTheSame() or a later refresh().
+    void setDeferral(std::function<bool(const LetterQuery &)> isDeferred) { m_isDeferred = std::move(isDeferred); }
+    [[nodiscard]] bool isDeferred() const { return m_state == State::Held && m_held == Held::NotRequested; }
+    //! While it is set, a read fails with it and makes no request.
+    void setRefusal(std::optional<Error> refusal) { m_refusal = std::move(refusal); }
 
     [[nodiscard]] State state() const { return m_state; }
     [[nodiscard]] const LetterQuery &query() const { return m_query; }
@@ -86,6 +102,12 @@ public:
     [[nodiscard]] const ReadReport &report() const { return m_report; }
     //! The table has every open letter of the queue and no other: one that is missing was not there when it was read.
     [[nodiscard]] bool tellsAll() const { return hasWholeRange() && m_query.range.isDefault(); }
+    //! The query includes every open letter of \a queue.
+    [[nodiscard]] bool covers(const QString &queue) const
+    {
+        return !m_query.group && m_query.range.isDefault() && m_query.queue.value_or(queue) == queue;
+    }
+    [[nodiscard]] bool hasAllOf(const QString &queue) const { return covers(queue) && m_state == State::Complete; }
     //! The table has every letter of the query, whose range may be only a part of the queue.
     [[nodiscard]] bool hasWholeRange() const
     {
@@ -120,6 +142,8 @@ private:
     };
 
     void start(bool refreshing, bool followsAction = false);
+    void changeQuery(const LetterQuery &query);
+    void reset(bool followsAction);
     void begin();
     void hold(Held why);
     [[nodiscard]] bool mayBeLive() const;
@@ -157,6 +181,11 @@ private:
     bool m_mayBeLive = false; //!< this list
     std::optional<qint64> m_unseen;
     ReadReport m_report;
+    ListCache m_cache;
+    std::function<bool(const LetterQuery &)> m_isDeferred;
+    std::optional<Error> m_refusal;
+    bool m_isRequested = false; //!< this list
+    bool m_isCached = false;
     bool m_loaded = false; //!< load() was called for this broker
 };
 

@@ -34,10 +34,10 @@ bool needsSearch(const Verifier::Redrive &redrive)
         && (*leftAt > redrive.latest.at || redrive.latest.state() == Verification::State::Waiting);
 }
 
-void startUnlessSooner(QTimer &timer, milliseconds delay)
+void startUnlessSooner(ScheduledJob &job, milliseconds delay)
 {
-    if (!timer.isActive() || timer.remainingTimeAsDuration() > delay)
-        timer.start(delay);
+    if (!job.isActive() || job.remainingTime() > delay)
+        job.start(delay);
 }
 
 } // namespace
@@ -46,17 +46,19 @@ VerificationWatch::VerificationWatch(Session &session, Journal &journal, const S
     : m_session(session)
     , m_journal(&journal)
     , m_intervals(intervals)
+    , m_pollJob(
+          [this] {
+              m_isPollDue = true;
+              work();
+          },
+          session.scheduler())
+    , m_searchJob(
+          [this] {
+              m_isPollDue = m_isSearchDue = true;
+              work();
+          },
+          session.scheduler())
 {
-    m_pollTimer.setSingleShot(true);
-    m_pollTimer.callOnTimeout(this, [this] {
-        m_isPollDue = true;
-        work();
-    });
-    m_searchTimer.setSingleShot(true);
-    m_searchTimer.callOnTimeout(this, [this] {
-        m_isPollDue = m_isSearchDue = true;
-        work();
-    });
     connect(&session, &Session::stateChanged, this, [this] {
         if (!m_sinceSent.isValid() || !m_session.isReady())
             return;
@@ -87,12 +89,12 @@ std::optional<qint64> VerificationWatch::depthOf(const QString &dlq) const
 
 void VerificationWatch::pollSoon()
 {
-    startUnlessSooner(m_pollTimer, pollInterval(m_intervals, 0ms));
+    startUnlessSooner(m_pollJob, pollInterval(m_intervals, 0ms));
 }
 
 void VerificationWatch::searchIn(milliseconds delay)
 {
-    startUnlessSooner(m_searchTimer, std::max(delay, milliseconds(m_searchPause.remainingTime())));
+    startUnlessSooner(m_searchJob, std::max(delay, milliseconds(m_searchPause.remainingTime())));
 }
 
 void VerificationWatch::noteSent()
@@ -123,7 +125,8 @@ void VerificationWatch::takeList(const QString &dlq, EpochMs beganAt, EntryList 
 
 bool VerificationWatch::canCheckNow() const
 {
-    return m_session.isReady() && !m_session.isUnreachable() && m_session.can(Ability::ListLetters);
+    return m_session.isReady() && !m_session.isUnreachable() && !m_session.scheduler()->rejection()
+        && m_session.can(Ability::ListLetters);
 }
 
 void VerificationWatch::checkNow(const std::vector<RedriveId> &redrives)
@@ -325,9 +328,10 @@ void VerificationWatch::scheduleAfter(const Verifier &verifier, const Result<voi
             continue;
         const auto timeLeft
             = redrive.progress.until.transform([beganAt](EpochMs at) { return milliseconds(at - beganAt); });
-        startUnlessSooner(m_pollTimer, std::max(pollInterval(m_intervals, age(), timeLeft), duration * 2));
+        startUnlessSooner(m_pollJob, std::max(pollInterval(m_intervals, age(), timeLeft), duration * 2));
     }
     if (error) {
+        m_session.scheduler()->noteError(*error);
         m_searchPause.setRemainingTime(std::max(m_intervals.trouble, error->retryAfter.value_or(0ms)));
         m_mayHaveGrown = true;
     } else if (hasSearched) {
@@ -337,9 +341,9 @@ void VerificationWatch::scheduleAfter(const Verifier &verifier, const Result<voi
     }
     // A search that has been requested waits for the new pause too.
     const bool isDue = std::exchange(m_isSearchDue, false) || error;
-    if (isDue || m_searchTimer.isActive()) {
-        const milliseconds delay = isDue ? 0ms : m_searchTimer.remainingTimeAsDuration();
-        m_searchTimer.stop();
+    if (isDue || m_searchJob.isActive()) {
+        const milliseconds delay = isDue ? 0ms : m_searchJob.remainingTime();
+        m_searchJob.stop();
         searchIn(delay);
     }
 }

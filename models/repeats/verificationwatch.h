@@ -3,6 +3,7 @@
 
 #pragma once
 
+#include "core/requestscheduler.h"
 #include "letters/letterlist.h"
 #include "repeats/scanintervals.h"
 #include "verification/verifier.h"
@@ -10,7 +11,6 @@
 #include <QDeadlineTimer>
 #include <QElapsedTimer>
 #include <QObject>
-#include <QTimer>
 
 #include <deque>
 
@@ -85,8 +85,8 @@ private:
     std::vector<LetterList> m_listed;
     std::deque<Request> m_requests;
     QHash<QString, std::optional<qint64>> m_depths; //!< of the DLQs that copies came from or can fail into
-    QTimer m_pollTimer;
-    QTimer m_searchTimer;
+    ScheduledJob m_pollJob;
+    ScheduledJob m_searchJob;
     QDeadlineTimer m_searchPause; //!< searchIn() waits for it
     QElapsedTimer m_sinceSent; //!< or since the user last asked
     quint64 m_sends = 0;

@@ -22,8 +22,6 @@ dlo_add_library(NAME session ROOT ${PROJECT_SOURCE_DIR}/models
         connectionnotes.cpp
         connectionnotes.h
         fileconnection.h
-        groupcounts.cpp
-        groupcounts.h
         groupnotes.cpp
         groupnotes.h
         groupnotesfile.cpp
@@ -32,8 +30,6 @@ dlo_add_library(NAME session ROOT ${PROJECT_SOURCE_DIR}/models
         movewatch.h
         profilestore.cpp
         profilestore.h
-        queuecensus.cpp
-        queuecensus.h
         queuetreemodel.cpp
         queuetreemodel.h
         schemastore.cpp
@@ -64,8 +60,6 @@ dlo_add_library(NAME session ROOT ${PROJECT_SOURCE_DIR}/models
         queuecatalogue.h
         runregistry.cpp
         runregistry.h
-        siblingindex.cpp
-        siblingindex.h
         writelock.cpp
         writelock.h
         proxypasswords.cpp
@@ -96,27 +90,6 @@ dlo_add_library(NAME session ROOT ${PROJECT_SOURCE_DIR}/models
         queueselection.h
         notelookup.cpp
         notelookup.h
-        failures/arrivalcount.cpp
-        failures/arrivalcount.h
-        failures/backgroundread.cpp
-        failures/backgroundread.h
-        failures/dlqtimeline.cpp
-        failures/dlqtimeline.h
-        failures/failurerecords.cpp
-        failures/failurerecords.h
-        failures/historystore.cpp
-        failures/historystore.h
-        failures/knowncauses.cpp
-        failures/knowncauses.h
-        failures/listclassifier.cpp
-        failures/listclassifier.h
-        failures/maskedcauses.h
-        failures/removallog.cpp
-        failures/removallog.h
-        failures/scanscheduler.cpp
-        failures/scanscheduler.h
-        failuresurvey.cpp
-        failuresurvey.h
         healthysamples.cpp
         healthysamples.h
         heldfixes.cpp
@@ -125,5 +98,4 @@ dlo_add_library(NAME session ROOT ${PROJECT_SOURCE_DIR}/models
         repairhistory.h
         sampleloader.cpp
         sampleloader.h
-    OPTIMISE failures/dlqtimeline.cpp failures/failurerecords.cpp
-    LINK dlo_letters dlo_redrive dlo_plan dlo_drafts dlo_depth Qt6::Concurrent Qt6Keychain::Qt6Keychain)
+    LINK dlo_letters dlo_redrive dlo_plan dlo_drafts dlo_dlq Qt6::Concurrent Qt6Keychain::Qt6Keychain)

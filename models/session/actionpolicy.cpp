@@ -25,7 +25,7 @@ ActionPolicy::ActionPolicy(Session &session)
     connect(&session.journal(), &Journal::openErrorChanged, this, [this] {
         if (m_session.client() && !m_session.journal().openError())
             readUnresolved();
-        Q_EMIT m_session.permissionsChanged();
+        Q_EMIT changed();
     });
 }
 
@@ -41,7 +41,7 @@ QCoro::Task<void> ActionPolicy::readUnresolved()
         if (entry.broker == m_session.broker())
             m_unresolved.insert(entry.letter, entry);
     }
-    Q_EMIT m_session.permissionsChanged();
+    Q_EMIT changed();
 }
 
 Permission ActionPolicy::mayAtAll(RedriveAction action, bool elsewhere) const

@@ -36,6 +36,7 @@ enum class PartitionKind : std::uint8_t
     because they block further actions. Session::permissionsChanged() reports every change. GUI thread. */
 class ActionPolicy final : public QObject
 {
+    Q_OBJECT
 public:
     explicit ActionPolicy(Session &session);
 
@@ -77,6 +78,9 @@ public:
     //! All such entries of this broker, whichever connection began them, newest first.
     [[nodiscard]] QList<JournalEntry> unfinished() const;
     QCoro::Task<void> readUnresolved();
+
+Q_SIGNALS:
+    void changed();
 
 private:
     [[nodiscard]] const Capabilities &capabilities() const;

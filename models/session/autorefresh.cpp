@@ -9,11 +9,13 @@ namespace dlo {
 
 AutoRefresh::AutoRefresh(Session &session)
     : m_session(session)
+    , m_job(
+          [this] {
+              m_job.start(m_session.depth().interval());
+              QCoro::connect(look(), this, [] { });
+          },
+          session.scheduler())
 {
-    connect(&m_timer, &QTimer::timeout, this, [this] {
-        m_timer.setInterval(m_session.depth().interval());
-        QCoro::connect(look(), this, [] { });
-    });
     connect(&session.loader(), &LetterLoader::changed, this, &AutoRefresh::timeReading);
 }
 
@@ -25,9 +27,9 @@ bool AutoRefresh::isPossible() const
 void AutoRefresh::setOn(bool on)
 {
     if (on)
-        m_timer.start(0);
+        m_job.start({});
     else
-        m_timer.stop();
+        m_job.stop();
 }
 
 void AutoRefresh::timeReading()
@@ -63,7 +65,7 @@ QCoro::Task<void> AutoRefresh::look()
     } else if (hasHead) {
         const QPointer self(this);
         m_catchingUp = true;
-        co_await loader.catchUp();
+        co_await loader.catchUp(depth ? std::max<qint64>(*depth - listed, 1) : 0);
         if (self)
             m_catchingUp = false;
     }

@@ -3,11 +3,12 @@
 
 #pragma once
 
+#include "core/requestscheduler.h"
+
 #include <QCoroTask>
 #include <QDeadlineTimer>
 #include <QElapsedTimer>
 #include <QObject>
-#include <QTimer>
 
 namespace dlo {
 
@@ -26,7 +27,7 @@ public:
     //! Not where each reading counts as a delivery (ReadEffect::Received).
     [[nodiscard]] bool isPossible() const;
     void setOn(bool on);
-    [[nodiscard]] bool isOn() const { return m_timer.isActive(); }
+    [[nodiscard]] bool isOn() const { return m_job.isActive(); }
     //! What is done at each beat. A reading of all may go on after its end.
     QCoro::Task<void> look();
 
@@ -34,7 +35,7 @@ private:
     void timeReading();
 
     Session &m_session;
-    QTimer m_timer;
+    ScheduledJob m_job;
     QElapsedTimer m_reading; //!< valid while all is read
     QDeadlineTimer m_rest{0}; //!< until all may be read again
     bool m_catchingUp = false;

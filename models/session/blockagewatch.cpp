@@ -16,10 +16,8 @@ namespace dlo {
 
 BlockageWatch::BlockageWatch(Session &session)
     : m_session(session)
-{
-    m_timer.setSingleShot(true);
-    connect(&m_timer, &QTimer::timeout, this, [this] { check(); });
-}
+    , m_job([this] { check(); }, session.scheduler())
+{ }
 
 void BlockageWatch::start()
 {
@@ -41,7 +39,7 @@ void BlockageWatch::setProbe(std::shared_ptr<BlockageProbe> probe)
     m_probe = std::move(probe);
     m_isChecking = m_isDenied = false;
     if (m_probe)
-        m_timer.start(1s); // The queues and the first list come first.
+        m_job.start(1s); // The queues and the first list come first.
     setReport({});
 }
 
@@ -75,16 +73,16 @@ QCoro::Task<void> BlockageWatch::check()
     }
     m_isDenied
         = !report && (report.error().kind == ErrorKind::Forbidden || report.error().kind == ErrorKind::RouteMissing);
+    m_job.finish(report ? nullptr : &report.error());
     if (!report) {
-        m_timer.start(std::clamp<std::chrono::milliseconds>(report.error().retryAfter.value_or(0ms),
-                                                            m_isDenied ? 10min : interval, 1h));
+        m_job.start(m_isDenied ? 10min : m_job.backOff(interval, 2 * interval));
         if (m_isDenied || now - m_checkedAt > BlockageProbe::longestGapMs)
             setReport({});
         co_return;
     }
     // A broker that needs long for a check is asked less often.
     const std::chrono::milliseconds took(elapsed.elapsed());
-    m_timer.start(report->needsRecheck ? 5s : std::clamp(5 * took, interval, 3 * interval));
+    m_job.start(report->needsRecheck ? 5s : std::clamp(5 * took, interval, 3 * interval));
     m_checkedAt = now;
     setReport(std::move(*report));
     if (self)
@@ -119,7 +117,7 @@ QCoro::Task<Result<BlockingMessage>> BlockageWatch::message(Blockage blockage, q
         co_return fail(closedError());
     auto found = co_await probe->message(std::move(blockage), skip);
     if (self && found && !*found && found->error() == NoBlockingMessage::Passed)
-        m_timer.start(0ms);
+        m_job.start(0ms);
     co_return found;
 }
 

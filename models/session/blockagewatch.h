@@ -4,9 +4,9 @@
 #pragma once
 
 #include "brokers/progress/blockageprobe.h"
+#include "core/requestscheduler.h"
 
 #include <QPointer>
-#include <QTimer>
 
 namespace dlo {
 
@@ -46,7 +46,7 @@ private:
     QPointer<Broker> m_broker;
     std::shared_ptr<BlockageProbe> m_probe;
     BlockageReport m_report;
-    QTimer m_timer;
+    ScheduledJob m_job;
     EpochMs m_checkedAt = 0;
     bool m_isChecking = false;
     bool m_isDenied = false;

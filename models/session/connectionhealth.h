@@ -12,10 +12,11 @@ namespace dlo {
 
 class Session;
 
-/*! The current error of a connection, and whether its broker answers. Emits Session::stateChanged() and
-    Session::credentialNeeded(), and retries failed readings once the broker is back. GUI thread. */
+/*! The current error of a connection, and whether its broker answers. It retries failed readings once
+    the broker is back. GUI thread. */
 class ConnectionHealth final : public QObject
 {
+    Q_OBJECT
 public:
     explicit ConnectionHealth(Session &session);
 
@@ -26,11 +27,16 @@ public:
 
     void reset(); //!< the broker is released
     void setError(std::optional<Error> error) { m_error = std::move(error); } //!< of connecting; emits nothing
-    void noteRefresh(); //!< takes over QueueCatalogue::error()
+
     void noteError(const Error &error); //!< of any call
     void noteSuccess();
 
+Q_SIGNALS:
+    void changed();
+    void credentialNeeded();
+
 private:
+    void onCatalogue(const std::optional<Error> &failure);
     void onSampled();
 
     Session &m_session;

@@ -4,6 +4,7 @@
 #pragma once
 
 #include "brokers/brokerregistry.h"
+#include "brokers/endpointoptions.h"
 
 #include <cstdint>
 
@@ -55,6 +56,11 @@ struct ConnectionProfile
     }
     bool operator==(const ConnectionProfile &) const = default;
 };
+
+[[nodiscard]] inline bool hasReadConsent(const ConnectionProfile &profile)
+{
+    return profile.options.value(readConsentOption) == u"yes";
+}
 
 [[nodiscard]] inline bool isProtected(const ConnectionProfile &profile)
 {

@@ -148,8 +148,7 @@ std::map<DepthKey, ConsumerGroupModel::Row> ConsumerGroupModel::currentRows() co
             ? std::nullopt
             : m_session->counts().of(group.queue, group.name);
         if (series != nullptr)
-            row.change = series->growth(m_session->depth().now(),
-                                        std::chrono::milliseconds(DeadLetterCounts::growthWindow).count());
+            row.change = series->growth(m_session->depth().now(), std::chrono::milliseconds(trendWindow).count());
         rows.emplace(key, std::move(row));
     }
     for (const Blockage &blockage : blocked) {

@@ -34,9 +34,10 @@ public:
         Members,
         Lag, //!< sorts by time, then by messages
         DeadLetters,
-        Trend, //!< the change of DeadLetters over DeadLetterCounts::growthWindow
+        Trend, //!< the change of DeadLetters over trendWindow
         ColumnCount
     };
+    static constexpr std::chrono::minutes trendWindow{5};
     enum Role
     {
         QueueRole = Qt::UserRole,

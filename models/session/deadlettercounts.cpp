@@ -4,7 +4,7 @@
 #include "session/deadlettercounts.h"
 
 #include "brokers/queueroles.h"
-#include "redrive/redriverunner.h"
+#include "dlq/dlqindex.h"
 #include "session/session.h"
 
 #include <algorithm>
@@ -14,15 +14,11 @@ namespace dlo {
 DeadLetterCounts::DeadLetterCounts(Session &session)
     : m_session(session)
 {
-    connect(&m_census, &QueueCensus::counted, this, [this](const QString &queue) {
-        if (const auto *letters = m_census.letters(queue)) {
-            takeCensus(queue, *letters);
-            Q_EMIT m_session.dataChanged();
-        }
-    });
+    connect(&session.index(), &DlqIndex::changed, this, &DeadLetterCounts::takeIndex);
+
     m_announcement.setSingleShot(true);
     m_announcement.setInterval(std::chrono::milliseconds(250));
-    connect(&m_announcement, &QTimer::timeout, &session, &Session::dataChanged);
+    connect(&m_announcement, &QTimer::timeout, this, &DeadLetterCounts::changed);
     connect(&session.loader(), &LetterLoader::changed, this, &DeadLetterCounts::takeList);
     connect(&session.depth(), &DepthSampler::sampled, this, &DeadLetterCounts::takeSample);
     connect(&session, &Session::dataChanged, this, &DeadLetterCounts::record);
@@ -37,7 +33,8 @@ std::optional<qint64> DeadLetterCounts::of(const QString &queue, const QString &
     if (const auto count = reported(queue, group); count || group.isEmpty())
         return count;
     const auto depth = of(queue);
-    return depth || !m_estimates.contains({queue, {}}) ? m_counted.of(queue, group, depth) : std::nullopt;
+    return depth || !m_estimates.contains({queue, {}}) ? m_session.index().groupCount({queue, group}, depth)
+                                                       : std::nullopt;
 }
 
 std::optional<qint64> DeadLetterCounts::reported(const QString &queue, const QString &group) const
@@ -134,13 +131,6 @@ void DeadLetterCounts::change(const QString &queue, const QStringList &groups,
         m_announcement.start();
 }
 
-qint64 DeadLetterCounts::actionsInFlight() const
-{
-    qint64 actions = m_session.redriver().busyCount();
-    m_session.runs().forEach([&actions](RedriveRunner &run) { actions += run.redriver().busyCount(); });
-    return actions;
-}
-
 void DeadLetterCounts::takeSample()
 {
     const DepthSampler &sampler = m_session.depth();
@@ -152,7 +142,7 @@ void DeadLetterCounts::takeSample()
         const auto reading = std::ranges::find(sampler.readings(), key.first, &DepthReading::queue);
         const bool isCurrent = series && reading != sampler.readings().end() && reading->isCurrent;
         estimate.addSample({sampler.asked(), sampler.askedAt() - (isCurrent ? 0 : lag)},
-                           series ? series->last() : std::nullopt, actionsInFlight());
+                           series ? series->last() : std::nullopt, m_session.actionsInFlight());
     }
     m_estimates.removeIf([](QHash<DepthKey, DepthEstimate>::iterator each) { return each->isSettled(); });
 }
@@ -167,20 +157,22 @@ void DeadLetterCounts::takeList()
         }
     }
     if (isCovered)
-        Q_EMIT m_session.dataChanged();
+        Q_EMIT changed();
 }
 
-void DeadLetterCounts::takeCensus(const QString &queue, const QSet<LetterKey> &letters)
+void DeadLetterCounts::takeIndex(const QString &queue)
 {
-    m_counted.count(queue, letters);
+    if (!m_session.info().capabilities.lettersHaveGroups())
+        return;
+    const DlqIndex &index = m_session.index();
+    const bool isNewRead = std::exchange(m_wholeReads[queue], index.wholeReadAt(queue)) != index.wholeReadAt(queue);
     for (const auto &[key, estimate] : m_estimates.asKeyValueRange()) {
-        if (key.first != queue)
-            continue;
-        const qint64 count
-            = key.second.isEmpty() ? letters.size() : m_counted.of(queue, key.second, std::nullopt).value_or(0);
-        // The census may have begun before the action, so it never raises an estimate.
-        estimate.setCounted(now(), std::min(count, estimate.count().value_or(count)));
+        // The read may have begun before the action, so it never raises an estimate.
+        if (const auto count = isNewRead && key.first == queue ? index.groupCount(key, std::nullopt) : std::nullopt)
+            estimate.setCounted(now(), std::min(*count, estimate.count().value_or(*count)));
     }
+    if (!m_announcement.isActive())
+        m_announcement.start();
 }
 
 std::optional<qint64> DeadLetterCounts::ofList() const
@@ -199,37 +191,19 @@ std::optional<qint64> DeadLetterCounts::ofList() const
     return depth;
 }
 
-std::optional<qint64> DeadLetterCounts::growth(const QString &queue, const QString &group) const
+void DeadLetterCounts::reset()
 {
-    const DepthSeries *series = m_session.depth().series(queue, group);
-    if (series == nullptr || isKnownLiveQueue(m_session.info().capabilities, m_session.queues(), queue))
-        return std::nullopt;
-    return series->growth(QDateTime::currentMSecsSinceEpoch(), std::chrono::milliseconds(growthWindow).count());
-}
-
-void DeadLetterCounts::setBroker(Broker *broker)
-{
-    m_census.setBroker(broker);
-    m_countedDepths.clear();
     m_history.clear();
     m_estimates.clear();
 }
 
 void DeadLetterCounts::countMissing(const QString &queue)
 {
-    // A list that is still loading may bring the counts along.
-    if (m_session.can(Ability::GroupDepth) || !m_session.canReadFreely()
-        || !m_session.info().capabilities.lettersHaveGroups()
-        || m_session.loader().state() == LetterLoader::State::Loading)
+    if (m_session.can(Ability::GroupDepth))
         return;
     for (const ConsumerGroup &group : m_session.catalogue().groups()) {
-        if ((!queue.isEmpty() && group.queue != queue) || of(group.queue, group.name))
-            continue;
-        const auto depth = of(group.queue);
-        if (!depth || m_countedDepths.value(group.queue, -1) == *depth)
-            continue;
-        m_countedDepths.insert(group.queue, *depth);
-        m_census.want(group.queue, depth);
+        if ((queue.isEmpty() || group.queue == queue) && !of(group.queue, group.name) && of(group.queue))
+            m_session.index().require(group.queue);
     }
 }
 

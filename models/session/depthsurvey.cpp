@@ -5,7 +5,6 @@
 
 #include "depth/depthpoint.h"
 #include "brokers/dlqscan.h"
-#include "session/queuecensus.h"
 
 #include <algorithm>
 #include <map>
@@ -56,6 +55,15 @@ QCoro::Task<Result<std::optional<CountsByGroup>>> countByGroup(Broker *broker, L
     if (outcome.error && outcome.end != DlqScan::End::EndlessPages)
         co_return fail(*outcome.error);
     co_return outcome.isComplete() ? std::optional(counts) : std::nullopt;
+}
+
+QCoro::Task<Result<std::optional<qint64>>> countGroup(Broker *broker, QString queue, QString group)
+{
+    const LetterQuery query{.queue = queue, .group = group};
+    const auto counted = co_await countByGroup(broker, query);
+    if (!counted)
+        co_return fail(counted.error());
+    co_return counted->transform([&group](const CountsByGroup &counts) { return counts.value(group); });
 }
 
 //! Narrows \a whole, the depth of a queue, to one group.
@@ -137,7 +145,8 @@ QCoro::Task<> countMissingGroups(Broker *broker, QString queue, std::optional<qi
                                  std::map<DepthKey, ConsumerGroup> *groups)
 {
     const auto lacksCount = [&queue](const auto &row) { return row.first.first == queue && !row.second.deadLetters; };
-    if (!depth || *depth > QueueCensus::mostRows || !std::ranges::any_of(*groups, lacksCount))
+    constexpr qint64 mostCounted = 2000;
+    if (!depth || *depth > mostCounted || !std::ranges::any_of(*groups, lacksCount))
         co_return;
     std::optional<CountsByGroup> counted = CountsByGroup();
     if (*depth > 0) {
@@ -161,7 +170,7 @@ QCoro::Task<> completeDiscovery(QPointer<Broker> broker, std::vector<Queue> *que
     for (qsizetype before = std::numeric_limits<qsizetype>::max();;) {
         QHash<QString, Queue *> uncertain;
         for (Queue &queue : *queues) {
-            if (queue.isRoleUncertain && !queue.isDeadLetterQueue() && !queue.pending)
+            if (queue.isUnexamined())
                 uncertain.insert(queue.name, &queue);
         }
         if (!broker || uncertain.isEmpty() || std::exchange(before, uncertain.size()) <= uncertain.size())
@@ -172,15 +181,6 @@ QCoro::Task<> completeDiscovery(QPointer<Broker> broker, std::vector<Queue> *que
                 *listed = queue;
         }
     }
-}
-
-QCoro::Task<Result<std::optional<qint64>>> countGroup(Broker *broker, QString queue, QString group)
-{
-    const LetterQuery query{.queue = queue, .group = group};
-    const auto counted = co_await countByGroup(broker, query);
-    if (!counted)
-        co_return fail(counted.error());
-    co_return counted->transform([&group](const CountsByGroup &counts) { return counts.value(group); });
 }
 
 QCoro::Task<Result<std::vector<SurveyedDepth>>> surveyDepths(Broker *broker, QueueSelection selection, QString group)

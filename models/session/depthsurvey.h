@@ -35,9 +35,6 @@ struct SurveyedDepth
     bool isFull = false; //!< Queue::isFull: the depth is only a lower bound of what has failed
 };
 
-//! Lists the dead letters of one group to count them. Empty: reading would have an effect, or the list is incomplete.
-QCoro::Task<Result<std::optional<qint64>>> countGroup(Broker *broker, QString queue, QString group);
-
 //! A listing examines only some queues of a large broker. Asking for the others by name continues with them.
 QCoro::Task<> completeDiscovery(QPointer<Broker> broker, std::vector<Queue> *queues);
 

@@ -3,6 +3,7 @@
 
 #pragma once
 
+#include "dlq/indexcontext.h"
 #include "session/sampleloader.h"
 
 #include <QObject>
@@ -13,7 +14,7 @@ class Session;
 
 //! Keeps the QueueExpectations of a session up to date, in memory only. Queues are DeadLetter::address.queue. GUI
 //! thread.
-class HealthySamples : public QObject
+class HealthySamples final : public QObject, public SampleSource
 {
     Q_OBJECT
 public:
@@ -21,15 +22,16 @@ public:
 
     [[nodiscard]] const std::shared_ptr<QueueExpectations> &expectations() const { return m_expectations; }
     [[nodiscard]] Expectations of(const QString &queue) const;
-    [[nodiscard]] bool isLoading(const QString &queue) const;
-    [[nodiscard]] bool isDue(const QString &queue) const; //!< not sampled yet, or out of date
+    [[nodiscard]] size_t surveySize() const override { return SampleLoader::surveyedLetters; }
+    [[nodiscard]] bool isLoading(const QString &queue) const override;
+    [[nodiscard]] bool isDue(const QString &queue) const override;
 
     //! From now on, each queue is sampled when its dead letters are listed.
     void followList();
     //! For a message in the list of all queues. Does nothing if \a queue has been sampled.
     void request(const QString &queue);
-    //! Samples \a queue if it isDue(). \a letters, its first dead letters, are used if the list has none.
-    QCoro::Task<> prepare(QString queue, SampleLoader::Messages letters);
+    QCoro::Task<> prepare(QString queue, SampleLoader::Messages letters) override;
+
     //! After its schema was attached or detached. The broker is not asked again.
     void reload(const QString &queue);
     //! Uses the messages in \a path for one source, until the connection is closed. After a fault, the samples stay as

@@ -38,7 +38,8 @@ void LinkRecovery::retry()
         || m_failedResolves >= mostResolves)
         return m_retry.stop();
     // Repeating a rejected login could lock the account.
-    if (m_run.haltReason() != HaltReason::Auth && m_session.isReady() && !m_session.writeLock().isLocked())
+    if (m_run.haltReason() != HaltReason::Auth && !m_session.scheduler()->rejection() && m_session.isReady()
+        && !m_session.writeLock().isLocked())
         m_run.restoreLink();
 }
 
@@ -48,6 +49,8 @@ QCoro::Task<Result<void>> LinkRecovery::restore()
     if (!m_session.isReady())
         co_return fail(closedError());
     const auto info = co_await m_session.client()->probe();
+    if (self && !info)
+        m_session.health().noteError(info.error());
     if (!self || !info)
         co_return fail(info.error_or(closedError()));
     // Only one of two tunnels is back.

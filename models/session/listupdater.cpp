@@ -3,6 +3,7 @@
 
 #include "session/listupdater.h"
 
+#include "dlq/dlqindex.h"
 #include "redrive/preconditions.h"
 #include "session/session.h"
 
@@ -20,11 +21,12 @@ ListUpdater::ListUpdater(Session &session)
     connect(&m_recount, &QTimer::timeout, &session.catalogue(), &QueueCatalogue::refreshChanged);
     connect(&session.loader(), &LetterLoader::changed, this, &ListUpdater::onList);
     connect(&session.depth(), &DepthSampler::sampled, this, &ListUpdater::lookForNews);
-    connect(&session.siblings().census(), &QueueCensus::counted, this, &ListUpdater::lookForNews);
+    connect(&session.index(), &DlqIndex::changed, this, &ListUpdater::lookForNews);
     connect(&session.moves(), &MoveWatch::ended, this, [this](const MoveTask &task) {
+        m_session.loader().cache().remove(task.queue);
         m_session.counts().invalidate(task.queue);
         m_session.depth().sampleNow();
-        if (m_session.siblings().listCovers(task.queue))
+        if (m_session.loader().covers(task.queue))
             m_session.loader().refreshAfterAction();
     });
 }
@@ -35,7 +37,7 @@ void ListUpdater::onList()
     const LetterQuery &query = loader.query();
     if (loader.state() == LetterLoader::State::Loading && query != m_listed) {
         m_listed = query;
-        m_session.siblings().census().forget();
+
         m_leastSurplus.reset();
         setNewLetters(0);
     }
@@ -43,10 +45,27 @@ void ListUpdater::onList()
         return;
     m_newsAfter = m_session.depth().asked();
     setNewLetters(0);
-    if (query.queue && query.group)
-        m_session.siblings().wantCensus(*query.queue);
-    if (m_session.counts().counted().count(m_session.letters().store(), query))
-        Q_EMIT m_session.dataChanged();
+    if (loader.isCached())
+        QMetaObject::invokeMethod(this, &ListUpdater::updateCachedList, Qt::QueuedConnection);
+}
+
+//! Where reading has side effects, that is left to the user.
+void ListUpdater::updateCachedList()
+{
+    LetterLoader &loader = m_session.loader();
+    if (!loader.isCached() || loader.state() != LetterLoader::State::Complete || !m_session.canReadFreely())
+        return;
+    const auto depth = m_session.counts().ofList();
+    const qint64 listed = m_session.letters().total() + loader.unreadable();
+    const auto history = m_session.index().history(
+        {loader.query().queue.value_or(QString()), loader.query().group.value_or(QString())});
+    const qint64 arrived = history ? history->arrivedAfter(loader.startedAt()) : 0;
+    if (depth == listed && arrived == 0)
+        return;
+    if (depth == listed + arrived && m_session.info().capabilities.newestFirst)
+        QCoro::connect(loader.catchUp(arrived), this, [] { });
+    else
+        loader.refresh();
 }
 
 void ListUpdater::apply(const Verdict &verdict)
@@ -59,8 +78,6 @@ void ListUpdater::apply(const Verdict &verdict)
     if (verdict.outcome != Outcome::Refused && verdict.outcome != Outcome::Failed) {
         noteWrite();
         m_recount.start(200);
-        m_session.siblings().wantCensus(verdict.letter.queue);
-        m_session.siblings().wantCensus(verdict.to.queue);
     }
     if (verdict.action == RedriveAction::Purge)
         m_session.loader().refreshAfterAction(); // what went, and what came meanwhile, only the list tells
@@ -69,28 +86,26 @@ void ListUpdater::apply(const Verdict &verdict)
 //! Takes out what an action removed: those of other groups first, so that the one that is next in the list stays.
 void ListUpdater::takeOut(const Verdict &verdict)
 {
-    const QSet<LetterKey> others = m_session.siblings().of(verdict.letter);
-    const bool othersWent = verdict.removed && verdict.takesOthers && verdict.rowsRemoved.value_or(2) > 1;
-    QSet<LetterKey> gone = othersWent ? others : QSet<LetterKey>();
+    const bool hasOthers = !m_session.index().siblings(verdict.letter, std::nullopt).groups.isEmpty();
+    std::vector<LetterKey> gone;
+    if (verdict.removed && verdict.takesOthers && verdict.rowsRemoved.value_or(2) > 1)
+        std::ranges::transform(m_session.letters().store().siblings(verdict.letter), std::back_inserter(gone),
+                               &LetterEntry::key);
     m_session.letters().removeLetters({gone.cbegin(), gone.cend()});
     m_session.letters().removeLetter(verdict.letter);
-    gone.insert(verdict.letter);
-    for (const LetterKey &key : std::as_const(gone))
-        uncount(key);
+
     // Whether others went with it is in the list, or has to be read.
-    const bool listTells = m_session.siblings().listCovers(verdict.letter.queue)
-        && m_session.loader().state() == LetterLoader::State::Complete;
+    const bool listTells = m_session.loader().hasAllOf(verdict.letter.queue);
     const bool mayTakeOthers = verdict.takesOthers
         || preconditions::reach(m_session.info().capabilities, verdict.action, true) != RemovalReach::RowOnly;
-    if (!others.isEmpty() || (mayTakeOthers && (!listTells || !verdict.otherGroups.isEmpty())))
+    if (hasOthers || (mayTakeOthers && (!listTells || !verdict.otherGroups.isEmpty())))
         m_session.loader().refreshAfterAction();
 }
 
 void ListUpdater::removeSoon(const std::vector<LetterKey> &letters)
 {
     m_hasActed = m_hasActed || !letters.empty();
-    for (const LetterKey &letter : letters)
-        uncount(letter);
+
     if (!listsHandled()) // otherwise the refresh after the run changes their state
         m_session.letters().removeLettersSoon(letters);
 }
@@ -105,14 +120,9 @@ void ListUpdater::noteReopened()
     if (const auto &queue = m_session.loader().query().queue)
         m_session.counts().invalidate(*queue);
     noteWrite();
+    m_session.loader().cache().clear();
     m_session.refreshAfterRun();
     m_session.depth().sampleNow();
-}
-
-void ListUpdater::uncount(const LetterKey &letter)
-{
-    m_session.counts().counted().remove(letter);
-    m_session.siblings().census().remove(letter);
 }
 
 bool ListUpdater::predatesAction() const
@@ -148,7 +158,7 @@ void ListUpdater::lookForNews()
 void ListUpdater::setNewLetters(qint64 count)
 {
     if (std::exchange(m_newLetters, count) != count)
-        Q_EMIT m_session.dataChanged();
+        Q_EMIT changed();
 }
 
 } // namespace dlo

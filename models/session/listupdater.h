@@ -15,11 +15,12 @@ class Session;
     GUI thread. */
 class ListUpdater final : public QObject
 {
+    Q_OBJECT
 public:
     explicit ListUpdater(Session &session);
 
     //! Dead letters that arrived since the list was read, going by its depth. 0 until something was sent or deleted in
-    //! this session. Session::dataChanged() reports every change.
+    //! this session.
     [[nodiscard]] qint64 newLetters() const { return m_newLetters; }
     //! No read since the last action has given consumers time to fail what was sent.
     [[nodiscard]] bool predatesAction() const;
@@ -29,11 +30,15 @@ public:
     void noteReopened(); //!< reads the list and the counts again
     void noteWrite(); //!< depths sampled so far no longer fit the list
 
+Q_SIGNALS:
+    void changed(); //!< newLetters()
+
 private:
     void onList();
+    void updateCachedList();
     [[nodiscard]] bool listsHandled() const;
     void takeOut(const Verdict &verdict);
-    void uncount(const LetterKey &letter);
+
     void lookForNews();
     void setNewLetters(qint64 count);
 

@@ -19,8 +19,7 @@ constexpr int mostMisses = 5; //!< one that has just begun may not be listed yet
 
 MoveWatch::MoveWatch()
 {
-    m_timer.setSingleShot(true);
-    connect(&m_timer, &QTimer::timeout, this, &MoveWatch::ask);
+
     connect(this, &MoveWatch::ended, this, [this](const MoveTask &task) { countAfter(task); });
 }
 
@@ -28,8 +27,8 @@ void MoveWatch::setBroker(Broker *broker)
 {
     ++m_generation;
     m_broker = broker;
-    m_failures = 0;
-    m_timer.stop();
+    m_job.clearFailures();
+    m_job.stop();
     schedule();
 }
 
@@ -77,8 +76,8 @@ bool MoveWatch::isRunning(const QString &queue) const
 void MoveWatch::schedule()
 {
     const bool any = std::ranges::any_of(m_tasks, [](const MoveTask &task) { return !task.hasEnded(); });
-    if (any && mover() && !m_timer.isActive())
-        m_timer.start(m_pace * std::min(slowest, 1 << std::min(m_failures, 5)));
+    if (any && mover() && !m_job.isActive())
+        m_job.start(m_job.backOff(m_pace, slowest * m_pace));
 }
 
 //! All that have not ended, one after the other.
@@ -103,7 +102,7 @@ QCoro::Task<void> MoveWatch::ask()
         if (!self)
             co_return;
     }
-    m_failures = trouble ? m_failures + 1 : 0;
+    m_job.finish(trouble ? &*trouble : nullptr);
     m_error = std::move(trouble);
     schedule();
     Q_EMIT changed();

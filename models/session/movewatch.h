@@ -4,11 +4,11 @@
 #pragma once
 
 #include "brokers/broker.h"
+#include "core/requestscheduler.h"
 
 #include <QCoroTask>
 #include <QObject>
 #include <QPointer>
-#include <QTimer>
 #include <QHash>
 
 #include <optional>
@@ -27,6 +27,8 @@ public:
 
     //! Another connection to the same broker, or none: what was watched is asked of it.
     void setBroker(Broker *broker);
+    void setScheduler(std::shared_ptr<RequestScheduler> scheduler) { m_job.setScheduler(std::move(scheduler)); }
+
     void watch(const MoveTask &task);
     //! Asks the broker for moves out of \a queue and watches one that is under way, begun by whomever.
     QCoro::Task<void> look(QString queue);
@@ -59,9 +61,9 @@ private:
     QHash<QString, int> m_misses; //!< by queue: answers in a row that knew of no such move
     std::optional<Error> m_error;
     std::chrono::milliseconds m_pace = usualPace;
-    int m_failures = 0; //!< one after the other
+
     quint64 m_generation = 0; //!< of the broker
-    QTimer m_timer;
+    ScheduledJob m_job{[this] { ask(); }};
 };
 
 //! MoveTask::remaining.

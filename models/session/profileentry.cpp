@@ -91,9 +91,9 @@ QStringList knownMembers()
 //! Those of its broker. Client settings have free names, so each one of \a entry that the broker accepts counts.
 QStringList knownOptions(const QJsonObject &entry)
 {
-    QStringList keys{accountOption,    queuesOption,         deadLetterQueuesOption,
-                     liveQueuesOption, failureMappingOption, keepFailureDataOption,
-                     linksOption,      addressMapOption,     retryTimesOption};
+    QStringList keys{
+        accountOption,         queuesOption, deadLetterQueuesOption, liveQueuesOption, failureMappingOption,
+        keepFailureDataOption, linksOption,  addressMapOption,       retryTimesOption, readConsentOption};
     keys += namedsecrets::tlsOption;
     const QJsonObject given = entry["options"_L1].toObject();
     for (const BrokerOption &option : descriptorFor(entry["kind"_L1].toString(ConnectionProfile().kind)).options()) {

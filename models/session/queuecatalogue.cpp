@@ -15,6 +15,7 @@ namespace dlo {
 
 QueueCatalogue::QueueCatalogue(Session &session)
     : m_session(session)
+    , m_discovery([this] { discover(); }, session.scheduler())
 {
     // Without a list of queues, reading one is what shows that it is a DLQ.
     connect(&session.loader(), &LetterLoader::changed, this, [this] {
@@ -49,8 +50,27 @@ QueueCatalogue::QueueCatalogue(Session &session)
         if (!polled.contains(before) || std::ranges::any_of(polled - before, isUnlisted))
             readQueues();
     });
-    connect(&m_discovery, &QTimer::timeout, this, &QueueCatalogue::discover);
-    m_discovery.start(QueuePoller::discoveryInterval);
+    m_discovery.start(m_discoveryInterval);
+}
+
+void QueueCatalogue::setDiscoveryInterval(std::chrono::milliseconds interval)
+{
+    m_discoveryInterval = interval;
+    m_discovery.start(interval);
+}
+
+//! Sooner while each listing examines more of the queues.
+void QueueCatalogue::scheduleDiscovery()
+{
+    constexpr std::chrono::milliseconds whileExamining = std::chrono::minutes(1);
+    const qsizetype before = std::exchange(m_unexamined, std::ranges::count_if(m_queues, &Queue::isUnexamined));
+    m_discovery.start(m_unexamined > 0 && m_unexamined != before ? std::min(m_discoveryInterval, whileExamining)
+                                                                 : m_discoveryInterval);
+}
+
+bool QueueCatalogue::canAsk() const
+{
+    return m_broker && m_session.isReady() && !m_session.scheduler()->rejection();
 }
 
 bool QueueCatalogue::hasQueueList() const
@@ -74,7 +94,7 @@ void QueueCatalogue::setBroker(Broker *broker)
 
 void QueueCatalogue::refresh()
 {
-    if (!m_broker || !m_session.isReady())
+    if (!canAsk())
         return;
     if (hasQueueList())
         readQueues();
@@ -88,7 +108,7 @@ void QueueCatalogue::refreshChanged()
 {
     if (!m_broker || !m_broker->poller())
         return refresh();
-    if (!m_session.isReady())
+    if (!canAsk())
         return;
     m_session.depth().sampleNow();
     readChanged();
@@ -96,8 +116,9 @@ void QueueCatalogue::refreshChanged()
 
 void QueueCatalogue::discover()
 {
-    if (m_broker && m_broker->poller() && m_session.isReady() && !m_session.isUnreachable() && hasQueueList())
-        readQueues(Extent::New);
+    m_discovery.start(m_discoveryInterval);
+    if (canAsk() && (m_broker->poller() || m_unexamined > 0) && !m_session.isUnreachable() && hasQueueList())
+        readQueues(m_broker->poller() ? Extent::New : Extent::All);
 }
 
 void QueueCatalogue::applyQueueOptions()
@@ -117,7 +138,7 @@ void QueueCatalogue::applyQueueOptions()
 
 void QueueCatalogue::refreshGroups()
 {
-    if (m_broker && m_session.isReady() && !isReadingGroups() && m_session.can(Ability::ListGroups))
+    if (canAsk() && !isReadingGroups() && m_session.can(Ability::ListGroups))
         readGroups();
 }
 
@@ -142,13 +163,14 @@ QCoro::Task<void> QueueCatalogue::readQueues(Extent extent)
     auto listing = extent == Extent::New ? m_broker->poller()->discoverQueues() : m_broker->queues();
     auto read = co_await listing;
     if (self)
-        m_discovery.start();
+        m_discovery.start(m_discoveryInterval);
     if (!self || mine != m_queuesRead)
         co_return;
     if (read) {
         m_queues = std::move(*read);
         m_session.loader().setQueues(m_queues);
         m_readAt = QDateTime::currentMSecsSinceEpoch();
+        scheduleDiscovery();
     }
     publish(m_queuesError, read ? nullptr : &read.error());
     if (!self || !read || !m_broker || !m_broker->poller())
@@ -182,7 +204,7 @@ QCoro::Task<void> QueueCatalogue::readChanged()
         if (const auto listed = std::ranges::find(m_queues, queue.name, &Queue::name); listed != m_queues.end())
             listed->pending = queue.pending;
     }
-    Q_EMIT m_session.dataChanged();
+    Q_EMIT changed();
 }
 
 QCoro::Task<void> QueueCatalogue::readGroups()
@@ -211,30 +233,15 @@ void QueueCatalogue::publish(std::optional<Error> &lastError, const Error *error
             m_depths.insert({group.queue, group.name}, *group.deadLetters);
     }
     const QPointer self(this);
-    m_session.health().noteRefresh();
-    if (self && error)
-        m_session.health().noteError(*error);
-    else if (self)
-        Q_EMIT m_session.dataChanged();
+    Q_EMIT responded(std::optional(lastError));
+    if (self && !error)
+        Q_EMIT changed();
 }
 
 QString QueueCatalogue::listedFor(const QString &queue) const
 {
     const Capabilities &can = m_session.info().capabilities;
     return isLiveQueue(can, m_queues, queue) ? deadLetterQueueOf(can, m_queues, queue).value_or(queue) : queue;
-}
-
-QCoro::Task<Result<void>> QueueCatalogue::setPolicy(QString queue, std::optional<RedrivePolicy> policy)
-{
-    const QPointer self(this);
-    if (!m_broker || !m_session.policy().maySetPolicy())
-        co_return fail({.kind = ErrorKind::Forbidden, .code = QStringLiteral("not-permitted")});
-    if (!m_broker->policyEditor())
-        co_return fail(missingAbilityError());
-    auto set = co_await m_broker->policyEditor()->setPolicy(std::move(queue), std::move(policy));
-    if (self && set)
-        m_session.refresh();
-    co_return set;
 }
 
 } // namespace dlo

@@ -4,20 +4,22 @@
 #pragma once
 
 #include "brokers/broker.h"
+#include "brokers/queuepoller.h"
+#include "core/requestscheduler.h"
 #include "depth/depthpoint.h"
 
 #include <QHash>
 #include <QSet>
-#include <QTimer>
 
 namespace dlo {
 
 class Session;
 
 /*! The queues and consumer groups of a connection. A refresh that fails keeps what was read before.
-    Session::dataChanged() reports every change. GUI thread. */
+    GUI thread. */
 class QueueCatalogue final : public QObject
 {
+    Q_OBJECT
 public:
     explicit QueueCatalogue(Session &session);
 
@@ -25,15 +27,13 @@ public:
     void refresh(); //!< queues, groups and depths
     //! After an action: refresh() where that is cheap, else only the queues that actions have changed.
     void refreshChanged();
-    //! Finds new and deleted queues of a broker with a QueuePoller. Runs by itself every few minutes.
+    //! Finds new and deleted queues of a broker with a QueuePoller, and the roles that a broker has not examined yet.
+    //! Runs by itself every few minutes.
     void discover();
-    void setDiscoveryInterval(std::chrono::milliseconds interval) { m_discovery.start(interval); }
+    void setDiscoveryInterval(std::chrono::milliseconds interval);
     void applyQueueOptions(); //!< the profile's DLQ marks or added queues changed
     void refreshGroups(); //!< unless such a request is in flight
     void retryFailed();
-    //! PolicyEditor::setPolicy(), after which the session is refreshed.
-    QCoro::Task<Result<void>> setPolicy(QString queue, std::optional<RedrivePolicy> policy);
-
     [[nodiscard]] const std::vector<Queue> &queues() const { return m_queues; }
     [[nodiscard]] const std::vector<ConsumerGroup> &groups() const { return m_groups; }
     //! Its lag is a lower bound.
@@ -47,13 +47,19 @@ public:
     //! What is listed when \a queue is chosen: its dead-letter queue where it is a live one that has one, else itself.
     [[nodiscard]] QString listedFor(const QString &queue) const;
 
+Q_SIGNALS:
+    void changed();
+    void responded(const std::optional<dlo::Error> &failure); //!< before changed(), which a failure lacks
+
 private:
     enum class Extent : std::uint8_t
     {
         All,
         New
     };
+    [[nodiscard]] bool canAsk() const;
     [[nodiscard]] bool hasQueueList() const;
+    void scheduleDiscovery();
     QCoro::Task<void> readQueues(Extent extent = Extent::All);
     QCoro::Task<void> readChanged();
     QCoro::Task<void> readGroups();
@@ -65,7 +71,9 @@ private:
     std::vector<ConsumerGroup> m_groups;
     QHash<DepthKey, qint64> m_depths;
     QSet<QString> m_changed; //!< by actions, since refreshChanged()
-    QTimer m_discovery;
+    ScheduledJob m_discovery;
+    std::chrono::milliseconds m_discoveryInterval = QueuePoller::discoveryInterval;
+    qsizetype m_unexamined = 0; //!< queues whose role the broker has yet to look up
     std::optional<Error> m_queuesError;
     std::optional<Error> m_groupsError;
     EpochMs m_readAt = 0;

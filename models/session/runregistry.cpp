@@ -3,6 +3,7 @@
 
 #include "session/runregistry.h"
 
+#include "dlq/dlqindex.h"
 #include "redrive/preflight/preflight.h"
 #include "redrive/redriverunner.h"
 #include "session/linkrecovery.h"
@@ -84,7 +85,7 @@ RedriveRunner *RunRegistry::make(RedrivePlan plan)
     std::erase(m_runs, nullptr);
     m_runs.emplace_back(run);
     connect(&run->redriver(), &Redriver::finished, &m_session.counts(), &DeadLetterCounts::noteAction);
-    connect(&run->redriver(), &Redriver::finished, &m_session, &Session::acted);
+    connect(&run->redriver(), &Redriver::finished, this, &RunRegistry::acted);
     connect(run, &RedriveRunner::progressed, this,
             [this, run](const QList<qsizetype> &rows) { onProgress(*run, rows); });
     connect(run, &RedriveRunner::stateChanged, this, [this, run] { onState(*run); });
@@ -107,6 +108,7 @@ Preflight *RunRegistry::makePreflight(RedrivePlan plan, QObject *parent) const
     if (!preflight->plan().letters.foundAt())
         preflight->setListed(
             {m_session.letters().store().snapshot(), listCoverage(m_session, preflight->plan()), readAt, hasGrown});
+    preflight->setUnlistedSiblings(m_session.index().unlistedSiblings());
     preflight->setBlockages(m_session.blockages().blockages());
     preflight->setSchemaFiles(SchemaStore::filesOf(m_session.journal().file(), {m_session.profile().id}));
     return preflight;
@@ -148,7 +150,7 @@ void RunRegistry::onProgress(const RedriveRunner &run, const QList<qsizetype> &r
 //! The list is read again when the run stands still: of other groups, whose dead letters went along, it knows nothing.
 void RunRegistry::onState(const RedriveRunner &run)
 {
-    Q_EMIT m_session.permissionsChanged();
+    Q_EMIT changed();
     if (isActive(run) || run.state() == RedriveRunner::State::Ready)
         return;
     Q_EMIT stopped();

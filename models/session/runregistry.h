@@ -3,6 +3,7 @@
 
 #pragma once
 
+#include "journal/verdict.h"
 #include "redrive/redriveplan.h"
 
 #include <QObject>
@@ -35,6 +36,8 @@ public:
     [[nodiscard]] bool isAnyActive() const; //!< sending, or waiting for a response
 
 Q_SIGNALS:
+    void acted(const dlo::Verdict &verdict);
+    void changed(); //!< the state of a run
     void stopped(); //!< a run was paused, has ended or was deleted
 
 private:

@@ -5,6 +5,7 @@
 
 #include "brokers/deliverystore.h"
 #include "brokers/brokerregistry.h"
+#include "brokers/signin/signinoptions.h"
 #include "journal/marks/journalmarks.h"
 #include "journal/entries/journalrescues.h"
 #include "letters/names/namecache.h"
@@ -13,7 +14,8 @@
 #include "content/chain/queuedecoders.h"
 #include "session/brokermatcher.h"
 #include "session/blockagewatch.h"
-#include "session/failuresurvey.h"
+#include "dlq/dlqindex.h"
+#include "session/fileconnection.h"
 #include "session/healthysamples.h"
 #include "session/heldfixes.h"
 #include "session/profilestore.h"
@@ -62,9 +64,52 @@ Session::Session(ConnectionProfile profile, Journal &journal, QThreadPool *pool,
     , m_names(std::make_unique<NameCache>(m_profile.id))
     , m_heldFixes(std::make_unique<HeldFixes>(*this))
     , m_healthySamples(std::make_unique<HealthySamples>(*this))
-    , m_failures(std::make_unique<FailureSurvey>(*this))
+    , m_index(std::make_unique<DlqIndex>(IndexSources{.info = m_info,
+                                                      .depth = m_depth,
+                                                      .list = m_loader,
+                                                      .letters = m_letters,
+                                                      .journal = journal,
+                                                      .samples = *m_healthySamples,
+                                                      .scheduler = m_scheduler,
+                                                      .isActing = [this] { return isBusy(); }}))
     , m_blockages(std::make_unique<BlockageWatch>(*this))
 {
+    connectParts();
+    m_writeLock.guard(m_redriver);
+    m_index->setBroker(nullptr, indexedConnection());
+    m_moves.setScheduler(m_scheduler);
+    m_depth.setScheduler(m_scheduler);
+    m_depth.setInterval(std::chrono::seconds(m_profile.samplePace));
+    m_scheduler->setForeground([self = QPointer(this)] {
+        using enum RequestScheduler::Foreground;
+        return !self                                                 ? Idle
+            : self->m_loader.state() == LetterLoader::State::Loading ? List
+            : self->isBusy()                                         ? Action
+                                                                     : Idle;
+    });
+}
+
+void Session::connectParts()
+{
+    connect(m_scheduler.get(), &RequestScheduler::rejectionChanged, this,
+            [this] { m_loader.setRefusal(m_scheduler->rejection()); });
+    connect(m_healthySamples.get(), &HealthySamples::loaded, m_index.get(), &DlqIndex::noteSamplesLoaded);
+    connect(&m_catalogue, &QueueCatalogue::changed, m_index.get(), &DlqIndex::noteSamplesLoaded);
+    connect(m_healthySamples.get(), &HealthySamples::changed, m_index.get(), &DlqIndex::noteSamplesChanged);
+    connect(this, &Session::decodersChanged, m_index.get(), &DlqIndex::reclassify);
+    connect(this, &Session::acted, this, [this](const Verdict &verdict) {
+        m_index->noteAction(verdict);
+        m_loader.cache().remove(verdict.letter.queue);
+        m_loader.cache().remove(verdict.to.queue);
+    });
+    connect(&m_catalogue, &QueueCatalogue::changed, this, &Session::dataChanged);
+    connect(&m_counts, &DeadLetterCounts::changed, this, &Session::dataChanged);
+    connect(&m_listUpdater, &ListUpdater::changed, this, &Session::dataChanged);
+    connect(&m_health, &ConnectionHealth::changed, this, &Session::stateChanged);
+    connect(&m_health, &ConnectionHealth::credentialNeeded, this, &Session::credentialNeeded);
+    connect(&m_runs, &RunRegistry::acted, this, &Session::acted);
+    connect(&m_runs, &RunRegistry::changed, this, &Session::permissionsChanged);
+    connect(&m_policy, &ActionPolicy::changed, this, &Session::permissionsChanged);
     connect(&m_writeLock, &WriteLock::changed, this, &Session::permissionsChanged);
     connect(&m_moves, &MoveWatch::changed, this, &Session::permissionsChanged);
     connect(&m_redriver, &Redriver::finished, this, &Session::onFinished);
@@ -73,8 +118,43 @@ Session::Session(ConnectionProfile profile, Journal &journal, QThreadPool *pool,
     // Later, when its verdict has been told: what that says of the old credential is not said of the new one.
     connect(&m_redriver, &Redriver::busyChanged, this, &Session::openWaiting, Qt::QueuedConnection);
     connect(&m_runs, &RunRegistry::stopped, this, &Session::openWaiting, Qt::QueuedConnection);
-    m_writeLock.guard(m_redriver);
-    m_depth.setInterval(std::chrono::seconds(m_profile.samplePace));
+}
+
+IndexedConnection Session::indexedConnection() const
+{
+    return {.id = m_profile.id,
+            .brokerKey = broker(),
+            .addressKey = addressKey(),
+            .failureMapping = m_profile.options.value(failureMappingOption),
+            .isTemporary = m_profile.temporary,
+            .isFile = isFileConnection(m_profile)};
+}
+
+qint64 Session::actionsInFlight() const
+{
+    qint64 actions = m_redriver.busyCount();
+    m_runs.forEach([&actions](RedriveRunner &run) { actions += run.redriver().busyCount(); });
+    return actions;
+}
+
+bool Session::hasReadConsent() const
+{
+    return dlo::hasReadConsent(m_profile);
+}
+
+Result<void> Session::rememberReadConsent()
+{
+    const QString yes = QStringLiteral("yes");
+    return (m_writeOption ? m_writeOption(readConsentOption, yes) : Result<void>()).transform([&] {
+        m_profile.options.insert(readConsentOption, yes);
+    });
+}
+
+void Session::select(const LetterQuery &query)
+{
+    if (hasReadConsent())
+        m_loader.allowReading();
+    m_loader.select(query);
 }
 
 Session::~Session()
@@ -102,7 +182,7 @@ void Session::setProfile(const ConnectionProfile &profile)
 
 Result<void> Session::setFailureMapping(const QString &mapping)
 {
-    if (const auto saved = m_writeMapping ? m_writeMapping(mapping) : Result<void>(); !saved)
+    if (const auto saved = m_writeOption ? m_writeOption(failureMappingOption, mapping) : Result<void>(); !saved)
         return saved;
     m_profile.options.insert(failureMappingOption, mapping);
     if (!m_broker)
@@ -111,7 +191,10 @@ Result<void> Session::setFailureMapping(const QString &mapping)
     m_letters.setDecoder(MessageDecoder::of(m_broker.get()));
     m_names->setDecoder(m_letters.decoder());
     m_letters.clear();
-    loader().refresh();
+    m_loader.cache().clear();
+    m_loader.refresh();
+    m_index->setBroker(isReady() ? m_broker.get() : nullptr, indexedConnection());
+    m_index->reclassify();
     return {};
 }
 
@@ -260,8 +343,10 @@ void Session::releaseBroker()
 {
     ++m_generation;
     m_waiting.reset();
+    m_isRetryingLogin = false;
     m_health.reset();
     attach(nullptr);
+    m_scheduler->resume();
     if (!m_broker)
         return;
     m_broker->disconnect(this);
@@ -295,10 +380,10 @@ void Session::reloadDecoders()
 void Session::attach(Broker *broker)
 {
     m_catalogue.setBroker(broker);
-    m_siblings.census().setBroker(broker);
-    m_counts.setBroker(broker);
+    m_counts.reset();
     if (broker)
         attachDecoders(*broker);
+    m_index->setBroker(broker, indexedConnection());
     m_loader.setBroker(broker);
     m_depth.setBroker(broker);
     m_moves.setBroker(broker);
@@ -310,6 +395,11 @@ QCoro::Task<void> Session::probe()
 {
     const QPointer<Session> self(this);
     const quint64 generation = m_generation;
+    // A password is the same at each attempt, also if a command supplies it.
+    const CredentialKind kind = m_profile.credentialKind;
+    m_scheduler->setLoginRenewable(kind != CredentialKind::None && kind != CredentialKind::UserLogin
+                                   && !signin::needsStoredSecret(kind, m_profile.options));
+    m_scheduler->resume();
     const auto found = co_await m_broker->probe();
     if (!self || generation != m_generation)
         co_return;
@@ -338,7 +428,7 @@ QCoro::Task<void> Session::probe()
 
 QCoro::Task<void> Session::probeAgain()
 {
-    if (!isReady() || !m_info.outage())
+    if (!isReady() || !m_info.outage() || m_scheduler->rejection())
         co_return;
     const QPointer<Session> self(this);
     const quint64 generation = m_generation;
@@ -347,9 +437,43 @@ QCoro::Task<void> Session::probeAgain()
         m_catalogue.refresh();
 }
 
+//! One login comes first, so that a secret that is still wrong is not sent with every request of a refresh.
+QCoro::Task<void> Session::retryLogin()
+{
+    if (std::exchange(m_isRetryingLogin, true))
+        co_return;
+    const QPointer<Session> self(this);
+    const quint64 generation = m_generation;
+    const auto found = co_await m_broker->probe();
+    if (!self || generation != m_generation)
+        co_return;
+    m_isRetryingLogin = false;
+    if (!found && found.error().kind == ErrorKind::Auth)
+        co_return;
+    m_scheduler->resume();
+    refresh();
+}
+
+QCoro::Task<Result<void>> Session::setRedrivePolicy(QString queue, std::optional<RedrivePolicy> policy)
+{
+    const QPointer self(this);
+    if (!m_policy.maySetPolicy())
+        co_return fail({.kind = ErrorKind::Forbidden, .code = QStringLiteral("not-permitted")});
+    if (!m_broker->policyEditor())
+        co_return fail(missingAbilityError());
+    auto set = co_await m_broker->policyEditor()->setPolicy(std::move(queue), std::move(policy));
+    if (self && set)
+        refresh();
+    co_return set;
+}
+
 void Session::refresh()
 {
-    if (isReady()) {
+    if (isReady() && m_scheduler->rejection()) {
+        retryLogin();
+    } else if (isReady()) {
+        if (hasReadConsent() && m_loader.query().queue)
+            m_loader.allowReading();
         probeAgain();
         m_loader.refresh();
         m_catalogue.refresh();
@@ -396,14 +520,9 @@ Broker::PayloadCheck Session::payloadCheck() const
     return [](QByteArrayView) { return std::nullopt; };
 }
 
-std::shared_ptr<LetterReader> Session::read(LetterQuery query)
-{
-    return m_broker ? m_broker->read(std::move(query), ReadAhead::None) : makeCursorReader(nullptr, {});
-}
-
 QCoro::Task<Result<MessageTraces>> Session::traces(DeadLetter letter)
 {
-    if (!m_broker || !m_broker->traceSource())
+    if (!m_broker || !m_broker->traceSource() || m_scheduler->rejection())
         co_return MessageTraces();
     co_return co_await m_broker->traceSource()->traces(std::move(letter));
 }
@@ -413,6 +532,8 @@ QCoro::Task<Result<DeadLetter>> Session::details(DeadLetter letter)
     const QPointer<Session> self(this);
     if (!m_broker)
         co_return fail({.kind = ErrorKind::Cancelled, .code = QStringLiteral("not-connected")});
+    if (const auto &rejection = m_scheduler->rejection())
+        co_return fail(*rejection);
     auto read = co_await m_broker->details(std::move(letter));
     if (self && !read)
         m_health.noteError(read.error());

@@ -4,6 +4,7 @@
 #pragma once
 
 #include "brokers/broker.h"
+#include "core/requestscheduler.h"
 #include "depth/depthsampler.h"
 #include "letters/letterloader.h"
 #include "letters/lettertablemodel.h"
@@ -17,7 +18,6 @@
 #include "session/movewatch.h"
 #include "session/queuecatalogue.h"
 #include "session/runregistry.h"
-#include "session/siblingindex.h"
 #include "session/writelock.h"
 
 #include <memory>
@@ -28,19 +28,20 @@ namespace dlo {
 
 class BlockageWatch;
 class BrokerMatcher;
-class FailureSurvey;
+class DlqIndex;
 class HealthySamples;
 class HeldFixes;
 class KeyRing;
 class NameCache;
 class ProfileStore;
+struct IndexedConnection;
 
 //! The broker of \a profile, with its handled marks in \a journal.
 [[nodiscard]] Result<std::unique_ptr<Broker>> makeBroker(const ConnectionProfile &profile, const Credential &credential,
                                                          Journal &journal);
 
-/*! One open connection: its broker, its state, and the parts that work on them. The parts report their changes through
-    the signals of the session. Views use the parts and never the broker. GUI thread. */
+/*! One open connection: its broker, its state, and the parts that work on them. Each part uses only those that are
+   declared before it, and the session forwards their signals. Views use the parts and never the broker. GUI thread. */
 class Session : public QObject
 {
     Q_OBJECT
@@ -64,8 +65,9 @@ public:
     void setBinding(const QString &identity) { m_profile.options.insert(accountOption, identity); }
     //! For the locks and the journal that connections to one broker share.
     void setSavedConnections(const ProfileStore &saved);
-    using MappingWriter = std::function<Result<void>(const QString &mapping)>;
-    void setMappingWriter(MappingWriter writer) { m_writeMapping = std::move(writer); }
+    using OptionWriter = std::function<Result<void>(const QString &key, const QString &value)>;
+    void setOptionWriter(OptionWriter writer) { m_writeOption = std::move(writer); }
+    [[nodiscard]] Result<void> rememberReadConsent(); //!< saves readConsentOption with the connection
     //! Saves \a mapping with the connection, and reads the list again with it. Refused during an action.
     [[nodiscard]] Result<void> setFailureMapping(const QString &mapping);
     //! Takes the DLQ marks and added queues of \a options, without reconnecting or locking.
@@ -76,11 +78,14 @@ public:
     [[nodiscard]] bool isUnreachable() const { return isReady() && m_health.isUnreachable(); }
     //! An action is under way, or a run that is not paused.
     [[nodiscard]] bool isBusy() const { return m_redriver.busyCount() > 0 || m_runs.isAnyActive(); }
+    //! Actions that a depth may show already, although their results are not here yet.
+    [[nodiscard]] qint64 actionsInFlight() const;
     [[nodiscard]] const std::optional<Error> &error() const { return m_health.error(); }
     [[nodiscard]] const BrokerInfo &info() const { return m_info; }
     [[nodiscard]] bool can(Ability ability) const { return bool(m_info.capabilities.can(ability)); }
     //! Letters may be listed without asking the user, because that has no side effects.
     [[nodiscard]] bool canReadFreely() const;
+    [[nodiscard]] bool hasReadConsent() const; //!< readConsentOption
     [[nodiscard]] const std::vector<Queue> &queues() const { return m_catalogue.queues(); }
     [[nodiscard]] Redriver::Origin origin() const; //!< where the journal says that an action was begun
     //! As the journal knows it, see BrokerMatcher::journalKey(). It may change when the broker has identified itself.
@@ -100,8 +105,12 @@ public:
     void open(const Credential &credential);
     void open(std::unique_ptr<Broker> broker) { replaceBroker(std::move(broker)); } //!< one that was made elsewhere
     void close();
-    //! Reads queues, groups and the shown letters again; keeps what is there when it fails.
+    //! Reads queues, groups and the shown letters again; keeps what is there when it fails. After a rejected
+    //! login, it tries that again first.
     void refresh();
+    void select(const LetterQuery &query); //!< LetterLoader::select(), with the consent that the user has saved
+    //! PolicyEditor::setPolicy(), after which the session is refreshed.
+    QCoro::Task<Result<void>> setRedrivePolicy(QString queue, std::optional<RedrivePolicy> policy);
     QCoro::Task<void> probeAgain(); //!< while BrokerInfo::outage(); a failure changes nothing
     void refreshAfterRun(); //!< like refresh(), but see QueueCatalogue::refreshChanged()
     void disconnectFrom(const QObject *receiver); //!< the signals of the session, letters(), loader() and depth()
@@ -119,10 +128,10 @@ public:
     [[nodiscard]] auto &health(this auto &self) { return self.m_health; }
     [[nodiscard]] auto &catalogue(this auto &self) { return self.m_catalogue; }
     [[nodiscard]] auto &counts(this auto &self) { return self.m_counts; }
-    [[nodiscard]] auto &siblings(this auto &self) { return self.m_siblings; }
+    [[nodiscard]] const std::shared_ptr<RequestScheduler> &scheduler() const { return m_scheduler; }
     [[nodiscard]] auto &listUpdater(this auto &self) { return self.m_listUpdater; }
     [[nodiscard]] auto &runs(this auto &self) { return self.m_runs; }
-    [[nodiscard]] FailureSurvey &failures() const { return *m_failures; }
+    [[nodiscard]] DlqIndex &index() const { return *m_index; }
     [[nodiscard]] BlockageWatch &blockages() const { return *m_blockages; }
     [[nodiscard]] NameCache &names() const { return *m_names; }
     [[nodiscard]] HeldFixes &heldFixes() const { return *m_heldFixes; }
@@ -136,8 +145,6 @@ public:
     QCoro::Task<Result<DeadLetter>> details(DeadLetter letter);
     //! Empty where the broker records none. Its errors do not affect health().
     QCoro::Task<Result<MessageTraces>> traces(DeadLetter letter);
-    //! Letters beside the shown list. Its errors do not affect health(). Without a broker, every page is Cancelled.
-    [[nodiscard]] std::shared_ptr<LetterReader> read(LetterQuery query);
     //! Payloads that were republished to \a queue of this broker and accepted, newest first, from the journal; at most
     //! \a most. Of what was encrypted the journal keeps none.
     QCoro::Task<Result<std::vector<QByteArray>>> acceptedPayloads(QString queue, int most = 200);
@@ -145,7 +152,7 @@ public:
 Q_SIGNALS:
     void stateChanged();
     void brokerChanged(); //!< broker() is another key
-    void dataChanged(); //!< of catalogue(), counts(), siblings() or listUpdater()
+    void dataChanged(); //!< of catalogue(), counts(), index() or listUpdater()
     void permissionsChanged();
     void decodersChanged();
     void acted(const dlo::Verdict &verdict); //!< an action ended, of the session's own redriver or of a run
@@ -161,19 +168,23 @@ private:
     [[nodiscard]] BrokerMatcher matcher() const;
     void setBrokerKey(const QString &key);
     void inheritLock();
+    void connectParts();
+    [[nodiscard]] IndexedConnection indexedConnection() const;
     QCoro::Task<void> probe();
+    QCoro::Task<void> retryLogin();
     void onFinished(const Verdict &verdict);
 
     ConnectionProfile m_profile;
     std::shared_ptr<QString> m_brokerKey; //!< shared with the handled marks
     QPointer<const ProfileStore> m_saved;
-    MappingWriter m_writeMapping;
+    OptionWriter m_writeOption;
     Journal &m_journal;
     State m_state = State::Closed;
     BrokerInfo m_info;
     std::shared_ptr<KeyRing> m_keys;
     quint64 m_generation = 0; //!< of the broker: the late probe of an earlier one is dropped
     // A part's constructor connects to those above it.
+    std::shared_ptr<RequestScheduler> m_scheduler = std::make_shared<RequestScheduler>();
     ActivityModel m_activity;
     LetterTableModel m_letters;
     LetterLoader m_loader{m_letters};
@@ -181,20 +192,20 @@ private:
     WriteLock m_writeLock;
     Redriver m_redriver{origin(), m_journal};
     MoveWatch m_moves;
-    AutoRefresh m_autoRefresh{*this};
-    ConnectionHealth m_health{*this};
-    QueueCatalogue m_catalogue{*this};
-    DeadLetterCounts m_counts{*this};
-    SiblingIndex m_siblings{*this};
-    ListUpdater m_listUpdater{*this};
-    ActionPolicy m_policy{*this};
-    RunRegistry m_runs{*this};
     std::unique_ptr<NameCache> m_names;
     std::unique_ptr<HeldFixes> m_heldFixes;
     std::unique_ptr<HealthySamples> m_healthySamples;
-    std::unique_ptr<FailureSurvey> m_failures;
+    std::unique_ptr<DlqIndex> m_index;
+    QueueCatalogue m_catalogue{*this};
+    ConnectionHealth m_health{*this};
+    DeadLetterCounts m_counts{*this};
+    ListUpdater m_listUpdater{*this};
+    AutoRefresh m_autoRefresh{*this};
     std::unique_ptr<BlockageWatch> m_blockages;
+    RunRegistry m_runs{*this};
+    ActionPolicy m_policy{*this};
     std::unique_ptr<Broker> m_broker;
+    bool m_isRetryingLogin = false;
     std::optional<Result<std::unique_ptr<Broker>>> m_waiting; //!< to be opened when nothing is under way
 };
 

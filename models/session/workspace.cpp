@@ -37,6 +37,7 @@ QMap<QString, QString> connectOptions(const ConnectionProfile &profile)
     options.remove(retryTimesOption);
     options.remove(queuesOption);
     options.remove(linksOption);
+    options.remove(readConsentOption);
     options.remove(accountOption);
     return options;
 }
@@ -108,12 +109,12 @@ Session *Workspace::sessionFor(const ConnectionProfile &profile)
             [this, opened] { Q_EMIT secretNeeded(opened->profile().id, opened->error()); });
     connect(opened, &Session::stateChanged, this, [this, opened] { bind(opened); });
     opened->setSavedConnections(m_profiles);
-    opened->setMappingWriter([this, id = profile.id](const QString &mapping) {
-        return refuseWhileBusy(id).and_then([&] {
-            return m_profiles.changeOptions(
-                id, [&mapping](auto &options) { options.insert(failureMappingOption, mapping); });
+    opened->setOptionWriter([this, id = profile.id](const QString &key, const QString &value) {
+        return (key == readConsentOption ? Result<void>() : refuseWhileBusy(id)).and_then([&] {
+            return m_profiles.changeOptions(id, [&](auto &options) { options.insert(key, value); });
         });
     });
+
     new SpellingWatch(*opened);
     opened->healthySamples().followList();
     m_sessions.emplace(profile.id, std::move(made));

@@ -25,12 +25,8 @@ dlo_add_library(NAME watch ROOT ${PROJECT_SOURCE_DIR}/models
         commandrunner.h
         depthrecorder.cpp
         depthrecorder.h
-        oldestletters.cpp
-        oldestletters.h
         arrivalinputs.cpp
         arrivalinputs.h
-        groupdepthcounter.cpp
-        groupdepthcounter.h
         watchstart.cpp
         watchstart.h
         webhooksender.cpp

@@ -15,24 +15,16 @@ AlertReader::AlertReader(Session &session, std::function<EpochMs()> clock, QObje
     : QObject(parent)
     , m_session(session)
     , m_clock(std::move(clock))
-    , m_groups(session, m_clock)
+
 {
     connect(&session.depth(), &DepthSampler::sampled, this, &AlertReader::takeDepths);
     connect(&session, &Session::acted, this, &AlertReader::takeAction);
-    connect(&m_groups, &GroupDepthCounter::counted, this,
-            [this](const DepthPoll &poll, const DepthReading &reading) { Q_EMIT read({takeDepth(poll, reading)}); });
-    connect(&m_groups, &GroupDepthCounter::postponed, this, [this](const DepthKey &key, qint64 depth) {
-        const Watched &watched = m_watched[key];
-        if (depth > 0) // an old zero would end alerts
-            Q_EMIT read({withAge(
-                {.key = key, .depth = depth, .arrivalsPerMinute = watched.perMinute, .mayBeMoreArrivals = true})});
-    });
-    connect(&session.failures(), &FailureSurvey::changed, this, &AlertReader::takeHistory);
+    connect(&session.index(), &DlqIndex::changed, this, &AlertReader::takeHistory);
 }
 
 void AlertReader::setPace(const Pace &pace)
 {
-    m_session.failures().setPace(pace);
+    m_session.index().setPace(pace);
 }
 
 void AlertReader::setRules(const std::vector<AlertRule> &rules)
@@ -46,8 +38,14 @@ void AlertReader::setRules(const std::vector<AlertRule> &rules)
         if (rule.kind == AlertKind::NewSignature || rule.kind == AlertKind::Oldest)
             queues += rule.queue;
     }
-    m_session.failures().setMonitored(
-        [queues](const QString &queue) { return queues.contains(queue) || queues.contains(QString()); });
+    const auto isCounted = [self = QPointer(this)](const QString &queue) {
+        return self && std::ranges::contains(self->m_uncounted | std::views::values, queue, &DepthReading::queue);
+    };
+    m_session.index().setMonitored(
+        [queues, isCounted](const QString &queue) {
+            return queues.contains(queue) || queues.contains(QString()) || isCounted(queue);
+        },
+        isCounted);
 }
 
 AlertEngine::Place AlertReader::place() const
@@ -65,7 +63,7 @@ EpochMs AlertReader::gapLimit() const
 
 bool AlertReader::isIdle() const
 {
-    return m_groups.isIdle() && m_session.failures().isIdle();
+    return m_session.index().isIdle();
 }
 
 bool AlertReader::lacksGroup(const AlertRule &rule) const
@@ -97,8 +95,7 @@ std::optional<RuleObstacle> AlertReader::obstacle(const AlertRule &rule) const
             continue;
         if (needsDepth && watched.missedDepths > toleratedMisses)
             found = {NoDepth, key.first};
-        else if (!needsDepth && m_session.failures().state(key.first) == FailureSurvey::State::Unreadable
-                 && watched.depth != 0)
+        else if (!needsDepth && m_session.index().state(key.first) == DlqIndex::State::Unreadable && watched.depth != 0)
             found = {Unreadable, key.first};
         else if (rule.kind == AlertKind::Oldest && lacksAge(key))
             found = {NoAge, key.first};
@@ -141,7 +138,8 @@ std::map<DepthKey, DepthReading> AlertReader::uncountedGroups() const
 void AlertReader::takeDepths()
 {
     const DepthPoll poll = latestPoll(m_session, m_clock());
-    const auto uncounted = uncountedGroups();
+    m_uncounted = uncountedGroups();
+    const auto &uncounted = m_uncounted;
     std::vector<AlertEngine::Reading> readings;
     QSet<DepthKey> polled;
     for (const DepthReading &reading : m_session.depth().readings()) {
@@ -158,12 +156,40 @@ void AlertReader::takeDepths()
             watched.missedDepths = 0;
         }
     }
+    for (const DepthKey &key : uncounted | std::views::keys) {
+        m_watched[key].awaitsCount = false;
+        if (const auto reading = takeGroup(poll, key))
+            readings.push_back(*reading);
+    }
     Q_EMIT read(readings);
     if (m_session.depth().error())
         return;
-    m_groups.update(poll, uncounted);
     if (std::ranges::any_of(m_rules, [this](const AlertRule &rule) { return lacksGroup(rule); }))
         m_session.catalogue().refreshGroups(); // it may have subscribed since
+}
+
+//! The depth of a group that the broker does not count, from the index.
+std::optional<AlertEngine::Reading> AlertReader::takeGroup(const DepthPoll &poll, const DepthKey &key)
+{
+    const DlqIndex &index = m_session.index();
+    const DepthReading &queue = m_uncounted.at(key);
+    Watched &watched = m_watched[key];
+    const auto all = index.history({key.first, {}});
+    const auto indexed = index.groupCount(key, std::nullopt);
+    auto count = index.groupCount(key, queue.depth);
+    // In a busy queue, the read has found more than the poll. Those may all be of this group.
+    if (!count && watched.awaitsCount && indexed && all->count() > queue.depth && !index.mayHaveShrunk(key.first))
+        count = std::max(*indexed - (all->count() - *queue.depth), std::min(*indexed, watched.depth.value_or(0)));
+    const DlqIndex::State state = index.state(key.first);
+    const bool isImpossible = state == DlqIndex::State::Unreadable || state == DlqIndex::State::NeedsConsent
+        || (state == DlqIndex::State::Current && all && !all->isComplete);
+    const bool wasAwaited = std::exchange(watched.awaitsCount, !count && !isImpossible);
+    if (!watched.awaitsCount)
+        return takeDepth(poll, {.queue = key.first, .group = key.second, .depth = count, .isCurrent = queue.isCurrent});
+    const qint64 depth = std::min(watched.depth.value_or(0), queue.depth.value_or(watched.depth.value_or(0)));
+    if (wasAwaited || depth == 0) // an old zero would end alerts
+        return std::nullopt;
+    return withAge({.key = key, .depth = depth, .arrivalsPerMinute = watched.perMinute, .mayBeMoreArrivals = true});
 }
 
 AlertEngine::Reading AlertReader::takeDepth(const DepthPoll &poll, const DepthReading &reading)
@@ -194,8 +220,8 @@ AlertEngine::Reading AlertReader::takeDepth(const DepthPoll &poll, const DepthRe
 
 AlertEngine::Reading AlertReader::withAge(AlertEngine::Reading reading) const
 {
-    const FailureSurvey &survey = m_session.failures();
-    if (const auto history = survey.history(reading.key); history && !survey.mayHaveShrunk(reading.key.first)) {
+    const DlqIndex &index = m_session.index();
+    if (const auto history = index.history(reading.key); history && !index.mayHaveShrunk(reading.key.first)) {
         reading.oldest = history->oldest;
         reading.mayBeOlder = !history->isComplete;
     }
@@ -204,8 +230,8 @@ AlertEngine::Reading AlertReader::withAge(AlertEngine::Reading reading) const
 
 bool AlertReader::lacksAge(const DepthKey &key) const
 {
-    const auto history = m_session.failures().history(key);
-    return history && !history->oldest && history->count() > 0 && !m_session.failures().mayHaveShrunk(key.first);
+    const auto history = m_session.index().history(key);
+    return history && !history->oldest && history->count() > 0 && !m_session.index().mayHaveShrunk(key.first);
 }
 
 void AlertReader::takeHistory(const QString &queue)
@@ -213,10 +239,16 @@ void AlertReader::takeHistory(const QString &queue)
     const auto lastFailure
         = [](const CauseHistory *cause) { return cause->arrivals.empty() ? 0 : cause->arrivals.back(); };
     std::vector<AlertEngine::Reading> readings;
-    for (const DepthKey &key : m_session.failures().keys(queue)) {
+    for (const DepthKey &key : m_uncounted | std::views::keys) {
+        if (key.first != queue || !m_watched[key].awaitsCount)
+            continue;
+        if (const auto reading = takeGroup(latestPoll(m_session, m_clock()), key))
+            readings.push_back(*reading);
+    }
+    for (const DepthKey &key : m_session.index().keys(queue)) {
         if (!key.second.isEmpty() && !m_session.info().capabilities.lettersHaveGroups())
             continue;
-        const auto history = m_session.failures().history(key);
+        const auto history = m_session.index().history(key);
         std::vector<const CauseHistory *> discovered;
         for (const CauseHistory &cause : history->causes) {
             if (cause.isJustDiscovered)

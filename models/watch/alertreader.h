@@ -4,10 +4,10 @@
 #pragma once
 
 #include "alerts/alertengine.h"
-#include "session/failuresurvey.h"
+#include "depth/depthtally.h"
+#include "dlq/dlqindex.h"
 #include "session/session.h"
 #include "watch/arrivalrate.h"
-#include "watch/groupdepthcounter.h"
 #include "watch/ruleobstacle.h"
 
 #include <QHash>
@@ -21,12 +21,12 @@
 namespace dlo {
 
 /*! Collects what the rules need from one open connection: the polled depths, the depths of the groups that they name,
-   and the new causes and ages that its FailureSurvey finds. GUI thread. */
+   and the new causes and ages that its DlqIndex finds. GUI thread. */
 class AlertReader : public QObject
 {
     Q_OBJECT
 public:
-    using Pace = FailureSurvey::Pace;
+    using Pace = DlqIndex::Pace;
 
     AlertReader(Session &session, std::function<EpochMs()> clock, QObject *parent);
 
@@ -52,10 +52,12 @@ private:
         ArrivalCounter arrivals;
         ArrivalRate rate;
         std::optional<qint64> perMinute;
+        bool awaitsCount = false; //!< of a group: the index was behind at the last poll
     };
     void takeDepths();
     [[nodiscard]] AlertEngine::Reading takeDepth(const DepthPoll &poll, const DepthReading &reading);
     [[nodiscard]] std::map<DepthKey, DepthReading> uncountedGroups() const;
+    [[nodiscard]] std::optional<AlertEngine::Reading> takeGroup(const DepthPoll &poll, const DepthKey &key);
     void takeAction(const Verdict &verdict);
     void takeHistory(const QString &queue);
     [[nodiscard]] AlertEngine::Reading withAge(AlertEngine::Reading reading) const;
@@ -64,7 +66,7 @@ private:
     Session &m_session;
     std::function<EpochMs()> m_clock;
     std::vector<AlertRule> m_rules; //!< that are on, and may concern this connection
-    GroupDepthCounter m_groups;
+    std::map<DepthKey, DepthReading> m_uncounted; //!< uncountedGroups() of the last poll
     QHash<DepthKey, Watched> m_watched;
 };
 

@@ -33,7 +33,7 @@ DepthPoll latestPoll(Session &session, EpochMs now)
                    .gapLimit = sampler.gapLimit(),
                    .duration = sampler.duration(),
                    .lag = EpochMs(1000) * session.info().capabilities.depthLagSeconds,
-                   .isActing = session.counts().actionsInFlight() > 0};
+                   .isActing = session.actionsInFlight() > 0};
     for (const DepthReading &reading : sampler.readings()) {
         if (sampler.isCarriedOver(reading.queue))
             poll.skipped.insert(reading.queue);

@@ -5,7 +5,7 @@
 
 #include "depth/depthkeeper.h"
 #include "letters/groups/groupby.h"
-#include "session/failuresurvey.h"
+#include "dlq/dlqindex.h"
 #include "session/groupnotes.h"
 #include "session/heldfixes.h"
 #include "session/workspace.h"
@@ -93,9 +93,13 @@ ChangeTracker::Connection::Connection(ChangeTracker &tracker, Session &session)
     if (m_visit.broker != session.addressKey())
         m_visit = {.broker = session.addressKey()};
     connect(&session.depth(), &DepthSampler::sampled, this, &Connection::takeSample);
-    connect(&session, &Session::dataChanged, this, &Connection::invalidate);
+    connect(&session, &Session::dataChanged, this, [this] {
+        if (m_latest && !m_latest->otherQueues) // the queues may be listed after the first poll
+            takeSample();
+        invalidate();
+    });
     connect(&session, &Session::stateChanged, this, &Connection::invalidate);
-    connect(&session.failures(), &FailureSurvey::changed, this, &Connection::invalidate);
+    connect(&session.index(), &DlqIndex::changed, this, &Connection::invalidate);
     connect(&session.heldFixes(), &HeldFixes::changed, this, &Connection::invalidate);
     connect(&tracker.m_notes, &GroupNotes::changed, this, &Connection::takeNotes);
     connect(&tracker.m_workspace.depths(), &DepthKeeper::pastChanged, this, [this](const QString &broker) {
@@ -158,15 +162,29 @@ void ChangeTracker::Connection::takeSample()
     if (sample.depths.isEmpty() && !sampler.readings().empty())
         return;
 
-    const bool isFirst = !std::exchange(m_latest, sample);
+    if (m_session.catalogue().readAt() > 0 && m_session.can(Ability::ListQueues)) {
+        sample.otherQueues.emplace();
+        for (const Queue &queue : m_session.queues()) {
+            if (!sample.depths.contains(queue.name) && !queue.isTemporary)
+                sample.otherQueues->insert(queue.name);
+        }
+        for (const DepthReading &reading : sampler.readings()) {
+            if (!sample.depths.contains(reading.queue))
+                sample.otherQueues->insert(reading.queue);
+        }
+    }
+    const auto previous = std::exchange(m_latest, sample);
+    const bool isFirst = !previous;
     const EpochMs sinceBefore = baseline().at;
     m_visit.advance(sample, isFirst);
     if (isFirst)
         m_previousRun = m_visit.seen;
     if (baseline().at != sinceBefore)
         m_lowestDepths.clear();
-    for (const auto &[queue, depth] : std::as_const(sample.depths).asKeyValueRange())
-        m_lowestDepths.insert(queue, std::min(depth, m_lowestDepths.value(queue, depth)));
+    for (const auto &[queue, depth] : std::as_const(sample.depths).asKeyValueRange()) {
+        const bool isCreated = previous && !previous->depths.contains(queue) && previous->depthOf(queue);
+        m_lowestDepths.insert(queue, isCreated ? 0 : std::min(depth, m_lowestDepths.value(queue, depth)));
+    }
     if (m_tracker.isUserLooking())
         m_visit.seen = std::move(sample);
     if (!m_session.profile().temporary)
@@ -240,15 +258,15 @@ QueueChange ChangeTracker::Connection::compare(const DepthKey &key, const DepthS
     const auto depthIn = [&key](const QHash<QString, qint64> &depths) {
         return key.second.isEmpty() && depths.contains(key.first) ? std::optional(depths[key.first]) : std::nullopt;
     };
-    const FailureSurvey::State state = m_session.failures().state(key.first);
+    const DlqIndex::State state = m_session.index().state(key.first);
     ChangeEvidence evidence{.since = before.at,
                             .now = m_tracker.now(),
-                            .depthBefore = depthIn(before.depths),
+                            .depthBefore = key.second.isEmpty() ? before.depthOf(key.first) : std::nullopt,
                             .lowestDepth = depthIn(m_lowestDepths),
                             .depth = m_session.counts().of(key.first, key.second),
-                            .history = m_session.failures().history(key),
+                            .history = m_session.index().history(key),
                             .isHistoryCurrent = !m_session.isUnreachable()
-                                && (state == FailureSurvey::State::Current || state == FailureSurvey::State::Pending)};
+                                && (state == DlqIndex::State::Current || state == DlqIndex::State::Pending)};
     if (!evidence.depth && m_latest && m_session.isUnreachable())
         evidence.depth = depthIn(m_latest->depths);
     evidence.notes = m_notes.ofQueue(key.first);

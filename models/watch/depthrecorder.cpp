@@ -3,15 +3,13 @@
 
 #include "watch/depthrecorder.h"
 
-#include "core/workerresult.h"
 #include "depth/archiveloader.h"
 #include "depth/depthkeeper.h"
 #include "depth/depthtally.h"
 #include "session/blockagewatch.h"
-#include "session/failuresurvey.h"
+#include "dlq/dlqindex.h"
 #include "session/workspace.h"
 #include "watch/arrivalinputs.h"
-#include "watch/oldestletters.h"
 
 #include <QFuture>
 #include <QPointer>
@@ -33,19 +31,18 @@ public:
             for (const OwnRemoval &each : removalsOf(verdict))
                 m_tally.removed(m_session.depth().now(), each.key, each.letters, each.redriven);
         });
-        connect(&session.loader(), &LetterLoader::changed, this, &Follower::onList);
-        connect(&session.failures(), &FailureSurvey::changed, this, &Follower::forwardFailures);
-        onList();
+
+        connect(&session.index(), &DlqIndex::changed, this, &Follower::forwardFailures);
         for (const Queue &queue : session.queues())
             forwardFailures(queue.name);
-        session.failures().start();
+        session.index().start();
         session.blockages().start();
     }
     ~Follower() override { delete m_archive; }
 
 private:
     void onSampled();
-    void onList();
+
     void markStart();
     void updateArchive();
     void forwardFailures(const QString &queue);
@@ -54,9 +51,9 @@ private:
     Session &m_session;
     DepthKeeper &m_keeper;
     DepthTally m_tally;
-    OldestLetters m_oldest;
+
     QString m_broker;
-    EpochMs m_listed = 0;
+
     QPointer<ArchiveLoader> m_archive; //!< a child of the client that it reads from
     QHash<QString, QMap<QString, SharedFailureHistory>> m_forwarded; //!< by queue and group
 };
@@ -66,7 +63,7 @@ void DepthRecorder::Follower::onSampled()
     const DepthSampler &sampler = m_session.depth();
     if (const QString broker = m_session.addressKey(); std::exchange(m_broker, broker) != broker) {
         m_tally.clear();
-        m_oldest.clear();
+
         markStart();
     }
     updateArchive();
@@ -75,10 +72,12 @@ void DepthRecorder::Follower::onSampled()
     if (samples.empty())
         return;
     for (DepthSample &sample : samples) {
-        if (!sample.oldest)
-            sample.oldest = m_oldest.of(sample.key, sample.depth);
+        const auto history = m_session.index().history(sample.key);
         if (sample.oldest)
             sample.oldest = m_session.brokerClock().toLocal(*sample.oldest);
+        else if (history && history->isComplete && history->count() == sample.depth
+                 && !m_session.index().mayHaveShrunk(sample.key.first))
+            sample.oldest = history->oldest;
     }
     keep(at, std::move(samples));
 }
@@ -115,24 +114,12 @@ void DepthRecorder::Follower::forwardFailures(const QString &queue)
 {
     if (queue.isEmpty())
         return;
-    const FailureSurvey &survey = m_session.failures();
+    const DlqIndex &index = m_session.index();
     QMap<QString, SharedFailureHistory> byGroup;
-    for (const DepthKey &key : survey.keys(queue))
-        byGroup.insert(key.second, survey.history(key));
+    for (const DepthKey &key : index.keys(queue))
+        byGroup.insert(key.second, index.history(key));
     if (std::exchange(m_forwarded[queue], byGroup) != byGroup)
         m_keeper.setFailures(m_session.addressKey(), queue, std::move(byGroup));
-}
-
-void DepthRecorder::Follower::onList()
-{
-    const LetterLoader &loader = m_session.loader();
-    if (!loader.tellsAll() || loader.readAt() == m_listed)
-        return;
-    m_listed = loader.readAt();
-    // A list may be long: not on this thread.
-    onWorker([letters = m_session.letters().store().snapshot(), query = loader.query()] {
-        return OldestLetters::of(*letters, query);
-    }).then(this, [this](const OldestLetters::Table &table) { m_oldest.learn(table); });
 }
 
 DepthRecorder::DepthRecorder(Workspace &workspace, DepthKeeper &keeper, QObject *parent)

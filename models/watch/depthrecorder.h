@@ -15,7 +15,7 @@ class Session;
 class Workspace;
 
 /*! Keeps what the sampler of each open session reads (DepthKeeper), with what arrived and departed since the reading
-   before (DepthTally), and how old the oldest letter is where a list tells it. It also passes on the
+   before (DepthTally), and how old the oldest letter is where the index tells it. It also passes on the
    broker's archive and the failure histories, which fill the gaps. What the practice broker had is
    forgotten a day later. Both must outlive it. GUI thread. */
 class DepthRecorder : public QObject

@@ -25,8 +25,7 @@ OverviewRank overviewRank(const OverviewRow &row)
 {
     using enum OverviewRank;
     if (row.queue.isEmpty())
-        return row.state == OverviewRow::State::Offline || row.state == OverviewRow::State::Stale ? Offline
-                                                                                                  : NotConnected;
+        return row.state >= OverviewRow::State::Offline ? Offline : NotConnected;
     if (row.isEmpty())
         return Empty;
     if (!row.blockages.empty())

@@ -5,7 +5,7 @@
 
 #include "brokers/progress/blockage.h"
 #include "depth/forecast.h"
-#include "session/failuresurvey.h"
+#include "dlq/dlqindex.h"
 #include "watch/changetracker.h"
 
 namespace dlo {
@@ -19,6 +19,7 @@ struct OverviewRow
         Closed,
         Connecting,
         Offline,
+        LoginRejected,
         Stale //!< connected, but no depths have arrived for a while
     };
 
@@ -30,7 +31,7 @@ struct OverviewRow
     bool isLiveQueue = false; //!< it has no DLQ depth
     std::optional<qint64> depth = std::nullopt; //!< the last known one, unless the state is Current
     QueueChange change = {};
-    FailureSurvey::State causes = FailureSurvey::State::Current;
+    DlqIndex::State causes = DlqIndex::State::Current;
     bool isPartlyRead = false; //!< older messages were not read, so a new cause may be missing
     std::vector<Blockage> blockages = {};
     QStringList alerts = {}; //!< the names of the rules that fire and are not acknowledged
@@ -51,6 +52,7 @@ struct Overview
     std::vector<OverviewRow> rows = {}; //!< ranked, with the empty queues last
     ChangeTracker::Period period = ChangeTracker::Period::SinceLastVisit;
     std::optional<EpochMs> since = std::nullopt; //!< empty if it differs between the connections
+    int changedQueues = 0; //!< DlqIndex::changedQueues()
     QStringList firstVisits = {}; //!< connections that show the last day instead of \c period
 
     // The totals leave out the practice broker while a real one is open.

@@ -26,6 +26,8 @@ OverviewRow::State overviewState(Session *session, std::optional<EpochMs> update
     using enum OverviewRow::State;
     if (!session || session->state() == Session::State::Closed)
         return Closed;
+    if (session->isReady() && session->scheduler()->rejection())
+        return LoginRejected;
     if (session->state() == Session::State::Failed || session->isUnreachable())
         return Offline;
     if (!session->isReady())
@@ -131,13 +133,12 @@ Overview OverviewSource::overview()
         }
         if (!session || !session->isReady())
             continue;
+        result.changedQueues += int(session->index().changedQueues().size());
         const bool counts = profile.instance.isEmpty() || !hasRealBroker;
         if (counts) {
             counted.push_back(session);
             result.checkedConnections += connection.state == OverviewRow::State::Current ? 1 : 0;
-            result.unknownQueues += int(std::ranges::count_if(session->queues(), [](const Queue &queue) {
-                return queue.isRoleUncertain && !queue.pending && !queue.isDeadLetterQueue();
-            }));
+            result.unknownQueues += int(std::ranges::count_if(session->queues(), &Queue::isUnexamined));
         }
         for (OverviewRow &row : queueRows(*session, connection)) {
             if (counts && !countedQueues.contains({session->broker(), row.queue}))
@@ -220,11 +221,11 @@ void OverviewSource::describeDeadLetters(OverviewRow &row, Session &session)
     if (row.depth == 0)
         return;
     if (isCurrent)
-        row.causes = session.failures().state(row.queue);
+        row.causes = session.index().state(row.queue);
     if (isCurrent && row.change.arrived > 0)
         row.forecast = m_forecasts->of(session.addressKey(), key, now);
 
-    if (const auto history = session.failures().history(key)) {
+    if (const auto history = session.index().history(key)) {
         row.isPartlyRead = !history->isComplete;
         const auto first = std::ranges::upper_bound(history->expiries, now);
         row.expiring = std::ranges::upper_bound(history->expiries, now + ExpiryWatch::soon) - first;

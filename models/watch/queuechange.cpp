@@ -103,9 +103,11 @@ QueueChange queueChange(const ChangeEvidence &evidence)
     if (evidence.depth && evidence.depthBefore)
         change.depthChange = *evidence.depth - *evidence.depthBefore;
     const FailureHistory *history = evidence.history.get();
-    const qint64 dated = history ? history->arrivedBetween(evidence.since, anyLaterTime) : 0;
+    const qint64 dated = history ? history->arrivedAfter(evidence.since) : 0;
     const qint64 rise = evidence.depth && evidence.lowestDepth ? *evidence.depth - *evidence.lowestDepth : 0;
-    const qint64 arrived = std::max({dated, rise, change.depthChange.value_or(0)});
+    // Without failure times, the depths give a lower bound of the same figure.
+    const qint64 removed = history ? history->removedAfter(evidence.since) : 0;
+    const qint64 arrived = std::max({dated, rise, change.depthChange ? *change.depthChange + removed : 0});
     const bool isKnown = change.depthChange || evidence.depth == 0
         || (history && history->isComplete && history->untimed == 0 && evidence.isHistoryCurrent);
     if (isKnown || arrived > 0)

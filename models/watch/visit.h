@@ -6,6 +6,7 @@
 #include "brokers/values.h"
 
 #include <QHash>
+#include <QSet>
 
 namespace dlo {
 
@@ -14,6 +15,16 @@ struct DepthSnapshot
     EpochMs at = 0;
     QHash<QString, qint64> depths = {}; //!< by queue, without those of unknown depth
 
+    //! The other queues of the broker. Empty: the queues were not all listed.
+    std::optional<QSet<QString>> otherQueues = std::nullopt;
+
+    //! A queue that did not exist had no messages.
+    [[nodiscard]] std::optional<qint64> depthOf(const QString &queue) const
+    {
+        return depths.contains(queue) || (otherQueues && !otherQueues->contains(queue))
+            ? std::optional(depths.value(queue))
+            : std::nullopt;
+    }
     bool operator==(const DepthSnapshot &) const = default;
 };
 

@@ -5,6 +5,7 @@
 
 #include "storage/lockedfile.h"
 
+#include <QJsonArray>
 #include <QJsonDocument>
 #include <QJsonObject>
 
@@ -43,14 +44,22 @@ QJsonObject numbersToJson(const QHash<QString, qint64> &numbers)
 std::optional<DepthSnapshot> snapshotFromJson(const QJsonValue &value)
 {
     return visitNumber(value["at"_L1]).transform([&value](EpochMs at) {
-        return DepthSnapshot{at, numbersFromJson(value["depths"_L1].toObject())};
+        DepthSnapshot snapshot{at, numbersFromJson(value["depths"_L1].toObject())};
+        if (const QStringList names = value["otherQueues"_L1].toVariant().toStringList();
+            value["otherQueues"_L1].isArray())
+            snapshot.otherQueues.emplace(names.begin(), names.end());
+        return snapshot;
     });
 }
 
 QJsonValue snapshotToJson(const std::optional<DepthSnapshot> &snapshot)
 {
-    return snapshot ? QJsonObject{{u"at"_s, snapshot->at}, {u"depths"_s, numbersToJson(snapshot->depths)}}
-                    : QJsonValue();
+    if (!snapshot)
+        return {};
+    QJsonObject object{{u"at"_s, snapshot->at}, {u"depths"_s, numbersToJson(snapshot->depths)}};
+    if (snapshot->otherQueues)
+        object["otherQueues"_L1] = QJsonArray::fromStringList(snapshot->otherQueues->values());
+    return object;
 }
 
 //! Nothing if the file is from a newer release.

@@ -53,6 +53,8 @@ std::optional<Error> WatchStart::failureOf(Session &session)
 {
     if (session.state() != Session::State::Ready)
         return session.error();
+    if (const auto &rejection = session.scheduler()->rejection())
+        return rejection;
     const auto &error = session.depth().error();
     return error && error->kind != ErrorKind::Cancelled && error->kind != ErrorKind::RouteMissing ? error
                                                                                                   : std::nullopt;
@@ -90,14 +92,11 @@ QCoro::Task<void> WatchStart::retryOne(ConnectionProfile profile)
     const bool hasSecret = signin::needsStoredSecret(profile.credentialKind, profile.options);
     if (isAuth && !m_attempts[profile.id].backOff.isDue(hasSecret ? keychainRetryTicks : ambientRetryTicks))
         co_return;
-    if (isAuth && hasSecret) {
-        const QPointer self(this);
-        co_await open(profile);
-        if (!self || profile.credentialKind == CredentialKind::UserLogin)
-            co_return;
-        session = m_workspace.session(profile.id);
-    }
-    if (session && session->state() == Session::State::Failed) // a ready one retries with each poll
+    if (isAuth && hasSecret)
+        co_return co_await open(profile);
+
+    if (session->state() == Session::State::Failed
+        && !session->scheduler()->rejection()) // a ready one retries with each poll
         session->refresh();
 }
 

@@ -23,7 +23,7 @@ class Session;
 class Workspace;
 
 /*! Keeps the connections that alert rules name working without a user: opens them at begin(), and reconnects open ones
-   that failed. A rejected password is not sent again and again, which could lock the account; the keychain is checked
+   that failed. A rejected secret is not sent again and again, which could lock the account; the keychain is checked
    for a new one instead. GUI thread. */
 class WatchStart : public QObject
 {

@@ -8,7 +8,7 @@
 #include "depth/depthkeeper.h"
 #include "practice/practicebroker.h"
 #include "journal/journal.h"
-#include "session/failuresurvey.h"
+#include "dlq/dlqindex.h"
 #include "session/secretstore.h"
 #include "session/workspace.h"
 #include "support/await.h"
@@ -34,9 +34,9 @@ class TestPracticeHistory : public QObject
     bool isBackfilled()
     {
         const auto &readings = session().depth().readings();
-        return !readings.empty() && session().failures().isIdle()
+        return !readings.empty() && session().index().isIdle()
             && std::ranges::all_of(readings, [this](const DepthReading &reading) {
-                   return session().failures().history({reading.queue, {}}) != nullptr;
+                   return session().index().history({reading.queue, {}}) != nullptr;
                });
     }
     void start(const practice::Options &options = {})

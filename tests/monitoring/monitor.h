@@ -67,7 +67,7 @@ public:
         std::vector<DeadLetter> letters;
         const auto readsEnough = [&] { // what another read has just released may not be back yet
             letters.clear();
-            for (const auto reader = by.read({.queue = service.dlq}); !reader->atEnd();)
+            for (const auto reader = by.client()->read({.queue = service.dlq}, ReadAhead::None); !reader->atEnd();)
                 std::ranges::move(await(reader->next()).value().letters, std::back_inserter(letters));
             return std::ssize(letters) >= count;
         };

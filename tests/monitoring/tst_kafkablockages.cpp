@@ -50,6 +50,7 @@ class TestKafkaBlockages : public QObject
     void setRunning(double minute, bool isRunning)
     {
         billing().members = isRunning ? 1 : 0;
+        billing().state = isRunning ? u"Stable"_s : u"Empty"_s;
         for (kafka::GroupOffset &offset : billing().offsets)
             offset.member = isRunning ? std::optional(0) : std::nullopt;
         log(minute, number(2, 2) + text("billing"),
@@ -118,10 +119,37 @@ private Q_SLOTS:
         QCOMPARE(blocked(8.5), u"0:2 since 1"_s);
         QCOMPARE(blocked(11), QString());
     }
+    void aConsumerThatHangsIsEvictedAndStillBlocked()
+    {
+        setRunning(6, false); // one poll interval after it has received the record
+        QCOMPARE(blocked(9), u"0:2 since 1"_s);
+        restartProbe();
+        QCOMPARE(blocked(600), u"0:2 since 1"_s);
+        commit(601, 0, 20);
+        QCOMPARE(blocked(602), QString());
+    }
+
+    void idleGroupsAreReadInRotation()
+    {
+        commit(1, 0, 20);
+        for (int i = 0; i < 99; ++i)
+            m_cluster->state().groups.push_back(
+                {.name = QString::number(i), .members = 0, .offsets = billing().offsets});
+        QCOMPARE(blocked(2), QString());
+        QCOMPARE(m_cluster->groupsDescribed(), 100);
+        QCOMPARE(blocked(2.5), QString());
+        QCOMPARE(m_cluster->groupsDescribed(), 105);
+        produce(3, 0, 1);
+        for (int minute = 3; minute < 9; ++minute)
+            std::ignore = blocked(minute);
+        QCOMPARE(blocked(9), u"0:20 since 3"_s);
+    }
+
     void theNewConsumerProtocol()
     {
         setRunning(2, false);
         billing().members.reset();
+        billing().state.clear();
         billing().offsets.push_back({u"emails"_s, 0, 0});
         m_cluster->append(u"emails"_s, {.timestamp = at(0)});
         log(20, number(5, 2) + text("billing") + text("member"), "\x07orders");

@@ -4,8 +4,8 @@
 #include "monitoring/services.h"
 #include "diagnosis/cause/causekey.h"
 #include "redrive/redriverunner.h"
-#include "session/failures/arrivalcount.h"
-#include "session/failuresurvey.h"
+#include "dlq/arrivalcount.h"
+#include "dlq/dlqindex.h"
 #include "session/session.h"
 #include "support/await.h"
 #include "support/kafkaserver.h"
@@ -46,17 +46,17 @@ public:
                                                               .caFile = m_endpoint.tls.caFile,
                                                               .options = m_endpoint.options},
                                             m_journal, &m_pool);
-        session->failures().setPace({.ofAQueue = 0ms, .longestPause = 0ms});
-        session->failures().start();
+        session->index().setPace({.ofAQueue = 0ms, .longestPause = 0ms});
+        session->index().start();
         session->loader().load({.queue = u"another"_s});
         session->open(m_endpoint.credential);
-        QTRY_VERIFY(!session->queues().empty() && session->depth().sampledAt() > 0 && session->failures().isIdle());
+        QTRY_VERIFY(!session->queues().empty() && session->depth().sampledAt() > 0 && session->index().isIdle());
     }
     void list()
     {
         session->loader().load({.queue = m_dlq});
         session->loader().readAllTheSame();
-        QTRY_VERIFY(session->loader().state() == LetterLoader::State::Complete && session->failures().isIdle());
+        QTRY_VERIFY(session->loader().state() == LetterLoader::State::Complete && session->index().isIdle());
     }
     void run(RedriveAction action, const DeadLetter &letter)
     {
@@ -82,7 +82,7 @@ public:
         }
         return parts.join(u", "_s);
     }
-    [[nodiscard]] SharedFailureHistory history() const { return session->failures().history({m_dlq, {}}); }
+    [[nodiscard]] SharedFailureHistory history() const { return session->index().history({m_dlq, {}}); }
     [[nodiscard]] std::optional<qint64> arrivedSince(EpochMs since)
     {
         return await(countArrivals(session->client(), session->queues(), since, &m_journal, session->broker()))
@@ -163,7 +163,7 @@ private Q_SLOTS:
         server.awaitStatistics(dlq);
         Laptop laptop(server.endpoint(), dlq);
         laptop.start();
-        QCOMPARE(laptop.session->failures().state(dlq), FailureSurvey::State::NeedsConsent);
+        QCOMPARE(laptop.session->index().state(dlq), DlqIndex::State::NeedsConsent);
         QCOMPARE(laptop.arrivedSince(0), std::nullopt);
         QCOMPARE(std::ranges::count(server.peek(dlq), false, &RabbitMessage::redelivered), 3);
 

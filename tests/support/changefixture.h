@@ -5,7 +5,7 @@
 
 #include "depth/depthkeeper.h"
 #include "letters/groups/groupby.h"
-#include "session/failuresurvey.h"
+#include "dlq/dlqindex.h"
 #include "session/groupnotes.h"
 #include "session/profilestore.h"
 #include "session/secretstore.h"
@@ -74,7 +74,7 @@ public:
         addProfile(id);
         workspace->open(id);
         session(id).depth().setClock([this] { return now; });
-        session(id).failures().setPace({std::chrono::milliseconds(0), std::chrono::milliseconds(0)});
+        session(id).index().setPace({std::chrono::milliseconds(0), std::chrono::milliseconds(0)});
         auto made = std::make_unique<FakeBroker>();
         fill(*made, id);
         if (prepare)
@@ -148,7 +148,7 @@ private:
     {
         QTRY_VERIFY(session(id).depth().sampledAt() == now && session(id).catalogue().readAt() > 0);
         QVERIFY(await(workspace->depths().keys(session(id).addressKey())));
-        QTRY_VERIFY(session(id).failures().isIdle());
+        QTRY_VERIFY(session(id).index().isIdle());
     }
 };
 

@@ -311,9 +311,19 @@ QCoro::Task<Result<std::vector<qint64>>> FakeTransport::offsetsAt(QString name, 
     });
 }
 
-QCoro::Task<Result<std::vector<kafka::GroupInfo>>> FakeTransport::groups()
+QCoro::Task<Result<std::vector<kafka::GroupInfo>>> FakeTransport::changedGroups(
+    const QHash<QString, QString> &knownStates)
 {
-    return serve<std::vector<kafka::GroupInfo>>(Call::Groups, {}, [this] { return m_state->groups; });
+    return serve<std::vector<kafka::GroupInfo>>(Call::Groups, {}, [this, knownStates] {
+        auto groups = m_state->groups;
+        for (kafka::GroupInfo &group : groups) {
+            if (knownStates.contains(group.name) && knownStates[group.name] == group.state)
+                group = {.name = group.name, .state = group.state, .isSkipped = true};
+            else
+                ++m_groupsDescribed;
+        }
+        return groups;
+    });
 }
 
 std::shared_ptr<kafka::RangeFetch> FakeTransport::fetch(QString name, std::vector<kafka::OffsetRange> ranges)

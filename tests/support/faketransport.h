@@ -87,6 +87,7 @@ public:
     [[nodiscard]] Gate &gate(Call call) { return m_gates[call]; }
     [[nodiscard]] int calls(Call call) const { return m_calls.value(call); }
     [[nodiscard]] qint64 recordsFetched() const { return m_recordsFetched; }
+    [[nodiscard]] int groupsDescribed() const { return m_groupsDescribed; }
     [[nodiscard]] int openFetches() const { return m_openFetches; }
     [[nodiscard]] bool isClosed() const { return m_closed; }
     qsizetype fetchLimit = 1000; //!< records in one step
@@ -98,7 +99,9 @@ public:
     QCoro::Task<Result<std::vector<kafka::OffsetRange>>> offsets(QString name) override;
     QCoro::Task<Result<std::vector<qint64>>> highWatermarks(QString name) override;
     QCoro::Task<Result<std::vector<qint64>>> offsetsAt(QString name, EpochMs time) override;
-    QCoro::Task<Result<std::vector<kafka::GroupInfo>>> groups() override;
+    QCoro::Task<Result<std::vector<kafka::GroupInfo>>> groups() override { return changedGroups({}); }
+    QCoro::Task<Result<std::vector<kafka::GroupInfo>>> changedGroups(
+        const QHash<QString, QString> &knownStates) override;
     //! Partitions take turns, so records of different partitions arrive interleaved.
     [[nodiscard]] std::shared_ptr<kafka::RangeFetch> fetch(QString name,
                                                            std::vector<kafka::OffsetRange> ranges) override;
@@ -117,6 +120,7 @@ private:
     std::deque<Error> m_lostReports;
     QMap<Call, int> m_calls;
     qint64 m_recordsFetched = 0;
+    int m_groupsDescribed = 0;
     int m_openFetches = 0;
     bool m_closed = false;
 };

@@ -22,4 +22,6 @@ dlo_add_library(NAME views_causes ROOT ${PROJECT_SOURCE_DIR}
         groupstable.h
         grouptexts.cpp
         grouptexts.h
+        indexedcauses.cpp
+        indexedcauses.h
     LINK dlo_views_common Qt6::Concurrent)

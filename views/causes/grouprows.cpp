@@ -93,7 +93,7 @@ std::optional<CauseStep> GroupRows::stepAt(int row) const
 {
     if (!group(row))
         return std::nullopt;
-    if (!hasCauses())
+    if (!hasCauses() || showsIndexed())
         return CauseStep();
     const auto found = m_steps.constFind(group(row)->value.key);
     return found == m_steps.cend() ? std::nullopt : std::optional(*found);
@@ -197,6 +197,8 @@ QString GroupRows::details(int row, int column) const
                               : tr("%1 (note: %2)", "a failure cause and its note").arg(text(row, Value), note);
     }
     case Count:
+        if (showsIndexed())
+            return {};
         return tr("%Ln message(s) (%1), %2 of payload", nullptr, int(found.count))
             .arg(grouptexts::share(double(found.count) / double(std::max<qint64>(groups().letters, 1))),
                  sentences::size(found.bytes));

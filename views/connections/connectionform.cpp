@@ -98,6 +98,7 @@ ConnectionForm::ConnectionForm(QWidget *parent, BrokerDescriptors brokers)
     , m_tlsNote(note(u"connectionTlsNote"_s, this))
     , m_environment(comboBox(u"connectionEnvironment"_s, tr("Environment"), this))
     , m_readOnly(checkBox("connectionReadOnly", tr("Read-&only (unlock to send or delete)"), this))
+    , m_readConsent(checkBox("connectionReadConsent", tr("Read messages without asking first"), this))
     , m_safetyNote(note(u"connectionSafetyNote"_s, this))
     , m_pace(new QSpinBox(this))
     , m_paceCost(elidedLabel("connectionPaceCost", this))
@@ -167,6 +168,7 @@ QWidget *ConnectionForm::generalPage()
         m_options.push_back(new BrokerOptions(*each, m_form, m_advanced));
     m_form->addRow(tr("&Environment:"), m_environment);
     m_form->addRow(QString(), m_readOnly);
+    m_form->addRow(QString(), m_readConsent);
     m_form->addRow(blankLabel(), m_safetyNote);
     setTabOrder(m_broker, m_import);
     QWidget *previous = m_import;
@@ -249,6 +251,8 @@ void ConnectionForm::setProfile(const ConnectionProfile &profile)
     brokerOptions.remove(deadLetterQueuesOption); // ProfileStore::put() keeps the current marks
     brokerOptions.remove(liveQueuesOption);
     brokerOptions.remove(retryTimesOption);
+    brokerOptions.remove(readConsentOption);
+    m_readConsent->setChecked(hasReadConsent(profile));
     m_proxy->takeFrom(brokerOptions);
     m_failures->takeFrom(brokerOptions);
     m_links->takeFrom(brokerOptions);
@@ -396,6 +400,8 @@ ConnectionProfile ConnectionForm::profile() const
     profile.options.insert(m_proxy->options());
     profile.options.insert(m_failures->options());
     profile.options.insert(m_links->options());
+    if (m_readConsent->isChecked() && broker().needsReadConsent())
+        profile.options.insert(readConsentOption, u"yes"_s);
     profile.options.insert(m_signIn->options());
     namedsecrets::setTlsNames(profile.options, m_tlsSecrets->available());
     profile.proxy = m_proxy->setting();
@@ -526,6 +532,7 @@ void ConnectionForm::reflect()
     for (BrokerOptions *each : m_options)
         each->setShown(each == &options(), kind());
     m_tabs->setTabVisible(m_tabs->indexOf(m_advanced->parentWidget()), options().hasAdvanced());
+    m_form->setRowVisible(m_readConsent, broker().needsReadConsent());
     m_tabs->setTabVisible(m_tabs->indexOf(m_signIn), m_signIn->offerFor(broker()));
     offerTlsSecrets();
     m_import->setText(tr("Import %1…").arg(broker().clientConfigName()));

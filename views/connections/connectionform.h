@@ -95,6 +95,7 @@ private:
     PlainLabel *m_tlsNote;
     QComboBox *m_environment;
     QCheckBox *m_readOnly;
+    QCheckBox *m_readConsent;
     PlainLabel *m_safetyNote;
     QSpinBox *m_pace;
     PlainLabel *m_paceCost;

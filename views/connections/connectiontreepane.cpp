@@ -401,6 +401,7 @@ void ConnectionTreePane::watch(Session *session)
         if (session->state() != Session::State::Ready)
             return;
         expandReady();
+        const QScopedValueRollback restoring(m_isRestoring, true);
         if (currentProfileId() == session->profile().id)
             showCurrent();
     });
@@ -539,7 +540,9 @@ void ConnectionTreePane::selectAwaited()
     if (!found && (catalogue.readAt() == 0 || catalogue.isReadingGroups()))
         return;
     const Awaited awaited = *std::exchange(m_awaited, std::nullopt);
+    m_isRestoring = !awaited.done;
     selectNearest(awaited.profileId, awaited.queue, awaited.group);
+    m_isRestoring = false;
     if (awaited.done)
         awaited.done(found);
 }
@@ -576,8 +579,12 @@ void ConnectionTreePane::showCurrent()
     LetterLoader &loader = session->loader();
     query.range = loader.query().range;
     // A session that has just become ready reads its query by itself.
-    if (session->state() == Session::State::Ready && loader.query() != query)
+    if (session->state() != Session::State::Ready || loader.query() == query)
+        return;
+    if (m_isRestoring) // Saved consent covers only what the user selects.
         loader.load(query);
+    else
+        session->select(query);
 }
 
 void ConnectionTreePane::showSelectedDepths()

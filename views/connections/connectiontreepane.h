@@ -127,6 +127,7 @@ private:
     std::optional<Awaited> m_awaited;
     bool m_isSelecting = false; //!< inside select()
     bool m_followsPlace = false; //!< from selectPlace() until the user scrolls or clicks
+    bool m_isRestoring = false; //!< the program is selecting a row, not the user
     QSet<QString> m_openingInBackground;
     QSet<QString> m_opened; //!< profile ids whose queues were opened out
     QSet<QString> m_deepestOpened; //!< profile ids whose queue with the most dead letters was

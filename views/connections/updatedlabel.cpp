@@ -30,6 +30,7 @@ void UpdatedLabel::setSession(Session *session)
     if (session) {
         connect(session, &Session::dataChanged, this, &UpdatedLabel::updateText);
         connect(&session->loader(), &LetterLoader::changed, this, &UpdatedLabel::updateText);
+        connect(&session->depth(), &DepthSampler::sampled, this, &UpdatedLabel::updateText);
     }
     updateText();
 }
@@ -46,7 +47,8 @@ void UpdatedLabel::updateText()
     setToolTip({});
     if (!m_session || isFileConnection(m_session->profile()))
         return clear();
-    const EpochMs readAt = qMax(m_session->catalogue().readAt(), m_session->loader().readAt());
+    const EpochMs readAt
+        = std::max({m_session->catalogue().readAt(), m_session->loader().readAt(), m_session->depth().succeededAt()});
     if (m_session->loader().state() == LetterLoader::State::Loading) {
         setText(tr("Loading…"));
     } else if (readAt == 0) {

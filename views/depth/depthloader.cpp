@@ -5,7 +5,7 @@
 
 #include "core/displaytime.h"
 #include "depth/depthkeeper.h"
-#include "session/failuresurvey.h"
+#include "dlq/dlqindex.h"
 #include "session/session.h"
 #include "sharing/filebroker.h"
 
@@ -115,7 +115,7 @@ QCoro::Task<Result<DepthDrawing>> DepthLoader::read(QPointer<Session> session, R
 
     QMap<DepthKey, SharedFailureHistory> histories;
     for (const DepthKey &key : std::as_const(drawing.keys)) {
-        if (const auto history = session->failures().history(key))
+        if (const auto history = session->index().history(key))
             histories.insert(key, history);
     }
     auto choosing

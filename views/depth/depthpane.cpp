@@ -7,7 +7,7 @@
 #include "depth/depthkeeper.h"
 #include "depth/forecastcache.h"
 #include "masking/displaymask.h"
-#include "session/failuresurvey.h"
+#include "dlq/dlqindex.h"
 #include "session/session.h"
 #include "views/common/banner.h"
 #include "views/common/dialogparts.h"
@@ -174,7 +174,7 @@ void DepthPane::setSession(Session *session)
 {
     if (m_session) {
         m_session->disconnectFrom(this);
-        m_session->failures().disconnect(this);
+        m_session->index().disconnect(this);
         m_session->depth().setFavoured(DepthSampler::Interest::Chart, {});
     }
     m_session = session;
@@ -184,7 +184,7 @@ void DepthPane::setSession(Session *session)
                 loadWithin(loadDelay); // A gap begins.
             updateTexts();
         });
-        connect(&session->failures(), &FailureSurvey::changed, this, [this](const QString &queue) {
+        connect(&session->index(), &DlqIndex::changed, this, [this](const QString &queue) {
             if (m_keys.isEmpty() || std::ranges::contains(m_keys, queue, &DepthKey::first))
                 loadWithin(loadDelay);
         });

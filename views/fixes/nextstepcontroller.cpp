@@ -70,7 +70,7 @@ void NextStepController::invalidate()
 
 void NextStepController::search()
 {
-    if (!m_session || m_search.isRunning() || !m_pane.rows()->hasCauses())
+    if (!m_session || m_search.isRunning() || !m_pane.rows()->hasCauses() || m_pane.rows()->showsIndexed())
         return;
     // While messages arrive or leave in bulk, each row is searched only once.
     const bool isChanging = m_session->isBusy() || m_session->loader().state() == LetterLoader::State::Loading;

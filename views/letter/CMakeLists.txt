@@ -43,8 +43,6 @@ dlo_add_library(NAME views_letter ROOT ${PROJECT_SOURCE_DIR}
         sendcontroller.h
         sentbefore.cpp
         sentbefore.h
-        siblinglookup.cpp
-        siblinglookup.h
         verdictbanner.cpp
         verdictbanner.h
         verdictcontroller.cpp

@@ -5,6 +5,7 @@
 
 #include "core/displaytime.h"
 #include "core/workerresult.h"
+#include "dlq/dlqindex.h"
 #include "letters/lettercell.h"
 #include "letters/traceid.h"
 #include "masking/displaymask.h"
@@ -12,7 +13,6 @@
 #include "views/common/plainlabel.h"
 #include "views/text/sentences.h"
 #include "views/text/visibletext.h"
-#include "views/letter/siblinglookup.h"
 
 #include <QClipboard>
 #include <QCryptographicHash>

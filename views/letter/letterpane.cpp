@@ -3,6 +3,7 @@
 
 #include "views/letter/letterpane.h"
 
+#include "dlq/dlqindex.h"
 #include "masking/displaymask.h"
 #include "session/healthysamples.h"
 #include "session/schemastore.h"
@@ -26,7 +27,6 @@
 #include "views/letter/sendcontroller.h"
 #include "views/letter/linkbar.h"
 #include "views/letter/sentbefore.h"
-#include "views/letter/siblinglookup.h"
 #include "views/letter/verdictbanner.h"
 #include "views/letter/verdictcontroller.h"
 #include "views/payload/headersview.h"
@@ -78,7 +78,7 @@ LetterPane::LetterPane(LetterActions *actions, QWidget *parent)
     , m_verdictBanner(new VerdictBanner(this))
     , m_actionBar(new LetterActionBar(m_actions, this))
     , m_current(std::make_unique<CurrentLetter>([this] { return m_payload->isEdited(); }))
-    , m_siblings(std::make_unique<SiblingLookup>())
+
 {
     setObjectName("letterPane"_L1);
     buildTabs();
@@ -472,7 +472,8 @@ void LetterPane::updateSiblings()
     auto *session = m_current->session();
     if (!session || !m_current->key())
         return;
-    const auto siblings = m_siblings->find(*session, *m_current->listed());
+    const LetterKey key = m_current->listed()->key();
+    const auto siblings = session->index().siblings(key, session->counts().of(key.queue));
     m_heading->showSiblings(siblings.groups);
     m_details->showSiblings(siblings);
 }

@@ -51,7 +51,7 @@ class SchemaView;
 class SendController;
 class SentBefore;
 class Session;
-class SiblingLookup;
+
 class VerdictBanner;
 class VerdictController;
 
@@ -149,7 +149,7 @@ private:
     QPointer<QWidget> m_focusBeforeEditor;
 
     std::unique_ptr<CurrentLetter> m_current;
-    std::unique_ptr<SiblingLookup> m_siblings;
+
     std::unique_ptr<DraftController> m_drafts;
     std::unique_ptr<DecryptionController> m_decryption;
     std::unique_ptr<EditTracker> m_edits;

@@ -6,10 +6,13 @@
 #include "diagnosis/ruletext.h"
 #include "diagnosis/diagnosis.h"
 #include "diagnosis/cause.h"
+#include "dlq/dlqindex.h"
 #include "letters/groups/searchline.h"
 #include "letters/manyletters.h"
+#include "masking/displaymask.h"
 #include "session/groupnotes.h"
 #include "session/workspace.h"
+#include "views/causes/indexedcauses.h"
 #include "views/text/runtexts.h"
 #include "views/text/sentences.h"
 #include "views/causes/grouprows.h"
@@ -53,6 +56,7 @@ CausesController::CausesController(Workspace &workspace, CausesPane &pane, Lette
     , m_notes(&notes)
     , m_refresh(new QAction(tr("Refresh"), this))
     , m_resume(new QAction(tr("Resume loading"), this))
+    , m_load(new QAction(tr("Load messages"), this))
 {
     letters.setCauseChoice(pane.createChoice(&letters));
     pane.setListNotices(letters.notices());
@@ -63,6 +67,14 @@ CausesController::CausesController(Workspace &workspace, CausesPane &pane, Lette
     connect(m_resume, &QAction::triggered, this, [this] {
         if (m_session)
             m_session->loader().resume();
+    });
+    connect(m_load, &QAction::triggered, this, [this] {
+        if (m_session && m_session->loader().isDeferred())
+            m_session->loader().readAllTheSame();
+    });
+    connect(&DisplayMask::instance(), &DisplayMask::changed, this, [this] {
+        m_indexed.reset();
+        updateIndexed();
     });
     connect(letters.status(), &ListStatus::updated, this, &CausesController::updateListState);
     connect(&letters, &LettersPane::shownChanged, this, &CausesController::followCause);
@@ -96,7 +108,10 @@ void CausesController::sessionChanged()
     m_findingOldest.cancel();
     m_legacy.clear();
     m_pane.setLetters(m_session ? &m_session->letters() : nullptr);
+    updateIndexed();
     if (m_session) {
+        connect(&m_session->loader(), &LetterLoader::changed, this, &CausesController::updateIndexed);
+        connect(&m_session->index(), &DlqIndex::changed, this, &CausesController::updateIndexed, Qt::UniqueConnection);
         connect(&m_session->letters(), &LetterTableModel::orderChanged, this, &CausesController::finishFilter);
         connect(&m_session->letters(), &LetterTableModel::orderChanged, this, &CausesController::showFaultField);
         connect(&m_session->letters(), &QAbstractItemModel::modelReset, this, [this] { m_collecting.cancel(); });
@@ -153,6 +168,22 @@ void CausesController::updateChanges()
     m_pane.rows()->setChanges(m_tracker->change(*m_session, key).causes);
 }
 
+void CausesController::updateIndexed()
+{
+    SharedFailureHistory history;
+    if (m_session && m_session->loader().state() == LetterLoader::State::Held && m_session->letters().total() == 0
+        && m_session->loader().query().range.isDefault())
+        history = m_session->index().history({queue(), m_session->loader().query().group.value_or(QString())});
+    if (std::exchange(m_indexed, history) == history && history)
+        return;
+    const bool wasShown = m_pane.rows()->showsIndexed();
+    m_pane.rows()->setIndexed(history ? std::optional(indexedCauses(*m_session, queue(), *history)) : std::nullopt);
+    if (history || wasShown) {
+        updateListState();
+        updateUi();
+    }
+}
+
 //! The list's notices offer the remedy for a list that is unread or has failed.
 void CausesController::updateListState()
 {
@@ -160,7 +191,18 @@ void CausesController::updateListState()
     if (m_session) {
         const LetterLoader &loader = m_session->loader();
         const bool hasRows = m_session->letters().total() > 0;
-        if (loader.state() == LetterLoader::State::Loading) {
+        const auto readAgo = [](EpochMs at) {
+            return tr("Read %1.", "a time").arg(sentences::ago(at, QDateTime::currentMSecsSinceEpoch()));
+        };
+        if (m_indexed || loader.isDeferred()) {
+            if (m_indexed && !m_indexed->isComplete)
+                state.remark = tr("Only the messages that were read are counted.");
+            else if (m_indexed && m_indexed->count() == 0)
+                state.emptyText = tr("No dead letters.");
+            else if (m_indexed && !loader.isDeferred())
+                state.remark = readAgo(m_indexed->readAt);
+            state.remedy = loader.isDeferred() ? m_load : nullptr;
+        } else if (loader.state() == LetterLoader::State::Loading) {
             state.remark = hasRows ? tr("Loading messages…") : QString();
         } else if (loader.state() == LetterLoader::State::Stopped) {
             state.remark = tr("Only the loaded messages are counted.");
@@ -171,6 +213,9 @@ void CausesController::updateListState()
             state.remedy = m_refresh;
         } else if (hasRows && !loader.tellsAll()) {
             state.remark = tr("Only the loaded messages are counted.");
+        } else if (loader.isCached()) {
+            state.remark = readAgo(loader.readAt());
+            state.remedy = m_refresh;
         }
     }
     m_pane.setListState(state);
@@ -238,7 +283,9 @@ void CausesController::updateUi()
 {
     if (m_session && m_session->isReady())
         m_pane.setBroker(*m_session);
-    m_pane.setRestrictions([this](RedriveAction action) { return runtexts::whyNotRun(m_session, action); });
+    m_pane.setRestrictions([this](RedriveAction action) {
+        return m_indexed ? tr("Load the messages first.") : runtexts::whyNotRun(m_session, action);
+    });
 }
 
 //! By grouping, not by the filter: exactly the messages that the row counts.

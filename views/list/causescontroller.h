@@ -4,6 +4,7 @@
 #pragma once
 
 #include "core/latestjob.h"
+#include "depth/failurehistory.h"
 #include "letters/groups/legacycauses.h"
 #include "letters/letterlist.h"
 #include "session/connectionnotes.h"
@@ -43,6 +44,7 @@ private:
     void followCause();
     void updateChanges();
     void updateListState();
+    void updateIndexed();
     void showFaultField();
     void dropEmptiedCause();
     void updateUi() override;
@@ -57,6 +59,8 @@ private:
     GroupNotes *m_notes;
     QAction *m_refresh;
     QAction *m_resume;
+    QAction *m_load;
+    SharedFailureHistory m_indexed; //!< shown in place of a list that has not been read
     QPointer<ChangeTracker> m_tracker;
     QString m_commonClause; //!< that "Find common fields" added to the filter last
     QString m_awaitedFilter; //!< m_then follows once it is in force

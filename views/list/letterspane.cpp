@@ -334,7 +334,8 @@ QString LettersPane::emptyText() const
     case LetterLoader::State::Failed:
         return tr("Could not load the messages.");
     case LetterLoader::State::Held:
-        return tr("Messages have not been read yet. See the notice below.");
+        return m_session->loader().isDeferred() ? tr("The messages have not been loaded.")
+                                                : tr("Messages have not been read yet. See the notice below.");
     case LetterLoader::State::Stopped:
         return tr("Loading was stopped. Press F5 to load the messages.");
     case LetterLoader::State::Idle:

@@ -238,6 +238,8 @@ QString ListStatus::summary() const
         parts << (isCounted && loader.unseen().value_or(0) == 0 ? tr("%1 of %2") : tr("%1 of at least %2"))
                      .arg(number(shown), number(known));
     }
+    if (isComplete && loader.isCached())
+        parts << tr("read %1", "a time").arg(sentences::ago(loader.readAt(), QDateTime::currentMSecsSinceEpoch()));
     if (m_session->letters().isPartial())
         parts << tr("searching…");
     if (const qsizetype untested = m_session->letters().untested(); untested > 0)

@@ -18,6 +18,7 @@ namespace dlo {
 ReadNotice::ReadNotice(QWidget *parent)
     : Banner(parent)
     , m_read(new QAction(tr("Read messa&ges"), this))
+    , m_readAlways(new QAction(tr("Always read on this connection"), this))
     , m_allowRenewal(new QAction(tr("Allow renewal"), this))
 {
     setObjectName(u"lettersReading"_s);
@@ -25,6 +26,13 @@ ReadNotice::ReadNotice(QWidget *parent)
     connect(m_read, &QAction::triggered, this, [this] {
         if (m_session)
             m_session->loader().readAllTheSame();
+    });
+    m_readAlways->setObjectName(u"lettersReadAlways"_s);
+    connect(m_readAlways, &QAction::triggered, this, [this] {
+        if (const auto saved = m_session ? m_session->rememberReadConsent() : Result<void>(); !saved)
+            show(Kind::Error, sentences::ofError(saved.error()), m_read);
+        else
+            m_read->trigger();
     });
     m_allowRenewal->setObjectName(u"lettersAllowRenewal"_s);
     connect(m_allowRenewal, &QAction::triggered, this, [this] {
@@ -59,12 +67,15 @@ void ReadNotice::reflect()
     }
     if (loader.state() != LetterLoader::State::Held)
         return tellUnseen();
+    QAction *always = m_session->hasReadConsent() || m_session->profile().temporary ? nullptr : m_readAlways;
     switch (loader.held()) {
+    case LetterLoader::Held::NotRequested:
+        return dismiss();
     case LetterLoader::Held::Audited:
         return show(Kind::Info,
                     {tr("This broker logs who reads messages and when. Reading has no other effect."),
                      tr("Once you confirm, a list is read whenever you select it, refresh it or act on its messages.")},
-                    m_read);
+                    m_read, always);
     case LetterLoader::Held::Received:
         if (!loader.query().queue && m_session->policy().hasRouting())
             return show(Kind::Info, {tr("Select a DLQ to read its messages.")});
@@ -73,7 +84,7 @@ void ReadNotice::reflect()
                         "other consumers and counts as a delivery of each."),
                      tr("They are released immediately. Once you confirm, a list is read whenever you select it, "
                         "refresh it or act on its messages.")},
-                    m_read);
+                    m_read, always);
     case LetterLoader::Held::Risky:
         return showRefusal(loader.error());
     case LetterLoader::Held::Live:

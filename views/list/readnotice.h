@@ -33,6 +33,7 @@ private:
 
     QPointer<Session> m_session;
     QAction *m_read;
+    QAction *m_readAlways;
     QAction *m_allowRenewal;
     QAction *m_mark = nullptr;
     QString m_told; //!< what tellUnseen() showed last

@@ -16,4 +16,6 @@ dlo_add_library(NAME views_overview ROOT ${PROJECT_SOURCE_DIR}
         picturefile.h
         presencemonitor.cpp
         presencemonitor.h
+        readconsentdialog.cpp
+        readconsentdialog.h
     LINK dlo_views_depth Qt6::Svg)

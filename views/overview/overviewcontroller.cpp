@@ -3,9 +3,11 @@
 
 #include "views/overview/overviewcontroller.h"
 
+#include "dlq/dlqindex.h"
 #include "session/workspace.h"
 #include "views/overview/overviewpage.h"
 #include "views/overview/overviewwindow.h"
+#include "views/overview/readconsentdialog.h"
 #include "watch/overviewsource.h"
 
 #include <QSettings>
@@ -75,6 +77,17 @@ OverviewPage *OverviewController::createPage()
         if (Session *session = workspace.session(profileId); session && session->isReady())
             session->refresh();
         Q_EMIT connectRequested(profileId);
+    });
+    connect(page, &OverviewPage::readRequested, this, [page, &workspace] {
+        QList<QPointer<Session>> unasked;
+        for (Session *session : workspace.sessions()) {
+            if (session->hasReadConsent() || session->loader().isReadingAllowed())
+                session->index().readChanged();
+            else if (!session->index().changedQueues().isEmpty())
+                unasked += session;
+        }
+        if (!unasked.isEmpty())
+            (new ReadConsentDialog(unasked, page))->open();
     });
     connect(page, &OverviewPage::blockingMessageRequested, this,
             [this, &workspace](const QString &profileId, const Blockage &blockage) {

@@ -14,6 +14,7 @@
 #include <QComboBox>
 #include <QEvent>
 #include <QGridLayout>
+#include <QPushButton>
 
 using namespace Qt::StringLiterals;
 
@@ -24,6 +25,7 @@ OverviewPage::OverviewPage(OverviewSource &source, QWidget *parent)
     , m_source(source)
     , m_headline(elidedLabel("overviewHeadline"_L1, this))
     , m_details(elidedLabel("overviewDetails"_L1, this))
+    , m_read(new QPushButton(this))
     , m_period(new QComboBox(this))
     , m_model(new OverviewModel(this))
     , m_table(new OverviewTable(*m_model, source, this))
@@ -35,6 +37,9 @@ OverviewPage::OverviewPage(OverviewSource &source, QWidget *parent)
     style::setPageBackground(this);
     style::setFont(m_headline, style::Text::PageTitle);
     style::setMuted(m_details);
+    m_read->setObjectName(u"overviewRead"_s);
+    m_read->setToolTip(tr("Find the causes in the DLQs where reading counts as a delivery"));
+    m_read->hide();
     m_period->setObjectName(u"overviewPeriod"_s);
     m_period->setAccessibleName(tr("Period"));
     m_period->setSizeAdjustPolicy(QComboBox::AdjustToContents);
@@ -46,13 +51,15 @@ OverviewPage::OverviewPage(OverviewSource &source, QWidget *parent)
     layout->setVerticalSpacing(0);
     layout->setColumnStretch(0, 1);
     layout->addWidget(m_headline, 0, 0);
-    layout->addWidget(m_period, 0, 1);
-    layout->addWidget(m_details, 1, 0, 1, 2);
+    layout->addWidget(m_read, 0, 1);
+    layout->addWidget(m_period, 0, 2);
+    layout->addWidget(m_details, 1, 0, 1, 3);
     layout->setRowMinimumHeight(2, style::gap);
-    layout->addWidget(m_table, 3, 0, 1, 2);
+    layout->addWidget(m_table, 3, 0, 1, 3);
 
     connect(m_period, &QComboBox::currentIndexChanged, this,
             [this](int index) { m_source.changes().setPeriod(ChangeTracker::Period(index)); });
+    connect(m_read, &QPushButton::clicked, this, &OverviewPage::readRequested);
     connect(m_table, &OverviewTable::rowOpened, this, &OverviewPage::openRow);
     connect(m_table, &OverviewTable::linkActivated, this, &OverviewPage::followLink);
     connect(m_hold, &PointerHold::heldChanged, this, &OverviewPage::refresh);
@@ -81,6 +88,8 @@ void OverviewPage::showOverview(bool keepOrder)
     Overview overview = m_source.overview();
     m_headline->setText(overviewtexts::headline(overview));
     m_details->setText(overviewtexts::details(overview));
+    m_read->setText(tr("Read %Ln changed DLQ(s)", nullptr, overview.changedQueues));
+    m_read->setVisible(overview.changedQueues > 0);
     m_period->setCurrentIndex(int(m_source.changes().period()));
     if (!m_model->setOverview(std::move(overview), keepOrder))
         m_table->fitToContents();

@@ -8,6 +8,7 @@
 #include <QWidget>
 
 class QComboBox;
+class QPushButton;
 
 namespace dlo {
 
@@ -27,6 +28,7 @@ public:
 Q_SIGNALS:
     void queueRequested(const QString &profileId, const QString &queue);
     void connectRequested(const QString &profileId);
+    void readRequested(); //!< of the DLQs that have changed
     void blockingMessageRequested(const QString &profileId, const dlo::Blockage &blockage);
 
 protected:
@@ -41,6 +43,7 @@ private:
     OverviewSource &m_source;
     PlainLabel *m_headline;
     PlainLabel *m_details;
+    QPushButton *m_read;
     QComboBox *m_period;
     OverviewModel *m_model;
     OverviewTable *m_table;

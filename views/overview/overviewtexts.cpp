@@ -62,7 +62,9 @@ AttentionItem connectionItem(const OverviewRow &row, EpochMs now)
         return {.text = Tr::tr("Not connected"), .link = Tr::tr("Connect"), .isMinor = true};
     if (row.state == OverviewRow::State::Connecting)
         return {.text = Tr::tr("Connecting…"), .isMinor = true};
-    return {.label = row.state == OverviewRow::State::Offline ? Tr::tr("Offline") : Tr::tr("No updates"),
+    return {.label = row.state == OverviewRow::State::Offline    ? Tr::tr("Offline")
+                : row.state == OverviewRow::State::LoginRejected ? Tr::tr("Login rejected")
+                                                                 : Tr::tr("No updates"),
             .tone = pill::Tone::Warning,
             .text = row.updatedAt ? changetexts::since(*row.updatedAt, now) : Tr::tr("Open it to see the error"),
             .link = Tr::tr("Reconnect")};
@@ -150,11 +152,11 @@ QList<AttentionItem> attention(const OverviewRow &row, EpochMs now)
                                   .arg(forecasttexts::duration({left, left, left}))});
     if (row.state != OverviewRow::State::Current)
         items.append({.text = Tr::tr("Out of date"), .isMinor = true});
-    if (row.causes == FailureSurvey::State::NeedsConsent && row.change.arrived != 0)
-        items.append({.text = Tr::tr("Open it to see causes: reading counts as a delivery"), .isMinor = true});
+    if (row.causes == DlqIndex::State::NeedsConsent && row.change.arrived != 0)
+        items.append({.text = Tr::tr("Not read: reading counts as a delivery"), .isMinor = true});
     else if (row.isPartlyRead && row.change.arrived != 0)
         items.append({.text = Tr::tr("Open it to see all causes: only a part was read"), .isMinor = true});
-    if (row.causes == FailureSurvey::State::Unreadable)
+    if (row.causes == DlqIndex::State::Unreadable)
         items.append({.text = Tr::tr("The causes could not be read"), .isMinor = true});
     for (const CauseNote &note : row.notes) {
         items.append({.label = note.status == CauseStatus::None ? QString() : causetexts::status(note.status),

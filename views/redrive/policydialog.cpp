@@ -175,7 +175,7 @@ void PolicyDialog::set(const std::optional<RedrivePolicy> &policy)
     m_busy = true;
     m_result = tr("Saving…");
     update();
-    QCoro::connect(m_session->catalogue().setPolicy(m_queue->currentText(), policy), this,
+    QCoro::connect(m_session->setRedrivePolicy(m_queue->currentText(), policy), this,
                    [this](const Result<void> &result) {
                        m_busy = false;
                        if (result) {

@@ -48,6 +48,8 @@ void LimitationNotice::retry()
 {
     if (!m_session)
         return;
+    if (m_session->scheduler()->rejection())
+        return m_session->refresh();
     m_retry->setEnabled(false);
     QCoro::connect(m_session->probeAgain(), this, [this] { m_retry->setEnabled(true); });
 }

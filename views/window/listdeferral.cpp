@@ -3,6 +3,7 @@
 
 #include "views/window/listdeferral.h"
 
+#include "session/fileconnection.h"
 #include "session/session.h"
 #include "session/workspace.h"
 #include "views/window/windowlayout.h"
@@ -15,8 +16,6 @@ ListDeferral::ListDeferral(Workspace &workspace, WindowLayout &layout)
     , m_layout(layout)
 {
     workspace.forEachSession(this, &ListDeferral::follow);
-    connect(&workspace, &Workspace::sessionClosing, this,
-            [this](const Session *session) { m_deferred.remove(session); });
     // Queued, because the same click usually goes on to select one queue.
     connect(&workspace, &Workspace::currentChanged, this, &ListDeferral::loadIfShown, Qt::QueuedConnection);
     connect(&layout, &WindowLayout::changed, this, &ListDeferral::loadIfShown, Qt::QueuedConnection);
@@ -24,28 +23,23 @@ ListDeferral::ListDeferral(Workspace &workspace, WindowLayout &layout)
 
 void ListDeferral::follow(Session *session)
 {
-    connect(&session->loader(), &LetterLoader::changed, this, [this, session] {
-        LetterLoader &loader = session->loader();
-        if (loader.state() != LetterLoader::State::Loading)
-            return;
-        if (loader.query().queue || session->letters().total() > 0 || isShown(session)) {
-            m_deferred.remove(session);
-        } else {
-            m_deferred.insert(session);
-            loader.stop();
-        }
+    session->loader().setDeferral([self = QPointer(this), session](const LetterQuery &query) {
+        return self && !query.queue && !self->isShown(session);
     });
 }
 
 bool ListDeferral::isShown(const Session *session) const
 {
-    return session == m_workspace.current() && m_layout.page() == Page::Queue;
+    const bool isLocal = isFileConnection(session->profile()) || !session->profile().instance.isEmpty();
+    return session == m_workspace.current() && m_layout.page() == Page::Queue
+        && (isLocal || m_layout.isShown(Pane::Messages));
 }
 
 void ListDeferral::loadIfShown()
 {
-    if (Session *session = m_workspace.current(); isShown(session) && m_deferred.remove(session))
-        session->loader().refresh();
+    Session *session = m_workspace.current();
+    if (session && session->loader().isDeferred() && isShown(session))
+        session->loader().readAllTheSame();
 }
 
 } // namespace dlo

@@ -4,7 +4,6 @@
 #pragma once
 
 #include <QObject>
-#include <QSet>
 
 namespace dlo {
 
@@ -12,8 +11,8 @@ class Session;
 class WindowLayout;
 class Workspace;
 
-/*! Postpones a connection's list of all queues until the queue page shows it. That list has no limit, so a connection
-    that is open only for the overview or for alerts must not download it. */
+/*! Postpones a connection's list of all queues until the Messages tab shows it. That list has no limit, and the index
+    has the causes for the Summary. */
 class ListDeferral final : public QObject
 {
 public:
@@ -26,7 +25,6 @@ private:
 
     Workspace &m_workspace;
     const WindowLayout &m_layout;
-    QSet<const Session *> m_deferred;
 };
 
 } // namespace dlo

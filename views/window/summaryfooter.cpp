@@ -4,6 +4,7 @@
 #include "views/window/summaryfooter.h"
 
 #include "core/displaytime.h"
+#include "dlq/dlqindex.h"
 #include "letters/expirywatch.h"
 #include "session/blockagewatch.h"
 #include "session/session.h"
@@ -84,7 +85,7 @@ void SummaryFooter::refresh()
         m_latest.setBroker(m_session->broker(), m_session->loader().query().queue.value_or(QString()));
     showLine(m_redrive, m_session && !isRunning ? redriveText() : QString());
 
-    if (std::exchange(m_hasListChanged, false))
+    if (std::exchange(m_hasListChanged, false) || (m_session && m_session->loader().isDeferred()))
         findNextExpiry();
     showLine(m_expiry,
              m_nextExpiry > QDateTime::currentMSecsSinceEpoch() + ExpiryWatch::soon
@@ -127,7 +128,10 @@ void SummaryFooter::findNextExpiry()
     // The first expiry of a partial list would pass for that of the queue.
     if (!m_session || m_session->loader().state() != LetterLoader::State::Complete) {
         m_expirySearch.cancel();
-        return m_nextExpiry.reset();
+        const auto all = m_session && m_session->loader().isDeferred() ? m_session->index().history({}) : nullptr;
+        m_nextExpiry
+            = all && all->isComplete && !all->expiries.empty() ? std::optional(all->expiries.front()) : std::nullopt;
+        return;
     }
     const auto find = [letters = m_session->letters().store().snapshot()](const std::atomic_bool &) {
         std::optional<EpochMs> first;

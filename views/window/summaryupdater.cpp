@@ -3,7 +3,7 @@
 
 #include "views/window/summaryupdater.h"
 
-#include "session/failuresurvey.h"
+#include "dlq/dlqindex.h"
 #include "session/session.h"
 #include "session/workspace.h"
 #include "views/window/windowlayout.h"
@@ -24,7 +24,7 @@ SummaryUpdater::SummaryUpdater(Workspace &workspace, WindowLayout &layout)
 
 void SummaryUpdater::follow(Session *session)
 {
-    connect(&session->failures(), &FailureSurvey::changed, this, &SummaryUpdater::update, Qt::QueuedConnection);
+    connect(&session->index(), &DlqIndex::changed, this, &SummaryUpdater::update, Qt::QueuedConnection);
 }
 
 void SummaryUpdater::update()
@@ -35,14 +35,14 @@ void SummaryUpdater::update()
         return;
     LetterLoader &loader = session->loader();
     const LetterQuery &query = loader.query();
-    const auto history
-        = session->failures().history({query.queue.value_or(QString()), query.group.value_or(QString())});
+    const auto history = session->index().history({query.queue.value_or(QString()), query.group.value_or(QString())});
     if (!query.queue || !history || !loader.tellsAll() || history->count() <= session->letters().total()
         || history->readAt <= loader.readAt() || history->readAt == m_handledRead)
         return;
     m_handledRead = history->readAt;
     m_isReading = true;
-    QCoro::connect(loader.catchUp(), this, [this] { m_isReading = false; });
+    QCoro::connect(loader.catchUp(history->count() - session->letters().total()), this,
+                   [this] { m_isReading = false; });
 }
 
 } // namespace dlo

@@ -24,6 +24,7 @@ class EzghDescriptor final : public BrokerDescriptor
 public:
     QString id() const override { return u"ezgh"_s; }
     QString name() const override { return u"EZGH Cloud"_s; }
+    [[nodiscard]] bool needsReadConsent() const override { return true; }
     bool sharesAddress() const override { return true; }
     std::span<const FindingType *const> findingTypes() const override { return findings::all; }
     QList<CredentialKind> credentialKinds() const override { return {CredentialKind::ApiKey}; }

@@ -3,6 +3,8 @@
 
 #pragma once
 
+#include "brokers/kafka/rejectedlogins.h"
+
 #include <QDeadlineTimer>
 #include <QHash>
 
@@ -27,6 +29,8 @@ public:
     void forgetConfirmed();
     //! In the last few seconds.
     [[nodiscard]] bool isConfirmed(const QString &address) const;
+
+    RejectedLogins logins;
 
 private:
     mutable std::mutex m_mutex;

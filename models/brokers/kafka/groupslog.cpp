@@ -49,13 +49,30 @@ private:
     QDataStream m_stream;
 };
 
-//! An empty group has no assignment protocol.
-bool classicGroupHasMembers(GroupsLogFields &value)
+struct ClassicGroupValue
 {
-    const bool isCompact = value.number<qint16>() >= 4;
+    bool hasMembers = false;
+    std::optional<EpochMs> pollInterval = std::nullopt; //!< of the first member, sent as its rebalance timeout
+};
+
+ClassicGroupValue readClassicGroup(GroupsLogFields &value)
+{
+    const auto version = value.number<qint16>();
+    const bool isCompact = version >= 4;
     value.text(isCompact); // protocol type
     value.number<qint32>(); // generation
-    return !value.text(isCompact).isEmpty() && value.isValid();
+    // An empty group has no assignment protocol.
+    ClassicGroupValue group{.hasMembers = !value.text(isCompact).isEmpty() && value.isValid()};
+    if (version != 3)
+        return group;
+    value.text(); // leader
+    value.number<qint64>(); // time of the state
+    const auto members = value.number<qint32>();
+    for (int field = 0; field < 4; ++field)
+        value.text(); // member, instance, client and host
+    if (const auto timeout = value.number<qint32>(); members > 0 && timeout > 0 && value.isValid())
+        group.pollInterval = timeout;
+    return group;
 }
 
 } // namespace
@@ -94,8 +111,12 @@ void GroupsLog::add(const Record &record)
             known = commit;
         return;
     }
-    case GroupsLogKey::ClassicGroup:
-        return setMember(m_groups[name], {}, classicGroupHasMembers(value), record);
+    case GroupsLogKey::ClassicGroup: {
+        const ClassicGroupValue group = readClassicGroup(value);
+        if (group.hasMembers)
+            m_groups[name].pollInterval = group.pollInterval;
+        return setMember(m_groups[name], {}, group.hasMembers, record);
+    }
     case GroupsLogKey::ConsumerMember:
         return setMember(m_groups[name], key.text(), record.value.has_value(), record);
     }
@@ -141,6 +162,16 @@ ConsumerAttempts GroupsLog::attempts(const QString &group, bool isRunning, Epoch
             attempts.add(std::max(start, from), end);
     }
     return attempts;
+}
+
+std::optional<GroupsLog::Departure> GroupsLog::departure(const QString &group) const
+{
+    const Group known = m_groups.value(group);
+    if (known.periods.isEmpty() || !known.members.isEmpty())
+        return std::nullopt;
+    const auto [joinedAt, leftAt] = known.periods.last();
+    // If the log has only the end, the member had joined before its first record.
+    return Departure{joinedAt == leftAt ? m_begin.value_or(leftAt) : joinedAt, leftAt, known.pollInterval};
 }
 
 bool GroupsLog::subscribes(const QString &group, const QString &topic) const

@@ -27,6 +27,14 @@ public:
                                                      EpochMs now) const;
     //! When the group had members, from \a from on. \a isRunning: it has some now.
     [[nodiscard]] ConsumerAttempts attempts(const QString &group, bool isRunning, EpochMs from, EpochMs now) const;
+    struct Departure
+    {
+        EpochMs joinedAt = 0;
+        EpochMs leftAt = 0;
+        std::optional<EpochMs> pollInterval = std::nullopt; //!< max.poll.interval.ms
+    };
+    //! The last period in which the group had members. Empty if it still has some.
+    [[nodiscard]] std::optional<Departure> departure(const QString &group) const;
     //! The latest subscription of one of the group's members names \a topic.
     [[nodiscard]] bool subscribes(const QString &group, const QString &topic) const;
 
@@ -37,6 +45,7 @@ private:
         QSet<QString> members = {};
         QList<std::pair<EpochMs, EpochMs>> periods = {}; //!< the last one is open while there are members
         QByteArray subscription = {};
+        std::optional<EpochMs> pollInterval = std::nullopt;
     };
     static void setMember(Group &group, const QString &member, bool isPresent, const Record &record);
 

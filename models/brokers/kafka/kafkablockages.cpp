@@ -44,6 +44,9 @@ struct WatchedGroup
 {
     QString name = {};
     std::map<std::pair<QString, int>, WatchedOffset> offsets = {};
+    QString state = {};
+    EpochMs readAt = 0; //!< when its offsets were last read
+    std::optional<GroupsLog::Departure> seenRunning = std::nullopt; //!< the readings that last found members
     bool isRunning = false;
     bool hasAssignments = false; //!< not during a rebalance, and never for the new consumer protocol
     bool hasOneTopic = false;
@@ -64,9 +67,31 @@ struct WatchedGroup
     [[nodiscard]] bool needsExamining(EpochMs now) const
     {
         constexpr EpochMs stoppedIntervalMs = 1'800'000;
-        return std::ranges::any_of(offsets | std::views::values, [&](const WatchedOffset &watched) {
-            return watched.isOverdue(now) && watched.examinedAt <= now - (mayBeAlive(now) ? 20'000 : stoppedIntervalMs);
-        });
+        return readAt == now && std::ranges::any_of(offsets | std::views::values, [&](const WatchedOffset &watched) {
+                   return watched.isOverdue(now)
+                       && watched.examinedAt <= now - (mayBeAlive(now) ? 20'000 : stoppedIntervalMs);
+               });
+    }
+
+    [[nodiscard]] std::optional<GroupsLog::Departure> departure() const
+    {
+        return isRunning ? std::nullopt : log.begin() ? log.departure(name) : seenRunning;
+    }
+
+    /*! A consumer that hangs leaves its group exactly one poll interval after it has received the record. Returns that
+        time of receipt. One that was stopped leaves at any other time. */
+    [[nodiscard]] std::optional<EpochMs> hungSince(const WatchedOffset &watched, EpochMs now) const
+    {
+        constexpr EpochMs defaultPollIntervalMs = 300'000;
+        const auto left = departure();
+        if (!left)
+            return std::nullopt;
+        const EpochMs tolerance = log.begin() ? 15'000 : 45'000; // readings are 30 seconds apart
+        const EpochMs received = std::max({*watched.readySince, left->joinedAt, movedAt(watched, now).value_or(0)});
+        const EpochMs interval = left->pollInterval.value_or(defaultPollIntervalMs);
+        return std::abs(left->leftAt - received - interval) <= std::min(tolerance, interval / 4)
+            ? std::optional(received)
+            : std::nullopt;
     }
 
     [[nodiscard]] WaitingPartition reading(const WatchedOffset &watched, EpochMs now) const
@@ -81,6 +106,8 @@ struct WatchedGroup
                                 .position = watched.offset.committed.value_or(-1),
                                 .isHeld = isRunning && reads(watched.offset),
                                 .readySince = watched.readySince};
+        if (readAt != now)
+            result.position.reset();
         if (!watched.wasOld || (watched.isOverdue(now) && !watched.examinedAt))
             result.doubt = NeedsRecheck;
         if (!watched.readySince || !reads(watched.offset))
@@ -89,7 +116,9 @@ struct WatchedGroup
             result.position.reset();
         const EpochMs logBegin = log.begin().value_or(now);
         const EpochMs from = std::max(*watched.readySince, movedAt(watched, now).value_or(logBegin));
-        result.blockedSince = log.attempts(name, isRunning, from, now).blockedSince(now);
+        result.blockedSince = log.attempts(name, isRunning, from, now).blockedSince(now).or_else([&] {
+            return hungSince(watched, now);
+        });
         if (now - logBegin < blockedAfterMs && (!log.begin() || now - *watched.readySince >= blockedAfterMs))
             result.doubt = NeedsWatching;
         return result;
@@ -202,34 +231,99 @@ private:
         co_return partitions;
     }
 
-    QCoro::Task<Result<void>> updateOffsets(EpochMs now, bool isFirst)
+    using TopicOffsets = QHash<QString, std::vector<OffsetRange>>;
+
+    //! Leaves out the topics that cannot be read.
+    QCoro::Task<Result<TopicOffsets>> offsetsOf(QStringList topics)
     {
-        const auto groups = co_await m_kafka->groups();
-        if (!groups)
-            co_return fail(groups.error());
-        QHash<QString, std::vector<OffsetRange>> ranges;
-        for (const GroupInfo &group : *groups) {
-            for (const GroupOffset &offset : group.offsets) {
-                m_consumedTopics.insert(offset.topic);
-                if (offset.committed && covers(offset.topic))
-                    ranges.insert(offset.topic, {});
-            }
-        }
-        const QStringList topics = ranges.keys();
+        topics.removeDuplicates();
+        topics.removeIf([this](const QString &topic) { return !covers(topic); });
         const auto request = [this](const QString &topic) { return m_kafka->transport->offsets(topic); };
         const auto results = co_await inBatches<Ranges>(topics, request);
+        TopicOffsets ranges;
         for (qsizetype at = 0; at < topics.size(); ++at) {
             if (const Ranges &result = results[std::size_t(at)])
                 ranges[topics[at]] = *result;
             else if (result.error().kind == ErrorKind::Cancelled || result.error().kind == ErrorKind::Network)
                 co_return fail(result.error());
         }
+        co_return ranges;
+    }
+
+    /*! Each group costs four requests. So a check reads those that stand still, some of the running ones that have
+        records to process, and a few others, each in rotation. Returns the states of the rest. */
+    QCoro::Task<Result<QHash<QString, QString>>> groupsToSkip(EpochMs now)
+    {
+        int busyLeft = 25;
+        int idleLeft = 5;
+        QHash<QString, QString> skipped;
+        if (std::ssize(m_groups) <= idleLeft)
+            co_return skipped;
+        std::vector<const WatchedGroup *> groups;
+        QStringList topics;
+        for (const WatchedGroup &group : m_groups | std::views::values) {
+            groups.push_back(&group);
+            for (const auto &[topic, partition] : group.offsets | std::views::keys) {
+                if (group.mayBeAlive(now))
+                    topics += topic;
+            }
+        }
+        const auto ranges = co_await offsetsOf(topics);
+        if (!ranges)
+            co_return fail(ranges.error());
+        const auto hasWork = [&ranges](const WatchedOffset &watched) {
+            const auto log = ranges->value(watched.offset.topic);
+            const auto partition = std::size_t(watched.offset.partition);
+            return watched.lagSeenAt
+                || (partition < log.size()
+                    && log[partition].end > std::max(log[partition].begin, watched.offset.committed.value_or(0)));
+        };
+        std::ranges::stable_sort(groups, {}, &WatchedGroup::readAt);
+        for (const WatchedGroup *group : groups) {
+            const auto offsets = group->offsets | std::views::values;
+            const auto standsStill = [group](const WatchedOffset &watched) {
+                return watched.lagSeenAt && (watched.lagSeenAt < group->readAt || watched.wasOld != false);
+            };
+            const bool isUnexamined = std::ranges::any_of(
+                offsets, [now](const WatchedOffset &watched) { return watched.isOverdue(now) && !watched.examinedAt; });
+            if (isUnexamined || (group->mayBeAlive(now) && std::ranges::any_of(offsets, standsStill)))
+                continue;
+            const bool isBusy = group->mayBeAlive(now) && std::ranges::any_of(offsets, hasWork);
+            if ((isBusy ? busyLeft : idleLeft)-- <= 0)
+                skipped.insert(group->name, group->state);
+        }
+        co_return skipped;
+    }
+
+    QCoro::Task<Result<void>> updateOffsets(EpochMs now, bool isFirst)
+    {
+        const auto skipped = co_await groupsToSkip(now);
+        if (!skipped)
+            co_return fail(skipped.error());
+        auto listing = skipped->isEmpty() ? m_kafka->groups() : m_kafka->transport->changedGroups(*skipped);
+        const auto groups = co_await listing;
+        if (!groups)
+            co_return fail(groups.error());
+        QStringList topics;
+        for (const GroupInfo &group : *groups) {
+            for (const GroupOffset &offset : group.offsets) {
+                m_consumedTopics.insert(offset.topic);
+                if (offset.committed)
+                    topics += offset.topic;
+            }
+        }
+        const auto ranges = co_await offsetsOf(topics);
+        if (!ranges)
+            co_return fail(ranges.error());
         auto previous = std::exchange(m_groups, {});
         for (const GroupInfo &info : *groups) {
             if (isConsoleConsumer(info.name))
                 continue;
             WatchedGroup &group = m_groups[info.name] = std::move(previous[info.name]);
-            update(group, info, ranges, now, isFirst);
+            if (!info.isSkipped)
+                update(group, info, *ranges, now, isFirst);
+            if (group.isRunning)
+                group.aliveAt = group.seenRunning->leftAt = now;
         }
         co_return {};
     }
@@ -243,12 +337,13 @@ private:
                 topics.insert(offset.topic);
         }
         group.name = info.name;
-        group.isRunning = !isStopped(info);
+        group.state = info.state;
+        group.readAt = now;
+        if (!std::exchange(group.isRunning, !isStopped(info)) && group.isRunning)
+            group.seenRunning = {.joinedAt = now};
         group.hasOneTopic = topics.size() == 1;
         group.hasAssignments
             = std::ranges::any_of(info.offsets, [](const GroupOffset &offset) { return offset.member.has_value(); });
-        if (group.isRunning)
-            group.aliveAt = now;
         const auto previous = std::exchange(group.offsets, {});
         for (const GroupOffset &offset : info.offsets) {
             if (!topics.contains(offset.topic) || (group.hasAssignments && !offset.member))
@@ -354,7 +449,7 @@ private:
             const GroupOffset &offset = watched->offset;
             watched->examinedAt = now;
             watched->readySince.reset();
-            if (!group->mayBeAlive(now) || !group->reads(offset))
+            if ((!group->mayBeAlive(now) && !group->departure()) || !group->reads(offset))
                 continue;
             if (const auto found = co_await findRecord(watched, now); !found)
                 co_return found;

@@ -77,6 +77,7 @@ KafkaClient::~KafkaClient()
 QCoro::Task<Result<BrokerInfo>> KafkaClient::probe()
 {
     const auto kafka = m_kafka;
+    kafka->transport->retryLogin();
     const auto cluster = co_await kafka->transport->cluster();
     if (kafka->isClosed())
         co_return fail(closedError());

@@ -33,6 +33,7 @@ struct KafkaConnection::Cached
 {
     std::optional<Result<T>> result; //!< empty while the request is under way
     QDeadlineTimer valid;
+    QDeadlineTimer validForMonitoring;
     std::vector<std::shared_ptr<Wakeup>> waiting;
 };
 
@@ -41,6 +42,11 @@ KafkaConnection::KafkaConnection(std::shared_ptr<Transport> cluster, Broker *cli
     , info(client)
     , m_client(client)
 { }
+
+std::shared_ptr<DepthReader> KafkaConnection::depthReader() const
+{
+    return m_client ? m_client->depthReader() : nullptr;
+}
 
 FailureRules KafkaConnection::failureRules() const
 {
@@ -56,6 +62,8 @@ QCoro::Task<> fillEntry(std::shared_ptr<Entry> entry, QCoro::Task<Result<T>> req
     entry->result = result;
     if (result || (std::is_same_v<T, TopicConfig> && result.error().kind == ErrorKind::Forbidden))
         entry->valid = QDeadlineTimer(lookupLifetime);
+    if (result || result.error().kind == ErrorKind::Forbidden || result.error().kind == ErrorKind::RouteMissing)
+        entry->validForMonitoring = QDeadlineTimer(std::chrono::minutes(10));
     for (const auto &waiter : std::exchange(entry->waiting, {}))
         waiter->open();
 }
@@ -69,7 +77,9 @@ QCoro::Task<Result<T>> KafkaConnection::lookUp(Cache<T> *cache, QString name, Fr
     if (m_closed)
         co_return fail(closedError());
     auto entry = cache->value(name);
-    if (!entry || freshness == Freshness::Fresh || (entry->result && entry->valid.hasExpired())) {
+    if (!entry || freshness == Freshness::Fresh
+        || (entry->result
+            && (freshness == Freshness::Cached ? entry->valid : entry->validForMonitoring).hasExpired())) {
         entry = std::make_shared<Cached<T>>();
         cache->insert(name, entry);
         fillEntry(entry, request(name));

@@ -19,6 +19,7 @@ class Ledger;
 
 enum class Freshness : std::uint8_t
 {
+    Monitoring, //!< a response of the last ten minutes will do
     Cached, //!< a response of the last few seconds will do
     Fresh,
 };
@@ -40,13 +41,14 @@ public:
     ProduceOrder produceOrder;
     QString ledgerTopic; //!< empty: the marks are local
     Partitioner partitioner = Partitioner::Murmur2;
-    QHash<QString, TopicCensus> census; //!< by topic name; reads and depth polls feed it
+    QHash<QString, TopicCensus> census; //!< by topic name; readWindow() feeds it
     std::chrono::seconds longestDepthScan{10}; //!< for all topics of one poll
     TransactionWait transactions{transport};
 
     //! Empty until the client's probe has succeeded.
     [[nodiscard]] const QString &clusterId() const { return info.get().identity.id; }
     [[nodiscard]] FailureRules failureRules() const;
+    [[nodiscard]] std::shared_ptr<DepthReader> depthReader() const; //!< may be null
     [[nodiscard]] bool isClosed() const { return m_closed; }
 
     //! TopicInfo::error is returned as the error. Errors are not cached, except a denied config(). Overlapping Cached

@@ -5,13 +5,16 @@
 
 #include "brokers/kafka/inbatches.h"
 #include "brokers/kafka/kafkaconnection.h"
+#include "brokers/kafka/letterwindow.h"
 #include "brokers/kafka/topiclog.h"
+#include "brokers/kafka/topicposition.h"
 
 #include <QCoroFuture>
 #include <QtConcurrentRun>
 
 #include <algorithm>
 #include <map>
+#include <numeric>
 
 using namespace Qt::StringLiterals;
 
@@ -19,12 +22,10 @@ namespace dlo::kafka {
 
 namespace {
 
-constexpr std::chrono::minutes censusLifetime{5};
+constexpr std::chrono::minutes denialLifetime{5};
+constexpr std::chrono::hours compactionInterval{1};
 //! A poll stops at so many open records of a topic. Handled ones do not count, so that a depth near 0 is exact.
 constexpr qint64 enoughOpenRecords = 10'000;
-constexpr qsizetype censusStepRecords = 2000;
-constexpr qsizetype censusStepBytes = qsizetype(8) * 1024 * 1024;
-
 struct Tally
 {
     qint64 candidates = 0;
@@ -55,49 +56,6 @@ Tally tallyOf(const TopicLog &log, const TopicCensus &census)
     return tally;
 }
 
-//! Fetches \a ranges into the census, as far as the limits allow. Returns how many open records it saw.
-QCoro::Task<Result<qint64>> scanRanges(std::shared_ptr<KafkaConnection> connection, TopicLog log,
-                                       std::vector<OffsetRange> ranges, qint64 mostOpen, QDeadlineTimer deadline)
-{
-    auto fetch = connection->transport->fetch(log.topic.name, ranges);
-    std::map<int, std::vector<qint64>> offsets;
-    QHash<int, std::pair<qint64, EpochMs>> firstOpen;
-    qint64 open = 0;
-    bool isComplete = false;
-    for (bool more = true; more;) {
-        const auto step = co_await fetch->next(censusStepRecords, censusStepBytes);
-        if (!step)
-            co_return fail(step.error());
-        for (const Record &record : step->records) {
-            offsets[record.partition].push_back(record.offset);
-            if (log.marks.contains(record.partition, record.offset))
-                continue;
-            ++open;
-            if (record.timestamp && !firstOpen.contains(record.partition))
-                firstOpen.insert(record.partition, {record.offset, *record.timestamp});
-        }
-        isComplete = step->atEnd && step->unstable.empty();
-        more = !step->atEnd && open < mostOpen && !deadline.hasExpired();
-    }
-    fetch.reset();
-    if (const auto same = co_await confirmTopic(connection, log.topic); !same)
-        co_return fail(same.error());
-    TopicCensus &census = connection->census[log.topic.name];
-    for (OffsetRange range : ranges) {
-        const auto &seen = offsets[range.partition];
-        if (!isComplete)
-            range.end = seen.empty() ? range.begin : seen.back() + 1;
-        census.note(log.topic.id, range, seen);
-    }
-    for (const auto &[partition, record] : firstOpen.asKeyValueRange()) {
-        // Unless an earlier record is still open.
-        const auto known = census.firstOpen.constFind(partition);
-        if (known == census.firstOpen.cend() || known->first > record.first)
-            census.firstOpen.insert(partition, record);
-    }
-    co_return isComplete ? open : mostOpen;
-}
-
 //! Drops the entries of TopicCensus::firstOpen that are outdated. Returns the records whose timestamps are missing.
 std::vector<OffsetRange> missingFirstOpen(TopicCensus &census, const Tally &tally)
 {
@@ -126,6 +84,36 @@ QCoro::Task<Result<CountedLog>> withUnstable(std::shared_ptr<KafkaConnection> co
     co_return unstable.transform([&log](qint64 count) { return CountedLog{*log, count}; });
 }
 
+QCoro::Task<Tally> currentTally(std::shared_ptr<KafkaConnection> connection, TopicLog log)
+{
+    auto future = QtConcurrent::run(tallyOf, log, connection->census.value(log.topic.name));
+    co_return co_await qCoro(future).takeResult();
+}
+
+//! Has \a reader read what is new in \a log, which feeds the census. False if that has not ended in time.
+QCoro::Task<bool> delegateRead(std::shared_ptr<KafkaConnection> connection, std::shared_ptr<DepthReader> reader,
+                               TopicLog log, bool isRewritten)
+{
+    constexpr std::chrono::seconds longestWait{3};
+    const auto census = [&]() -> TopicCensus & { return connection->census[log.topic.name]; };
+    if (!census().requestedEnds) {
+        const QByteArray token = co_await reader->positionOf(log.topic.name);
+        const auto known = TopicPosition::endsOf(token, log, isRewritten ? nullptr : &census());
+        if (!census().requestedEnds)
+            census().requestedEnds = known ? std::reduce(known->begin(), known->end()) : 0;
+    }
+    const qint64 unscanned = (co_await currentTally(connection, log)).unscanned;
+    qint64 ends = 0;
+    for (const OffsetRange &range : log.partitions)
+        ends += range.end;
+    if (const qint64 added = ends - std::exchange(census().requestedEnds, ends).value_or(0);
+        unscanned > 0 && (added != 0 || isRewritten)) {
+        census().awaitedUntil.setRemainingTime(longestWait);
+        reader->requestRead(log.topic.name, added > 0 ? std::min(added, unscanned) : unscanned, isRewritten);
+    }
+    co_return unscanned == 0 || co_await reader->awaitRead(log.topic.name, census().awaitedUntil);
+}
+
 QCoro::Task<Result<DepthReading>> depthOfLog(std::shared_ptr<KafkaConnection> connection, QDeadlineTimer deadline,
                                              Result<CountedLog> counted)
 {
@@ -133,35 +121,46 @@ QCoro::Task<Result<DepthReading>> depthOfLog(std::shared_ptr<KafkaConnection> co
         co_return fail(counted.error());
     const TopicLog &log = counted->log;
     const auto census = [&]() -> TopicCensus & { return connection->census[log.topic.name]; };
-    if (log.config.value(u"cleanup.policy"_s).contains("compact"_L1) && census().trustedUntil.hasExpired()) {
+    const bool isRewritten
+        = log.config.value(u"cleanup.policy"_s).contains("compact"_L1) && census().trustedUntil.hasExpired();
+    if (isRewritten) {
         census().doubt();
-        census().trustedUntil.setRemainingTime(censusLifetime);
+        census().trustedUntil.setRemainingTime(compactionInterval);
     }
-    qint64 allowance = enoughOpenRecords;
+    const auto reader = connection->depthReader();
+    const bool isRead = !reader || co_await delegateRead(connection, reader, log, isRewritten);
+    qint64 allowance = reader ? 0 : enoughOpenRecords;
     bool askedForFirst = false;
     for (;;) {
-        auto future = QtConcurrent::run(tallyOf, log, census());
-        const Tally tally = co_await qCoro(future).takeResult();
+        const Tally tally = co_await currentTally(connection, log);
         const auto missing = missingFirstOpen(census(), tally);
         // After so many records without a gap, downloading the rest would hardly change the figure.
         const bool isDense = tally.candidates - tally.unscanned >= enoughOpenRecords && !census().hasGaps();
         const bool scans = !tally.toScan.empty() && allowance > 0 && !isDense;
-        const bool asksForFirst = !scans && !missing.empty() && !std::exchange(askedForFirst, true);
+        // A reader that has seen every record knows the oldest itself.
+        const bool needsFirst = !reader || (isRead && tally.unscanned > 0 && tally.unscanned < tally.candidates);
+        const bool asksForFirst = !scans && needsFirst && !missing.empty() && !std::exchange(askedForFirst, true);
         if ((!scans && !asksForFirst) || deadline.hasExpired() || !census().deniedUntil.hasExpired()) {
             DepthReading reading{.queue = log.topic.name, .depth = tally.candidates + counted->unstable};
             if (missing.empty() && !census().firstOpen.isEmpty())
                 reading.oldest = std::ranges::min(census().firstOpen, {}, &std::pair<qint64, EpochMs>::second).second;
             co_return reading;
         }
-        const auto &ranges = scans ? tally.toScan : missing;
-        const qint64 mostOpen = scans ? allowance : enoughOpenRecords;
-        const auto open = co_await scanRanges(connection, log, ranges, mostOpen, deadline);
-        if (open)
-            allowance -= *open;
-        else if (open.error().kind == ErrorKind::Forbidden)
-            census().deniedUntil.setRemainingTime(censusLifetime);
-        else
-            co_return fail(open.error());
+        const WindowRequest request{.log = log,
+                                    .ranges = scans ? tally.toScan : missing,
+                                    .mostOpen = scans ? allowance : enoughOpenRecords,
+                                    .deadline = deadline};
+        const auto window = co_await readWindow(connection, request, connection);
+        if (!window && window.error().kind != ErrorKind::Forbidden)
+            co_return fail(window.error());
+        if (!window) {
+            census().deniedUntil.setRemainingTime(denialLifetime);
+            continue;
+        }
+        for (const auto &[partition, part] : window->partitions)
+            allowance -= part.open;
+        if (window->isTooLarge || window->unstable > 0)
+            allowance = 0;
     }
 }
 
@@ -170,9 +169,9 @@ QCoro::Task<Result<DepthReading>> depthOfLog(std::shared_ptr<KafkaConnection> co
 QCoro::Task<std::vector<Result<DepthReading>>> openDepths(std::shared_ptr<KafkaConnection> connection,
                                                           QStringList topics)
 {
-    auto logs = co_await openLogs(connection, topics);
+    auto logs = co_await openLogs(connection, topics, Freshness::Monitoring);
     auto counted = co_await inBatches<Result<CountedLog>>(std::move(logs), std::bind_front(&withUnstable, connection));
-    constexpr qsizetype scansAtOnce = 8; // each needs a client of its own
+    const qsizetype scansAtOnce = connection->depthReader() ? requestsAtOnce : 8; // each needs a client of its own
     const QDeadlineTimer deadline(connection->longestDepthScan);
     co_return co_await inBatches<Result<DepthReading>>(std::move(counted),
                                                        std::bind_front(&depthOfLog, connection, deadline), scansAtOnce);

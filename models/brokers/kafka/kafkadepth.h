@@ -15,8 +15,8 @@ namespace dlo::kafka {
 class KafkaConnection;
 
 /*! For Broker::depth(): the open records of each topic, in order. Offsets say nothing about transaction markers and
-    gaps, so each call fetches a bounded part of what it has not seen yet, and counts the rest as records. A topic that
-    may not be fetched has that upper bound too. */
+    gaps, so each call has the DepthReader read what is new. Without one, it reads a bounded part itself. Offsets that
+    were not read count as records. */
 QCoro::Task<std::vector<Result<DepthReading>>> openDepths(std::shared_ptr<KafkaConnection> connection,
                                                           QStringList topics);
 

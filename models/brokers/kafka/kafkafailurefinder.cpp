@@ -128,7 +128,7 @@ QCoro::Task<Result<void>> KafkaFailureFinder::readFrom(QString topic, Offsets fi
 {
     constexpr qsizetype stepRecords = 2000;
     constexpr qsizetype stepBytes = 4 << 20;
-    auto logs = co_await openLogs(m_kafka, QStringList(topic));
+    auto logs = co_await openLogs(m_kafka, QStringList(topic), Freshness::Cached);
     auto log = co_await awaitTransactions(m_kafka, m_kafka->transactions.listLimit, std::move(logs.front()));
     if (!log)
         co_return fail(log.error());

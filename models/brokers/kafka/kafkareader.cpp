@@ -7,6 +7,7 @@
 #include "brokers/kafka/kafkaconnection.h"
 #include "brokers/kafka/kafkaletter.h"
 #include "brokers/kafka/partitioncursor.h"
+#include "brokers/kafka/topicposition.h"
 
 #include <QCoroFuture>
 #include <QtConcurrentRun>
@@ -24,6 +25,7 @@ namespace {
 
 constexpr qint64 readerMiB = qint64(1024) * 1024;
 constexpr qint64 firstWindowOffsets = 400; //!< of all partitions together, like the next
+constexpr qint64 expectedWindowOffsets = 24'000;
 constexpr qint64 allWindowsBytes = 96 * readerMiB; //!< large, because each window ends with wasted prefetch
 // Many searches run at once, so each holds one small window. None needs an early first page.
 constexpr qint64 firstSearchOffsets = 2000;
@@ -136,10 +138,12 @@ private:
         m_delivered += std::ssize(*page.packed);
         if (anyTopic(&PartitionCursor::hasLetter) || anyTopic(&PartitionCursor::isStarved)) {
             page.next = LetterCursor();
+            page.report.position = m_query.expected > 0 ? position() : nullptr;
             prefetch();
             co_return page;
         }
         page.total = m_delivered;
+        page.report.position = position();
         page.report.expired = m_expired;
         page.report.hasProducerTimes
             = std::ranges::any_of(m_topics, [](const Topic &topic) { return !usesAppendTime(topic.log.config); });
@@ -166,10 +170,10 @@ private:
         std::vector<Topic> topics;
         std::vector<std::pair<size_t, OffsetRanges>> partitions;
         qint64 unstable = 0;
-        auto logs = co_await openLogs(m_connection, *names);
+        auto logs = co_await openLogs(m_connection, *names, Freshness::Cached);
         if (m_query.range.states != StateFilter::Handled) {
-            const auto limit
-                = m_query.onlyRow.isEmpty() ? m_connection->transactions.listLimit : std::chrono::milliseconds(0);
+            const auto limit = m_query.onlyRow.isEmpty() && m_query.expected == 0 ? m_connection->transactions.listLimit
+                                                                                  : std::chrono::milliseconds(0);
             logs = co_await inBatches<Result<TopicLog>>(std::move(logs),
                                                         std::bind_front(&awaitTransactions, m_connection, limit));
         }
@@ -182,6 +186,10 @@ private:
             if (!ranges)
                 co_return fail(ranges.error());
             narrowToRow(*ranges, m_query.onlyRow, log->topic);
+            const auto covered = TopicPosition::endsOf(m_query.after, *log);
+            m_continuesEarlier = covered.has_value();
+            for (OffsetRange &range : *ranges)
+                range.begin = std::max(range.begin, covered ? covered->value(range.partition) : 0);
             unstable += log->unstable;
             // Without an ID, the census could be that of a deleted topic.
             const TopicCensus census
@@ -192,18 +200,42 @@ private:
                 partitions.emplace_back(topics.size(), std::move(offsets));
             topics.push_back({.log = *std::move(log)});
         }
-        const qint64 count = std::max<qint64>(std::ssize(partitions), 1);
-        const qint64 firstOffsets = m_query.prefilter ? firstSearchOffsets : firstWindowOffsets;
-        m_windowBytes = std::max((m_query.prefilter ? searchWindowsBytes : allWindowsBytes) / count, readerMiB);
+        m_windowBytes = std::max((m_query.prefilter ? searchWindowsBytes : allWindowsBytes)
+                                     / std::max<qint64>(std::ssize(partitions), 1),
+                                 readerMiB);
+        const qint64 firstWindow = firstWindowOf(partitions);
         for (auto &[topic, offsets] : partitions) {
             const int partition = offsets.constFirst().partition;
-            topics[topic].cursors.try_emplace(partition, std::move(offsets), std::max<qint64>(firstOffsets / count, 8),
-                                              m_windowBytes);
+            topics[topic].cursors.try_emplace(partition, std::move(offsets), firstWindow, m_windowBytes);
         }
+
         m_topics = std::move(topics);
         m_unstable = unstable;
         m_isOpen = true;
         co_return {};
+    }
+
+    //! In offsets of one partition. Each further window downloads the beginning of the one before it again.
+    [[nodiscard]] qint64 firstWindowOf(const std::vector<std::pair<size_t, OffsetRanges>> &partitions) const
+    {
+        qint64 span = 0;
+        for (const auto &[topic, offsets] : partitions)
+            span += offsets.last().end - offsets.first().begin;
+        if (m_query.expected > 0 && span <= expectedWindowOffsets)
+            return expectedWindowOffsets;
+        const qint64 offsets = m_query.expected > 0
+            ? std::clamp(m_query.expected, firstWindowOffsets, expectedWindowOffsets)
+            : m_query.prefilter ? firstSearchOffsets
+                                : firstWindowOffsets;
+        return std::max<qint64>(offsets / std::max<qint64>(std::ssize(partitions), 1), 8);
+    }
+
+    [[nodiscard]] std::shared_ptr<const LogPosition> position() const
+    {
+        if (!m_query.queue || m_topics.empty())
+            return nullptr;
+        const TopicLog &log = m_topics.front().log;
+        return std::make_shared<TopicPosition>(log, m_connection->census.value(log.topic.name), m_continuesEarlier);
     }
 
     //! The first topic with such a partition.
@@ -316,6 +348,7 @@ private:
     ReadAhead m_ahead;
     TopicLister m_lister;
     bool m_isOpen = false;
+    bool m_continuesEarlier = false;
     std::vector<Topic> m_topics;
     qint64 m_windowBytes = 0; //!< of one partition
     std::deque<Pending> m_pending;

@@ -8,6 +8,7 @@
 
 #include <QCoroTask>
 
+#include <QHash>
 #include <memory>
 
 namespace dlo::kafka {
@@ -47,6 +48,8 @@ public:
 
     //! Calls that reach another cluster fail with "kafka-other-cluster". By default, the first one seen is expected.
     virtual void expectCluster(const QString & /*clusterId*/) { }
+    //! After the cluster has rejected a secret, no connection is opened with it until this is called.
+    virtual void retryLogin() { }
     //! Signs in, and checks that an advertised listener can be reached.
     virtual QCoro::Task<Result<ClusterInfo>> cluster() = 0;
     //! All topics that the user may describe. TopicRef::id may be left empty; describe() has it.
@@ -63,6 +66,11 @@ public:
     virtual QCoro::Task<Result<std::vector<qint64>>> offsetsAt(QString topic, EpochMs time) = 0;
     //! RouteMissing if the broker cannot list groups.
     virtual QCoro::Task<Result<std::vector<GroupInfo>>> groups() = 0;
+    //! The same, but a group whose state is as in \a knownStates may be GroupInfo::isSkipped, which saves requests.
+    virtual QCoro::Task<Result<std::vector<GroupInfo>>> changedGroups(const QHash<QString, QString> & /*knownStates*/)
+    {
+        return groups();
+    }
 
     //! At most one range for each partition. Makes no request until RangeFetch::next(). Several may run at once.
     //! A range that goes past the high watermark ends with errors::truncated, after the records that exist.

@@ -95,6 +95,7 @@ struct GroupInfo
     std::optional<int> members = std::nullopt;
     std::vector<GroupOffset> offsets = {};
     std::optional<Error> error = std::nullopt;
+    bool isSkipped = false; //!< only its name and state were read
 };
 
 struct Produced

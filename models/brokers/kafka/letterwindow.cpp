@@ -41,14 +41,18 @@ using WindowParts = std::map<int, LetterWindow::Part>;
 
 //! Adds \a records to \a parts.
 WindowParts withRecords(WindowParts parts, std::vector<Record> records, const LetterContext &context,
-                        const ReadRange &wanted, const TopicMarks &marks)
+                        const WindowRequest &request)
 {
+    const ReadRange &wanted = request.wanted;
+    const TopicMarks &marks = request.log.marks;
     std::map<int, std::vector<Record>> partitions;
     for (Record &record : records) {
         LetterWindow::Part &part = parts[record.partition];
         part.offsets.push_back(record.offset);
         part.bytes += memoryAsLetter(record);
-        if (isWantedRecord(record, wanted, marks))
+        if (!marks.contains(record.partition, record.offset) && part.open++ == 0 && record.timestamp)
+            part.firstOpen = {record.offset, *record.timestamp};
+        if (!request.mostOpen && isWantedRecord(record, wanted, marks))
             partitions[record.partition].push_back(std::move(record));
     }
     for (auto &[partition, kept] : partitions) {
@@ -63,6 +67,30 @@ WindowParts withRecords(WindowParts parts, std::vector<Record> records, const Le
     return parts;
 }
 
+bool isWindowFull(const WindowParts &parts, const WindowRequest &request)
+{
+    qint64 bytes = 0;
+    qint64 open = 0;
+    for (const auto &[partition, part] : parts) {
+        bytes += part.bytes;
+        open += part.open;
+    }
+    return request.mostOpen ? open >= request.mostOpen || request.deadline.hasExpired() : bytes > request.mostBytes;
+}
+
+void feedCensus(TopicCensus &census, const WindowRequest &request, LetterWindow &window, const Fetched &last)
+{
+    for (OffsetRange range : request.ranges) {
+        const LetterWindow::Part &part = window.partitions[range.partition];
+        if (!last.atEnd || std::ranges::contains(last.unstable, range.partition, &OffsetRange::partition))
+            range.end = part.offsets.empty() ? range.begin : part.offsets.back() + 1;
+        census.note(request.log.topic.id, range, part.offsets);
+        const auto known = census.firstOpen.constFind(range.partition);
+        if (part.firstOpen && (known == census.firstOpen.cend() || *known > *part.firstOpen))
+            census.firstOpen.insert(range.partition, *part.firstOpen);
+    }
+}
+
 } // namespace
 
 QCoro::Task<Result<LetterWindow>> readWindow(std::shared_ptr<KafkaConnection> connection, WindowRequest request,
@@ -73,32 +101,27 @@ QCoro::Task<Result<LetterWindow>> readWindow(std::shared_ptr<KafkaConnection> co
                                 usesAppendTime(log.config)};
     auto fetch = connection->transport->fetch(log.topic.name, request.ranges);
     LetterWindow window;
-    qint64 bytes = 0;
     auto step = co_await fetch->next(windowStepRecords, windowStepBytes);
     while (step && !owner.expired()) {
         std::optional<QCoro::Task<Result<Fetched>>> next; // runs while the worker builds this step's letters
-        if (!step->atEnd && bytes <= request.mostBytes)
+        if (!step->atEnd && !isWindowFull(window.partitions, request))
             next = fetch->next(windowStepRecords, windowStepBytes);
         if (!step->records.empty()) {
-            auto future = QtConcurrent::run([parts = std::move(window.partitions), records = std::move(step->records),
-                                             context, wanted = request.wanted, marks = log.marks] mutable {
-                return withRecords(std::move(parts), std::move(records), context, wanted, marks);
-            });
+            auto future = QtConcurrent::run(
+                [parts = std::move(window.partitions), records = std::move(step->records), context, request] mutable {
+                    return withRecords(std::move(parts), std::move(records), context, request);
+                });
             window.partitions = co_await qCoro(future).takeResult();
         }
         if (!next)
             break;
-        bytes = 0;
-        for (const auto &[partition, part] : window.partitions)
-            bytes += part.bytes;
         step = co_await std::move(*next);
     }
     if (owner.expired())
         co_return fail(closedError());
-    if (step && !step->atEnd) {
-        window.isTooLarge = true;
+    window.isTooLarge = step && !step->atEnd;
+    if (window.isTooLarge && !request.mostOpen)
         co_return window;
-    }
     fetch.reset();
     // A recreated topic may look like a truncated or missing one.
     if (!step && step.error().kind != ErrorKind::Conflict && step.error().kind != ErrorKind::NotFound)
@@ -112,10 +135,7 @@ QCoro::Task<Result<LetterWindow>> readWindow(std::shared_ptr<KafkaConnection> co
         window.expired += range.end - range.begin - log.marks.count(range);
     for (const OffsetRange &range : step->unstable)
         window.unstable += range.end - range.begin;
-    for (const OffsetRange &range : request.ranges) {
-        if (!std::ranges::contains(step->unstable, range.partition, &OffsetRange::partition))
-            connection->census[log.topic.name].note(log.topic.id, range, window.partitions[range.partition].offsets);
-    }
+    feedCensus(connection->census[log.topic.name], request, window, *step);
     co_return window;
 }
 

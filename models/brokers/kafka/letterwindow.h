@@ -6,6 +6,7 @@
 #include "brokers/kafka/kafkaletter.h"
 #include "brokers/kafka/topiclog.h"
 
+#include <QDeadlineTimer>
 #include <map>
 
 namespace dlo::kafka {
@@ -17,6 +18,9 @@ struct WindowRequest
     ReadRange wanted = {};
     std::vector<OffsetRange> ranges = {}; //!< at most one for each partition
     qint64 mostBytes = 0; //!< see LetterWindow::isTooLarge
+    //! For counting: no letters are built, and the fetch ends early at so many open records or at \c deadline.
+    std::optional<qint64> mostOpen = std::nullopt;
+    QDeadlineTimer deadline = QDeadlineTimer::Forever;
 };
 
 struct LetterWindow
@@ -27,9 +31,11 @@ struct LetterWindow
             = {}; //!< the wanted letters in offset order; no chunk is empty
         std::vector<qint64> offsets = {}; //!< of all records
         qint64 bytes = 0; //!< the memory that all records would take as letters
+        qint64 open = 0; //!< records
+        std::optional<std::pair<qint64, EpochMs>> firstOpen = std::nullopt; //!< offset and timestamp
     };
     std::map<int, Part> partitions = {};
-    //! The fetch was given up at WindowRequest::mostBytes, so the parts are incomplete.
+    //! The fetch was given up at a limit of the request, so the parts are incomplete.
     bool isTooLarge = false;
     qint64 expired = 0; //!< offsets without a mark
     qint64 unstable = 0;

@@ -288,29 +288,45 @@ Result<TopicInfo> RdAdmin::describeOne(const QString &topic)
     return described->front();
 }
 
-Result<TopicConfig> RdAdmin::config(const QString &topic)
+Result<QHash<QString, Result<TopicConfig>>> RdAdmin::describeConfigs(const TopicRanges &topics)
 {
-    const RdOwned<rd_kafka_ConfigResource_t, rd_kafka_ConfigResource_destroy> resource(
-        rd_kafka_ConfigResource_new(RD_KAFKA_RESOURCE_TOPIC, topic.toUtf8().constData()));
-    if (!resource)
-        return fail(rdError(RD_KAFKA_RESP_ERR__UNKNOWN_TOPIC));
+    QHash<QString, Result<TopicConfig>> configs;
+    std::vector<RdOwned<rd_kafka_ConfigResource_t, rd_kafka_ConfigResource_destroy>> owned;
+    std::vector<rd_kafka_ConfigResource_t *> resources;
+    for (const auto &[topic, ranges] : topics) {
+        configs.insert(topic, fail(rdError(RD_KAFKA_RESP_ERR__UNKNOWN_TOPIC)));
+        if (owned.emplace_back(rd_kafka_ConfigResource_new(RD_KAFKA_RESOURCE_TOPIC, topic.toUtf8().constData())))
+            resources.push_back(owned.back().get());
+    }
+    if (resources.empty())
+        return configs;
     const auto event = askAnyBroker([&](auto *handle, auto *options, auto *queue) {
-        auto *first = resource.get();
-        rd_kafka_DescribeConfigs(handle, &first, 1, options, queue);
+        rd_kafka_DescribeConfigs(handle, resources.data(), resources.size(), options, queue);
     });
     if (!event)
         return fail(event.error());
-    TopicConfig values;
     for (const auto *described :
          rdArray(rd_kafka_DescribeConfigs_result_resources, rd_kafka_event_DescribeConfigs_result(event->get()))) {
-        if (const auto code = rd_kafka_ConfigResource_error(described))
-            return fail(rdError(code, rd_kafka_ConfigResource_error_string(described)));
+        Result<TopicConfig> values;
         for (const auto *entry : rdArray(rd_kafka_ConfigResource_configs, described)) {
             if (const char *value = rd_kafka_ConfigEntry_value(entry))
-                values.insert(QString::fromUtf8(rd_kafka_ConfigEntry_name(entry)), QString::fromUtf8(value));
+                values->insert(QString::fromUtf8(rd_kafka_ConfigEntry_name(entry)), QString::fromUtf8(value));
         }
+        if (const auto code = rd_kafka_ConfigResource_error(described))
+            values = fail(rdError(code, rd_kafka_ConfigResource_error_string(described)));
+        configs.insert(QString::fromUtf8(rd_kafka_ConfigResource_name(described)), values);
     }
-    return values;
+    return configs;
+}
+
+Result<QHash<QString, Result<TopicConfig>>> RdAdmin::allConfigs(RdContext &context, const TopicRanges &topics)
+{
+    return run(context, [&topics](RdAdmin &admin) { return admin.describeConfigs(topics); });
+}
+
+Result<Result<TopicConfig>> RdAdmin::config(RdContext &context, const QString &topic)
+{
+    return allConfigs(context, {{topic, {}}}).transform([&topic](const auto &all) { return all.value(topic); });
 }
 
 Error RdAdmin::offsetError(rd_kafka_resp_err_t code) const
@@ -473,7 +489,7 @@ Result<std::vector<qint64>> RdAdmin::offsetsAt(RdContext &context, const QString
     });
 }
 
-Result<std::vector<GroupInfo>> RdAdmin::groups()
+Result<std::vector<GroupInfo>> RdAdmin::groups(const QHash<QString, QString> &knownStates)
 {
     // librdkafka leaks a queue if it finds this out by itself.
     if (const auto connected = cluster(); !connected)
@@ -493,10 +509,12 @@ Result<std::vector<GroupInfo>> RdAdmin::groups()
     std::vector<GroupInfo> found;
     found.reserve(states.size());
     for (const auto &[name, state] : states)
-        found.push_back({.name = name, .state = state});
+        found.push_back({.name = name, .state = state, .isSkipped = knownStates.value(name, u"?"_s) == state});
+    const auto skipped = std::ranges::stable_partition(found, std::not_fn(&GroupInfo::isSkipped));
+    const std::size_t wanted = found.size() - skipped.size();
     constexpr std::size_t concurrency = 100;
-    for (std::size_t first = 0; first < found.size(); first += concurrency) {
-        const auto some = std::span(found).subspan(first, std::min(concurrency, found.size() - first));
+    for (std::size_t first = 0; first < wanted; first += concurrency) {
+        const auto some = std::span(found).subspan(first, std::min(concurrency, wanted - first));
         if (const auto added = addOffsets(some).and_then([&] { return addMembers(some); }); !added)
             return fail(added.error());
     }

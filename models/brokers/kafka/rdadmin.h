@@ -65,6 +65,9 @@ public:
     [[nodiscard]] static Result<QHash<QString, std::vector<qint64>>> allHighWatermarks(RdContext &context,
                                                                                        const TopicRanges &topics);
 
+    [[nodiscard]] static Result<QHash<QString, Result<TopicConfig>>> allConfigs(RdContext &context,
+                                                                                const TopicRanges &topics);
+    [[nodiscard]] static Result<Result<TopicConfig>> config(RdContext &context, const QString &topic);
     [[nodiscard]] static Result<std::vector<OffsetRange>> offsets(RdContext &context, const QString &topic);
     [[nodiscard]] static Result<std::vector<qint64>> highWatermarks(RdContext &context, const QString &topic);
     [[nodiscard]] static Result<std::vector<qint64>> offsetsAt(RdContext &context, const QString &topic, EpochMs time);
@@ -74,8 +77,8 @@ public:
     [[nodiscard]] Result<std::vector<TopicInfo>> describe(const QStringList &names);
     //! TopicInfo::error becomes the error.
     [[nodiscard]] Result<TopicInfo> describeOne(const QString &topic);
-    [[nodiscard]] Result<TopicConfig> config(const QString &topic);
-    [[nodiscard]] Result<std::vector<GroupInfo>> groups();
+
+    [[nodiscard]] Result<std::vector<GroupInfo>> groups(const QHash<QString, QString> &knownStates);
 
     //! Another attempt may succeed at once: a lost connection, a new leader, or stale metadata.
     [[nodiscard]] static bool isTransient(const Error &error);
@@ -109,6 +112,7 @@ private:
     [[nodiscard]] Result<Offsets> receiveEnds(const Topics &topics, const RdQueue &queue);
     [[nodiscard]] Result<QHash<QString, std::vector<OffsetRange>>> listRanges(const Topics &topics);
     [[nodiscard]] Result<Offsets> listHighWatermarks(const Topics &topics);
+    [[nodiscard]] Result<QHash<QString, Result<TopicConfig>>> describeConfigs(const TopicRanges &topics);
     [[nodiscard]] Result<void> addOffsets(std::span<GroupInfo> groups);
     [[nodiscard]] Result<void> addMembers(std::span<GroupInfo> groups);
 

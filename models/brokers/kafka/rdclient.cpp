@@ -179,7 +179,9 @@ std::unexpected<Error> rdBadSettings(const char *reason)
 RdClient::RdClient(RdContext &context, RdRole role)
     : m_health(context.settings, context.cluster)
     , m_gate(context.weak_from_this(), role, m_health)
-{ }
+{
+    m_health.secret = context.secretNumber();
+}
 
 Result<std::shared_ptr<RdClient>> RdClient::create(RdContext &context, RdRole role, const QStringList &bootstrap)
 {
@@ -257,7 +259,9 @@ void RdClient::noteDescribed(const QString &topic)
 void RdContext::setToken(OAuthToken token)
 {
     const std::scoped_lock lock(m_mutex);
-    if (m_token && rdTakesPassword(settings.sasl) && m_token->value.reveal() != token.value.reveal()) {
+    const bool isNew = m_token && m_token->value.reveal() != token.value.reveal();
+    m_secretNumber += isNew ? 1 : 0;
+    if (isNew && rdTakesPassword(settings.sasl)) {
         ++m_generation; // a client keeps the password that it was made with
         m_admins.clear();
         m_consumers.clear();
@@ -269,8 +273,11 @@ Result<void> RdContext::authorize(RdClient &client)
 {
     std::unique_lock lock(m_mutex);
     const auto token = m_token;
+    const int number = m_secretNumber;
     lock.unlock();
-    return token && !rdTakesPassword(settings.sasl) ? client.useToken(*token, settings.extensions) : Result<void>();
+    if (!token || rdTakesPassword(settings.sasl))
+        return {};
+    return client.useToken(*token, settings.extensions).transform([&] { client.health().secret = number; });
 }
 
 KafkaSettings RdContext::currentSettings()

@@ -90,6 +90,7 @@ public:
     std::atomic<bool> isProducing = false;
 
     void setToken(OAuthToken token);
+    [[nodiscard]] int secretNumber() const { return m_secretNumber; } //!< changes with the token
     //! With the latest password from a secret command.
     [[nodiscard]] KafkaSettings currentSettings();
     //! Gives \a client the current token, if there is one.
@@ -122,6 +123,7 @@ private:
     QHash<QString, std::pair<TopicInfo, QDeadlineTimer>> m_topics; //!< with the time of the description
     std::atomic<qint64> m_fastestMs = -1; //!< round trip
     std::atomic_int m_generation = 0;
+    std::atomic_int m_secretNumber = 0;
     std::map<RdRole, std::shared_ptr<RdClient>> m_admins;
     bool m_wasAdminUsed = false;
     std::vector<std::shared_ptr<RdClient>> m_consumers;

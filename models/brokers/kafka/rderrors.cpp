@@ -172,7 +172,11 @@ void BrokerHealth::noteFailure(const QString &address, Node &node, const QString
     const QString host = m_dialer.addressMap().target(rdAddress(address)).host;
     node.mayHaveOtherIp
         = !node.refusal && std::ranges::any_of(host, [](QChar character) { return character.isLetter(); });
-    if (auto failure = classify(address, node, text))
+    const bool hasReachedBroker = !node.refusal;
+    auto failure = classify(address, node, text);
+    if (failure && hasReachedBroker && failure->code == errors::loginRefused)
+        m_cluster->logins.add(secret, *failure);
+    if (failure)
         node.record(std::move(*failure));
 }
 

@@ -58,6 +58,8 @@ public:
     //! The ID of the advertised broker that is most likely to answer; empty until the bootstrap server has answered.
     [[nodiscard]] std::optional<int> bestBroker() const;
 
+    std::atomic_int secret = 0; //!< the number of the password or token that the client has, see RejectedLogins
+
 private:
     struct Node
     {

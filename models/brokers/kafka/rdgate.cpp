@@ -34,7 +34,17 @@ Result<HostPort> RdGate::route(const HostPort &broker)
     const bool checksItself = context->settings.bootstrap.size() == 1 && !m_health.hasClusterId();
     const bool needsCheck = (m_health.hasLostConnection() && !isCheck)
         || (m_role == RdRole::Producer && !checksItself && !context->cluster->isConfirmed(broker.toString()));
+    RejectedLogins &logins = context->cluster->logins;
+    std::unique_lock turn(logins.firstAttempt, std::defer_lock);
+    if (needsCheck && context->settings.sasl != SaslMode::None && !context->cluster->isConfirmed(broker.toString()))
+        std::ignore = turn.try_lock_for(std::chrono::seconds(2)); // the holder's broker may be down
+    if (turn && context->cluster->isConfirmed(broker.toString()))
+        turn.unlock();
+    if (const auto rejection = logins.find(m_health.secret))
+        return fail(*rejection);
     const auto checkedIp = needsCheck ? checkCluster(*context, broker) : Result<QString>();
+    if (turn)
+        turn.unlock();
     if (!checkedIp)
         return fail(checkedIp.error());
     const auto way = context->dialer.route(broker, connectTimeout(context->settings), isCancelled);

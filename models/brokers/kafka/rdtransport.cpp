@@ -38,7 +38,9 @@ QCoro::Task<Result<T>> rdCall(RdCaller caller, Start start, bool isRepeat = fals
         caller.context->setToken(std::move(*token));
     }
     // A repeated record could be overtaken by later ones.
-    const bool mayRepeat = !isRepeat && caller.context->settings.secretCommand && !std::is_same_v<T, Produced>;
+    const KafkaSettings &settings = caller.context->settings;
+    const bool isRenewable = settings.secretCommand || settings.sasl == SaslMode::Oidc;
+    const bool mayRepeat = !isRepeat && isRenewable && !std::is_same_v<T, Produced>;
     const auto again = mayRepeat ? std::optional(start) : std::nullopt;
     auto result = co_await PendingCalls::await<T>(caller.context->calls, std::move(start));
     if (!result) {
@@ -167,6 +169,8 @@ public:
     ~RdTransport() override { RdTransport::close(); }
 
     void expectCluster(const QString &clusterId) override { m_caller.context->cluster->expect(clusterId); }
+    void retryLogin() override { m_caller.context->cluster->logins.clear(); }
+
     QCoro::Task<Result<ClusterInfo>> cluster() override
     {
         return admin([](RdAdmin &rd) { return rd.cluster(); });
@@ -183,7 +187,9 @@ public:
     }
     QCoro::Task<Result<TopicConfig>> config(QString topic) override
     {
-        return admin([topic](RdAdmin &rd) { return rd.config(topic); });
+        const auto self = shared_from_this();
+        auto config = co_await together(m_configs, std::move(topic), &RdAdmin::config);
+        co_return config ? *std::move(config) : Result<TopicConfig>(fail(config.error()));
     }
     QCoro::Task<Result<std::vector<OffsetRange>>> offsets(QString topic) override
     {
@@ -197,9 +203,11 @@ public:
     {
         return withContext([topic, time](RdContext &context) { return RdAdmin::offsetsAt(context, topic, time); });
     }
-    QCoro::Task<Result<std::vector<GroupInfo>>> groups() override
+    QCoro::Task<Result<std::vector<GroupInfo>>> groups() override { return changedGroups({}); }
+
+    QCoro::Task<Result<std::vector<GroupInfo>>> changedGroups(const QHash<QString, QString> &knownStates) override
     {
-        return admin([](RdAdmin &rd) { return rd.groups(); });
+        return admin([knownStates](RdAdmin &rd) { return rd.groups(knownStates); });
     }
 
     std::shared_ptr<RangeFetch> fetch(QString topic, std::vector<OffsetRange> ranges) override
@@ -235,7 +243,7 @@ public:
         // Copies, because a resumed caller may destroy this object.
         const RdCaller caller = m_caller;
         const auto producer = m_producer;
-        const auto batches = std::tuple(m_offsets, m_highWatermarks, m_samples);
+        const auto batches = std::tuple(m_configs, m_offsets, m_highWatermarks, m_samples);
         m_sweep.stop();
         caller.context->calls->close();
         std::apply([](const auto &...batch) { (batch->flush(), ...); }, batches);
@@ -260,6 +268,7 @@ private:
     std::shared_ptr<RdProducer> m_producer;
     std::shared_ptr<RdLane> m_adminLane = std::make_shared<RdLane>(32); //!< they share their connections
     std::shared_ptr<RdLane> m_fetchLane = std::make_shared<RdLane>(16); //!< a search leaves room for the list
+    std::shared_ptr<TopicBatch<Result<TopicConfig>>> m_configs = batchOf(&RdAdmin::allConfigs);
     std::shared_ptr<TopicBatch<std::vector<OffsetRange>>> m_offsets = batchOf(&RdAdmin::allOffsets);
     std::shared_ptr<TopicBatch<std::vector<qint64>>> m_highWatermarks = batchOf(&RdAdmin::allHighWatermarks);
     std::shared_ptr<TopicBatch<std::vector<Record>>> m_samples = batchOf(&fetchSamples);

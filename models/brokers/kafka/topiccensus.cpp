@@ -121,6 +121,44 @@ OffsetRanges TopicCensus::unscanned(const OffsetRanges &ranges) const
     return ranges.isEmpty() ? ranges : rangesWithout(ranges, m_partitions.value(ranges.first().partition).scanned);
 }
 
+void TopicCensus::save(QDataStream &stream) const
+{
+    stream << firstOpen << qint32(m_partitions.size());
+    for (const auto &[partition, known] : m_partitions.asKeyValueRange()) {
+        stream << qint32(partition);
+        for (const OffsetRanges &ranges : {known.scanned, known.gaps}) {
+            stream << qint64(ranges.size());
+            for (const OffsetRange &range : ranges)
+                stream << range.begin << range.end;
+        }
+    }
+}
+
+void TopicCensus::restore(QDataStream &stream)
+{
+    const auto isValid = [&stream] { return stream.status() == QDataStream::Ok; };
+    decltype(firstOpen) first;
+    qint32 partitions = 0;
+    stream >> first >> partitions;
+    for (; partitions > 0 && isValid(); --partitions) {
+        OffsetRange range;
+        Partition stored;
+        stream >> range.partition;
+        for (OffsetRanges *ranges : {&stored.scanned, &stored.gaps}) {
+            qint64 count = 0;
+            for (stream >> count; count > 0 && isValid(); --count) {
+                stream >> range.begin >> range.end;
+                appendRange(*ranges, range);
+            }
+        }
+        if (!isValid() || !m_partitions.value(range.partition).scanned.isEmpty())
+            continue;
+        m_partitions.insert(range.partition, stored);
+        if (first.contains(range.partition))
+            firstOpen.insert(range.partition, first.value(range.partition));
+    }
+}
+
 bool TopicCensus::hasGaps() const
 {
     return std::ranges::any_of(m_partitions, [](const Partition &known) { return !known.gaps.isEmpty(); });

@@ -5,6 +5,7 @@
 
 #include "brokers/kafka/topicmarks.h"
 
+#include <QDataStream>
 #include <QDeadlineTimer>
 
 #include <span>
@@ -34,9 +35,15 @@ public:
     [[nodiscard]] OffsetRanges unscanned(const OffsetRanges &ranges) const;
     [[nodiscard]] bool hasGaps() const;
 
+    void save(QDataStream &stream) const;
+    //! Takes what save() has written, for each partition of which nothing is known yet. Call follow() afterwards.
+    void restore(QDataStream &stream);
+
     // For the depth poll.
     QDeadlineTimer trustedUntil; //!< of a compacted topic
     QDeadlineTimer deniedUntil;
+    std::optional<qint64> requestedEnds; //!< the sum of the end offsets that the DepthReader knows of
+    QDeadlineTimer awaitedUntil; //!< for its read
     QHash<int, std::pair<qint64, EpochMs>> firstOpen; //!< offset and timestamp, by partition
 
 private:

@@ -13,13 +13,27 @@ namespace dlo::kafka {
 
 namespace {
 
-QCoro::Task<Result<TopicLog>> describeLog(std::shared_ptr<KafkaConnection> connection, QString name)
+QCoro::Task<std::vector<Result<TopicLog>>> describeLogs(std::shared_ptr<KafkaConnection> connection, QStringList names,
+                                                        Freshness ofConfigs)
 {
-    auto configuring = connection->config(name);
-    const auto info = co_await connection->topic(name, Freshness::Fresh);
-    const auto config = co_await configuring;
-    co_return info.transform(
-        [&config](const TopicInfo &found) { return TopicLog{found.topic, config.value_or(TopicConfig())}; });
+    auto configuring = inBatches<Result<TopicConfig>>(
+        names, [connection, ofConfigs](const QString &name) { return connection->config(name, ofConfigs); });
+    Result<std::vector<TopicInfo>> topics;
+    if (names.size() == 1) // this also refreshes the cache
+        topics = (co_await connection->topic(names.front(), Freshness::Fresh)).transform([](const TopicInfo &one) {
+            return std::vector{one};
+        });
+    else if (!names.isEmpty())
+        topics = co_await connection->transport->describe(names);
+    const auto configs = co_await configuring;
+    std::vector<Result<TopicLog>> logs;
+    for (size_t at = 0; at < configs.size(); ++at) {
+        if (const auto error = topics ? (*topics)[at].error : topics.error())
+            logs.emplace_back(fail(*error));
+        else
+            logs.emplace_back(TopicLog{(*topics)[at].topic, configs[at].value_or(TopicConfig())});
+    }
+    co_return logs;
 }
 
 QCoro::Task<Result<TopicLog>> withOffsets(std::shared_ptr<KafkaConnection> connection, TopicLog log,
@@ -46,10 +60,11 @@ QCoro::Task<Result<TopicLog>> addOffsets(std::shared_ptr<KafkaConnection> connec
 
 } // namespace
 
-QCoro::Task<std::vector<Result<TopicLog>>> openLogs(std::shared_ptr<KafkaConnection> connection, QStringList names)
+QCoro::Task<std::vector<Result<TopicLog>>> openLogs(std::shared_ptr<KafkaConnection> connection, QStringList names,
+                                                    Freshness ofConfigs)
 {
     // In two steps, so that the offsets of all are asked for together.
-    auto logs = co_await inBatches<Result<TopicLog>>(std::move(names), std::bind_front(&describeLog, connection));
+    auto logs = co_await describeLogs(connection, std::move(names), ofConfigs);
     co_return co_await inBatches<Result<TopicLog>>(std::move(logs), std::bind_front(&addOffsets, connection));
 }
 

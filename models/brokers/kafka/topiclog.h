@@ -14,6 +14,7 @@
 namespace dlo::kafka {
 
 class KafkaConnection;
+enum class Freshness : std::uint8_t;
 
 namespace errors {
 //! Conflict: the topic was deleted and created again during a read. serverText is its name.
@@ -31,7 +32,8 @@ struct TopicLog
 };
 
 //! One for each name, in order. Also brings each topic's census up to date with its ID and offsets.
-QCoro::Task<std::vector<Result<TopicLog>>> openLogs(std::shared_ptr<KafkaConnection> connection, QStringList names);
+QCoro::Task<std::vector<Result<TopicLog>>> openLogs(std::shared_ptr<KafkaConnection> connection, QStringList names,
+                                                    Freshness ofConfigs);
 //! The offsets that were written but cannot be read until a transaction ends.
 QCoro::Task<Result<qint64>> countUnstable(std::shared_ptr<KafkaConnection> connection, TopicLog log);
 //! Extends \a log to what has been written by now, and waits up to \a limit for that to become readable.

@@ -39,7 +39,24 @@ QueenReader::QueenReader(QueenLink *link, QueueEncryption *encryption, LetterQue
     , m_cursor(std::move(cursor))
     , m_rules(std::move(rules))
     , m_prefetcher(link, m_query, ahead)
-{ }
+{
+    constexpr qint64 knownRows = 4; // they show the caller that it has reached what it has read before
+    constexpr qint64 sampleRows = 20; // they show how large a page can be
+    if (m_query.expected > 0)
+        m_size = m_size.narrowedTo(m_query.expected < m_size.rows ? m_query.expected + knownRows : sampleRows);
+}
+
+//! A page costs the database about the same whatever its size, so the rest of what is expected comes in one.
+void QueenReader::growPages(qint64 rowsRead)
+{
+    constexpr qint64 mostRows = 20'100;
+    constexpr qint64 mostBytes = qint64(32) * 1024 * 1024;
+    constexpr qint64 growth = 8;
+    const PageSize usual;
+    const qint64 wanted = std::max(m_query.expected - rowsRead + 2 * usual.overlap, growth * m_size.rows);
+    const qint64 rows = std::clamp<qint64>(std::min(wanted, mostBytes / std::max<qint64>(m_rowBytes, 1)), 1, mostRows);
+    m_size = PageSize{.rows = rows}.narrowedTo(rows);
+}
 
 QCoro::Task<Result<LetterPage>> QueenReader::fill(std::shared_ptr<BlockBuilder> blocks)
 {
@@ -71,6 +88,8 @@ QCoro::Task<Result<LetterPage>> QueenReader::fill(std::shared_ptr<BlockBuilder> 
     }
     if (page->holes.empty() && size.rows * 2 < m_size.rows)
         page->next->rows = size.rows * 2;
+    if (m_query.expected > 0 && page->holes.empty() && size.rows == m_size.rows)
+        growPages(page->next->offset);
     m_cursor = *page->next;
     // Without a tail to check it against, a page that was requested early could hide a gap.
     if (size.rows == m_size.rows && !m_cursor.tail.empty()) {
@@ -148,6 +167,7 @@ QCoro::Task<Result<LetterPage>> QueenReader::readPage(LetterCursor cursor, PageS
             co_return fail(rows.error());
         if (m_checksPosition && !overlaps && !m_mayHaveGap)
             m_mayHaveGap = !co_await isLastRowInPlace();
+        m_rowBytes = rows->bytes / std::max<qint64>(std::ssize(rows->letters), 1);
         if (!rows->letters.empty())
             m_lastRow = {m_offset + std::ssize(rows->letters) - 1, rows->letters.back().key()};
         if (!QueenLink::isOpen(m_link))

@@ -28,6 +28,7 @@ private:
     QCoro::Task<Result<LetterPage>> readPage(LetterCursor cursor, PageSize size, BlockBuilder *blocks = nullptr);
     QCoro::Task<Result<LetterPage>> pastHole(Error error);
     QCoro::Task<bool> isLastRowInPlace();
+    void growPages(qint64 rowsRead);
     void addExpiry(LetterRows &rows) const;
     void annotate(LetterPage &page);
 
@@ -38,6 +39,7 @@ private:
     LetterCursor m_cursor;
     FailureRules m_rules;
     qint64 m_offset = 0;
+    qint64 m_rowBytes = 0; //!< the average of the last page
     QSet<LetterKey> m_unreadable;
     QSet<QString> m_listedAsNull; //!< transaction IDs
     bool m_hasUnparsedRows = false;

@@ -26,6 +26,7 @@ class RabbitDescriptor final : public BrokerDescriptor
 public:
     QString id() const override { return u"rabbitmq"_s; }
     QString name() const override { return u"RabbitMQ"_s; }
+    [[nodiscard]] bool needsReadConsent() const override { return true; }
     std::span<const FindingType *const> findingTypes() const override { return findings::all; }
     bool needsHandledMarks() const override { return true; } // for streams
     bool isSettledByMark(const LetterKey &letter) const override { return isInStream(letter); }

@@ -27,6 +27,7 @@ class SqsDescriptor final : public BrokerDescriptor
 public:
     QString id() const override { return u"sqs"_s; }
     QString name() const override { return u"Amazon SQS"_s; }
+    [[nodiscard]] bool needsReadConsent() const override { return true; }
     bool sharesAddress() const override { return true; }
     int defaultPollSeconds() const override { return 60; } // each poll is a billed request
     bool pollsEachQueue() const override { return true; }

@@ -38,7 +38,7 @@ void add(LetterGroup &group, const LetterEntry &letter)
 {
     ++group.count;
     group.bytes += letter.payload().value_or(QByteArrayView()).size();
-    const auto at = letter.failureTime();
+    const auto at = letter.failedAt() ? letter.failureTime() : letter.ageFrom();
     if (!at)
         return;
     group.first = std::min(group.first.value_or(*at), *at);

@@ -21,7 +21,7 @@ struct LetterGroup
     GroupValue value = {};
     qint64 count = 0;
     qint64 bytes = 0; //!< of payloads, those that the broker told
-    //! When they failed; empty where it is known of none.
+    //! When they failed or, where the broker has no such time, were sent. Empty where it is known of none.
     std::optional<EpochMs> first = std::nullopt;
     std::optional<EpochMs> last = std::nullopt;
     QString maskedText = {}; //!< if not empty, shown instead of the value; see maskGroups()

@@ -57,6 +57,17 @@ void LetterGroupsModel::setGroupBy(const GroupBy &by)
     Q_EMIT busyChanged();
 }
 
+void LetterGroupsModel::setIndexed(std::optional<LetterGroups> causes)
+{
+    if (!causes && !m_indexed)
+        return;
+    m_indexed = std::move(causes);
+    if (!m_indexed)
+        clear();
+    m_follower.request();
+    Q_EMIT busyChanged();
+}
+
 void LetterGroupsModel::setOf(LetterSnapshot::Of of)
 {
     if (of == m_of)
@@ -100,7 +111,9 @@ void LetterGroupsModel::start()
     m_job.start(
         m_pool, this,
         [snapshot = snapshot(), by = m_by, masks = DisplayMask::active(),
-         &pool = m_pool](const std::atomic_bool &cancelled) {
+         indexed = showsIndexed() ? m_indexed : std::nullopt, &pool = m_pool](const std::atomic_bool &cancelled) {
+            if (indexed)
+                return indexed;
             auto groups = groupLetters(snapshot, by, pool, cancelled);
             if (groups)
                 maskGroups(*groups, snapshot, masks, cancelled);

@@ -41,6 +41,9 @@ public:
     [[nodiscard]] const LetterTableModel *letters() const { return m_follower.letters(); }
     void setGroupBy(const GroupBy &by);
     [[nodiscard]] const GroupBy &groupBy() const { return m_by; }
+    //! Shown instead of the failure causes of a list that has not been read. Empty: none.
+    void setIndexed(std::optional<LetterGroups> causes);
+    [[nodiscard]] bool showsIndexed() const { return m_indexed && m_by.kind == GroupBy::Kind::Signature; }
     //! All letters at first.
     void setOf(LetterSnapshot::Of of);
     //! Nothing is computed while it is not; not active at first.
@@ -82,6 +85,7 @@ private:
     GroupBy m_by;
     LetterSnapshot::Of m_of = LetterSnapshot::Of::All;
     LetterGroups m_groups;
+    std::optional<LetterGroups> m_indexed;
     int m_sortColumn = Count;
     Qt::SortOrder m_sortOrder = Qt::DescendingOrder;
     bool m_isOrderHeld = false;

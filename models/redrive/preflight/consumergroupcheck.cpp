@@ -26,7 +26,8 @@ void ConsumerGroupCheck::add(const CheckedMessage &message)
         return;
     target.rowsOfGroup[from.group].push_back(message.row);
     target.failedIn[from.group].push_back(id);
-    for (const QString &group : message.otherFailedGroups)
+    const auto &unlisted = context().unlistedSiblings;
+    for (const QString &group : message.otherFailedGroups + (unlisted ? unlisted(letter.key()) : QStringList()))
         target.failedIn[group].push_back(id);
 }
 

@@ -52,6 +52,10 @@ public:
     void setBroker(Broker *broker) { m_context->broker = broker; }
     void setMode(Mode mode) { m_context->isDryRun = mode == Mode::DryRun; }
     void setListed(LoadedList listed) { m_context->listed = std::move(listed); }
+    void setUnlistedSiblings(PreflightContext::SiblingSource siblings)
+    {
+        m_context->unlistedSiblings = std::move(siblings);
+    }
     void setBlockages(std::vector<Blockage> blockages) { m_context->blockages = std::move(blockages); }
     void setSchemaFiles(AttachedSchemas::Files files)
     {

@@ -56,6 +56,9 @@ struct PreflightContext
     //! One reading of each queue serves all messages.
     static constexpr std::chrono::hours readingAge{24};
 
+    //! The other consumer groups in which a message has failed. For a worker.
+    using SiblingSource = std::function<QStringList(const LetterKey &)>;
+
     std::shared_ptr<const RedrivePlan> plan;
     Redriver::Origin origin;
     QPointer<Journal> journal;
@@ -64,6 +67,7 @@ struct PreflightContext
     std::shared_ptr<ActionPreview> preview = nullptr; //!< may be null
     std::shared_ptr<PreflightReadings> readings = std::make_shared<PreflightReadings>();
     LoadedList listed = {};
+    SiblingSource unlistedSiblings = {}; //!< beside those in \c listed; may be null
     std::vector<Blockage> blockages = {};
     bool isDryRun = true;
     bool isPresenceUnchecked = false; //!< some messages were not looked up in the DLQ

@@ -54,6 +54,7 @@ class ConsumerGroupModelTest : public QObject, public test::sessions::SessionFix
         broker->setGroups(m_groups);
         broker->setLetters(letters(10, 9));
         if (!groupDepths) {
+            m_session->loader().load({.queue = u"orders"_s});
             BrokerInfo info = broker->info();
             info.capabilities.set(Ability::GroupDepth, Reason::NotInThisVersion);
             broker->setInfo(info);

@@ -251,7 +251,6 @@ void SessionTest::figures()
     QCOMPARE(m_session->counts().of(u"orders"_s, u"billing"_s), std::optional<qint64>(2));
     QCOMPARE(m_session->counts().of(u"emails"_s), std::optional<qint64>(7));
     QCOMPARE(m_session->counts().of(u"none"_s), std::nullopt);
-    QCOMPARE(m_session->counts().growth(u"emails"_s), std::nullopt);
 }
 
 void SessionTest::anotherProfile()

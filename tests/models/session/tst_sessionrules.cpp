@@ -233,10 +233,10 @@ void SessionRulesTest::listTellsSiblings()
     QTRY_COMPARE(m_session->loader().state(), LetterLoader::State::Complete);
     broker->pages.hold();
     m_session->loader().load(query);
-    QVERIFY(!m_session->siblings().areKnown(sampleLetter(1)));
+    QVERIFY(!m_session->loader().hasAllOf(u"orders"_s));
     broker->pages.gate().open();
     QTRY_COMPARE(m_session->loader().state(), LetterLoader::State::Complete);
-    QCOMPARE(m_session->siblings().areKnown(sampleLetter(1)), tells);
+    QCOMPARE(m_session->loader().hasAllOf(u"orders"_s), tells);
     // A removal may have taken rows that are not shown: what is shown is read again.
     const auto readings = [&] {
         return std::ranges::count_if(broker->pages.calls(), [&](const auto &call) {

@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-#include "session/failuresurvey.h"
+#include "dlq/dlqindex.h"
 #include "session/session.h"
 #include "sharing/filebroker.h"
 
@@ -31,8 +31,8 @@ private Q_SLOTS:
         Journal journal(folder.filePath(u"journal.sqlite"_s));
         auto session = std::make_unique<Session>(broker->profile(), journal, QThreadPool::globalInstance());
         session->open(std::move(broker));
-        QTRY_VERIFY(session->failures().history({}) && session->failures().isIdle());
-        const auto history = session->failures().history({u"orders"_s, {}});
+        QTRY_VERIFY(session->index().history({}) && session->index().isIdle());
+        const auto history = session->index().history({u"orders"_s, {}});
         QVERIFY(history && history->isComplete);
         QCOMPARE(history->causes.at(0).arrivals, (std::vector<EpochMs>{1000, 2000}));
         session.reset();

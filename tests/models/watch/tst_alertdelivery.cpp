@@ -70,6 +70,7 @@ struct Monitor
         auto &sampler = workspace.session(u"p"_s)->depth();
         QSignalSpy sampled(&sampler, &DepthSampler::sampled);
         for (int i = 1; i <= 2; ++i) { // one may have been in flight
+            workspace.session(u"p"_s)->scheduler()->resume();
             sampler.sampleNow();
             QTRY_VERIFY(sampled.size() >= i);
         }

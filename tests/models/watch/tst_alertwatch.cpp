@@ -514,7 +514,7 @@ private Q_SLOTS:
         m_world->broker->setLetters({letters(9).front()});
         m_world->broker->depths.alwaysAnswer(std::vector<DepthReading>{{.queue = u"orders"_s, .depth = 1}});
         sampleAndRead(10);
-        QCOMPARE(m_world->session->failures().history({u"orders"_s, {}})->count(), 1);
+        QCOMPARE(m_world->session->index().history({u"orders"_s, {}})->count(), 1);
         QVERIFY(m_world->alerts->alerts().empty());
     }
 

@@ -150,7 +150,8 @@ private Q_SLOTS:
     void theVisitIsOnDiskBeforeTheQuit()
     {
         firstVisit();
-        QTRY_COMPARE(VisitStore(f->file).visit(u"Shop"_s).seen, (DepthSnapshot{m_friday, {{u"orders"_s, 4}}}));
+        QTRY_COMPARE(VisitStore(f->file).visit(u"Shop"_s).seen,
+                     (DepthSnapshot{m_friday, {{u"orders"_s, 4}}, QSet<QString>()}));
     }
 
     void samplesWithoutTheUserAreNotSeen()

@@ -5,12 +5,11 @@
 
 #include "depth/depthkeeper.h"
 #include "depth/keptpoint.h"
-#include "session/failuresurvey.h"
+#include "dlq/dlqindex.h"
 #include "session/profilestore.h"
 #include "session/secretstore.h"
 #include "session/workspace.h"
 #include "watch/alertwatch.h"
-#include "watch/oldestletters.h"
 
 #include "support/await.h"
 #include "support/fakebroker.h"
@@ -68,7 +67,6 @@ private Q_SLOTS:
     void tellsTheOldestOfACompleteList();
     void practiceIsTemporary();
     void forgetsAClosedSession();
-    void oldestOfLists();
     void asksAtTheProfilesPace();
 
 private:
@@ -254,7 +252,7 @@ void DepthRecorderTest::rebuildsAnAbsenceWithoutAlerts()
     auto broker = std::make_unique<ArchivingBroker>();
     broker->past = {{m_now - depthHour, 999}};
     Session *session = openFake({}, std::move(broker));
-    session->failures().setPace({std::chrono::milliseconds(0), std::chrono::milliseconds(0)});
+    session->index().setPace({std::chrono::milliseconds(0), std::chrono::milliseconds(0)});
     if (pollFails)
         m_broker->depths.failNext({.kind = ErrorKind::Network});
     sample(session);
@@ -397,32 +395,6 @@ void DepthRecorderTest::forgetsAClosedSession()
     m_keeper.reset(); // nobody uses it any more
     QCoreApplication::sendPostedEvents(nullptr, QEvent::DeferredDelete);
     QVERIFY(!m_workspace->session(u"id"_s));
-}
-
-void DepthRecorderTest::oldestOfLists()
-{
-    std::vector<LetterStore::Entry> letters;
-    for (const int number : {5, 3, 9})
-        letters.push_back(LetterEntry::of(sampleLetter(number)));
-    auto unknown = sampleLetter(1, u"emails"_s, u"sender"_s);
-    unknown.failedAt.reset();
-    unknown.enqueuedAt.reset();
-    letters.push_back(LetterEntry::of(unknown));
-    letters.push_back(LetterEntry::of(sampleLetter(2, u"emails"_s, u"other"_s)));
-    OldestLetters oldest;
-    oldest.learn(OldestLetters::of(letters, {}));
-    QCOMPARE(oldest.of({u"orders"_s, {}}, 3), sampleLetter(3).failedAt);
-    QCOMPARE(oldest.of({u"orders"_s, u"billing"_s}, 3), sampleLetter(3).failedAt);
-    QVERIFY(!oldest.of({u"emails"_s, {}}, 2));
-    QVERIFY(!oldest.of({u"emails"_s, u"sender"_s}, 1));
-    QCOMPARE(oldest.of({u"emails"_s, u"other"_s}, 1), sampleLetter(2).failedAt);
-    QVERIFY(!oldest.of({u"none"_s, {}}, 0));
-    QVERIFY(!oldest.of({u"orders"_s, {}}, std::nullopt));
-    QVERIFY(!oldest.of({u"orders"_s, {}}, 4));
-    QVERIFY(!oldest.of({u"orders"_s, {}}, 3)); // not until the next list
-    const auto ofGroup = OldestLetters::of(letters, {.queue = u"orders"_s, .group = u"billing"_s});
-    QVERIFY(!ofGroup.contains({u"orders"_s, {}}));
-    QVERIFY(ofGroup.contains({u"orders"_s, u"billing"_s}));
 }
 
 void DepthRecorderTest::asksAtTheProfilesPace()

@@ -4,7 +4,7 @@
 #include "alerts/knownerrors.h"
 #include "diagnosis/cause.h"
 #include "letters/entrylist.h"
-#include "session/failures/failurerecords.h"
+#include "dlq/failurerecords.h"
 #include "support/fakebroker.h"
 
 #include <QTest>

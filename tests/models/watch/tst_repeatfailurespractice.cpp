@@ -118,7 +118,7 @@ DeadLetter DiedAgainPracticeTest::letter()
 {
     m_practice->addDeadLetter(u"orders"_s, u"p1"_s, u"billing"_s, u"order-1"_s, R"({"orderId":1,"version":9})",
                               u"unknown payload version 9"_s);
-    const auto page = await(m_session->read({.queue = u"orders"_s})->next());
+    const auto page = await(m_session->client()->read({.queue = u"orders"_s}, ReadAhead::None)->next());
     return page && !page->letters.empty() ? page->letters.front() : DeadLetter();
 }
 

@@ -153,7 +153,7 @@ private Q_SLOTS:
         QTest::addColumn<int>("attempts"); // in 20 rounds, or ten minutes
         QTest::newRow("no network") << CredentialKind::UserLogin << ErrorKind::Network << 20;
         QTest::newRow("expired SSO session") << CredentialKind::Ambient << ErrorKind::Auth << 6;
-        QTest::newRow("rejected token") << CredentialKind::Token << ErrorKind::Auth << 4;
+        QTest::newRow("rejected token") << CredentialKind::Token << ErrorKind::Auth << 0;
         QTest::newRow("rejected password") << CredentialKind::UserLogin << ErrorKind::Auth << 0;
     }
     void failedConnectionsRecover()

@@ -6,7 +6,7 @@
 #include "depth/depthkeeper.h"
 #include "journal/journal.h"
 #include "madecurves.h"
-#include "session/failuresurvey.h"
+#include "dlq/dlqindex.h"
 #include "session/profilestore.h"
 #include "session/secretstore.h"
 #include "session/workspace.h"

@@ -40,37 +40,25 @@ private Q_SLOTS:
         QCOMPARE(details(), u"No other consumer group"_s);
     }
 
-    void fromTheCensusBesideOneGroup_data()
+    void fromTheIndexBesideOneGroup()
     {
-        QTest::addColumn<RemovalReach>("removal");
-        QTest::newRow("the pane requests it") << RemovalReach::RowOnly;
-        QTest::newRow("the session takes it") << RemovalReach::LiveMessage;
-    }
-    void fromTheCensusBesideOneGroup()
-    {
-        QFETCH(RemovalReach, removal);
-        m_configureBroker = [removal](FakeBroker &broker) {
-            auto info = broker.info();
-            info.capabilities.removal = removal;
-            broker.setInfo(info);
-        };
         open();
-        m_session->siblings().census().setDelay(std::chrono::milliseconds(0));
-        const QObject context;
-        connect(&m_session->loader(), &LetterLoader::changed, &context, [this] {
-            if (m_session->loader().state() == LetterLoader::State::Complete)
-                m_broker->pages.hold(); // the census
-        });
+        QTRY_VERIFY(m_session->index().isIdle());
         m_session->loader().load({.queue = u"orders"_s, .group = u"billing"_s});
         QTRY_COMPARE(m_session->loader().state(), LetterLoader::State::Complete);
-        show(2);
-        QCOMPARE(details(), u"Not checked"_s);
         show(1);
-        QCOMPARE(heading(), QString());
-        m_broker->openAll();
         QTRY_COMPARE(heading(), u"Also failed in: audit"_s);
         show(2);
         QTRY_COMPARE(details(), u"No other consumer group"_s);
+
+        m_letters.insert(m_letters.begin(), sampleLetter(2, u"orders"_s, u"audit"_s))->rowId = u"row-later"_s;
+        m_broker->setLetters(m_letters);
+        m_broker->pages.hold();
+        m_session->index().setPace({.ofAQueue = {}, .longestPause = {}});
+        m_session->depth().sampleNow();
+        QTRY_COMPARE(details(), u"Not checked"_s);
+        m_broker->openAll();
+        QTRY_COMPARE(heading(), u"Also failed in: audit"_s);
     }
 
     void aMessageWithoutAnIdCannotBeMatched()
@@ -83,4 +71,5 @@ private Q_SLOTS:
 };
 
 QTEST_MAIN(TestLetterSiblings)
+#include "dlq/dlqindex.h"
 #include "tst_lettersiblings.moc"

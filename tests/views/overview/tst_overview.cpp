@@ -17,8 +17,10 @@
 
 #include <QAbstractItemModelTester>
 #include <QApplication>
+#include <QCheckBox>
 #include <QComboBox>
 #include <QFileDialog>
+#include <QPushButton>
 #include <QScrollBar>
 #include <QSettings>
 #include <QVBoxLayout>
@@ -162,7 +164,7 @@ private Q_SLOTS:
             attention(1),
             u"New, ended: Carrier API timed out, since Saturday 09:55\nNew: The date is not valid, since Saturday 18:10\ngrowing by about 1/h"_s);
         QVERIFY(m_table->rowHeight(1) > m_table->rowHeight(0));
-        QCOMPARE(attention(2), u"Open it to see causes: reading counts as a delivery"_s);
+        QCOMPARE(attention(2), u"Not read: reading counts as a delivery"_s);
         QCOMPARE(attention(3), u"Came back: old, since 08:10"_s);
         QCOMPARE(attention(4), u"3 expire within a day, the first in 20 h"_s);
         QCOMPARE(attention(5), u"Investigating: OPS-412"_s);
@@ -254,6 +256,41 @@ private Q_SLOTS:
         deep.isPartlyRead = true;
         QVERIFY(OverviewRow::ranksBefore(deep, small));
         QCOMPARE(overviewtexts::attention(deep, 0).value(0).text, u"Open it to see all causes: only a part was read"_s);
+    }
+
+    void oneClickReadsTheChangedDlqs()
+    {
+        const auto openShop = [this] { f->open(u"Shop"_s, &test::ChangeFixture::readingDelivers); };
+        f->fail(u"orders"_s, 4, u"old"_s);
+        f->tracker->noteActivity();
+        openShop();
+        auto *read = m_window->findChild<QPushButton *>(u"overviewRead"_s);
+        QTRY_VERIFY(read->isVisible());
+        read->click();
+        auto *dialog = m_window->findChild<QDialog *>(u"readConsentDialog"_s);
+        QCOMPARE(f->broker().pages.count(), 0);
+        dialog->findChild<QCheckBox *>(u"readConsentRemember"_s)->setChecked(true);
+        dialog->accept();
+        QTRY_VERIFY(!read->isVisible() && f->session().index().isIdle());
+
+        f->now += hour;
+        f->fail(u"mail"_s, 40, u"Mailbox is full"_s);
+        restart();
+        openShop();
+        QTRY_COMPARE(column(OverviewModel::ChangeColumn), u"+40|"_s);
+        QCOMPARE(f->session().index().history({u"orders"_s, {}})->count(), 4);
+        QCOMPARE(f->broker().pages.count(), 0);
+        m_window->findChild<QPushButton *>(u"overviewRead"_s)->click();
+        QTRY_VERIFY(attention(0).startsWith(u"New: Mailbox is full"));
+        QCOMPARE(f->broker().pages.count(), 1);
+    }
+
+    void aRejectedLoginIsNamed()
+    {
+        openQuietQueues();
+        f->broker().depths.failNext({.kind = ErrorKind::Auth});
+        f->session().depth().sampleNow();
+        QTRY_VERIFY(attention(0).startsWith(u"Login rejected"));
     }
 
     void unknownIsNotZero()

@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-#include "session/failuresurvey.h"
+#include "dlq/dlqindex.h"
 #include "windowfixture.h"
 
 #include "views/list/lettertableview.h"
@@ -49,9 +49,9 @@ private Q_SLOTS:
     }
     void cleanup() { m_fixture.reset(); }
 
-    void onlyTheSummaryFollowsBackgroundReads()
+    void onlyTheSummaryFollowsTheIndex()
     {
-        FailureSurvey &failures = m_session->failures();
+        DlqIndex &failures = m_session->index();
         failures.setPace({std::chrono::milliseconds(0), std::chrono::milliseconds(0)});
         failures.start();
         QTRY_VERIFY(failures.isIdle() && failures.history({u"orders"_s, {}}));

@@ -103,7 +103,7 @@ private Q_SLOTS:
         QCOMPARE(dialogs().first()->profileId(), third);
     }
 
-    void theBannerGoesWhenLaterReadsSucceed_data()
+    void theBannerGoesWhenARetrySucceeds_data()
     {
         QTest::addColumn<QString>("what");
         QTest::newRow("queues") << u"queues"_s;
@@ -112,7 +112,7 @@ private Q_SLOTS:
         QTest::newRow("details") << u"details"_s;
     }
 
-    void theBannerGoesWhenLaterReadsSucceed()
+    void theBannerGoesWhenARetrySucceeds()
     {
         QFETCH(QString, what);
         auto *read = session(m_first);
@@ -134,15 +134,8 @@ private Q_SLOTS:
         dialogs().first()->reject();
         if (what == "letters"_L1)
             QTRY_VERIFY(bannerShown());
-        // The same call, answered well this time.
-        if (what == "details"_L1)
-            read->details(test::sampleLetter(1));
-        else if (what == "depth"_L1)
-            read->depth().sampleNow();
-        else if (what == "letters"_L1)
-            read->loader().refresh();
-        else
-            read->refresh();
+        read->refresh();
+
         QTRY_VERIFY(!read->error());
         Q_EMIT read->loader().changed(); // whatever makes the pane look again
         QTRY_VERIFY(!bannerShown());

@@ -106,7 +106,7 @@ private Q_SLOTS:
         m_world->workspace.open(profile.id, Credential{}, false);
         Session *session = m_world->workspace.session(profile.id);
         m_world->workspace.setCurrent(session);
-        QTRY_VERIFY(session->loader().state() == LetterLoader::State::Complete && session->catalogue().readAt() > 0);
+        QTRY_VERIFY(!session->catalogue().groups().empty() && session->catalogue().readAt() > 0);
     }
     void cleanup()
     {

@@ -5,7 +5,7 @@
 #include "views/connections/connectiontreepane.h"
 #include "views/connections/credentialdialog.h"
 #include "views/connections/lastplace.h"
-#include "session/failuresurvey.h"
+#include "dlq/dlqindex.h"
 #include "watch/changetracker.h"
 #include "watch/visit.h"
 #include "windowfixture.h"
@@ -131,7 +131,7 @@ private Q_SLOTS:
         start(EpochMs(63) * 3'600'000);
         QVERIFY(shows(u"overviewPage"_s));
         QTRY_VERIFY(session() && !session()->queues().empty());
-        QCOMPARE(session()->loader().state(), LetterLoader::State::Stopped);
+        QVERIFY(session()->loader().isDeferred());
         QCOMPARE(session()->loader().read(), 0);
 
         m_fixture->window->showPane(Pane::Messages);
@@ -207,7 +207,7 @@ private Q_SLOTS:
         m_broker->addDeadLetter(u"orders"_s, u"p"_s, u"billing"_s, u"t"_s, "{}", u"Never seen before"_s);
         start();
         QVERIFY(shows(u"queuePage"_s));
-        session()->failures().start();
+        session()->index().start();
         QTRY_VERIFY(shows(u"overviewPage"_s));
     }
 

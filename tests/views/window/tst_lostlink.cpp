@@ -76,7 +76,7 @@ class TestLostLink : public QObject
 
     RedriveRunner *republishUntilTheLinkDrops(bool keepOrder = true)
     {
-        auto letters = await(session()->read({})->next()).value().letters;
+        auto letters = await(session()->client()->read({}, ReadAhead::None)->next()).value().letters;
         std::ranges::reverse(letters);
         m_forward->dropsAt = payload(messages / 2);
         auto *controller = m_fixture->window->findChild<BulkRedriveController *>();
@@ -213,7 +213,7 @@ private Q_SLOTS:
     {
         Journal &journal = session()->journal();
         const qint64 run = await(journal.beginRun({.broker = session()->broker(), .keepsOrder = true})).value();
-        const auto letters = await(session()->read({})->next()).value().letters;
+        const auto letters = await(session()->client()->read({}, ReadAhead::None)->next()).value().letters;
         std::vector<JournalEntry> open;
         for (std::size_t number = 0; number < 6; ++number) {
             JournalEntry entry{.broker = session()->broker(),

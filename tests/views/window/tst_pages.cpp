@@ -3,7 +3,7 @@
 
 #include "core/displaytime.h"
 #include "fullwindow.h"
-#include "session/failuresurvey.h"
+#include "dlq/dlqindex.h"
 #include "views/common/plainlabel.h"
 #include "views/common/windowactions.h"
 #include "views/connections/connectionband.h"
@@ -128,7 +128,7 @@ private Q_SLOTS:
             letters[i].failedAt
                 = QDateTime::currentDateTimeUtc().addSecs(-60).addDays(i < 2 ? 0 : -3).toMSecsSinceEpoch();
         const QString id = m_fixture->addProfile(u"shop"_s);
-        m_fixture->openInBackground(id, letters)->failures().start();
+        m_fixture->openInBackground(id, letters)->index().start();
         QTRY_VERIFY(tree().selectPlace(id, u"orders"_s, {}));
         QTRY_COMPARE(text("queueChange"), u"+2"_s);
         QTRY_COMPARE(text("queueDepth"), u"5 dead letters ·"_s);
@@ -142,8 +142,19 @@ private Q_SLOTS:
         const QDateTime first = QDateTime::currentDateTimeUtc().addDays(3);
         letters[0].expiresAt = first.addDays(1).toMSecsSinceEpoch();
         letters[1].expiresAt = first.toMSecsSinceEpoch();
-        m_fixture->openInBackground(m_fixture->addProfile(u"shop"_s), letters);
+        m_fixture->openInBackground(m_fixture->addProfile(u"shop"_s), letters)->index().start();
         QTRY_VERIFY(text("summaryExpiry").contains(DisplayTime::dateTime(first.toMSecsSinceEpoch())));
+    }
+
+    void connectingLoadsNoList()
+    {
+        m_fixture->show();
+        Session *session = m_fixture->openInBackground(m_fixture->addProfile(u"shop"_s), test::sampleLetters(3));
+        session->index().start();
+        QTRY_VERIFY(text("groupsAmount").endsWith(u", 3 messages"));
+        QVERIFY(session->loader().isDeferred());
+        window().showPane(Pane::Messages);
+        QTRY_COMPARE(session->letters().total(), 3);
     }
 
     void aHiddenSelectionIsNotActedOn()

@@ -88,7 +88,7 @@ public:
         session->open(std::move(made));
         [&] { QTRY_COMPARE(session->state(), Session::State::Ready); }();
         const auto *page = window->findChild<QWidget *>(QStringLiteral("queuePage"));
-        if (page && !page->isHidden() && workspace.current() == session) // only a shown list is loaded
+        if (page && !page->isHidden() && workspace.current() == session && !session->loader().isDeferred())
             [&] { QTRY_COMPARE(session->letters().total(), int(letters.size())); }();
         return session;
     }

@@ -412,7 +412,8 @@ private Q_SLOTS:
         fill(13'000);
         QCOMPARE(depth().depth, 13'000);
         QCOMPARE(depth().depth, 13'000);
-        QCOMPARE(m_cluster->recordsFetched(), 10'000); // no gap so far, so the rest stays unread
+        QCOMPARE(m_cluster->recordsFetched(),
+                 10'000 + m_cluster->fetchLimit); // no gap so far, so the rest stays unread
 
         m_cluster->remove(m_dlt, 0, 5);
         m_cluster->remove(m_dlt, 0, 12'000);

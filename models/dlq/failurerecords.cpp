@@ -1,0 +1,213 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#include "diagnosis/cause.h"
+#include "diagnosis/signature/signatures.h"
+#include "dlq/failurerecords.h"
+#include "letters/groups/maskedgroups.h"
+
+#include <algorithm>
+
+namespace dlo {
+
+namespace {
+
+//! 0, which stands for no name, once there are too many.
+quint16 indexOfName(QStringList &names, const QString &name)
+{
+    constexpr qsizetype maxNames = 1000;
+    if (const qsizetype index = names.indexOf(name); index >= 0)
+        return quint16(index);
+    if (names.size() > maxNames)
+        return 0;
+    names += name;
+    return quint16(names.size() - 1);
+}
+
+void setAddress(FailureRecord &record, const LetterEntry &letter)
+{
+    if (!letter.group().isEmpty()) {
+        record.address = FailureRecord::addressOf(letter.partitionId(), letter.transactionId());
+        return;
+    }
+    const QString id = letter.messageId();
+    const qsizetype colon = id.indexOf(u':');
+    if (colon <= 0)
+        return;
+    record.partition = QStringView(id).first(colon).toInt();
+    record.address = QStringView(id).sliced(colon + 1).toULongLong();
+}
+
+//! The cause has words that the broker's own error text lacks, or the error text may come from the payload.
+bool mayQuotePayload(const LetterEntry &letter, const QString &cause, const MessageDecoder &decoder)
+{
+    return hasWordsBeyondError(letter, cause)
+        || (letter.protection() != Protection::Plain
+            && decoder.settings().failures.value_or(FailureRules()).mayAnnotate(letter.letter()));
+}
+
+} // namespace
+
+quint64 FailureRecord::addressOf(const QString &partitionId, const QString &transactionId)
+{
+    return transactionId.isEmpty() ? 0 : qHashMulti(0, partitionId, transactionId);
+}
+
+//! The hash of the key has only 32 bits, which collide in a long list.
+quint64 FailureRecord::idOf(const LetterEntry &letter)
+{
+    const auto failedAt = letter.failedAt();
+    return quint64(letter.keyHash()) << 32 | quint32(failedAt ? *failedAt : letter.failureTime().value_or(0));
+}
+
+bool dependsOnSamples(const FailureCause &cause)
+{
+    return cause.kind == ErrorReading::Kind::Silent || (cause.kind == ErrorReading::Kind::Validation && !cause.isRule);
+}
+
+FailureRecord &FailureRecords::add(const LetterEntry &letter, const MessageDecoder &decoder)
+{
+    constexpr qint64 namedFirst = 32;
+    constexpr qint64 namedStride = 61;
+    const FailureCause &cause = failureCauseOf(letter, decoder);
+    const quint32 index = indexOfCause({.key = cause.key, .dependsOnSamples = dependsOnSamples(cause)});
+    if (const qint64 number = m_causes[index].added++; number < namedFirst || number % namedStride == 0) {
+        RecordedCause named{.key = cause.key,
+                            .otherNames = otherNamesOf(letter, decoder),
+                            .signatures = signaturesOf(letter, decoder).first(1)};
+        named.isOfDecrypted = letter.protection() != Protection::Plain || decoder.hasDecrypted();
+        named.hasDecryptedValues = number == 0 && named.isOfDecrypted && mayQuotePayload(letter, cause.key, decoder);
+        std::ignore = indexOfCause(named);
+    }
+    return addRow(letter, index);
+}
+
+FailureRecord &FailureRecords::addWithoutCause(const LetterEntry &letter)
+{
+    return addRow(letter, indexOfCause({}));
+}
+
+FailureRecord &FailureRecords::addRow(const LetterEntry &letter, quint32 cause)
+{
+    using enum FailureRecord::Time;
+    FailureRecord record{.id = FailureRecord::idOf(letter),
+                         .expiresAt = letter.expiresAt().value_or(0),
+                         .cause = cause,
+                         .group = indexOfName(m_groups, letter.failedGroup()),
+                         .source = indexOfName(m_sources, letter.sourceQueue())};
+    setAddress(record, letter);
+
+    if (const auto failed = letter.failureTime()) {
+        record.time = *failed;
+        record.timeKind = failed == letter.failedAt() ? Broker : Stated;
+    } else if (const auto sent = letter.enqueuedAt()) {
+        record.time = *sent;
+        record.timeKind = letter.failedAt() ? Copied : Sent;
+    }
+    if (const Handling &handling = letter.handling(); !handling.isOpen())
+        record.leftAt = std::max<EpochMs>(handling.at, 1);
+    return rows.emplace_back(record);
+}
+
+void FailureRecords::setMaskedTexts(const QHash<QString, QString> &texts)
+{
+    for (RecordedCause &cause : m_causes) {
+        if (cause.maskedText.isEmpty() || cause.maskedText == cause.key)
+            cause.maskedText = texts.value(cause.key, cause.maskedText);
+    }
+}
+
+void FailureRecords::append(const FailureRecords &other)
+{
+    std::vector<std::optional<quint32>> causes(other.m_causes.size()); // unused ones are not copied
+    for (FailureRecord record : other.rows) {
+        auto &cause = causes[record.cause];
+        if (!cause)
+            cause = indexOfCause(other.m_causes[record.cause]);
+        record.cause = *cause;
+        record.group = indexOfName(m_groups, other.m_groups[record.group]);
+        record.source = indexOfName(m_sources, other.m_sources[record.source]);
+        rows.push_back(record);
+    }
+}
+
+void FailureRecords::sort()
+{
+    const auto unsorted = std::ranges::is_sorted_until(rows, {}, &FailureRecord::id);
+    std::ranges::sort(unsorted, rows.end(), {}, &FailureRecord::id);
+    std::ranges::inplace_merge(rows, unsorted, {}, &FailureRecord::id);
+}
+
+const FailureRecord *FailureRecords::find(quint64 id) const
+{
+    const auto found = std::ranges::lower_bound(rows, id, {}, &FailureRecord::id);
+    return found != rows.end() && found->id == id ? &*found : nullptr;
+}
+
+bool FailureRecords::needsSamples() const
+{
+    return std::ranges::any_of(m_causes, &RecordedCause::dependsOnSamples);
+}
+
+quint32 FailureRecords::indexOfCause(const RecordedCause &cause)
+{
+    constexpr qsizetype maxNames = 64; // a signature may differ for every message
+    const auto index = m_causeIndexes.value(cause.key, quint32(m_causes.size()));
+    if (index == m_causes.size()) {
+        m_causeIndexes.insert(cause.key, index);
+        m_causes.push_back(cause);
+    }
+    RecordedCause &known = m_causes[index];
+    known.isOfDecrypted |= cause.isOfDecrypted;
+    known.hasDecryptedValues |= cause.hasDecryptedValues;
+    for (const auto member : {&RecordedCause::otherNames, &RecordedCause::signatures}) {
+        QStringList &names = known.*member;
+        for (const QString &name : cause.*member) {
+            if (names.size() < maxNames && !names.contains(name))
+                names += name;
+        }
+    }
+    return index;
+}
+
+bool FailureRecords::maySave() const
+{
+    return std::ranges::none_of(m_causes, &RecordedCause::hasDecryptedValues);
+}
+
+void FailureRecords::save(QDataStream &stream) const
+{
+    stream << m_groups << m_sources << qint64(m_causes.size());
+    for (const RecordedCause &cause : m_causes) {
+        stream << cause.key << cause.dependsOnSamples << cause.maskedText;
+        for (const QStringList &names : {cause.otherNames, cause.signatures})
+            stream << (cause.isOfDecrypted ? QStringList() : names);
+    }
+    stream << qint64(rows.size());
+    for (const FailureRecord &row : rows)
+        stream << row.id << row.time << row.expiresAt << row.leftAt << row.checkedAt << row.address << row.partition
+               << row.cause << row.group << row.source << row.timeKind;
+}
+
+std::optional<FailureRecords> FailureRecords::load(QDataStream &stream)
+{
+    const auto isValid = [&stream] { return stream.status() == QDataStream::Ok; };
+    FailureRecords records;
+    qint64 count = 0;
+    for (stream >> records.m_groups >> records.m_sources >> count; count > 0 && isValid(); --count) {
+        RecordedCause cause;
+        stream >> cause.key >> cause.dependsOnSamples >> cause.maskedText >> cause.otherNames >> cause.signatures;
+        std::ignore = records.indexOfCause(cause);
+    }
+    for (stream >> count; count > 0 && isValid(); --count) {
+        FailureRecord &row = records.rows.emplace_back();
+        stream >> row.id >> row.time >> row.expiresAt >> row.leftAt >> row.checkedAt >> row.address >> row.partition
+            >> row.cause >> row.group >> row.source >> row.timeKind;
+        if (row.cause >= records.m_causes.size() || row.group >= records.m_groups.size()
+            || row.source >= records.m_sources.size())
+            return std::nullopt;
+    }
+    return isValid() && !records.m_groups.isEmpty() ? std::optional(std::move(records)) : std::nullopt;
+}
+
+} // namespace dlo
