@@ -9,6 +9,7 @@
 #include "letters/groups/chunks.h"
 #include "letters/groups/maskedgroups.h"
 #include "dlq/maskedcauses.h"
+#include "letters/idlepool.h"
 
 #include <QDateTime>
 
@@ -89,8 +90,7 @@ void ListClassifier::cacheCauses()
             std::ignore = failureCauseOf((*letters)[row], decoder);
         return std::optional<size_t>(letters->size());
     };
-    m_caching.start(*QThreadPool::globalInstance(), this, std::move(work),
-                    [this](size_t rows) { m_cachedRows = rows; });
+    m_caching.start(idlePool(), this, std::move(work), [this](size_t rows) { m_cachedRows = rows; });
 }
 
 void ListClassifier::onListChanged()

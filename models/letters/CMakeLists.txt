@@ -47,6 +47,8 @@ dlo_add_library(NAME letters ROOT ${PROJECT_SOURCE_DIR}/models
         letterstore.h
         listcache.cpp
         listcache.h
+        idlepool.cpp
+        idlepool.h
         lettertablecells.cpp
         lettertablejobs.cpp
         lettertablemodel.cpp

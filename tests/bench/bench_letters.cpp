@@ -17,6 +17,7 @@
 // of 512 bytes a letter, about a third of their size.
 
 #include "letters/groups/lettergroups.h"
+#include "dlq/dlqindex.h"
 #include "letters/groups/lettersnapshot.h"
 #include "letters/letterloader.h"
 #include "journal/journal.h"
@@ -580,6 +581,14 @@ int run(const QString &program, int letters, bool loadOnly)
     if (!loaded)
         return 1;
     const qint64 grown = residentBytes() - before;
+    QElapsedTimer afterLoad;
+    afterLoad.start();
+    if (!waitUntil([&] {
+            const auto all = session->index().history({});
+            return all && all->count() >= letters;
+        }))
+        return 1;
+    std::printf("causes_after_load_s: %.2f\n", double(afterLoad.elapsed()) / 1000);
     const QString file = window.dir.filePath(u"payloads"_s);
     const qint64 bytes = writePayloads(*session, file);
     std::printf("load_s: %.2f\nload_ratio: %.2f\ngrowth: %.2f\nfirst_rows_ms: %.0f\nrss_per_payload_byte: %.2f\n",

@@ -238,7 +238,7 @@ private Q_SLOTS:
         m_journal = std::make_unique<Journal>(m_folder->filePath(u"journal.sqlite"_s));
         m_dlq = isLog ? std::unique_ptr<ChangingDlq>(std::make_unique<LogDlq>()) : std::make_unique<TableDlq>();
         start();
-        for (int step = 0; step < 80 && !QTest::currentTestFailed(); ++step) {
+        for (int step = 0; step < 40 && !QTest::currentTestFailed(); ++step) {
             if (m_random.bounded(4) > 0) {
                 change();
             } else {

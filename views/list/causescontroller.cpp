@@ -218,6 +218,7 @@ void CausesController::updateListState()
             state.remedy = m_refresh;
         }
     }
+    m_pane.rows()->setLoading(m_session && m_session->loader().state() == LetterLoader::State::Loading);
     m_pane.setListState(state);
 }
 

@@ -4,6 +4,7 @@
 #include "letters/groups/lettergroupsmodel.h"
 
 #include "letters/groups/maskedgroups.h"
+#include "letters/idlepool.h"
 #include "masking/displaymask.h"
 #include "letters/lettertablemodel.h"
 
@@ -85,6 +86,12 @@ void LetterGroupsModel::setActive(bool active)
     m_follower.setActive(active);
 }
 
+void LetterGroupsModel::setLoading(bool isLoading)
+{
+    if (std::exchange(m_isLoading, isLoading) && !isLoading && m_job.isRunning())
+        m_follower.request();
+}
+
 void LetterGroupsModel::setOrderHeld(bool held)
 {
     if (std::exchange(m_isOrderHeld, held) && !held)
@@ -108,10 +115,12 @@ void LetterGroupsModel::start()
     if (!m_follower.letters())
         return;
     m_follower.begin();
+    constexpr int quicklyGrouped = 20'000;
+    QThreadPool &pool = m_isLoading && m_follower.letters()->total() > quicklyGrouped ? idlePool() : m_pool;
     m_job.start(
-        m_pool, this,
+        pool, this,
         [snapshot = snapshot(), by = m_by, masks = DisplayMask::active(),
-         indexed = showsIndexed() ? m_indexed : std::nullopt, &pool = m_pool](const std::atomic_bool &cancelled) {
+         indexed = showsIndexed() ? m_indexed : std::nullopt, &pool](const std::atomic_bool &cancelled) {
             if (indexed)
                 return indexed;
             auto groups = groupLetters(snapshot, by, pool, cancelled);

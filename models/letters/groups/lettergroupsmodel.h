@@ -48,6 +48,7 @@ public:
     void setOf(LetterSnapshot::Of of);
     //! Nothing is computed while it is not; not active at first.
     void setActive(bool active);
+    void setLoading(bool isLoading); //!< meanwhile, grouping a long list does not slow its load down
     //! While the order is held, rows keep their places and new ones are appended. sort() still takes effect.
     void setOrderHeld(bool held);
 
@@ -89,6 +90,7 @@ private:
     int m_sortColumn = Count;
     Qt::SortOrder m_sortOrder = Qt::DescendingOrder;
     bool m_isOrderHeld = false;
+    bool m_isLoading = false;
 };
 
 } // namespace dlo
