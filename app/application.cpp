@@ -217,6 +217,15 @@ void Application::announce()
             if (session->loader().state() == LetterLoader::State::Complete)
                 announceLine("letters " + QByteArray::number(session->letters().total()) + '\n');
         });
+        // Scripts also wait for that line where the list is not loaded.
+        connect(&session->depth(), &DepthSampler::sampled, this, [session, isDone = false] mutable {
+            if (session->depth().error() || !session->loader().isDeferred() || std::exchange(isDone, true))
+                return;
+            qint64 letters = 0;
+            for (const DepthReading &reading : session->depth().readings())
+                letters += reading.group.isEmpty() ? reading.depth.value_or(0) : 0;
+            announceLine("letters " + QByteArray::number(letters) + '\n');
+        });
     });
 }
 

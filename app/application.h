@@ -67,7 +67,7 @@ public:
     };
     //! Shows the window, and opens the connections that alert rules watch.
     void start(Opening opening);
-    //! Prints "painted" when the window was painted first and "letters N" when a list of dead letters is complete.
+    //! Prints "painted" when the window was painted first and "letters N" when the dead letters are listed or counted.
     void announce();
 
 private:

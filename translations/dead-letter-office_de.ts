@@ -13146,8 +13146,8 @@ Nicht verfügbar: %2</translation>
         <translation>Anmeldung</translation>
     </message>
     <message>
-        <source>Read messages without asking first</source>
-        <translation>Nachrichten ohne Nachfrage lesen</translation>
+        <source>Always read messages without asking</source>
+        <translation>Nachrichten immer ohne Nachfrage lesen</translation>
     </message>
 </context>
 <context>
@@ -16304,6 +16304,13 @@ queue:  group:  partition:  error:  header:  payload:  id:  trace:  size:&gt;1MB
     <message>
         <source>The payload is at fault. Your edit of one message becomes a fix for the others.</source>
         <translation>Die Payload ist fehlerhaft. Ihre Änderung einer Nachricht wird zur Korrektur für die anderen.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln message(s)</source>
+        <translation>
+            <numerusform>%Ln Nachricht</numerusform>
+            <numerusform>%Ln Nachrichten</numerusform>
+        </translation>
     </message>
 </context>
 <context>

@@ -1691,6 +1691,13 @@
             <numerusform>%Ln messages (%1), %2 of payload</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>%Ln message(s)</source>
+        <translation>
+            <numerusform>%Ln message</numerusform>
+            <numerusform>%Ln messages</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>dlo::Groups</name>

@@ -90,6 +90,11 @@ void DlqIndex::require(const QString &queue)
     m_refresher->require(queue);
 }
 
+void DlqIndex::checkNewest()
+{
+    m_refresher->checkNewest();
+}
+
 QStringList DlqIndex::changedQueues() const
 {
     QStringList queues;

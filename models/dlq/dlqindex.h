@@ -52,7 +52,7 @@ public:
         std::chrono::milliseconds ofAQueue
             = std::chrono::seconds(30); //!< between reads of all of it; longer if it is large or audited
         std::chrono::milliseconds longestPause = std::chrono::minutes(2); //!< between the reads of a connection
-        std::chrono::milliseconds refresh = std::chrono::minutes(10); //!< of a monitored or an unreadable queue
+        std::chrono::milliseconds refresh = std::chrono::minutes(10); //!< of a queue whose depth is unchanged
     };
 
     explicit DlqIndex(IndexSources sources);
@@ -61,17 +61,18 @@ public:
     void setBroker(Broker *broker, const IndexedConnection &connection); //!< null: none; what is known stays
     void start();
     void setPace(const Pace &pace);
-    //! The queues that alerts depend on. They are also read before start(), during a run, and while unchanged. Those
+    //! The queues that alerts depend on. They are also read before start() and during a run. Those
     //! among them that are counted by group are read without the usual limit.
     void setMonitored(QueueTest isMonitored, QueueTest isCounted = {});
     //! Has \a queue brought up to date soon, for its counts by group.
     void require(const QString &queue);
+    void checkNewest(); //!< for arrivals that no depth shows, because as many have left
     //! The DLQs with messages that are unread or out of date, where reading needs the user's consent.
     [[nodiscard]] QStringList changedQueues() const;
     void readChanged(); //!< once, with that consent
 
     void noteAction(const Verdict &verdict);
-    void noteSamplesLoaded() { proceed(); }
+    void proceed(); //!< with what has waited for the list of queues or for healthy samples
     void noteSamplesChanged(const QString &queue);
     void reclassify(); //!< the decoders or the failure mapping have changed
     //! The index may not read \a queue itself, and it is short enough for a search to keep its messages for
@@ -103,7 +104,6 @@ private:
     void addListed(DlqRead read);
     void offerDepthReader();
     void sampleNext();
-    void proceed();
     void announce(const QStringList &updated);
     [[nodiscard]] bool awaitsSamples(const QString &queue) const;
     [[nodiscard]] bool isUpdating(const QString &queue) const;

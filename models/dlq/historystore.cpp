@@ -116,6 +116,10 @@ struct HistoryStore::WorkerState
             else
                 sum.isComplete = false;
         }
+        for (const Entry &entry : entries) { // it is as old as its oldest part
+            if (const auto history = entry.groups.value(QString()); history && history->count() > 0)
+                sum.readAt = std::min(sum.readAt, history->readAt);
+        }
         sum.rankCauses();
         return std::make_shared<const FailureHistory>(std::move(sum));
     }

@@ -244,6 +244,15 @@ void IndexRefresher::invalidate(const QString &queue)
     }
 }
 
+void IndexRefresher::checkNewest()
+{
+    for (auto &[queue, dlq] : m_dlqs) {
+        if (m_context.canReadFreely() && dlq.depth > 0 && isEnabled(queue) && !isToldOfRecords(queue))
+            dlq.request(Scope::Newest);
+    }
+    schedule();
+}
+
 void IndexRefresher::require(const QString &queue)
 {
     if (!m_context.canReadFreely() || !m_context.can().lettersHaveGroups())
@@ -291,19 +300,20 @@ void IndexRefresher::compare(const QString &queue, Dlq &dlq)
         dlq.request(history ? *dlq.failedScope : Scope::All);
     if (!history)
         return;
-    if (isMonitored(queue) && canRead) {
+    if (isEnabled(queue) && canRead) {
         // Others may remove as many as arrive, which no depth shows.
         const auto maxAge
             = isCounted(queue) ? std::min<std::chrono::milliseconds>(1min, m_pace.refresh) : m_pace.refresh;
         const bool isOld = m_context.canReadFreely() && !isToldOfRecords(queue)
             && std::abs(m_polledAt - history->readAt) >= maxAge.count();
-        if (!dlq.depth || isOld)
+        if (isOld || (!dlq.depth && isMonitored(queue)))
             dlq.request(Scope::Newest);
     }
     if (!dlq.depth)
         return;
     if (history->isComplete && *dlq.depth - dlq.unseen == count) {
-        if (!canRead && !dlq.hasConsent)
+        // The depth has caught up with an action. Otherwise, a depth that is back where it was hides other messages.
+        if (!canRead && !dlq.hasConsent && !dlq.readDepth)
             dlq.setCurrent();
         dlq.readDepth = dlq.depth;
         dlq.hasShrunk = dlq.hasShrunk && dlq.needsAll;
@@ -473,6 +483,8 @@ QCoro::Task<> IndexRefresher::scan(QString queue)
     DlqRead &read = outcome.read;
     read.readAt = m_context.depth.now();
     if (scope != Scope::Handled) {
+        if (reader.known && !read.records.rows.empty() && !reader.known->find(read.records.rows.front().id))
+            dlq.wholeDepth.reset(); // as many have left as have arrived
         dlq.failedScope.reset();
         dlq.nextRead = QDeadlineTimer(isFree ? 0ms : interval);
         dlq.unseen = read.position ? outcome.scan.unseen : 0;

@@ -38,6 +38,7 @@ public:
     void noteAction(const Verdict &verdict);
     void noteRecords(const QString &queue, qint64 count, bool isRewritten); //!< see DepthReader::requestRead()
     void invalidate(const QString &queue); //!< has it read again, where that is allowed
+    void checkNewest(); //!< see DlqIndex::checkNewest()
     void require(const QString &queue); //!< see DlqIndex::require()
     void readOnce(const QString &queue); //!< with the user's consent
 

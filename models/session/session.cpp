@@ -93,8 +93,8 @@ void Session::connectParts()
 {
     connect(m_scheduler.get(), &RequestScheduler::rejectionChanged, this,
             [this] { m_loader.setRefusal(m_scheduler->rejection()); });
-    connect(m_healthySamples.get(), &HealthySamples::loaded, m_index.get(), &DlqIndex::noteSamplesLoaded);
-    connect(&m_catalogue, &QueueCatalogue::changed, m_index.get(), &DlqIndex::noteSamplesLoaded);
+    connect(m_healthySamples.get(), &HealthySamples::loaded, m_index.get(), &DlqIndex::proceed);
+    connect(&m_catalogue, &QueueCatalogue::changed, m_index.get(), &DlqIndex::proceed);
     connect(m_healthySamples.get(), &HealthySamples::changed, m_index.get(), &DlqIndex::noteSamplesChanged);
     connect(this, &Session::decodersChanged, m_index.get(), &DlqIndex::reclassify);
     connect(this, &Session::acted, this, [this](const Verdict &verdict) {
@@ -448,8 +448,10 @@ QCoro::Task<void> Session::retryLogin()
     if (!self || generation != m_generation)
         co_return;
     m_isRetryingLogin = false;
-    if (!found && found.error().kind == ErrorKind::Auth)
-        co_return;
+    if (!found && found.error().kind == ErrorKind::Auth) {
+        m_health.reset(); // so that the user is asked again
+        co_return m_health.noteError(found.error());
+    }
     m_scheduler->resume();
     refresh();
 }
@@ -475,6 +477,7 @@ void Session::refresh()
         if (hasReadConsent() && m_loader.query().queue)
             m_loader.allowReading();
         probeAgain();
+        m_index->checkNewest();
         m_loader.refresh();
         m_catalogue.refresh();
         m_policy.readUnresolved();

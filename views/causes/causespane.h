@@ -87,6 +87,8 @@ public:
     void askAboutSelected(LetterList letters);
     void showNotesError(const Error &error);
 
+    [[nodiscard]] const QByteArray &requestedKey() const { return m_requested.key; } //!< during filterRequested()
+
 Q_SIGNALS:
     //! \a clause is to replace causeClause() in the list's filter; empty: to remove it.
     void filterRequested(const QString &clause, dlo::CausesPane::Then then);

@@ -198,7 +198,7 @@ QString GroupRows::details(int row, int column) const
     }
     case Count:
         if (showsIndexed())
-            return {};
+            return tr("%Ln message(s)", nullptr, int(found.count));
         return tr("%Ln message(s) (%1), %2 of payload", nullptr, int(found.count))
             .arg(grouptexts::share(double(found.count) / double(std::max<qint64>(groups().letters, 1))),
                  sentences::size(found.bytes));

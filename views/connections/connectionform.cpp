@@ -98,7 +98,7 @@ ConnectionForm::ConnectionForm(QWidget *parent, BrokerDescriptors brokers)
     , m_tlsNote(note(u"connectionTlsNote"_s, this))
     , m_environment(comboBox(u"connectionEnvironment"_s, tr("Environment"), this))
     , m_readOnly(checkBox("connectionReadOnly", tr("Read-&only (unlock to send or delete)"), this))
-    , m_readConsent(checkBox("connectionReadConsent", tr("Read messages without asking first"), this))
+    , m_readConsent(checkBox("connectionReadConsent", tr("Always read messages without asking"), this))
     , m_safetyNote(note(u"connectionSafetyNote"_s, this))
     , m_pace(new QSpinBox(this))
     , m_paceCost(elidedLabel("connectionPaceCost", this))
@@ -168,8 +168,8 @@ QWidget *ConnectionForm::generalPage()
         m_options.push_back(new BrokerOptions(*each, m_form, m_advanced));
     m_form->addRow(tr("&Environment:"), m_environment);
     m_form->addRow(QString(), m_readOnly);
-    m_form->addRow(QString(), m_readConsent);
     m_form->addRow(blankLabel(), m_safetyNote);
+    m_form->addRow(QString(), m_readConsent);
     setTabOrder(m_broker, m_import);
     QWidget *previous = m_import;
     for (int row = 1; row < m_form->rowCount(); ++row) {

@@ -103,6 +103,7 @@ void CausesController::sessionChanged()
 {
     m_commonClause.clear();
     m_then = CausesPane::Then::Nothing;
+    m_afterLoad = nullptr;
     m_collecting.cancel();
     m_findingField.cancel();
     m_findingOldest.cancel();
@@ -111,6 +112,7 @@ void CausesController::sessionChanged()
     updateIndexed();
     if (m_session) {
         connect(&m_session->loader(), &LetterLoader::changed, this, &CausesController::updateIndexed);
+        connect(&m_session->loader(), &LetterLoader::changed, this, &CausesController::continueAfterLoad);
         connect(&m_session->index(), &DlqIndex::changed, this, &CausesController::updateIndexed, Qt::UniqueConnection);
         connect(&m_session->letters(), &LetterTableModel::orderChanged, this, &CausesController::finishFilter);
         connect(&m_session->letters(), &LetterTableModel::orderChanged, this, &CausesController::showFaultField);
@@ -125,7 +127,14 @@ void CausesController::filter(const QString &clause, CausesPane::Then then)
 {
     if (!m_session)
         return;
-    const LetterTableModel &letters = m_session->letters();
+    const bool showsList = then == CausesPane::Then::FocusList || then == CausesPane::Then::SelectAll;
+    const bool isDeferred = m_session->loader().isDeferred();
+    if (const auto all = m_indexed; all && showsList && queue().isEmpty() && m_session->policy().hasRouting()) {
+        // This broker lists one queue at a time.
+        const auto cause = std::ranges::find(all->causes, m_pane.requestedKey(), &CauseHistory::key);
+        if (cause != all->causes.end() && !cause->queues.isEmpty())
+            Q_EMIT queueRequested(m_session->profile().id, cause->queues.first());
+    }
     QString line = m_letters.filterText();
     line = searchline::without(line, m_pane.causeClause()).value_or(line);
     if (!clause.isEmpty() && then != CausesPane::Then::Nothing)
@@ -135,14 +144,37 @@ void CausesController::filter(const QString &clause, CausesPane::Then then)
     m_then = CausesPane::Then::Nothing;
     m_findingOldest.cancel();
     m_letters.setFilterText(line);
-    if (then == CausesPane::Then::FocusList || then == CausesPane::Then::SelectAll) {
+    if (showsList) {
         Q_EMIT messagesRequested();
         m_letters.table()->setFocus(Qt::OtherFocusReason);
     }
     m_awaitedFilter = line;
-    m_then = then;
-    if (!letters.isBusy())
-        finishFilter();
+    const auto finish = [this, then] {
+        m_then = then;
+        if (!m_session->letters().isBusy())
+            finishFilter();
+    };
+    if (isDeferred && showsList)
+        loadAnd(finish);
+    else
+        finish();
+}
+
+//! For the list of all queues, whose causes have come from the index.
+void CausesController::loadAnd(std::function<void()> next)
+{
+    m_afterLoad = std::move(next);
+    m_load->trigger();
+}
+
+void CausesController::continueAfterLoad()
+{
+    const LetterLoader &loader = m_session->loader();
+    if (loader.state() == LetterLoader::State::Loading && !loader.query().queue)
+        return;
+    if (const auto next = std::exchange(m_afterLoad, nullptr);
+        next && loader.state() == LetterLoader::State::Complete && !loader.query().queue)
+        next();
 }
 
 void CausesController::followCause()
@@ -285,13 +317,16 @@ void CausesController::updateUi()
     if (m_session && m_session->isReady())
         m_pane.setBroker(*m_session);
     m_pane.setRestrictions([this](RedriveAction action) {
-        return m_indexed ? tr("Load the messages first.") : runtexts::whyNotRun(m_session, action);
+        return m_indexed && !m_session->loader().isDeferred() ? tr("Load the messages first.")
+                                                              : runtexts::whyNotRun(m_session, action);
     });
 }
 
 //! By grouping, not by the filter: exactly the messages that the row counts.
 void CausesController::collect(RedriveAction action, const QByteArray &key)
 {
+    if (m_session && m_session->loader().isDeferred())
+        return loadAnd([this, action, key] { collect(action, key); });
     QThreadPool &pool = *QThreadPool::globalInstance();
     m_collecting.start(
         pool, this,

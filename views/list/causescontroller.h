@@ -32,6 +32,7 @@ public:
     void setChangeTracker(ChangeTracker &tracker); //!< for "New" and "Came back"
 
 Q_SIGNALS:
+    void queueRequested(const QString &profileId, const QString &queue);
     void messagesRequested(); //!< the list is about to take the focus
     //! The user chose \a action for \a letters, the messages of one failure cause. For BulkRedriveController::ask().
     void redriveRequested(dlo::RedriveAction action, const dlo::LetterList &letters);
@@ -45,6 +46,8 @@ private:
     void updateChanges();
     void updateListState();
     void updateIndexed();
+    void loadAnd(std::function<void()> next);
+    void continueAfterLoad();
     void showFaultField();
     void dropEmptiedCause();
     void updateUi() override;
@@ -61,6 +64,7 @@ private:
     QAction *m_resume;
     QAction *m_load;
     SharedFailureHistory m_indexed; //!< shown in place of a list that has not been read
+    std::function<void()> m_afterLoad;
     QPointer<ChangeTracker> m_tracker;
     QString m_commonClause; //!< that "Find common fields" added to the filter last
     QString m_awaitedFilter; //!< m_then follows once it is in force

@@ -158,6 +158,9 @@ void QueuePanes::connectSummary()
     auto *causes = new CausesController(m_services.workspace, *m_causes, *m_list, *m_services.notes, this);
     causes->setChangeTracker(*m_services.changes);
     connect(causes, &CausesController::redriveRequested, m_services.redrives, &BulkRedriveController::ask);
+    connect(causes, &CausesController::queueRequested, this, [this](const QString &profileId, const QString &queue) {
+        m_services.tree->selectPlace(profileId, queue, {});
+    });
     connect(causes, &CausesController::messagesRequested, this, &QueuePanes::showMessages);
     connect(causes, &CausesController::notified, m_services.notice, &WindowNotice::showOutcome);
     connect(new NextStepController(m_services.workspace, *m_causes, *m_fixes, *m_services.redrives, &m_services.window),

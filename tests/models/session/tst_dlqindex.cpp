@@ -471,6 +471,42 @@ private Q_SLOTS:
         QVERIFY(!index().mayHaveShrunk(orders));
     }
 
+    void anArrivalThatARemovalHidesIsFound_data()
+    {
+        QTest::addColumn<bool>("isRequested");
+        QTest::newRow("by a refresh") << true;
+        QTest::newRow("after a while") << false;
+    }
+
+    void anArrivalThatARemovalHidesIsFound()
+    {
+        QFETCH(const bool, isRequested);
+        connectTo(letters(30));
+        start();
+        m_broker->setLetters(letters(31, 2));
+        if (isRequested)
+            m_session->refresh();
+        else
+            m_session->depth().setClock(
+                [] { return QDateTime::currentDateTimeUtc().addSecs(601).toMSecsSinceEpoch(); });
+        poll();
+        poll();
+        QCOMPARE(arrivals(), 31);
+        QCOMPARE(history().oldest, timeOf(2));
+    }
+
+    void aDepthThatIsBackIsStillAChange()
+    {
+        connectTo(letters(10), ReadEffect::Received);
+        start();
+        list({.queue = orders});
+        m_broker->setLetters(letters(10, 6));
+        poll();
+        m_broker->setLetters(letters(15, 6));
+        poll();
+        QCOMPARE(index().changedQueues(), QStringList{orders});
+    }
+
     void changedQueuesAreReadOnRequestAndSurviveARestart()
     {
         connectTo(letters(3), ReadEffect::Received);

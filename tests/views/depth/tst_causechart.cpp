@@ -160,8 +160,8 @@ private Q_SLOTS:
         pane().setSession(session);
         QTRY_VERIFY(session->isReady());
         session->loader().load({});
-        QTRY_VERIFY(pane().span().contains(ago(5004)));
-        QCOMPARE(pane().span().length(), 6 * depthHour);
+        QTRY_COMPARE(pane().span().length(), 6 * depthHour);
+        QVERIFY(pane().span().contains(ago(5004)));
         QTRY_COMPARE(pane().latestDepth(), 30);
     }
 };

@@ -78,6 +78,18 @@ private Q_SLOTS:
         QCOMPARE(dialogs().first()->profileId(), m_second);
     }
 
+    void aRejectedRetryAsksAgain()
+    {
+        m_firstBroker->probes.failNext(m_refused);
+        m_firstBroker->depths.failNext(m_refused);
+        session(m_first)->depth().sampleNow();
+        QTRY_COMPARE(dialogs().size(), 1);
+        dialogs().first()->reject();
+        QTRY_VERIFY(dialogs().isEmpty());
+        session(m_first)->refresh();
+        QTRY_COMPARE(dialogs().size(), 1);
+    }
+
     void openedAnewNobodyAsks()
     {
         m_secondBroker->queueLists.failNext(m_refused);

@@ -10,6 +10,7 @@
 #include "views/connections/connectiontreepane.h"
 #include "views/overview/overviewcontroller.h"
 
+#include <QAbstractItemView>
 #include <QClipboard>
 #include <QDialog>
 #include <QMenu>
@@ -155,6 +156,23 @@ private Q_SLOTS:
         QVERIFY(session->loader().isDeferred());
         window().showPane(Pane::Messages);
         QTRY_COMPARE(session->letters().total(), 3);
+    }
+
+    void anActionOnAnIndexedCauseLoadsTheList()
+    {
+        m_fixture->show();
+        Session *session = m_fixture->openInBackground(m_fixture->addProfile(u"shop"_s), test::sampleLetters(3));
+        session->index().start();
+        auto *table = m_fixture->find<QAbstractItemView>("groupsTable");
+        QTRY_VERIFY(table->model()->rowCount() > 0);
+        QTest::mouseClick(table->viewport(), Qt::RightButton, {}, table->visualRect(table->model()->index(0, 0)).center());
+        QVERIFY(session->loader().isDeferred());
+        QTRY_VERIFY(m_fixture->find<QAction>("groupsRedrive")->isEnabled());
+        m_fixture->trigger("groupsRedrive");
+        QTRY_VERIFY(std::ranges::any_of(window().findChildren<QDialog *>(), [](const QDialog *dialog) {
+            return dialog->inherits("dlo::ReviewDialog") && dialog->isVisible();
+        }));
+        QCOMPARE(session->letters().total(), 3);
     }
 
     void aHiddenSelectionIsNotActedOn()

@@ -77,6 +77,7 @@ private Q_SLOTS:
     {
         m_fixture = std::make_unique<test::WindowFixture>();
         m_fixture->window->show();
+        m_fixture->window->showPane(Pane::Messages);
         m_fixture->find<QAction>("actionNewConnection")->trigger();
         type("connectionUrl", m_url + "/session"_L1);
         signIn(u"first-value"_s);
