@@ -175,6 +175,7 @@ void HttpConnection::reply(const Reply &answer)
     if (!m_isHead)
         m_socket.write(answer.body);
     finished(answer.close || m_wantsClose);
+    m_socket.flush(); // or the response waits until the requests of all other connections are answered
 }
 
 void HttpConnection::writeHead(const Reply &answer)

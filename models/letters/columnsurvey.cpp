@@ -94,6 +94,7 @@ ColumnSurveyor::ColumnSurveyor(QObject *parent)
     : QObject(parent)
 {
     connect(&m_follower, &LetterFollower::due, this, &ColumnSurveyor::start);
+    m_follower.setSamples(true);
     m_follower.setActive(true);
 }
 

@@ -5,6 +5,7 @@
 
 #include "brokers/queen/queenheaders.h"
 #include "brokers/queen/queenjson.h"
+#include "core/needle.h"
 
 #include <QHash>
 
@@ -216,7 +217,8 @@ bool saysBodyNotKept(const QString &error)
 
 bool looksLikeEnvelope(QByteArrayView payload)
 {
-    if (!payload.startsWith('{') || !payload.contains("\"authTag\""))
+    static const Needle authTag("\"authTag\"", Needle::Case::Exact);
+    if (!payload.startsWith('{') || !authTag.isIn(payload))
         return false;
     const auto answer = JsonAnswer::read(payload.toByteArray());
     if (!answer)

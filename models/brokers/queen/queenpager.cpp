@@ -111,18 +111,17 @@ void Pager::fill(LetterPage &page, LetterRows &rows) const
 {
     QSet<LetterKey> seen(m_cursor.tail.begin(), m_cursor.tail.end());
     seen.reserve(seen.size() + std::ssize(rows.letters));
-    page.letters.reserve(rows.letters.size());
-    for (auto &letter : rows.letters) {
-        const auto key = letter.key();
-        const bool hides = hidesItsGroup(letter, m_query);
-        if ((!hides && !m_query.matches(letter)) || seen.contains(key))
-            continue;
-        seen.insert(key);
-        if (hides && !m_query.matches(letter))
-            page.unreadable.push_back(key);
-        else
-            page.letters.push_back(std::move(letter));
-    }
+    std::erase_if(rows.letters, [&](const DeadLetter &letter) {
+        const bool matches = m_query.matches(letter);
+        if (!matches && !hidesItsGroup(letter, m_query))
+            return true;
+        const auto known = seen.size();
+        const auto key = seen.insert(letter.key());
+        if (seen.size() > known && !matches)
+            page.unreadable.push_back(*key);
+        return seen.size() == known || !matches;
+    });
+    page.letters = std::move(rows.letters);
     for (const auto &row : rows.unreadable)
         page.unreadable.push_back(row.standIn);
 }

@@ -8,6 +8,18 @@
 
 namespace dlo::queen {
 
+namespace {
+
+QCoro::Task<Result<LetterRows>> noteIfFull(QCoro::Task<Result<LetterRows>> request, qint64 limit,
+                                           std::shared_ptr<bool> isFull)
+{
+    auto rows = co_await std::move(request);
+    *isFull = rows && std::ssize(rows->letters) >= limit;
+    co_return rows;
+}
+
+} // namespace
+
 Prefetcher::Prefetcher(QueenLink *link, LetterQuery query, ReadAhead ahead)
     : m_link(link)
     , m_query(std::move(query))
@@ -24,15 +36,29 @@ QCoro::Task<Result<LetterRows>> Prefetcher::send(HttpRequest request)
     return m_link->get(Ability::ListLetters, std::move(request), &readLetters);
 }
 
+//! A short or failed page keeps its place in the window, which bounds the requests beyond the end of the list.
+bool Prefetcher::hasRoom() const
+{
+    const auto pages = std::ssize(m_window);
+    if (pages < m_width)
+        return true;
+    const auto open = std::ranges::count_if(m_window, [](const Pending &page) { return !*page.isFull; });
+    return open < m_width && pages < mostBuffered && (pages + 1) * m_pageBytes <= mostPageBytes;
+}
+
 void Prefetcher::fillWindow(qint64 offset, qint64 limit)
 {
-    while (std::ssize(m_window) < m_width && m_link->http().inFlight() < mostRequests) {
+    while (hasRoom() && m_link->http().inFlight() < mostRequests) {
         const auto next = (m_window.empty() ? offset : m_window.back().offset) + m_step;
         if (next > m_lastOffset.value_or(next))
             return;
         auto request = requestFor(next, limit);
         request.maxBody = mostPageBytes;
-        m_window.push_back({.offset = next, .limit = limit, .rows = send(std::move(request))});
+        const auto isFull = std::make_shared<bool>(false);
+        m_window.push_back({.offset = next,
+                            .limit = limit,
+                            .isFull = isFull,
+                            .rows = noteIfFull(send(std::move(request)), limit, isFull)});
     }
 }
 
@@ -52,6 +78,8 @@ QCoro::Task<Result<LetterRows>> Prefetcher::rows(qint64 offset, qint64 limit)
     auto result = co_await std::move(asked);
     if (result) {
         m_pageBytes = result->bytes;
+        if (!m_window.empty() && std::ssize(result->letters) >= limit && QueenLink::isOpen(m_link))
+            fillWindow(offset, limit);
         co_return result;
     }
     const bool concurrent = prefetched || !m_window.empty();

@@ -8,6 +8,7 @@
 #include "brokers/queen/queenlink.h"
 
 #include <deque>
+#include <memory>
 #include <stop_token>
 
 namespace dlo::queen {
@@ -16,7 +17,8 @@ namespace dlo::queen {
     checks each page against the one before, and that check holds in whatever order the server computed the two.
 
     The window starts closed and grows by one with each advance(), so a list of one page takes one request and a list
-    that keeps shifting is read sequentially. Destroying the prefetcher aborts its requests. GUI thread. */
+    that keeps shifting is read sequentially. Full pages that have arrived wait outside the window, so the server has
+    work while the caller catches up. Destroying the prefetcher aborts its requests. GUI thread. */
 class Prefetcher
 {
 public:
@@ -24,6 +26,8 @@ public:
     static constexpr int mostRequests = 4;
     //! A longer page is not prefetched, which bounds the memory of the window.
     static constexpr qint64 mostPageBytes = qint64(16) * 1024 * 1024;
+    //! The most pages that are requested or waiting, if together they are no longer than mostPageBytes.
+    static constexpr int mostBuffered = 12;
 
     Prefetcher(QueenLink *link, LetterQuery query, ReadAhead ahead);
     ~Prefetcher() { reset(); }
@@ -43,10 +47,12 @@ private:
     {
         qint64 offset = 0;
         qint64 limit = 0;
+        std::shared_ptr<const bool> isFull; //!< true once the page has arrived with \c limit rows
         QCoro::Task<Result<LetterRows>> rows;
     };
     [[nodiscard]] HttpRequest requestFor(qint64 offset, qint64 limit) const;
     QCoro::Task<Result<LetterRows>> send(HttpRequest request);
+    [[nodiscard]] bool hasRoom() const;
     void fillWindow(qint64 offset, qint64 limit);
 
     QPointer<QueenLink> m_link;

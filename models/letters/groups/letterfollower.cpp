@@ -13,6 +13,7 @@ namespace {
 constexpr qint64 soon = 50; // ms
 constexpr qint64 longestRest = 5000; // ms
 constexpr qint64 restFactor = 20; // little of one core, and few copies of the list, while a long one is being read
+constexpr qint64 messagesPerRestMs = 50;
 
 } // namespace
 
@@ -71,6 +72,7 @@ void LetterFollower::setActive(bool active)
 void LetterFollower::request()
 {
     m_due = true;
+    m_isRequested = true;
     m_rest = 0;
     m_running = false;
     schedule();
@@ -85,6 +87,7 @@ void LetterFollower::begin()
 {
     m_running = true;
     m_due = false;
+    m_isRequested = false;
     m_delay.stop();
     m_since.start();
 }
@@ -129,8 +132,10 @@ void LetterFollower::schedule()
 {
     if (!m_active || m_running)
         return;
-    const qint64 rested = m_since.isValid() ? m_since.elapsed() : m_rest;
-    const qint64 wait = std::max(soon, m_rest - rested);
+    const qint64 forLength = m_samples && m_letters && !m_isRequested ? m_letters->total() / messagesPerRestMs : 0;
+    const qint64 rest = std::max(m_rest, std::min(longestRest, forLength));
+    const qint64 rested = m_since.isValid() ? m_since.elapsed() : rest;
+    const qint64 wait = std::max(soon, rest - rested);
     if (!m_delay.isActive() || m_delay.remainingTime() > wait)
         m_delay.start(int(wait));
 }

@@ -35,6 +35,8 @@ public:
     [[nodiscard]] LetterTableModel *letters() const { return m_letters; }
     //! Which changes count; Content at first.
     void setParts(Parts parts);
+    //! For results from a sample, which hardly change once the list is long: the rest grows with the list.
+    void setSamples(bool samples) { m_samples = samples; }
     //! While it is not, changes are only remembered. Inactive at first.
     void setActive(bool active);
     [[nodiscard]] bool isActive() const { return m_active; }
@@ -61,8 +63,10 @@ private:
     QTimer m_delay;
     QElapsedTimer m_since; //!< begin()
     qint64 m_rest = 0; //!< milliseconds until the next one
+    bool m_samples = false;
     bool m_active = false;
     bool m_due = false;
+    bool m_isRequested = false; //!< since begin()
     bool m_running = false;
     // As they were when the order was last swapped in.
     QString m_line;

@@ -101,6 +101,7 @@ NameSurveyor::NameSurveyor(QObject *parent)
 {
     connect(&m_follower, &LetterFollower::due, this, &NameSurveyor::start);
     connect(NameFields::notifier(), &NameFieldsNotifier::changed, &m_follower, &LetterFollower::request);
+    m_follower.setSamples(true);
     m_follower.setActive(true);
 }
 

@@ -15,6 +15,7 @@
 #include <QTcpServer>
 #include <QTcpSocket>
 #include <QTest>
+#include <QThreadPool>
 #include <QTimeZone>
 #include <QUrlQuery>
 
@@ -209,6 +210,24 @@ private Q_SLOTS:
             QCOMPARE(QSet(list.offsets.begin(), list.offsets.end()).size(), list.offsets.size());
             QCOMPARE_LE(list.offsets.size(), 300 / step + Prefetcher::mostRequests);
         }
+    }
+
+    void aSlowCallerFindsABoundedNumberOfPagesWaiting()
+    {
+        ShuffledList list(600);
+        const auto reader = list.read();
+        qsizetype mostAhead = 0;
+        for (int pages = 1; !reader->atEnd(); ++pages) {
+            QVERIFY(!list.readPages(*reader, 1));
+            QTRY_COMPARE(list.link->http().inFlight(), 0);
+            QThreadPool::globalInstance()->waitForDone();
+            QCoreApplication::processEvents();
+            mostAhead = std::max(mostAhead, list.offsets.size() - pages);
+        }
+        QCOMPARE(list.got.size(), 600);
+        QCOMPARE(mostAhead, Prefetcher::mostBuffered);
+        QCOMPARE(list.mostAtOnce, Prefetcher::mostRequests);
+        QCOMPARE_LE(list.offsets.size(), 600 / step + Prefetcher::mostRequests);
     }
 
     void aKnownTotalEndsTheWindow()
