@@ -20,7 +20,10 @@ ListUpdater::ListUpdater(Session &session)
     m_recount.setSingleShot(true);
     connect(&m_recount, &QTimer::timeout, &session.catalogue(), &QueueCatalogue::refreshChanged);
     connect(&session.loader(), &LetterLoader::changed, this, &ListUpdater::onList);
-    connect(&session.depth(), &DepthSampler::sampled, this, &ListUpdater::lookForNews);
+    connect(&session.depth(), &DepthSampler::sampled, this, [this] {
+        m_answeredPoll = m_session.depth().asked();
+        lookForNews();
+    });
     connect(&session.index(), &DlqIndex::changed, this, &ListUpdater::lookForNews);
     connect(&session.moves(), &MoveWatch::ended, this, [this](const MoveTask &task) {
         m_session.loader().cache().remove(task.queue);
@@ -37,7 +40,6 @@ void ListUpdater::onList()
     const LetterQuery &query = loader.query();
     if (loader.state() == LetterLoader::State::Loading && query != m_listed) {
         m_listed = query;
-
         m_leastSurplus.reset();
         setNewLetters(0);
     }
@@ -105,7 +107,6 @@ void ListUpdater::takeOut(const Verdict &verdict)
 void ListUpdater::removeSoon(const std::vector<LetterKey> &letters)
 {
     m_hasActed = m_hasActed || !letters.empty();
-
     if (!listsHandled()) // otherwise the refresh after the run changes their state
         m_session.letters().removeLettersSoon(letters);
 }
@@ -142,8 +143,7 @@ void ListUpdater::noteWrite()
 void ListUpdater::lookForNews()
 {
     const DepthSampler &sampler = m_session.depth();
-    if (m_session.loader().state() != LetterLoader::State::Complete || sampler.error()
-        || sampler.asked() <= m_newsAfter)
+    if (m_session.loader().state() != LetterLoader::State::Complete || sampler.error() || m_answeredPoll <= m_newsAfter)
         return;
     if (const auto depth = m_session.counts().ofList()) {
         const qint64 surplus = std::max<qint64>(0, *depth - m_session.letters().total());

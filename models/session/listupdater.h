@@ -46,6 +46,7 @@ private:
     LetterQuery m_listed; //!< of the list to which the following belong
     std::optional<qint64> m_leastSurplus; //!< the least that a depth was above the list
     qint64 m_newLetters = 0;
+    quint64 m_answeredPoll = 0; //!< DepthSampler::asked() of the latest sample
     quint64 m_newsAfter = 0; //!< readings of depths that were begun before the list last changed tell nothing of it
     EpochMs m_writtenAt = 0;
     bool m_hasActed = false;

@@ -3,10 +3,13 @@
 
 #include "sessionfixture.h"
 
+#include "dlq/dlqindex.h"
 #include "redrive/redriverunner.h"
 
 #include <QDateTime>
 #include <QSignalSpy>
+
+#include <functional>
 
 using namespace Qt::StringLiterals;
 using namespace dlo;
@@ -32,7 +35,9 @@ class LaggingCountsTest : public QObject, protected SessionFixture
         auto info = broker->info();
         info.capabilities.depthLagSeconds = lag;
         broker->setInfo(info);
+        m_whilePolling = [] { };
         broker->depths.always([this] {
+            m_whilePolling();
             return std::vector<DepthReading>{{.queue = u"emails"_s, .depth = 0},
                                              {.queue = u"orders"_s, .depth = m_reported},
                                              {.queue = u"orders"_s, .group = u"billing"_s, .depth = m_reported}};
@@ -66,6 +71,7 @@ class LaggingCountsTest : public QObject, protected SessionFixture
     FakeBroker *m_broker = nullptr;
     EpochMs m_now = 0;
     qint64 m_reported = 0;
+    std::function<void()> m_whilePolling;
 
 private Q_SLOTS:
     void riseAfterZeroIsNoLag()
@@ -222,15 +228,19 @@ private Q_SLOTS:
 
     void aConstantSurplusIsNeverNew()
     {
+        m_session->index().setPace({.ofAQueue = {}, .longestPause = {}});
         openLagging();
         m_reported = 5; // three that no list shows
         m_session->loader().load({.queue = u"orders"_s, .group = u"billing"_s});
         QTRY_VERIFY(m_session->loader().tellsAll());
+        // Until a poll is answered, the latest sample is the one from before this list.
+        m_whilePolling = [this] { Q_EMIT m_session->index().changed(u"orders"_s); };
         poll(5);
         replay(1);
         m_session->refresh();
         QTRY_VERIFY(m_session->loader().tellsAll());
         poll(4);
+        QTRY_VERIFY(m_session->index().isIdle()); // its read lowers the estimate until the lag has passed
         poll(4, lagSeconds);
         QCOMPARE(count(), 4);
         QCOMPARE(news(), 0);
