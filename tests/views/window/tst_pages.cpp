@@ -165,7 +165,8 @@ private Q_SLOTS:
         session->index().start();
         auto *table = m_fixture->find<QAbstractItemView>("groupsTable");
         QTRY_VERIFY(table->model()->rowCount() > 0);
-        QTest::mouseClick(table->viewport(), Qt::RightButton, {}, table->visualRect(table->model()->index(0, 0)).center());
+        QTest::mouseClick(table->viewport(), Qt::RightButton, {},
+                          table->visualRect(table->model()->index(0, 0)).center());
         QVERIFY(session->loader().isDeferred());
         QTRY_VERIFY(m_fixture->find<QAction>("groupsRedrive")->isEnabled());
         m_fixture->trigger("groupsRedrive");
