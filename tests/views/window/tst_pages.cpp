@@ -4,6 +4,7 @@
 #include "core/displaytime.h"
 #include "fullwindow.h"
 #include "dlq/dlqindex.h"
+#include "letters/groups/lettergroupsmodel.h"
 #include "views/common/plainlabel.h"
 #include "views/common/windowactions.h"
 #include "views/connections/connectionband.h"
@@ -174,6 +175,42 @@ private Q_SLOTS:
             return dialog->inherits("dlo::ReviewDialog") && dialog->isVisible();
         }));
         QCOMPARE(session->letters().total(), 3);
+    }
+
+    void indexedCausesShowTheOldestReadAndOpenTheirDlq()
+    {
+        m_fixture->show();
+        const DeadLetter order = test::sampleLetter(1);
+        DeadLetter mail = test::sampleLetter(2, u"mail"_s);
+        mail.error = u"Mailbox is full"_s;
+        const QString id = m_fixture->addProfile(u"shop"_s);
+        Session *session = m_fixture->openInBackground(id, {order, mail}, [](test::FakeBroker &broker) {
+            BrokerInfo info = broker.info();
+            info.capabilities.reading = ReadEffect::Received;
+            info.capabilities.hasExchanges = true;
+            broker.setInfo(info);
+        });
+        session->index().start();
+        QTRY_VERIFY(session->depth().sampledAt() > 0 && !session->queues().empty());
+        for (const auto &[letter, hours] : {std::pair(order, 3), std::pair(mail, 1)}) {
+            const EpochMs at = QDateTime::currentDateTimeUtc().addSecs(qint64(-3600) * hours).toMSecsSinceEpoch();
+            session->depth().setClock([at] { return at; });
+            QCoro::connect(session->index().addMessages(letter.address.queue, LetterEntry::ofAll({letter}), at, true),
+                           session, [] { });
+            QTRY_VERIFY(session->index().history({letter.address.queue, {}}));
+        }
+        session->depth().setClock(&QDateTime::currentMSecsSinceEpoch);
+        auto *table = m_fixture->find<QAbstractItemView>("groupsTable");
+        QTRY_COMPARE(table->model()->rowCount(), 2);
+        QTRY_COMPARE(m_fixture->find<PlainLabel>("groupsRemark")->fullText(), u"Read 3 h ago."_s);
+
+        const QModelIndexList rows = table->model()->match(table->model()->index(0, LetterGroupsModel::Value),
+                                                           Qt::DisplayRole, mail.error, 1, Qt::MatchContains);
+        QCOMPARE(rows.size(), 1);
+        table->setCurrentIndex(rows.first());
+        m_fixture->trigger("groupsFilter");
+        QTRY_COMPARE(session->loader().query().queue, u"mail"_s);
+        QCOMPARE(m_fixture->broker->pages.count(), 0); // reading still needs consent
     }
 
     void aHiddenSelectionIsNotActedOn()

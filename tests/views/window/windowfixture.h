@@ -19,6 +19,8 @@
 #include <QTest>
 #include <QThreadPool>
 
+#include <functional>
+
 namespace dlo::test {
 
 //! A window over a workspace in a temporary folder; brokers are fakes.
@@ -59,7 +61,8 @@ public:
     }
 
     //! Like open(), but leaves the choice of the page to the window.
-    Session *openInBackground(const QString &id, const std::vector<DeadLetter> &letters)
+    Session *openInBackground(const QString &id, const std::vector<DeadLetter> &letters,
+                              const std::function<void(FakeBroker &)> &prepare = {})
     {
         workspace.open(id, Credential{}, false);
         Session *session = workspace.session(id);
@@ -85,10 +88,13 @@ public:
             consumers.push_back({.name = group, .queue = queue});
         broker->setQueues(queues);
         broker->setGroups(consumers);
+        if (prepare)
+            prepare(*broker);
         session->open(std::move(made));
         [&] { QTRY_COMPARE(session->state(), Session::State::Ready); }();
         const auto *page = window->findChild<QWidget *>(QStringLiteral("queuePage"));
-        if (page && !page->isHidden() && workspace.current() == session && !session->loader().isDeferred())
+        if (page && !page->isHidden() && workspace.current() == session
+            && session->loader().state() != LetterLoader::State::Held)
             [&] { QTRY_COMPARE(session->letters().total(), int(letters.size())); }();
         return session;
     }
