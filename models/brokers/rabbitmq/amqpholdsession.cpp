@@ -476,6 +476,8 @@ Result<void> AmqpHoldSession::releaseInOrder()
     QString justCounted; // by awaitReturn()
     for (Channel &channel : m_channels) {
         const auto held = qint64(channel.held.size());
+        if (held == 0 && channel.settled.hasExpired()) // it ends with the connection
+            continue;
         std::optional<qint64> before;
         if (canCount && held > 0 && justCounted == channel.queue)
             before = m_lastCount.counts.ready;
@@ -488,8 +490,10 @@ Result<void> AmqpHoldSession::releaseInOrder()
         justCounted = before ? channel.queue : QString();
     }
     // Until a quorum queue has applied our last acknowledgements, the next pass would take us for a consumer.
-    for (const auto &[queue, consumers] : m_consumersBefore)
-        awaitReturn(queue, 0, consumers);
+    for (const auto &[queue, consumers] : m_consumersBefore) {
+        if (justCounted != queue || m_lastCount.counts.consumers > consumers)
+            awaitReturn(queue, 0, consumers);
+    }
     return outcome;
 }
 

@@ -26,6 +26,12 @@ QCoro::Task<Result<void>> AmqpPublisher::publish(Publication publication)
         });
 }
 
+void AmqpPublisher::connectAhead()
+{
+    AmqpWorker::call<void, AmqpPublishSession>(
+        m_worker, [](AmqpPublishSession &session, AmqpWorker::Reply<void> reply) { reply(session.prepare()); });
+}
+
 void AmqpPublisher::close()
 {
     m_worker->close();

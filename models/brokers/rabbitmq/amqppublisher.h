@@ -31,6 +31,7 @@ public:
     ~AmqpPublisher(); //!< calls close()
     Q_DISABLE_COPY_MOVE(AmqpPublisher)
 
+    void connectAhead(); //!< for a publish() that is about to come, which reports a failure
     /*! Succeeds once the message is confirmed and was not returned. Concurrent calls are pipelined in their order. A
         message is never sent twice; Error::mayHaveHappened is set unless the broker refused it or nothing was sent. */
     QCoro::Task<Result<void>> publish(Publication publication);

@@ -18,6 +18,7 @@ class AmqpPublishSession final : public AmqpSession
 public:
     AmqpPublishSession(AmqpSettings settings, AmqpControl &control);
 
+    Result<void> prepare(); //!< opens the connection and the channel, unless they are open
     //! Only queues it: serve() sends.
     void publish(const Publication &publication, AmqpWorker::Reply<void> reply);
 
@@ -43,7 +44,6 @@ private:
     void onChannelClosed(quint16 channel, const Error &error) override;
     void onDisconnected(const Error &error) override;
 
-    Result<void> prepare();
     bool withdrawNext();
     bool sendNext();
     void confirm(quint64 sequence, bool multiple, bool isAccepted);

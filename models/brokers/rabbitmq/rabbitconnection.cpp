@@ -15,7 +15,8 @@ namespace dlo::rabbitmq {
 
 namespace {
 constexpr std::chrono::seconds connectionProof{1};
-}
+constexpr std::chrono::seconds permissionProof{5};
+} // namespace
 
 RabbitConnection::RabbitConnection(Broker *client, const BrokerEndpoint &endpoint)
     : signIn(std::make_shared<HttpSignIn>(endpoint))
@@ -163,8 +164,13 @@ QCoro::Task<std::optional<bool>> RabbitConnection::mayWrite(QString exchange, QS
 {
     if (!hasAmqp())
         co_return std::nullopt;
+    // One action asks for its read, its preview and its run. The default exchange has no permissions by routing key.
+    if (exchange.isEmpty() && !m_mayWriteDefault.hasExpired())
+        co_return true;
     const auto holder = takeHolder(std::min<std::chrono::milliseconds>(settings.timeout, std::chrono::seconds(5)));
     const auto checked = co_await holder->checkWrite(exchange, routingKeys);
+    if (checked && exchange.isEmpty())
+        m_mayWriteDefault.setRemainingTime(permissionProof);
     co_return checked || checked.error().code == amqperror::accessRefused ? std::optional(checked.has_value())
                                                                           : std::nullopt;
 }

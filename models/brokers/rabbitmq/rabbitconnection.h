@@ -85,6 +85,7 @@ private:
     std::vector<std::weak_ptr<AmqpHolder>> m_holders;
     std::shared_ptr<AmqpHolder> m_control;
     QDeadlineTimer m_controlProven; //!< an idle connection may have been cut without notice
+    QDeadlineTimer m_mayWriteDefault; //!< until then, mayWrite() need not ask again for the default exchange
     bool m_closed = false;
 };
 

@@ -5,6 +5,8 @@
 
 #include "brokers/markhandled.h"
 #include "brokers/rabbitmq/passerrors.h"
+#include "brokers/rabbitmq/amqppublisher.h"
+#include "brokers/rabbitmq/rabbitconnection.h"
 #include "brokers/rabbitmq/rabbittransactions.h"
 #include "core/errorcode.h"
 
@@ -63,7 +65,13 @@ public:
         co_return co_await m_queues->of(letter.address.queue)->settle(m_claimant, *id);
     }
 
-    TransactionalSender *transactionalSender() override { return m_transactions.get(); }
+    TransactionalSender *transactionalSender() override
+    {
+        // The first copy goes alone, on the publisher's connection. That opens while its original is received.
+        if (m_transactions && !std::exchange(m_hasConnectedAhead, true))
+            m_context->services().connection()->publisher->connectAhead();
+        return m_transactions.get();
+    }
 
 private:
     [[nodiscard]] Result<RowId> usableId(const DeadLetter &letter) const
@@ -94,6 +102,7 @@ private:
     std::shared_ptr<Claimant> m_claimant = std::make_shared<Claimant>();
     std::shared_ptr<Lease> m_marking;
     std::unique_ptr<TransactionalSender> m_transactions;
+    bool m_hasConnectedAhead = false;
 };
 
 } // namespace
