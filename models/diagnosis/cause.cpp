@@ -197,6 +197,12 @@ FailureCause causeOfError(const QString &error)
     return cause;
 }
 
+const FailureCause &causeOfError(const LetterEntry &letter)
+{
+    return letter.block().causes().get(errorTextContext, letter.at(),
+                                       [&letter] { return causeOfError(letter.error()); });
+}
+
 bool mayHaveCause(const FailureCause &cause, const QString &keyWithoutPayload)
 {
     if (cause.kind != ErrorReading::Kind::Silent)

@@ -17,6 +17,8 @@ namespace dlo {
 [[nodiscard]] QString causeOf(const DeadLetter &letter, const MessageDecoder &decoder);
 //! As far as an error text alone tells it. Never waits.
 [[nodiscard]] FailureCause causeOfError(const QString &error);
+//! The same, cached in the block of \a letter.
+[[nodiscard]] const FailureCause &causeOfError(const LetterEntry &letter);
 //! Whether a message with \a cause has that key once its payload is gone, as in the journal.
 [[nodiscard]] bool mayHaveCause(const FailureCause &cause, const QString &keyWithoutPayload);
 

@@ -5,6 +5,10 @@
 
 #include <QLocale>
 
+#include <algorithm>
+#include <array>
+#include <charconv>
+
 namespace dlo::jsonmember {
 
 namespace {
@@ -32,16 +36,56 @@ void appendString(QByteArray &out, QByteArrayView utf8)
     out += '"';
 }
 
+//! Writes a short member that needs no escapes in one step, as most are. False for any other.
+template <typename Unit>
+bool appendPlain(QByteArray &out, QByteArrayView name, std::basic_string_view<Unit> value, QByteArrayView quote)
+{
+    constexpr qsizetype longest = 200;
+    constexpr qsizetype punctuation = 6;
+    if (name.size() + std::ssize(value) > longest)
+        return false;
+    std::array<char, longest + punctuation> member; // NOLINT(cppcoreguidelines-pro-type-member-init): written first
+    char *to = member.data();
+    bool isPlain = true;
+    const auto copy = [&](const auto &units) {
+        for (const auto unit : units) {
+            isPlain &= unit >= ' ' && unit <= '~' && unit != '"' && unit != '\\';
+            *to++ = char(unit);
+        }
+    };
+    if (!out.endsWith('{'))
+        *to++ = ',';
+    *to++ = '"';
+    copy(name);
+    *to++ = '"';
+    *to++ = ':';
+    to = std::ranges::copy(quote, to).out;
+    copy(value);
+    to = std::ranges::copy(quote, to).out;
+    if (isPlain)
+        out.append(member.data(), to - member.data());
+    return isPlain;
+}
+
+void appendToken(QByteArray &out, QByteArrayView name, std::string_view token)
+{
+    if (appendPlain(out, name, token, {}))
+        return;
+    appendName(out, name);
+    out += QByteArrayView(token);
+}
+
 } // namespace
 
 void appendNull(QByteArray &out, QByteArrayView name)
 {
-    appendName(out, name);
-    out += "null";
+    appendToken(out, name, "null");
 }
 
 void appendText(QByteArray &out, QByteArrayView name, const QString &text)
 {
+    if (appendPlain(out, name, std::u16string_view(QStringView(text)), "\""))
+        return;
     if (text.isValidUtf16()) {
         appendName(out, name);
         appendString(out, text.toUtf8());
@@ -60,8 +104,10 @@ void appendText(QByteArray &out, QByteArrayView name, const std::optional<QStrin
 
 void appendNumber(QByteArray &out, QByteArrayView name, const std::optional<qint64> &number)
 {
-    appendName(out, name);
-    out += number ? QByteArray::number(*number) : QByteArray("null");
+    if (!number)
+        return appendNull(out, name);
+    std::array<char, std::numeric_limits<qint64>::digits10 + 2> digits{};
+    appendToken(out, name, {digits.data(), std::to_chars(digits.data(), digits.data() + digits.size(), *number).ptr});
 }
 
 void appendReal(QByteArray &out, QByteArrayView name, const std::optional<double> &number)
@@ -78,6 +124,8 @@ void appendFlag(QByteArray &out, QByteArrayView name, bool flag)
 
 void appendBytes(QByteArray &out, QByteArrayView name, QByteArrayView bytes)
 {
+    if (appendPlain(out, name, std::string_view(bytes.data(), size_t(bytes.size())), "\""))
+        return;
     if (bytes.isValidUtf8()) {
         appendName(out, name);
         appendString(out, bytes);

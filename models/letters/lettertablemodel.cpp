@@ -125,10 +125,15 @@ void LetterTableModel::removeLettersSoon(const std::vector<LetterKey> &keys)
     if (m_store.size() <= longList || keys.empty()) {
         return removeLetters(keys);
     }
-    if (m_leaving.empty()) {
-        QTimer::singleShot(std::chrono::seconds(1), this, [this] { removeLetters(std::exchange(m_leaving, {})); });
-    }
+    const bool isDue = !m_leaving.empty();
     m_leaving.insert(m_leaving.end(), keys.begin(), keys.end());
+    if (isDue)
+        return;
+    QTimer::singleShot(std::chrono::ceil<std::chrono::milliseconds>(m_nextRemoval.remainingTimeAsDuration()), this,
+                       [this] {
+                           m_nextRemoval.setRemainingTime(std::chrono::seconds(1));
+                           removeLetters(std::exchange(m_leaving, {}));
+                       });
 }
 
 void LetterTableModel::setDrafts(const QSet<LetterKey> &drafts)

@@ -9,6 +9,7 @@
 #include "letters/search/lettersearch.h"
 
 #include <QAbstractTableModel>
+#include <QDeadlineTimer>
 #include <QCoroTask>
 #include <QSet>
 #include <QItemSelection>
@@ -213,6 +214,7 @@ private:
     mutable std::pair<LetterEntry, DeadLetter> m_made; //!< the one that was shown last: a row has many cells
     QSet<LetterKey> m_drafts;
     std::vector<LetterKey> m_leaving; //!< of removeLettersSoon()
+    QDeadlineTimer m_nextRemoval; //!< the earliest time for that
     bool m_updating = false;
     std::vector<quint32> m_order; //!< rows of the store, as shown
     QString m_filter;

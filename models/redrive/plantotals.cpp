@@ -16,7 +16,6 @@
 #include <iterator>
 #include <map>
 #include <utility>
-#include <set>
 #include <unordered_map>
 #include <ranges>
 
@@ -34,12 +33,14 @@ public:
         , m_whole(whole)
     { }
 
-    [[nodiscard]] bool isFirst(const PlannedLetters::Columns &columns, size_t row)
+    [[nodiscard]] size_t firstRowOf(const PlannedLetters::Columns &columns, size_t row)
     {
         if (columns.group.isEmpty() && columns.isLogRecord)
-            return isFirstRecord(columns, row);
+            return firstRecordOf(columns, row);
         const quint32 hash = m_letters.messageHash(row);
+        size_t found = row;
         if (m_seen.find(hash, [&](quint64 other) {
+                found = other;
                 const DeadLetter earlier = load(other);
                 const DeadLetter letter = load(row);
                 // A plan file omits decrypted payloads. They were compared when it was written.
@@ -48,9 +49,9 @@ public:
                 return addressOf(letter.key())
                     && (earlier.key() == letter.key() || (!isOmitted && isSameMessage(earlier, letter)));
             }))
-            return false;
+            return found;
         m_seen.insert(hash, row);
-        return true;
+        return row;
     }
 
 private:
@@ -61,10 +62,10 @@ private:
     }
 
     //! Payloads are compared only where a position repeats.
-    [[nodiscard]] bool isFirstRecord(const PlannedLetters::Columns &columns, size_t row)
+    [[nodiscard]] size_t firstRecordOf(const PlannedLetters::Columns &columns, size_t row)
     {
         if (!columns.hasSequence)
-            return true;
+            return row;
         const auto identityOf = [this](size_t at) {
             const DeadLetter each = load(at);
             return each.payload.isPresent() ? recordIdentity(each, m_rules.decoder().unwrapped(each).payload.view())
@@ -73,17 +74,17 @@ private:
         const auto [first, isNew] = m_firstAt.try_emplace(
             qHashMulti(0, columns.originQueue(), columns.partition, m_letters.sequence(row)), row);
         if (isNew)
-            return true;
-        m_records.insert(identityOf(first->second));
+            return row;
+        m_records.try_emplace(identityOf(first->second), first->second);
         const QByteArray identity = identityOf(row);
-        return m_records.insert(identity).second || identity.isEmpty();
+        return identity.isEmpty() ? row : m_records.try_emplace(identity, row).first->second;
     }
 
     PlannedLetters m_letters;
     const RepublishRules &m_rules;
     const RedrivePlan::LetterFor &m_whole;
     std::unordered_map<size_t, size_t> m_firstAt; //!< rows, by the hash of a position
-    std::set<QByteArray> m_records;
+    std::map<QByteArray, size_t> m_records; //!< rows, by identity
     SerialIndex m_seen; //!< rows
 };
 
@@ -141,9 +142,11 @@ std::vector<Kind> kindsOf(const PlannedLetters &letters, qsizetype most, const M
 PlanTotals totalsOf(const PlannedLetters &letters, const RepublishRules &rules, const RedrivePlan::LetterFor &whole)
 {
     PlanTotals totals{.letters = std::ssize(letters)};
-    QSet<std::pair<QString, QString>> partitions;
+    QSet<size_t> partitions; // hashes
     QSet<QString> groups;
+    QSet<std::pair<QString, bool>> kinds;
     std::vector<quint32> first;
+    std::vector<quint32> examples;
     Messages messages(letters, rules, whole);
     for (size_t row = 0; row < letters.size(); ++row) {
         const auto letter = letters.columns(row);
@@ -151,10 +154,18 @@ PlanTotals totalsOf(const PlannedLetters &letters, const RepublishRules &rules, 
         ++totals.queues[letter.queue];
         if (!letter.sourceQueue.isEmpty())
             ++totals.sources[letter.sourceQueue];
-        partitions.insert({letter.queue, letter.partition});
+        if (const size_t partition = qHashMulti(0, letter.queue, letter.partition); !partitions.contains(partition)) {
+            partitions.insert(partition);
+            if (const std::pair kind(letter.queue, letter.partition.isEmpty()); !kinds.contains(kind)) {
+                kinds.insert(kind);
+                examples.push_back(quint32(row));
+            }
+        }
         groups.insert(letter.group);
-        if (messages.isFirst(letter, row))
+        if (const size_t firstRow = messages.firstRowOf(letter, row); firstRow == row)
             first.push_back(quint32(row));
+        else
+            totals.firstRows.insert(row, firstRow);
         if (const auto failed = letter.failureTime) {
             totals.oldest = std::min(totals.oldest.value_or(*failed), *failed);
             totals.newest = std::max(totals.newest.value_or(*failed), *failed);
@@ -162,6 +173,7 @@ PlanTotals totalsOf(const PlannedLetters &letters, const RepublishRules &rules, 
     }
     totals.ofSameMessage = totals.letters - std::ssize(first);
     totals.onePerMessage = letters.only(std::move(first));
+    totals.examples = letters.only(std::move(examples));
     totals.partitions = partitions.size();
     totals.groups = groups.size();
     return totals;

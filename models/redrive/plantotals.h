@@ -29,7 +29,9 @@ struct PlanTotals
     std::optional<EpochMs> newest = std::nullopt;
     //! Letters whose message another one before them is of, too: dead for several consumer groups.
     qsizetype ofSameMessage = 0;
+    QHash<size_t, size_t> firstRows = {}; //!< for the row of each of those, the first row of its message
     PlannedLetters onePerMessage = {}; //!< the first of each message, in order
+    PlannedLetters examples = {}; //!< of each queue, the first with a partition and the first without
 };
 
 //! \a rules unwrap records, so that their originals are compared. \a whole reads payloads that are not in memory.

@@ -166,7 +166,18 @@ void RedriveLanes::offer(std::uint32_t lane)
 {
     Lane &offered = m_lanes[lane];
     if (!offered.stopped && offered.next < offered.rows.size() && !std::exchange(offered.isOffered, true))
-        m_ready.emplace(offered.rows[offered.next], lane);
+        m_ready.emplace(m_isLastRowFirst ? ~offered.rows[offered.next] : offered.rows[offered.next], lane);
+}
+
+void RedriveLanes::interleave()
+{
+    m_isLastRowFirst
+        = std::ranges::any_of(m_lanes, [](const Lane &lane) { return lane.rows.front() > lane.rows.back(); });
+    m_ready = {};
+    for (std::uint32_t lane = 0; lane < m_lanes.size(); ++lane) {
+        m_lanes[lane].isOffered = false;
+        offer(lane);
+    }
 }
 
 void RedriveLanes::enablePipelining(bool startsAlone)

@@ -36,6 +36,9 @@ public:
     //! An import has the order of the broker that it came from instead of \a order.
     explicit RedriveLanes(const RedrivePlan &plan, Order order = Order::OfPlan);
 
+    //! Before next(): gives the lanes side by side, so that the rows follow the list and its place in memory. Each lane
+    //! keeps its order.
+    void interleave();
     //! Letters that are in the plan a second time, in order: they are left out.
     [[nodiscard]] const std::vector<Row> &repeated() const { return m_repeated; }
     //! True when next() has one.
@@ -88,6 +91,7 @@ private:
 
     bool m_keepOrder = false;
     bool m_isPipelined = false;
+    bool m_isLastRowFirst = false; //!< among the heads of the lanes
     std::vector<Lane> m_lanes;
     std::vector<std::uint32_t> m_laneOf; //!< by row
     std::vector<std::uint32_t> m_placeOf; //!< in its lane, by row

@@ -36,8 +36,9 @@ std::optional<size_t> Selection::rowOf(const LetterKey &key) const
     return m_index->byKey.find(LetterBlock::hashOf(key), matches) ? std::optional(last) : std::nullopt;
 }
 
-bool Selection::contains(const LetterEntry &entry) const
+std::optional<size_t> Selection::rowOf(const LetterEntry &entry) const
 {
+    size_t last = 0;
     const auto matches = [&entry]<typename Stored>(const Stored &planned) {
         if constexpr (std::is_same_v<Stored, LetterEntry>) {
             if (planned == entry) // spares unpacking both keys
@@ -45,7 +46,8 @@ bool Selection::contains(const LetterEntry &entry) const
         }
         return planned.key() == entry.key();
     };
-    return m_index->byKey.find(entry.keyHash(), [&](quint64 row) { return m_letters.visit(row, matches); });
+    const auto isAt = [&](quint64 row) { return m_letters.visit(last = row, matches); };
+    return m_index->byKey.find(entry.keyHash(), isAt) ? std::optional(last) : std::nullopt;
 }
 
 bool Selection::needs(const DeadLetter &row) const

@@ -19,7 +19,8 @@ public:
     {
         return rowOf(key) || m_letters.sentEarlier().contains(key);
     }
-    [[nodiscard]] bool contains(const LetterEntry &entry) const;
+    [[nodiscard]] std::optional<size_t> rowOf(const LetterEntry &entry) const;
+    [[nodiscard]] bool contains(const LetterEntry &entry) const { return rowOf(entry).has_value(); }
     //! Rows with the key of an earlier one, in ascending order.
     [[nodiscard]] const std::vector<quint32> &repeated() const { return m_index->repeated; }
     //! A reading of the queue has to keep \a row whole: the removal of a selected letter would take it along, or the

@@ -110,13 +110,16 @@ RunNote RunNote::of(const SavedPlan &plan)
     const PlanHead &head = plan.head;
     RunNote note{.change = notedKind(head.change.specification().steps)};
     bool isEncrypted = head.change.specification().decrypted || head.change.specification().needsQueueDecoders;
-    for (const DeadLetter &letter : plan.letters) {
-        isEncrypted
-            = isEncrypted || letter.protection != Protection::Plain || EncryptedValue::mayBeIn(letter.payload.view());
+    for (size_t row = 0; row < plan.letters.size(); ++row) {
+        if (!isEncrypted && !head.change.isNone()) {
+            const DeadLetter letter = plan.letters[row];
+            isEncrypted = letter.protection != Protection::Plain || EncryptedValue::mayBeIn(letter.payload.view());
+        }
+        const auto columns = plan.letters.columns(row);
         if (head.action == RedriveAction::Remove)
-            note.addQueue(letter.address.queue);
+            note.addQueue(columns.queue);
         else
-            note.addQueue(head.to ? head.to->queue : letter.home().queue);
+            note.addQueue(head.to ? head.to->queue : columns.originQueue());
     }
     if (!isEncrypted)
         note.patch = notedSteps(head.change).join(", "_L1);

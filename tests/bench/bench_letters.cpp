@@ -10,11 +10,11 @@
 // column, the slowest of all. group_ms: by error signature, queue or consumer group, the slowest of them. stall_ms: the
 // longest time the event loop stood still meanwhile, and how much of it was work (stall_cpu_ms).
 //
-// That is the PART "window"; "load" ends after the load. The other parts, each of which needs a process of its own:
-// wan: wan_load_ratio is load_ratio for a tenth of the letters, with 50 ms added to every response, for curl as well.
-// headers: headers_rss_ratio is the growth of the resident memory divided by the bytes of payloads and headers (names
-// and values), for letters with ten headers each. limit: headers_limit_ratio is that growth divided by a memory limit
-// of 512 bytes a letter, about a third of their size.
+// That is the PART "window"; "load" ends after the load, and "plan" then only plans a replay. The other parts, each of
+// which needs a process of its own: wan: wan_load_ratio is load_ratio for a tenth of the letters, with 50 ms added to
+// every response, for curl as well. headers: headers_rss_ratio is the growth of the resident memory divided by the
+// bytes of payloads and headers (names and values), for letters with ten headers each. limit: headers_limit_ratio is
+// that growth divided by a memory limit of 512 bytes a letter, about a third of their size.
 
 #include "letters/groups/lettergroups.h"
 #include "dlq/dlqindex.h"
@@ -555,7 +555,14 @@ int headers(int letters, std::optional<qint64> limit)
     return loader.spillFailure().isEmpty() ? 0 : 1;
 }
 
-int run(const QString &program, int letters, bool loadOnly)
+enum class Part : std::uint8_t
+{
+    Window,
+    Load,
+    Plan
+};
+
+int run(const QString &program, int letters, Part part)
 {
     double tenth = 0;
     {
@@ -595,8 +602,8 @@ int run(const QString &program, int letters, bool loadOnly)
                 loaded->seconds, loaded->seconds / curl, loaded->seconds / (10 * tenth), loaded->firstRows,
                 double(grown) / double(bytes));
     std::fflush(stdout);
-    if (loadOnly)
-        return 0;
+    if (part != Part::Window)
+        return part == Part::Load || plan(*window.window, session->letters()) ? 0 : 1;
     const int wrong = searches(*session, file, stalls);
     groups(*session);
     stalls.begin("sort");
@@ -620,12 +627,14 @@ int main(int argc, char *argv[])
     const auto program = QString::fromLocal8Bit(argv[1]);
     const int letters = argc > 2 ? QByteArray(argv[2]).toInt() : 1'000'000;
     const QByteArray part = argc > 3 ? argv[3] : "window";
-    if (part == "window" || part == "load")
-        return run(program, letters, part == "load" || qEnvironmentVariableIsSet("DLO_BENCH_LOAD_ONLY"));
+    if (part == "load" || (part == "window" && qEnvironmentVariableIsSet("DLO_BENCH_LOAD_ONLY")))
+        return run(program, letters, Part::Load);
+    if (part == "window" || part == "plan")
+        return run(program, letters, part == "plan" ? Part::Plan : Part::Window);
     if (part == "wan")
         return wan(program, letters / 10);
     if (part == "headers" || part == "limit")
         return headers(letters, part == "limit" ? std::optional(qint64(letters) * 512) : std::nullopt);
-    std::fputs("bench_letters: the parts are window, load, wan, headers and limit\n", stderr);
+    std::fputs("bench_letters: the parts are window, load, plan, wan, headers and limit\n", stderr);
     return 2;
 }

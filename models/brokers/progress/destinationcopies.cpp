@@ -39,15 +39,16 @@ void DestinationCopies::add(const Copy &copy)
         offsets[position.left(colon).toInt()] += offset;
 }
 
-void DestinationCopies::addPlanned(const DeadLetter &original, const QString &partition, const QStringList &otherGroups)
+void DestinationCopies::addPlanned(const DeadLetter &original, const QString &partition, const QStringList &otherGroups,
+                                   qsizetype times)
 {
-    ++count;
+    count += times;
     origins.insert(original.address.queue);
-    addOriginal(original, partition, otherGroups);
+    addOriginal(original, partition, otherGroups, times);
 }
 
 QString DestinationCopies::addOriginal(const DeadLetter &original, const QString &partition,
-                                       const QStringList &otherGroups)
+                                       const QStringList &otherGroups, qsizetype times)
 {
     const Destination home = original.home();
     const Destination to{queue, partition.isEmpty() ? home.partition : partition};
@@ -56,7 +57,7 @@ QString DestinationCopies::addOriginal(const DeadLetter &original, const QString
     failedGroups.removeDuplicates();
     for (const QString &group : std::as_const(failedGroups)) {
         groups.insert(group);
-        ++partitionsOfGroup[group][name];
+        partitionsOfGroup[group][name] += times;
     }
     hasChangedPartition = hasChangedPartition || to != home;
     failedHere = failedHere || home.queue == queue;

@@ -61,11 +61,13 @@ struct DestinationCopies
         QString messageId = {};
     };
     void add(const Copy &copy);
-    //! In place of add() and addOriginal(), for a copy that is not sent yet.
-    void addPlanned(const DeadLetter &original, const QString &partition, const QStringList &otherGroups = {});
+    //! In place of add() and addOriginal(), for a copy that is not sent yet. \a times: for so many alike.
+    void addPlanned(const DeadLetter &original, const QString &partition, const QStringList &otherGroups = {},
+                    qsizetype times = 1);
     //! \a partition: that its copy went to; empty: the original one. \a otherGroups failed the same message.
     //! Returns the name of the partition.
-    QString addOriginal(const DeadLetter &original, const QString &partition, const QStringList &otherGroups = {});
+    QString addOriginal(const DeadLetter &original, const QString &partition, const QStringList &otherGroups = {},
+                        qsizetype times = 1);
 };
 
 } // namespace dlo

@@ -14,6 +14,8 @@ enum class CacheInput : std::uint8_t
 };
 //! For the caches of a LetterBlock. Any thread.
 [[nodiscard]] RowCache<FailureCause>::Context cacheContextOf(const MessageDecoder &decoder, CacheInput input);
+//! For what depends on the error text alone. It differs from every cacheContextOf().
+inline constexpr RowCache<FailureCause>::Context errorTextContext{0, 0, 0, 4};
 //! Drops the cached causes, after keys or decoders have changed. Any thread.
 void forgetCauses();
 

@@ -134,7 +134,7 @@ QCoro::Task<> ContentCheck::finish()
     findings().addCount(finding::encryptedAgain, m_encryptedAgain);
     report().republished.describe(findings(), plan().copy.keepsRetryState);
     describeLostProperties();
-    if (context().isDryRun && !report().samples.empty())
+    if ((context().isDryRun || context().listed.isCurrent) && !report().samples.empty())
         co_await decodeSamples();
 }
 

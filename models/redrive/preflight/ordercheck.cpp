@@ -122,33 +122,10 @@ QFuture<Overtaking> OrderCheck::compareWithLoadedList() const
     const LoadedList &list = context().listed;
     if (std::exchange(readings.coverage, list.coverage) == list.coverage && readings.overtakesListed)
         return *readings.overtakesListed;
-    return readings.overtakesListed.emplace(QtConcurrent::run([letters = plan().letters, listed = list.entries,
-                                                               order = RedriveLanes::orderOf(can())] {
-        const Selection planned(letters);
-        OvertakeCheck check(order);
-        std::vector<bool> isPlanned;
-        isPlanned.reserve(listed->size());
-        for (const auto &entry : *listed)
-            isPlanned.push_back(planned.contains(entry));
-        if (!std::ranges::contains(isPlanned, false))
-            return Overtaking();
-        // Where most messages stay, those of other partitions are not worth unpacking. The records of one key can be
-        // in several partitions.
-        const bool skipsOthers = order != RedriveLanes::Order::OfLog && letters.size() < listed->size() / 2;
-        QSet<RedriveLanes::Partition> partitions;
-        for (size_t row = 0; skipsOthers && row < letters.size(); ++row)
-            partitions.insert(RedriveLanes::partitionOf(letters.columns(row)));
-        for (size_t at = 0; const auto &entry : *listed) {
-            if (!isPlanned[at++]
-                && (!skipsOthers || partitions.contains(RedriveLanes::partitionOf(PlannedLetters::Columns::of(entry)))))
-                check.addLeft(entry.letter(), entry.listPosition());
-        }
-        for (size_t at = 0; const auto &entry : *listed) {
-            if (isPlanned[at++] && check.mayMatter(entry))
-                check.addSent(entry.letter(), planned.rowOf(entry.key()), entry.listPosition());
-        }
-        return check.result(letters);
-    }));
+    return readings.overtakesListed.emplace(
+        QtConcurrent::run([letters = plan().letters, listed = list.entries, order = RedriveLanes::orderOf(can())] {
+            return Overtaking::inList(letters, *listed, order);
+        }));
 }
 
 QCoro::Task<> OrderCheck::findOvertaken()

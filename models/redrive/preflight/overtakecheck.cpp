@@ -3,6 +3,7 @@
 
 #include "redrive/preflight/overtakecheck.h"
 
+#include "redrive/selection.h"
 #include "brokers/broker.h"
 #include "brokers/findingtypes.h"
 
@@ -38,6 +39,34 @@ void Overtaking::keepOnly(const std::vector<bool> &isSent)
 {
     for (Finding::Rows *rows : {&sameKey.certain, &sameKey.afterRedrive, &sameQueue.certain, &sameQueue.afterRedrive})
         std::erase_if(*rows, [&isSent](quint32 row) { return !isSent[row]; });
+}
+
+Overtaking Overtaking::inList(const PlannedLetters &letters, const EntryList &listed, RedriveLanes::Order order)
+{
+    const Selection planned(letters);
+    OvertakeCheck check(order);
+    std::vector<bool> isPlanned;
+    isPlanned.reserve(listed.size());
+    for (const auto &entry : listed)
+        isPlanned.push_back(planned.contains(entry));
+    if (!std::ranges::contains(isPlanned, false))
+        return {};
+    // Where most messages stay, those of other partitions are not worth unpacking. The records of one key can be
+    // in several partitions.
+    const bool skipsOthers = order != RedriveLanes::Order::OfLog && letters.size() < listed.size() / 2;
+    QSet<RedriveLanes::Partition> partitions;
+    for (size_t row = 0; skipsOthers && row < letters.size(); ++row)
+        partitions.insert(RedriveLanes::partitionOf(letters.columns(row)));
+    for (size_t at = 0; const auto &entry : listed) {
+        if (!isPlanned[at++]
+            && (!skipsOthers || partitions.contains(RedriveLanes::partitionOf(PlannedLetters::Columns::of(entry)))))
+            check.addLeft(entry.letter(), entry.listPosition());
+    }
+    for (size_t at = 0; const auto &entry : listed) {
+        if (isPlanned[at++] && check.mayMatter(entry))
+            check.addSent(entry.letter(), planned.rowOf(entry), entry.listPosition());
+    }
+    return check.result(letters);
 }
 
 QCoro::Task<Findings> Overtaking::describe(Overtaking found, QPointer<Broker> broker, PlannedLetters letters)

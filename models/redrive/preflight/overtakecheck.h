@@ -29,6 +29,9 @@ struct Overtaking
     Rows sameQueue = {}; //!< they only share a queue or partition
     bool isUnchecked = false; //!< another group's message stays, and the broker gives no positions to compare
 
+    //! Compares \a letters with the rest of the \a listed ones. For a worker.
+    [[nodiscard]] static Overtaking inList(const PlannedLetters &letters, const EntryList &listed,
+                                           RedriveLanes::Order order);
     void merge(const Overtaking &other);
     void keepOnly(const std::vector<bool> &isSent); //!< by row
     //! Asks \a broker whether order matters in the sources of \a letters, if that decides the level. GUI thread.

@@ -173,7 +173,8 @@ void Preflight::put(Row row, RowState state, const LetterRefusal &why)
 bool Preflight::mayRead() const
 {
     // Where a read receives the whole queue, even a dry run works from the plan alone.
-    const bool isWorthIt = m_context->isDryRun && can().settlement != Settlement::Acknowledge;
+    const bool isWorthIt
+        = m_context->isDryRun && !m_context->listed.isCurrent && can().settlement != Settlement::Acknowledge;
     return isWorthIt || can().reading == ReadEffect::None;
 }
 
@@ -245,7 +246,8 @@ QCoro::Task<bool> Preflight::finishChecks()
     const auto checks = m_checks;
     context->report.alsoRemoved = m_tally.alsoRemoved();
     context->report.findings.addIf(m_tally.hasDeferred(), finding::removalDeferred);
-    context->report.findings.addIf(context->isPresenceUnchecked, finding::presenceUnchecked);
+    context->report.findings.addIf(context->isPresenceUnchecked && !context->listed.isCurrent,
+                                   finding::presenceUnchecked);
     std::vector<QCoro::Task<>> pending;
     pending.reserve(checks.size());
     for (const auto &check : checks)
@@ -294,7 +296,12 @@ QCoro::Task<bool> Preflight::prepare()
     }
     m_context->readings->needsBrokerList |= broker() && reachesOthers();
     auto ordering = QtConcurrent::run(
-        [plan = m_context->plan, order = RedriveLanes::orderOf(can())] { return RedriveLanes(*plan, order); });
+        [plan = m_context->plan, order = RedriveLanes::orderOf(can()), printsRows = m_context->isDryRun] {
+            RedriveLanes lanes(*plan, order);
+            if (!printsRows && plan->letters.size() > fewLetters)
+                lanes.interleave();
+            return lanes;
+        });
     m_checks
         = makeChecks<OrderCheck, DestinationCheck, ConsumerGroupCheck, BlockageCheck, ContentCheck, FrameworkCheck,
                      DuplicateCheck, RemovalCheck, RepeatFailureCheck, CanaryCheck, InterruptionCheck, BrokerCheck>(
@@ -354,6 +361,7 @@ QCoro::Task<bool> Preflight::checkBatch(Batch batch, Rules rules)
         if (each.isOpen && !lookUpAtOnce(each) && !co_await lookUp(&each))
             co_return false;
         if (each.isOpen && m_context->preview && can().deadLetterQueues && plan().action != RedriveAction::Push
+            && (m_context->isDryRun || !m_context->listed.isCurrent) // that read has shown the access
             && !co_await askAccess(&each))
             co_return false;
         if (each.isOpen && !isAccepted(each) && !co_await askDestination(&each))

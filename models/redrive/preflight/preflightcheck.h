@@ -17,7 +17,7 @@
 
 namespace dlo {
 
-//! The dead letters that the window has loaded.
+//! The dead letters that the window or a command has loaded.
 struct LoadedList
 {
     //! Unless it is None, a preview reads the DLQ only if a delete can cascade.
@@ -32,6 +32,7 @@ struct LoadedList
     Coverage coverage = Coverage::None;
     EpochMs readAt = 0; //!< 0: unknown
     bool hasGrown = false; //!< the DLQ has new messages that the list lacks
+    bool isCurrent = false; //!< it was read for this plan a moment ago, so even a dry run need not read again
 };
 
 //! What was read from the broker. Successive preflights of the same messages can share it.
@@ -77,7 +78,7 @@ struct PreflightContext
 
     [[nodiscard]] bool usesLoadedList() const
     {
-        return !isDryRun && listed.entries && listed.coverage != LoadedList::Coverage::None
+        return (!isDryRun || listed.isCurrent) && listed.entries && listed.coverage != LoadedList::Coverage::None
             && can.reading == ReadEffect::None && !readings->needsBrokerList;
     }
     //! How often the message was redriven before, by its own count or by the journal.

@@ -89,6 +89,11 @@ struct PreflightReport
     {
         return counts.of(RowState::Done) + withOthers.matched() == counts.matched();
     }
+    //! The messages that a run would process.
+    [[nodiscard]] qsizetype ready() const
+    {
+        return counts.of(RowState::Done) + counts.of(RowState::SentNotRemoved) + withOthers.matched();
+    }
 };
 
 } // namespace dlo

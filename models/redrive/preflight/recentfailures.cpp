@@ -21,7 +21,7 @@ const QString &queueOfFailure(const DeadLetter &letter)
 
 std::pair<QString, QString> causeOfFailure(const LetterEntry &entry)
 {
-    return {entry.failedQueue(), causeOfError(entry.error()).key};
+    return {entry.failedQueue(), causeOfError(entry).key};
 }
 
 void addSecond(std::vector<qint64> &seconds, EpochMs at)
@@ -70,10 +70,17 @@ void RecentFailures::add(const DeadLetter &letter)
 
 void RecentFailures::add(const EntryList &letters)
 {
+    std::vector<std::pair<EpochMs, const LetterEntry *>> recent;
     for (const auto &entry : letters) {
         if (const auto at = recentTime(entry.failureTime()))
-            addSecond(m_byCause[causeOfFailure(entry)], *at);
+            recent.emplace_back(*at, &entry);
     }
+    if (std::ssize(recent) > mostErrorTexts) { // the latest tell what is still occurring
+        std::ranges::nth_element(recent, recent.begin() + mostErrorTexts, std::greater());
+        recent.resize(mostErrorTexts);
+    }
+    for (const auto &[at, entry] : recent)
+        addSecond(m_byCause[causeOfFailure(*entry)], at);
 }
 
 const QHash<RecentFailures::Cause, EpochMs> &RecentFailures::occurring()

@@ -22,6 +22,11 @@ RepeatFailureCheck::RepeatFailureCheck(PreflightContext &shared)
     const bool isListed = shared.listed.entries && shared.listed.coverage != LoadedList::Coverage::None;
     const EpochMs readAt = isListed ? shared.listed.readAt : plan().madeAt;
     m_planned = RecentFailures(readAt > 0 ? readAt : QDateTime::currentMSecsSinceEpoch(), clockOf(broker()));
+    if (shared.usesLoadedList() && plan().action != RedriveAction::Remove && !plan().payload) {
+        // Fills the caches for findOccurringCauses() beside the other checks.
+        std::ignore
+            = QtConcurrent::run([recent = m_planned, listed = shared.listed.entries] mutable { recent.add(*listed); });
+    }
 }
 
 void RepeatFailureCheck::add(const CheckedMessage &message)
