@@ -10649,6 +10649,134 @@
         <source>Not read: reading counts as a delivery</source>
         <translation>Nicht gelesen: Das Lesen zählt als Zustellung</translation>
     </message>
+    <message>
+        <source>Discard message</source>
+        <translation>Nachricht verwerfen</translation>
+    </message>
+    <message>
+        <source>Delete message</source>
+        <translation>Nachricht löschen</translation>
+    </message>
+    <message>
+        <source>Republish message</source>
+        <translation>Nachricht neu veröffentlichen</translation>
+    </message>
+    <message>
+        <source>Replay message</source>
+        <translation>Replay ausführen</translation>
+    </message>
+    <message>
+        <source>&amp;Discard</source>
+        <translation>Ver&amp;werfen</translation>
+    </message>
+    <message>
+        <source>&amp;Delete</source>
+        <translation>&amp;Löschen</translation>
+    </message>
+    <message>
+        <source>&amp;Replay to this destination</source>
+        <translation>&amp;Replay an dieses Ziel</translation>
+    </message>
+    <message>
+        <source>&amp;Replay</source>
+        <translation>&amp;Replay ausführen</translation>
+    </message>
+    <message>
+        <source>&amp;Republish and leave open</source>
+        <translation>Neu &amp;veröffentlichen und offen lassen</translation>
+    </message>
+    <message>
+        <source>&amp;Republish and mark as redriven</source>
+        <translation>Neu &amp;veröffentlichen und markieren</translation>
+    </message>
+    <message>
+        <source>&amp;Republish and keep original</source>
+        <translation>Neu &amp;veröffentlichen und Original behalten</translation>
+    </message>
+    <message>
+        <source>&amp;Republish and delete original</source>
+        <translation>Neu &amp;veröffentlichen und Original löschen</translation>
+    </message>
+    <message>
+        <source>Leave the &amp;original open</source>
+        <translation>&amp;Original offen lassen</translation>
+    </message>
+    <message>
+        <source>Keep the &amp;original in the DLQ</source>
+        <translation>&amp;Original in der DLQ behalten</translation>
+    </message>
+    <message>
+        <source>Leave &amp;originals open</source>
+        <translation>&amp;Originale offen lassen</translation>
+    </message>
+    <message>
+        <source>Keep &amp;originals</source>
+        <translation>&amp;Originale behalten</translation>
+    </message>
+    <message>
+        <source>On this broker, deleting a dead letter also deletes the stored message and its dead letters in all consumer groups. Consumer groups that have not read it yet never receive it.</source>
+        <translation>Bei diesem Broker löscht das Löschen eines Dead Letters auch die gespeicherte Nachricht und ihre Dead Letters in allen Consumer-Gruppen. Consumer-Gruppen, die sie noch nicht gelesen haben, erhalten sie nie.</translation>
+    </message>
+    <message>
+        <source>Marks message %1 in %2 as discarded without redriving it. It stays on the broker until retention removes it, and can be reopened.</source>
+        <translation>Markiert Nachricht %1 in %2 ohne Redrive als verworfen. Sie bleibt bis zum Ende der Aufbewahrungsfrist auf dem Broker und kann wieder geöffnet werden.</translation>
+    </message>
+    <message>
+        <source>Marks message %1 in %2 as discarded without redriving it. It stays on the broker until retention removes it.</source>
+        <translation>Markiert Nachricht %1 in %2 ohne Redrive als verworfen. Sie bleibt bis zum Ende der Aufbewahrungsfrist auf dem Broker.</translation>
+    </message>
+    <message>
+        <source>message %1</source>
+        <translation>Nachricht %1</translation>
+    </message>
+    <message>
+        <source>message %1, consumer group %2</source>
+        <translation>Nachricht %1, Consumer-Gruppe %2</translation>
+    </message>
+    <message>
+        <source>Deletes the dead letter (%1) from %2 without redriving it. The trash keeps a record of it.</source>
+        <translation>Löscht den Dead Letter (%1) ohne Redrive aus %2. Der Papierkorb behält einen Eintrag dazu.</translation>
+    </message>
+    <message>
+        <source>This name contains invisible characters: %1</source>
+        <translation>Dieser Name enthält unsichtbare Zeichen: %1</translation>
+    </message>
+    <message>
+        <source>A run is limited to %1 messages. Select fewer and process the rest afterwards.</source>
+        <translation>Ein Lauf ist auf %1 Nachrichten begrenzt. Wählen Sie weniger aus und verarbeiten Sie den Rest danach.</translation>
+    </message>
+    <message>
+        <source>Enter a reason.</source>
+        <translation>Geben Sie einen Grund ein.</translation>
+    </message>
+    <message>
+        <source>Enter a queue.</source>
+        <translation>Geben Sie eine Queue ein.</translation>
+    </message>
+    <message>
+        <source>Enter a partition.</source>
+        <translation>Geben Sie eine Partition ein.</translation>
+    </message>
+    <message>
+        <source>This is a FIFO queue. Enter a FIFO group.</source>
+        <translation>Dies ist eine FIFO-Queue. Geben Sie eine FIFO-Gruppe ein.</translation>
+    </message>
+    <message>
+        <source>Enter a partition number, or leave the field empty.</source>
+        <translation>Geben Sie eine Partitionsnummer ein oder lassen Sie das Feld leer.</translation>
+    </message>
+    <message>
+        <source>The queue name starts or ends with a space. Remove it.</source>
+        <translation>Der Queue-Name beginnt oder endet mit einem Leerzeichen. Entfernen Sie es.</translation>
+    </message>
+    <message>
+        <source>The partition name starts or ends with a space. Remove it.</source>
+        <translation>Der Partitionsname beginnt oder endet mit einem Leerzeichen. Entfernen Sie es.</translation>
+    </message>
+    <message>
+        <source>The payload looks like an encrypted envelope. Consumers can use it only with the same key, and an encrypted queue would encrypt it again. To send it anyway, select the checkbox above.</source>
+        <translation>Die Payload sieht wie ein verschlüsselter Envelope aus. Consumer können sie nur mit demselben Schlüssel nutzen, und eine verschlüsselte Queue würde sie erneut verschlüsseln. Um sie trotzdem zu senden, aktivieren Sie die Option oben.</translation>
+    </message>
 </context>
 <context>
     <name>UrlTr</name>
@@ -11304,24 +11432,8 @@ Copyright: die Autoren von Dead Letter Office. Freie Software unter der GNU Gene
 <context>
     <name>dlo::AdvancedForm</name>
     <message>
-        <source>Send &amp;to a different queue</source>
-        <translation>An eine an&amp;dere Queue senden</translation>
-    </message>
-    <message>
-        <source>&amp;Queue:</source>
-        <translation>&amp;Queue:</translation>
-    </message>
-    <message>
-        <source>FIFO group:</source>
-        <translation>FIFO-Gruppe:</translation>
-    </message>
-    <message>
-        <source>Part&amp;ition:</source>
-        <translation>Part&amp;ition:</translation>
-    </message>
-    <message>
-        <source>Same as the original</source>
-        <translation>Wie im Original</translation>
+        <source>Stop a queue at its first failure</source>
+        <translation>Queue beim ersten Fehler anhalten</translation>
     </message>
     <message>
         <source>to %1</source>
@@ -11332,18 +11444,6 @@ Copyright: die Autoren von Dead Letter Office. Freie Software unter der GNU Gene
         <source>starts %1 %2</source>
         <comment>time and zone</comment>
         <translation>Start %1 %2</translation>
-    </message>
-    <message>
-        <source>Enter a queue name.</source>
-        <translation>Geben Sie einen Queue-Namen ein.</translation>
-    </message>
-    <message>
-        <source>Original in the source topic, otherwise by key</source>
-        <translation>Im Quell-Topic wie das Original, sonst nach Schlüssel</translation>
-    </message>
-    <message>
-        <source>Stop a queue at its first failure</source>
-        <translation>Queue beim ersten Fehler anhalten</translation>
     </message>
     <message>
         <source>Stop a FIFO group at its first failure</source>
@@ -13845,6 +13945,81 @@ Nicht verfügbar: %2</translation>
             <numerusform>%n Tag</numerusform>
             <numerusform>%n Tage</numerusform>
         </translation>
+    </message>
+</context>
+<context>
+    <name>dlo::DestinationForm</name>
+    <message>
+        <source>Queue</source>
+        <translation>Queue</translation>
+    </message>
+    <message>
+        <source>Partition</source>
+        <translation>Partition</translation>
+    </message>
+    <message>
+        <source>&amp;Queue:</source>
+        <translation>&amp;Queue:</translation>
+    </message>
+    <message>
+        <source>FIFO group</source>
+        <translation>FIFO-Gruppe</translation>
+    </message>
+    <message>
+        <source>The source of each message</source>
+        <translation>Die Quelle jeder Nachricht</translation>
+    </message>
+    <message>
+        <source>Original in the source topic, otherwise by key</source>
+        <translation>Im Quell-Topic wie das Original, sonst nach Schlüssel</translation>
+    </message>
+    <message>
+        <source>Same as the original</source>
+        <translation>Wie das Original</translation>
+    </message>
+    <message>
+        <source>FIFO queues only</source>
+        <translation>Nur für FIFO-Queues</translation>
+    </message>
+    <message>
+        <source>Chosen by the message key</source>
+        <translation>Anhand des Nachrichtenschlüssels</translation>
+    </message>
+    <message>
+        <source>Queue:</source>
+        <translation>Queue:</translation>
+    </message>
+    <message>
+        <source>Partition:</source>
+        <translation>Partition:</translation>
+    </message>
+    <message>
+        <source>Removed by the broker</source>
+        <translation>Vom Broker entfernt</translation>
+    </message>
+    <message>
+        <source>Assigned by the broker</source>
+        <translation>Vom Broker vergeben</translation>
+    </message>
+    <message>
+        <source>New transaction ID:</source>
+        <translation>Neue Transaktions-ID:</translation>
+    </message>
+    <message>
+        <source>New deduplication ID (FIFO):</source>
+        <translation>Neue Deduplizierungs-ID (FIFO):</translation>
+    </message>
+    <message>
+        <source>Redrive ID:</source>
+        <translation>Redrive-ID:</translation>
+    </message>
+    <message>
+        <source>Queue name: %1</source>
+        <translation>Queue-Name: %1</translation>
+    </message>
+    <message>
+        <source>Partition name: %1</source>
+        <translation>Partitionsname: %1</translation>
     </message>
 </context>
 <context>
@@ -16453,12 +16628,12 @@ queue:  group:  partition:  error:  header:  payload:  id:  trace:  size:&gt;1MB
         <translation>Nicht gesendete Header (dieser Broker nimmt beim Veröffentlichen keine an): %1</translation>
     </message>
     <message>
-        <source>Headers: %1</source>
-        <translation>Header: %1</translation>
-    </message>
-    <message>
         <source>Headers: unchanged</source>
         <translation>Header: unverändert</translation>
+    </message>
+    <message>
+        <source>Headers: %1</source>
+        <translation>Header: %1</translation>
     </message>
     <message>
         <source>Header changes</source>
@@ -18320,6 +18495,10 @@ Nicht verfügbar: %2</translation>
         <translation>orderId, key oder header:NAME. Bei anderer Überschrift: orderId=Bestellnr.</translation>
     </message>
     <message>
+        <source>Write a CSV file with the matched field and current values of each message, even if they were decrypted</source>
+        <translation>CSV-Datei mit dem Schlüsselfeld und den aktuellen Werten jeder Nachricht schreiben, auch wenn sie entschlüsselt wurden</translation>
+    </message>
+    <message>
         <source>Match:</source>
         <translation>Schlüssel:</translation>
     </message>
@@ -18330,6 +18509,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>CSV file:</source>
         <translation>CSV-Datei:</translation>
+    </message>
+    <message>
+        <source>Under Match, enter the field that identifies a message.</source>
+        <translation>Geben Sie unter „Schlüssel“ das Feld ein, das eine Nachricht identifiziert.</translation>
     </message>
     <message>
         <source>Choose a CSV file, or save a template to fill in.</source>
@@ -18364,14 +18547,6 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>The file contains decrypted values.</source>
         <translation>Die Datei enthält entschlüsselte Werte.</translation>
-    </message>
-    <message>
-        <source>Under Match, enter the field that identifies a message.</source>
-        <translation>Geben Sie unter „Schlüssel“ das Feld ein, das eine Nachricht identifiziert.</translation>
-    </message>
-    <message>
-        <source>Write a CSV file with the matched field and current values of each message, even if they were decrypted</source>
-        <translation>CSV-Datei mit dem Schlüsselfeld und den aktuellen Werten jeder Nachricht schreiben, auch wenn sie entschlüsselt wurden</translation>
     </message>
 </context>
 <context>
@@ -18822,95 +18997,7 @@ Nicht verfügbar: %2</translation>
     </message>
 </context>
 <context>
-    <name>dlo::MessageReview</name>
-    <message>
-        <source>Replay message</source>
-        <translation>Replay ausführen</translation>
-    </message>
-    <message>
-        <source>Republish message</source>
-        <translation>Nachricht neu veröffentlichen</translation>
-    </message>
-    <message>
-        <source>Discard message</source>
-        <translation>Nachricht verwerfen</translation>
-    </message>
-    <message>
-        <source>Marks message %1 in %2 as discarded without redriving it. It stays on the broker until retention removes it, and can be reopened.</source>
-        <translation>Markiert Nachricht %1 in %2 ohne Redrive als verworfen. Sie bleibt bis zum Ende der Aufbewahrungsfrist auf dem Broker und kann wieder geöffnet werden.</translation>
-    </message>
-    <message>
-        <source>Marks message %1 in %2 as discarded without redriving it. It stays on the broker until retention removes it.</source>
-        <translation>Markiert Nachricht %1 in %2 ohne Redrive als verworfen. Sie bleibt bis zum Ende der Aufbewahrungsfrist auf dem Broker.</translation>
-    </message>
-    <message>
-        <source>Delete message</source>
-        <translation>Nachricht löschen</translation>
-    </message>
-    <message>
-        <source>message %1</source>
-        <translation>Nachricht %1</translation>
-    </message>
-    <message>
-        <source>message %1, consumer group %2</source>
-        <translation>Nachricht %1, Consumer-Gruppe %2</translation>
-    </message>
-    <message>
-        <source>Deletes the dead letter (%1) from %2 without redriving it. The trash keeps a record of it.</source>
-        <translation>Löscht den Dead Letter (%1) ohne Redrive aus %2. Der Papierkorb behält einen Eintrag dazu.</translation>
-    </message>
-    <message>
-        <source>Queue:</source>
-        <translation>Queue:</translation>
-    </message>
-    <message>
-        <source>Partition:</source>
-        <translation>Partition:</translation>
-    </message>
-    <message>
-        <source>Removed by the broker</source>
-        <translation>Vom Broker entfernt</translation>
-    </message>
-    <message>
-        <source>Assigned by the broker</source>
-        <translation>Vom Broker vergeben</translation>
-    </message>
-    <message>
-        <source>New transaction ID:</source>
-        <translation>Neue Transaktions-ID:</translation>
-    </message>
-    <message>
-        <source>New deduplication ID (FIFO):</source>
-        <translation>Neue Deduplizierungs-ID (FIFO):</translation>
-    </message>
-    <message>
-        <source>Redrive ID:</source>
-        <translation>Redrive-ID:</translation>
-    </message>
-    <message>
-        <source>Queue</source>
-        <translation>Queue</translation>
-    </message>
-    <message>
-        <source>Partition</source>
-        <translation>Partition</translation>
-    </message>
-    <message>
-        <source>&amp;Queue:</source>
-        <translation>&amp;Queue:</translation>
-    </message>
-    <message>
-        <source>Chosen by the message key</source>
-        <translation>Anhand des Nachrichtenschlüssels</translation>
-    </message>
-    <message>
-        <source>FIFO group</source>
-        <translation>FIFO-Gruppe</translation>
-    </message>
-    <message>
-        <source>FIFO queues only</source>
-        <translation>Nur für FIFO-Queues</translation>
-    </message>
+    <name>dlo::MessageDiffView</name>
     <message>
         <source>Replay sends the payload stored on the broker, without your edits. To send them, use “Republish…”.</source>
         <translation>Replay sendet die auf dem Broker gespeicherte Payload ohne Ihre Änderungen. Um diese zu senden, verwenden Sie „Neu veröffentlichen…“.</translation>
@@ -18937,98 +19024,6 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>The message returns to its source. For a different destination, use “Replay to…”.</source>
         <translation>Die Nachricht geht an ihre Quelle zurück. Für ein anderes Ziel verwenden Sie „Replay nach…“.</translation>
-    </message>
-    <message>
-        <source>Send the encrypted &amp;envelope as is</source>
-        <translation>Verschlüsselten Envelope &amp;unverändert senden</translation>
-    </message>
-    <message>
-        <source>Leave the &amp;original open</source>
-        <translation>&amp;Original offen lassen</translation>
-    </message>
-    <message>
-        <source>Keep the &amp;original in the DLQ</source>
-        <translation>&amp;Original in der DLQ behalten</translation>
-    </message>
-    <message>
-        <source>On this broker, deleting a dead letter also deletes the stored message and its dead letters in all consumer groups. Consumer groups that have not read it yet never receive it.</source>
-        <translation>Bei diesem Broker löscht das Löschen eines Dead Letters auch die gespeicherte Nachricht und ihre Dead Letters in allen Consumer-Gruppen. Consumer-Gruppen, die sie noch nicht gelesen haben, erhalten sie nie.</translation>
-    </message>
-    <message>
-        <source>The payload looks like an encrypted envelope. Consumers can use it only with the same key, and an encrypted queue would encrypt it again. To send it anyway, select the checkbox above.</source>
-        <translation>Die Payload sieht wie ein verschlüsselter Envelope aus. Consumer können sie nur mit demselben Schlüssel nutzen, und eine verschlüsselte Queue würde sie erneut verschlüsseln. Um sie trotzdem zu senden, aktivieren Sie die Option oben.</translation>
-    </message>
-    <message>
-        <source>Enter a queue.</source>
-        <translation>Geben Sie eine Queue ein.</translation>
-    </message>
-    <message>
-        <source>Enter a partition.</source>
-        <translation>Geben Sie eine Partition ein.</translation>
-    </message>
-    <message>
-        <source>This is a FIFO queue. Enter a FIFO group.</source>
-        <translation>Dies ist eine FIFO-Queue. Geben Sie eine FIFO-Gruppe ein.</translation>
-    </message>
-    <message>
-        <source>Enter a partition number, or leave the field empty.</source>
-        <translation>Geben Sie eine Partitionsnummer ein oder lassen Sie das Feld leer.</translation>
-    </message>
-    <message>
-        <source>Queue name: %1</source>
-        <translation>Queue-Name: %1</translation>
-    </message>
-    <message>
-        <source>Partition name: %1</source>
-        <translation>Partitionsname: %1</translation>
-    </message>
-    <message>
-        <source>The queue name starts or ends with a space. Remove it.</source>
-        <translation>Der Queue-Name beginnt oder endet mit einem Leerzeichen. Entfernen Sie es.</translation>
-    </message>
-    <message>
-        <source>The partition name starts or ends with a space. Remove it.</source>
-        <translation>Der Partitionsname beginnt oder endet mit einem Leerzeichen. Entfernen Sie es.</translation>
-    </message>
-    <message>
-        <source>This name contains invisible characters: %1</source>
-        <translation>Dieser Name enthält unsichtbare Zeichen: %1</translation>
-    </message>
-    <message>
-        <source>&amp;Discard</source>
-        <translation>Ver&amp;werfen</translation>
-    </message>
-    <message>
-        <source>&amp;Delete</source>
-        <translation>&amp;Löschen</translation>
-    </message>
-    <message>
-        <source>&amp;Replay</source>
-        <translation>&amp;Replay ausführen</translation>
-    </message>
-    <message>
-        <source>&amp;Replay to this destination</source>
-        <translation>&amp;Replay an dieses Ziel</translation>
-    </message>
-    <message>
-        <source>&amp;Republish and leave open</source>
-        <translation>Neu &amp;veröffentlichen und offen lassen</translation>
-    </message>
-    <message>
-        <source>&amp;Republish and mark as redriven</source>
-        <translation>Neu &amp;veröffentlichen und markieren</translation>
-    </message>
-    <message>
-        <source>&amp;Republish and keep original</source>
-        <translation>Neu &amp;veröffentlichen und Original behalten</translation>
-    </message>
-    <message>
-        <source>&amp;Republish and delete original</source>
-        <translation>Neu &amp;veröffentlichen und Original löschen</translation>
-    </message>
-    <message>
-        <source>Someone else has redriven this message. To send it again, select the checkbox above.</source>
-        <translation>Jemand anderes hat diese Nachricht erneut zugestellt. Um sie nochmals zu senden, aktivieren Sie das Kontrollkästchen oben.</translation>
     </message>
 </context>
 <context>
@@ -19410,12 +19405,16 @@ Nicht verfügbar: %2</translation>
 <context>
     <name>dlo::PaceForm</name>
     <message>
-        <source>Co&amp;ncurrency:</source>
-        <translation>Paralleli&amp;tät:</translation>
-    </message>
-    <message>
         <source>Rate li&amp;mit:</source>
         <translation>Ratenli&amp;mit:</translation>
+    </message>
+    <message>
+        <source>Pause if the error rate exceeds</source>
+        <translation>Pausieren bei einer Fehlerquote über</translation>
+    </message>
+    <message>
+        <source>Preserve order</source>
+        <translation>Reihenfolge beibehalten</translation>
     </message>
     <message>
         <source>Stop a partition at its first failure</source>
@@ -19426,9 +19425,17 @@ Nicht verfügbar: %2</translation>
         <translation>&amp;Canary: zuerst</translation>
     </message>
     <message>
+        <source>Automatic</source>
+        <translation>Automatisch</translation>
+    </message>
+    <message>
         <source>%</source>
         <comment>suffix of a percentage</comment>
         <translation> %</translation>
+    </message>
+    <message>
+        <source>Co&amp;ncurrency:</source>
+        <translation>Paralleli&amp;tät:</translation>
     </message>
     <message>
         <source>msg/s</source>
@@ -19461,18 +19468,6 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Canary wait time in seconds</source>
         <translation>Canary-Wartezeit in Sekunden</translation>
-    </message>
-    <message>
-        <source>Pause if the error rate exceeds</source>
-        <translation>Pausieren bei einer Fehlerquote über</translation>
-    </message>
-    <message>
-        <source>Preserve order</source>
-        <translation>Reihenfolge beibehalten</translation>
-    </message>
-    <message>
-        <source>Automatic</source>
-        <translation>Automatisch</translation>
     </message>
 </context>
 <context>
@@ -19950,26 +19945,6 @@ Nicht verfügbar: %2</translation>
 <context>
     <name>dlo::PlanReview</name>
     <message>
-        <source>Send one cop&amp;y per message and skip the other dead letters</source>
-        <translation>&amp;Je Nachricht eine Kopie senden und die übrigen Dead Letters überspringen</translation>
-    </message>
-    <message>
-        <source>Leave &amp;originals open</source>
-        <translation>&amp;Originale offen lassen</translation>
-    </message>
-    <message>
-        <source>Keep &amp;originals</source>
-        <translation>&amp;Originale behalten</translation>
-    </message>
-    <message>
-        <source>&amp;Save plan…</source>
-        <translation>Plan &amp;speichern…</translation>
-    </message>
-    <message>
-        <source>Save the messages and the action to a file</source>
-        <translation>Nachrichten und Aktion in einer Datei speichern</translation>
-    </message>
-    <message>
         <source>Discard records that a group has processed</source>
         <translation>Von einer Gruppe verarbeitete Records verwerfen</translation>
     </message>
@@ -19980,6 +19955,22 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>The broker redrives the whole DLQ unchanged. No message passes through this computer.</source>
         <translation>Der Broker sendet die gesamte DLQ unverändert zurück. Keine Nachricht läuft über diesen Computer.</translation>
+    </message>
+    <message>
+        <source>&amp;Save plan…</source>
+        <translation>Plan &amp;speichern…</translation>
+    </message>
+    <message>
+        <source>Save the messages and the action to a file</source>
+        <translation>Nachrichten und Aktion in einer Datei speichern</translation>
+    </message>
+    <message>
+        <source>Send one cop&amp;y per message and skip the other dead letters</source>
+        <translation>&amp;Je Nachricht eine Kopie senden und die übrigen Dead Letters überspringen</translation>
+    </message>
+    <message>
+        <source>Send the encrypted &amp;envelope as is</source>
+        <translation>Verschlüsselten Envelope &amp;unverändert senden</translation>
     </message>
     <message>
         <source>The fix may contain decrypted values and is not written to disk, so this run cannot be resumed after a crash.</source>
@@ -19997,12 +19988,12 @@ Nicht verfügbar: %2</translation>
         <translation>Gelesen von %1</translation>
     </message>
     <message>
-        <source>A run is limited to %1 messages. Select fewer and process the rest afterwards.</source>
-        <translation>Ein Lauf ist auf %1 Nachrichten begrenzt. Wählen Sie weniger aus und verarbeiten Sie den Rest danach.</translation>
-    </message>
-    <message>
         <source>None of the messages can be processed.</source>
         <translation>Keine der Nachrichten kann verarbeitet werden.</translation>
+    </message>
+    <message>
+        <source>Someone else has redriven this message. To send it again, select the checkbox above.</source>
+        <translation>Jemand anderes hat diese Nachricht erneut zugestellt. Um sie nochmals zu senden, aktivieren Sie das Kontrollkästchen oben.</translation>
     </message>
 </context>
 <context>
@@ -20893,12 +20884,12 @@ Nicht verfügbar: %2</translation>
 <context>
     <name>dlo::RedriveController</name>
     <message>
-        <source>%1: %2</source>
-        <translation>%1: %2</translation>
-    </message>
-    <message>
         <source>Resolve unknown outcome</source>
         <translation>Unbekanntes Ergebnis klären</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1: %2</translation>
     </message>
     <message>
         <source>&amp;Resolve</source>
@@ -20949,16 +20940,16 @@ Nicht verfügbar: %2</translation>
         <translation>Erneut senden?</translation>
     </message>
     <message>
-        <source>&amp;Send again</source>
-        <translation>Erneut &amp;senden</translation>
+        <source>This message, or one with the same origin, was already sent.</source>
+        <translation>Diese Nachricht oder eine mit demselben Ursprung wurde bereits gesendet.</translation>
     </message>
     <message>
         <source>Sending it again delivers a duplicate, unless the broker still recognises its ID.</source>
         <translation>Erneutes Senden stellt ein Duplikat zu, sofern der Broker die ID nicht mehr kennt.</translation>
     </message>
     <message>
-        <source>This message, or one with the same origin, was already sent.</source>
-        <translation>Diese Nachricht oder eine mit demselben Ursprung wurde bereits gesendet.</translation>
+        <source>&amp;Send again</source>
+        <translation>Erneut &amp;senden</translation>
     </message>
 </context>
 <context>
@@ -21144,10 +21135,6 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Ad&amp;vanced</source>
         <translation>&amp;Erweitert</translation>
-    </message>
-    <message>
-        <source>Enter a reason.</source>
-        <translation>Geben Sie einen Grund ein.</translation>
     </message>
 </context>
 <context>
@@ -21748,6 +21735,14 @@ Nicht verfügbar: %2</translation>
 <context>
     <name>dlo::SamplesView</name>
     <message>
+        <source>Message</source>
+        <translation>Nachricht</translation>
+    </message>
+    <message>
+        <source>Consumer group</source>
+        <translation>Consumer-Gruppe</translation>
+    </message>
+    <message>
         <source>Size</source>
         <translation>Größe</translation>
     </message>
@@ -21756,12 +21751,8 @@ Nicht verfügbar: %2</translation>
         <translation>Fehler</translation>
     </message>
     <message>
-        <source>Message</source>
-        <translation>Nachricht</translation>
-    </message>
-    <message>
-        <source>Consumer group</source>
-        <translation>Consumer-Gruppe</translation>
+        <source>Sample: %L1 of %L2</source>
+        <translation>Stichprobe: %L1 von %L2</translation>
     </message>
     <message numerus="yes">
         <source>%Ln sample message(s)</source>
@@ -21782,12 +21773,12 @@ Nicht verfügbar: %2</translation>
         <translation>Die Vorschau ist veraltet und wird aktualisiert…</translation>
     </message>
     <message>
-        <source>The payload is in the plan file, which has changed or cannot be read.</source>
-        <translation>Die Payload liegt in der Plandatei, die geändert wurde oder nicht lesbar ist.</translation>
-    </message>
-    <message>
         <source>The broker returned no payload. This message will not be sent.</source>
         <translation>Der Broker hat keine Payload geliefert. Diese Nachricht wird nicht gesendet.</translation>
+    </message>
+    <message>
+        <source>The payload is in the plan file, which has changed or cannot be read.</source>
+        <translation>Die Payload liegt in der Plandatei, die geändert wurde oder nicht lesbar ist.</translation>
     </message>
     <message>
         <source>The payload was not decrypted, so it cannot be shown or changed. This message will not be sent.</source>
@@ -21808,10 +21799,6 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>The payload is sent as received (%1).</source>
         <translation>Die Payload wird wie empfangen gesendet (%1).</translation>
-    </message>
-    <message>
-        <source>Sample: %L1 of %L2</source>
-        <translation>Stichprobe: %L1 von %L2</translation>
     </message>
 </context>
 <context>
@@ -22224,16 +22211,16 @@ Nicht verfügbar: %2</translation>
         <source>Send even if sent &amp;before (creates duplicates)</source>
         <translation>Trotzdem senden (erzeugt Dup&amp;likate)</translation>
     </message>
-    <message>
-        <source>A message is skipped if sending it again would create a duplicate.</source>
-        <translation>Eine Nachricht wird übersprungen, wenn erneutes Senden ein Duplikat erzeugen würde.</translation>
-    </message>
     <message numerus="yes">
         <source>%Ln message(s) were or may have been sent before.</source>
         <translation>
             <numerusform>%Ln Nachricht wurde bereits oder möglicherweise bereits gesendet.</numerusform>
             <numerusform>%Ln Nachrichten wurden bereits oder möglicherweise bereits gesendet.</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>A message is skipped if sending it again would create a duplicate.</source>
+        <translation>Eine Nachricht wird übersprungen, wenn erneutes Senden ein Duplikat erzeugen würde.</translation>
     </message>
 </context>
 <context>

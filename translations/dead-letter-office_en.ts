@@ -1948,7 +1948,7 @@
     </message>
 </context>
 <context>
-    <name>dlo::MessageReview</name>
+    <name>dlo::MessageDiffView</name>
     <message numerus="yes">
         <source>Payload unchanged: sent byte for byte (%Ln byte(s))</source>
         <translation>

@@ -235,13 +235,9 @@ QCoro::Task<bool> Incident::reviewSuggestion()
     if (!co_await openReview())
         co_return false;
     const auto *preflight = m_driver.shown("planDialog")->findChild<PreflightPanel *>();
-    // This broker deletes the stored message with its dead letter. The review warns of that, and names this remedy.
-    if (m_office.workspace().current()->info().capabilities.removal == RemovalReach::LiveMessage) {
-        co_await m_driver.settle();
-        if (!co_await m_driver.clickButton("planKeep"))
-            co_return false;
+    // This broker deletes the stored message with its dead letter, so the review keeps the originals.
+    if (m_office.workspace().current()->info().capabilities.removal == RemovalReach::LiveMessage)
         m_remaining = deadPayloads();
-    }
     const auto isChecked
         = [preflight] { return preflight->report() && !preflight->report()->findings.contains(finding::liveMessage); };
     if (!co_await m_driver.until(isChecked, u"no stored message will be deleted"_s))

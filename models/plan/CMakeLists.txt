@@ -3,10 +3,13 @@ dlo_add_library(NAME plan ROOT ${PROJECT_SOURCE_DIR}/models
         foundplan.cpp foundplan.h
         keptplan.cpp keptplan.h
         lettersimport.cpp lettersimport.h
+        planchoices.cpp planchoices.h
+        plandraft.cpp plandraft.h
         planfault.h
         planhead.cpp planhead.h
         planletters.cpp planletters.h
         planreader.cpp planreader.h
+        planscope.cpp planscope.h
         planwriter.cpp planwriter.h
         runkeeper.cpp runkeeper.h
         runlauncher.cpp runlauncher.h

@@ -4,6 +4,7 @@
 #include "session/actionpolicy.h"
 
 #include "brokers/queueroles.h"
+#include "plan/planchoices.h"
 #include "redrive/preconditions.h"
 #include "session/session.h"
 
@@ -182,7 +183,7 @@ bool ActionPolicy::exists(Ability ability) const
 
 RedriveAction ActionPolicy::preferredRedrive() const
 {
-    return capabilities().can(Ability::Replay) ? RedriveAction::Replay : RedriveAction::Republish;
+    return dlo::preferredRedrive(capabilities());
 }
 
 bool ActionPolicy::marksHandled(const LetterKey &letter) const

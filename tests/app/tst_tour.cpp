@@ -32,8 +32,7 @@ private Q_SLOTS:
             QTest::newRow("light") << QStringList{} << 4;
             return;
         }
-        // One more, to tick "Keep originals".
-        QTest::newRow("Queen C++ 0.15") << QStringList{u"--profile"_s, u"cpp-0.15"_s} << 5;
+        QTest::newRow("Queen C++ 0.15") << QStringList{u"--profile"_s, u"cpp-0.15"_s} << 4;
         QTest::newRow("Queen 2.x, dark") << QStringList{u"--profile"_s, u"raft-2"_s, u"--dark"_s} << 4;
     }
     void performs()

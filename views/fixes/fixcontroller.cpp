@@ -17,7 +17,7 @@
 #include "views/letter/fixapplier.h"
 #include "views/letter/letterpane.h"
 #include "views/redrive/bulkredrivecontroller.h"
-#include "views/redrive/planreview.h"
+#include "views/review/planreview.h"
 #include "views/send/reviewdialog.h"
 #include "views/send/unlockdialog.h"
 #include "views/text/sentences.h"

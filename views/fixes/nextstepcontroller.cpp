@@ -11,7 +11,7 @@
 #include "views/common/dialogparts.h"
 #include "views/fixes/fixcontroller.h"
 #include "views/redrive/bulkredrivecontroller.h"
-#include "views/redrive/planreview.h"
+#include "views/review/planreview.h"
 #include "views/send/reviewdialog.h"
 #include "views/send/unlockdialog.h"
 #include "views/text/runtexts.h"

@@ -49,4 +49,4 @@ dlo_add_library(NAME views_letter ROOT ${PROJECT_SOURCE_DIR}
         verdictcontroller.h
         viewmemory.cpp
         viewmemory.h
-    LINK dlo_views_send dlo_journal)
+    LINK dlo_views_review dlo_journal)

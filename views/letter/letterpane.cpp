@@ -33,7 +33,7 @@
 #include "views/payload/payloadeditor.h"
 #include "views/payload/payloadpanel.h"
 #include "views/payload/schemaview.h"
-#include "views/send/redrivecontroller.h"
+#include "views/review/redrivecontroller.h"
 #include "views/send/unlockdialog.h"
 #include "views/payload/payloadbar.h"
 #include "views/payload/payloadviews.h"

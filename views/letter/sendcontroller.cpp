@@ -12,7 +12,7 @@
 #include "views/letter/letternotice.h"
 #include "views/payload/headersview.h"
 #include "views/payload/payloadpanel.h"
-#include "views/send/redrivecontroller.h"
+#include "views/review/redrivecontroller.h"
 #include "views/payload/payloadviews.h"
 
 #include <QAction>

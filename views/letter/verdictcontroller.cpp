@@ -13,7 +13,7 @@
 #include "views/letter/letteractions.h"
 #include "views/letter/verdictbanner.h"
 #include "views/text/entrytexts.h"
-#include "views/send/redrivecontroller.h"
+#include "views/review/redrivecontroller.h"
 #include "views/send/unfinisheddialog.h"
 #include "views/send/historywindow.h"
 

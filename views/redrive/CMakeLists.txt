@@ -1,7 +1,5 @@
 dlo_add_library(NAME views_redrive ROOT ${PROJECT_SOURCE_DIR}
     SOURCES
-        advancedform.cpp
-        advancedform.h
         bulkredrivecontroller.cpp
         bulkredrivecontroller.h
         columnfitter.cpp
@@ -19,9 +17,6 @@ dlo_add_library(NAME views_redrive ROOT ${PROJECT_SOURCE_DIR}
         foundletters.h
         importdialog.cpp
         importdialog.h
-        lookthrough.h
-        lookupform.cpp
-        lookupform.h
         movecontroller.cpp
         movecontroller.h
         movedialog.cpp
@@ -30,8 +25,6 @@ dlo_add_library(NAME views_redrive ROOT ${PROJECT_SOURCE_DIR}
         movepane.h
         movetexts.cpp
         movetexts.h
-        paceform.cpp
-        paceform.h
         pastrundialog.cpp
         pastrundialog.h
         pastrunmodel.cpp
@@ -40,10 +33,6 @@ dlo_add_library(NAME views_redrive ROOT ${PROJECT_SOURCE_DIR}
         runexportbutton.h
         plancontroller.cpp
         plancontroller.h
-        planreview.cpp
-        planreview.h
-        planscope.cpp
-        planscope.h
         policydialog.cpp
         policydialog.h
         progressdialog.cpp
@@ -72,18 +61,6 @@ dlo_add_library(NAME views_redrive ROOT ${PROJECT_SOURCE_DIR}
         runstatus.h
         runtablemodel.cpp
         runtablemodel.h
-        samplepreview.cpp
-        samplepreview.h
-        samplesview.cpp
-        samplesview.h
-        savefixform.cpp
-        savefixform.h
         saveplandialog.cpp
         saveplandialog.h
-        startform.cpp
-        startform.h
-        stepform.cpp
-        stepform.h
-        steplist.cpp
-        steplist.h
-    LINK dlo_views_export dlo_views_send dlo_change dlo_plan dlo_watch)
+    LINK dlo_views_export dlo_views_review dlo_change dlo_plan dlo_watch)

@@ -5,7 +5,8 @@
 
 #include "plan/savedplan.h"
 #include "session/session.h"
-#include "views/redrive/planreview.h"
+#include "views/redrive/movedialog.h"
+#include "views/review/planreview.h"
 #include "views/redrive/runpane.h"
 #include "views/send/causenotesview.h"
 #include "views/send/reviewdialog.h"
@@ -76,6 +77,11 @@ void BulkRedriveController::ask(RedriveAction action, const LetterList &letters)
         && std::ranges::any_of(listed.drafts(), [&](const LetterKey &key) { return listed.store().find(key) >= 0; }))
         notices.append(tr("Your drafts are not sent."));
     review->dialog()->setNotice(notices.join(u' '));
+    const QString queue = letters.front().queue();
+    if (action == RedriveAction::Republish && m_session->policy().hasDlqs()
+        && m_session->loader().query().queue == queue && m_session->policy().mayMoveAll(queue)
+        && MoveDialog::whyNotMarked(*m_session, queue).isEmpty())
+        review->offerServerRedrive();
     openQuestion(review, letters);
 }
 

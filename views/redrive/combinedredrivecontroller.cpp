@@ -7,7 +7,7 @@
 #include "views/common/dialogparts.h"
 #include "views/redrive/bulkredrivecontroller.h"
 #include "views/redrive/combinedreviewdialog.h"
-#include "views/redrive/planreview.h"
+#include "views/review/planreview.h"
 #include "views/send/reviewdialog.h"
 #include "views/send/unlockdialog.h"
 

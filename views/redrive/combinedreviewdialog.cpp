@@ -8,7 +8,7 @@
 #include "views/common/style.h"
 #include "views/common/theme.h"
 #include "views/redrive/connectionreviewdelegate.h"
-#include "views/redrive/planreview.h"
+#include "views/review/planreview.h"
 #include "views/send/causenotesview.h"
 #include "views/send/reviewdialog.h"
 #include "views/send/unlockdialog.h"

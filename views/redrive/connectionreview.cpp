@@ -8,7 +8,7 @@
 #include "session/profilestore.h"
 #include "session/workspace.h"
 #include "views/redrive/bulkredrivecontroller.h"
-#include "views/redrive/planreview.h"
+#include "views/review/planreview.h"
 #include "views/send/preflightpanel.h"
 #include "views/send/reviewdialog.h"
 #include "views/text/sentences.h"
@@ -143,10 +143,8 @@ ConnectionReview::Status ConnectionReview::status() const
     const PreflightReport *report = m_review->dialog()->preflight().report();
     if (const QString text = m_review->whyNot(); !text.isEmpty() || !report)
         return {State::LeftOut, text};
-    Status status{.state = State::Ready,
-                  .ready = report->counts.of(RowState::Done) + report->counts.of(RowState::SentNotRemoved)
-                      + report->withOthers.matched(),
-                  .removes = m_review->action() == RedriveAction::Remove};
+    Status status{
+        .state = State::Ready, .ready = report->ready(), .removes = m_review->action() == RedriveAction::Remove};
     for (const Finding &finding : report->findings) {
         if (!finding.isNote())
             status.warnings += finding.text();

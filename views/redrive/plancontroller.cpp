@@ -9,7 +9,7 @@
 #include "views/text/visibletext.h"
 #include "views/redrive/importdialog.h"
 #include "views/redrive/bulkredrivecontroller.h"
-#include "views/redrive/planreview.h"
+#include "views/review/planreview.h"
 #include "views/text/planfiletexts.h"
 #include "views/redrive/saveplandialog.h"
 #include "views/send/reviewdialog.h"

@@ -8,7 +8,7 @@
 #include "exchange/letterline.h"
 #include "views/common/dialogparts.h"
 #include "views/common/fieldlimit.h"
-#include "views/redrive/lookthrough.h"
+#include "views/review/lookthrough.h"
 #include "views/text/planfiletexts.h"
 #include "core/typedvalue.h"
 

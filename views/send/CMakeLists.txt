@@ -10,14 +10,10 @@ dlo_add_library(NAME views_send ROOT ${PROJECT_SOURCE_DIR}
         effectsview.h
         fidelityview.cpp
         fidelityview.h
-        headerchangesview.cpp
-        headerchangesview.h
         historywindow.cpp
         historywindow.h
         leftoutmodel.cpp
         leftoutmodel.h
-        messagereview.cpp
-        messagereview.h
         namechoice.cpp
         namechoice.h
         preflightpanel.cpp
@@ -26,14 +22,8 @@ dlo_add_library(NAME views_send ROOT ${PROJECT_SOURCE_DIR}
         questiondialog.h
         readingtime.cpp
         readingtime.h
-        redrivecontroller.cpp
-        redrivecontroller.h
         reviewdialog.cpp
         reviewdialog.h
-        routeform.cpp
-        routeform.h
-        sentbeforeform.cpp
-        sentbeforeform.h
         unfinishedbatchpane.cpp
         unfinishedbatchpane.h
         unfinisheddialog.cpp

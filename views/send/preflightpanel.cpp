@@ -130,19 +130,6 @@ SideEffectPolicy PreflightPanel::policy() const
     return m_skip->isChecked() ? SideEffectPolicy::Skip : SideEffectPolicy::Allow;
 }
 
-SideEffectPolicy PreflightPanel::confirmedPolicy() const
-{
-    const bool noneShown = !report() || report()->withSideEffects == 0;
-    return policy() == SideEffectPolicy::Allow && noneShown ? SideEffectPolicy::Skip : policy();
-}
-
-SavedPlan PreflightPanel::confirmed(SavedPlan plan) const
-{
-    plan.head.sideEffects = confirmedPolicy();
-    plan.unverifiable = report() ? report()->unverifiable : QSet<QString>();
-    return plan;
-}
-
 const PreflightReport *PreflightPanel::report() const
 {
     return m_preflight && m_preflight->state() == Preflight::State::Finished ? &m_preflight->report() : nullptr;

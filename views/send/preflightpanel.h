@@ -44,10 +44,6 @@ public:
     [[nodiscard]] const PreflightReport *report() const;
     [[nodiscard]] QString whyNot() const;
     [[nodiscard]] SideEffectPolicy policy() const; //!< as chosen
-    //! To act with: where none were shown, side effects that turn up later are skipped.
-    [[nodiscard]] SideEffectPolicy confirmedPolicy() const;
-    //! Sets what a run needs of the check: confirmedPolicy() and the unverifiable destinations.
-    [[nodiscard]] SavedPlan confirmed(SavedPlan plan) const;
     [[nodiscard]] EffectsView &effects() const { return *m_effects; }
     //! Payloads that were decrypted or fetched for the check.
     [[nodiscard]] const PayloadRecovery::Recovered &recovered() const { return *m_readings->payloads; }

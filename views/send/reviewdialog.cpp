@@ -311,8 +311,6 @@ void ReviewDialog::setConfirmation(const QString &text, const QString &whyNot)
 
 QString ReviewDialog::reasonProblem() const
 {
-    if (m_action == RedriveAction::Remove && m_reason->text().trimmed().isEmpty())
-        return tr("Enter a reason.");
     return fieldlimit::exceeds(m_reason, longestReason) ? fieldlimit::sentence(longestReason) : QString();
 }
 

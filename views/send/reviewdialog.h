@@ -24,8 +24,8 @@ class PreflightPanel;
 class Session;
 
 /*! The review before one message or many are redriven or deleted. From the top: the environment, the headline, the dry
-   run with its findings, the fields, the diff, the folded options and the buttons. A MessageReview or a PlanReview
-   fills it and decides when it may be confirmed. Tab follows the order in which they create their widgets. */
+   run with its findings, the fields, the diff, the folded options and the buttons. A PlanReview fills it and decides
+   when it may be confirmed. Tab follows the order in which it creates its widgets. */
 class ReviewDialog final : public ConfirmationDialog
 {
     Q_OBJECT

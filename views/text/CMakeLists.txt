@@ -63,6 +63,8 @@ dlo_add_library(NAME views_text ROOT ${PROJECT_SOURCE_DIR}
         plantexts.h
         diagnosistexts.cpp
         diagnosistexts.h
+        drafttexts.cpp
+        drafttexts.h
         entrytexts.cpp
         entrytexts.h
         trashtexts.cpp

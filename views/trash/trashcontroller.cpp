@@ -8,7 +8,7 @@
 #include "session/historydecoder.h"
 #include "session/workspace.h"
 #include "views/redrive/bulkredrivecontroller.h"
-#include "views/redrive/planreview.h"
+#include "views/review/planreview.h"
 #include "views/send/reviewdialog.h"
 #include "views/trash/trashwindow.h"
 #include "views/send/historywindow.h"

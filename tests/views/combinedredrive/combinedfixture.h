@@ -13,7 +13,7 @@
 #include "views/common/plainlabel.h"
 #include "views/redrive/bulkredrivecontroller.h"
 #include "views/redrive/combinedredrivecontroller.h"
-#include "views/redrive/planreview.h"
+#include "views/review/planreview.h"
 #include "views/redrive/progressdialog.h"
 #include "views/redrive/runcard.h"
 #include "views/redrive/runcardlist.h"

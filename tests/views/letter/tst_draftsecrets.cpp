@@ -4,7 +4,7 @@
 #include "draftsfixture.h"
 #include "views/common/banner.h"
 #include "views/letter/letterheading.h"
-#include "views/send/messagereview.h"
+#include "views/review/planreview.h"
 
 #include <QSignalSpy>
 #include <QToolButton>

@@ -9,7 +9,7 @@
 #include "views/editor/largetextview.h"
 #include "views/letter/letterheading.h"
 #include "views/payload/payloadpanel.h"
-#include "views/send/messagereview.h"
+#include "views/review/planreview.h"
 #include "views/payload/payloadviews.h"
 
 #include <QSignalSpy>

@@ -7,7 +7,7 @@
 #include "views/text/sentences.h"
 #include "views/payload/diffview.h"
 #include "views/send/effectsview.h"
-#include "views/send/messagereview.h"
+#include "views/review/planreview.h"
 
 #include <QApplication>
 #include <QCheckBox>
@@ -180,7 +180,7 @@ void TestLetterSending::longNamesAreRefusedNotCut()
     m_pane->actions()->replay()->trigger();
     find<QPushButton>(u"sendAdvanced"_s)->click();
     QVERIFY(find<QLabel>(u"sendFixedQueue"_s)->text().endsWith(u'…'));
-    QVERIFY(!m_pane->findChild<MessageReview *>()->request().to);
+    QVERIFY(!m_pane->findChild<PlanReview *>()->confirmedRequest().to);
     find<QPushButton>(u"sendConfirm"_s)->click();
     QTRY_COMPARE(m_broker->replays.count(), 1);
     QCOMPARE(std::get<0>(m_broker->replays.calls()[0]).address.queue, m_letters[1].address.queue);

@@ -8,7 +8,7 @@
 #include "session/session.h"
 #include "support/fakebroker.h"
 #include "views/redrive/bulkredrivecontroller.h"
-#include "views/redrive/planreview.h"
+#include "views/review/planreview.h"
 #include "views/redrive/runpane.h"
 #include "views/send/reviewdialog.h"
 #include "support/preflightwait.h"

@@ -7,8 +7,8 @@
 #include "views/send/effectsview.h"
 #include "views/send/fidelityview.h"
 #include "views/send/preflightpanel.h"
-#include "views/redrive/samplesview.h"
-#include "views/redrive/startform.h"
+#include "views/review/samplesview.h"
+#include "views/review/startform.h"
 #include "letters/manyletters.h"
 #include "core/displaytime.h"
 #include "session/savedfixes.h"
@@ -336,13 +336,14 @@ private Q_SLOTS:
     {
         begin(3);
         m_flow->ask(RedriveAction::Republish, entries());
-        auto *elsewhere = find<QCheckBox>("planElsewhere");
-        QVERIFY(!elsewhere->isVisible());
+        auto *queue = find<QComboBox>("planQueue");
+        QVERIFY(!queue->isVisible());
         expand();
-        QVERIFY(elsewhere->isVisible());
-        elsewhere->click();
-        QCOMPARE(text("planWhyNot"), u"Enter a queue name."_s);
-        QTest::keyClicks(find<QLineEdit>("planQueue"), u"emails"_s);
+        QVERIFY(queue->isVisible());
+        find<QComboBox>("planPartition")->setEditText(u"7"_s);
+        QCOMPARE(text("planWhyNot"), u"Enter a queue."_s);
+        find<QComboBox>("planPartition")->setEditText({});
+        QTest::keyClicks(queue, u"emails"_s);
         QVERIFY(find<QPushButton>("planConfirm")->isEnabled());
         const auto plan = review()->plan().redrivePlan();
         QVERIFY(plan.to);

@@ -32,8 +32,7 @@ private Q_SLOTS:
     {
         start(5);
         m_flow->ask(RedriveAction::Republish, entries());
-        find<QCheckBox>("planElsewhere")->setChecked(true);
-        QTest::keyClicks(find<QLineEdit>("planQueue"), u"fixed"_s);
+        find<QComboBox>("planQueue")->setEditText(u"fixed"_s);
         find<QCheckBox>("planKeep")->setChecked(true);
         find<QCheckBox>("paceLimited")->setChecked(true);
         find<QSpinBox>("pacePerSecond")->setValue(7);
@@ -149,7 +148,7 @@ private Q_SLOTS:
                  qPrintable(notice));
         QCOMPARE(review()->plan().head.action, RedriveAction::Push);
         find<QPushButton>("planAdvanced")->click();
-        QVERIFY(find<QCheckBox>("planElsewhere")->isVisible());
+        QVERIFY(find<QComboBox>("planQueue")->isVisible());
         confirm();
         QTRY_COMPARE(m_broker->stored().size(), size_t(3));
         QCOMPARE(m_broker->stored().front().to.queue, u"orders"_s);

@@ -12,6 +12,7 @@
 #include <QLineEdit>
 #include <QSignalSpy>
 #include <QToolButton>
+#include <QComboBox>
 
 using namespace Qt::StringLiterals;
 using namespace dlo;
@@ -123,16 +124,15 @@ private Q_SLOTS:
     {
         begin(3);
         m_flow->ask(RedriveAction::Republish, entries());
-        find<QCheckBox>("planElsewhere")->click();
-        find<QLineEdit>("planQueue")->setText(u"ordres"_s);
+        find<QComboBox>("planQueue")->setEditText(u"ordres"_s);
         QVERIFY(effects().contains(u"ordres"_s));
         QVERIFY(!mayConfirm());
         QVERIFY(find<QCheckBox>("preflightCreate")->text().contains(u"ordres"_s));
         find<QCheckBox>("preflightCreate")->click();
         QVERIFY(mayConfirm());
-        find<QLineEdit>("planQueue")->setText(u"ordre"_s); // the answer was about another name
+        find<QComboBox>("planQueue")->setEditText(u"ordre"_s); // the answer was about another name
         QVERIFY(!mayConfirm());
-        find<QLineEdit>("planQueue")->setText(u"emails"_s);
+        find<QComboBox>("planQueue")->setEditText(u"emails"_s);
         QVERIFY(mayConfirm());
         QCOMPARE(text("planDestinations"), u"Destination: emails (3)"_s);
     }

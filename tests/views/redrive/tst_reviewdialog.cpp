@@ -10,7 +10,7 @@
 #include "session/groupnotes.h"
 #include "views/common/colours.h"
 #include "views/common/plainlabel.h"
-#include "views/send/redrivecontroller.h"
+#include "views/review/redrivecontroller.h"
 #include "views/text/plantexts.h"
 
 #include <QCheckBox>
@@ -146,9 +146,26 @@ private Q_SLOTS:
         QVERIFY(queue->isVisible()); // where the problem can be corrected
 
         m_flow->ask(RedriveAction::Republish, entries());
-        find<QCheckBox>("planElsewhere")->click();
-        find<QLineEdit>("planQueue")->setText(u"emails"_s);
+        QCOMPARE(find<QComboBox>("planQueue")->itemText(0), u"emails"_s);
+        find<QComboBox>("planQueue")->setEditText(u"emails"_s);
         QCOMPARE(fullText("planSummary"), u"6 messages: DLQ of orders → emails"_s);
+    }
+
+    void oneAndManyKeepTheOriginalsWhereDeletingHarmsOthers()
+    {
+        start();
+        auto broker = std::make_unique<test::FakeBroker>();
+        BrokerInfo info = m_session->info();
+        info.capabilities.removal = RemovalReach::LiveMessage;
+        broker->setInfo(info);
+        broker->setLetters(m_letters);
+        m_session->open(std::move(broker));
+        QTRY_VERIFY(m_session->isReady() && m_session->letters().store().size() == 6);
+        askForOne(RedriveAction::Republish);
+        m_flow->ask(RedriveAction::Republish, entries());
+        QVERIFY(find<QCheckBox>("sendKeep")->isChecked());
+        QVERIFY(find<QCheckBox>("planKeep")->isChecked());
+        QVERIFY(!review()->plan().head.removeOriginal);
     }
 
     void theFooterStaysWhenTheOptionsOpen()
@@ -166,7 +183,7 @@ private Q_SLOTS:
         QCOMPARE(toggle->pos(), place);
         toggle->setFocus();
         QTest::keyClick(toggle, Qt::Key_Tab);
-        QCOMPARE(question()->focusWidget(), find<QWidget>("planElsewhere"));
+        QCOMPARE(question()->focusWidget(), find<QWidget>("planQueue"));
     }
 
     void mnemonicsOfOneMessageAreUnique_data()
@@ -211,10 +228,10 @@ private Q_SLOTS:
 
         askForOne(RedriveAction::Republish);
         QTRY_VERIFY(find<QWidget>("planSentBefore")->isVisible());
-        const auto *one = m_window->findChild<MessageReview *>();
-        QVERIFY(!one->request().knowsSentBefore);
+        const auto *one = m_window->findChild<PlanReview *>();
+        QVERIFY(!one->confirmedRequest().knowsSentBefore);
         find<QCheckBox>("planSendAnyway")->click();
-        QVERIFY(one->request().knowsSentBefore);
+        QVERIFY(one->confirmedRequest().knowsSentBefore);
     }
 
     void notesOfTheCausesAreShown()

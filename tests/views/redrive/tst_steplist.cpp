@@ -4,8 +4,8 @@
 #include "manyfixture.h"
 
 #include "session/savedfixes.h"
-#include "views/redrive/lookupform.h"
-#include "views/redrive/stepform.h"
+#include "views/review/lookupform.h"
+#include "views/review/stepform.h"
 #include "views/send/preflightpanel.h"
 
 #include <QLineEdit>

@@ -9,7 +9,7 @@
 #include "views/redrive/bulkredrivecontroller.h"
 #include "views/send/reviewdialog.h"
 #include "views/redrive/runpane.h"
-#include "views/send/sentbeforeform.h"
+#include "views/review/sentbeforeform.h"
 #include "views/trash/retentionform.h"
 #include "views/trash/trashcontroller.h"
 #include "views/trash/trashmodel.h"

@@ -285,4 +285,4 @@ private Q_SLOTS:
 
 QTEST_MAIN(TestFixCard)
 #include "tst_fixcard.moc"
-#include "views/redrive/planreview.h"
+#include "views/review/planreview.h"

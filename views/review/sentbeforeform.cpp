@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-#include "views/send/sentbeforeform.h"
+#include "views/review/sentbeforeform.h"
 
 #include "journal/journal.h"
 #include "views/common/dialogparts.h"

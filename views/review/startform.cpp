@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-#include "views/redrive/startform.h"
+#include "views/review/startform.h"
 
 #include "core/displaytime.h"
 #include "views/common/dialogparts.h"

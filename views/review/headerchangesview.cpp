@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-#include "views/send/headerchangesview.h"
+#include "views/review/headerchangesview.h"
 
 #include "masking/displaymask.h"
 #include "content/maskmarker.h"

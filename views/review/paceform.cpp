@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-#include "views/redrive/paceform.h"
+#include "views/review/paceform.h"
 
 #include "views/common/dialogparts.h"
 

@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-#include "views/redrive/samplepreview.h"
+#include "views/review/samplepreview.h"
 
 #include "content/decodedmessage.h"
 #include "payload/decode/registrycodec.h"

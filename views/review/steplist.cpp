@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-#include "views/redrive/steplist.h"
+#include "views/review/steplist.h"
 
 #include "core/workerresult.h"
 #include "masking/displaymask.h"
@@ -9,7 +9,7 @@
 #include "views/common/icons.h"
 #include "views/common/masknotice.h"
 #include "views/common/style.h"
-#include "views/redrive/stepform.h"
+#include "views/review/stepform.h"
 #include "views/text/changesentences.h"
 #include "views/text/decodersentences.h"
 #include "views/text/steptexts.h"

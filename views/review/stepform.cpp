@@ -1,12 +1,12 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-#include "views/redrive/stepform.h"
+#include "views/review/stepform.h"
 
 #include "change/values/conversionargument.h"
 #include "views/common/dialogparts.h"
 #include "views/common/style.h"
-#include "views/redrive/lookupform.h"
+#include "views/review/lookupform.h"
 #include "views/text/changesentences.h"
 #include "views/text/steptexts.h"
 

@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-#include "views/send/routeform.h"
+#include "views/review/routeform.h"
 
 #include "views/text/visibletext.h"
 

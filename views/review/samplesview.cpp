@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-#include "views/redrive/samplesview.h"
+#include "views/review/samplesview.h"
 
 #include "brokers/descriptor.h"
 #include "core/workerresult.h"
@@ -13,8 +13,8 @@
 #include "views/common/dialogparts.h"
 #include "views/common/style.h"
 #include "views/payload/diffview.h"
-#include "views/redrive/lookthrough.h"
-#include "views/redrive/samplepreview.h"
+#include "views/review/lookthrough.h"
+#include "views/review/samplepreview.h"
 #include "views/text/changesentences.h"
 #include "views/text/decodersentences.h"
 #include "views/text/preflightsentences.h"

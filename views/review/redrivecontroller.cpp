@@ -1,10 +1,11 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-#include "views/send/redrivecontroller.h"
+#include "views/review/redrivecontroller.h"
 
 #include "session/session.h"
 #include "views/text/sentences.h"
+#include "views/review/planreview.h"
 #include "views/send/causenotesview.h"
 #include "views/send/reviewdialog.h"
 #include "views/text/entrytexts.h"
@@ -41,15 +42,14 @@ void RedriveController::open(QDialog *dialog)
     dialog->open();
 }
 
-void RedriveController::askToSend(SendPlan plan, const DeadLetter &row)
+void RedriveController::askToSend(const SendPlan &plan, const DeadLetter &row)
 {
     if (!m_session || isAsking())
         return;
-    plan.row = row;
-    const auto *review = new MessageReview(plan, m_session, m_settings, m_window);
+    const auto *review = new PlanReview(plan, row, m_settings, m_session, m_window);
     ReviewDialog *dialog = review->dialog(); // deletes itself and the review when closed
     dialog->causes().setNotes(m_notes);
-    connect(dialog, &ReviewDialog::confirmed, this, [this, review] { send(review->request()); });
+    connect(dialog, &ReviewDialog::confirmed, this, [this, review] { send(review->confirmedRequest()); });
     connect(dialog, &ReviewDialog::switchRequested, this, &RedriveController::switchRequested);
     connect(dialog, &ReviewDialog::exportRequested, this, &RedriveController::exportRequested);
     open(dialog);

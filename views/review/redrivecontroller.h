@@ -5,13 +5,16 @@
 
 #include "journal/journal.h"
 #include "journal/verdict.h"
-#include "views/send/messagereview.h"
+#include "redrive/redriverequest.h"
+#include "views/review/sendplan.h"
 
 #include <QCoroTask>
 #include <QDialog>
 #include <QHash>
 #include <QObject>
 #include <QPointer>
+
+class QSettings;
 
 namespace dlo {
 
@@ -34,7 +37,7 @@ public:
     void setSettings(QSettings *settings) { m_settings = settings; }
     void setNotes(GroupNotes *notes) { m_notes = notes; } //!< on failure causes, for the review; must outlive it
 
-    void askToSend(SendPlan plan, const DeadLetter &row);
+    void askToSend(const SendPlan &plan, const DeadLetter &row);
     void askToDelete(const DeadLetter &shown, const DeadLetter &row);
     //! Says what finding out does (it may send and remove), then does it. \a over: the window that asks, when it is
     //! another one.

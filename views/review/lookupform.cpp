@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-#include "views/redrive/lookupform.h"
+#include "views/review/lookupform.h"
 
 #include "change/values/valuelookup.h"
 #include "core/userfile.h"

@@ -3,21 +3,20 @@
 
 #pragma once
 
-#include "plan/savedplan.h"
-#include "views/redrive/planscope.h"
+#include "plan/plandraft.h"
 
 #include <QObject>
 #include <QPointer>
 
-#include <optional>
-
 class QCheckBox;
 class QPushButton;
+class QSettings;
 class QWidget;
 
 namespace dlo {
 
 class AdvancedForm;
+class MessageDiffView;
 class PlainLabel;
 class PreflightPanel;
 class ReviewDialog;
@@ -28,9 +27,11 @@ class SentBeforeForm;
 class Session;
 class StepList;
 struct SavedFix;
+struct SendPlan;
 
-/*! Reviews a bulk action in a ReviewDialog named "plan", with its change, sample diffs and run settings. The messages
-   are fixed when it opens. The dialog owns it, and \a window is the dialog's parent. */
+/*! Shows a PlanDraft in a ReviewDialog, and passes the fields back to it. The dialog is named "plan" for a run, and
+    "send" or "delete" for a single message. The messages are fixed when it opens. The dialog owns this, and \a window
+   is the dialog's parent. */
 class PlanReview final : public QObject
 {
     Q_OBJECT
@@ -43,23 +44,29 @@ public:
     PlanReview(const Change &change, PlannedLetters letters, Session *session, QWidget *window);
     //! Republishes those of \a similar that \a fix matches, and offers to save the fix in \a store.
     PlanReview(const SavedFix &fix, PlannedLetters similar, SavedFixes &store, Session *session, QWidget *window);
+    //! A single action. \a settings remembers how the diff is shown, unless it is null.
+    PlanReview(const SendPlan &message, const DeadLetter &listed, QSettings *settings, Session *session,
+               QWidget *window);
 
     [[nodiscard]] ReviewDialog *dialog() const { return m_dialog; }
     [[nodiscard]] Session *session() const;
-    [[nodiscard]] RedriveAction action() const { return m_given.head.action; }
+    [[nodiscard]] RedriveAction action() const { return m_draft.action(); }
     [[nodiscard]] bool isChecking() const; //!< the result of the dry run is still to come
     [[nodiscard]] QString whyNot() const; //!< empty: it may be confirmed now
     void setObstacle(const QString &text); //!< the caller's own reason against confirming; empty: none
     //! As the fields are now.
-    [[nodiscard]] SavedPlan plan() const;
-    //! The same, to be run now: with no side effects but those that are shown.
+    [[nodiscard]] PlanDraft draft() const;
+    [[nodiscard]] SavedPlan plan() const { return draft().plan(); }
+    //! The same, to be carried out now: with no side effects but those that are shown.
     [[nodiscard]] SavedPlan confirmedPlan() const;
+    [[nodiscard]] RedriveRequest confirmedRequest() const;
     [[nodiscard]] std::optional<EpochMs> startsAt() const; //!< nothing: immediately
 
     //! The message that a fix was made on, whose diff is right in any case.
     void setEdited(const LetterKey &letter);
     //! Adds a step that takes \a fields (JSON Pointers) from a CSV file, and opens it with the button for the template.
     void prepareLookup(const QStringList &fields);
+    void offerServerRedrive(); //!< see moveRequested()
 
 Q_SIGNALS:
     void changed(); //!< whyNot() or the dry run
@@ -68,21 +75,20 @@ Q_SIGNALS:
     void replacementRequested(const dlo::SavedPlan &plan); //!< to be reviewed instead of this plan
 
 private:
-    PlanReview(SavedPlan given, bool isFromFile, Session *session, QWidget *window);
-    void buildFields(const SavedFix *fix = nullptr, SavedFixes *store = nullptr);
-    void addOffers();
-    void connectFields();
+    PlanReview(const QString &name, PlanDraft draft, Session *session, QWidget *window);
+    void buildRun(bool offersOtherAction, const SavedFix *fix = nullptr, SavedFixes *store = nullptr);
+    void addChoices();
+    void addOptions(bool choosesDestination);
+    void start();
 
     void takeChange();
-    void markChange();
+    void showChange();
     void findScope();
-    void takeScope(const PlanScope &scope);
-    void takeDefaults();
+    void takeScope(PlanScope scope, std::vector<DeadLetter> unlike);
     void offerToMarkPassed();
     void markPassed(const ConsumerGroup &group);
     void leaveOut(const QSet<quint32> &rows);
-    void keepOrderFor(const QString &destination);
-    void chooseLetters(bool scopeChanged);
+    void showLetters(bool scopeChanged);
     void showSubject();
     void showScope();
     void recheck();
@@ -90,34 +96,39 @@ private:
     void showDryRun();
     void updateButtons();
 
-    [[nodiscard]] bool pushes() const;
+    [[nodiscard]] bool isSingle() const { return m_draft.message() != nullptr; }
     [[nodiscard]] bool isComplete() const; //!< the fields make a plan
     [[nodiscard]] qsizetype unrefused() const;
     [[nodiscard]] Reason forbids(const DeadLetter &letter) const;
 
     ReviewDialog *m_dialog;
+    QString m_name;
     PreflightPanel *m_preflight;
     QCheckBox *m_keep;
     QPointer<Session> m_session;
-    SavedPlan m_given; //!< all candidates, and what no field shows
-    bool m_isFromFile;
-    std::optional<PlanScope> m_scope;
+    PlanDraft m_draft; //!< with the scope and the last valid change; draft() adds the other fields
+    std::vector<DeadLetter> m_unlike; //!< unlikeInFidelity()
     quint64 m_scopeRequest = 0; //!< number of the latest
-    bool m_isScopeStale = true;
-    PlannedLetters m_letters; //!< of the plan
-    std::optional<Change> m_change; //!< nothing: it is being typed, or invalid
+    size_t m_shownLetters = 0;
+    bool m_hasChange = true; //!< false: it is being typed, or invalid
+    bool m_hasForeignCopy = false; //!< someone else has redriven the single message
     QString m_changeError;
     QString m_obstacle;
 
-    SaveFixForm *m_fix = nullptr; //!< null unless a fix is reviewed
-    StepList *m_steps = nullptr;
-    PlainLabel *m_decrypted = nullptr;
-    SamplesView *m_samples = nullptr;
+    // Null where they do not apply.
+    AdvancedForm *m_advanced = nullptr;
+    SentBeforeForm *m_sentBefore = nullptr;
+    PlainLabel *m_hidden = nullptr; //!< the invisible characters in the destination
     PlainLabel *m_same = nullptr;
     QCheckBox *m_onlyFirst = nullptr;
-    SentBeforeForm *m_sentBefore = nullptr;
-    AdvancedForm *m_advanced = nullptr;
+    QCheckBox *m_envelope = nullptr;
+    MessageDiffView *m_diff = nullptr;
+    SamplesView *m_samples = nullptr;
+    StepList *m_steps = nullptr;
+    SaveFixForm *m_fix = nullptr;
+    PlainLabel *m_decrypted = nullptr;
     QPushButton *m_markPassed = nullptr;
+    QPushButton *m_move = nullptr;
     QPushButton *m_save = nullptr;
 };
 

@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-#include "views/redrive/savefixform.h"
+#include "views/review/savefixform.h"
 
 #include "core/errorcode.h"
 #include "views/common/dialogparts.h"
