@@ -28,6 +28,7 @@ struct CommandLine
     };
     Mode mode = Mode::Window;
     QStringList command = {}; //!< for Command: its name, and all that follows it
+    bool showsAllHelp = false; //!< for Help
     QString tourFolder = {}; //!< for Tour: where the pictures go
     bool dark = false; //!< for Tour: in dark colours
     practice::Options practice = {}; //!< for Practice, ServePractice and Tour
@@ -39,6 +40,5 @@ struct CommandLine
 
 //! Reads the arguments (without the program's name). The error is a sentence for the person at the terminal.
 [[nodiscard]] std::expected<CommandLine, QString> parseCommandLine(const QStringList &arguments);
-[[nodiscard]] QString commandLineHelp();
 
 } // namespace dlo

@@ -4,6 +4,7 @@
 #include "application.h"
 #include "command/environmentcredential.h"
 #include "command/exitcode.h"
+#include "command/help/helptext.h"
 #include "command/runcommand.h"
 #include "commandline.h"
 #include "core/language.h"
@@ -165,7 +166,9 @@ int runProgram(int argc, char **argv)
     }
     switch (wanted->mode) {
     case CommandLine::Mode::Help:
-        return tell(dlo::commandLineHelp());
+        return tell(
+            dlo::helptext::ofProgram(wanted->showsAllHelp ? dlo::helptext::Detail::All : dlo::helptext::Detail::Short)
+                .chopped(1));
     case CommandLine::Mode::Version:
         return tell(u"Dead Letter Office "_s + QCoreApplication::applicationVersion());
     case CommandLine::Mode::ServePractice: {

@@ -13,8 +13,12 @@ string(REGEX MATCH "[0-9]+-[0-9]+-[0-9]+" release_date "${newest_release}")
 set(help ${CMAKE_CURRENT_BINARY_DIR}/help)
 set(help_files ${help}/dead-letter-office.1 ${help}/dead-letter-office ${help}/_dead-letter-office ${help}/dead-letter-office.fish)
 add_custom_command(OUTPUT ${help_files}
-    COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/help/generate $<TARGET_FILE:dead-letter-office> ${PROJECT_VERSION} ${release_date} ${help}
-    DEPENDS dead-letter-office dlo_app dlo_command help/generate help/read.awk help/man.awk help/bash.awk help/zsh.awk help/fish.awk
+    COMMAND ${CMAKE_COMMAND} -E make_directory ${help}
+    COMMAND dead-letter-office help --man ${release_date} > ${help}/dead-letter-office.1
+    COMMAND dead-letter-office completion bash > ${help}/dead-letter-office
+    COMMAND dead-letter-office completion zsh > ${help}/_dead-letter-office
+    COMMAND dead-letter-office completion fish > ${help}/dead-letter-office.fish
+    DEPENDS dead-letter-office dlo_app dlo_command
     COMMENT "Generating the manual page and the shell completions"
     VERBATIM)
 add_custom_target(help-files ALL DEPENDS ${help_files})

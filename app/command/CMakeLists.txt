@@ -37,8 +37,6 @@ dlo_add_library(NAME command ROOT ${PROJECT_SOURCE_DIR}/app
         paceoptions.cpp
         paceoptions.h
         plancommand.cpp
-        planfixes.cpp
-        planfixes.h
         causejson.h
         planopening.cpp
         planopening.h
@@ -69,8 +67,6 @@ dlo_add_library(NAME command ROOT ${PROJECT_SOURCE_DIR}/app
         filterargument.cpp filterargument.h
         shelldamage.cpp shelldamage.h
         skipoption.cpp skipoption.h
-        samemessage.cpp
-        samemessage.h
         showcommand.cpp
         counted.h
         decoderscommand.cpp
@@ -123,8 +119,6 @@ dlo_add_library(NAME command ROOT ${PROJECT_SOURCE_DIR}/app
         serverredrivecommand.cpp
         stoponinterrupt.h
         texttable.h
-        copyoptions.cpp
-        copyoptions.h
         valueoptions.cpp
         valueoptions.h
         commandsamples.cpp
@@ -138,6 +132,32 @@ dlo_add_library(NAME command ROOT ${PROJECT_SOURCE_DIR}/app
         diagnose/diagnosisreport.h
         diagnose/editfiles.cpp
         diagnose/editfiles.h
+        namelookup.cpp
+        namelookup.h
+        planexecution.cpp
+        planexecution.h
+        queueredrive.cpp
+        queueredrive.h
+        diagnose/suggestedfixes.cpp
+        diagnose/suggestedfixes.h
+        draft/draftcompletion.cpp
+        draft/draftcompletion.h
+        draft/planoptions.cpp
+        draft/planoptions.h
+        draft/planselection.cpp
+        draft/planselection.h
+        draft/planwarnings.cpp
+        draft/planwarnings.h
+        help/completionscripts.cpp
+        help/completionscripts.h
+        help/helptext.cpp
+        help/helptext.h
+        help/manpage.cpp
+        help/manpage.h
+        help/programpage.cpp
+        help/programpage.h
+        help/helpcommands.cpp
+        verifycommand.h
         find/findcommand.cpp
         find/findconnections.cpp
         find/findconnections.h

@@ -143,6 +143,7 @@ CommandPage causesPage()
         .least = 1,
         .most = 1,
         .summary = u"Count a queue's dead letters by failure cause."_s,
+        .examples = {u"orders"_s, u"orders --since 2h --group billing"_s},
         .description
         = u"A failure cause is a field and the rule that it breaks, or else the root exception with placeholders for "
           "its values. The most frequent comes first. Each has the --filter that selects its messages in `list`, "

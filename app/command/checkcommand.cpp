@@ -76,11 +76,12 @@ CommandPage checkPage()
     return {.name = u"check"_s,
             .arguments = u"[QUEUE …]"_s,
             .most = std::numeric_limits<qsizetype>::max(),
-            .summary = u"Check DLQ depth against thresholds, as a monitoring plugin."_s,
+            .summary = u"Check DLQ depth against thresholds, for monitoring."_s,
+            .examples = {u"'*.dlq' --warning 10 --critical 100"_s},
             .description
             = u"Checks the named DLQs, or all of them. In QUEUE, * matches any text and ? one character. The "
               "thresholds apply to each DLQ separately, and at least one is required. A threshold of 10 alerts above "
-              "10; the ranges of the Monitoring Plugins (10:, ~:10, 10:20, @10:20) work too.\n\n"
+              "10; the ranges of the Monitoring Plugins (10:, ~:10, 10:20, @10:20) work too. "
               "Writes one line with performance data to standard output. Exit codes: 0 OK, 1 WARNING, 2 CRITICAL, 3 "
               "UNKNOWN. Every failure is 3, including invalid usage, a QUEUE that matches no DLQ, a timeout and a "
               "depth that the broker does not report, unless another DLQ is critical.\n\n"

@@ -49,6 +49,8 @@ QCoro::Task<ExitCode> runDiagnose(CommandContext *context);
 QCoro::Task<ExitCode> runFixes(CommandContext *context);
 [[nodiscard]] CommandPage helpPage();
 QCoro::Task<ExitCode> runHelp(CommandContext *context);
+[[nodiscard]] CommandPage completionPage();
+QCoro::Task<ExitCode> runCompletion(CommandContext *context);
 [[nodiscard]] CommandPage runsPage();
 QCoro::Task<ExitCode> runRuns(CommandContext *context);
 [[nodiscard]] CommandPage verifyPage();
@@ -70,14 +72,25 @@ QCoro::Task<ExitCode> runResume(CommandContext *context);
 [[nodiscard]] CommandPage resolvePage();
 QCoro::Task<ExitCode> runResolve(CommandContext *context);
 
+//! The headings of the help.
+enum class CommandTask : std::uint8_t
+{
+    Inspect,
+    Redrive,
+    FollowUp,
+    SetUp,
+};
+
 //! A command as it is found by its name.
 struct CommandEntry
 {
+    CommandTask task = CommandTask::Inspect;
     CommandPage page = {};
     QCoro::Task<ExitCode> (*run)(CommandContext *context) = nullptr;
 };
 
 //! All there are, in the order of the help.
 [[nodiscard]] const std::vector<CommandEntry> &commandList();
+[[nodiscard]] const CommandEntry *commandNamed(const QString &name); //!< null if there is none
 
 } // namespace dlo

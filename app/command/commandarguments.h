@@ -12,7 +12,7 @@ namespace dlo {
 //! What was given to a command, by CommandPage::read().
 struct CommandArguments
 {
-    QStringList words = {}; //!< those that are no options
+    QStringList words = {}; //!< those that are no options, after the value of --queue
     QHash<QString, QStringList> options = {}; //!< by name; of one without a value an empty text
     bool startsWithQueue = false; //!< the first word is the name of a queue
 

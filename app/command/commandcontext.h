@@ -32,6 +32,7 @@ class KeyRing;
 class ProfileStore;
 class SecretStore;
 class Verifier;
+struct LoadedList;
 
 //! Where a command finds what the window keeps; each folder is made when it is needed.
 struct CommandFolders
@@ -47,6 +48,7 @@ struct CommandConnection
     std::unique_ptr<Broker> broker = nullptr;
     std::shared_ptr<QString> key = nullptr; //!< BrokerMatcher::journalKey(); null for a file
     std::optional<QString> lock = std::nullopt; //!< why nothing may be sent, see connectionchoice::lockOf()
+    std::shared_ptr<const LoadedList> listed = nullptr; //!< the DLQ, if the command has just read it for its plan
 };
 
 /*! What a command works with: its arguments, what it says, the saved connections, their secrets, the journal and the

@@ -3,41 +3,52 @@
 
 #include "command/command.h"
 
+#include <algorithm>
+
 namespace dlo {
 
 const std::vector<CommandEntry> &commandList()
 {
+    using enum CommandTask;
     static const std::vector<CommandEntry> list{
-        {connectionsPage(), runConnections},
-        {queuesPage(), runQueues},
-        {groupsPage(), runGroups},
-        {checkPage(), runCheck},
-        {markPage(), runMark},
-        {mappingPage(), runMapping},
-        {decodersPage(), runDecoders},
-        {findPage(), runFind},
-        {listPage(), runList},
-        {causesPage(), runCauses},
-        {diagnosePage(), runDiagnose},
-        {showPage(), runShow},
-        {exportPage(), runExport},
-        {importPage(), runImport},
-        {templatePage(), runTemplate},
-        {fixesPage(), runFixes},
-        {planPage(), runPlan},
-        {redrivePage(), runRedrive},
-        {serverRedrivePage(), runServerRedrive},
-        {reopenPage(), runReopen},
-        {purgePage(), runPurge},
-        {runsPage(), runRuns},
-        {verifyPage(), runVerify},
-        {resumePage(), runResume},
-        {journalPage(), runJournal},
-        {resolvePage(), runResolve},
-        {trashPage(), runTrash},
-        {helpPage(), runHelp},
+        {Inspect, queuesPage(), runQueues},
+        {Inspect, causesPage(), runCauses},
+        {Inspect, listPage(), runList},
+        {Inspect, showPage(), runShow},
+        {Inspect, findPage(), runFind},
+        {Inspect, diagnosePage(), runDiagnose},
+        {Inspect, groupsPage(), runGroups},
+        {Inspect, checkPage(), runCheck},
+        {Inspect, exportPage(), runExport},
+        {Redrive, redrivePage(), runRedrive},
+        {Redrive, planPage(), runPlan},
+        {Redrive, fixesPage(), runFixes},
+        {Redrive, templatePage(), runTemplate},
+        {Redrive, importPage(), runImport},
+        {Redrive, serverRedrivePage(), runServerRedrive},
+        {Redrive, reopenPage(), runReopen},
+        {Redrive, purgePage(), runPurge},
+        {FollowUp, verifyPage(), runVerify},
+        {FollowUp, runsPage(), runRuns},
+        {FollowUp, resumePage(), runResume},
+        {FollowUp, journalPage(), runJournal},
+        {FollowUp, resolvePage(), runResolve},
+        {FollowUp, trashPage(), runTrash},
+        {SetUp, connectionsPage(), runConnections},
+        {SetUp, markPage(), runMark},
+        {SetUp, mappingPage(), runMapping},
+        {SetUp, decodersPage(), runDecoders},
+        {SetUp, completionPage(), runCompletion},
+        {SetUp, helpPage(), runHelp},
     };
     return list;
+}
+
+const CommandEntry *commandNamed(const QString &name)
+{
+    const auto found
+        = std::ranges::find(commandList(), name, [](const CommandEntry &entry) { return entry.page.name; });
+    return found == commandList().end() ? nullptr : &*found;
 }
 
 } // namespace dlo

@@ -15,6 +15,9 @@
 #include <array>
 #include <cerrno>
 
+#include <QCoroFuture>
+#include <QtConcurrentRun>
+
 using namespace Qt::StringLiterals;
 
 namespace dlo {
@@ -148,6 +151,34 @@ void CommandOutput::note(const QString &text, const QByteArray &json)
         tell(visible(text).toUtf8());
     else if (!json.isEmpty())
         tell(json);
+}
+
+bool CommandOutput::canAsk() const
+{
+    return !isJson()
+        && std::ranges::all_of(std::array{platform::standardInput, platform::standardOutput, platform::standardError},
+                               platform::isTerminal);
+}
+
+QCoro::Task<bool> CommandOutput::confirm(QString question)
+{
+    setProgress({});
+    drain();
+    platform::discardTypedInput(); // an answer counts only once the question can be read
+    errorPipe().put(terminalSafe(redacted(visible(question).toUtf8())) + " [y/N] ");
+    drain();
+    auto reading = QtConcurrent::run([]() -> std::optional<QByteArray> {
+        QByteArray line;
+        for (char byte = 0; platform::readAll(platform::standardInput, &byte, 1) == 1; line += byte) {
+            if (byte == '\n')
+                return line.trimmed().toLower();
+        }
+        return std::nullopt;
+    });
+    const auto answer = co_await qCoro(reading).takeResult();
+    if (!answer)
+        errorPipe().put("\n");
+    co_return answer == "y" || answer == "yes";
 }
 
 void CommandOutput::tellBroken()

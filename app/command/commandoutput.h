@@ -13,6 +13,8 @@
 #include <functional>
 #include <vector>
 
+#include <QCoroTask>
+
 namespace dlo {
 
 /*! What a command says: results on standard output, everything else on standard error. As text for people, in which no
@@ -69,6 +71,11 @@ public:
     void remark(const QString &code, const QString &message);
     //! Progress and sums for people; not with quiet. \a json is told instead of the text with Form::Json.
     void note(const QString &text, const QByteArray &json = {});
+
+    //! Standard input, output and error are a terminal, and the output is text.
+    [[nodiscard]] bool canAsk() const;
+    //! Asks \a question there. False for anything but yes, for the end of the input, and for a signal.
+    QCoro::Task<bool> confirm(QString question);
 
     //! Waits until all was written. False: standard output is closed, or a signal came.
     bool drain();

@@ -30,9 +30,9 @@ bool isOfSecret(const QString &name)
 bool isOverride(const CommandOption &option)
 {
     static constexpr std::array words{"yes"_L1, "accept"_L1, "allow"_L1, "anyway"_L1, "force"_L1, "unlock"_L1};
-    static constexpr std::array names{"all"_L1,        "all-copies"_L1,   "any-order"_L1,     "arrived-up-to"_L1,
-                                      "as"_L1,         "decrypted"_L1,    "not-encrypted"_L1, "overwrite"_L1,
-                                      "plain-text"_L1, "side-effects"_L1, "whole-groups"_L1};
+    static constexpr std::array names{"all"_L1,        "all-copies"_L1,   "any-order"_L1,       "arrived-up-to"_L1,
+                                      "as"_L1,         "decrypted"_L1,    "not-encrypted"_L1,   "overwrite"_L1,
+                                      "plain-text"_L1, "side-effects"_L1, "delete-original"_L1, "whole-groups"_L1};
     const QStringList parts = option.name.split(u'-');
     return std::ranges::any_of(words, [&parts](QLatin1StringView word) { return parts.contains(word); })
         || std::ranges::any_of(names, [&option](QLatin1StringView name) { return option.name == name; })
@@ -57,6 +57,13 @@ QString kindsByScheme()
     return kinds.join(u", "_s);
 }
 
+std::vector<CommandOption> asGeneral(std::vector<CommandOption> options)
+{
+    for (CommandOption &option : options)
+        option.isGeneral = true;
+    return options;
+}
+
 } // namespace
 
 std::vector<CommandOption> operator+(std::vector<CommandOption> some, const std::vector<CommandOption> &others)
@@ -67,37 +74,43 @@ std::vector<CommandOption> operator+(std::vector<CommandOption> some, const std:
 
 std::vector<CommandOption> commonOptions()
 {
-    return {{u"json"_s, {}, u"Write one JSON object per line. Errors are also JSON, on standard error."_s},
-            {u"quiet"_s, {}, u"Write only errors and warnings to standard error."_s},
-            {u"verbose"_s, {}, u"Also show notes: routine effects, and what could not be checked."_s},
-            {u"help"_s, {}, u"Show this help."_s}};
+    return asGeneral({{u"json"_s, {}, u"Write one JSON object per line. Errors are also JSON, on standard error."_s},
+                      {u"quiet"_s, {}, u"Write only errors and warnings to standard error."_s},
+                      {u"verbose"_s, {}, u"Also show notes: routine effects, and what could not be checked."_s},
+                      {.name = u"help"_s, .meaning = u"Show the short help."_s, .letter = u"h"_s},
+                      {u"help-all"_s, {}, u"Show the whole help, with every option."_s}});
 }
 
 CommandOption unlockOption()
 {
-    return {u"unlock"_s, u"NAME"_s, u"Allow writes on the production connection with this exact name."_s, true};
+    return {u"unlock"_s, u"CONNECTION"_s, u"Allow writes on the production connection with this exact name."_s, true};
 }
 
 std::vector<CommandOption> connectionOptions()
 {
-    return std::vector<CommandOption>{
-               {u"connection"_s, u"NAME"_s,
-                u"Use the saved connection with this name or ID. Optional if there is only one."_s},
-               {u"url"_s, u"URL"_s, u"Use the broker at this address. Credentials come from the environment."_s},
-               {u"kind"_s, u"KIND"_s,
-                u"Broker type, instead of a saved connection. With --url alone: %1."_s.arg(kindsByScheme())},
-               {u"option"_s, u"KEY=VALUE"_s, u"With --url or --kind, set a connection option. Repeatable."_s, true},
-               {u"client-config"_s, u"FILE"_s,
-                u"Connect with the settings in a Kafka client.properties file. --url, --option and the environment "
-                "override it."_s},
-               {u"region"_s, u"REGION"_s, u"Short for --option region=REGION."_s},
-               {u"profile"_s, u"NAME"_s, u"Short for --option profile=NAME."_s},
-               {u"ca-file"_s, u"FILE"_s,
-                u"With --url, trust these PEM, DER, JKS or PKCS #12 certificates in addition to the system's."_s},
-               {u"proxy"_s, u"PROXY"_s,
-                u"Use this proxy instead of the connection's: system, none, http://[USER@]HOST:PORT or "
-                "socks5://[USER@]HOST:PORT. The password comes from DLO_PROXY_PASSWORD."_s}}
-    + commonOptions();
+    QStringList kinds;
+    for (const BrokerDescriptor *broker : brokerDescriptors())
+        kinds += broker->id();
+    return asGeneral(
+               {{u"connection"_s, u"CONNECTION"_s,
+                 u"Use the saved connection with this name or ID. Optional if there is only one."_s},
+                {u"url"_s, u"URL"_s, u"Use the broker at this address. Credentials come from the environment."_s},
+                {.name = u"kind"_s,
+                 .value = u"KIND"_s,
+                 .meaning = u"Broker type, instead of a saved connection. With --url alone: %1."_s.arg(kindsByScheme()),
+                 .choices = kinds},
+                {u"option"_s, u"KEY=VALUE"_s, u"With --url or --kind, set a connection option. Repeatable."_s, true},
+                {u"client-config"_s, u"FILE"_s,
+                 u"Connect with the settings in a Kafka client.properties file. --url, --option and the environment "
+                 "override it."_s},
+                {u"region"_s, u"REGION"_s, u"Short for --option region=REGION."_s},
+                {u"profile"_s, u"NAME"_s, u"Short for --option profile=NAME."_s},
+                {u"ca-file"_s, u"FILE"_s,
+                 u"With --url, trust these PEM, DER, JKS or PKCS #12 certificates in addition to the system's."_s},
+                {u"proxy"_s, u"PROXY"_s,
+                 u"Use this proxy instead of the connection's: system, none, http://[USER@]HOST:PORT or "
+                 "socks5://[USER@]HOST:PORT. The password comes from DLO_PROXY_PASSWORD."_s}})
+        + commonOptions();
 }
 
 std::expected<void, QString> CommandPage::readOption(const QString &word, QStringList &rest,
@@ -152,13 +165,18 @@ std::expected<CommandArguments, QString> CommandPage::read(const QStringList &wo
         else if (const auto taken = readOption(word, rest, result); !taken)
             return std::unexpected(taken.error());
     }
-    if (result.has(u"help"_s))
+    if (result.has(u"help"_s) || result.has(u"help-all"_s))
         return result;
+    if (result.has(u"queue"_s)) {
+        if (result.value(u"queue"_s).isEmpty()) // as from an unset shell variable
+            return std::unexpected(u"--queue must be the name of a queue."_s);
+        result.words.prepend(result.value(u"queue"_s));
+    }
     if (result.words.size() < least || result.words.size() > most)
         return std::unexpected(
             u"Wrong number of arguments. Usage: dead-letter-office %1 %2"_s.arg(name, arguments).trimmed());
-    result.startsWithQueue
-        = !result.words.isEmpty() && (arguments.startsWith("QUEUE"_L1) || arguments.startsWith("[QUEUE]"_L1));
+    result.startsWithQueue = !result.words.isEmpty()
+        && (result.has(u"queue"_s) || arguments.startsWith("QUEUE"_L1) || arguments.startsWith("[QUEUE]"_L1));
     if (result.value(u"url"_s).contains(u'@'))
         return std::unexpected(secretsElsewhere());
     const QString proxy = result.value(u"proxy"_s);
@@ -169,47 +187,6 @@ std::expected<CommandArguments, QString> CommandPage::read(const QStringList &wo
         return std::unexpected(
             u"--proxy must be system, none, http://[USER@]HOST:PORT or socks5://[USER@]HOST:PORT."_s);
     return result;
-}
-
-QString wrapped(const QString &text, qsizetype indent, qsizetype width)
-{
-    QString out;
-    qsizetype column = indent;
-    const auto words = QStringView(text).split(u' ', Qt::SkipEmptyParts);
-    for (const QStringView word : words) {
-        const bool first = column == indent;
-        if (!first && column + 1 + word.size() > width) {
-            out += u'\n' + QString(indent, u' ');
-            column = indent;
-        } else if (!first) {
-            out += u' ';
-            ++column;
-        }
-        out += word;
-        column += word.size();
-    }
-    return out;
-}
-
-QString CommandPage::help() const
-{
-    QString out = u"Usage: dead-letter-office %1 %2%3[OPTION …]\n\n"_s.arg(name, arguments,
-                                                                           arguments.isEmpty() ? QString() : u" "_s);
-    out += wrapped(summary, 0) + u'\n';
-    const auto paragraphs = description.split(u"\n\n"_s, Qt::SkipEmptyParts);
-    for (const QString &paragraph : paragraphs)
-        out += u'\n' + wrapped(paragraph, 0) + u'\n';
-    out += u"\nOptions:\n"_s;
-    constexpr qsizetype column = 24;
-    for (const CommandOption &option : options) {
-        QString left = u"  --"_s + option.name + (option.value.isEmpty() ? QString() : u' ' + option.value);
-        if (left.size() > column - 2)
-            left += u'\n' + QString(column, u' ');
-        else
-            left = left.leftJustified(column);
-        out += left + wrapped(option.meaning, column) + u'\n';
-    }
-    return out;
 }
 
 } // namespace dlo

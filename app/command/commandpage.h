@@ -16,11 +16,15 @@ namespace dlo {
 struct CommandOption
 {
     QString name = {}; //!< without dashes
-    QString value = {}; //!< what stands for it in the help; empty: it has none
+    QString value
+        = {}; //!< what stands for it in the help; empty: it has none. The shells complete FILE, DIR and CONNECTION
     QString meaning = {};
     bool repeats = false; //!< may be given more than once
     QString (*validate)(const QString &value) = nullptr; //!< what the value must be; empty: it is valid
     bool mayStartWithSlash = false; //!< without being a file, as a JSON Pointer does
+    QStringList choices = {}; //!< values for the shells to offer
+    bool isGeneral = false; //!< many commands have it, so their short help only names it
+    QString letter = {}; //!< its short form, without the dash
 };
 
 /*! What a command takes, and its page of help. English, as everything the command line says: scripts and logs read
@@ -32,15 +36,15 @@ struct CommandPage
     qsizetype least = 0; //!< arguments
     qsizetype most = 0;
     QString summary = {}; //!< one sentence
-    QString description = {}; //!< paragraphs, apart from each other by an empty line
-    std::vector<CommandOption> options = {};
+    QStringList examples = {}; //!< what follows the name, as typed in a shell
+    QString description = {}; //!< paragraphs with an empty line between them. The short help has the first
+    std::vector<CommandOption> options = {}; //!< the short help describes the first ones
+    QStringList subcommands = {}; //!< for the shells to offer as the first argument
     bool isMonitoringPlugin = false; //!< exits with 0 to 3 only, see pluginoutput.h
 
     //! Reads what follows the command's name. The error is a sentence. Options and arguments may stand in any order;
     //! "--" ends the options. Words that look like a secret are refused without being repeated.
     [[nodiscard]] std::expected<CommandArguments, QString> read(const QStringList &words) const;
-    //! At most 80 characters a line.
-    [[nodiscard]] QString help() const;
 
 private:
     [[nodiscard]] std::expected<void, QString> readOption(const QString &word, QStringList &rest,
@@ -53,8 +57,6 @@ private:
 [[nodiscard]] std::vector<CommandOption> connectionOptions();
 [[nodiscard]] std::vector<CommandOption> operator+(std::vector<CommandOption> some,
                                                    const std::vector<CommandOption> &others);
-//! \a text in lines of at most \a width characters, each after \a indent blanks, the first after none.
-[[nodiscard]] QString wrapped(const QString &text, qsizetype indent, qsizetype width = 80);
 [[nodiscard]] CommandOption unlockOption();
 
 } // namespace dlo

@@ -288,11 +288,15 @@ std::vector<CommandOption> addOptions()
              .validate =
                  [](const QString &value) {
                      return profileentry::environmentNamed(value) ? QString() : u"development, staging or production"_s;
-                 }},
+                 },
+             .choices = {u"development"_s, u"staging"_s, u"production"_s}},
             {u"read-only"_s, {}, u"add: commands never send or delete, and the window opens locked."_s},
-            {u"credential"_s, u"TYPE"_s,
-             u"add: none, token, api-key, user-login, access-key or ambient (the AWS profile or environment). By "
-             "default, the type that the other options and the environment suggest."_s},
+            {.name = u"credential"_s,
+             .value = u"TYPE"_s,
+             .meaning
+             = u"add: none, token, api-key, user-login, access-key or ambient (the AWS profile or environment). By "
+               "default, the type that the other options and the environment suggest."_s,
+             .choices = {u"none"_s, u"token"_s, u"api-key"_s, u"user-login"_s, u"access-key"_s, u"ambient"_s}},
             {.name = u"user"_s,
              .value = u"NAME"_s,
              .meaning = u"add: the username or access key ID. Default: DLO_USER."_s,

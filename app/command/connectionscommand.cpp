@@ -35,8 +35,9 @@ enum class ConnectionsVerb : std::uint8_t
 
 std::vector<CommandOption> connectionRemovalOptions()
 {
-    return {{u"unlock"_s, u"NAME"_s, u"remove: confirm a production or read-only connection by its exact name."_s},
-            {u"yes"_s, {}, u"remove: confirm although the broker has unfinished actions or runs."_s}};
+    return {
+        {u"unlock"_s, u"CONNECTION"_s, u"remove: confirm a production or read-only connection by its exact name."_s},
+        {u"yes"_s, {}, u"remove: confirm although the broker has unfinished actions or runs."_s}};
 }
 
 //! The error is a sentence.
@@ -167,11 +168,13 @@ CommandPage connectionsPage()
 {
     return {
         .name = u"connections"_s,
-        .arguments = u"[add|remove|links|test|rebind] [NAME]"_s,
+        .arguments = u"[SUBCOMMAND CONNECTION]"_s,
         .most = 2,
         .summary = u"List, add, remove or test saved connections."_s,
+        .examples = {u"add shop --url amqps://rabbit.example.com/shop --user ann"_s, u"test shop"_s},
         .description
-        = u"Without an argument, lists them. Only test and rebind contact a broker.\n\n"
+        = u"Without an argument, lists them. The subcommands are add, remove, links, test and rebind. Only test and "
+          u"rebind contact a broker. "
           "add saves the broker that --url, --kind or --client-config names, with --option, --ca-file and "
           "--proxy. Secrets are never arguments. They are saved in the keychain only with --save-secrets or "
           "--secret-stdin; otherwise commands read them from the environment. If the keychain is unavailable, "
@@ -187,7 +190,8 @@ CommandPage connectionsPage()
           "or empty) and credentialSource (where ambient credentials would come from, or empty). For test: name, "
           "kind, version, account, credentialSource and limitations. For links: one object per link with name and url."_s,
         .options = connectionedits::addOptions() + connectionRemovalOptions()
-            + std::vector{connectionlinks::removeOption()} + connectionOptions()};
+            + std::vector{connectionlinks::removeOption()} + connectionOptions(),
+        .subcommands = u"add remove links test rebind"_s.split(u' ')};
 }
 
 QCoro::Task<ExitCode> runConnections(CommandContext *context)

@@ -94,6 +94,7 @@ CommandPage decodersPage()
             .least = 1,
             .most = 1 + DecoderStack::maxLayers,
             .summary = u"Show or set how a queue's payloads are decoded."_s,
+            .examples = {u"orders"_s, u"orders base64 gzip"_s},
             .description
             = u"Give the decoders in order, outermost first: %1. They are saved on this computer, and the "
               u"window and all commands use them. See \"Payloads\" in the manual.\n\n"

@@ -124,6 +124,7 @@ CommandPage exportPage()
             .least = 2,
             .most = 2,
             .summary = u"Export a queue's dead letters to a file."_s,
+            .examples = {u"orders orders.jsonl"_s, u"orders orders.csv --format csv --since 1d"_s},
             .description
             = u"Use - as FILE for standard output. The file has one JSON object per line and preserves every payload "
               "byte. Its first line names the source, and its last line makes truncation detectable. See "
@@ -135,7 +136,10 @@ CommandPage exportPage()
               "replaced only with --overwrite. Decrypted payloads are omitted unless you pass --decrypted.\n\n"
               "Exit code 6 means that some messages are missing from the file. With --json, a summary is written to "
               "standard error."_s,
-            .options = std::vector<CommandOption>{{u"format"_s, u"FORMAT"_s, u"jsonl (default) or csv."_s},
+            .options = std::vector<CommandOption>{{.name = u"format"_s,
+                                                   .value = u"FORMAT"_s,
+                                                   .meaning = u"jsonl (default) or csv."_s,
+                                                   .choices = {u"jsonl"_s, u"csv"_s}},
                                                   {u"overwrite"_s, {}, u"Replace an existing file."_s},
                                                   {u"decrypted"_s, {}, u"Include decrypted payloads."_s}}
                 + LetterFilter::options() + stateOptions() + queryOptions() + connectionOptions()};

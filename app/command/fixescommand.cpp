@@ -54,6 +54,7 @@ CommandPage fixesPage()
 {
     return {.name = u"fixes"_s,
             .summary = u"List the saved fixes."_s,
+            .examples = {QString()},
             .description
             = u"Fixes are saved in the window. Each belongs to a queue and a failure cause, and changes only the "
               "values that it expects. Apply one with `plan QUEUE FILE --fix NAME`.\n\n"

@@ -123,6 +123,7 @@ CommandPage groupsPage()
         .arguments = u"[QUEUE …]"_s,
         .most = std::numeric_limits<qsizetype>::max(),
         .summary = u"List consumer groups with their state, lag and DLQ depth."_s,
+        .examples = {u"orders"_s},
         .description
         = u"Lists the groups of the named queues, or all of them. For a DLQ, it lists the groups of its source "
           "queues. In QUEUE, * matches any text and ? one character.\n\n"

@@ -113,6 +113,7 @@ CommandPage importPage()
             .least = 2,
             .most = 2,
             .summary = u"Write a plan that publishes the messages in a file."_s,
+            .examples = {u"orders.jsonl import.plan.jsonl --to-queue staging"_s},
             .description
             = u"Sends nothing. FILE is an export file, the output of `list --json` or `show --json`, JSON Lines or a "
               "JSON array of payloads, or the output of `aws sqs receive-message`, RabbitMQ's management `get` or "
@@ -129,7 +130,8 @@ CommandPage importPage()
             = std::vector<CommandOption>{{.name = u"format"_s,
                                           .value = u"FORMAT"_s,
                                           .meaning = u"Read FILE as one of: %1."_s.arg(importFormatIds()),
-                                          .validate = validFormat},
+                                          .validate = validFormat,
+                                          .choices = importFormatIds().split(", "_L1)},
                                          {u"accept-changes"_s,
                                           {},
                                           u"Import edited payloads, and accept a modified file."_s},

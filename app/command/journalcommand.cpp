@@ -38,6 +38,7 @@ CommandPage journalPage()
 {
     return {.name = u"journal"_s,
             .summary = u"List journal entries, newest first."_s,
+            .examples = {u"--limit 20"_s, u"--unfinished"_s},
             .description
             = u"The journal records this user's actions on all brokers, from both the window and the command line. "
               "--unfinished lists only open entries that no process is working on: the outcome is unknown, or the "

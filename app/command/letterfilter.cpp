@@ -42,7 +42,7 @@ std::vector<CommandOption> LetterFilter::options()
          .value = u"LINE"_s,
          .meaning
          = u"Only messages that match LINE, as in the window's filter line: error:timeout /amount > 100. Times are "
-           "in UTC. See \"Searching\" in the manual."_s,
+           "in UTC. See `help filter`."_s,
          .mayStartWithSlash = true},
         {u"saved-filter"_s, u"NAME"_s,
          u"Only messages that match the filter saved under NAME in the window. Its times are in the window's time zone."_s}};
@@ -195,7 +195,7 @@ ExitCode LetterFilter::checkCommas(RedriveAction action) const
         return ExitCode::Done;
     return m_context.out().fail(
         ExitCode::Refused,
-        u"No plan was written: a comma in the filter can separate values or be part of one, and the two readings select different messages."_s
+        u"Nothing was planned: a comma in the filter can separate values or be part of one, and the two readings select different messages."_s
             + spellingsOf(*m_commas),
         {.code = u"ambiguous-filter"_s});
 }

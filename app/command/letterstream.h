@@ -29,6 +29,8 @@ public:
         return letter.address.group.isEmpty() || letter.rowId != letter.messageId; // which all groups share
     }
 
+    //! Of every consumer group and time, to its end and without gaps.
+    [[nodiscard]] bool hasReadWholeList() const { return isWholeList() && m_scan.outcome().isComplete(); }
     [[nodiscard]] Broker &broker() const { return m_broker; }
     //! With the queue's canonical name.
     [[nodiscard]] const LetterQuery &query() const { return m_query; }

@@ -52,7 +52,10 @@ std::expected<QStringList, QString> expandLink(const CommandPage &page, QStringL
     if (page.arguments == "QUEUE ID"_L1 && !message.isEmpty())
         positional.insert(1, std::exchange(message, {}));
     QStringList options;
-    for (const auto &[name, values] : given->options.asKeyValueRange()) {
+    auto givenOptions = given->options;
+    if (given->has(u"queue"_s))
+        givenOptions[u"queue"_s] = {positional.takeFirst()};
+    for (const auto &[name, values] : std::as_const(givenOptions).asKeyValueRange()) {
         const bool isFlag = std::ranges::find(page.options, name, &CommandOption::name)->value.isEmpty();
         for (const QString &value : values)
             options << (isFlag ? u"--%1"_s.arg(name) : u"--%1=%2"_s.arg(name, value));

@@ -25,6 +25,7 @@ CommandPage listPage()
             .least = 1,
             .most = 1,
             .summary = u"List a queue's dead letters."_s,
+            .examples = {u"orders --limit 20"_s, u"orders --filter 'error:timeout /amount > 100' --json"_s},
             .description
             = u"The output is streamed page by page, so a list of any length needs little memory. The order depends on "
               u"the broker.\n\n"

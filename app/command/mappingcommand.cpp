@@ -67,7 +67,8 @@ CommandPage mappingPage()
             .arguments = u"QUEUE"_s,
             .least = 1,
             .most = 1,
-            .summary = u"Propose a failure mapping for a DLQ's messages, or accept it."_s,
+            .summary = u"Propose a failure mapping for a DLQ, or accept it."_s,
+            .examples = {u"orders.dlq"_s, u"orders.dlq --accept"_s},
             .description
             = u"Reads the DLQ, and looks for failure data that no known framework wrote: a wrapper around the original "
               "message, or headers with its origin or a retry count. See \"Failure reasons\" in the manual.\n\n"

@@ -146,6 +146,7 @@ CommandPage markPage()
         .least = 1,
         .most = 1,
         .summary = u"Mark a queue as a DLQ or as live, or set its retry time."_s,
+        .examples = {u"lambda-failures --to-queue orders"_s, u"orders --retry-time 10m"_s},
         .description
         = u"Use this for a DLQ that no redrive policy points to, such as one of Lambda, SNS or EventBridge. QUEUE "
           "is a name, ID, URL or ARN. A marked queue has a DLQ depth and alerts, and the live-queue guard no "

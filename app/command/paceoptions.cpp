@@ -42,11 +42,13 @@ std::vector<CommandOption> options()
          u"Send each partition's messages in order, oldest first. The default "
          "wherever the destination keeps an order."_s},
         {u"any-order"_s, {}, u"Send a partition's messages concurrently. FIFO groups stay in order."_s},
-        {u"side-effects"_s, u"MODE"_s,
-         u"What to do when a delete would also remove dead letters outside the "
-         "plan: allow (default) permits other consumer groups' dead letters for "
-         "the same message, skip skips the message, and force also permits "
-         "different messages with the same transaction ID."_s},
+        {.name = u"side-effects"_s,
+         .value = u"MODE"_s,
+         .meaning = u"What to do when a delete would also remove dead letters outside the "
+                    "plan: allow (default) permits other consumer groups' dead letters for "
+                    "the same message, skip skips the message, and force also permits "
+                    "different messages with the same transaction ID."_s,
+         .choices = {u"allow"_s, u"skip"_s, u"force"_s}},
         {u"stop-partition"_s, {}, u"Stop a partition at its first unsent message."_s},
         {u"failure-limit"_s, u"PERCENT"_s,
          u"Stop if the error rate over the last 20 messages exceeds this percentage; 0 for no limit."_s},

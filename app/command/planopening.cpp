@@ -10,8 +10,12 @@
 #include "redrive/preconditions.h"
 #include "views/text/planfiletexts.h"
 #include "command/stoponinterrupt.h"
+#include "platform/shell.h"
+#include "sharing/deeplink.h"
 
 #include <QCoroFuture>
+#include <QDir>
+#include <QFileInfo>
 #include <QtConcurrentRun>
 
 using namespace Qt::StringLiterals;
@@ -25,6 +29,15 @@ QString planSentence(const QString &what, const PlanFault &fault)
     return u"%1: %2"_s.arg(what, planfiletexts::ofFault(fault).what);
 }
 
+QString queueSpellingHint(const QString &word)
+{
+    const bool isFileName = word == userfile::standardInput || QFileInfo::exists(word) || word.endsWith(".jsonl"_L1)
+        || QDir::fromNativeSeparators(word).contains(u'/');
+    return isFileName && !DeepLink::isIn(word)
+        ? QString()
+        : u" To redrive the queue, use: dead-letter-office redrive --queue "_s + platform::shellWord(word);
+}
+
 QCoro::Task<std::expected<SavedPlan, ExitCode>> openPlanFile(CommandContext *context, QString file)
 {
     if (const auto claimed = commandfiles::claim(*context, file); !claimed)
@@ -34,8 +47,8 @@ QCoro::Task<std::expected<SavedPlan, ExitCode>> openPlanFile(CommandContext *con
     auto plan = co_await qCoro(future).takeResult();
     if (!plan) {
         const QString what = file == userfile::standardInput ? u"Standard input"_s : u"\"%1\""_s.arg(file);
-        co_return std::unexpected(
-            context->out().fail(ExitCode::File, planSentence(what, plan.error()), plan.error().error));
+        co_return std::unexpected(context->out().fail(
+            ExitCode::File, planSentence(what, plan.error()) + queueSpellingHint(file), plan.error().error));
     }
     co_return *std::move(plan);
 }
@@ -114,9 +127,12 @@ ExitCode mayCarryOut(CommandContext &context, const CommandConnection &connectio
     const Permission able
         = preconditions::ability(info.capabilities, plan.action, plan.to.has_value(), plan.removeOriginal);
     if (able.reason == Reason::NotInThisVersion && plan.action == RedriveAction::Replay && plan.to)
-        return context.out().fail(
-            ExitCode::Refused, u"This broker version cannot replay to another queue. Plan with --action republish."_s,
-            {.code = u"not-able"_s});
+        return context.out().fail(ExitCode::Refused,
+                                  u"This broker version cannot replay to another queue. Use --action republish."_s,
+                                  {.code = u"not-able"_s});
+    if (able.reason == Reason::NotOfThisBroker && plan.action == RedriveAction::Replay)
+        return context.out().fail(ExitCode::Refused, u"This broker type cannot replay. Use --action republish."_s,
+                                  {.code = u"not-able"_s});
     return able ? ExitCode::Done : refuse(context, able);
 }
 

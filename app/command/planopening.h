@@ -10,6 +10,8 @@
 
 namespace dlo {
 
+//! A space and a sentence if \a word, given as a plan file, may have been meant as a queue. Otherwise empty.
+[[nodiscard]] QString queueSpellingHint(const QString &word);
 //! Reads a plan file, or standard input for "-", on a worker; what is wrong with it has been said (ExitCode::File).
 QCoro::Task<std::expected<SavedPlan, ExitCode>> openPlanFile(CommandContext *context, QString file);
 

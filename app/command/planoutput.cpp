@@ -4,13 +4,11 @@
 #include "command/planoutput.h"
 
 #include "command/counted.h"
+#include "command/draft/draftcompletion.h"
 #include "command/planopening.h"
 #include "command/progressline.h"
 #include "command/stoponinterrupt.h"
 #include "exchange/letterswriter.h"
-#include "plan/runlauncher.h"
-#include "session/brokerkey.h"
-#include "redrive/plantotals.h"
 #include "views/text/planfiletexts.h"
 #include "core/errorcode.h"
 #include "command/standardoutput.h"
@@ -21,8 +19,6 @@
 #include <QtConcurrentRun>
 
 #include <cerrno>
-
-#include <ranges>
 
 using namespace Qt::StringLiterals;
 
@@ -107,35 +103,6 @@ void tellPlanWritten(CommandOutput &out, const QString &file, const QString &mes
         out.note(u"Wrote %1 to plan \"%2\". Use `redrive` to check and run it."_s.arg(messages, file));
 }
 
-QCoro::Task<RunOptions> lookUpDefaultPace(Broker *broker, const SavedPlan *plan)
-{
-    const Capabilities can = broker->info().capabilities;
-    const PlanHead &head = plan->head;
-    std::vector<Queue> queues; // if a type cannot be looked up, groups keep their order
-    if (needOrder(can, plan->letters, {}, head.to)) {
-        QStringList names{plan->letters.front().address.queue, head.to.value_or(Destination()).queue};
-        names.removeAll(QString());
-        queues = (co_await broker->queuesNamed(names)).value_or(std::vector<Queue>());
-    }
-    co_return defaultPace(head.action, can, plan->letters, queues, head.to);
-}
-
-QCoro::Task<> takeImpliedDestination(CommandContext *context, Broker *broker, SavedPlan *plan)
-{
-    const Capabilities can = broker->info().capabilities;
-    const auto lacksSource = [plan](size_t row) { return plan->letters.columns(row).sourceQueue.isEmpty(); };
-    if (plan->head.action != RedriveAction::Republish || plan->head.to || !can.deadLetterQueues
-        || std::ranges::none_of(std::views::iota(size_t(0), plan->letters.size()), lacksSource))
-        co_return;
-    const QStringList dlq{plan->letters.anyKey().queue};
-    const auto queues = (co_await broker->queuesNamed(dlq)).value_or(std::vector<Queue>());
-    const QString source = impliedDestination(can, queues, totalsOf(plan->letters));
-    if (source.isEmpty())
-        co_return;
-    plan->head.to = Destination{.queue = source};
-    context->out().note(u"The destination is \"%1\", the only source of \"%2\"."_s.arg(source, dlq.front()));
-}
-
 std::vector<CommandOption> pushPlanOptions()
 {
     return {{u"to-queue"_s, u"QUEUE"_s, u"Send to this queue instead of each message's source queue."_s},
@@ -148,16 +115,16 @@ QCoro::Task<ExitCode> writePushPlan(CommandContext *context, const CommandConnec
 {
     const CommandArguments &arguments = context->arguments();
     CommandOutput &out = context->out();
-    const BrokerInfo &info = connection->broker->info();
     const Destination to{.queue = arguments.value(u"to-queue"_s), .partition = arguments.value(u"to-partition"_s)};
     if (to.queue.isEmpty() && !to.partition.isEmpty())
         co_return out.failUsage(u"--to-partition requires --to-queue."_s);
-    plan.head = {.action = RedriveAction::Push,
-                 .to = to.queue.isEmpty() ? std::nullopt : std::optional(to),
-                 .removeOriginal = false};
-    plan.head.pace = co_await lookUpDefaultPace(connection->broker.get(), &plan);
-    stampPlan(plan.head, brokerKey(connection->profile), info, connection->profile.name, connection->profile.url);
-    plan.head.copy.mapping = RepublishRules::of(connection->broker.get()).mappingDigest();
+    PlanDraft draft(planConnectionOf(*connection), connection->broker.get(), plan,
+                    {.action = RedriveAction::Push,
+                     .sendsAllCopies = true, // `redrive` chooses
+                     .to = to.queue.isEmpty() ? std::nullopt : std::optional(to)},
+                    PlanDraft::Defaults::PlanFile);
+    co_await draft.complete(connection->broker.get(), stopOnInterrupt(context));
+    plan = draft.plan();
     if (const auto may = mayCarryOut(*context, *connection, plan.head); may != ExitCode::Done)
         co_return may;
     auto writing = writePlanFile(context, std::move(plan), file);

@@ -25,9 +25,4 @@ void tellPlanWritten(CommandOutput &out, const QString &file, const QString &mes
 QCoro::Task<ExitCode> writePushPlan(CommandContext *context, const CommandConnection *connection, SavedPlan plan,
                                     QString file);
 
-//! defaultPace(), after looking up which of the queues are FIFO queues.
-QCoro::Task<RunOptions> lookUpDefaultPace(Broker *broker, const SavedPlan *plan);
-//! Gives a republish that names no destination its impliedDestination(), if it has one, and says so.
-QCoro::Task<> takeImpliedDestination(CommandContext *context, Broker *broker, SavedPlan *plan);
-
 } // namespace dlo

@@ -39,14 +39,14 @@ QString optionHint(VerdictCode code)
     if (code == VerdictCode::SentBefore)
         return u" To send it again, use --yes-sent-before."_s;
     if (code == VerdictCode::NoSource || code == VerdictCode::NoDestination)
-        return u" Write the plan with --to-queue QUEUE."_s;
+        return u" Choose a destination with --to-queue QUEUE."_s;
     return {};
 }
 
 QString optionHint(const Error &error)
 {
     if (error.code == ErrorCode::FifoNeedsGroup || error.code == ErrorCode::KafkaDestinationPartition)
-        return u" Write the plan with --to-queue and --to-partition."_s;
+        return u" Choose a destination with --to-queue and --to-partition."_s;
     return isReadRisk(error) && !error.deliveriesLeft ? u" To accept the risk, use --read-anyway."_s : QString();
 }
 
@@ -131,6 +131,8 @@ void PlanReport::print(qsizetype index, const DeadLetter &letter, const RedriveR
     m_told[std::size_t(index)] = true;
     m_withOthers += row.code == VerdictCode::TakenAlong || row.code == VerdictCode::SentWithOther ? 1 : 0;
     m_unresolved = m_unresolved || (row.state == RowState::Skipped && row.code == VerdictCode::Unresolved);
+    if (m_omitsDone && row.state == RowState::Done && row.code == VerdictCode::None)
+        return;
     const LetterKey key = letter.key();
     const MessageName name
         = !m_names.contains(key) && m_namer.isQuick(letter) ? m_namer.nameOf(letter) : m_names.value(key);
@@ -140,6 +142,20 @@ void PlanReport::print(qsizetype index, const DeadLetter &letter, const RedriveR
     }
     m_out.line(redriverecord::nameOf(row.state).leftJustified(18) + nameoutput::afterId(letter.rowId, name) + u"  "_s
                + sentenceOf(row, isDryRun));
+}
+
+void PlanReport::preview(const PreflightReport &report)
+{
+    preflightoutput::print(m_out, report, m_names);
+    if (report.counts.alsoRemoved > 0)
+        m_out.line(u"Would also delete: %1"_s.arg(sentences::groupCounts(report.alsoRemoved)));
+    for (const auto &[why, count] : report.refusals.asKeyValueRange()) {
+        const auto error = report.errors.constFind(why);
+        m_out.line(u"%1 will stay in the DLQ. %2"_s.arg(
+            counted(count, u"message", u"messages"),
+            error == report.errors.cend() ? QString(sentences::ofRefusal(why, report) + optionHint(why.code))
+                                          : QString(sentences::ofError(*error).what + optionHint(*error))));
+    }
 }
 
 QString PlanReport::progressText(const RedriveCounts &counts, double perSecond,

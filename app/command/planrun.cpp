@@ -78,16 +78,8 @@ ExitCode PlanRun::notLaunched(const Error &error)
 QCoro::Task<bool> PlanRun::review()
 {
     co_await m_preflight.showFindings(m_skipping);
-    const Preflight &check = m_preflight.preflight();
-    if (check.haltReason() == HaltReason::ServerRedriveRunning)
-        m_refusal = m_report.result({}, HaltReason::ServerRedriveRunning, std::nullopt);
-    // A preflight that could not finish has not found out what needs confirmation.
-    else if (const auto &error = check.haltError(); m_requiresConfirmation && error && m_connection.broker->preview())
-        m_refusal = m_context.out().fail(*error, m_context.journalFile());
-    else if (m_requiresConfirmation && !check.report().findings.toConfirm().isEmpty())
-        m_refusal = m_context.out().fail(ExitCode::Refused,
-                                         u"Nothing was sent. Fix the cause first, or use --yes-redrive-again."_s,
-                                         {.code = u"needs-confirmation"_s});
+    if (const ExitCode refusal = m_preflight.refusal(m_requiresConfirmation); refusal != ExitCode::Done)
+        m_refusal = refusal;
     m_context.setSending(!m_refusal);
     if (!m_refusal && m_context.isInterrupted())
         m_runner->cancel();
@@ -98,7 +90,11 @@ QCoro::Task<ExitCode> PlanRun::run()
 {
     co_await m_report.loadNames(m_connection.broker.get(), m_preflight.preflight().plan().letters);
     const RunLauncher::Review reviewing = std::bind_front(&PlanRun::review, this);
-    const auto launched = co_await m_launcher->launchAfter(m_preflight.begin(), reviewing);
+    m_context.setSending(m_isChecked);
+    if (m_isChecked && m_context.isInterrupted())
+        m_runner->cancel();
+    auto launching = m_isChecked ? m_launcher->launch() : m_launcher->launchAfter(m_preflight.begin(), reviewing);
+    const auto launched = co_await launching;
     if (m_refusal)
         co_return ExitCode(*m_refusal);
     if (!launched) {
@@ -134,6 +130,17 @@ QCoro::Task<ExitCode> PlanRun::run()
     co_return code;
 }
 
+void PlanRun::setAttended()
+{
+    m_isAttended = true;
+    m_report.omitDoneRows();
+}
+
+bool PlanRun::hasSent() const
+{
+    return counts().of(RowState::Done) > 0 && m_runner->plan().action != RedriveAction::Remove;
+}
+
 QSet<QString> PlanRun::copyIds() const
 {
     QSet<QString> ids;
@@ -162,9 +169,9 @@ void PlanRun::printNextSteps()
     const QString resume
         = u"dead-letter-office resume "_s + run + repeatedOptions(m_context.arguments(), {u"unlock"_s});
     CommandOutput &out = m_context.out();
-    if (counts().of(RowState::Done) > 0 && m_runner->plan().action != RedriveAction::Remove)
+    if (hasSent() && (!m_isAttended || hasRest()))
         out.note(u"To see whether the fix holds: dead-letter-office verify "_s + run);
-    if (!m_launcher->keeper().hasRest())
+    if (!hasRest())
         return;
     if (m_runner->haltReason() == HaltReason::CanaryUnchecked) // another canary would pause too
         out.note(u"To resume without a canary: %1 --canary 0"_s.arg(resume));

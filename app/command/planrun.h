@@ -30,7 +30,12 @@ public:
 
     //! Makes run() refuse a plan whose preview needs the user's confirmation.
     void requireConfirmation() { m_requiresConfirmation = true; }
+    void setChecked() { m_isChecked = true; } //!< the caller has just made the preflight, and shown its findings
+    void setAttended(); //!< a person watches, and then waits for the verdict
     QCoro::Task<ExitCode> run();
+    [[nodiscard]] qint64 id() const { return m_runner->run(); }
+    [[nodiscard]] bool hasSent() const;
+    [[nodiscard]] bool hasRest() const { return m_launcher->keeper().hasRest(); }
     [[nodiscard]] QSet<QString> copyIds() const; //!< after run(): the message IDs of the copies
 
 private:
@@ -54,6 +59,8 @@ private:
     std::optional<ExitCode> m_refusal; //!< by review()
     preflightoutput::Skipping m_skipping = preflightoutput::Skipping::Possible;
     bool m_requiresConfirmation = false;
+    bool m_isChecked = false;
+    bool m_isAttended = false;
     bool m_isOver = false;
 };
 

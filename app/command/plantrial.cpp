@@ -3,6 +3,7 @@
 
 #include "command/plantrial.h"
 
+#include "brokers/messageidentity.h"
 #include "command/acceptedmapping.h"
 #include "journal/journal.h"
 #include "command/origin.h"
@@ -19,6 +20,26 @@ using namespace Qt::StringLiterals;
 
 namespace dlo {
 
+namespace {
+
+//! The other consumer groups in which a message has a dead letter among \a listed.
+PreflightContext::SiblingSource siblingsIn(const std::shared_ptr<const EntryList> &listed)
+{
+    QMultiHash<quint32, size_t> rows;
+    for (size_t row = 0; const LetterEntry &entry : *listed)
+        rows.insert(entry.block().messageHash(entry.at()), row++);
+    return [listed, rows](const LetterKey &key) {
+        QStringList groups;
+        for (auto [at, end] = rows.equal_range(LetterBlock::messageHashOf(key)); at != end; ++at) {
+            if (const LetterEntry &other = (*listed)[*at]; other.group() != key.group && shareAddress(other.key(), key))
+                groups += other.group();
+        }
+        return groups;
+    };
+}
+
+} // namespace
+
 PlanTrial::PlanTrial(CommandContext &context, CommandConnection &connection, const SavedPlan &plan)
     : m_context(context)
     , m_broker(connection.broker.get())
@@ -28,7 +49,11 @@ PlanTrial::PlanTrial(CommandContext &context, CommandConnection &connection, con
 {
     m_trial.setBroker(connection.broker.get());
     m_trial.setSchemaFiles(SchemaStore::filesOf(context.journalFile(), context.savedIdsOf(connection.profile)));
-
+    if (const auto &list = connection.listed) {
+        m_trial.setListed(*list);
+        if (!m_broker->info().capabilities.deadLetterQueues)
+            m_trial.setUnlistedSiblings(siblingsIn(list->entries));
+    }
     connect(&context, &CommandContext::interrupted, &m_trial, &Preflight::cancel);
 }
 
@@ -62,14 +87,8 @@ void PlanTrial::showNotes()
     }
 }
 
-QCoro::Task<ExitCode> PlanTrial::run()
+PreflightReport PlanTrial::readableReport() const
 {
-    co_await m_report.loadNames(m_broker, m_trial.plan().letters);
-    connect(&m_trial, &Preflight::progressed, this, &PlanTrial::onProgress);
-    co_await begin()->runToEnd();
-    co_await warn(preflightoutput::Skipping::Possible);
-    if (m_context.out().isJson()) // as text, the notes are part of the report
-        showNotes();
     PreflightReport report = m_trial.report();
     for (PreflightReport::Sample &sample : report.samples) {
         for (QByteArray *payload : {&sample.before, &sample.after}) {
@@ -84,6 +103,50 @@ QCoro::Task<ExitCode> PlanTrial::run()
             sample.after = after->value.value_or(QByteArray());
         }
     }
+    return report;
+}
+
+QCoro::Task<> PlanTrial::check()
+{
+    m_trial.setMode(Preflight::Mode::Preview);
+    co_await begin()->runToEnd();
+    m_progress.reset();
+}
+
+QCoro::Task<> PlanTrial::showPreview()
+{
+    const PreflightReport report = readableReport();
+    std::vector<quint32> sampleRows;
+    const Selection selection(m_trial.plan().letters);
+    for (const PreflightReport::Sample &sample : report.samples)
+        sampleRows.push_back(quint32(selection.rowOf(sample.letter).value_or(0)));
+    co_await m_report.loadNames(m_broker, m_trial.plan().letters.only(std::move(sampleRows)));
+    m_report.preview(report);
+}
+
+ExitCode PlanTrial::refusal(bool needsConfirmation)
+{
+    if (m_trial.haltReason() == HaltReason::ServerRedriveRunning)
+        return m_report.result({}, HaltReason::ServerRedriveRunning, std::nullopt);
+    // A preflight that could not finish has not found out what needs confirmation.
+    if (const auto &error = m_trial.haltError(); needsConfirmation && error && m_broker->preview())
+        return m_context.out().fail(*error, m_context.journalFile());
+    if (needsConfirmation && !m_trial.report().findings.toConfirm().isEmpty())
+        return m_context.out().fail(ExitCode::Refused,
+                                    u"Nothing was sent. Fix the cause first, or use --yes-redrive-again."_s,
+                                    {.code = u"needs-confirmation"_s});
+    return ExitCode::Done;
+}
+
+QCoro::Task<ExitCode> PlanTrial::run()
+{
+    co_await m_report.loadNames(m_broker, m_trial.plan().letters);
+    connect(&m_trial, &Preflight::progressed, this, &PlanTrial::onProgress);
+    co_await begin()->runToEnd();
+    co_await warn(preflightoutput::Skipping::Possible);
+    if (m_context.out().isJson()) // as text, the notes are part of the report
+        showNotes();
+    const PreflightReport report = readableReport();
     m_report.sum(std::nullopt, report.counts, m_trial.haltReason(), report.alsoRemoved, &report);
     co_return m_report.result(report.counts, m_trial.haltReason(), m_trial.haltError());
 }

@@ -29,11 +29,18 @@ public:
     //! Before a run: the preflight for RunLauncher::launchAfter(), whose progress is shown until showFindings().
     [[nodiscard]] Preflight *begin();
     QCoro::Task<> showFindings(preflightoutput::Skipping skipping);
+    //! After that: Done unless the run must not start, which has been reported.
+    [[nodiscard]] ExitCode refusal(bool needsConfirmation);
+    //! For a person: what the run would do, without a line for each message.
+    QCoro::Task<> showPreview();
+    //! The whole preflight, as for a run.
+    QCoro::Task<> check();
     [[nodiscard]] const Preflight &preflight() const { return m_trial; }
 
 private:
     QCoro::Task<> warn(preflightoutput::Skipping skipping);
     void showNotes();
+    [[nodiscard]] PreflightReport readableReport() const;
     void onProgress(const QList<qsizetype> &rows);
 
     CommandContext &m_context;

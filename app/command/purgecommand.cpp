@@ -44,6 +44,7 @@ CommandPage purgePage()
             .least = 1,
             .most = 1,
             .summary = u"Permanently delete all dead letters of a queue."_s,
+            .examples = {u"orders --reason 'load test' --yes"_s},
             .description
             = u"Uses the broker's own purge, so nothing is kept in the trash. To keep copies, use `export` first, or "
               "`plan --action remove` instead.\n\n"

@@ -129,10 +129,14 @@ std::optional<EpochMs> momentOf(const QString &text, const BrokerClock &clock)
 
 std::vector<CommandOption> stateOptions()
 {
-    return {{u"state"_s, u"STATE"_s,
-             u"open, handled or all, on a broker that marks messages instead of deleting them. The default is open, "
-             "and all for show."_s,
-             false, [](const QString &value) { return stateFilterOf(value) ? QString() : u"open, handled or all"_s; }}};
+    return {
+        {.name = u"state"_s,
+         .value = u"STATE"_s,
+         .meaning
+         = u"open, handled or all, on a broker that marks messages instead of deleting them. The default is open, "
+           "and all for show."_s,
+         .validate = [](const QString &value) { return stateFilterOf(value) ? QString() : u"open, handled or all"_s; },
+         .choices = {u"open"_s, u"handled"_s, u"all"_s}}};
 }
 
 std::vector<CommandOption> timeOptions()

@@ -164,6 +164,7 @@ CommandPage queuesPage()
             .arguments = u"[QUEUE …]"_s,
             .most = std::numeric_limits<qsizetype>::max(),
             .summary = u"List queues and their DLQ depth."_s,
+            .examples = {QString(), u"'orders*' --since 2h --connection shop"_s},
             .description
             = u"Lists the named queues, or all of them. In QUEUE, * matches any text and ? one character.\n\n"
               "A count that the broker does not report is shown as \"-\" (null in JSON), never as 0.\n\n"

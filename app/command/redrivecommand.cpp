@@ -3,23 +3,13 @@
 
 #include "command/command.h"
 
+#include "command/draft/draftcompletion.h"
+#include "command/draft/planoptions.h"
 #include "command/groupcontinuation.h"
-#include "command/paceoptions.h"
 #include "command/planopening.h"
+#include "command/queueredrive.h"
 #include "command/retrytimeoptions.h"
-#include "command/samemessage.h"
-#include "plan/runkeeper.h"
-#include "journal/journal.h"
-#include "command/copyoptions.h"
-#include "command/planrun.h"
-#include "command/plantrial.h"
-#include "command/planoutput.h"
 #include "command/skipoption.h"
-
-#include <QCoroFuture>
-#include <QtConcurrentRun>
-
-#include <utility>
 
 using namespace Qt::StringLiterals;
 
@@ -27,137 +17,156 @@ namespace dlo {
 
 namespace {
 
-QCoro::Task<ExitCode> executePlan(CommandContext *context, CommandConnection *connection, SavedPlan plan)
+std::vector<CommandOption> queueOptions()
 {
-    std::optional<GroupContinuation> groups;
-    if (context->arguments().has(u"whole-groups"_s))
-        groups.emplace(plan);
-    for (;;) {
-        PlanRun &run = context->keep(std::make_unique<PlanRun>(*context, *connection, plan));
-        if (!context->arguments().has(u"yes-redrive-again"_s))
-            run.requireConfirmation();
-        const ExitCode code = co_await run.run();
-        if (!groups)
-            co_return code;
-        if (code != ExitCode::Done || context->isInterrupted()) {
-            groups->reportEnd(context->out(), ExitCode::Incomplete);
-            co_return code;
-        }
-        auto next = co_await groups->next(context, connection->broker.get(), run.copyIds());
-        if (!next || next->letters.empty()) {
-            groups->reportEnd(context->out(), next.error_or(ExitCode::Done));
-            co_return next.error_or(ExitCode::Done);
-        }
-        plan = *std::move(next);
+    return std::vector<CommandOption>{
+               {u"suggested-fix"_s,
+                {},
+                u"Apply the fix that is found for each cause. Leave out messages without one."_s}}
+    + planoptions::ofNewPlan();
+}
+
+//! A plan has its messages and its action. An option that seemed to narrow it must not be ignored.
+ExitCode checkPlanArguments(CommandContext &context)
+{
+    const CommandArguments &arguments = context.arguments();
+    const QString hint = queueSpellingHint(arguments.words.constFirst());
+    for (const CommandOption &option : queueOptions()) {
+        if (arguments.has(option.name) && option.name != "read-anyway"_L1 && option.name != "unlock"_L1)
+            return context.out().failUsage(u"--%1 requires --queue instead of a plan file.%2"_s.arg(option.name, hint));
     }
+    if (!arguments.has(u"dry-run"_s) && !arguments.has(u"run"_s))
+        return context.out().failUsage(u"Specify either --dry-run to check the plan or --run to execute it."_s + hint);
+    return ExitCode::Done;
+}
+
+//! An unset shell variable must neither widen the selection nor change the destination.
+ExitCode checkQueueArguments(CommandContext &context, PlanExecution::Mode mode)
+{
+    CommandOutput &out = context.out();
+    for (const CommandOption &option : queueOptions()) {
+        const bool isEmpty = !option.value.isEmpty() && context.arguments().values(option.name).contains(QString());
+        if (isEmpty && option.name != "filter"_L1) // which has a code of its own
+            return out.failUsage(u"--%1 is empty."_s.arg(option.name));
+    }
+    if (mode != PlanExecution::Mode::Ask || out.canAsk())
+        return ExitCode::Done;
+    return out.failUsage(u"%1, specify either --dry-run to check or --run to send."_s.arg(
+        out.isJson() ? u"With --json"_s : u"Without a terminal to ask in"_s));
+}
+
+QCoro::Task<ExitCode> redrivePlanFile(CommandContext *context, PlanExecution::Mode mode)
+{
+    const auto plan = co_await openPlanFile(context, context->arguments().words.constFirst());
+    if (!plan)
+        co_return plan.error();
+    PlanChoices choices = PlanChoices::of(plan->head);
+    if (const ExitCode read = planoptions::readRunOptions(*context, choices); read != ExitCode::Done)
+        co_return read;
+    const auto opened = co_await openBrokerOf(context, plan->head,
+                                              mode == PlanExecution::Mode::DryRun ? PlanUse::Read : PlanUse::Run);
+    if (!opened)
+        co_return opened.error();
+    Broker *broker = (*opened)->broker.get();
+    if (const ExitCode fits = planoptions::checkFor(*context, choices, broker->info().capabilities);
+        fits != ExitCode::Done)
+        co_return fits;
+    PlanExecution execution(*context, **opened, mode);
+    if (const ExitCode may = co_await execution.checkAllowed(plan->head); may != ExitCode::Done)
+        co_return may;
+    PlanDraft draft = PlanDraft::ofPlan(planConnectionOf(**opened), broker, *plan);
+    draft.setChoices(choices);
+    co_await completeDraft(context, broker, &draft);
+    co_return co_await execution.execute(draft.plan());
 }
 
 } // namespace
 
 CommandPage redrivePage()
 {
-    return {
-        .name = u"redrive"_s,
-        .arguments = u"PLAN (--dry-run | --run)"_s,
-        .least = 1,
-        .most = 1,
-        .summary = u"Run a plan, or check it with a dry run."_s,
-        .description
-        = u"PLAN is a file written by `plan` or the window, or - for standard input. A truncated or modified file "
-          u"is refused as a whole. "
-          "Each message is processed once. Messages that the journal shows as sent, or that another process is "
-          "working on, are not sent again. Without --connection or --url, the saved connection for the plan's "
-          "broker is used.\n\n"
-          "--dry-run sends nothing. It checks that each message is still in the DLQ (unless that would cost every "
-          "message a delivery), builds its payload, checks "
-          "it against the broker's rules and the journal, and reports the expected outcome; \"done\" means that "
-          "it would succeed. It also lists the destinations, shows sample payload diffs, and counts the dead "
-          "letters outside the plan that would also be deleted. The exit code is the one expected for the run.\n\n"
-          "--run executes the plan. It reports each message's outcome, then a summary. SIGINT or SIGTERM stops it "
-          "cleanly: nothing new is sent, pending deletes are completed, and the journal is updated. A second "
-          "signal exits immediately; use `journal --unfinished` and `resolve` for the requests that were in "
-          "flight. Use `resume` for the messages that were not started.\n\n"
-          "Both modes warn on standard error of what they have found that can cause harm, with a remedy. --verbose "
-          "adds notes on routine effects and on what could not be checked. "
-          "Payloads that are encrypted or were omitted from the plan are fetched and decrypted in "
-          "memory.\n\n"
-          "A message that failed in several consumer groups has several dead letters. If each would produce its "
-          "own copy, only one is processed, with a warning. --all-copies processes them all.\n\n"
-          "Read-only connections never send. A production connection requires --unlock with its exact name.\n\n"
-          "JSON, on standard output: one object per message with row (its position among the processed messages, "
-          "from 0), outcome (done, refused, failed, gone, duplicate, sent-not-removed, unknown, skipped, "
-          "repeated), code, attempts and letter. If an attempt was made, it also has action, to, "
-          "newTransactionId, newMessageId, letterGone, alsoRemoved (consumer groups), earlier (a previous action "
-          "on the message: entry, action, atMs, run), payloadOffset (of a refused byte, from 0) and error.\n\n"
-          "The last object is {\"sum\":{run, matched, done, refused, failed, gone, duplicate, sent-not-removed, "
-          "unknown, skipped, not-started, halt}}. matched is the sum of the other counts, and run is null in a "
-          "dry run. The object also has sideEffects {alsoRemoved, groups, possibleDuplicates} and, in a dry run, "
-          "preflight {destinations, changed, samples, removed, irreversible, unknownFields, effects, notes, "
-          "findings}.\n\n"
-          "Exit codes: 0 if all messages are done; 6 if some are not; 7 if an outcome is unknown or a delete is "
-          "pending; 3, 4 or 9 if a broker, credentials or journal error stopped the run."_s,
-        .options
-        = std::vector<CommandOption>{{u"dry-run"_s, {}, u"Check the plan without sending or deleting."_s},
-                                     {u"run"_s, {}, u"Execute the plan."_s},
-                                     {u"yes-sent-before"_s,
-                                      {},
-                                      u"Also send messages that the journal or the destination shows as already sent. "
-                                      "This delivers a second copy."_s},
-                                     {u"yes-redrive-again"_s,
-                                      {},
-                                      u"Also run a plan with messages that have failed after three or "
-                                      "more redrives."_s},
-                                     skipoption::option(),
-                                     GroupContinuation::option(),
-                                     samemessage::option(),
-                                     readAnywayOption(),
-                                     unlockOption()}
-            + copyoptions::options() + paceoptions::options() + retrytimeoptions::forOneCall() + connectionOptions()};
+    const std::vector<CommandOption> first{
+        {u"queue"_s, u"QUEUE"_s, u"Redrive this queue's dead letters, without a plan file."_s},
+        {u"dry-run"_s, {}, u"Check without sending or deleting."_s},
+        {u"run"_s, {}, u"Send without asking."_s}};
+    const std::vector<CommandOption> last{
+        skipoption::option(),
+        {u"yes-sent-before"_s,
+         {},
+         u"Also send messages that the journal or the destination shows as already sent. This delivers a second copy."_s},
+        {u"yes-redrive-again"_s, {}, u"Also run a plan with messages that have failed after three or more redrives."_s},
+        GroupContinuation::option()};
+    return {.name = u"redrive"_s,
+            .arguments = u"(--queue QUEUE | PLAN) [--dry-run | --run]"_s,
+            .least = 1,
+            .most = 1,
+            .summary = u"Redrive a queue's dead letters, or run a plan."_s,
+            .examples = {u"--queue orders --filter 'error:timeout'"_s, u"--queue orders --suggested-fix --run"_s,
+                         u"--queue orders --id ORD-1005 --dry-run"_s, u"plan.jsonl --run --rate 50"_s},
+            .description
+            = u"With --queue, selects the queue's dead letters with the options of `plan`, and replays them, or "
+              "republishes them if the broker cannot replay or you change them. In a terminal, it shows their causes, "
+              "the fix and "
+              "warnings, asks, and then waits for the verdict until Ctrl+C. A script needs --dry-run or --run, which "
+              "neither ask nor wait.\n\n"
+              "--suggested-fix applies the fix that `diagnose` finds for each cause, and leaves out the messages that "
+              "have none. The defaults are those of the window: the run stops if more than 20% of the last 20 sends "
+              "fail, and a republish keeps the originals where deleting one would delete the stored message too. After "
+              "the question, the exit code is 5 if you declined, and otherwise that of the run or else of `verify`.\n\n"
+              u"PLAN is a file written by `plan` or the window, or - for standard input. A truncated or modified file "
+              u"is refused as a whole. "
+              "Each message is processed once. Messages that the journal shows as sent, or that another process is "
+              "working on, are not sent again. Without --connection or --url, the saved connection for the plan's "
+              "broker is used.\n\n"
+              "--dry-run sends nothing. It checks that each message is still in the DLQ (unless that would cost every "
+              "message a delivery), builds its payload, checks "
+              "it against the broker's rules and the journal, and reports the expected outcome; \"done\" means that "
+              "it would succeed. It also lists the destinations, shows sample payload diffs, and counts the dead "
+              "letters outside the plan that would also be deleted. The exit code is the one expected for the run.\n\n"
+              "--run executes the plan. It reports each message's outcome, then a summary. SIGINT or SIGTERM stops it "
+              "cleanly: nothing new is sent, pending deletes are completed, and the journal is updated. A second "
+              "signal exits immediately; use `journal --unfinished` and `resolve` for the requests that were in "
+              "flight. Use `resume` for the messages that were not started.\n\n"
+              "Both modes warn on standard error of what they have found that can cause harm, with a remedy. --verbose "
+              "adds notes on routine effects and on what could not be checked. "
+              "Payloads that are encrypted or were omitted from the plan are fetched and decrypted in "
+              "memory.\n\n"
+              "A message that failed in several consumer groups has several dead letters. If each would produce its "
+              "own copy, only one is processed, with a warning. --all-copies processes them all.\n\n"
+              "Read-only connections never send. A production connection requires --unlock with its exact name.\n\n"
+              "JSON, on standard output: one object per message with row (its position among the processed messages, "
+              "from 0), outcome (done, refused, failed, gone, duplicate, sent-not-removed, unknown, skipped, "
+              "repeated), code, attempts and letter. If an attempt was made, it also has action, to, "
+              "newTransactionId, newMessageId, letterGone, alsoRemoved (consumer groups), earlier (a previous action "
+              "on the message: entry, action, atMs, run), payloadOffset (of a refused byte, from 0) and error.\n\n"
+              "The last object is {\"sum\":{run, matched, done, refused, failed, gone, duplicate, sent-not-removed, "
+              "unknown, skipped, not-started, halt}}. matched is the sum of the other counts, and run is null in a "
+              "dry run. The object also has sideEffects {alsoRemoved, groups, possibleDuplicates} and, in a dry run, "
+              "preflight {destinations, changed, samples, removed, irreversible, unknownFields, effects, notes, "
+              "findings}.\n\n"
+              "Exit codes: 0 if all messages are done; 6 if some are not; 7 if an outcome is unknown or a delete is "
+              "pending; 3, 4 or 9 if a broker, credentials or journal error stopped the run."_s,
+            .options = first + queueOptions() + planoptions::ofRun() + last + retrytimeoptions::forOneCall()
+                + connectionOptions()};
 }
 
 QCoro::Task<ExitCode> runRedrive(CommandContext *context)
 {
-    const bool isTrial = context->arguments().has(u"dry-run"_s);
-    if (isTrial == context->arguments().has(u"run"_s))
-        co_return context->out().failUsage(u"Specify either --dry-run to check the plan or --run to execute it."_s);
+    using Mode = PlanExecution::Mode;
+    const CommandArguments &arguments = context->arguments();
+    CommandOutput &out = context->out();
+    if (arguments.has(u"dry-run"_s) && arguments.has(u"run"_s))
+        co_return out.failUsage(u"Specify either --dry-run to check or --run to send."_s);
+    const Mode mode = arguments.has(u"run"_s) ? Mode::Run : arguments.has(u"dry-run"_s) ? Mode::DryRun : Mode::Ask;
     if (const ExitCode usage = skipoption::checkUsage(*context); usage != ExitCode::Done)
         co_return usage;
-    auto plan = co_await openPlanFile(context, context->arguments().words.constFirst());
-    if (!plan)
-        co_return plan.error();
-    if (const auto applied = paceoptions::apply(context->arguments(), plan->head); !applied)
-        co_return context->out().failUsage(applied.error());
-    plan->head.knowsSentBefore = plan->head.knowsSentBefore || context->arguments().has(u"yes-sent-before"_s);
-
-    const auto opened = co_await openBrokerOf(context, plan->head, isTrial ? PlanUse::Read : PlanUse::Run);
-    if (!opened)
-        co_return opened.error();
-    CommandConnection &connection = **opened;
-    if (const auto applied = copyoptions::apply(*context, connection.broker->info().capabilities, plan->head);
-        applied != ExitCode::Done)
-        co_return applied;
-    if (connection.lock && !isTrial)
-        co_return context->out().fail(ExitCode::Refused, *connection.lock, {.code = u"read-only"_s});
-    if (const auto may = mayCarryOut(*context, connection, plan->head); may != ExitCode::Done)
-        co_return may;
-    Journal &journal = isTrial ? context->journalForReading() : context->journal();
-    if (const auto ready = co_await journal.ready(); !ready)
-        co_return context->out().fail(ready.error(), context->journalFile());
-    co_await takeImpliedDestination(context, connection.broker.get(), &*plan);
-    samemessage::choose(*context, connection, *plan);
-    if (const ExitCode skipped = co_await skipoption::apply(context, &connection, &*plan); skipped != ExitCode::Done)
-        co_return skipped;
-    if (context->arguments().has(u"whole-groups"_s)) {
-        if (const auto may = GroupContinuation::check(*context, connection.broker->info().capabilities, *plan);
-            may != ExitCode::Done)
-            co_return may;
+    if (!arguments.has(u"queue"_s)) {
+        if (const ExitCode usage = checkPlanArguments(*context); usage != ExitCode::Done)
+            co_return usage;
+        co_return co_await redrivePlanFile(context, mode);
     }
-    if (isTrial) {
-        PlanTrial &trial = context->keep(std::make_unique<PlanTrial>(*context, connection, *plan));
-        co_return co_await trial.run();
-    }
-    co_await RunKeeper::sweep(&context->journal());
-    co_return co_await executePlan(context, &connection, *std::move(plan));
+    if (const ExitCode usage = checkQueueArguments(*context, mode); usage != ExitCode::Done)
+        co_return usage;
+    co_return co_await redriveQueue(context, mode);
 }
 
 } // namespace dlo

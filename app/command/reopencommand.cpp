@@ -6,6 +6,7 @@
 #include "command/counted.h"
 #include "command/jsonrecord.h"
 #include "command/letterstream.h"
+#include "command/namelookup.h"
 #include "command/queuecheck.h"
 #include "session/reopening.h"
 
@@ -24,25 +25,39 @@ QCoro::Task<std::expected<std::vector<LetterKey>, ExitCode>> lettersToReopen(Com
     query.range.states = ids.isEmpty() ? StateFilter::Handled : StateFilter::All;
     LetterStream stream(*context, *broker, query, ReadAhead::Allowed);
     std::vector<LetterKey> keys;
+    NameLookup names(broker, given);
     while (true) {
         const auto page = co_await stream.next();
         if (!page)
             co_return std::unexpected(context->out().fail(page.error()));
         if (page->empty())
             break;
+        if (!missing.isEmpty())
+            co_await names.add(LetterEntry::ofAll(*page));
         for (const DeadLetter &letter : *page) {
-            if (!ids.isEmpty() && !ids.contains(letter.rowId) && !ids.contains(letter.messageId))
+            const bool hasMessageId = !letter.messageId.isEmpty() && ids.contains(letter.messageId);
+            if (!ids.isEmpty() && !ids.contains(letter.rowId) && !hasMessageId)
                 continue;
             missing.remove(letter.rowId);
-            missing.remove(letter.messageId);
+            if (hasMessageId)
+                missing.remove(letter.messageId);
             keys.push_back(letter.key());
         }
     }
     const QString queue = context->arguments().words.constFirst();
-    if (!missing.isEmpty())
-        co_return std::unexpected(context->out().fail(
-            ExitCode::NotFound, u"Queue \"%1\" has no dead letter with ID \"%2\"."_s.arg(queue, *missing.begin()),
-            {.code = u"no-letter"_s}));
+    for (const QString &id : std::as_const(missing)) {
+        const auto named = co_await names.unique(&context->out(), id);
+        if (!named)
+            co_return std::unexpected(named.error());
+        if (named->empty())
+            co_return std::unexpected(context->out().fail(
+                ExitCode::NotFound, u"Queue \"%1\" has no dead letter with ID or name \"%2\"."_s.arg(queue, id),
+                {.code = u"no-letter"_s}));
+        for (const LetterEntry &entry : *named) {
+            if (!std::ranges::contains(keys, entry.key()))
+                keys.push_back(entry.key());
+        }
+    }
     if (keys.empty()) {
         if (const auto known = co_await checkQueue(context, broker, queue); known != ExitCode::Done)
             co_return std::unexpected(known);
@@ -85,6 +100,7 @@ CommandPage reopenPage()
         .least = 1,
         .most = 1,
         .summary = u"Make redriven or discarded messages open again."_s,
+        .examples = {u"orders.DLT --id ORD-1005"_s},
         .description
         = u"For a broker that marks messages instead of deleting them. Name the messages with --id, or pass --all. "
           "Copies that were already sent stay where they are, so another redrive creates duplicates.\n\n"
@@ -93,7 +109,8 @@ CommandPage reopenPage()
           "Exit code 6 means that some messages were not reopened, and 7 that an outcome is unknown. The command "
           "is safe to repeat."_s,
         .options
-        = std::vector<CommandOption>{{u"id"_s, u"ID"_s, u"The message with this ID or message ID. Repeatable."_s, true},
+        = std::vector<CommandOption>{{u"id"_s, u"ID"_s,
+                                      u"The message with this ID, message ID or unique name. Repeatable."_s, true},
                                      {u"all"_s, {}, u"All handled messages, within --since and --until if given."_s},
                                      unlockOption()}
             + timeOptions() + connectionOptions()};

@@ -319,6 +319,7 @@ CommandPage resolvePage()
             .arguments = u"(ENTRY … | --all)"_s,
             .most = 1000,
             .summary = u"Resolve unknown outcomes and complete pending deletes."_s,
+            .examples = {u"--all"_s, u"41 --as sent"_s},
             .description
             = u"Uses only safe checks: it searches the DLQ, and repeats a publish with the same ID, which the broker "
               "reports as a duplicate if the first one arrived. On Kafka it scans the destination for the redrive ID, "
@@ -348,7 +349,10 @@ CommandPage resolvePage()
             .options
             = std::vector<CommandOption>{{u"all"_s, {}, u"Resolve all unfinished entries."_s},
                                          {u"run"_s, u"N"_s, u"Only entries of this run, as numbered by `runs`."_s},
-                                         {u"as"_s, u"ANSWER"_s, u"Record the outcome yourself: sent or not-sent."_s},
+                                         {.name = u"as"_s,
+                                          .value = u"ANSWER"_s,
+                                          .meaning = u"Record the outcome yourself: sent or not-sent."_s,
+                                          .choices = {u"sent"_s, u"not-sent"_s}},
                                          {u"arrived-up-to"_s, u"ID"_s,
                                           u"The last message that arrived, or entry:NUMBER."_s},
                                          readAnywayOption(),

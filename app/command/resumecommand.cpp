@@ -123,6 +123,7 @@ CommandPage resumePage()
             .least = 1,
             .most = 1,
             .summary = u"Resume an interrupted run."_s,
+            .examples = {u"12"_s, u"12 --stop"_s},
             .description
             = u"RUN is a number from `runs --unfinished`. Finished messages are not processed again. Messages that "
               "were not started, or whose attempts are known to have had no effect, are processed. Unknown outcomes "

@@ -13,8 +13,6 @@ namespace dlo {
 [[nodiscard]] bool isCommand(const QString &word);
 //! Says that \a word is no command, and which one it may have meant.
 [[nodiscard]] QString unknownCommand(const QString &word);
-//! The commands with a line each, and the exit codes.
-[[nodiscard]] QString commandsHelp();
 
 /*! Does what \a words say, the first of which names a command, and gives the exit code of the process. Makes a
    QCoreApplication and turns its event loop: no display is needed and none is looked for. */

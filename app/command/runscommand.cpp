@@ -54,6 +54,7 @@ CommandPage runsPage()
     return {
         .name = u"runs"_s,
         .summary = u"List runs, newest first."_s,
+        .examples = {QString(), u"--unfinished"_s},
         .description
         = u"--unfinished lists only runs that have messages left and that no process is working on. Continue them "
           "with `resume`. The exit code is then 6 if there are any. After `resolve`, an ended run's counts can be "

@@ -296,6 +296,7 @@ CommandPage serverRedrivePage()
         .least = 1,
         .most = 1,
         .summary = u"Have the broker redrive a whole DLQ by itself."_s,
+        .examples = {u"orders-dlq --dry-run"_s, u"orders-dlq --yes --wait"_s},
         .description
         = u"Preview with --dry-run, then start with --yes. All messages go unchanged to their source queues, or to "
           "--to-queue. A broker without server-side redrive refuses with exit code 5; use `plan` and `redrive`.\n\n"

@@ -6,6 +6,7 @@
 #include "content/decodedmessage.h"
 #include "command/jsonrecord.h"
 #include "command/letterfilter.h"
+#include "command/namelookup.h"
 #include "command/lettertext.h"
 #include "command/queuecheck.h"
 #include "command/readwarnings.h"
@@ -33,12 +34,14 @@ CommandPage showPage()
         .arguments = u"QUEUE ID"_s,
         .least = 2,
         .most = 2,
-        .summary = u"Show one dead letter by ID or transaction ID."_s,
+        .summary = u"Show one dead letter by its ID or name."_s,
+        .examples = {u"orders ORD-1005"_s, u"orders ORD-1005 --payload > payload.json"_s},
         .description
         = u"Fetches all available details, including the decrypted payload if the broker decrypts it. If several "
           "dead letters match, for example because a message failed in several consumer groups, they are listed "
           "instead. Use --group to select one. If the broker's DLQs are queues and no ID or transaction ID matches, ID "
-          "may be a message ID.\n\n"
+          "may be a message ID. If no ID matches, it may be the message's name as `list` prints it, such as an order "
+          "number.\n\n"
           "JSON: one object, as in an export file (see \"File formats\" in the manual). If the message states why it "
           "failed, "
           "\"failure\" has the details. If the payload was written with a schema from the connection's Schema "
@@ -57,15 +60,22 @@ namespace {
 ExitCode tellSeveral(CommandContext *context, const std::vector<DeadLetter> &found)
 {
     QStringList places;
+    QSet<QString> groups;
     for (const DeadLetter &letter : found) {
-        const auto failedAt = letter.failureTime();
-        places << u"ID %1, consumer group %2, failed %3"_s.arg(letter.rowId, letter.address.group,
-                                                               failedAt ? sentences::utcTime(*failedAt) : u"-"_s);
+        QString &place = places.emplace_back(u"ID "_s + letter.rowId);
+        if (!letter.sourceQueue.isEmpty())
+            place += u", from "_s + letter.sourceQueue;
+        if (!letter.address.group.isEmpty())
+            place += u", consumer group "_s + letter.address.group;
+        if (const auto failedAt = letter.failureTime())
+            place += u", failed "_s + sentences::utcTime(*failedAt);
+        groups.insert(letter.address.group);
     }
-    return context->out().fail(ExitCode::NotFound,
-                               u"%1 dead letters match: %2. Specify one by its ID or with --group."_s.arg(
-                                   QString::number(found.size()), places.join(u"; "_s)),
-                               {.code = u"ambiguous"_s});
+    return context->out().fail(
+        ExitCode::NotFound,
+        u"%1 dead letters match: %2. Specify one by its ID%3."_s.arg(
+            QString::number(found.size()), places.join(u"; "_s), groups.size() > 1 ? u" or with --group"_s : QString()),
+        {.code = u"ambiguous"_s});
 }
 
 //! Empty if the journal knows nothing about the message.
@@ -92,6 +102,7 @@ QCoro::Task<std::expected<DeadLetter, ExitCode>> findLetter(CommandContext *cont
     std::vector<DeadLetter> byTransaction;
     std::vector<DeadLetter> byMessage;
     std::vector<DeadLetter> byBareId;
+    NameLookup names(broker, {id});
     const QString bare = typedvalue::unwrapped(id);
     const bool takesMessageId = broker->info().capabilities.deadLetterQueues && !id.isEmpty();
     while (!std::ranges::any_of(byRow, &LetterStream::hasUniqueRowId)) {
@@ -100,13 +111,15 @@ QCoro::Task<std::expected<DeadLetter, ExitCode>> findLetter(CommandContext *cont
             co_return std::unexpected(letters.error());
         if (letters->empty())
             break;
+        if (byRow.empty() && byTransaction.empty())
+            co_await names.add(LetterEntry::ofAll(*letters));
         for (DeadLetter &letter : *letters) {
             if (bare != id && !bare.isEmpty()
                 && (letter.rowId == bare || letter.transactionId == bare
                     || (takesMessageId && letter.messageId == bare)))
                 byBareId.push_back(letter);
             const bool row = letter.rowId == id;
-            const bool transaction = letter.transactionId == id;
+            const bool transaction = !id.isEmpty() && letter.transactionId == id;
             if (!row && !transaction && (!takesMessageId || letter.messageId != id))
                 continue;
             letter.payload = letter.payload.isPresent() ? Slice::of(letter.payload.bytes()) : Slice();
@@ -116,6 +129,8 @@ QCoro::Task<std::expected<DeadLetter, ExitCode>> findLetter(CommandContext *cont
     }
     if (byMessage.empty()) // the last resort, so that an exact match wins
         byMessage = std::move(byBareId);
+    if (byRow.empty() && byTransaction.empty() && byMessage.empty())
+        std::ranges::transform(co_await names.all(id), std::back_inserter(byMessage), &LetterEntry::letter);
     reading.report(stream);
     warnOfRead(*context, byRow.empty() && byTransaction.empty() ? stream.unseen() : 0, stream.report());
     const auto &others = byTransaction.empty() ? byMessage : byTransaction;
@@ -137,7 +152,7 @@ QCoro::Task<std::expected<DeadLetter, ExitCode>> findLetter(CommandContext *cont
     const QString fate = co_await fateOfMissing(context, broker, queue, id);
     co_return std::unexpected(context->out().fail(
         ExitCode::NotFound,
-        u"Queue \"%1\" has no dead letter with ID or transaction ID \"%2\". %3"_s.arg(queue, id, fate).trimmed(),
+        u"Queue \"%1\" has no dead letter with ID, transaction ID or name \"%2\". %3"_s.arg(queue, id, fate).trimmed(),
         {.code = u"no-letter"_s}));
 }
 

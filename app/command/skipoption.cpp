@@ -12,19 +12,34 @@ using namespace Qt::StringLiterals;
 
 namespace dlo::skipoption {
 
+namespace {
+
+QStringList warningCodes()
+{
+    QStringList codes;
+    for (const FindingType *type : findingTypes()) {
+        if (type->level != FindingLevel::Note)
+            codes += QLatin1StringView(type->code);
+    }
+    codes.removeDuplicates();
+    return codes;
+}
+
+} // namespace
+
 CommandOption option()
 {
-    return {u"skip"_s, u"CODE"_s,
-            u"Leave out the messages that the warning with this code is about. They stay in the DLQ."_s, true};
+    return {.name = u"skip"_s,
+            .value = u"CODE"_s,
+            .meaning = u"Leave out the messages that the warning with this code is about. They stay in the DLQ."_s,
+            .repeats = true,
+            .choices = warningCodes()};
 }
 
 ExitCode checkUsage(CommandContext &context)
 {
     for (const QString &code : context.arguments().values(u"skip"_s)) {
-        const auto isNamed = [&code](const FindingType *type) {
-            return type->level != FindingLevel::Note && code == QLatin1StringView(type->code);
-        };
-        if (std::ranges::none_of(findingTypes(), isNamed))
+        if (!warningCodes().contains(code))
             return context.out().failUsage(u"--skip: no warning has the code \"%1\"."_s.arg(code));
     }
     return ExitCode::Done;

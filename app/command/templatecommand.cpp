@@ -58,6 +58,7 @@ CommandPage templatePage()
             .least = 2,
             .most = 2,
             .summary = u"Write a CSV file to fill in for `plan --lookup`."_s,
+            .examples = {u"orders values.csv --match orderId --set country"_s},
             .description
             = u"The file has a row for each value of --match, an empty column for each --set, and then their current "
               u"values. A key that a "

@@ -203,6 +203,7 @@ CommandPage trashPage()
         .arguments = u"[ENTRY … --plan FILE]"_s,
         .most = 100'000,
         .summary = u"List the trash, or write a plan that restores entries."_s,
+        .examples = {u"--search ORD-8812"_s, u"41 42 --plan restore.plan.jsonl"_s},
         .description
         = u"Without ENTRY, lists the messages that were deleted, redriven or rescued, newest first. With "
           "--connection or --url, only those of that broker are listed.\n\n"

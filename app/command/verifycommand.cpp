@@ -1,8 +1,9 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-#include "command/command.h"
+#include "command/verifycommand.h"
 
+#include "command/command.h"
 #include "command/jsonrecord.h"
 #include "command/planopening.h"
 #include "command/retrytimeoptions.h"
@@ -68,9 +69,9 @@ private:
 };
 
 //! Ends early at the first repeat failure.
-QCoro::Task<Result<void>> awaitVerification(CommandContext *context, Broker *broker, Verifier *verifier)
+QCoro::Task<Result<void>> awaitVerification(CommandContext *context, Broker *broker, Verifier *verifier,
+                                            QDeadlineTimer limit)
 {
-    const QDeadlineTimer limit(verifyWaitOf(context->arguments().value(u"wait"_s)).value_or(5min));
     const Verifier::Redrive &redrive = verifier->redrives().begin()->second;
     ProgressLine line(context->out());
     QElapsedTimer waited;
@@ -95,7 +96,7 @@ QCoro::Task<Result<void>> awaitVerification(CommandContext *context, Broker *bro
                                 JsonRecord().raw("verification", redriverecord::ofVerification(redrive.latest)).take());
             nextNote.setRemainingTime(10s);
         }
-        const auto left = std::chrono::ceil<std::chrono::milliseconds>(limit.remainingTimeAsDuration());
+        const auto left = limit.isForever() ? pause : std::chrono::milliseconds(limit.remainingTime());
         if (!context->isInterrupted())
             co_await qCoro(context, &CommandContext::interrupted, std::clamp(left, 1ms, pause));
         if (context->isInterrupted())
@@ -170,6 +171,7 @@ CommandPage verifyPage()
             .arguments = u"[RUN]"_s,
             .most = 1,
             .summary = u"Wait until it is known whether a redrive has held."_s,
+            .examples = {QString(), u"12 --wait 10m"_s},
             .description
             = u"RUN is a number from `runs`; the default is the latest run that has sent messages. The command waits "
               "until the consumers have passed the run's copies, and then searches the DLQs for them. It sends "
@@ -197,12 +199,19 @@ QCoro::Task<ExitCode> runVerify(CommandContext *context)
     auto summary = co_await summaryToVerify(context, given);
     if (!summary)
         co_return summary.error();
-    const qint64 run = summary->run.id;
     const auto opened = co_await openBrokerOfRun(context, summary->run);
     if (!opened)
         co_return opened.error();
-    Broker *broker = (*opened)->broker.get();
+    co_return co_await verifyRun(context, (*opened)->broker.get(), summary->run.id,
+                                 verifyWaitOf(context->arguments().value(u"wait"_s)).value_or(5min));
+}
 
+QCoro::Task<ExitCode> verifyRun(CommandContext *context, Broker *broker, qint64 run,
+                                std::optional<std::chrono::milliseconds> wait)
+{
+    auto summary = co_await summaryToVerify(context, run);
+    if (!summary)
+        co_return summary.error();
     Verifier verifier(context->journal(), summary->run.broker);
     const Verifier::Scope scope{.since = QDateTime::currentMSecsSinceEpoch()
                                     - std::chrono::milliseconds(trackingPeriod).count(),
@@ -211,7 +220,10 @@ QCoro::Task<ExitCode> runVerify(CommandContext *context)
     auto checked = co_await verifier.load(broker, scope);
     const bool isTracked = checked && !verifier.redrives().empty();
     if (isTracked)
-        checked = co_await awaitVerification(context, broker, &verifier);
+        checked = co_await awaitVerification(context, broker, &verifier,
+                                             wait ? QDeadlineTimer(*wait) : QDeadlineTimer(QDeadlineTimer::Forever));
+    if (!wait && context->isInterrupted())
+        co_return ExitCode::Waiting;
     if (!checked && verifier.failures().empty())
         co_return context->out().fail(checked.error(), context->journalFile());
     summary = co_await summaryToVerify(context, run);

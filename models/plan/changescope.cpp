@@ -46,27 +46,6 @@ FixEffect effectOfFix(const Change &fix, const LetterEntry &letter, const Republ
     });
 }
 
-FixScope scopeOfFix(const Change &fix, const std::optional<QString> &cause, std::vector<DeadLetter> candidates,
-                    const RepublishRules &rules, const std::stop_token &stop)
-{
-    FixScope scope;
-    for (DeadLetter &letter : candidates) {
-        if (stop.stop_requested())
-            break;
-        const LetterEntry entry = LetterEntry::of(letter);
-        if (cause && !hasCause(entry, *cause, rules.decoder()))
-            continue;
-        ++scope.ofCause;
-        const FixEffect effect = effectOfFix(fix, entry, rules);
-        if (effect == FixEffect::Repaired)
-            scope.letters.push_back(std::move(letter));
-        else if (effect == FixEffect::StillInvalid)
-            scope.stillInvalid += letter.rowId;
-    }
-
-    return scope;
-}
-
 bool rewritesUneditedFields(const RedrivePlan &plan, const RepublishRules &rules, const std::stop_token &stop)
 {
     for (std::size_t row = 0; row < plan.letters.size() && !stop.stop_requested(); ++row) {

@@ -23,18 +23,6 @@ enum class FixEffect : std::uint8_t
 };
 [[nodiscard]] FixEffect effectOfFix(const Change &fix, const LetterEntry &letter, const RepublishRules &rules);
 
-//! The messages that a fix repairs.
-struct FixScope
-{
-    std::vector<DeadLetter> letters = {};
-    qint64 ofCause = 0; //!< candidates with the fix's failure cause, whether it matches them or not
-    QStringList stillInvalid = {}; //!< their IDs
-};
-//! Without \a cause, all \a candidates count as having it.
-[[nodiscard]] FixScope scopeOfFix(const Change &fix, const std::optional<QString> &cause,
-                                  std::vector<DeadLetter> candidates, const RepublishRules &rules,
-                                  const std::stop_token &stop);
-
 //! Whether \a plan changes any payload for which DecodedMessage::rewrites().
 [[nodiscard]] bool rewritesUneditedFields(const RedrivePlan &plan, const RepublishRules &rules,
                                           const std::stop_token &stop);

@@ -17,20 +17,6 @@ using namespace Qt::StringLiterals;
 
 namespace dlo {
 
-void stampPlan(PlanHead &head, const QString &broker, const BrokerInfo &info, const QString &connection,
-               const QUrl &url)
-{
-    head.program = QCoreApplication::applicationVersion();
-    head.madeAt = QDateTime::currentMSecsSinceEpoch();
-    head.broker = broker;
-    head.account = info.identity.toString();
-    head.source = {.connection = connection,
-                   .address = addressWithoutSecrets(url),
-                   .product = info.product,
-                   .generation = info.generation,
-                   .version = info.version};
-}
-
 RunLauncher::RunLauncher(const SavedPlan &plan, const MakeRunner &make, Journal &journal, RunKeeper::Attended attended)
     : m_runner(make(plan.redrivePlan()))
     , m_journal(&journal)

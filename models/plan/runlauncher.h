@@ -10,10 +10,6 @@ namespace dlo {
 
 class Preflight;
 
-//! Binds \a head to the broker and account that it is made for, and says when and by which version.
-void stampPlan(PlanHead &head, const QString &broker, const BrokerInfo &info, const QString &connection,
-               const QUrl &url);
-
 /*! Starts and resumes runs, for the window and the command line alike: the plan and the run's row are on disk before
     the first request. Belongs to its runner. GUI thread. */
 class RunLauncher : public QObject

@@ -10,6 +10,7 @@
 
 namespace dlo::platform {
 
+constexpr int standardInput = 0;
 constexpr int standardOutput = 1;
 constexpr int standardError = 2;
 
@@ -17,6 +18,8 @@ constexpr int standardError = 2;
 void prepareStandardStreams();
 
 [[nodiscard]] bool isTerminal(int descriptor);
+//! Drops what was typed at the terminal of standard input, and has not been read.
+void discardTypedInput();
 //! The width of the terminal at \a descriptor; 80 if it reports none.
 [[nodiscard]] int terminalColumns(int descriptor);
 

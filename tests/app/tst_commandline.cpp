@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
+#include "command/help/helptext.h"
 #include "commandline.h"
 
 #include <QTest>
@@ -96,7 +97,7 @@ private Q_SLOTS:
 
     void helpNamesEveryOption()
     {
-        const auto help = dlo::commandLineHelp();
+        const auto help = dlo::helptext::ofProgram(dlo::helptext::Detail::Short);
         for (const auto &option : {u"--practice"_s, u"--serve-practice"_s, u"--profile"_s, u"--letters"_s, u"--tour"_s,
                                    u"--announce"_s, u"--dark"_s})
             QVERIFY2(help.contains(option), qPrintable(option));

@@ -9,7 +9,7 @@ foreach(name tst_queen_client tst_boto3_client tst_aws_sign_in tst_rabbitlive_pi
         tst_rabbitlive_reads tst_queenlive_samples tst_kafkalive_samples)
     dlo_add_script(${name})
 endforeach()
-foreach(name tst_queen_newer tst_evidence tst_faultscript tst_diagnose)
+foreach(name tst_queen_newer tst_evidence tst_faultscript tst_diagnose tst_terminal)
     dlo_add_script(${name} QUICK)
 endforeach()
 set_property(TEST tst_queen_client APPEND PROPERTY ENVIRONMENT PYTHONPATH=${PROJECT_SOURCE_DIR}/build/test-clients)

@@ -18,6 +18,9 @@ class RemoteCase(ProgramCase):
     def far(self, port):
         return self.enterContext(delay_relay(port, 0.05))
 
+    def redrive_in_one_command(self, *options):
+        self.command("redrive", "--queue", self.dlq, "--run", *options)
+
     def assert_shows(self, row):
         [shown] = records(self.command("show", self.dlq, row["rowId"], "--json").stdout)
         self.assertEqual(shown["rowId"], row["rowId"])

@@ -44,6 +44,12 @@ class Standard(FarSqs):
         self.assertCountEqual(self.take(), [body([None, n]) for n in range(300)])
         self.assertEqual(self.depth(self.dead), 0)
 
+    def test_one_command_sends_only_what_it_selects(self):
+        self.fill(40)
+        self.redrive_in_one_command("--filter", "/n/1 < 25")
+        self.assertCountEqual(self.take(), [body([None, n]) for n in range(25)])
+        self.assertEqual(len(self.letters()), 15)
+
     def test_interrupted_read_hides_nothing(self):
         self.fill(2000)
         plan = ("plan", self.dlq, "plan.jsonl", "--action", "republish")

@@ -54,9 +54,10 @@ class Remote(RemoteCase):
         self.dlq = self.topic("orders-dlt", COUNT, source)
         self.assert_shows(self.letters()[-10])
         self.redrive("--limit", str(COUNT - 50))
+        self.redrive_in_one_command("--limit", "30")
         arrived = [each["value"] for each in self.call("records", source)]
-        self.assertEqual(arrived, [encoded(body(n)) for n in range(COUNT - 50)])
-        self.assertEqual(len(self.letters()), 50)
+        self.assertEqual(arrived, [encoded(body(n)) for n in range(COUNT - 20)])
+        self.assertEqual(len(self.letters()), 20)
 
     def test_check_finds_every_dlq_among_many_topics(self):
         live = [self.topic(f"events{n}", 6) for n in range(40)]

@@ -29,7 +29,8 @@ class Remote(RemoteCase):
         ]
 
     def test_batches_keep_the_order(self):
-        self.redrive()
+        self.redrive("--limit", str(COUNT - 10))
+        self.redrive_in_one_command()
         self.assertEqual(self.arrived(), [body(n) for n in range(COUNT)])
         self.assertEqual(self.queen.dead_ids("orders"), [])
 

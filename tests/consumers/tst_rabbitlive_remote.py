@@ -31,9 +31,10 @@ class Remote(RemoteCase):
         rows = self.letters()
         self.assert_shows(rows[9])
         self.redrive("--limit", str(COUNT - 50))
+        self.redrive_in_one_command("--limit", "30")
         arrived = [each.body.decode() for each in self.rabbit.take("orders")]
         left = [each.body.decode() for each in self.rabbit.take(self.dlq)]
-        self.assertEqual((arrived, left), (bodies[:-50], bodies[-50:]))
+        self.assertEqual((arrived, left), (bodies[:-20], bodies[-20:]))
 
     def test_classic_queue_keeps_its_order(self):
         self.check_order("classic")

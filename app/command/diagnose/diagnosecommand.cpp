@@ -7,15 +7,13 @@
 #include "command/counted.h"
 #include "command/diagnose/changeoutput.h"
 #include "command/diagnose/diagnosisoutput.h"
+#include "command/diagnose/suggestedfixes.h"
 #include "command/letterfilter.h"
 #include "command/queuecheck.h"
 #include "command/readwarnings.h"
 #include "command/stoponinterrupt.h"
 #include "core/typedvalue.h"
-#include "session/heldfixes.h"
 #include "sharing/filebroker.h"
-#include "sharing/filefixes.h"
-#include "views/text/changesentences.h"
 
 #include <QCoroFuture>
 #include <QtConcurrentRun>
@@ -58,19 +56,6 @@ std::expected<std::optional<EditFiles>, ExitCode> readEditFiles(CommandContext &
         contents += *bytes;
     }
     return EditFiles(contents[0], contents[1]);
-}
-
-QCoro::Task<FixSources> knownFixes(CommandContext *context, Broker *broker)
-{
-    FixSources sources{.rules = RepublishRules::of(broker)};
-    if (const auto saved = SavedFixesFile(context->folders().data + u"/fixes.json"_s).read())
-        sources.saved = *saved;
-    else
-        context->out().warn(saved.error().code, changesentences::ofSavedFixesError(saved.error()));
-    std::ranges::copy(fixesIn(qobject_cast<const FileBroker *>(broker)), std::back_inserter(sources.saved));
-    const auto [journal, key] = context->historyOf(*broker);
-    sources.held = co_await readHeldFixes(journal, key);
-    co_return sources;
 }
 
 QCoro::Task<ExitCode> applyAnswer(CommandContext *context, DiagnosisReport *report)
@@ -169,6 +154,7 @@ CommandPage diagnosePage()
         .arguments = u"[QUEUE]"_s,
         .most = 1,
         .summary = u"Say what is wrong with the payloads, and find a fix."_s,
+        .examples = {u"orders"_s, u"orders --before broken.json --after repaired.json"_s},
         .description
         = u"Sends nothing. For each failure cause and consumer group, prints the fault and the fix that the window "
           "would offer: a saved one, one that held before, or a suggestion with its evidence. If there is none, "

@@ -242,6 +242,34 @@ QStringList diagnosisText(const DiagnosisReport &report, const std::vector<Offer
 
 } // namespace
 
+void printCauseSummary(CommandContext &context, const DiagnosisReport &report)
+{
+    constexpr qsizetype mostWithoutFix = 8;
+    constexpr qsizetype indent = 8;
+    const auto &causes = report.causes();
+    auto order = numbersBetween(0, causes.size());
+    std::ranges::stable_sort(order, std::ranges::greater(), [&](std::size_t at) { return causes[at].letters.size(); });
+    const auto detail = [&](const QString &text) { context.out().note(QString(indent, u' ') + text); };
+    qsizetype withoutFix = 0;
+    for (const std::size_t at : order) {
+        const DiagnosisReport::Cause &cause = causes[at];
+        if (!cause.hasFix() && ++withoutFix > mostWithoutFix)
+            continue;
+        const QString group = cause.shown.failedGroup();
+        context.out().note(u"%1  %2%3"_s.arg(QString::number(cause.letters.size()).rightJustified(indent - 2),
+                                             cause.title, group.isEmpty() ? QString() : u" (%1)"_s.arg(group)));
+        const OfferWords words = offerInWords(report, cause, {}, context.arguments().has(u"decrypted"_s));
+        if (cause.hasFix())
+            detail(u"%1: %2"_s.arg(namesOfSource(*cause.offer).second, words.steps.join("; "_L1)));
+        if (cause.hasFix() && !words.evidence.isEmpty())
+            detail(u"Evidence: "_s + words.evidence);
+        if (!words.answers.empty())
+            detail(u"Several fixes fit. Choose one with `diagnose`."_s);
+    }
+    if (withoutFix > mostWithoutFix)
+        detail(u"and %1; see `causes`"_s.arg(counted(withoutFix - mostWithoutFix, u"rarer cause", u"rarer causes")));
+}
+
 QCoro::Task<ExitCode> printDiagnosis(CommandContext *context, const DiagnosisReport *report, QString filter)
 {
     constexpr std::size_t rowsAtOnce = 1000;

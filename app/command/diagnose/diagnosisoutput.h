@@ -10,5 +10,7 @@ namespace dlo {
 
 //! A JSON object per message, or a paragraph per cause. \a filter: that the messages were read with.
 QCoro::Task<ExitCode> printDiagnosis(CommandContext *context, const DiagnosisReport *report, QString filter);
+//! The most frequent causes and their fixes in a few lines, as notes.
+void printCauseSummary(CommandContext &context, const DiagnosisReport &report);
 
 } // namespace dlo

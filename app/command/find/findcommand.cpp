@@ -141,6 +141,7 @@ CommandPage findPage()
         .arguments = u"[TEXT]"_s,
         .most = 1,
         .summary = u"Find messages in every DLQ and in the history."_s,
+        .examples = {u"ORD-8812"_s, u"--values orders.csv --format csv"_s},
         .description
         = u"TEXT is a filter, such as ORD-8812 or '/orderId = 8812', and gives one row per message, exact matches "
           "first. --values gives one row per value, in the order of the file, also for those that were not found.\n\n"
@@ -166,7 +167,11 @@ CommandPage findPage()
                              {u"read-anyway"_s,
                               {},
                               u"Like --yes, but even if a DLQ has other consumers, or reading uses up deliveries or rewrites its messages."_s},
-                             {u"format"_s, u"FORMAT"_s, u"text (default) or csv."_s, false, checkFormat},
+                             {.name = u"format"_s,
+                              .value = u"FORMAT"_s,
+                              .meaning = u"text (default) or csv."_s,
+                              .validate = checkFormat,
+                              .choices = {u"text"_s, u"csv"_s}},
                              {u"decrypted"_s, {}, u"Include values from decrypted payloads."_s},
                              unlockOption()}
             + connection};

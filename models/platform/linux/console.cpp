@@ -11,6 +11,7 @@
 #include <poll.h>
 #include <sys/ioctl.h>
 #include <sys/stat.h>
+#include <termios.h>
 #include <unistd.h>
 
 namespace dlo::platform {
@@ -20,6 +21,11 @@ void prepareStandardStreams() { }
 bool isTerminal(int descriptor)
 {
     return ::isatty(descriptor) == 1;
+}
+
+void discardTypedInput()
+{
+    ::tcflush(standardInput, TCIFLUSH);
 }
 
 int terminalColumns(int descriptor)

@@ -143,6 +143,11 @@ bool isTerminal(int descriptor)
     return GetConsoleMode(handleOf(descriptor), &mode) != FALSE;
 }
 
+void discardTypedInput()
+{
+    FlushConsoleInputBuffer(handleOf(standardInput));
+}
+
 int terminalColumns(int descriptor)
 {
     CONSOLE_SCREEN_BUFFER_INFO screen{};

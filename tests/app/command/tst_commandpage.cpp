@@ -3,10 +3,14 @@
 
 #include "command/command.h"
 #include "core/nearestname.h"
+#include "command/help/helptext.h"
+#include "command/help/manpage.h"
 #include "command/runcommand.h"
+#include "letters/search/lettersearch.h"
 
 #include <QRegularExpression>
 #include <QSet>
+#include <QProcess>
 #include <QTest>
 
 using namespace Qt::StringLiterals;
@@ -102,21 +106,61 @@ private Q_SLOTS:
         QVERIFY2(!read.error().contains("hush-hush"_L1), qPrintable(read.error()));
     }
 
+    void eachExampleCanBeRead()
+    {
+        for (const CommandEntry &entry : commandList()) {
+            QVERIFY2(!entry.page.examples.isEmpty(), qPrintable(entry.page.name));
+            for (QString example : entry.page.examples) {
+                const auto read
+                    = entry.page.read(QProcess::splitCommand(example.section(u" > "_s, 0, 0).replace(u'\'', u'"')));
+                QVERIFY2(read, qPrintable(example + u": "_s + read.error_or(QString())));
+            }
+        }
+    }
+
+    void eachOfferedValueIsAccepted()
+    {
+        for (const CommandEntry &entry : commandList()) {
+            for (const CommandOption &option : entry.page.options) {
+                for (const QString &choice : option.choices)
+                    QVERIFY2(entry.page.read({u"--help"_s, u"--"_s + option.name, choice}), qPrintable(choice));
+            }
+        }
+    }
+
+    void eachFilterInTheHelpIsValid()
+    {
+        const HelpTopic &topic = helpTopics().front();
+        QCOMPARE(topic.name, u"filter"_s);
+        for (const auto &[filter, meaning] : topic.rows)
+            QVERIFY2(LetterSearch::read(filter, QDateTime::currentDateTimeUtc()), qPrintable(filter));
+        QCOMPARE_LE(helptext::ofTopic(topic).count(u'\n'), helptext::mostShortLines);
+    }
+
     void eachCommandHasItsPage()
     {
+        using enum helptext::Detail;
+        const QString man = manPage(u"1.0"_s, u"2027-01-04"_s).replace(uR"(\-)"_s, u"-"_s);
+        QCOMPARE_LE(helptext::ofProgram(Short).count(u'\n'), 60);
         QSet<QString> names;
         for (const CommandEntry &entry : commandList()) {
             QVERIFY(!names.contains(entry.page.name));
             names.insert(entry.page.name);
             QVERIFY(isCommand(entry.page.name));
-            QVERIFY(commandsHelp().contains(entry.page.summary.first(20)));
-            const QString help = entry.page.help();
-            for (const CommandOption &option : entry.page.options)
-                QVERIFY2(help.contains(u"--"_s + option.name), qPrintable(option.name));
+            QVERIFY(helptext::ofProgram(Short).contains(entry.page.summary));
+            const QString brief = helptext::ofCommand(entry.page, Short);
+            const QString whole = helptext::ofCommand(entry.page, All);
+            QVERIFY2(brief.count(u'\n') <= 60, qPrintable(brief));
+            for (const CommandOption &option : entry.page.options) {
+                const QString name = u"--"_s + option.name;
+                QVERIFY2(std::ranges::count(entry.page.options, option.name, &CommandOption::name) == 1,
+                         qPrintable(name));
+                QVERIFY2(brief.contains(name) && whole.contains(name) && man.contains(name), qPrintable(name));
+                QVERIFY2(whole.simplified().contains(option.meaning.simplified()), qPrintable(name));
+            }
             for (const auto source : {"models/"_L1, "docs/"_L1, "FORMAT.md"_L1})
-                QVERIFY2(!help.contains(source), qPrintable(entry.page.name));
-            const auto lines = help.split(u'\n');
-            for (const QString &line : lines)
+                QVERIFY2(!whole.contains(source), qPrintable(entry.page.name));
+            for (const QString &line : whole.split(u'\n'))
                 QVERIFY2(line.size() <= 90, qPrintable(line));
         }
         QVERIFY(!isCommand(u"letter.json"_s));
@@ -144,9 +188,9 @@ private Q_SLOTS:
 
     void wrapping()
     {
-        QCOMPARE(wrapped(u"one two three"_s, 2, 9), u"one two\n  three"_s);
-        QCOMPARE(wrapped(u"unbreakable-word x"_s, 0, 5), u"unbreakable-word\nx"_s);
-        QCOMPARE(wrapped(QString(), 4), QString());
+        QCOMPARE(helptext::wrapped(u"one two three"_s, 2, 9), u"one two\n  three"_s);
+        QCOMPARE(helptext::wrapped(u"unbreakable-word x"_s, 0, 5), u"unbreakable-word\nx"_s);
+        QCOMPARE(helptext::wrapped(QString(), 4), QString());
     }
 };
 

@@ -81,8 +81,11 @@ private Q_SLOTS:
     {
         const Ended all = m_program->run({u"--help"_s});
         QCOMPARE(all.code, 0);
-        for (const auto &word : {"connections", "queues", "list", "show", "export", "journal", "resolve", "143"})
+        for (const auto &word : {"connections", "queues", "list", "show", "export", "journal", "resolve"})
             QVERIFY2(all.out.contains(word), word);
+        QVERIFY(m_program->run({u"help"_s, u"exit-codes"_s}).out.contains("143"));
+        QVERIFY(m_program->run({u"--help-all"_s}).out.contains("--tour DIR"));
+        QVERIFY(m_program->run({u"plan"_s, u"--help-all"_s}).out.contains("--canary-wait DURATION"));
         const Ended one = m_program->run({u"list"_s, u"--help"_s});
         QCOMPARE(one.code, 0);
         QVERIFY2(one.out.startsWith("Usage: dead-letter-office list QUEUE [OPTION"), one.out.constData());

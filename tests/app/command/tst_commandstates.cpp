@@ -90,6 +90,10 @@ private Q_SLOTS:
 
         run(u"reopen orders.DLT --all"_s, 5);
         run(u"reopen orders.DLT --id 0:1 --id 0:7 --unlock shop"_s, 10);
+        // An empty ID does not stand for the records that have no transaction or message ID.
+        run(u"reopen orders.DLT --id= --unlock shop"_s, 10);
+        run(u"plan orders.DLT @none --action discard --reason x --id="_s, 10);
+        QVERIFY(m_program.run({u"show"_s, u"orders.DLT"_s, QString(), u"--json"_s}).error.contains("no-letter"));
         QCOMPARE(run(u"reopen orders.DLT --id 0:0 --id 0:1 --unlock shop"_s),
                  QByteArrayList{"Reopened 1 message, 1 already open."});
         QCOMPARE(run(u"list orders.DLT --json"_s).size(), 2);

@@ -1,0 +1,87 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#include "command/diagnose/suggestedfixes.h"
+
+#include "redrive/plantotals.h"
+#include "session/heldfixes.h"
+#include "sharing/filebroker.h"
+#include "sharing/filefixes.h"
+#include "views/text/changesentences.h"
+
+using namespace Qt::StringLiterals;
+
+namespace dlo {
+
+namespace {
+
+//! Applies those of \a fixes that fit. Whether that repairs it is for PlanScope to find. False if it has no payload.
+bool addFixed(step::Payloads &payloads, const LetterEntry &entry, const QList<const Change *> &fixes,
+              const RepublishRules &rules)
+{
+    const DeadLetter original = rules.decoder().unwrapped(entry.letter());
+    auto payload = RedrivePlan::ownPayload(original);
+    if (!payload)
+        return false;
+    const SchemaContext context = rules.changeContextOf(original);
+    for (const Change *fix : fixes) {
+        if (const auto changed = fix->apply(*payload, context))
+            payload = changed->bytes;
+    }
+    payloads.byMessage.insert(context.message, *payload);
+    return true;
+}
+
+} // namespace
+
+QCoro::Task<FixSources> knownFixes(CommandContext *context, Broker *broker)
+{
+    FixSources sources{.rules = RepublishRules::of(broker)};
+    if (const auto saved = SavedFixesFile(context->folders().data + u"/fixes.json"_s).read())
+        sources.saved = *saved;
+    else
+        context->out().warn(saved.error().code, changesentences::ofSavedFixesError(saved.error()));
+    std::ranges::copy(fixesIn(qobject_cast<const FileBroker *>(broker)), std::back_inserter(sources.saved));
+    const auto [journal, key] = context->historyOf(*broker);
+    sources.held = co_await readHeldFixes(journal, key);
+    co_return sources;
+}
+
+std::optional<SuggestedFix> SuggestedFix::of(const DiagnosisReport &report, const RepublishRules &rules)
+{
+    const EntryList &letters = report.letters();
+    // Consumer groups can fail one message for different reasons, and its copy reaches all of them.
+    const auto inOrder = PlannedLetters::found(std::vector<LetterEntry>(letters.begin(), letters.end()), 0);
+    const auto firstRows = totalsOf(inOrder, rules).firstRows;
+    std::vector<QList<const Change *>> fixesOfMessage(letters.size());
+    SuggestedFix fix;
+    bool isOneFix = true;
+    for (size_t row = 0; row < letters.size(); ++row) {
+        const DiagnosisReport::Cause &cause = report.causes()[report.causeAt(row)];
+        if (!cause.hasFix())
+            continue;
+        const Change &change = cause.offer->fix.change;
+        if (fix.change.isNone())
+            fix.change = change;
+        isOneFix &= fix.change == change;
+        auto &fixes = fixesOfMessage[firstRows.value(row, row)];
+        if (std::ranges::none_of(fixes, [&change](const Change *other) { return *other == change; }))
+            fixes += &change;
+    }
+    step::Payloads payloads;
+    bool isDecrypted = false;
+    for (size_t row = 0; row < letters.size(); ++row) {
+        const auto &fixes = fixesOfMessage[firstRows.value(row, row)];
+        if (fixes.isEmpty() || (!isOneFix && !addFixed(payloads, letters[row], fixes, rules)))
+            continue;
+        fix.letters.push_back(letters[row]);
+        isDecrypted = isDecrypted || (!isOneFix && report.isDecrypted(letters[row]))
+            || std::ranges::any_of(fixes, [](const Change *each) { return each->specification().decrypted; });
+    }
+    if (isOneFix)
+        return fix;
+    const auto change = Change::of({.steps = {payloads}, .decrypted = isDecrypted});
+    return change ? std::optional(SuggestedFix{*change, std::move(fix.letters)}) : std::nullopt;
+}
+
+} // namespace dlo

@@ -1,0 +1,45 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#pragma once
+
+#include "command/commandcontext.h"
+#include "plan/savedplan.h"
+
+namespace dlo {
+
+struct PreflightReport;
+
+//! What `redrive` does with a plan, wherever it comes from. Errors have been reported when they are returned.
+class PlanExecution
+{
+public:
+    enum class Mode : std::uint8_t
+    {
+        DryRun,
+        Run,
+        Ask, //!< shows the preview, runs it if the person agrees, and waits for the verdict
+    };
+
+    PlanExecution(CommandContext &context, CommandConnection &connection, Mode mode)
+        : m_context(context)
+        , m_connection(connection)
+        , m_mode(mode)
+    { }
+
+    //! Whether the connection, the broker and the journal allow it. Needs no messages.
+    QCoro::Task<ExitCode> checkAllowed(PlanHead head);
+    QCoro::Task<ExitCode> execute(SavedPlan plan);
+
+private:
+    QCoro::Task<ExitCode> review(SavedPlan *plan);
+    QCoro::Task<ExitCode> ask(const SavedPlan *plan, const PreflightReport *report);
+    QCoro::Task<ExitCode> run(SavedPlan plan);
+    QCoro::Task<ExitCode> awaitVerdicts(QList<qint64> runs);
+
+    CommandContext &m_context;
+    CommandConnection &m_connection;
+    Mode m_mode;
+};
+
+} // namespace dlo
