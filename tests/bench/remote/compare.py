@@ -103,9 +103,18 @@ class Comparison:
             self.command("plan", self.setup.bulk, "plan.jsonl", *options)
             self.command("redrive", "plan.jsonl", "--run")
 
+        def one_command():
+            options = ("--action", "republish", *self.setup.plan_options)
+            self.command("redrive", "--queue", self.setup.bulk, *options, "--run")
+
         trips, seconds = self.redrive(plan_and_run)
-        self.report("redrive", trips, self.redrive(self.setup.redrive)[0])
+        script_trips = self.redrive(self.setup.redrive)[0]
+        self.report("redrive", trips, script_trips)
         print(f"{self.name}_redrive_s: {seconds:.1f}")
+        self.home = tempfile.mkdtemp(dir=self.home)  # without that journal
+        trips, seconds = self.redrive(one_command)
+        self.report("direct", trips, script_trips)
+        print(f"{self.name}_direct_s: {seconds:.1f}")
 
     def time_check(self):
         pattern = self.setup.add_healthy_topics(300)
