@@ -24,6 +24,12 @@ std::pair<qint64, QString> messageInAllGroups(const DeadLetter &letter)
     return {letter.enqueuedAt.value_or(0), letter.messageId + letter.transactionId};
 }
 
+//! Records are compared by their keys instead.
+Overtaking::Rows &rowsFor(const DeadLetter &letter, Overtaking &found)
+{
+    return !letter.isLogRecord() && orderKeyOf(letter) ? found.sameKey : found.sameQueue;
+}
+
 } // namespace
 
 void Overtaking::merge(const Overtaking &other)
@@ -45,11 +51,11 @@ Overtaking Overtaking::inList(const PlannedLetters &letters, const EntryList &li
 {
     const Selection planned(letters);
     OvertakeCheck check(order);
-    std::vector<bool> isPlanned;
-    isPlanned.reserve(listed.size());
+    std::vector<std::optional<OvertakeCheck::Row>> rows;
+    rows.reserve(listed.size());
     for (const auto &entry : listed)
-        isPlanned.push_back(planned.contains(entry));
-    if (!std::ranges::contains(isPlanned, false))
+        rows.emplace_back(planned.rowOf(entry));
+    if (std::ranges::all_of(rows, [](const auto &row) { return row.has_value(); }))
         return {};
     // Where most messages stay, those of other partitions are not worth unpacking. The records of one key can be
     // in several partitions.
@@ -58,13 +64,13 @@ Overtaking Overtaking::inList(const PlannedLetters &letters, const EntryList &li
     for (size_t row = 0; skipsOthers && row < letters.size(); ++row)
         partitions.insert(RedriveLanes::partitionOf(letters.columns(row)));
     for (size_t at = 0; const auto &entry : listed) {
-        if (!isPlanned[at++]
+        if (!rows[at++]
             && (!skipsOthers || partitions.contains(RedriveLanes::partitionOf(PlannedLetters::Columns::of(entry)))))
             check.addLeft(entry.letter(), entry.listPosition());
     }
     for (size_t at = 0; const auto &entry : listed) {
-        if (isPlanned[at++] && check.mayMatter(entry))
-            check.addSent(entry.letter(), planned.rowOf(entry), entry.listPosition());
+        if (const auto row = rows[at++]; row && check.mayMatter(entry))
+            check.addSent(entry.letter(), row, entry.listPosition());
     }
     return check.result(letters);
 }
@@ -153,7 +159,13 @@ OvertakeCheck::Lane *OvertakeCheck::laneFor(const DeadLetter &letter, bool isSen
 void OvertakeCheck::addSent(const DeadLetter &letter, std::optional<Row> row, std::optional<Row> place)
 {
     const Row at = place.value_or(m_places++);
-    if (Lane *lane = laneFor(letter, true, row); lane && row)
+    Lane *lane = laneFor(letter, true, row);
+    if (!lane || !row)
+        return;
+    // No later addLeft() can undo this, so result() need not unpack the message again.
+    if (lane->oldestLeft && *lane->oldestLeft < positionOf(letter, at))
+        rowsFor(letter, m_certain).certain.push_back(*row);
+    else
         lane->sent.emplace_back(*row, at);
 }
 
@@ -219,8 +231,7 @@ void OvertakeCheck::compareLanes(const Partition &partition, const PlannedLetter
         for (const Lane &lane : byRedrives | std::views::values) {
             for (const auto &[row, place] : lane.sent) {
                 const DeadLetter letter = letters[row];
-                // Records are compared by their keys instead.
-                Overtaking::Rows &rows = !letter.isLogRecord() && orderKeyOf(letter) ? found.sameKey : found.sameQueue;
+                Overtaking::Rows &rows = rowsFor(letter, found);
                 if ((lane.oldestLeft && *lane.oldestLeft < positionOf(letter, place))
                     || lane.earliestLeft < comparableTime(letter, true)
                     || (oldestOfAll && *oldestOfAll < messageInAllGroups(letter)))
@@ -266,7 +277,7 @@ void OvertakeCheck::compareKeys(Overtaking::Rows &found) const
 
 Overtaking OvertakeCheck::result(const PlannedLetters &letters) const
 {
-    Overtaking found;
+    Overtaking found = m_certain;
     if (!m_hasLeft)
         return found;
     for (const Partition &partition : m_partitions | std::views::values)

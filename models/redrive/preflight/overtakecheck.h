@@ -101,6 +101,7 @@ private:
     Row m_places = 0;
     std::map<RedriveLanes::Partition, Partition> m_partitions;
     std::vector<KeyedRecord> m_keyed;
+    Overtaking m_certain; //!< decided by addSent()
     bool m_hasLeft = false;
 };
 
