@@ -117,6 +117,7 @@ QCoro::Task<> PlanTrial::showPreview()
 {
     const PreflightReport report = readableReport();
     std::vector<quint32> sampleRows;
+    sampleRows.reserve(report.samples.size());
     const Selection selection(m_trial.plan().letters);
     for (const PreflightReport::Sample &sample : report.samples)
         sampleRows.push_back(quint32(selection.rowOf(sample.letter).value_or(0)));
