@@ -10714,8 +10714,8 @@
         <translation>&amp;Originale behalten</translation>
     </message>
     <message>
-        <source>On this broker, deleting a dead letter also deletes the stored message and its dead letters in all consumer groups. Consumer groups that have not read it yet never receive it.</source>
-        <translation>Bei diesem Broker löscht das Löschen eines Dead Letters auch die gespeicherte Nachricht und ihre Dead Letters in allen Consumer-Gruppen. Consumer-Gruppen, die sie noch nicht gelesen haben, erhalten sie nie.</translation>
+        <source>On this broker, deleting a dead letter also deletes the stored message for every consumer group, whether it has read it or not.</source>
+        <translation>Auf diesem Broker löscht das Löschen eines Dead Letters auch die gespeicherte Nachricht für jede Consumer-Gruppe, ob sie diese gelesen hat oder nicht.</translation>
     </message>
     <message>
         <source>Marks message %1 in %2 as discarded without redriving it. It stays on the broker until retention removes it, and can be reopened.</source>

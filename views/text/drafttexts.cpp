@@ -68,8 +68,8 @@ QString keepOriginals(const PlanDraft &draft)
 
 QString liveMessages()
 {
-    return Tr::tr("On this broker, deleting a dead letter also deletes the stored message and its dead letters in "
-                  "all consumer groups. Consumer groups that have not read it yet never receive it.");
+    return Tr::tr("On this broker, deleting a dead letter also deletes the stored message for every consumer group, "
+                  "whether it has read it or not.");
 }
 
 QString size(const PlanDraft &draft, const PreparedMessage *prepared)
