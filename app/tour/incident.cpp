@@ -31,7 +31,7 @@ namespace dlo::tour {
 
 namespace {
 
-constexpr int mostClicks = 5;
+constexpr int mostClicks = 4;
 constexpr int mostDialogs = 1;
 constexpr int mostReviewWords = 70;
 constexpr int fewestRows = 15;
@@ -219,6 +219,9 @@ QCoro::Task<bool> Incident::findSuggestion()
 
 QCoro::Task<bool> Incident::openReview()
 {
+    // This broker deletes the stored message with its dead letter, so the review keeps the originals.
+    if (m_office.workspace().current()->info().capabilities.removal == RemovalReach::LiveMessage)
+        m_remaining = deadPayloads();
     if (!co_await m_driver.clickButton("fixReviewAll"))
         co_return false;
     const auto isReady = [this] {
@@ -235,9 +238,6 @@ QCoro::Task<bool> Incident::reviewSuggestion()
     if (!co_await openReview())
         co_return false;
     const auto *preflight = m_driver.shown("planDialog")->findChild<PreflightPanel *>();
-    // This broker deletes the stored message with its dead letter, so the review keeps the originals.
-    if (m_office.workspace().current()->info().capabilities.removal == RemovalReach::LiveMessage)
-        m_remaining = deadPayloads();
     const auto isChecked
         = [preflight] { return preflight->report() && !preflight->report()->findings.contains(finding::liveMessage); };
     if (!co_await m_driver.until(isChecked, u"no stored message will be deleted"_s))

@@ -167,6 +167,8 @@ QCoro::Task<bool> Stations::history()
     if (!co_await m_driver.until([this] { return m_driver.text("runsDetails").contains("republished"_L1); },
                                  u"Ctrl+Shift+J lists the run"_s))
         co_return false;
+    if (m_office.workspace().current()->info().capabilities.removal == RemovalReach::LiveMessage)
+        co_return co_await closeWindow("historyWindow"); // the runs kept their originals, so the trash is empty
     QTabBar *tabs = m_driver.shown("historyWindow")->findChild<QTabWidget *>()->tabBar();
     Driver::click(*tabs, tabs->tabRect(2).center());
     const auto hasRows = [this] {
@@ -193,14 +195,13 @@ QCoro::Task<bool> Stations::find()
     QStringList sent;
     for (const auto &message : m_office.practiceBroker()->messages(queue))
         sent.append(idOf(message.payload));
-    // On some brokers, the first of the two repairs has kept its dead letters.
-    const int kept = dead.contains(sent.value(0)) ? 1 : 0;
+    const bool keptOriginals = dead.contains(sent.value(0));
     dead.removeIf([&sent](const QString &id) { return sent.contains(id); });
     QStringList orders = dead.mid(0, 14);
     orders.insert(1, sent.value(0));
     orders.insert(2, sent.value(sent.size() - 1));
     orders.insert(3, u"ORD-99999"_s);
-    const QString counts = u"%1 open · %2 redriven"_s.arg(14 + kept).arg(2 - kept);
+    const QString counts = keptOriginals ? u"16 open"_s : u"14 open · 2 redriven"_s;
 
     if (!co_await m_driver.shortcut(Qt::CTRL | Qt::Key_K))
         co_return false;
