@@ -19,7 +19,8 @@ class RemoteCase(ProgramCase):
         return self.enterContext(delay_relay(port, 0.05))
 
     def redrive_in_one_command(self, *options):
-        self.command("redrive", "--queue", self.dlq, "--run", *options)
+        """No consumer is running, so a paced run would wait."""
+        self.command("redrive", "--queue", self.dlq, "--run", "--unpaced", *options)
 
     def assert_shows(self, row):
         [shown] = records(self.command("show", self.dlq, row["rowId"], "--json").stdout)

@@ -105,7 +105,9 @@ class Comparison:
 
         def one_command():
             options = ("--action", "republish", *self.setup.plan_options)
-            self.command("redrive", "--queue", self.setup.bulk, *options, "--run")
+            self.command(
+                "redrive", "--queue", self.setup.bulk, *options, "--run", "--unpaced"
+            )
 
         trips, seconds = self.redrive(plan_and_run)
         script_trips = self.redrive(self.setup.redrive)[0]
