@@ -27,6 +27,8 @@
   <releases>
     <release version="0.4.0" date="2027-01-02" type="development">
       <description>
+        <p>A large redrive sends growing steps, slows down or pauses when its messages fail again, and can wait for the consumer to recover.</p>
+        <p>The review warns of old and repeated events. A message that fails again keeps its place in the order.</p>
         <p>Reads stop before a RabbitMQ delivery limit or an SQS redrive policy removes a message. A locked connection can be allowed to renew messages.</p>
         <p>Verification and time filters allow for a broker whose clock or time zone differs from the computer's.</p>
         <p>The plan command refuses a filter in which a comma is dangerously ambiguous.</p>
