@@ -257,21 +257,6 @@
     </message>
 </context>
 <context>
-    <name>CanaryCheck</name>
-    <message>
-        <source>That is because %1.</source>
-        <translation>Grund: %1.</translation>
-    </message>
-    <message>
-        <source>%1 min</source>
-        <translation>%1 min</translation>
-    </message>
-    <message>
-        <source>%1 s</source>
-        <translation>%1 s</translation>
-    </message>
-</context>
-<context>
     <name>CauseTexts</name>
     <message>
         <source>Investigating</source>
@@ -530,6 +515,10 @@
         <source>The destination queue stores them unencrypted.</source>
         <translation>Die Ziel-Queue speichert sie unverschlüsselt.</translation>
     </message>
+    <message>
+        <source>They keep the source and the error.</source>
+        <translation>Sie bewahren die Quelle und den Fehler.</translation>
+    </message>
 </context>
 <context>
     <name>EditedExport</name>
@@ -595,6 +584,37 @@
     <message>
         <source>The connection is read-only until the file is corrected.</source>
         <translation>Die Verbindung ist schreibgeschützt, bis die Datei korrigiert ist.</translation>
+    </message>
+</context>
+<context>
+    <name>EventCheck</name>
+    <message>
+        <source>The broker keeps no processed messages, so only the journal was compared.</source>
+        <translation>Der Broker bewahrt keine verarbeiteten Nachrichten auf, daher wurde nur mit dem Journal verglichen.</translation>
+    </message>
+    <message numerus="yes">
+        <source>For example, the same event for %1 is selected %Ln time(s).</source>
+        <translation>
+            <numerusform>Zum Beispiel ist dasselbe Ereignis für %1 %Ln-mal ausgewählt.</numerusform>
+            <numerusform>Zum Beispiel ist dasselbe Ereignis für %1 %Ln-mal ausgewählt.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>For example, “%1” has had the same event for %2.</source>
+        <translation>Zum Beispiel hat „%1“ dasselbe Ereignis für %2 bereits erhalten.</translation>
+    </message>
+    <message>
+        <source>key</source>
+        <comment>of a Kafka record</comment>
+        <translation>Schlüssel</translation>
+    </message>
+    <message>
+        <source>For example, %1 has a newer event from %2.</source>
+        <translation>Zum Beispiel gibt es für %1 ein neueres Ereignis vom %2.</translation>
+    </message>
+    <message>
+        <source>For example, %1 has a newer event.</source>
+        <translation>Zum Beispiel gibt es für %1 ein neueres Ereignis.</translation>
     </message>
 </context>
 <context>
@@ -1088,17 +1108,6 @@
         <source>Give the queue a DLQ first.</source>
         <translation>Geben Sie der Queue zuerst eine DLQ.</translation>
     </message>
-    <message numerus="yes">
-        <source>Sends %Ln message(s) twice: a duplicate or a failed copy is selected too.</source>
-        <translation>
-            <numerusform>Sendet %Ln Nachricht doppelt: Ein Duplikat oder eine fehlgeschlagene Kopie ist ebenfalls ausgewählt.</numerusform>
-            <numerusform>Sendet %Ln Nachrichten doppelt: Ein Duplikat oder eine fehlgeschlagene Kopie ist ebenfalls ausgewählt.</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Compare them, and leave one of each pair out.</source>
-        <translation>Vergleichen Sie sie, und lassen Sie von jedem Paar eine aus.</translation>
-    </message>
     <message>
         <source>Identical messages were sent or deleted before. If the broker has crashed since, these may be the same ones.</source>
         <translation>Identische Nachrichten wurden bereits gesendet oder gelöscht. Falls der Broker seitdem abgestürzt ist, können es dieselben sein.</translation>
@@ -1206,20 +1215,9 @@
         <source>Sets these headers: %1.</source>
         <translation>Setzt diese Header: %1.</translation>
     </message>
-    <message numerus="yes">
-        <source>“%1” has a newer record with the key of %Ln message(s). The old value would arrive after the new one.</source>
-        <translation>
-            <numerusform>„%1“ hat einen neueren Record mit dem Schlüssel von %Ln Nachricht. Der alte Wert käme nach dem neuen an.</numerusform>
-            <numerusform>„%1“ hat einen neueren Record mit dem Schlüssel von %Ln Nachrichten. Der alte Wert käme nach dem neuen an.</numerusform>
-        </translation>
-    </message>
     <message>
         <source>Leave them out, and discard those that are out of date.</source>
         <translation>Lassen Sie sie aus, und verwerfen Sie die veralteten.</translation>
-    </message>
-    <message>
-        <source>Not checked: whether “%1” has newer records with the same keys. It could not be read, or has too many new records.</source>
-        <translation>Nicht geprüft: ob „%1“ neuere Records mit denselben Schlüsseln hat. Das Topic ließ sich nicht lesen oder hat zu viele neue Records.</translation>
     </message>
     <message>
         <source>“%1” is compacted. Each copy replaces the latest value of its key, which may be newer.</source>
@@ -1771,6 +1769,40 @@
             <numerusform>%Ln geänderte Payload würde die Regel, an der sie scheiterte, weiterhin verletzen.</numerusform>
             <numerusform>%Ln geänderte Payloads würden die Regel, an der sie scheiterten, weiterhin verletzen.</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>Pacing is limited in “%1”.</source>
+        <translation>Die Dosierung ist in „%1“ eingeschränkt.</translation>
+    </message>
+    <message>
+        <source>Start the consumer, or send everything without pacing.</source>
+        <translation>Starten Sie den Consumer, oder senden Sie alles ohne Dosierung.</translation>
+    </message>
+    <message>
+        <source>If the run pauses because copies fail again, it sends those first when it continues. Every consumer group gets them again.</source>
+        <translation>Pausiert der Lauf, weil Kopien erneut fehlschlagen, sendet er diese beim Fortsetzen zuerst. Jede Consumer-Gruppe erhält sie noch einmal.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln message(s) may be out of date: a newer event for the same %2 was processed or is waiting in “%1”.</source>
+        <translation>
+            <numerusform>%Ln Nachricht ist möglicherweise veraltet: Ein neueres Ereignis mit demselben Wert für %2 wurde verarbeitet oder wartet in „%1“.</numerusform>
+            <numerusform>%Ln Nachrichten sind möglicherweise veraltet: Ein neueres Ereignis mit demselben Wert für %2 wurde verarbeitet oder wartet in „%1“.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Not checked in full: whether “%1” has had newer events for these messages.</source>
+        <translation>Nicht vollständig geprüft: ob „%1“ neuere Ereignisse zu diesen Nachrichten erhalten hat.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln message(s) repeat an event that is selected too, or that was already processed.</source>
+        <translation>
+            <numerusform>%Ln Nachricht wiederholt ein Ereignis, das ebenfalls ausgewählt ist oder bereits verarbeitet wurde.</numerusform>
+            <numerusform>%Ln Nachrichten wiederholen ein Ereignis, das ebenfalls ausgewählt ist oder bereits verarbeitet wurde.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Compare them, and leave the repeats out.</source>
+        <translation>Vergleichen Sie sie, und lassen Sie die Duplikate aus.</translation>
     </message>
 </context>
 <context>
@@ -2934,6 +2966,40 @@
     <message>
         <source>The messages have no source offsets.</source>
         <translation>Die Nachrichten haben keine Quell-Offsets.</translation>
+    </message>
+</context>
+<context>
+    <name>PacingCheck</name>
+    <message>
+        <source>That is because %1.</source>
+        <translation>Grund: %1.</translation>
+    </message>
+    <message>
+        <source>%1 min</source>
+        <translation>%1 min</translation>
+    </message>
+    <message>
+        <source>%1 s</source>
+        <translation>%1 s</translation>
+    </message>
+    <message>
+        <source>It has no active consumer, so the run waits after its first messages.</source>
+        <translation>Dort ist kein Consumer aktiv, daher wartet der Lauf nach den ersten Nachrichten.</translation>
+    </message>
+    <message>
+        <source>Its consumers cannot be observed, so a slow failure is noticed only after more was sent.</source>
+        <translation>Die Consumer lassen sich nicht beobachten, daher fällt ein später Fehler erst auf, wenn schon mehr gesendet wurde.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln message(s) are ahead of the copies, so failures are noticed late.</source>
+        <translation>
+            <numerusform>%Ln Nachricht liegt vor den Kopien, daher fallen Fehler spät auf.</numerusform>
+            <numerusform>%Ln Nachrichten liegen vor den Kopien, daher fallen Fehler spät auf.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>A failing message takes about %1 min to reach the DLQ, so failures are noticed late.</source>
+        <translation>Eine fehlschlagende Nachricht erreicht die DLQ erst nach etwa %1 min, daher fallen Fehler spät auf.</translation>
     </message>
 </context>
 <context>
@@ -10777,6 +10843,62 @@
         <source>The payload looks like an encrypted envelope. Consumers can use it only with the same key, and an encrypted queue would encrypt it again. To send it anyway, select the checkbox above.</source>
         <translation>Die Payload sieht wie ein verschlüsselter Envelope aus. Consumer können sie nur mit demselben Schlüssel nutzen, und eine verschlüsselte Queue würde sie erneut verschlüsseln. Um sie trotzdem zu senden, aktivieren Sie die Option oben.</translation>
     </message>
+    <message>
+        <source>Paused: too many messages failed again.</source>
+        <translation>Pausiert: Zu viele Nachrichten sind erneut fehlgeschlagen.</translation>
+    </message>
+    <message>
+        <source>Fix the cause, then resume. The messages that failed again go first.</source>
+        <translation>Beheben Sie die Ursache, und setzen Sie dann fort. Die erneut fehlgeschlagenen Nachrichten werden zuerst gesendet.</translation>
+    </message>
+    <message>
+        <source>Paused: the consumer is not taking the messages that were sent.</source>
+        <translation>Pausiert: Der Consumer holt die gesendeten Nachrichten nicht ab.</translation>
+    </message>
+    <message>
+        <source>Start it and resume, or send the rest without pacing.</source>
+        <translation>Starten Sie ihn und setzen Sie fort, oder senden Sie den Rest ohne Dosierung.</translation>
+    </message>
+    <message>
+        <source>Paused: it is not known how many messages failed again.</source>
+        <translation>Pausiert: Wie viele Nachrichten erneut fehlgeschlagen sind, ist unbekannt.</translation>
+    </message>
+    <message>
+        <source>Resume to check again, or send the rest without pacing.</source>
+        <translation>Setzen Sie fort, um erneut zu prüfen, oder senden Sie den Rest ohne Dosierung.</translation>
+    </message>
+    <message>
+        <source>Paused: the run cannot try by itself, because a message that fails again may reach no DLQ.</source>
+        <translation>Pausiert: Der Lauf kann es nicht selbst versuchen, weil eine erneut fehlschlagende Nachricht möglicherweise keine DLQ erreicht.</translation>
+    </message>
+    <message>
+        <source>Resume when the consumer has recovered.</source>
+        <translation>Setzen Sie fort, wenn sich der Consumer erholt hat.</translation>
+    </message>
+    <message>
+        <source>slowed down because messages failed again</source>
+        <translation>verlangsamt, weil Nachrichten erneut fehlgeschlagen sind</translation>
+    </message>
+    <message>
+        <source>This run may send after the connection locks again. Locking it yourself ends that permission.</source>
+        <translation>Dieser Lauf darf auch senden, wenn die Verbindung wieder gesperrt ist. Sperren Sie sie selbst, endet diese Erlaubnis.</translation>
+    </message>
+    <message>
+        <source>paced</source>
+        <translation>dosiert</translation>
+    </message>
+    <message>
+        <source>without pacing</source>
+        <translation>ohne Dosierung</translation>
+    </message>
+    <message>
+        <source>waits up to %1 h for recovery</source>
+        <translation>wartet bis zu %1 h auf Erholung</translation>
+    </message>
+    <message>
+        <source>Choose Resume to try now.</source>
+        <translation>Wählen Sie „Fortsetzen“, um es sofort zu versuchen.</translation>
+    </message>
 </context>
 <context>
     <name>UrlTr</name>
@@ -11449,6 +11571,22 @@ Copyright: die Autoren von Dead Letter Office. Freie Software unter der GNU Gene
         <source>Stop a FIFO group at its first failure</source>
         <translation>FIFO-Gruppe beim ersten Fehler anhalten</translation>
     </message>
+    <message>
+        <source>Let this run send after the connection locks again</source>
+        <translation>Diesen Lauf auch nach Ablauf der Entsperrung senden lassen</translation>
+    </message>
+    <message>
+        <source>Only this run may. Locking the connection yourself ends the permission.</source>
+        <translation>Gilt nur für diesen Lauf. Sperren Sie die Verbindung selbst, endet die Erlaubnis.</translation>
+    </message>
+    <message>
+        <source>outlasts the unlock</source>
+        <translation>überdauert die Entsperrung</translation>
+    </message>
+    <message>
+        <source>To wait for a recovery, let this run send after the connection locks again.</source>
+        <translation>Um auf eine Erholung zu warten, lassen Sie diesen Lauf auch nach Ablauf der Entsperrung senden.</translation>
+    </message>
 </context>
 <context>
     <name>dlo::AlertRuleForm</name>
@@ -12036,6 +12174,18 @@ Copyright: die Autoren von Dead Letter Office. Freie Software unter der GNU Gene
         <source>Your drafts are not sent.</source>
         <translation>Ihre Entwürfe werden nicht gesendet.</translation>
     </message>
+    <message>
+        <source>Redrive when it recovers</source>
+        <translation>Redrive nach Erholung</translation>
+    </message>
+    <message>
+        <source>The run tries one message at growing intervals, and continues when that succeeds.</source>
+        <translation>Der Lauf sendet in wachsenden Abständen eine Testnachricht und fährt fort, sobald sie verarbeitet wird.</translation>
+    </message>
+    <message>
+        <source>&amp;Allow</source>
+        <translation>&amp;Erlauben</translation>
+    </message>
 </context>
 <context>
     <name>dlo::BusyQuestion</name>
@@ -12521,12 +12671,12 @@ Nicht verfügbar: %2</translation>
         <translation>Dieser Desktop hat keinen Infobereich. Zum Fortsetzen muss das Fenster geöffnet bleiben.</translation>
     </message>
     <message>
-        <source>If you stop, actions in flight finish. The remaining messages are not started and need a new plan. An unfinished export is discarded.</source>
-        <translation>Beim Stoppen werden laufende Aktionen abgeschlossen. Die übrigen Nachrichten werden nicht gestartet und benötigen einen neuen Plan. Ein unfertiger Export wird verworfen.</translation>
-    </message>
-    <message>
         <source>Continue in &amp;tray</source>
         <translation>Im &amp;Infobereich fortsetzen</translation>
+    </message>
+    <message>
+        <source>If you stop, actions in flight finish. The remaining messages are not started and need a new plan. A scheduled or waiting run is offered again at the next start. An unfinished export is discarded.</source>
+        <translation>Beim Stoppen werden laufende Aktionen abgeschlossen. Die übrigen Nachrichten werden nicht gestartet und benötigen einen neuen Plan. Ein geplanter oder wartender Lauf wird beim nächsten Start wieder angeboten. Ein unfertiger Export wird verworfen.</translation>
     </message>
 </context>
 <context>
@@ -14939,6 +15089,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Accept mapping</source>
         <translation>Zuordnung übernehmen</translation>
+    </message>
+    <message>
+        <source>Send everything</source>
+        <translation>Alles senden</translation>
     </message>
 </context>
 <context>
@@ -19469,6 +19623,30 @@ Nicht verfügbar: %2</translation>
         <source>Canary wait time in seconds</source>
         <translation>Canary-Wartezeit in Sekunden</translation>
     </message>
+    <message>
+        <source>Pace: send growing steps, and watch for failures</source>
+        <translation>Dosieren: in Etappen senden, auf Fehler achten</translation>
+    </message>
+    <message>
+        <source>Redrive when it recovers, for up to</source>
+        <translation>Auf Erholung warten, bis zu</translation>
+    </message>
+    <message>
+        <source>h</source>
+        <translation>h</translation>
+    </message>
+    <message>
+        <source>Slows down or pauses if the share of messages that fail again exceeds the error rate</source>
+        <translation>Verlangsamt oder pausiert, wenn der Anteil erneut fehlgeschlagener Nachrichten die Fehlerquote überschreitet</translation>
+    </message>
+    <message>
+        <source>After such a pause, tries one message at growing intervals, and continues when it succeeds</source>
+        <translation>Sendet nach einer solchen Pause in wachsenden Abständen eine Testnachricht und fährt fort, sobald sie verarbeitet wird</translation>
+    </message>
+    <message>
+        <source>Hours to wait for recovery</source>
+        <translation>Wartezeit auf Erholung in Stunden</translation>
+    </message>
 </context>
 <context>
     <name>dlo::PaneNavigator</name>
@@ -21610,6 +21788,21 @@ Nicht verfügbar: %2</translation>
         <source>No messages to list. %1.</source>
         <translation>Keine Nachrichten aufzulisten. %1.</translation>
     </message>
+    <message>
+        <source>Redrive &amp;when it recovers</source>
+        <translation>Re&amp;drive nach Erholung</translation>
+    </message>
+    <message>
+        <source>Send the rest wit&amp;hout pacing</source>
+        <translation>Rest &amp;undosiert senden</translation>
+    </message>
+    <message numerus="yes">
+        <source>Try for %Ln hour(s)</source>
+        <translation>
+            <numerusform>%Ln Stunde lang versuchen</numerusform>
+            <numerusform>%Ln Stunden lang versuchen</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>dlo::RunTableModel</name>
@@ -21691,6 +21884,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Unknown outcomes and pending deletes are resolved first. What stays open is in “Unfinished actions”.</source>
         <translation>Unbekannte Ergebnisse und ausstehende Löschungen werden zuerst geklärt. Was offen bleibt, steht unter „Offene Aktionen“.</translation>
+    </message>
+    <message>
+        <source>It stays scheduled for %1.</source>
+        <translation>Die Startzeit bleibt %1.</translation>
     </message>
 </context>
 <context>
@@ -22265,10 +22462,6 @@ Nicht verfügbar: %2</translation>
         <translation>Start&amp;zeit:</translation>
     </message>
     <message>
-        <source>The run starts only if Dead Letter Office is still running, in its window or in the tray</source>
-        <translation>Der Lauf startet nur, wenn Dead Letter Office noch läuft, im Fenster oder im Infobereich</translation>
-    </message>
-    <message>
         <source>Start date and time</source>
         <translation>Startdatum und -zeit</translation>
     </message>
@@ -22279,6 +22472,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>The start time must be within %1 days.</source>
         <translation>Die Startzeit muss innerhalb von %1 Tagen liegen.</translation>
+    </message>
+    <message>
+        <source>The run starts only if Dead Letter Office is still running, in its window or in the tray. Otherwise it is offered again at the next start.</source>
+        <translation>Der Lauf startet nur, wenn Dead Letter Office noch läuft, im Fenster oder im Infobereich. Andernfalls wird er beim nächsten Start wieder angeboten.</translation>
     </message>
 </context>
 <context>
@@ -24328,6 +24525,40 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Set when the broker receives the message. Any delay or retention period restarts.</source>
         <translation>Wird beim Eingang im Broker gesetzt. Eine Verzögerung oder Aufbewahrungsfrist beginnt neu.</translation>
+    </message>
+</context>
+<context>
+    <name>pacingtexts</name>
+    <message>
+        <source>Waiting for recovery until %1. The next try is at %2.</source>
+        <translation>Wartet bis %1 auf Erholung. Der nächste Versuch ist um %2.</translation>
+    </message>
+    <message>
+        <source>Waiting for a consumer to start…</source>
+        <translation>Wartet auf den Start eines Consumers…</translation>
+    </message>
+    <message>
+        <source>Trying one message…</source>
+        <translation>Testnachricht wird geprüft…</translation>
+    </message>
+    <message>
+        <source>Waiting for the consumer…</source>
+        <translation>Wartet auf den Consumer…</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 of %Ln message(s) in one step came back to the DLQ.</source>
+        <translation>
+            <numerusform>Aus einer Etappe zurück in der DLQ: %1 von %Ln Nachricht.</numerusform>
+            <numerusform>Aus einer Etappe zurück in der DLQ: %1 von %Ln Nachrichten.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The consumer had not recovered by %1.</source>
+        <translation>Der Consumer hatte sich bis %1 nicht erholt.</translation>
+    </message>
+    <message>
+        <source>Slowing down to %1 msg/s.</source>
+        <translation>Die Rate sinkt auf %1 Nachr./s.</translation>
     </message>
 </context>
 <context>

@@ -2,6 +2,16 @@
 <!DOCTYPE TS>
 <TS version="2.1" language="en" sourcelanguage="en">
 <context>
+    <name>EventCheck</name>
+    <message numerus="yes">
+        <source>For example, the same event for %1 is selected %Ln time(s).</source>
+        <translation>
+            <numerusform>For example, the same event for %1 is selected %Ln time.</numerusform>
+            <numerusform>For example, the same event for %1 is selected %Ln times.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>Finding</name>
     <message numerus="yes">
         <source>This includes %Ln different message(s) that only share the transaction ID and will not be sent.</source>
@@ -88,13 +98,6 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>Sends %Ln message(s) twice: a duplicate or a failed copy is selected too.</source>
-        <translation>
-            <numerusform>Sends %Ln message twice: a duplicate or a failed copy is selected too.</numerusform>
-            <numerusform>Sends %Ln messages twice: a duplicate or a failed copy is selected too.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>The change has no effect on %Ln message(s).</source>
         <translation>
             <numerusform>The change has no effect on %Ln message.</numerusform>
@@ -127,13 +130,6 @@
         <translation>
             <numerusform>Expiry could not be checked for %Ln message.</numerusform>
             <numerusform>Expiry could not be checked for %Ln messages.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>“%1” has a newer record with the key of %Ln message(s). The old value would arrive after the new one.</source>
-        <translation>
-            <numerusform>“%1” has a newer record with the key of %Ln message. The old value would arrive after the new one.</numerusform>
-            <numerusform>“%1” has a newer record with the key of %Ln messages. The old value would arrive after the new one.</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -367,6 +363,20 @@
             <numerusform>%Ln changed payloads would still break the rule that they failed on.</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>%Ln message(s) may be out of date: a newer event for the same %2 was processed or is waiting in “%1”.</source>
+        <translation>
+            <numerusform>%Ln message may be out of date: a newer event for the same %2 was processed or is waiting in “%1”.</numerusform>
+            <numerusform>%Ln messages may be out of date: a newer event for the same %2 was processed or is waiting in “%1”.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln message(s) repeat an event that is selected too, or that was already processed.</source>
+        <translation>
+            <numerusform>%Ln message repeats an event that is selected too, or that was already processed.</numerusform>
+            <numerusform>%Ln messages repeat an event that is selected too, or that was already processed.</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>MappingProposal</name>
@@ -375,6 +385,16 @@
         <translation>
             <numerusform>%Ln byte</numerusform>
             <numerusform>%Ln bytes</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>PacingCheck</name>
+    <message numerus="yes">
+        <source>%Ln message(s) are ahead of the copies, so failures are noticed late.</source>
+        <translation>
+            <numerusform>%Ln message is ahead of the copies, so failures are noticed late.</numerusform>
+            <numerusform>%Ln messages are ahead of the copies, so failures are noticed late.</numerusform>
         </translation>
     </message>
 </context>
@@ -2234,6 +2254,13 @@
             <numerusform>%Ln failed again</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>Try for %Ln hour(s)</source>
+        <translation>
+            <numerusform>Try for %Ln hour</numerusform>
+            <numerusform>Try for %Ln hours</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>dlo::RunsController</name>
@@ -2385,6 +2412,16 @@
         <translation>
             <numerusform>%Ln run was interrupted.</numerusform>
             <numerusform>%Ln runs were interrupted.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>pacingtexts</name>
+    <message numerus="yes">
+        <source>%1 of %Ln message(s) in one step came back to the DLQ.</source>
+        <translation>
+            <numerusform>%1 of %Ln message in one step came back to the DLQ.</numerusform>
+            <numerusform>%1 of %Ln messages in one step came back to the DLQ.</numerusform>
         </translation>
     </message>
 </context>
