@@ -14,6 +14,8 @@ dlo_add_library(NAME command ROOT ${PROJECT_SOURCE_DIR}/app
         connectionscommand.cpp
         environmentcredential.cpp
         environmentcredential.h
+        expirywarning.cpp
+        expirywarning.h
         namedsecretsources.cpp
         namedsecretsources.h
         exitcode.cpp

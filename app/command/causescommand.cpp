@@ -4,6 +4,7 @@
 #include "command/command.h"
 
 #include "command/causejson.h"
+#include "command/expirywarning.h"
 #include "diagnosis/cause.h"
 #include "command/counted.h"
 #include "command/jsonrecord.h"
@@ -173,12 +174,14 @@ QCoro::Task<ExitCode> runCauses(CommandContext *context)
     filter.needCauses();
     const ConnectionNotes stored = notesOf(*context, (*opened)->profile);
     ReducedFailures failures;
+    ExpiryWarning expiry(*broker);
     while (true) {
         const auto page = co_await filter.next(&stream);
         if (!page)
             co_return page.error();
         if (page->empty())
             break;
+        expiry.add(*page);
         auto reducing = QtConcurrent::run(
             [&, decoder = MessageDecoder::of(broker)] { failures.add(*page, stored.keys(), decoder); });
         co_await qCoro(reducing).waitForFinished();
@@ -189,6 +192,7 @@ QCoro::Task<ExitCode> runCauses(CommandContext *context)
         = printCauses(context->out(), causes, filter.line(), stored.withAliases(failures.legacy), failures.classes);
 
     filter.report(stream);
+    expiry.print(context->out());
     if (QDateTime::currentDateTime(filter.zone()).offsetFromUtc() != 0)
         context->out().warn(u"filter-reading"_s,
                             u"The saved filter was read in local time, but --filter reads UTC. If the printed filters "

@@ -4,6 +4,7 @@
 #include "command/command.h"
 
 #include "command/counted.h"
+#include "command/expirywarning.h"
 #include "command/letterfilter.h"
 #include "command/lettertext.h"
 #include "command/nameoutput.h"
@@ -77,6 +78,7 @@ QCoro::Task<ExitCode> runList(CommandContext *context)
     const bool decrypted = context->arguments().has(u"decrypted"_s);
     LetterStream stream(*context, *(*opened)->broker, queryOf(context->arguments(), (*opened)->broker->clock()),
                         limit ? ReadAhead::None : ReadAhead::Allowed);
+    ExpiryWarning expiry(stream.broker());
     const FailureRules rules = (*opened)->broker->failureRules();
     const bool withState = stream.query().range.states != StateFilter::Open;
     const MessageNamer namer = nameoutput::namerFor((*opened)->broker.get(), decrypted);
@@ -89,6 +91,7 @@ QCoro::Task<ExitCode> runList(CommandContext *context)
             co_return letters.error();
         if (letters->empty())
             break;
+        expiry.add(*letters);
         const auto names = co_await nameOnWorker(namer, *letters);
         if (context->out().isJson()) {
             const auto decoded = co_await filter.decoded(&*letters);
@@ -114,6 +117,7 @@ QCoro::Task<ExitCode> runList(CommandContext *context)
             co_return ExitCode::Output;
     }
     filter.report(stream);
+    expiry.print(context->out());
     const bool unseen = warnOfRead(*context, stream.unseen(), stream.report());
     if (stream.unreadable() > 0) {
         const QStringList ids = stream.report().unreadableIds;

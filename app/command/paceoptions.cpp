@@ -28,6 +28,27 @@ std::expected<std::optional<double>, QString> number(const CommandArguments &arg
     return value;
 }
 
+std::expected<void, QString> applyPacing(const CommandArguments &arguments, RunOptions &pace, bool hasNoLimit)
+{
+    const bool wantsPacing = arguments.has(u"paced"_s) || arguments.has(u"retry-for"_s);
+    if (arguments.has(u"unpaced"_s) || hasNoLimit) {
+        pace.isPaced = false;
+        pace.retryFor.reset();
+        if (wantsPacing)
+            return std::unexpected(
+                u"--paced and --retry-for cannot be combined with --unpaced or --failure-limit 0."_s);
+    }
+    if (arguments.has(u"retry-for"_s)) {
+        pace.retryFor = typedvalue::duration(arguments.value(u"retry-for"_s), std::chrono::seconds(1));
+        if (!pace.retryFor || pace.retryFor < std::chrono::seconds(1) || pace.retryFor > RunOptions::longestRetry)
+            return std::unexpected(u"--retry-for must be seconds or a duration such as 30m or 4h, up to 7 days."_s);
+    }
+    pace.isPaced = pace.isPaced || wantsPacing;
+    if (wantsPacing && !pace.failureLimit)
+        pace.failureLimit = FailureLimit();
+    return {};
+}
+
 } // namespace
 
 std::vector<CommandOption> options()
@@ -51,7 +72,11 @@ std::vector<CommandOption> options()
          .choices = {u"allow"_s, u"skip"_s, u"force"_s}},
         {u"stop-partition"_s, {}, u"Stop a partition at its first unsent message."_s},
         {u"failure-limit"_s, u"PERCENT"_s,
-         u"Stop if the error rate over the last 20 messages exceeds this percentage; 0 for no limit."_s},
+         u"Stop if more than this share of the last 20 sends fail or, with pacing, of a step come back; 0 for no limit."_s},
+        {u"paced"_s, {}, u"Send growing steps, and slow down or stop if too many messages fail again."_s},
+        {u"unpaced"_s, {}, u"Send everything without waiting for the consumer."_s},
+        {u"retry-for"_s, u"DURATION"_s,
+         u"If a paced run stops, try one message at growing intervals for so long, and continue when it succeeds."_s},
         {u"canary"_s, u"N"_s, u"Send N messages first, wait, and stop if any of them fails again; 0 for no canary."_s},
         {u"canary-wait"_s, u"DURATION"_s,
          u"Time to wait after the canary: seconds, or with units such as 5m or 1h30m (default: 60)."_s}};
@@ -86,6 +111,8 @@ std::expected<RunOptions, QString> apply(const CommandArguments &arguments, RunO
     pace.keepOrder = pace.keepOrder || arguments.has(u"keep-order"_s) || pace.stopPartition;
     if (*limit)
         pace.failureLimit = **limit > 0 ? std::optional(FailureLimit{.share = **limit / 100}) : std::nullopt;
+    if (const auto applied = applyPacing(arguments, pace, *limit == 0.0); !applied)
+        return std::unexpected(applied.error());
     if (*canary)
         pace.canary = **canary > 0 ? std::optional(Canary{.letters = int(**canary)}) : std::nullopt;
     if (!arguments.has(u"canary-wait"_s))

@@ -79,6 +79,10 @@ ExitCode codeOf(HaltReason halt)
     case HaltReason::CanaryDied:
     case HaltReason::CanaryFailed:
     case HaltReason::CanaryUnchecked:
+    case HaltReason::FailedAgain:
+    case HaltReason::ConsumerStalled:
+    case HaltReason::PacingUnchecked:
+    case HaltReason::RetryUnsafe:
     case HaltReason::FailureLimit:
     case HaltReason::SecondOperator:
     case HaltReason::OrderInDoubt:
@@ -124,6 +128,12 @@ void PlanReport::row(qsizetype index, const DeadLetter &letter, const RedriveRow
         m_deferred.insert(index, {letter, row});
     else
         print(index, letter, row, isDryRun);
+}
+
+void PlanReport::reopen(qsizetype index, const LetterKey &copy)
+{
+    if (std::exchange(m_copies[index], copy) != copy)
+        m_told[std::size_t(index)] = false;
 }
 
 void PlanReport::print(qsizetype index, const DeadLetter &letter, const RedriveRow &row, bool isDryRun)

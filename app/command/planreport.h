@@ -27,6 +27,7 @@ public:
     static constexpr size_t namedInAdvance = 10'000;
     //! Where a letter stands; told when it has come to its end and was not told before.
     void row(qsizetype index, const DeadLetter &letter, const RedriveRow &row, bool isDryRun = false);
+    void reopen(qsizetype index, const LetterKey &copy); //!< the run sends that row again, as its failed \a copy
     void omitDoneRows() { m_omitsDone = true; } //!< unless there is more to say of them
     //! As text: destinations, sample diffs, and the messages that would not be done.
     void preview(const PreflightReport &report);
@@ -52,6 +53,7 @@ private:
     MessageNamer m_namer;
     QHash<LetterKey, MessageName> m_names;
     std::vector<bool> m_told;
+    QHash<qsizetype, LetterKey> m_copies; //!< by row
     bool m_omitsDone = false;
     bool m_unresolved = false; //!< something was left alone because of what is open of it
     qsizetype m_withOthers = 0; //!< rows whose message was handled through another of its dead letters

@@ -3,11 +3,14 @@
 
 #include "command/planrun.h"
 
+#include "command/counted.h"
 #include "command/repeatedoptions.h"
 #include "command/jsonrecord.h"
 #include "journal/journal.h"
 #include "command/origin.h"
 #include "command/progressline.h"
+#include "redrive/pacing/runpacer.h"
+#include "views/text/pacingtexts.h"
 #include "views/text/preflightsentences.h"
 #include "core/errorcode.h"
 #include "platform/console.h"
@@ -47,6 +50,8 @@ RedriveRunner *PlanRun::makeRunner(RedrivePlan plan)
     m_runner->redriver().setLocked(m_connection.lock.has_value());
     connect(m_runner.get(), &RedriveRunner::progressed, this, &PlanRun::onProgress);
     connect(m_runner.get(), &RedriveRunner::stateChanged, this, &PlanRun::onState);
+    connect(m_runner.get(), &RedriveRunner::slowedDown, this,
+            [this] { m_context.out().warn(u"slowed-down"_s, pacingtexts::slowedDown(*m_runner)); });
     connect(&m_context, &CommandContext::interrupted, m_runner.get(), &RedriveRunner::cancel);
     // To a terminal more often than into the log of a night.
     m_progress.setInterval(platform::isTerminal(platform::standardError) ? 1'000 : 10'000);
@@ -104,9 +109,7 @@ QCoro::Task<ExitCode> PlanRun::run()
     m_progress.start();
     ProgressLine line(m_context.out());
     line.follow([this] {
-        return m_runner->state() == RedriveRunner::State::Watching
-            ? sentences::canaryProgress(m_runner->canaryStatus())
-            : PlanReport::progressText(counts(), m_runner->rate(), m_runner->timeLeft());
+        return isWaiting() ? waitingText() : PlanReport::progressText(counts(), m_runner->rate(), m_runner->timeLeft());
     });
     co_await m_over;
     line.clear();
@@ -121,13 +124,45 @@ QCoro::Task<ExitCode> PlanRun::run()
     if (m_runner->finishedWithinCanary())
         m_context.out().warn(u"canary-skipped"_s, sentences::finishedWithinCanary());
     m_report.sum(m_runner->run(), counts(), m_runner->haltReason(), m_runner->alsoRemoved());
-    const bool isUnchecked = m_runner->haltReason() == HaltReason::CanaryUnchecked;
-    const auto canary = isUnchecked ? m_runner->canaryStatus() : std::nullopt;
-    const QString why
-        = canary && !canary->error ? QString(canary->text() + u". "_s + canary->advice()).trimmed() : QString();
-    const ExitCode code = m_report.result(counts(), m_runner->haltReason(), m_runner->haltError(), why);
+    ExitCode code = m_report.result(counts(), m_runner->haltReason(), m_runner->haltError(), haltDetails());
+    if (m_runner->pacer().isPaced() && co_await warnOfFailedCopies() && code == ExitCode::Done)
+        code = ExitCode::Incomplete;
     printNextSteps();
     co_return code;
+}
+
+//! Empty if the run's error says more.
+QString PlanRun::haltDetails() const
+{
+    const HaltReason reason = m_runner->haltReason();
+    if (const auto canary = m_runner->pacer().canaryStatus();
+        reason == HaltReason::CanaryUnchecked && canary && !canary->error)
+        return QString(canary->text() + u". "_s + canary->advice()).trimmed();
+    return reason == HaltReason::FailedAgain ? pacingtexts::cause(*m_runner) : QString();
+}
+
+QCoro::Task<bool> PlanRun::warnOfFailedCopies()
+{
+    const auto failed = co_await m_context.journal().diedOfRun(m_runner->run());
+    if (!failed || failed->isEmpty())
+        co_return false;
+    m_context.out().warn(
+        u"failed-again"_s,
+        u"Back in the DLQ so far: %1 of this run."_s.arg(counted(failed->size(), u"message", u"messages")));
+    co_return true;
+}
+
+bool PlanRun::isWaiting() const
+{
+    return m_runner->state() == RedriveRunner::State::Watching || m_runner->retries().due();
+}
+
+QString PlanRun::waitingText() const
+{
+    const QString text = pacingtexts::waiting(*m_runner);
+    if (m_runner->pacer().step() == RunPacer::Step::Canary)
+        return text;
+    return u"%1 of %2. %3"_s.arg(QString::number(counts().ended()), QString::number(counts().matched()), text);
 }
 
 void PlanRun::setAttended()
@@ -153,13 +188,18 @@ QSet<QString> PlanRun::copyIds() const
 
 void PlanRun::reportProgress()
 {
-    const bool isWatching = m_runner->state() == RedriveRunner::State::Watching;
-    if (!isWatching || m_context.out().isJson())
+    CommandOutput &out = m_context.out();
+    if (!isWaiting() || out.isJson())
         m_report.progress(counts(), m_runner->rate(), m_runner->timeLeft());
-    if (isWatching && !m_context.out().showsProgress()) {
-        const QString text = sentences::canaryProgress(m_runner->canaryStatus());
-        m_context.out().note(text, JsonRecord().raw("canary", JsonRecord().text("message", text).take()).take());
-    }
+    if (m_runner->state() == RedriveRunner::State::Watching && !out.showsProgress())
+        noteWaiting(waitingText());
+}
+
+void PlanRun::noteWaiting(const QString &text)
+{
+    const bool isCanary = m_runner->pacer().step() == RunPacer::Step::Canary;
+    m_context.out().note(
+        text, JsonRecord().raw(isCanary ? "canary" : "waiting", JsonRecord().text("message", text).take()).take());
 }
 
 //! The commands repeat the options without which they would not work.
@@ -177,12 +217,19 @@ void PlanRun::printNextSteps()
         out.note(u"To resume without a canary: %1 --canary 0"_s.arg(resume));
     else
         out.note(u"To resume: "_s + resume);
+    if (m_runner->haltReason() == HaltReason::FailedAgain)
+        out.note(u"That sends the messages that failed again first. To wait for a recovery, add --retry-for 2h."_s);
+    else if (m_runner->haltReason() == HaltReason::ConsumerStalled
+             || m_runner->haltReason() == HaltReason::PacingUnchecked)
+        out.note(u"To send the rest at once, add --unpaced."_s);
     if (m_runner->plan().pace.keepOrder && counts().of(RowState::Unknown) > 0)
         out.note(u"To keep the order, resume only after `resolve` has left no unknown outcome."_s);
 }
 
 void PlanRun::onState()
 {
+    if (m_runner->retries().due())
+        return noteWaiting(QString(pacingtexts::cause(*m_runner) + u' ' + pacingtexts::waiting(*m_runner)).trimmed());
     switch (m_runner->state()) {
     case RedriveRunner::State::Paused:
     case RedriveRunner::State::Cancelled:
@@ -199,8 +246,12 @@ void PlanRun::onState()
 
 void PlanRun::onProgress(const QList<qsizetype> &rows)
 {
-    for (const qsizetype row : rows)
-        m_report.row(row, m_runner->plan().letters[std::size_t(row)], m_runner->row(row));
+    for (const qsizetype row : rows) {
+        const DeadLetter letter = m_runner->plan().letters[std::size_t(row)];
+        if (m_runner->plan().failedCopies.contains(letter.key()))
+            m_report.reopen(row, letter.key());
+        m_report.row(row, letter, m_runner->row(row));
+    }
     if (m_context.out().isBroken())
         QMetaObject::invokeMethod(m_runner.get(), &RedriveRunner::cancel, Qt::QueuedConnection);
 }

@@ -44,6 +44,11 @@ private:
     ExitCode notLaunched(const Error &error);
     void onProgress(const QList<qsizetype> &rows);
     void reportProgress();
+    void noteWaiting(const QString &text);
+    QCoro::Task<bool> warnOfFailedCopies(); //!< false if none is known
+    [[nodiscard]] bool isWaiting() const;
+    [[nodiscard]] QString waitingText() const;
+    [[nodiscard]] QString haltDetails() const;
     void printNextSteps();
     void onState();
     [[nodiscard]] RedriveCounts counts() const { return m_launcher->keeper().counts(); } //!< of the whole plan

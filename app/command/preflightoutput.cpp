@@ -18,6 +18,13 @@ using namespace Qt::StringLiterals;
 namespace dlo::preflightoutput {
 
 namespace {
+
+QString noteText(const Finding &finding)
+{
+    const bool isAboutPacing = &finding.type() == &finding::pacingLimited;
+    return isAboutPacing ? QString(finding.text() + u" To send everything at once, use --unpaced."_s) : finding.text();
+}
+
 QString levelName(FindingLevel level)
 {
     switch (level) {
@@ -106,8 +113,8 @@ QByteArray noteJson(const Finding &finding)
 
 void show(CommandOutput &out, const Finding &finding)
 {
-    if (&finding.type() == &finding::canaryDuration && !out.isJson())
-        out.note(finding.text());
+    if (finding.isNote() && !finding.isFolded() && !out.isJson())
+        out.note(noteText(finding));
     else if (finding.isNote())
         out.remark(finding.code(), finding.text());
     else
@@ -145,8 +152,8 @@ void print(CommandOutput &out, const PreflightReport &report, const QHash<Letter
         out.line(reset->text() + u" To leave the retry count in the payload as it is, use --keep-retry-state."_s);
     qsizetype notes = 0; // that are not shown
     for (const Finding &finding : report.findings) {
-        if (finding.isNote() && (out.isVerbose() || &finding.type() == &finding::canaryDuration))
-            out.line(finding.text());
+        if (finding.isNote() && (out.isVerbose() || !finding.isFolded()))
+            out.line(noteText(finding));
         else if (finding.isNote())
             ++notes;
     }

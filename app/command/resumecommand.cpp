@@ -89,7 +89,10 @@ QCoro::Task<ExitCode> resumeRun(CommandContext *context, qint64 id)
     auto opened = co_await resolveBeforeResuming(context, id);
     if (!opened)
         co_return opened.error();
-    auto rest = co_await RunKeeper::take(&context->journal(), id);
+    const bool staysPaced
+        = paceoptions::apply(context->arguments(), {.isPaced = true}).value_or(RunOptions{.isPaced = true}).isPaced;
+    auto rest = co_await RunKeeper::take(&context->journal(), id,
+                                         staysPaced ? RunKeeper::Returned::SendAgain : RunKeeper::Returned::Leave);
     if (!rest)
         co_return failRunNotTaken(context, id, rest.error());
     if (rest->plan.letters.empty()) { // it died between its last letter and its own line
@@ -110,6 +113,8 @@ QCoro::Task<ExitCode> resumeRun(CommandContext *context, qint64 id)
     if (rest->plan.head.pace.keepOrder && rest->before.of(RowState::Unknown) > 0)
         context->out().warn(u"may-overtake"_s,
                             u"Out of order: this may overtake messages whose outcome is still unknown."_s);
+    if (rest->plan.head.startsAt > QDateTime::currentMSecsSinceEpoch())
+        context->out().note(u"This run was scheduled for later. It starts now."_s);
     PlanRun &run = context->keep(std::make_unique<PlanRun>(*context, **opened, *rest));
     co_return co_await run.run();
 }
@@ -128,7 +133,8 @@ CommandPage resumePage()
             = u"RUN is a number from `runs --unfinished`. Finished messages are not processed again. Messages that "
               "were not started, or whose attempts are known to have had no effect, are processed. Unknown outcomes "
               "and pending deletes are resolved first, as by `resolve`. A message whose outcome stays unknown is not "
-              "sent. --stop abandons the run instead, and its remaining "
+              "sent. A paced run first sends its messages that have failed again, unless you add --unpaced. --stop "
+              "abandons the run instead, and its remaining "
               "messages are not processed.\n\n"
               "Output and exit codes are the same as for `redrive`. The summary covers the whole run; row numbers "
               "count only the remaining messages."_s,

@@ -9,7 +9,10 @@ dlo_add_library(NAME brokers ROOT ${PROJECT_SOURCE_DIR}/models
         finding.cpp finding.h
         findingtypes.h
         kafka/kafkafindings.h
-        kafka/keyhistory.cpp kafka/keyhistory.h
+        kafka/keyplacement.cpp kafka/keyplacement.h
+        kafka/topichistory.cpp kafka/topichistory.h
+        queen/queenhistory.cpp queen/queenhistory.h
+        sourcehistory.h
         kafka/sourcesampler.cpp kafka/sourcesampler.h
         queen/queendump.cpp queen/queendump.h
         queen/queenfindings.h

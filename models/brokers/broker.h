@@ -37,6 +37,7 @@ class QueueExpectations;
 class QueuePoller;
 class RescueLog;
 class SchemaRegistry;
+class SourceHistory;
 
 /*! One connection to one message broker. tests/contract checks this contract for every broker, and
     CONTRIBUTING.md says how to add one.
@@ -172,6 +173,7 @@ public:
     [[nodiscard]] virtual CopyFinder *copyFinder() { return nullptr; }
     [[nodiscard]] virtual TraceSource *traceSource() { return nullptr; }
     [[nodiscard]] virtual ProcessedSampler *processedSampler() { return nullptr; }
+    [[nodiscard]] virtual SourceHistory *sourceHistory() { return nullptr; }
     [[nodiscard]] virtual std::shared_ptr<SchemaRegistry> schemaRegistry() { return nullptr; }
     [[nodiscard]] virtual const CurlExporter *curlExporter() const { return nullptr; }
 

@@ -33,6 +33,7 @@ struct FindingType
     const char *code = nullptr;
     FindingLevel level = FindingLevel::Note;
     bool mayBeNote = false; //!< where the harm cannot occur: see Finding::warnsIf()
+    bool isAlwaysShown = false; //!< also as a note, because the user must know it before the run
     FindingArray array = FindingArray::Notes;
     const char *text = nullptr; //!< %Ln is the count, and %1 and %2 are the arguments
     const char *remedy = nullptr; //!< required unless it is a note
@@ -57,6 +58,7 @@ public:
     [[nodiscard]] QString code() const { return QString::fromLatin1(m_type->code); }
     [[nodiscard]] FindingLevel level() const { return m_level; }
     [[nodiscard]] bool isNote() const { return m_level == FindingLevel::Note; }
+    [[nodiscard]] bool isFolded() const { return isNote() && !m_type->isAlwaysShown; }
     [[nodiscard]] FindingArray array() const { return m_array; }
     void setArray(FindingArray array) { m_array = array; }
     [[nodiscard]] qsizetype count() const { return m_count; } //!< 0: it is not about single messages

@@ -412,12 +412,44 @@ inline constexpr FindingType canaryUnverifiable{
     .option = "--canary 0"};
 inline constexpr FindingType canaryDuration{
     .code = "canary-duration",
+    .isAlwaysShown = true,
     .text = QT_TRANSLATE_NOOP("Finding", "Verifying the canary can take %1, plus the time for any backlog.")};
+inline constexpr FindingType pacingLimited{
+    .code = "pacing-limited",
+    .level = FindingLevel::Warning,
+    .mayBeNote = true,
+    .isAlwaysShown = true,
+    .text = QT_TRANSLATE_NOOP("Finding", "Pacing is limited in “%1”."),
+    .remedy = QT_TRANSLATE_NOOP("Finding", "Start the consumer, or send everything without pacing."),
+    .option = "--unpaced"};
+inline constexpr FindingType resendsFailures{
+    .code = "resends-failures",
+    .text = QT_TRANSLATE_NOOP("Finding",
+                              "If the run pauses because copies fail again, it sends those first when it continues. "
+                              "Every consumer group gets them again.")};
+inline constexpr FindingType newerRecord{
+    .code = "newer-record",
+    .level = FindingLevel::Warning,
+    .text = QT_TRANSLATE_N_NOOP("Finding",
+                                "%Ln message(s) may be out of date: a newer event for the same %2 was processed or is "
+                                "waiting in “%1”."),
+    .remedy = QT_TRANSLATE_NOOP("Finding", "Leave them out, and discard those that are out of date.")};
+inline constexpr FindingType newerUnchecked{
+    .code = "newer-unchecked",
+    .text = QT_TRANSLATE_NOOP("Finding", "Not checked in full: whether “%1” has had newer events for these messages.")};
+inline constexpr FindingType compacted{
+    .code = "compacted",
+    .level = FindingLevel::Warning,
+    .mayBeNote = true,
+    .text = QT_TRANSLATE_NOOP("Finding",
+                              "“%1” is compacted. Each copy replaces the latest value of its key, which may be newer."),
+    .remedy = QT_TRANSLATE_NOOP("Finding", "Check that the keys have no newer values.")};
 inline constexpr FindingType originalAndCopy{
     .code = "original-and-copy",
     .level = FindingLevel::Warning,
-    .text = QT_TRANSLATE_N_NOOP("Finding", "Sends %Ln message(s) twice: a duplicate or a failed copy is selected too."),
-    .remedy = QT_TRANSLATE_NOOP("Finding", "Compare them, and leave one of each pair out.")};
+    .text = QT_TRANSLATE_N_NOOP("Finding",
+                                "%Ln message(s) repeat an event that is selected too, or that was already processed."),
+    .remedy = QT_TRANSLATE_NOOP("Finding", "Compare them, and leave the repeats out.")};
 inline constexpr FindingType identicalSent{
     .code = "identical-sent",
     .level = FindingLevel::Warning,
@@ -584,6 +616,11 @@ inline constexpr std::array all{&liveQueue,
                                 &noDeadLetterQueue,
                                 &canaryUnverifiable,
                                 &canaryDuration,
+                                &pacingLimited,
+                                &resendsFailures,
+                                &newerRecord,
+                                &newerUnchecked,
+                                &compacted,
                                 &originalAndCopy,
                                 &identicalSent,
                                 &changesNothing,

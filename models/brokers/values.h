@@ -375,7 +375,7 @@ struct PushItem
     QByteArray payload = {};
     std::vector<Header> headers = {}; //!< in this order; none where HeaderRules::carried is false
     QString traceId = {}; //!< of the original; sent where the copy rules keep Trait::TraceId
-    bool isRestore = false; //!< it goes back into the DLQ that it came from, so its failure history stays
+    bool isRestore = false; //!< it goes into a DLQ, its own or a parking one, so its failure history stays
     QString redrivenFrom = {}; //!< the dead letter: "<queue>@<message ID>"
     MessageOrigin origin = {};
     RouteChoice route = {};

@@ -3,11 +3,13 @@
 
 #include "journal/repeatfailures.h"
 
+#include "brokers/messageidentity.h"
 #include "journal/entries/entryreader.h"
 #include "journal/entries/journalrow.h"
 #include "journal/entries/letterrecord.h"
 #include "journal/journalworker.h"
-#include "brokers/messageidentity.h"
+
+#include <QSet>
 
 #include <algorithm>
 
@@ -75,14 +77,54 @@ Result<QHash<QString, EpochMs>> latestByTransactionId(JournalFile &file, const Q
 Result<QHash<LetterKey, LetterKey>> ofRun(JournalFile &file, qint64 run)
 {
     auto rows = file.query(
-        u"SELECT letter_key, died_as FROM entries INDEXED BY died_of_run WHERE run=? AND run<>0 AND died_at IS NOT NULL"_s,
-        {run});
+        u"SELECT letter_key, died_as %1 AND failed.run<>0"_s.arg(journalrow::fromOpenFailuresOf("?"_L1)), {run});
     QHash<LetterKey, LetterKey> died;
     while (rows.next()) {
         if (const auto letter = readLetterKey(rows.value(0).toString()))
             died.insert(*letter, readLetterKey(rows.value(1).toString()).value_or(LetterKey()));
     }
     return rows.result(std::move(died));
+}
+
+Result<std::vector<Returned>> returnedOf(JournalFile &file, qint64 run, qint64 first)
+{
+    QHash<LetterKey, LetterKey> plannedOf; // by failure
+    return file
+        .query(u"SELECT id, letter_key, died_as FROM entries INDEXED BY died_of_run "
+               "WHERE run=? AND died_at IS NOT NULL AND id>=? ORDER BY id"_s,
+               {run, first})
+        .list([&plannedOf](const QSqlQuery &row) {
+            const LetterKey sent = readLetterKey(row.value(1).toString()).value_or(LetterKey());
+            const LetterKey failure = readLetterKey(row.value(2).toString()).value_or(LetterKey());
+            const LetterKey planned = plannedOf.value(sent, sent);
+            plannedOf.insert(failure, planned);
+            return Returned{row.value(0).toLongLong(), sent, planned, failure};
+        });
+}
+
+Result<std::vector<Returned>> toResend(JournalFile &file, qint64 run, bool keepsOrder)
+{
+    auto returned = returnedOf(file, run);
+    if (!returned || returned->empty())
+        return returned;
+    using Lane = std::pair<QString, QString>;
+    const auto laneOf = [](const QSqlQuery &row) { return Lane(row.value(1).toString(), row.value(2).toString()); };
+    QHash<Lane, qint64> lastAccepted;
+    auto accepted = file.query(u"SELECT max(id), to_queue, to_partition FROM entries WHERE run=? AND run<>0 AND id>? "
+                               "AND ? AND %1 GROUP BY 2, 3"_s.arg(journalrow::isFollowed),
+                               {run, returned->front().entry, keepsOrder});
+    while (accepted.next())
+        lastAccepted.insert(laneOf(accepted.row()), accepted.value(0).toLongLong());
+    QSet<qint64> wanted;
+    auto open = file.query(u"SELECT id, to_queue, to_partition "_s + journalrow::fromOpenFailuresOf("?"_L1), {run});
+    while (open.next()) {
+        if (const qint64 entry = open.value(0).toLongLong(); entry > lastAccepted.value(laneOf(open.row())))
+            wanted.insert(entry);
+    }
+    std::erase_if(*returned, [&wanted](const Returned &each) {
+        return !wanted.contains(each.entry) || each.failure.queue != each.planned.queue;
+    });
+    return accepted.result().and_then([&] { return open.result(*std::move(returned)); });
 }
 
 QCoro::Task<Result<void>> noteUnannounced(Journal *journal, std::vector<Found> failures)

@@ -19,6 +19,20 @@ namespace dlo::repeatfailures {
 //! By the transaction ID of a copy: its latest recorded failure, by the broker's clock.
 [[nodiscard]] Result<QHash<QString, EpochMs>> latestByTransactionId(JournalFile &file, const QString &broker);
 
+//! A copy of a run that has failed again.
+struct Returned
+{
+    qint64 entry = 0;
+    LetterKey sent = {}; //!< the dead letter of that entry
+    LetterKey planned = {}; //!< the same, unless the run had sent its message before
+    LetterKey failure = {};
+};
+//! From entry \a first on, in the order of sending.
+[[nodiscard]] Result<std::vector<Returned>> returnedOf(JournalFile &file, qint64 run, qint64 first = 0);
+//! Those that are back in the DLQ they came from, and that the run has not sent again.
+//! With \a keepsOrder, without those that a later message has overtaken.
+[[nodiscard]] Result<std::vector<Returned>> toResend(JournalFile &file, qint64 run, bool keepsOrder);
+
 struct Found
 {
     qint64 entry = 0;

@@ -96,13 +96,15 @@ QString currentPlanFile(const QString &stored, const QString &journalFile)
     return QFileInfo(journalFile).absoluteDir().filePath(u"plans/"_s + plan.fileName());
 }
 
-//! The stored counts of an interrupted run are older than its entries.
+//! The stored counts of an interrupted run are older than its entries. A message that it sent again counts once.
 Result<void> recount(JournalFile &file, RunRecord &run)
 {
     auto rows
         = file.query(u"SELECT step, count(*) FROM (SELECT %1 AS step, max(id) FROM entries "
-                     "WHERE run=? AND run<>0 AND NOT side_effect GROUP BY letter_key) GROUP BY step"_s.arg(resumedStep),
-                     {run.id});
+                     "WHERE run=? AND run<>0 AND NOT side_effect AND letter_key NOT IN (SELECT died_as FROM entries "
+                     "INDEXED BY died_of_run WHERE run=? AND died_at IS NOT NULL AND died_as<>letter_key) "
+                     "GROUP BY letter_key) GROUP BY step"_s.arg(resumedStep),
+                     {run.id, run.id});
     const RedriveCounts stored = run.counts;
     for (std::size_t state = 0; state < countNames.size(); ++state)
         run.counts.set(RowState(state), 0);
@@ -144,9 +146,10 @@ Result<std::vector<RunRecord>> selectRuns(JournalFile &file, QLatin1StringView c
     };
     const auto sql = u"SELECT id, at, changed_at, broker, connection, connection_name, who, name, action, state, "
                      "counts, plan_file, owner, "
-                     "(SELECT count(*) FROM entries INDEXED BY died_of_run WHERE run=runs.id AND died_at IS NOT NULL), "
+                     "(SELECT count(*) %1), "
                      "(SELECT count(*) FROM entries WHERE run=runs.id AND side_effect), "
-                     "(SELECT letter_key FROM entries WHERE run=runs.id AND run<>0 LIMIT 1) FROM runs "_s;
+                     "(SELECT letter_key FROM entries WHERE run=runs.id AND run<>0 LIMIT 1) FROM runs "_s.arg(
+                         journalrow::fromOpenFailuresOf("runs.id"_L1));
     auto runs = file.query(sql + clauses, values).list(runOf);
     if (!runs)
         return runs;

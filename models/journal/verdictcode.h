@@ -123,6 +123,10 @@ enum class HaltReason : std::uint8_t
     OrderInDoubt, //!< the remaining messages would overtake one whose outcome is unknown
     ServerRedriveRunning, //!< the broker is redriving the same DLQ
     Buffering, //!< the broker accepts copies without storing them, as in maintenance mode
+    FailedAgain, //!< more copies of a paced run than the failure limit allows
+    ConsumerStalled, //!< it does not take the copies of a paced run
+    PacingUnchecked, //!< a DLQ of a paced run cannot be counted or read
+    RetryUnsafe, //!< a message that tries whether the consumer has recovered could be lost
 };
 Q_ENUM_NS(HaltReason)
 

@@ -198,8 +198,10 @@ RunOptions PlanDraft::defaultPace() const
 {
     RunOptions pace = dlo::defaultPace(action(), can(), m_scope ? m_scope->totals.examples : PlannedLetters(),
                                        m_connection->queues, destination());
-    if (m_defaults == Defaults::Current)
+    if (m_defaults == Defaults::Current) {
         pace.failureLimit = FailureLimit();
+        pace.isPaced = action() != RedriveAction::Remove && std::ssize(letters()) > RunOptions::mostUnpaced;
+    }
     return pace;
 }
 
@@ -273,6 +275,7 @@ SavedPlan PlanDraft::plan() const
     head.knowsSentBefore = m_choices.knowsSentBefore;
     head.sideEffects = m_choices.sideEffects;
     head.pace = m_choices.pace ? *m_choices.pace : defaultPace();
+    head.startsAt.reset();
     head.copy = m_choices.copy;
     head.copy.mapping = m_selected.head.copy.mapping;
     return plan;

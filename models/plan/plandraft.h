@@ -29,7 +29,7 @@ public:
     enum class Defaults : std::uint8_t
     {
         Current,
-        PlanFile, //!< of the commands that write one: they delete originals on every broker, and set no failure limit
+        PlanFile, //!< of the commands that write one: they always delete originals, and set no failure limit or pacing
     };
     enum class Problem : std::uint8_t
     {

@@ -26,7 +26,7 @@ constexpr double fastest = 1'000'000; //!< a second
 constexpr qint64 mostOfCanary = planfile::mostLetters;
 constexpr std::chrono::milliseconds longestWait = std::chrono::days(30);
 
-constexpr std::array<QByteArrayView, 25> headNames{"format",
+constexpr std::array<QByteArrayView, 28> headNames{"format",
                                                    "version",
                                                    "program",
                                                    "name",
@@ -50,9 +50,12 @@ constexpr std::array<QByteArrayView, 25> headNames{"format",
                                                    "keepRetryState",
                                                    "mapping",
                                                    "plainText",
-                                                   "automaticAtOnce"};
+                                                   "automaticAtOnce",
+                                                   "paced",
+                                                   "retryForMs",
+                                                   "startsAtMs"};
 //! How many of headNames each version knows.
-constexpr std::array<std::size_t, planfile::newestVersion> namesOfVersion{15, 18, 19, 24, 25};
+constexpr std::array<std::size_t, planfile::newestVersion> namesOfVersion{15, 18, 19, 24, 25, 28};
 //! In the order of RedriveAction, SideEffectPolicy and IdScheme.
 constexpr std::array<QByteArrayView, 4> actionWords{"replay", "republish", "remove", "push"};
 constexpr std::array<QByteArrayView, 3> sideEffectWords{"skip", "allow", "force"};
@@ -245,6 +248,10 @@ void readHead(Reading &reading, JsonObject &of, qint64 version, PlanHead &head)
         of.note(Code::WrongMember, "pace");
     // A script that edits pace.atOnce need not know this member.
     head.pace.isAutomatic = of.integer("automaticAtOnce", 1, RunOptions::mostConcurrency) == head.pace.concurrency;
+    head.pace.isPaced = of.flag("paced").value_or(false);
+    if (const auto duration = of.integer("retryForMs", 1, std::chrono::milliseconds(RunOptions::longestRetry).count()))
+        head.pace.retryFor = std::chrono::milliseconds(*duration);
+    head.startsAt = of.integer("startsAtMs");
     const auto change = of.given("change");
     if (!change)
         return of.note(Code::WrongMember, "change");
@@ -260,6 +267,8 @@ void readHead(Reading &reading, JsonObject &of, qint64 version, PlanHead &head)
 
 int versionOf(const PlanHead &head)
 {
+    if (head.pace.isPaced || head.pace.retryFor || head.startsAt)
+        return 6;
     if (head.pace.isAutomatic)
         return 5;
     if (head.copy != CopyOptions())
@@ -310,6 +319,12 @@ QByteArray write(const PlanHead &head)
         appendText(out, "mapping", head.copy.mapping);
     if (head.pace.isAutomatic)
         appendNumber(out, "automaticAtOnce", head.pace.concurrency);
+    if (head.pace.isPaced)
+        appendFlag(out, "paced", true);
+    if (head.pace.retryFor)
+        appendNumber(out, "retryForMs", head.pace.retryFor->count());
+    if (head.startsAt)
+        appendNumber(out, "startsAtMs", *head.startsAt);
     appendName(out, "pace");
     out += paceText(head.pace);
     out += '}';

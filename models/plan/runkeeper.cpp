@@ -4,6 +4,8 @@
 #include "plan/runkeeper.h"
 
 #include "exchange/letterswriter.h"
+#include "journal/journalworker.h"
+#include "journal/repeatfailures.h"
 #include "journal/runtable.h"
 #include "plan/keptplan.h"
 #include "plan/planreader.h"
@@ -33,10 +35,14 @@ namespace dlo {
 namespace {
 
 //! Leaves in \a rest what waits still, and counts the others. False: some of it would overtake a letter in doubt.
-bool takeOut(RunKeeper::Rest &rest, const QHash<QString, Step> &steps)
+bool takeOut(RunKeeper::Rest &rest, QHash<QString, Step> steps, const std::vector<repeatfailures::Returned> &toResend)
 {
     std::vector<DeadLetter> left;
     QSet<LetterKey> sent;
+    for (const repeatfailures::Returned &each : toResend) { // the runner puts each copy in place of its original
+        steps.remove(each.planned.toString());
+        sent.insert(each.failure);
+    }
     const bool keepsOriginals = !rest.plan.head.removeOriginal || rest.run.action == RedriveAction::Push;
     QSet<QString> counted; // a letter may be in the plan twice
     QHash<RedriveLanes::Partition, Step> stopped;
@@ -221,7 +227,7 @@ RedriveCounts RunKeeper::counts() const
 bool RunKeeper::hasRest() const
 {
     const RedriveCounts all = counts();
-    return all.of(RowState::NotStarted) > 0
+    return all.of(RowState::NotStarted) > 0 || m_run->haltReason() == HaltReason::FailedAgain
         || (m_run->state() != RedriveRunner::State::Finished && all.of(RowState::Unknown) > 0);
 }
 
@@ -265,7 +271,7 @@ QCoro::Task<Result<void>> RunKeeper::close(QPointer<Journal> journal, RunRecord 
     co_return noted;
 }
 
-QCoro::Task<Result<RunKeeper::Rest>> RunKeeper::take(QPointer<Journal> journal, qint64 id)
+QCoro::Task<Result<RunKeeper::Rest>> RunKeeper::take(QPointer<Journal> journal, qint64 id, Returned copies)
 {
     const auto taken = co_await journal->takeOverRun(id);
     if (!taken)
@@ -278,12 +284,16 @@ QCoro::Task<Result<RunKeeper::Rest>> RunKeeper::take(QPointer<Journal> journal, 
         if (!journal)
             co_return runStopped();
         const auto steps = co_await journal->stepsOfRun(id);
-        if (plan && steps && journal) {
+        Result<std::vector<repeatfailures::Returned>> toResend;
+        if (plan && plan->head.pace.isPaced && copies == Returned::SendAgain
+            && removesLetter(plan->head.action, plan->head.removeOriginal))
+            toResend = co_await callJournal(journal, repeatfailures::toResend, id, plan->head.pace.keepOrder);
+        if (plan && steps && toResend && journal) {
             Rest rest{.run = *taken, .plan = *std::move(plan)};
             rest.before.alsoRemoved = taken->counts.alsoRemoved;
             rest.before.possibleDuplicates = taken->counts.possibleDuplicates;
             rest.before.overtaken = taken->counts.overtaken;
-            auto sorting = QtConcurrent::run([&rest, &steps] { return takeOut(rest, *steps); });
+            auto sorting = QtConcurrent::run([&] { return takeOut(rest, *steps, *toResend); });
             const bool keepsOrder = co_await qCoro(sorting).takeResult();
             if (!journal)
                 co_return runStopped();
@@ -296,7 +306,7 @@ QCoro::Task<Result<RunKeeper::Rest>> RunKeeper::take(QPointer<Journal> journal, 
                 co_await close(journal, *taken, RunRecord::State::Ended, rest.before);
             co_return rest;
         }
-        error = plan ? steps.error() : plan.error().error;
+        error = plan ? steps.error_or(toResend.error_or(closedError())) : plan.error().error;
     }
     if (journal)
         co_await journal->leaveRun(id);

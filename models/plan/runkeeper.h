@@ -38,6 +38,13 @@ public:
         No, //!< its process ends, and it is left to be gone on with: settle()
     };
 
+    //! What the rest of a paced run does with its copies that have failed again.
+    enum class Returned : std::uint8_t
+    {
+        SendAgain,
+        Leave,
+    };
+
     //! \a record: who runs it where; the rest is filled in here. \a run is not started.
     RunKeeper(RedriveRunner *run, Journal &journal, RunRecord record, Attended attended = Attended::Yes);
 
@@ -65,7 +72,7 @@ public:
        "settled" (it has ended before, or there is none), "run-not-kept" (see begin(); 0.1.0 also kept no large plans),
        "order-in-doubt" (RunOptions::stopPartition, and letters wait behind one of unknown outcome); the codes of
        PlanFault when the plan's file cannot be read. After an error it is as it was. */
-    static QCoro::Task<Result<Rest>> take(QPointer<Journal> journal, qint64 id);
+    static QCoro::Task<Result<Rest>> take(QPointer<Journal> journal, qint64 id, Returned copies = Returned::SendAgain);
     //! Ends an interrupted run for good; its letters are left as they are. Conflict as take().
     static QCoro::Task<Result<void>> giveUp(QPointer<Journal> journal, qint64 id);
 

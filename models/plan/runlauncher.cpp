@@ -46,7 +46,7 @@ RunLauncher *RunLauncher::create(const RunKeeper::Rest &rest, const MakeRunner &
     return launcher;
 }
 
-QCoro::Task<Result<void>> RunLauncher::launchAfter(Preflight *check, Review review)
+QCoro::Task<Result<void>> RunLauncher::launchAfter(Preflight *check, Review review, std::optional<EpochMs> at)
 {
     const QPointer<RunLauncher> self(this);
     const QPointer<Preflight> preflight(check);
@@ -57,13 +57,14 @@ QCoro::Task<Result<void>> RunLauncher::launchAfter(Preflight *check, Review revi
     m_runner->setUnverifiable(preflight->report().unverifiable);
     if (!co_await review() || !self)
         co_return Result<void>();
-    co_return co_await launch();
+    co_return co_await launch(at);
 }
 
 QCoro::Task<Result<void>> RunLauncher::launch(std::optional<EpochMs> at)
 {
     const QPointer<RunLauncher> self(this);
     if (auto plan = std::exchange(m_unwritten, std::nullopt)) {
+        plan->head.startsAt = at;
         if (const Broker *broker = m_runner->redriver().broker())
             plan->head.payloadsAtBroker |= brokerpayloads::mayLeaveOut(*plan, broker->info().capabilities);
         if (auto begun = co_await m_keeper->begin(*plan); !begun || !self)

@@ -35,7 +35,7 @@ public:
     using Review = std::function<QCoro::Task<bool>()>;
     //! For a run that has not just been reviewed, as after an interruption: runs \a check of the same plan, calls
     //! \a review, and launches it. If the check cannot finish, the run still checks each message itself.
-    QCoro::Task<Result<void>> launchAfter(Preflight *check, Review review);
+    QCoro::Task<Result<void>> launchAfter(Preflight *check, Review review, std::optional<EpochMs> at = std::nullopt);
 
     [[nodiscard]] RedriveRunner &runner() const { return *m_runner; }
     [[nodiscard]] RunKeeper &keeper() const { return *m_keeper; }

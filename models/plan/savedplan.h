@@ -22,7 +22,7 @@ namespace planfile {
 inline constexpr QByteArrayView format("dead-letter-office/plan");
 inline constexpr int version = 2;
 //! A plan is written in the oldest version that has all of its members, so that older programs can read it.
-inline constexpr int newestVersion = 5;
+inline constexpr int newestVersion = 6;
 //! Bytes: a change may hold an edited payload (Change::maxEditedPayload).
 inline constexpr qsizetype longestHead = qsizetype(64) * 1024 * 1024;
 inline constexpr qint64 mostLetters = 1'000'000;
@@ -55,6 +55,7 @@ struct PlanHead
     RunOptions pace = {}; //!< Canary::look is not kept
     bool payloadsAtBroker = false; //!< as in RedrivePlan; writePlan() then leaves the plain payloads out
     CopyOptions copy = {};
+    std::optional<EpochMs> startsAt = std::nullopt; //!< only in the working copy of a scheduled run
     bool statesPace = false; //!< it was read from a plan file
 };
 
@@ -69,6 +70,7 @@ struct SavedPlan
     qint64 payloadBytes = 0; //!< of all letters, here or in the file
     qint64 leftOut = 0; //!< letters whose decrypted payload was not written into the file
     QSet<QString> unverifiable = {}; //!< as in RedrivePlan; not in the file, since each start checks again
+    bool outlastsUnlock = false; //!< the user lets its run send after the connection locks again; not in the file
 
     //! To be carried out.
     [[nodiscard]] RedrivePlan redrivePlan() const;

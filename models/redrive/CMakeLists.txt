@@ -25,8 +25,8 @@ dlo_add_library(NAME redrive ROOT ${PROJECT_SOURCE_DIR}/models
         preflight/brokercheck.cpp
         preflight/interruptioncheck.cpp
         preflight/interruptioncheck.h
-        preflight/canarycheck.cpp
-        preflight/canarycheck.h preflight/brokercheck.h
+        preflight/pacingcheck.cpp
+        preflight/pacingcheck.h preflight/brokercheck.h
         preflight/checkedmessage.cpp preflight/checkedmessage.h
         preflight/blockagecheck.cpp preflight/blockagecheck.h
         preflight/consumergroupcheck.cpp preflight/consumergroupcheck.h
@@ -66,8 +66,20 @@ dlo_add_library(NAME redrive ROOT ${PROJECT_SOURCE_DIR}/models
         transactionid.h
         unfinishedbatch.cpp
         unfinishedbatch.h
-        canarytrial.cpp
-        canarytrial.h
+        pacing/canarytrial.cpp pacing/canarytrial.h
+        pacing/canarywatch.cpp pacing/canarywatch.h
+        pacing/dlqarrivals.cpp pacing/dlqarrivals.h
+        pacing/failedcopies.cpp pacing/failedcopies.h
+        pacing/pacerule.cpp pacing/pacerule.h
+        pacing/retryschedule.cpp pacing/retryschedule.h
+        pacing/runpacer.cpp pacing/runpacer.h
+        pacing/stepwait.cpp pacing/stepwait.h
+        pacing/stepwatch.cpp pacing/stepwatch.h
+        originalplaces.cpp originalplaces.h
+        preflight/eventcheck.cpp preflight/eventcheck.h
+        preflight/eventcomparison.cpp preflight/eventcomparison.h
+        preflight/eventid.cpp preflight/eventid.h
+        preflight/pastactions.cpp preflight/pastactions.h
         haltpolicy.cpp
         haltpolicy.h
         ordertracker.cpp ordertracker.h
@@ -93,8 +105,6 @@ dlo_add_library(NAME redrive ROOT ${PROJECT_SOURCE_DIR}/models
         copysearch.h
         sourceorder.cpp
         sourceorder.h
-        canarywatch.cpp
-        canarywatch.h
         preflight/payloadchecks.cpp
         preflight/payloadchecks.h
         serverredrivecheck.cpp

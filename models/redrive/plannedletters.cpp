@@ -80,6 +80,18 @@ PlannedLetters PlannedLetters::without(const QSet<quint32> &rows) const
     return only(std::move(rest));
 }
 
+PlannedLetters PlannedLetters::withReplaced(QHash<quint32, DeadLetter> byRow) const
+{
+    PlannedLetters changed = *this;
+    changed.setSize(size());
+    const auto shared = std::make_shared<const QHash<quint32, DeadLetter>>(std::move(byRow));
+    changed.m_storedAt = [storedAt = m_storedAt, shared](size_t at) {
+        const auto found = shared->constFind(quint32(at));
+        return found == shared->cend() ? storedAt(at) : &*found;
+    };
+    return changed;
+}
+
 PlannedLetters PlannedLetters::resumed(std::vector<DeadLetter> letters, QSet<LetterKey> sent)
 {
     PlannedLetters rest(std::move(letters));

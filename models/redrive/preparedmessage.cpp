@@ -3,6 +3,7 @@
 
 #include "redrive/preparedmessage.h"
 
+#include "brokers/failures/failureformats.h"
 #include "content/maskmarker.h"
 #include "redrive/redriver.h"
 #include "redrive/transactionid.h"
@@ -31,6 +32,28 @@ void applyCopyRules(std::vector<Header> &headers, const std::vector<Header> &own
     }
     if (const auto &row = can.pushed.keepTimeRow; row && !std::ranges::contains(headers, row->name, &Header::name))
         headers.push_back(*row);
+}
+
+//! A broker or a wrapper may have told the source and error, which a copy in a DLQ would then lack.
+void keepFailureData(OutgoingMessage &content, const DeadLetter &letter, const Capabilities &can,
+                     const FailureRules &rules)
+{
+    const Failure stated = rules.read(headerrules::toSend(can.headers, content.headers), content.payload);
+    const auto &types = can.headers.types;
+    const auto text = std::ranges::find(types, HeaderForm::Text, &HeaderType::form);
+    const QString type = text != types.end() ? text->name : types.empty() ? QString() : types.front().name;
+    const auto add = [&](QLatin1StringView name, const QString &value) {
+        auto headers = content.headers;
+        headers.push_back({name, type, value.toUtf8()});
+        if (value.isEmpty() || !headerrules::problems(can.headers, headers, content.ownHeaders).empty())
+            return;
+        content.headers = std::move(headers);
+        content.addedHeaders += name;
+    };
+    if (stated.sourceQueue.isEmpty() && !stated.route && stated.position.value_or(OriginPosition()).topic.isEmpty())
+        add(failures::keptSourceHeader, letter.sourceQueue);
+    if (stated.error.isEmpty() && stated.history.empty() && letter.protection == Protection::Plain)
+        add(failures::keptErrorHeader, letter.error);
 }
 
 void setCodecHeaders(std::vector<Header> &headers, const HeaderValues &values, const HeaderRules &rules)
@@ -194,8 +217,11 @@ PreparedMessage prepareMessage(const RedriveRequest &request, const Capabilities
     OutgoingMessage &content = message.content;
     message.refusal = applyDecoders(content, request, can, republish);
     applyCopyRules(content.headers, content.ownHeaders, can);
+    if (request.staysDeadLetter() && can.deadLetterQueues && can.headers.carried)
+        keepFailureData(content, request.letter, can, republish.reading());
     message.item = pushItemOf(request.verdict(), request.letter, content.payload,
                               headerrules::toSend(can.headers, content.headers));
+    message.item.isRestore = request.staysDeadLetter();
     if (can.hasExchanges) {
         message.item.origin = republish.originOf(request.letter);
         message.item.route = request.copy.route;

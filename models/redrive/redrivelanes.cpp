@@ -3,6 +3,7 @@
 
 #include "redrive/redrivelanes.h"
 
+#include "redrive/originalplaces.h"
 #include "redrive/selection.h"
 #include "redrive/sourceorder.h"
 #include "letters/manyletters.h"
@@ -166,18 +167,67 @@ void RedriveLanes::offer(std::uint32_t lane)
 {
     Lane &offered = m_lanes[lane];
     if (!offered.stopped && offered.next < offered.rows.size() && !std::exchange(offered.isOffered, true))
-        m_ready.emplace(m_isLastRowFirst ? ~offered.rows[offered.next] : offered.rows[offered.next], lane);
+        m_ready.emplace(lane == m_firstLane    ? 0
+                            : m_isLastRowFirst ? ~offered.rows[offered.next]
+                                               : offered.rows[offered.next] + 1,
+                        lane);
+}
+
+void RedriveLanes::offerAll()
+{
+    m_ready = {};
+    for (std::uint32_t lane = 0; lane < m_lanes.size(); ++lane) {
+        m_lanes[lane].isOffered = false;
+        if (m_lanes[lane].inProgress == 0)
+            offer(lane);
+    }
+}
+
+void RedriveLanes::restorePlaces(const PlannedLetters &letters, const OriginalPlaces &places, Order order)
+{
+    if (!m_keepOrder || places.isEmpty())
+        return;
+    QSet<std::uint32_t> affected;
+    for (Row row = 0; row < letters.size(); ++row) {
+        if (places.contains(letters.key(row)) && !std::ranges::binary_search(m_repeated, row))
+            affected.insert(m_laneOf[row]);
+    }
+    for (const std::uint32_t lane : std::as_const(affected)) {
+        std::vector<Row> &rows = m_lanes[lane].rows;
+        rows = inOriginalOrder(rows, letters, places, order);
+        for (std::uint32_t place = 0; const Row row : rows)
+            m_placeOf[row] = place++;
+    }
+    offerAll();
+}
+
+std::size_t RedriveLanes::beginWithLane(std::size_t turn)
+{
+    std::vector<std::uint32_t> open;
+    for (std::uint32_t lane = 0; lane < m_lanes.size(); ++lane) {
+        if (!m_lanes[lane].stopped && m_lanes[lane].inProgress == 0 && m_lanes[lane].next < m_lanes[lane].rows.size())
+            open.push_back(lane);
+    }
+    if (!open.empty())
+        m_firstLane = open[turn % open.size()];
+    offerAll();
+    m_firstLane.reset();
+    return open.size();
+}
+
+std::optional<RedriveLanes::Row> RedriveLanes::peek()
+{
+    if (!hasNext())
+        return std::nullopt;
+    const Lane &lane = m_lanes[m_ready.top().second];
+    return lane.rows[lane.next];
 }
 
 void RedriveLanes::interleave()
 {
     m_isLastRowFirst
         = std::ranges::any_of(m_lanes, [](const Lane &lane) { return lane.rows.front() > lane.rows.back(); });
-    m_ready = {};
-    for (std::uint32_t lane = 0; lane < m_lanes.size(); ++lane) {
-        m_lanes[lane].isOffered = false;
-        offer(lane);
-    }
+    offerAll();
 }
 
 void RedriveLanes::enablePipelining(bool startsAlone)

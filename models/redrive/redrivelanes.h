@@ -12,6 +12,8 @@
 
 namespace dlo {
 
+class OriginalPlaces;
+
 //! The order of sending: that of the plan or, to preserve order, oldest first in each partition.
 //! Rows are indexes into RedrivePlan::letters. Construct it on a worker; the other calls are cheap.
 class RedriveLanes
@@ -39,12 +41,17 @@ public:
     //! Before next(): gives the lanes side by side, so that the rows follow the list and its place in memory. Each lane
     //! keeps its order.
     void interleave();
+    //! Before next(): puts each copy that has failed again where its original was.
+    void restorePlaces(const PlannedLetters &letters, const OriginalPlaces &places, Order order);
+    //! With no row in progress: next() begins with the lane whose \a turn it is. Returns how many have rows left.
+    std::size_t beginWithLane(std::size_t turn);
     //! Letters that are in the plan a second time, in order: they are left out.
     [[nodiscard]] const std::vector<Row> &repeated() const { return m_repeated; }
     //! True when next() has one.
     [[nodiscard]] bool hasNext();
     //! Letters that next() has not given and that are not stopped.
     [[nodiscard]] std::size_t left() const { return m_left; }
+    [[nodiscard]] std::optional<Row> peek(); //!< what next() would give
     //! Gives the first that may go now.
     Row next();
     //! A row from next() has come to its end, so that the one behind it may go.
@@ -88,7 +95,9 @@ private:
     using Head = std::pair<Row, std::uint32_t>; //!< and its lane
     void fill(const PlannedLetters &letters, bool apart, Order order);
     void offer(std::uint32_t lane);
+    void offerAll();
 
+    std::optional<std::uint32_t> m_firstLane;
     bool m_keepOrder = false;
     bool m_isPipelined = false;
     bool m_isLastRowFirst = false; //!< among the heads of the lanes

@@ -55,6 +55,14 @@ std::expected<RedriveRequest, LetterRefusal> RedrivePlan::requestFor(const DeadL
                                                                      const RepublishRules &rules,
                                                                      const std::optional<DeadLetter> &readable) const
 {
+    if (!failedCopies.isEmpty() && failedCopies.contains(letter.key())) {
+        RedrivePlan unchanged = *this;
+        unchanged.failedCopies = {};
+        unchanged.payload = {};
+        unchanged.payloadBySchema = {};
+        unchanged.copy.sendsPlainText = false;
+        return unchanged.requestFor(letter, rules, readable);
+    }
     // An envelope stays one in the journal, from where it can be put back.
     auto kept
         = readable && (letter.protection != Protection::Envelope || readable->payload.view() == letter.payload.view())

@@ -33,7 +33,8 @@ struct Canary
     Look look = {};
 };
 
-//! Stops when more than this share of the last letters that ended was not sent as asked.
+//! Stops when more than this share of the last letters that ended was not sent as asked. In a paced run, it also
+//! limits the share of a step that may fail again.
 struct FailureLimit
 {
     double share = 0.2; //!< above 0, at most 1
@@ -59,6 +60,13 @@ struct RunOptions
     int attempts = 3;
     std::optional<FailureLimit> failureLimit = std::nullopt;
     std::optional<Canary> canary = std::nullopt;
+    //! Sends growing steps, and slows down or pauses when too many of their copies fail again. See RunPacer.
+    bool isPaced = false;
+    //! For so long after a pause, a paced run tries by itself whether the consumer has recovered.
+    std::optional<std::chrono::milliseconds> retryFor = std::nullopt;
+
+    static constexpr qsizetype mostUnpaced = 20; //!< messages, by default
+    static constexpr std::chrono::days longestRetry{7};
 };
 
 //! How a new plan starts out: in order wherever the broker has one, FIFO groups stopping at a failure, and an automatic
@@ -119,6 +127,8 @@ struct RedrivePlan
     bool hasDecryptedValues = false; //!< ChangeSpecification::decrypted
     //! Destinations from which a repeat failure reaches no DLQ, by the preflight. No read can verify what goes there.
     QSet<QString> unverifiable = {};
+    //! Those of \c letters that are the run's own copies, which have failed again. They have the change already.
+    QSet<LetterKey> failedCopies = {};
     static constexpr QLatin1StringView partitionByKey{"key"};
 
     //! The plan whose only request is \a request.

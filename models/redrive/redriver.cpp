@@ -123,6 +123,12 @@ void Redriver::setBroker(Broker *broker)
         releaseLease();
 }
 
+void Redriver::reserveAhead(const DeadLetter &letter)
+{
+    if (m_runLease && m_broker && m_broker->info().capabilities.removesByReceipt && !isLocked())
+        m_runLease->reserve(letter); // its own action reports any error
+}
+
 std::optional<std::vector<Header>> Redriver::changedHeaders(const HeaderRules &rules, const DeadLetter &letter,
                                                             const std::optional<std::vector<Header>> &edited)
 {
@@ -207,6 +213,24 @@ JournalEntry Redriver::Origin::stamp(JournalEntry entry) const
     return entry;
 }
 
+QCoro::Task<> Redriver::markParking(Batch batch)
+{
+    const QPointer<Redriver> self(this);
+    for (const auto &action : batch) {
+        RedriveRequest &request = action->request;
+        if (!m_broker || !request.mayPark(m_broker->info().capabilities))
+            continue;
+        const QString queue = request.destination().queue;
+        if (action->entry.run == 0 || !m_isDlq.contains(queue)) {
+            const auto role = co_await m_broker->role(queue);
+            if (!self)
+                co_return;
+            m_isDlq.insert(queue, role.value_or(QueueRole::Unknown) == QueueRole::DeadLetter);
+        }
+        request.isParking = m_isDlq.value(queue);
+    }
+}
+
 QCoro::Task<> Redriver::prepare(Batch batch, SendOptions options)
 {
     const QPointer<Redriver> self(this);
@@ -243,6 +267,8 @@ QCoro::Task<> Redriver::prepare(Batch batch, SendOptions options)
     Result<void> ready;
     if (self && pushes && m_journal.idKey().isEmpty())
         ready = co_await m_journal.ready();
+    if (self && pushes)
+        co_await markParking(batch);
     if (self && pushes && ready) {
         const auto work = [&, key = m_journal.idKey()] {
             for (const auto &action : batch)

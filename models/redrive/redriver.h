@@ -61,6 +61,8 @@ public:
     void setBroker(Broker *broker);
     //! A single action has a Lease of its own. Those of a run share one until this is called.
     void releaseLease() { m_runLease.reset(); }
+    //! Reserves a run's next message, so that what the run has received stays held during a short wait.
+    void reserveAhead(const DeadLetter &letter);
     [[nodiscard]] Broker *broker() const { return m_broker; }
     [[nodiscard]] const Origin &origin() const { return m_origin; }
     [[nodiscard]] std::shared_ptr<PresenceCheck> presence() const { return m_presence; }
@@ -130,12 +132,14 @@ private:
     QCoro::Task<std::shared_ptr<Action>> takeOver(JournalEntry entry, std::shared_ptr<Lease> lease = nullptr,
                                                   std::shared_ptr<PresenceCheck> presence = nullptr);
     void enter(const LetterKey &key);
+    QCoro::Task<> markParking(std::vector<std::shared_ptr<Action>> batch);
 
     Origin m_origin;
     Journal &m_journal;
     QPointer<Broker> m_broker;
     QSet<LetterKey> m_busy;
     QSet<QString> m_busyQueues;
+    QHash<QString, bool> m_isDlq; //!< by destination, of a run
     std::shared_ptr<Lease> m_runLease;
     std::shared_ptr<UnwrittenMessages> m_unwritten;
     std::shared_ptr<PresenceCheck> m_presence;

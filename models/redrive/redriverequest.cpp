@@ -32,6 +32,17 @@ Destination RedriveRequest::destination() const
     return action == RedriveAction::Remove ? Destination() : to.value_or(letter.home());
 }
 
+bool RedriveRequest::mayPark(const Capabilities &can) const
+{
+    return can.deadLetterQueues && pushes() && to && to->queue != letter.address.queue
+        && to->queue != letter.sourceQueue;
+}
+
+bool RedriveRequest::staysDeadLetter() const
+{
+    return isParking || (action == RedriveAction::Push && destination().queue == letter.address.queue);
+}
+
 Verdict RedriveRequest::verdict() const
 {
     return {.action = action, .letter = letter.key(), .to = destination(), .name = letter.name()};

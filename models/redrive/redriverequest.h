@@ -57,6 +57,7 @@ struct RedriveRequest
     CopyOptions copy = {};
     bool hasDecryptedValues = false; //!< ChangeSpecification::decrypted
     bool isUnverifiable = false; //!< its destination is among RedrivePlan::unverifiable
+    bool isParking = false; //!< mayPark(), and its destination is a DLQ
 
     [[nodiscard]] static RedriveRequest replay(DeadLetter letter, std::optional<Destination> to,
                                                bool knowsSentBefore = false);
@@ -68,6 +69,10 @@ struct RedriveRequest
     [[nodiscard]] bool pushes() const { return action == RedriveAction::Republish || action == RedriveAction::Push; }
     [[nodiscard]] bool removes() const { return removesLetter(action, removeOriginal); }
     [[nodiscard]] Destination destination() const; //!< empty for Remove
+    //! It publishes to a queue that is neither its DLQ nor its source.
+    [[nodiscard]] bool mayPark(const Capabilities &can) const;
+    //! The copy is a dead letter too, so it keeps its source and error.
+    [[nodiscard]] bool staysDeadLetter() const;
     //! About this request, with no outcome yet.
     [[nodiscard]] Verdict verdict() const;
 };

@@ -5,9 +5,10 @@
 
 #include "journal/outcometable.h"
 #include "journal/runtable.h"
-#include "redrive/canarytrial.h"
 #include "redrive/foreigncopies.h"
 #include "redrive/haltpolicy.h"
+#include "redrive/originalplaces.h"
+#include "redrive/pacing/runpacer.h"
 #include "redrive/planneddestinations.h"
 #include "redrive/preflight/presencecheck.h"
 #include "redrive/payloadrecovery.h"
@@ -54,6 +55,9 @@ RedrivePlan checked(RedrivePlan plan)
         pace.failureLimit->among = std::max(1, pace.failureLimit->among);
     if (pace.canary)
         pace.canary->letters = std::max(1, pace.canary->letters);
+    pace.isPaced = pace.isPaced && plan.action != RedriveAction::Remove;
+    if (!pace.isPaced)
+        pace.retryFor.reset();
     return plan;
 }
 
@@ -112,7 +116,8 @@ RedriveRunner::RedriveRunner(RedrivePlan plan, const Redriver::Origin &origin, J
     , m_redriver(origin, journal)
     , m_tally(std::make_unique<RunTally>(m_plan->letters.size()))
     , m_policy(std::make_unique<HaltPolicy>(m_plan->pace.failureLimit))
-    , m_canary(std::make_shared<CanaryTrial>(m_plan->pace.canary, CanaryWatch(journal, origin.broker)))
+    , m_pacer(std::make_shared<RunPacer>(*m_plan, journal, origin.broker))
+    , m_retries(m_plan->pace.retryFor)
     , m_lastProgress(m_clock->now() - progressInterval)
 {
     const auto flow = [this] {
@@ -136,6 +141,7 @@ RedriveRunner::RedriveRunner(RedrivePlan plan, const Redriver::Origin &origin, J
 RedriveRunner::~RedriveRunner()
 {
     m_closing = true;
+    m_pacer->interrupt();
     m_window->close();
     m_sender->advance();
 }
@@ -174,8 +180,15 @@ QCoro::Task<> RedriveRunner::prepare()
     const QPointer<RedriveRunner> self(this);
     const Broker *broker = m_redriver.broker();
     const auto order = broker ? RedriveLanes::orderOf(broker->info().capabilities) : RedriveLanes::Order::OfPlan;
-    auto ordering = QtConcurrent::run([plan = m_plan, order] {
-        return std::pair(RedriveLanes(*plan, order), std::make_shared<const Selection>(plan->letters));
+    OriginalPlaces places;
+    if (m_plan->pace.keepOrder && m_plan->letters.size() > 1)
+        places = co_await OriginalPlaces::read(&m_journal, m_redriver.origin().broker);
+    if (!self)
+        co_return;
+    auto ordering = QtConcurrent::run([plan = m_plan, order, places] {
+        RedriveLanes lanes(*plan, order);
+        lanes.restorePlaces(plan->letters, places, order);
+        return std::pair(std::move(lanes), std::make_shared<const Selection>(plan->letters));
     });
     auto [lanes, selection] = co_await qCoro(ordering).takeResult();
     if (!self)
@@ -199,16 +212,16 @@ QCoro::Task<> RedriveRunner::prepare()
 QCoro::Task<> RedriveRunner::checkBeforeSending()
 {
     const QPointer<RedriveRunner> self(this);
-    const auto trial = m_canary;
+    const auto pacer = m_pacer;
     const QPointer<Broker> broker = m_redriver.broker();
-    const bool hasCanaryHeld = trial->phase() == CanaryTrial::Phase::Over && trial->status()
-        && trial->status()->state() == Verification::State::Held
+    const bool hasCanaryHeld = pacer->step() != RunPacer::Step::Canary
+        && pacer->canaryStatus().transform(&Verification::state) == Verification::State::Held
         && counts().of(RowState::Done) <= m_plan->pace.canary.value_or(Canary()).letters;
     const bool needsBaselines = broker && m_run != 0 && m_plan->action != RedriveAction::Remove
-        && (counts().of(RowState::Done) == 0 || hasCanaryHeld) && progressbaselines::areNeeded(*broker);
+        && ((counts().of(RowState::Done) == 0 && m_plan->failedCopies.isEmpty()) || hasCanaryHeld)
+        && progressbaselines::areNeeded(*broker);
     if (m_state != State::Running || !broker
-        || (!needsBaselines && !broker->info().capabilities.deadLetterQueues
-            && (!m_plan->pace.canary || m_plan->pace.canary->look))
+        || (!needsBaselines && !broker->info().capabilities.deadLetterQueues && !pacer->needsPreparing())
         || std::exchange(m_isChecking, true))
         co_return pump();
     pump();
@@ -224,7 +237,7 @@ QCoro::Task<> RedriveRunner::checkBeforeSending()
     else if (isMoving.value() == Observed::Unknown && outcomeOf({.kind = kind}) == Outcome::Failed)
         halt(kind == ErrorKind::Network ? HaltReason::Network : HaltReason::Unavailable, isMoving.reason());
     else
-        co_await trial->prepare(broker, m_plan, m_run);
+        co_await pacer->prepare(broker, m_plan, m_run);
     if (self && broker && needsBaselines && m_state == State::Running) {
         const QPointer<Journal> journal(&m_journal);
         const auto run = hasCanaryHeld ? progressbaselines::AfterCanary{m_run} : progressbaselines::Owner(m_run);
@@ -247,8 +260,55 @@ void RedriveRunner::pause()
 
 void RedriveRunner::resume()
 {
+    proceed(false);
+}
+
+void RedriveRunner::sendRest()
+{
+    m_retries = {};
+    m_pacer->setPaced(false);
+    m_window->setRate(m_pacer->perSecond(), *m_clock);
+    if (m_state != State::Watching || m_pacer->phase() != RunPacer::Phase::Sending)
+        return m_state == State::Paused ? resume() : pump();
+    m_state = State::Running;
+    checkBeforeSending();
+}
+
+bool RedriveRunner::mayRetry() const
+{
+    using enum HaltReason;
+    const bool hasFailed = m_haltReason == FailedAgain || m_haltReason == CanaryDied;
+    const auto passing = {ConsumerStalled, Network, NotConnected, Unavailable, RateLimited};
+    return m_state == State::Paused
+        && (hasFailed || (m_pacer->isPaced() && std::ranges::contains(passing, m_haltReason)));
+}
+
+void RedriveRunner::retryFor(std::chrono::milliseconds duration)
+{
+    if (!mayRetry())
+        return;
+    m_pacer->setPaced(true);
+    m_retries = RetrySchedule(duration);
+    m_retries.notePaused(m_clock->wallClock());
+    const QPointer<RedriveRunner> self(this);
+    Q_EMIT stateChanged();
+    if (self)
+        pump();
+}
+
+bool RedriveRunner::isInBackground() const
+{
+    const bool isActive = m_state == State::Running || m_state == State::Watching;
+    return m_startsAt || m_retries.due() || (isActive && m_pacer->step() == RunPacer::Step::Probe);
+}
+
+void RedriveRunner::proceed(bool probes)
+{
     if (m_state != State::Paused)
         return;
+    m_retries.noteResumed();
+    m_pacer->resume(m_clock->now(), probes);
+    m_window->setRate(m_pacer->perSecond(), *m_clock);
     if (m_link == Link::Restored || !m_restoreLink)
         m_link = Link::Up;
     m_linkError.reset();
@@ -264,7 +324,7 @@ void RedriveRunner::resume()
     }
     m_policy->reset(m_sender->latestNumber());
     m_tally->restartRate(m_clock->now());
-    m_state = m_canary->phase() == CanaryTrial::Phase::Waiting ? State::Watching : State::Running;
+    m_state = m_pacer->phase() == RunPacer::Phase::Waiting ? State::Watching : State::Running;
     const QPointer<RedriveRunner> self(this);
     checkBeforeSending();
     if (self)
@@ -353,7 +413,8 @@ void RedriveRunner::stopSending(State state)
 {
     m_state = state;
     m_startsAt.reset();
-    m_canary->interrupt();
+    m_retries.noteResumed();
+    m_pacer->interrupt();
     const QPointer<RedriveRunner> self(this);
     const bool was = std::exchange(m_pumping, true);
     m_sender->advance();
@@ -369,6 +430,8 @@ void RedriveRunner::pump()
         return;
     if (m_startsAt && m_clock->wallClock() >= *m_startsAt)
         return start();
+    if (const auto due = m_retries.due(); due && m_clock->wallClock() >= *due)
+        return proceed(true);
     const QPointer<RedriveRunner> self(this);
     m_pumping = true;
     while (self && std::exchange(m_pumpAgain, false)) {
@@ -383,16 +446,22 @@ void RedriveRunner::pump()
     report();
 }
 
+bool RedriveRunner::isSending() const
+{
+    return m_scheduler && m_state == State::Running && !m_isChecking && m_resolutionReads == 0 && m_link == Link::Up
+        && !m_closing && !m_pacer->mustTakeBack();
+}
+
 //! Enough that no request waits for its preparation, but so few that no presence check grows old.
 int RedriveRunner::maxUnsent() const
 {
-    return int(std::clamp(2 * m_plan->pace.perSecond.value_or(1e6), 1.0, 3.0 * m_window->batchSize()));
+    return int(std::clamp(2 * m_pacer->perSecond().value_or(1e6), 1.0, 3.0 * m_window->batchSize()));
 }
 
 bool RedriveRunner::mayLaunch() const
 {
     return isSending() && !isHeld() && !m_isLaunching && underWay() < qsizetype(6) * m_window->batchSize()
-        && m_canary->allowsAnother(underWay()) && m_sender->unsent() <= maxUnsent() * 2 / 3;
+        && m_pacer->allowsAnother(underWay()) && m_sender->unsent() <= maxUnsent() * 2 / 3;
 }
 
 Batch RedriveRunner::takeBatch()
@@ -403,7 +472,7 @@ Batch RedriveRunner::takeBatch()
     const bool isExclusive = sharesIds(*m_plan, broker) || removesOthers(*m_plan, broker);
     Batch batch;
     for (int left = std::min(maxLaunches, maxUnsent() - m_sender->unsent());
-         left > 0 && m_canary->allowsAnother(underWay()); --left) {
+         left > 0 && m_pacer->allowsAnother(underWay()); --left) {
         const auto row = m_scheduler->next(m_clock->now());
         if (!row)
             break;
@@ -413,6 +482,7 @@ Batch RedriveRunner::takeBatch()
         } else if (!isExclusive || m_scheduler->lockMessage(m_plan->letters.key(*row), *row)) {
             m_tally->edit(*row).attempts = std::uint8_t(std::min(255, m_tally->row(*row).attempts + 1));
             m_tally->put(*row, RowState::UnderWay);
+            m_pacer->noteBegun(m_clock->now());
             Action &action = *batch.emplace_back(std::make_shared<Action>());
             action.request.letter = m_plan->letters[*row];
             action.row = *row;
@@ -493,6 +563,9 @@ void RedriveRunner::onFinished(const Batch &batch)
             m_openEntries.insert(action->entry.id, action->row);
             m_resolutionTimer.start(resolutionPoll);
         }
+        if (const Outcome outcome = action->verdict.outcome;
+            outcome == Outcome::Done || outcome == Outcome::SentNotRemoved)
+            m_pacer->noteSent(action->row, action->entry, action->verdict, action->request.letter);
         if (action->lacksRequest)
             onNotPrepared(action->row, {action->verdict.code, action->verdict.detail});
         else
@@ -600,8 +673,8 @@ void RedriveRunner::end(Row row, RowState state, const LetterRefusal &why)
     m_order->noteEnded(row, !m_window->isResolvedManually());
     if (m_tally->row(row).attempts == 0 || why.code == VerdictCode::SentBefore)
         return; // nothing was tried
-    if (m_canary->phase() == CanaryTrial::Phase::Sending)
-        m_canary->noteEnded(m_tally->row(row), m_plan->letters[row]);
+    if (isFailure(state) && state != RowState::SentNotRemoved)
+        m_pacer->noteNotSent();
     if (state != RowState::Skipped && m_policy->noteEnded(isFailure(state) && why.code != VerdictCode::RemovalDeferred))
         halt(m_linkError ? HaltReason::Network : HaltReason::FailureLimit, m_linkError);
 }
@@ -621,51 +694,114 @@ void RedriveRunner::onIdle()
     // Some of these may turn out not to have been sent, and an ended run could not send them.
     if (isSending() && m_linkError && !m_scheduler->hasMore() && counts().of(RowState::Unknown) > 0)
         halt(HaltReason::Network, m_linkError);
-    if (isSending() && m_scheduler->hasMore() && m_canary->phase() == CanaryTrial::Phase::Sending) {
-        if (!m_canary->review(now))
-            halt(HaltReason::CanaryFailed);
-        else if (m_canary->phase() == CanaryTrial::Phase::Waiting)
-            m_state = State::Watching;
-    }
+    if (isSending())
+        endStep();
     if (m_state == State::Pausing && m_haltReason == HaltReason::SecondOperator && !m_scheduler->hasMore()
         && m_scheduler->parked() == 0) {
         m_haltReason = HaltReason::None; // there is nothing left to hold back
         m_state = State::Running;
     }
-    if (m_state == State::Pausing)
+    if (m_state == State::Pausing) {
         m_state = State::Paused;
-    else if (m_state == State::Cancelling)
+        if (mayRetry())
+            m_retries.notePaused(m_clock->wallClock());
+    } else if (m_state == State::Cancelling) {
         m_state = State::Cancelled;
-    else if (isSending() && !m_scheduler->hasMore())
+    } else if (isSending() && !m_scheduler->hasMore()) {
         m_state = State::Finished;
-    if (!isSending() || heldFor() > longestHold)
+    }
+    const bool isBetweenSteps = (m_state == State::Watching || m_state == State::Running) && m_pacer->isBriefWait(now);
+    if ((!isSending() && !isBetweenSteps) || heldFor() > longestHold)
         m_redriver.releaseLease();
-    if (m_state == State::Watching && m_canary->phase() == CanaryTrial::Phase::Waiting && m_canary->due() <= now)
-        checkCanary();
+    if (m_state == State::Watching && m_pacer->phase() == RunPacer::Phase::Waiting && m_pacer->due() <= now)
+        checkStep();
+    else if (m_state == State::Running && m_scheduler && m_pacer->mustTakeBack() && !m_isChecking && m_link == Link::Up)
+        takeBackFailedCopies();
 }
 
-QCoro::Task<> RedriveRunner::checkCanary()
+//! The last step is watched only if the run can wait for a recovery: otherwise nothing is left to hold back.
+void RedriveRunner::endStep()
+{
+    const bool isLast = !m_scheduler->hasMore();
+    if (isLast && !m_retries.isOn())
+        return;
+    if (const auto stop = m_pacer->endStep(m_clock->now(), isLast); stop.reason != HaltReason::None)
+        return halt(stop.reason);
+    if (m_pacer->phase() != RunPacer::Phase::Waiting)
+        return;
+    m_state = State::Watching;
+    const auto next = m_scheduler->lanes().peek();
+    if (next && m_pacer->isBriefWait(m_clock->now()) && removesLetter(m_plan->action, m_plan->removeOriginal))
+        m_redriver.reserveAhead(m_plan->letters[*next]);
+}
+
+QCoro::Task<> RedriveRunner::checkStep()
 {
     const QPointer<RedriveRunner> self(this);
-    const auto trial = m_canary; // Canary::look must outlive its call
-    const auto died = co_await trial->check(m_redriver.broker(), m_clock->now());
-    if (!self || m_canary->phase() != CanaryTrial::Phase::Checking)
+    const auto pacer = m_pacer; // it must outlive its call
+    const auto rate = pacer->perSecond();
+    const auto stop = co_await pacer->check(m_redriver.broker(), [this] { return m_clock->now(); });
+    if (!self || !stop)
         co_return; // stopped meanwhile
-    if (died && !*died) {
-        m_canary->keepWaiting(m_clock->now());
+    if (stop->reason == HaltReason::None && pacer->phase() == RunPacer::Phase::Waiting) {
+        if (!pacer->isBriefWait(m_clock->now()))
+            m_redriver.releaseLease();
         setAlarm();
         Q_EMIT progressed({});
         co_return;
     }
-    m_canary->finish(died.value_or(0).value_or(0));
-    if (!died)
-        halt(HaltReason::CanaryUnchecked, died.error());
-    else if (m_canary->died() > 0)
-        halt(HaltReason::CanaryDied);
-    else
+    m_window->setRate(pacer->perSecond(), *m_clock);
+    if (stop->reason == HaltReason::None)
         m_state = State::Running;
+    else
+        halt(stop->reason, stop->error);
+    if (self && pacer->perSecond() && (!rate || pacer->perSecond() < rate))
+        Q_EMIT slowedDown();
+    if (!self)
+        co_return;
     m_tally->restartRate(m_clock->now());
     checkBeforeSending();
+}
+
+//! Each takes the row of its original, so that it keeps its place and the message is counted once.
+QCoro::Task<> RedriveRunner::takeBackFailedCopies()
+{
+    const QPointer<RedriveRunner> self(this);
+    const auto pacer = m_pacer;
+    m_isChecking = true;
+    auto copies = co_await pacer->takeBack(m_redriver.broker(), m_plan, m_run);
+    if (!self)
+        co_return;
+    RedriveLanes &lanes = m_scheduler->lanes();
+    if (copies && m_state != State::Cancelled && m_state != State::Cancelling && !copies->isEmpty()) {
+        copies->removeIf([&](const auto &copy) {
+            const RowState state = m_tally->row(copy.key()).state;
+            return lanes.isStopped(copy.key()) || (state != RowState::Done && state != RowState::NotStarted);
+        });
+        for (const auto &[row, copy] : std::as_const(*copies).asKeyValueRange()) {
+            m_plan->failedCopies.insert(copy.key());
+            if (m_tally->row(row).state == RowState::Done)
+                lanes.requeue(row);
+            m_tally->put(row, RowState::NotStarted);
+            m_tally->edit(row) = {};
+        }
+        m_plan->letters = m_plan->letters.withReplaced(*copies);
+        auto indexing = QtConcurrent::run([all = m_plan->letters] { return std::make_shared<const Selection>(all); });
+        const auto selection = co_await qCoro(indexing).takeResult();
+        if (!self)
+            co_return;
+        m_redriver.presence()->setSelection(selection);
+        m_redriver.presence()->forgetLists();
+    }
+    m_isChecking = false;
+    // Probes take turns among the partitions. With only one, a poison message at its head would stall them.
+    if (!copies)
+        halt(copies.error().reason, copies.error().error);
+    else if (pacer->step() == RunPacer::Step::Probe && lanes.beginWithLane(pacer->probes() - 1) == 1
+             && pacer->probes() > 1 && lanes.left() > 1 && !m_plan->pace.stopPartition)
+        pacer->allowSecondProbe();
+    if (self)
+        pump();
 }
 
 //! Call this last: a slot may delete the runner.
@@ -693,10 +829,10 @@ void RedriveRunner::setAlarm()
     const auto consider = [&next](std::optional<Time> at) { next = at && (!next || *at < *next) ? at : next; };
     if (m_tally->hasChanges())
         consider(m_lastProgress + progressInterval);
-    if (m_state == State::Watching && m_canary->phase() == CanaryTrial::Phase::Waiting)
-        consider(m_canary->due());
-    if (m_startsAt) // timers know nothing of what happens to the wall clock meanwhile
-        consider(now + std::clamp<Time>(std::chrono::milliseconds(*m_startsAt - m_clock->wallClock()), {}, startCheck));
+    if (m_state == State::Watching && m_pacer->phase() == RunPacer::Phase::Waiting)
+        consider(m_pacer->due());
+    if (const auto at = m_startsAt ? m_startsAt : m_retries.due()) // timers know nothing of changes to the wall clock
+        consider(now + std::clamp<Time>(std::chrono::milliseconds(*at - m_clock->wallClock()), {}, startCheck));
     if (isSending())
         consider(isHeld() ? m_policy->heldUntil() : m_window->nextDue());
     if (mayLaunch())
@@ -731,20 +867,9 @@ qsizetype RedriveRunner::overtaken() const
     return m_scheduler ? m_scheduler->lanes().overtaken() : 0;
 }
 
-int RedriveRunner::canaryDied() const
-{
-    return m_canary->died();
-}
-
-std::optional<Verification> RedriveRunner::canaryStatus() const
-{
-    return m_canary->status();
-}
-
 bool RedriveRunner::finishedWithinCanary() const
 {
-    return m_state == State::Finished && m_canary->phase() == CanaryTrial::Phase::Sending
-        && counts().of(RowState::Done) > 0;
+    return m_state == State::Finished && m_pacer->step() == RunPacer::Step::Canary && counts().of(RowState::Done) > 0;
 }
 
 double RedriveRunner::rate() const
@@ -774,7 +899,7 @@ RedrivePlan RedriveRunner::planFor(const QList<RowState> &states) const
     RedrivePlan plan = *m_plan;
     std::vector<Row> rows;
     for (Row row = 0; row < plan.letters.size(); ++row) {
-        if (states.contains(m_tally->row(row).state))
+        if (states.contains(m_tally->row(row).state) && !plan.failedCopies.contains(plan.letters.key(row)))
             rows.push_back(row);
     }
     plan.letters = m_plan->letters.only(std::move(rows));

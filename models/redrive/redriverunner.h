@@ -4,6 +4,7 @@
 #pragma once
 
 #include "journal/redriveresult.h"
+#include "redrive/pacing/retryschedule.h"
 #include "redrive/redriveclock.h"
 #include "redrive/redriveplan.h"
 #include "redrive/redriver.h"
@@ -20,10 +21,10 @@
 namespace dlo {
 
 class BatchSender;
-class CanaryTrial;
 class ForeignCopies;
 class HaltPolicy;
 class OrderTracker;
+class RunPacer;
 class RunScheduler;
 class RunTally;
 class SendWindow;
@@ -31,12 +32,12 @@ class SendWindow;
 /*! Runs a plan, and records an outcome for each of its messages.
 
     RunScheduler picks the next messages, the run's own Redriver prepares them, and a BatchSender sends them. RunTally
-   records the outcomes, OrderTracker keeps the order, and HaltPolicy and CanaryTrial decide whether the run continues.
+   records the outcomes, OrderTracker keeps the order, and HaltPolicy and RunPacer decide whether the run continues.
    The journal's claims protect against other runs, windows and processes.
 
     Where a delete cascades, the other groups' dead letters wait for it and end as Gone "taken-along". After an
    automatic pause, the affected messages count as not started, and resume() sends no second canary. The run holds a
-   Lease only while it sends. GUI thread. */
+   Lease only while it sends, and in the short waits between its steps. GUI thread. */
 class RedriveRunner : public QObject
 {
     Q_OBJECT
@@ -45,7 +46,7 @@ public:
     {
         Ready,
         Running,
-        Watching, //!< waiting for the canary's result
+        Watching, //!< waiting for the result of the canary or another step
         Pausing, //!< waiting for the requests in flight
         Paused, //!< by pause(), or automatically: see haltReason()
         Cancelling, //!< like Pausing, but final
@@ -93,6 +94,14 @@ public:
     [[nodiscard]] std::optional<EpochMs> startsAt() const { return m_startsAt; }
     void pause(); //!< when Running or Watching: nothing is sent after this
     void resume(); //!< when Paused
+    //! Ends the pacing and sends the rest, also when Paused. Copies that have failed again stay in the DLQ.
+    void sendRest();
+    //! When mayRetry(): the run becomes paced, and tries by itself for \a duration whether it can continue.
+    void retryFor(std::chrono::milliseconds duration);
+    [[nodiscard]] bool mayRetry() const; //!< it has paused for a reason that can pass
+    [[nodiscard]] const RetrySchedule &retries() const { return m_retries; }
+    //! It is scheduled, or waits for its consumer to recover, so it need not hold up other runs.
+    [[nodiscard]] bool isInBackground() const;
     void cancel(); //!< nothing is sent after this; the originals of accepted copies are still removed
 
     [[nodiscard]] State state() const { return m_state; }
@@ -110,15 +119,14 @@ public:
     [[nodiscard]] std::optional<std::chrono::seconds> timeLeft() const;
     //! The remaining back-off, after rate limiting or a broker error.
     [[nodiscard]] std::chrono::milliseconds heldFor() const;
-    //! How many canary messages failed again.
-    [[nodiscard]] int canaryDied() const;
-    [[nodiscard]] std::optional<Verification> canaryStatus() const; //!< CanaryTrial::status()
+    [[nodiscard]] const RunPacer &pacer() const { return *m_pacer; }
     [[nodiscard]] bool finishedWithinCanary() const; //!< so there was no wait and no check
-    //! The same plan for the rows that are in one of \a states.
+    //! The same plan for the rows that are in one of \a states, without RedrivePlan::failedCopies.
     [[nodiscard]] RedrivePlan planFor(const QList<RowState> &states) const;
 
 Q_SIGNALS:
     void stateChanged();
+    void slowedDown(); //!< see PaceRule::cause()
     //! At most once in 50 ms, and with every stateChanged(): the counts, the rate, and these rows.
     void progressed(const QList<qsizetype> &rows);
 
@@ -127,14 +135,11 @@ private:
     using Time = RedriveClock::Time;
 
     [[nodiscard]] qsizetype underWay() const { return counts().of(RowState::UnderWay); }
-    [[nodiscard]] bool isSending() const
-    {
-        return m_scheduler && m_state == State::Running && !m_isChecking && m_resolutionReads == 0 && m_link == Link::Up
-            && !m_closing;
-    }
+    [[nodiscard]] bool isSending() const;
     [[nodiscard]] bool isHeld() const { return heldFor().count() > 0; }
     [[nodiscard]] bool mayLaunch() const;
     QCoro::Task<> prepare();
+    void proceed(bool probes);
     QCoro::Task<> checkBeforeSending();
     QCoro::Task<> readResolutions(bool skipsUnresolved = false);
     void onResolved(Row row, const JournalEntry &entry);
@@ -153,17 +158,20 @@ private:
     void failParked(bool afterOutage = false);
     void end(Row row, RowState state, const LetterRefusal &why);
     void onIdle();
-    QCoro::Task<> checkCanary();
+    void endStep();
+    QCoro::Task<> checkStep();
+    QCoro::Task<> takeBackFailedCopies();
     void report();
     void setAlarm();
 
-    std::shared_ptr<RedrivePlan> m_plan; //!< shared with workers: not changed once started
+    std::shared_ptr<RedrivePlan> m_plan; //!< shared with workers: changed only while none is at work
     std::unique_ptr<RedriveClock> m_clock;
     Journal &m_journal;
     Redriver m_redriver;
     std::unique_ptr<RunTally> m_tally;
     std::unique_ptr<HaltPolicy> m_policy;
-    std::shared_ptr<CanaryTrial> m_canary;
+    std::shared_ptr<RunPacer> m_pacer;
+    RetrySchedule m_retries;
     std::unique_ptr<RunScheduler> m_scheduler; //!< null until the lanes are made
     std::unique_ptr<OrderTracker> m_order; //!< likewise
     std::shared_ptr<SendWindow> m_window;

@@ -156,10 +156,9 @@ OutgoingMessage RepublishRules::messageOf(const RedriveRequest &request) const
                             .usesDefaultDestination = !queue.isEmpty() && queue == defaultDestination(letter)};
     const bool isEdited = request.payload != letter.payload.view();
     message.unedited = isEdited ? letter.payload.bytes() : request.payload;
-    const bool restoresToDlq = request.action == RedriveAction::Push && queue == letter.address.queue;
     if (!m_failures && m_resetsPayloads)
         resetPayload(message, request);
-    if (!m_failures || (restoresToDlq && !request.isUnwrapped))
+    if (!m_failures || (request.staysDeadLetter() && !request.isUnwrapped))
         return message;
 
     Failure wrapper = m_decoder.wrapperOf(letter);

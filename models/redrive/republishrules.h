@@ -35,6 +35,7 @@ struct OutgoingMessage
     // Set by prepareMessage():
     std::optional<QByteArray> plainText = std::nullopt; //!< of an encrypted payload that is edited or sent decrypted
     bool isSentDecrypted = false;
+    QStringList addedHeaders = {}; //!< that keep the source and error of a message which stays a dead letter
     QSet<QString> encryptedPlaces = {}; //!< JSON Pointers without array indexes; an empty one for the whole payload
 };
 

@@ -137,9 +137,7 @@ RedriveSummary summariseRun(Sql &sql, const RunRecord &run, EpochMs sentUntil)
 {
     RedriveSummary summary{.run = run, .note = readNote(sql, run)};
     summary.run.diedAgain
-        = sql.number(u"SELECT count(*) FROM entries INDEXED BY died_of_run WHERE run=? AND died_at IS NOT NULL"_s,
-                     {run.id})
-              .value_or(0);
+        = sql.number(u"SELECT count(*) "_s + journalrow::fromOpenFailuresOf("?"_L1), {run.id}).value_or(0);
     summary.unresolved = sql.number(u"SELECT count(*) FROM entries INDEXED BY one_open_entry "
                                     "WHERE broker=? AND run=? AND step IN %1"_s.arg(journalrow::openSteps),
                                     {run.broker, run.id})

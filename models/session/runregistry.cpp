@@ -4,6 +4,7 @@
 #include "session/runregistry.h"
 
 #include "dlq/dlqindex.h"
+#include "letters/names/namecache.h"
 #include "redrive/preflight/preflight.h"
 #include "redrive/redriverunner.h"
 #include "session/linkrecovery.h"
@@ -47,7 +48,7 @@ bool isOpen(const RedriveRunner &run)
     case State::Watching:
     case State::Pausing:
     case State::Paused:
-        return run.counts().ended() < run.counts().matched();
+        return run.counts().ended() < run.counts().matched() || run.isInBackground();
     case State::Cancelling:
     case State::Cancelled:
     case State::Finished:
@@ -109,6 +110,7 @@ Preflight *RunRegistry::makePreflight(RedrivePlan plan, QObject *parent) const
         preflight->setListed(
             {m_session.letters().store().snapshot(), listCoverage(m_session, preflight->plan()), readAt, hasGrown});
     preflight->setUnlistedSiblings(m_session.index().unlistedSiblings());
+    preflight->setNamer(m_session.names().namer());
     preflight->setBlockages(m_session.blockages().blockages());
     preflight->setSchemaFiles(SchemaStore::filesOf(m_session.journal().file(), {m_session.profile().id}));
     return preflight;
@@ -148,13 +150,18 @@ void RunRegistry::onProgress(const RedriveRunner &run, const QList<qsizetype> &r
 }
 
 //! The list is read again when the run stands still: of other groups, whose dead letters went along, it knows nothing.
-void RunRegistry::onState(const RedriveRunner &run)
+void RunRegistry::onState(RedriveRunner &run)
 {
+    const bool willRetry = run.retries().due().has_value();
+    if (run.state() == RedriveRunner::State::Paused && !willRetry) // any permission to outlast the unlock ends here
+        m_session.writeLock().guard(run.redriver());
     Q_EMIT changed();
     if (isActive(run) || run.state() == RedriveRunner::State::Ready)
         return;
     Q_EMIT stopped();
     m_session.listUpdater().noteWrite();
+    if (willRetry && m_session.info().capabilities.reading != ReadEffect::None)
+        return;
     // Later: it may have halted because the broker is being taken from it.
     const auto refresh = [this] { m_session.refreshAfterRun(); };
     QMetaObject::invokeMethod(this, refresh, Qt::QueuedConnection);

@@ -42,7 +42,7 @@ Q_SIGNALS:
 
 private:
     void onProgress(const RedriveRunner &run, const QList<qsizetype> &rows);
-    void onState(const RedriveRunner &run);
+    void onState(RedriveRunner &run);
 
     Session &m_session;
     RedrivePlan::KeySource m_keys;

@@ -13,7 +13,7 @@ WriteLock::WriteLock(const ConnectionProfile &profile, std::chrono::milliseconds
     : m_profile(profile)
     , m_unlockFor(unlockFor)
 {
-    connect(&m_timer, &QTimer::timeout, this, &WriteLock::lock);
+    connect(&m_timer, &QTimer::timeout, this, &WriteLock::expire);
 }
 
 std::chrono::milliseconds WriteLock::unlockedFor() const
@@ -46,6 +46,12 @@ bool WriteLock::unlock(const QString &typedName)
 
 void WriteLock::lock()
 {
+    ++m_locks;
+    expire();
+}
+
+void WriteLock::expire()
+{
     m_unlockedUntil.setRemainingTime(0);
     m_unlockedAt = 0;
     m_isRenewalAllowed = false;
@@ -64,9 +70,15 @@ void WriteLock::guard(Redriver &redriver)
     redriver.setLockCheck([this] {
         const bool locked = isLocked();
         if (locked && m_unlockedAt != 0) // the timer stood still while the machine slept
-            QMetaObject::invokeMethod(this, &WriteLock::lock, Qt::QueuedConnection);
+            QMetaObject::invokeMethod(this, &WriteLock::expire, Qt::QueuedConnection);
         return locked;
     });
+}
+
+void WriteLock::exempt(Redriver &redriver)
+{
+    if (hasLock() && !isLocked())
+        redriver.setLockCheck([this, locks = m_locks] { return locks != m_locks && isLocked(); });
 }
 
 } // namespace dlo

@@ -39,13 +39,16 @@ public:
     void allowRenewal();
     [[nodiscard]] bool mayRenew() const { return m_isRenewalAllowed || !isLocked(); }
     void guard(Redriver &redriver); //!< it refuses to write while this is locked
+    //! In place of guard(): \a redriver may go on writing when the current unlock runs out, but not after a lock().
+    void exempt(Redriver &redriver);
+    [[nodiscard]] bool hasLock() const { return isProtected(m_profile) || !m_inheritedFrom.isEmpty(); }
     void setClock(std::function<EpochMs()> clock) { m_clock = std::move(clock); } //!< the wall clock, for tests
 
 Q_SIGNALS:
     void changed();
 
 private:
-    [[nodiscard]] bool hasLock() const { return isProtected(m_profile) || !m_inheritedFrom.isEmpty(); }
+    void expire();
 
     const ConnectionProfile &m_profile;
     QString m_inheritedFrom;
@@ -53,6 +56,7 @@ private:
     std::function<EpochMs()> m_clock = &QDateTime::currentMSecsSinceEpoch;
     QDeadlineTimer m_unlockedUntil{0};
     EpochMs m_unlockedAt = 0;
+    quint64 m_locks = 0; //!< calls of lock()
     bool m_isRenewalAllowed = false;
     QTimer m_timer;
 };

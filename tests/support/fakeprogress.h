@@ -43,6 +43,14 @@ public:
     {
         co_return m_broker ? m_broker->forecastAnswer : ProgressForecast();
     }
+    QCoro::Task<Result<ConsumerBacklog>> backlog(const DestinationCopies *copies) override
+    {
+        if (const auto counted = co_await read({}); !counted)
+            co_return fail(counted.error());
+        const auto progress = m_broker->info().capabilities.deadLetterQueues ? byDepth(*copies) : byLag(*copies);
+        co_return ConsumerBacklog{.status = progress.status == Status::Backlog ? Status::Passed : progress.status,
+                                  .messages = progress.ahead.value_or(0)};
+    }
 
 private:
     using Status = ConsumerProgress::Status;

@@ -9,6 +9,7 @@
 #include "views/review/planreview.h"
 #include "views/redrive/runpane.h"
 #include "views/send/causenotesview.h"
+#include "views/send/questiondialog.h"
 #include "views/send/reviewdialog.h"
 #include "views/text/runtexts.h"
 #include "views/redrive/progressdialog.h"
@@ -19,6 +20,8 @@
 #include <QWidget>
 
 #include <algorithm>
+
+using namespace Qt::StringLiterals;
 
 namespace dlo {
 
@@ -113,14 +116,14 @@ bool BulkRedriveController::isFree(const Session *session)
         return false;
     if (!hasOpenRun(session))
         return true;
-    progressOf(session)->present(progressOf(session)->run()); // that one first
+    progressOf(session)->present(progressOf(session)->blockingRun()); // that one first
     return false;
 }
 
 bool BulkRedriveController::hasOpenRun(const Session *session) const
 {
     const ProgressDialog *dialog = progressOf(session);
-    return dialog && dialog->run() && dialog->run()->isOpen();
+    return dialog && dialog->blockingRun();
 }
 
 void BulkRedriveController::equip(PlanReview *review)
@@ -177,11 +180,15 @@ void BulkRedriveController::resume(const RunKeeper::Rest &rest)
     connect(&launcher->runner(), &RedriveRunner::progressed, pane,
             [pane, launcher] { pane->setEarlier(launcher->keeper().before()); });
     Preflight *check = m_session->runs().makePreflight(rest.plan.redrivePlan(), launcher);
-    follow(pane, launcher->launchAfter(check, std::bind_front(showWarnings, QPointer(pane), check)), std::nullopt);
+    follow(pane,
+           launcher->launchAfter(check, std::bind_front(showWarnings, QPointer(pane), check), rest.plan.head.startsAt),
+           std::nullopt);
 }
 
 RunPane *BulkRedriveController::openRun(Session &session, RedriveRunner *run, const SavedPlan &plan)
 {
+    if (plan.outlastsUnlock)
+        session.writeLock().exempt(run->redriver());
     auto *pane = new RunPane(run, &ensureProgress(session));
     pane->setJournal(m_journal);
     connect(pane, &QObject::destroyed, run, &QObject::deleteLater);
@@ -192,10 +199,35 @@ RunPane *BulkRedriveController::openRun(Session &session, RedriveRunner *run, co
         failed.letters = pane->run()->planFor({RowState::Failed}).letters;
         askPlanOn(owner, failed, tr("The failed attempts changed nothing."));
     });
+    connect(pane, &RunPane::retryRequested, &session,
+            [this, pane, &session](std::chrono::milliseconds duration) { askToRetry(pane, &session, duration); });
     connect(pane, &RunPane::trashRequested, this, &BulkRedriveController::trashRequested);
-    progressOf(&session)->setRun(pane);
+    progressOf(&session)->addRun(pane);
     Q_EMIT runStarted(run);
     return pane;
+}
+
+void BulkRedriveController::askToRetry(RunPane *pane, Session *session, std::chrono::milliseconds duration)
+{
+    RedriveRunner *run = pane->run();
+    if (!session->writeLock().hasLock())
+        return run->retryFor(duration);
+    auto *question = new QuestionDialog(
+        {.name = u"retry"_s,
+         .title = tr("Redrive when it recovers"),
+         .subject = sentences::connection(session->profile()),
+         .lines = {tr("The run tries one message at growing intervals, and continues when that succeeds."),
+                   runtexts::outlastsUnlock()},
+         .confirm = tr("&Allow"),
+         .whyNot
+         = [owner = QPointer(session), action = run->plan().action] { return runtexts::whyNotRun(owner, action); }},
+        session, pane);
+    connect(question, &ConfirmationDialog::confirmed, run, [run, session, duration] {
+        if (run->mayRetry())
+            session->writeLock().exempt(run->redriver());
+        run->retryFor(duration);
+    });
+    question->open();
 }
 
 QCoro::Task<void> BulkRedriveController::follow(QPointer<RunPane> pane, QCoro::Task<Result<void>> launching,

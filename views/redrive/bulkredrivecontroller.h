@@ -28,7 +28,8 @@ class Session;
 struct SavedPlan;
 
 /*! From "do this to all of them" to the run: asks in a PlanReview, lets the session carry the plan out, and keeps the
-   progress dialog, which opens only on request. One run for each connection at a time. GUI thread. */
+   progress dialog, which opens only on request. A connection has one run at a time, beside those that are scheduled or
+   wait for a recovery. GUI thread. */
 class BulkRedriveController : public QObject
 {
     Q_OBJECT
@@ -85,6 +86,7 @@ private:
     //! \a plan: to note in the journal; nothing for a resumed run.
     QCoro::Task<void> follow(QPointer<RunPane> pane, QCoro::Task<Result<void>> launching,
                              std::optional<SavedPlan> plan);
+    void askToRetry(RunPane *pane, Session *session, std::chrono::milliseconds duration);
     void followMoves();
     [[nodiscard]] ProgressDialog *progress() const; //!< of the session that is set
     ProgressDialog &ensureProgress(Session &session);

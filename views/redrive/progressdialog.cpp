@@ -57,9 +57,21 @@ RunPane *ProgressDialog::run() const
     return m_run;
 }
 
-void ProgressDialog::setRun(RunPane *pane)
+RunPane *ProgressDialog::blockingRun() const
 {
-    delete m_run;
+    for (ProgressPane *pane : openPanes()) {
+        if (auto *own = qobject_cast<RunPane *>(pane); own && !own->run()->isInBackground())
+            return own;
+    }
+    return nullptr;
+}
+
+void ProgressDialog::addRun(RunPane *pane)
+{
+    for (ProgressPane *other : panes()) {
+        if (qobject_cast<RunPane *>(other) && !other->isOpen())
+            delete other;
+    }
     m_run = pane;
     add(pane);
     m_tabs->setCurrentWidget(pane);

@@ -27,8 +27,9 @@ public:
     ~ProgressDialog() override;
 
     [[nodiscard]] Session *session() const;
-    [[nodiscard]] RunPane *run() const; //!< null: there is none
-    void setRun(RunPane *pane); //!< takes it over, in place of the one before
+    [[nodiscard]] RunPane *run() const; //!< the latest; null: there is none
+    [[nodiscard]] RunPane *blockingRun() const; //!< one that is open, and neither scheduled nor waiting; may be null
+    void addRun(RunPane *pane); //!< takes it over, in place of those that have ended
     //! Gives each move that the session watches a pane.
     void addMoves();
     [[nodiscard]] MovePane *moveOf(const QString &queue) const { return m_moves.value(queue); }

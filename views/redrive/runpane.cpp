@@ -4,6 +4,7 @@
 #include "views/redrive/runpane.h"
 
 #include "journal/journal.h"
+#include "redrive/pacing/runpacer.h"
 #include "repeats/redrivesummary.h"
 #include "views/common/banner.h"
 #include "views/common/dialogparts.h"
@@ -11,6 +12,7 @@
 #include "views/common/visibledelegate.h"
 #include "views/redrive/columnfitter.h"
 #include "views/redrive/runtablemodel.h"
+#include "views/text/pacingtexts.h"
 #include "views/text/runtexts.h"
 #include "views/text/visibletext.h"
 #include "views/text/preflightsentences.h"
@@ -18,6 +20,7 @@
 #include <QAction>
 #include <QCheckBox>
 #include <QDateTime>
+#include <QMenu>
 #include <QProgressBar>
 #include <QPushButton>
 #include <QVBoxLayout>
@@ -44,6 +47,8 @@ RunPane::RunPane(RedriveRunner *run, QWidget *parent)
     , m_pause(plainButton("runPause"_L1, {}, this))
     , m_stop(plainButton("runStop"_L1, tr("&Stop"), this))
     , m_again(plainButton("runAgain"_L1, tr("Re&try failed…"), this))
+    , m_retry(plainButton("runRetry"_L1, tr("Redrive &when it recovers"), this))
+    , m_rest(plainButton("runRest"_L1, tr("Send the rest wit&hout pacing"), this))
     , m_showTrash(new QAction(tr("Show in trash"), this))
 {
     setObjectName("runPane"_L1);
@@ -55,6 +60,13 @@ RunPane::RunPane(RedriveRunner *run, QWidget *parent)
     connect(m_pause, &QPushButton::clicked, this, &RunPane::toggle);
     connect(m_stop, &QPushButton::clicked, run, &RedriveRunner::cancel);
     connect(m_again, &QPushButton::clicked, this, &RunPane::againRequested);
+    connect(m_rest, &QPushButton::clicked, run, &RedriveRunner::sendRest);
+    connect(run, &RedriveRunner::slowedDown, this,
+            [this] { m_warnings->show(Banner::Kind::Warning, {pacingtexts::slowedDown(*m_run), {}}); });
+    m_retry->setMenu(new QMenu(m_retry));
+    for (const int hours : {1, 4, 12, 24})
+        m_retry->menu()->addAction(tr("Try for %Ln hour(s)", nullptr, hours), this,
+                                   [this, hours] { Q_EMIT retryRequested(std::chrono::hours(hours)); });
     connect(m_showTrash, &QAction::triggered, this, &RunPane::trashRequested);
     connect(m_trouble, &QCheckBox::toggled, this, [this](bool on) {
         if (on)
@@ -106,7 +118,7 @@ void RunPane::buildLayout()
         exported->show(isSaved ? Banner::Kind::Info : Banner::Kind::Error, {sentence, {}});
     });
     column->addWidget(exported);
-    column->addWidget(buttonRow({m_pause, m_stop, m_again, save}));
+    column->addWidget(buttonRow({m_pause, m_retry, m_rest, m_stop, m_again, save}));
 }
 
 bool RunPane::isOpen() const
@@ -135,9 +147,12 @@ RunStatus RunPane::status() const
                 tr("%1: %2", "when a run starts, and what it does")
                     .arg(runtexts::state(*m_run),
                          runtexts::title(m_run->plan().action, counts.matched(), runtexts::settlement(*m_run)))};
+    if (m_run->retries().due())
+        return {Kind::Running, runtexts::state(*m_run), pacingtexts::cause(*m_run)};
     if (const auto why = runtexts::halt(*m_run); m_run->state() == RedriveRunner::State::Paused && !why.what.isEmpty())
         return {isReadyToResume() ? Kind::Incomplete : Kind::Halted, why.what, why.next};
-    if (m_run->state() == RedriveRunner::State::Watching && m_run->canaryStatus())
+    if (m_run->state() == RedriveRunner::State::Watching && m_run->pacer().step() == RunPacer::Step::Canary
+        && m_run->pacer().canaryStatus())
         return {Kind::Running, runtexts::state(*m_run)};
     const QLocale locale;
     QString text
@@ -243,13 +258,16 @@ void RunPane::reflect()
     m_pause->setEnabled(waits || state == State::Running || state == State::Watching || state == State::Paused);
     m_stop->setEnabled(isOpen() && state != State::Cancelling);
     m_again->setEnabled(!isOpen() && counts.of(RowState::Failed) > 0);
+    const RunPacer &pacer = m_run->pacer();
+    m_retry->setVisible(m_run->mayRetry() && !m_run->retries().due());
+    m_rest->setVisible(pacer.isPaced() && pacer.step() != RunPacer::Step::Canary && isOpen() && !waits);
     const bool ticks = waits || state == State::Running || state == State::Watching;
     if (ticks && !m_clock.isActive())
         m_clock.start();
     else if (!ticks)
         m_clock.stop();
     const std::tuple shown(state, m_run->link(), m_run->haltReason(), counts.of(RowState::Unknown),
-                           counts.of(RowState::SentNotRemoved));
+                           counts.of(RowState::SentNotRemoved), m_run->retries().due());
     if (std::exchange(m_shown, shown) != shown) {
         auto why = runtexts::halt(*m_run);
         if (const auto unknown = int(counts.of(RowState::Unknown)); unknown > 0

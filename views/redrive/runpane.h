@@ -48,6 +48,7 @@ public:
 Q_SIGNALS:
     void againRequested(); //!< those that failed, as a plan of their own
     void trashRequested();
+    void retryRequested(std::chrono::milliseconds duration); //!< RedriveRunner::retryFor()
 
 private:
     [[nodiscard]] bool isReadyToResume() const; //!< after a lost link
@@ -73,6 +74,8 @@ private:
     QPushButton *m_pause;
     QPushButton *m_stop;
     QPushButton *m_again;
+    QPushButton *m_retry;
+    QPushButton *m_rest;
     QAction *m_showTrash;
     sentences::Message m_notBegun;
     QPointer<Journal> m_journal;
@@ -81,7 +84,7 @@ private:
     qsizetype m_died = 0;
     std::optional<Verification> m_verdict;
     QTimer m_clock; //!< the time that is left changes also while nothing ends
-    std::tuple<RedriveRunner::State, RedriveRunner::Link, HaltReason, qsizetype, qsizetype>
+    std::tuple<RedriveRunner::State, RedriveRunner::Link, HaltReason, qsizetype, qsizetype, std::optional<EpochMs>>
         m_shown; //!< what the banner depends on
 };
 

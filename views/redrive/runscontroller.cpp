@@ -119,6 +119,13 @@ void RunsController::askToResume(const RunKeeper::Rest &rest)
         lines.append(tr("Out of order: this may overtake messages whose outcome is still unknown."));
     lines.append(tr("Remaining: %1. The run resumes with the same changes, destination and options.")
                      .arg(locale.toString(left)));
+    if (const auto at = rest.plan.head.startsAt; at > QDateTime::currentMSecsSinceEpoch())
+        lines.append(
+            tr("It stays scheduled for %1.").arg(DisplayTime::dateAndMinute(*at) + u' ' + DisplayTime::zoneName()));
+    const bool outlastsUnlock = m_session->writeLock().hasLock()
+        && (rest.plan.head.pace.retryFor || rest.plan.head.startsAt > QDateTime::currentMSecsSinceEpoch());
+    if (outlastsUnlock)
+        lines.append(runtexts::outlastsUnlock());
     if (rest.plan.leftOut > 0)
         lines.append(tr("The stored plan omits %Ln decrypted payload(s). Messages are skipped if their payload is "
                         "needed for sending.",
@@ -133,9 +140,9 @@ void RunsController::askToResume(const RunKeeper::Rest &rest)
         m_session, m_dialog ? static_cast<QWidget *>(m_dialog) : m_window);
     m_question = dialog;
     const auto answered = std::make_shared<bool>(false);
-    connect(dialog, &ConfirmationDialog::confirmed, this, [this, rest, answered] {
+    connect(dialog, &ConfirmationDialog::confirmed, this, [this, rest, answered, outlastsUnlock] {
         *answered = true;
-        resume(rest);
+        resume(rest, outlastsUnlock);
     });
     connect(dialog, &QObject::destroyed, &m_journal, [journal = &m_journal, id = rest.run.id, answered] {
         if (!*answered)
@@ -145,7 +152,7 @@ void RunsController::askToResume(const RunKeeper::Rest &rest)
 }
 
 //! What turns out not to have been sent goes first, so the rest is taken again after resolving.
-QCoro::Task<void> RunsController::resume(RunKeeper::Rest rest)
+QCoro::Task<void> RunsController::resume(RunKeeper::Rest rest, bool outlastsUnlock)
 {
     if (rest.before.of(RowState::Unknown) + rest.before.of(RowState::SentNotRemoved) > 0) {
         const QPointer<RunsController> self(this);
@@ -162,6 +169,7 @@ QCoro::Task<void> RunsController::resume(RunKeeper::Rest rest)
             co_return say(again.error());
         rest = *std::move(again);
     }
+    rest.plan.outlastsUnlock = outlastsUnlock;
     setInterrupted(std::max(0, m_interrupted - 1));
     if (rest.plan.letters.empty())
         m_journal.leaveRun(rest.run.id);

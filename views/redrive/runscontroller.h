@@ -43,7 +43,7 @@ private:
     QCoro::Task<void> take(RunRecord run);
     QCoro::Task<void> giveUp(RunRecord run);
     void askToResume(const RunKeeper::Rest &rest);
-    QCoro::Task<void> resume(RunKeeper::Rest rest);
+    QCoro::Task<void> resume(RunKeeper::Rest rest, bool outlastsUnlock);
     void askToGiveUp(const RunRecord &run);
     void say(const Error &error);
 

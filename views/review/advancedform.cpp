@@ -14,6 +14,7 @@
 #include "views/text/plantexts.h"
 #include "views/text/sentences.h"
 
+#include <QCheckBox>
 #include <QVBoxLayout>
 
 using namespace Qt::StringLiterals;
@@ -23,6 +24,7 @@ namespace dlo {
 AdvancedForm::AdvancedForm(const QString &name, const PlanDraft &draft, bool choosesDestination, Session &session,
                            QWidget *parent)
     : QWidget(parent)
+    , m_session(&session)
     , m_destination(new DestinationForm(name, draft, choosesDestination, session, this))
     , m_defaults(draft.defaultPace())
 {
@@ -34,6 +36,10 @@ AdvancedForm::AdvancedForm(const QString &name, const PlanDraft &draft, bool cho
         return;
     column->addWidget(m_pace = new PaceForm(draft.action() != RedriveAction::Remove, this));
     column->addWidget(m_start = new StartForm(this));
+    m_outlasts = checkBox("planOutlastsUnlock"_L1, tr("Let this run send after the connection locks again"), this);
+    m_outlasts->setToolTip(tr("Only this run may. Locking the connection yourself ends the permission."));
+    m_outlasts->hide();
+    column->addWidget(m_outlasts);
     column->addWidget(m_details = wrappedLabel("planDetails"_L1, this));
     m_pace->setPace(draft.choices().pace.value_or(m_defaults));
     if (session.policy().partitionKind() == PartitionKind::None)
@@ -43,6 +49,26 @@ AdvancedForm::AdvancedForm(const QString &name, const PlanDraft &draft, bool cho
     connect(m_pace, &PaceForm::effectsChanged, this, &AdvancedForm::effectsChanged);
     connect(m_pace, &PaceForm::changed, this, &AdvancedForm::changed);
     connect(m_start, &StartForm::changed, this, &AdvancedForm::changed);
+    connect(m_outlasts, &QCheckBox::toggled, this, &AdvancedForm::changed);
+    const auto offerPermission = [this] { m_outlasts->setVisible(needsUnlockLater()); };
+    connect(this, &AdvancedForm::changed, this, offerPermission);
+    offerPermission();
+}
+
+bool AdvancedForm::needsUnlockLater() const
+{
+    return m_pace && m_session && m_session->writeLock().hasLock() && (startsAt() || m_pace->pace().retryFor);
+}
+
+bool AdvancedForm::outlastsUnlock() const
+{
+    return needsUnlockLater() && m_outlasts->isChecked();
+}
+
+void AdvancedForm::turnOffPacing()
+{
+    if (m_pace)
+        m_pace->setPaced(false);
 }
 
 QStringList AdvancedForm::summary() const
@@ -54,6 +80,8 @@ QStringList AdvancedForm::summary() const
     parts.append(plantexts::differences(pace().value_or(m_defaults), m_defaults));
     if (const auto at = startsAt())
         parts.append(tr("starts %1 %2", "time and zone").arg(DisplayTime::dateAndMinute(*at), DisplayTime::zoneName()));
+    if (outlastsUnlock())
+        parts.append(tr("outlasts the unlock"));
     return parts;
 }
 
@@ -65,7 +93,10 @@ std::optional<RunOptions> AdvancedForm::pace() const
 void AdvancedForm::setDefaults(const RunOptions &defaults, bool follows)
 {
     const auto orderOf = [](const RunOptions &of) { return std::pair(of.keepOrder, of.stopPartition); };
+    const bool wasPaced = m_defaults.isPaced;
     const auto before = orderOf(std::exchange(m_defaults, defaults));
+    if (follows && m_pace && wasPaced != defaults.isPaced && !m_pace->pace().retryFor)
+        m_pace->setPaced(defaults.isPaced);
     auto shown = pace();
     if (!follows || !shown || before == orderOf(defaults) || (orderOf(*shown) != before && !defaults.stopPartition))
         return;
@@ -81,7 +112,11 @@ std::optional<EpochMs> AdvancedForm::startsAt() const
 QString AdvancedForm::problem() const
 {
     const QString problem = m_destination->problem();
-    return problem.isEmpty() && m_start ? m_start->problem() : problem;
+    if (!problem.isEmpty() || !m_start)
+        return problem;
+    if (needsUnlockLater() && m_pace->pace().retryFor && !m_outlasts->isChecked())
+        return tr("To wait for a recovery, let this run send after the connection locks again.");
+    return m_start->problem();
 }
 
 void AdvancedForm::setDetails(const QString &text)

@@ -5,7 +5,10 @@
 
 #include "redrive/redriveplan.h"
 
+#include <QPointer>
 #include <QWidget>
+
+class QCheckBox;
 
 namespace dlo {
 
@@ -27,9 +30,12 @@ public:
     [[nodiscard]] DestinationForm &destination() const { return *m_destination; }
     void setHasFifoGroups(bool has);
     [[nodiscard]] std::optional<RunOptions> pace() const; //!< nothing for a single message
-    //! summary() compares with them. With \a follows, an order that is at the old default changes to the new one.
+    //! summary() compares with them. With \a follows, an order or pacing at the old default takes the new one.
     void setDefaults(const RunOptions &defaults, bool follows);
     [[nodiscard]] std::optional<EpochMs> startsAt() const; //!< nothing: immediately
+    void turnOffPacing();
+    //! The user lets the run send after the connection has locked again.
+    [[nodiscard]] bool outlastsUnlock() const;
     [[nodiscard]] QString problem() const; //!< why the settings cannot be used; empty if they can
     void setDetails(const QString &text);
 
@@ -41,10 +47,14 @@ Q_SIGNALS:
     void changed(); //!< problem() or summary() may have changed
 
 private:
+    [[nodiscard]] bool needsUnlockLater() const;
+
+    QPointer<Session> m_session;
     DestinationForm *m_destination;
     // Null for a single message.
     PaceForm *m_pace = nullptr;
     StartForm *m_start = nullptr;
+    QCheckBox *m_outlasts = nullptr;
     PlainLabel *m_details = nullptr;
     RunOptions m_defaults;
 };

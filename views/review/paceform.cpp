@@ -50,6 +50,9 @@ PaceForm::PaceForm(bool triesFirst, QWidget *parent)
     , m_perSecond(spinBox(this, "pacePerSecond", 1, 10'000, 50))
     , m_failures(checkBox("paceFailures"_L1, tr("Pause if the error rate exceeds"), this))
     , m_share(spinBox(this, "paceShare", 1, 100, 20))
+    , m_paced(checkBox("pacePaced"_L1, tr("Pace: send growing steps, and watch for failures"), this))
+    , m_retries(checkBox("paceRetries"_L1, tr("Redrive when it recovers, for up to"), this))
+    , m_retryHours(spinBox(this, "paceRetryHours", 1, int(std::chrono::hours(RunOptions::longestRetry).count()), 4))
     , m_order(checkBox("paceOrder"_L1, tr("Preserve order"), this))
     , m_stopPartition(checkBox("paceStopPartition"_L1, tr("Stop a partition at its first failure"), this))
     , m_first(checkBox("paceFirst"_L1, tr("&Canary: send"), this))
@@ -64,12 +67,19 @@ PaceForm::PaceForm(bool triesFirst, QWidget *parent)
     auto *column = innerColumn(this, 6);
     addLine(column, {atOnce, m_atOnce, m_limited, m_perSecond, new QLabel(tr("msg/s"), this)});
     addLine(column, {m_failures, m_share, new QLabel(tr("(last 20 messages)"), this)});
+    auto *hours = new QLabel(tr("h"), this);
+    addLine(column, {m_paced, m_retries, m_retryHours, hours});
     addLine(column, {m_order, m_stopPartition});
     auto *then = new QLabel(tr("and continue if none fails within"), this);
     auto *seconds = new QLabel(tr("s"), this);
     addLine(column, {m_first, m_firstLetters, then, m_firstSeconds, seconds});
-    for (auto *widget : std::initializer_list<QWidget *>{m_first, m_firstLetters, then, m_firstSeconds, seconds})
+    for (auto *widget : std::initializer_list<QWidget *>{m_first, m_firstLetters, then, m_firstSeconds, seconds,
+                                                         m_paced, m_retries, m_retryHours, hours})
         widget->setVisible(triesFirst);
+    m_paced->setToolTip(tr("Slows down or pauses if the share of messages that fail again exceeds the error rate"));
+    m_retries->setToolTip(
+        tr("After such a pause, tries one message at growing intervals, and continues when it succeeds"));
+    m_retryHours->setAccessibleName(tr("Hours to wait for recovery"));
     m_perSecond->setAccessibleName(tr("Rate limit in messages per second"));
     m_share->setAccessibleName(tr("Error rate threshold"));
     m_firstLetters->setAccessibleName(tr("Number of canary messages"));
@@ -81,7 +91,7 @@ PaceForm::PaceForm(bool triesFirst, QWidget *parent)
             QObject::connect(box, &QCheckBox::toggled, field, &QWidget::setEnabled);
         }
     };
-    for (const auto *box : {m_order, m_stopPartition, m_first})
+    for (const auto *box : {m_order, m_stopPartition, m_first, m_paced, m_retries})
         connect(box, &QCheckBox::toggled, this, &PaceForm::effectsChanged);
     for (const auto *box : {m_firstLetters, m_firstSeconds})
         connect(box, &QSpinBox::valueChanged, this, &PaceForm::effectsChanged);
@@ -92,6 +102,12 @@ PaceForm::PaceForm(bool triesFirst, QWidget *parent)
     follow(m_limited, {m_perSecond});
     follow(m_order, {m_stopPartition});
     follow(m_failures, {m_share});
+    follow(m_retries, {m_retryHours});
+    // Each of these needs the one before it.
+    for (const auto &[needed, box] : {std::pair(m_failures, m_paced), std::pair(m_paced, m_retries)}) {
+        connect(box, &QCheckBox::toggled, needed, [needed](bool on) { needed->setChecked(needed->isChecked() || on); });
+        connect(needed, &QCheckBox::toggled, box, [box](bool on) { box->setChecked(box->isChecked() && on); });
+    }
     follow(m_first, {m_firstLetters, m_firstSeconds});
     setPace(shown());
 }
@@ -107,6 +123,10 @@ void PaceForm::setPace(const RunOptions &pace)
     m_failures->setChecked(pace.failureLimit.has_value());
     if (pace.failureLimit)
         m_share->setValue(int(std::lround(pace.failureLimit->share * 100)));
+    m_paced->setChecked(pace.isPaced);
+    m_retries->setChecked(pace.isPaced && pace.retryFor);
+    if (pace.retryFor)
+        m_retryHours->setValue(int(std::chrono::ceil<std::chrono::hours>(*pace.retryFor).count()));
     m_first->setChecked(pace.canary.has_value());
     if (pace.canary) {
         m_firstLetters->setValue(pace.canary->letters);
@@ -129,6 +149,8 @@ RunOptions PaceForm::pace() const
     }
     if (pace.failureLimit == m_asShown.failureLimit)
         pace.failureLimit = m_given.failureLimit;
+    if (pace.retryFor == m_asShown.retryFor)
+        pace.retryFor = m_given.retryFor;
     const bool same = pace.canary.has_value() == m_asShown.canary.has_value()
         && (!pace.canary
             || (pace.canary->letters == m_asShown.canary->letters && pace.canary->wait == m_asShown.canary->wait));
@@ -148,9 +170,17 @@ RunOptions PaceForm::shown() const
     pace.stopPartition = pace.keepOrder && m_stopPartition->isChecked();
     if (m_failures->isChecked())
         pace.failureLimit = FailureLimit{.share = m_share->value() / 100.0};
+    pace.isPaced = m_paced->isVisibleTo(this) && m_paced->isChecked();
+    if (pace.isPaced && m_retries->isChecked())
+        pace.retryFor = std::chrono::hours(m_retryHours->value());
     if (m_first->isVisibleTo(this) && m_first->isChecked())
         pace.canary = Canary{.letters = m_firstLetters->value(), .wait = std::chrono::seconds(m_firstSeconds->value())};
     return pace;
+}
+
+void PaceForm::setPaced(bool isPaced)
+{
+    m_paced->setChecked(isPaced);
 }
 
 void PaceForm::setStopText(const QString &text)

@@ -25,6 +25,7 @@ public:
     //! Fills in the fields. What they cannot show exactly stays as it is given until its field is touched.
     void setPace(const RunOptions &pace);
 
+    void setPaced(bool isPaced);
     void setStopText(const QString &text); //!< for a broker without partitions
 
 Q_SIGNALS:
@@ -41,6 +42,9 @@ private:
     QSpinBox *m_perSecond;
     QCheckBox *m_failures;
     QSpinBox *m_share;
+    QCheckBox *m_paced;
+    QCheckBox *m_retries;
+    QSpinBox *m_retryHours;
     QCheckBox *m_order;
     QCheckBox *m_stopPartition;
     QCheckBox *m_first;

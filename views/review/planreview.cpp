@@ -166,6 +166,7 @@ void PlanReview::buildRun(bool offersOtherAction, const SavedFix *fix, SavedFixe
     m_preflight->effects().offerSkipping();
 
     connect(&m_preflight->effects(), &EffectsView::skipRequested, this, &PlanReview::leaveOut);
+    connect(&m_preflight->effects(), &EffectsView::unpacedRequested, m_advanced, &AdvancedForm::turnOffPacing);
     connect(m_save, &QPushButton::clicked, this, &PlanReview::saveRequested);
     connect(m_move, &QPushButton::clicked, this, [this] {
         m_dialog->reject();
@@ -643,7 +644,9 @@ std::optional<EpochMs> PlanReview::startsAt() const
 
 SavedPlan PlanReview::confirmedPlan() const
 {
-    return confirmedAfter(m_preflight->report(), plan());
+    SavedPlan confirmed = confirmedAfter(m_preflight->report(), plan());
+    confirmed.outlastsUnlock = m_advanced && m_advanced->outlastsUnlock();
+    return confirmed;
 }
 
 RedriveRequest PlanReview::confirmedRequest() const

@@ -38,7 +38,8 @@ StartForm::StartForm(QWidget *parent)
     , m_clock(&QDateTime::currentMSecsSinceEpoch)
 {
     setObjectName("startForm"_L1);
-    m_later->setToolTip(tr("The run starts only if Dead Letter Office is still running, in its window or in the tray"));
+    m_later->setToolTip(tr("The run starts only if Dead Letter Office is still running, in its window or in the tray. "
+                           "Otherwise it is offered again at the next start."));
     m_at->setObjectName("startAt"_L1);
     m_at->setAccessibleName(tr("Start date and time"));
     m_at->setCalendarPopup(true);

@@ -19,6 +19,11 @@ bool proposesMapping(const Finding &finding)
 {
     return &finding.type() == &finding::unmappedFailure;
 }
+
+bool hasRemedyButton(const Finding &finding)
+{
+    return proposesMapping(finding) || &finding.type() == &finding::pacingLimited;
+}
 } // namespace
 
 EffectsView::EffectsView(QWidget *parent)
@@ -62,14 +67,16 @@ void EffectsView::addLine(QGridLayout *grid, const QString &text, bool isWarning
     }
 }
 
-//! Puts a button beside the latest line if \a finding proposes a mapping.
-void EffectsView::offerMapping(QGridLayout *grid, const Finding &finding, QToolButton *fold)
+//! Puts a button beside the latest line if \a finding has one.
+void EffectsView::offerRemedy(QGridLayout *grid, const Finding &finding, QToolButton *fold)
 {
-    if (!proposesMapping(finding))
+    if (!hasRemedyButton(finding))
         return;
-    auto *accept = addButton("acceptMapping"_L1);
-    accept->setText(tr("Accept mapping"));
-    connect(accept, &QToolButton::clicked, this, &EffectsView::mappingAccepted);
+    const bool isMapping = proposesMapping(finding);
+    auto *accept = addButton(isMapping ? "acceptMapping"_L1 : "sendEverything"_L1);
+    accept->setText(isMapping ? tr("Accept mapping") : tr("Send everything"));
+    connect(accept, &QToolButton::clicked, this,
+            isMapping ? &EffectsView::mappingAccepted : &EffectsView::unpacedRequested);
     grid->addWidget(accept, grid->rowCount() - 1, 2, Qt::AlignTop);
     if (fold) {
         accept->setVisible(m_isUnfolded);
@@ -101,8 +108,8 @@ void EffectsView::showReport(const PreflightReport &report)
     for (qsizetype at = 0; at < warnings; ++at) {
         const Finding &warning = m_findings.begin()[at];
         const bool canSkip = m_offersSkipping && report.isOfSome(warning);
-        addLine(grid, lines.at(at), true, canSkip || proposesMapping(warning), nullptr);
-        offerMapping(grid, warning, nullptr);
+        addLine(grid, lines.at(at), true, canSkip || hasRemedyButton(warning), nullptr);
+        offerRemedy(grid, warning, nullptr);
         if (!canSkip)
             continue;
         auto *skip = addButton("skipMessages"_L1);
@@ -113,11 +120,14 @@ void EffectsView::showReport(const PreflightReport &report)
         });
         grid->addWidget(skip, grid->rowCount() - 1, 2, Qt::AlignTop);
     }
-    const Finding *duration = m_findings.find(finding::canaryDuration); // the user must know it before the run
-    if (duration)
-        addLine(grid, sentences::ofFinding(*duration), false, false, nullptr);
+    for (const Finding &note : m_findings) {
+        if (!note.isNote() || note.isFolded())
+            continue;
+        addLine(grid, sentences::ofFinding(note), false, hasRemedyButton(note), nullptr);
+        offerRemedy(grid, note, nullptr);
+    }
     QToolButton *fold = nullptr;
-    if (const auto notes = int(m_findings.size() - warnings) - (duration ? 1 : 0); notes > 0) {
+    if (const auto notes = int(std::ranges::count_if(m_findings, &Finding::isFolded)); notes > 0) {
         fold = addButton("routineEffects"_L1);
         fold->setAutoRaise(true);
         fold->setCheckable(true);
@@ -131,11 +141,11 @@ void EffectsView::showReport(const PreflightReport &report)
         grid->addWidget(fold, grid->rowCount(), 0, 1, 2, Qt::AlignLeading);
     }
     for (qsizetype at = warnings; at < lines.size(); ++at) {
-        if (duration && duration == &m_findings.begin()[at])
+        if (at < m_findings.size() && !m_findings.begin()[at].isFolded())
             continue;
         addLine(grid, lines.at(at), false, at < m_findings.size() && proposesMapping(m_findings.begin()[at]), fold);
         if (at < m_findings.size())
-            offerMapping(grid, m_findings.begin()[at], fold);
+            offerRemedy(grid, m_findings.begin()[at], fold);
     }
     m_grid->addWidget(m_rows, 0, 0);
     // At once, so that a dialog can fit its height to the new lines.

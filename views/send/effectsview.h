@@ -26,11 +26,12 @@ public:
 
 Q_SIGNALS:
     void skipRequested(const QSet<quint32> &rows);
+    void unpacedRequested();
     void mappingAccepted(); //!< PreflightReport::proposal
 
 private:
     void addLine(QGridLayout *grid, const QString &text, bool isWarning, bool hasButton, QToolButton *fold);
-    void offerMapping(QGridLayout *grid, const Finding &finding, QToolButton *fold);
+    void offerRemedy(QGridLayout *grid, const Finding &finding, QToolButton *fold);
     [[nodiscard]] QToolButton *addButton(QLatin1StringView name);
 
     QGridLayout *m_grid;

@@ -59,6 +59,7 @@ dlo_add_library(NAME views_text ROOT ${PROJECT_SOURCE_DIR}
         runtexts.h
         runrecordtexts.cpp
         runcontext.h
+        pacingtexts.cpp pacingtexts.h
         plantexts.cpp
         plantexts.h
         diagnosistexts.cpp

@@ -129,6 +129,12 @@ QStringList differences(const RunOptions &pace, const RunOptions &defaults)
     if (pace.stopPartition != defaults.stopPartition)
         parts.append(pace.stopPartition ? Tr::tr("a failure stops its partition")
                                         : Tr::tr("a failure does not stop its partition"));
+    if (pace.isPaced != defaults.isPaced)
+        parts.append(pace.isPaced ? Tr::tr("paced") : Tr::tr("without pacing"));
+    if (pace.retryFor)
+        parts.append(Tr::tr("waits up to %1 h for recovery")
+                         .arg(QLocale().toString(
+                             std::chrono::duration<double, std::ratio<3600>>(*pace.retryFor).count(), 'g', 3)));
     if (pace.canary)
         parts.append(Tr::tr("canary of %1").arg(number(pace.canary->letters)));
     if (pace.attempts != defaults.attempts)

@@ -191,6 +191,18 @@ Message ofHalt(HaltReason reason, int failedAgain)
         return {failedAgain == 0 ? Tr::tr("Paused: at least one canary message failed again.")
                                  : Tr::tr("Paused: %Ln canary message(s) failed again.", nullptr, failedAgain),
                 Tr::tr("Fix the cause before you send more.")};
+    case HaltReason::FailedAgain:
+        return {Tr::tr("Paused: too many messages failed again."),
+                Tr::tr("Fix the cause, then resume. The messages that failed again go first.")};
+    case HaltReason::ConsumerStalled:
+        return {Tr::tr("Paused: the consumer is not taking the messages that were sent."),
+                Tr::tr("Start it and resume, or send the rest without pacing.")};
+    case HaltReason::PacingUnchecked:
+        return {Tr::tr("Paused: it is not known how many messages failed again."),
+                Tr::tr("Resume to check again, or send the rest without pacing.")};
+    case HaltReason::RetryUnsafe:
+        return {Tr::tr("Paused: the run cannot try by itself, because a message that fails again may reach no DLQ."),
+                Tr::tr("Resume when the consumer has recovered.")};
     case HaltReason::CanaryFailed:
         return {Tr::tr("Paused: not all canary messages could be sent."), Tr::tr("Review the errors in the run.")};
     case HaltReason::PlanFileChanged:

@@ -3,7 +3,9 @@
 
 #include "views/text/runtexts.h"
 
+#include "redrive/pacing/runpacer.h"
 #include "views/text/componentsentences.h"
+#include "views/text/pacingtexts.h"
 #include "views/text/plantexts.h"
 #include "core/displaytime.h"
 #include "views/text/runcontext.h"
@@ -159,11 +161,11 @@ QString state(const RedriveRunner &run)
         }
         break;
     case RedriveRunner::State::Watching:
-        return sentences::canaryProgress(run.canaryStatus());
+        return pacingtexts::waiting(run);
     case RedriveRunner::State::Pausing:
         return Tr::tr("Pausing…");
     case RedriveRunner::State::Paused:
-        return Tr::tr("Paused");
+        return run.retries().due() ? pacingtexts::waiting(run) : Tr::tr("Paused");
     case RedriveRunner::State::Cancelling:
         return Tr::tr("Stopping…");
     case RedriveRunner::State::Cancelled:
@@ -269,6 +271,8 @@ QString pace(const RedriveRunner &run)
     if (const auto held = run.heldFor(); held.count() > 0)
         parts.append(Tr::tr("throttled by the broker for %1 s")
                          .arg(number(qsizetype(std::ceil(double(held.count()) / 1000.0)))));
+    if (run.pacer().rule().slowedTo())
+        parts.append(Tr::tr("slowed down because messages failed again"));
     if (const double rate = run.rate(); rate > 0)
         parts.append(Tr::tr("%1 msg/s").arg(QLocale().toString(rate, 'f', rate < 10 ? 1 : 0)));
     if (const auto left = run.timeLeft()) {
@@ -327,6 +331,9 @@ sentences::Message halt(const RedriveRunner &run)
     const auto resume = Tr::tr("Then choose Resume.");
     if (code == HaltReason::None)
         return {};
+    if (run.retries().due())
+        return {QString(pacingtexts::cause(run) + u' ' + pacingtexts::waiting(run)).trimmed(),
+                Tr::tr("Choose Resume to try now.")};
     if (run.link() == RedriveRunner::Link::Restored)
         return {Tr::tr("Paused: the connection is back."), Tr::tr("Choose Resume to send the rest.")};
     if (const auto &error = run.haltError();
@@ -334,17 +341,24 @@ sentences::Message halt(const RedriveRunner &run)
         const auto why = sentences::ofError(*error);
         return {Tr::tr("Paused. %1").arg(why.what), (why.next + u' ' + resume).trimmed()};
     }
-    sentences::Message message = sentences::ofHalt(code, run.canaryDied());
+    sentences::Message message = sentences::ofHalt(code, run.pacer().canaryFailures());
+    if (code == HaltReason::FailedAgain)
+        message.what += u' ' + pacingtexts::cause(run);
     if (code == HaltReason::Network)
         return {message.what, Tr::tr("Check your network or tunnel. When the broker is back, you can resume the run.")};
-    if (const auto canary = run.canaryStatus(); canary && !canary->error && code == HaltReason::CanaryUnchecked)
+    if (const auto canary = run.pacer().canaryStatus(); canary && !canary->error && code == HaltReason::CanaryUnchecked)
         return {message.what + u' ' + canary->text() + u'.', QString(canary->advice() + u' ' + message.next).trimmed()};
     const auto why = run.haltError() ? sentences::ofError(*run.haltError()) : sentences::Message{};
-    if (message.next.isEmpty() || code == HaltReason::CanaryUnchecked)
+    if (message.next.isEmpty() || code == HaltReason::CanaryUnchecked || code == HaltReason::PacingUnchecked)
         message.what = QString(message.what + u' ' + why.what).trimmed();
     if (message.next.isEmpty())
         message.next = QString(why.next + u' ' + resume).trimmed();
     return message;
+}
+
+QString outlastsUnlock()
+{
+    return Tr::tr("This run may send after the connection locks again. Locking it yourself ends that permission.");
 }
 
 QString resolveHint(int messages)

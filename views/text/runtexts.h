@@ -65,5 +65,6 @@ namespace dlo::runtexts {
 //! How it ended, with what to do next.
 [[nodiscard]] sentences::Message ending(const RedriveRunner &run);
 [[nodiscard]] QString resolveHint(int messages);
+[[nodiscard]] QString outlastsUnlock(); //!< for a question whose yes gives that permission
 
 } // namespace dlo::runtexts

@@ -3,6 +3,7 @@
 
 #include "views/tray/closingcontroller.h"
 
+#include "redrive/pacing/runpacer.h"
 #include "session/workspace.h"
 #include "views/text/visibletext.h"
 #include "views/text/runtexts.h"
@@ -65,7 +66,8 @@ ClosingController::~ClosingController()
 
 bool ClosingController::isOpen() const
 {
-    return m_exports.isExporting() || !m_workspace.openRuns().empty();
+    const auto isLeft = [this](const auto &open) { return m_left.contains(open.second); };
+    return m_exports.isExporting() || !std::ranges::all_of(m_workspace.openRuns(), isLeft);
 }
 
 QStringList ClosingController::lines() const
@@ -80,8 +82,10 @@ QStringList ClosingController::lines() const
 
 bool ClosingController::holdsBack()
 {
-    if (std::exchange(m_stopping, false))
+    if (std::exchange(m_stopping, false)) {
+        m_left.clear();
         Q_EMIT stopping(false); // who asks anew thinks anew
+    }
     if (!isOpen())
         return false;
     if (m_question) {
@@ -129,7 +133,10 @@ void ClosingController::stopAll()
     m_exports.stop();
     eachRun([this](RedriveRunner &run) {
         connect(&run, &RedriveRunner::stateChanged, this, &ClosingController::closeWhenStopped, Qt::QueuedConnection);
-        run.cancel();
+        if (!run.isInBackground())
+            return run.cancel();
+        m_left.insert(&run);
+        run.pause();
     });
     m_tick.start();
     closeWhenStopped();
@@ -142,7 +149,10 @@ void ClosingController::closeWhenStopped()
         return;
     m_stopping = false;
     Q_EMIT stopping(false);
+    const QPointer<ClosingController> self(this);
     m_window->close();
+    if (self)
+        m_left.clear();
 }
 
 void ClosingController::goOn(bool endWhenDone)
@@ -256,7 +266,8 @@ void ClosingController::lookAt(Watched &watched)
     const auto state = run.state();
     if (std::exchange(watched.told, state) == state)
         return;
-    if (state == State::Paused && run.haltReason() != HaltReason::None) {
+    if (state == State::Paused && run.haltReason() != HaltReason::None
+        && (!run.retries().due() || run.pacer().probes() == 0)) {
         m_tray->tell(tr("Run paused: %1").arg(watched.name), said(runtexts::halt(run)));
     } else if (state == State::Finished || state == State::Cancelled) {
         watched.isOver = true;

@@ -7,6 +7,7 @@
 
 #include <QObject>
 #include <QPointer>
+#include <QSet>
 #include <QStringList>
 #include <QTimer>
 
@@ -84,6 +85,7 @@ private:
     std::vector<Watched> m_watched;
     std::vector<QPointer<QWidget>> m_hidden; //!< dialogs of the window
     QTimer m_tick;
+    QSet<const RedriveRunner *> m_left; //!< scheduled or waiting: they stay open for the next start
     bool m_stopping = false;
     bool m_endWhenDone = false;
     bool m_allDone = true;

@@ -31,7 +31,8 @@ ClosingQuestion::ClosingQuestion(bool hasTray, QWidget *parent)
                                     "undone, Dead Letter Office stays there and notifies you.")
                                : tr("This desktop has no system tray, so the window must stay open to continue."));
     auto *stop = new PlainLabel(tr("If you stop, actions in flight finish. The remaining messages are not started and "
-                                   "need a new plan. An unfinished export is discarded."),
+                                   "need a new plan. A scheduled or waiting run is offered again at the next start. An "
+                                   "unfinished export is discarded."),
                                 PlainLabel::Fit::Wrap, this);
     m_ends->setChecked(true);
     m_ends->setVisible(hasTray);

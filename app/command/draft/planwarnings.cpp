@@ -85,8 +85,10 @@ QCoro::Task<PreflightReport> warnOfPlan(CommandContext *context, Broker *broker,
         co_await warnOfDestination(&context->out(), broker, &plan);
     // Where reading has no side effects, the run finds out by itself what it overtakes.
     if (plan.head.action != RedriveAction::Remove && list.entries) {
+        const auto [journal, brokerKey] = context->historyOf(*broker);
+        const OriginalPlaces places = co_await OriginalPlaces::read(journal, brokerKey);
         const Findings found = co_await Overtaking::describe(
-            Overtaking::inList(plan.letters, *list.entries, RedriveLanes::orderOf(can)), broker, plan.letters);
+            Overtaking::inList(plan.letters, *list.entries, RedriveLanes::orderOf(can), places), broker, plan.letters);
         for (const Finding &finding : found)
             preflightoutput::show(context->out(), finding);
     }

@@ -288,6 +288,15 @@ std::vector<Format> frameworkFormats()
          .partition = {inHeader("original_partition")},
          .offset = {inHeader("original_offset")},
          .strip = {u"original_topic"_s, u"original_partition"_s, u"original_offset"_s}},
+        // Ours, for a message that was parked in a DLQ or restored to one.
+        {.name = keptSourceHeader,
+         .required = {inHeader(keptSourceHeader.data())},
+         .sourceQueue = {inHeader(keptSourceHeader.data())},
+         .strip = {keptSourceHeader}},
+        {.name = keptErrorHeader,
+         .required = {inHeader(keptErrorHeader.data())},
+         .error = {inHeader(keptErrorHeader.data())},
+         .strip = {keptErrorHeader}},
         // On its own this may be the application's header, so it is not stripped.
         {.name = u"ErrorMessage"_s, .required = {inHeader("ErrorMessage")}, .error = {inHeader("ErrorMessage")}},
     };

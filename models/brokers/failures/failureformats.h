@@ -99,6 +99,10 @@ struct Packing
     Unpack unpack = nullptr;
 };
 
+//! They keep what a broker or a wrapper has said about a message, when it is put into a DLQ.
+inline constexpr QLatin1StringView keptSourceHeader("x-dlo-source-queue");
+inline constexpr QLatin1StringView keptErrorHeader("x-dlo-error");
+
 //! A harm that a redrive of the format's messages can cause.
 struct Caution
 {

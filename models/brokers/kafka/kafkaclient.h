@@ -6,6 +6,7 @@
 #include "brokers/brokerregistry.h"
 #include "brokers/kafka/kafkaconnection.h"
 #include "brokers/kafka/sourcesampler.h"
+#include "brokers/kafka/topichistory.h"
 #include "brokers/uncountedqueuelister.h"
 
 namespace dlo::kafka {
@@ -52,6 +53,7 @@ public:
     [[nodiscard]] Reopener *reopener() override { return this; }
     [[nodiscard]] CopyFinder *copyFinder() override { return m_copyFinder.get(); }
     [[nodiscard]] ProcessedSampler *processedSampler() override { return &m_sampler; }
+    [[nodiscard]] SourceHistory *sourceHistory() override { return &m_history; }
     [[nodiscard]] std::shared_ptr<SchemaRegistry> schemaRegistry() override { return m_kafka->registry; }
 
 private:
@@ -60,6 +62,7 @@ private:
     const std::shared_ptr<KafkaCatalogue> m_catalogue;
     const std::unique_ptr<CopyFinder> m_copyFinder;
     SourceSampler m_sampler{m_kafka};
+    TopicHistory m_history{m_kafka};
     const QString m_boundCluster;
     const bool m_keepsTimestamps;
 };

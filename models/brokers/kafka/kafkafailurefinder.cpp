@@ -13,6 +13,7 @@
 #include <QtConcurrentRun>
 
 #include <algorithm>
+#include <numeric>
 
 namespace dlo::kafka {
 
@@ -122,6 +123,13 @@ QCoro::Task<Result<bool>> KafkaFailureFinder::becomesReadable(QString topic)
 QCoro::Task<FailureFinder::Offsets> KafkaFailureFinder::endOffsets(QString queue)
 {
     co_return (co_await m_kafka->transport->highWatermarks(std::move(queue))).value_or(Offsets());
+}
+
+QCoro::Task<Result<FailureFinder::Level>> KafkaFailureFinder::levelOf(QString dlq)
+{
+    co_return (co_await m_kafka->transport->highWatermarks(std::move(dlq))).transform([](const Offsets &ends) {
+        return Level{std::reduce(ends.begin(), ends.end()), ends};
+    });
 }
 
 QCoro::Task<Result<void>> KafkaFailureFinder::readFrom(QString topic, Offsets firsts, Visit visit)

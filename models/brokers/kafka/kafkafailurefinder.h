@@ -20,6 +20,7 @@ public:
     [[nodiscard]] Targets targetsOf(const DestinationCopies &copies, const Search &search) const override;
     [[nodiscard]] QString unreadErrorQueue(const DestinationCopies &, const Search &) const override { return {}; }
     QCoro::Task<Offsets> endOffsets(QString queue) override;
+    QCoro::Task<Result<Level>> levelOf(QString dlq) override;
     QCoro::Task<Result<void>> read(QString queue, Target target, Visit visit) override;
     QCoro::Task<Result<void>> completeRead(QString queue, Target target, Visit visit, Result<void> listed) override;
 

@@ -12,26 +12,6 @@
 namespace dlo::kafka::findings {
 
 // Order
-inline constexpr FindingType newerRecord{
-    .code = "newer-record",
-    .level = FindingLevel::Warning,
-    .text = QT_TRANSLATE_N_NOOP(
-        "Finding",
-        "“%1” has a newer record with the key of %Ln message(s). The old value would arrive after the new one."),
-    .remedy = QT_TRANSLATE_NOOP("Finding", "Leave them out, and discard those that are out of date.")};
-inline constexpr FindingType newerUnchecked{
-    .code = "newer-unchecked",
-    .level = FindingLevel::Note,
-    .text = QT_TRANSLATE_NOOP("Finding",
-                              "Not checked: whether “%1” has newer records with the same keys. It could not be read, "
-                              "or has too many new records.")};
-inline constexpr FindingType compacted{
-    .code = "compacted",
-    .level = FindingLevel::Warning,
-    .mayBeNote = true,
-    .text = QT_TRANSLATE_NOOP("Finding",
-                              "“%1” is compacted. Each copy replaces the latest value of its key, which may be newer."),
-    .remedy = QT_TRANSLATE_NOOP("Finding", "Check that the keys have no newer values.")};
 inline constexpr FindingType tombstones{
     .code = "tombstones",
     .level = FindingLevel::Warning,
@@ -137,10 +117,7 @@ inline constexpr FindingType recordStays{
                               "Kafka cannot delete single records. They stay in “%1” until retention removes them, and "
                               "other consumers still see them.")};
 
-inline constexpr std::array all{&newerRecord,
-                                &newerUnchecked,
-                                &compacted,
-                                &tombstones,
+inline constexpr std::array all{&tombstones,
                                 &partitionByKey,
                                 &partitionAny,
                                 &sourceInDoubt,

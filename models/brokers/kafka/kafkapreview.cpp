@@ -14,7 +14,7 @@
 #include "brokers/kafka/ledgererrors.h"
 #include "brokers/findingtypes.h"
 #include "brokers/kafka/kafkafindings.h"
-#include "brokers/kafka/keyhistory.h"
+#include "brokers/kafka/keyplacement.h"
 
 #include "brokers/dlqscan.h"
 
@@ -63,7 +63,6 @@ private:
         int compressed = 0;
         Finding::Rows tombstones = {};
         Finding::Rows expired = {}; //!< by their kept timestamp
-        KeyHistory history = {};
         QHash<size_t, QString> partitionOfKey = {}; //!< the original one, by the hash of the key
         bool mergesPartitions = false;
         FailuresByGroup failures = {}; //!< of the records that go back to their topic
@@ -71,8 +70,7 @@ private:
     };
     void countOrigin(Sends &sends, const PreviewedPush &push, const Record &record);
     QCoro::Task<> findRedrivenOrigins();
-    QCoro::Task<> checkKeys(QString topic, Sends *sends);
-    QCoro::Task<> excludeFailedRecords(QString topic, KeyHistory *history);
+    QCoro::Task<> checkPartitioner(QString topic, const Sends *sends);
     void describeTopic(const QString &topic, const Sends &sends);
     void checkStatedSource(const QString &topic, const Sends &sends, const std::vector<GroupInfo> &groups);
     QCoro::Task<> findOtherFailures(QString topic, Sends *sends, QStringList groups);
@@ -172,10 +170,6 @@ void KafkaPreview::countOrigin(Sends &sends, const PreviewedPush &push, const Re
         const QString before
             = std::exchange(sends.partitionOfKey[qHashMulti(0, *record.key, record.partition)], origin.partition);
         sends.mergesPartitions |= !before.isEmpty() && before != origin.partition;
-        KeyHistory::Original original{.time = originalTimestamp(push.original)};
-        if (origin.queue == item.to.queue && !origin.partition.isEmpty() && !origin.position.isEmpty())
-            original = {origin.partition.toInt(), origin.position.toLongLong(), original.time};
-        sends.history.addCopy(push.row, *record.key, push.unedited, original);
     }
 }
 
@@ -229,7 +223,7 @@ QCoro::Task<Findings> KafkaPreview::finish(Pace /*pace*/)
     if (!m_origins.isEmpty())
         reads.push_back(findRedrivenOrigins());
     for (auto &[topic, sends] : m_sends)
-        co_await checkKeys(topic, &sends);
+        co_await checkPartitioner(topic, &sends);
     for (const auto &read : reads)
         co_await read;
     if (listing) {
@@ -262,34 +256,16 @@ QCoro::Task<Findings> KafkaPreview::finish(Pace /*pace*/)
     co_return std::as_const(m_found);
 }
 
-//! What cannot be read in time counts as processed, so the warning stays.
-QCoro::Task<> KafkaPreview::excludeFailedRecords(QString topic, KeyHistory *history)
+QCoro::Task<> KafkaPreview::checkPartitioner(QString topic, const Sends *sends)
 {
-    const QDeadlineTimer limit(std::chrono::seconds(5));
-    const auto visit = [&](const DeadLetter &letter) {
-        if (letter.handling.state != HandledState::Redriven)
-            history->addFailed(letter, topic);
-    };
-    for (const QString &dlq : std::as_const(m_sources))
-        co_await visitDeadLetters(m_kafka, dlq, StateFilter::All, limit, visit);
-}
-
-//! Reads the destination, which shows newer records and how its producers choose partitions.
-QCoro::Task<> KafkaPreview::checkKeys(QString topic, Sends *sends)
-{
-    KeyHistory &history = sends->history;
-    const bool isChecked = history.isEmpty() || co_await history.read(m_kafka, topic);
-    if (!history.superseded().empty())
-        co_await excludeFailedRecords(topic, &history);
-    m_found.addRows(findings::newerRecord, history.superseded(), {topic});
-    m_found.addIf(!isChecked, {findings::newerUnchecked, 0, {topic}});
-    if (isCompacted(sends->config.value_or(TopicConfig())))
-        m_found.add(Finding(findings::compacted, 0, {topic}).warnsIf(!isChecked));
     if (sends->byKey == 0)
         co_return;
+    KeyPlacement placement;
+    if (sends->partitions > 1)
+        placement = co_await KeyPlacement::read(m_kafka, topic);
     const QStringList names = partitionerNames();
     const auto follows = [&](Partitioner partitioner) {
-        return sends->partitions <= 1 ? true : history.follows(partitioner, sends->partitions);
+        return sends->partitions <= 1 ? true : placement.follows(partitioner, sends->partitions);
     };
     const auto isRight = follows(m_kafka->partitioner);
     QString detail = !isRight ? tr("Not checked: whether its producers do the same.")
@@ -308,8 +284,10 @@ void KafkaPreview::describeTopic(const QString &topic, const Sends &sends)
 {
     const TopicConfig config = sends.config.value_or(TopicConfig());
     m_found.addIf(!sends.config, {findings::configUnchecked, 0, {topic}});
-    if (isCompacted(config))
+    if (isCompacted(config)) {
         m_found.addRows(findings::tombstones, sends.tombstones, {topic});
+        m_found.addIf(sends.restored == sends.records, Finding(finding::compacted, 0, {topic}).warnsIf(false));
+    }
     if (usesAppendTime(config))
         m_found.addCount(findings::timestampReplaced, sends.keptTimes, {topic});
     else

@@ -213,4 +213,67 @@ QCoro::Task<Result<ProgressForecast>> KafkaProgress::forecast(const DestinationC
         = tr("A record that fails is assumed to reach the DLQ within %1 s of its commit.").arg(grace / 1000)};
 }
 
+//! After the first call, only the groups that read the topic are asked for their offsets.
+QCoro::Task<Result<void>> KafkaProgress::refreshReadersOf(QString topic)
+{
+    if (m_groups.empty())
+        co_return co_await read({});
+    QHash<QString, QString> unrelated;
+    for (const GroupInfo &group : m_groups) {
+        if (!readsTopic(group, topic) && !group.error)
+            unrelated.insert(group.name, group.state);
+    }
+    auto groups = co_await m_kafka->transport->changedGroups(unrelated);
+    if (!groups)
+        co_return fail(groups.error());
+    for (GroupInfo &group : *groups) {
+        const auto known = std::ranges::find(m_groups, group.name, &GroupInfo::name);
+        if (group.isSkipped && known != m_groups.end())
+            group = *known;
+    }
+    m_groups = *std::move(groups);
+    co_return {};
+}
+
+QCoro::Task<Result<ConsumerBacklog>> KafkaProgress::backlog(const DestinationCopies *copies)
+{
+    if (const auto refreshed = co_await refreshReadersOf(copies->queue); !refreshed)
+        co_return fail(refreshed.error());
+    auto groups = groupsFor(*copies, {});
+    if (!groups)
+        co_return ConsumerBacklog{.status = groups.error().status};
+    // Where the dead letters name no group, an abandoned one must not hold up the run.
+    const auto isIdle = [](const GroupInfo *group) { return isStopped(*group); };
+    const bool areAllStopped = std::ranges::all_of(*groups, isIdle);
+    if (!areAllStopped)
+        std::erase_if(*groups, isIdle);
+
+    std::vector<OffsetRange> ranges;
+    if (copies->hasOffsets && !copies->offsets.isEmpty()) {
+        for (const auto &[partition, offsets] : copies->offsets.asKeyValueRange())
+            ranges.push_back({partition, std::ranges::min(offsets), std::ranges::max(offsets) + 1});
+    } else {
+        const auto stored = co_await m_kafka->transport->offsets(copies->queue);
+        if (!stored)
+            co_return fail(stored.error());
+        for (const OffsetRange &range : *stored)
+            ranges.push_back({range.partition, range.end, range.end});
+    }
+    ConsumerBacklog slowest{.status
+                            = areAllStopped ? ConsumerProgress::Status::NoConsumer : ConsumerProgress::Status::Passed};
+    for (const GroupInfo *group : *groups) {
+        const auto committed = committedOffsets(*group, copies->queue);
+        qint64 messages = 0;
+        qint64 consumed = 0;
+        for (const OffsetRange &range : ranges) {
+            const qint64 reached = std::min(committed.value(range.partition, range.begin), range.end);
+            messages += range.end - reached;
+            consumed += reached;
+        }
+        if (messages >= slowest.messages)
+            slowest = {slowest.status, messages, consumed};
+    }
+    co_return slowest;
+}
+
 } // namespace dlo::kafka

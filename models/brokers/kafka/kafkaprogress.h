@@ -25,6 +25,7 @@ public:
     QCoro::Task<Result<ConsumerProgress>> progressOf(const DestinationCopies *copies, ProgressHistory *history,
                                                      EpochMs now) override;
     QCoro::Task<Result<ProgressForecast>> forecast(const DestinationCopies *planned) override;
+    QCoro::Task<Result<ConsumerBacklog>> backlog(const DestinationCopies *copies) override;
 
 private:
     using Groups = std::vector<const GroupInfo *>;
@@ -42,6 +43,7 @@ private:
                                         EpochMs now) const;
     [[nodiscard]] std::expected<Groups, ConsumerProgress> groupsFor(const DestinationCopies &copies,
                                                                     const CommitHistory &history) const;
+    QCoro::Task<Result<void>> refreshReadersOf(QString topic);
     QCoro::Task<Result<void>> addOtherFailedGroups(Check *check);
     QCoro::Task<Result<void>> locateCopies(Check *check);
     static QCoro::Task<Result<void>> locateByOffsets(Check *check);

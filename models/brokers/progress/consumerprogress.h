@@ -44,6 +44,22 @@ struct ConsumerProgress
     }
 };
 
+//! A quick look at the consumers of one queue, for a paced run. It is no evidence that a redrive has held.
+struct ConsumerBacklog
+{
+    //! Passed if they can be followed. Otherwise NoConsumer, or why they are invisible.
+    ConsumerProgress::Status status = ConsumerProgress::Status::Passed;
+    qint64 messages = 0; //!< waiting, being processed or in a retry queue; in the partitions of the copies
+    std::optional<qint64> consumed = std::nullopt; //!< rises as they are processed; empty if there is only a depth
+    EpochMs lagMs = 0; //!< \c messages is usually no older
+    EpochMs retryTimeMs = 0; //!< how long a failing message takes to reach the DLQ, by the queue's settings
+
+    [[nodiscard]] bool isVisible() const
+    {
+        return status == ConsumerProgress::Status::Passed || status == ConsumerProgress::Status::NoConsumer;
+    }
+};
+
 //! What to expect of copies that are not sent yet, if their consumers are healthy.
 struct ProgressForecast
 {

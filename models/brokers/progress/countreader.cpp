@@ -43,6 +43,24 @@ QCoro::Task<Result<ProgressForecast>> CountReader::forecast(const DestinationCop
     co_return CountEstimate::forecast(*planned, m_samples.value(planned->queue));
 }
 
+QCoro::Task<Result<ConsumerBacklog>> CountReader::backlog(const DestinationCopies *copies)
+{
+    constexpr EpochMs usualLagMs = 2000; // a verdict allows for much more
+    const QStringList destination{copies->queue};
+    const auto samples = co_await readSamples(destination);
+    if (!samples)
+        co_return fail(samples.error());
+    const CountSample sample = samples->value(copies->queue);
+    if (!sample.destination.pending && !sample.destination.deadLetters)
+        co_return ConsumerBacklog{.status = ConsumerProgress::Status::NoCounts};
+    ConsumerBacklog found{.messages = failurequeues::messagesIn(sample.destination),
+                          .lagMs = std::min(sample.lagMs, usualLagMs),
+                          .retryTimeMs = sample.destination.timeToDlqMs.value_or(0)};
+    for (const Queue &queue : sample.retryQueues)
+        found.messages += failurequeues::messagesIn(queue);
+    co_return found;
+}
+
 QCoro::Task<std::optional<bool>> CountReader::hasOldMessages(const DestinationCopies * /*copies*/,
                                                              const CountSample * /*sample*/,
                                                              ProgressHistory * /*history*/, EpochMs /*now*/)

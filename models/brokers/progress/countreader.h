@@ -17,6 +17,7 @@ public:
     QCoro::Task<Result<ConsumerProgress>> progressOf(const DestinationCopies *copies, ProgressHistory *history,
                                                      EpochMs now) override;
     QCoro::Task<Result<ProgressForecast>> forecast(const DestinationCopies *planned) override;
+    QCoro::Task<Result<ConsumerBacklog>> backlog(const DestinationCopies *copies) override;
 
 protected:
     using Samples = QHash<QString, CountSample>; //!< by destination

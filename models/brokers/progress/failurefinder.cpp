@@ -118,6 +118,19 @@ QCoro::Task<FailureFinder::Offsets> FailureFinder::endOffsets(QString /*queue*/)
     co_return {};
 }
 
+QCoro::Task<Result<FailureFinder::Level>> FailureFinder::levelOf(QString dlq)
+{
+    if (!m_broker)
+        co_return fail(closedError());
+    if (!m_can.deadLetterQueues)
+        co_return Level();
+    const QStringList names{dlq};
+    co_return (co_await m_broker->queuesNamed(names)).transform([this](const std::vector<Queue> &found) {
+        return Level{.messages = found.empty() ? 0 : failurequeues::messagesIn(found.front()),
+                     .lagMs = m_can.depthLagSeconds * EpochMs(1000)};
+    });
+}
+
 QCoro::Task<Result<void>> FailureFinder::read(QString queue, Target target, Visit visit)
 {
     return failurequeues::visitQueue(m_broker, std::move(queue), std::move(visit), target.since, StateFilter::All,

@@ -51,6 +51,14 @@ public:
         Unknown,
         MayHaveLostCopies,
     };
+    //! The size of a DLQ, which shows a paced run whether anything has arrived.
+    struct Level
+    {
+        //! Including those that this program holds, and handled ones. Empty: only a read can tell, and is cheap.
+        std::optional<qint64> messages = std::nullopt;
+        Offsets ends = {}; //!< of a log
+        EpochMs lagMs = 0; //!< \c messages may be this old
+    };
     using Visit = std::function<void(const DeadLetter &)>; //!< called on a worker
 
     explicit FailureFinder(Broker &broker);
@@ -78,6 +86,7 @@ public:
 
     //! Where the next messages of a log will be written. Empty if that is unknown.
     virtual QCoro::Task<Offsets> endOffsets(QString queue);
+    virtual QCoro::Task<Result<Level>> levelOf(QString dlq);
     //! ErrorCode::NotSeen if a message that may be a copy was hidden.
     virtual QCoro::Task<Result<void>> read(QString queue, Target target, Visit visit);
     //! The caller has listed the open dead letters of \a queue, with the result \a listed. Reads what that has missed.

@@ -53,6 +53,8 @@ public:
         = 0;
     //! After read(), for the preview of a canary. \a planned has no times, IDs or offsets.
     virtual QCoro::Task<Result<ProgressForecast>> forecast(const DestinationCopies *planned) = 0;
+    //! Needs no read(), and may be called again and again. \a copies are planned or have just been sent.
+    virtual QCoro::Task<Result<ConsumerBacklog>> backlog(const DestinationCopies *copies) = 0;
 };
 
 } // namespace dlo

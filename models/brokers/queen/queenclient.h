@@ -6,6 +6,7 @@
 #include "brokers/broker.h"
 #include "brokers/queen/queenclock.h"
 #include "brokers/queen/queenencryption.h"
+#include "brokers/queen/queenhistory.h"
 #include "brokers/queen/queenlink.h"
 #include "brokers/queen/queenpager.h"
 #include "brokers/queen/queenpusher.h"
@@ -47,6 +48,7 @@ public:
     [[nodiscard]] Purger *purger() override { return this; }
     [[nodiscard]] TraceSource *traceSource() override { return this; }
     [[nodiscard]] ProcessedSampler *processedSampler() override { return &m_sampler; }
+    [[nodiscard]] SourceHistory *sourceHistory() override { return &m_history; }
     [[nodiscard]] std::shared_ptr<ActionPreview> preview() override;
     QCoro::Task<Result<MessageTraces>> traces(DeadLetter letter) override;
     [[nodiscard]] const CurlExporter *curlExporter() const override { return this; }
@@ -73,6 +75,7 @@ private:
     QueenClock m_queenClock{&m_link, clock()};
     QueueEncryption m_encryption{&m_link};
     QueenSampler m_sampler{&m_link, clock()};
+    QueenHistory m_history{&m_link};
     std::shared_ptr<QueenPusher> m_pusher = std::make_shared<QueenPusher>(&m_link);
     PageSize m_pageSize;
 };

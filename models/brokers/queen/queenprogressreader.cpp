@@ -70,6 +70,25 @@ std::expected<CopiesOfGroups, ConsumerProgress> copiesOfGroups(const Destination
     return required;
 }
 
+//! \a copies: by partition. One that the group has never read has no cursor.
+ConsumerBacklog backlogIn(const Cursors &cursors, const QHash<QString, qsizetype> &copies, bool areSent)
+{
+    constexpr EpochMs longestIdleMs = 60'000;
+    ConsumerBacklog found;
+    qint64 consumed = 0;
+    bool isIdle = false;
+    for (const auto &[partition, count] : copies.asKeyValueRange()) {
+        const Cursor cursor = cursors.value(partition, {.lag = areSent ? count : 0});
+        found.messages += cursor.lag;
+        consumed += cursor.consumed.value_or(0);
+        isIdle = isIdle || (cursor.lag > 0 && cursor.ageMs > longestIdleMs);
+    }
+    found.consumed = consumed;
+    if (isIdle && std::ranges::none_of(cursors, &Cursor::isLeased))
+        found.status = ConsumerProgress::Status::NoConsumer;
+    return found;
+}
+
 } // namespace
 
 QueenProgressReader::QueenProgressReader(QueenLink *link)
@@ -270,6 +289,28 @@ QCoro::Task<Result<ProgressForecast>> QueenProgressReader::forecast(const Destin
         }
     }
     co_return expected;
+}
+
+QCoro::Task<Result<ConsumerBacklog>> QueenProgressReader::backlog(const DestinationCopies *copies)
+{
+    if (m_queues[copies->queue].groups.isEmpty()) {
+        if (const auto listed = co_await read({}); !listed)
+            co_return fail(listed.error());
+    }
+    const auto required = copiesOfGroups(*copies, m_queues[copies->queue].groups);
+    if (!required)
+        co_return ConsumerBacklog{.status = required.error().status};
+    std::optional<ConsumerBacklog> chosen;
+    for (const auto &[group, counts] : required->asKeyValueRange()) {
+        const auto cursors = co_await fetchCursors(copies->queue, group, sampleTimeout);
+        if (!cursors)
+            co_return fail(cursors.error());
+        const ConsumerBacklog own = backlogIn(*cursors, counts, copies->lastSentAt > 0);
+        // Of another queue's groups, an idle one must not hold up the run.
+        if (!chosen || (own.messages > chosen->messages) == copies->failedHere)
+            chosen = own;
+    }
+    co_return chosen.value_or(ConsumerBacklog());
 }
 
 } // namespace dlo::queen

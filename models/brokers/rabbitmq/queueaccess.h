@@ -71,6 +71,7 @@ public:
     void release(const Claimant *claimant, const QString &row);
     void releaseAll(const Claimant *claimant);
 
+    [[nodiscard]] qint64 heldCount() const { return m_pass ? m_pass->held() : 0; }
     QCoro::Task<> giveBack();
     void close();
 

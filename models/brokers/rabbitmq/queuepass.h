@@ -68,6 +68,7 @@ public:
     [[nodiscard]] bool stoppedAtLimit() const { return m_stoppedAtLimit; }
     [[nodiscard]] qint64 keptBytes() const { return m_keptBytes; }
     [[nodiscard]] qint64 present() const { return m_admitted - m_removed; } //!< held or renewed
+    [[nodiscard]] qint64 held() const { return present() - m_copyCount; }
     [[nodiscard]] qint64 removed() const { return m_removed; }
     [[nodiscard]] qint64 untaken() const { return m_untaken; } //!< by the latest count
 

@@ -187,7 +187,7 @@ std::shared_ptr<ProgressReader> RabbitClient::progressReader()
 
 std::shared_ptr<FailureFinder> RabbitClient::failureFinder()
 {
-    return std::make_shared<RabbitFailureFinder>(*this, m_rabbit->hasManagement() ? m_rabbit->management : nullptr);
+    return std::make_shared<RabbitFailureFinder>(*this, m_rabbit, m_passes->queues());
 }
 
 //! In AMQP an empty name means the channel's last queue.

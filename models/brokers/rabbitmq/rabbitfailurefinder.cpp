@@ -3,14 +3,31 @@
 
 #include "brokers/rabbitmq/rabbitfailurefinder.h"
 
+#include "brokers/rabbitmq/progresssample.h"
+
 #include <QDateTime>
 
 namespace dlo::rabbitmq {
 
-RabbitFailureFinder::RabbitFailureFinder(Broker &broker, std::shared_ptr<RabbitManagement> api)
+RabbitFailureFinder::RabbitFailureFinder(Broker &broker, std::shared_ptr<RabbitConnection> rabbit,
+                                         std::shared_ptr<QueueAccesses> queues)
     : FailureFinder(broker)
-    , m_api(std::move(api))
+    , m_rabbit(std::move(rabbit))
+    , m_api(m_rabbit->hasManagement() ? m_rabbit->management : nullptr)
+    , m_queues(std::move(queues))
 { }
+
+QCoro::Task<Result<FailureFinder::Level>> RabbitFailureFinder::levelOf(QString dlq)
+{
+    const auto counts = co_await m_rabbit->counts(dlq);
+    if (counts)
+        co_return Level{.messages = counts->ready + m_queues->of(dlq)->heldCount()};
+    if (counts.error().kind != ErrorKind::Forbidden || !m_api)
+        co_return fail(counts.error());
+    co_return (co_await m_api->currentDepth(dlq)).transform([](const QueueFacts &facts) {
+        return Level{.messages = facts.messages().value_or(0), .lagMs = reportLagMs};
+    });
+}
 
 QCoro::Task<FailureFinder::Restart> RabbitFailureFinder::restartSince(const DestinationCopies *copies)
 {

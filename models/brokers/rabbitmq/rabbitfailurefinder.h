@@ -4,7 +4,8 @@
 #pragma once
 
 #include "brokers/progress/failurefinder.h"
-#include "brokers/rabbitmq/rabbitmanagement.h"
+#include "brokers/rabbitmq/queueaccess.h"
+#include "brokers/rabbitmq/rabbitconnection.h"
 
 namespace dlo::rabbitmq {
 
@@ -12,15 +13,19 @@ namespace dlo::rabbitmq {
 class RabbitFailureFinder final : public FailureFinder
 {
 public:
-    //! \a api is null without the management API.
-    RabbitFailureFinder(Broker &broker, std::shared_ptr<RabbitManagement> api);
+    RabbitFailureFinder(Broker &broker, std::shared_ptr<RabbitConnection> rabbit,
+                        std::shared_ptr<QueueAccesses> queues);
 
+    //! From the queue itself, because the statistics are late.
+    QCoro::Task<Result<Level>> levelOf(QString dlq) override;
     [[nodiscard]] bool isVolatile() const override { return true; }
     //! Unknown without the monitoring tag.
     QCoro::Task<Restart> restartSince(const DestinationCopies *copies) override;
 
 private:
-    std::shared_ptr<RabbitManagement> m_api;
+    std::shared_ptr<RabbitConnection> m_rabbit;
+    std::shared_ptr<RabbitManagement> m_api; //!< null without the management API
+    std::shared_ptr<QueueAccesses> m_queues;
 };
 
 } // namespace dlo::rabbitmq

@@ -68,6 +68,29 @@ QCoro::Task<Result<ProgressForecast>> RabbitProgressReader::forecast(const Desti
     co_return sample.transform(std::bind_front(forecastProgress, std::cref(*planned)));
 }
 
+QCoro::Task<Result<ConsumerBacklog>> RabbitProgressReader::backlog(const DestinationCopies *copies)
+{
+    using enum ConsumerProgress::Status;
+    if (m_listing.queues.empty()) // without the list, only its delay queues are missed
+        std::ignore = co_await read(copies->routes());
+    m_samples.remove(copies->queue);
+    const auto sample = co_await sampleOf(copies->queue);
+    if (!sample)
+        co_return fail(sample.error());
+    if (sample->type == QueueType::Stream || !sample->unacknowledged)
+        co_return ConsumerBacklog{.status = sample->unacknowledged ? NoConsumptionCounts : NoCounts};
+    ConsumerBacklog found{.status = sample->hasConsumer ? Passed : NoConsumer,
+                          .messages = sample->depth(),
+                          .lagMs = sample->depthLagMs()};
+    for (const DelayQueueSample &queue : sample->delayQueues) {
+        if (queue.isShared)
+            continue;
+        found.messages += queue.depth;
+        found.retryTimeMs += queue.delayMs.value_or(0);
+    }
+    co_return found;
+}
+
 QCoro::Task<Result<ProgressSample>> RabbitProgressReader::sampleOf(QString queue)
 {
     if (m_samples.contains(queue))

@@ -22,6 +22,7 @@ public:
     QCoro::Task<Result<ConsumerProgress>> progressOf(const DestinationCopies *copies, ProgressHistory *history,
                                                      EpochMs now) override;
     QCoro::Task<Result<ProgressForecast>> forecast(const DestinationCopies *planned) override;
+    QCoro::Task<Result<ConsumerBacklog>> backlog(const DestinationCopies *copies) override;
 
 private:
     QCoro::Task<Result<ProgressSample>> sampleOf(QString queue);

@@ -28,6 +28,7 @@ void CheckedMessage::prepare(const RedrivePlan &plan, const Rules &rules)
 void CheckedMessage::prepare(RedriveRequest made, const Rules &rules)
 {
     request = std::move(made);
+    request.isParking = rules.isDestinationDlq && request.mayPark(rules.can);
     verdict = request.verdict();
     isOpen = hasRequest = true;
     isKnown = rules.known.mayContain(verdict.letter);

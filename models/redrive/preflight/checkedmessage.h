@@ -27,6 +27,7 @@ struct CheckedMessage
         bool hasChange = false;
         QSet<QByteArray> constants = {}; //!< RedrivePlan::constants
         Spelling spelling = {}; //!< RedrivePlan::spelling
+        bool isDestinationDlq = false; //!< RedrivePlan::to
     };
 
     RedriveLanes::Row row = 0;

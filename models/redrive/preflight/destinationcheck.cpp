@@ -21,6 +21,8 @@ void DestinationCheck::add(const CheckedMessage &message)
     target.hasMoved |= message.isPlainText && message.queue() != letter.home().queue;
     m_moved += message.isMoved() && (!can().deadLetterQueues || !letter.sourceQueue.isEmpty()) ? 1 : 0;
     m_restoresWithoutSource |= !plan().to && message.request.pushes() && context().isRestore(message);
+    for (const QString &name : message.message.content.addedHeaders)
+        ++m_addedHeaders[name];
 }
 
 QCoro::Task<QueueRole> DestinationCheck::roleOf(QString queue)
@@ -89,6 +91,10 @@ QCoro::Task<> DestinationCheck::finish()
         checkTarget(queue, target);
     if (!report().newQueues.isEmpty())
         findings().add({finding::newQueue, 0, {namelist::quoted(report().newQueues)}});
+    if (!m_addedHeaders.isEmpty())
+        findings().add(
+            Finding(finding::addsHeaders, std::ranges::max(m_addedHeaders), {m_addedHeaders.keys().join(u", ")})
+                .because(tr("They keep the source and the error.")));
     findings().addCount(finding::otherDestination, m_moved);
     findings().addIf(!m_targets.isEmpty() && can().deadLetterQueues && can().settlement == Settlement::Delete,
                      finding::permissionUnchecked);

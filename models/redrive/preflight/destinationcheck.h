@@ -33,6 +33,7 @@ private:
 
     QSet<QString> m_dlqs;
     QMap<QString, Target> m_targets;
+    QMap<QString, qsizetype> m_addedHeaders; //!< messages by name
     qsizetype m_moved = 0;
     bool m_restoresWithoutSource = false;
 };

@@ -14,14 +14,7 @@ void DuplicateCheck::add(const CheckedMessage &message)
     if (!message.isSent())
         return;
     ++m_sent;
-    const DeadLetter &letter = message.letter();
-    const bool isRepublished = plan().action == RedriveAction::Republish;
-    if (isRepublished && m_pairs.add(letter, message.queue(), message.message.item.transactionId, can()))
-        m_seconds.push_back(message.row);
-    if (letter.protection == Protection::DecryptedByBroker && letter.messageId.isEmpty()
-        && m_pairs.addDecrypted(letter, message.request.payload))
-        m_seconds.push_back(message.row);
-    if (!isRepublished || !message.isKnown || !broker())
+    if (plan().action != RedriveAction::Republish || !message.isKnown || !broker())
         return;
     if (const auto twins = broker()->twinsOf(message.verdict.letter); twins && twins->count > 1)
         m_twins.insert(twins->content, message.verdict.letter);
@@ -47,7 +40,6 @@ QCoro::Task<> DuplicateCheck::findReturnedTwins()
 
 QCoro::Task<> DuplicateCheck::finish()
 {
-    findings().addRows(finding::originalAndCopy, std::move(m_seconds));
     // Our own pushes carry an ID that the broker knows again; its own old replay does not (queen-http.md 3.1).
     if (plan().action == RedriveAction::Replay && can().replay == ReplayKind::PushThenDelete)
         findings().addCount(finding::mayDuplicate, m_sent);

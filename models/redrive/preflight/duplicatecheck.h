@@ -4,11 +4,10 @@
 #pragma once
 
 #include "redrive/preflight/preflightcheck.h"
-#include "redrive/preflight/copypairs.h"
 
 namespace dlo {
 
-//! Whether a consumer would get a message that it has had already.
+//! Whether a lost response or a broker crash can deliver a message twice.
 class DuplicateCheck final : public PreflightCheck
 {
 public:
@@ -20,8 +19,6 @@ public:
 private:
     QCoro::Task<> findReturnedTwins();
 
-    CopyPairs m_pairs;
-    Finding::Rows m_seconds; //!< of those pairs
     QHash<QString, LetterKey> m_twins; //!< one of each set of identical messages, by Broker::Twins::content
     qsizetype m_sent = 0;
 };

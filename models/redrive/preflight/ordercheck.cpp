@@ -47,7 +47,7 @@ Finding::Rows rowsBehindGaps(const PlannedLetters &letters, const std::vector<Qu
 OrderCheck::OrderCheck(PreflightContext &shared)
     : PreflightCheck(shared)
     , m_isSent(plan().letters.size())
-    , m_withinPlan(RedriveLanes::orderOf(can()))
+    , m_withinPlan(RedriveLanes::orderOf(can()), shared.places)
 {
     if (shared.usesLoadedList() && plan().action != RedriveAction::Remove)
         std::ignore = compareWithLoadedList(); // beside the other checks
@@ -62,7 +62,8 @@ void OrderCheck::add(const CheckedMessage &message)
         m_withinPlan.addSent(message.letter(), message.row, message.row);
     checkPositions(message);
     checkRedrives(message, orderKeyOf(message.letter()));
-    if (plan().pace.keepOrder && m_offsetReuse.add(message.letter(), message.message.content.unedited))
+    if (plan().pace.keepOrder && !context().places.of(message.letter())
+        && m_offsetReuse.add(message.letter(), message.message.content.unedited))
         m_reusesOffsets = true;
 }
 
@@ -100,7 +101,8 @@ void OrderCheck::checkRedrives(const CheckedMessage &message, std::optional<size
 {
     const bool isCounted = plan().pace.keepOrder && !context().isRestore(message)
         && (can().deadLetterQueues || !context().readings->redrives.value_or(QHash<LetterKey, int>()).isEmpty());
-    const int redrives = isCounted ? context().redrivesOf(message) : 0;
+    const auto *place = isCounted ? context().places.of(message.letter()) : nullptr;
+    const int redrives = place ? knownRedrives(place->original) : isCounted ? context().redrivesOf(message) : 0;
     if (key) {
         const auto earlier = m_redrivesOfKey.constFind(*key);
         m_sharingKey += earlier == m_redrivesOfKey.cend() ? 0 : 1;
@@ -123,9 +125,8 @@ QFuture<Overtaking> OrderCheck::compareWithLoadedList() const
     if (std::exchange(readings.coverage, list.coverage) == list.coverage && readings.overtakesListed)
         return *readings.overtakesListed;
     return readings.overtakesListed.emplace(
-        QtConcurrent::run([letters = plan().letters, listed = list.entries, order = RedriveLanes::orderOf(can())] {
-            return Overtaking::inList(letters, *listed, order);
-        }));
+        QtConcurrent::run([letters = plan().letters, listed = list.entries, order = RedriveLanes::orderOf(can()),
+                           places = context().places] { return Overtaking::inList(letters, *listed, order, places); }));
 }
 
 QCoro::Task<> OrderCheck::findOvertaken()

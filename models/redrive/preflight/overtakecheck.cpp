@@ -47,10 +47,11 @@ void Overtaking::keepOnly(const std::vector<bool> &isSent)
         std::erase_if(*rows, [&isSent](quint32 row) { return !isSent[row]; });
 }
 
-Overtaking Overtaking::inList(const PlannedLetters &letters, const EntryList &listed, RedriveLanes::Order order)
+Overtaking Overtaking::inList(const PlannedLetters &letters, const EntryList &listed, RedriveLanes::Order order,
+                              const OriginalPlaces &places)
 {
     const Selection planned(letters);
-    OvertakeCheck check(order);
+    OvertakeCheck check(order, places);
     std::vector<std::optional<OvertakeCheck::Row>> rows;
     rows.reserve(listed.size());
     for (const auto &entry : listed)
@@ -156,8 +157,10 @@ OvertakeCheck::Lane *OvertakeCheck::laneFor(const DeadLetter &letter, bool isSen
     return &partition.lanes[{letter.sourceQueue, letter.failedGroup()}][knownRedrives(letter)];
 }
 
-void OvertakeCheck::addSent(const DeadLetter &letter, std::optional<Row> row, std::optional<Row> place)
+void OvertakeCheck::addSent(const DeadLetter &listed, std::optional<Row> row, std::optional<Row> place)
 {
+    const auto placed = m_originalPlaces.atOriginalPlace(listed);
+    const DeadLetter &letter = placed ? *placed : listed;
     const Row at = place.value_or(m_places++);
     Lane *lane = laneFor(letter, true, row);
     if (!lane || !row)
@@ -169,8 +172,10 @@ void OvertakeCheck::addSent(const DeadLetter &letter, std::optional<Row> row, st
         lane->sent.emplace_back(*row, at);
 }
 
-void OvertakeCheck::addLeft(const DeadLetter &letter, std::optional<Row> place)
+void OvertakeCheck::addLeft(const DeadLetter &listed, std::optional<Row> place)
 {
+    const auto placed = m_originalPlaces.atOriginalPlace(listed);
+    const DeadLetter &letter = placed ? *placed : listed;
     const Row at = place.value_or(m_places++);
     Lane *lane = laneFor(letter, false, std::nullopt);
     if (!lane)
@@ -230,7 +235,8 @@ void OvertakeCheck::compareLanes(const Partition &partition, const PlannedLetter
             continue;
         for (const Lane &lane : byRedrives | std::views::values) {
             for (const auto &[row, place] : lane.sent) {
-                const DeadLetter letter = letters[row];
+                const DeadLetter listed = letters[row];
+                const DeadLetter letter = m_originalPlaces.atOriginalPlace(listed).value_or(listed);
                 Overtaking::Rows &rows = rowsFor(letter, found);
                 if ((lane.oldestLeft && *lane.oldestLeft < positionOf(letter, place))
                     || lane.earliestLeft < comparableTime(letter, true)

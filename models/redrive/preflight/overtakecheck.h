@@ -4,6 +4,7 @@
 #pragma once
 
 #include "brokers/finding.h"
+#include "redrive/originalplaces.h"
 #include "redrive/sourceorder.h"
 
 #include <QCoroTask>
@@ -31,7 +32,7 @@ struct Overtaking
 
     //! Compares \a letters with the rest of the \a listed ones. For a worker.
     [[nodiscard]] static Overtaking inList(const PlannedLetters &letters, const EntryList &listed,
-                                           RedriveLanes::Order order);
+                                           RedriveLanes::Order order, const OriginalPlaces &places = {});
     void merge(const Overtaking &other);
     void keepOnly(const std::vector<bool> &isSent); //!< by row
     //! Asks \a broker whether order matters in the sources of \a letters, if that decides the level. GUI thread.
@@ -45,14 +46,15 @@ class OvertakeCheck
 public:
     using Row = RedriveLanes::Row;
 
-    explicit OvertakeCheck(RedriveLanes::Order order = RedriveLanes::Order::OfPlan)
+    explicit OvertakeCheck(RedriveLanes::Order order = RedriveLanes::Order::OfPlan, const OriginalPlaces &places = {})
         : m_order(order)
+        , m_originalPlaces(order == RedriveLanes::Order::OfQueue ? OriginalPlaces() : places) // no position to restore
     { }
 
     //! In the order of the broker's list, unless \a place gives the position in it. Without a \a row of the plan, it
     //! was sent earlier.
-    void addSent(const DeadLetter &letter, std::optional<Row> row, std::optional<Row> place = std::nullopt);
-    void addLeft(const DeadLetter &letter, std::optional<Row> place = std::nullopt);
+    void addSent(const DeadLetter &listed, std::optional<Row> row, std::optional<Row> place = std::nullopt);
+    void addLeft(const DeadLetter &listed, std::optional<Row> place = std::nullopt);
     //! After the last addLeft(). False if addSent() of \a entry would not change the result.
     [[nodiscard]] bool mayMatter(const LetterEntry &entry) const;
     [[nodiscard]] Overtaking result(const PlannedLetters &letters) const;
@@ -98,6 +100,7 @@ private:
     void compareKeys(Overtaking::Rows &found) const;
 
     RedriveLanes::Order m_order;
+    OriginalPlaces m_originalPlaces;
     Row m_places = 0;
     std::map<RedriveLanes::Partition, Partition> m_partitions;
     std::vector<KeyedRecord> m_keyed;

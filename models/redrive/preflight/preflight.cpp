@@ -13,7 +13,8 @@
 #include "redrive/preconditions.h"
 #include "redrive/preflight/brokercheck.h"
 #include "redrive/preflight/blockagecheck.h"
-#include "redrive/preflight/canarycheck.h"
+#include "redrive/preflight/eventcheck.h"
+#include "redrive/preflight/pacingcheck.h"
 #include "redrive/preflight/foreigncopycheck.h"
 #include "redrive/preflight/frameworkcheck.h"
 #include "redrive/preflight/interruptioncheck.h"
@@ -195,17 +196,19 @@ std::vector<Preflight::Row> Preflight::takeRows()
 QCoro::Task<> Preflight::run()
 {
     const QPointer<Preflight> self(this);
-    if (!co_await prepare() || !co_await checkOtherRedrives())
+    if (!co_await readContext() || !co_await prepare() || !co_await checkOtherRedrives())
         co_return;
-    const Rules rules{can(),
-                      broker() ? broker()->payloadCheck() : nullptr,
-                      m_journal.idKey(),
-                      m_known,
-                      RepublishRules::of(broker(), plan().ids),
-                      m_schemas,
-                      bool(plan().payloadBySchema),
-                      plan().constants,
-                      plan().spelling};
+    const Rules rules{
+        can(),
+        broker() ? broker()->payloadCheck() : nullptr,
+        m_journal.idKey(),
+        m_known,
+        RepublishRules::of(broker(), plan().ids),
+        m_schemas,
+        bool(plan().payloadBySchema),
+        plan().constants,
+        plan().spelling,
+        plan().to && m_context->readings->roles.value(plan().to->queue, QueueRole::Unknown) == QueueRole::DeadLetter};
     std::deque<QFuture<Batch>> ahead;
     Batch checked; // the next worker clears and reuses it
     do {
@@ -284,6 +287,25 @@ QCoro::Task<bool> Preflight::checkOtherRedrives()
     co_return isMoving != Observed::Yes;
 }
 
+//! What decides the order of the messages, and whether they are parked.
+QCoro::Task<bool> Preflight::readContext()
+{
+    const QPointer<Preflight> self(this);
+    const auto context = m_context;
+    if (plan().action == RedriveAction::Remove)
+        co_return true;
+    auto reading = OriginalPlaces::read(&m_journal, context->origin.broker);
+    const QString destination = plan().to.value_or(Destination()).queue;
+    if (broker() && broker()->info().capabilities.deadLetterQueues && plan().pushes() && !destination.isEmpty()
+        && !context->readings->roles.contains(destination)) {
+        const auto role = co_await broker()->role(destination);
+        context->readings->roles.insert(destination, role.value_or(QueueRole::Unknown));
+    }
+    context->places = co_await reading;
+    context->readings->presence->setPlaces(context->places);
+    co_return self &&isRunning();
+}
+
 QCoro::Task<bool> Preflight::prepare()
 {
     const QPointer<Preflight> self(this);
@@ -295,17 +317,17 @@ QCoro::Task<bool> Preflight::prepare()
         m_context->report.settlement = can().settlementOf(letters.anyKey());
     }
     m_context->readings->needsBrokerList |= broker() && reachesOthers();
-    auto ordering = QtConcurrent::run(
-        [plan = m_context->plan, order = RedriveLanes::orderOf(can()), printsRows = m_context->isDryRun] {
-            RedriveLanes lanes(*plan, order);
-            if (!printsRows && plan->letters.size() > fewLetters)
-                lanes.interleave();
-            return lanes;
-        });
-    m_checks
-        = makeChecks<OrderCheck, DestinationCheck, ConsumerGroupCheck, BlockageCheck, ContentCheck, FrameworkCheck,
-                     DuplicateCheck, RemovalCheck, RepeatFailureCheck, CanaryCheck, InterruptionCheck, BrokerCheck>(
-            *m_context);
+    auto ordering = QtConcurrent::run([plan = m_context->plan, order = RedriveLanes::orderOf(can()),
+                                       printsRows = m_context->isDryRun, places = m_context->places] {
+        RedriveLanes lanes(*plan, order);
+        lanes.restorePlaces(plan->letters, places, order);
+        if (!printsRows && plan->letters.size() > fewLetters)
+            lanes.interleave();
+        return lanes;
+    });
+    m_checks = makeChecks<OrderCheck, DestinationCheck, ConsumerGroupCheck, BlockageCheck, ContentCheck, FrameworkCheck,
+                          DuplicateCheck, EventCheck, RemovalCheck, RepeatFailureCheck, PacingCheck, InterruptionCheck,
+                          BrokerCheck>(*m_context);
     m_foreignCopies = std::make_shared<ForeignCopyCheck>(*m_context);
     m_checks.push_back(m_foreignCopies);
     if (!presence->hasSelection()) {

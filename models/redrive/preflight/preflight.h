@@ -21,7 +21,7 @@ class ForeignCopyCheck;
     All other findings come from its list of PreflightChecks.
 
     Rows have the states and codes of RedriveRunner; Done means *would be done*. Not predicted: what the broker refuses
-    by rules of its own, a duplicate that only the broker recognises, the canary and the failure limit. Whether the
+    by rules of its own, a duplicate that only the broker recognises, the pacing and the failure limit. Whether the
    connection is read-only does not matter here. It stops by itself, with a HaltReason, where a run would halt before
    its first message. GUI thread; nothing takes longer than a few milliseconds. */
 class Preflight : public QObject
@@ -61,6 +61,7 @@ public:
     {
         m_schemas = std::make_shared<AttachedSchemas>(std::move(files));
     }
+    void setNamer(MessageNamer namer) { m_context->namer = std::move(namer); }
     void setReadings(std::shared_ptr<PreflightReadings> readings) { m_context->readings = std::move(readings); }
 
     void start(); //!< when Ready
@@ -88,6 +89,7 @@ private:
 
     QCoro::Task<> run();
     // These give false when this has ended meanwhile.
+    QCoro::Task<bool> readContext();
     QCoro::Task<bool> prepare();
     QCoro::Task<bool> checkOtherRedrives();
     QCoro::Task<bool> checkBatch(Batch batch, Rules rules);

@@ -5,6 +5,7 @@
 
 #include "brokers/actionpreview.h"
 #include "brokers/progress/blockage.h"
+#include "letters/names/messagenamer.h"
 #include "redrive/payloadrecovery.h"
 #include "redrive/preflight/checkedmessage.h"
 #include "redrive/preflight/preflightreport.h"
@@ -16,6 +17,9 @@
 #include <stop_token>
 
 namespace dlo {
+
+struct PastActions;
+struct SourceEvents;
 
 //! The dead letters that the window or a command has loaded.
 struct LoadedList
@@ -48,6 +52,8 @@ struct PreflightReadings
     LoadedList::Coverage coverage = LoadedList::Coverage::None; //!< of the list that overtakesListed compares
     bool needsBrokerList = false; //!< once one preflight does, none goes back to the older LoadedList
     std::optional<QHash<LetterKey, int>> redrives = std::nullopt; //!< repeatfailures::redriveCounts()
+    std::shared_ptr<const PastActions> pastActions = nullptr;
+    QHash<QString, std::shared_ptr<const SourceEvents>> sourceEvents = {}; //!< by destination
     bool hasSearchedForCopies = false; //!< of recent redrives; those that were found are in the journal
 };
 
@@ -70,6 +76,8 @@ struct PreflightContext
     LoadedList listed = {};
     SiblingSource unlistedSiblings = {}; //!< beside those in \c listed; may be null
     std::vector<Blockage> blockages = {};
+    OriginalPlaces places = {};
+    std::optional<MessageNamer> namer = std::nullopt; //!< for findings; by default without decrypted values
     bool isDryRun = true;
     bool isPresenceUnchecked = false; //!< some messages were not looked up in the DLQ
     EpochMs startedAt = 0;
@@ -83,10 +91,10 @@ struct PreflightContext
     }
     //! How often the message was redriven before, by its own count or by the journal.
     [[nodiscard]] int redrivesOf(const CheckedMessage &message) const;
-    //! It goes back into the DLQ that it came from.
+    //! It goes into a DLQ: its own, or a parking one.
     [[nodiscard]] bool isRestore(const CheckedMessage &message) const
     {
-        return can.deadLetterQueues && message.queue() == message.letter().address.queue;
+        return message.request.isParking || (can.deadLetterQueues && message.queue() == message.letter().address.queue);
     }
 };
 

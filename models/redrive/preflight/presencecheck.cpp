@@ -176,7 +176,7 @@ PresenceCheck::PassPtr PresenceCheck::begin(const QPointer<Broker> &broker, Lett
                                                   .budget = {.deadline = QDeadlineTimer(limit)},
                                                   .isWanted = [alive = m_alive, broker] { return *alive && broker; }});
     if (broker)
-        *pass->order = OvertakeCheck(RedriveLanes::orderOf(broker->info().capabilities));
+        *pass->order = OvertakeCheck(RedriveLanes::orderOf(broker->info().capabilities), m_places);
     pass->clock = m_clock;
     pass->begun = m_clock();
     pass->recent = RecentFailures(pass->begun, clockOf(broker));
@@ -268,6 +268,12 @@ bool PresenceCheck::hasUnreadableRows() const
 {
     return std::ranges::any_of(
         m_whole, [](const PassPtr &pass) { return pass->outcome().unreadable > 0 && pass->outcome().unseen == 0; });
+}
+
+void PresenceCheck::forgetLists()
+{
+    m_latest.clear();
+    m_whole.clear();
 }
 
 void PresenceCheck::noteRemoved(const LetterKey &letter)

@@ -61,6 +61,8 @@ public:
 
     //! The letters that lookUp() will be asked about. Without it each is a selection of its own, with its own pass.
     void setSelection(std::shared_ptr<const Selection> selection) { m_selection = std::move(selection); }
+    void setPlaces(OriginalPlaces places) { m_places = std::move(places); } //!< for overtakeChecks()
+    void forgetLists(); //!< later calls read again
     [[nodiscard]] bool hasSelection() const { return m_selection != nullptr; }
     //! Reads the letter's queue to its end, unless a pass ended \a maxAge ago or later; a long pass may be three times
     //! as old as it took. Errors as isListed().
@@ -103,6 +105,7 @@ private:
     std::shared_ptr<bool> m_alive; //!< false when this has gone
     QHash<std::pair<QString, QString>, PassPtr> m_latest; //!< by queue and group
     std::shared_ptr<const Selection> m_selection;
+    OriginalPlaces m_places;
     QHash<QString, PassPtr> m_whole; //!< of lookUp(), by queue
 };
 

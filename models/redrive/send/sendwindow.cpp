@@ -11,11 +11,17 @@
 namespace dlo {
 
 SendWindow::SendWindow(const RunOptions &pace, const RedriveClock &clock, std::function<Flow()> flow)
-    : m_clock(pace.perSecond > 0 ? &clock : nullptr)
-    , m_flow(std::move(flow))
-    , m_interval(m_clock ? 1e6 / pace.perSecond.value_or(1) : 0)
+    : m_flow(std::move(flow))
     , m_limit(pace.concurrency, pace.isAutomatic)
-{ }
+{
+    setRate(pace.perSecond, clock);
+}
+
+void SendWindow::setRate(std::optional<double> perSecond, const RedriveClock &clock)
+{
+    m_clock = perSecond > 0 ? &clock : nullptr;
+    m_interval = m_clock ? 1e6 / perSecond.value_or(1) : 0;
+}
 
 void SendWindow::setBroker(const Capabilities &can, RedriveAction action)
 {

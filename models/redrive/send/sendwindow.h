@@ -26,6 +26,7 @@ public:
     SendWindow(const RunOptions &pace, const RedriveClock &clock, std::function<Flow()> flow);
 
     void setBroker(const Capabilities &can, RedriveAction action);
+    void setRate(std::optional<double> perSecond, const RedriveClock &clock);
     //! Of a request that changes the broker's state. \a error: why it failed.
     void noteResponse(Time duration, const std::optional<Error> &error) { m_limit.noteResponse(duration, error); }
     //! For good. The clock and the flow function may then be destroyed.

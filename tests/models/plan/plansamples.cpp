@@ -71,7 +71,8 @@ bool same(const RunOptions &a, const RunOptions &b)
     const bool canaries = a.canary.has_value() == b.canary.has_value()
         && (!a.canary || (a.canary->letters == b.canary->letters && a.canary->wait == b.canary->wait));
     return limits && canaries && a.concurrency == b.concurrency && a.perSecond == b.perSecond
-        && a.keepOrder == b.keepOrder && a.stopPartition == b.stopPartition && a.attempts == b.attempts;
+        && a.keepOrder == b.keepOrder && a.stopPartition == b.stopPartition && a.attempts == b.attempts
+        && a.isPaced == b.isPaced && a.retryFor == b.retryFor;
 }
 
 } // namespace
@@ -118,6 +119,11 @@ PlanHead randomHead(QRandomGenerator &random)
     head.change = randomChange(random);
     head.knowsSentBefore = random.bounded(2) == 0;
     head.pace = randomPace(random);
+    head.pace.isPaced = random.bounded(2) == 0;
+    if (random.bounded(4) == 0)
+        head.pace.retryFor = std::chrono::milliseconds(1 + random.bounded(1'000'000));
+    if (random.bounded(4) == 0)
+        head.startsAt = random.bounded(1'000'000);
     return head;
 }
 
@@ -136,6 +142,7 @@ QString difference(const PlanHead &a, const PlanHead &b)
            {a.change == b.change, "change"_L1},
            {a.reason == b.reason, "reason"_L1},
            {a.knowsSentBefore == b.knowsSentBefore, "knowsSentBefore"_L1},
+           {a.startsAt == b.startsAt, "startsAt"_L1},
            {same(a.pace, b.pace), "pace"_L1}};
     QStringList names;
     for (const auto &[isSame, name] : members) {

@@ -48,6 +48,18 @@ private Q_SLOTS:
         QVERIFY(planhead::write(plan->head).contains("\"version\":4,"));
     }
 
+    void planOfVersion5StaysUnpaced() // saved by commit 8e6993a1
+    {
+        auto plan = openPlan({.file = QStringLiteral(DLO_TEST_DATA "/plans/version-5.plan.jsonl")});
+        QVERIFY(plan);
+        QCOMPARE(plan->letters.size(), 1U);
+        PlanHead &head = plan->head;
+        QVERIFY(head.pace.isAutomatic && !head.pace.isPaced && !head.pace.retryFor && !head.startsAt);
+        QVERIFY(planhead::write(head).contains(R"("version":5,"program")"));
+        head.pace.isPaced = true;
+        QVERIFY(planhead::write(head).contains(R"("version":6,"program")"));
+    }
+
     void changeOfVersion3IsReadWhole() // saved by commit ce986b31
     {
         QFile file(QStringLiteral(DLO_TEST_DATA "/plans/change-version-3.json"));
@@ -97,8 +109,8 @@ private Q_SLOTS:
             = [](const char *name, const char *from, const char *to, const QString &code, const QString &member = {}) {
                   QTest::newRow(name) << QByteArray(from) << QByteArray(to) << code << member;
               };
-        row("newer", "\"version\":2,\"program\"", "\"version\":6,\"program\"", u"plan-newer"_s);
-        row("much newer", "\"version\":2,\"program\"", "\"version\":6,\"x\":[],\"program\"", u"plan-newer"_s);
+        row("newer", "\"version\":2,\"program\"", "\"version\":7,\"program\"", u"plan-newer"_s);
+        row("much newer", "\"version\":2,\"program\"", "\"version\":7,\"x\":[],\"program\"", u"plan-newer"_s);
         row("version 1 with members of 2", "\"version\":2,\"program\"", "\"version\":1,\"program\"",
             u"plan-unknown-member"_s, u"account"_s);
         row("other side effects", "\"sideEffects\":\"allow\"", "\"sideEffects\":\"all\"", u"plan-wrong-member"_s,

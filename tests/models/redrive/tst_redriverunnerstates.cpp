@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
+#include "redrive/pacing/runpacer.h"
 #include "runnerfixture.h"
 
 #include <QSet>
@@ -343,7 +344,7 @@ void RedriveRunnerStatesTest::canary()
     QVERIFY(reaches(State::Paused));
     QTEST(codeName(m_runner->haltReason()), "code");
     QCOMPARE(sent(), 3);
-    QCOMPARE(m_runner->canaryDied(), std::max(0, died));
+    QCOMPARE(m_runner->pacer().canaryFailures(), std::max(0, died));
     if (died == -2) {
         m_broker->replays.always([](const auto &...) { return ReplayReceipt{.rowRemoved = true}; });
         m_runner->resume(); // they are tried out once more, with others

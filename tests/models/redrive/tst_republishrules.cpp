@@ -178,8 +178,23 @@ private Q_SLOTS:
         }
         previewAndRun(made);
         QCOMPARE(bodies(queue), (QByteArrayList{lambdaRecord("{}"), "{}"}));
-        QCOMPARE(messages(queue).at(0).attributes.size() + messages(queue).at(1).attributes.size(), 3);
+        QCOMPARE(messages(queue).at(0).attributes.size() + messages(queue).at(1).attributes.size(),
+                 queue == u"orders"_s ? 3 : 5); // in a DLQ, each also names its source
         QVERIFY(m_report.republished.unwrapped == 0 && m_report.republished.strippedHeaders.isEmpty());
+    }
+
+    void aRestoredMessageKeepsItsSource()
+    {
+        put("{}");
+        SavedPlan restore = plan();
+        messages(u"orders-dlq"_s).clear();
+        restore.head.action = RedriveAction::Push;
+        restore.head.to = Destination{u"orders-dlq"_s, {}};
+        previewAndRun(restore);
+        QVERIFY(messages(u"orders-dlq"_s).at(0).attributes.contains(u"x-dlo-source-queue"_s));
+        previewAndRun(plan());
+        QCOMPARE(bodies(u"orders"_s), QByteArrayList{"{}"});
+        QVERIFY(!messages(u"orders"_s).at(0).attributes.contains(u"x-dlo-source-queue"_s));
     }
 
     void theIdsOfEarlierVersionsAreRecognised()

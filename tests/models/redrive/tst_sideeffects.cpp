@@ -13,7 +13,7 @@
 #include "support/pushrequest.h"
 #include "redrive/unfinishedbatch.h"
 #include "letters/entrylist.h"
-#include "redrive/canarywatch.h"
+#include "redrive/pacing/canarywatch.h"
 
 using namespace dlo;
 using namespace dlo::test;

@@ -5,7 +5,7 @@
 
 #include "brokers/findingtypes.h"
 #include "journal/journalworker.h"
-#include "redrive/canarytrial.h"
+#include "redrive/pacing/canarytrial.h"
 #include "support/fakebroker.h"
 
 using namespace dlo;
@@ -198,8 +198,8 @@ private Q_SLOTS:
         CanaryTrial trial(Canary(), CanaryWatch(m_who->journal, m_who->origin.broker));
         const auto run
             = m_who->run({.action = RedriveAction::Republish, .letters = std::vector{sampleLetter(1)}}, *m_broker);
-        trial.noteEnded(run->row(0), sampleLetter(1));
-        QVERIFY(trial.review(0s));
+        trial.noteSent(*run->row(0).verdict, sampleLetter(1));
+        trial.beginWait(0s);
         m_answer = ConsumerProgress{.status = status, .until = QDateTime::currentMSecsSinceEpoch() + 2'700'000};
         QVERIFY(!await(trial.check(m_broker.get(), 1min)).value());
         QCOMPARE(await(trial.check(m_broker.get(), 40min)).has_value(), waits);
@@ -211,8 +211,8 @@ private Q_SLOTS:
         CanaryTrial trial(Canary(), CanaryWatch(m_who->journal, m_who->origin.broker));
         const auto run
             = m_who->run({.action = RedriveAction::Republish, .letters = std::vector{sampleLetter(1)}}, *m_broker);
-        trial.noteEnded(run->row(0), sampleLetter(1));
-        QVERIFY(trial.review(0s));
+        trial.noteSent(*run->row(0).verdict, sampleLetter(1));
+        trial.beginWait(0s);
         m_answer
             = ConsumerProgress{.status = Status::InFlight, .until = QDateTime::currentMSecsSinceEpoch() + 2'700'000};
         QVERIFY(!await(trial.check(m_broker.get(), 1min)).value());

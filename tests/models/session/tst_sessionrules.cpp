@@ -33,6 +33,7 @@ private Q_SLOTS:
     void lockComesBack();
     void lockedRedriverRefuses();
     void lockHoldsAfterSleep();
+    void onlyAnExemptRunOutlastsTheUnlock();
     void listTellsSiblings_data();
     void listTellsSiblings();
     void unfinishedNewestFirst();
@@ -213,6 +214,26 @@ void SessionRulesTest::lockHoldsAfterSleep()
     QTRY_VERIFY(changed.count() > 0);
     now -= 16 * 60 * 1000; // locked for good, not only by the clock
     QVERIFY(m_session->writeLock().isLocked());
+}
+
+void SessionRulesTest::onlyAnExemptRunOutlastsTheUnlock()
+{
+    m_profile.environment = Environment::Production;
+    makeSession();
+    open();
+    WriteLock &lock = m_session->writeLock();
+    EpochMs now = 1'000'000;
+    lock.setClock([&now] { return now; });
+    Redriver &exempt = m_session->runs().make({})->redriver();
+    Redriver &other = m_session->runs().make({})->redriver();
+    QVERIFY(lock.unlock(u"payments"_s));
+    lock.exempt(exempt);
+    now += EpochMs(16) * 60'000;
+    lock.exempt(other); // too late
+    QVERIFY(lock.isLocked() && other.isLocked());
+    QVERIFY(!exempt.isLocked());
+    lock.lock();
+    QVERIFY(exempt.isLocked());
 }
 
 void SessionRulesTest::listTellsSiblings_data()

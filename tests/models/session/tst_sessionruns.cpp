@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 
 #include "redrive/redriverunner.h"
+#include "redrive/pacing/runpacer.h"
 #include "session/session.h"
 #include "support/await.h"
 #include "support/fakebroker.h"
@@ -199,7 +200,7 @@ private Q_SLOTS:
         if (dies) {
             QTRY_COMPARE(run->state(), State::Paused);
             QCOMPARE(codeName(run->haltReason()), u"canary-died"_s);
-            QCOMPARE(run->canaryDied(), 1);
+            QCOMPARE(run->pacer().canaryFailures(), 1);
             QCOMPARE(broker->stored().size(), size_t(2));
         } else {
             QTRY_COMPARE(run->state(), State::Finished);

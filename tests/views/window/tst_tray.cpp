@@ -133,7 +133,7 @@ private Q_SLOTS:
         QVERIFY2(text("closingLines").contains(later ? u"Starts at"_s : u"Paused"_s), qPrintable(text("closingLines")));
         press("closingStop");
         QTRY_VERIFY(!window().isVisible());
-        QVERIFY(m_fixture->workspace.openRuns().empty());
+        QCOMPARE(m_fixture->workspace.openRuns().size(), later ? 1U : 0U); // the next start offers it again
         QVERIFY(broker().lettersThere().size() > 0);
     }
 

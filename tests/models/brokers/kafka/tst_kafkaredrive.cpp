@@ -9,7 +9,7 @@
 #include "brokers/kafka/kafkasender.h"
 #include "journal/marks/journalmarks.h"
 #include "journal/redriveresult.h"
-#include "redrive/canarywatch.h"
+#include "redrive/pacing/canarywatch.h"
 #include "redrive/copysearch.h"
 #include "redrive/preflight/preflight.h"
 #include "redrive/redriverunner.h"
@@ -237,7 +237,7 @@ private Q_SLOTS:
         m_kafka->append(m_dlt, {.key = "k"_ba, .headers = originHeaders()});
         Findings found = preview(plan()).findings;
         QVERIFY(found.warnsOf(findings::tombstones) && found.contains(findings::noConsumers));
-        QVERIFY(found.contains(findings::compacted) && !found.warnsOf(findings::compacted)); // it has no newer value
+        QVERIFY(found.contains(finding::compacted) && !found.warnsOf(finding::compacted)); // it has no newer value
         m_kafka->state().groups = {{.name = u"other"_s}};
         QVERIFY(preview(plan()).findings.warnsOf(findings::noConsumers));
         m_kafka->state().groups
@@ -251,7 +251,7 @@ private Q_SLOTS:
         QVERIFY(found.contains(findings::configUnchecked) && found.contains(finding::groupsUnchecked));
         m_kafka->topic(m_pay).denied = {Call::Offsets};
         found = preview(plan()).findings;
-        QVERIFY(found.contains(findings::newerUnchecked) && found.warnsOf(findings::compacted));
+        QVERIFY(found.contains(finding::newerUnchecked) && found.warnsOf(finding::compacted));
     }
 
     void importedTypedHeadersBecomeBytes()

@@ -11,10 +11,10 @@
 
 namespace dlo {
 
-//! Whether the plan's canary could be verified, and how long that would take.
-class CanaryCheck final : public PreflightCheck
+//! What a canary and a paced run can see of the consumers.
+class PacingCheck final : public PreflightCheck
 {
-    Q_DECLARE_TR_FUNCTIONS(CanaryCheck)
+    Q_DECLARE_TR_FUNCTIONS(PacingCheck)
 public:
     using PreflightCheck::PreflightCheck;
 
@@ -22,6 +22,8 @@ public:
     QCoro::Task<> finish() override;
 
 private:
+    QCoro::Task<> checkConsumers();
+    [[nodiscard]] static QString limitOf(const ConsumerBacklog &backlog);
     QCoro::Task<Result<void>> checkDestinations(std::chrono::milliseconds wait);
     void addObstacle(const Verification &obstacle);
     void addForecast(const ProgressForecast &forecast, std::chrono::milliseconds wait);

@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-#include "redrive/canarywatch.h"
+#include "redrive/pacing/canarywatch.h"
 
 #include "core/errorcode.h"
 

@@ -1,16 +1,21 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-#include "redrive/preflight/canarycheck.h"
+#include "redrive/preflight/pacingcheck.h"
 
 #include "brokers/progress/failurefinder.h"
 #include "brokers/progress/progressreader.h"
+#include "redrive/pacing/pacerule.h"
+
+#include <ranges>
 
 namespace dlo {
 
-void CanaryCheck::add(const CheckedMessage &message)
+void PacingCheck::add(const CheckedMessage &message)
 {
-    if (!plan().pace.canary || !message.isSent())
+    constexpr qsizetype pacingSample = 10'000;
+    const RunOptions &pace = plan().pace;
+    if (!message.isSent() || !(pace.canary || (pace.isPaced && m_sent < pacingSample && !context().isRestore(message))))
         return;
     ++m_sent;
     m_isPolled |= message.isPolled;
@@ -23,8 +28,10 @@ void CanaryCheck::add(const CheckedMessage &message)
     copies.dropsSecondFailure = copies.dropsSecondFailure || message.dropsSecondFailure;
 }
 
-QCoro::Task<> CanaryCheck::finish()
+QCoro::Task<> PacingCheck::finish()
 {
+    if (plan().pace.isPaced && (m_sent > PaceRule::firstSize || (m_sent > 0 && plan().pace.retryFor)))
+        co_await checkConsumers();
     const auto canary = plan().pace.canary;
     if (!canary || canary->look || m_sent <= canary->letters || !broker())
         co_return;
@@ -32,7 +39,43 @@ QCoro::Task<> CanaryCheck::finish()
         addObstacle({.reason = Verification::Reason::ReadFailed, .queue = m_destinations.begin()->first});
 }
 
-QCoro::Task<Result<void>> CanaryCheck::checkDestinations(std::chrono::milliseconds wait)
+QCoro::Task<> PacingCheck::checkConsumers()
+{
+    constexpr int mostChecked = 20;
+    findings().addIf(removesLetter(plan().action, plan().removeOriginal), finding::resendsFailures);
+    const auto reader = broker() ? broker()->progressReader() : nullptr;
+    for (const auto &[queue, copies] : m_destinations | std::views::take(mostChecked)) {
+        ConsumerBacklog backlog{.status = ConsumerProgress::Status::NoCounts};
+        if (reader)
+            backlog = (co_await reader->backlog(&copies)).value_or(backlog);
+        if (!broker())
+            co_return;
+        backlog.retryTimeMs = retryTimeMsOf(broker()->retryTimes(), queue).value_or(backlog.retryTimeMs);
+        const bool isStopped = backlog.status == ConsumerProgress::Status::NoConsumer && !m_isPolled;
+        const QString limit = isStopped ? tr("It has no active consumer, so the run waits after its first messages.")
+                                        : limitOf(backlog);
+        if (!limit.isEmpty())
+            findings().add(Finding(finding::pacingLimited, 0, {queue}).because(limit).warnsIf(isStopped));
+    }
+}
+
+//! Empty if pacing sees all that it needs.
+QString PacingCheck::limitOf(const ConsumerBacklog &backlog)
+{
+    constexpr qint64 farBehind = 1000;
+    constexpr EpochMs minute = 60'000;
+    if (!backlog.isVisible())
+        return tr("Its consumers cannot be observed, so a slow failure is noticed only after more was sent.");
+    if (backlog.messages >= farBehind)
+        return tr("%Ln message(s) are ahead of the copies, so failures are noticed late.", nullptr,
+                  int(std::min<qint64>(backlog.messages, std::numeric_limits<int>::max())));
+    if (backlog.retryTimeMs >= minute)
+        return tr("A failing message takes about %1 min to reach the DLQ, so failures are noticed late.")
+            .arg((backlog.retryTimeMs + minute / 2) / minute);
+    return {};
+}
+
+QCoro::Task<Result<void>> PacingCheck::checkDestinations(std::chrono::milliseconds wait)
 {
     QSet<failurequeues::Route> routes;
     for (auto &[queue, copies] : m_destinations) {
@@ -68,12 +111,12 @@ QCoro::Task<Result<void>> CanaryCheck::checkDestinations(std::chrono::millisecon
     co_return {};
 }
 
-void CanaryCheck::addObstacle(const Verification &obstacle)
+void PacingCheck::addObstacle(const Verification &obstacle)
 {
     findings().add(Finding(finding::canaryUnverifiable, 0, {obstacle.reasonText()}).because(obstacle.advice()));
 }
 
-void CanaryCheck::addForecast(const ProgressForecast &forecast, std::chrono::milliseconds wait)
+void PacingCheck::addForecast(const ProgressForecast &forecast, std::chrono::milliseconds wait)
 {
     if (forecast.outcome.status != ConsumerProgress::Status::Passed) {
         if (forecast.reason.isEmpty())

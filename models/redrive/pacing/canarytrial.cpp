@@ -1,24 +1,22 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-#include "redrive/canarytrial.h"
+#include "redrive/pacing/canarytrial.h"
 
 #include "redrive/planneddestinations.h"
-#include "redrive/runtally.h"
 
 #include <QDateTime>
 
 namespace dlo {
 
-CanaryTrial::CanaryTrial(const std::optional<Canary> &canary, CanaryWatch watch)
-    : m_canary(canary.value_or(Canary()))
-    , m_phase(canary ? Phase::Sending : Phase::Over)
+CanaryTrial::CanaryTrial(Canary canary, CanaryWatch watch)
+    : m_canary(std::move(canary))
     , m_watch(std::move(watch))
 { }
 
 QCoro::Task<> CanaryTrial::prepare(QPointer<Broker> broker, std::shared_ptr<const RedrivePlan> plan, qint64 run)
 {
-    if (m_phase != Phase::Sending || !m_sent.empty() || !broker || std::ssize(plan->letters) <= m_canary.letters)
+    if (!m_sent.empty() || !broker || std::ssize(plan->letters) <= m_canary.letters)
         co_return;
     m_isVolatile = broker->failureFinder()->isVolatile();
     const auto destinations = co_await plannedDestinations(broker, plan);
@@ -35,44 +33,14 @@ QCoro::Task<> CanaryTrial::prepare(QPointer<Broker> broker, std::shared_ptr<cons
         co_await m_watch.takeBaseline(broker, routes);
 }
 
-bool CanaryTrial::allowsAnother(qsizetype underWay) const
-{
-    return m_phase != Phase::Sending || std::max(int(m_sent.size()), m_failed) + underWay < m_canary.letters;
-}
-
-void CanaryTrial::noteEnded(const RedriveRow &row, const DeadLetter &letter)
-{
-    if ((row.state == RowState::Done || row.state == RowState::SentNotRemoved) && row.verdict)
-        m_sent.push_back({*row.verdict, letter});
-    else if (isFailure(row.state))
-        ++m_failed;
-}
-
-bool CanaryTrial::review(Time now)
-{
-    if (m_failed >= m_canary.letters) {
-        m_failed = 0;
-        return false;
-    }
-    if (int(m_sent.size()) >= m_canary.letters) {
-        m_sentAt = m_checkedAt = now;
-        keepWaiting(now);
-    }
-    return true;
-}
-
-void CanaryTrial::keepWaiting(Time now)
+CanaryTrial::Time CanaryTrial::nextCheck(Time now) const
 {
     using namespace std::chrono_literals;
-    m_phase = Phase::Waiting;
     const Time waitEnd = m_sentAt + m_canary.wait;
     // A broker that loses messages in a restart is polled often, so that one is noticed.
     const Time usual = m_isVolatile ? Time(2s) : std::clamp<Time>((now - m_sentAt) / 10, 1s, 30s);
     const Time next = now + std::max(usual, now - m_checkedAt);
-    if (m_canary.look)
-        m_due = waitEnd;
-    else
-        m_due = std::min(next, m_nextSearch ? limit() : waitEnd);
+    return m_canary.look ? waitEnd : std::min(next, m_nextSearch ? limit() : waitEnd);
 }
 
 CanaryTrial::Time CanaryTrial::limit() const
@@ -95,13 +63,8 @@ void CanaryTrial::extendLimit(const Verification &status, Time now)
 
 QCoro::Task<Result<std::optional<int>>> CanaryTrial::check(QPointer<Broker> broker, Time now)
 {
-    m_phase = Phase::Checking;
-    if (!m_canary.look) {
-        co_await Turns::enter(m_turns);
-        auto failed = co_await verify(broker, now);
-        Turns::leave(m_turns);
-        co_return failed;
-    }
+    if (!m_canary.look)
+        co_return co_await verify(broker, now);
     std::vector<Verdict> verdicts;
     std::ranges::transform(m_sent, std::back_inserter(verdicts), &CanaryWatch::Sent::verdict);
     co_return (co_await m_canary.look(verdicts)).transform([](int failed) { return std::optional(failed); });
@@ -151,12 +114,6 @@ QCoro::Task<Result<std::optional<int>>> CanaryTrial::verify(QPointer<Broker> bro
     if (status->state() == State::Waiting && now < limit())
         co_return std::nullopt;
     co_return fail(CanaryWatch::errorOf(*status));
-}
-
-void CanaryTrial::finish(int died)
-{
-    m_phase = Phase::Over;
-    m_died = died;
 }
 
 } // namespace dlo

@@ -1,0 +1,107 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#include "redrive/pacing/pacerule.h"
+
+#include <algorithm>
+
+namespace dlo {
+
+namespace {
+
+double perSecondOf(qsizetype messages, RedriveClock::Time duration)
+{
+    return double(messages) / std::max(std::chrono::duration<double>(duration).count(), 0.001);
+}
+
+} // namespace
+
+PaceRule::PaceRule(const RunOptions &pace, qsizetype planned)
+    : m_limit(pace.failureLimit.value_or(FailureLimit()))
+    , m_perSecond(pace.perSecond)
+    , m_largestSize(std::max(5 * firstSize, qsizetype(m_limit.share * double(planned))))
+{ }
+
+void PaceRule::addStep(const Step &step)
+{
+    constexpr qsizetype mostWatched = 5000; // beside the latest step
+    qsizetype watched = 0;
+    const auto isOld = [&watched](const Step &each) { return (watched += each.sent) > mostWatched; };
+    m_steps.erase(m_steps.begin(), std::find_if(m_steps.rbegin(), m_steps.rend(), isOld).base());
+    m_steps.push_back(step);
+}
+
+void PaceRule::setReturned(std::span<const qint64> entries)
+{
+    for (Step &step : m_steps)
+        step.returned = 0;
+    for (const qint64 entry : entries) {
+        if (const auto later = std::ranges::upper_bound(m_steps, entry, {}, &Step::firstEntry);
+            later != m_steps.begin())
+            ++std::prev(later)->returned;
+    }
+}
+
+//! A small step is judged as part of FailureLimit::among messages, but some of it must get through.
+qsizetype PaceRule::allowedIn(const Step &step) const
+{
+    return std::min(step.sent - 1, qsizetype(m_limit.share * double(std::max<qsizetype>(step.sent, m_limit.among))));
+}
+
+qsizetype PaceRule::allowance() const
+{
+    return m_steps.empty() ? 0 : allowedIn(m_steps.back()) - m_steps.back().returned;
+}
+
+bool PaceRule::isAboveLimit() const
+{
+    return std::ranges::any_of(m_steps,
+                               [this](const Step &step) { return !step.wasJudged && step.returned > allowedIn(step); });
+}
+
+PaceRule::Decision PaceRule::decide(Time now)
+{
+    constexpr int mostStepsAboveLimit = 3;
+    constexpr double slowest = 0.2;
+    if (!isAboveLimit()) {
+        m_stepsAboveLimit = 0;
+        grow();
+        return Decision::Continue;
+    }
+    for (Step &step : m_steps) {
+        if (step.returned > allowedIn(step) && !std::exchange(step.wasJudged, true))
+            m_cause = step;
+    }
+    const qsizetype accepted = m_cause.sent - m_cause.returned;
+    if (++m_stepsAboveLimit >= mostStepsAboveLimit || accepted == 0)
+        return Decision::Pause;
+    const double gotThrough = perSecondOf(accepted, now - m_cause.begunAt);
+    m_slowedTo = std::min(std::max(gotThrough / 2, slowest), perSecond().value_or(gotThrough + slowest));
+    m_size = 2 * firstSize;
+    return Decision::SlowDown;
+}
+
+void PaceRule::grow()
+{
+    constexpr double longestStepSeconds = 30;
+    constexpr double speedUp = 1.25;
+    const Step &latest = m_steps.back();
+    const double reached = perSecondOf(latest.sent, latest.endedAt - latest.begunAt);
+    if (m_slowedTo && latest.returned <= allowedIn(latest) / 4) {
+        *m_slowedTo *= speedUp;
+        if (*m_slowedTo >= m_perSecond.value_or(2 * reached)) // it limits nothing any more
+            m_slowedTo.reset();
+    }
+    const double inTime = longestStepSeconds * std::min(reached, perSecond().value_or(reached));
+    m_size = std::max(firstSize, std::min({3 * latest.sent, m_largestSize, qsizetype(inTime)}));
+}
+
+void PaceRule::restart()
+{
+    m_steps.clear();
+    m_size = firstSize;
+    m_slowedTo.reset();
+    m_stepsAboveLimit = 0;
+}
+
+} // namespace dlo

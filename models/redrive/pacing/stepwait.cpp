@@ -1,0 +1,80 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#include "redrive/pacing/stepwait.h"
+
+#include <algorithm>
+#include <ranges>
+
+using namespace std::chrono_literals;
+
+namespace dlo {
+
+StepWait::StepWait(const Terms &terms)
+    : m_terms(terms)
+    , m_earliestEnd(terms.sentAt + (terms.awaitsRetryTime ? terms.retryTime : Time(0)))
+    , m_advancedAt(terms.sentAt)
+{ }
+
+void StepWait::noteBacklog(const QString &queue, const ConsumerBacklog &backlog, qint64 usual, Time now)
+{
+    Destination &own = m_destinations[queue];
+    const Time countedAt = m_terms.sentAt + (backlog.isVisible() ? Time(backlog.lagMs * 1ms) : Time(blindWait));
+    m_earliestEnd = std::max(m_earliestEnd, countedAt);
+    m_terms.retryTime = std::max<Time>(m_terms.retryTime, backlog.retryTimeMs * 1ms);
+    const ConsumerBacklog before = std::exchange(own.latest, backlog);
+    // A depth does not tell the copies from other messages, so only what exceeds the usual one counts.
+    const qint64 waiting = backlog.messages - (backlog.consumed ? 0 : usual);
+    if (!own.isMeasured || !before.isVisible()) {
+        own = {.isMeasured = now >= countedAt, .ahead = waiting, .latest = backlog, .remaining = own.remaining};
+    } else {
+        const bool areCounted = backlog.consumed && before.consumed;
+        own.consumed += std::max<qint64>(
+            0, areCounted ? *backlog.consumed - *before.consumed : before.messages - backlog.messages);
+    }
+    const qint64 left = backlog.isVisible() ? std::max<qint64>(0, std::min(waiting, own.ahead - own.consumed)) : 0;
+    if (left < std::exchange(own.remaining, left))
+        m_advancedAt = now;
+}
+
+qint64 StepWait::remaining() const
+{
+    qint64 all = 0;
+    for (const Destination &each : m_destinations | std::views::values)
+        all += each.remaining;
+    return all;
+}
+
+bool StepWait::hasNoConsumer() const
+{
+    return std::ranges::any_of(m_destinations | std::views::values, [](const Destination &each) {
+        return each.remaining > 0 && each.latest.status == ConsumerProgress::Status::NoConsumer;
+    });
+}
+
+StepWait::State StepWait::state(Time now) const
+{
+    if (now < m_earliestEnd)
+        return State::Waiting;
+    if (m_latestEnd)
+        return remaining() == 0 || now >= *m_latestEnd ? State::Passed : State::Waiting;
+    if (remaining() <= m_terms.tolerance)
+        return State::Passed;
+    const Time patience = std::max<Time>(m_terms.retryTime + 1min, hasNoConsumer() ? 0min : 5min);
+    return now - m_advancedAt >= patience ? State::Stalled : State::Waiting;
+}
+
+StepWait::Time StepWait::nextLook(Time now) const
+{
+    return std::max(m_earliestEnd, now + std::clamp<Time>((now - m_terms.sentAt) / 4, 200ms, 5s));
+}
+
+bool StepWait::awaitLast(Time now)
+{
+    if (m_latestEnd || remaining() == 0)
+        return false;
+    m_latestEnd = now + 30s;
+    return true;
+}
+
+} // namespace dlo

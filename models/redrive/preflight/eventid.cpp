@@ -1,0 +1,61 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#include "redrive/preflight/eventid.h"
+
+#include "content/fieldreader.h"
+
+#include <algorithm>
+
+namespace dlo {
+
+namespace {
+
+//! "event_id", "eventId" and "Event-ID" are one name.
+bool isNamedOneOf(QByteArrayView name, QLatin1StringView names)
+{
+    constexpr qsizetype longestName = 40;
+    QByteArray plain = name.left(longestName).toByteArray().toLower();
+    plain.removeIf([](char c) { return c < 'a' || c > 'z'; });
+    return std::ranges::contains(names.tokenize(QLatin1Char(' ')), QLatin1StringView(plain));
+}
+
+constexpr QLatin1StringView eventIdNames("eventid eventuuid messageid msgid idempotencykey deduplicationid ceid");
+
+QByteArray eventIdIn(const JsonIndex &json, JsonIndex::Token object, bool isOutermost)
+{
+    // With its quotes. A shorter "id" is more often that of a business record.
+    constexpr qsizetype shortestGenerated = 18;
+    QByteArray found;
+    json.forEach(object, [&](JsonIndex::Token nameToken, JsonIndex::Token value) {
+        const QByteArrayView name = json.token(nameToken);
+        if (json.isObject(value) && isOutermost
+            && isNamedOneOf(name, QLatin1StringView("metadata meta header headers envelope event"))) {
+            found = eventIdIn(json, value, false);
+        } else if (json.isString(value) || json.kind(value) == JsonTokenKind::Number) {
+            const QByteArrayView text = json.token(value);
+            if ((isNamedOneOf(name, eventIdNames) && text != R"("")")
+                || (isNamedOneOf(name, QLatin1StringView("id uuid guid")) && text.size() >= shortestGenerated))
+                found = text.toByteArray();
+        }
+        return found.isEmpty();
+    });
+    return found;
+}
+
+} // namespace
+
+QByteArray eventIdOf(const DeadLetter &message, const MessageDecoder &decoder)
+{
+    const LetterEntry entry = LetterEntry::of(message);
+    FieldReader reader(entry, decoder);
+    if (const JsonIndex *json = reader.decoded() ? reader.decoded()->json() : nullptr; json && json->isObject(0)) {
+        if (QByteArray id = eventIdIn(*json, 0, true); !id.isEmpty())
+            return id;
+    }
+    const auto header = std::ranges::find_if(
+        message.headers, [](const Header &each) { return isNamedOneOf(each.name.toUtf8(), eventIdNames); });
+    return header == message.headers.end() ? QByteArray() : header->value.value_or(QByteArray());
+}
+
+} // namespace dlo

@@ -1,0 +1,199 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#include "redrive/preflight/eventcomparison.h"
+
+#include "brokers/headerrules.h"
+#include "redrive/preflight/eventid.h"
+#include "support/fakebroker.h"
+
+#include <QJsonDocument>
+#include <QJsonObject>
+#include <QTest>
+
+using namespace Qt::StringLiterals;
+using namespace dlo;
+
+//! Old and repeated events, among the planned messages, the source's log and the journal.
+class EventComparisonTest : public QObject
+{
+    Q_OBJECT
+    using Rows = std::vector<std::size_t>;
+
+    std::vector<DeadLetter> m_planned;
+    SourceEvents m_source;
+    PastActions m_past;
+
+    //! Message \a number of one partition.
+    static DeadLetter message(int number, const QByteArray &payload)
+    {
+        DeadLetter letter = test::sampleLetter(7 * number);
+        letter.enqueuedAt = letter.failedAt;
+        letter.payload = Slice::of(payload);
+        return letter;
+    }
+    static DeadLetter event(int number, const QByteArray &order, const QByteArray &status, const QByteArray &id = {})
+    {
+        QJsonObject payload{{u"orderId"_s, QString::fromUtf8(order)}, {u"status"_s, QString::fromUtf8(status)}};
+        if (!id.isEmpty())
+            payload.insert(u"eventId"_s, QString::fromUtf8(id));
+        return message(number, QJsonDocument(payload).toJson(QJsonDocument::Compact));
+    }
+    static DeadLetter record(int offset, const QByteArray &key, const QByteArray &value)
+    {
+        DeadLetter letter = message(offset, value);
+        letter.transactionId.clear();
+        letter.sequence = QString::number(offset);
+        letter.headers = {{recordKeyRow, {}, key}};
+        return letter;
+    }
+    void process(const DeadLetter &letter) { m_source.events.push_back({.message = letter}); }
+    void deadLetter(const DeadLetter &letter)
+    {
+        m_source.events.push_back({.message = letter, .hasFailed = true});
+        m_planned.push_back(letter);
+    }
+    void redriven(const DeadLetter &letter, bool isProcessed = true)
+    {
+        m_past.actions.push_back({letter, u"orders"_s, {u"dlq:"_s + letter.rowId}, isProcessed});
+    }
+    [[nodiscard]] EventComparison::Result compare(bool hasField = true) const
+    {
+        return EventComparison::compare(
+            {.queue = u"orders"_s,
+             .planned = &m_planned,
+             .field = hasField ? FieldPath::parse(u"/orderId"_s).value_or(FieldPath()) : FieldPath(),
+             .source = &m_source,
+             .past = &m_past});
+    }
+
+private Q_SLOTS:
+    void init()
+    {
+        m_planned.clear();
+        m_source = {};
+        m_past = {};
+    }
+
+    void onlyALaterEventOfTheSameOrderIsNewer()
+    {
+        process(event(1, "A", "CREATED"));
+        deadLetter(event(2, "A", "PAID"));
+        deadLetter(event(3, "B", "PAID"));
+        deadLetter(event(4, "C", "PAID"));
+        process(event(5, "B", "CANCELLED"));
+        process(event(6, "D", "PAID"));
+        const auto found = compare();
+        QCOMPARE(found.outdated, Rows{1});
+        QVERIFY(found.isByField && found.repeated.empty());
+        QCOMPARE(found.newerAt, m_source.events[4].message.enqueuedAt);
+    }
+
+    void aLaterEventThatFailedTooIsNotNewer()
+    {
+        deadLetter(event(1, "A", "PAID"));
+        deadLetter(event(2, "A", "SHIPPED"));
+        m_planned.pop_back();
+        QCOMPARE(compare().outdated, Rows());
+    }
+
+    void aRedrivenEventHasThePlaceOfItsOriginal()
+    {
+        m_planned = {event(2, "A", "PAID"), event(3, "B", "PAID"), event(4, "C", "PAID")};
+        redriven(event(1, "A", "CREATED"));
+        redriven(event(5, "B", "CANCELLED"));
+        redriven(event(6, "C", "CANCELLED"), false);
+        QCOMPARE(compare().outdated, Rows{1});
+    }
+
+    void theSameEventIsSentOnce()
+    {
+        for (int number = 1; number <= 3; ++number)
+            deadLetter(event(number, "A", "PAID", "e-1"));
+        deadLetter(event(4, "A", "PAID", "e-2"));
+        const auto found = compare();
+        QCOMPARE(found.repeated, (Rows{1, 2}));
+        QCOMPARE(found.timesPlanned, 3);
+    }
+
+    void anEventThatTheProducerHasSentAgainIsRepeated()
+    {
+        deadLetter(event(1, "A", "PAID", "e-1"));
+        deadLetter(event(2, "B", "PAID", "e-2"));
+        process(event(3, "A", "PAID", "e-1"));
+        const auto found = compare();
+        QCOMPARE(found.repeated, Rows{0});
+        QCOMPARE(found.outdated, Rows());
+    }
+
+    void equalPayloadsWithoutAnIdAreDifferentEvents()
+    {
+        deadLetter(event(1, "A", "PING"));
+        deadLetter(event(2, "A", "PING"));
+        process(event(3, "A", "PING"));
+        const auto found = compare();
+        QVERIFY(found.repeated.empty() && found.outdated.empty());
+    }
+
+    void oneEventForTwoSubscribersIsNotRepeated()
+    {
+        m_planned = {event(1, "A", "PAID", "e-1"), event(2, "A", "PAID", "e-1")};
+        m_planned[1].address.group = u"shipping"_s;
+        DeadLetter third = event(3, "A", "PAID", "e-1");
+        third.address.group = u"mail"_s;
+        redriven(third);
+        const auto found = compare();
+        QVERIFY(found.repeated.empty() && found.outdated.empty());
+    }
+
+    void aLaterRecordOfTheKeyIsNewer_data()
+    {
+        QTest::addColumn<bool>("hasOffsets");
+        QTest::newRow("by offset") << true;
+        QTest::newRow("by value") << false;
+    }
+    void aLaterRecordOfTheKeyIsNewer()
+    {
+        QFETCH(const bool, hasOffsets);
+        DeadLetter tombstone = record(6, "deleted", {});
+        tombstone.payload = {};
+        for (const DeadLetter &each :
+             {record(1, "earlier", "a"), record(2, "earlier", "b"), record(3, "both", "a"), record(4, "both", "b"),
+              record(5, "deleted", "a"), tombstone, record(7, "copied", "a"), record(8, "changed", "a"),
+              record(20, "changed", "b"), record(21, "copied", "old")})
+            process(each);
+        m_source.events.back().isCopy = true;
+        for (const std::size_t failed : {1U, 2U, 3U, 4U, 6U, 7U}) {
+            DeadLetter &letter = m_planned.emplace_back(m_source.events[failed].message);
+            if (!hasOffsets) {
+                letter.sequence.clear();
+                letter.enqueuedAt.reset();
+                letter.failedAt = message(10, {}).failedAt;
+            }
+        }
+        const auto found = compare(false);
+        QCOMPARE(found.outdated, (Rows{3, 5}));
+        QVERIFY(!found.isByField);
+    }
+
+    void theEventIdIsFound_data()
+    {
+        QTest::addColumn<QByteArray>("payload");
+        QTest::addColumn<QByteArray>("id");
+        QTest::newRow("any spelling") << R"({"Event_ID":7})"_ba << "7"_ba;
+        QTest::newRow("in an envelope") << R"({"metadata":{"messageId":"m"}})"_ba << R"("m")"_ba;
+        QTest::newRow("generated") << R"({"id":"0123456789abcdef"})"_ba << R"("0123456789abcdef")"_ba;
+        QTest::newRow("of a business record") << R"({"id":"A-1","order":{"eventId":"e"}})"_ba << "header"_ba;
+        QTest::newRow("not JSON") << "text"_ba << "header"_ba;
+    }
+    void theEventIdIsFound()
+    {
+        QFETCH(const QByteArray, payload);
+        DeadLetter letter = message(1, payload);
+        letter.headers = {{u"message_id"_s, {}, "header"_ba}};
+        QTEST(eventIdOf(letter, {}), "id");
+    }
+};
+
+QTEST_GUILESS_MAIN(EventComparisonTest)
+#include "tst_eventcomparison.moc"

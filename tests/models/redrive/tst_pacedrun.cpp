@@ -1,0 +1,284 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#include "redrive/pacing/runpacer.h"
+#include "runnerfixture.h"
+
+#include <QDateTime>
+#include <QSignalSpy>
+
+using namespace std::chrono_literals;
+using namespace dlo;
+using namespace dlo::test;
+using namespace dlo::test::redrive;
+
+//! Paced runs against a consumer that takes each copy at once, by a clock that the test moves.
+class PacedRunTest : public QObject, protected RunnerFixture
+{
+    Q_OBJECT
+    using State = RedriveRunner::State;
+
+    std::function<bool(int order)> m_accepts;
+    QList<int> m_processed;
+    int m_failures = 0;
+
+    //! Orders 1 to \a count, spread over so many \a partitions.
+    void fill(int count, int partitions = 7)
+    {
+        setUp(0);
+        refreeze(m_plan.letters, [&](auto &list) {
+            for (int order = 1; order <= count; ++order) {
+                DeadLetter &letter = list.emplace_back(sampleLetter(order));
+                letter.address.partition = QString::number(order % partitions);
+                letter.address.partitionId = u"p%1"_s.arg(order % partitions);
+                letter.payload = Slice::of(QByteArray::number(order));
+            }
+        });
+        m_broker->setLetters(thawed(m_plan.letters));
+        m_broker->setQueues({{.name = u"orders"_s}});
+        setLag(0);
+        m_broker->replays.always([this](const DeadLetter &letter, const std::optional<Destination> &to) {
+            const ReplayReceipt receipt = m_broker->putBack(letter, to);
+            const int order = letter.payload.view().toInt();
+            if (m_accepts(order))
+                m_processed += order;
+            else
+                addDeadLetter(letter, receipt.newTransactionId);
+            return receipt;
+        });
+        m_plan.pace = {.keepOrder = true, .failureLimit = FailureLimit(), .isPaced = true};
+        m_accepts = [](int) { return true; };
+        m_processed.clear();
+        m_failures = 0;
+    }
+    void setLag(qint64 lag) { m_broker->setGroups({{.name = u"billing"_s, .queue = u"orders"_s, .lag = lag}}); }
+    void addDeadLetter(DeadLetter letter, const QString &transactionId)
+    {
+        auto letters = m_broker->lettersThere();
+        letter.rowId = u"again-%1"_s.arg(++m_failures);
+        letter.messageId = u"message-"_s + transactionId;
+        letter.transactionId = transactionId;
+        letter.failedAt = letter.enqueuedAt = QDateTime::currentMSecsSinceEpoch() + m_failures;
+        letters.insert(letters.begin(), letter);
+        m_broker->setLetters(letters);
+    }
+    void failAfter(qsizetype processed)
+    {
+        m_accepts = [this, processed](int) { return m_processed.size() < processed; };
+    }
+    void recover()
+    {
+        m_accepts = [](int) { return true; };
+    }
+    void start(qint64 run = 1)
+    {
+        makeManual().setRun(run);
+        m_runner->start();
+    }
+    //! Time passes only while the run waits, so that a slow machine changes nothing.
+    [[nodiscard]] bool runsUntil(const std::function<bool()> &condition)
+    {
+        return QTest::qWaitFor(
+            [&] {
+                const RunPacer &pacer = m_runner->pacer();
+                if (condition())
+                    return true;
+                if (m_runner->retries().due())
+                    m_clock->advance(1min);
+                else if (m_runner->state() == State::Watching && pacer.phase() == RunPacer::Phase::Waiting)
+                    m_clock->advance(std::max<RedriveClock::Time>(pacer.due() - m_clock->now(), 0s));
+                else if (m_runner->state() == State::Running && pacer.perSecond())
+                    m_clock->advance(200ms);
+                return false;
+            },
+            tryTimeout());
+    }
+    [[nodiscard]] bool runsUntil(State state)
+    {
+        return runsUntil([this, state] { return m_runner->state() == state; });
+    }
+    //! Each of the \a count orders once, and those of a partition in their order.
+    [[nodiscard]] bool areAllProcessed(int count, int partitions = 7) const
+    {
+        QHash<int, int> latest;
+        const auto isNext = [&](int order) { return std::exchange(latest[order % partitions], order) < order; };
+        return m_processed.size() == count && std::ranges::all_of(m_processed, isNext)
+            && m_broker->lettersThere().empty();
+    }
+
+private Q_SLOTS:
+    void cleanup()
+    {
+        tearDown();
+        QVERIFY(m_sumsUp);
+    }
+
+    void aHealthyRunSendsEverything()
+    {
+        fill(200);
+        start();
+        QVERIFY(runsUntil(State::Finished));
+        QVERIFY(areAllProcessed(200));
+        QCOMPARE_LT(m_clock->now(), 2s);
+    }
+
+    void anOutagePausesTheRunAndResumeSendsTheFailedCopiesFirst()
+    {
+        fill(200);
+        failAfter(10);
+        start();
+        QVERIFY(runsUntil(State::Paused));
+        QCOMPARE(m_runner->haltReason(), HaltReason::FailedAgain);
+        QCOMPARE(m_failures, 30);
+        recover();
+        m_runner->resume();
+        QVERIFY(runsUntil(State::Finished));
+        QVERIFY(areAllProcessed(200));
+        QCOMPARE(count(RowState::Done), 200);
+    }
+
+    void withoutPacingEverythingIsSent()
+    {
+        fill(100);
+        m_plan.pace.isPaced = false;
+        failAfter(10);
+        start();
+        QVERIFY(runsUntil(State::Finished));
+        QCOMPARE(m_failures, 90);
+    }
+
+    void unrelatedFailuresDoNotPauseIt()
+    {
+        fill(100);
+        m_accepts = [this](int order) {
+            addDeadLetter(sampleLetter(1000 + order), u"live-%1"_s.arg(order));
+            return true;
+        };
+        start();
+        QVERIFY(runsUntil(State::Finished));
+        QCOMPARE(m_processed.size(), 100);
+    }
+
+    void aRateLimitSlowsItDown()
+    {
+        fill(80);
+        m_accepts = [this, tokens = 20.0, latest = RedriveClock::Time(0)](int) mutable {
+            const std::chrono::duration<double> passed = m_clock->now() - std::exchange(latest, m_clock->now());
+            tokens = std::min(20.0, tokens + 20 * passed.count());
+            return tokens >= 1 && --tokens >= 0;
+        };
+        start();
+        const QSignalSpy slowedDown(m_runner.get(), &RedriveRunner::slowedDown);
+        QVERIFY(runsUntil(State::Finished));
+        QCOMPARE(slowedDown.count(), 1);
+        QCOMPARE_LE(m_failures, 20);
+    }
+
+    void aStoppedConsumerPausesItUntilTheRestIsSent()
+    {
+        fill(50);
+        m_accepts = [this](int) {
+            setLag(m_processed.size() + 1);
+            return true;
+        };
+        start();
+        QVERIFY(runsUntil(State::Paused));
+        QCOMPARE(m_runner->haltReason(), HaltReason::ConsumerStalled);
+        QCOMPARE(m_processed.size(), PaceRule::firstSize);
+        QCOMPARE(m_broker->leasesOpen(), 0);
+        m_runner->sendRest();
+        QVERIFY(runsUntil(State::Finished));
+        QVERIFY(areAllProcessed(50));
+    }
+
+    void aDlqThatCannotBeReadPausesIt()
+    {
+        fill(50);
+        start();
+        QVERIFY(runsUntil(State::Watching));
+        m_broker->pages.alwaysAnswer(fail({.kind = ErrorKind::Forbidden}));
+        QVERIFY(runsUntil(State::Paused));
+        QCOMPARE(m_runner->haltReason(), HaltReason::PacingUnchecked);
+        QCOMPARE(m_processed.size(), PaceRule::firstSize);
+    }
+
+    void itContinuesWhenTheConsumerRecovers()
+    {
+        fill(100);
+        m_plan.pace.retryFor = 4h;
+        failAfter(10);
+        start();
+        QVERIFY(runsUntil([this] { return m_runner->pacer().probes() == 4 && m_runner->retries().due(); }));
+        QCOMPARE(m_failures, 30 + 4);
+        QVERIFY(m_runner->isInBackground());
+        QCOMPARE(m_broker->leasesOpen(), 0);
+        recover();
+        QVERIFY(runsUntil(State::Finished));
+        QVERIFY(areAllProcessed(100));
+    }
+
+    void itStopsTryingAfterTheStatedTime()
+    {
+        fill(50);
+        failAfter(0);
+        start();
+        QVERIFY(runsUntil(State::Paused));
+        m_runner->retryFor(10min);
+        QVERIFY(runsUntil([this] { return m_runner->retries().hasExpired(); }));
+        QCOMPARE(m_runner->state(), State::Paused);
+        QVERIFY(!m_runner->isInBackground());
+        QCOMPARE(m_broker->lettersThere().size(), 50U);
+    }
+
+    void aPoisonMessageDoesNotStallTheRecovery_data()
+    {
+        QTest::addColumn<int>("partitions");
+        QTest::newRow("one partition") << 1;
+        QTest::newRow("several") << 7;
+    }
+    void aPoisonMessageDoesNotStallTheRecovery()
+    {
+        QFETCH(const int, partitions);
+        fill(50, partitions);
+        m_plan.pace.retryFor = 4h;
+        failAfter(0);
+        start();
+        QVERIFY(runsUntil(State::Paused));
+        m_accepts = [](int order) { return order != 1; };
+        QVERIFY(runsUntil(State::Finished));
+        QCOMPARE(m_broker->lettersThere().size(), 1U);
+        QVERIFY(m_broker->take(m_broker->lettersThere().front().key()));
+        QVERIFY(areAllProcessed(49, partitions));
+    }
+
+    void noProbeIsSentWhereItsFailureWouldBeLost()
+    {
+        fill(50);
+        m_plan.pace.retryFor = 4h;
+        failAfter(0);
+        start();
+        QVERIFY(runsUntil(State::Paused));
+        m_runner->setUnverifiable({u"orders"_s});
+        QVERIFY(runsUntil([this] { return m_runner->haltReason() == HaltReason::RetryUnsafe; }));
+        QVERIFY(runsUntil(State::Paused));
+        QVERIFY(!m_runner->retries().due());
+        QCOMPARE(m_broker->replays.count(), PaceRule::firstSize);
+    }
+
+    void aFailedCopyKeepsItsPlaceInALaterRun()
+    {
+        fill(30, 1);
+        failAfter(0);
+        start();
+        QVERIFY(runsUntil(State::Paused));
+        m_plan.letters = m_broker->lettersThere();
+        m_plan.pace.isPaced = false;
+        recover();
+        start(2);
+        QVERIFY(runsUntil(State::Finished));
+        QVERIFY(areAllProcessed(30, 1));
+    }
+};
+
+QTEST_GUILESS_MAIN(PacedRunTest)
+#include "tst_pacedrun.moc"
