@@ -25,7 +25,7 @@ class Application(ProgramCase):
     settle(group, results)  iterates over (message, whether it was processed); each step runs the handler
     """
 
-    tries = 1
+    orders, tries = ORDERS, 1
     expiry_s = 20
     is_sequential = False  # a slow message holds up its consumer
 
@@ -55,6 +55,13 @@ class Application(ProgramCase):
     def expire(self):
         """Removes the waiting messages, where the test server does not."""
 
+    def fails_at_once(self):
+        """Otherwise a failed message waits for its timeout, where the broker has one."""
+        return not self.is_seeded
+
+    def await_tick(self):
+        self.ending.wait(TICK_S)
+
     def start(self):
         """Returns when every group has given up on the orders. From then on, the scenario applies."""
         thread = threading.Thread(target=self.work)
@@ -72,15 +79,16 @@ class Application(ProgramCase):
         return len(set.intersection(*self.processed.values()))
 
     def failed_copies(self):
-        return self.failed[self.scenario.groups[-1]] - ORDERS * self.tries
+        return self.failed[self.scenario.groups[-1]] - self.orders * self.tries
 
     def work(self):
         try:
             for group in self.scenario.groups:
                 self.subscribe(group)
-            self.produce(["live"] + ["order"] * ORDERS)
+            self.produce(["live"] + ["order"] * self.orders)
             for number in itertools.count():
-                if self.ending.wait(TICK_S):
+                self.await_tick()
+                if self.ending.is_set():
                     break
                 self.tick(number)
         except Exception as error:  # noqa: BLE001 - check_running() raises it
@@ -134,7 +142,9 @@ class Application(ProgramCase):
             in_hand.append((now + duration, message, order))
 
     def have_all_failed(self):
-        return all(self.failed[g] >= ORDERS * self.tries for g in self.scenario.groups)
+        return all(
+            self.failed[g] >= self.orders * self.tries for g in self.scenario.groups
+        )
 
     def handle(self, group, order):
         if order["kind"] != "order":

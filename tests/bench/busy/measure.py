@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: The Dead Letter Office authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Checks canaries and `verify` against what consumers really did, with default settings.
+"""Checks canaries and `verify` against what consumers really did, and measures pacing, with default settings.
 
 packaging/bench starts the servers. Each case's result goes to standard error.
 """
@@ -15,6 +15,7 @@ import time
 import unittest
 from concurrent.futures import ProcessPoolExecutor, ThreadPoolExecutor
 
+import pacing
 import trial
 from kafka_application import KafkaApplication
 from queen_application import QueenApplication
@@ -123,13 +124,32 @@ def print_counts(prefix, counts):
         print(f"{prefix}{name}: {value}")
 
 
+def check_verdicts(chosen, watch_s):
+    with ProcessPoolExecutor(len(chosen)) as processes:
+        running = {
+            broker: processes.submit(run_broker, broker, cases, watch_s)
+            for broker, cases in chosen.items()
+            if cases
+        }
+    return report({broker: each.result() for broker, each in running.items()})
+
+
+def measure_pacing(setups):
+    with ProcessPoolExecutor(len(setups)) as processes:
+        running = {
+            each: processes.submit(pacing.measure, APPLICATIONS[each.broker], each)
+            for each in setups
+        }
+    return pacing.report({setup: each.result() for setup, each in running.items()})
+
+
 def main():
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument(
         "--only",
         default="",
         metavar="REGEX",
-        help="run the cases whose names match, such as 'kafka, expiry'",
+        help="run the cases whose names match, such as 'kafka, expiry' or 'pacing'",
     )
     parser.add_argument(
         "--watch",
@@ -143,17 +163,14 @@ def main():
         broker: [c for c in cases if re.search(arguments.only, label(broker, *c))]
         for broker, cases in CASES.items()
     }
-    if not any(chosen.values()):
+    setups = [s for s in pacing.SETUPS if re.search(arguments.only, s.label)]
+    if not any(chosen.values()) and not setups:
         parser.error("no case matches")
     # A background job ignores SIGINT, and so would the canaries that it has to stop.
     signal.signal(signal.SIGINT, signal.default_int_handler)
-    with ProcessPoolExecutor(len(chosen)) as processes:
-        running = {
-            broker: processes.submit(run_broker, broker, cases, arguments.watch)
-            for broker, cases in chosen.items()
-            if cases
-        }
-    return 0 if report({b: each.result() for b, each in running.items()}) else 1
+    is_judged = not any(chosen.values()) or check_verdicts(chosen, arguments.watch)
+    is_measured = not setups or measure_pacing(setups)
+    return 0 if is_judged and is_measured else 1
 
 
 if __name__ == "__main__":

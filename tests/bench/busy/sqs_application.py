@@ -70,7 +70,8 @@ class SqsApplication(Application):
 
     def send(self, orders):
         entries = [{"Id": o["id"], "MessageBody": json.dumps(o)} for o in orders]
-        self.sqs.send_message_batch(QueueUrl=self.queue, Entries=entries)
+        for batch in itertools.batched(entries, 10, strict=False):
+            self.sqs.send_message_batch(QueueUrl=self.queue, Entries=batch)
 
     def receive(self, group):
         received = []
@@ -95,7 +96,7 @@ class SqsApplication(Application):
         for receipt, is_processed in results:
             if is_processed:
                 done.append({"Id": str(len(done)), "ReceiptHandle": receipt})
-            elif not self.is_seeded:
+            elif self.fails_at_once():
                 self.hide(receipt, 0)
         for batch in itertools.batched(done, 10, strict=False):
             self.sqs.delete_message_batch(QueueUrl=self.queue, Entries=batch)
