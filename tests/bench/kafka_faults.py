@@ -4,6 +4,7 @@
 
 Redrives a dead-letter topic through the command line while the program is killed and the broker crashes. After each
 fault it runs `resolve --all` and resumes; it never decides an outcome itself. Then Kafka's Java client counts the copies.
+A smaller round follows with paced runs and a consumer, in which the broker stays up.
 """
 
 import json
@@ -26,11 +27,12 @@ PARTITIONS = 4
 
 
 class Operator:
-    def __init__(self, program, port, home, dlq):
+    def __init__(self, program, port, home, dlq, is_paced):
         self.program, self.home, self.dlq = program, home, dlq
         self.env = {k: v for k, v in os.environ.items() if not k.startswith("XDG_")}
         self.env["HOME"] = home
         self.broker = ["--url", f"kafka://127.0.0.1:{port}"]
+        self.pace = ["--paced"] * is_paced
         self.interrupted = 0
 
     def start(self, *words, output=subprocess.DEVNULL):
@@ -68,7 +70,7 @@ class Operator:
             "republish",
             *self.broker,
         ).wait()
-        return self.start("redrive", "plan.jsonl", "--run", *self.broker)
+        return self.start("redrive", "plan.jsonl", "--run", *self.pace, *self.broker)
 
 
 def stored_bytes(server, topic):
@@ -104,9 +106,7 @@ def inject(fault, operator, server, source, share, rng):
     return struck
 
 
-def main():
-    program, server = os.path.abspath(sys.argv[1]), Server(Path(sys.argv[2]))
-    records, kills, restarts = map(int, sys.argv[3:] or (20000, 100, 3))
+def measure(program, server, records, kills, restarts, is_paced):
     seed = int(os.environ.get("DLO_FAULT_SEED") or random.getrandbits(32))
     rng = random.Random(seed)
     faults = ["kills"] * kills + ["restarts"] * restarts
@@ -115,6 +115,9 @@ def main():
     dlq = f"{source}-dlt"
     for topic in (source, dlq):
         server.call("createTopic", topic, PARTITIONS, {})
+    if is_paced:  # a group that has committed beyond the end is never behind
+        for partition in range(PARTITIONS):
+            server.call("commit", f"{source}-billing", source, partition, 10**9)
     headers = [{"name": "kafka_dlt-original-topic", "value": source.encode()}]
     originals = [
         {"key": b"%d" % n, "value": (b'{"n":%d}' % n).ljust(1024), "headers": headers}
@@ -127,7 +130,7 @@ def main():
         tempfile.TemporaryDirectory() as home,
         delay_relay(server.settings["plaintextPort"], 0.05) as port,
     ):
-        operator = Operator(program, port, home, dlq)
+        operator = Operator(program, port, home, dlq, is_paced)
         injected = Counter(
             fault
             for fault in faults
@@ -157,7 +160,14 @@ def main():
             "unresolved": len(operator.open_entries()),
         }
         for name, value in figures.items():
-            print(f"kafka_fault_{name}: {value}")
+            print(f"kafka_{'paced_' * is_paced}fault_{name}: {value}", flush=True)
+
+
+def main():
+    program, server = os.path.abspath(sys.argv[1]), Server(Path(sys.argv[2]))
+    records, kills, restarts = map(int, sys.argv[3:] or (20000, 100, 3))
+    measure(program, server, records, kills, restarts, is_paced=False)
+    measure(program, server, records // 2, (kills + 1) // 2, 0, is_paced=True)
 
 
 if __name__ == "__main__":

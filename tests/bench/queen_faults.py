@@ -5,16 +5,20 @@
 Republishes a DLQ through the command line while the program is killed, and Queen crashes together with its database.
 The link has 50 ms per round trip, so pushes carry many items.
 Every unknown outcome is sent again, and the queue does not deduplicate. Then Queen's client counts what arrived.
+A smaller round follows with paced runs and a consumer, in which the broker stays up.
 """
 
+import contextlib
 import json
 import os
 import random
 import subprocess
 import sys
 import tempfile
+import threading
 import time
 from collections import Counter
+from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
 
@@ -27,9 +31,10 @@ QUEUE, PARTITIONS = "orders", 16
 
 
 class Operator:
-    def __init__(self, program: str, url: str, home: str) -> None:
+    def __init__(self, program: str, url: str, home: str, is_paced: bool) -> None:
         self.program, self.home = program, home
         self.broker = ("--url", url)
+        self.pace = ["--paced"] * is_paced
         self.reported: set[str] = set()
 
     def start(
@@ -66,7 +71,7 @@ class Operator:
             "republish",
             *self.broker,
         ).wait()
-        return self.start("redrive", "plan.jsonl", "--run", *self.broker)
+        return self.start("redrive", "plan.jsonl", "--run", *self.pace, *self.broker)
 
 
 def depth(queen: Tenant) -> int:
@@ -104,9 +109,27 @@ def inject_faults(
     return injected
 
 
-def main() -> None:
-    server = Server(Path(sys.argv[2]))
-    messages, kills, restarts = map(int, sys.argv[3:] or ("5000", "50", "3"))
+@contextlib.contextmanager
+def consumer(queen: Tenant) -> Iterator[None]:
+    def work() -> None:
+        options = (
+            f"consumerGroup=billing&batch=1000&partitions={PARTITIONS}&autoAck=true"
+        )
+        while not ending.wait(0.05):
+            queen.api("GET", f"pop/queue/{QUEUE}?{options}")
+
+    ending, thread = threading.Event(), threading.Thread(target=work)
+    thread.start()
+    try:
+        yield
+    finally:
+        ending.set()
+        thread.join()
+
+
+def measure(
+    server: Server, messages: int, kills: int, restarts: int, is_paced: bool
+) -> None:
     seed = int(os.environ.get("DLO_FAULT_SEED") or random.getrandbits(32))
     rng = random.Random(seed)
     faults = ["kills"] * kills + ["restarts"] * restarts
@@ -116,18 +139,21 @@ def main() -> None:
         tempfile.TemporaryDirectory() as home,
         delay_relay(server.settings["port"], 0.05) as port,
     ):
+        if is_paced:  # the first round has used the queue
+            queen.api("DELETE", f"resources/queues/{QUEUE}")
         queen.configure(QUEUE, {"dedupWindowSeconds": 0})
         for first in range(PARTITIONS):
             numbers = range(first, messages, PARTITIONS)
             queen.dead_letter(QUEUE, f"p{first}", [(str(n), str(n)) for n in numbers])
         operator = Operator(
-            os.path.abspath(sys.argv[1]), f"http://127.0.0.1:{port}", home
+            os.path.abspath(sys.argv[1]), f"http://127.0.0.1:{port}", home, is_paced
         )
 
-        injected = inject_faults(operator, queen, faults, rng)
-        for _ in range(4):
-            if depth(queen):
-                operator.start_redrive().wait(timeout=600)
+        with consumer(queen) if is_paced else contextlib.nullcontext():
+            injected = inject_faults(operator, queen, faults, rng)
+            for _ in range(4):
+                if depth(queen):
+                    operator.start_redrive().wait(timeout=600)
 
         left = queen.dead_ids(QUEUE)
         copies = Counter([each["data"] for each in queen.arrived(QUEUE)] + left)
@@ -141,7 +167,14 @@ def main() -> None:
             "doubled_unreported": len(doubled - operator.reported),
         }
         for name, value in figures.items():
-            print(f"queen_fault_{name}: {value}")
+            print(f"queen_{'paced_' * is_paced}fault_{name}: {value}", flush=True)
+
+
+def main() -> None:
+    server = Server(Path(sys.argv[2]))
+    messages, kills, restarts = map(int, sys.argv[3:] or ("5000", "50", "3"))
+    measure(server, messages, kills, restarts, is_paced=False)
+    measure(server, messages // 2, (kills + 1) // 2, 0, is_paced=True)
 
 
 if __name__ == "__main__":

@@ -4,6 +4,7 @@
 
 Redrives a default quorum DLQ through the command line while the program is killed, its connections are cut and the
 broker crashes. Like an impatient operator, it resends every unknown outcome. Then pika counts what the queues hold.
+A smaller round follows with paced runs and a consumer, in which the broker stays up.
 """
 
 import json
@@ -24,7 +25,7 @@ SOURCE, DLQ = "orders", "orders.dlq"
 
 
 class Operator:
-    def __init__(self, program, vhost, port, home):
+    def __init__(self, program, vhost, port, home, is_paced):
         self.program, self.vhost, self.home = program, vhost, home
         self.env = {k: v for k, v in os.environ.items() if not k.startswith("XDG_")}
         self.env |= {
@@ -38,6 +39,7 @@ class Operator:
             "--option",
             f"managementUrl={vhost.management_url}",
         ]
+        self.pace = ["--paced"] * is_paced
         self.reported = set()
 
     def start(self, *words, output=subprocess.DEVNULL):
@@ -80,7 +82,7 @@ class Operator:
             *self.broker,
         )
         return self.start(
-            "redrive", "plan.jsonl", "--run", "--rate", "1000", *self.broker
+            "redrive", "plan.jsonl", "--run", "--rate", "1000", *self.pace, *self.broker
         )
 
 
@@ -88,8 +90,23 @@ def fingerprint(letter):
     return letter["rowId"].split("-")[0]
 
 
+class Shop(Vhost):
+    def __init__(self):
+        super().__init__()
+        self.consumed = []  # message IDs
+
+    def consume(self):
+        self.channel.basic_consume(
+            SOURCE,
+            lambda _, __, properties, ___: self.consumed.append(properties.message_id),
+            auto_ack=True,
+        )
+
+
 def arrived(vhost):
-    return vhost.channel.queue_declare(SOURCE, passive=True).method.message_count
+    waiting = vhost.channel.queue_declare(SOURCE, passive=True).method.message_count
+    vhost.connection.process_data_events(0)
+    return waiting + len(vhost.consumed)
 
 
 def run_until(process, vhost, goal, seconds):
@@ -124,15 +141,13 @@ def inject_faults(operator, faults, messages, rng):
     return injected
 
 
-def main():
-    program = os.path.abspath(sys.argv[1])
-    messages, kills, restarts = map(int, sys.argv[2:] or (5000, 50, 3))
+def measure(program, messages, kills, restarts, is_paced):
     seed = int(os.environ.get("DLO_FAULT_SEED") or random.getrandbits(32))
     rng = random.Random(seed)
     faults = ["kills"] * kills + ["cuts"] * (kills // 5) + ["restarts"] * restarts
     rng.shuffle(faults)
     with (
-        Vhost() as vhost,
+        Shop() as vhost,
         tempfile.TemporaryDirectory() as home,
         delay_relay(vhost.server.settings["amqpPort"], 0.05) as port,
     ):
@@ -144,7 +159,9 @@ def main():
             for n in range(messages)
         ]
         vhost.dead_letter(SOURCE, DLQ, originals)
-        operator = Operator(program, vhost, port, home)
+        if is_paced:
+            vhost.consume()
+        operator = Operator(program, vhost, port, home, is_paced)
         ids = {
             fingerprint(row): row["messageId"]
             for row in operator.run("list", DLQ, *operator.broker)
@@ -162,6 +179,8 @@ def main():
         copies = Counter(
             item.properties.message_id for item in vhost.take(SOURCE) + left
         )
+        arrived(vhost)  # collects the last deliveries
+        copies.update(vhost.consumed)
         doubled = {each for each, count in copies.items() if count > 1}
         figures = {
             "seed": seed,
@@ -174,7 +193,14 @@ def main():
             ),
         }
         for name, value in figures.items():
-            print(f"rabbit_fault_{name}: {value}")
+            print(f"rabbit_{'paced_' * is_paced}fault_{name}: {value}", flush=True)
+
+
+def main():
+    program = os.path.abspath(sys.argv[1])
+    messages, kills, restarts = map(int, sys.argv[2:] or (5000, 50, 3))
+    measure(program, messages, kills, restarts, is_paced=False)
+    measure(program, messages // 2, (kills + 1) // 2, 0, is_paced=True)
 
 
 if __name__ == "__main__":

@@ -33,6 +33,7 @@ class DropCase(ProgramCase):
     fill()      makes `count` dead letters; number n is in lane n % lanes
     arrived()   the numbers that a consumer of the destination has received
     dead()      the numbers that are still in the DLQ
+    consume()   starts a consumer of the destination, which a paced run waits for
     """
 
     count, lanes, round_trip = 200, 1, 0.05
@@ -96,10 +97,12 @@ class DropCase(ProgramCase):
     def assert_finishes(self):
         self.assertEqual(self.finish(), Counter(), self.resolved[-2000:])
 
-    def drop_at_random(self, rng, first=0):
+    def drop_at_random(self, rng, first=0, is_paced=False):
         """Within a copy, or up to two round trips later."""
         self.fill()
-        self.run_until(rng.randrange(first, self.count))
+        if is_paced:
+            self.consume()
+        self.run_until(rng.randrange(first, self.count), options=["--paced"] * is_paced)
         if rng.random() < 0.7:
             self.link.released.set()
             time.sleep(rng.uniform(0, 0.1))

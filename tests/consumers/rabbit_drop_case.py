@@ -36,7 +36,19 @@ class RabbitDropCase(DropCase):
         self.rabbit.dead_letter("orders", self.dlq, messages)
         self.rabbit.await_statistics(self.dlq)
 
+    def consume(self):
+        self.rabbit.channel.basic_consume(
+            "orders",
+            lambda *each: self.received.append(number(each[-1])),
+            auto_ack=True,
+        )
+
     def arrived(self):
+        if self.rabbit.channel.consumer_tags:
+            self.rabbit.channel.queue_declare(
+                "orders", passive=True
+            )  # its response follows the deliveries
+            self.rabbit.connection.process_data_events(0)
         self.received += [number(each.body) for each in self.rabbit.take("orders")]
         return self.received
 

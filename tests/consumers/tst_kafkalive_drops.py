@@ -22,6 +22,11 @@ class Drops(DropCase, KafkaCase):
         ]
         self.kafka.produce(self.dlq, letters)
 
+    def consume(self):
+        """A group that has committed beyond the end is never behind."""
+        for lane in range(self.lanes):
+            self.call("commit", self.prefix + "billing", self.source, lane, 10**9)
+
     def arrived(self):
         return [value["n"] for _, value in self.stored()]
 

@@ -4,6 +4,7 @@
 
 import contextlib
 import sqlite3
+import threading
 import unittest
 
 from drop_case import DropCase, body, number
@@ -25,6 +26,19 @@ class Drops(DropCase):
             numbers = range(lane, self.count, self.lanes)
             messages = [(str(n), body(n)) for n in numbers]
             self.queen.dead_letter("orders", f"p{lane}", messages)
+
+    def consume(self):
+        def work():
+            while not ending.wait(0.1):
+                self.queen.api(
+                    "GET",
+                    "pop/queue/orders?consumerGroup=billing&batch=1000&autoAck=true",
+                )
+
+        ending, thread = threading.Event(), threading.Thread(target=work)
+        thread.start()
+        self.addCleanup(thread.join)
+        self.addCleanup(ending.set)
 
     def arrived(self):
         return [number(each["data"]) for each in self.queen.arrived("orders")]
