@@ -4,27 +4,36 @@
 
 import itertools
 import json
+import math
 import queue
 import secrets
 import threading
 import time
-from collections import Counter
+from collections import Counter, defaultdict
 
 from consumer_case import ProgramCase, records
 
 TICK, LIVE_PER_TICK, TICKS_PER_FAILURE = 0.1, 5, 20
 BATCH, CANARY = 5, 2
+PACED_BATCH, FIRST_STEP, CUSTOMERS = 50, 10, 6
 PATIENCE = 400  # seconds
 # Keeps the tests short. ./dev bench busy uses the defaults.
 RETRY_TIME = ("--retry-time", "8")
 
 
 class BusyCase(ProgramCase):
-    """A broker adds connect(), send(orders) and consume(), which run on one thread. consume() calls handle()."""
+    """A broker adds connect(), send(orders) and consume(), which run on one thread. consume() calls handle().
+
+    dead_payloads() returns the payloads in the DLQ.
+    """
+
+    keeps_order = True
 
     def start_traffic(self):
         self.attempts, self.processed = Counter(), Counter()
-        self.broken, self.outbox = set(), queue.SimpleQueue()
+        # How many orders of a batch the dependency accepts, if not all.
+        self.capacity = {"unrelated": 0}
+        self.accepted, self.outbox = defaultdict(list), queue.SimpleQueue()
         self.stopping, self.failure = threading.Event(), None
         thread = threading.Thread(target=self.work)
         thread.start()
@@ -47,16 +56,20 @@ class BusyCase(ProgramCase):
                 self.consume()
                 kinds = ["live"] * LIVE_PER_TICK
                 kinds += ["unrelated"] * (tick % TICKS_PER_FAILURE == 0)
+                orders = [{"batch": kind} for kind in kinds]
                 while not self.outbox.empty():
-                    kinds.append(self.outbox.get())
-                self.send([{"id": secrets.token_hex(6), "batch": k} for k in kinds])
+                    orders.append(self.outbox.get())
+                self.send([{"id": secrets.token_hex(6)} | each for each in orders])
             self.disconnect()
         except Exception as error:  # noqa: BLE001 - the test's thread raises it
             self.failure = error
 
     def handle(self, payload):
-        batch = json.loads(payload)["batch"]
-        works = batch != "unrelated" and batch not in self.broken
+        order = json.loads(payload)
+        batch = order["batch"]
+        works = self.processed[batch] < self.capacity.get(batch, math.inf)
+        if works and "n" in order:
+            self.accepted[batch].append(order["n"])
         (self.processed if works else self.attempts)[batch] += 1
         return works
 
@@ -68,12 +81,12 @@ class BusyCase(ProgramCase):
 
         self.wait_for(reached, f"{count} of {batch}")
 
-    def plan_batch(self, is_fixed):
+    def plan_batch(self, is_fixed, orders=({},) * BATCH):
         batch = secrets.token_hex(4)
-        self.broken.add(batch)
-        for _ in range(BATCH):
-            self.outbox.put(batch)
-        self.await_count(self.attempts, batch, BATCH * self.tries)
+        self.capacity[batch] = 0
+        for each in orders:
+            self.outbox.put({"batch": batch} | each)
+        self.await_count(self.attempts, batch, len(orders) * self.tries)
 
         def plan():
             options = ("--action", "republish", "--filter", f'$.batch = "{batch}"')
@@ -82,12 +95,12 @@ class BusyCase(ProgramCase):
             )
             return (self.program.home / "p").exists() and (
                 self.program.home / "p"
-            ).read_text().count('"rowId"') == BATCH
+            ).read_text().count('"rowId"') == len(orders)
 
         (self.program.home / "p").unlink(missing_ok=True)
         self.wait_for(plan, "the dead letters")
         if is_fixed:
-            self.broken.remove(batch)
+            del self.capacity[batch]
         return batch
 
     def canary(self, is_fixed):
@@ -134,3 +147,33 @@ class BusyChecks:
         self.assertEqual((state, len(failures)), ("failed-again", CANARY))
         for each in failures:
             self.assertIn(self.error, each["failedAgain"]["error"])
+
+    def test_paced_run_pauses_in_an_outage_and_finishes_after_it(self):
+        numbers = range(PACED_BATCH)
+        orders = [{"n": n, "customer": f"c{n % CUSTOMERS}"} for n in numbers]
+        batch = self.plan_batch(is_fixed=False, orders=orders)
+        self.capacity[batch] = FIRST_STEP
+        process = self.program.start(
+            *("redrive", "p", "--run", "--retry-for", "3m", "--retry-time", "2"),
+            *self.connection,
+        )
+        said = ""
+        while "Waiting for recovery" not in said:
+            said += process.stdout.readline() or self.fail(f"it did not pause:\n{said}")
+        returned = self.attempts[batch] // self.tries - PACED_BATCH
+        self.assertEqual(self.processed[batch], FIRST_STEP, said)
+        self.assertIn(returned, range(1, PACED_BATCH - FIRST_STEP), said)
+
+        del self.capacity[batch]
+        said += process.stdout.read()
+        self.assertEqual(process.wait(), 0, said)
+        self.await_count(self.processed, batch, PACED_BATCH)
+        # A further copy would be ahead of the live messages that follow.
+        self.await_count(self.processed, "live", self.processed["live"] + 50)
+        self.assertEqual(
+            [each for each in self.dead_payloads() if batch in each], [], said
+        )
+        key = (lambda n: n % CUSTOMERS) if self.keeps_order else None
+        self.assertEqual(
+            sorted(self.accepted[batch], key=key), sorted(numbers, key=key), said
+        )

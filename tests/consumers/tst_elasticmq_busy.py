@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: The Dead Letter Office authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Canaries and `verify` on a busy ElasticMQ."""
+"""Canaries, pacing and `verify` on a busy ElasticMQ."""
 
 import itertools
 import json
@@ -15,13 +15,16 @@ __all__ = ["setUpModule"]
 class Busy(BusyChecks, BusyCase, SqsCase):
     """A failed message stays in flight until its visibility timeout, so the queue is never empty."""
 
-    tries, error = 2, ""
+    tries, error, keeps_order = 2, "", False
 
     def setUp(self):
         super().setUp()
         self.queue.set_attributes(Attributes={"VisibilityTimeout": "2"})
-        self.backdate_copies()
         self.start_traffic()
+
+    def canary(self, is_fixed):
+        self.backdate_copies()
+        return super().canary(is_fixed)
 
     def send(self, orders):
         for batch in itertools.batched(orders, 10, strict=False):
@@ -39,6 +42,10 @@ class Busy(BusyChecks, BusyCase, SqsCase):
         ]
         if done:
             self.queue.delete_messages(Entries=done)
+
+    def dead_payloads(self):
+        batches = iter(lambda: self.dead.receive_messages(MaxNumberOfMessages=10), [])
+        return [each.body for batch in batches for each in batch]
 
 
 if __name__ == "__main__":

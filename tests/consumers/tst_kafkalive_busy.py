@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: The Dead Letter Office authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Canaries and `verify` on a busy Kafka."""
+"""Canaries, pacing and `verify` on a busy Kafka."""
 
 import json
 import unittest
@@ -35,7 +35,8 @@ class Busy(BusyChecks, BusyCase, KafkaCase):
 
     def send(self, orders):
         for each in orders:
-            self.producer.produce(self.source, json.dumps(each), each["id"])
+            key = each.get("customer", each["id"])
+            self.producer.produce(self.source, json.dumps(each), key)
             if each["batch"] == "unrelated":
                 event = json.dumps({"case": each["id"], "reason": "card declined"})
                 self.producer.produce(self.prefix + "payment-rejected", event)
@@ -46,6 +47,10 @@ class Busy(BusyChecks, BusyCase, KafkaCase):
             if not record.error() and not self.handle(record.value()):
                 self.producer.produce(self.dlq, record.value(), record.key())
                 self.producer.flush()
+
+    def dead_payloads(self):
+        """Handled records stay in the topic."""
+        return [row["payload"] for row in self.letters()]
 
 
 if __name__ == "__main__":

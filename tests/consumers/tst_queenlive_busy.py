@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: The Dead Letter Office authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Canaries and `verify` on a busy Queen."""
+"""Canaries, pacing and `verify` on a busy Queen."""
 
 import itertools
 import json
@@ -34,6 +34,9 @@ class Busy(BusyChecks, BusyCase):
             if len(done) == len(messages):
                 return
             self.queen.acknowledge([messages[len(done)]], "billing", self.error)
+
+    def dead_payloads(self):
+        return self.queen.listed_payloads("orders")
 
 
 if __name__ == "__main__":

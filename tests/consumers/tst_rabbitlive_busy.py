@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: The Dead Letter Office authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Canaries and `verify` on a busy RabbitMQ."""
+"""Canaries, pacing and `verify` on a busy RabbitMQ."""
 
 import json
 import unittest
@@ -53,6 +53,9 @@ class Busy(BusyChecks, BusyCase):
                 self.channel.basic_ack(tag)
             else:
                 self.channel.basic_reject(tag, requeue=False)
+
+    def dead_payloads(self):
+        return [each.decode() for each in self.rabbit.bodies(self.dlq)]
 
 
 if __name__ == "__main__":
