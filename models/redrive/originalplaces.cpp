@@ -31,9 +31,9 @@ SourcePosition comparablePosition(const DeadLetter &letter, RedriveLanes::Order 
 
 } // namespace
 
-QCoro::Task<OriginalPlaces> OriginalPlaces::read(QPointer<Journal> journal, QString broker)
+QCoro::Task<OriginalPlaces> OriginalPlaces::read(QPointer<Journal> journal, QString broker, FailureRules rules)
 {
-    const auto select = [broker](JournalFile &file) {
+    const auto select = [broker, rules](JournalFile &file) {
         constexpr int mostFailures = 50'000;
         auto rows
             = file.query(u"SELECT id, letter, died_as FROM entries WHERE id IN (SELECT id FROM entries INDEXED BY "
@@ -42,8 +42,11 @@ QCoro::Task<OriginalPlaces> OriginalPlaces::read(QPointer<Journal> journal, QStr
         OriginalPlaces places;
         while (rows.next()) {
             auto sent = readLetterRecord(rows.value(1).toByteArray());
-            if (const auto failure = readLetterKey(rows.value(2).toString()); sent && failure)
-                places.add(*std::move(sent), rows.value(0).toLongLong(), *failure);
+            const auto failure = readLetterKey(rows.value(2).toString());
+            if (!sent || !failure)
+                continue;
+            restoreStatedFailure(*sent, rules);
+            places.add(*std::move(sent), rows.value(0).toLongLong(), *failure);
         }
         return rows.result(std::move(places));
     };

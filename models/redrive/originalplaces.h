@@ -3,6 +3,7 @@
 
 #pragma once
 
+#include "brokers/failures/failurerules.h"
 #include "redrive/redrivelanes.h"
 
 #include <QPointer>
@@ -22,7 +23,7 @@ public:
     };
 
     //! Of the newest repeat failures that the journal has for \a broker. Empty if it cannot be read. GUI thread.
-    static QCoro::Task<OriginalPlaces> read(QPointer<Journal> journal, QString broker);
+    static QCoro::Task<OriginalPlaces> read(QPointer<Journal> journal, QString broker, FailureRules rules);
 
     //! \a failure: the dead letter that the copy of \a sent became. Call it in the order of sending.
     void add(DeadLetter sent, qint64 entry, const LetterKey &failure);

@@ -180,9 +180,10 @@ QCoro::Task<> RedriveRunner::prepare()
     const QPointer<RedriveRunner> self(this);
     const Broker *broker = m_redriver.broker();
     const auto order = broker ? RedriveLanes::orderOf(broker->info().capabilities) : RedriveLanes::Order::OfPlan;
+    const FailureRules rules = broker ? broker->failureRules() : FailureRules();
     OriginalPlaces places;
     if (m_plan->pace.keepOrder && m_plan->letters.size() > 1)
-        places = co_await OriginalPlaces::read(&m_journal, m_redriver.origin().broker);
+        places = co_await OriginalPlaces::read(&m_journal, m_redriver.origin().broker, rules);
     if (!self)
         co_return;
     auto ordering = QtConcurrent::run([plan = m_plan, order, places] {

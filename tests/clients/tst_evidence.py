@@ -158,12 +158,16 @@ class Queen(EvidenceChecks, unittest.TestCase):
         self.assertIn("fills-one-value", self.effects({"customer": {"id": 7}}))
         self.assertNotIn("fills-one-value", self.effects({"qty": 3}))
 
-    def test_second_failure_makes_the_order_unknown(self):
+    def test_second_failure_keeps_its_place(self):
         self.assertNotIn("order-after-redrive", self.effects({"qty": 3}))
         self.selection = ("--filter", "/qty = 1")
         self.republish()
         self.fail_again()
-        self.assertIn("order-after-redrive", self.effects({"qty": 3}))
+        self.assertNotIn("order-after-redrive", self.effects({"qty": 3}))
+        self.selection = ()
+        self.republish("--keep-order")
+        copies = self.call("pop/queue/orders?consumerGroup=billing&batch=9")["messages"]
+        self.assertEqual([each["data"]["qty"] for each in copies], [1, 2])
 
     def test_queue_that_drops_failures_gives_no_evidence(self):
         options = {"deadLetterQueue": False, "dlqAfterMaxRetries": False}

@@ -86,7 +86,7 @@ QCoro::Task<PreflightReport> warnOfPlan(CommandContext *context, Broker *broker,
     // Where reading has no side effects, the run finds out by itself what it overtakes.
     if (plan.head.action != RedriveAction::Remove && list.entries) {
         const auto [journal, brokerKey] = context->historyOf(*broker);
-        const OriginalPlaces places = co_await OriginalPlaces::read(journal, brokerKey);
+        const OriginalPlaces places = co_await OriginalPlaces::read(journal, brokerKey, broker->failureRules());
         const Findings found = co_await Overtaking::describe(
             Overtaking::inList(plan.letters, *list.entries, RedriveLanes::orderOf(can), places), broker, plan.letters);
         for (const Finding &finding : found)

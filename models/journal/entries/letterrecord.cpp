@@ -3,6 +3,8 @@
 
 #include "journal/entries/letterrecord.h"
 
+#include "brokers/failures/failurerules.h"
+
 #include <QDataStream>
 #include <QIODevice>
 #include <QStringList>
@@ -124,6 +126,16 @@ std::optional<DeadLetter> readLetterRecord(const QByteArray &bytes)
     if (!stream.atEnd())
         stream >> letter.mapping;
     return stream.status() == QDataStream::Ok ? std::optional(std::move(letter)) : std::nullopt;
+}
+
+void restoreStatedFailure(DeadLetter &letter, const FailureRules &rules)
+{
+    if (letter.failureTime() && !letter.isLogRecord())
+        return;
+    const Failure failure = rules.summary(letter);
+    FailureRules::fillIn(letter, failure);
+    if (letter.hasCopiedTimestamp())
+        letter.statedFailedAt = failure.failedAt;
 }
 
 std::optional<LetterKey> readLetterKey(const QString &text)

@@ -32,15 +32,8 @@ std::vector<LetterEntry> takeLetters(std::vector<DlqChange> &changes, const Fail
 {
     std::vector<DeadLetter> letters;
     letters.reserve(changes.size());
-    for (DlqChange &change : changes) {
-        DeadLetter &letter = letters.emplace_back(std::move(change.letter));
-        if (letter.failureTime() && !letter.isLogRecord())
-            continue;
-        const Failure failure = rules.summary(letter);
-        FailureRules::fillIn(letter, failure);
-        if (letter.hasCopiedTimestamp())
-            letter.statedFailedAt = failure.failedAt;
-    }
+    for (DlqChange &change : changes)
+        restoreStatedFailure(letters.emplace_back(std::move(change.letter)), rules);
     return LetterEntry::ofAll(std::move(letters));
 }
 

@@ -146,8 +146,8 @@ QCoro::Task<> EventCheck::describe(QString queue, const Planned *planned, FieldP
 QCoro::Task<> EventCheck::finish()
 {
     const auto readings = context().readings;
-    if (!m_planned.empty() && !readings->pastActions) {
-        auto past = co_await PastActions::read(context().journal, context().origin.broker);
+    if (!m_planned.empty() && !readings->pastActions && broker()) {
+        auto past = co_await PastActions::read(context().journal, context().origin.broker, broker()->failureRules());
         readings->pastActions = std::make_shared<const PastActions>(std::move(past));
     }
     for (const auto &[queue, planned] : m_planned)

@@ -14,9 +14,9 @@ using namespace Qt::StringLiterals;
 
 namespace dlo {
 
-QCoro::Task<PastActions> PastActions::read(QPointer<Journal> journal, QString broker)
+QCoro::Task<PastActions> PastActions::read(QPointer<Journal> journal, QString broker, FailureRules rules)
 {
-    const auto select = [broker](JournalFile &file) {
+    const auto select = [broker, rules](JournalFile &file) {
         constexpr int mostEntries = 10'000;
         constexpr qsizetype mostBytes = 32 << 20;
         const EpochMs since = QDateTime::currentMSecsSinceEpoch() - std::chrono::milliseconds(trackingPeriod).count();
@@ -33,6 +33,7 @@ QCoro::Task<PastActions> PastActions::read(QPointer<Journal> journal, QString br
                 continue;
             if (const QByteArray payload = rows.value(7).toByteArray(); !payload.isEmpty())
                 letter->payload = Slice::of(payload);
+            restoreStatedFailure(*letter, rules);
             bytes += letter->payload.size();
             const QString to = rows.value(3).toString();
             const QString destination = to.isEmpty() ? letter->home().queue : to;

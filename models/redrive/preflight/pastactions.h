@@ -3,6 +3,7 @@
 
 #pragma once
 
+#include "brokers/failures/failurerules.h"
 #include "journal/journal.h"
 
 #include <QPointer>
@@ -23,7 +24,7 @@ struct PastActions
     bool isComplete = false; //!< for the last week
 
     //! GUI thread.
-    static QCoro::Task<PastActions> read(QPointer<Journal> journal, QString broker);
+    static QCoro::Task<PastActions> read(QPointer<Journal> journal, QString broker, FailureRules rules);
 };
 
 } // namespace dlo

@@ -294,7 +294,8 @@ QCoro::Task<bool> Preflight::readContext()
     const auto context = m_context;
     if (plan().action == RedriveAction::Remove)
         co_return true;
-    auto reading = OriginalPlaces::read(&m_journal, context->origin.broker);
+    auto reading = OriginalPlaces::read(&m_journal, context->origin.broker,
+                                        broker() ? broker()->failureRules() : FailureRules());
     const QString destination = plan().to.value_or(Destination()).queue;
     if (broker() && broker()->info().capabilities.deadLetterQueues && plan().pushes() && !destination.isEmpty()
         && !context->readings->roles.contains(destination)) {

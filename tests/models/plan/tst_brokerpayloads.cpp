@@ -97,7 +97,7 @@ private Q_SLOTS:
     {
         QFETCH(const RedriveAction, action);
         interrupt(large(action));
-        QVERIFY(keptPlan().contains("\"version\":3,"));
+        QVERIFY(keptPlan().contains("\"payloadsAtBroker\":true"));
         QVERIFY(!keptPlan().contains("orderId"));
         QVERIFY(await(m_broker->remove(sampleLetter(3))));
         const auto rest = takeRest();
@@ -182,7 +182,7 @@ private Q_SLOTS:
         plan = large(RedriveAction::Replay);
         plan.payloadBytes = planfile::payloadsHeld;
         interrupt(plan);
-        QVERIFY(keptPlan().contains("\"version\":2,"));
+        QVERIFY(!keptPlan().contains("\"payloadsAtBroker\":true"));
         QVERIFY(keptPlan().contains("orderId"));
     }
 

@@ -5,10 +5,13 @@
 
 #include "brokers/headerrules.h"
 #include "redrive/preflight/eventid.h"
+#include "redrive/redriver.h"
+#include "support/await.h"
 #include "support/fakebroker.h"
 
 #include <QJsonDocument>
 #include <QJsonObject>
+#include <QTemporaryDir>
 #include <QTest>
 
 using namespace Qt::StringLiterals;
@@ -104,6 +107,23 @@ private Q_SLOTS:
         redriven(event(5, "B", "CANCELLED"));
         redriven(event(6, "C", "CANCELLED"), false);
         QCOMPARE(compare().outdated, Rows{1});
+    }
+
+    void theJournalGivesTheFailureTimeThatAMessageStates()
+    {
+        const QTemporaryDir folder;
+        Journal journal(folder.filePath(u"journal.sqlite"_s));
+        DeadLetter letter = event(1, "A", "CANCELLED");
+        letter.failedAt = letter.enqueuedAt = std::nullopt;
+        letter.headers = {{u"MT-Reason"_s, {}, "fault"_ba}, {u"MT-Fault-Timestamp"_s, {}, "2026-11-29T09:10:00Z"_ba}};
+        test::FakeBroker broker;
+        broker.setLetters({letter});
+        Redriver redriver({.broker = u"broker"_s}, journal);
+        redriver.setBroker(&broker);
+        QCOMPARE(test::await(redriver.execute(RedriveRequest::replay(letter, std::nullopt))).outcome, Outcome::Done);
+        m_past = test::await(PastActions::read(&journal, u"broker"_s, {}));
+        m_planned = {event(2, "A", "PAID"), event(100, "A", "SHIPPED")}; // at 09:00:14 and 09:11:40
+        QCOMPARE(compare().outdated, Rows{0});
     }
 
     void theSameEventIsSentOnce()

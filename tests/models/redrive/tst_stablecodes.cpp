@@ -43,10 +43,10 @@ private Q_SLOTS:
     void haltReasons()
     {
         compareCodes<HaltReason>(
-            "auth buffering canary-died canary-failed canary-unchecked cannot-remove destination-full failure-limit "
-            "held-by-another journal lease-lost network not-connected order-in-doubt other-account "
-            "plan-file-changed plan-file-not-read rate-limited read-only second-operator server-redrive-running "
-            "tls unavailable");
+            "auth buffering canary-died canary-failed canary-unchecked cannot-remove consumer-stalled destination-full "
+            "failed-again failure-limit held-by-another journal lease-lost network not-connected order-in-doubt "
+            "other-account pacing-unchecked plan-file-changed plan-file-not-read rate-limited read-only retry-unsafe "
+            "second-operator server-redrive-running tls unavailable");
     }
 
     void effects()

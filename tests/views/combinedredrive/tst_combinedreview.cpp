@@ -195,8 +195,8 @@ private Q_SLOTS:
     {
         add(u"Closing"_s);
         FakeBroker *moved = add(u"Moved"_s);
-        add(u"Busy"_s);
-        m_window->redrives->begin({.letters = {sampleLetter(4)}}, QDateTime::currentMSecsSinceEpoch() + 3'600'000);
+        add(u"Busy"_s)->replays.hold();
+        m_window->redrives->begin({.letters = {sampleLetter(4)}});
         add(u"Slow"_s)->pages.hold();
         add(u"Refusing"_s)->addressableAnswer = [](const DeadLetter &) { return Permission{Reason::NotOfThisBroker}; };
         const FakeBroker *shop = add(u"Shop"_s);

@@ -220,6 +220,8 @@ private Q_SLOTS:
         QCOMPARE_LE(sheet()->height(), 700);
         QTRY_COMPARE(find<QScrollArea>("planBody")->verticalScrollBar()->maximum(), 0);
 
+        find<QCheckBox>("pacePaced")->click(); // no consumer runs
+        QTRY_VERIFY(find<QPushButton>("planConfirm")->isEnabled());
         click("planConfirm");
         QTRY_COMPARE(broker().deadLetters(u"orders"_s, u"billing"_s), before - 68);
         QCOMPARE(broker().deadLetters(u"orders"_s, u"audit"_s), 0);

@@ -350,6 +350,8 @@ private Q_SLOTS:
         check(u"review, saving the fix"_s, *topWindow());
         click("planAdvanced");
         check(u"review, Advanced"_s, *topWindow());
+        click("pacePaced"); // no consumer runs
+        QTRY_VERIFY(m_fixture->find<QPushButton>("planConfirm")->isEnabled());
         click("planConfirm");
         // Unlike QTRY_VERIFY, this looks after each turn of the event loop, and the run takes many.
         const auto *bar = m_fixture->find<QWidget>("runCardBar");
