@@ -379,6 +379,31 @@ private Q_SLOTS:
         expectNoProblems();
     }
 
+    void aRunThatFailsAgain()
+    {
+        openPractice({.consumers = true});
+        m_fixture->table()->setFocus();
+        m_fixture->table()->selectAll();
+        QTRY_VERIFY(m_fixture->find<QAction>("actionReplay")->isEnabled());
+        m_fixture->trigger("actionReplay");
+        click("planAdvanced");
+        QVERIFY(topWindow());
+        check(u"paced review"_s, *topWindow());
+        click("planConfirm");
+        QTRY_COMPARE(m_session->runs().open().size(), 1U);
+        const RedriveRunner *run = m_session->runs().open().front();
+        QTRY_COMPARE(run->haltReason(), HaltReason::FailedAgain);
+        QTRY_COMPARE(run->state(), RedriveRunner::State::Paused);
+        check(u"paused card"_s, window());
+        click("runCardDetails");
+        check(u"paused run"_s, *topWindow());
+        m_fixture->find<QPushButton>("runRetry")->menu()->actions().constFirst()->trigger();
+        QVERIFY(run->retries().due());
+        check(u"waiting run"_s, *topWindow());
+        check(u"waiting card"_s, window());
+        expectNoProblems();
+    }
+
     void everyPane()
     {
         QVERIFY(m_fixture->rules.put({.id = u"rule"_s, .name = u"Depth"_s, .limit = 5, .notify = false}));
