@@ -1778,10 +1778,6 @@
         <source>Start the consumer, or send everything without pacing.</source>
         <translation>Starten Sie den Consumer, oder senden Sie alles ohne Dosierung.</translation>
     </message>
-    <message>
-        <source>If the run pauses because copies fail again, it sends those first when it continues. Every consumer group gets them again.</source>
-        <translation>Pausiert der Lauf, weil Kopien erneut fehlschlagen, sendet er diese beim Fortsetzen zuerst. Jede Consumer-Gruppe erhält sie noch einmal.</translation>
-    </message>
     <message numerus="yes">
         <source>%Ln message(s) may be out of date: a newer event for the same %2 was processed or is waiting in “%1”.</source>
         <translation>
@@ -1803,6 +1799,32 @@
     <message>
         <source>Compare them, and leave the repeats out.</source>
         <translation>Vergleichen Sie sie, und lassen Sie die Duplikate aus.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln message(s) already got this change in an earlier redrive, and would get it twice.</source>
+        <translation>
+            <numerusform>%Ln Nachricht hat diese Änderung schon bei einem früheren Redrive erhalten und erhielte sie doppelt.</numerusform>
+            <numerusform>%Ln Nachrichten haben diese Änderung schon bei einem früheren Redrive erhalten und erhielten sie doppelt.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Resume that run, or leave them out and redrive them without the change.</source>
+        <translation>Setzen Sie jenen Lauf fort, oder lassen Sie sie aus und senden Sie sie ohne die Änderung.</translation>
+    </message>
+    <message>
+        <source>If the run slows down or pauses because copies fail again, it sends those once more, to everyone who reads the destination.</source>
+        <translation>Wird der Lauf langsamer oder pausiert er, weil Kopien erneut fehlschlagen, sendet er diese noch einmal, an alle, die das Ziel lesen.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln message(s) would reach “%1” before an older event for the same %2, which stays in the DLQ.</source>
+        <translation>
+            <numerusform>%Ln Nachricht erreicht „%1“ vor einem älteren Ereignis mit demselben Wert für %2, das in der DLQ bleibt.</numerusform>
+            <numerusform>%Ln Nachrichten erreichen „%1“ vor einem älteren Ereignis mit demselben Wert für %2, das in der DLQ bleibt.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Select the older events too, or discard them.</source>
+        <translation>Wählen Sie auch die älteren Ereignisse aus, oder verwerfen Sie diese.</translation>
     </message>
 </context>
 <context>
@@ -4006,6 +4028,10 @@
     <message>
         <source>The DLQ has not been read since.</source>
         <translation>Die DLQ wurde seitdem nicht gelesen.</translation>
+    </message>
+    <message>
+        <source>To park messages there, first mark it as a DLQ, so that they keep their source.</source>
+        <translation>Um Nachrichten dort zu parken, markieren Sie die Queue zuerst als DLQ, damit sie ihre Quelle behalten.</translation>
     </message>
 </context>
 <context>
@@ -12675,7 +12701,7 @@ Nicht verfügbar: %2</translation>
         <translation>Im &amp;Infobereich fortsetzen</translation>
     </message>
     <message>
-        <source>If you stop, actions in flight finish. The remaining messages are not started and need a new plan. A scheduled or waiting run is offered again at the next start. An unfinished export is discarded.</source>
+        <source>If you stop, actions in flight finish. The remaining messages are not started and need a new plan. Only a scheduled or waiting run is offered again at the next start. An unfinished export is discarded.</source>
         <translation>Beim Stoppen werden laufende Aktionen abgeschlossen. Die übrigen Nachrichten werden nicht gestartet und benötigen einen neuen Plan. Ein geplanter oder wartender Lauf wird beim nächsten Start wieder angeboten. Ein unfertiger Export wird verworfen.</translation>
     </message>
 </context>
@@ -24559,6 +24585,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Slowing down to %1 msg/s.</source>
         <translation>Die Rate sinkt auf %1 Nachr./s.</translation>
+    </message>
+    <message>
+        <source>The message that was tried failed again.</source>
+        <translation>Die versuchsweise gesendete Nachricht ist erneut fehlgeschlagen.</translation>
     </message>
 </context>
 <context>

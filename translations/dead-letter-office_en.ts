@@ -377,6 +377,20 @@
             <numerusform>%Ln messages repeat an event that is selected too, or that was already processed.</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>%Ln message(s) already got this change in an earlier redrive, and would get it twice.</source>
+        <translation>
+            <numerusform>%Ln message already got this change in an earlier redrive, and would get it twice.</numerusform>
+            <numerusform>%Ln messages already got this change in an earlier redrive, and would get it twice.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln message(s) would reach “%1” before an older event for the same %2, which stays in the DLQ.</source>
+        <translation>
+            <numerusform>%Ln message would reach “%1” before an older event for the same %2, which stays in the DLQ.</numerusform>
+            <numerusform>%Ln messages would reach “%1” before an older event for the same %2, which stays in the DLQ.</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>MappingProposal</name>

@@ -148,7 +148,7 @@ QCoro::Task<bool> PlanRun::warnOfFailedCopies()
         co_return false;
     m_context.out().warn(
         u"failed-again"_s,
-        u"Back in the DLQ so far: %1 of this run."_s.arg(counted(failed->size(), u"message", u"messages")));
+        u"Failed again so far: %1 of this run."_s.arg(counted(failed->size(), u"message", u"messages")));
     co_return true;
 }
 

@@ -93,7 +93,9 @@ CommandPage redrivePage()
         {u"yes-sent-before"_s,
          {},
          u"Also send messages that the journal or the destination shows as already sent. This delivers a second copy."_s},
-        {u"yes-redrive-again"_s, {}, u"Also run a plan with messages that have failed after three or more redrives."_s},
+        {u"yes-redrive-again"_s,
+         {},
+         u"Also send messages that have failed after three or more redrives, or already got this change."_s},
         GroupContinuation::option()};
     return {.name = u"redrive"_s,
             .arguments = u"(--queue QUEUE | PLAN) [--dry-run | --run]"_s,

@@ -110,6 +110,11 @@ QCoro::Task<ExitCode> resumeRun(CommandContext *context, qint64 id)
         co_return context->out().fail(ExitCode::Refused, *(*opened)->lock, {.code = u"read-only"_s});
     if (const auto may = mayCarryOut(*context, **opened, rest->plan.head); may != ExitCode::Done)
         co_return may;
+    const RunOptions pace = rest->plan.head.pace;
+    rest = co_await RunKeeper::withReturned(&context->journal(), (*opened)->broker.get(), *std::move(rest));
+    if (!rest)
+        co_return failRunNotTaken(context, id, rest.error());
+    rest->plan.head.pace = pace;
     if (rest->plan.head.pace.keepOrder && rest->before.of(RowState::Unknown) > 0)
         context->out().warn(u"may-overtake"_s,
                             u"Out of order: this may overtake messages whose outcome is still unknown."_s);

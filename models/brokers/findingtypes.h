@@ -399,6 +399,12 @@ inline constexpr FindingType redriveLoop{
     .text = QT_TRANSLATE_N_NOOP("Finding", "%Ln message(s) already failed after three or more redrives."),
     .remedy = QT_TRANSLATE_NOOP("Finding", "Fix the cause first, or confirm that you want to redrive again."),
     .option = "--yes-redrive-again"};
+inline constexpr FindingType changedTwice{
+    .code = "changed-twice",
+    .level = FindingLevel::Confirm,
+    .text = QT_TRANSLATE_N_NOOP(
+        "Finding", "%Ln message(s) already got this change in an earlier redrive, and would get it twice."),
+    .remedy = QT_TRANSLATE_NOOP("Finding", "Resume that run, or leave them out and redrive them without the change.")};
 inline constexpr FindingType noDeadLetterQueue{
     .code = "no-dead-letter-queue",
     .level = FindingLevel::Warning,
@@ -425,8 +431,8 @@ inline constexpr FindingType pacingLimited{
 inline constexpr FindingType resendsFailures{
     .code = "resends-failures",
     .text = QT_TRANSLATE_NOOP("Finding",
-                              "If the run pauses because copies fail again, it sends those first when it continues. "
-                              "Every consumer group gets them again.")};
+                              "If the run slows down or pauses because copies fail again, it sends those once more, to "
+                              "everyone who reads the destination.")};
 inline constexpr FindingType newerRecord{
     .code = "newer-record",
     .level = FindingLevel::Warning,
@@ -434,6 +440,12 @@ inline constexpr FindingType newerRecord{
                                 "%Ln message(s) may be out of date: a newer event for the same %2 was processed or is "
                                 "waiting in “%1”."),
     .remedy = QT_TRANSLATE_NOOP("Finding", "Leave them out, and discard those that are out of date.")};
+inline constexpr FindingType olderRecord{
+    .code = "older-record",
+    .level = FindingLevel::Warning,
+    .text = QT_TRANSLATE_N_NOOP(
+        "Finding", "%Ln message(s) would reach “%1” before an older event for the same %2, which stays in the DLQ."),
+    .remedy = QT_TRANSLATE_NOOP("Finding", "Select the older events too, or discard them.")};
 inline constexpr FindingType newerUnchecked{
     .code = "newer-unchecked",
     .text = QT_TRANSLATE_NOOP("Finding", "Not checked in full: whether “%1” has had newer events for these messages.")};
@@ -613,12 +625,14 @@ inline constexpr std::array all{&liveQueue,
                                 &trialUnchecked,
                                 &stillOccurring,
                                 &redriveLoop,
+                                &changedTwice,
                                 &noDeadLetterQueue,
                                 &canaryUnverifiable,
                                 &canaryDuration,
                                 &pacingLimited,
                                 &resendsFailures,
                                 &newerRecord,
+                                &olderRecord,
                                 &newerUnchecked,
                                 &compacted,
                                 &originalAndCopy,

@@ -107,22 +107,33 @@ Result<std::vector<Returned>> toResend(JournalFile &file, qint64 run, bool keeps
     auto returned = returnedOf(file, run);
     if (!returned || returned->empty())
         return returned;
+    QHash<LetterKey, qint64> placeOf; // by failure: the entry that first sent its message
+    for (const Returned &each : *returned)
+        placeOf.insert(each.failure, placeOf.value(each.sent, each.entry));
     using Lane = std::pair<QString, QString>;
     const auto laneOf = [](const QSqlQuery &row) { return Lane(row.value(1).toString(), row.value(2).toString()); };
     QHash<Lane, qint64> lastAccepted;
-    auto accepted = file.query(u"SELECT max(id), to_queue, to_partition FROM entries WHERE run=? AND run<>0 AND id>? "
-                               "AND ? AND %1 GROUP BY 2, 3"_s.arg(journalrow::isFollowed),
-                               {run, returned->front().entry, keepsOrder});
-    while (accepted.next())
-        lastAccepted.insert(laneOf(accepted.row()), accepted.value(0).toLongLong());
-    QSet<qint64> wanted;
-    auto open = file.query(u"SELECT id, to_queue, to_partition "_s + journalrow::fromOpenFailuresOf("?"_L1), {run});
-    while (open.next()) {
-        if (const qint64 entry = open.value(0).toLongLong(); entry > lastAccepted.value(laneOf(open.row())))
-            wanted.insert(entry);
+    // One row for each message that was sent again, and one for all others of a lane.
+    auto accepted = file.query(u"SELECT max(id), to_queue, to_partition, iif(letter_key IN (SELECT died_as FROM "
+                               u"entries INDEXED BY died_of_run "
+                               "WHERE run=? AND died_at IS NOT NULL), letter_key, '') FROM entries WHERE run=? AND "
+                               "run<>0 AND id>? AND ? AND %1 "
+                               "GROUP BY 2, 3, 4"_s.arg(journalrow::isFollowed),
+                               {run, run, returned->front().entry, keepsOrder});
+    while (accepted.next()) {
+        const LetterKey resent = readLetterKey(accepted.value(3).toString()).value_or(LetterKey());
+        qint64 &last = lastAccepted[laneOf(accepted.row())];
+        last = std::max(last, placeOf.value(resent, accepted.value(0).toLongLong()));
     }
-    std::erase_if(*returned, [&wanted](const Returned &each) {
-        return !wanted.contains(each.entry) || each.failure.queue != each.planned.queue;
+    QHash<qint64, qint64> overtakenUpTo; // by entry
+    auto open = file.query(u"SELECT id, to_queue, to_partition "_s
+                               + journalrow::fromOpenFailuresOf("?"_L1, journalrow::HandledBy::Anyone),
+                           {run});
+    while (open.next())
+        overtakenUpTo.insert(open.value(0).toLongLong(), lastAccepted.value(laneOf(open.row())));
+    std::erase_if(*returned, [&](const Returned &each) {
+        return !overtakenUpTo.contains(each.entry) || placeOf.value(each.failure) < overtakenUpTo.value(each.entry)
+            || each.failure.queue != each.planned.queue;
     });
     return accepted.result().and_then([&] { return open.result(*std::move(returned)); });
 }

@@ -29,7 +29,7 @@ struct Returned
 };
 //! From entry \a first on, in the order of sending.
 [[nodiscard]] Result<std::vector<Returned>> returnedOf(JournalFile &file, qint64 run, qint64 first = 0);
-//! Those that are back in the DLQ they came from, and that the run has not sent again.
+//! Those that are back in the DLQ they came from, and that nobody has sent again or deleted.
 //! With \a keepsOrder, without those that a later message has overtaken.
 [[nodiscard]] Result<std::vector<Returned>> toResend(JournalFile &file, qint64 run, bool keepsOrder);
 

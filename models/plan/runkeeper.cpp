@@ -9,6 +9,7 @@
 #include "journal/runtable.h"
 #include "plan/keptplan.h"
 #include "plan/planreader.h"
+#include "redrive/pacing/failedcopies.h"
 #include "plan/planwriter.h"
 #include "redrive/preflight/journalqueries.h"
 #include "redrive/redriverunner.h"
@@ -311,6 +312,19 @@ QCoro::Task<Result<RunKeeper::Rest>> RunKeeper::take(QPointer<Journal> journal, 
     if (journal)
         co_await journal->leaveRun(id);
     co_return fail(error);
+}
+
+QCoro::Task<Result<RunKeeper::Rest>> RunKeeper::withReturned(QPointer<Journal> journal, QPointer<Broker> broker,
+                                                             Rest rest)
+{
+    if (!rest.plan.head.pace.isPaced || rest.before.of(RowState::Done) == 0 || rest.plan.letters.empty())
+        co_return rest;
+    co_await FailedCopies::search(broker, journal, rest.run);
+    if (journal)
+        co_await journal->leaveRun(rest.run.id);
+    if (!journal)
+        co_return runStopped();
+    co_return co_await take(journal, rest.run.id);
 }
 
 QCoro::Task<Result<void>> RunKeeper::giveUp(QPointer<Journal> journal, qint64 id)

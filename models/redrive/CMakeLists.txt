@@ -38,6 +38,7 @@ dlo_add_library(NAME redrive ROOT ${PROJECT_SOURCE_DIR}/models
         preflight/overtakecheck.cpp preflight/overtakecheck.h
         preflight/preflightcheck.cpp preflight/preflightcheck.h
         preflight/removalcheck.cpp preflight/removalcheck.h
+        preflight/repeatedchangecheck.cpp preflight/repeatedchangecheck.h
         preflight/repeatfailurecheck.cpp preflight/repeatfailurecheck.h
         preflight/preflight.cpp
         preflight/preflight.h

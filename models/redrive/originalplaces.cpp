@@ -4,6 +4,7 @@
 #include "redrive/originalplaces.h"
 
 #include "brokers/messageidentity.h"
+#include "journal/entries/journalrow.h"
 #include "journal/entries/letterrecord.h"
 #include "journal/journalworker.h"
 #include "redrive/sourceorder.h"
@@ -35,10 +36,13 @@ QCoro::Task<OriginalPlaces> OriginalPlaces::read(QPointer<Journal> journal, QStr
 {
     const auto select = [broker, rules](JournalFile &file) {
         constexpr int mostFailures = 50'000;
-        auto rows
-            = file.query(u"SELECT id, letter, died_as FROM entries WHERE id IN (SELECT id FROM entries INDEXED BY "
-                         "died_as WHERE broker=? AND died_at IS NOT NULL ORDER BY id DESC LIMIT ?) ORDER BY id"_s,
-                         {broker, mostFailures});
+        auto rows = file.query(
+            u"SELECT id, letter, died_as, (SELECT new_transaction_id FROM entries INDEXED BY by_message WHERE "
+            "broker=failed.broker AND %1=%2 AND id>failed.id AND new_transaction_id<>'' ORDER BY id DESC LIMIT 1) "
+            "FROM entries failed WHERE id IN (SELECT id FROM entries INDEXED BY died_as WHERE broker=? AND died_at IS "
+            "NOT NULL ORDER BY id DESC LIMIT ?) ORDER BY id"_s.arg(
+                journalrow::messageKey, QString(journalrow::messageKey).replace("letter_key"_L1, "failed.died_as"_L1)),
+            {broker, mostFailures});
         OriginalPlaces places;
         while (rows.next()) {
             auto sent = readLetterRecord(rows.value(1).toByteArray());
@@ -46,30 +50,42 @@ QCoro::Task<OriginalPlaces> OriginalPlaces::read(QPointer<Journal> journal, QStr
             if (!sent || !failure)
                 continue;
             restoreStatedFailure(*sent, rules);
-            places.add(*std::move(sent), rows.value(0).toLongLong(), *failure);
+            places.add(*std::move(sent), rows.value(0).toLongLong(), *failure, rows.value(3).toString());
         }
         return rows.result(std::move(places));
     };
     co_return (co_await callJournal(journal, select)).value_or(OriginalPlaces());
 }
 
-void OriginalPlaces::add(DeadLetter sent, qint64 entry, const LetterKey &failure)
+void OriginalPlaces::add(DeadLetter sent, qint64 entry, const LetterKey &failure, const QString &movedAs)
 {
-    const LetterKey key = placeKeyOf(sent.key());
+    const Place *earlier = find(sent.key());
     sent.headers.clear();
     sent.error.clear();
-    m_places.insert(placeKeyOf(failure), m_places.value(key, {std::move(sent), entry}));
+    m_places.insert(placeKeyOf(failure), earlier ? Place(*earlier) : Place{std::move(sent), entry});
+    if (!movedAs.isEmpty())
+        m_moved.insert(movedAs, placeKeyOf(failure));
+}
+
+const OriginalPlaces::Place *OriginalPlaces::find(const LetterKey &key) const
+{
+    if (isEmpty())
+        return nullptr;
+    auto found = m_places.constFind(placeKeyOf(key));
+    if (const auto moved = m_moved.constFind(key.transactionId); found == m_places.cend() && moved != m_moved.cend())
+        found = m_places.constFind(*moved);
+    return found == m_places.cend() ? nullptr : &*found;
 }
 
 bool OriginalPlaces::contains(const LetterKey &key) const
 {
-    return m_places.contains(placeKeyOf(key));
+    return find(key) != nullptr;
 }
 
 const OriginalPlaces::Place *OriginalPlaces::of(const DeadLetter &letter) const
 {
-    const auto found = isEmpty() ? m_places.cend() : m_places.constFind(placeKeyOf(letter.key()));
-    return found != m_places.cend() && found->original.home() == letter.home() ? &*found : nullptr;
+    const Place *place = isEmpty() ? nullptr : find(letter.key());
+    return place && place->original.home() == letter.home() ? place : nullptr;
 }
 
 std::optional<DeadLetter> OriginalPlaces::atOriginalPlace(const DeadLetter &letter) const

@@ -26,7 +26,8 @@ public:
     static QCoro::Task<OriginalPlaces> read(QPointer<Journal> journal, QString broker, FailureRules rules);
 
     //! \a failure: the dead letter that the copy of \a sent became. Call it in the order of sending.
-    void add(DeadLetter sent, qint64 entry, const LetterKey &failure);
+    //! \a movedAs: the transaction ID with which that was sent on, as into a parking queue; may be empty.
+    void add(DeadLetter sent, qint64 entry, const LetterKey &failure, const QString &movedAs);
     [[nodiscard]] bool isEmpty() const { return m_places.isEmpty(); }
     [[nodiscard]] bool contains(const LetterKey &key) const;
     //! Null unless \a letter is a copy whose original was in the same partition.
@@ -35,6 +36,9 @@ public:
     [[nodiscard]] std::optional<DeadLetter> atOriginalPlace(const DeadLetter &letter) const;
 
 private:
+    [[nodiscard]] const Place *find(const LetterKey &key) const;
+
+    QHash<QString, LetterKey> m_moved; //!< keys of m_places, by transaction ID
     QHash<LetterKey, Place> m_places; //!< by addressOf() the failure, or else by its key
 };
 

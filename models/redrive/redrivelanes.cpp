@@ -201,7 +201,7 @@ void RedriveLanes::restorePlaces(const PlannedLetters &letters, const OriginalPl
     offerAll();
 }
 
-std::size_t RedriveLanes::beginWithLane(std::size_t turn)
+void RedriveLanes::beginWithLane(std::size_t turn)
 {
     std::vector<std::uint32_t> open;
     for (std::uint32_t lane = 0; lane < m_lanes.size(); ++lane) {
@@ -212,7 +212,6 @@ std::size_t RedriveLanes::beginWithLane(std::size_t turn)
         m_firstLane = open[turn % open.size()];
     offerAll();
     m_firstLane.reset();
-    return open.size();
 }
 
 std::optional<RedriveLanes::Row> RedriveLanes::peek()

@@ -43,8 +43,8 @@ public:
     void interleave();
     //! Before next(): puts each copy that has failed again where its original was.
     void restorePlaces(const PlannedLetters &letters, const OriginalPlaces &places, Order order);
-    //! With no row in progress: next() begins with the lane whose \a turn it is. Returns how many have rows left.
-    std::size_t beginWithLane(std::size_t turn);
+    //! With no row in progress: next() begins with the lane whose \a turn it is.
+    void beginWithLane(std::size_t turn);
     //! Letters that are in the plan a second time, in order: they are left out.
     [[nodiscard]] const std::vector<Row> &repeated() const { return m_repeated; }
     //! True when next() has one.

@@ -279,7 +279,7 @@ bool RedriveRunner::mayRetry() const
 {
     using enum HaltReason;
     const bool hasFailed = m_haltReason == FailedAgain || m_haltReason == CanaryDied;
-    const auto passing = {ConsumerStalled, Network, NotConnected, Unavailable, RateLimited};
+    const auto passing = {ConsumerStalled, HeldByAnother, Network, NotConnected, Unavailable, RateLimited};
     return m_state == State::Paused
         && (hasFailed || (m_pacer->isPaced() && std::ranges::contains(passing, m_haltReason)));
 }
@@ -720,11 +720,11 @@ void RedriveRunner::onIdle()
         takeBackFailedCopies();
 }
 
-//! The last step is watched only if the run can wait for a recovery: otherwise nothing is left to hold back.
+//! Nothing is left to hold back after the last step, so it is watched only where failures are expected.
 void RedriveRunner::endStep()
 {
     const bool isLast = !m_scheduler->hasMore();
-    if (isLast && !m_retries.isOn())
+    if (isLast && !m_retries.isOn() && !m_pacer->rule().slowedTo())
         return;
     if (const auto stop = m_pacer->endStep(m_clock->now(), isLast); stop.reason != HaltReason::None)
         return halt(stop.reason);
@@ -795,12 +795,12 @@ QCoro::Task<> RedriveRunner::takeBackFailedCopies()
         m_redriver.presence()->forgetLists();
     }
     m_isChecking = false;
-    // Probes take turns among the partitions. With only one, a poison message at its head would stall them.
-    if (!copies)
+    if (!copies) {
         halt(copies.error().reason, copies.error().error);
-    else if (pacer->step() == RunPacer::Step::Probe && lanes.beginWithLane(pacer->probes() - 1) == 1
-             && pacer->probes() > 1 && lanes.left() > 1 && !m_plan->pace.stopPartition)
-        pacer->allowSecondProbe();
+    } else if (pacer->step() == RunPacer::Step::Probe) {
+        lanes.beginWithLane(pacer->probes() - 1); // the partitions take turns
+        pacer->allowFurtherProbes(m_plan->pace.stopPartition ? 0 : qsizetype(lanes.left()));
+    }
     if (self)
         pump();
 }

@@ -169,6 +169,18 @@ class Queen(EvidenceChecks, unittest.TestCase):
         copies = self.call("pop/queue/orders?consumerGroup=billing&batch=9")["messages"]
         self.assertEqual([each["data"]["qty"] for each in copies], [1, 2])
 
+    def test_change_is_not_applied_twice_by_repeating_the_command(self):
+        command = ("redrive", "--queue=orders", "--run", "--json")
+        self.dlo(*command, "--filter=/qty = 1", "--convert=qty:scale=2")
+        self.fail_again()
+        refused = self.dlo(*command, "--convert=qty:scale=2", codes=(5,))
+        self.assertIn("changed-twice", refused.stderr)
+        other = self.dlo(*command[:2], "--dry-run", "--json", "--convert=qty:scale=1")
+        self.assertNotIn("changed-twice", other.stdout)
+        self.dlo(*command, "--convert=qty:scale=2", "--skip=changed-twice")
+        copies = self.call("pop/queue/orders?consumerGroup=billing&batch=9")["messages"]
+        self.assertEqual([each["data"]["qty"] for each in copies], [200])
+
     def test_queue_that_drops_failures_gives_no_evidence(self):
         options = {"deadLetterQueue": False, "dlqAfterMaxRetries": False}
         self.call("configure", {"queue": "lossy", "options": options})

@@ -311,7 +311,7 @@ class OriginTest(JavaClientCase):
         ):
             self.fail_in_group("billing", f'{{"n":{offset}}}', offset, first)
             self.fail_in_group("mailer", f'{{"n": {offset}}}', offset, second)
-        self.assertIn("Sends 4 messages twice", self.execute(mode="--dry-run"))
+        self.assertIn("4 messages repeat an event", self.execute(mode="--dry-run"))
         self.execute("--group", "billing")
         for mode in ("--dry-run", "--run"):
             self.assertIn("sent-before", self.execute(mode=mode, code=6))

@@ -7,6 +7,7 @@ import os
 import random
 import time
 import unittest
+import uuid
 
 from program import Program
 from queen_server import Server
@@ -68,6 +69,33 @@ class SharedServerTest(QueenCase):
     def setUp(self):
         super().setUp()
         self.use_shared_server()
+
+    def test_old_and_repeated_events_can_be_left_out(self):
+        def event(name, order, status):
+            fields = {"eventId": name, "orderId": f"ORD-{order}", "status": status}
+            return json.dumps(fields)
+
+        paid = [event(f"e{n}", 100 + n, "PAID") for n in range(4)]
+        self.queen.dead_letter("orders", "p", zip("abcd", paid, strict=True))
+        later = [event("e4", 100, "CANCELLED"), paid[1], event("e5", 200, "PAID")]
+        self.queen.push("orders", "p", zip("xyz", later, strict=True))
+        self.queen.acknowledge(self.queen.pop("orders", "p", "billing", 3), "billing")
+        self.plan("republish")
+        counts = {each["code"]: each["count"] for each in self.preflight()["findings"]}
+        self.assertEqual((counts["newer-record"], counts["original-and-copy"]), (1, 1))
+        self.redrive("--skip", "newer-record", "--skip", "original-and-copy")
+        arrived = [json.loads(each)["eventId"] for each in self.arrived()]
+        self.assertEqual(arrived, ["e2", "e3"])
+
+    def test_generated_id_of_an_entity_identifies_its_events(self):
+        ids = [str(uuid.uuid4()) for _ in range(3)]
+        paid = [(each, json.dumps({"id": each, "status": "paid"})) for each in ids]
+        self.queen.dead_letter("orders", "p", paid)
+        cancelled = json.dumps({"id": ids[0], "status": "cancelled"})
+        self.queen.push("orders", "p", [("later", cancelled)])
+        self.plan("republish")
+        counts = {each["code"]: each["count"] for each in self.preflight()["findings"]}
+        self.assertEqual(counts["newer-record"], 1)
 
     def test_producers_envelope_that_resembles_queens(self):
         # Imported late, because it loads an older typing_extensions than the Queen client needs.

@@ -59,6 +59,30 @@ class Rabbit(EvidenceChecks, RabbitEvidenceCase):
         self.rabbit.dead_letter("mail", "mail.dlq", [message("{}")])
         [row] = self.list(queue="mail.dlq")
         self.assertEqual(row["expiresAtMs"], row["statedFailedAtMs"] + 600000)
+        for command in ("causes", "list"):
+            said = self.dlo(command, "mail.dlq", "--json").stderr
+            self.assertIn('"expires-soon"', said)
+            self.assertNotIn("expires", self.dlo(command, self.dlq, "--json").stderr)
+
+    def test_older_event_of_the_same_order_stays_in_the_dlq(self):
+        self.rabbit.take(self.dlq)
+        events = [(100, "CREATED"), (100, "PAID"), (101, "PAID"), (101, "CANCELLED")]
+        bodies = [f'{{"orderId":"A-{n}","status":"{status}"}}' for n, status in events]
+        self.rabbit.dead_letter("orders", self.dlq, [message(each) for each in bodies])
+        paid = ("--queue", self.dlq, "--filter=/status = PAID", "--dry-run", "--json")
+        findings = records(self.dlo("redrive", *paid).stdout)[-1]["preflight"]["findings"]
+        counts = {each["code"]: each["count"] for each in findings}
+        self.assertEqual(counts["older-record"], 1)
+
+    def test_parked_message_keeps_its_source_and_error(self):
+        def facts(queue):
+            return [(row["sourceQueue"], row["error"]) for row in self.list(queue=queue)]
+
+        before = facts(self.dlq)
+        self.dlo("plan", self.dlq, "p", "--action=republish", "--to-queue=other.dlq")
+        self.dlo("redrive", "p", "--run")
+        self.assertEqual(facts("other.dlq"), before)
+        self.assertEqual([source for source, _ in before], ["orders"] * 3)
 
     def test_error_in_the_payload_yields_to_a_later_rejection(self):
         self.connection += ("--option", "failureMapping=error = /n")

@@ -177,7 +177,7 @@ class RoutesTest(RabbitCase):
     def test_two_dead_letters_of_one_message_get_a_warning(self):
         self.fail_in_orders([message("m", {"try": n}, message_id="a") for n in (0, 1)])
         self.plan()
-        self.assertIn("Sends 1 message twice", self.notes())
+        self.assertIn("1 message repeats an event", self.notes())
 
     def test_identical_messages_that_came_back_get_a_warning(self):
         self.rabbit.declare_queue("orders")

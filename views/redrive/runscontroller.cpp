@@ -169,6 +169,13 @@ QCoro::Task<void> RunsController::resume(RunKeeper::Rest rest, bool outlastsUnlo
             co_return say(again.error());
         rest = *std::move(again);
     }
+    const QPointer<RunsController> self(this);
+    auto whole = co_await RunKeeper::withReturned(&m_journal, m_session ? m_session->client() : nullptr, rest);
+    if (!self)
+        co_return;
+    if (!whole)
+        co_return say(whole.error());
+    rest = *std::move(whole);
     rest.plan.outlastsUnlock = outlastsUnlock;
     setInterrupted(std::max(0, m_interrupted - 1));
     if (rest.plan.letters.empty())

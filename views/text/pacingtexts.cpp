@@ -45,7 +45,9 @@ QString cause(const RedriveRunner &run)
 {
     const PaceRule::Step &step = run.pacer().rule().cause();
     QStringList parts;
-    if (step.sent > 0)
+    if (run.pacer().hasProbeFailed())
+        parts += PacingTr::tr("The message that was tried failed again.");
+    else if (step.sent > 0)
         parts += PacingTr::tr("%1 of %Ln message(s) in one step came back to the DLQ.", nullptr, int(step.sent))
                      .arg(QLocale().toString(step.returned));
     if (run.retries().hasExpired())

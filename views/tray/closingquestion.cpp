@@ -30,10 +30,11 @@ ClosingQuestion::ClosingQuestion(bool hasTray, QWidget *parent)
                        hasTray ? tr("Work can continue in the system tray. If a run pauses or anything is left "
                                     "undone, Dead Letter Office stays there and notifies you.")
                                : tr("This desktop has no system tray, so the window must stay open to continue."));
-    auto *stop = new PlainLabel(tr("If you stop, actions in flight finish. The remaining messages are not started and "
-                                   "need a new plan. A scheduled or waiting run is offered again at the next start. An "
-                                   "unfinished export is discarded."),
-                                PlainLabel::Fit::Wrap, this);
+    auto *stop
+        = new PlainLabel(tr("If you stop, actions in flight finish. The remaining messages are not started and "
+                            "need a new plan. Only a scheduled or waiting run is offered again at the next start. An "
+                            "unfinished export is discarded."),
+                         PlainLabel::Fit::Wrap, this);
     m_ends->setChecked(true);
     m_ends->setVisible(hasTray);
 

@@ -82,6 +82,10 @@ QCoro::Task<Result<ConsumerBacklog>> RabbitProgressReader::backlog(const Destina
     ConsumerBacklog found{.status = sample->hasConsumer ? Passed : NoConsumer,
                           .messages = sample->depth(),
                           .lagMs = sample->depthLagMs()};
+    // The counters are late and omit rejections, so they only help where a backlog hides the copies.
+    constexpr qint64 hidingBacklog = 100;
+    if (sample->counters && sample->ready >= hidingBacklog)
+        found.consumed = sample->counters->acknowledged + sample->counters->autoAcknowledged;
     for (const DelayQueueSample &queue : sample->delayQueues) {
         if (queue.isShared)
             continue;

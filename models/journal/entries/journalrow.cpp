@@ -118,12 +118,13 @@ QVariantList valuesOf(JournalFile &file, const JournalEntry &entry, const DeadLe
 
 } // namespace
 
-QString fromOpenFailuresOf(QLatin1StringView run)
+QString fromOpenFailuresOf(QLatin1StringView run, HandledBy who)
 {
     return u"FROM entries failed INDEXED BY died_of_run WHERE failed.run=%1 AND failed.died_at IS NOT NULL AND NOT "
            "EXISTS (SELECT 1 FROM entries INDEXED BY by_message WHERE broker=failed.broker AND %2=%3 AND "
-           "run=failed.run AND id>failed.id AND step IN ('sent','removing','done'))"_s.arg(
-               run, messageKey, QString(messageKey).replace("letter_key"_L1, "failed.died_as"_L1));
+           "%4 AND id>failed.id AND step IN ('sent','removing','done'))"_s.arg(
+               run, messageKey, QString(messageKey).replace("letter_key"_L1, "failed.died_as"_L1),
+               who == HandledBy::SameRun ? "run=failed.run"_L1 : "(action<>'push' OR run=failed.run)"_L1);
 }
 
 QString messageKeyOf(QStringView key)

@@ -48,9 +48,14 @@ inline constexpr QLatin1StringView sentOtherBytes{"sent_hash IS NOT NULL AND sen
 //! indexed by the broker and this expression, not by letter_key: compare it with messageKeyOf().
 inline constexpr QLatin1StringView messageKey{
     "substr(letter_key||'/'||letter_key, instr(letter_key,'/')+1, length(letter_key))"};
-//! The rest of a SELECT over the entries of one run, named "failed", whose copies have failed again and which that run
-//! has not sent once more. \a run: an SQL expression.
-[[nodiscard]] QString fromOpenFailuresOf(QLatin1StringView run);
+enum class HandledBy : std::uint8_t
+{
+    SameRun,
+    Anyone,
+};
+//! The rest of a SELECT over the entries of one run, named "failed", whose copies have failed again and have not been
+//! handled since. \a run: an SQL expression.
+[[nodiscard]] QString fromOpenFailuresOf(QLatin1StringView run, HandledBy who = HandledBy::SameRun);
 //! What became of a payload: columns payload_kept and sent_payload_kept; of headers: sent_headers_kept.
 enum PayloadKept
 {

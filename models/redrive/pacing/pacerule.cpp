@@ -62,7 +62,7 @@ bool PaceRule::isAboveLimit() const
 PaceRule::Decision PaceRule::decide(Time now)
 {
     constexpr int mostStepsAboveLimit = 3;
-    constexpr double slowest = 0.2;
+    constexpr double slowest = 0.5;
     if (!isAboveLimit()) {
         m_stepsAboveLimit = 0;
         grow();
@@ -78,17 +78,18 @@ PaceRule::Decision PaceRule::decide(Time now)
     const double gotThrough = perSecondOf(accepted, now - m_cause.begunAt);
     m_slowedTo = std::min(std::max(gotThrough / 2, slowest), perSecond().value_or(gotThrough + slowest));
     m_size = 2 * firstSize;
+    m_speedUp = 1;
     return Decision::SlowDown;
 }
 
 void PaceRule::grow()
 {
     constexpr double longestStepSeconds = 30;
-    constexpr double speedUp = 1.25;
     const Step &latest = m_steps.back();
     const double reached = perSecondOf(latest.sent, latest.endedAt - latest.begunAt);
     if (m_slowedTo && latest.returned <= allowedIn(latest) / 4) {
-        *m_slowedTo *= speedUp;
+        m_speedUp = std::min(m_speedUp + 0.25, 2.0);
+        *m_slowedTo *= m_speedUp;
         if (*m_slowedTo >= m_perSecond.value_or(2 * reached)) // it limits nothing any more
             m_slowedTo.reset();
     }

@@ -66,6 +66,7 @@ private:
     qsizetype m_largestSize;
     qsizetype m_size = firstSize;
     std::optional<double> m_slowedTo;
+    double m_speedUp = 1; //!< the latest factor, which grows while steps get through
     std::vector<Step> m_steps;
     Step m_cause;
     int m_stepsAboveLimit = 0; //!< in a row

@@ -3,6 +3,8 @@
 
 #include "redrive/pacing/runpacer.h"
 
+#include "core/errorcode.h"
+
 #include <QDateTime>
 #include <QScopeGuard>
 
@@ -16,6 +18,8 @@ RunPacer::Halt haltFor(const Error &error)
         return {HaltReason::Network, error};
     if (error.kind == ErrorKind::Cancelled)
         return {HaltReason::NotConnected};
+    if (error.code == ErrorCode::NotSeen)
+        return {HaltReason::HeldByAnother, error};
     return {error.component == Component::Journal ? HaltReason::Journal : HaltReason::PacingUnchecked, error};
 }
 
@@ -25,8 +29,9 @@ RunPacer::RunPacer(const RedrivePlan &plan, Journal &journal, const QString &bro
     : m_rule(plan.pace, std::ssize(plan.letters))
     , m_watch(journal, brokerKey)
     , m_isPaced(plan.pace.isPaced)
-    , m_mustTakeBack(m_isPaced) // it may be the rest of a run
 {
+    if (m_isPaced) // it may be the rest of a run
+        m_takeBack = FailedCopies::Occasion::Resume;
     if (const auto &canary = plan.pace.canary) {
         m_canary.emplace(*canary, CanaryWatch(journal, brokerKey));
         m_needsCanaryBaseline = !canary->look;
@@ -51,7 +56,7 @@ void RunPacer::setPaced(bool isPaced)
     interrupt();
     m_step = Step::Rest;
     m_phase = Phase::Sending;
-    m_mustTakeBack = false;
+    m_takeBack.reset();
     m_rule.restart();
 }
 
@@ -189,9 +194,14 @@ RunPacer::Halt RunPacer::concludeStep(const Result<StepWait::State> &state, Time
         m_hasFailed = m_rule.isAboveLimit();
         m_rule.restart();
     } else {
-        m_hasFailed = m_rule.decide(now) == PaceRule::Decision::Pause;
+        const PaceRule::Decision decision = m_rule.decide(now);
+        m_hasFailed = decision == PaceRule::Decision::Pause;
+        if (decision == PaceRule::Decision::SlowDown)
+            m_takeBack = FailedCopies::Occasion::SlowDown;
     }
-    const bool probesAgain = std::exchange(m_hasSecondProbe, false) && std::exchange(m_hasFailed, false);
+    m_hasProbeFailed = m_hasFailed && m_step == Step::Probe;
+    const bool probesAgain = m_furtherProbes > 0 && std::exchange(m_hasFailed, false);
+    m_furtherProbes = probesAgain ? m_furtherProbes - 1 : 0;
     beginStep(probesAgain ? Step::Probe : Step::Growing);
     return {m_hasFailed ? HaltReason::FailedAgain : HaltReason::None};
 }
@@ -204,8 +214,8 @@ void RunPacer::resume(Time now, bool probes)
     if (!(std::exchange(m_hasFailed, false) || hasUnsentProbe) || !m_isPaced)
         return;
     m_rule.restart();
-    m_mustTakeBack = true;
-    m_hasSecondProbe = false;
+    m_takeBack = FailedCopies::Occasion::Resume;
+    m_furtherProbes = 0;
     beginStep(probes ? Step::Probe : Step::Growing);
 }
 
@@ -220,9 +230,18 @@ QCoro::Task<std::expected<FailedCopies::ByRow, RunPacer::Halt>> RunPacer::takeBa
             co_return std::unexpected(Halt{HaltReason::RetryUnsafe});
         ++m_probes;
     }
-    auto copies = co_await m_watch.failedCopies().take(broker, plan, run);
-    m_mustTakeBack = m_mustTakeBack && !copies;
+    auto copies
+        = co_await m_watch.failedCopies().take(broker, plan, run, m_takeBack.value_or(FailedCopies::Occasion::Resume));
+    if (copies)
+        m_takeBack.reset();
     co_return std::move(copies).transform_error(haltFor);
+}
+
+//! Most tries are short, because each message costs a consumer that is down one more failure.
+void RunPacer::allowFurtherProbes(qsizetype messagesLeft)
+{
+    constexpr std::array<qsizetype, 4> further{0, 1, 1, 15};
+    m_furtherProbes = std::clamp<qsizetype>(messagesLeft - 1, 0, further.at((m_probes - 1) % further.size()));
 }
 
 std::optional<Verification> RunPacer::canaryStatus() const

@@ -67,12 +67,13 @@ public:
     // After a pause:
     //! If copies had failed again, the run continues with those: with one if \a probes, or else with a first step.
     void resume(Time now, bool probes);
-    [[nodiscard]] bool mustTakeBack() const { return m_mustTakeBack; }
+    [[nodiscard]] bool mustTakeBack() const { return m_takeBack.has_value(); }
     QCoro::Task<std::expected<FailedCopies::ByRow, Halt>> takeBack(QPointer<Broker> broker,
                                                                    std::shared_ptr<const RedrivePlan> plan, qint64 run);
     [[nodiscard]] std::size_t probes() const { return m_probes; } //!< including this one
-    //! If this probe fails, the next message follows at once, in case this one is poison.
-    void allowSecondProbe() { m_hasSecondProbe = true; }
+    [[nodiscard]] bool hasProbeFailed() const { return m_hasProbeFailed; } //!< it was the latest step
+    //! If this probe fails, the next messages may follow one by one, in case the first are poison.
+    void allowFurtherProbes(qsizetype messagesLeft);
 
     [[nodiscard]] const PaceRule &rule() const { return m_rule; }
     [[nodiscard]] const StepWait &wait() const { return m_wait; }
@@ -101,8 +102,9 @@ private:
     bool m_isPaced = false;
     bool m_isWatching = false; //!< StepWatch::begin() was called
     bool m_hasFailed = false; //!< that is why the run is paused
-    bool m_mustTakeBack = false;
-    bool m_hasSecondProbe = false;
+    bool m_hasProbeFailed = false;
+    std::optional<FailedCopies::Occasion> m_takeBack;
+    qsizetype m_furtherProbes = 0;
     std::shared_ptr<Turns> m_turns = std::make_shared<Turns>(); //!< an interrupted check may still be running
 };
 

@@ -26,13 +26,25 @@ void StepWait::noteBacklog(const QString &queue, const ConsumerBacklog &backlog,
     // A depth does not tell the copies from other messages, so only what exceeds the usual one counts.
     const qint64 waiting = backlog.messages - (backlog.consumed ? 0 : usual);
     if (!own.isMeasured || !before.isVisible()) {
-        own = {.isMeasured = now >= countedAt, .ahead = waiting, .latest = backlog, .remaining = own.remaining};
+        own = {.isMeasured = now >= countedAt,
+               .ahead = waiting,
+               .latest = backlog,
+               .remaining = own.remaining,
+               .lowest = usual};
     } else {
         const bool areCounted = backlog.consumed && before.consumed;
         own.consumed += std::max<qint64>(
             0, areCounted ? *backlog.consumed - *before.consumed : before.messages - backlog.messages);
     }
-    const qint64 left = backlog.isVisible() ? std::max<qint64>(0, std::min(waiting, own.ahead - own.consumed)) : 0;
+    if (backlog.messages < own.lowest) {
+        own.lowest = backlog.messages;
+        own.loweredAt = now;
+    }
+    // A backlog that is still shrinking was not the usual depth, and the copies are behind it.
+    constexpr std::chrono::seconds settleTime{7};
+    const bool isDraining = !backlog.consumed && own.loweredAt && now - *own.loweredAt < settleTime;
+    const qint64 open = isDraining ? backlog.messages : std::min(waiting, own.ahead - own.consumed);
+    const qint64 left = backlog.isVisible() ? std::max<qint64>(0, open) : 0;
     if (left < std::exchange(own.remaining, left))
         m_advancedAt = now;
 }

@@ -55,6 +55,8 @@ private:
         qint64 consumed = 0; //!< since then, at least
         ConsumerBacklog latest = {};
         qint64 remaining = 0;
+        qint64 lowest = 0; //!< depth
+        std::optional<Time> loweredAt = std::nullopt; //!< to less than the usual depth
     };
 
     Terms m_terms;

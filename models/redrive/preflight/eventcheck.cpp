@@ -5,6 +5,8 @@
 
 #include "core/displaytime.h"
 #include "letters/names/nameguess.h"
+#include "letters/names/namevalue.h"
+#include "redrive/preflight/eventid.h"
 
 #include <QCoroFuture>
 #include <QtConcurrentRun>
@@ -16,14 +18,36 @@ namespace dlo {
 
 namespace {
 
-//! Empty if the messages have none. For a worker.
-FieldPath identifyingFieldOf(const std::vector<DeadLetter> &messages, const MessageDecoder &decoder)
+struct Identification
+{
+    FieldPath field = {}; //!< empty if the messages have none
+    bool hasEventIds = false;
+};
+
+//! For a worker.
+Identification identificationOf(const std::vector<DeadLetter> &messages, bool hasKeys, const MessageDecoder &decoder)
 {
     const auto first = messages | std::views::take(NameGuess::sampleSize);
     const auto sample = LetterEntry::ofAll({first.begin(), first.end()});
     const MessageNamer namer(decoder);
     namer.learn(sample);
-    return namer.fieldOf(sample.front()).value_or(FieldPath());
+    auto field = namer.fieldOf(sample.front());
+    // A generated ID is no good as a name, but may still be that of an entity.
+    FieldReader reader(sample.front(), decoder);
+    if (const auto id = FieldPath::parse(QStringLiteral("/id"));
+        !field && !hasKeys && id && !nameValue(reader, *id).bytes.isEmpty())
+        field = *id;
+    return {field.value_or(FieldPath()), !eventIdOf(messages.front(), decoder).isEmpty()};
+}
+
+//! Empty unless it has a key that is short text.
+QString keyTextOf(const DeadLetter &message)
+{
+    constexpr qsizetype longestShown = 80;
+    const auto row = std::ranges::find(message.headers, recordKeyRow, &Header::name);
+    const QByteArray key = row == message.headers.end() ? QByteArray() : row->value.value_or(QByteArray());
+    const QString text = key.size() <= longestShown && key.isValidUtf8() ? QString::fromUtf8(key) : QString();
+    return std::ranges::all_of(text, [](QChar each) { return each.isPrint(); }) ? text : QString();
 }
 
 } // namespace
@@ -77,22 +101,30 @@ QCoro::Task<std::shared_ptr<const SourceEvents>> EventCheck::sourceEventsOf(QStr
 
 QCoro::Task<> EventCheck::checkQueue(QString queue, const Planned *planned)
 {
+    const auto past = co_await context().pastActions();
     if (planned->messages->empty() || !broker())
         co_return findings().add(Finding(finding::newerUnchecked, 0, {queue}));
-    const auto past = context().readings->pastActions;
     EventComparison::Input input{.queue = queue,
                                  .planned = planned->messages.get(),
                                  .decoder = MessageDecoder::of(broker()),
                                  .past = past.get(),
                                  .places = context().places};
-    auto guessing = QtConcurrent::run([&] { return identifyingFieldOf(*planned->messages, input.decoder); });
-    input.field = co_await qCoro(guessing).takeResult();
+    auto guessing
+        = QtConcurrent::run([&] { return identificationOf(*planned->messages, planned->hasKeys, input.decoder); });
+    const Identification identification = co_await qCoro(guessing).takeResult();
+    input.field = identification.field;
     const bool haveSubjects = input.field != FieldPath() || planned->hasKeys;
     std::shared_ptr<const SourceEvents> source;
-    if (haveSubjects)
+    if (haveSubjects || identification.hasEventIds)
         source = co_await sourceEventsOf(queue, planned);
     input.source = source.get();
-    auto comparing = QtConcurrent::run(&EventComparison::compare, input);
+    if (can().listsInQueueOrder) // elsewhere, OrderCheck warns by partition or key
+        input.dlq = context().listed.entries;
+    auto comparing = QtConcurrent::run([&input, letters = plan().letters] {
+        if (input.dlq)
+            input.selection = std::make_shared<const Selection>(letters);
+        return EventComparison::compare(input);
+    });
     const auto found = co_await qCoro(comparing).takeResult();
     co_await describe(queue, planned, input.field, found);
 
@@ -132,9 +164,21 @@ QCoro::Task<> EventCheck::describe(QString queue, const Planned *planned, FieldP
             ? tr("For example, the same event for %1 is selected %Ln time(s).", nullptr, found.timesPlanned).arg(name)
             : tr("For example, “%1” has had the same event for %2.").arg(queue, name);
     }
+    const QSet<quint32> sent = found.early.empty() ? QSet<quint32>() : QSet(planned->rows.begin(), planned->rows.end());
+    Finding::Rows early;
+    for (const std::size_t row : found.early) {
+        if (sent.contains(quint32(row)))
+            early.push_back(quint32(row));
+    }
+    if (!early.empty())
+        findings().add(
+            Finding::about(finding::olderRecord, std::move(early), {queue, MessageNamer::titleOf(field.text())}));
     if (found.outdated.empty())
         co_return;
-    const QString name = co_await labelOf((*planned->messages)[found.outdated.front()]);
+    const DeadLetter &example = (*planned->messages)[found.outdated.front()];
+    QString name = found.isByField ? QString() : keyTextOf(example);
+    if (name.isEmpty())
+        name = co_await labelOf(example);
     const EpochMs at = clockOf(broker()).toLocal(found.newerAt.value_or(0));
     const QString evidence = found.newerAt ? tr("For example, %1 has a newer event from %2.")
                                                  .arg(name, DisplayTime::dateTime(at) + u' ' + DisplayTime::zoneName())
@@ -145,11 +189,6 @@ QCoro::Task<> EventCheck::describe(QString queue, const Planned *planned, FieldP
 
 QCoro::Task<> EventCheck::finish()
 {
-    const auto readings = context().readings;
-    if (!m_planned.empty() && !readings->pastActions && broker()) {
-        auto past = co_await PastActions::read(context().journal, context().origin.broker, broker()->failureRules());
-        readings->pastActions = std::make_shared<const PastActions>(std::move(past));
-    }
     for (const auto &[queue, planned] : m_planned)
         co_await checkQueue(queue, &planned);
     if (!m_repeated.empty())

@@ -135,9 +135,9 @@ void EventComparison::addEvent(Event event)
     if (!m_result.isComplete)
         return;
     if (!event.subject.isEmpty())
-        add(m_bySubject, qHash(event.subject));
+        add(m_bySubject, qHashMulti(0, event.subject, event.isCopy));
     if (const QByteArray key = recordKeyOf(*event.message); !key.isEmpty())
-        add(m_byKey, qHash(key));
+        add(m_byKey, qHashMulti(0, key, event.isCopy));
     add(m_byPayload, payloadHashOf(*event.message));
     m_events.push_back(std::move(event));
 }
@@ -154,7 +154,7 @@ void EventComparison::addEvents()
         if (m_input.past->actions.empty())
             continue;
         plannedMessages.insert(addressOf(letter.key()).value_or(letter.key()));
-        plannedIds << letter.transactionId << letter.messageId;
+        plannedIds << letter.transactionId << (letter.isLogRecord() ? QString() : letter.messageId);
     }
     plannedIds.remove(QString());
     QSet<QString> copies;
@@ -186,16 +186,21 @@ const EventComparison::Event *EventComparison::newerThan(const Event &planned) c
 {
     const QByteArray key = recordKeyOf(*planned.message);
     const bool keyDecides = m_input.source && m_input.source->isCompacted;
-    auto candidates = key.isEmpty() ? std::vector<std::size_t>() : m_byKey.value(qHash(key));
-    if (!planned.subject.isEmpty())
-        std::ranges::copy(m_bySubject.value(qHash(planned.subject)), std::back_inserter(candidates));
+    std::vector<std::size_t> candidates;
+    // A copy is newer only than another copy. Otherwise its original is what counts.
+    for (const bool isCopy : {planned.isCopy, false}) {
+        if (!key.isEmpty())
+            std::ranges::copy(m_byKey.value(qHashMulti(0, key, isCopy)), std::back_inserter(candidates));
+        if (!planned.subject.isEmpty())
+            std::ranges::copy(m_bySubject.value(qHashMulti(0, planned.subject, isCopy)),
+                              std::back_inserter(candidates));
+    }
     for (const std::size_t at : candidates | std::views::reverse) {
         const Event &other = m_events[at];
         const bool haveSubjects = !planned.subject.isEmpty() && !other.subject.isEmpty();
         const bool isRelated = (haveSubjects && planned.subject == other.subject)
             || ((!haveSubjects || keyDecides) && !key.isEmpty() && key == recordKeyOf(*other.message));
-        // A copy is newer only than another copy. Otherwise its original is what counts.
-        if (isRelated && (!other.isCopy || planned.isCopy) && other.place.isAfter(planned.place)
+        if (isRelated && other.place.isAfter(planned.place)
             && other.message->payload.view() != planned.message->payload.view())
             return &other;
     }
@@ -244,6 +249,33 @@ void EventComparison::findRepeatsInPlan()
     std::ranges::sort(m_result.repeated);
 }
 
+//! A failed copy is older than its position says, so it is compared only if it stays.
+void EventComparison::findOlderInDlq()
+{
+    constexpr qsizetype mostLeft = 10'000;
+    const auto isRelevant = [this](const LetterEntry &entry) { return entry.sourceQueue() == m_input.queue; };
+    QHash<QByteArray, std::pair<quint32, size_t>> oldestLeft; // by subject: its position and the hash of its payload
+    qsizetype left = 0;
+    for (const LetterEntry &entry : *m_input.dlq) {
+        if (!isRelevant(entry) || m_input.selection->contains(entry) || ++left > mostLeft)
+            continue;
+        const DeadLetter letter = entry.letter();
+        const std::pair place(m_input.places.of(letter) ? 0 : entry.listPosition() + 1, payloadHashOf(letter));
+        if (const QByteArray subject = subjectOf(letter); !subject.isEmpty())
+            oldestLeft.insert(subject, std::min(place, oldestLeft.value(subject, place)));
+    }
+    for (const LetterEntry &entry : *m_input.dlq) {
+        const auto row = oldestLeft.isEmpty() || !isRelevant(entry) ? std::nullopt : m_input.selection->rowOf(entry);
+        if (!row)
+            continue;
+        const DeadLetter letter = entry.letter();
+        const auto older = oldestLeft.constFind(subjectOf(letter));
+        if (older != oldestLeft.cend() && older->first <= entry.listPosition() && older->second != payloadHashOf(letter)
+            && !m_input.places.of(letter))
+            m_result.early.push_back(*row);
+    }
+}
+
 EventComparison::Result EventComparison::run()
 {
     findRepeatsInPlan();
@@ -251,8 +283,10 @@ EventComparison::Result EventComparison::run()
     addEvents();
     for (std::size_t at = 0; !m_events.empty() && at < m_input.planned->size(); ++at) {
         const DeadLetter &letter = (*m_input.planned)[at];
-        const Event planned{&letter, placeOf(letter), subjectOf(letter),
-                            knownRedrives(letter) > 0 && !m_input.places.of(letter)};
+        const Place place = placeOf(letter);
+        const bool isCopy
+            = (knownRedrives(letter) > 0 && !m_input.places.of(letter)) || (place.rank && m_source[*place.rank].isCopy);
+        const Event planned{&letter, place, subjectOf(letter), isCopy};
         if (!m_result.isComplete)
             break;
         if (wasProcessed(planned)) {
@@ -266,6 +300,8 @@ EventComparison::Result EventComparison::run()
             m_result.outdated.push_back(at);
         }
     }
+    if (m_input.dlq && m_input.selection && m_input.field != FieldPath())
+        findOlderInDlq();
     return std::move(m_result);
 }
 

@@ -5,8 +5,10 @@
 
 #include "brokers/sourcehistory.h"
 #include "content/fieldreader.h"
+#include "letters/entrylist.h"
 #include "redrive/originalplaces.h"
 #include "redrive/preflight/pastactions.h"
+#include "redrive/selection.h"
 
 #include <QDeadlineTimer>
 
@@ -28,6 +30,9 @@ public:
         const SourceEvents *source = nullptr; //!< may be null
         const PastActions *past = nullptr;
         OriginalPlaces places = {};
+        //! A DLQ that is in the order of failure, and which of its messages are planned. Both may be null.
+        std::shared_ptr<const EntryList> dlq = nullptr;
+        std::shared_ptr<const Selection> selection = nullptr;
     };
     //! Indexes into Input::planned, with the evidence for the first.
     struct Result
@@ -37,6 +42,7 @@ public:
         bool isByField = false;
         std::vector<std::size_t> repeated = {};
         int timesPlanned = 0; //!< 1: it repeats an event that was processed
+        std::vector<std::size_t> early = {}; //!< rows of Input::selection that overtake an event of their subject
         bool isComplete = true; //!< decoding did not take too long
     };
 
@@ -77,6 +83,7 @@ private:
     [[nodiscard]] const Event *newerThan(const Event &planned) const;
     [[nodiscard]] bool wasProcessed(const Event &planned) const;
     void findRepeatsInPlan();
+    void findOlderInDlq();
 
     Input m_input;
     const std::vector<SourceEvent> &m_source;

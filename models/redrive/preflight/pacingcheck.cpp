@@ -62,7 +62,7 @@ QCoro::Task<> PacingCheck::checkConsumers()
 //! Empty if pacing sees all that it needs.
 QString PacingCheck::limitOf(const ConsumerBacklog &backlog)
 {
-    constexpr qint64 farBehind = 1000;
+    const qint64 farBehind = backlog.consumed ? 1000 : 100; // a depth alone does not show when they have passed
     constexpr EpochMs minute = 60'000;
     if (!backlog.isVisible())
         return tr("Its consumers cannot be observed, so a slow failure is noticed only after more was sent.");

@@ -20,10 +20,11 @@ QCoro::Task<PastActions> PastActions::read(QPointer<Journal> journal, QString br
         constexpr int mostEntries = 10'000;
         constexpr qsizetype mostBytes = 32 << 20;
         const EpochMs since = QDateTime::currentMSecsSinceEpoch() - std::chrono::milliseconds(trackingPeriod).count();
-        auto rows = file.query(u"SELECT at, broker=? AND step IN ('sent','removing','done') AND NOT side_effect, %1, "
-                               "to_queue, new_transaction_id, new_message_id, letter, iif(%1, payload, NULL) "
-                               "FROM entries ORDER BY id DESC LIMIT ?"_s.arg(journalrow::isFollowed),
-                               {broker, mostEntries});
+        auto rows = file.query(
+            u"SELECT at, broker=? AND step IN ('sent','removing','done') AND NOT side_effect, %1, "
+            "to_queue, new_transaction_id, new_message_id, letter, iif(action<>'remove', payload, NULL), %2 "
+            "FROM entries ORDER BY id DESC LIMIT ?"_s.arg(journalrow::isFollowed, journalrow::sentOtherBytes),
+            {broker, mostEntries});
         PastActions found;
         int read = 0;
         qsizetype bytes = 0;
@@ -40,7 +41,8 @@ QCoro::Task<PastActions> PastActions::read(QPointer<Journal> journal, QString br
             found.actions.push_back({*std::move(letter),
                                      destination,
                                      {rows.value(4).toString(), rows.value(5).toString()},
-                                     rows.value(2).toBool()});
+                                     rows.value(2).toBool(),
+                                     rows.value(8).toBool()});
         }
         std::ranges::reverse(found.actions);
         found.isComplete = read < mostEntries && bytes < mostBytes;

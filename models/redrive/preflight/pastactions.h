@@ -19,6 +19,7 @@ struct PastActions
         QString destination = {};
         SentAs copy = {};
         bool isProcessed = false; //!< it was redriven, and is not known to have failed again
+        bool wasChanged = false; //!< its copy has another payload
     };
     std::vector<Action> actions = {}; //!< oldest first
     bool isComplete = false; //!< for the last week

@@ -24,6 +24,7 @@
 #include "redrive/preflight/duplicatecheck.h"
 #include "redrive/preflight/ordercheck.h"
 #include "redrive/preflight/removalcheck.h"
+#include "redrive/preflight/repeatedchangecheck.h"
 #include "redrive/preflight/repeatfailurecheck.h"
 #include "redrive/serverredrivecheck.h"
 
@@ -327,8 +328,8 @@ QCoro::Task<bool> Preflight::prepare()
         return lanes;
     });
     m_checks = makeChecks<OrderCheck, DestinationCheck, ConsumerGroupCheck, BlockageCheck, ContentCheck, FrameworkCheck,
-                          DuplicateCheck, EventCheck, RemovalCheck, RepeatFailureCheck, PacingCheck, InterruptionCheck,
-                          BrokerCheck>(*m_context);
+                          DuplicateCheck, EventCheck, RepeatedChangeCheck, RemovalCheck, RepeatFailureCheck,
+                          PacingCheck, InterruptionCheck, BrokerCheck>(*m_context);
     m_foreignCopies = std::make_shared<ForeignCopyCheck>(*m_context);
     m_checks.push_back(m_foreignCopies);
     if (!presence->hasSelection()) {

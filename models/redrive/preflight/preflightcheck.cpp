@@ -4,10 +4,22 @@
 #include "redrive/preflight/preflightcheck.h"
 
 #include "brokers/messageidentity.h"
+#include "redrive/preflight/pastactions.h"
 
 #include <algorithm>
 
 namespace dlo {
+
+QCoro::Task<std::shared_ptr<const PastActions>> PreflightContext::pastActions() const
+{
+    const auto shared = readings;
+    if (!shared->pastActions) {
+        const FailureRules rules = broker ? broker->failureRules() : FailureRules();
+        auto past = co_await PastActions::read(journal, origin.broker, rules);
+        shared->pastActions = std::make_shared<const PastActions>(std::move(past));
+    }
+    co_return shared->pastActions;
+}
 
 int PreflightContext::redrivesOf(const CheckedMessage &message) const
 {

@@ -157,7 +157,10 @@ QCoro::Task<> RepeatFailureCheck::checkWayBack(QString queue, bool needsPolicy)
         const auto destination = std::ranges::find(found, names.front(), &Queue::name);
         if (destination != found.end() && destination->pending && !destination->policy
             && !destination->isDeadLetterQueue())
-            why = tr("It has no redrive policy, so the message stays there until it expires.");
+            why = tr("It has no redrive policy, so the message stays there until it expires.")
+                + (plan().to
+                       ? u' ' + tr("To park messages there, first mark it as a DLQ, so that they keep their source.")
+                       : QString());
     }
     if (!why.isEmpty())
         findings().add(Finding(finding::noDeadLetterQueue, 0, {queue}).because(why));

@@ -229,6 +229,24 @@ private Q_SLOTS:
         QVERIFY(messages().empty());
     }
 
+    void onlyTheOneLineFormIsPacedByDefault()
+    {
+        const auto isPaced = [](const test::Ended &ended) { return ended.out.contains("resends-failures"); };
+        bury(21);
+        QVERIFY(isPaced(direct({u"--dry-run"_s})));
+        QVERIFY(!isPaced(direct({u"--dry-run"_s, u"--filter=/n < 20"_s})));
+        QVERIFY(!isPaced(direct({u"--dry-run"_s, u"--failure-limit=0"_s})));
+        QCOMPARE(plan(u"replay"_s).code, 0);
+        const QStringList dryRun{u"redrive"_s, m_plan, u"--dry-run"_s, u"--json"_s};
+        QVERIFY(!isPaced(run(dryRun)));
+        QVERIFY(isPaced(run(dryRun + QStringList{u"--paced"_s})));
+        QCOMPARE(direct({u"--run"_s, u"--unpaced"_s, u"--retry-for=1h"_s}).code, 2);
+        QCOMPARE(direct({u"--run"_s, u"--retry-for=8d"_s}).code, 2);
+        QVERIFY(messages().empty());
+        QCOMPARE(direct({u"--run"_s, u"--unpaced"_s}).code, 0);
+        QCOMPARE(different(), 21);
+    }
+
     void aUniqueNameStandsForAnId()
     {
         addRepairable();

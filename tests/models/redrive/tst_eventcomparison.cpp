@@ -196,6 +196,24 @@ private Q_SLOTS:
         QVERIFY(!found.isByField);
     }
 
+    void aFailedCopyIsOlderThanLaterCopies()
+    {
+        deadLetter(record(1, "key", "a"));
+        process(record(2, "key", "b"));
+        for (SourceEvent &each : m_source.events)
+            each.isCopy = true;
+        QCOMPARE(compare(false).outdated, Rows{0});
+    }
+
+    void manyCopiesDoNotHideANewerRecord()
+    {
+        deadLetter(record(1, "key", "a"));
+        process(record(2, "key", "b"));
+        for (int offset = 3; offset < 30; ++offset)
+            m_source.events.push_back({.message = record(offset, "key", "old"), .isCopy = true});
+        QCOMPARE(compare(false).outdated, Rows{0});
+    }
+
     void theEventIdIsFound_data()
     {
         QTest::addColumn<QByteArray>("payload");

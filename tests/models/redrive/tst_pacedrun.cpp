@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
+#include "journal/journalworker.h"
 #include "redrive/pacing/runpacer.h"
 #include "runnerfixture.h"
 
@@ -164,14 +165,16 @@ private Q_SLOTS:
         fill(80);
         m_accepts = [this, tokens = 20.0, latest = RedriveClock::Time(0)](int) mutable {
             const std::chrono::duration<double> passed = m_clock->now() - std::exchange(latest, m_clock->now());
-            tokens = std::min(20.0, tokens + 20 * passed.count());
+            tokens = std::min(20.0, tokens + 50 * passed.count());
             return tokens >= 1 && --tokens >= 0;
         };
         start();
         const QSignalSpy slowedDown(m_runner.get(), &RedriveRunner::slowedDown);
         QVERIFY(runsUntil(State::Finished));
-        QCOMPARE(slowedDown.count(), 1);
+        QCOMPARE_GE(slowedDown.count(), 1);
         QCOMPARE_LE(m_failures, 20);
+        QCOMPARE(m_processed.size() + std::ssize(m_broker->lettersThere()), 80);
+        QCOMPARE_LE(std::ssize(m_broker->lettersThere()), m_failures - 10); // the first ten were sent again
     }
 
     void aStoppedConsumerPausesItUntilTheRestIsSent()
@@ -208,13 +211,50 @@ private Q_SLOTS:
         m_plan.pace.retryFor = 4h;
         failAfter(10);
         start();
-        QVERIFY(runsUntil([this] { return m_runner->pacer().probes() == 4 && m_runner->retries().due(); }));
-        QCOMPARE(m_failures, 30 + 4);
+        QVERIFY(runsUntil([this] { return m_runner->pacer().probes() == 3 && m_runner->retries().due(); }));
+        QCOMPARE(m_failures, 30 + 1 + 2 + 2);
         QVERIFY(m_runner->isInBackground());
         QCOMPARE(m_broker->leasesOpen(), 0);
         recover();
         QVERIFY(runsUntil(State::Finished));
         QVERIFY(areAllProcessed(100));
+    }
+
+    void itWaitsOutAnOutageThatBeginsInTheLastStep()
+    {
+        fill(36);
+        m_plan.pace.retryFor = 4h;
+        failAfter(15);
+        start();
+        QVERIFY(runsUntil(State::Paused));
+        recover();
+        QVERIFY(runsUntil(State::Finished));
+        QVERIFY(areAllProcessed(36));
+    }
+
+    void aProbeOvertakesNoneOfTheOtherFailedCopies()
+    {
+        fill(30, 1);
+        m_plan.pace.retryFor = 4h;
+        failAfter(0);
+        start();
+        QVERIFY(runsUntil(State::Paused));
+        QVERIFY(runsUntil(State::Watching));
+        m_runner.reset(); // before it has seen the probe fail
+        const auto toResend = [this] {
+            const auto found = await(callJournal(m_journal.get(), repeatfailures::toResend, 1, true));
+            return found.value_or(std::vector<repeatfailures::Returned>()).size();
+        };
+        QCOMPARE(toResend(), 9U);
+        const auto search = FailedCopies::search(m_broker.get(), m_journal.get(), {.id = 1, .broker = origin.broker});
+        QTRY_VERIFY(search.isReady());
+        QCOMPARE(toResend(), 10U);
+
+        m_plan.letters = m_broker->lettersThere();
+        m_plan.pace = {};
+        start(2);
+        QVERIFY(runsUntil(State::Finished));
+        QCOMPARE(toResend(), 0U); // the other run has sent them
     }
 
     void itStopsTryingAfterTheStatedTime()
@@ -233,22 +273,26 @@ private Q_SLOTS:
     void aPoisonMessageDoesNotStallTheRecovery_data()
     {
         QTest::addColumn<int>("partitions");
-        QTest::newRow("one partition") << 1;
-        QTest::newRow("several") << 7;
+        QTest::addColumn<int>("poison");
+        QTest::newRow("one partition") << 1 << 1;
+        QTest::newRow("several") << 7 << 1;
+        QTest::newRow("twelve in one partition") << 1 << 12;
+        QTest::newRow("twelve in three") << 3 << 12;
     }
     void aPoisonMessageDoesNotStallTheRecovery()
     {
         QFETCH(const int, partitions);
+        QFETCH(const int, poison);
         fill(50, partitions);
-        m_plan.pace.retryFor = 4h;
+        m_plan.pace.retryFor = 1h;
         failAfter(0);
         start();
         QVERIFY(runsUntil(State::Paused));
-        m_accepts = [](int order) { return order != 1; };
+        m_accepts = [poison](int order) { return order > poison; };
         QVERIFY(runsUntil(State::Finished));
-        QCOMPARE(m_broker->lettersThere().size(), 1U);
-        QVERIFY(m_broker->take(m_broker->lettersThere().front().key()));
-        QVERIFY(areAllProcessed(49, partitions));
+        QCOMPARE(std::ssize(m_broker->lettersThere()), poison);
+        m_broker->setLetters({});
+        QVERIFY(areAllProcessed(50 - poison, partitions));
     }
 
     void noProbeIsSentWhereItsFailureWouldBeLost()

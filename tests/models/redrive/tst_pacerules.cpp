@@ -105,7 +105,9 @@ private Q_SLOTS:
         QCOMPARE(run.rule.perSecond(), 2.5);
         QCOMPARE(run.rule.nextSize(), 20);
         QCOMPARE(run.step(0), Decision::Continue);
-        QCOMPARE(run.rule.perSecond(), 3.125);
+        QCOMPARE(run.rule.perSecond(), 2.5 * 1.25);
+        QCOMPARE(run.step(0), Decision::Continue);
+        QCOMPARE(run.rule.perSecond(), 2.5 * 1.25 * 1.5);
     }
 
     void theUsersRateIsNeverExceeded()
@@ -152,6 +154,19 @@ private Q_SLOTS:
     {
         QCOMPARE(waitFor({.messages = 40}, {}, 40).state(0s), State::Passed);
         QCOMPARE(waitFor({.messages = 50}, {}, 40).remaining(), 10);
+    }
+
+    void theCopiesAreBehindABacklogThatIsShrinking()
+    {
+        StepWait wait = waitFor({.messages = 590}, {}, 600);
+        QCOMPARE(wait.state(0s), State::Waiting);
+        wait.noteBacklog(u"orders"_s, {.messages = 200}, 600, 20s);
+        QCOMPARE(wait.state(20s), State::Waiting);
+        StepWait emptied = wait;
+        emptied.noteBacklog(u"orders"_s, {.messages = 0}, 600, 30s);
+        QCOMPARE(emptied.state(30s), State::Passed);
+        wait.noteBacklog(u"orders"_s, {.messages = 210}, 600, 30s); // this is its usual depth now
+        QCOMPARE(wait.state(30s), State::Passed);
     }
 
     void aLateCountIsNotBelieved()

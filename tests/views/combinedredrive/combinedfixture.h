@@ -20,6 +20,7 @@
 #include "views/redrive/runpane.h"
 #include "views/send/reviewdialog.h"
 
+#include <QCheckBox>
 #include <QAbstractButton>
 #include <QTemporaryDir>
 #include <QTest>
@@ -154,7 +155,10 @@ protected:
         QTRY_VERIFY(!review());
         QCoreApplication::sendPostedEvents(nullptr, QEvent::DeferredDelete);
         ask();
-        QTRY_VERIFY(review() && !review()->isChecking());
+        QTRY_VERIFY(review());
+        if (auto *paced = m_window->widget.findChild<QCheckBox *>(QStringLiteral("pacePaced")))
+            paced->setChecked(false); // no consumer runs
+        QTRY_VERIFY(!review()->isChecking());
         const QString details = text("dryRunResult") + text("planRefusals") + review()->whyNot()
             + m_window->widget.findChild<QWidget *>(QStringLiteral("planEffects"))->accessibleName();
         QVERIFY2(text("dryRunResult") == QString::fromUtf8(result), qPrintable(details));
