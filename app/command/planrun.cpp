@@ -159,7 +159,7 @@ bool PlanRun::isWaiting() const
 
 QString PlanRun::waitingText() const
 {
-    const QString text = pacingtexts::waiting(*m_runner);
+    QString text = pacingtexts::waiting(*m_runner);
     if (m_runner->pacer().step() == RunPacer::Step::Canary)
         return text;
     return u"%1 of %2. %3"_s.arg(QString::number(counts().ended()), QString::number(counts().matched()), text);

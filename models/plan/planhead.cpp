@@ -324,7 +324,7 @@ QByteArray write(const PlanHead &head)
     if (head.pace.retryFor)
         appendNumber(out, "retryForMs", head.pace.retryFor->count());
     if (head.startsAt)
-        appendNumber(out, "startsAtMs", *head.startsAt);
+        appendNumber(out, "startsAtMs", head.startsAt);
     appendName(out, "pace");
     out += paceText(head.pace);
     out += '}';

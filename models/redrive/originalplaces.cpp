@@ -62,7 +62,8 @@ void OriginalPlaces::add(DeadLetter sent, qint64 entry, const LetterKey &failure
     const Place *earlier = find(sent.key());
     sent.headers.clear();
     sent.error.clear();
-    m_places.insert(placeKeyOf(failure), earlier ? Place(*earlier) : Place{std::move(sent), entry});
+    const Place place = earlier ? *earlier : Place{std::move(sent), entry};
+    m_places.insert(placeKeyOf(failure), place);
     if (!movedAs.isEmpty())
         m_moved.insert(movedAs, placeKeyOf(failure));
 }

@@ -70,13 +70,17 @@ class Rabbit(EvidenceChecks, RabbitEvidenceCase):
         bodies = [f'{{"orderId":"A-{n}","status":"{status}"}}' for n, status in events]
         self.rabbit.dead_letter("orders", self.dlq, [message(each) for each in bodies])
         paid = ("--queue", self.dlq, "--filter=/status = PAID", "--dry-run", "--json")
-        findings = records(self.dlo("redrive", *paid).stdout)[-1]["preflight"]["findings"]
+        findings = records(self.dlo("redrive", *paid).stdout)[-1]["preflight"][
+            "findings"
+        ]
         counts = {each["code"]: each["count"] for each in findings}
         self.assertEqual(counts["older-record"], 1)
 
     def test_parked_message_keeps_its_source_and_error(self):
         def facts(queue):
-            return [(row["sourceQueue"], row["error"]) for row in self.list(queue=queue)]
+            return [
+                (row["sourceQueue"], row["error"]) for row in self.list(queue=queue)
+            ]
 
         before = facts(self.dlq)
         self.dlo("plan", self.dlq, "p", "--action=republish", "--to-queue=other.dlq")

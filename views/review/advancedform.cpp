@@ -111,7 +111,7 @@ std::optional<EpochMs> AdvancedForm::startsAt() const
 
 QString AdvancedForm::problem() const
 {
-    const QString problem = m_destination->problem();
+    QString problem = m_destination->problem();
     if (!problem.isEmpty() || !m_start)
         return problem;
     if (needsUnlockLater() && m_pace->pace().retryFor && !m_outlasts->isChecked())

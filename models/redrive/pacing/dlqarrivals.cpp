@@ -21,7 +21,7 @@ QCoro::Task<> DlqArrivals::begin(QPointer<Broker> broker, std::vector<Destinatio
 {
     m_planned = std::move(planned);
     const BrokerClock clock = clockOf(broker);
-    constexpr EpochMs anyTimeZone = 13 * 3'600'000;
+    constexpr EpochMs anyTimeZone = EpochMs(13) * 3'600'000;
     m_beganAt = clock.now() - (clock.isKnown() ? repeatmatch::clockTolerance : anyTimeZone);
     if (!co_await growth(broker))
         co_return;

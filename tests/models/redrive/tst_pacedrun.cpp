@@ -166,7 +166,9 @@ private Q_SLOTS:
         m_accepts = [this, tokens = 20.0, latest = RedriveClock::Time(0)](int) mutable {
             const std::chrono::duration<double> passed = m_clock->now() - std::exchange(latest, m_clock->now());
             tokens = std::min(20.0, tokens + 50 * passed.count());
-            return tokens >= 1 && --tokens >= 0;
+            const bool isAllowed = tokens >= 1;
+            tokens -= isAllowed ? 1 : 0;
+            return isAllowed;
         };
         start();
         const QSignalSpy slowedDown(m_runner.get(), &RedriveRunner::slowedDown);
