@@ -415,6 +415,8 @@ bool plan(MainWindow &window, const LetterTableModel &model)
     });
     bool runs = waitUntil([&] { return model.total() < std::ssize(frozen); });
     std::printf("run_start_ms: %lld\n", timer.elapsed());
+    if (auto *rest = window.findChild<QAbstractButton *>(u"runRest"_s))
+        rest->click(); // no consumer runs, so pacing would wait
     runs = runs && waitUntil([&] { return model.total() < std::ssize(frozen) - sent; });
     stalls.end();
     std::printf("plan_stall_ms: %.0f\n", stalls.longest());
