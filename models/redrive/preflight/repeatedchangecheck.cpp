@@ -6,30 +6,28 @@
 #include "redrive/preflight/pastactions.h"
 
 #include <QCoroFuture>
-#include <QJsonDocument>
 #include <QtConcurrentRun>
 
 namespace dlo {
 
 namespace {
 
-//! A broker may print JSON in its own way.
-QByteArray withoutSpelling(const QByteArray &payload)
-{
-    const QJsonDocument json = QJsonDocument::fromJson(payload);
-    return json.isNull() ? payload : json.toJson(QJsonDocument::Compact);
-}
-
-//! What \a plan makes of the originals that earlier redrives have changed. For a worker.
-QSet<QByteArray> resultsOfChange(RedrivePlan plan, const RepublishRules &rules, const PastActions &past)
+//! What \a plan makes of the originals that earlier redrives have changed, as the broker would store it.
+//! For a worker.
+QSet<QByteArray> resultsOfChange(RedrivePlan plan, const RepublishRules &rules, const Broker::Normaliser &normalise,
+                                 const PastActions &past)
 {
     plan.whole = {};
     QSet<QByteArray> results;
     for (const PastActions::Action &action : past.actions) {
         if (!action.wasChanged || !action.letter.payload.isPresent())
             continue;
-        if (const auto request = plan.requestFor(action.letter, rules))
-            results.insert(withoutSpelling(request->payload));
+        const auto request = plan.requestFor(action.letter, rules);
+        if (!request)
+            continue;
+        results.insert(request->payload);
+        if (const auto stored = normalise ? normalise(request->payload) : std::nullopt)
+            results.insert(stored->bytes);
     }
     return results;
 }
@@ -50,11 +48,12 @@ QCoro::Task<> RepeatedChangeCheck::finish()
     if (m_copies.empty())
         co_return;
     const auto past = co_await context().pastActions();
-    auto comparing = QtConcurrent::run([this, past, rules = RepublishRules::of(broker(), plan().ids)] {
-        const QSet<QByteArray> results = resultsOfChange(plan(), rules, *past);
+    const Broker::Normaliser normalise = broker() ? broker()->normaliser() : nullptr;
+    auto comparing = QtConcurrent::run([this, past, normalise, rules = RepublishRules::of(broker(), plan().ids)] {
+        const QSet<QByteArray> results = resultsOfChange(plan(), rules, normalise, *past);
         Finding::Rows rows;
         for (const auto &[row, payload] : m_copies) {
-            if (results.contains(withoutSpelling(payload.bytes())))
+            if (results.contains(payload.bytes()))
                 rows.push_back(row);
         }
         return rows;
