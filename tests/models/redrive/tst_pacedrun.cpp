@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 
 #include "journal/journalworker.h"
+#include "redrive/originalplaces.h"
 #include "redrive/pacing/runpacer.h"
 #include "runnerfixture.h"
 
@@ -309,6 +310,29 @@ private Q_SLOTS:
         QVERIFY(runsUntil(State::Paused));
         QVERIFY(!m_runner->retries().due());
         QCOMPARE(m_broker->replays.count(), PaceRule::firstSize);
+    }
+
+    void aFailedCopyKeepsItsPlaceWhereverItIsSentNext()
+    {
+        fill(30, 1);
+        failAfter(0);
+        start();
+        QVERIFY(runsUntil(State::Paused));
+        const DeadLetter failed = m_broker->lettersThere().front();
+        m_plan.letters = std::vector{failed};
+        m_plan.pace = {};
+        recover();
+        start(2);
+        QVERIFY(runsUntil(State::Finished));
+
+        DeadLetter parked = failed;
+        parked.rowId = u"parked"_s;
+        parked.address.queue = u"parking"_s;
+        parked.sourceQueue = u"orders"_s;
+        parked.transactionId = m_broker->stored().back().transactionId;
+        const OriginalPlaces places = await(OriginalPlaces::read(m_journal.get(), origin.broker, {}));
+        const auto *place = places.of(parked);
+        QCOMPARE(place ? place->original.rowId : QString(), u"row-10"_s);
     }
 
     void aFailedCopyKeepsItsPlaceInALaterRun()
