@@ -126,6 +126,8 @@ struct EntryClaim
 {
     const JournalEntry *entry = nullptr;
     const DeadLetter *letter = nullptr;
+    //! The same for claims that are sent in order. Once another process has one of them, the rest are left to it.
+    const void *lane = nullptr;
 };
 
 //! The next step of an entry.

@@ -242,7 +242,7 @@ Result<QSet<qsizetype>> withHistory(JournalFile &file, const std::vector<EntryCl
     QStringList messages;
     QStringList origins;
     QStringList twins;
-    for (qsizetype index = 0; const auto &[entry, letter] : claims) {
+    for (qsizetype index = 0; const auto &[entry, letter, lane] : claims) {
         const QString &key = keys[index++];
         const QString own = journalrow::messageKeyOf(key);
         messages += part(key, TransactionId).isEmpty() ? own : QString(own.section(u'/', 0, 2) + u'/');

@@ -120,6 +120,11 @@ Result<std::vector<qint64>> updateTogether(JournalFile &file, std::span<const En
     return changed;
 }
 
+std::unexpected<Error> refuseClaim(VerdictCode code)
+{
+    return fail({.kind = ErrorKind::Conflict, .code = codeName(code), .component = Component::Journal});
+}
+
 Result<qint64> claim(JournalFile &file, const JournalEntry &entry, const DeadLetter &letter)
 {
     const QString key = letter.key().toString();
@@ -131,7 +136,7 @@ Result<qint64> claim(JournalFile &file, const JournalEntry &entry, const DeadLet
             return fail(settled.error());
     }
     if (found->refusal() != VerdictCode::None)
-        return fail({.kind = ErrorKind::Conflict, .code = codeName(found->refusal()), .component = Component::Journal});
+        return refuseClaim(found->refusal());
     return journalrow::insert(file, std::array{EntryClaim{&entry, &letter}}, {key});
 }
 
@@ -156,9 +161,12 @@ Journal::BatchResult claimAll(JournalFile &file, const std::vector<EntryClaim> &
     if (!hasHistory)
         return fail(hasHistory.error());
     std::vector<Result<qint64>> ids;
+    QSet<const void *> foreignLanes;
     const auto sharesStatement = [&](qsizetype index) {
         constexpr qsizetype largestPayload = 65'536; // a cached statement keeps its last values
-        return !hasHistory->contains(index) && claims[size_t(index)].letter->payload.size() <= largestPayload;
+        const EntryClaim &each = claims[size_t(index)];
+        return !hasHistory->contains(index) && each.letter->payload.size() <= largestPayload
+            && !foreignLanes.contains(each.lane);
     };
     while (ids.size() < claims.size()) {
         constexpr qsizetype mostPerStatement = 32;
@@ -167,10 +175,16 @@ Journal::BatchResult claimAll(JournalFile &file, const std::vector<EntryClaim> &
         while (count < mostPerStatement && first + count < keys.size() && sharesStatement(first + count))
             ++count;
         const auto rest = std::span(claims).subspan(ids.size());
+        if (foreignLanes.contains(rest.front().lane)) {
+            ids.emplace_back(refuseClaim(VerdictCode::Claimed));
+            continue;
+        }
         const auto id = count == 0 ? claim(file, *rest.front().entry, *rest.front().letter)
                                    : journalrow::insert(file, rest.first(size_t(count)), keys.sliced(first, count));
         if (!id && (count > 0 || id.error().kind == ErrorKind::Unavailable))
             return fail(id.error());
+        if (!id && id.error().code == codeName(VerdictCode::Claimed) && rest.front().lane)
+            foreignLanes.insert(rest.front().lane);
         ids.push_back(id);
         for (qsizetype next = 1; next < count; ++next)
             ids.emplace_back(*id + next);

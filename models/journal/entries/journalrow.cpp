@@ -194,7 +194,7 @@ QString text(const QString &string)
 Result<qint64> insert(JournalFile &file, std::span<const EntryClaim> claims, const QStringList &keys)
 {
     QVariantList values;
-    for (qsizetype index = 0; const auto &[entry, letter] : claims)
+    for (qsizetype index = 0; const auto &[entry, letter, lane] : claims)
         values += valuesOf(file, *entry, *letter, keys[index++]);
     const QStringList rows(keys.size(), u"(?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?)"_s);
     const auto sql
@@ -205,7 +205,7 @@ Result<qint64> insert(JournalFile &file, std::span<const EntryClaim> claims, con
     const auto last = file.query(sql + rows.join(u','), values).insertedId();
     if (!last)
         return fail(last.error());
-    for (qint64 id = *last - keys.size(); const auto &[entry, letter] : claims) {
+    for (qint64 id = *last - keys.size(); const auto &[entry, letter, lane] : claims) {
         ++id;
         if (const auto noted = entry->isUnverifiable ? repeatfailures::noteDoubt(file, entry->run, id) : Result<void>();
             !noted)

@@ -307,7 +307,9 @@ QCoro::Task<> BatchSender::claim(Batch batch)
     for (const auto &action : batch) {
         action->isWaiting = true;
         action->entry.step = action->isIntentJournalled ? action->firstStep() : Step::Planned;
-        claims.push_back({&action->entry, &action->request.letter});
+        const bool isInOrder = action->request.action != RedriveAction::Remove;
+        claims.push_back(
+            {&action->entry, &action->request.letter, isInOrder ? action->isLaneInterrupted.get() : nullptr});
     }
     Journal::BatchResult ids = fail(noJournalError());
     ++m_writes;

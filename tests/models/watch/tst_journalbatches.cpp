@@ -26,6 +26,29 @@ class TestJournalBatches : public QObject
     }
 
 private Q_SLOTS:
+    //! If both claimed a part of a lane, each would leave the rest to the other.
+    void restOfALaneIsLeftToTheProcessThatWorksOnIt()
+    {
+        const QTemporaryDir folder;
+        Journal journal(folder.filePath(u"journal.sqlite"_s));
+        Journal colleague(journal.file());
+        const JournalEntry entry{.broker = u"b"_s, .step = Step::Sending, .run = 1};
+        const std::array<char, 2> lanes{};
+        std::vector<DeadLetter> letters(6);
+        std::vector<EntryClaim> claims;
+        for (DeadLetter &letter : letters) {
+            letter.rowId = letter.transactionId = QString::number(claims.size());
+            claims.push_back({&entry, &letter, &lanes.at(claims.size() % 2)});
+        }
+        QVERIFY(await(colleague.claimAll({claims[2]})).value().front());
+
+        QList<bool> claimed;
+        for (const auto &id : await(journal.claimAll(claims)).value())
+            claimed += id.has_value();
+        QCOMPARE(claimed, (QList{true, true, false, true, false, true}));
+        QVERIFY(await(colleague.claimAll({claims[4]})).value().front());
+    }
+
     void eachMessageKeepsItsOwnEntryAndOutcome()
     {
         constexpr size_t count = 80;
