@@ -1,5 +1,11 @@
 dlo_add_library(NAME command ROOT ${PROJECT_SOURCE_DIR}/app
     SOURCES
+        decidedredrive.cpp
+        decidedredrive.h
+        rememberoption.cpp
+        rememberoption.h
+        storeddecisions.cpp
+        storeddecisions.h
         command.h
         commandarguments.h
         commandcontext.cpp

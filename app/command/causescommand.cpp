@@ -17,6 +17,8 @@
 #include "views/text/causetexts.h"
 #include "views/text/sentences.h"
 #include "platform/interruption.h"
+#include "command/storeddecisions.h"
+#include "views/text/decisiontexts.h"
 
 #include <QCoroFuture>
 #include <QtConcurrentRun>
@@ -66,28 +68,29 @@ LetterGroups causesOf(const EntryList &failures)
 }
 
 //! What the window has stored for the connection. Notes that cannot be read do not fail the command.
-ConnectionNotes notesOf(CommandContext &context, const ConnectionProfile &profile)
+std::pair<ConnectionNotes, DecisionsByQueue> notesOf(CommandContext &context, CommandConnection &connection)
 {
-    const auto stored = GroupNotesFile(context.folders().data + u"/group-notes.json"_s).read();
-    if (!stored) {
-        context.out().warn(u"notes-unreadable"_s, u"Could not load the notes. %1"_s.arg(stored.error().serverText));
-        return {};
-    }
-    if (stored->isEmpty())
-        return {};
-    return ConnectionNotes::select(*stored, context.savedIdsOf(profile), GroupBy().id());
+    const auto stored = StoredDecisions::tryToLoad(context, connection);
+    if (stored)
+        return {stored->notes(), stored->decisions()};
+    context.out().warn(u"notes-unreadable"_s, u"Could not load the notes. %1"_s.arg(stored.error().serverText));
+    return {};
 }
 
-//! \a given: the filter that the causes were counted under.
 void printCause(CommandOutput &out, const LetterGroups &causes, const LetterGroup &cause, const QString &given,
-                const CauseNote &note, const QHash<QString, FailureClass> &classes)
+                const CauseNote &note, const DecisionsByQueue &stored, const QHash<QString, FailureClass> &classes)
 {
     const auto text = cause.value.kind == GroupValue::Kind::Unknown ? std::nullopt : std::optional(cause.value.text);
     const auto filter = searchline::ofGroup(causes, cause.value).transform([&given](const searchline::Clause &clause) {
         return searchline::narrowed(given, {}, clause.line);
     });
     const QString key = text.value_or(CauseKey::noError);
+    Decisions decisions;
+    for (const QString &queue : cause.queues)
+        std::ranges::copy(stored.value(queue).value(key), std::back_inserter(decisions));
     if (out.isJson()) {
+        QByteArrayList decided;
+        std::ranges::transform(decisions, std::back_inserter(decided), &StoredDecisions::toJson);
         JsonRecord json;
         json.text("cause", text)
             .number("letters", cause.count)
@@ -98,7 +101,8 @@ void printCause(CommandOutput &out, const LetterGroups &causes, const LetterGrou
             .textOrNull("owner", note.owner)
             .textOrNull("ticket", note.ticket)
             .textOrNull("note", note.text)
-            .flag("noteUntied", note.isUntied);
+            .flag("noteUntied", note.isUntied)
+            .raw("decisions", QByteArray('[' + decided.join(',') + ']'));
         describeCause(json, causetexts::title(key), classes.value(key));
         out.record(json.take());
         return;
@@ -113,16 +117,19 @@ void printCause(CommandOutput &out, const LetterGroups &causes, const LetterGrou
         out.line(QString(10, u' ') + filterArgument(*filter));
     if (!note.isEmpty())
         out.line(QString(10, u' ') + causetexts::line(note));
+    for (const Decision &decision : decisions)
+        out.line(QString(10, u' ')
+                 + u"Decision: %1. %2"_s.arg(decisiontexts::line(decision), decisiontexts::scope(decision)));
 }
 
 ExitCode printCauses(CommandOutput &out, const LetterGroups &causes, const QString &given, const ConnectionNotes &notes,
-                     const QHash<QString, FailureClass> &classes)
+                     const DecisionsByQueue &decisions, const QHash<QString, FailureClass> &classes)
 {
     if (!out.isJson() && !causes.groups.empty())
         out.line(u"MESSAGES  LAST FAILED               CAUSE"_s);
     for (const LetterGroup &cause : causes.groups) {
         printCause(out, causes, cause, given, causetexts::combined(notes.ofCause(cause.value.key, cause.queues)),
-                   classes);
+                   decisions, classes);
         if (!out.drain() || platform::Interruption::signal() != 0)
             return ExitCode::Output;
     }
@@ -150,6 +157,7 @@ CommandPage causesPage()
           "its values. The most frequent comes first. Each has the --filter that selects its messages in `list`, "
           "`export` and `plan`; repeat any --group, --state, --since and --until there.\n\n"
           "JSON: {cause, letters, firstFailedAtMs, lastFailedAtMs, filter, status, owner, ticket, note, noteUntied, "
+          "decisions, "
           "title, nextStep} "
           "per cause; see `diagnose --help` for nextStep. Notes are entered in the window; an untied one is from an "
           "earlier release and may be about "
@@ -172,7 +180,7 @@ QCoro::Task<ExitCode> runCauses(CommandContext *context)
     Broker *broker = (*opened)->broker.get();
     LetterStream stream(*context, *broker, queryOf(context->arguments(), broker->clock()), ReadAhead::Allowed);
     filter.needCauses();
-    const ConnectionNotes stored = notesOf(*context, (*opened)->profile);
+    const auto [stored, decisions] = notesOf(*context, **opened);
     ReducedFailures failures;
     ExpiryWarning expiry(*broker);
     while (true) {
@@ -188,8 +196,8 @@ QCoro::Task<ExitCode> runCauses(CommandContext *context)
     }
     auto grouping = QtConcurrent::run(causesOf, failures.letters);
     const LetterGroups causes = co_await qCoro(grouping).takeResult();
-    const ExitCode printed
-        = printCauses(context->out(), causes, filter.line(), stored.withAliases(failures.legacy), failures.classes);
+    const ExitCode printed = printCauses(context->out(), causes, filter.line(), stored.withAliases(failures.legacy),
+                                         decisions, failures.classes);
 
     filter.report(stream);
     expiry.print(context->out());

@@ -6,6 +6,7 @@
 #include "command/pluginoutput.h"
 #include "command/queuesoutput.h"
 #include "core/typedtime.h"
+#include "command/storeddecisions.h"
 
 #include <QPointer>
 #include <QTimer>
@@ -24,6 +25,39 @@ std::optional<std::chrono::milliseconds> checkTimeoutOf(const QString &text)
 {
     const auto timeout = typedvalue::duration(text, 1s);
     return timeout && *timeout > 0ms && *timeout <= 24h ? timeout : std::nullopt;
+}
+
+//! Reads only the DLQs that have decisions and would not be OK as they are.
+QCoro::Task<ExitCode> subtractDecided(CommandContext *context, CommandConnection *connection, DepthCheck check,
+                                      std::vector<SurveyedDepth> *depths)
+{
+    auto stored = StoredDecisions::load(*context, *connection);
+    if (!stored)
+        co_return stored.error();
+    const bool mayRead = connection->broker->info().capabilities.reading != ReadEffect::Received
+        || hasReadConsent(connection->profile);
+    for (SurveyedDepth &each : *depths) {
+        if (!each.depth || each.depth == 0 || check.statusOf(each) == CheckStatus::Ok
+            || !stored->decisions().contains(each.queue))
+            continue;
+        if (!mayRead)
+            co_return context->out().fail(
+                ExitCode::Refused,
+                u"--ignore-decided has to read \"%1\", which counts as a delivery. Allow that with \"Always read on this connection\" in the window."_s
+                    .arg(each.queue),
+                {.code = u"needs-consent"_s});
+        const LetterQuery query{.queue = each.queue,
+                                .group = each.group.isEmpty() ? std::nullopt : std::optional(each.group)};
+        const auto reading = co_await stored->read(query);
+        if (!reading)
+            co_return reading.error();
+        qint64 undecided = 0;
+        for (const SortedMessages &messages : reading->sorted)
+            undecided += messages.share.state == CauseShare::State::Undecided ? messages.share.count : 0;
+        const qint64 unread = reading->isComplete ? 0 : *each.depth - std::ssize(*reading->list.entries);
+        each.depth = undecided + std::max<qint64>(0, unread);
+    }
+    co_return ExitCode::Done;
 }
 
 QCoro::Task<ExitCode> checkDepths(CommandContext *context, DepthCheck check)
@@ -51,6 +85,10 @@ QCoro::Task<ExitCode> checkDepths(CommandContext *context, DepthCheck check)
     if (context->isInterrupted()) // which has been reported
         co_return pluginoutput::unknownExitCode;
     check.dropHarmless(*depths);
+    if (context->arguments().has(u"ignore-decided"_s)) {
+        if (const ExitCode code = co_await subtractDecided(context, *opened, check, &*depths); code != ExitCode::Done)
+            co_return code;
+    }
     if (depths->empty() && !group.isEmpty())
         co_return out.fail(ExitCode::NotFound, u"No queue has a consumer group \"%1\"."_s.arg(group),
                            {.code = u"unknown-group"_s});
@@ -73,29 +111,33 @@ CommandPage checkPage()
     const auto timeout = [](const QString &value) {
         return checkTimeoutOf(value) ? QString() : u"a duration of up to a day, such as 10 (seconds) or 2m"_s;
     };
-    return {.name = u"check"_s,
-            .arguments = u"[QUEUE …]"_s,
-            .most = std::numeric_limits<qsizetype>::max(),
-            .summary = u"Check DLQ depth against thresholds, for monitoring."_s,
-            .examples = {u"'*.dlq' --warning 10 --critical 100"_s},
-            .description
-            = u"Checks the named DLQs, or all of them. In QUEUE, * matches any text and ? one character. The "
-              "thresholds apply to each DLQ separately, and at least one is required. A threshold of 10 alerts above "
-              "10; the ranges of the Monitoring Plugins (10:, ~:10, 10:20, @10:20) work too. "
-              "Writes one line with performance data to standard output. Exit codes: 0 OK, 1 WARNING, 2 CRITICAL, 3 "
-              "UNKNOWN. Every failure is 3, including invalid usage, a QUEUE that matches no DLQ, a timeout and a "
-              "depth that the broker does not report, unless another DLQ is critical.\n\n"
-              "JSON: {\"check\":{status, exitCode, code, message, queues}} on standard output, also for a failure. "
-              "queues has objects with queue, group, deadLetters, status and code."_s,
-            .options
-            = std::vector<CommandOption>{{u"warning"_s, u"RANGE"_s, u"WARNING above this depth."_s, false, range},
-                                         {u"critical"_s, u"RANGE"_s, u"CRITICAL above this depth."_s, false, range},
-                                         {u"group"_s, u"GROUP"_s, u"Count only this consumer group's dead letters."_s},
-                                         {u"timeout"_s, u"DURATION"_s,
-                                          u"Give up with UNKNOWN after this time. The default is 30 seconds."_s, false,
-                                          timeout}}
-                + connectionOptions(),
-            .isMonitoringPlugin = true};
+    return {
+        .name = u"check"_s,
+        .arguments = u"[QUEUE …]"_s,
+        .most = std::numeric_limits<qsizetype>::max(),
+        .summary = u"Check DLQ depth against thresholds, for monitoring."_s,
+        .examples = {u"'*.dlq' --warning 10 --critical 100"_s},
+        .description
+        = u"Checks the named DLQs, or all of them. In QUEUE, * matches any text and ? one character. The "
+          "thresholds apply to each DLQ separately, and at least one is required. A threshold of 10 alerts above "
+          "10; the ranges of the Monitoring Plugins (10:, ~:10, 10:20, @10:20) work too. "
+          "Writes one line with performance data to standard output. Exit codes: 0 OK, 1 WARNING, 2 CRITICAL, 3 "
+          "UNKNOWN. Every failure is 3, including invalid usage, a QUEUE that matches no DLQ, a timeout and a "
+          "depth that the broker does not report, unless another DLQ is critical.\n\n"
+          "JSON: {\"check\":{status, exitCode, code, message, queues}} on standard output, also for a failure. "
+          "queues has objects with queue, group, deadLetters, status and code."_s,
+        .options
+        = std::vector<
+              CommandOption>{{u"warning"_s, u"RANGE"_s, u"WARNING above this depth."_s, false, range},
+                             {u"critical"_s, u"RANGE"_s, u"CRITICAL above this depth."_s, false, range},
+                             {u"group"_s, u"GROUP"_s, u"Count only this consumer group's dead letters."_s},
+                             {u"ignore-decided"_s,
+                              {},
+                              u"Read each DLQ that is above a threshold, and count only the messages that need a decision."_s},
+                             {u"timeout"_s, u"DURATION"_s,
+                              u"Give up with UNKNOWN after this time. The default is 30 seconds."_s, false, timeout}}
+            + connectionOptions(),
+        .isMonitoringPlugin = true};
 }
 
 QCoro::Task<ExitCode> runCheck(CommandContext *context)

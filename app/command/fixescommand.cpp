@@ -11,6 +11,8 @@
 #include "views/text/changesentences.h"
 #include "views/text/steptexts.h"
 #include "core/errorcode.h"
+#include "command/storeddecisions.h"
+#include "decisions/decisionwatch.h"
 
 using namespace Qt::StringLiterals;
 
@@ -18,11 +20,33 @@ namespace dlo {
 
 namespace {
 
+//! Those of decisions follow the saved ones, and get a number if their name is taken.
 std::expected<SavedFixesFile::Fixes, ExitCode> readSavedFixes(CommandContext &context)
 {
-    return SavedFixesFile(context.folders().data + u"/fixes.json"_s).read().transform_error([&](const Error &error) {
-        return context.out().fail(ExitCode::File, changesentences::ofSavedFixesError(error), error);
+    auto fixes = SavedFixesFile(context.folders().data + u"/fixes.json"_s).read();
+    if (!fixes)
+        return std::unexpected(
+            context.out().fail(ExitCode::File, changesentences::ofSavedFixesError(fixes.error()), fixes.error()));
+    const auto notes = GroupNotesFile(StoredDecisions::fileOf(context)).read();
+    if (!notes)
+        context.out().warn(u"notes-unreadable"_s, u"Could not load the decisions. %1"_s.arg(notes.error().serverText));
+    std::vector<SavedFix> decided;
+    for (const auto &[id, note] : notes.value_or(GroupNotesFile::Notes()).asKeyValueRange())
+        std::ranges::copy(fixesOf({{id.queue, {{QString(), note.decisions}}}}), std::back_inserter(decided));
+    std::ranges::sort(decided, {}, [](const SavedFix &fix) {
+        return std::tuple(fix.queue, fix.name, fix.cause, fix.change.toJson());
     });
+    decided.erase(std::ranges::unique(decided).begin(), decided.end());
+    for (SavedFix &fix : decided) {
+        if (std::ranges::contains(*fixes, fix))
+            continue;
+        const QString name = fix.name;
+        for (int number = 1; std::ranges::contains(*fixes, fix.name, &SavedFix::name); ++number)
+            fix.name = number == 1 ? u"%1 (%2)"_s.arg(name, fix.queue)
+                                   : u"%1 (%2, %3)"_s.arg(name, fix.queue, QString::number(number));
+        fixes->push_back(fix);
+    }
+    return *std::move(fixes);
 }
 
 QStringList stepsOfFix(const Change &change, bool withDecrypted)
@@ -55,10 +79,10 @@ CommandPage fixesPage()
     return {.name = u"fixes"_s,
             .summary = u"List the saved fixes."_s,
             .examples = {QString()},
-            .description
-            = u"Fixes are saved in the window. Each belongs to a queue and a failure cause, and changes only the "
-              "values that it expects. Apply one with `plan QUEUE FILE --fix NAME`.\n\n"
-              "JSON: {name, queue, cause, decrypted, steps} per fix, oldest first. steps describes it in words."_s,
+            .description = u"A fix is saved when its decision is remembered. Each belongs to a queue and a failure "
+                           u"cause, and changes only the "
+                           "values that it expects. Apply one with `plan QUEUE FILE --fix NAME`.\n\n"
+                           "JSON: {name, queue, cause, decrypted, steps} per fix. steps describes it in words."_s,
             .options
             = std::vector<CommandOption>{{u"decrypted"_s, {}, u"Also describe fixes that contain decrypted values."_s}}
                 + commonOptions()};
@@ -71,7 +95,7 @@ QCoro::Task<ExitCode> runFixes(CommandContext *context)
     if (!fixes)
         co_return fixes.error();
     if (fixes->empty())
-        out.note(u"There are no saved fixes. Fixes are saved in the window."_s);
+        out.note(u"There are no saved fixes. Use --remember with `redrive`, or a review in the window."_s);
     for (const SavedFix &fix : *fixes) {
         const QStringList steps = stepsOfFix(fix.change, context->arguments().has(u"decrypted"_s));
         if (out.isJson()) {

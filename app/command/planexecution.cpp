@@ -132,6 +132,8 @@ QCoro::Task<ExitCode> PlanExecution::run(SavedPlan plan)
         if (!m_context.arguments().has(u"yes-redrive-again"_s))
             run.requireConfirmation();
         code = co_await run.run();
+        if (m_record && run.id() != 0)
+            m_record(run.id());
         if (m_mode == Mode::Ask && run.hasSent() && !run.hasRest())
             awaited += run.id();
         if (!groups)

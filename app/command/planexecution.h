@@ -29,6 +29,8 @@ public:
 
     //! Whether the connection, the broker and the journal allow it. Needs no messages.
     QCoro::Task<ExitCode> checkAllowed(PlanHead head);
+    //! Called after each run that has begun.
+    void setRecorder(std::function<void(qint64 run)> record) { m_record = std::move(record); }
     QCoro::Task<ExitCode> execute(SavedPlan plan);
 
 private:
@@ -40,6 +42,7 @@ private:
     CommandContext &m_context;
     CommandConnection &m_connection;
     Mode m_mode;
+    std::function<void(qint64)> m_record;
 };
 
 } // namespace dlo

@@ -160,7 +160,8 @@ QCoro::Task<std::expected<QSet<quint32>, ExitCode>> PlanTrial::rowsOf(QStringLis
         const auto &error = m_trial.haltError();
         co_return std::unexpected(
             error ? m_context.out().fail(*error, m_context.journalFile())
-                  : m_context.out().fail(ExitCode::Refused, u"Nothing was sent: the check for --skip did not finish."_s,
+                  : m_context.out().fail(ExitCode::Refused,
+                                         u"Nothing was sent: the check for messages to leave out did not finish."_s,
                                          {.code = u"preflight-incomplete"_s}));
     }
     QSet<quint32> rows;

@@ -12,6 +12,7 @@
 #include "command/planreport.h"
 #include "command/stoponinterrupt.h"
 #include "views/text/drafttexts.h"
+#include "command/rememberoption.h"
 
 #include <QCoroFuture>
 #include <QtConcurrentRun>
@@ -90,6 +91,9 @@ ExitCode checkDraft(CommandOutput &out, const PlanDraft &draft)
 
 QCoro::Task<ExitCode> redriveQueue(CommandContext *context, PlanExecution::Mode mode)
 {
+    RememberOption remember(*context);
+    if (const ExitCode usage = remember.checkUsage(); usage != ExitCode::Done)
+        co_return usage;
     PlanSelection selection(*context);
     if (const ExitCode read = selection.readArguments(); read != ExitCode::Done)
         co_return read;
@@ -97,7 +101,7 @@ QCoro::Task<ExitCode> redriveQueue(CommandContext *context, PlanExecution::Mode 
     const bool suggestsFix = context->arguments().has(u"suggested-fix"_s);
     const bool diagnoses
         = suggestsFix || (mode != PlanExecution::Mode::Run && !context->out().isJson() && !context->out().isQuiet());
-    if (diagnoses)
+    if (diagnoses || context->arguments().has(u"remember"_s))
         selection.needCauses();
     selection.keepList();
     const auto opened = co_await context->open();
@@ -133,8 +137,17 @@ QCoro::Task<ExitCode> redriveQueue(CommandContext *context, PlanExecution::Mode 
         co_return ExitCode::Failed;
     ExitCode code = draft->letters().empty() ? reportNothingToDo(*context) : checkDraft(context->out(), *draft);
     if (code == ExitCode::Done && !draft->letters().empty()) {
+        const ReviewedMessages reviewed{.listed = std::make_shared<const EntryList>(selection.selected()),
+                                        .filter = selection.filter().line(),
+                                        .zone = selection.filter().zone(),
+                                        .group = context->arguments().value(u"group"_s)};
+        code = co_await remember.prepare(*opened, *draft, reviewed);
+    }
+    if (code == ExitCode::Done && !draft->letters().empty()) {
+        execution.setRecorder(std::bind_front(&RememberOption::record, &remember));
         (*opened)->listed = std::make_shared<const LoadedList>(selection.list());
         code = co_await execution.execute(draft->plan());
+        code = code == ExitCode::Done ? remember.result() : code;
     }
     const bool isIncomplete = code == ExitCode::Done && selection.lacksSome();
     co_return isIncomplete ? ExitCode::Incomplete : code;

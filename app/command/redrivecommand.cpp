@@ -10,6 +10,9 @@
 #include "command/queueredrive.h"
 #include "command/retrytimeoptions.h"
 #include "command/skipoption.h"
+#include "command/rememberoption.h"
+#include "command/decidedredrive.h"
+#include "command/paceoptions.h"
 
 using namespace Qt::StringLiterals;
 
@@ -22,7 +25,8 @@ std::vector<CommandOption> queueOptions()
     return std::vector<CommandOption>{
                {u"suggested-fix"_s,
                 {},
-                u"Apply the fix that is found for each cause. Leave out messages without one."_s}}
+                u"Apply the fix that is found for each cause. Leave out messages without one."_s},
+               RememberOption::option()}
     + planoptions::ofNewPlan();
 }
 
@@ -53,6 +57,27 @@ ExitCode checkQueueArguments(CommandContext &context, PlanExecution::Mode mode)
         return ExitCode::Done;
     return out.failUsage(u"%1, specify either --dry-run to check or --run to send."_s.arg(
         out.isJson() ? u"With --json"_s : u"Without a terminal to ask in"_s));
+}
+
+//! The decisions say which messages, and what is done to them.
+ExitCode checkDecidedArguments(CommandContext &context, PlanExecution::Mode mode)
+{
+    const CommandArguments &arguments = context.arguments();
+    if (arguments.words.size() > (arguments.has(u"queue"_s) ? 1 : 0))
+        return context.out().failUsage(u"--decided takes no plan file. To limit it to a queue, use --queue."_s);
+    QStringList others{u"skip"_s, u"yes-sent-before"_s, u"yes-redrive-again"_s, u"whole-groups"_s};
+    for (const CommandOption &option : queueOptions() + planoptions::ofRun()) {
+        if (!std::ranges::contains(paceoptions::options(), option.name, &CommandOption::name))
+            others += option.name;
+    }
+    for (const QString &name : std::as_const(others)) {
+        if (arguments.has(name) && name != "read-anyway"_L1 && name != "unlock"_L1)
+            return context.out().failUsage(u"--%1 cannot be used with --decided."_s.arg(name));
+    }
+    if (mode == PlanExecution::Mode::Ask)
+        return context.out().failUsage(u"With --decided, specify either --dry-run to check or --run to send."_s);
+    PlanChoices unused;
+    return planoptions::readRunOptions(context, unused);
 }
 
 QCoro::Task<ExitCode> redrivePlanFile(CommandContext *context, PlanExecution::Mode mode)
@@ -86,6 +111,7 @@ CommandPage redrivePage()
 {
     const std::vector<CommandOption> first{
         {u"queue"_s, u"QUEUE"_s, u"Redrive this queue's dead letters, without a plan file."_s},
+        {u"decided"_s, {}, u"Carry out the remembered decisions, of all queues or of --queue."_s},
         {u"dry-run"_s, {}, u"Check without sending or deleting."_s},
         {u"run"_s, {}, u"Send without asking."_s}};
     const std::vector<CommandOption> last{
@@ -98,12 +124,12 @@ CommandPage redrivePage()
          u"Also send messages that have failed after three or more redrives, or already got this change."_s},
         GroupContinuation::option()};
     return {.name = u"redrive"_s,
-            .arguments = u"(--queue QUEUE | PLAN) [--dry-run | --run]"_s,
-            .least = 1,
+            .arguments = u"(--queue QUEUE | --decided | PLAN) [--dry-run | --run]"_s,
             .most = 1,
             .summary = u"Redrive a queue's dead letters, or run a plan."_s,
-            .examples = {u"--queue orders --filter 'error:timeout'"_s, u"--queue orders --suggested-fix --run"_s,
-                         u"--queue orders --id ORD-1005 --dry-run"_s, u"plan.jsonl --run --rate 50"_s},
+            .examples
+            = {u"--queue orders --filter 'error:timeout'"_s, u"--queue orders --suggested-fix --run"_s,
+               u"--queue orders --id ORD-1005 --dry-run"_s, u"--decided --run"_s, u"plan.jsonl --run --rate 50"_s},
             .description
             = u"With --queue, selects the queue's dead letters with the options of `plan`, and replays them, or "
               "republishes them if the broker cannot replay or you change them. In a terminal, it shows their causes, "
@@ -115,6 +141,13 @@ CommandPage redrivePage()
               "fail, more than 20 messages are paced, and a republish keeps the originals where deleting one would "
               "delete the stored message too. After "
               "the question, the exit code is 5 if you declined, and otherwise that of the run or else of `verify`.\n\n"
+              "--remember records the action for each selected cause when the run begins. It covers this queue and the "
+              "event types, --group and --filter of the selection. --decided carries out the recorded actions, with a "
+              "run for each queue and cause. It skips causes that wait or need a new decision. It leaves out messages "
+              "with a warning about order, duplicates or loss, lists them, and then exits with 6. Its JSON has "
+              "{\"decided\":{queue, cause, letters, decision}} before each run, {\"leftOut\":{code, queue, id}} for "
+              "each such message, and at the end {\"decisions\":{decided, leftOut, waiting, undecided}}, which counts "
+              "the messages of the queues that it has read.\n\n"
               u"PLAN is a file written by `plan` or the window, or - for standard input. A truncated or modified file "
               u"is refused as a whole. "
               "Each message is processed once. Messages that the journal shows as sent, or that another process is "
@@ -164,6 +197,14 @@ QCoro::Task<ExitCode> runRedrive(CommandContext *context)
     const Mode mode = arguments.has(u"run"_s) ? Mode::Run : arguments.has(u"dry-run"_s) ? Mode::DryRun : Mode::Ask;
     if (const ExitCode usage = skipoption::checkUsage(*context); usage != ExitCode::Done)
         co_return usage;
+    if (arguments.has(u"decided"_s)) {
+        if (const ExitCode usage = checkDecidedArguments(*context, mode); usage != ExitCode::Done)
+            co_return usage;
+        co_return co_await redriveDecided(context, mode);
+    }
+    if (arguments.words.isEmpty())
+        co_return out.failUsage(u"Wrong number of arguments. Usage: dead-letter-office redrive "_s
+                                + redrivePage().arguments);
     if (!arguments.has(u"queue"_s)) {
         if (const ExitCode usage = checkPlanArguments(*context); usage != ExitCode::Done)
             co_return usage;

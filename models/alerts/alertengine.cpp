@@ -18,11 +18,12 @@ EpochMs milliseconds(std::chrono::seconds time)
 }
 
 //! In the unit of the limit; nothing when it is not known.
-std::optional<qint64> valueOf(AlertKind kind, const AlertEngine::Reading &reading, EpochMs now)
+std::optional<qint64> valueOf(const AlertRule &rule, const AlertEngine::Reading &reading, EpochMs now)
 {
-    switch (kind) {
+    switch (rule.kind) {
     case AlertKind::Depth:
-        return reading.depth;
+        return reading.depth.transform(
+            [&](qint64 depth) { return depth - (rule.ignoresDecided ? reading.decided : 0); });
     case AlertKind::Arrivals:
         return reading.arrivalsPerMinute;
     case AlertKind::Oldest:
@@ -208,7 +209,7 @@ void AlertEngine::look(const AlertRule &rule, const Seen &seen, qint64 newErrors
 
 void AlertEngine::lookAtLimit(const AlertRule &rule, const Key &key, const Seen &seen, Outcome &outcome)
 {
-    const auto value = valueOf(rule.kind, seen.reading, seen.now);
+    const auto value = valueOf(rule, seen.reading, seen.now);
     auto *state = find(key);
     const bool atLeast = (rule.kind == AlertKind::Oldest && seen.reading.mayBeOlder && seen.reading.depth != 0)
         || (rule.kind == AlertKind::Arrivals && seen.reading.mayBeMoreArrivals);

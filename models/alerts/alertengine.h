@@ -56,6 +56,7 @@ public:
         std::optional<std::vector<SeenError>> errors = std::nullopt; //!< the new ones, latest first
         qint64 diedAgain = 0; //!< letters that did since the last reading
         QString diedAgainLetter = {}; //!< the last of them
+        qint64 decided = 0; //!< of \c depth: see AlertRule::ignoresDecided
     };
     //! The id of a record is a negative number of this engine's until keptAs() gives it another.
     struct Outcome

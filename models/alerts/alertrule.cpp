@@ -28,7 +28,7 @@ bool sameQuestion(const AlertRule &one, const AlertRule &other)
 {
     return one.connection == other.connection && one.queue == other.queue && one.group == other.group
         && one.kind == other.kind && one.limit == other.limit && clearLevel(one) == clearLevel(other)
-        && one.holdFor == other.holdFor;
+        && one.holdFor == other.holdFor && one.ignoresDecided == other.ignoresDecided;
 }
 
 bool matches(const AlertRule &rule, const QString &connection, const QString &queue, const QString &group)

@@ -87,6 +87,7 @@ struct AlertRule
     AlertCommand command = {};
     AlertWebhook webhook = {};
     OutageActions onOutage = OutageActions::Desktop;
+    bool ignoresDecided = false; //!< of AlertKind::Depth: messages that are decided or waiting do not count
 
     bool operator==(const AlertRule &) const = default;
 };

@@ -106,6 +106,8 @@ QJsonObject toJson(const AlertRule &rule)
                        {"quietSeconds"_L1, qint64(rule.quietFor.count())},
                        {"notify"_L1, rule.notify},
                        {"onUnreachable"_L1, outageActionNames[std::size_t(rule.onOutage)]}};
+    if (rule.ignoresDecided)
+        object["ignoreDecided"_L1] = true;
     if (rule.clearBelow)
         object["clearBelow"_L1] = *rule.clearBelow;
     if (rule.quietHours)
@@ -172,6 +174,7 @@ std::optional<AlertRule> fromJson(const QJsonObject &object)
                     .secretId = webhook.text("secret"_L1),
                     .host = webhook.text("host"_L1),
                     .url = QUrl(webhook.text("url"_L1), QUrl::StrictMode)};
+    rule.ignoresDecided = reader.flag("ignoreDecided"_L1, false);
     rule.onOutage = reader.choice("onUnreachable"_L1, outageActionNames, rule.onOutage);
     if (!rule.webhook.secretId.isEmpty() && !alertwebhook::isSecretId(rule.webhook.secretId))
         return std::nullopt;

@@ -33,6 +33,7 @@ struct FindingType
     const char *code = nullptr;
     FindingLevel level = FindingLevel::Note;
     bool mayBeNote = false; //!< where the harm cannot occur: see Finding::warnsIf()
+    bool risksDelivery = false; //!< as a warning, it is about order, duplicates or loss
     bool isAlwaysShown = false; //!< also as a note, because the user must know it before the run
     FindingArray array = FindingArray::Notes;
     const char *text = nullptr; //!< %Ln is the count, and %1 and %2 are the arguments

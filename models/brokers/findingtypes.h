@@ -14,6 +14,7 @@ namespace dlo::finding {
 inline constexpr FindingType liveQueue{
     .code = "live-queue",
     .level = FindingLevel::Warning,
+    .risksDelivery = true,
     .array = FindingArray::Effects,
     .text = QT_TRANSLATE_NOOP("Finding", "No queue is known to use this one as its DLQ. These may be live messages."),
     .remedy = QT_TRANSLATE_NOOP("Finding", "If it is a DLQ, mark it as one."),
@@ -21,6 +22,7 @@ inline constexpr FindingType liveQueue{
 inline constexpr FindingType irreversible{.code = "irreversible",
                                           .level = FindingLevel::Warning,
                                           .mayBeNote = true,
+                                          .risksDelivery = true,
                                           .array = FindingArray::Effects,
                                           .text = QT_TRANSLATE_NOOP("Finding", "This cannot be undone."),
                                           .remedy = QT_TRANSLATE_NOOP("Finding", "Export the messages first."),
@@ -28,6 +30,7 @@ inline constexpr FindingType irreversible{.code = "irreversible",
 inline constexpr FindingType sideEffects{
     .code = "side-effects",
     .level = FindingLevel::Warning,
+    .risksDelivery = true,
     .array = FindingArray::Effects,
     .text = QT_TRANSLATE_NOOP("Finding", "Also deletes unselected dead letters of the same messages: %1."),
     .remedy = QT_TRANSLATE_NOOP("Finding", "Select those too, or skip the messages with side effects."),
@@ -35,6 +38,7 @@ inline constexpr FindingType sideEffects{
 inline constexpr FindingType otherMessages{
     .code = "other-messages",
     .level = FindingLevel::Warning,
+    .risksDelivery = true,
     .array = FindingArray::Effects,
     .text = QT_TRANSLATE_N_NOOP(
         "Finding", "This includes %Ln different message(s) that only share the transaction ID and will not be sent."),
@@ -43,6 +47,7 @@ inline constexpr FindingType otherMessages{
 inline constexpr FindingType sideEffectsUnchecked{
     .code = "side-effects-unchecked",
     .level = FindingLevel::Warning,
+    .risksDelivery = true,
     .array = FindingArray::Effects,
     .text = QT_TRANSLATE_NOOP(
         "Finding", "The queue has unreadable entries. Any of them may also be deleted, with no copy in the trash."),
@@ -51,6 +56,7 @@ inline constexpr FindingType sideEffectsUnchecked{
 inline constexpr FindingType removalDeferred{
     .code = "removal-deferred",
     .level = FindingLevel::Warning,
+    .risksDelivery = true,
     .array = FindingArray::Effects,
     .text = QT_TRANSLATE_NOOP(
         "Finding",
@@ -59,6 +65,7 @@ inline constexpr FindingType removalDeferred{
 inline constexpr FindingType liveMessage{
     .code = "live-message",
     .level = FindingLevel::Warning,
+    .risksDelivery = true,
     .array = FindingArray::Effects,
     .text = QT_TRANSLATE_NOOP(
         "Finding",
@@ -93,6 +100,7 @@ inline constexpr FindingType overtakes{
     .code = "overtakes",
     .level = FindingLevel::Warning,
     .mayBeNote = true,
+    .risksDelivery = true,
     .array = FindingArray::Effects,
     .text = QT_TRANSLATE_N_NOOP("Finding", "Out of order: %Ln message(s) overtake an older one that stays in the DLQ."),
     .remedy = QT_TRANSLATE_NOOP("Finding", "Select the older messages too, or leave these out.")};
@@ -100,6 +108,7 @@ inline constexpr FindingType orderAfterRedrive{
     .code = "order-after-redrive",
     .level = FindingLevel::Warning,
     .mayBeNote = true,
+    .risksDelivery = true,
     .array = FindingArray::Effects,
     .text = QT_TRANSLATE_N_NOOP("Finding",
                                 "The original order of %Ln message(s) is unknown: messages that failed again after a "
@@ -109,6 +118,7 @@ inline constexpr FindingType orderUnchecked{
     .code = "order-unchecked",
     .level = FindingLevel::Warning,
     .mayBeNote = true,
+    .risksDelivery = true,
     .array = FindingArray::Effects,
     .text = QT_TRANSLATE_NOOP("Finding", "The original order is not certain."),
     .remedy = QT_TRANSLATE_NOOP("Finding", "Redrive the messages of one key separately, in the right order.")};
@@ -116,6 +126,7 @@ inline constexpr FindingType unordered{
     .code = "unordered",
     .level = FindingLevel::Warning,
     .mayBeNote = true,
+    .risksDelivery = true,
     .array = FindingArray::Effects,
     .text = QT_TRANSLATE_NOOP("Finding", "Order is not preserved: an older message may arrive after a newer one."),
     .remedy = QT_TRANSLATE_NOOP("Finding", "Send them in order."),
@@ -131,6 +142,7 @@ inline constexpr FindingType mayOvertake{
 inline constexpr FindingType newQueue{
     .code = "new-queue",
     .level = FindingLevel::Warning,
+    .risksDelivery = true,
     .array = FindingArray::Effects,
     .text
     = QT_TRANSLATE_NOOP("Finding", "The broker has no queue %1. Sending creates it, and it may have no consumers."),
@@ -147,6 +159,7 @@ inline constexpr FindingType allGroups{
     .code = "all-groups",
     .level = FindingLevel::Warning,
     .mayBeNote = true,
+    .risksDelivery = true,
     .array = FindingArray::Effects,
     .text = QT_TRANSLATE_NOOP("Finding", "Every consumer group of “%1” gets the copy."),
     .remedy = QT_TRANSLATE_NOOP("Finding",
@@ -262,12 +275,14 @@ inline constexpr FindingType keyRestored{
 inline constexpr FindingType keyLost{
     .code = "key-lost",
     .level = FindingLevel::Warning,
+    .risksDelivery = true,
     .text
     = QT_TRANSLATE_N_NOOP("Finding", "The framework replaced the key of %Ln message(s) with their partition number."),
     .remedy = QT_TRANSLATE_NOOP("Finding", "If consumers need the key, edit each message and set record.key.")};
 inline constexpr FindingType secondRecord{
     .code = "second-record",
     .level = FindingLevel::Warning,
+    .risksDelivery = true,
     .text = QT_TRANSLATE_N_NOOP(
         "Finding", "Laravel also keeps %Ln job(s) in failed_jobs, from where queue:retry would run them again."),
     .remedy
@@ -355,6 +370,7 @@ inline constexpr FindingType alreadyConsumed{
     .code = "already-consumed",
     .level = FindingLevel::Warning,
     .mayBeNote = true,
+    .risksDelivery = true,
     .array = FindingArray::Effects,
     .text = QT_TRANSLATE_N_NOOP("Finding",
                                 "Consumer groups of the DLQ have read %Ln of these record(s): %1. They may only have "
@@ -396,18 +412,21 @@ inline constexpr FindingType stillOccurring{
 inline constexpr FindingType redriveLoop{
     .code = "redrive-loop",
     .level = FindingLevel::Confirm,
+    .risksDelivery = true,
     .text = QT_TRANSLATE_N_NOOP("Finding", "%Ln message(s) already failed after three or more redrives."),
     .remedy = QT_TRANSLATE_NOOP("Finding", "Fix the cause first, or confirm that you want to redrive again."),
     .option = "--yes-redrive-again"};
 inline constexpr FindingType changedTwice{
     .code = "changed-twice",
     .level = FindingLevel::Confirm,
+    .risksDelivery = true,
     .text = QT_TRANSLATE_N_NOOP(
         "Finding", "%Ln message(s) already got this change in an earlier redrive, and would get it twice."),
     .remedy = QT_TRANSLATE_NOOP("Finding", "Resume that run, or leave them out and redrive them without the change.")};
 inline constexpr FindingType noDeadLetterQueue{
     .code = "no-dead-letter-queue",
     .level = FindingLevel::Warning,
+    .risksDelivery = true,
     .text = QT_TRANSLATE_NOOP("Finding", "A message that fails again in “%1” may reach no DLQ."),
     .remedy = QT_TRANSLATE_NOOP("Finding", "Give the queue a DLQ first.")};
 inline constexpr FindingType canaryUnverifiable{
@@ -436,6 +455,7 @@ inline constexpr FindingType resendsFailures{
 inline constexpr FindingType newerRecord{
     .code = "newer-record",
     .level = FindingLevel::Warning,
+    .risksDelivery = true,
     .text = QT_TRANSLATE_N_NOOP("Finding",
                                 "%Ln message(s) may be out of date: a newer event for the same %2 was processed or is "
                                 "waiting in “%1”."),
@@ -443,6 +463,7 @@ inline constexpr FindingType newerRecord{
 inline constexpr FindingType olderRecord{
     .code = "older-record",
     .level = FindingLevel::Warning,
+    .risksDelivery = true,
     .text = QT_TRANSLATE_N_NOOP(
         "Finding", "%Ln message(s) would reach “%1” before an older event for the same %2, which stays in the DLQ."),
     .remedy = QT_TRANSLATE_NOOP("Finding", "Select the older events too, or discard them.")};
@@ -453,18 +474,21 @@ inline constexpr FindingType compacted{
     .code = "compacted",
     .level = FindingLevel::Warning,
     .mayBeNote = true,
+    .risksDelivery = true,
     .text = QT_TRANSLATE_NOOP("Finding",
                               "“%1” is compacted. Each copy replaces the latest value of its key, which may be newer."),
     .remedy = QT_TRANSLATE_NOOP("Finding", "Check that the keys have no newer values.")};
 inline constexpr FindingType originalAndCopy{
     .code = "original-and-copy",
     .level = FindingLevel::Warning,
+    .risksDelivery = true,
     .text = QT_TRANSLATE_N_NOOP("Finding",
                                 "%Ln message(s) repeat an event that is selected too, or that was already processed."),
     .remedy = QT_TRANSLATE_NOOP("Finding", "Compare them, and leave the repeats out.")};
 inline constexpr FindingType identicalSent{
     .code = "identical-sent",
     .level = FindingLevel::Warning,
+    .risksDelivery = true,
     .text = QT_TRANSLATE_NOOP(
         "Finding",
         "Identical messages were sent or deleted before. If the broker has crashed since, these may be the same ones."),
@@ -487,6 +511,7 @@ inline constexpr FindingType changesEnvelope{
 inline constexpr FindingType blockedPartition{
     .code = "blocked-partition",
     .level = FindingLevel::Warning,
+    .risksDelivery = true,
     .text = QT_TRANSLATE_N_NOOP("Finding",
                                 "Consumer group “%1” is blocked in partition “%2”. %Ln redriven message(s) will wait "
                                 "behind the blocking message."),
@@ -495,6 +520,7 @@ inline constexpr FindingType conflatingGroup{
     .code = "conflating-group",
     .level = FindingLevel::Warning,
     .mayBeNote = true,
+    .risksDelivery = true,
     .text = QT_TRANSLATE_N_NOOP("Finding",
                                 "Consumer group “%1” conflates: it receives only the newest message of a partition. "
                                 "%Ln redriven message(s) can hide a newer message, or each other."),
@@ -503,6 +529,7 @@ inline constexpr FindingType conflatingGroup{
 inline constexpr FindingType groupMissing{
     .code = "group-missing",
     .level = FindingLevel::Warning,
+    .risksDelivery = true,
     .text = QT_TRANSLATE_N_NOOP("Finding",
                                 "Consumer group “%1”, in which %Ln message(s) failed, no longer reads “%2”. If it "
                                 "subscribes again to new messages only, it never receives the copies."),
@@ -524,6 +551,7 @@ inline constexpr FindingType producerChanged{
 inline constexpr FindingType expiresOnArrival{
     .code = "expires-on-arrival",
     .level = FindingLevel::Confirm,
+    .risksDelivery = true,
     .text = QT_TRANSLATE_N_NOOP(
         "Finding", "%Ln message(s) will be lost on arrival: older than the destination's retention period."),
     .remedy = QT_TRANSLATE_NOOP("Finding", "Export first, or republish instead."),
@@ -531,12 +559,14 @@ inline constexpr FindingType expiresOnArrival{
 inline constexpr FindingType expiryUnknown{
     .code = "expiry-unknown",
     .level = FindingLevel::Confirm,
+    .risksDelivery = true,
     .text = QT_TRANSLATE_N_NOOP("Finding", "Expiry could not be checked for %Ln message(s)."),
     .remedy = QT_TRANSLATE_NOOP("Finding", "Export first, or republish instead."),
     .option = "`plan --action republish`"};
 inline constexpr FindingType expiryNotCounted{
     .code = "expiry-not-counted",
     .level = FindingLevel::Confirm,
+    .risksDelivery = true,
     .text = QT_TRANSLATE_NOOP(
         "Finding",
         "Messages older than the destination's retention period are lost on arrival. They were not all counted."),

@@ -53,6 +53,7 @@ namespace finding {
 inline constexpr FindingType alreadyRedriven{
     .code = "already-redriven",
     .level = FindingLevel::Warning,
+    .risksDelivery = true,
     .text = QT_TRANSLATE_N_NOOP("Finding", "Someone else has redriven %Ln message(s) to “%1” at %2."),
     .remedy = QT_TRANSLATE_NOOP(
         "Finding", "Discard them here. They are sent again only if you confirm that you want duplicates.")};

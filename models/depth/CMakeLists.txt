@@ -1,5 +1,7 @@
 dlo_add_library(NAME depth ROOT ${PROJECT_SOURCE_DIR}/models
     SOURCES
+        messagekind.cpp
+        messagekind.h
         depthcsv.cpp
         depthcsv.h
         depthfile.cpp

@@ -4,6 +4,8 @@
 #pragma once
 
 #include "depth/depthpoint.h"
+#include "depth/messagekind.h"
+#include "brokers/failures/failurecause.h"
 
 #include <QByteArray>
 
@@ -28,6 +30,8 @@ struct CauseHistory
     std::optional<EpochMs> firstFailure = std::nullopt; //!< the earliest ever read, also by earlier runs of the program
     //! When the program found it to be a new cause. Empty: it was there when the DLQ was first read.
     std::optional<EpochMs> discoveredAt = std::nullopt;
+    FailureClass failureClass = FailureClass::Unclassified; //!< of one of its messages
+    std::vector<KindCount> kinds = {}; //!< of those still in the DLQ; only in the history of one queue
     bool isJustDiscovered = false; //!< no earlier history had \c discoveredAt
 
     [[nodiscard]] qint64 depthAt(EpochMs time) const; //!< a lower bound

@@ -18,6 +18,15 @@ namespace dlo {
 
 namespace {
 
+//! Keys and decisions are stored, and a decrypted value must not reach the disk.
+QString storableType(const QString &type, const LetterEntry &letter, const std::optional<ReadablePayload> &payload)
+{
+    if (letter.protection() == Protection::Plain && !(payload && payload->isDecrypted))
+        return type;
+    return u'#'
+        + QString::fromLatin1(QCryptographicHash::hash(type.toUtf8(), QCryptographicHash::Sha256).toHex().first(6));
+}
+
 //! Derives the key of one message. Its payload is decoded at most once, and only if the key depends on it.
 class CauseBuilder
 {
@@ -137,18 +146,10 @@ private:
         // The type explains nothing if the JSON is broken, or if the consumer accepts other messages of that type.
         const QString type = eventTypeInPayload(json());
         if ((rule.isEmpty() || jsontext::validate(json())) && (type.isEmpty() || !expected.hasEventType(type)))
-            m_key.eventType = type.isEmpty() ? eventTypeInHeaders(m_letter.headers()) : storableType(type);
+            m_key.eventType
+                = type.isEmpty() ? eventTypeInHeaders(m_letter.headers()) : storableType(type, m_letter, m_payload);
         if (!rule.isEmpty())
             takeRule(rule);
-    }
-
-    //! Keys are stored in notes and alerts, and a decrypted value must not reach the disk.
-    [[nodiscard]] QString storableType(const QString &type) const
-    {
-        if (m_letter.protection() == Protection::Plain && !(m_payload && m_payload->isDecrypted))
-            return type;
-        return u'#'
-            + QString::fromLatin1(QCryptographicHash::hash(type.toUtf8(), QCryptographicHash::Sha256).toHex().first(6));
     }
 
     FailureReading m_failure;
@@ -201,6 +202,24 @@ const FailureCause &causeOfError(const LetterEntry &letter)
 {
     return letter.block().causes().get(errorTextContext, letter.at(),
                                        [&letter] { return causeOfError(letter.error()); });
+}
+
+QString eventTypeOf(const LetterEntry &letter, const MessageDecoder &decoder)
+{
+    std::optional<ReadablePayload> decoded;
+    QString type;
+    if (isStoredAsJson(letter, decoder))
+        type = eventTypeInPayload(*letter.payload());
+    else if (letter.payload() && (decoded = readPayload(letter.letter(), decoder)))
+        type = eventTypeInPayload(decoded->text);
+    return type.isEmpty() ? eventTypeInHeaders(letter.headers()) : storableType(type, letter, decoded);
+}
+
+QString typedCauseOf(const LetterEntry &letter, const MessageDecoder &decoder)
+{
+    CauseKey key = CauseKey::parse(causeOf(letter, decoder));
+    key.eventType = eventTypeOf(letter, decoder);
+    return key.text();
 }
 
 bool mayHaveCause(const FailureCause &cause, const QString &keyWithoutPayload)

@@ -297,6 +297,14 @@ void DlqIndex::reclassify()
     }
 }
 
+void DlqIndex::retest(const QString &queue)
+{
+    if (m_context.list.query().queue.value_or(queue) == queue)
+        m_list->update();
+    if (!m_list->willDeliver(queue))
+        m_refresher->invalidate(queue);
+}
+
 void DlqIndex::proceed()
 {
     if (m_removals->isIdle())

@@ -75,6 +75,9 @@ public:
     void proceed(); //!< with what has waited for the list of queues or for healthy samples
     void noteSamplesChanged(const QString &queue);
     void reclassify(); //!< the decoders or the failure mapping have changed
+    //! Asked before each read. Messages that are indexed already lack the results until retest().
+    void setKindTests(std::function<KindTests()> tests) { m_context.kindTests = std::move(tests); }
+    void retest(const QString &queue);
     //! The index may not read \a queue itself, and it is short enough for a search to keep its messages for
     //! addMessages().
     [[nodiscard]] bool wantsMessages(const QString &queue) const;

@@ -80,15 +80,15 @@ QCoro::Task<> recordWithCauses(QPointer<IndexContext> context, bool maySample, s
     }
     if (!context)
         co_return;
-    auto classifying
-        = QtConcurrent::run([&letters, records, decoder = context->letters.decoder(), masks = context->masks()] {
-              for (const LetterEntry &letter : letters)
-                  records->add(letter, decoder);
-              auto byQueue = maskCauses(std::exchange(letters, {}), masks, decoder);
-              for (const MaskedCauses &causes : std::as_const(byQueue))
-                  records->setMaskedTexts(causes.texts);
-              return byQueue;
-          });
+    auto classifying = QtConcurrent::run([&letters, records, decoder = context->letters.decoder(),
+                                          masks = context->masks(), tests = context->kindTests()] {
+        for (const LetterEntry &letter : letters)
+            records->addWithKind(letter, decoder, tests);
+        auto byQueue = maskCauses(std::exchange(letters, {}), masks, decoder);
+        for (const MaskedCauses &causes : std::as_const(byQueue))
+            records->setMaskedTexts(causes.texts);
+        return byQueue;
+    });
     const auto masked = co_await qCoro(classifying).takeResult();
     if (context)
         publishMaskedCauses(context->connection.id, masked);

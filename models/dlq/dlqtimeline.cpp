@@ -31,6 +31,8 @@ public:
             return;
         }
         ++cause.history.count;
+        cause.kinds[record.kind].add(hasTime ? std::optional(record.time) : std::nullopt,
+                                     record.expiresAt != 0 ? std::optional(record.expiresAt) : std::nullopt);
         if (hasTime) {
             cause.history.firstWaiting = cause.history.firstWaiting.value_or(record.time);
             cause.history.lastWaiting = record.time;
@@ -54,6 +56,9 @@ public:
             cause.history.sources.sort();
             cause.history.key = GroupReader::valueOfCause(name.key).key;
             cause.history.text = name.key;
+            cause.history.failureClass = name.failureClass;
+            for (auto &[kind, tally] : cause.kinds)
+                cause.history.kinds.push_back(tally.finish(MessageKind::fromText(records.kinds()[kind])));
             cause.history.aliases = name.otherNames;
             std::ranges::sort(cause.history.departures);
             traits.insert(name.key, {cause.lastBrokerTime, name.dependsOnSamples, name.signatures});
@@ -70,6 +75,7 @@ private:
         CauseHistory history;
         std::optional<EpochMs> lastBrokerTime;
         QSet<quint16> sources;
+        std::map<quint16, KindTally> kinds;
     };
 
     std::map<quint32, Cause> m_causes;

@@ -38,14 +38,6 @@ void setAddress(FailureRecord &record, const LetterEntry &letter)
     record.address = QStringView(id).sliced(colon + 1).toULongLong();
 }
 
-//! The cause has words that the broker's own error text lacks, or the error text may come from the payload.
-bool mayQuotePayload(const LetterEntry &letter, const QString &cause, const MessageDecoder &decoder)
-{
-    return hasWordsBeyondError(letter, cause)
-        || (letter.protection() != Protection::Plain
-            && decoder.settings().failures.value_or(FailureRules()).mayAnnotate(letter.letter()));
-}
-
 } // namespace
 
 quint64 FailureRecord::addressOf(const QString &partitionId, const QString &transactionId)
@@ -65,12 +57,36 @@ bool dependsOnSamples(const FailureCause &cause)
     return cause.kind == ErrorReading::Kind::Silent || (cause.kind == ErrorReading::Kind::Validation && !cause.isRule);
 }
 
+bool mayQuotePayload(const LetterEntry &letter, const QString &cause, const MessageDecoder &decoder)
+{
+    return hasWordsBeyondError(letter, cause)
+        || (letter.protection() != Protection::Plain
+            && decoder.settings().failures.value_or(FailureRules()).mayAnnotate(letter.letter()));
+}
+
+MessageKind kindOf(const LetterEntry &letter, const MessageDecoder &decoder, const KindTests &tests)
+{
+    MessageKind kind = MessageKind::ofType(eventTypeOf(letter, decoder));
+    for (const KindTest &test : tests) {
+        if (test.queue == letter.queue() && test.cause == failureCauseOf(letter, decoder).key)
+            kind.addResult(test.id, test.passes(letter));
+    }
+    return kind;
+}
+
+void FailureRecords::addWithKind(const LetterEntry &letter, const MessageDecoder &decoder, const KindTests &tests)
+{
+    if (FailureRecord &record = add(letter, decoder); record.isPresent())
+        record.kind = indexOfName(m_kinds, kindOf(letter, decoder, tests).text());
+}
+
 FailureRecord &FailureRecords::add(const LetterEntry &letter, const MessageDecoder &decoder)
 {
     constexpr qint64 namedFirst = 32;
     constexpr qint64 namedStride = 61;
     const FailureCause &cause = failureCauseOf(letter, decoder);
-    const quint32 index = indexOfCause({.key = cause.key, .dependsOnSamples = dependsOnSamples(cause)});
+    const quint32 index = indexOfCause(
+        {.key = cause.key, .dependsOnSamples = dependsOnSamples(cause), .failureClass = cause.failureClass});
     if (const qint64 number = m_causes[index].added++; number < namedFirst || number % namedStride == 0) {
         RecordedCause named{.key = cause.key,
                             .otherNames = otherNamesOf(letter, decoder),
@@ -120,7 +136,12 @@ void FailureRecords::setMaskedTexts(const QHash<QString, QString> &texts)
 void FailureRecords::append(const FailureRecords &other)
 {
     std::vector<std::optional<quint32>> causes(other.m_causes.size()); // unused ones are not copied
+    std::vector<std::optional<quint16>> kinds(size_t(other.m_kinds.size()));
     for (FailureRecord record : other.rows) {
+        auto &kind = kinds[record.kind];
+        if (!kind)
+            kind = indexOfName(m_kinds, other.m_kinds[record.kind]);
+        record.kind = *kind;
         auto &cause = causes[record.cause];
         if (!cause)
             cause = indexOfCause(other.m_causes[record.cause]);
@@ -187,6 +208,25 @@ void FailureRecords::save(QDataStream &stream) const
     for (const FailureRecord &row : rows)
         stream << row.id << row.time << row.expiresAt << row.leftAt << row.checkedAt << row.address << row.partition
                << row.cause << row.group << row.source << row.timeKind;
+    stream << m_kinds;
+    for (const RecordedCause &cause : m_causes)
+        stream << cause.failureClass;
+    for (const FailureRecord &row : rows)
+        stream << row.kind;
+}
+
+//! They come last, because earlier versions wrote none.
+bool FailureRecords::loadKinds(QDataStream &stream)
+{
+    if (stream.atEnd())
+        return true;
+    stream >> m_kinds;
+    for (RecordedCause &cause : m_causes)
+        stream >> cause.failureClass;
+    for (FailureRecord &row : rows)
+        stream >> row.kind;
+    return !m_kinds.isEmpty()
+        && std::ranges::all_of(rows, [this](const FailureRecord &row) { return row.kind < m_kinds.size(); });
 }
 
 std::optional<FailureRecords> FailureRecords::load(QDataStream &stream)
@@ -207,7 +247,8 @@ std::optional<FailureRecords> FailureRecords::load(QDataStream &stream)
             || row.source >= records.m_sources.size())
             return std::nullopt;
     }
-    return isValid() && !records.m_groups.isEmpty() ? std::optional(std::move(records)) : std::nullopt;
+    return records.loadKinds(stream) && isValid() && !records.m_groups.isEmpty() ? std::optional(std::move(records))
+                                                                                 : std::nullopt;
 }
 
 } // namespace dlo

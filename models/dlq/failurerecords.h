@@ -6,11 +6,13 @@
 #include "brokers/blocks/letterentry.h"
 #include "brokers/logposition.h"
 #include "content/messagedecoder.h"
+#include "depth/messagekind.h"
 
 #include <QDataStream>
 #include <QHash>
 
 #include <map>
+#include <functional>
 
 namespace dlo {
 
@@ -37,6 +39,7 @@ struct FailureRecord
     quint32 cause = 0; //!< index into FailureRecords::causes()
     quint16 group = 0; //!< index into FailureRecords::groups()
     quint16 source = 0; //!< index into FailureRecords::sources()
+    quint16 kind = 0; //!< index into FailureRecords::kinds()
     Time timeKind = Time::None;
 
     [[nodiscard]] static quint64 idOf(const LetterEntry &letter); //!< it may differ with another version of Qt
@@ -48,6 +51,21 @@ struct FailureRecord
 //! The cause or its signature may change when the healthy samples of its queue change.
 [[nodiscard]] bool dependsOnSamples(const FailureCause &cause);
 
+//! The cause has words that the broker's own error text lacks, or the error text may come from the payload.
+[[nodiscard]] bool mayQuotePayload(const LetterEntry &letter, const QString &cause, const MessageDecoder &decoder);
+
+//! A question that a decision asks of the messages of its cause.
+struct KindTest
+{
+    QString id = {};
+    QString queue = {};
+    QString cause = {};
+    std::function<bool(const LetterEntry &)> passes = {}; //!< called on workers
+};
+using KindTests = std::vector<KindTest>;
+//! May decode, so it belongs on a worker.
+[[nodiscard]] MessageKind kindOf(const LetterEntry &letter, const MessageDecoder &decoder, const KindTests &tests);
+
 //! A cause, with the other names of some of its messages. Signatures are too slow to find for all of them.
 struct RecordedCause
 {
@@ -56,6 +74,7 @@ struct RecordedCause
     QStringList otherNames = {};
     QStringList signatures = {}; //!< those among \c otherNames that release 0.3.0 showed
     QString maskedText = {}; //!< empty: there are no masking rules
+    FailureClass failureClass = FailureClass::Unclassified;
     qint64 added = 0;
     bool isOfDecrypted = false; //!< its other names may have decrypted values
     bool hasDecryptedValues = false; //!< its key may too
@@ -68,6 +87,7 @@ public:
     std::vector<FailureRecord> rows;
 
     FailureRecord &add(const LetterEntry &letter, const MessageDecoder &decoder); //!< for a worker
+    void addWithKind(const LetterEntry &letter, const MessageDecoder &decoder, const KindTests &tests);
     FailureRecord &addWithoutCause(const LetterEntry &letter);
     void setMaskedTexts(const QHash<QString, QString> &texts); //!< by cause
     void append(const FailureRecords &other);
@@ -77,6 +97,7 @@ public:
     [[nodiscard]] const std::vector<RecordedCause> &causes() const { return m_causes; }
     [[nodiscard]] const QStringList &groups() const { return m_groups; } //!< the first is empty
     [[nodiscard]] const QStringList &sources() const { return m_sources; } //!< the same
+    [[nodiscard]] const QStringList &kinds() const { return m_kinds; } //!< the same; MessageKind::text()
     [[nodiscard]] bool needsSamples() const;
 
     //! False if a cause may show decrypted values.
@@ -86,12 +107,14 @@ public:
 
 private:
     [[nodiscard]] quint32 indexOfCause(const RecordedCause &cause);
+    [[nodiscard]] bool loadKinds(QDataStream &stream);
     FailureRecord &addRow(const LetterEntry &letter, quint32 cause);
 
     std::vector<RecordedCause> m_causes;
     QHash<QString, quint32> m_causeIndexes;
     QStringList m_groups{QString()};
     QStringList m_sources{QString()};
+    QStringList m_kinds{QString()};
 };
 
 //! One observation of a DLQ.

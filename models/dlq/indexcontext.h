@@ -7,6 +7,7 @@
 #include "depth/depthsampler.h"
 #include "letters/letterloader.h"
 #include "masking/maskrules.h"
+#include "dlq/failurerecords.h"
 
 namespace dlo {
 
@@ -56,6 +57,7 @@ public:
 
     QPointer<Broker> broker; //!< set while it is connected
     IndexedConnection connection;
+    std::function<KindTests()> kindTests = [] { return KindTests(); };
 
     [[nodiscard]] const Capabilities &can() const { return info.capabilities; }
     //! Reading is possible, and does not count as a delivery.

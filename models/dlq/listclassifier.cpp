@@ -26,7 +26,7 @@ bool isListWorthAwaiting(const LetterLoader &loader)
 }
 
 std::map<QString, FailureRecords> recordsByQueue(const EntryList &letters, const MessageDecoder &decoder,
-                                                 const std::atomic_bool &cancelled)
+                                                 const KindTests &tests, const std::atomic_bool &cancelled)
 {
     QThreadPool &pool = *QThreadPool::globalInstance();
     auto chunks = chunksOf(letters.size(), pool);
@@ -34,7 +34,7 @@ std::map<QString, FailureRecords> recordsByQueue(const EntryList &letters, const
     std::vector<std::map<QString, FailureRecords>> parts(chunks.size());
     forEachChunk(pool, chunks, [&](const Chunk &chunk) {
         for (size_t i = chunk.from; i < chunk.to && !cancelled; ++i)
-            parts[chunk.number][letters[i].queue()].add(letters[i], decoder);
+            parts[chunk.number][letters[i].queue()].addWithKind(letters[i], decoder, tests);
     });
     std::map<QString, FailureRecords> queues;
     for (auto &part : parts) {
@@ -127,8 +127,8 @@ void ListClassifier::classify()
                           .readAt = m_readAt,
                           .position = loader.tellsAll() ? loader.report().position : nullptr};
     auto work = [letters = m_context.letters.store().snapshot(), decoder = m_context.letters.decoder(),
-                 masks = m_context.masks()](const std::atomic_bool &cancelled) {
-        Classified result{recordsByQueue(*letters, decoder, cancelled), {}};
+                 masks = m_context.masks(), tests = m_context.kindTests()](const std::atomic_bool &cancelled) {
+        Classified result{recordsByQueue(*letters, decoder, tests, cancelled), {}};
         if (!cancelled)
             result.masked = maskCauses(*letters, masks, decoder);
         return std::optional(std::move(result));

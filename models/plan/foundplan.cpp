@@ -30,7 +30,8 @@ qsizetype fillInSource(std::vector<LetterEntry> &entries, const QString &source)
 
 } // namespace
 
-FoundPlan planFound(const LetterList &found, EpochMs readAt, const Capabilities &can, const std::vector<Queue> &queues)
+FoundPlan planFound(const LetterList &found, EpochMs readAt, const Capabilities &can, const std::vector<Queue> &queues,
+                    std::shared_ptr<const EntryList> whole)
 {
     std::map<QString, std::vector<LetterEntry>> byDlq;
     QSet<LetterKey> seen;
@@ -50,7 +51,7 @@ FoundPlan planFound(const LetterList &found, EpochMs readAt, const Capabilities 
         }
         std::ranges::move(entries, std::back_inserter(all));
     }
-    plan.letters = PlannedLetters::found(std::move(all), readAt);
+    plan.letters = PlannedLetters::found(std::move(all), readAt, std::move(whole));
     return plan;
 }
 

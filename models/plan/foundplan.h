@@ -16,8 +16,9 @@ struct FoundPlan
 };
 
 /*! Arranges \a found by DLQ, each in the broker's order and without repeats. A plan can name only one destination, so
-    with several DLQs a message without a source gets the impliedDestination() of its own DLQ. For a worker. */
+    with several DLQs a message without a source gets the impliedDestination() of its own DLQ. \a whole:
+   PlannedLetters::foundIn(). For a worker. */
 [[nodiscard]] FoundPlan planFound(const LetterList &found, EpochMs readAt, const Capabilities &can,
-                                  const std::vector<Queue> &queues);
+                                  const std::vector<Queue> &queues, std::shared_ptr<const EntryList> whole = nullptr);
 
 } // namespace dlo

@@ -19,15 +19,9 @@ bool needsDecoderUse(const PlanChoices &choices)
 void keepRepaired(PlanScope &scope, const PlanChoices &choices, const RepublishRules &rules,
                   const std::stop_token &stop)
 {
-    const auto packed = []<typename Stored>(const Stored &stored) {
-        if constexpr (std::is_same_v<Stored, LetterEntry>)
-            return stored;
-        else
-            return LetterEntry::of(stored);
-    };
     std::vector<quint32> repaired;
     for (quint32 row = 0; row < scope.letters.size() && !stop.stop_requested(); ++row) {
-        const LetterEntry entry = scope.letters.visit(row, packed);
+        const LetterEntry entry = scope.letters.entry(row);
         if (choices.cause && !hasCause(entry, *choices.cause, rules.decoder()))
             continue;
         ++scope.ofCause;

@@ -60,14 +60,25 @@ PlannedLetters PlannedLetters::of(const LetterList &letters)
     return planned;
 }
 
-PlannedLetters PlannedLetters::found(const LetterList &letters, EpochMs readAt)
+PlannedLetters PlannedLetters::found(const LetterList &letters, EpochMs readAt, std::shared_ptr<const EntryList> all)
 {
     PlannedLetters planned;
     planned.setSize(letters.size());
     planned.m_foundAt = readAt;
+    planned.m_foundIn = std::move(all);
     planned.m_storedAt = [letters](size_t at) { return &letters[at]; };
     planned.m_anyKey = letters.empty() ? LetterKey() : letters.front().key();
     return planned;
+}
+
+LetterEntry PlannedLetters::entry(size_t at) const
+{
+    return visit(at, []<typename Stored>(const Stored &stored) {
+        if constexpr (std::is_same_v<Stored, LetterEntry>)
+            return stored;
+        else
+            return LetterEntry::of(stored);
+    });
 }
 
 PlannedLetters PlannedLetters::without(const QSet<quint32> &rows) const
@@ -105,6 +116,7 @@ PlannedLetters PlannedLetters::only(std::vector<quint32> rows) const
     some.setSize(rows.size());
     some.m_isFromList = m_isFromList;
     some.m_foundAt = m_foundAt;
+    some.m_foundIn = m_foundIn;
     const auto shared = sharedList(std::move(rows));
     some.m_storedAt = [storedAt = m_storedAt, shared](size_t at) { return storedAt((*shared)[at]); };
     some.m_anyKey = some.empty() ? LetterKey() : some.key(0);

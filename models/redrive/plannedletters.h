@@ -29,8 +29,10 @@ public:
     //! In the broker's order (LetterEntry::listPosition()), whatever order \a letters has. The first access sorts them.
     [[nodiscard]] static PlannedLetters of(const LetterList &letters);
 
-    //! The results of a search that began at \a readAt, in the given order. No loaded list stands for their DLQs.
-    [[nodiscard]] static PlannedLetters found(const LetterList &letters, EpochMs readAt);
+    //! The results of a search that began at \a readAt, in the given order. No loaded list stands for their DLQs,
+    //! but \a all may have every message in them.
+    [[nodiscard]] static PlannedLetters found(const LetterList &letters, EpochMs readAt,
+                                              std::shared_ptr<const EntryList> all = nullptr);
     //! Those at \a rows, which are in range.
     [[nodiscard]] PlannedLetters only(std::vector<quint32> rows) const;
     [[nodiscard]] PlannedLetters without(const QSet<quint32> &rows) const;
@@ -43,6 +45,8 @@ public:
     [[nodiscard]] bool empty() const { return m_size == 0; }
     [[nodiscard]] bool isFromList() const { return m_isFromList; } //!< made by of()
     [[nodiscard]] std::optional<EpochMs> foundAt() const { return m_foundAt; } //!< set by found()
+    [[nodiscard]] const std::shared_ptr<const EntryList> &foundIn() const { return m_foundIn; } //!< the same
+    [[nodiscard]] LetterEntry entry(size_t at) const;
     [[nodiscard]] DeadLetter operator[](size_t at) const;
     //! Calls \a read with the LetterEntry of a list, or with the DeadLetter of a file.
     template <typename Read>
@@ -105,6 +109,7 @@ private:
     size_t m_size = 0;
     bool m_isFromList = false;
     std::optional<EpochMs> m_foundAt;
+    std::shared_ptr<const EntryList> m_foundIn;
     LetterKey m_anyKey;
     QSet<LetterKey> m_sentEarlier;
     std::function<std::variant<const LetterEntry *, const DeadLetter *>(size_t)> m_storedAt;

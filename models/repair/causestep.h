@@ -21,7 +21,8 @@ struct CauseStep
         EditOne, //!< the payload is at fault, and an edit can give the fix
         Redrive, //!< after an outage
         RedriveAfterDeploy, //!< the consumer has a bug
-        FailsAgain
+        FailsAgain,
+        Decided, //!< the user has said what to do; findCauseSteps() never gives this
     };
 
     Kind kind = Kind::ShowMessages;

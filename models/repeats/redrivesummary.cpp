@@ -21,6 +21,7 @@
 #include <QSqlQuery>
 #include <QtConcurrentRun>
 #include <QSqlRecord>
+#include <QUrl>
 
 #include <algorithm>
 #include <array>
@@ -61,6 +62,9 @@ constexpr std::array changeNames
     = {"none"_L1, "payload"_L1, "json-patch"_L1, "merge-patch"_L1, "replace"_L1, "lookup"_L1, "convert"_L1, "steps"_L1};
 constexpr int sampledEntries = 200; //!< of a run without a note, to name its queues
 constexpr size_t runsPerTurn = 20; //!< other work on the journal gets its turn in between
+//! The second part of LetterKey::toString(), percent-encoded.
+constexpr auto queueOfEntry
+    = "substr(letter_key, instr(letter_key, '/') + 1, instr(substr(letter_key, instr(letter_key, '/') + 1), '/') - 1)"_L1;
 constexpr EpochMs noLimit = std::numeric_limits<EpochMs>::max();
 
 //! Remembers the first error of its statements.
@@ -136,8 +140,13 @@ void readVerification(Sql &sql, RedriveSummary &summary, const std::function<boo
 RedriveSummary summariseRun(Sql &sql, const RunRecord &run, EpochMs sentUntil)
 {
     RedriveSummary summary{.run = run, .note = readNote(sql, run)};
-    summary.run.diedAgain
-        = sql.number(u"SELECT count(*) "_s + journalrow::fromOpenFailuresOf("?"_L1), {run.id}).value_or(0);
+    QMap<std::pair<QString, QString>, qint64> failedByRoute;
+    for (const auto &row : sql.rows(u"SELECT %1, to_queue, count(*) %2 GROUP BY 1, 2"_s.arg(
+                                        queueOfEntry, journalrow::fromOpenFailuresOf("?"_L1)),
+                                    {run.id}))
+        failedByRoute[{QUrl::fromPercentEncoding(row.value(0).toByteArray()), row.value(1).toString()}]
+            += row.value(2).toLongLong();
+    summary.run.diedAgain = std::reduce(failedByRoute.cbegin(), failedByRoute.cend());
     summary.unresolved = sql.number(u"SELECT count(*) FROM entries INDEXED BY one_open_entry "
                                     "WHERE broker=? AND run=? AND step IN %1"_s.arg(journalrow::openSteps),
                                     {run.broker, run.id})
@@ -154,12 +163,33 @@ RedriveSummary summariseRun(Sql &sql, const RunRecord &run, EpochMs sentUntil)
                       "AND step IN ('sending','unknown') LIMIT 1"_s.arg(journalrow::openSteps),
                       {run.broker, run.id});
     readVerification(sql, summary, hasSentAfter, hasUnknown);
+    summary.verification.failedByRoute = failedByRoute;
     return summary;
 }
 
 RowState rowStateOf(Step step, bool isOwned)
 {
     return isOwned && isOpen(step) && step != Step::Unknown ? RowState::UnderWay : statesOf(step).row;
+}
+
+//! Leaves out what a run did in other queues.
+void narrowTo(Sql &sql, RedriveSummary &summary, const QString &queue)
+{
+    summary.verification = summary.verification.ofQueue(queue);
+    summary.run.diedAgain = summary.verification.failedAgain;
+    if (summary.note.queues.size() < 2)
+        return;
+    RedriveCounts counts;
+    for (
+        const auto &row : sql.rows(
+            u"SELECT %1, to_queue, step, count(*) FROM entries WHERE run=? AND run<>0 AND NOT side_effect GROUP BY 1, 2, 3"_s
+                .arg(queueOfEntry),
+            {summary.run.id})) {
+        const RowState state = rowStateOf(journalrow::stepOf(row.value(2).toString()), summary.run.isWorkedOn);
+        if (QUrl::fromPercentEncoding(row.value(0).toByteArray()) == queue || row.value(1).toString() == queue)
+            counts.set(state, counts.of(state) + row.value(3).toLongLong());
+    }
+    summary.run.counts = counts;
 }
 
 bool concerns(const JournalEntry &entry, const QString &queue)
@@ -295,7 +325,7 @@ Result<std::optional<RedriveSummary>> findLatest(JournalFile &file, const QStrin
         const qint64 id = row.value(0).toLongLong();
         if (!queue.isEmpty() && !concerns(sql, id, queue))
             continue;
-        if (!known || known->id != id || known->changedAt != row.value(1).toLongLong()
+        if (!known || !queue.isEmpty() || known->id != id || known->changedAt != row.value(1).toLongLong()
             || known->state == RunRecord::State::Open) {
             const auto run = runtable::find(file, id);
             if (!run)
@@ -303,6 +333,8 @@ Result<std::optional<RedriveSummary>> findLatest(JournalFile &file, const QStrin
             known = *run;
         }
         summary = known.transform([&sql](const RunRecord &run) { return summariseRun(sql, run, noLimit); });
+        if (summary && !queue.isEmpty())
+            narrowTo(sql, *summary, queue);
         break;
     }
     return sql.result.transform([&summary] { return summary; });

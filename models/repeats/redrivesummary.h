@@ -51,7 +51,8 @@ enum class ServerSide : std::uint8_t
 };
 
 //! The most recent run or single redrive on \a broker. \a known saves counting a large run again.
-//! With a \a queue: the most recent one from or to it, among the last 50 runs and 1,000 single redrives.
+//! With a \a queue: the most recent one from or to it, among the last 50 runs and 1,000 single redrives, and only its
+//! messages.
 QCoro::Task<Result<std::optional<RedriveSummary>>> latest(QPointer<Journal> journal, QString broker,
                                                           std::optional<RunRecord> known = std::nullopt,
                                                           QString queue = {},

@@ -4,6 +4,7 @@
 #include "session/causenote.h"
 
 #include <QJsonObject>
+#include <QJsonArray>
 
 #include <algorithm>
 
@@ -44,6 +45,13 @@ std::optional<QUrl> CauseNote::ticketUrl() const
                                                                                        : std::nullopt;
 }
 
+CauseNote CauseNote::withoutDecisions() const
+{
+    CauseNote note = *this;
+    note.decisions.clear();
+    return note;
+}
+
 CauseNote CauseNote::fromJson(const QJsonObject &object)
 {
     CauseNote note{.text = object["note"_L1].toString().left(longestText),
@@ -53,6 +61,8 @@ CauseNote CauseNote::fromJson(const QJsonObject &object)
                    .isUntied = object["untied"_L1].toBool()};
     if (const qint64 time = object["resolvedAtMs"_L1].toInteger(); time > 0 && note.status == CauseStatus::Resolved)
         note.resolvedAt = time;
+    for (const auto &decision : object["decisions"_L1].toArray())
+        note.decisions.push_back(Decision::fromJson(decision.toObject()));
     return note;
 }
 
@@ -75,6 +85,12 @@ void CauseNote::writeTo(QJsonObject &object) const
         object.insert("resolvedAtMs"_L1, *resolvedAt);
     else
         object.remove("resolvedAtMs"_L1);
+    QJsonArray decided;
+    std::ranges::transform(decisions, std::back_inserter(decided), &Decision::toJson);
+    if (decided.isEmpty())
+        object.remove("decisions"_L1);
+    else
+        object.insert("decisions"_L1, decided);
     if (status != CauseStatus::None)
         object.insert("status"_L1, storedName(status));
     else if (causeStatusNamed(object.value("status"_L1).toString()))

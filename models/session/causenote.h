@@ -4,6 +4,7 @@
 #pragma once
 
 #include <QMap>
+#include "session/decision.h"
 #include <QString>
 #include <QUrl>
 
@@ -15,7 +16,7 @@ class QJsonObject;
 
 namespace dlo {
 
-//! How far the work on a failure cause has come.
+//! What releases up to 0.3.0 and their incident files say of a cause. It counts as a decision to wait.
 enum class CauseStatus : std::uint8_t
 {
     None,
@@ -47,13 +48,15 @@ struct CauseNote
     //! From a release that kept notes per connection, so it may have been written about another queue.
     bool isUntied = false;
     std::optional<qint64> resolvedAt = std::nullopt; //!< when it was last saved as Resolved, in ms since the epoch
+    Decisions decisions = {};
 
+    [[nodiscard]] CauseNote withoutDecisions() const;
     [[nodiscard]] bool isEmpty() const { return *this == CauseNote{.isUntied = isUntied}; }
     //! The ticket, if it is an http or https address with a host and no user name. Open nothing else.
     [[nodiscard]] std::optional<QUrl> ticketUrl() const;
 
-    //! From the members "note", "status", "owner", "ticket", "untied" and "resolvedAtMs". A missing or invalid one
-    //! reads as empty.
+    //! From the members "note", "status", "owner", "ticket", "untied", "resolvedAtMs" and "decisions". A missing or
+    //! invalid one reads as empty.
     [[nodiscard]] static CauseNote fromJson(const QJsonObject &object);
     //! Sets those members and removes the empty ones. Other members of \a object stay, and so does a status from a
     //! newer release unless this note has one.

@@ -53,6 +53,20 @@ QSet<QByteArray> ConnectionNotes::keys() const
     return all;
 }
 
+DecisionsByQueue ConnectionNotes::decisions(const BrokerTest &isOwn) const
+{
+    DecisionsByQueue found;
+    for (const auto &[queue, notes] : m_byQueue.asKeyValueRange()) {
+        for (const CauseNote &note : notes) {
+            for (const Decision &decision : note.decisions) {
+                if (decision.unreadable.isEmpty() && isOwn(decision.broker, decision.account))
+                    found[queue][decision.cause].push_back(decision);
+            }
+        }
+    }
+    return found;
+}
+
 ConnectionNotes ConnectionNotes::withAliases(const LegacyCauses &legacy) const
 {
     ConnectionNotes result = *this;

@@ -22,6 +22,9 @@ public:
     //! Has an entry for each of \a queues.
     [[nodiscard]] NotesByQueue ofCause(const QByteArray &key, const QSet<QString> &queues) const;
     [[nodiscard]] QSet<QByteArray> keys() const;
+    //! Those of the broker that \a isOwn accepts, by queue and FailureCause::key.
+    using BrokerTest = std::function<bool(const QString &key, const QString &identity)>;
+    [[nodiscard]] DecisionsByQueue decisions(const BrokerTest &isOwn) const;
     [[nodiscard]] ConnectionNotes withAliases(const LegacyCauses &legacy) const; //!< see withLegacyNotes()
 
     /*! What to store, in order, for an \a edit of \a cause, whose queue is ignored. It replaces the notes that were

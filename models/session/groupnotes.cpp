@@ -4,6 +4,8 @@
 #include "session/groupnotes.h"
 
 #include "core/workerresult.h"
+#include "session/session.h"
+#include "letters/groups/groupby.h"
 
 #include <QFuture>
 
@@ -39,6 +41,28 @@ ConnectionNotes GroupNotes::notes(const QString &connection, const QString &by) 
     newest.insert(m_unwritten);
     newest.insert(m_unkept);
     return ConnectionNotes::select(newest, {connection}, by);
+}
+
+DecisionsByQueue GroupNotes::decisions(const Session &session) const
+{
+    return notes(session.profile().id, GroupBy().id())
+        .decisions([&session](const QString &key, const QString &identity) {
+            return key == session.broker() && !session.info().identity.contradicts(identity);
+        });
+}
+
+void GroupNotes::adopt(const Session &session)
+{
+    if (!session.isReady() || session.profile().temporary)
+        return;
+    const auto stored = m_notes;
+    for (const auto &[id, note] : stored.asKeyValueRange()) {
+        if (id.connection != session.broker() || m_unwritten.contains(id))
+            continue;
+        const GroupNoteId own{session.profile().id, id.by, id.key, id.queue};
+        m_unwritten.insert(own, mergeNotes(note, stored.value(own)));
+        set(id, {}, true);
+    }
 }
 
 void GroupNotes::set(const GroupNoteId &id, const CauseNote &note, bool kept)

@@ -12,6 +12,8 @@
 
 namespace dlo {
 
+class Session;
+
 /*! The notes on failure causes, cached for a window and written to a GroupNotesFile on a thread of its own. GUI thread.
    Only the destructor waits for the disk, for at most exitWait. */
 class GroupNotes final : public QObject
@@ -27,6 +29,9 @@ public:
     void load();
     //! \a connection is a profile's id, and \a by a GroupBy::id().
     [[nodiscard]] ConnectionNotes notes(const QString &connection, const QString &by) const;
+    [[nodiscard]] DecisionsByQueue decisions(const Session &session) const;
+    //! Gives a connection what commands have stored for its broker while no connection to it was saved.
+    void adopt(const Session &session);
     //! Takes effect at once and is written soon. An empty \a note removes it. \a kept is false for a temporary
     //! connection, whose notes stay in memory.
     void set(const GroupNoteId &id, const CauseNote &note, bool kept);

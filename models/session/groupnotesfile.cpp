@@ -118,7 +118,9 @@ Result<GroupNotesFile::Notes> GroupNotesFile::put(const GroupNoteId &id, const C
     if (!document->contains(notesName))
         document->insert(notesName, QJsonArray());
     document->insert(list, entries);
-    return file.write(QJsonDocument(*document).toJson()).transform([&] { return notesOf(*document); });
+    return file
+        .write(QJsonDocument(*document).toJson(), note.decisions.empty() ? FileAccess::OwnerIfNew : FileAccess::Owner)
+        .transform([&] { return notesOf(*document); });
 }
 
 } // namespace dlo

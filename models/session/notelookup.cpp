@@ -22,6 +22,8 @@ CauseNote mergeNotes(const CauseNote &ours, CauseNote theirs)
             && (ours.*part).contains(QRegularExpression(maskedCausePattern(theirs.*part))))
             theirs.*part = ours.*part;
     }
+    if (theirs.decisions.empty())
+        theirs.decisions = ours.decisions;
     const CauseNote given = theirs;
     if (ours.text.contains(theirs.text))
         theirs.text = ours.text;
@@ -48,7 +50,7 @@ CauseNotes withLegacyNotes(const CauseNotes &stored, const LegacyCauses &legacy)
         QStringList texts{note.text};
         for (const QByteArray &legacyKey : legacyKeys) {
             texts.append(stored.value(legacyKey).text);
-            note = mergeNotes(stored.value(legacyKey), note);
+            note = mergeNotes(stored.value(legacyKey).withoutDecisions(), note); // they cover only their own key
         }
         texts.removeAll(QString());
         texts.removeDuplicates();
@@ -65,7 +67,7 @@ CauseNote noteOf(const CauseNotes &stored, const QString &cause, const QStringLi
         if (stored.contains(causeNoteKey(alias)))
             legacy[key].insert(causeNoteKey(alias));
     }
-    return withLegacyNotes(stored, legacy).value(key);
+    return withLegacyNotes(stored, legacy).value(key).withoutDecisions();
 }
 
 } // namespace dlo

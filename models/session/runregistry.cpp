@@ -106,7 +106,9 @@ Preflight *RunRegistry::makePreflight(RedrivePlan plan, QObject *parent) const
     const bool hasGrown
         = m_session.counts().isListOutdated() && m_session.counts().ofList() > m_session.letters().total();
     // The loaded list may be of another DLQ than search results, or older.
-    if (!preflight->plan().letters.foundAt())
+    if (const PlannedLetters &letters = preflight->plan().letters; letters.foundIn())
+        preflight->setListed({letters.foundIn(), LoadedList::Coverage::Queues, letters.foundAt().value_or(0)});
+    else if (!letters.foundAt())
         preflight->setListed(
             {m_session.letters().store().snapshot(), listCoverage(m_session, preflight->plan()), readAt, hasGrown});
     preflight->setUnlistedSiblings(m_session.index().unlistedSiblings());

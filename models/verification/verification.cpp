@@ -90,6 +90,15 @@ Verification::State Verification::state() const
     return reason < Reason::NotConsumed ? State::Waiting : State::CannotTell;
 }
 
+Verification Verification::ofQueue(const QString &name) const
+{
+    Verification part = *this;
+    part.failedAgain = 0;
+    for (const auto &[route, count] : failedByRoute.asKeyValueRange())
+        part.failedAgain += route.first == name || route.second == name ? count : 0;
+    return part;
+}
+
 void Verification::combine(const Verification &other)
 {
     const bool isEitherEstimated = isEstimated || other.isEstimated;

@@ -7,6 +7,7 @@
 #include "core/error.h"
 
 #include <QCoreApplication>
+#include <QMap>
 
 #include <chrono>
 #include <compare>
@@ -78,10 +79,14 @@ public:
     bool isEstimated = false; //!< the consumers' progress is an estimate
     EpochMs at = 0; //!< of the check; 0: there was none
     qint64 failedAgain = 0;
+    //! Of a run: how many of those came from each DLQ and went to each destination. Not stored.
+    QMap<std::pair<QString, QString>, qint64> failedByRoute = {};
     std::optional<Error> error = std::nullopt; //!< with Reason::ReadFailed; not stored
 
     [[nodiscard]] static Verification of(const ConsumerProgress &progress);
     [[nodiscard]] State state() const;
+    //! With only the repeat failures of a run that came from \a name or went to it.
+    [[nodiscard]] Verification ofQueue(const QString &name) const;
     //! Takes the reason of \a other if it is worse.
     void combine(const Verification &other);
 

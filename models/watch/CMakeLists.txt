@@ -1,6 +1,8 @@
 # What follows all open sessions of a workspace.
 dlo_add_library(NAME watch ROOT ${PROJECT_SOURCE_DIR}/models
     SOURCES
+        causeoverview.cpp
+        causeoverview.h
         alertlog.cpp
         alertlog.h
         alertreader.cpp
@@ -40,4 +42,4 @@ dlo_add_library(NAME watch ROOT ${PROJECT_SOURCE_DIR}/models
         webhooksecrets.h
         pendingwebhooks.cpp
         pendingwebhooks.h
-    LINK dlo_alerts dlo_repeats)
+    LINK dlo_alerts dlo_decisions)

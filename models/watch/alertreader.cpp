@@ -35,7 +35,7 @@ void AlertReader::setRules(const std::vector<AlertRule> &rules)
     });
     QSet<QString> queues;
     for (const AlertRule &rule : m_rules) {
-        if (rule.kind == AlertKind::NewSignature || rule.kind == AlertKind::Oldest)
+        if (rule.kind == AlertKind::NewSignature || rule.kind == AlertKind::Oldest || rule.ignoresDecided)
             queues += rule.queue;
     }
     const auto isCounted = [self = QPointer(this)](const QString &queue) {
@@ -189,7 +189,11 @@ std::optional<AlertEngine::Reading> AlertReader::takeGroup(const DepthPoll &poll
     const qint64 depth = std::min(watched.depth.value_or(0), queue.depth.value_or(watched.depth.value_or(0)));
     if (wasAwaited || depth == 0) // an old zero would end alerts
         return std::nullopt;
-    return withAge({.key = key, .depth = depth, .arrivalsPerMinute = watched.perMinute, .mayBeMoreArrivals = true});
+    return withAge({.key = key,
+                    .depth = depth,
+                    .arrivalsPerMinute = watched.perMinute,
+                    .mayBeMoreArrivals = true,
+                    .decided = decidedOf(key, depth)});
 }
 
 AlertEngine::Reading AlertReader::takeDepth(const DepthPoll &poll, const DepthReading &reading)
@@ -203,6 +207,7 @@ AlertEngine::Reading AlertReader::takeDepth(const DepthPoll &poll, const DepthRe
         result.depthAge = count.at - count.earliest;
         result.arrivalsPerMinute = watched.rate.add(poll.at, arrivals, poll.gapLimit);
         result.mayBeMoreArrivals = arrivals.mayBeMore;
+        result.decided = decidedOf(key, *reading.depth);
         watched.depth = reading.depth;
         watched.missedDepths = 0;
     } else {
@@ -226,6 +231,28 @@ AlertEngine::Reading AlertReader::withAge(AlertEngine::Reading reading) const
         reading.mayBeOlder = !history->isComplete;
     }
     return reading;
+}
+
+//! Arrivals count once the index has found their causes, or has had a minute for that.
+qint64 AlertReader::decidedOf(const DepthKey &key, qint64 depth)
+{
+    constexpr EpochMs longestWait = 60'000;
+    if (!m_tracker || std::ranges::none_of(m_rules, &AlertRule::ignoresDecided))
+        return 0;
+    const DlqIndex &index = m_session.index();
+    const DlqIndex::State state = index.state(key.first);
+    const bool isFollowed = state == DlqIndex::State::Current || state == DlqIndex::State::Pending;
+    if (!isFollowed && index.mayHaveShrunk(key.first)) // the decided ones may be those that have left
+        return 0;
+    const auto history = index.history(key);
+    const qint64 indexed = history ? history->count() : 0;
+    const qint64 undecided = indexed - m_tracker->decidedCount(m_session, key);
+    const qint64 unread = std::max<qint64>(0, depth - indexed);
+    auto &since = m_watched[key].unreadSince;
+    const bool hasRead = history && since && history->isComplete && history->readAt > *since;
+    since = unread == 0 ? std::nullopt : std::optional(hasRead ? m_clock() : since.value_or(m_clock()));
+    const bool isAwaited = isFollowed && since && m_clock() - *since < longestWait;
+    return std::max<qint64>(0, depth - undecided - (isAwaited ? 0 : unread));
 }
 
 bool AlertReader::lacksAge(const DepthKey &key) const

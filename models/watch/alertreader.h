@@ -9,9 +9,11 @@
 #include "session/session.h"
 #include "watch/arrivalrate.h"
 #include "watch/ruleobstacle.h"
+#include "watch/changetracker.h"
 
 #include <QHash>
 #include <QObject>
+#include <QPointer>
 
 #include <functional>
 #include <map>
@@ -31,6 +33,7 @@ public:
     AlertReader(Session &session, std::function<EpochMs()> clock, QObject *parent);
 
     void setPace(const Pace &pace);
+    void setDecisions(ChangeTracker *tracker) { m_tracker = tracker; } //!< for AlertRule::ignoresDecided
     void setRules(const std::vector<AlertRule> &rules);
     [[nodiscard]] AlertEngine::Place place() const;
     [[nodiscard]] EpochMs gapLimit() const;
@@ -52,6 +55,7 @@ private:
         ArrivalCounter arrivals;
         ArrivalRate rate;
         std::optional<qint64> perMinute;
+        std::optional<EpochMs> unreadSince; //!< the index has had fewer messages than the depth since then
         bool awaitsCount = false; //!< of a group: the index was behind at the last poll
     };
     void takeDepths();
@@ -61,9 +65,11 @@ private:
     void takeAction(const Verdict &verdict);
     void takeHistory(const QString &queue);
     [[nodiscard]] AlertEngine::Reading withAge(AlertEngine::Reading reading) const;
+    [[nodiscard]] qint64 decidedOf(const DepthKey &key, qint64 depth);
     [[nodiscard]] bool lacksAge(const DepthKey &key) const;
 
     Session &m_session;
+    QPointer<ChangeTracker> m_tracker;
     std::function<EpochMs()> m_clock;
     std::vector<AlertRule> m_rules; //!< that are on, and may concern this connection
     std::map<DepthKey, DepthReading> m_uncounted; //!< uncountedGroups() of the last poll

@@ -155,6 +155,7 @@ void AlertWatch::follow(Session *session)
     connect(&session->blockages(), &BlockageWatch::checked, reader.get(),
             [this, session, reader = reader.get()] { takeBlockages(*session, reader->place()); });
     reader->setPace(m_pace);
+    reader->setDecisions(m_tracker);
     reader->setRules(m_rules.rules());
     favourRuleQueues(*session, m_rules.rules());
     m_readers[session] = std::move(reader);
@@ -229,6 +230,13 @@ bool AlertWatch::isOurs(const QString &broker, Locks &locks, QLatin1StringView t
         return false; // where there can be no lock file, better twice than not at all
     lock = std::move(made);
     return true;
+}
+
+void AlertWatch::setDecisions(ChangeTracker &tracker)
+{
+    m_tracker = &tracker;
+    for (const auto &reader : m_readers | std::views::values)
+        reader->setDecisions(m_tracker);
 }
 
 void AlertWatch::setPace(const AlertReader::Pace &pace)

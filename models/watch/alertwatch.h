@@ -56,6 +56,7 @@ public:
     //! Another clock, for tests; before the first session opens.
     void setClock(std::function<EpochMs()> clock) { m_clock = std::move(clock); }
     void setPace(const AlertReader::Pace &pace);
+    void setDecisions(ChangeTracker &tracker); //!< for AlertRule::ignoresDecided
     //! What was kept of earlier runs has been read (or could not be): until then nothing is raised.
     [[nodiscard]] bool isReady() const { return m_isReady; }
 
@@ -96,6 +97,7 @@ private:
     WatchStart m_connections;
     QTimer m_connectionCheck;
     AlertReader::Pace m_pace;
+    QPointer<ChangeTracker> m_tracker;
     std::map<Session *, std::unique_ptr<AlertReader>> m_readers;
     Locks m_locks;
     Locks m_outageLocks; //!< separate: a process that cannot sign in must not block one that can

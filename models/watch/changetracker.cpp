@@ -10,6 +10,7 @@
 #include "session/heldfixes.h"
 #include "session/workspace.h"
 #include "watch/visitstore.h"
+#include "decisions/decisionwatch.h"
 
 #include <QDateTime>
 
@@ -57,7 +58,7 @@ public:
     {
         return period() == Period::SinceLastVisit ? *m_visit.baseline : m_periodStart;
     }
-    [[nodiscard]] const ConnectionNotes &notes() const { return m_notes; }
+    [[nodiscard]] const DecisionWatch &decisions() const { return m_decisions; }
     [[nodiscard]] bool hasCausesFromDowntime() const;
     void resetPeriod();
     void takeSample();
@@ -67,7 +68,6 @@ private:
     [[nodiscard]] QueueChange total();
     QCoro::Task<> adoptLastSample();
     QCoro::Task<> loadPeriod();
-    void takeNotes();
     void invalidate();
 
     ChangeTracker &m_tracker;
@@ -77,7 +77,7 @@ private:
     std::optional<DepthSnapshot> m_latest;
     DepthSnapshot m_periodStart; //!< the baseline of a fixed period
     QHash<QString, qint64> m_lowestDepths; //!< since baseline()
-    ConnectionNotes m_notes;
+    DecisionWatch m_decisions;
     QHash<DepthKey, QueueChange> m_cache;
     EpochMs m_openedAt;
     EpochMs m_periodLoadedAt = 0;
@@ -88,6 +88,7 @@ ChangeTracker::Connection::Connection(ChangeTracker &tracker, Session &session)
     : m_tracker(tracker)
     , m_session(session)
     , m_visit(tracker.m_visits->visit(session.profile().id))
+    , m_decisions(session, tracker.m_notes)
     , m_openedAt(tracker.now())
 {
     if (m_visit.broker != session.addressKey())
@@ -101,13 +102,12 @@ ChangeTracker::Connection::Connection(ChangeTracker &tracker, Session &session)
     connect(&session, &Session::stateChanged, this, &Connection::invalidate);
     connect(&session.index(), &DlqIndex::changed, this, &Connection::invalidate);
     connect(&session.heldFixes(), &HeldFixes::changed, this, &Connection::invalidate);
-    connect(&tracker.m_notes, &GroupNotes::changed, this, &Connection::takeNotes);
+    connect(&m_decisions, &DecisionWatch::changed, this, &Connection::invalidate);
     connect(&tracker.m_workspace.depths(), &DepthKeeper::pastChanged, this, [this](const QString &broker) {
         if (broker == m_visit.broker && !m_session.canReadFreely()) // The broker's own history may have arrived.
             loadPeriod();
     });
     m_visit.advance({.at = m_openedAt}, !m_visit.baseline);
-    takeNotes();
     resetPeriod();
     if (!m_visit.seen && !session.profile().temporary)
         adoptLastSample();
@@ -230,12 +230,6 @@ QCoro::Task<> ChangeTracker::Connection::loadPeriod()
     invalidate();
 }
 
-void ChangeTracker::Connection::takeNotes()
-{
-    m_notes = m_tracker.m_notes.notes(m_session.profile().id, GroupBy().id());
-    invalidate();
-}
-
 void ChangeTracker::Connection::invalidate()
 {
     m_cache.clear();
@@ -269,7 +263,10 @@ QueueChange ChangeTracker::Connection::compare(const DepthKey &key, const DepthS
                                 && (state == DlqIndex::State::Current || state == DlqIndex::State::Pending)};
     if (!evidence.depth && m_latest && m_session.isUnreachable())
         evidence.depth = depthIn(m_latest->depths);
-    evidence.notes = m_notes.ofQueue(key.first);
+    evidence.notes = m_decisions.notes().ofQueue(key.first);
+    evidence.queue = key.first;
+    evidence.decisions = m_decisions.decisions().value(key.first);
+    evidence.verdicts = &m_decisions.verdicts();
     if (m_visit.baseline)
         evidence.lastVisit = m_visit.baseline->at;
     for (const SavedFix &fix : m_session.heldFixes().fixes()) {
@@ -300,6 +297,7 @@ QueueChange ChangeTracker::Connection::total()
             CauseChange &merged = sum.causes[positions[cause.key]];
             const CauseChange other = cause.kind > merged.kind ? std::exchange(merged, cause) : cause;
             merged.arrived += other.arrived;
+            std::ranges::copy(other.shares, std::back_inserter(merged.shares));
             merged.hasEnded = merged.hasEnded && other.hasEnded;
         }
     }
@@ -373,7 +371,21 @@ ChangeTracker::Period ChangeTracker::period(const Session &session) const
 QHash<QByteArray, CauseNote> ChangeTracker::notes(const Session &session, const QString &queue) const
 {
     const Connection *connection = find(session);
-    return connection ? connection->notes().ofQueue(queue) : CauseNotes();
+    return connection ? connection->decisions().notes().ofQueue(queue) : CauseNotes();
+}
+
+DecisionsByQueue ChangeTracker::decisions(const Session &session) const
+{
+    const Connection *connection = find(session);
+    return connection ? connection->decisions().decisions() : DecisionsByQueue();
+}
+
+qint64 ChangeTracker::decidedCount(const Session &session, const DepthKey &key) const
+{
+    qint64 count = 0;
+    for (const CauseChange &cause : change(session, key).causes)
+        count += cause.count(CauseShare::State::Decided) + cause.count(CauseShare::State::Waiting);
+    return count;
 }
 
 bool ChangeTracker::hasCausesFromDowntime() const

@@ -41,6 +41,8 @@ public:
     [[nodiscard]] QueueChange change(const Session &session, const DepthKey &key) const;
     [[nodiscard]] EpochMs since(const Session &session) const;
     [[nodiscard]] QHash<QByteArray, CauseNote> notes(const Session &session, const QString &queue) const;
+    [[nodiscard]] DecisionsByQueue decisions(const Session &session) const;
+    [[nodiscard]] qint64 decidedCount(const Session &session, const DepthKey &key) const; //!< with those that wait
     //! Whether a cause appeared or came back between the previous run of the program and this one.
     [[nodiscard]] bool hasCausesFromDowntime() const;
 
@@ -57,6 +59,7 @@ public:
     void setClock(std::function<EpochMs()> clock) { m_clock = std::move(clock); }
     [[nodiscard]] EpochMs now() const { return m_clock(); }
     [[nodiscard]] Workspace &workspace() const { return m_workspace; }
+    [[nodiscard]] GroupNotes &noteStore() const { return m_notes; }
 
 Q_SIGNALS:
     void changed();

@@ -39,6 +39,8 @@ struct OverviewRow
     EpochMs firstExpiry = 0;
     std::vector<CauseNote> notes = {}; //!< with a status or a ticket
     Forecast forecast = {};
+    QString broker = {}; //!< Session::broker()
+    DecisionsByCause decisions = {};
 
     [[nodiscard]] bool hasNews() const;
     [[nodiscard]] bool isEmpty() const { return depth == 0 && blockages.empty() && alerts.isEmpty(); }

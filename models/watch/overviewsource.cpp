@@ -11,6 +11,7 @@
 #include "session/profilestore.h"
 #include "session/workspace.h"
 #include "watch/alertwatch.h"
+#include "session/heldfixes.h"
 
 #include <algorithm>
 #include <ranges>
@@ -39,15 +40,20 @@ OverviewRow::State overviewState(Session *session, std::optional<EpochMs> update
     return session->error() || session->depth().error() ? Stale : Connecting;
 }
 
-void addToTotals(Overview &overview, const OverviewRow &row)
+using CountedCauses = std::map<std::pair<QByteArray, CauseChange::Kind>, bool>;
+
+void addToTotals(Overview &overview, const OverviewRow &row, CountedCauses &counted)
 {
     QSet<QString> groups;
     for (const Blockage &blockage : row.blockages)
         groups.insert(blockage.group);
     overview.blockedGroups += int(groups.size());
     overview.arrived += row.change.arrived.value_or(0);
-    overview.newCauses += int(row.change.count(CauseChange::Kind::New));
-    overview.returnedCauses += int(row.change.count(CauseChange::Kind::CameBack));
+    for (const CauseChange &cause : row.change.causes) {
+        if (cause.kind == CauseChange::Kind::Known || std::exchange(counted[{cause.key, cause.kind}], true))
+            continue;
+        ++(cause.kind == CauseChange::Kind::New ? overview.newCauses : overview.returnedCauses);
+    }
     overview.unknownQueues += row.change.isPartial ? 1 : 0;
 }
 } // namespace
@@ -117,6 +123,7 @@ Overview OverviewSource::overview()
         return session->profile().instance.isEmpty() && !isFileConnection(session->profile());
     });
     std::vector<const Session *> counted;
+    CountedCauses countedCauses;
     QSet<std::pair<QString, QString>> countedQueues; // Two connections can lead to one broker.
     for (const ConnectionProfile &profile : m_workspace.profiles().profiles()) {
         Session *session = m_workspace.session(profile.id);
@@ -142,7 +149,7 @@ Overview OverviewSource::overview()
         }
         for (OverviewRow &row : queueRows(*session, connection)) {
             if (counts && !countedQueues.contains({session->broker(), row.queue}))
-                addToTotals(result, row);
+                addToTotals(result, row, countedCauses);
             countedQueues.insert({session->broker(), row.queue});
             result.rows.push_back(std::move(row));
         }
@@ -200,6 +207,8 @@ std::vector<OverviewRow> OverviewSource::queueRows(Session &session, const Overv
     rows.reserve(byQueue.size());
     for (auto &[queue, row] : byQueue) {
         row.queue = queue;
+        row.broker = session.broker();
+        row.decisions = m_changes.decisions(session).value(queue);
         row.isLiveQueue = live.contains(queue);
         row.alerts.removeDuplicates();
         if (!row.isLiveQueue)
@@ -241,6 +250,28 @@ void OverviewSource::describeDeadLetters(OverviewRow &row, Session &session)
     }
     std::erase_if(row.notes,
                   [](const CauseNote &note) { return note.status == CauseStatus::None && note.ticket.isEmpty(); });
+}
+
+void OverviewSource::setSavedFixes(SavedFixes &fixes)
+{
+    m_savedFixes = &fixes;
+    connect(&fixes, &SavedFixes::changed, this, &OverviewSource::scheduleChange);
+}
+
+std::vector<OverviewCause> OverviewSource::causes(const std::vector<OverviewRow> &rows) const
+{
+    const std::vector<SavedFix> saved = m_savedFixes ? m_savedFixes->fixes() : std::vector<SavedFix>();
+    auto found = causesOf(rows, [&](const QString &profileId) {
+        const Session *session = m_workspace.session(profileId);
+        std::vector<SavedFix> fixes = session ? session->heldFixes().fixes() : std::vector<SavedFix>();
+        fixes.insert(fixes.end(), saved.begin(), saved.end());
+        return fixes;
+    });
+    for (const SavedFix &fix : saved) {
+        if (!std::ranges::contains(found, fix, &OverviewCause::knownFix))
+            found.push_back({.id = fix.name, .knownFix = fix});
+    }
+    return found;
 }
 
 DepthCurve OverviewSource::curve(const OverviewRow &row)

@@ -5,6 +5,8 @@
 
 #include "watch/overview.h"
 #include "watch/visit.h"
+#include "watch/causeoverview.h"
+#include "session/savedfixes.h"
 
 #include <QCoroTask>
 #include <QPointer>
@@ -26,6 +28,9 @@ public:
     void setAlerts(AlertWatch &alerts);
     [[nodiscard]] ChangeTracker &changes() const { return m_changes; }
     [[nodiscard]] Overview overview();
+    void setSavedFixes(SavedFixes &fixes);
+    //! causesOf() some \a rows of an overview, and then the saved fixes that none of them uses.
+    [[nodiscard]] std::vector<OverviewCause> causes(const std::vector<OverviewRow> &rows) const;
     //! The cached depths of the last week. Loads them if they are missing or old, and then emits curvesChanged().
     [[nodiscard]] DepthCurve curve(const OverviewRow &row);
 
@@ -51,6 +56,7 @@ private:
     ChangeTracker &m_changes;
     Workspace &m_workspace;
     QPointer<AlertWatch> m_alerts;
+    QPointer<SavedFixes> m_savedFixes;
     ForecastCache *m_forecasts = nullptr; //!< created with the first session
     QHash<QString, Curves> m_curves; //!< by broker
     QHash<QString, DepthSnapshot> m_lastKnown; //!< by profile ID

@@ -52,7 +52,10 @@ CauseChange causeChange(const CauseHistory &cause, const ChangeEvidence &evidenc
     CauseChange change{.key = cause.key,
                        .text = cause.text,
                        .arrived = cause.arrivedBetween(evidence.since, anyLaterTime),
-                       .began = cause.firstFailure};
+                       .began = cause.firstFailure,
+                       .aliases = cause.aliases,
+                       .sources = cause.sources,
+                       .failureClass = cause.failureClass};
     if (!cause.arrivals.empty())
         change.began = std::min(cause.arrivals.front(), cause.firstFailure.value_or(anyLaterTime));
     change.hasEnded = evidence.history->isComplete && undatedGrowth == 0
@@ -81,9 +84,22 @@ CauseChange causeChange(const CauseHistory &cause, const ChangeEvidence &evidenc
     } else if (isCauseNew(cause, change, evidence, undatedGrowth)) {
         change.kind = CauseChange::Kind::New;
     }
+    change.shares = sharesOf(cause.kinds,
+                             {evidence.queue, evidence.decisions.value(cause.text), change.note,
+                              change.kind == CauseChange::Kind::CameBack, evidence.verdicts, evidence.now});
+    if (change.isRoutine())
+        change.kind = CauseChange::Kind::Known;
     return change;
 }
 } // namespace
+
+qint64 CauseChange::count(CauseShare::State state) const
+{
+    qint64 sum = 0;
+    for (const CauseShare &share : shares)
+        sum += share.state == state ? share.count : 0;
+    return sum;
+}
 
 qsizetype QueueChange::count(CauseChange::Kind kind) const
 {
@@ -92,6 +108,8 @@ qsizetype QueueChange::count(CauseChange::Kind kind) const
 
 bool QueueChange::hasOpenArrivals() const
 {
+    if (!causes.empty() && !isPartial && std::ranges::all_of(causes, &CauseChange::isRoutine))
+        return false;
     return arrived > 0 && (depthChange > 0 || isPartial || std::ranges::any_of(causes, [](const CauseChange &cause) {
                                return cause.arrived > 0;
                            }));

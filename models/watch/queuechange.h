@@ -5,6 +5,7 @@
 
 #include "depth/failurehistory.h"
 #include "session/causenote.h"
+#include "decisions/causeshare.h"
 
 #include <QHash>
 
@@ -27,6 +28,14 @@ struct CauseChange
     std::optional<EpochMs> fixHeldAt = std::nullopt;
     bool hasEnded = false;
     CauseNote note = {};
+    QStringList aliases = {}; //!< these three as in CauseHistory
+    QStringList sources = {};
+    FailureClass failureClass = FailureClass::Unclassified;
+    std::vector<CauseShare> shares = {};
+
+    [[nodiscard]] qint64 count(CauseShare::State state) const;
+    //! All its messages are decided or waiting.
+    [[nodiscard]] bool isRoutine() const { return !shares.empty() && count(CauseShare::State::Undecided) == 0; }
 
     bool operator==(const CauseChange &) const = default;
 };
@@ -40,7 +49,7 @@ struct QueueChange
     std::vector<CauseChange> causes = {}; //!< of the messages that are still in the DLQ, largest first
     bool isPartial = false; //!< \c arrived covers only a part of the period or of the messages
 
-    [[nodiscard]] bool hasOpenArrivals() const; //!< some of the new dead letters still wait, as far as is known
+    [[nodiscard]] bool hasOpenArrivals() const; //!< some new dead letters may still need a decision
     [[nodiscard]] qsizetype count(CauseChange::Kind kind) const;
     bool operator==(const QueueChange &) const = default;
 };
@@ -58,6 +67,9 @@ struct ChangeEvidence
     QHash<QByteArray, CauseNote> notes = {}; //!< of the queue
     QHash<QString, EpochMs> fixesHeldAt = {}; //!< by cause
     std::optional<EpochMs> lastVisit = std::nullopt; //!< stands in for a missing CauseNote::resolvedAt
+    QString queue = {};
+    DecisionsByCause decisions = {};
+    const RunVerdicts *verdicts = nullptr;
 };
 
 //! Pure. Its cost depends on the number of causes, not of messages.

@@ -104,6 +104,7 @@ AlertRuleForm::AlertRuleForm(AlertWatch &watch, QWidget *parent)
     , m_kind(new QComboBox(this))
     , m_limit(figure("alertLimit", tr("Threshold"), this))
     , m_age(new DurationField(u"alertAge"_s, tr("Age"), this))
+    , m_ignoresDecided(checkBox("alertIgnoresDecided", tr("Leave out causes that are decided or &waiting"), this))
     , m_ownClear(checkBox("alertOwnClear", tr("Recover&y threshold"), this))
     , m_clear(figure("alertClear", tr("Recovery threshold"), this))
     , m_clearAge(new DurationField(u"alertClearAge"_s, tr("Recovery threshold"), this))
@@ -164,6 +165,8 @@ void AlertRuleForm::buildWhat()
     m_form->addRow(tr("T&hreshold"), inARow({m_limit, m_age}, this));
     qobject_cast<QLabel *>(m_form->labelForField(m_limit->parentWidget()))->setBuddy(m_limit);
     addProblem(Fault::Limit);
+    m_form->addRow(QString(), m_ignoresDecided);
+    connect(m_ignoresDecided, &QCheckBox::toggled, this, &AlertRuleForm::note);
     m_ownClear->setToolTip(
         tr("Recover only at a lower value, so that a value that fluctuates around the threshold raises "
            "only one alert"));
@@ -299,6 +302,7 @@ void AlertRuleForm::setRule(const AlertRule &rule)
     constexpr auto largest = qint64(std::numeric_limits<int>::max());
     m_limit->setValue(int(std::min(rule.limit, largest)));
     m_age->setSeconds(rule.limit);
+    m_ignoresDecided->setChecked(rule.ignoresDecided);
     m_ownClear->setChecked(rule.clearBelow.has_value());
     m_clear->setValue(int(std::min(clear, largest)));
     m_clearAge->setSeconds(clear);
@@ -336,6 +340,7 @@ AlertRule AlertRuleForm::rule() const
     rule.quietHours.reset();
     if (m_hasHours->isChecked())
         rule.quietHours = {.from = m_from->time(), .to = m_to->time()};
+    rule.ignoresDecided = rule.kind == AlertKind::Depth && m_ignoresDecided->isChecked();
     rule.notify = m_notify->isChecked();
     // Explorer's "Copy as path" adds quotes. Any other quotes belong to the argument.
     static const QRegularExpression copiedPath(uR"re((?m)^"((?:[A-Za-z]:|\\)\\[^"\n]*)"$)re"_s);
@@ -404,6 +409,7 @@ void AlertRuleForm::reflect()
     m_form->setRowVisible(m_clear->parentWidget(), limited);
     m_form->setRowVisible(m_hold, (limited && !ofAge) || rule.kind == AlertKind::Blocked);
     m_limit->setVisible(!ofAge);
+    m_form->setRowVisible(m_ignoresDecided, AlertKind(m_kind->currentData().toInt()) == AlertKind::Depth);
     m_age->setVisible(ofAge);
     m_clear->setVisible(!ofAge);
     m_clearAge->setVisible(ofAge);

@@ -62,6 +62,7 @@ private:
     QComboBox *m_kind;
     QSpinBox *m_limit;
     DurationField *m_age; //!< the limit of AlertKind::Oldest
+    QCheckBox *m_ignoresDecided;
     QCheckBox *m_ownClear;
     QSpinBox *m_clear;
     DurationField *m_clearAge;

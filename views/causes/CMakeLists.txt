@@ -1,5 +1,13 @@
 dlo_add_library(NAME views_causes ROOT ${PROJECT_SOURCE_DIR}
     SOURCES
+        overviewcausetexts.cpp
+        overviewcausetexts.h
+        causerequest.h
+        decisionform.cpp
+        decisionform.h
+        causetable.cpp
+        causetable.h
+        causerows.h
         causechoice.cpp
         causechoice.h
         causenotedialog.cpp

@@ -34,11 +34,13 @@ QLineEdit *noteField(QLatin1StringView name, qsizetype longest, QWidget *parent)
 
 } // namespace
 
-CauseNoteDialog::CauseNoteDialog(const QString &cause, const NotesByQueue &notes, QWidget *parent)
+CauseNoteDialog::CauseNoteDialog(const QString &cause, const NotesByQueue &notes,
+                                 QMap<QString, DecisionSubject> subjects, QWidget *parent)
     : QDialog(parent)
     , m_stored(notes)
+    , m_subjects(std::move(subjects))
     , m_queue(new QComboBox(this))
-    , m_status(new QComboBox(this))
+    , m_decision(new DecisionForm(this))
     , m_owner(noteField("causeOwner"_L1, CauseNote::longestOwner, this))
     , m_ticket(noteField("causeTicket"_L1, CauseNote::longestTicket, this))
     , m_ticketHint(wrappedLabel("causeTicketHint"_L1, this))
@@ -50,13 +52,10 @@ CauseNoteDialog::CauseNoteDialog(const QString &cause, const NotesByQueue &notes
 {
     setObjectName(u"causeNoteDialog"_s);
     setAttribute(Qt::WA_DeleteOnClose);
-    setWindowTitle(tr("Status and note"));
+    setWindowTitle(tr("Decision and note"));
     auto *title = elidedLabel("causeNoteTitle"_L1, this, cause);
     title->setAccessibleDescription(tr("Failure cause"));
     style::setFont(title, style::Text::PaneTitle);
-    m_status->setObjectName(u"causeStatus"_s);
-    for (const CauseStatus status : causeStatuses)
-        m_status->addItem(causetexts::status(status), int(status));
     m_ticket->setPlaceholderText(u"https://jira.example.com/browse/PAY-123"_s);
     setTextColour(m_ticketHint, colours::muted(palette()));
     connect(m_ticket, &QLineEdit::textChanged, this, &CauseNoteDialog::explainTicket);
@@ -65,13 +64,19 @@ CauseNoteDialog::CauseNoteDialog(const QString &cause, const NotesByQueue &notes
 
     auto *form = new QFormLayout;
     form->addRow(tr("&Queue:"), m_queue);
-    form->addRow(tr("S&tatus:"), m_status);
+    form->addRow(tr("&Decision:"), m_decision);
     form->addRow(tr("&Owner:"), m_owner);
     form->addRow(tr("T&icket:"), m_ticket);
     form->addRow(QString(), m_ticketHint);
     form->addRow(tr("&Note:"), m_text);
     auto *buttons = new QDialogButtonBox(this);
-    buttons->addButton(tr("&Save"), QDialogButtonBox::AcceptRole)->setDefault(true);
+    QPushButton *save = buttons->addButton(tr("&Save"), QDialogButtonBox::AcceptRole);
+    save->setDefault(true);
+    connect(m_decision, &DecisionForm::changed, save, [this, save] {
+        save->setEnabled(m_decision->isComplete());
+        m_queue->setEnabled(m_decision->isComplete());
+        growToFit(*this);
+    });
     buttons->addButton(QDialogButtonBox::Cancel);
     connect(buttons, &QDialogButtonBox::accepted, this, &QDialog::accept);
     connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
@@ -86,12 +91,19 @@ CauseNoteDialog::CauseNoteDialog(const QString &cause, const NotesByQueue &notes
     m_text->setFocus();
 }
 
-//! Starts with the first queue that has a note of its own.
+//! Starts with all queues if they have one note, and otherwise with the first that has a note of its own.
 void CauseNoteDialog::listQueues()
 {
     m_queue->setObjectName(u"causeQueue"_s);
     m_queue->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
     std::optional<int> first;
+    const auto isLikeFirst = [this](const CauseNote &other) {
+        return !other.isUntied && other.withoutDecisions() == m_stored.first().withoutDecisions();
+    };
+    if (m_stored.size() > 1 && std::ranges::all_of(m_stored, isLikeFirst)) {
+        m_queue->addItem(tr("All %Ln queue(s)", nullptr, int(m_stored.size())), QString());
+        first = 0;
+    }
     for (const auto &[queue, stored] : std::as_const(m_stored).asKeyValueRange()) {
         if (!first && !stored.isEmpty() && !stored.isUntied)
             first = m_queue->count();
@@ -100,8 +112,8 @@ void CauseNoteDialog::listQueues()
     m_queue->setCurrentIndex(first.value_or(0));
     showQueue();
     connect(m_queue, &QComboBox::currentIndexChanged, this, [this] {
-        if (note() != m_shownNote)
-            m_changed.insert(m_shownQueue, note());
+        if (isChanged())
+            m_changed.insert(shownNotes());
         showQueue();
         growToFit(*this);
     });
@@ -110,9 +122,13 @@ void CauseNoteDialog::listQueues()
 void CauseNoteDialog::showQueue()
 {
     m_shownQueue = m_queue->currentData().toString();
-    const CauseNote stored = m_stored.value(m_shownQueue);
-    const CauseNote shown = m_changed.value(m_shownQueue, stored);
-    m_status->setCurrentIndex(m_status->findData(int(shown.status)));
+    const QString first = shownQueues().value(0);
+    const CauseNote stored = m_stored.value(first);
+    const CauseNote shown = m_changed.value(first, stored);
+    QList<DecisionSubject> subjects;
+    for (const QString &queue : shownQueues())
+        subjects += m_subjects.value(queue);
+    m_decision->show(subjects, shown.status);
     m_owner->setText(shown.owner);
     m_ticket->setText(shown.ticket);
     m_ticket->setCursorPosition(0);
@@ -126,21 +142,42 @@ NoteEdit CauseNoteDialog::edit() const
 {
     NoteEdit result{.notes = m_changed, .removesUntied = m_removesUntied->isChecked()};
     // A queue that the user only looked at after changing another keeps its note as it is.
-    if (m_changed.isEmpty() || result.removesUntied || note() != m_shownNote)
-        result.notes.insert(m_shownQueue, note());
-    for (CauseNote &each : result.notes) {
-        if (each.status == CauseStatus::Resolved)
-            each.resolvedAt = QDateTime::currentMSecsSinceEpoch();
-    }
+    if (m_changed.isEmpty() || result.removesUntied || isChanged())
+        result.notes.insert(shownNotes());
     return result;
 }
 
 CauseNote CauseNoteDialog::note() const
 {
-    return {.text = m_text->text().trimmed(),
-            .status = causeStatuses.at(size_t(m_status->currentIndex())),
-            .owner = m_owner->text().trimmed(),
-            .ticket = m_ticket->text().trimmed()};
+    return {.text = m_text->text().trimmed(), .owner = m_owner->text().trimmed(), .ticket = m_ticket->text().trimmed()};
+}
+
+QStringList CauseNoteDialog::shownQueues() const
+{
+    return m_shownQueue.isEmpty() ? m_stored.keys() : QStringList{m_shownQueue};
+}
+
+NotesByQueue CauseNoteDialog::shownNotes() const
+{
+    NotesByQueue notes;
+    const CauseNote typed = note();
+    for (const QString &queue : shownQueues()) {
+        CauseNote edited = m_changed.value(queue, m_stored.value(queue));
+        if (typed != m_shownNote)
+            std::tie(edited.text, edited.owner, edited.ticket) = std::tie(typed.text, typed.owner, typed.ticket);
+        edited.isUntied = false;
+        notes.insert(queue, m_decision->applied(edited, m_subjects.value(queue)));
+    }
+    return notes;
+}
+
+bool CauseNoteDialog::isChanged() const
+{
+    return std::ranges::any_of(shownNotes().asKeyValueRange(), [this](const auto &each) {
+        CauseNote before = m_changed.value(each.first, m_stored.value(each.first));
+        before.isUntied = false;
+        return each.second != before;
+    });
 }
 
 void CauseNoteDialog::explainTicket()

@@ -4,6 +4,7 @@
 #pragma once
 
 #include "session/causenote.h"
+#include "views/causes/decisionform.h"
 
 #include <QDialog>
 
@@ -15,29 +16,36 @@ namespace dlo {
 
 class PlainLabel;
 
-//! The form for a failure cause's status, owner, ticket and note. Deletes itself when closed. objectName
+//! The form for a failure cause's decision, owner, ticket and note. Deletes itself when closed. objectName
 //! "causeNoteDialog".
 class CauseNoteDialog final : public QDialog
 {
     Q_OBJECT
 public:
     //! \a cause is plain text. \a notes has an entry for each queue that the cause occurs in.
-    CauseNoteDialog(const QString &cause, const NotesByQueue &notes, QWidget *parent);
+    CauseNoteDialog(const QString &cause, const NotesByQueue &notes, QMap<QString, DecisionSubject> subjects,
+                    QWidget *parent);
+
+    [[nodiscard]] DecisionForm &decision() const { return *m_decision; }
 
     [[nodiscard]] NoteEdit edit() const; //!< the changed notes, or else the one that is shown
 
 private:
-    [[nodiscard]] CauseNote note() const;
+    [[nodiscard]] CauseNote note() const; //!< the text fields
+    [[nodiscard]] QStringList shownQueues() const;
+    [[nodiscard]] NotesByQueue shownNotes() const; //!< as the form is now
+    [[nodiscard]] bool isChanged() const;
     void listQueues();
     void showQueue();
     void explainTicket();
 
     NotesByQueue m_stored;
     NotesByQueue m_changed;
-    QString m_shownQueue;
+    QMap<QString, DecisionSubject> m_subjects; //!< by queue
+    QString m_shownQueue; //!< empty: all
     CauseNote m_shownNote; //!< before the user typed
     QComboBox *m_queue;
-    QComboBox *m_status;
+    DecisionForm *m_decision;
     QLineEdit *m_owner;
     QLineEdit *m_ticket;
     PlainLabel *m_ticketHint;

@@ -18,6 +18,7 @@
 #include "views/common/dialogparts.h"
 #include "views/common/style.h"
 #include "views/text/visibletext.h"
+#include "diagnosis/cause/causekey.h"
 
 #include <QAction>
 #include <QDesktopServices>
@@ -62,7 +63,8 @@ CausesPane::CausesPane(QSettings &settings, QWidget *parent)
                    tr("Find the fields that set these messages apart from the rest")))
     , m_commonOfSelected(add("groupsCommonSelected", tr("Find common fields in se&lection…"),
                              tr("Find the fields that set the messages selected in the list apart from the rest")))
-    , m_note(add("groupsNote", tr("Status and &note…"), tr("Edit the status, owner, ticket and note of this row (F2)")))
+    , m_note(add("groupsNote", tr("Decision and &note…"),
+                 tr("Wait with this row, forget its decision, or edit its owner, ticket and note (F2)")))
     , m_ticket(add("groupsTicket", tr("O&pen ticket"), tr("Open the ticket of this row in the browser")))
     , m_onlyFiltered(add("groupsOf", tr("&Group only filtered messages"),
                          tr("Group all loaded messages, or only those that match the filter and time range")))
@@ -114,6 +116,7 @@ void CausesPane::addRedrive(RedriveAction kind, const char *name, const QString 
 void CausesPane::setBroker(const Session &session)
 {
     m_choice->offerFor(session.policy());
+    m_broker = {.broker = session.broker(), .account = session.info().identity.toString()};
     m_redrives.front().kind = session.policy().preferredRedrive();
     const bool marks = session.policy().marksHandled();
     Redrive &remove = *std::ranges::find(m_redrives, RedriveAction::Remove, &Redrive::kind);
@@ -220,7 +223,7 @@ QWidget *CausesPane::createChoice(QWidget *parent)
 
 QByteArrayList CausesPane::visibleKeys() const
 {
-    return isVisible() ? m_table->visibleKeys() : QByteArrayList();
+    return m_table->isVisible() ? m_table->visibleKeys() : QByteArrayList();
 }
 
 void CausesPane::setColours(std::function<QColor(const QByteArray &)> colours)
@@ -266,6 +269,39 @@ void CausesPane::notify(Banner::Kind kind, const sentences::Message &message)
         m_banner->show(kind, message);
     else
         Q_EMIT notified(kind, message);
+}
+
+void CausesPane::setOverviewTable(QWidget *table)
+{
+    m_column->insertWidget(0, m_overviewTable = table, 1);
+    setTabOrder(m_table, table);
+    chooseTable();
+}
+
+void CausesPane::setAllQueues(bool isAll)
+{
+    if (std::exchange(m_isAllQueues, isAll) != isAll)
+        updateUi();
+}
+
+void CausesPane::chooseTable()
+{
+    if (!m_overviewTable)
+        return;
+    const bool isOverview = m_isAllQueues && m_choice->groupBy()
+        && m_choice->groupBy()->kind == GroupBy::Kind::Signature && !m_onlyFiltered->isChecked() && m_letters
+        && !m_letters->hasRange();
+    QWidget *shown = isOverview ? m_overviewTable : m_table;
+    QWidget *other = isOverview ? m_table : m_overviewTable;
+    const bool hadFocus = other->hasFocus();
+    const bool wasHidden = shown->isHidden();
+    setFocusProxy(shown);
+    shown->show();
+    if (hadFocus)
+        shown->setFocus();
+    other->hide();
+    if (wasHidden)
+        Q_EMIT visibleRowsChanged();
 }
 
 void CausesPane::updateActivity()
@@ -320,6 +356,7 @@ void CausesPane::applyChoice()
 
 void CausesPane::updateUi()
 {
+    chooseTable();
     const bool readable = m_choice->groupBy().has_value();
     const bool empty = !readable || m_rows->rowCount() == 0;
     if (empty)
@@ -386,9 +423,9 @@ void CausesPane::dropEmptiedCause()
 void CausesPane::updateActions()
 {
     // The drop-down shows only the highlighted row, not the current one.
-    const bool has
-        = m_choice->groupBy() && m_rows->group(isVisible() ? m_table->currentIndex().row() : m_table->highlighted());
-    m_step->setVisible(isVisible());
+    const bool has = m_choice->groupBy()
+        && m_rows->group(m_table->isVisible() ? m_table->currentIndex().row() : m_table->highlighted());
+    m_step->setVisible(m_table->isVisible());
     for (QAction *action : {m_step, m_filter, m_select, m_common})
         action->setEnabled(has);
     m_note->setEnabled(has && m_rows->acceptsNotes());
@@ -476,8 +513,16 @@ void CausesPane::editNote()
     if (!cause.isValid() || !m_rows->acceptsNotes())
         return;
     const QByteArray key = m_rows->group(cause.row())->value.key;
+    const NotesByQueue notes = m_rows->notesOf(*m_rows->group(cause.row()));
+    DecisionSubject subject = m_broker;
+    if (const QString &text = m_rows->group(cause.row())->value.text; m_rows->hasCauses() && !m_broker.broker.isEmpty())
+        subject.cause = text.isEmpty() ? CauseKey::noError : text;
+    subject.shares = m_rows->changeAt(cause.row()).shares;
+    QMap<QString, DecisionSubject> subjects;
+    for (const QString &queue : notes.keys())
+        subjects.insert(queue, subject);
     delete m_noteDialog;
-    m_noteDialog = new CauseNoteDialog(cause.data().toString(), m_rows->notesOf(*m_rows->group(cause.row())), this);
+    m_noteDialog = new CauseNoteDialog(cause.data().toString(), notes, subjects, this);
     connect(m_noteDialog, &QDialog::accepted, this, [this, key] { Q_EMIT noteEdited(key, m_noteDialog->edit()); });
     m_noteDialog->open();
 }
@@ -531,7 +576,7 @@ void CausesPane::showEvent(QShowEvent *event)
 {
     QWidget::showEvent(event);
     if (m_notices && m_notices->parentWidget() != this)
-        m_column->insertWidget(1, m_notices);
+        m_column->insertWidget(m_column->indexOf(m_table) + 1, m_notices);
     updateActivity();
     m_clock.start();
     Q_EMIT visibleRowsChanged();

@@ -10,6 +10,7 @@
 #include "journal/verdict.h"
 #include "session/causenote.h"
 #include "views/common/banner.h"
+#include "views/causes/decisionform.h"
 
 #include <QPointer>
 #include <QTimer>
@@ -73,6 +74,9 @@ public:
     void updateColours();
     void setListState(const ListState &state);
     void setListNotices(QWidget *notices) { m_notices = notices; } //!< they move here whenever the pane is shown
+    //! Takes the place of the table while all queues of a connection are shown by cause. Call it once.
+    void setOverviewTable(QWidget *table);
+    void setAllQueues(bool isAll);
     void showCause(const QByteArray &key); //!< like a click on its row
     //! The term of the list's filter that stands for the chosen cause; empty: none.
     [[nodiscard]] QString causeClause() const { return m_cause.clause; }
@@ -129,6 +133,7 @@ private:
     void build();
     [[nodiscard]] QToolButton *menuButton(const QString &name, QWidget *parent);
     void updateActivity();
+    void chooseTable();
     void notify(Banner::Kind kind, const sentences::Message &message);
     void takeStep(int row);
     void applyChoice();
@@ -170,6 +175,9 @@ private:
     Cause m_requested; //!< while filterRequested() is being emitted
     QHash<const LetterTableModel *, Cause> m_formerCauses; //!< each connection keeps its filter
     QString m_emptyListText;
+    DecisionSubject m_broker; //!< without a cause
+    QWidget *m_overviewTable = nullptr;
+    bool m_isAllQueues = false;
     QPointer<CauseChoice> m_dropDown;
     QPointer<QWidget> m_notices;
     QTimer m_clock; //!< "3 min ago" grows older

@@ -4,7 +4,7 @@
 #include "views/causes/groupdelegate.h"
 
 #include "views/causes/causetext.h"
-#include "views/causes/grouprows.h"
+#include "views/causes/causerows.h"
 #include "views/common/style.h"
 #include "views/text/causetexts.h"
 #include "views/text/visibletext.h"
@@ -14,6 +14,8 @@
 #include <QStyle>
 
 #include <algorithm>
+
+using namespace Qt::StringLiterals;
 
 namespace dlo {
 
@@ -67,7 +69,7 @@ void paintElided(QPainter &painter, const QRect &rect, const QString &text)
 
 } // namespace
 
-GroupDelegate::GroupDelegate(const GroupRows &rows, QObject *parent)
+GroupDelegate::GroupDelegate(const CauseRows &rows, QObject *parent)
     : QStyledItemDelegate(parent)
     , m_rows(rows)
 { }
@@ -86,7 +88,7 @@ QRect GroupDelegate::ticketRect(int row, const QRect &cell, const QFont &font) c
         return {};
     const QRect content = causeCellContent(cell, font);
     int pills = 0;
-    for (const GroupRows::Pill &each : m_rows.pillsAt(row))
+    for (const CauseRows::Pill &each : m_rows.pillsAt(row))
         pills += pill::size(each.text, font).width() + style::gap;
     const int needed = QFontMetrics(font).horizontalAdvance(ticketName(note)) + 1;
     const int width = std::min(needed, std::max(content.width() - pills, content.width() / 3));
@@ -95,9 +97,9 @@ QRect GroupDelegate::ticketRect(int row, const QRect &cell, const QFont &font) c
 
 QRect GroupDelegate::controlRect(const QModelIndex &index, const QRect &cell, const QFont &font) const
 {
-    if (index.column() == GroupRows::Status && m_rows.noteAt(index.row()).ticketUrl())
+    if (index.column() == LetterGroupsModel::Status && m_rows.noteAt(index.row()).ticketUrl())
         return ticketRect(index.row(), cell, font);
-    if (index.column() != GroupRows::Step || !m_rows.stepAt(index.row()))
+    if (index.column() != LetterGroupsModel::Step || m_rows.stepStyleAt(index.row()) == CauseRows::StepStyle::None)
         return {};
     const QRect content = causeCellContent(cell, font);
     const QSize size(QFontMetrics(font).horizontalAdvance(index.data().toString()) + 4 * style::cellPadding(font) + 1,
@@ -109,7 +111,7 @@ QRect GroupDelegate::controlRect(const QModelIndex &index, const QRect &cell, co
 void GroupDelegate::initStyleOption(QStyleOptionViewItem *option, const QModelIndex &index) const
 {
     QStyledItemDelegate::initStyleOption(option, index);
-    if (index.column() == GroupRows::Count) {
+    if (index.column() == LetterGroupsModel::Count) {
         option->textElideMode = Qt::ElideNone; // A cut figure is another figure.
         option->text += QChar(0x2007); // This figure space keeps the count apart from the time beside it.
     }
@@ -118,7 +120,7 @@ void GroupDelegate::initStyleOption(QStyleOptionViewItem *option, const QModelIn
 void GroupDelegate::paint(QPainter *painter, const QStyleOptionViewItem &option, const QModelIndex &index) const
 {
     const int column = index.column();
-    if (column != GroupRows::Value && column != GroupRows::Status && column != GroupRows::Step)
+    if (column != LetterGroupsModel::Value && column != LetterGroupsModel::Status && column != LetterGroupsModel::Step)
         return QStyledItemDelegate::paint(painter, option, index);
     QStyleOptionViewItem background(option);
     initStyleOption(&background, index);
@@ -128,9 +130,9 @@ void GroupDelegate::paint(QPainter *painter, const QStyleOptionViewItem &option,
     painter->setClipRect(option.rect, Qt::IntersectClip);
     painter->setFont(option.font);
     painter->setPen(textColour(option));
-    if (column == GroupRows::Value)
+    if (column == LetterGroupsModel::Value)
         paintCause(*painter, option, index);
-    else if (column == GroupRows::Status)
+    else if (column == LetterGroupsModel::Status)
         paintStatus(*painter, option, index.row());
     else
         paintButton(*painter, option, index);
@@ -140,6 +142,10 @@ void GroupDelegate::paint(QPainter *painter, const QStyleOptionViewItem &option,
 void GroupDelegate::paintCause(QPainter &painter, const QStyleOptionViewItem &option, const QModelIndex &index) const
 {
     QRect content = causeCellContent(option.rect, option.font);
+    if (m_rows.rowStyleAt(index.row()) == CauseRows::RowStyle::Heading) {
+        painter.setFont(style::font(style::Text::PaneTitle, option.font));
+        return paintElided(painter, content, index.data().toString());
+    }
     const int lineHeight = option.fontMetrics.height();
     if (const QColor colour = m_rows.colourAt(index.row()); colour.isValid()) {
         const int side = lineHeight / 2 + 1;
@@ -153,7 +159,8 @@ void GroupDelegate::paintCause(QPainter &painter, const QStyleOptionViewItem &op
     const QColor muted = unlessSelected(option, colours::muted(option.palette));
     QPoint at(content.left(), content.top() + (content.height() - (int(lines.size()) + remarkLines) * lineHeight) / 2);
     for (const QString &line : lines) {
-        causetext::paintLine(painter, at, line, m_rows.hasCauses() ? muted : QColor());
+        causetext::paintLine(painter, at, line,
+                             m_rows.rowStyleAt(index.row()) == CauseRows::RowStyle::Cause ? muted : QColor());
         at.ry() += lineHeight;
     }
     painter.setFont(style::font(style::Text::Caption, option.font));
@@ -167,7 +174,7 @@ void GroupDelegate::paintStatus(QPainter &painter, const QStyleOptionViewItem &o
     QRect room = causeCellContent(option.rect, option.font);
     if (!ticket.isEmpty())
         room.setRight(ticket.left() - style::smallGap);
-    for (const GroupRows::Pill &each : m_rows.pillsAt(row))
+    for (const CauseRows::Pill &each : m_rows.pillsAt(row))
         room = pill::paint(painter, room, each.text, each.tone, option.palette);
     const CauseNote note = m_rows.noteAt(row);
     if (note.ticketUrl()) {
@@ -185,13 +192,31 @@ void GroupDelegate::paintButton(QPainter &painter, const QStyleOptionViewItem &o
     button.rect = controlRect(index, option.rect, option.font);
     if (button.rect.isEmpty())
         return;
+    const CauseRows::StepStyle look = m_rows.stepStyleAt(index.row());
+    if (look == CauseRows::StepStyle::Text) {
+        const QString text = index.data().toString();
+        const QString lead = text.section(u" · "_s, 0, 0);
+        const QRect area = causeCellContent(option.rect, option.font);
+        paintElided(painter, area, lead);
+        painter.setPen(unlessSelected(option, colours::muted(option.palette)));
+        return paintElided(painter, area.adjusted(option.fontMetrics.horizontalAdvance(lead), 0, 0, 0),
+                           text.sliced(lead.size()));
+    }
     button.palette = option.palette;
     button.state = QStyle::State_Raised
         | (option.state & (QStyle::State_Enabled | QStyle::State_Active | QStyle::State_HasFocus));
-    styleOfCell(option).drawControl(QStyle::CE_PushButton, &button, &painter, option.widget);
+    painter.setPen(option.palette.color(groupOf(option), QPalette::ButtonText));
+    if (look == CauseRows::StepStyle::PrimaryButton) {
+        painter.setRenderHint(QPainter::Antialiasing);
+        painter.setPen(Qt::NoPen);
+        painter.setBrush(colours::primary(option.palette));
+        painter.drawRoundedRect(button.rect, style::radius, style::radius);
+        painter.setPen(option.palette.color(QPalette::Base));
+    } else {
+        styleOfCell(option).drawControl(QStyle::CE_PushButton, &button, &painter, option.widget);
+    }
     // The style would read an ampersand in the text as a mnemonic.
     const int padding = 2 * style::cellPadding(option.font);
-    painter.setPen(option.palette.color(groupOf(option), QPalette::ButtonText));
     paintElided(painter, button.rect.adjusted(padding, 0, -padding, 0), index.data().toString());
 }
 

@@ -13,6 +13,7 @@
 #include "views/text/visibletext.h"
 #include "views/causes/grouptexts.h"
 #include "letters/lettertablemodel.h"
+#include "views/text/decisiontexts.h"
 
 #include <QDateTime>
 #include <QLocale>
@@ -61,18 +62,35 @@ QColor GroupRows::colourAt(int row) const
 void GroupRows::setChanges(const std::vector<CauseChange> &changes)
 {
     QHash<QByteArray, CauseChange> indexed;
-    for (const CauseChange &change : changes) {
-        if (change.kind != CauseChange::Kind::Known)
-            indexed.insert(change.key, change);
-    }
+    for (const CauseChange &change : changes)
+        indexed.insert(change.key, change);
     if (std::exchange(m_changes, indexed) != indexed)
-        updateColumns(Status, Status);
+        updateColumns(Status, Step);
+}
+
+CauseChange GroupRows::changeAt(int row) const
+{
+    return hasCauses() && group(row) ? m_changes.value(group(row)->value.key) : CauseChange();
 }
 
 QList<GroupRows::Pill> GroupRows::pillsAt(int row) const
 {
     QList<Pill> pills;
-    const CauseChange change = hasCauses() && group(row) ? m_changes.value(group(row)->value.key) : CauseChange();
+    const CauseChange change = changeAt(row);
+    const auto add = [&pills](const QString &text, pill::Tone tone) {
+        if (!text.isEmpty() && !std::ranges::contains(pills, text, &Pill::text))
+            pills.append({text, tone});
+    };
+    for (const CauseShare &share : change.shares) {
+        if (share.status == CauseStatus::None)
+            add(decisiontexts::label(share.reason), pill::Tone::Problem);
+    }
+    for (const CauseShare &share : change.shares) {
+        if (share.state != CauseShare::State::Undecided && share.status == CauseStatus::None)
+            add(share.state == CauseShare::State::Decided ? tr("Decided") : tr("Waiting"), pill::Tone::Neutral);
+    }
+    if (!pills.isEmpty())
+        return pills;
     const CauseStatus status = noteAt(row).status;
     if (change.kind == CauseChange::Kind::CameBack
         || (change.kind == CauseChange::Kind::New && status == CauseStatus::None))
@@ -93,6 +111,8 @@ std::optional<CauseStep> GroupRows::stepAt(int row) const
 {
     if (!group(row))
         return std::nullopt;
+    if (changeAt(row).count(CauseShare::State::Decided) > 0 && changeAt(row).isRoutine())
+        return CauseStep{.kind = CauseStep::Kind::Decided};
     if (!hasCauses() || showsIndexed())
         return CauseStep();
     const auto found = m_steps.constFind(group(row)->value.key);
@@ -120,6 +140,8 @@ QString GroupRows::stepText(const CauseStep &step)
         return tr("Redrive after a deploy…");
     case CauseStep::Kind::FailsAgain:
         return tr("Will probably fail again");
+    case CauseStep::Kind::Decided:
+        return tr("Review decision…");
     case CauseStep::Kind::ShowMessages:
         break;
     }
@@ -143,6 +165,7 @@ QString GroupRows::stepReason(const CauseStep &step)
         return causetexts::advice(FailureClass::Bug);
     case CauseStep::Kind::FailsAgain:
         return causetexts::advice(FailureClass::Permanent);
+    case CauseStep::Kind::Decided:
     case CauseStep::Kind::ShowMessages:
         break;
     }
@@ -206,6 +229,16 @@ QString GroupRows::details(int row, int column) const
         return time(found.first);
     case LastSeen:
         return time(found.last);
+    case Status: {
+        QStringList lines{text(row, Status)};
+        for (const CauseShare &share : changeAt(row).shares)
+            lines << decisiontexts::explanation(share)
+                  << (share.decision && share.status == CauseStatus::None ? decisiontexts::line(*share.decision)
+                                                                          : QString());
+        lines.removeAll(QString());
+        lines.removeDuplicates();
+        return lines.join(u'\n');
+    }
     case Step:
         return QString(text(row, Step) + u'\n' + stepAt(row).transform(stepReason).value_or(QString())).trimmed();
     default:

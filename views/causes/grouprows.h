@@ -8,32 +8,35 @@
 #include "session/connectionnotes.h"
 #include "views/common/pill.h"
 #include "watch/queuechange.h"
+#include "views/causes/causerows.h"
 
 namespace dlo {
 
 //! LetterGroupsModel as text, with the colour, status, note and next step of each group.
-class GroupRows final : public LetterGroupsModel
+class GroupRows final : public LetterGroupsModel, public CauseRows
 {
     Q_OBJECT
 public:
-    using Colours = std::function<QColor(const QByteArray &key)>;
-    struct Pill
-    {
-        QString text;
-        pill::Tone tone;
-    };
-
     using LetterGroupsModel::LetterGroupsModel;
 
     [[nodiscard]] bool hasCauses() const { return groups().by.kind == GroupBy::Kind::Signature; }
-    [[nodiscard]] bool isFilterable(int row) const; //!< a filter term can express it
+    [[nodiscard]] bool isFilterable(int row) const override;
+    [[nodiscard]] RowStyle rowStyleAt(int /*row*/) const override
+    {
+        return hasCauses() ? RowStyle::Cause : RowStyle::Text;
+    }
+    [[nodiscard]] StepStyle stepStyleAt(int row) const override
+    {
+        return stepAt(row) ? StepStyle::Button : StepStyle::None;
+    }
     void setNotes(const ConnectionNotes &notes); //!< for the current groupBy()
     [[nodiscard]] NotesByQueue notesOf(const LetterGroup &group) const;
-    [[nodiscard]] CauseNote noteAt(int row) const; //!< of all its queues, for display
+    [[nodiscard]] CauseNote noteAt(int row) const override;
     void setColours(Colours colours) { m_colours = std::move(colours); }
-    [[nodiscard]] QColor colourAt(int row) const; //!< invalid unless the rows are causes
+    [[nodiscard]] QColor colourAt(int row) const override; //!< invalid unless the rows are causes
     void setChanges(const std::vector<CauseChange> &changes);
-    [[nodiscard]] QList<Pill> pillsAt(int row) const;
+    [[nodiscard]] QList<Pill> pillsAt(int row) const override;
+    [[nodiscard]] CauseChange changeAt(int row) const;
     void setSteps(const CauseSteps &steps);
     [[nodiscard]] const CauseSteps &steps() const { return m_steps; }
     [[nodiscard]] std::optional<CauseStep> stepAt(int row) const; //!< empty until it has been found

@@ -3,58 +3,29 @@
 
 #pragma once
 
-#include <QList>
-#include <QTableView>
+#include "views/causes/causetable.h"
 
 namespace dlo {
 
-class GroupDelegate;
 class GroupRows;
 
-/*! The table of failure causes. Clicks and keys only ask for a row; the highlight is set by setHighlighted(), so that
-   it cannot disagree with the list's filter. Sizes do not depend on the content, and the rows keep their order
-   under the pointer. objectName "groupsTable". */
-class GroupsTable final : public QTableView
+//! The table on a queue's Summary. It can be sorted, and its rows keep their order under the pointer. objectName
+//! "groupsTable".
+class GroupsTable final : public CauseTable
 {
     Q_OBJECT
 public:
     //! \a rows outlives the table.
     explicit GroupsTable(GroupRows &rows, QWidget *parent = nullptr);
 
-    void setHighlighted(int row); //!< -1: none
-    [[nodiscard]] int highlighted() const;
     void showLargest(); //!< scrolls to the largest group without highlighting it
     [[nodiscard]] QByteArrayList visibleKeys() const;
-    [[nodiscard]] QRect controlRect(const QModelIndex &index) const; //!< of its button or link; empty: none
-
-Q_SIGNALS:
-    void rowRequested(int row);
-    void rowEntered(int row); //!< with a click or Enter: the user goes on to the list
-    void stepRequested(int row);
-    void visibleRowsChanged();
-    void clearRequested();
-    void noteRequested(); //!< of the current row, to be edited
-    void ticketRequested(int row);
 
 protected:
-    QItemSelectionModel::SelectionFlags selectionCommand(const QModelIndex &index, const QEvent *event) const override;
-    void selectionChanged(const QItemSelection &selected, const QItemSelection &deselected) override;
-    void mousePressEvent(QMouseEvent *event) override;
-    void mouseMoveEvent(QMouseEvent *event) override;
-    void mouseReleaseEvent(QMouseEvent *event) override;
-    void mouseDoubleClickEvent(QMouseEvent *event) override;
-    void keyPressEvent(QKeyEvent *event) override;
-    void resizeEvent(QResizeEvent *event) override;
-    void changeEvent(QEvent *event) override;
+    void rowsAboutToBeRemoved(const QModelIndex &parent, int first, int last) override;
 
 private:
-    void fit();
-    [[nodiscard]] int widthFor(int column, int digits) const;
-
     GroupRows &m_rows;
-    GroupDelegate *m_delegate;
-    QPersistentModelIndex m_pressed;
-    bool m_highlighting = false;
 };
 
 } // namespace dlo

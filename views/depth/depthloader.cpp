@@ -22,14 +22,22 @@ constexpr qsizetype pointBudget = 400'000; //!< of one request; hundreds of queu
 constexpr int pixelsPerBar = 14;
 constexpr int hoursSearchedForRise = 30 * 24;
 
-QCoro::Task<Result<DepthCurve>> readTotal(DepthKeeper *keeper, QString broker, QList<DepthKey> keys, DepthSpan span,
-                                          int points, std::stop_token stop)
+using KeysByBroker = QMap<QString, QList<DepthKey>>;
+
+QCoro::Task<Result<DepthCurve>> readTotal(QPointer<DepthKeeper> keeper, KeysByBroker keys, DepthSpan span, int points,
+                                          std::stop_token stop)
 {
-    points = std::max(100, std::min(points, int(pointBudget / keys.size())));
-    auto curves = co_await keeper->curves(broker, keys, span.from, span.to, points, stop);
-    if (!curves)
-        co_return fail(curves.error());
-    auto summing = QtConcurrent::run(&depthsums::sum, std::move(*curves), span.length() / points);
+    points = std::max(100, std::min(points, int(pointBudget / std::ranges::distance(keys | std::views::join))));
+    std::vector<DepthCurve> all;
+    for (const auto &[broker, ofBroker] : keys.asKeyValueRange()) {
+        if (!keeper)
+            co_return fail(closedError());
+        auto curves = co_await keeper->curves(broker, ofBroker, span.from, span.to, points, stop);
+        if (!curves)
+            co_return fail(curves.error());
+        std::ranges::move(*curves, std::back_inserter(all));
+    }
+    auto summing = QtConcurrent::run(&depthsums::sum, std::move(all), span.length() / points);
     co_return co_await qCoro(summing).takeResult();
 }
 
@@ -80,14 +88,14 @@ void DepthLoader::clear()
     Q_EMIT changed();
 }
 
-void DepthLoader::load(Session &session, const Request &request)
+void DepthLoader::load(const QList<QPointer<Session>> &sessions, const Request &request)
 {
     if (!m_keeper)
         return;
     std::exchange(m_stop, {}).request_stop();
     m_loading = true;
     const std::stop_token stop = m_stop.get_token();
-    QCoro::connect(read(&session, request, stop), this, [this, stop](Result<DepthDrawing> drawing) {
+    QCoro::connect(read(sessions, request, stop), this, [this, stop](Result<DepthDrawing> drawing) {
         if (stop.stop_requested())
             return;
         m_loading = false;
@@ -99,25 +107,34 @@ void DepthLoader::load(Session &session, const Request &request)
     });
 }
 
-QCoro::Task<Result<DepthDrawing>> DepthLoader::read(QPointer<Session> session, Request request, std::stop_token stop)
+QCoro::Task<Result<DepthDrawing>> DepthLoader::read(QList<QPointer<Session>> sessions, Request request,
+                                                    std::stop_token stop)
 {
     // The destructor requests a stop, so members are safe to use while this is false.
-    const auto isCancelled = [&] { return stop.stop_requested() || !session || !m_keeper; };
-    const QString broker = session->addressKey();
-    const EpochMs now = session->depth().now();
-    const EpochMs validFor = session->depth().error() ? 0 : session->depth().gapLimit();
-    const auto known = co_await m_keeper->keys(broker);
-    if (!known)
-        co_return fail(known.error());
-    DepthDrawing drawing{.keys = depthsums::countedKeys(*known, request.selected), .span = request.span};
-    if (isCancelled() || drawing.keys.isEmpty())
+    const auto isCancelled = [&] { return stop.stop_requested() || sessions.contains(nullptr) || !m_keeper; };
+    const QPointer<Session> first = sessions.first();
+    const EpochMs now = first->depth().now();
+    const EpochMs validFor = first->depth().error() ? 0 : first->depth().gapLimit();
+    DepthDrawing drawing{.span = request.span};
+    KeysByBroker keys;
+    QMap<DepthKey, SharedFailureHistory> histories;
+    for (const QPointer<Session> &session : std::as_const(sessions)) {
+        const QString broker = session->addressKey();
+        const auto known = co_await m_keeper->keys(broker);
+        if (!known)
+            co_return fail(known.error());
+        if (isCancelled())
+            co_return drawing;
+        for (const DepthKey &key : depthsums::countedKeys(*known, request.selected)) {
+            keys[broker] += key;
+            drawing.keys += key;
+            if (const auto history = session->index().history(key)) // two brokers can have queues of one name
+                histories.insert({key.first, session == first ? key.second : broker}, history);
+        }
+    }
+    if (drawing.keys.isEmpty())
         co_return drawing;
 
-    QMap<DepthKey, SharedFailureHistory> histories;
-    for (const DepthKey &key : std::as_const(drawing.keys)) {
-        if (const auto history = session->index().history(key))
-            histories.insert(key, history);
-    }
     auto choosing
         = QtConcurrent::run([histories, colours = m_colours, now] { return CauseStack(histories, colours, now); });
     drawing.stack = co_await qCoro(choosing).takeResult();
@@ -125,20 +142,20 @@ QCoro::Task<Result<DepthDrawing>> DepthLoader::read(QPointer<Session> session, R
         co_return drawing;
 
     if (const CauseStack &stack = drawing.stack; !stack.causes().empty()) {
-        if (FileBroker::of(session))
+        if (FileBroker::of(first))
             m_endOfFile = std::min(now, stack.lastFailure() + stack.onsetAge(stack.lastFailure()) / 20);
         const EpochMs end = m_endOfFile.value_or(now);
         if (request.fitsRange)
             drawing.span = DepthSpan::reaching(stack.onsetAge(end), end);
     } else if (request.fitsRange) {
         const DepthSpan month = DepthSpan::last(EpochMs(3'600'000) * hoursSearchedForRise, now);
-        const auto past = co_await readTotal(m_keeper, broker, drawing.keys, month, hoursSearchedForRise, stop);
+        const auto past = co_await readTotal(m_keeper, keys, month, hoursSearchedForRise, stop);
         if (isCancelled())
             co_return drawing;
         drawing.span = DepthSpan::reaching(std::max<EpochMs>(past ? depthsums::riseAge(*past, now) : 0, 600'000), now);
     }
 
-    auto total = co_await readTotal(m_keeper, broker, drawing.keys, drawing.covered(), 3 * request.pixels, stop);
+    auto total = co_await readTotal(m_keeper, keys, drawing.covered(), 3 * request.pixels, stop);
     if (!total)
         co_return fail(total.error());
     drawing.total = std::move(*total);

@@ -17,7 +17,8 @@ namespace dlo {
 class DepthKeeper;
 class Session;
 
-//! Makes a DepthDrawing from the depth history and a session's failure history, on worker threads. GUI thread.
+//! Makes a DepthDrawing from the depth history and the failure histories of one or more sessions, on worker threads.
+//! GUI thread.
 class DepthLoader final : public QObject
 {
     Q_OBJECT
@@ -34,7 +35,7 @@ public:
     ~DepthLoader() override;
 
     //! Cancels the previous request. The old drawing stays until the new one is ready.
-    void load(Session &session, const Request &request);
+    void load(const QList<QPointer<Session>> &sessions, const Request &request);
     void clear();
     [[nodiscard]] bool isLoading() const { return m_loading; }
     [[nodiscard]] const std::shared_ptr<const DepthDrawing> &drawing() const { return m_drawing; } //!< never null
@@ -46,7 +47,7 @@ Q_SIGNALS:
     void changed();
 
 private:
-    QCoro::Task<Result<DepthDrawing>> read(QPointer<Session> session, Request request, std::stop_token stop);
+    QCoro::Task<Result<DepthDrawing>> read(QList<QPointer<Session>> sessions, Request request, std::stop_token stop);
 
     QPointer<DepthKeeper> m_keeper;
     std::stop_source m_stop;

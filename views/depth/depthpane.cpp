@@ -65,11 +65,11 @@ DepthPane::DepthPane(DepthKeeper &keeper, QSettings &settings, QWidget *parent)
     connect(m_forecasts, &ForecastCache::changed, this, &DepthPane::updateTexts);
     connect(&keeper, &DepthKeeper::kept, this, [this](const QString &broker) {
         // Hundreds of queues take a while to load, so they are not loaded after every poll.
-        if (broker == m_broker && (isFollowing() || drawing().covered().contains(now())))
+        if (showsBroker(broker) && (isFollowing() || drawing().covered().contains(now())))
             loadWithin(std::min<std::chrono::milliseconds>(10 * m_loadDuration, 30s));
     });
     connect(&keeper, &DepthKeeper::pastChanged, this, [this](const QString &broker) {
-        if (broker != m_broker)
+        if (!showsBroker(broker))
             return;
         m_needsFit |= m_colours.isEmpty();
         loadWithin(loadDelay);
@@ -143,7 +143,9 @@ void DepthPane::connectSelection()
         }
     });
     connect(m_view, &DepthChartView::brushDragged, this, [this] {
-        if (const auto brush = m_view->brush())
+        if (m_isOverview)
+            Q_EMIT m_view->brushActivated();
+        else if (const auto brush = m_view->brush())
             Q_EMIT rangeChosen(brush->from, brush->to);
         m_view->setFocus();
     });
@@ -172,15 +174,34 @@ void DepthPane::connectSaving()
 
 void DepthPane::setSession(Session *session)
 {
-    if (m_session) {
-        m_session->disconnectFrom(this);
-        m_session->index().disconnect(this);
+    if (m_session)
         m_session->depth().setFavoured(DepthSampler::Interest::Chart, {});
+    follow(session ? QList{session} : QList<Session *>());
+}
+
+void DepthPane::setSessions(const QList<Session *> &sessions)
+{
+    m_isOverview = true;
+    m_footer->hide();
+    m_tools->buttons()->hide();
+    if (!std::ranges::equal(sessions, m_sessions,
+                            [](const Session *one, const QPointer<Session> &other) { return one == other; }))
+        follow(sessions);
+}
+
+void DepthPane::follow(const QList<Session *> &sessions)
+{
+    for (const QPointer<Session> &session : std::as_const(m_sessions)) {
+        if (session) {
+            session->disconnectFrom(this);
+            session->index().disconnect(this);
+        }
     }
-    m_session = session;
-    if (session) {
-        connect(&session->depth(), &DepthSampler::sampled, this, [this] {
-            if (m_session->depth().error())
+    m_sessions = {sessions.begin(), sessions.end()};
+    m_session = sessions.value(0);
+    for (Session *session : sessions) {
+        connect(&session->depth(), &DepthSampler::sampled, this, [this, session] {
+            if (session->depth().error())
                 loadWithin(loadDelay); // A gap begins.
             updateTexts();
         });
@@ -189,11 +210,17 @@ void DepthPane::setSession(Session *session)
                 loadWithin(loadDelay);
         });
         connect(session, &Session::stateChanged, this, [this] {
-            if (m_session->addressKey() != m_broker)
+            if (m_session && m_session->addressKey() != m_broker)
                 resetScope();
         });
     }
     resetScope();
+}
+
+bool DepthPane::showsBroker(const QString &broker) const
+{
+    return std::ranges::any_of(
+        m_sessions, [&broker](const Session *session) { return session && session->addressKey() == broker; });
 }
 
 void DepthPane::setKeys(const QList<DepthKey> &keys)
@@ -207,7 +234,7 @@ void DepthPane::resetScope()
     const QString previous = std::exchange(m_broker, m_session ? m_session->addressKey() : QString());
     QStringList queues;
     std::ranges::transform(m_keys, std::back_inserter(queues), &DepthKey::first);
-    if (m_session)
+    if (m_session && !m_isOverview)
         m_session->depth().setFavoured(DepthSampler::Interest::Chart, queues);
     if (m_view->brush())
         m_view->dismissBrush();
@@ -280,8 +307,15 @@ QStringList DepthPane::causeNames(bool masked) const
     QStringList names;
     for (const auto &cause : drawing().stack.causes()) {
         QString text = m_session ? cause.history.text : QString();
-        if (!text.isEmpty() && (masked || !DisplayMask::activeFor(m_session->profile().id).isEmpty()))
-            text = DisplayMask::instance().maskedCause(m_session->profile().id, cause.queue, text);
+        for (const Session *session : m_sessions) {
+            if (!session || text.isEmpty() || text != cause.history.text)
+                continue;
+            const auto history = session->index().history({cause.queue, {}});
+            const bool hasIt
+                = !m_isOverview || (history && std::ranges::contains(history->causes, text, &CauseHistory::text));
+            if (hasIt && (masked || !DisplayMask::activeFor(session->profile().id).isEmpty()))
+                text = DisplayMask::instance().maskedCause(session->profile().id, cause.queue, text);
+        }
         names.append(text.isEmpty() ? tr("(no error text)") : visible(causetexts::title(text)));
     }
     return names;
@@ -325,7 +359,7 @@ void DepthPane::loadWithin(std::chrono::milliseconds delay)
 
 void DepthPane::load()
 {
-    if (!m_session || !isVisible())
+    if (!m_session || m_sessions.contains(nullptr) || !isVisible())
         return;
     if (m_loader->isLoading()) // If each request cancelled the last one, none would finish while the user pans.
         return loadWithin(loadDelay);
@@ -334,7 +368,7 @@ void DepthPane::load()
     const bool fits
         = (std::exchange(m_needsFit, false) || mayRefit || drawing().isEmpty()) && m_range == Range::Automatic;
     m_loadStart.start();
-    m_loader->load(*m_session, {.selected = m_keys, .span = m_span, .pixels = m_view->width(), .fitsRange = fits});
+    m_loader->load(m_sessions, {.selected = m_keys, .span = m_span, .pixels = m_view->width(), .fitsRange = fits});
 }
 
 void DepthPane::onLoaded()
@@ -443,6 +477,8 @@ void DepthPane::updateTexts()
         m_empty->setText(drawing().keys.isEmpty() ? tr("No data yet.")
                                                   : tr("No data from %1. Choose another time range.").arg(period));
 
+    if (m_isOverview)
+        return;
     QStringList status;
     const QList<DepthKey> &keys = drawing().keys;
     if (!keys.isEmpty() && !m_keys.isEmpty() && !std::ranges::is_permutation(keys, m_keys))

@@ -36,6 +36,8 @@ public:
     DepthPane(DepthKeeper &keeper, QSettings &settings, QWidget *parent = nullptr);
 
     void setSession(Session *session); //!< may be null
+    //! For the overview, instead: the total of all their queues, with nothing to select and no footer.
+    void setSessions(const QList<Session *> &sessions);
     void setKeys(const QList<DepthKey> &keys); //!< empty: all queues
     //! Only the marks and thresholds of the selected queues are drawn.
     void setMarks(const QList<DepthMark> &marks);
@@ -76,6 +78,8 @@ private:
     void connectSaving();
     [[nodiscard]] EpochMs now() const;
     [[nodiscard]] QStringList causeNames(bool masked) const;
+    void follow(const QList<Session *> &sessions);
+    [[nodiscard]] bool showsBroker(const QString &broker) const;
     void resetScope();
     void applyChosenRange();
     void setSpan(const DepthSpan &span, Range range);
@@ -90,6 +94,8 @@ private:
 
     QPointer<DepthKeeper> m_keeper;
     QPointer<Session> m_session;
+    QList<QPointer<Session>> m_sessions; //!< begins with m_session
+    bool m_isOverview = false;
     QString m_broker;
     QList<DepthKey> m_keys;
     QList<DepthMark> m_marks;

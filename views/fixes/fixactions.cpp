@@ -42,8 +42,6 @@ FixActions::FixActions(QObject *owner)
                  FixMenu::tr("Save a CSV template, and give each message its own value"), {Qt::SHIFT | Qt::Key_F4});
     dismiss = add("actionDismissFix", u"clear"_s, FixMenu::tr("&Dismiss fix"), FixMenu::tr("Dismiss this suggestion"),
                   {Qt::CTRL | Qt::ALT | Qt::Key_Period});
-    manage = add("actionSavedFixes", u"edit"_s, FixMenu::tr("Saved &fixes…"),
-                 FixMenu::tr("List, rename and remove saved fixes"), {Qt::CTRL | Qt::ALT | Qt::Key_F});
 }
 
 } // namespace dlo

@@ -18,7 +18,6 @@ struct FixActions
     QAction *choose;
     QAction *lookUp;
     QAction *dismiss;
-    QAction *manage;
 };
 
 } // namespace dlo

@@ -13,7 +13,6 @@
 #include "views/common/dialogparts.h"
 #include "views/common/windowactions.h"
 #include "views/fixes/fixcard.h"
-#include "views/fixes/savedfixesdialog.h"
 #include "views/letter/fixapplier.h"
 #include "views/letter/letterpane.h"
 #include "views/redrive/bulkredrivecontroller.h"
@@ -21,6 +20,8 @@
 #include "views/send/reviewdialog.h"
 #include "views/send/unlockdialog.h"
 #include "views/text/sentences.h"
+#include "decisions/decisionwatch.h"
+#include "session/groupnotes.h"
 
 #include <QAction>
 #include <QCoroFuture>
@@ -63,14 +64,14 @@ bool isListComplete(const LetterLoader &loader)
 } // namespace
 
 FixController::FixController(const FixActions &actions, Workspace &workspace, LetterPane &pane,
-                             BulkRedriveController &many, const QString &fixesFile, QWidget *window)
+                             BulkRedriveController &many, SavedFixes &saved, QWidget *window)
     : SessionController(window)
     , m_pane(&pane)
     , m_many(many)
     , m_window(window)
     , m_actions(actions)
     , m_card(new FixCard(m_actions, &pane))
-    , m_saved(fixesFile)
+    , m_saved(saved)
 {
     connectActions();
     pane.setOffer(m_card);
@@ -93,7 +94,6 @@ FixController::FixController(const FixActions &actions, Workspace &workspace, Le
     connect(&m_saved, &SavedFixes::changed, this, &FixController::search);
     follow(workspace);
     showOffer();
-    m_saved.load(); // an error is shown by the dialog, which loads again, and by every attempt to save
 }
 
 void FixController::connectActions()
@@ -106,7 +106,6 @@ void FixController::connectActions()
         if (m_offer)
             dismiss(*m_offer, m_offerSources);
     });
-    connect(m_actions.manage, &QAction::triggered, this, [this] { (new SavedFixesDialog(m_saved, m_window))->open(); });
 }
 
 void FixController::sessionChanged()
@@ -235,6 +234,8 @@ FixSources FixController::storedSources(Session &session) const
 {
     FixSources sources{.rules = RepublishRules::of(session.client())};
     sources.saved = m_saved.fixes();
+    if (const GroupNotes *notes = m_many.notes())
+        std::ranges::copy(fixesOf(notes->decisions(session)), std::back_inserter(sources.saved));
     std::ranges::copy(fixesIn(FileBroker::of(&session)), std::back_inserter(sources.saved));
     std::erase_if(sources.saved, [this](const SavedFix &fix) { return m_dismissedNames.contains(fix.name); });
     std::ranges::copy_if(session.heldFixes().fixes(), std::back_inserter(sources.held),
@@ -433,7 +434,7 @@ void FixController::review()
         Q_EMIT chosenForFile(fix);
         return;
     }
-    auto *sheet = new PlanReview(fix, PlannedLetters::of(m_offer->candidates), m_saved, m_session, m_window);
+    auto *sheet = new PlanReview(fix, PlannedLetters::of(m_offer->candidates), m_session, m_window);
     sheet->dialog()->setNotice(notice(*m_offer));
     if (m_offerSources.shown)
         sheet->setEdited(m_offerSources.shown.key());

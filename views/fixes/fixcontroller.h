@@ -31,12 +31,11 @@ class FixController : public SessionController
     Q_OBJECT
 public:
     FixController(const FixActions &actions, Workspace &workspace, LetterPane &pane, BulkRedriveController &many,
-                  const QString &fixesFile, QWidget *window);
+                  SavedFixes &saved, QWidget *window);
 
     [[nodiscard]] QAction *applyAction() const { return m_actions.review; }
-    [[nodiscard]] QAction *savedFixesAction() const { return m_actions.manage; }
     [[nodiscard]] SavedFixes &saved() { return m_saved; }
-    //! The rules, and the saved and held fixes that were not dismissed.
+    //! The rules, and the saved, remembered and held fixes that were not dismissed.
     [[nodiscard]] FixSources storedSources(Session &session) const;
     [[nodiscard]] bool isDismissed(const SavedFix &fix) const;
     //! The fix that the latest edit gives, whether or not it was sent. It has no name.
@@ -80,7 +79,7 @@ private:
     QWidget *m_window;
     FixActions m_actions;
     QPointer<FixCard> m_card;
-    SavedFixes m_saved;
+    SavedFixes &m_saved;
     std::optional<QString> m_queue; //!< of the list
 
     std::optional<MessageEdit> m_sent;

@@ -111,6 +111,8 @@ void NextStepController::take(const QByteArray &key)
 {
     if (!m_session)
         return;
+    if (m_pane.rows()->stepAt(m_pane.rows()->rowOf(key)).value_or(CauseStep()).kind == CauseStep::Kind::Decided)
+        return Q_EMIT decisionRequested(m_session, key);
     if (m_session->writeLock().isLocked()) {
         auto *unlock = new UnlockDialog(m_session, m_window);
         connect(
@@ -144,7 +146,7 @@ void NextStepController::review(const QByteArray &key, const CauseStep &step)
         return Q_EMIT notified(Banner::Kind::Info, {whyNot, {}});
     if (step.redrivesUnchanged())
         return m_redrives.ask(action, step.letters);
-    auto *plan = new PlanReview(step.fix, PlannedLetters::of(step.letters), m_fixes.saved(), m_session, m_window);
+    auto *plan = new PlanReview(step.fix, PlannedLetters::of(step.letters), m_session, m_window);
     plan->dialog()->setNotice(notice(step));
     m_redrives.review(plan, step.letters);
     if (step.kind == FillIn)

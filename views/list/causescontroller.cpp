@@ -21,6 +21,7 @@
 #include "views/list/listnotices.h"
 #include "views/list/liststatus.h"
 #include "watch/changetracker.h"
+#include "session/fileconnection.h"
 
 #include <QAction>
 
@@ -202,6 +203,8 @@ void CausesController::updateChanges()
 
 void CausesController::updateIndexed()
 {
+    m_pane.setAllQueues(m_session && queue().isEmpty() && m_session->loader().query().range.isDefault()
+                        && !isFileConnection(m_session->profile()));
     SharedFailureHistory history;
     if (m_session && m_session->loader().state() == LetterLoader::State::Held && m_session->letters().total() == 0
         && m_session->loader().query().range.isDefault())

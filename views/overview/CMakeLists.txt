@@ -1,5 +1,9 @@
 dlo_add_library(NAME views_overview ROOT ${PROJECT_SOURCE_DIR}
     SOURCES
+        causelist.cpp
+        causelist.h
+        causelistmodel.cpp
+        causelistmodel.h
         overviewcontroller.cpp
         overviewcontroller.h
         overviewmodel.cpp
@@ -18,4 +22,4 @@ dlo_add_library(NAME views_overview ROOT ${PROJECT_SOURCE_DIR}
         presencemonitor.h
         readconsentdialog.cpp
         readconsentdialog.h
-    LINK dlo_views_depth Qt6::Svg)
+    LINK dlo_views_causes dlo_views_depth Qt6::Svg)

@@ -9,6 +9,7 @@
 #include "views/overview/overviewwindow.h"
 #include "views/overview/readconsentdialog.h"
 #include "watch/overviewsource.h"
+#include "views/overview/causelist.h"
 
 #include <QSettings>
 
@@ -20,12 +21,15 @@ namespace {
 constexpr auto geometryKey = "overview/geometry"_L1;
 }
 
-OverviewController::OverviewController(ChangeTracker &changes, QSettings &settings, QWidget *mainWindow)
+OverviewController::OverviewController(ChangeTracker &changes, SavedFixes &fixes, QSettings &settings,
+                                       QWidget *mainWindow)
     : QObject(mainWindow)
     , m_settings(settings)
     , m_mainWindow(mainWindow)
     , m_source(new OverviewSource(changes, this))
-{ }
+{
+    m_source->setSavedFixes(fixes);
+}
 
 OverviewController::~OverviewController()
 {
@@ -38,7 +42,7 @@ void OverviewController::setAlerts(AlertWatch &alerts)
     m_source->setAlerts(alerts);
 }
 
-QWidget *OverviewController::page()
+OverviewPage *OverviewController::page()
 {
     if (!m_page) {
         m_page = createPage();
@@ -64,38 +68,72 @@ void OverviewController::showWindow()
     m_window->activateWindow();
 }
 
-OverviewPage *OverviewController::createPage()
+template <typename Sender>
+void OverviewController::forwardRequests(Sender *sender)
 {
-    auto *page = new OverviewPage(*m_source);
     Workspace &workspace = m_source->changes().workspace();
-    connect(page, &OverviewPage::queueRequested, this, [this](const QString &profileId, const QString &queue) {
+    connect(sender, &Sender::queueRequested, this, [this](const QString &profileId, const QString &queue) {
         raiseMainWindow();
         Q_EMIT queueRequested(profileId, queue);
     });
-    connect(page, &OverviewPage::connectRequested, this, [this, &workspace](const QString &profileId) {
+    connect(sender, &Sender::connectRequested, this, [this, &workspace](const QString &profileId) {
         raiseMainWindow();
         if (Session *session = workspace.session(profileId); session && session->isReady())
             session->refresh();
         Q_EMIT connectRequested(profileId);
     });
-    connect(page, &OverviewPage::readRequested, this, [page, &workspace] {
-        QList<QPointer<Session>> unasked;
-        for (Session *session : workspace.sessions()) {
-            if (session->hasReadConsent() || session->loader().isReadingAllowed())
-                session->index().readChanged();
-            else if (!session->index().changedQueues().isEmpty())
-                unasked += session;
-        }
-        if (!unasked.isEmpty())
-            (new ReadConsentDialog(unasked, page))->open();
-    });
-    connect(page, &OverviewPage::blockingMessageRequested, this,
+    connect(sender, &Sender::blockingMessageRequested, this,
             [this, &workspace](const QString &profileId, const Blockage &blockage) {
                 raiseMainWindow();
                 if (Session *session = workspace.session(profileId))
                     Q_EMIT blockingMessageRequested(session, blockage);
             });
+}
+
+OverviewPage *OverviewController::createPage()
+{
+    auto *page = new OverviewPage(*m_source, m_settings);
+    forwardRequests(page);
+    connect(page, &OverviewPage::readRequested, this, [this, page] { readChanged({}, page); });
+    follow(&page->causes());
     return page;
+}
+
+CauseList *OverviewController::createConnectionList()
+{
+    auto *list = new CauseList(u"connectionCauses"_s, *m_source, nullptr);
+    follow(list);
+    const auto choose
+        = [list](const Session *session) { list->setConnection(session ? session->profile().id : QString()); };
+    connect(&m_source->changes().workspace(), &Workspace::currentChanged, list, choose);
+    choose(m_source->changes().workspace().current());
+    return list;
+}
+
+void OverviewController::follow(CauseList *list)
+{
+    forwardRequests(list);
+    connect(list, &CauseList::readRequested, this,
+            [this, list](const QString &profileId) { readChanged(profileId, list); });
+    connect(list, &CauseList::requested, this, [this](const CauseRequest &request) {
+        raiseMainWindow();
+        Q_EMIT causeRequested(request);
+    });
+}
+
+void OverviewController::readChanged(const QString &profileId, QWidget *parent)
+{
+    QList<QPointer<Session>> unasked;
+    for (Session *session : m_source->changes().workspace().sessions()) {
+        if (!profileId.isEmpty() && session->profile().id != profileId)
+            continue;
+        if (session->hasReadConsent() || session->loader().isReadingAllowed())
+            session->index().readChanged();
+        else if (!session->index().changedQueues().isEmpty())
+            unasked += session;
+    }
+    if (!unasked.isEmpty())
+        (new ReadConsentDialog(unasked, parent))->open();
 }
 
 void OverviewController::raiseMainWindow()

@@ -4,6 +4,7 @@
 #pragma once
 
 #include "brokers/progress/blockage.h"
+#include "views/causes/causerequest.h"
 
 #include <QObject>
 
@@ -15,10 +16,12 @@ class QWidget;
 namespace dlo {
 
 class AlertWatch;
+class CauseList;
 class ChangeTracker;
 class OverviewPage;
 class OverviewSource;
 class OverviewWindow;
+class SavedFixes;
 class Session;
 
 //! Provides the overview as a page of the main window and as a separate window. Each is built when first needed.
@@ -26,22 +29,29 @@ class OverviewController final : public QObject
 {
     Q_OBJECT
 public:
-    OverviewController(ChangeTracker &changes, QSettings &settings, QWidget *mainWindow);
+    OverviewController(ChangeTracker &changes, SavedFixes &fixes, QSettings &settings, QWidget *mainWindow);
     ~OverviewController() override;
 
     void setAlerts(AlertWatch &alerts);
-    [[nodiscard]] QWidget *page();
+    [[nodiscard]] OverviewPage *page();
+    //! The causes of the current connection, for its Summary.
+    [[nodiscard]] CauseList *createConnectionList();
     void showWindow();
     [[nodiscard]] QWidget *window() const; //!< null before showWindow()
 
 Q_SIGNALS:
     // The main window is in front when these are emitted.
     void queueRequested(const QString &profileId, const QString &queue); //!< an empty queue stands for the connection
+    void causeRequested(const dlo::CauseRequest &request);
     void connectRequested(const QString &profileId);
     void blockingMessageRequested(dlo::Session *session, const dlo::Blockage &blockage);
 
 private:
     OverviewPage *createPage();
+    template <typename Sender>
+    void forwardRequests(Sender *sender);
+    void follow(CauseList *list);
+    void readChanged(const QString &profileId, QWidget *parent);
     void raiseMainWindow();
 
     QSettings &m_settings;

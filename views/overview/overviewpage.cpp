@@ -10,30 +10,39 @@
 #include "views/common/style.h"
 #include "views/overview/overviewtable.h"
 #include "watch/overviewsource.h"
+#include "views/overview/causelist.h"
+#include "views/depth/depthpane.h"
+#include "session/workspace.h"
+#include "session/fileconnection.h"
 
 #include <QComboBox>
 #include <QEvent>
 #include <QGridLayout>
 #include <QPushButton>
+#include <QTabBar>
+#include <QTabWidget>
 
 using namespace Qt::StringLiterals;
 
 namespace dlo {
 
-OverviewPage::OverviewPage(OverviewSource &source, QWidget *parent)
+OverviewPage::OverviewPage(OverviewSource &source, QSettings &settings, QWidget *parent)
     : QWidget(parent)
     , m_source(source)
     , m_headline(elidedLabel("overviewHeadline"_L1, this))
     , m_details(elidedLabel("overviewDetails"_L1, this))
     , m_read(new QPushButton(this))
     , m_period(new QComboBox(this))
+    , m_tabs(new QTabWidget(this))
+    , m_chart(new DepthPane(source.changes().workspace().depths(), settings, this))
+    , m_causes(new CauseList(u"overviewCauses"_s, source, this))
     , m_model(new OverviewModel(this))
     , m_table(new OverviewTable(*m_model, source, this))
     , m_hold(new PointerHold(m_table))
 {
     setObjectName(u"overviewPage"_s);
     setAccessibleName(tr("Overview"));
-    setFocusProxy(m_table);
+    setFocusProxy(m_causes);
     style::setPageBackground(this);
     style::setFont(m_headline, style::Text::PageTitle);
     style::setMuted(m_details);
@@ -46,6 +55,12 @@ OverviewPage::OverviewPage(OverviewSource &source, QWidget *parent)
     // In the order of ChangeTracker::Period.
     m_period->addItems({tr("Since I last looked"), tr("Last hour"), tr("Last 24 hours"), tr("Last 7 days")});
 
+    m_tabs->setObjectName(u"overviewTabs"_s);
+    m_tabs->setDocumentMode(true);
+    m_tabs->tabBar()->setAccessibleName(tr("Views of the overview"));
+    m_tabs->addTab(buildCausesTab(), tr("Causes"));
+    m_tabs->addTab(m_table, tr("Queues"));
+
     auto *layout = new QGridLayout(this);
     layout->setContentsMargins(style::pageMargins);
     layout->setVerticalSpacing(0);
@@ -54,11 +69,15 @@ OverviewPage::OverviewPage(OverviewSource &source, QWidget *parent)
     layout->addWidget(m_read, 0, 1);
     layout->addWidget(m_period, 0, 2);
     layout->addWidget(m_details, 1, 0, 1, 3);
-    layout->setRowMinimumHeight(2, style::gap);
-    layout->addWidget(m_table, 3, 0, 1, 3);
+    layout->setRowMinimumHeight(2, style::smallGap);
+    layout->addWidget(m_tabs, 3, 0, 1, 3);
 
     connect(m_period, &QComboBox::currentIndexChanged, this,
             [this](int index) { m_source.changes().setPeriod(ChangeTracker::Period(index)); });
+    connect(m_tabs, &QTabWidget::currentChanged, this, [this] {
+        setFocusProxy(m_tabs->currentWidget() == m_table ? static_cast<QWidget *>(m_table) : m_causes);
+        showOverview(false);
+    });
     connect(m_read, &QPushButton::clicked, this, &OverviewPage::readRequested);
     connect(m_table, &OverviewTable::rowOpened, this, &OverviewPage::openRow);
     connect(m_table, &OverviewTable::linkActivated, this, &OverviewPage::followLink);
@@ -66,6 +85,28 @@ OverviewPage::OverviewPage(OverviewSource &source, QWidget *parent)
     connect(&source, &OverviewSource::changed, this, &OverviewPage::refresh);
     connect(DisplayTime::notifier(), &DisplayTime::zoneChanged, this, &OverviewPage::refresh);
     connect(&DisplayMask::instance(), &DisplayMask::changed, this, &OverviewPage::refresh);
+}
+
+QWidget *OverviewPage::buildCausesTab()
+{
+    m_chart->setObjectName(u"overviewChart"_s);
+    m_chart->setSessions({});
+    m_chart->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
+    m_chart->setMinimumHeight(m_chart->minimumSizeHint().height());
+    m_causes->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
+    m_causes->setColours([this](const QByteArray &key) { return m_chart->causeColour(key); });
+    connect(m_chart, &DepthPane::causeColoursChanged, m_causes, &CauseList::updateColours);
+    auto *tab = new QWidget(this);
+    QVBoxLayout *column = innerColumn(tab, style::smallGap);
+    column->addSpacing(style::smallGap);
+    column->addWidget(m_chart, 2);
+    column->addWidget(m_causes, 7);
+    return tab;
+}
+
+void OverviewPage::addFooter(QWidget *footer)
+{
+    qobject_cast<QGridLayout *>(layout())->addWidget(footer, 4, 0, 1, 3);
 }
 
 bool OverviewPage::event(QEvent *event)
@@ -86,11 +127,23 @@ void OverviewPage::refresh()
 void OverviewPage::showOverview(bool keepOrder)
 {
     Overview overview = m_source.overview();
-    m_headline->setText(overviewtexts::headline(overview));
-    m_details->setText(overviewtexts::details(overview));
+    const bool showsQueues = m_tabs->currentWidget() == m_table;
+    const auto causes = showsQueues ? std::vector<OverviewCause>() : m_source.causes(overview.rows);
+    m_headline->setText(showsQueues ? overviewtexts::headline(overview)
+                                    : overviewtexts::causesHeadline(overview, causes));
+    m_details->setText(showsQueues ? overviewtexts::details(overview) : overviewtexts::causesDetails(overview, causes));
     m_read->setText(tr("Read %Ln changed DLQ(s)", nullptr, overview.changedQueues));
-    m_read->setVisible(overview.changedQueues > 0);
+    m_read->setVisible(showsQueues && overview.changedQueues > 0);
     m_period->setCurrentIndex(int(m_source.changes().period()));
+    if (!showsQueues) {
+        QList<Session *> sessions;
+        for (Session *session : m_source.changes().workspace().sessions()) {
+            if (session->isReady() && !isFileConnection(session->profile())
+                && !std::ranges::contains(sessions, session->broker(), &Session::broker))
+                sessions += session;
+        }
+        return m_chart->setSessions(sessions);
+    }
     if (!m_model->setOverview(std::move(overview), keepOrder))
         m_table->fitToContents();
     // Until the user selects a row, Enter opens the most urgent one.

@@ -8,22 +8,29 @@
 #include <QWidget>
 
 class QComboBox;
+class QSettings;
 class QPushButton;
+class QTabWidget;
 
 namespace dlo {
 
+class CauseList;
+class DepthPane;
 class OverviewModel;
 class OverviewSource;
 class OverviewTable;
 class PlainLabel;
 class PointerHold;
 
-//! The headline, the period and the table. It computes nothing while it is hidden.
+//! The headline, the period, and the tabs Causes and Queues. It computes nothing while it is hidden.
 class OverviewPage final : public QWidget
 {
     Q_OBJECT
 public:
-    explicit OverviewPage(OverviewSource &source, QWidget *parent = nullptr);
+    OverviewPage(OverviewSource &source, QSettings &settings, QWidget *parent = nullptr);
+
+    [[nodiscard]] CauseList &causes() const { return *m_causes; }
+    void addFooter(QWidget *footer);
 
 Q_SIGNALS:
     void queueRequested(const QString &profileId, const QString &queue);
@@ -35,6 +42,7 @@ protected:
     bool event(QEvent *event) override;
 
 private:
+    [[nodiscard]] QWidget *buildCausesTab();
     void refresh();
     void showOverview(bool keepOrder);
     void openRow(int number);
@@ -45,6 +53,9 @@ private:
     PlainLabel *m_details;
     QPushButton *m_read;
     QComboBox *m_period;
+    QTabWidget *m_tabs;
+    DepthPane *m_chart;
+    CauseList *m_causes;
     OverviewModel *m_model;
     OverviewTable *m_table;
     PointerHold *m_hold;

@@ -10,6 +10,7 @@
 #include "views/text/changetexts.h"
 #include "views/text/sentences.h"
 #include "views/text/visibletext.h"
+#include "views/text/decisiontexts.h"
 
 #include <QCoreApplication>
 
@@ -104,6 +105,43 @@ QString headline(const Overview &overview)
     return arrivals(0, overview.unknownQueues + overview.uncheckedConnections > 0, periodText(overview));
 }
 
+QString causesHeadline(const Overview &overview, const std::vector<OverviewCause> &causes)
+{
+    if (const auto undecided = std::ranges::count(causes, CauseShare::State::Undecided, &OverviewCause::state))
+        return Tr::tr("%Ln cause(s) need a decision", nullptr, int(undecided));
+    if (overview.blockedGroups > 0)
+        return Tr::tr("%Ln blocked consumer group(s)", nullptr, overview.blockedGroups);
+    const auto isUnread = [](const OverviewRow &row) {
+        return !row.queue.isEmpty() && !row.isLiveQueue && row.depth != 0 && row.change.causes.empty();
+    };
+    const auto isPending
+        = [&](const OverviewRow &row) { return isUnread(row) && row.causes == DlqIndex::State::Pending; };
+    if (overview.loadingConnections > 0 || std::ranges::any_of(overview.rows, isPending))
+        return Tr::tr("Checking for new dead letters…");
+    if (overview.checkedConnections == 0)
+        return overview.rows.empty() ? Tr::tr("No connections yet") : Tr::tr("Not connected");
+    const bool isPartial
+        = overview.uncheckedConnections > 0 || std::ranges::any_of(overview.rows, [&](const OverviewRow &row) {
+              return isUnread(row) || row.isPartlyRead || row.causes == DlqIndex::State::NeedsConsent
+                  || row.causes == DlqIndex::State::Unreadable;
+          });
+    return isPartial ? Tr::tr("No cause needs a decision in the queues that could be checked")
+                     : Tr::tr("No cause needs a decision");
+}
+
+QString causesDetails(const Overview &overview, const std::vector<OverviewCause> &causes)
+{
+    qint64 count = 0;
+    for (const OverviewCause &cause : causes)
+        count += cause.count;
+    QStringList parts;
+    if (count > 0)
+        parts << Tr::tr("%Ln dead letter(s)", nullptr, pluralCount(count));
+    if (overview.arrived > 0 || (overview.checkedConnections > 0 && overview.loadingConnections == 0))
+        parts << headline(overview);
+    return parts.join(u" · "_s);
+}
+
 QString details(const Overview &overview)
 {
     QStringList parts;
@@ -144,6 +182,13 @@ QList<AttentionItem> attention(const OverviewRow &row, EpochMs now)
     for (const CauseChange &cause : row.change.causes) {
         if (cause.kind != CauseChange::Kind::Known)
             items.append(causeItem(row, cause, now));
+    }
+    for (const CauseChange &cause : row.change.causes) {
+        for (const CauseShare &share : cause.shares) {
+            if (share.reason == CauseShare::Reason::None || cause.kind != CauseChange::Kind::Known)
+                continue;
+            items.append({.label = decisiontexts::label(share.reason), .text = causeItem(row, cause, now).text});
+        }
     }
     if (!row.alerts.isEmpty())
         items.append({.label = Tr::tr("Alert"), .text = visible(row.alerts.join(u", "_s))});

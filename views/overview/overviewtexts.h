@@ -5,6 +5,7 @@
 
 #include "views/common/pill.h"
 #include "watch/overview.h"
+#include "watch/causeoverview.h"
 
 namespace dlo {
 
@@ -22,6 +23,9 @@ struct AttentionItem
 namespace overviewtexts {
 
 [[nodiscard]] QString headline(const Overview &overview);
+//! For the tab Causes.
+[[nodiscard]] QString causesHeadline(const Overview &overview, const std::vector<OverviewCause> &causes);
+[[nodiscard]] QString causesDetails(const Overview &overview, const std::vector<OverviewCause> &causes);
 [[nodiscard]] QString details(const Overview &overview);
 [[nodiscard]] QString changeDescription(const QueueChange &change, EpochMs now);
 //! Most important first, beginning with one for each blockage. Causes are masked.

@@ -1,5 +1,7 @@
 dlo_add_library(NAME views_redrive ROOT ${PROJECT_SOURCE_DIR}
     SOURCES
+        runsequence.cpp
+        runsequence.h
         bulkredrivecontroller.cpp
         bulkredrivecontroller.h
         columnfitter.cpp

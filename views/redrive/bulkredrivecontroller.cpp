@@ -16,6 +16,7 @@
 #include "views/redrive/movepane.h"
 #include "repeats/redrivesummary.h"
 #include "redrive/preflight/preflight.h"
+#include "views/review/rememberform.h"
 
 #include <QWidget>
 
@@ -129,6 +130,8 @@ bool BulkRedriveController::hasOpenRun(const Session *session) const
 void BulkRedriveController::equip(PlanReview *review)
 {
     review->dialog()->causes().setNotes(m_notes);
+    const bool isOfList = m_listFilter && review->draft().selected().letters.isFromList();
+    review->rememberForm()->offer(m_notes, isOfList ? m_listFilter() : QString());
     connect(review, &PlanReview::saveRequested, this, [this, review] { Q_EMIT saveRequested(review); });
 }
 
@@ -150,7 +153,7 @@ void BulkRedriveController::openQuestion(PlanReview *review, const LetterList &l
     connect(dialog, &ReviewDialog::exportRequested, this, [this, listed] { Q_EMIT exportRequested(listed); });
     connect(dialog, &ConfirmationDialog::confirmed, this, [this, review] {
         if (Session *session = review->session())
-            beginOn(*session, review->confirmedPlan(), review->startsAt());
+            beginOn(*session, review->confirmedPlan(), review->startsAt(), review->recorder());
     });
     dialog->open();
 }
@@ -161,11 +164,13 @@ void BulkRedriveController::begin(const SavedPlan &plan, std::optional<EpochMs> 
         beginOn(*m_session, plan, at);
 }
 
-void BulkRedriveController::beginOn(Session &session, const SavedPlan &plan, std::optional<EpochMs> at)
+RedriveRunner *BulkRedriveController::beginOn(Session &session, const SavedPlan &plan, std::optional<EpochMs> at,
+                                              Recorder record)
 {
     auto *launcher = RunLauncher::create(plan, runnerMaker(session), m_journal, RunKeeper::Attended::Yes);
     auto *pane = openRun(session, &launcher->runner(), plan);
-    follow(pane, launcher->launch(at), plan);
+    follow(pane, launcher->launch(at), plan, std::move(record));
+    return &launcher->runner();
 }
 
 void BulkRedriveController::resume(const RunKeeper::Rest &rest)
@@ -231,10 +236,12 @@ void BulkRedriveController::askToRetry(RunPane *pane, Session *session, std::chr
 }
 
 QCoro::Task<void> BulkRedriveController::follow(QPointer<RunPane> pane, QCoro::Task<Result<void>> launching,
-                                                std::optional<SavedPlan> plan)
+                                                std::optional<SavedPlan> plan, Recorder record)
 {
     const QPointer journal(&m_journal);
     const auto launched = co_await launching;
+    if (launched && record && pane && pane->run())
+        record(pane->run()->run());
     if (launched && plan && pane && pane->run())
         redrivesummary::storeNote(journal, pane->run()->run(), *std::move(plan));
     if (launched || !pane || !pane->run() || pane->run()->state() != RedriveRunner::State::Ready)

@@ -41,6 +41,10 @@ public:
     void setSession(Session *session);
     [[nodiscard]] Session *session() const;
     void setNotes(GroupNotes *notes) { m_notes = notes; } //!< on failure causes, for the review; must outlive it
+    [[nodiscard]] GroupNotes *notes() const { return m_notes; }
+    //! The filter of the list apart from its cause, which a remembered decision is limited to.
+    void setListFilter(std::function<QString()> filter) { m_listFilter = std::move(filter); }
+
     //! \a letters as they are listed.
     void ask(RedriveAction action, const LetterList &letters);
     //! A plan from a file, for the session that is set; \a notice: what is to be known of where it comes from.
@@ -50,8 +54,10 @@ public:
     void review(PlanReview *review, const LetterList &listed = {});
     //! Saves a plan that has been confirmed, then runs it now or \a at a time.
     void begin(const SavedPlan &plan, std::optional<EpochMs> at = std::nullopt);
-    void beginOn(Session &session, const SavedPlan &plan, std::optional<EpochMs> at); //!< the same on any connection
-    //! Gives the notes on causes and "Save plan" to a review that the caller opens itself.
+    using Recorder = std::function<void(qint64 run)>; //!< PlanReview::recorder()
+    //! The same on any connection.
+    RedriveRunner *beginOn(Session &session, const SavedPlan &plan, std::optional<EpochMs> at, Recorder record = {});
+    //! Gives the notes on causes, "Remember" and "Save plan" to a review that the caller opens itself.
     void equip(PlanReview *review);
     [[nodiscard]] ProgressDialog *progressOf(const Session *session) const; //!< null: nothing was begun there yet
     [[nodiscard]] bool hasOpenRun(const Session *session) const;
@@ -84,8 +90,8 @@ private:
     void askPlanOn(Session *session, const SavedPlan &plan, const QString &notice);
     RunPane *openRun(Session &session, RedriveRunner *run, const SavedPlan &plan);
     //! \a plan: to note in the journal; nothing for a resumed run.
-    QCoro::Task<void> follow(QPointer<RunPane> pane, QCoro::Task<Result<void>> launching,
-                             std::optional<SavedPlan> plan);
+    QCoro::Task<void> follow(QPointer<RunPane> pane, QCoro::Task<Result<void>> launching, std::optional<SavedPlan> plan,
+                             Recorder record = {});
     void askToRetry(RunPane *pane, Session *session, std::chrono::milliseconds duration);
     void followMoves();
     [[nodiscard]] ProgressDialog *progress() const; //!< of the session that is set
@@ -94,6 +100,7 @@ private:
     Journal &m_journal;
     QWidget *m_window;
     GroupNotes *m_notes = nullptr;
+    std::function<QString()> m_listFilter;
     QPointer<Session> m_session;
     QPointer<ConfirmationDialog> m_question;
     std::vector<QPointer<ProgressDialog>> m_progress; //!< one a session

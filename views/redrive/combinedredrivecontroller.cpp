@@ -10,6 +10,7 @@
 #include "views/review/planreview.h"
 #include "views/send/reviewdialog.h"
 #include "views/send/unlockdialog.h"
+#include "views/redrive/runsequence.h"
 
 #include <QPushButton>
 
@@ -25,7 +26,7 @@ CombinedRedriveController::CombinedRedriveController(Workspace &workspace, BulkR
     , m_window(window)
 { }
 
-void CombinedRedriveController::ask(const std::vector<FoundLetters> &found)
+void CombinedRedriveController::review(const std::vector<FoundLetters> &found, const QString &title)
 {
     if (m_open)
         return;
@@ -45,7 +46,7 @@ void CombinedRedriveController::ask(const std::vector<FoundLetters> &found)
         return;
     // A connection that cannot be reviewed is shown as a row with the reason.
     if (reviews.size() > 1 || !reviews.front()->isPreparing())
-        return openCombined(reviews);
+        return openCombined(reviews, title);
     ConnectionReview *only = reviews.front();
     m_open = only;
     connect(only, &ConnectionReview::reviewCreated, this, [this, only] { openSingle(only); });
@@ -74,9 +75,9 @@ void CombinedRedriveController::openSingle(ConnectionReview *review)
     dialog->open();
 }
 
-void CombinedRedriveController::openCombined(const std::vector<ConnectionReview *> &reviews)
+void CombinedRedriveController::openCombined(const std::vector<ConnectionReview *> &reviews, const QString &title)
 {
-    auto *dialog = new CombinedReviewDialog(reviews, m_window);
+    auto *dialog = new CombinedReviewDialog(reviews, title, m_window);
     m_open = dialog;
     connect(dialog, &ConfirmationDialog::confirmed, this, [this, dialog] { start(dialog->included()); });
     dialog->open();
@@ -84,9 +85,20 @@ void CombinedRedriveController::openCombined(const std::vector<ConnectionReview 
 
 void CombinedRedriveController::start(const std::vector<ConnectionReview *> &reviews)
 {
+    std::vector<std::pair<Session *, std::deque<RunSequence::Step>>> bySession;
     for (const ConnectionReview *each : reviews) {
-        m_redrives.beginOn(*each->session(), each->review()->confirmedPlan(), each->review()->startsAt());
-        Q_EMIT runStarted(each->session());
+        auto steps = std::ranges::find(bySession, each->session(), &decltype(bySession)::value_type::first);
+        if (steps == bySession.end())
+            steps = bySession.insert(steps, {each->session(), {}});
+        const PlanReview &review = *each->review();
+        steps->second.push_back({review.confirmedPlan(), review.startsAt(), review.recorder()});
+    }
+    for (auto &[session, steps] : bySession) {
+        auto *sequence = new RunSequence(*session, m_redrives, std::move(steps));
+        connect(sequence, &RunSequence::ended, this,
+                [this, session](qint64 notDone) { Q_EMIT runsEnded(session, notDone); });
+        sequence->start();
+        Q_EMIT runStarted(session);
     }
 }
 

@@ -17,23 +17,25 @@ class ConnectionReview;
 class Session;
 class Workspace;
 
-/*! Redrives search results after one confirmation: in the usual review for one connection, and in a
-    CombinedReviewDialog for several. Each connection gets a run of its own from BulkRedriveController. GUI thread. */
+/*! Carries out search results or failure causes after one confirmation: in the usual review for one FoundLetters, and
+   in a CombinedReviewDialog for several. Each gets a run of its own from BulkRedriveController. GUI thread. */
 class CombinedRedriveController final : public QObject
 {
     Q_OBJECT
 public:
     CombinedRedriveController(Workspace &workspace, BulkRedriveController &redrives, QWidget *window);
 
-    //! \a found has one element for each connection. Does nothing while a review is open.
-    void ask(const std::vector<FoundLetters> &found);
+    //! Does nothing while a review is open. \a title is that of the dialog for several.
+    void review(const std::vector<FoundLetters> &found, const QString &title);
+    void ask(const std::vector<FoundLetters> &found) { review(found, tr("Redrive search results")); }
 
 Q_SIGNALS:
     void runStarted(dlo::Session *session);
+    void runsEnded(dlo::Session *session, qint64 notDone); //!< RunSequence::ended()
 
 private:
     void openSingle(ConnectionReview *review);
-    void openCombined(const std::vector<ConnectionReview *> &reviews);
+    void openCombined(const std::vector<ConnectionReview *> &reviews, const QString &title);
     void start(const std::vector<ConnectionReview *> &reviews);
 
     Workspace &m_workspace;

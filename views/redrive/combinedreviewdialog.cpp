@@ -23,6 +23,8 @@
 #include <QStackedWidget>
 #include <QStandardItemModel>
 #include <QVBoxLayout>
+#include <QCheckBox>
+#include <QLineEdit>
 
 #include <algorithm>
 
@@ -39,10 +41,13 @@ ConnectionReview::Status CombinedReviewDialog::Row::currentStatus() const
 
 bool CombinedReviewDialog::Row::hasUnseenWarnings() const
 {
-    return std::ranges::any_of(status.warnings, [this](const QString &text) { return !seenWarnings.contains(text); });
+    return std::ranges::any_of(status.warnings, [this](const QString &text) {
+        return !seenWarnings.contains(text) && !status.acceptedWarnings.contains(text);
+    });
 }
 
-CombinedReviewDialog::CombinedReviewDialog(const std::vector<ConnectionReview *> &reviews, QWidget *parent)
+CombinedReviewDialog::CombinedReviewDialog(const std::vector<ConnectionReview *> &reviews, const QString &title,
+                                           QWidget *parent)
     : ConfirmationDialog(parent)
     , m_model(new QStandardItemModel(this))
     , m_list(new QListView(this))
@@ -55,7 +60,7 @@ CombinedReviewDialog::CombinedReviewDialog(const std::vector<ConnectionReview *>
     , m_confirm(new QPushButton(this))
 {
     setObjectName("combinedDialog"_L1);
-    setWindowTitle(tr("Redrive search results"));
+    setWindowTitle(title);
     for (ConnectionReview *review : reviews)
         addRow(review);
     buildLayout();
@@ -84,15 +89,15 @@ CombinedReviewDialog::CombinedReviewDialog(const std::vector<ConnectionReview *>
 
 void CombinedReviewDialog::buildLayout()
 {
-    constexpr QSize preferredSize(1180, 660);
+    constexpr QSize preferredSize(1260, 660);
     constexpr QSize windowFrame(0, 48);
     m_list->setObjectName("combinedConnections"_L1);
-    m_list->setAccessibleName(tr("Connections to redrive on"));
+    m_list->setAccessibleName(tr("Parts of the review"));
     m_list->setModel(m_model);
     m_list->setItemDelegate(new ConnectionReviewDelegate(m_list));
     m_list->setEditTriggers(QAbstractItemView::NoEditTriggers);
     m_list->setFrameShape(QFrame::NoFrame);
-    m_list->setFixedWidth(11 * style::rowHeight(font()));
+    m_list->setFixedWidth((m_rows.front().connection->found().title.isEmpty() ? 11 : 14) * style::rowHeight(font()));
     m_reason->setAlignment(Qt::AlignCenter);
     m_pages->addWidget(m_reason);
     style::setFont(m_counts, style::Text::PaneTitle);
@@ -126,7 +131,8 @@ void CombinedReviewDialog::buildLayout()
 void CombinedReviewDialog::addRow(ConnectionReview *connection)
 {
     connection->setParent(this);
-    auto *item = new QStandardItem(visible(connection->name()));
+    auto *item = new QStandardItem(connection->found().title.isEmpty() ? visible(connection->name())
+                                                                       : connection->found().title);
     item->setCheckable(true);
     item->setCheckState(Qt::Checked);
     if (const auto environment = connection->environment())
@@ -156,6 +162,23 @@ void CombinedReviewDialog::addPage(const ConnectionReview &connection)
     for (QWidget *previous = m_list; QWidget * stop : std::as_const(stops))
         setTabOrder(std::exchange(previous, stop), stop);
     connect(&page->causes(), &CauseNotesView::changed, this, &CombinedReviewDialog::refresh);
+    const auto share = [this, &connection] { shareFields(connection); };
+    connect(&page->reason(), &QLineEdit::textEdited, this, share);
+    connect(&connection.review()->rememberForm()->box(), &QCheckBox::clicked, this, share);
+}
+
+//! One new decision about a cause on several connections is entered once.
+void CombinedReviewDialog::shareFields(const ConnectionReview &source)
+{
+    const FoundLetters &found = source.found();
+    for (const Row &row : m_rows) {
+        const PlanReview *other = row.connection->review();
+        if (!other || row.connection == &source || found.title.isEmpty() || !found.continued.empty()
+            || row.connection->found().title != found.title)
+            continue;
+        other->dialog()->reason().setText(source.review()->dialog()->reason().text());
+        other->rememberForm()->box().setChecked(source.review()->rememberForm()->box().isChecked());
+    }
 }
 
 void CombinedReviewDialog::select(const Row &row)
@@ -195,7 +218,7 @@ void CombinedReviewDialog::showRow(const Row &row)
     const ConnectionReview::Status &status = row.status;
     const qsizetype all = std::ssize(row.connection->letters());
     QString verdict = row.isChecking() ? tr("Checking…") : tr("Left out");
-    QString detail = status.reason;
+    QString detail = status.reason.isEmpty() ? row.connection->found().subtitle : status.reason;
     auto tone = row.isChecking() || row.item->checkState() != Qt::Checked ? pill::Tone::Neutral : pill::Tone::Warning;
     if (status.state == ConnectionReview::State::Ready) {
         QStringList parts;
@@ -205,7 +228,7 @@ void CombinedReviewDialog::showRow(const Row &row)
             parts += tr("%1 left out").arg(plantexts::number(all - status.ready));
         tone = parts.isEmpty() ? pill::Tone::Healthy : pill::Tone::Warning;
         verdict = parts.isEmpty() ? tr("Dry run passed") : parts.join(u" · "_s);
-        if (!row.connection->review()->dialog()->causes().isHidden())
+        if (detail.isEmpty() && !row.connection->review()->dialog()->causes().isHidden())
             detail = tr("There are notes on the failure causes.");
     }
     row.item->setData(verdict, ConnectionReviewDelegate::VerdictRole);
@@ -259,10 +282,17 @@ void CombinedReviewDialog::showFooter()
         QString name = fontMetrics().elidedText(locked->item->text(), Qt::ElideMiddle, m_list->width() / 2);
         m_unlock->setText(tr("Unlock %1…").arg(name.replace(u'&', u"&&"_s)));
     }
-    m_confirm->setText(
-        discarded > 0
-            ? tr("Redrive %1 and discard %2").arg(plantexts::number(redriven + checking), plantexts::number(discarded))
-            : tr("Redrive %Ln message(s)", nullptr, int(redriven + checking)));
+    const bool deletes = std::ranges::any_of(m_rows, [](const Row &row) {
+        return row.status.removes && row.connection->session() && !row.connection->session()->policy().marksHandled();
+    });
+    if (discarded == 0)
+        m_confirm->setText(tr("Redrive %Ln message(s)", nullptr, int(redriven + checking)));
+    else if (redriven + checking == 0)
+        m_confirm->setText(deletes ? tr("Delete %Ln message(s)", nullptr, int(discarded))
+                                   : tr("Discard %Ln message(s)", nullptr, int(discarded)));
+    else
+        m_confirm->setText((deletes ? tr("Redrive %1 and delete %2") : tr("Redrive %1 and discard %2"))
+                               .arg(plantexts::number(redriven + checking), plantexts::number(discarded)));
     m_confirm->setEnabled(ready > 0 && checking == 0 && !warned);
 }
 

@@ -15,8 +15,8 @@ namespace dlo {
 
 class PlainLabel;
 
-/*! One confirmation for the reviews of several connections: a row for each, and the review of the selected one beside
-    them. A connection that cannot start is left out. The dialog can be confirmed once the dry runs of the others have
+/*! One confirmation for several reviews: a row for each, and the review of the selected one beside
+    them. One that cannot start is left out. The dialog can be confirmed once the dry runs of the others have
     ended and each of their warnings has been on the screen. Object names: combinedDialog, combinedConnections,
     combinedReason, combinedCounts, combinedWhyNot, combinedWarnings, combinedUnlock, combinedConfirm, combinedCancel.
  */
@@ -25,7 +25,7 @@ class CombinedReviewDialog final : public ConfirmationDialog
     Q_OBJECT
 public:
     //! Takes ownership of \a reviews, of which there is at least one.
-    CombinedReviewDialog(const std::vector<ConnectionReview *> &reviews, QWidget *parent);
+    CombinedReviewDialog(const std::vector<ConnectionReview *> &reviews, const QString &title, QWidget *parent);
 
     [[nodiscard]] std::vector<ConnectionReview *> included() const; //!< those that a confirmation starts
 
@@ -46,6 +46,7 @@ private:
     void buildLayout();
     void addRow(ConnectionReview *connection);
     void addPage(const ConnectionReview &connection);
+    void shareFields(const ConnectionReview &source);
     void refresh();
     static void showRow(const Row &row);
     void showPage();

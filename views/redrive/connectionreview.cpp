@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 
 #include "views/redrive/connectionreview.h"
+#include <QCheckBox>
 
 #include "core/workerresult.h"
 #include "plan/foundplan.h"
@@ -67,22 +68,22 @@ void ConnectionReview::prepare()
     onWorker([found = m_found, can = m_session->info().capabilities, queues = m_session->queues(),
               drafts = m_session->letters().drafts()] {
         const auto hasDraft = [&drafts](const LetterEntry &entry) { return drafts.contains(entry.key()); };
-        return std::pair(planFound(found.letters, found.readAt, can, queues),
+        return std::pair(planFound(found.letters, found.readAt, can, queues, found.all),
                          std::ranges::any_of(found.letters, hasDraft));
     }).then(this, [this](const std::pair<FoundPlan, bool> &prepared) {
         const auto &[plan, hasDrafts] = prepared;
         m_stage = obstacle().isEmpty() ? Stage::Reviewing : Stage::Waiting;
         if (m_stage == Stage::Waiting)
             return refresh();
-        QStringList notices;
+        QStringList notices{m_found.notice};
         if (plan.impliedSources > 0)
             notices += tr("%Ln message(s) name no source and return to the only source of their DLQ.", nullptr,
                           int(plan.impliedSources));
         if (hasDrafts)
             notices += tr("Your drafts are not sent.");
-        m_notice = notices.join(u' ');
+        m_notice = notices.join(u' ').trimmed();
         m_planned = plan.letters;
-        adopt(new PlanReview(m_session->policy().preferredRedrive(), m_planned, m_session, m_window));
+        adopt(new PlanReview(m_found.choices, m_planned, m_session, m_window));
     });
 }
 
@@ -91,6 +92,10 @@ void ConnectionReview::adopt(PlanReview *review)
     m_review = review;
     ReviewDialog *dialog = review->dialog();
     m_redrives->equip(review);
+    RememberForm *remember = review->rememberForm();
+    remember->offer(m_redrives->notes(), m_found.filter);
+    remember->setContinued(m_found.continued);
+    remember->box().setChecked(m_found.remembers);
     dialog->setNotice(m_notice);
     connect(review, &PlanReview::changed, this, &ConnectionReview::changed);
     connect(dialog, &ReviewDialog::exportRequested, this, &ConnectionReview::exportRequested);
@@ -146,8 +151,16 @@ ConnectionReview::Status ConnectionReview::status() const
     Status status{
         .state = State::Ready, .ready = report->ready(), .removes = m_review->action() == RedriveAction::Remove};
     for (const Finding &finding : report->findings) {
-        if (!finding.isNote())
-            status.warnings += finding.text();
+        if (finding.isNote())
+            continue;
+        status.warnings += finding.text();
+        const auto accepts = [&finding](const RememberForm::Continued &each) {
+            return each.decision.acceptedWarnings.contains(finding.code());
+        };
+        // A warning about the delivery of particular messages is news every time.
+        if (!m_found.continued.empty() && std::ranges::all_of(m_found.continued, accepts)
+            && !(finding.type().risksDelivery && report->isOfSome(finding)))
+            status.acceptedWarnings += finding.text();
     }
     return status;
 }

@@ -19,8 +19,8 @@ class PlanReview;
 class Session;
 class Workspace;
 
-/*! One connection's share of a redrive of search results. It makes the PlanReview once the connection is ready,
-    replaces it when the user chooses a remedy, and says whether the run may start. The caller shows the review.
+/*! One line of a combined review: some messages of one connection. It makes the PlanReview once the connection is
+   ready, replaces it when the user chooses a remedy, and says whether the run may start. The caller shows the review.
     GUI thread. */
 class ConnectionReview final : public QObject
 {
@@ -40,6 +40,7 @@ public:
         qsizetype ready = 0; //!< messages that the run would process
         bool removes = false; //!< they are discarded instead of redriven
         QStringList warnings = {};
+        QStringList acceptedWarnings = {}; //!< those among them that the user accepted with the decision
 
         bool operator==(const Status &) const = default;
     };
@@ -48,6 +49,7 @@ public:
     ConnectionReview(FoundLetters found, Workspace &workspace, BulkRedriveController &redrives, QWidget *window);
 
     [[nodiscard]] const QString &name() const { return m_found.connectionName; }
+    [[nodiscard]] const FoundLetters &found() const { return m_found; }
     [[nodiscard]] std::optional<Environment> environment() const { return m_environment; }
     [[nodiscard]] const LetterList &letters() const { return m_found.letters; }
     [[nodiscard]] Session *session() const; //!< null: closed

@@ -79,8 +79,14 @@ QString verdictText(const RedriveSummary &summary)
 
 QString earlierText(const RedriveSummary &summary)
 {
+    RunNote named = summary.note;
+    if (const auto &routes = summary.verification.failedByRoute; !routes.isEmpty()) { // the others may have held
+        named = {};
+        for (const auto &[dlq, destination] : routes.keys())
+            named.addQueue(destination.isEmpty() ? dlq : destination);
+    }
     return Tr::tr("Earlier redrive to %1: %2", "queues, and whether the redrive has held")
-        .arg(runtexts::queues(summary.note), verdictText(summary));
+        .arg(runtexts::queues(named), verdictText(summary));
 }
 
 void addUnsettled(RunStatus &status, const RedriveSummary &latest, std::span<const RedriveSummary> unsettled)

@@ -1,5 +1,7 @@
 dlo_add_library(NAME views_review ROOT ${PROJECT_SOURCE_DIR}
     SOURCES
+        rememberform.cpp
+        rememberform.h
         advancedform.cpp advancedform.h
         destinationform.cpp destinationform.h
         headerchangesview.cpp headerchangesview.h
@@ -11,7 +13,6 @@ dlo_add_library(NAME views_review ROOT ${PROJECT_SOURCE_DIR}
         routeform.cpp routeform.h
         samplepreview.cpp samplepreview.h
         samplesview.cpp samplesview.h
-        savefixform.cpp savefixform.h
         sentbeforeform.cpp sentbeforeform.h
         startform.cpp startform.h
         stepform.cpp stepform.h

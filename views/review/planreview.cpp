@@ -19,7 +19,7 @@
 #include "views/review/messagediffview.h"
 #include "views/review/routeform.h"
 #include "views/review/samplesview.h"
-#include "views/review/savefixform.h"
+#include "views/review/rememberform.h"
 #include "views/review/sentbeforeform.h"
 #include "views/review/steplist.h"
 #include "views/send/causenotesview.h"
@@ -31,6 +31,7 @@
 #include "views/text/plantexts.h"
 #include "views/text/sentences.h"
 #include "views/text/visibletext.h"
+#include "session/savedfixesfile.h"
 
 #include <QCheckBox>
 #include <QLineEdit>
@@ -96,15 +97,16 @@ PlanReview::PlanReview(const Change &change, PlannedLetters letters, Session *se
     buildRun(true);
 }
 
-PlanReview::PlanReview(const SavedFix &fix, PlannedLetters similar, SavedFixes &store, Session *session,
-                       QWidget *window)
+PlanReview::PlanReview(const SavedFix &fix, PlannedLetters similar, Session *session, QWidget *window)
     : PlanReview(
-          u"plan"_s,
-          newDraft(*session, std::move(similar),
-                   {.action = RedriveAction::Republish, .name = fix.name, .change = fix.change, .onlyRepaired = true}),
-          session, window)
+          PlanChoices{.action = RedriveAction::Republish, .name = fix.name, .change = fix.change, .onlyRepaired = true},
+          std::move(similar), session, window)
+{ }
+
+PlanReview::PlanReview(const PlanChoices &choices, PlannedLetters letters, Session *session, QWidget *window)
+    : PlanReview(u"plan"_s, newDraft(*session, std::move(letters), choices), session, window)
 {
-    buildRun(false, &fix, &store);
+    buildRun(!choices.onlyRepaired);
 }
 
 PlanReview::PlanReview(const SendPlan &message, const DeadLetter &listed, QSettings *settings, Session *session,
@@ -127,17 +129,14 @@ PlanReview::PlanReview(const SendPlan &message, const DeadLetter &listed, QSetti
 }
 
 //! In tab order.
-void PlanReview::buildRun(bool offersOtherAction, const SavedFix *fix, SavedFixes *store)
+void PlanReview::buildRun(bool offersOtherAction)
 {
     QVBoxLayout &fields = m_dialog->fields();
-    m_dialog->showMethod(fix || !m_draft.choices().change.isNone(), offersOtherAction);
+    const bool isFix = m_draft.choices().onlyRepaired;
+    m_dialog->showMethod(isFix || !m_draft.choices().change.isNone(), offersOtherAction);
     fields.addWidget(m_steps = new StepList(m_dialog));
     m_steps->setVisible(m_draft.pushes());
     m_steps->setChange(m_draft.choices().change);
-    if (fix) {
-        fields.addWidget(m_fix = new SaveFixForm(*fix, *store, m_dialog));
-        m_steps->addButton(m_fix->button());
-    }
     m_decrypted = m_dialog->addLine("planDecrypted"_L1);
     addChoices();
     m_markPassed = plainButton("planMarkPassed"_L1, tr("Discard records that a group has processed"), m_dialog);
@@ -148,6 +147,8 @@ void PlanReview::buildRun(bool offersOtherAction, const SavedFix *fix, SavedFixe
         button->hide();
         fields.addWidget(button, 0, Qt::AlignLeading);
     }
+    fields.addWidget(m_remember = new RememberForm(m_session, m_dialog));
+    connect(m_remember, &RememberForm::changed, this, &PlanReview::updateButtons, Qt::QueuedConnection);
     m_samples = new SamplesView(
         m_draft.pushes(), [this](const DeadLetter &letter) { return sentences::whyNot(forbids(letter)); }, m_session,
         m_dialog);
@@ -155,7 +156,7 @@ void PlanReview::buildRun(bool offersOtherAction, const SavedFix *fix, SavedFixe
     m_samples->setIdScheme(m_draft.selected().head.ids);
     m_dialog->content().addWidget(m_samples);
     const bool isMany = m_draft.letters().size() > 1;
-    if (m_fix || isMany)
+    if (isFix || isMany)
         m_dialog->enlarge();
     addOptions(action() == RedriveAction::Replay ? bool(m_draft.can().can(Ability::ReplayElsewhere))
                                                  : action() != RedriveAction::Remove);
@@ -180,12 +181,11 @@ void PlanReview::buildRun(bool offersOtherAction, const SavedFix *fix, SavedFixe
         m_hasChange = false;
         m_changeError.clear();
         m_samples->setStale();
-        if (m_fix)
-            m_fix->setChange(std::nullopt);
         m_preflight->invalidate();
     });
     connect(m_session, &Session::permissionsChanged, m_samples, &SamplesView::showChosen);
     start();
+    m_remember->setDraft(draft());
 }
 
 void PlanReview::addChoices()
@@ -305,8 +305,6 @@ void PlanReview::showChange()
                       "resumed after a crash.")
                  : QString());
     m_samples->setChange(m_steps->isEmpty() ? std::nullopt : change);
-    if (m_fix)
-        m_fix->setChange(change);
 }
 
 void PlanReview::prepareLookup(const QStringList &fields)
@@ -331,7 +329,7 @@ void PlanReview::findScope()
         if (request == m_scopeRequest && m_session)
             takeScope(std::move(found.first), std::move(found.second));
     };
-    if (!m_fix && !m_draft.selected().whole && m_draft.selected().letters.size() <= fewLetters)
+    if (!m_draft.choices().onlyRepaired && !m_draft.selected().whole && m_draft.selected().letters.size() <= fewLetters)
         take(find());
     else
         onWorker(find).then(this, take);
@@ -542,6 +540,8 @@ void PlanReview::updateButtons()
     if (!m_session)
         return;
     const PlanDraft current = draft();
+    if (m_remember)
+        m_remember->setDraft(current);
     m_dialog->setConfirmation(drafttexts::confirm(current, unrefused()), whyNot());
     if (m_advanced) {
         const auto to = current.destination();
@@ -576,7 +576,7 @@ void PlanReview::setObstacle(const QString &text)
 bool PlanReview::isChecking() const
 {
     const Preflight *check = m_preflight->preflight();
-    return m_draft.needsScope() || (!m_hasChange && m_changeError.isEmpty())
+    return m_draft.needsScope() || (m_remember && m_remember->isChecking()) || (!m_hasChange && m_changeError.isEmpty())
         || (check && check->state() == Preflight::State::Running);
 }
 
@@ -614,6 +614,8 @@ QString PlanReview::whyNot() const
     }
     if (m_hasForeignCopy && !m_sentBefore->isWanted())
         return tr("Someone else has redriven this message. To send it again, select the checkbox above.");
+    if (m_remember && m_remember->isChecking())
+        return tr("Checking what the decision would cover…");
     return m_preflight->whyNot();
 }
 
@@ -647,6 +649,20 @@ SavedPlan PlanReview::confirmedPlan() const
     SavedPlan confirmed = confirmedAfter(m_preflight->report(), plan());
     confirmed.outlastsUnlock = m_advanced && m_advanced->outlastsUnlock();
     return confirmed;
+}
+
+std::function<void(qint64)> PlanReview::recorder() const
+{
+    if (!m_remember)
+        return {};
+    QStringList warnings;
+    for (const Finding &finding : m_preflight->report() ? m_preflight->report()->findings : Findings()) {
+        if (!finding.isNote())
+            warnings += finding.code();
+    }
+    PlanHead head = plan().head;
+    head.startsAt = startsAt();
+    return m_remember->recorder(head, warnings);
 }
 
 RedriveRequest PlanReview::confirmedRequest() const

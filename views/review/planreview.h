@@ -20,9 +20,8 @@ class MessageDiffView;
 class PlainLabel;
 class PreflightPanel;
 class ReviewDialog;
+class RememberForm;
 class SamplesView;
-class SavedFixes;
-class SaveFixForm;
 class SentBeforeForm;
 class Session;
 class StepList;
@@ -42,8 +41,9 @@ public:
     PlanReview(const SavedPlan &plan, Session *session, QWidget *window);
     //! Republishes \a letters with \a change.
     PlanReview(const Change &change, PlannedLetters letters, Session *session, QWidget *window);
-    //! Republishes those of \a similar that \a fix matches, and offers to save the fix in \a store.
-    PlanReview(const SavedFix &fix, PlannedLetters similar, SavedFixes &store, Session *session, QWidget *window);
+    //! Republishes those of \a similar that \a fix matches.
+    PlanReview(const SavedFix &fix, PlannedLetters similar, Session *session, QWidget *window);
+    PlanReview(const PlanChoices &choices, PlannedLetters letters, Session *session, QWidget *window);
     //! A single action. \a settings remembers how the diff is shown, unless it is null.
     PlanReview(const SendPlan &message, const DeadLetter &listed, QSettings *settings, Session *session,
                QWidget *window);
@@ -61,6 +61,9 @@ public:
     [[nodiscard]] SavedPlan confirmedPlan() const;
     [[nodiscard]] RedriveRequest confirmedRequest() const;
     [[nodiscard]] std::optional<EpochMs> startsAt() const; //!< nothing: immediately
+    [[nodiscard]] RememberForm *rememberForm() const { return m_remember; } //!< null for a single action
+    //! Stores what is to be remembered, once the run of confirmedPlan() has begun. May be empty.
+    [[nodiscard]] std::function<void(qint64 run)> recorder() const;
 
     //! The message that a fix was made on, whose diff is right in any case.
     void setEdited(const LetterKey &letter);
@@ -76,7 +79,7 @@ Q_SIGNALS:
 
 private:
     PlanReview(const QString &name, PlanDraft draft, Session *session, QWidget *window);
-    void buildRun(bool offersOtherAction, const SavedFix *fix = nullptr, SavedFixes *store = nullptr);
+    void buildRun(bool offersOtherAction);
     void addChoices();
     void addOptions(bool choosesDestination);
     void start();
@@ -125,7 +128,7 @@ private:
     MessageDiffView *m_diff = nullptr;
     SamplesView *m_samples = nullptr;
     StepList *m_steps = nullptr;
-    SaveFixForm *m_fix = nullptr;
+    RememberForm *m_remember = nullptr;
     PlainLabel *m_decrypted = nullptr;
     QPushButton *m_markPassed = nullptr;
     QPushButton *m_move = nullptr;

@@ -26,23 +26,13 @@ namespace dlo {
 
 namespace {
 
-LetterEntry entryFor(const LetterEntry &letter)
-{
-    return letter;
-}
-
-LetterEntry entryFor(const DeadLetter &letter)
-{
-    return LetterEntry::of(letter);
-}
-
 std::vector<CauseNotesView::Cause> causesWithNotes(const PlannedLetters &messages, const ConnectionNotes &notes,
                                                    const MessageDecoder &decoder)
 {
     std::map<std::tuple<QString, QString, QStringList>, qsizetype> counts;
     QSet<QString> queues;
     for (size_t row = 0; row < messages.size(); ++row) {
-        const LetterEntry letter = messages.visit(row, [](const auto &stored) { return entryFor(stored); });
+        const LetterEntry letter = messages.entry(row);
         queues.insert(letter.queue());
         ++counts[{causeOf(letter, decoder), letter.queue(), otherNamesOf(letter, decoder)}];
     }

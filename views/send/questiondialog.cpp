@@ -31,10 +31,12 @@ QuestionDialog::QuestionDialog(const CarefulQuestion &question, Session *session
 
     column->addWidget(buttonRow(question.name, m_confirm, true));
 
-    connect(session, &Session::permissionsChanged, this, &QuestionDialog::update);
-    connect(session, &Session::stateChanged, this, &QuestionDialog::update);
-    connect(&session->redriver(), &Redriver::busyChanged, this, &QuestionDialog::update);
-    connect(session, &QObject::destroyed, this, &QDialog::reject);
+    if (session) {
+        connect(session, &Session::permissionsChanged, this, &QuestionDialog::update);
+        connect(session, &Session::stateChanged, this, &QuestionDialog::update);
+        connect(&session->redriver(), &Redriver::busyChanged, this, &QuestionDialog::update);
+        connect(session, &QObject::destroyed, this, &QDialog::reject);
+    }
     update();
     resize(520, sizeHint().height());
 }

@@ -30,6 +30,7 @@ class QuestionDialog : public ConfirmationDialog
 {
     Q_OBJECT
 public:
+    //! \a session may be null.
     QuestionDialog(const CarefulQuestion &question, Session *session, QWidget *parent);
 
 private:

@@ -21,6 +21,7 @@
 #include "views/sharing/linkcontroller.h"
 #include "views/text/changesentences.h"
 #include "platform/user.h"
+#include "decisions/decisionwatch.h"
 
 #include <QAction>
 #include <QScopedValueRollback>
@@ -136,6 +137,7 @@ QCoro::Task<void> IncidentController::supply(QPointer<ExportDialog> dialog)
             sources.base.failureOptions.insert(option, m_session->profile().options.value(option));
     }
     sources.base.author = platform::userName();
+    std::ranges::copy(fixesOf(m_parts.notes.decisions(*m_session)), std::back_inserter(sources.fixes));
     std::ranges::copy(m_session->heldFixes().fixes(), std::back_inserter(sources.fixes));
     std::ranges::copy(m_work.value(id).fixes, std::back_inserter(sources.fixes));
     const QPointer self(this);

@@ -78,8 +78,10 @@ QString untied()
     return CauseTexts::tr("Not tied to a queue");
 }
 
-CauseNote combined(const NotesByQueue &notes)
+CauseNote combined(NotesByQueue notes)
 {
+    for (CauseNote &note : notes)
+        note.decisions.clear();
     const auto isLikeFirst = [&notes](CauseNote note) {
         note.resolvedAt = notes.first().resolvedAt;
         return note == notes.first();

@@ -22,6 +22,6 @@ namespace dlo::causetexts {
 [[nodiscard]] QString line(const CauseNote &note);
 [[nodiscard]] QString untied(); //!< marks CauseNote::isUntied; line() starts with it
 //! The note that all the queues share, or else only a text that names the queue of each: "orders: Resolved; mail: …".
-[[nodiscard]] CauseNote combined(const NotesByQueue &notes);
+[[nodiscard]] CauseNote combined(NotesByQueue notes);
 
 } // namespace dlo::causetexts

@@ -1,5 +1,7 @@
 dlo_add_library(NAME views_window ROOT ${PROJECT_SOURCE_DIR}
     SOURCES
+        causerouter.cpp
+        causerouter.h
         aboutdialog.cpp
         aboutdialog.h
         actiongate.cpp

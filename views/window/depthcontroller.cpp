@@ -85,7 +85,8 @@ void DepthController::updateThresholds()
             const bool concerns = rule.connection.isEmpty() || rule.connection == session->profile().id;
             const DepthThreshold limit{
                 .depth = rule.limit, .text = rule.name, .queue = rule.queue, .group = rule.group};
-            if (rule.enabled && concerns && rule.kind == AlertKind::Depth && !limits.contains(limit))
+            if (rule.enabled && concerns && rule.kind == AlertKind::Depth && !rule.ignoresDecided
+                && !limits.contains(limit))
                 limits.append(limit);
         }
     }

@@ -70,6 +70,8 @@
 #include "views/window/textzoom.h"
 #include "views/window/windowlayout.h"
 #include "views/window/windownotice.h"
+#include "views/window/causerouter.h"
+#include "views/overview/overviewpage.h"
 
 #include <QApplication>
 #include <QCloseEvent>
@@ -93,7 +95,7 @@ MainWindow::MainWindow(Workspace &workspace, QSettings &settings, QWidget *paren
     , m_edit(new EditCommands(this))
     , m_navigator(new PaneNavigator(*m_layout, *this))
     , m_zoom(new TextZoom(*m_actions, settings, *this))
-    , m_overview(new OverviewController(*m_services.changes, settings, this))
+    , m_overview(new OverviewController(*m_services.changes, *m_services.savedFixes, settings, this))
     , m_presence(new PresenceMonitor(*m_services.changes, this))
     , m_lastPlace(
           new LastPlace(workspace, *m_services.changes, settings, *m_services.tree, *m_services.connections, this))
@@ -103,6 +105,7 @@ MainWindow::MainWindow(Workspace &workspace, QSettings &settings, QWidget *paren
     , m_links(new LinkController(
           m_actions->copyLink, workspace, *m_services.tree, [this]() -> LettersPane & { return queuePanes().list(); },
           this))
+    , m_causes(new CauseRouter(m_services, *m_links))
     , m_files(new FileController(workspace, this))
     , m_badges(new RepeatBadges(workspace, this))
     , m_firstStep(new FirstStepNotice(*m_services.tree, this))
@@ -157,7 +160,7 @@ void MainWindow::addPages()
                 [this](const QString &profileId) { openPlace(profileId, {}, {}); });
         return start;
     });
-    m_layout->setPage(Page::Overview, [this] { return m_overview->page(); });
+    m_layout->setPage(Page::Overview, [this] { return createOverviewPage(); });
     m_layout->setPage(Page::Queue, [this] { return createQueuePage(); });
     m_layout->setPage(Page::Find, [this] { return createFindPage(); });
     m_layout->setDock(Pane::Activity, [this] {
@@ -175,9 +178,18 @@ void MainWindow::addPages()
     });
 }
 
+QWidget *MainWindow::createOverviewPage()
+{
+    OverviewPage *page = m_overview->page();
+    auto *runs = new RunCardList(m_workspace, *m_services.runCard, page);
+    page->addFooter(runs);
+    connect(m_causes, &CauseRouter::runStarted, runs, &RunCardList::add);
+    return page;
+}
+
 QWidget *MainWindow::createQueuePage()
 {
-    m_queuePanes = new QueuePanes(m_services, *m_links, *m_consumers);
+    m_queuePanes = new QueuePanes(m_services, *m_links, *m_consumers, *m_causes, m_overview->createConnectionList());
     m_queuePanes->list().readNotice()->setMarkAction(m_marks->markListedAction());
     m_queuePanes->list().notices()->lossNotice()->setResolveAction(m_services.letterActions->unfinished());
     connect(m_queuePanes->list().findChild<FilterBar *>(), &FilterBar::searchEverywhereRequested, this,
@@ -308,6 +320,7 @@ void MainWindow::connectOverview()
                 m_services.tree->selectNearest(profileId, queue, {});
                 m_navigator->goTo(Pane::Causes);
             });
+    connect(m_overview, &OverviewController::causeRequested, m_causes, &CauseRouter::take);
     connect(m_overview, &OverviewController::connectRequested, m_services.connections,
             &ConnectionController::connectTo);
     connect(
@@ -341,8 +354,7 @@ void MainWindow::connectLinksAndFiles()
 void MainWindow::connectQueueActions()
 {
     // These are available on every page, but their handlers are connected when the queue page is built.
-    for (QAction *action : {m_actions->decryptionKeys, m_actions->drafts, m_services.fixActions.manage,
-                            m_services.letterActions->unfinished()}) {
+    for (QAction *action : {m_actions->decryptionKeys, m_actions->drafts, m_services.letterActions->unfinished()}) {
         connect(action, &QAction::triggered, this, [this, action] {
             if (m_queuePanes)
                 return;
@@ -494,6 +506,7 @@ void MainWindow::connectPreferences()
 void MainWindow::setAlerts(AlertWatch &watch)
 {
     m_alerts = &watch;
+    watch.setDecisions(*m_services.changes);
     m_actions->alertRules->setVisible(true);
     m_actions->alertForQueue->setVisible(true);
     m_services.tree->addTreeAction(m_actions->alertForQueue);

@@ -16,6 +16,7 @@ namespace dlo {
 class ActivityPane;
 class AlertTray;
 class AlertWatch;
+class CauseRouter;
 class ConsumerGroupsController;
 class EditCommands;
 class FileController;
@@ -91,6 +92,7 @@ private:
     void connectWindowActions();
     void connectPalette();
     void connectPreferences();
+    [[nodiscard]] QWidget *createOverviewPage();
     [[nodiscard]] QWidget *createQueuePage();
     [[nodiscard]] QWidget *createFindPage();
     void followFindPage();
@@ -116,6 +118,7 @@ private:
     QueueMarkController *m_marks;
     ConsumerGroupsController *m_consumers;
     LinkController *m_links;
+    CauseRouter *m_causes;
     FileController *m_files;
     RepeatBadges *m_badges;
     FirstStepNotice *m_firstStep;

@@ -72,7 +72,7 @@ void buildMenus(QMainWindow &window, const WindowActions &actions, const LetterA
                           {{letter.replay(), letter.replayElsewhere(), letter.republish(), actions.moveAll}});
     QAction *fix = sub(Menus::tr("&Fix"), u"menuFix"_s,
                        {{parts.fixes.review, parts.fixes.applyHere, parts.fixes.choose, parts.fixes.lookUp,
-                         actions.applyEditedExport, parts.fixes.dismiss, letter.healthyFile(), parts.fixes.manage}});
+                         actions.applyEditedExport, parts.fixes.dismiss, letter.healthyFile()}});
     QAction *history
         = sub(Menus::tr("&History"), u"menuHistory"_s,
               {{actions.listRuns, letter.unfinished(), actions.trash}, {actions.showProgress, letter.resolve()}});

@@ -38,6 +38,9 @@
 #include "views/window/summaryfooter.h"
 #include "views/window/windowlayout.h"
 #include "views/window/windownotice.h"
+#include "views/window/causerouter.h"
+#include "views/overview/causelist.h"
+#include "letters/groups/searchline.h"
 
 #include <QLineEdit>
 #include <QMainWindow>
@@ -47,7 +50,8 @@ using namespace Qt::StringLiterals;
 namespace dlo {
 
 // The panes have no parent at first, so that they enter the tab order as the page places them.
-QueuePanes::QueuePanes(const WindowServices &services, LinkController &links, ConsumerGroupsController &consumers)
+QueuePanes::QueuePanes(const WindowServices &services, LinkController &links, ConsumerGroupsController &consumers,
+                       CauseRouter &router, CauseList *allQueues)
     : QObject(&services.window)
     , m_services(services)
     , m_heading(new QueueHeading(*services.changes))
@@ -68,12 +72,12 @@ QueuePanes::QueuePanes(const WindowServices &services, LinkController &links, Co
     , m_depth(new DepthController(
           services.workspace, *m_chart, [this]() -> LettersPane & { return *m_list; }, this))
     , m_fixes(new FixController(m_services.fixActions, services.workspace, *m_message, *services.redrives,
-                                services.dataFile(u"fixes.json"_s), &services.window))
+                                *services.savedFixes, &services.window))
     , m_copy(new LetterCopy(services.actions->copyAsLetters, services.actions->copyAsTable, *m_list, this))
 {
     connectList();
     connectMessage();
-    connectSummary();
+    connectSummary(router, allQueues);
     connectSharing(links);
     connect(m_fixes, &FixController::messageRequested, m_list, &LettersPane::showLetter);
     connect(m_footer, &SummaryFooter::blockingMessageRequested, this, [this, &consumers](const Blockage &blockage) {
@@ -145,7 +149,7 @@ void QueuePanes::connectMessage()
     connect(drafts, &DraftsNotice::messageRequested, this, [this] { m_services.layout->show(Pane::Message); });
 }
 
-void QueuePanes::connectSummary()
+void QueuePanes::connectSummary(CauseRouter &router, CauseList *allQueues)
 {
     m_chart->setKeys(m_services.tree->selectedKeys());
     connect(m_services.tree, &ConnectionTreePane::depthOf, m_chart, &DepthPane::setKeys);
@@ -153,6 +157,12 @@ void QueuePanes::connectSummary()
 
     m_causes->setColours([chart = m_chart](const QByteArray &key) { return chart->causeColour(key); });
     connect(m_chart, &DepthPane::causeColoursChanged, m_causes, &CausesPane::updateColours);
+    m_causes->setOverviewTable(allQueues);
+    allQueues->setColours([chart = m_chart](const QByteArray &key) { return chart->causeColour(key); });
+    connect(m_chart, &DepthPane::causeColoursChanged, allQueues, &CauseList::updateColours);
+    m_services.redrives->setListFilter([this] {
+        return searchline::without(m_list->filterText(), m_causes->causeClause()).value_or(m_list->filterText());
+    });
     m_causes->addCauseAction(m_services.actions->copyCauseLink);
     m_causes->addCauseAction(m_services.actions->copyForTicket);
     auto *causes = new CausesController(m_services.workspace, *m_causes, *m_list, *m_services.notes, this);
@@ -163,8 +173,11 @@ void QueuePanes::connectSummary()
     });
     connect(causes, &CausesController::messagesRequested, this, &QueuePanes::showMessages);
     connect(causes, &CausesController::notified, m_services.notice, &WindowNotice::showOutcome);
-    connect(new NextStepController(m_services.workspace, *m_causes, *m_fixes, *m_services.redrives, &m_services.window),
-            &NextStepController::notified, m_services.notice, &WindowNotice::showOutcome);
+    auto *steps
+        = new NextStepController(m_services.workspace, *m_causes, *m_fixes, *m_services.redrives, &m_services.window);
+    connect(steps, &NextStepController::notified, m_services.notice, &WindowNotice::showOutcome);
+    connect(steps, &NextStepController::decisionRequested, &router,
+            [&router](Session *session, const QByteArray &key) { router.reviewDecided(*session, key); });
 }
 
 //! After connectList(), because the ticket reads the selected message from the message pane.

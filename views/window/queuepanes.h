@@ -10,6 +10,8 @@
 namespace dlo {
 
 class AlertWatch;
+class CauseList;
+class CauseRouter;
 class CausesPane;
 class ConsumerGroupsController;
 class DepthController;
@@ -29,7 +31,8 @@ class QueuePanes final : public QObject
 {
     Q_OBJECT
 public:
-    QueuePanes(const WindowServices &services, LinkController &links, ConsumerGroupsController &consumers);
+    QueuePanes(const WindowServices &services, LinkController &links, ConsumerGroupsController &consumers,
+               CauseRouter &router, CauseList *allQueues);
 
     void setSession(Session *session); //!< null: none
     void setAlerts(AlertWatch &alerts);
@@ -42,7 +45,7 @@ public:
 private:
     void connectList();
     void connectMessage();
-    void connectSummary();
+    void connectSummary(CauseRouter &router, CauseList *allQueues);
     void connectSharing(LinkController &links);
     void showMessages();
     void updateForTab();

@@ -29,6 +29,7 @@
 #include "views/window/windowlayout.h"
 #include "views/window/windownotice.h"
 #include "watch/changetracker.h"
+#include "session/savedfixes.h"
 
 #include <QFileInfo>
 #include <QMainWindow>
@@ -44,6 +45,7 @@ WindowServices::WindowServices(QMainWindow &owner, Workspace &openWorkspace, QSe
     , layout(new WindowLayout(window, settings))
     , keys(new DecryptionKeys(settings, workspace.secrets(), &window))
     , notes(new GroupNotes(dataFile(u"group-notes.json"_s), &window))
+    , savedFixes(new SavedFixes(dataFile(u"fixes.json"_s), &window))
     , changes(new ChangeTracker(workspace, *notes, dataFile(u"visits.json"_s), &window))
     , actions(new WindowActions(&window))
     , letterActions(new LetterActions(&window))
@@ -65,6 +67,7 @@ WindowServices::WindowServices(QMainWindow &owner, Workspace &openWorkspace, QSe
     , trash(new TrashController(workspace, settings, *redrives, &window))
 {
     trash->setKeyRing(keys->ring());
+    savedFixes->load(); // an error is shown by every attempt to change them
     shareKeys();
     connectTree();
     connectRuns();

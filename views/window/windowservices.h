@@ -28,6 +28,7 @@ class MoveController;
 class PurgeController;
 class RunCard;
 class RunsController;
+class SavedFixes;
 class Session;
 class StatusLine;
 class TrashController;
@@ -50,6 +51,7 @@ struct WindowServices
     WindowLayout *layout; //!< first, so that the pages are destroyed before what they use
     DecryptionKeys *keys;
     GroupNotes *notes;
+    SavedFixes *savedFixes;
     ChangeTracker *changes;
     WindowActions *actions;
     LetterActions *letterActions;

@@ -8,6 +8,8 @@
 #include "sharing/filebroker.h"
 #include "sharing/filefixes.h"
 #include "views/text/changesentences.h"
+#include "command/storeddecisions.h"
+#include "decisions/decisionwatch.h"
 
 using namespace Qt::StringLiterals;
 
@@ -43,6 +45,12 @@ QCoro::Task<FixSources> knownFixes(CommandContext *context, Broker *broker)
         context->out().warn(saved.error().code, changesentences::ofSavedFixesError(saved.error()));
     std::ranges::copy(fixesIn(qobject_cast<const FileBroker *>(broker)), std::back_inserter(sources.saved));
     const auto [journal, key] = context->historyOf(*broker);
+    for (const auto &[id, note] :
+         GroupNotesFile(StoredDecisions::fileOf(*context)).read().value_or(GroupNotesFile::Notes()).asKeyValueRange()) {
+        Decisions own = note.decisions;
+        std::erase_if(own, [&key](const Decision &decision) { return decision.broker != key; });
+        std::ranges::copy(fixesOf({{id.queue, {{QString(), own}}}}), std::back_inserter(sources.saved));
+    }
     sources.held = co_await readHeldFixes(journal, key);
     co_return sources;
 }

@@ -21,6 +21,7 @@ public:
     //! Call it first, before the broker is opened.
     [[nodiscard]] ExitCode readArguments();
     [[nodiscard]] const planoptions::Request &request() const { return m_request; }
+    [[nodiscard]] const LetterFilter &filter() const { return m_filter; }
     void needCauses() { m_filter.needCauses(); }
     //! Keeps the others too where they could be read again without side effects.
     void keepList() { m_keepsList = true; }

@@ -15,12 +15,14 @@ namespace dlo::kafka::findings {
 inline constexpr FindingType tombstones{
     .code = "tombstones",
     .level = FindingLevel::Warning,
+    .risksDelivery = true,
     .text = QT_TRANSLATE_N_NOOP("Finding", "%Ln record(s) with a null value will delete the key from “%1”."),
     .remedy = QT_TRANSLATE_NOOP("Finding", "Leave them out if the keys are still in use.")};
 inline constexpr FindingType partitionByKey{
     .code = "partition-by-key",
     .level = FindingLevel::Warning,
     .mayBeNote = true,
+    .risksDelivery = true,
     .text = QT_TRANSLATE_N_NOOP("Finding", "Partitions %Ln record(s) in “%1” by key, with %2."),
     .remedy = QT_TRANSLATE_NOOP("Finding",
                                 "Set the producers' partitioner in the connection's options, or name the header with "
@@ -35,6 +37,7 @@ inline constexpr FindingType partitionAny{
 inline constexpr FindingType sourceInDoubt{
     .code = "source-in-doubt",
     .level = FindingLevel::Warning,
+    .risksDelivery = true,
     .text
     = QT_TRANSLATE_NOOP("Finding", "The headers name “%1” as the source, but the records may have failed in “%2”."),
     .remedy = QT_TRANSLATE_NOOP("Finding", "Check the destination."),
@@ -73,6 +76,7 @@ inline constexpr FindingType timestampReplaced{
 inline constexpr FindingType timestampExpired{
     .code = "timestamp-expired",
     .level = FindingLevel::Warning,
+    .risksDelivery = true,
     .text = QT_TRANSLATE_N_NOOP("Finding",
                                 "The kept timestamp of %Ln record(s) is older than the retention of “%1”. The broker "
                                 "may delete the copy before it is consumed."),
@@ -87,6 +91,7 @@ inline constexpr FindingType compresses{
 inline constexpr FindingType originRedriven{
     .code = "origin-redriven",
     .level = FindingLevel::Warning,
+    .risksDelivery = true,
     .text = QT_TRANSLATE_N_NOOP("Finding",
                                 "The shared ledger shows an earlier redrive of %Ln message(s) from another dead "
                                 "letter. Consumers get a duplicate."),
@@ -94,11 +99,13 @@ inline constexpr FindingType originRedriven{
 inline constexpr FindingType handledSince{
     .code = "handled-since",
     .level = FindingLevel::Warning,
+    .risksDelivery = true,
     .text = QT_TRANSLATE_N_NOOP("Finding", "Skips %Ln message(s) handled since the list was read."),
     .remedy = QT_TRANSLATE_NOOP("Finding", "Someone else is working on this DLQ. Agree who will continue.")};
 inline constexpr FindingType notInLedger{
     .code = "not-in-ledger",
     .level = FindingLevel::Warning,
+    .risksDelivery = true,
     .text = QT_TRANSLATE_NOOP("Finding", "The shared ledger does not record this."),
     .remedy = QT_TRANSLATE_NOOP("Finding", "Discard any open originals, or a colleague may send them again.")};
 inline constexpr FindingType originUnchecked{

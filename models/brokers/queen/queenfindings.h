@@ -21,6 +21,7 @@ inline constexpr FindingType readingQueue{
 inline constexpr FindingType filterMayNotMatch{
     .code = "filter-may-not-match",
     .level = FindingLevel::Warning,
+    .risksDelivery = true,
     .text = QT_TRANSLATE_NOOP("Finding",
                               "“%1” receives only messages where %2. A copy that no longer matches will not reach it."),
     .remedy = QT_TRANSLATE_NOOP("Finding", "Check that the copies still match.")};

@@ -30,6 +30,7 @@ inline constexpr FindingType routeInferred{
 inline constexpr FindingType otherQueues{
     .code = "other-queues",
     .level = FindingLevel::Warning,
+    .risksDelivery = true,
     .text = QT_TRANSLATE_NOOP("Finding", "These queues also get a copy: %1."),
     .remedy = QT_TRANSLATE_NOOP("Finding", "Leave the exchange and routing key empty to reach only the destination.")};
 inline constexpr FindingType routingKeyDenied{
@@ -78,6 +79,7 @@ inline constexpr FindingType routeUnchecked{
 inline constexpr FindingType secondDeathLost{
     .code = "second-death-lost",
     .level = FindingLevel::Warning,
+    .risksDelivery = true,
     .text = QT_TRANSLATE_N_NOOP("Finding", "%Ln message(s) will be lost if they fail again in “%1”."),
     .remedy
     = QT_TRANSLATE_NOOP("Finding", "Give the queue a dead-letter exchange that routes these messages to a DLQ.")};
@@ -104,6 +106,7 @@ inline constexpr FindingType resourceAlarm{
 inline constexpr FindingType destinationFull{
     .code = "destination-full",
     .level = FindingLevel::Warning,
+    .risksDelivery = true,
     .text = QT_TRANSLATE_N_NOOP("Finding", "“%1” has room for %2 of %Ln message(s). Publishing stops when it is full."),
     .remedy = QT_TRANSLATE_NOOP("Finding", "Limit the rate to what its consumers process, or raise its length limit."),
     .option = "--rate N"};
@@ -137,6 +140,7 @@ inline constexpr FindingType userIdMoved{
 inline constexpr FindingType expires{
     .code = "expires",
     .level = FindingLevel::Warning,
+    .risksDelivery = true,
     .text = QT_TRANSLATE_N_NOOP("Finding",
                                 "%Ln message(s) will expire if not consumed in time: the expiration property is set."),
     .remedy
@@ -144,6 +148,7 @@ inline constexpr FindingType expires{
 inline constexpr FindingType taskExpired{
     .code = "task-expired",
     .level = FindingLevel::Warning,
+    .risksDelivery = true,
     .text = QT_TRANSLATE_N_NOOP("Finding",
                                 "Workers will discard %Ln task(s): the expires header or max_age option has run out."),
     .remedy = QT_TRANSLATE_NOOP("Finding", "Change it in the editor, or leave them out.")};

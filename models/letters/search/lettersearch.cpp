@@ -93,7 +93,9 @@ bool hasText(const LetterEntry &letter, SearchField field, const TextPattern &pa
     case SearchField::Header:
         return hasHeaderLine(letter, pattern);
     case SearchField::Cause:
-        return pattern.matches(failureCauseOf(letter, decoder).key);
+        return pattern.matches(failureCauseOf(letter, decoder).key)
+            || (pattern.kind() == TextPattern::Kind::Exact && pattern.text().contains(u" [type ")
+                && pattern.matches(typedCauseOf(letter, decoder)));
     case SearchField::Signature:
         return hasSignature(letter, pattern, decoder);
     case SearchField::Id:

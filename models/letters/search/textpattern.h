@@ -37,6 +37,7 @@ public:
     [[nodiscard]] static QString plainForm(const QString &text);
 
     [[nodiscard]] const QString &text() const { return m_text; }
+    [[nodiscard]] Kind kind() const { return m_kind; }
     //! The first match in \a text, for display. Null if it has none, or only in another spelling.
     [[nodiscard]] QStringView firstIn(QStringView text) const;
 

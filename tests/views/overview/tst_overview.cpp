@@ -14,6 +14,8 @@
 #include "views/text/changetexts.h"
 #include "watch/alertwatch.h"
 #include "watch/overviewsource.h"
+#include "session/savedfixes.h"
+#include "views/overview/overviewpage.h"
 
 #include <QAbstractItemModelTester>
 #include <QApplication>
@@ -25,6 +27,7 @@
 #include <QSettings>
 #include <QVBoxLayout>
 #include <QXmlStreamReader>
+#include <QTabWidget>
 
 using namespace Qt::StringLiterals;
 using namespace dlo;
@@ -45,9 +48,12 @@ class TestOverview : public QObject
     void showWindow()
     {
         m_window = std::make_unique<QWidget>();
-        m_controller = new OverviewController(*f->tracker, *m_settings, m_window.get());
+        m_controller
+            = new OverviewController(*f->tracker, *new SavedFixes(m_settings->fileName() + u".fixes"_s, m_window.get()),
+                                     *m_settings, m_window.get());
         m_presence = new PresenceMonitor(*f->tracker, m_window.get());
         (new QVBoxLayout(m_window.get()))->addWidget(m_controller->page());
+        m_window->findChild<QTabWidget *>("overviewTabs")->setCurrentIndex(1);
         m_table = m_window->findChild<OverviewTable *>();
         new QAbstractItemModelTester(m_table->model(), m_table);
         m_window->resize(1130, 670);

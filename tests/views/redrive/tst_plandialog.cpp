@@ -231,8 +231,7 @@ private Q_SLOTS:
         QFETCH(const RedriveAction, action);
         QFETCH(const bool, isFix);
         begin(3);
-        SavedFixes store(m_dir->filePath(u"fixes.json"_s));
-        const auto *made = isFix ? new PlanReview(SavedFix(), m_letters, store, m_session.get(), nullptr)
+        const auto *made = isFix ? new PlanReview(SavedFix(), m_letters, m_session.get(), nullptr)
                                  : new PlanReview(action, m_letters, m_session.get(), nullptr);
         const std::unique_ptr<QDialog> sheet(made->dialog());
         QStringList texts;

@@ -29,23 +29,16 @@ class StepListTest : public test::ManyFixture
                                 .toUtf8());
         }
         m_broker->setLetters(m_letters);
-        m_store = std::make_unique<SavedFixes>(m_dir->filePath(u"fixes.json"_s));
-        m_flow->review(new PlanReview({.change = Change::of({.steps = steps}).value()}, m_letters, *m_store,
+        m_flow->review(new PlanReview(SavedFix{.change = Change::of({.steps = steps}).value()}, m_letters,
                                       m_session.get(), m_window.get()));
         QTRY_VERIFY(question()->preflight().report());
     }
     QByteArray sent() { return review()->plan().redrivePlan().payloadOf(m_letters[1]).value_or(QByteArray()); }
     bool isReady() { return find<QPushButton>("planConfirm")->isEnabled(); }
 
-    std::unique_ptr<SavedFixes> m_store;
-
 private Q_SLOTS:
     void initTestCase() { QStandardPaths::setTestModeEnabled(true); }
-    void cleanup()
-    {
-        m_store.reset();
-        end();
-    }
+    void cleanup() { end(); }
 
     void changesRemovesAndAddsSteps()
     {

@@ -17,6 +17,7 @@
 #include "views/send/readingtime.h"
 #include "views/fixes/fixcard.h"
 #include "views/fixes/fixcontroller.h"
+#include "session/groupnotes.h"
 
 #include <QAction>
 #include <QCheckBox>
@@ -31,7 +32,6 @@
 #include <QTemporaryDir>
 #include <QTest>
 #include <QToolButton>
-#include <QTreeWidget>
 #include <QVBoxLayout>
 
 using namespace Qt::StringLiterals;
@@ -61,6 +61,7 @@ class TestFixFlow : public QObject
     FixController *m_flow = nullptr;
 
     practice::PracticeBroker &broker() { return m_world->broker; }
+    QString notesFile() const { return m_world->dir.filePath(u"group-notes.json"_s); }
     QString fixesFile() const { return m_world->dir.filePath(u"fixes.json"_s); }
 
     void start(const practice::Options &options = {.consumers = false},
@@ -90,7 +91,11 @@ class TestFixFlow : public QObject
         auto *many = new BulkRedriveController(m_world->journal, window);
         m_pane->setSession(m_session);
         many->setSession(m_session);
-        m_flow = new FixController(FixActions(window), m_world->workspace, *m_pane, *many, fixesFile(), window);
+        auto *notes = new GroupNotes(notesFile(), window);
+        notes->load();
+        many->setNotes(notes);
+        m_flow = new FixController(FixActions(window), m_world->workspace, *m_pane, *many,
+                                   *new SavedFixes(fixesFile(), window), window);
         window->addAction(m_flow->applyAction());
         window->resize(520, 620);
         window->show();
@@ -166,11 +171,11 @@ class TestFixFlow : public QObject
         std::ranges::sort(payloads);
         return payloads;
     }
-    void saveFixAs(const QString &name)
+    void remember()
     {
-        click("fixSave");
-        QTest::keyClicks(find<QLineEdit>("fixName"), name);
-        QTest::keyClick(find<QLineEdit>("fixName"), Qt::Key_Return);
+        QTRY_VERIFY(sheet());
+        find<QCheckBox>("planRemember")->click();
+        QTRY_VERIFY(text("planRememberScope").startsWith(u"For 1 cause"_s));
     }
     bool isOnDisk(const QByteArray &value) const
     {
@@ -338,7 +343,7 @@ private Q_SLOTS:
         QCOMPARE(published(u"jobs"_s), (QList{encoded(1, 3), encoded(2, 3), encoded(3, 3)}));
     }
 
-    void aSavedFixIsSuggestedAfterARestart()
+    void aRememberedFixIsSuggestedAfterARestart()
     {
         start({.letters = 0, .consumers = false});
         addJobs({job(1, 7), job(2, 7)});
@@ -346,10 +351,7 @@ private Q_SLOTS:
         editVersion();
         QTRY_VERIFY(!offer().isEmpty());
         click("fixReviewAll");
-        saveFixAs(u"Rollback"_s);
-        QTRY_COMPARE(text("fixSaveStatus"), u"Saved as “Rollback”."_s);
-        saveFixAs(u"Rollback"_s);
-        QTRY_VERIFY(find<QCheckBox>("fixReplace")->isVisible()); // the name is taken
+        remember();
         click("planConfirm");
         QTRY_COMPARE(m_session->letters().total(), 0);
         QTRY_VERIFY(!m_session->isBusy());
@@ -358,44 +360,12 @@ private Q_SLOTS:
         addJobs({job(3, 7), job(4, 7), job(5, 8)}, u"jobs"_s, 3);
         show(u"job-3"_s);
         QTRY_COMPARE(offer(), u"Review for all 2…"_s);
-        QVERIFY(card().startsWith(u"Saved fix “Rollback”"_s));
+        QTRY_VERIFY2(card().startsWith(u"Saved fix “Change /version from 7 to 3”"_s), qPrintable(card()));
         click("fixReviewAll");
         click("planConfirm");
         QTRY_COMPARE(broker().deadLetters(u"jobs"_s), 1);
         const auto reprinted = [](int id) { return job(id, 3).replace("1.10", "1.1"); };
         QCOMPARE(published(u"jobs"_s), (QList{reprinted(1), reprinted(2), reprinted(3), reprinted(4)}));
-    }
-
-    void savedFixesAreRenamedAndRemoved()
-    {
-        start({.letters = 0, .consumers = false});
-        addJobs({job(1, 7), job(2, 7)});
-        show(u"job-1"_s);
-        editVersion();
-        QTRY_VERIFY(!offer().isEmpty());
-        click("fixReviewAll");
-        saveFixAs(u"First"_s);
-        QTRY_VERIFY(text("fixSaveStatus").startsWith(u"Saved"_s));
-        sheet()->reject();
-        show(u"job-2"_s);
-        QTRY_VERIFY(card().contains(u"“First”"_s));
-
-        m_flow->savedFixesAction()->trigger();
-        auto *fixes = find<QTreeWidget>("savedFixesList");
-        QTRY_COMPARE(text("savedFixesSummary"), u"Change /version from 7 to 3"_s);
-        fixes->topLevelItem(0)->setText(0, u" "_s);
-        QTRY_VERIFY(!text("savedFixesStatus").isEmpty());
-        QCOMPARE(fixes->topLevelItem(0)->text(0), u"First"_s);
-        click("savedFixesRename");
-        QTest::keyClicks(fixes->findChild<QLineEdit *>(), u"Second"_s);
-        Q_EMIT DisplayMask::instance().changed(); // refills the list, as a late load does
-        QTest::keyClick(fixes->findChild<QLineEdit *>(), Qt::Key_Return);
-        QTRY_VERIFY(card().contains(u"“Second”"_s));
-        click("savedFixesRemove");
-        QTRY_COMPARE(offer(), QString());
-        QVERIFY(SavedFixesFile(fixesFile()).read().value().empty());
-        click("savedFixesUndo");
-        QTRY_VERIFY(card().contains(u"“Second”"_s));
     }
 
     void theOfferEndsWhenDismissedOrWithTheQueue()

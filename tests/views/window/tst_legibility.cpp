@@ -346,7 +346,7 @@ private Q_SLOTS:
         QTRY_VERIFY(topWindow());
         QTRY_VERIFY(m_fixture->find<QPushButton>("planConfirm")->isEnabled());
         check(u"review"_s, *topWindow());
-        click("fixSave");
+        click("planRemember");
         check(u"review, saving the fix"_s, *topWindow());
         click("planAdvanced");
         check(u"review, Advanced"_s, *topWindow());

@@ -94,7 +94,7 @@ private Q_SLOTS:
 
     void dialogsOpenFromTheStartPage()
     {
-        for (const char *action : {"actionKeys", "actionDrafts", "actionSavedFixes", "actionTrash"}) {
+        for (const char *action : {"actionKeys", "actionDrafts", "actionTrash"}) {
             m_fixture->restart();
             m_fixture->show();
             m_fixture->trigger(action);

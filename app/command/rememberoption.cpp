@@ -1,0 +1,79 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#include "command/rememberoption.h"
+
+#include "command/jsonrecord.h"
+#include "views/text/causetexts.h"
+#include "views/text/decisiontexts.h"
+
+#include <QCoroFuture>
+#include <QtConcurrentRun>
+
+using namespace Qt::StringLiterals;
+
+namespace dlo {
+
+CommandOption RememberOption::option()
+{
+    return {u"remember"_s, {}, u"Record this as the decision for the selected causes, for --decided and the window."_s};
+}
+
+ExitCode RememberOption::checkUsage() const
+{
+    const CommandArguments &arguments = m_context.arguments();
+    for (const QString &name : {u"id"_s, u"limit"_s, u"since"_s, u"until"_s, u"state"_s, u"passed-by"_s}) {
+        if (arguments.has(u"remember"_s) && arguments.has(name))
+            return m_context.out().failUsage(
+                u"--remember cannot be used with --%1, because later messages are selected only by their cause and --filter."_s
+                    .arg(name));
+    }
+    return ExitCode::Done;
+}
+
+QCoro::Task<ExitCode> RememberOption::prepare(CommandConnection *connection, PlanDraft draft, ReviewedMessages messages)
+{
+    if (!m_context.arguments().has(u"remember"_s))
+        co_return ExitCode::Done;
+    CommandOutput &out = m_context.out();
+    auto stored = StoredDecisions::load(m_context, *connection);
+    if (!stored)
+        co_return stored.error();
+    m_head = decisiontexts::named(draft.plan().head);
+    m_head.broker = connection->key ? *connection->key : QString();
+    messages.letters = draft.scope()->letters;
+    auto finding = QtConcurrent::run(reviewedCauses, messages, m_head, stored->decisions(), draft.rules());
+    auto causes = co_await qCoro(finding).takeResult();
+    if (!causes || m_head.change.specification().decrypted)
+        co_return out.fail(
+            ExitCode::Refused,
+            u"Nothing was sent: the decision cannot be remembered. "_s
+                + (causes ? u"The fix may contain decrypted values, which only the window writes to disk, on request."_s
+                          : decisiontexts::obstacle(causes.error())),
+            {.code = u"cannot-remember"_s});
+    for (const ReviewedCause &cause : *causes) {
+        JsonRecord json;
+        json.text("queue", cause.queue)
+            .text("cause", cause.decision.cause)
+            .raw("decision", StoredDecisions::toJson(cause.decision));
+        QStringList parts{decisiontexts::line(cause.decision), decisiontexts::scope(cause.decision)};
+        parts.removeAll(QString());
+        out.note(u"The run records a decision for \"%1\": %2"_s.arg(causetexts::title(cause.decision.cause),
+                                                                    parts.join(u" · "_s)),
+                 JsonRecord().raw("remember", json.take()).take());
+    }
+    m_causes = *std::move(causes);
+    m_stored = *std::move(stored);
+    co_return ExitCode::Done;
+}
+
+void RememberOption::record(qint64 run)
+{
+    for (const ReviewedCause &cause : std::exchange(m_causes, {})) {
+        if (m_stored && m_result == ExitCode::Done)
+            m_result = m_stored->change(cause.queue, cause.decision.cause,
+                                        [&](CauseNote note) { return cause.addTo(std::move(note), m_head, run); });
+    }
+}
+
+} // namespace dlo

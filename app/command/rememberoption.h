@@ -1,0 +1,36 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#pragma once
+
+#include "command/command.h"
+#include "command/planexecution.h"
+#include "command/storeddecisions.h"
+#include "plan/plandraft.h"
+
+namespace dlo {
+
+//! --remember. Errors have been reported when they are returned.
+class RememberOption
+{
+public:
+    explicit RememberOption(CommandContext &context)
+        : m_context(context)
+    { }
+
+    [[nodiscard]] static CommandOption option();
+    [[nodiscard]] ExitCode checkUsage() const;
+    //! Before the run: refuses a plan that cannot be remembered, and says what the decision covers.
+    QCoro::Task<ExitCode> prepare(CommandConnection *connection, PlanDraft draft, ReviewedMessages messages);
+    void record(qint64 run);
+    [[nodiscard]] ExitCode result() const { return m_result; } //!< of record()
+
+private:
+    CommandContext &m_context;
+    std::optional<StoredDecisions> m_stored;
+    ReviewedCauses m_causes;
+    PlanHead m_head;
+    ExitCode m_result = ExitCode::Done;
+};
+
+} // namespace dlo

@@ -1,0 +1,185 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#include "decisions/reviewedcauses.h"
+
+#include "diagnosis/cause.h"
+#include "letters/groups/groupreader.h"
+#include "letters/groups/searchline.h"
+#include "letters/search/lettersearch.h"
+
+#include <algorithm>
+
+using namespace Qt::StringLiterals;
+
+namespace dlo {
+
+namespace {
+
+using CausePlace = std::pair<QString, QString>; //!< the queue and the cause
+
+Decision scopeOf(const CausePlace &place, const QString &filter, const ReviewedMessages &messages, const PlanHead &head)
+{
+    Decision decision{
+        .cause = place.second, .filter = filter, .filterZone = filter.isEmpty() ? QByteArray() : messages.zone.id()};
+    decision.setPlan(head);
+    return decision;
+}
+
+//! The filter of the list, if the messages were chosen from its result.
+QString filterOf(const ReviewedMessages &messages, const MessageDecoder &decoder)
+{
+    auto search = LetterSearch::read(messages.filter, QDateTime::currentDateTime(messages.zone));
+    if (!search || search->isEmpty())
+        return {};
+    search->setDecoder(decoder);
+    for (size_t row = 0; row < messages.letters.size(); ++row) {
+        if (!search->matches(messages.letters.entry(row)))
+            return {};
+    }
+    QString line = messages.filter;
+    if (!messages.letters.empty()) { // A decision is limited to its cause and event types anyway.
+        const LetterEntry first = messages.letters.entry(0);
+        for (const QString &cause : {causeOf(first, decoder), typedCauseOf(first, decoder)})
+            line = searchline::without(line, searchline::ofCause(cause)).value_or(line);
+    }
+    return line.trimmed();
+}
+
+//! The one consumer group of the messages, if the list is limited to it or has others of the same causes.
+QString groupOf(const ReviewedMessages &messages, const MessageDecoder &decoder)
+{
+    if (!messages.group.isEmpty() || !messages.listed)
+        return messages.group;
+    const QString group = messages.letters.anyKey().group;
+    QSet<CausePlace> places;
+    for (size_t row = 0; row < messages.letters.size(); ++row) {
+        const LetterEntry letter = messages.letters.entry(row);
+        if (letter.group() != group)
+            return {};
+        places.insert({letter.queue(), causeOf(letter, decoder)});
+    }
+    const auto isOfOtherGroup = [&](const LetterEntry &letter) {
+        return letter.group() != group && places.contains({letter.queue(), causeOf(letter, decoder)});
+    };
+    return std::ranges::any_of(*messages.listed, isOfOtherGroup) ? group : QString();
+}
+
+//! Whether the new decisions would cover a listed message that is not in the review.
+bool coversOthers(const ReviewedMessages &messages, const ReviewedCauses &causes, DecisionsByQueue decisions,
+                  const RepublishRules &rules)
+{
+    QHash<CausePlace, const Decision *> added;
+    for (const ReviewedCause &cause : causes) {
+        addDecision(decisions[cause.queue][cause.decision.cause], cause.decision, cause.replaces);
+        added.insert({cause.queue, cause.decision.cause}, &cause.decision);
+    }
+    QSet<LetterKey> reviewed;
+    for (size_t row = 0; row < messages.letters.size(); ++row)
+        reviewed.insert(messages.letters.key(row));
+    const KindTests tests = testsOf(decisions, rules);
+    return std::ranges::any_of(*messages.listed, [&](const LetterEntry &letter) {
+        const Decision *own = added.value({letter.queue(), causeOf(letter, rules.decoder())});
+        if (!own || !letter.handling().isOpen() || reviewed.contains(letter.key()))
+            return false;
+        const MessageKind kind = kindOf(letter, rules.decoder(), tests);
+        const Decision *covering = decisionFor(kind, decisions[letter.queue()][own->cause]);
+        return covering && covering->doesTheSameAs(*own) && own->eventTypes.contains(kind.eventType());
+    });
+}
+
+} // namespace
+
+QByteArray ReviewedCause::noteKey() const
+{
+    return GroupReader::valueOfCause(decision.cause).key;
+}
+
+CauseNote ReviewedCause::addTo(CauseNote note, const PlanHead &head, qint64 run) const
+{
+    Decision made = decision;
+    made.setPlan(head);
+    made.until = head.startsAt;
+    made.decidedAt = QDateTime::currentMSecsSinceEpoch();
+    if (run != 0 && made.kind != Decision::Kind::Delete)
+        made.runs += run;
+    addDecision(note.decisions, std::move(made), replaces);
+    note.status = CauseStatus::None;
+    note.resolvedAt.reset();
+    return note;
+}
+
+CauseNote withRun(CauseNote note, const Decision &decision, qint64 perDay, qint64 run)
+{
+    const auto stored = std::ranges::find_if(note.decisions, std::bind_front(&Decision::doesTheSameAs, &decision));
+    if (stored == note.decisions.end())
+        return note;
+    Decision next = *stored;
+    next.dailyCounts = {perDay};
+    next.runs = next.kind == Decision::Kind::Delete ? QList<qint64>() : QList{run};
+    addDecision(note.decisions, std::move(next));
+    return note;
+}
+
+std::optional<RememberObstacle> obstacleIn(const PlanHead &head)
+{
+    if (head.action == RedriveAction::Push || (head.action == RedriveAction::Republish && !head.removeOriginal))
+        return RememberObstacle::KeepsOriginals;
+    const ChangeSpecification &change = head.change.specification();
+    if (!head.change.isNone() && (!change.editsContent() || change.has<step::Lookup>()))
+        return RememberObstacle::IndividualValues;
+    return std::nullopt;
+}
+
+std::expected<ReviewedCauses, RememberObstacle> reviewedCauses(const ReviewedMessages &messages, const PlanHead &head,
+                                                               const DecisionsByQueue &decisions,
+                                                               const RepublishRules &rules)
+{
+    constexpr size_t mostCauses = 100;
+    if (const auto obstacle = obstacleIn(head))
+        return std::unexpected(*obstacle);
+    const MessageDecoder &decoder = rules.decoder();
+    QString filter = filterOf(messages, decoder);
+    if (const QString group = groupOf(messages, decoder); !group.isEmpty()) {
+        const QString clause = searchline::nameIs(u"group"_s, group);
+        filter = searchline::without(filter, clause) ? filter : searchline::narrowed(filter, {}, clause);
+    }
+    const KindTests tests = testsOf(decisions, rules);
+    std::map<CausePlace, std::pair<ReviewedCause, KindTally>> found;
+    for (size_t row = 0; row < messages.letters.size(); ++row) {
+        const LetterEntry letter = messages.letters.entry(row);
+        const FailureCause &failure = failureCauseOf(letter, decoder);
+        const MessageKind kind = kindOf(letter, decoder, tests);
+        if (head.action == RedriveAction::Remove && !mayRememberDelete(failure, kind.eventType()))
+            return std::unexpected(RememberObstacle::Unidentified);
+        const auto [entry, isNew] = found.try_emplace({letter.queue(), failure.key});
+        auto &[cause, tally] = entry->second;
+        if (isNew) {
+            if (found.size() > mostCauses)
+                return std::unexpected(RememberObstacle::TooManyCauses);
+            if ((letter.protection() != Protection::Plain || decoder.hasDecrypted())
+                && mayQuotePayload(letter, failure.key, decoder))
+                return std::unexpected(RememberObstacle::DecryptedCause);
+            cause = {letter.queue(), scopeOf(entry->first, filter, messages, head)};
+        }
+        if (!cause.decision.eventTypes.contains(kind.eventType()))
+            cause.decision.eventTypes += kind.eventType();
+        tally.add(letter.failureTime() ? letter.failureTime() : letter.enqueuedAt(), std::nullopt);
+        const Decisions earlier = decisions.value(letter.queue()).value(failure.key);
+        // A narrower decision takes precedence, and leaves the wider one for the other messages.
+        if (const Decision *covering = decisionFor(kind, earlier); covering
+            && (filter.isEmpty() || filter == covering->filter) && !std::ranges::contains(cause.replaces, *covering))
+            cause.replaces.push_back(*covering);
+    }
+    ReviewedCauses causes;
+    for (auto &[cause, tally] : found | std::views::values) {
+        cause.decision.eventTypes.sort();
+        cause.decision.dailyCounts += tally.finish({}).perDay;
+        causes.push_back(std::move(cause));
+    }
+    if (messages.listed && coversOthers(messages, causes, decisions, rules))
+        return std::unexpected(RememberObstacle::PartOfCause);
+    return causes;
+}
+
+} // namespace dlo

@@ -1,0 +1,166 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#include "views/review/rememberform.h"
+
+#include "core/displaytime.h"
+#include "core/workerresult.h"
+#include "letters/groups/groupreader.h"
+#include "session/groupnotes.h"
+#include "session/session.h"
+#include "views/common/plainlabel.h"
+#include "views/common/style.h"
+#include "views/common/dialogparts.h"
+#include "views/text/decisiontexts.h"
+
+#include <QCheckBox>
+#include <QVBoxLayout>
+
+using namespace Qt::StringLiterals;
+
+namespace dlo {
+
+RememberForm::RememberForm(Session *session, QWidget *parent)
+    : QWidget(parent)
+    , m_session(session)
+    , m_box(checkBox("planRemember"_L1, tr("Re&member this decision"), this))
+    , m_scope(wrappedLabel("planRememberScope"_L1, this))
+{
+    m_box->setToolTip(tr(
+        "Later messages of the same kind are then listed as decided. Nothing is done to them until you review them."));
+    style::setMuted(m_scope);
+    m_scope->hide();
+    QVBoxLayout *column = innerColumn(this, 0);
+    column->addWidget(m_box);
+    column->addWidget(m_scope);
+    hide();
+    connect(m_box, &QCheckBox::toggled, this, &RememberForm::check);
+}
+
+void RememberForm::offer(GroupNotes *notes, const QString &filter)
+{
+    m_notes = notes;
+    m_filter = filter;
+    updateVisibility();
+}
+
+void RememberForm::setContinued(std::vector<Continued> decisions)
+{
+    m_continued = std::move(decisions);
+    updateVisibility();
+}
+
+void RememberForm::updateVisibility()
+{
+    const PlannedLetters letters = m_draft ? m_draft->selected().letters : PlannedLetters();
+    setVisible(m_notes && (letters.isFromList() || letters.foundIn()));
+    const bool isDecrypted = m_draft && m_draft->change().specification().decrypted;
+    m_box->setText(isDecrypted               ? tr("Re&member this decision, and write its decrypted values to disk")
+                       : m_continued.empty() ? tr("Re&member this decision")
+                                             : tr("Re&member changes to this decision"));
+}
+
+void RememberForm::setDraft(const PlanDraft &draft)
+{
+    if (draft.needsScope()) {
+        ++m_request;
+        m_isChecking = m_box->isChecked();
+        return m_draft.reset();
+    }
+    const bool isSame = m_draft && m_draft->scope() == draft.scope() && m_draft->change() == draft.change()
+        && m_draft->keepsOriginals() == draft.keepsOriginals();
+    m_draft = draft;
+    if (isSame)
+        return;
+    updateVisibility();
+    if (m_box->isChecked())
+        check();
+}
+
+void RememberForm::check()
+{
+    const quint64 request = ++m_request;
+    m_causes.clear();
+    showLine(m_scope, {});
+    m_isChecking = m_box->isChecked() && m_notes && m_session;
+    if (m_isChecking && m_draft) {
+        ReviewedMessages messages{
+            .letters = m_draft->scope()->letters, .filter = m_filter, .zone = DisplayTime::timeZone()};
+        messages.listed = messages.letters.foundIn();
+        const LetterQuery &query = m_session->loader().query();
+        if (!messages.listed && !query.range.isDefault())
+            return take(std::unexpected(RememberObstacle::PartOfCause));
+        if (!messages.listed) {
+            messages.listed = m_session->letters().store().snapshot();
+            messages.group = query.group.value_or(QString());
+        }
+        onWorker(reviewedCauses, messages, m_draft->plan().head, m_notes->decisions(*m_session), m_draft->rules())
+            .then(this, [this, request](const std::expected<ReviewedCauses, RememberObstacle> &result) {
+                if (request == m_request)
+                    take(result);
+            });
+    }
+    Q_EMIT changed();
+}
+
+void RememberForm::take(const std::expected<ReviewedCauses, RememberObstacle> &result)
+{
+    m_isChecking = false;
+    if (!result) {
+        const QSignalBlocker blocker(m_box);
+        m_box->setChecked(false);
+    }
+    m_causes = result.value_or(ReviewedCauses());
+    showLine(m_scope,
+             result ? scopeText() : tr("It cannot be remembered. %1").arg(decisiontexts::obstacle(result.error())));
+    Q_EMIT changed();
+}
+
+QString RememberForm::scopeText() const
+{
+    QSet<QString> causes;
+    QSet<QString> queues;
+    Decision all;
+    for (const ReviewedCause &cause : m_causes) {
+        causes += cause.decision.cause;
+        queues += cause.queue;
+        all.eventTypes += cause.decision.eventTypes;
+        all.filter = cause.decision.filter;
+    }
+    all.eventTypes.removeDuplicates();
+    QStringList parts{tr("For %Ln cause(s)", nullptr, int(causes.size())),
+                      tr("%Ln queue(s)", nullptr, int(queues.size())), decisiontexts::scope(all)};
+    parts.removeAll(QString());
+    return parts.join(u" · "_s);
+}
+
+RememberForm::Recorder RememberForm::recorder(const PlanHead &head, const QStringList &warnings) const
+{
+    if (!m_notes || !m_session)
+        return {};
+    ReviewedCauses causes = m_causes;
+    for (ReviewedCause &cause : causes)
+        cause.decision.acceptedWarnings = warnings;
+    std::vector<Continued> continued = causes.empty() ? m_continued : std::vector<Continued>();
+    std::erase_if(continued, [&head](const Continued &each) {
+        const PlanHead decided = each.decision.head();
+        return decided.change.specification().steps != head.change.specification().steps
+            || (decided.action == RedriveAction::Remove) != (head.action == RedriveAction::Remove);
+    });
+    return [notes = m_notes, profile = m_session->profile(), head = decisiontexts::named(head), causes,
+            continued](qint64 run) {
+        const auto change = [&](const QString &queue, const QString &cause, const auto &edit) {
+            const GroupNoteId id{profile.id, GroupBy().id(), GroupReader::valueOfCause(cause).key, queue};
+            if (notes)
+                notes->set(id, edit(notes->notes(id.connection, id.by).ofQueue(queue).value(id.key)),
+                           !profile.temporary);
+        };
+        for (const ReviewedCause &each : causes)
+            change(each.queue, each.decision.cause, [&](const CauseNote &note) { return each.addTo(note, head, run); });
+        for (const Continued &each : continued)
+            change(each.queue, each.decision.cause,
+                   [&](const CauseNote &note) { return withRun(note, each.decision, each.perDay, run); });
+    };
+}
+
+} // namespace dlo

@@ -1,0 +1,66 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#pragma once
+
+#include "decisions/reviewedcauses.h"
+#include "plan/plandraft.h"
+
+#include <QPointer>
+#include <QWidget>
+
+class QCheckBox;
+
+namespace dlo {
+
+class GroupNotes;
+class PlainLabel;
+class Session;
+
+//! The check box that makes a review the decision for its causes. Object names: planRemember, planRememberScope.
+class RememberForm final : public QWidget
+{
+    Q_OBJECT
+public:
+    //! A stored decision that the review carries out.
+    struct Continued
+    {
+        QString queue = {};
+        Decision decision = {};
+        qint64 perDay = 0;
+    };
+    using Recorder = std::function<void(qint64 run)>;
+
+    RememberForm(Session *session, QWidget *parent);
+
+    //! Shows the form, unless its messages are not from a DLQ's list. \a filter: that they were chosen with.
+    void offer(GroupNotes *notes, const QString &filter);
+    void setContinued(std::vector<Continued> decisions);
+    void setDraft(const PlanDraft &draft);
+    [[nodiscard]] QCheckBox &box() const { return *m_box; }
+    [[nodiscard]] bool isChecking() const { return m_isChecking; } //!< what the decision would cover
+    //! To be called when the run of \a head has begun. It outlives the form. \a warnings: the codes of those shown.
+    [[nodiscard]] Recorder recorder(const PlanHead &head, const QStringList &warnings) const;
+
+Q_SIGNALS:
+    void changed(); //!< isChecking()
+
+private:
+    void updateVisibility();
+    void check();
+    void take(const std::expected<ReviewedCauses, RememberObstacle> &result);
+    [[nodiscard]] QString scopeText() const;
+
+    QPointer<Session> m_session;
+    QPointer<GroupNotes> m_notes;
+    QString m_filter;
+    std::optional<PlanDraft> m_draft; //!< with its scope
+    std::vector<Continued> m_continued;
+    ReviewedCauses m_causes;
+    quint64 m_request = 0; //!< number of the latest
+    bool m_isChecking = false;
+    QCheckBox *m_box;
+    PlainLabel *m_scope;
+};
+
+} // namespace dlo

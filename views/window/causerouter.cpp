@@ -1,0 +1,97 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#include "views/window/causerouter.h"
+
+#include "diagnosis/cause/causekey.h"
+#include "session/session.h"
+#include "session/workspace.h"
+#include "sharing/deeplink.h"
+#include "views/fixes/causereviewcontroller.h"
+#include "views/fixes/decisioncontroller.h"
+#include "views/redrive/combinedredrivecontroller.h"
+#include "views/sharing/linkcontroller.h"
+#include "views/text/visibletext.h"
+#include "views/window/statusline.h"
+#include "views/window/windownotice.h"
+#include "views/window/windowservices.h"
+
+#include <QMainWindow>
+
+namespace dlo {
+
+CauseRouter::CauseRouter(const WindowServices &services, LinkController &links)
+    : QObject(&services.window)
+    , m_services(services)
+    , m_links(links)
+    , m_combined(new CombinedRedriveController(services.workspace, *services.redrives, &services.window))
+    , m_reviews(new CauseReviewController(services.workspace, *services.notes, *services.savedFixes, *m_combined,
+                                          &services.window))
+    , m_decisions(new DecisionController(services.workspace, *services.notes, *services.savedFixes, &services.window))
+{
+    WindowNotice *notice = services.notice;
+    connect(m_decisions, &DecisionController::notified, notice, &WindowNotice::showOutcome);
+    connect(m_reviews, &CauseReviewController::notified, notice, &WindowNotice::showOutcome);
+    connect(m_reviews, &CauseReviewController::messagesRequested, this, &CauseRouter::showMessages);
+    connect(m_reviews, &CauseReviewController::progressed, this,
+            [this](const QString &sentence) { m_services.statusLine->showMessage(sentence); });
+    connect(m_combined, &CombinedRedriveController::runStarted, this, &CauseRouter::runStarted);
+    connect(m_combined, &CombinedRedriveController::runsEnded, notice,
+            [notice](const Session *session, qint64 notDone) {
+                if (notDone > 0)
+                    notice->showOutcome(Banner::Kind::Warning,
+                                        {tr("%Ln reviewed message(s) on %1 were not processed.", nullptr, int(notDone))
+                                             .arg(visible(session->profile().name)),
+                                         tr("The list of runs shows why.")});
+            });
+}
+
+void CauseRouter::take(const CauseRequest &request)
+{
+    using enum CauseRequest::Kind;
+    if (request.causes.empty())
+        return;
+    if (request.kind == ShowMessages)
+        showMessages(request.causes.front());
+    else if (request.kind == Wait || request.kind == EditNote)
+        m_decisions->edit(request.causes.front(), request.kind == Wait);
+    else if (request.kind == Forget)
+        m_decisions->askToForget(request.causes.front());
+    else
+        m_reviews->review(request);
+}
+
+void CauseRouter::reviewDecided(Session &session, const QByteArray &key)
+{
+    const QString queue = session.loader().query().queue.value_or(QString());
+    auto causes = causesOf({{.profileId = session.profile().id,
+                             .connectionName = session.profile().name,
+                             .queue = queue,
+                             .change = m_services.changes->change(session, {queue, {}})}});
+    std::erase_if(causes, [&key](const OverviewCause &cause) {
+        return cause.state() != CauseShare::State::Decided
+            || std::ranges::none_of(cause.parts, [&key](const CausePart &part) { return part.cause.key == key; });
+    });
+    take({CauseRequest::Kind::Review, std::move(causes)});
+}
+
+//! In all queues of its connection, or in the largest one where the broker lists one queue at a time.
+void CauseRouter::showMessages(const OverviewCause &cause)
+{
+    const CausePart &largest = cause.parts.front();
+    const Session *session = m_services.workspace.session(largest.profileId);
+    if (!session)
+        return;
+    const bool isInOthers
+        = session->policy().mayReadUnasked() && std::ranges::any_of(cause.parts, [&largest](const CausePart &part) {
+              return part.profileId == largest.profileId && part.queue != largest.queue
+                  && part.cause.text == largest.cause.text;
+          });
+    CauseKey key = CauseKey::parse(largest.cause.text);
+    if (largest.share.reason == CauseShare::Reason::OtherType)
+        key.eventType = largest.share.eventTypes.value(0);
+    m_links.open({.queue = isInOthers ? QString() : largest.queue, .cause = CauseKey::versioned(key.text())},
+                 largest.profileId);
+}
+
+} // namespace dlo
