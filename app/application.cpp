@@ -7,8 +7,12 @@
 #include "brokers/descriptor.h"
 #include "command/connectionchoice.h"
 #include "command/environmentcredential.h"
+#include "decisions/reviewedcauses.h"
+#include "letters/groups/groupby.h"
 #include "practice/practicebroker.h"
+#include "practice/routine.h"
 #include "journal/journal.h"
+#include "session/groupnotes.h"
 #include "session/profilestore.h"
 #include "session/secretstore.h"
 #include "session/workspace.h"
@@ -40,6 +44,38 @@ namespace {
 const auto practiceId = u"practice"_s;
 //! The practice broker is ours and near: ask it often, so that a newcomer sees the chart move.
 constexpr auto practicePace = 1s;
+
+//! What an earlier shift has decided about the practice broker's routine. Its words are sample data, and stay in
+//! English.
+void decideRoutine(const Session &session, GroupNotes &notes)
+{
+    namespace routine = practice::routine;
+    const auto store = [&notes](const ReviewedCause &cause, const CauseNote &note) {
+        notes.set({practiceId, GroupBy().id(), cause.noteKey(), cause.queue}, note, false);
+    };
+    const auto decide = [&](const char *queue, const QString &key, PlanHead head, const QString &eventType = {}) {
+        const ReviewedCause cause{QString::fromLatin1(queue), {.cause = key, .eventTypes = {eventType}}};
+        head.broker = session.broker();
+        store(cause, cause.addTo({}, head, 0));
+    };
+    const auto wait = [&](const QString &queue, const QString &key, const QString &until, const QString &ticket) {
+        const Decision decision{
+            .cause = key, .broker = session.broker(), .label = until, .decidedAt = QDateTime::currentMSecsSinceEpoch()};
+        store({queue, decision}, {.ticket = ticket, .decisions = {decision}});
+    };
+    for (const char *queue : routine::timeoutQueues)
+        decide(queue, u"timeout after <*> ms calling accounts.example"_s,
+               {.action = session.policy().preferredRedrive()});
+    decide(routine::pingQueue, u"no handler for pings"_s,
+           {.action = RedriveAction::Remove, .reason = u"health checks"_s}, u"ping"_s);
+    const step::Convert upperCase{.place = u"/currency"_s, .to = step::Convert::To::Upper};
+    decide(routine::currencyQueue, u"payment <*>: currency <*> is not an ISO 4217 code"_s,
+           {.name = u"Write in upper case"_s,
+            .action = RedriveAction::Republish,
+            .change = Change::of({.steps = {upperCase}}).value_or(Change())});
+    wait(u"orders"_s, u"unknown payload version <*>"_s, u"release 4.2"_s, u"OPS-412"_s);
+    wait(u"emails"_s, u"cannot decrypt: the consumer lacks the key <*>"_s, u"key rotation"_s, u"SEC-77"_s);
+}
 
 void announceLine(const QByteArray &line)
 {
@@ -112,6 +148,15 @@ Application::Application(const Folders &folders, std::unique_ptr<SecretStore> se
         m_window->showError(m_profiles->faultsError());
     m_journal->ready(); // so that a journal that cannot be used is told before anybody wants to send
     connect(m_window.get(), &MainWindow::practiceRequested, this, &Application::openPractice);
+    connect(m_workspace.get(), &Workspace::sessionOpened, this, [this](Session *session) {
+        if (session->profile().id != practiceId || !m_practiceOptions.hasRoutine)
+            return;
+        // Only a connected session knows whether the broker can replay.
+        connect(session, &Session::stateChanged, this, [this, session] {
+            if (session->isReady() && !std::exchange(m_hasDecidedRoutine, true))
+                decideRoutine(*session, *m_window->findChild<GroupNotes *>());
+        });
+    });
 }
 
 Application::~Application()
@@ -130,6 +175,7 @@ void Application::openPractice()
     if (!m_practice) {
         m_practiceOptions.hasEncryptedSample = true;
         m_practiceOptions.fulfilmentLetters = m_practiceOptions.letters * 2 / 5; // the deepest queue
+        m_practiceOptions.hasRoutine = m_practiceOptions.letters == practice::Options().letters;
         auto broker = std::make_unique<practice::PracticeBroker>(m_practiceOptions);
         if (!broker->start()) {
             m_window->showError(

@@ -53,6 +53,7 @@ public:
     [[nodiscard]] MainWindow &window() { return *m_window; }
     [[nodiscard]] Workspace &workspace() { return *m_workspace; }
     [[nodiscard]] practice::PracticeBroker *practiceBroker() const { return m_practice.get(); } //!< null: not started
+    [[nodiscard]] const practice::Options &practiceOptions() const { return m_practiceOptions; }
 
     //! Starts the practice broker (once) and opens its connection.
     void openPractice();
@@ -84,6 +85,7 @@ private:
     std::unique_ptr<RepeatFailureMonitor> m_diedAgain;
     std::unique_ptr<MainWindow> m_window;
     practice::Options m_practiceOptions;
+    bool m_hasDecidedRoutine = false;
 };
 
 } // namespace dlo

@@ -77,6 +77,8 @@ dlo_add_library(NAME practice ROOT ${PROJECT_SOURCE_DIR}/app
         resourceroutes.cpp
         routetable.cpp
         routetable.h
+        routine.cpp
+        routine.h
         rules.cpp
         rules.h
         seeding.cpp

@@ -77,6 +77,7 @@ struct Options
     bool consumers = true; //!< consumers that keep working
     bool hasEncryptedSample = false; //!< one of the letters needs a key that its error names
     int fulfilmentLetters = 0; //!< of \c letters, those in the first lesson's queue; 0: there is no such queue
+    bool hasRoutine = false; //!< \c letters include those of routine.h, and the others have few causes
 };
 
 } // namespace dlo::practice

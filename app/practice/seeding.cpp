@@ -7,6 +7,7 @@
 #include "practice/letterkinds.h"
 #include "practice/normalise.h"
 #include "practice/profiles.h"
+#include "practice/routine.h"
 #include "practice/rules.h"
 #include "payload/envelope.h"
 
@@ -61,14 +62,16 @@ qint64 failureTime(LetterKind kind, qint64 us, QRandomGenerator &random)
     return us - 45 * minuteUs - qint64(random.bounded(1'000'000)) * (6 * dayUs / 1'000'000);
 }
 
-std::vector<Planned> plan(int wanted, qint64 us, QRandomGenerator &random)
+std::vector<Planned> plan(int wanted, bool hasFewCauses, qint64 us, QRandomGenerator &random)
 {
     std::vector<Planned> planned;
     int letters = 0;
     for (int number = 1; letters < wanted; ++number) {
         // One of each kind first, so that even a short list shows them all; the big one only once.
         const bool first = number <= int(LetterKind::KindCount) && wanted >= 3 * int(LetterKind::KindCount);
-        const LetterKind kind = first ? LetterKind(number - 1) : pickKind(random);
+        LetterKind kind = first ? LetterKind(number - 1) : pickKind(random);
+        if (hasFewCauses) // so that the overview has room for the routine; the one mail is for encryptOne()
+            kind = number == 1 ? LetterKind::BadAddress : LetterKind::NewVersion;
         Planned one{.draft = draftLetter(kind, number, random)};
         if (letters + one.draft.groups.size() > wanted)
             one.draft.groups.resize(1);
@@ -246,7 +249,8 @@ void seed(State &state, const Options &options, qint64 us)
     QRandomGenerator random(quint32(options.seed ^ (options.seed >> 32)));
     state.hasFulfilment = options.fulfilmentLetters > 0;
     configure(state, us);
-    std::vector<Planned> planned = plan(options.letters - options.fulfilmentLetters, us, random);
+    const int others = options.letters - options.fulfilmentLetters - (options.hasRoutine ? routine::total : 0);
+    std::vector<Planned> planned = plan(others, options.hasRoutine, us, random);
     for (Planned &each : planned)
         each.draft.payload = filledUp(std::move(each.draft.payload), options.payloadBytes, random);
     if (options.profile == Profile::Raft27)
@@ -261,6 +265,12 @@ void seed(State &state, const Options &options, qint64 us)
                                .createdUs = placedUs,
                                .failedUs = placedUs + 4 * secondUs,
                                .isDead = !draft.groups.isEmpty()});
+        }
+    }
+    if (options.hasRoutine) {
+        for (const auto &[draft, secondsAgo] : routine::letters(random)) {
+            const qint64 failedUs = us - secondsAgo * secondUs;
+            planned.push_back({.draft = draft, .createdUs = failedUs - 2 * minuteUs, .failedUs = failedUs});
         }
     }
     putAll(state, std::move(planned));

@@ -124,12 +124,11 @@ QCoro::Task<bool> Incident::showOverview()
     if (!co_await m_driver.clickButton("sidebarOverview"))
         co_return false;
     const auto namesCause = [this] {
-        const auto *table = m_driver.shown<QTableView>("overviewTable");
-        const QModelIndex queue = Driver::rowWith(table, incidentQueue, {});
-        return queue.isValid()
-            && queue.siblingAtColumn(table->model()->columnCount() - 1).data().toString().contains("/placedAt"_L1);
+        return Driver::rowWith(m_driver.shown<QTableView>("overviewCauses"), u"/placedAt"_s, {}).row() == 0
+            && m_driver.text("overviewDetails").startsWith(u"%L1 "_s.arg(m_office.practiceBroker()->deadLetters()))
+            && (!m_office.practiceOptions().hasRoutine || m_driver.text("overviewHeadline").startsWith("5 "_L1));
     };
-    if (!co_await m_driver.until(namesCause, u"the overview names %1 and its new cause"_s.arg(incidentQueue)))
+    if (!co_await m_driver.until(namesCause, u"the overview lists all causes, led by /placedAt"_s))
         co_return false;
     auto *source = m_office.window().findChild<OverviewSource *>();
     const auto hasHistory = [source] {
@@ -140,6 +139,9 @@ QCoro::Task<bool> Incident::showOverview()
         });
     };
     if (!co_await m_driver.until(hasHistory, u"it has rebuilt the past of every DLQ"_s))
+        co_return false;
+    const auto isStacked = [this] { return !m_driver.shown<DepthPane>("overviewChart")->shownCauses().empty(); };
+    if (!co_await m_driver.until(isStacked, u"its chart is stacked by cause"_s))
         co_return false;
     co_await m_driver.screenshot(u"overview"_s);
     co_return true;

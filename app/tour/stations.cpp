@@ -7,12 +7,17 @@
 #include "letters/lettertablemodel.h"
 #include "practice/fulfilmentorders.h"
 #include "practice/practicebroker.h"
+#include "practice/routine.h"
 #include "session/consumergroupmodel.h"
 #include "session/queuetreemodel.h"
 #include "session/workspace.h"
 #include "tour/driver.h"
+#include "tour/effortcounter.h"
+#include "views/causes/causerows.h"
+#include "views/causes/causetable.h"
 #include "views/common/theme.h"
 #include "views/depth/depthpane.h"
+#include "views/send/preflightpanel.h"
 #include "views/window/mainwindow.h"
 #include "views/overview/overviewcontroller.h"
 
@@ -40,8 +45,8 @@ Stations::Stations(Application &office, Driver &driver)
 QCoro::Task<bool> Stations::run()
 {
     for (const auto station : {&Stations::depthChart, &Stations::consumerGroups, &Stations::replay, &Stations::history,
-                               &Stations::find, &Stations::activity, &Stations::commandPalette, &Stations::preferences,
-                               &Stations::manual, &Stations::overview}) {
+                               &Stations::routine, &Stations::find, &Stations::activity, &Stations::commandPalette,
+                               &Stations::preferences, &Stations::manual, &Stations::overview}) {
         if (!co_await (this->*station)())
             co_return false;
     }
@@ -72,7 +77,7 @@ QCoro::Task<bool> Stations::depthChart()
     const auto hasAllQueues = [this] {
         return m_driver.shown<DepthPane>("depthPane")->latestDepth() == m_office.practiceBroker()->deadLetters()
             && m_driver.text("groupsAmount").contains(u" %L1 messages"_s.arg(m_office.practiceBroker()->deadLetters()))
-            && Driver::rowWith(m_driver.shown<QTableView>("groupsTable"), u"payload version"_s, {}).isValid();
+            && Driver::rowWith(m_driver.shown<QTableView>("connectionCauses"), u"payload version"_s, {}).isValid();
     };
     if (!co_await m_driver.until(hasAllQueues, u"the connection's summary has all queues"_s))
         co_return false;
@@ -311,10 +316,14 @@ QCoro::Task<bool> Stations::overview()
         co_return false;
     const OverviewController *flow = m_office.window().overview();
     const auto table = [flow] { return flow->window()->findChild<QTableView *>("overviewTable"_L1); };
-    const auto isCurrent = [this, flow, table] {
-        return flow->window() && flow->window()->isVisible() && matchesBroker(*table()->model());
-    };
-    if (!co_await m_driver.until(isCurrent, u"its separate window shows the broker's depths"_s))
+    const auto isOpen = [flow] { return flow->window() && flow->window()->isVisible(); };
+    if (!co_await m_driver.until(isOpen, u"Ctrl+Shift+W opens it in a separate window"_s))
+        co_return false;
+    QTabBar *tabs = flow->window()->findChild<QTabWidget *>("overviewTabs"_L1)->tabBar();
+    co_await m_driver.settle();
+    Driver::click(*tabs, tabs->tabRect(1).center());
+    const auto isCurrent = [this, table] { return table()->isVisible() && matchesBroker(*table()->model()); };
+    if (!co_await m_driver.until(isCurrent, u"the tab Queues shows the broker's depths"_s))
         co_return false;
     co_await overviewPictures(flow->window());
     if (!co_await m_driver.activate(flow->window()))
@@ -329,6 +338,70 @@ QCoro::Task<bool> Stations::overview()
         return m_driver.shown<QTreeView>("connectionTree")->currentIndex().data(QueueTreeModel::QueueRole) == queue;
     };
     co_return co_await m_driver.until(isSelected, u"Enter selects %1 in the main window"_s.arg(queue));
+}
+
+QCoro::Task<bool> Stations::routine()
+{
+    if (!m_office.practiceOptions().hasRoutine)
+        co_return true;
+    Driver::say(u"Clear the routine"_s);
+    if (!co_await m_driver.activate(&m_driver.window()))
+        co_return false;
+    if (!co_await m_driver.clickButton("sidebarOverview"))
+        co_return false;
+    const practice::PracticeBroker &broker = *m_office.practiceBroker();
+    const auto arrived = [&broker] {
+        qsizetype count = 0;
+        for (const char *queue : practice::routine::timeoutQueues)
+            count += std::ssize(broker.messages(QLatin1StringView(queue)));
+        return count;
+    };
+    const qsizetype left = broker.deadLetters() - practice::routine::total + arrived(); // replay() may have sent one
+    const EffortCounter effort;
+    if (!co_await reviewAll())
+        co_return false;
+    const auto isCleared = [&] { return broker.deadLetters() == left && arrived() == practice::routine::redriven; };
+    if (!co_await m_driver.until(isCleared, u"the routine has left the DLQs, and all but the junk has arrived"_s))
+        co_return false;
+    const auto isHeld = [this] { // the fix runs last; the card says "checked" once the earlier runs have held too
+        return m_driver.text("runCardText")
+            .startsWith(u"%1 republished · Held (observed) · checked"_s.arg(practice::routine::currencies));
+    };
+    if (!co_await m_driver.until(isHeld, u"the card says “Held”"_s))
+        co_return false;
+    Driver::say(u"routine_clicks: %1"_s.arg(effort.clicks()));
+    Driver::say(u"routine_dialogs: %1"_s.arg(effort.dialogs()));
+    co_await m_driver.screenshot(u"cleared"_s);
+    co_return m_driver.check(isCleared(), u"nothing has failed again"_s);
+}
+
+QCoro::Task<bool> Stations::reviewAll()
+{
+    const auto heading
+        = [this] { return Driver::rowWith(m_driver.shown<QTableView>("overviewCauses"), u"Decided"_s, {}); };
+    if (!co_await m_driver.until([heading] { return heading().isValid(); }, u"the overview has decided causes"_s))
+        co_return false;
+    auto *table = m_driver.shown<CauseTable>("overviewCauses");
+    table->scrollTo(heading());
+    Driver::click(*table->viewport(), table->controlRect(heading().siblingAtColumn(LetterGroupsModel::Step)).center());
+    const auto isChecked = [this] {
+        const QString counts = m_driver.text("combinedCounts");
+        return !counts.isEmpty() && !counts.contains(u'·');
+    };
+    if (!co_await m_driver.until(isChecked, u"Review all has all their messages ready"_s))
+        co_return false;
+    co_await m_driver.screenshot(u"review-all"_s);
+    qsizetype warnings = 0;
+    for (const auto *preflight : m_driver.shown("combinedDialog")->findChildren<PreflightPanel *>())
+        warnings += preflight->report()->findings.warnings();
+    Driver::say(u"routine_warnings: %1"_s.arg(warnings));
+    // This broker deletes the stored message with its dead letter, and the review warns of that.
+    if (m_office.workspace().current()->info().capabilities.removal != RemovalReach::LiveMessage
+        && !m_driver.check(warnings == 0, u"it has no warning"_s))
+        co_return false;
+    for (; warnings > 0 && m_driver.shown("combinedWarnings"); --warnings)
+        co_await m_driver.clickButton("combinedWarnings");
+    co_return co_await m_driver.confirm("combinedConfirm");
 }
 
 bool Stations::matchesBroker(const QAbstractItemModel &overview) const

@@ -29,6 +29,7 @@ private:
     QCoro::Task<bool> consumerGroups();
     QCoro::Task<bool> replay();
     QCoro::Task<bool> history();
+    QCoro::Task<bool> routine();
     QCoro::Task<bool> find();
     QCoro::Task<bool> activity();
     QCoro::Task<bool> commandPalette();
@@ -37,6 +38,7 @@ private:
     QCoro::Task<bool> overview();
 
     QCoro::Task<bool> showTimeout();
+    QCoro::Task<bool> reviewAll();
     QCoro::Task<bool> closeWindow(const char *name);
     [[nodiscard]] bool matchesBroker(const QAbstractItemModel &overview) const;
     QCoro::Task<void> overviewPictures(QWidget *window);

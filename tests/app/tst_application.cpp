@@ -6,10 +6,13 @@
 
 #include "command/environmentcredential.h"
 #include "practice/practicebroker.h"
+#include "letters/groups/groupby.h"
+#include "session/groupnotes.h"
 #include "session/profilestore.h"
 #include "session/secretstore.h"
 #include "session/workspace.h"
 #include "views/window/mainwindow.h"
+#include "watch/overviewsource.h"
 
 #include <QFile>
 #include <QSet>
@@ -44,6 +47,36 @@ private Q_SLOTS:
             brokers.insert(broker);
         }
         QCOMPARE(brokers.size(), 2);
+    }
+
+    void practiceHasARoutineThatIsDecidedOnce()
+    {
+        using enum CauseShare::State;
+        const QTemporaryDir dir;
+        Application office({.config = dir.path(), .data = dir.path()}, std::make_unique<MemorySecretStore>(), {});
+        auto *source = office.window().findChild<OverviewSource *>();
+        const auto counts = [source](CauseShare::State state) {
+            QList<qint64> found;
+            for (const OverviewCause &cause : source->causes(source->overview().rows)) {
+                if (cause.state() == state)
+                    found += cause.count;
+            }
+            return found;
+        };
+        office.openPractice();
+        QTRY_COMPARE(counts(Decided), (QList<qint64>{60, 36, 6}));
+        QTRY_COMPARE(counts(Waiting), (QList<qint64>{77, 1}));
+        QTRY_COMPARE(counts(Undecided), (QList<qint64>{73, 18, 14, 9, 6}));
+
+        auto *notes = office.window().findChild<GroupNotes *>();
+        const auto waiting = notes->notes(u"practice"_s, GroupBy().id()).ofQueue(u"orders"_s);
+        QCOMPARE(waiting.size(), 1);
+        notes->set({u"practice"_s, GroupBy().id(), waiting.begin().key(), u"orders"_s}, {}, false);
+        QVERIFY(office.workspace().close(u"practice"_s));
+        office.openPractice();
+        QTRY_COMPARE(counts(Undecided).size(), 6);
+        QTRY_COMPARE(counts(Waiting), QList<qint64>{1});
+        QVERIFY(!QFile::exists(dir.filePath(u"group-notes.json"_s)));
     }
 
     void savedConnectionOpensWithTheCredentialOfTheEnvironment()

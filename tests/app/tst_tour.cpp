@@ -27,18 +27,18 @@ private Q_SLOTS:
     void performs_data()
     {
         QTest::addColumn<QStringList>("arguments");
-        QTest::addColumn<int>("clicks");
+        QTest::addColumn<bool>("deletesLiveMessages"); // which each line of Review all warns of
         if (qEnvironmentVariable("DLO_TEST_SLOW") != u"1") {
-            QTest::newRow("light") << QStringList{} << 4;
+            QTest::newRow("light") << QStringList{} << false;
             return;
         }
-        QTest::newRow("Queen C++ 0.15") << QStringList{u"--profile"_s, u"cpp-0.15"_s} << 4;
-        QTest::newRow("Queen 2.x, dark") << QStringList{u"--profile"_s, u"raft-2"_s, u"--dark"_s} << 4;
+        QTest::newRow("Queen C++ 0.15") << QStringList{u"--profile"_s, u"cpp-0.15"_s} << true;
+        QTest::newRow("Queen 2.x, dark") << QStringList{u"--profile"_s, u"raft-2"_s, u"--dark"_s} << false;
     }
     void performs()
     {
         QFETCH(QStringList, arguments);
-        QFETCH(int, clicks);
+        QFETCH(bool, deletesLiveMessages);
         const QTemporaryDir folder;
         QProcess program;
         program.setProcessChannelMode(QProcess::MergedChannels);
@@ -58,14 +58,17 @@ private Q_SLOTS:
         QCOMPARE_GE(figure(output, u"review_words"_s), 20);
         QCOMPARE_LE(figure(output, u"review_words"_s), 70);
         // Exactly, so that a counter which misses events fails too.
-        QCOMPARE(figure(output, u"incident_clicks"_s), clicks);
+        QCOMPARE(figure(output, u"incident_clicks"_s), 4);
         QCOMPARE(figure(output, u"incident_dialogs"_s), 1);
+        QCOMPARE(figure(output, u"routine_warnings"_s), deletesLiveMessages ? 3 : 0);
+        QCOMPARE(figure(output, u"routine_clicks"_s), deletesLiveMessages ? 4 : 2);
+        QCOMPARE(figure(output, u"routine_dialogs"_s), 1);
         QCOMPARE(figure(output, u"menu_items"_s), 45);
         QCOMPARE_GE(figure(output, u"visible_rows"_s), 15);
         QCOMPARE_GE(figure(output, u"editor_lines"_s), 25);
 
         const auto pictures = QDir(folder.path()).entryList({u"*.png"_s}, QDir::Files);
-        QCOMPARE(pictures.size(), 22);
+        QCOMPARE(pictures.size(), deletesLiveMessages ? 23 : 24); // there, the trash stays empty
         for (const auto &name : pictures) {
             const QImage picture(folder.filePath(name));
             if (name.contains("overview-"_L1))
