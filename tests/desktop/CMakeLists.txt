@@ -21,10 +21,10 @@ set_property(TEST tst_desktopqueen APPEND PROPERTY ENVIRONMENT DLO_TEST_QUEEN=${
 # The overview ranks every DLQ of the cluster, so no other test may fail records meanwhile.
 get_property(kafka_tests GLOBAL PROPERTY DLO_KAFKA_TESTS)
 list(FILTER kafka_tests EXCLUDE REGEX "^tst_kafkalivefault")
-set_tests_properties(tst_desktopabsence tst_desktopfind
+set_tests_properties(tst_desktopabsence tst_desktopfind tst_desktoproutine
     PROPERTIES FIXTURES_REQUIRED "queen;kafka" RESOURCE_LOCK kafka DEPENDS "${kafka_tests}")
-set_property(TEST tst_desktopabsence tst_desktopfind APPEND PROPERTY
+set_property(TEST tst_desktopabsence tst_desktopfind tst_desktoproutine APPEND PROPERTY
     ENVIRONMENT DLO_TEST_QUEEN=${PROJECT_BINARY_DIR}/queen/server.json DLO_TEST_KAFKA=${PROJECT_BINARY_DIR}/kafka/server.json)
-set_property(TEST tst_desktopfind APPEND PROPERTY FIXTURES_REQUIRED rabbitmq_shared)
-set_property(TEST tst_desktopfind APPEND PROPERTY
+set_property(TEST tst_desktopfind tst_desktoproutine APPEND PROPERTY FIXTURES_REQUIRED rabbitmq_shared)
+set_property(TEST tst_desktopfind tst_desktoproutine APPEND PROPERTY
     ENVIRONMENT DLO_TEST_RABBITMQ=${PROJECT_BINARY_DIR}/rabbitmq_shared/server.json)

@@ -23,6 +23,9 @@ class HandOverJob(MainJob):
     def check_link_to_redriven(self, message_link):
         """For a broker that keeps redriven messages."""
 
+    def choose_pace(self, review):
+        """For a broker on which a paced run would wait for a consumer."""
+
     def hand_over(self):
         self.seeded = self.dead_letters()
         self.await_statistics()
@@ -62,7 +65,7 @@ class HandOverJob(MainJob):
         self.show_summary()
         self.focus(self.causes)
         app.key("F2")
-        form = app.dialog("Status and note")
+        form = app.dialog("Decision and note")
         self.enter(re.compile("^Owner"), owner, form)
         self.enter(re.compile("^Note"), text, form)
         app.click("Save", "push button", form)
@@ -85,7 +88,7 @@ class HandOverJob(MainJob):
         self.show_summary()
         self.focus(self.causes)
         app.key("F2")
-        form = app.dialog("Status and note")
+        form = app.dialog("Decision and note")
         field = app.find(re.compile("^Ticket"), "text", form)
         self.focus(field)
 
@@ -149,6 +152,7 @@ class HandOverJob(MainJob):
         title = f"Republish {len(similar)} messages"
         review = app.dialog(title)
         app.find_text("Owner: Ana · Since the deploy", review)
+        self.choose_pace(review)
         self.confirm(review, title)
         self.card(f"{len(similar)} republished")
         self.expect_sent(similar)

@@ -101,7 +101,7 @@ class AbsenceTest(DesktopCase):
         for dlq in self.dlqs:
             app.wait_equal(lambda d=dlq: self.news(d), ("4", "", []))
         app.key("ctrl+2")
-        app.find("Failure causes", "table")
+        app.find("Summary", "page tab")
         app.quit()
 
     def test_short_absence(self):
@@ -144,6 +144,10 @@ class AbsenceTest(DesktopCase):
 
     def show_overview(self):
         self.app.click("Overview", "check box")
+        self.show_queues()
+
+    def show_queues(self):
+        self.app.click("Queues", "page tab")
         self.table = self.app.find("Queues of all connections", "table")
 
     def row_of(self, dlq):
@@ -158,8 +162,20 @@ class AbsenceTest(DesktopCase):
         return depth, change, sorted(re.findall(r"New[^:]*: (.*?),", attention))
 
     def check_overview(self):
-        """Without a click or a key."""
-        self.table = self.app.find("Queues of all connections", "table")
+        """The causes are there without a click or a key, each in one row for both brokers."""
+        self.app.find("Causes", "page tab")
+        causes = self.app.find("Failure causes", "table")
+
+        def listed():
+            return {
+                cause: (count, status.startswith("New"))
+                for cause, count, _, _, status, _ in causes.rows()
+                if cause in (FIRST, SECOND, KNOWN)
+            }
+
+        expected = {FIRST: ("52", True), SECOND: ("30", True), KNOWN: ("8", False)}
+        self.app.wait_equal(listed, expected)
+        self.show_queues()
         for dlq in self.dlqs:
             expected = ("45", "+41", [FIRST, SECOND])
             self.app.wait_equal(lambda d=dlq: self.news(d), expected)

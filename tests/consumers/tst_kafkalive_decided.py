@@ -1,0 +1,17 @@
+# SPDX-FileCopyrightText: The Dead Letter Office authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Remembered decisions on Kafka."""
+
+import unittest
+
+from decided_case import QUEUE, DecidedCase
+from night_shops import KafkaShop
+
+
+class Decided(DecidedCase):
+    def test_routine_is_cleared_and_the_refund_stays(self):
+        self.decide_and_repeat(KafkaShop(QUEUE))
+
+
+if __name__ == "__main__":
+    unittest.main()
