@@ -69,6 +69,16 @@ class FindTest(DesktopCase):
         table = self.app.find("Search results", "table")
         return [table.cell(0, n).name for n in range(4 if table.row_count() else 0)]
 
+    def consume_until(self, text):
+        """The runs are paced, so each step waits for the consumers."""
+
+        def is_shown():
+            for broker in self.brokers:
+                broker.consume()
+            return text in self.app.texts()
+
+        self.app.wait(is_shown, text)
+
     def export(self):
         app, file = self.app, self.app.home / "report.csv"
         app.click("Export CSV…", "push button")
@@ -105,7 +115,7 @@ class FindTest(DesktopCase):
         time.sleep(READING_TIME)  # the dialog ignores an earlier click
         app.click("Redrive 178 messages", "push button", review)  # 5
         app.wait_until_closed(review)
-        app.find_text("179 redriven · 1 deleted · 20 not found")
+        self.consume_until("179 redriven · 1 deleted · 20 not found")
         self.assertEqual(self.export(), report)  # 6
 
         for (broker, queue), ids in self.listed.items():

@@ -114,6 +114,12 @@ class RabbitTest(EncryptedJob, HandOverJob):
         self.hand_over()
         self.check_broker_at_end()
 
+    def choose_pace(self, review):
+        self.app.click("Send everything", within=review)
+        self.app.wait(
+            lambda: not self.app.look("Send everything", within=review), "no pacing"
+        )
+
     def check_late_colleague(self, cause_link, message_link):
         app = self.app
         app.start(message_link)

@@ -54,6 +54,9 @@ class OrderDlqs(contextlib.ExitStack):
         self.env = {}
         self.start(relay)
 
+    def consume(self):
+        """Processes what waits, where there is a consumer that a paced run would wait for."""
+
 
 class QueenOrders(OrderDlqs):
     name = "Shop"
@@ -70,6 +73,10 @@ class QueenOrders(OrderDlqs):
         messages = [(unique_name(), order(number)) for number in numbers]
         self.tenant.dead_letter(queue, "Default", messages, error=ERROR)
 
+    def consume(self):
+        for queue in QUEUES:
+            self.tenant.drain(queue, "Default", "billing", "")
+
     def arrived(self, queue):
         return order_ids(each["data"] for each in self.tenant.arrived(queue))
 
@@ -79,6 +86,7 @@ class RabbitOrders(OrderDlqs):
 
     def start(self, relay):
         self.vhost = vhost = self.enter_context(Vhost())
+        self.consumed = {queue: [] for queue in QUEUES}
         for n, queue in enumerate(QUEUES):
             vhost.declare_dlq(queue, self.dlq(queue), "quorum" if n % 2 else "classic")
         self.port = relay(vhost.server.settings["amqpPort"])
@@ -96,8 +104,12 @@ class RabbitOrders(OrderDlqs):
         messages = [message(order(number), delivery_mode=2) for number in numbers]
         self.vhost.dead_letter(queue, self.dlq(queue), messages)
 
+    def consume(self):
+        for queue in QUEUES:
+            self.consumed[queue] += [each.body for each in self.vhost.take(queue)]
+
     def arrived(self, queue):
-        return order_ids(self.vhost.bodies(queue))
+        return order_ids(self.consumed[queue] + self.vhost.bodies(queue))
 
 
 class KafkaOrders(OrderDlqs):
