@@ -37,6 +37,7 @@ class Queen:
         self.server = queen_server.Server.create(Path(folder), os.getpid())
         self.meter = Meter(self.server.settings["port"], is_kafka=False)
         self.url = f"http://{HOST}:{self.meter.port}"
+        self.direct_url = self.server.url
 
     def close(self):
         self.server.remove()
@@ -118,6 +119,7 @@ class Kafka:
         self.server = kafka_server.Server.create(Path(folder), os.getpid())
         self.meter = Meter(self.server.settings["plaintextPort"], is_kafka=True)
         self.url = f"kafka://{HOST}:{self.meter.port}"
+        self.direct_url = f"kafka://{self.server.bootstrap}"
         self.settings = {"bootstrap.servers": self.server.bootstrap, "log_level": 0}
         self.producer = confluent_kafka.Producer(
             self.settings | {"batch.size": 16384}
@@ -151,7 +153,7 @@ class Kafka:
                     ERRORS[number // 10 % 3],
                     old + number,
                 )
-        assert self.producer.flush(180) == 0
+            assert self.producer.flush(180) == 0
         for queue in QUEUES:
             self.server.call("commit", f"{queue}-workers", queue, 0, 1)
 

@@ -1,8 +1,12 @@
 # SPDX-FileCopyrightText: The Dead Letter Office authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""measure.py [queen|kafka]: what an open window costs a broker. docs/development/performance.md has the method."""
+"""measure.py [queen|kafka] [traffic|overview]: what an open window costs a broker, and how soon it shows the causes.
+
+docs/development/performance.md has the method.
+"""
 
 import contextlib
+import itertools
 import subprocess
 import sys
 import tempfile
@@ -11,20 +15,16 @@ import time
 from application import Application
 from desktop import Desktop
 from estates import Kafka, Queen
+from overview import measure_overview, show_causes
 
 
 def wait_for_cause(app, cause):
-    """Until the first rows of the overview name it."""
-    app.key("ctrl+9")
-    table = app.find("Queues of all connections", "table")
-    columns = range(table.get("Table", "NColumns"))
+    """Until the overview names it."""
+    table = show_causes(app)
 
     def is_shown():
         time.sleep(0.5)  # so that looking does not slow the window down
-        rows = range(min(3, table.row_count()))
-        return any(
-            cause in table.cell(row, column).name for row in rows for column in columns
-        )
+        return any(cause in table.cell(row).name for row in range(table.row_count()))
 
     app.wait(is_shown, cause)
 
@@ -41,7 +41,7 @@ def start(app, estate, cause, *arguments):
             return cost
 
 
-def measure(app, estate):
+def measure_traffic(app, estate):
     estate.fill()
     seconds = estate.database_seconds()
     estate.download()
@@ -84,23 +84,33 @@ def measure(app, estate):
     app.quit()
 
 
+ESTATES = {"queen": Queen, "kafka": Kafka}
+PARTS = {"traffic": measure_traffic, "overview": measure_overview}
+OF_BOTH = (
+    *("first_start_ratio", "second_start_ratio", "arrival_kb", "idle_requests"),
+    "overview_ratio",
+)
+
+
+def chosen(choices):
+    return [name for name in choices if name in sys.argv] or list(choices)
+
+
 def main():
-    worst = dict.fromkeys(
-        ["first_start_ratio", "second_start_ratio", "arrival_kb", "idle_requests"], 0
-    )
-    for name in sys.argv[1:] or ["queen", "kafka"]:
+    if unknown := set(sys.argv[1:]) - {*ESTATES, *PARTS}:
+        sys.exit(f"footprint: there is no {unknown.pop()!r}\n{__doc__}")
+    worst = {}
+    for name, part in itertools.product(chosen(ESTATES), chosen(PARTS)):
         with (
             tempfile.TemporaryDirectory() as folder,
-            contextlib.closing(
-                {"queen": Queen, "kafka": Kafka}[name](folder)
-            ) as estate,
+            contextlib.closing(ESTATES[name](folder)) as estate,
             Desktop() as desktop,
             Application(desktop) as app,
         ):
-            for figure, value in measure(app, estate):
+            for figure, value in PARTS[part](app, estate):
                 print(f"{name}_{figure}: {value:.2f}", flush=True)
-                if figure in worst:
-                    worst[figure] = max(worst[figure], value)
+                if figure in OF_BOTH:
+                    worst[figure] = max(worst.get(figure, 0), value)
     for figure, value in worst.items():
         print(f"{figure}: {value:.2f}")
 
