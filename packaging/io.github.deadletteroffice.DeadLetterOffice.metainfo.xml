@@ -27,6 +27,7 @@
   <releases>
     <release version="0.4.0" date="2027-01-02" type="development">
       <description>
+        <p>A failure cause remembers its decision. The overview opens on the causes, and one review carries out all that are decided.</p>
         <p>A large redrive sends growing steps, slows down or pauses when its messages fail again, and can wait for the consumer to recover.</p>
         <p>The review warns of old and repeated events. A message that fails again keeps its place in the order.</p>
         <p>Reads stop before a RabbitMQ delivery limit or an SQS redrive policy removes a message. A locked connection can be allowed to renew messages.</p>

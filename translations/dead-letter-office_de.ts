@@ -444,6 +444,169 @@
     </message>
 </context>
 <context>
+    <name>DecisionTexts</name>
+    <message>
+        <source>Redrive</source>
+        <translation>Redrive</translation>
+    </message>
+    <message>
+        <source>Delete</source>
+        <translation>Löschen</translation>
+    </message>
+    <message>
+        <source>Until %1</source>
+        <comment>a time, or an event such as a release</comment>
+        <translation>Bis %1</translation>
+    </message>
+    <message>
+        <source>%1 after %2</source>
+        <comment>an action and a time</comment>
+        <translation>%1 nach %2</translation>
+    </message>
+    <message>
+        <source>Until it recovers</source>
+        <translation>Bis zur Erholung</translation>
+    </message>
+    <message>
+        <source>%1 when it recovers</source>
+        <comment>an action</comment>
+        <translation>%1 nach Erholung</translation>
+    </message>
+    <message>
+        <source>“%1”</source>
+        <comment>a quoted reason</comment>
+        <translation>„%1“</translation>
+    </message>
+    <message numerus="yes">
+        <source>held %1 of %Ln time(s)</source>
+        <translation>
+            <numerusform>%1 von %Ln Mal gehalten</numerusform>
+            <numerusform>%1 von %Ln Mal gehalten</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>(none)</source>
+        <comment>event type</comment>
+        <translation>(keiner)</translation>
+    </message>
+    <message>
+        <source>Event types: %1</source>
+        <translation>Ereignistypen: %1</translation>
+    </message>
+    <message>
+        <source>Filter: %1</source>
+        <translation>Filter: %1</translation>
+    </message>
+    <message>
+        <source>New type</source>
+        <translation>Neuer Typ</translation>
+    </message>
+    <message>
+        <source>Not covered</source>
+        <translation>Nicht erfasst</translation>
+    </message>
+    <message>
+        <source>Not checked</source>
+        <translation>Nicht geprüft</translation>
+    </message>
+    <message>
+        <source>Fix does not fit</source>
+        <translation>Passt nicht</translation>
+    </message>
+    <message>
+        <source>Failed again</source>
+        <translation>Erneut fehlgeschlagen</translation>
+    </message>
+    <message>
+        <source>Unusually many</source>
+        <translation>Auffällig viele</translation>
+    </message>
+    <message>
+        <source>About to expire</source>
+        <translation>Läuft bald ab</translation>
+    </message>
+    <message>
+        <source>Wait is over</source>
+        <translation>Frist vorbei</translation>
+    </message>
+    <message>
+        <source>Has stopped</source>
+        <translation>Abgeklungen</translation>
+    </message>
+    <message>
+        <source>Came back</source>
+        <translation>Wieder da</translation>
+    </message>
+    <message>
+        <source>The decision for this cause does not cover this event type.</source>
+        <translation>Die Entscheidung zu dieser Ursache gilt nicht für diesen Ereignistyp.</translation>
+    </message>
+    <message>
+        <source>These messages do not match the filter of the decision for this cause.</source>
+        <translation>Diese Nachrichten passen nicht zum Filter der Entscheidung zu dieser Ursache.</translation>
+    </message>
+    <message>
+        <source>These messages have not been read since the decision for this cause was made.</source>
+        <translation>Diese Nachrichten wurden seit der Entscheidung zu dieser Ursache nicht gelesen.</translation>
+    </message>
+    <message>
+        <source>The remembered fix does not repair these messages.</source>
+        <translation>Die gemerkte Korrektur repariert diese Nachrichten nicht.</translation>
+    </message>
+    <message>
+        <source>Messages of the last redrive have failed again.</source>
+        <translation>Nachrichten des letzten Redrives sind erneut fehlgeschlagen.</translation>
+    </message>
+    <message>
+        <source>%1 failed within a day. The usual number is %2.</source>
+        <translation>%1 sind innerhalb eines Tages fehlgeschlagen. Üblich sind %2.</translation>
+    </message>
+    <message>
+        <source>Some of the waiting messages expire within a day.</source>
+        <translation>Einige der wartenden Nachrichten laufen innerhalb eines Tages ab.</translation>
+    </message>
+    <message>
+        <source>The time that it waited for has passed.</source>
+        <translation>Der abgewartete Zeitpunkt ist vorbei.</translation>
+    </message>
+    <message>
+        <source>No message has failed with this cause for an hour.</source>
+        <translation>Seit einer Stunde ist keine Nachricht mit dieser Ursache fehlgeschlagen.</translation>
+    </message>
+    <message>
+        <source>It has occurred again since it was marked as resolved.</source>
+        <translation>Sie ist wieder aufgetreten, seit sie als behoben markiert wurde.</translation>
+    </message>
+    <message>
+        <source>The decision would cover messages that are not in this review. Select all messages of the cause, or all that match a filter.</source>
+        <translation>Die Entscheidung gälte auch für Nachrichten außerhalb dieser Prüfung. Wählen Sie alle Nachrichten der Ursache oder alle Treffer eines Filters aus.</translation>
+    </message>
+    <message>
+        <source>Some of these messages have neither an error text nor an event type, so later ones could not be told from valid messages.</source>
+        <translation>Einige dieser Nachrichten haben weder Fehlertext noch Ereignistyp. Spätere wären von gültigen Nachrichten nicht zu unterscheiden.</translation>
+    </message>
+    <message>
+        <source>This change has values for individual messages, and would fit no later ones.</source>
+        <translation>Diese Änderung enthält Werte für einzelne Nachrichten und würde zu keinen späteren passen.</translation>
+    </message>
+    <message>
+        <source>The originals stay in the DLQ, so the decision would send them again.</source>
+        <translation>Die Originale bleiben in der DLQ, sodass die Entscheidung sie erneut senden würde.</translation>
+    </message>
+    <message>
+        <source>These messages have more than 100 causes.</source>
+        <translation>Diese Nachrichten haben mehr als 100 Ursachen.</translation>
+    </message>
+    <message>
+        <source>The text of the cause may contain decrypted values, which are not written to disk.</source>
+        <translation>Der Text der Ursache kann entschlüsselte Werte enthalten, die nicht gespeichert werden.</translation>
+    </message>
+    <message>
+        <source>Fix and redrive</source>
+        <translation>Korrektur und Redrive</translation>
+    </message>
+</context>
+<context>
     <name>Decryption</name>
     <message>
         <source>The encrypted field %1 cannot be moved, copied or removed.</source>
@@ -2988,6 +3151,16 @@
     <message>
         <source>The messages have no source offsets.</source>
         <translation>Die Nachrichten haben keine Quell-Offsets.</translation>
+    </message>
+</context>
+<context>
+    <name>OverviewCauseTexts</name>
+    <message numerus="yes">
+        <source>%Ln queue(s)</source>
+        <translation>
+            <numerusform>%Ln Queue</numerusform>
+            <numerusform>%Ln Queues</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -10925,6 +11098,38 @@
         <source>Choose Resume to try now.</source>
         <translation>Wählen Sie „Fortsetzen“, um es sofort zu versuchen.</translation>
     </message>
+    <message numerus="yes">
+        <source>%Ln cause(s) need a decision</source>
+        <translation>
+            <numerusform>%Ln Ursache braucht eine Entscheidung</numerusform>
+            <numerusform>%Ln Ursachen brauchen eine Entscheidung</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>No cause needs a decision in the queues that could be checked</source>
+        <translation>In den geprüften Queues braucht keine Ursache eine Entscheidung</translation>
+    </message>
+    <message>
+        <source>No cause needs a decision</source>
+        <translation>Keine Ursache braucht eine Entscheidung</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln dead letter(s)</source>
+        <translation>
+            <numerusform>%Ln Dead Letter</numerusform>
+            <numerusform>%Ln Dead Letters</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>at least %1 new %2</source>
+        <comment>a number and a period</comment>
+        <translation>mindestens %1 neu %2</translation>
+    </message>
+    <message>
+        <source>%1 new %2</source>
+        <comment>a number and a period</comment>
+        <translation>%1 neu %2</translation>
+    </message>
 </context>
 <context>
     <name>UrlTr</name>
@@ -11809,6 +12014,10 @@ Copyright: die Autoren von Dead Letter Office. Freie Software unter der GNU Gene
         <source>Any group</source>
         <translation>Jede Gruppe</translation>
     </message>
+    <message>
+        <source>Leave out causes that are decided or waiting</source>
+        <translation>Entschiedene und wartende Ursachen nicht zählen</translation>
+    </message>
 </context>
 <context>
     <name>dlo::AlertRuleStore</name>
@@ -12287,18 +12496,175 @@ Wenn Sie trotzdem schließen, bleibt das Ergebnis unbekannt. Sie können es spä
     </message>
 </context>
 <context>
-    <name>dlo::CauseNoteDialog</name>
+    <name>dlo::CauseList</name>
     <message>
-        <source>Status and note</source>
-        <translation>Status und Notiz</translation>
+        <source>No dead letters.</source>
+        <translation>Keine Dead Letters.</translation>
+    </message>
+    <message>
+        <source>Show &amp;messages</source>
+        <translation>&amp;Nachrichten anzeigen</translation>
+    </message>
+    <message>
+        <source>Re&amp;view decision…</source>
+        <translation>Entscheidung &amp;prüfen…</translation>
+    </message>
+    <message>
+        <source>&amp;Redrive…</source>
+        <translation>&amp;Redrive…</translation>
+    </message>
+    <message>
+        <source>Fi&amp;x and redrive…</source>
+        <translation>&amp;Korrektur und Redrive…</translation>
+    </message>
+    <message>
+        <source>&amp;Delete…</source>
+        <translation>&amp;Löschen…</translation>
+    </message>
+    <message>
+        <source>&amp;Wait…</source>
+        <translation>&amp;Warten…</translation>
+    </message>
+    <message>
+        <source>Decision and &amp;note…</source>
+        <translation>Entscheidung und N&amp;otiz…</translation>
+    </message>
+    <message>
+        <source>&amp;Forget decision…</source>
+        <translation>Entscheidung &amp;vergessen…</translation>
+    </message>
+    <message>
+        <source>&amp;Forget saved fix…</source>
+        <translation>Gespeicherte Korrektur &amp;vergessen…</translation>
+    </message>
+</context>
+<context>
+    <name>dlo::CauseListModel</name>
+    <message>
+        <source>Finding the causes…</source>
+        <translation>Ursachen werden ermittelt…</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln queue(s)</source>
+        <translation>
+            <numerusform>%Ln Queue</numerusform>
+            <numerusform>%Ln Queues</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Not read</source>
+        <translation>Nicht gelesen</translation>
+    </message>
+    <message>
+        <source>Only a part of this DLQ was read</source>
+        <translation>Nur ein Teil dieser DLQ wurde gelesen</translation>
+    </message>
+    <message>
+        <source>The causes could not be read</source>
+        <translation>Die Ursachen konnten nicht gelesen werden</translation>
+    </message>
+    <message>
+        <source>Open</source>
+        <translation>Öffnen</translation>
+    </message>
+    <message>
+        <source>Changed DLQs, where reading counts as a delivery</source>
+        <translation>Geänderte DLQs, bei denen Lesen als Zustellung zählt</translation>
+    </message>
+    <message>
+        <source>Read…</source>
+        <translation>Lesen…</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln decision(s) without messages</source>
+        <translation>
+            <numerusform>%Ln Entscheidung ohne Nachrichten</numerusform>
+            <numerusform>%Ln Entscheidungen ohne Nachrichten</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Hide</source>
+        <translation>Ausblenden</translation>
+    </message>
+    <message>
+        <source>Show</source>
+        <translation>Anzeigen</translation>
+    </message>
+    <message>
+        <source>Decided</source>
+        <translation>Entschieden</translation>
+    </message>
+    <message>
+        <source>Review all %1…</source>
+        <translation>Alle %1 prüfen…</translation>
+    </message>
+    <message>
+        <source>Waiting</source>
+        <translation>Wartet</translation>
+    </message>
+    <message>
+        <source>Forget the fix “%1”…</source>
+        <translation>Korrektur „%1“ vergessen…</translation>
+    </message>
+    <message>
+        <source>Review decision…</source>
+        <translation>Entscheidung prüfen…</translation>
+    </message>
+    <message>
+        <source>Review fix…</source>
+        <translation>Korrektur prüfen…</translation>
+    </message>
+    <message>
+        <source>Find a fix…</source>
+        <translation>Korrektur suchen…</translation>
+    </message>
+    <message>
+        <source>Redrive…</source>
+        <translation>Redrive…</translation>
+    </message>
+    <message>
+        <source>Wait for a deploy…</source>
+        <translation>Auf Deployment warten…</translation>
+    </message>
+    <message>
+        <source>Show messages</source>
+        <translation>Nachrichten anzeigen</translation>
+    </message>
+    <message>
+        <source>Press Space for the next step: %1</source>
+        <translation>Leertaste für den nächsten Schritt: %1</translation>
     </message>
     <message>
         <source>Failure cause</source>
         <translation>Fehlerursache</translation>
     </message>
     <message>
-        <source>S&amp;tatus:</source>
-        <translation>S&amp;tatus:</translation>
+        <source>Messages</source>
+        <translation>Nachrichten</translation>
+    </message>
+    <message>
+        <source>Where</source>
+        <translation>Wo</translation>
+    </message>
+    <message>
+        <source>Last</source>
+        <comment>failure</comment>
+        <translation>Zuletzt</translation>
+    </message>
+    <message>
+        <source>Status</source>
+        <translation>Status</translation>
+    </message>
+    <message>
+        <source>Next step</source>
+        <translation>Nächster Schritt</translation>
+    </message>
+</context>
+<context>
+    <name>dlo::CauseNoteDialog</name>
+    <message>
+        <source>Failure cause</source>
+        <translation>Fehlerursache</translation>
     </message>
     <message>
         <source>&amp;Owner:</source>
@@ -12336,6 +12702,21 @@ Wenn Sie trotzdem schließen, bleibt das Ergebnis unbekannt. Sie können es spä
         <source>&amp;Queue:</source>
         <translation>&amp;Queue:</translation>
     </message>
+    <message>
+        <source>Decision and note</source>
+        <translation>Entscheidung und Notiz</translation>
+    </message>
+    <message>
+        <source>&amp;Decision:</source>
+        <translation>Ents&amp;cheidung:</translation>
+    </message>
+    <message numerus="yes">
+        <source>All %Ln queue(s)</source>
+        <translation>
+            <numerusform>%Ln Queue</numerusform>
+            <numerusform>Alle %Ln Queues</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>dlo::CauseNotesView</name>
@@ -12349,6 +12730,73 @@ Wenn Sie trotzdem schließen, bleibt das Ergebnis unbekannt. Sie können es spä
             <numerusform>%Ln weitere Ursache mit Notiz</numerusform>
             <numerusform>%Ln weitere Ursachen mit Notiz</numerusform>
         </translation>
+    </message>
+</context>
+<context>
+    <name>dlo::CauseReviewController</name>
+    <message>
+        <source>Read messages</source>
+        <translation>Nachrichten lesen</translation>
+    </message>
+    <message numerus="yes">
+        <source>The review reads %Ln DLQ(s). That briefly hides the messages from other consumers, and counts as a delivery of each.</source>
+        <translation>
+            <numerusform>Die Prüfung liest %Ln DLQ. Das verbirgt die Nachrichten kurz vor anderen Consumern und zählt jeweils als Zustellung.</numerusform>
+            <numerusform>Die Prüfung liest %Ln DLQs. Das verbirgt die Nachrichten kurz vor anderen Consumern und zählt jeweils als Zustellung.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>&amp;Read</source>
+        <translation>&amp;Lesen</translation>
+    </message>
+    <message>
+        <source>Could not read %1: %2</source>
+        <translation>%1 konnte nicht gelesen werden: %2</translation>
+    </message>
+    <message>
+        <source>Only a part of %1 could be read.</source>
+        <translation>Nur ein Teil von %1 konnte gelesen werden.</translation>
+    </message>
+    <message>
+        <source>Reading the messages for the review…</source>
+        <translation>Nachrichten für die Prüfung werden gelesen…</translation>
+    </message>
+    <message>
+        <source>These messages have left the DLQ, or need a new decision.</source>
+        <translation>Diese Nachrichten haben die DLQ verlassen oder brauchen eine neue Entscheidung.</translation>
+    </message>
+    <message>
+        <source>Review decided causes</source>
+        <translation>Entschiedene Ursachen prüfen</translation>
+    </message>
+    <message>
+        <source>Review a cause on several connections</source>
+        <translation>Ursache in mehreren Verbindungen prüfen</translation>
+    </message>
+</context>
+<context>
+    <name>dlo::CauseRouter</name>
+    <message>
+        <source>The list of runs shows why.</source>
+        <translation>Die Liste der Läufe nennt den Grund.</translation>
+    </message>
+    <message>
+        <source>%1: %2 redriven, %3 deleted.</source>
+        <translation>%1: %2 zurückgeführt, %3 gelöscht.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln reviewed message(s) were not processed.</source>
+        <translation>
+            <numerusform>%Ln geprüfte Nachricht wurde nicht verarbeitet.</numerusform>
+            <numerusform>%Ln geprüfte Nachrichten wurden nicht verarbeitet.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>dlo::CauseTable</name>
+    <message>
+        <source>Failure causes</source>
+        <translation>Fehlerursachen</translation>
     </message>
 </context>
 <context>
@@ -12564,14 +13012,6 @@ Nicht verfügbar: %2</translation>
         <translation>Auf &amp;diese Nachrichten filtern</translation>
     </message>
     <message>
-        <source>Status and &amp;note…</source>
-        <translation>Status und &amp;Notiz…</translation>
-    </message>
-    <message>
-        <source>Edit the status, owner, ticket and note of this row (F2)</source>
-        <translation>Status, Zuständigkeit, Ticket und Notiz dieser Zeile bearbeiten (F2)</translation>
-    </message>
-    <message>
         <source>O&amp;pen ticket</source>
         <translation>Ticket &amp;öffnen</translation>
     </message>
@@ -12602,6 +13042,14 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Selected cause</source>
         <translation>Gewählte Ursache</translation>
+    </message>
+    <message>
+        <source>Decision and &amp;note…</source>
+        <translation>Entscheidung und N&amp;otiz…</translation>
+    </message>
+    <message>
+        <source>Wait with this row, forget its decision, or edit its owner, ticket and note (F2)</source>
+        <translation>Mit dieser Zeile warten, ihre Entscheidung vergessen oder Zuständigkeit, Ticket und Notiz bearbeiten (F2)</translation>
     </message>
 </context>
 <context>
@@ -12711,6 +13159,10 @@ Nicht verfügbar: %2</translation>
         <source>Unlock…</source>
         <translation>Entsperren…</translation>
     </message>
+    <message>
+        <source>Redrive search results</source>
+        <translation>Redrive der Suchergebnisse</translation>
+    </message>
 </context>
 <context>
     <name>dlo::CombinedReviewDialog</name>
@@ -12721,14 +13173,6 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Show warnings</source>
         <translation>Warnungen anzeigen</translation>
-    </message>
-    <message>
-        <source>Redrive search results</source>
-        <translation>Suchergebnisse erneut senden</translation>
-    </message>
-    <message>
-        <source>Connections to redrive on</source>
-        <translation>Verbindungen für den Redrive</translation>
     </message>
     <message>
         <source>Checking…</source>
@@ -12794,6 +13238,28 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>A connection has changed. Nothing was sent.</source>
         <translation>Eine Verbindung hat sich geändert. Nichts wurde gesendet.</translation>
+    </message>
+    <message>
+        <source>Parts of the review</source>
+        <translation>Teile der Prüfung</translation>
+    </message>
+    <message numerus="yes">
+        <source>Delete %Ln message(s)</source>
+        <translation>
+            <numerusform>%Ln Nachricht löschen</numerusform>
+            <numerusform>%Ln Nachrichten löschen</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Discard %Ln message(s)</source>
+        <translation>
+            <numerusform>%Ln Nachricht verwerfen</numerusform>
+            <numerusform>%Ln Nachrichten verwerfen</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Redrive %1 and delete %2</source>
+        <translation>%1 zurückführen und %2 löschen</translation>
     </message>
 </context>
 <context>
@@ -13816,6 +14282,80 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>%1: %2</source>
         <translation>%1: %2</translation>
+    </message>
+</context>
+<context>
+    <name>dlo::DecisionController</name>
+    <message>
+        <source>Forget decision</source>
+        <translation>Entscheidung vergessen</translation>
+    </message>
+    <message>
+        <source>Forget saved fix</source>
+        <translation>Gespeicherte Korrektur vergessen</translation>
+    </message>
+    <message>
+        <source>The cause will need a decision again. Its owner, ticket and note stay.</source>
+        <translation>Die Ursache braucht dann wieder eine Entscheidung. Zuständigkeit, Ticket und Notiz bleiben.</translation>
+    </message>
+    <message>
+        <source>Contains decrypted values.</source>
+        <translation>Enthält entschlüsselte Werte.</translation>
+    </message>
+    <message>
+        <source>&amp;Forget</source>
+        <translation>&amp;Vergessen</translation>
+    </message>
+</context>
+<context>
+    <name>dlo::DecisionForm</name>
+    <message>
+        <source>Decision</source>
+        <translation>Entscheidung</translation>
+    </message>
+    <message>
+        <source>What to wait for</source>
+        <translation>Worauf gewartet wird</translation>
+    </message>
+    <message>
+        <source>release 4.2</source>
+        <translation>Release 4.2</translation>
+    </message>
+    <message>
+        <source>Name of the fix</source>
+        <translation>Name der Korrektur</translation>
+    </message>
+    <message>
+        <source>Date and time to wait for</source>
+        <translation>Datum und Uhrzeit, bis zu denen gewartet wird</translation>
+    </message>
+    <message>
+        <source>None</source>
+        <translation>Keine</translation>
+    </message>
+    <message>
+        <source>Forget it</source>
+        <translation>Vergessen</translation>
+    </message>
+    <message>
+        <source>Wait for</source>
+        <translation>Warten auf</translation>
+    </message>
+    <message>
+        <source>Wait until</source>
+        <translation>Warten bis</translation>
+    </message>
+    <message>
+        <source>Wait until it recovers</source>
+        <translation>Bis zur Erholung warten</translation>
+    </message>
+    <message>
+        <source>That time is in the past.</source>
+        <translation>Dieser Zeitpunkt liegt in der Vergangenheit.</translation>
+    </message>
+    <message>
+        <source>Until no message has failed with this cause for an hour.</source>
+        <translation>Bis eine Stunde lang keine Nachricht mit dieser Ursache fehlgeschlagen ist.</translation>
     </message>
 </context>
 <context>
@@ -16433,14 +16973,6 @@ queue:  group:  partition:  error:  header:  payload:  id:  trace:  size:&gt;1MB
         <source>Dismiss this suggestion</source>
         <translation>Vorschlag ausblenden</translation>
     </message>
-    <message>
-        <source>Saved &amp;fixes…</source>
-        <translation>&amp;Gespeicherte Korrekturen…</translation>
-    </message>
-    <message>
-        <source>List, rename and remove saved fixes</source>
-        <translation>Gespeicherte Korrekturen anzeigen, umbenennen und entfernen</translation>
-    </message>
 </context>
 <context>
     <name>dlo::Folding</name>
@@ -16667,6 +17199,18 @@ queue:  group:  partition:  error:  header:  payload:  id:  trace:  size:&gt;1MB
             <numerusform>%Ln Nachrichten</numerusform>
         </translation>
     </message>
+    <message>
+        <source>Decided</source>
+        <translation>Entschieden</translation>
+    </message>
+    <message>
+        <source>Waiting</source>
+        <translation>Wartet</translation>
+    </message>
+    <message>
+        <source>Review decision…</source>
+        <translation>Entscheidung prüfen…</translation>
+    </message>
 </context>
 <context>
     <name>dlo::Groups</name>
@@ -16781,13 +17325,6 @@ queue:  group:  partition:  error:  header:  payload:  id:  trace:  size:&gt;1MB
     <message>
         <source>Failure cause</source>
         <translation>Fehlerursache</translation>
-    </message>
-</context>
-<context>
-    <name>dlo::GroupsTable</name>
-    <message>
-        <source>Failure causes</source>
-        <translation>Fehlerursachen</translation>
     </message>
 </context>
 <context>
@@ -19536,6 +20073,18 @@ Nicht verfügbar: %2</translation>
             <numerusform>%Ln geänderte DLQs lesen</numerusform>
         </translation>
     </message>
+    <message>
+        <source>Views of the overview</source>
+        <translation>Ansichten der Übersicht</translation>
+    </message>
+    <message>
+        <source>Causes</source>
+        <translation>Ursachen</translation>
+    </message>
+    <message>
+        <source>Queues</source>
+        <translation>Queues</translation>
+    </message>
 </context>
 <context>
     <name>dlo::OverviewTable</name>
@@ -20198,6 +20747,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Someone else has redriven this message. To send it again, select the checkbox above.</source>
         <translation>Jemand anderes hat diese Nachricht erneut zugestellt. Um sie nochmals zu senden, aktivieren Sie das Kontrollkästchen oben.</translation>
+    </message>
+    <message>
+        <source>Checking what the decision would cover…</source>
+        <translation>Umfang der Entscheidung wird geprüft…</translation>
     </message>
 </context>
 <context>
@@ -21157,6 +21710,43 @@ Nicht verfügbar: %2</translation>
     </message>
 </context>
 <context>
+    <name>dlo::RememberForm</name>
+    <message>
+        <source>Remember &amp;this decision</source>
+        <translation>Diese Entscheidung merken</translation>
+    </message>
+    <message>
+        <source>Later messages of the same kind are then listed as decided. Nothing is done to them until you review them.</source>
+        <translation>Spätere Nachrichten derselben Art gelten dann als entschieden. Bis Sie sie prüfen, geschieht mit ihnen nichts.</translation>
+    </message>
+    <message>
+        <source>Remember &amp;this decision, and write its decrypted values to disk</source>
+        <translation>Diese Entscheidung merken und ihre entschlüsselten Werte speichern</translation>
+    </message>
+    <message>
+        <source>Remember changes to &amp;this decision</source>
+        <translation>Änderungen an dieser Entscheidung merken</translation>
+    </message>
+    <message>
+        <source>It cannot be remembered. %1</source>
+        <translation>Sie kann nicht gemerkt werden. %1</translation>
+    </message>
+    <message numerus="yes">
+        <source>For %Ln cause(s)</source>
+        <translation>
+            <numerusform>Für %Ln Ursache</numerusform>
+            <numerusform>Für %Ln Ursachen</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln queue(s)</source>
+        <translation>
+            <numerusform>%Ln Queue</numerusform>
+            <numerusform>%Ln Queues</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>dlo::ReopenController</name>
     <message numerus="yes">
         <source>%Ln message(s) reopened</source>
@@ -22025,37 +22615,6 @@ Nicht verfügbar: %2</translation>
     </message>
 </context>
 <context>
-    <name>dlo::SaveFixForm</name>
-    <message>
-        <source>Save &amp;fix</source>
-        <translation>Korrektur speic&amp;hern</translation>
-    </message>
-    <message>
-        <source>Write its decrypted values to disk</source>
-        <translation>Entschlüsselte Werte speichern</translation>
-    </message>
-    <message>
-        <source>Replace the saved fix</source>
-        <translation>Gespeicherte ersetzen</translation>
-    </message>
-    <message>
-        <source>Save</source>
-        <translation>Speichern</translation>
-    </message>
-    <message>
-        <source>Suggest this fix when the failure cause returns</source>
-        <translation>Diese Korrektur vorschlagen, wenn die Fehlerursache wieder auftritt</translation>
-    </message>
-    <message>
-        <source>Name:</source>
-        <translation>Name:</translation>
-    </message>
-    <message>
-        <source>Saved as “%1”.</source>
-        <translation>Als „%1“ gespeichert.</translation>
-    </message>
-</context>
-<context>
     <name>dlo::SavePlanDialog</name>
     <message>
         <source>Save plan</source>
@@ -22100,41 +22659,6 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>The file contains the messages, their payloads and the action. In a team folder, others can read it.</source>
         <translation>Die Datei enthält die Nachrichten, ihre Payloads und die Aktion. In einem Teamordner können andere sie lesen.</translation>
-    </message>
-</context>
-<context>
-    <name>dlo::SavedFixesDialog</name>
-    <message>
-        <source>Re&amp;name</source>
-        <translation>&amp;Umbenennen</translation>
-    </message>
-    <message>
-        <source>&amp;Remove</source>
-        <translation>&amp;Entfernen</translation>
-    </message>
-    <message>
-        <source>&amp;Undo remove</source>
-        <translation>&amp;Rückgängig</translation>
-    </message>
-    <message>
-        <source>Saved fixes</source>
-        <translation>Gespeicherte Korrekturen</translation>
-    </message>
-    <message>
-        <source>Name</source>
-        <translation>Name</translation>
-    </message>
-    <message>
-        <source>Queue</source>
-        <translation>Queue</translation>
-    </message>
-    <message>
-        <source>Failure cause</source>
-        <translation>Fehlerursache</translation>
-    </message>
-    <message>
-        <source>No saved fixes. Edit a message, apply the edit to similar messages and click “Save fix” in the review.</source>
-        <translation>Keine gespeicherten Korrekturen. Bearbeiten Sie eine Nachricht, wenden Sie die Änderung auf ähnliche an und klicken Sie dort auf „Korrektur speichern“.</translation>
     </message>
 </context>
 <context>

@@ -2,6 +2,16 @@
 <!DOCTYPE TS>
 <TS version="2.1" language="en" sourcelanguage="en">
 <context>
+    <name>DecisionTexts</name>
+    <message numerus="yes">
+        <source>held %1 of %Ln time(s)</source>
+        <translation>
+            <numerusform>held %1 of %Ln time</numerusform>
+            <numerusform>held %1 of %Ln times</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>EventCheck</name>
     <message numerus="yes">
         <source>For example, the same event for %1 is selected %Ln time(s).</source>
@@ -399,6 +409,16 @@
         <translation>
             <numerusform>%Ln byte</numerusform>
             <numerusform>%Ln bytes</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>OverviewCauseTexts</name>
+    <message numerus="yes">
+        <source>%Ln queue(s)</source>
+        <translation>
+            <numerusform>%Ln queue</numerusform>
+            <numerusform>%Ln queues</numerusform>
         </translation>
     </message>
 </context>
@@ -1271,6 +1291,20 @@
             <numerusform>%Ln messages left the queue during the read. Its redrive policy may have moved them.</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>%Ln cause(s) need a decision</source>
+        <translation>
+            <numerusform>%Ln cause needs a decision</numerusform>
+            <numerusform>%Ln causes need a decision</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln dead letter(s)</source>
+        <translation>
+            <numerusform>%Ln dead letter</numerusform>
+            <numerusform>%Ln dead letters</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>Verification</name>
@@ -1355,12 +1389,59 @@
     </message>
 </context>
 <context>
+    <name>dlo::CauseListModel</name>
+    <message numerus="yes">
+        <source>%Ln queue(s)</source>
+        <translation>
+            <numerusform>%Ln queue</numerusform>
+            <numerusform>%Ln queues</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln decision(s) without messages</source>
+        <translation>
+            <numerusform>%Ln decision without messages</numerusform>
+            <numerusform>%Ln decisions without messages</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>dlo::CauseNoteDialog</name>
+    <message numerus="yes">
+        <source>All %Ln queue(s)</source>
+        <translation>
+            <numerusform>%Ln queue</numerusform>
+            <numerusform>All %Ln queues</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>dlo::CauseNotesView</name>
     <message numerus="yes">
         <source>%Ln more cause(s) with a note</source>
         <translation>
             <numerusform>%Ln more cause with a note</numerusform>
             <numerusform>%Ln more causes with a note</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>dlo::CauseReviewController</name>
+    <message numerus="yes">
+        <source>The review reads %Ln DLQ(s). That briefly hides the messages from other consumers, and counts as a delivery of each.</source>
+        <translation>
+            <numerusform>The review reads %Ln DLQ. That briefly hides the messages from other consumers, and counts as a delivery of each.</numerusform>
+            <numerusform>The review reads %Ln DLQs. That briefly hides the messages from other consumers, and counts as a delivery of each.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>dlo::CauseRouter</name>
+    <message numerus="yes">
+        <source>%Ln reviewed message(s) were not processed.</source>
+        <translation>
+            <numerusform>%Ln reviewed message was not processed.</numerusform>
+            <numerusform>%Ln reviewed messages were not processed.</numerusform>
         </translation>
     </message>
 </context>
@@ -1396,6 +1477,20 @@
         <translation>
             <numerusform>Redrive %Ln message</numerusform>
             <numerusform>Redrive %Ln messages</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Delete %Ln message(s)</source>
+        <translation>
+            <numerusform>Delete %Ln message</numerusform>
+            <numerusform>Delete %Ln messages</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Discard %Ln message(s)</source>
+        <translation>
+            <numerusform>Discard %Ln message</numerusform>
+            <numerusform>Discard %Ln messages</numerusform>
         </translation>
     </message>
 </context>
@@ -2198,6 +2293,23 @@
         <translation>
             <numerusform>Retention removed up to %Ln message during the read.</numerusform>
             <numerusform>Retention removed up to %Ln messages during the read.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>dlo::RememberForm</name>
+    <message numerus="yes">
+        <source>For %Ln cause(s)</source>
+        <translation>
+            <numerusform>For %Ln cause</numerusform>
+            <numerusform>For %Ln causes</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln queue(s)</source>
+        <translation>
+            <numerusform>%Ln queue</numerusform>
+            <numerusform>%Ln queues</numerusform>
         </translation>
     </message>
 </context>

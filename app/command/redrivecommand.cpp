@@ -65,7 +65,7 @@ ExitCode checkDecidedArguments(CommandContext &context, PlanExecution::Mode mode
     const CommandArguments &arguments = context.arguments();
     if (arguments.words.size() > (arguments.has(u"queue"_s) ? 1 : 0))
         return context.out().failUsage(u"--decided takes no plan file. To limit it to a queue, use --queue."_s);
-    QStringList others{u"skip"_s, u"yes-sent-before"_s, u"yes-redrive-again"_s, u"whole-groups"_s};
+    QStringList others{u"skip"_s, u"side-effects"_s, u"yes-sent-before"_s, u"yes-redrive-again"_s, u"whole-groups"_s};
     for (const CommandOption &option : queueOptions() + planoptions::ofRun()) {
         if (!std::ranges::contains(paceoptions::options(), option.name, &CommandOption::name))
             others += option.name;

@@ -109,6 +109,15 @@ CauseNote ReviewedCause::addTo(CauseNote note, const PlanHead &head, qint64 run)
     return note;
 }
 
+CauseNote ReviewedCause::endWaitIn(CauseNote note) const
+{
+    for (const Decision &earlier : replaces) {
+        if (earlier.kind == Decision::Kind::Wait)
+            removeDecision(note.decisions, earlier);
+    }
+    return note;
+}
+
 CauseNote withRun(CauseNote note, const Decision &decision, qint64 perDay, qint64 run)
 {
     const auto stored = std::ranges::find_if(note.decisions, std::bind_front(&Decision::doesTheSameAs, &decision));

@@ -41,6 +41,8 @@ struct ReviewedCause
     [[nodiscard]] QByteArray noteKey() const;
     //! \a note with this decision, to do as \a head says, which \a run has just begun. 0: there is no run.
     [[nodiscard]] CauseNote addTo(CauseNote note, const PlanHead &head, qint64 run) const;
+    //! \a note once the messages have been acted on without a new decision, which ends a wait for them.
+    [[nodiscard]] CauseNote endWaitIn(CauseNote note) const;
 };
 //! \a note after \a run has carried out its \a decision once more, unless that has been changed or forgotten.
 [[nodiscard]] CauseNote withRun(CauseNote note, const Decision &decision, qint64 perDay, qint64 run);

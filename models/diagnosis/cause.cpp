@@ -207,12 +207,17 @@ const FailureCause &causeOfError(const LetterEntry &letter)
 QString eventTypeOf(const LetterEntry &letter, const MessageDecoder &decoder)
 {
     std::optional<ReadablePayload> decoded;
-    QString type;
+    QByteArrayView json;
     if (isStoredAsJson(letter, decoder))
-        type = eventTypeInPayload(*letter.payload());
+        json = *letter.payload();
     else if (letter.payload() && (decoded = readPayload(letter.letter(), decoder)))
-        type = eventTypeInPayload(decoded->text);
-    return type.isEmpty() ? eventTypeInHeaders(letter.headers()) : storableType(type, letter, decoded);
+        json = decoded->text;
+    if (const QString type = eventTypeInPayload(json); !type.isEmpty())
+        return storableType(type, letter, decoded);
+    if (QString type = eventTypeInHeaders(letter.headers()); !type.isEmpty())
+        return type;
+    const QString code = eventCodeInPayload(json);
+    return code.isEmpty() ? code : storableType(code, letter, decoded);
 }
 
 QString typedCauseOf(const LetterEntry &letter, const MessageDecoder &decoder)

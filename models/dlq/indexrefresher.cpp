@@ -321,6 +321,10 @@ void IndexRefresher::compare(const QString &queue, Dlq &dlq)
         dlq.differsSince.reset();
         return;
     }
+    // An earlier start or a command has removed messages since the read, so the same depth now means arrivals.
+    if (const auto &removals = history->ownRemovals; !removals.empty() && removals.back() > history->readAt
+        && dlq.countedAt > removals.back() && *dlq.depth - dlq.unseen > count)
+        dlq.readDepth.reset();
     if (dlq.depth != dlq.readDepth && (canRead ? dlq.readInPoll < dlq.countedInPoll : isAfterRead))
         dlq.request(Scope::Newest);
     if (isAfterRead && dlq.depth != dlq.wholeDepth)

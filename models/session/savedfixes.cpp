@@ -28,11 +28,6 @@ QCoro::Task<Result<void>> SavedFixes::save(const SavedFix &fix, SaveFixOptions o
     return run([file = m_file, fix, options] { return file.save(fix, options); });
 }
 
-QCoro::Task<Result<void>> SavedFixes::rename(const QString &name, const QString &newName)
-{
-    return run([file = m_file, name, newName] { return file.rename(name, newName); });
-}
-
 QCoro::Task<Result<void>> SavedFixes::remove(const QString &name)
 {
     return run([file = m_file, name] { return file.remove(name); });

@@ -27,7 +27,6 @@ public:
 
     QCoro::Task<Result<void>> load();
     QCoro::Task<Result<void>> save(const SavedFix &fix, SaveFixOptions options = {});
-    QCoro::Task<Result<void>> rename(const QString &name, const QString &newName);
     QCoro::Task<Result<void>> remove(const QString &name);
 
 Q_SIGNALS:

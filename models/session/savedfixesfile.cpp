@@ -205,22 +205,6 @@ Result<SavedFixesFile::Fixes> SavedFixesFile::save(SavedFix fix, SaveFixOptions 
     });
 }
 
-Result<SavedFixesFile::Fixes> SavedFixesFile::rename(const QString &name, const QString &newName) const
-{
-    const auto wanted = validFixName(newName);
-    if (!wanted)
-        return fail(wanted.error());
-    return update([&](Fixes &fixes) -> Result<void> {
-        const auto fix = std::ranges::find(fixes, name, &SavedFix::name);
-        if (fix == fixes.end())
-            return fixesError(ErrorKind::NotFound, codeName(ErrorCode::FixNotFound));
-        if (*wanted != name && std::ranges::contains(fixes, *wanted, &SavedFix::name))
-            return fixesError(ErrorKind::Conflict, codeName(ErrorCode::FixNameTaken));
-        fix->name = *wanted;
-        return {};
-    });
-}
-
 Result<SavedFixesFile::Fixes> SavedFixesFile::remove(const QString &name) const
 {
     return update([&](Fixes &fixes) -> Result<void> {

@@ -53,7 +53,6 @@ public:
 
     [[nodiscard]] Result<Fixes> read() const; //!< a missing file has no fixes
     [[nodiscard]] Result<Fixes> save(SavedFix fix, SaveFixOptions options = {}) const;
-    [[nodiscard]] Result<Fixes> rename(const QString &name, const QString &newName) const;
     [[nodiscard]] Result<Fixes> remove(const QString &name) const;
 
 private:

@@ -267,8 +267,14 @@ std::vector<OverviewCause> OverviewSource::causes(const std::vector<OverviewRow>
         fixes.insert(fixes.end(), saved.begin(), saved.end());
         return fixes;
     });
+    const auto isDecided = [&rows](const SavedFix &fix) {
+        return std::ranges::any_of(rows, [&fix](const OverviewRow &row) {
+            return row.queue == fix.queue
+                && std::ranges::contains(row.decisions | std::views::join, fix.name, &Decision::label);
+        });
+    };
     for (const SavedFix &fix : saved) {
-        if (!std::ranges::contains(found, fix, &OverviewCause::knownFix))
+        if (!std::ranges::contains(found, fix, &OverviewCause::knownFix) && !isDecided(fix))
             found.push_back({.id = fix.name, .knownFix = fix});
     }
     return found;

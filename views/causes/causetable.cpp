@@ -81,7 +81,7 @@ void CauseTable::fit()
     const bool isOverview = m_layout == Layout::Overview;
     verticalHeader()->setDefaultSectionSize(GroupDelegate::rowHeight(font()) - (isOverview ? style::smallGap : 0));
     const int count = widthFor(Count, 9);
-    const int step = std::clamp(width() * (isOverview ? 24 : 28) / 100, widthFor(Step, 20), widthFor(Step, 60));
+    const int step = std::clamp(width() * 28 / 100, widthFor(Step, 20), widthFor(Step, 60));
     int room = width() - count - step;
     for (const int column : {Status, isOverview ? FirstSeen : LastSeen, isOverview ? LastSeen : FirstSeen}) {
         const bool isWide = column == Status || (isOverview && column == FirstSeen);

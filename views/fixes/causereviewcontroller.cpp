@@ -224,7 +224,8 @@ QCoro::Task<> CauseReviewController::review(CauseRequest request)
     std::vector<FoundLetters> found;
     for (auto &[at, line] : lines) {
         line.title = overviewcausetexts::title(request.causes[at]);
-        line.subtitle = visible(line.connectionName) + u" › "_s + line.subtitle;
+        if (connections.size() > 1)
+            line.subtitle.prepend(visible(line.connectionName) + u" › "_s);
         if (!line.continued.empty())
             line.subtitle.prepend(decisiontexts::line(line.continued.front().decision) + u" · "_s);
         found.push_back(std::move(line));

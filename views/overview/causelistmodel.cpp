@@ -11,6 +11,8 @@
 #include "views/text/decisiontexts.h"
 #include "views/text/sentences.h"
 #include "views/text/visibletext.h"
+#include "masking/displaymask.h"
+#include "views/text/steptexts.h"
 
 #include <QLocale>
 
@@ -296,6 +298,11 @@ QString CauseListModel::details(int row, int column) const
             lines << decisiontexts::summary(*part.share.decision, part.share.status)
                   << decisiontexts::scope(*part.share.decision);
     }
+    const auto isMasked = [](const CausePart &part) { return !DisplayMask::activeFor(part.profileId).isEmpty(); };
+    if (const auto decision = cause.parts.empty() ? std::nullopt : cause.parts.front().share.decision;
+        column == CauseColumn::Step && decision && decision->kind == Decision::Kind::Fix
+        && std::ranges::none_of(cause.parts, isMasked))
+        lines += describeChange(decision->head().change);
     lines.removeAll(QString());
     lines.removeDuplicates();
     return lines.mid(0, mostLines).join(u'\n');

@@ -13,6 +13,7 @@
 #include "views/text/decisiontexts.h"
 
 #include <QCoreApplication>
+#include <QLocale>
 
 #include <climits>
 
@@ -137,7 +138,12 @@ QString causesDetails(const Overview &overview, const std::vector<OverviewCause>
     QStringList parts;
     if (count > 0)
         parts << Tr::tr("%Ln dead letter(s)", nullptr, pluralCount(count));
-    if (overview.arrived > 0 || (overview.checkedConnections > 0 && overview.loadingConnections == 0))
+    const bool isPartial = overview.unknownQueues + overview.uncheckedConnections + overview.loadingConnections > 0;
+    if (overview.arrived > 0)
+        parts << (isPartial ? Tr::tr("at least %1 new %2", "a number and a period")
+                            : Tr::tr("%1 new %2", "a number and a period"))
+                     .arg(QLocale().toString(overview.arrived), periodText(overview));
+    else if (overview.checkedConnections > 0 && overview.loadingConnections == 0)
         parts << headline(overview);
     return parts.join(u" · "_s);
 }

@@ -10,7 +10,6 @@
 #include "views/review/planreview.h"
 #include "views/send/reviewdialog.h"
 #include "views/send/unlockdialog.h"
-#include "views/redrive/runsequence.h"
 
 #include <QPushButton>
 
@@ -96,7 +95,7 @@ void CombinedRedriveController::start(const std::vector<ConnectionReview *> &rev
     for (auto &[session, steps] : bySession) {
         auto *sequence = new RunSequence(*session, m_redrives, std::move(steps));
         connect(sequence, &RunSequence::ended, this,
-                [this, session](qint64 notDone) { Q_EMIT runsEnded(session, notDone); });
+                [this, session](const RunSequence::Totals &totals) { Q_EMIT runsEnded(session, totals); });
         sequence->start();
         Q_EMIT runStarted(session);
     }

@@ -4,6 +4,7 @@
 #pragma once
 
 #include "views/redrive/foundletters.h"
+#include "views/redrive/runsequence.h"
 
 #include <QObject>
 #include <QPointer>
@@ -31,7 +32,7 @@ public:
 
 Q_SIGNALS:
     void runStarted(dlo::Session *session);
-    void runsEnded(dlo::Session *session, qint64 notDone); //!< RunSequence::ended()
+    void runsEnded(dlo::Session *session, const dlo::RunSequence::Totals &totals); //!< RunSequence::ended()
 
 private:
     void openSingle(ConnectionReview *review);

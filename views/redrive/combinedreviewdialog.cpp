@@ -135,7 +135,9 @@ void CombinedReviewDialog::addRow(ConnectionReview *connection)
                                                                        : connection->found().title);
     item->setCheckable(true);
     item->setCheckState(Qt::Checked);
-    if (const auto environment = connection->environment())
+    // The text of a cause needs the room.
+    if (const auto environment = connection->environment();
+        environment && (connection->found().title.isEmpty() || environment == Environment::Production))
         item->setData(int(*environment), ConnectionReviewDelegate::EnvironmentRole);
     item->setData(plantexts::number(std::ssize(connection->letters())), ConnectionReviewDelegate::CountRole);
     m_model->appendRow(item);
@@ -250,8 +252,12 @@ void CombinedReviewDialog::showPage()
         m_pages->setCurrentWidget(review->dialog());
     else
         m_pages->setCurrentWidget(m_reason);
-    if (row.status.state == ConnectionReview::State::Ready)
-        row.seenWarnings = row.status.warnings;
+    for (Row &other : m_rows) {
+        if (other.connection->found().connection != row.connection->found().connection)
+            continue;
+        other.seenWarnings += row.status.warnings; // the same words about one connection are read once
+        other.seenWarnings.removeDuplicates();
+    }
 }
 
 void CombinedReviewDialog::showFooter()

@@ -95,7 +95,7 @@ void ConnectionReview::adopt(PlanReview *review)
     RememberForm *remember = review->rememberForm();
     remember->offer(m_redrives->notes(), m_found.filter);
     remember->setContinued(m_found.continued);
-    remember->box().setChecked(m_found.remembers);
+    remember->box().setChecked(m_found.remembers && !review->draft().change().specification().decrypted);
     dialog->setNotice(m_notice);
     connect(review, &PlanReview::changed, this, &ConnectionReview::changed);
     connect(dialog, &ReviewDialog::exportRequested, this, &ConnectionReview::exportRequested);

@@ -40,7 +40,7 @@ void RunSequence::startNext()
         return onState();
     }
     if (m_hasSeveral)
-        Q_EMIT ended(m_notDone);
+        Q_EMIT ended(m_totals);
     deleteLater();
 }
 
@@ -53,12 +53,14 @@ void RunSequence::onState()
         return;
     if (m_run) {
         m_run->disconnect(this);
-        m_notDone
+        (m_run->plan().action == RedriveAction::Remove ? m_totals.deleted : m_totals.redriven)
+            += m_run->counts().of(RowState::Done);
+        m_totals.notDone
             += m_run->counts().matched() - m_run->counts().of(RowState::Done) - m_run->counts().of(RowState::Gone);
     }
     if (state == State::Cancelled) {
         for (const Step &step : std::exchange(m_steps, {}))
-            m_notDone += std::ssize(step.plan.letters);
+            m_totals.notDone += std::ssize(step.plan.letters);
     }
     m_isOver = m_steps.empty();
     startNext();

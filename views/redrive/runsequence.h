@@ -22,12 +22,19 @@ public:
         BulkRedriveController::Recorder record = {};
     };
 
+    struct Totals
+    {
+        qint64 redriven = 0;
+        qint64 deleted = 0;
+        qint64 notDone = 0;
+    };
+
     RunSequence(Session &session, BulkRedriveController &redrives, std::deque<Step> steps);
     void start();
 
 Q_SIGNALS:
     //! Only for several runs, whose cards replace each other.
-    void ended(qint64 notDone);
+    void ended(const dlo::RunSequence::Totals &totals);
 
 private:
     void startNext();
@@ -37,7 +44,7 @@ private:
     QPointer<BulkRedriveController> m_redrives;
     std::deque<Step> m_steps;
     QPointer<RedriveRunner> m_run;
-    qint64 m_notDone = 0;
+    Totals m_totals;
     bool m_hasSeveral;
     bool m_isOver = false;
 };

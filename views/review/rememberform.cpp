@@ -20,10 +20,32 @@ using namespace Qt::StringLiterals;
 
 namespace dlo {
 
+namespace {
+
+struct NoteEditor
+{
+    QPointer<GroupNotes> notes;
+    QString profileId;
+    bool isStored = false;
+
+    void change(const QString &queue, const QString &cause,
+                const std::function<CauseNote(const CauseNote &)> &edit) const
+    {
+        if (!notes)
+            return;
+        const GroupNoteId id{profileId, GroupBy().id(), GroupReader::valueOfCause(cause).key, queue};
+        const CauseNote before = notes->notes(id.connection, id.by).ofQueue(queue).value(id.key);
+        if (const CauseNote after = edit(before); after != before)
+            notes->set(id, after, isStored);
+    }
+};
+
+} // namespace
+
 RememberForm::RememberForm(Session *session, QWidget *parent)
     : QWidget(parent)
     , m_session(session)
-    , m_box(checkBox("planRemember"_L1, tr("Re&member this decision"), this))
+    , m_box(checkBox("planRemember"_L1, tr("Remember &this decision"), this))
     , m_scope(wrappedLabel("planRememberScope"_L1, this))
 {
     m_box->setToolTip(tr(
@@ -54,10 +76,9 @@ void RememberForm::updateVisibility()
 {
     const PlannedLetters letters = m_draft ? m_draft->selected().letters : PlannedLetters();
     setVisible(m_notes && (letters.isFromList() || letters.foundIn()));
-    const bool isDecrypted = m_draft && m_draft->change().specification().decrypted;
-    m_box->setText(isDecrypted               ? tr("Re&member this decision, and write its decrypted values to disk")
-                       : m_continued.empty() ? tr("Re&member this decision")
-                                             : tr("Re&member changes to this decision"));
+    m_box->setText(m_isDecrypted             ? tr("Remember &this decision, and write its decrypted values to disk")
+                       : m_continued.empty() ? tr("Remember &this decision")
+                                             : tr("Remember changes to &this decision"));
 }
 
 void RememberForm::setDraft(const PlanDraft &draft)
@@ -72,9 +93,28 @@ void RememberForm::setDraft(const PlanDraft &draft)
     m_draft = draft;
     if (isSame)
         return;
+    // The box was not selected with this consequence in sight.
+    if (const bool isDecrypted = draft.change().specification().decrypted;
+        !std::exchange(m_isDecrypted, isDecrypted) && isDecrypted)
+        m_box->setChecked(false);
     updateVisibility();
     if (m_box->isChecked())
         check();
+}
+
+std::optional<ReviewedMessages> RememberForm::reviewed() const
+{
+    if (!m_draft)
+        return std::nullopt;
+    ReviewedMessages messages{
+        .letters = m_draft->scope()->letters, .filter = m_filter, .zone = DisplayTime::timeZone()};
+    messages.listed = messages.letters.foundIn();
+    if (messages.listed)
+        return messages;
+    const LetterQuery &query = m_session->loader().query();
+    messages.listed = m_session->letters().store().snapshot();
+    messages.group = query.group.value_or(QString());
+    return query.range.isDefault() && messages.letters.isFromList() ? std::optional(messages) : std::nullopt;
 }
 
 void RememberForm::check()
@@ -84,17 +124,10 @@ void RememberForm::check()
     showLine(m_scope, {});
     m_isChecking = m_box->isChecked() && m_notes && m_session;
     if (m_isChecking && m_draft) {
-        ReviewedMessages messages{
-            .letters = m_draft->scope()->letters, .filter = m_filter, .zone = DisplayTime::timeZone()};
-        messages.listed = messages.letters.foundIn();
-        const LetterQuery &query = m_session->loader().query();
-        if (!messages.listed && !query.range.isDefault())
+        const auto messages = reviewed();
+        if (!messages)
             return take(std::unexpected(RememberObstacle::PartOfCause));
-        if (!messages.listed) {
-            messages.listed = m_session->letters().store().snapshot();
-            messages.group = query.group.value_or(QString());
-        }
-        onWorker(reviewedCauses, messages, m_draft->plan().head, m_notes->decisions(*m_session), m_draft->rules())
+        onWorker(reviewedCauses, *messages, m_draft->plan().head, m_notes->decisions(*m_session), m_draft->rules())
             .then(this, [this, request](const std::expected<ReviewedCauses, RememberObstacle> &result) {
                 if (request == m_request)
                     take(result);
@@ -147,19 +180,25 @@ RememberForm::Recorder RememberForm::recorder(const PlanHead &head, const QStrin
         return decided.change.specification().steps != head.change.specification().steps
             || (decided.action == RedriveAction::Remove) != (head.action == RedriveAction::Remove);
     });
-    return [notes = m_notes, profile = m_session->profile(), head = decisiontexts::named(head), causes,
-            continued](qint64 run) {
-        const auto change = [&](const QString &queue, const QString &cause, const auto &edit) {
-            const GroupNoteId id{profile.id, GroupBy().id(), GroupReader::valueOfCause(cause).key, queue};
-            if (notes)
-                notes->set(id, edit(notes->notes(id.connection, id.by).ofQueue(queue).value(id.key)),
-                           !profile.temporary);
-        };
+    const NoteEditor editor{m_notes, m_session->profile().id, !m_session->profile().temporary};
+    const DecisionsByQueue stored = m_notes->decisions(*m_session);
+    const bool hasWaits
+        = std::ranges::contains(stored | std::views::join | std::views::join, Decision::Kind::Wait, &Decision::kind);
+    const auto waiting = hasWaits && causes.empty() ? reviewed() : std::nullopt;
+    return [=, head = decisiontexts::named(head), rules = RepublishRules::of(m_session->client())](qint64 run) {
         for (const ReviewedCause &each : causes)
-            change(each.queue, each.decision.cause, [&](const CauseNote &note) { return each.addTo(note, head, run); });
+            editor.change(each.queue, each.decision.cause,
+                          [&](const CauseNote &note) { return each.addTo(note, head, run); });
         for (const Continued &each : continued)
-            change(each.queue, each.decision.cause,
-                   [&](const CauseNote &note) { return withRun(note, each.decision, each.perDay, run); });
+            editor.change(each.queue, each.decision.cause,
+                          [&](const CauseNote &note) { return withRun(note, each.decision, each.perDay, run); });
+        if (!waiting || !editor.notes)
+            return;
+        onWorker(reviewedCauses, *waiting, head, stored, rules)
+            .then(editor.notes, [editor](const std::expected<ReviewedCauses, RememberObstacle> &done) {
+                for (const ReviewedCause &each : done.value_or(ReviewedCauses()))
+                    editor.change(each.queue, each.decision.cause, std::bind_front(&ReviewedCause::endWaitIn, &each));
+            });
     };
 }
 

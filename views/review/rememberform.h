@@ -47,6 +47,7 @@ Q_SIGNALS:
 
 private:
     void updateVisibility();
+    [[nodiscard]] std::optional<ReviewedMessages> reviewed() const; //!< nothing: the list has only a time range
     void check();
     void take(const std::expected<ReviewedCauses, RememberObstacle> &result);
     [[nodiscard]] QString scopeText() const;
@@ -59,6 +60,7 @@ private:
     ReviewedCauses m_causes;
     quint64 m_request = 0; //!< number of the latest
     bool m_isChecking = false;
+    bool m_isDecrypted = false; //!< the fix
     QCheckBox *m_box;
     PlainLabel *m_scope;
 };

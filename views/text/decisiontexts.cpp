@@ -7,6 +7,7 @@
 #include "views/text/causetexts.h"
 #include "views/text/steptexts.h"
 #include "views/text/visibletext.h"
+#include "change/stepvalues.h"
 
 #include <QCoreApplication>
 #include <QLocale>
@@ -167,10 +168,12 @@ QString obstacle(RememberObstacle obstacle)
 
 PlanHead named(PlanHead head)
 {
-    if (head.name.isEmpty() && !head.change.isNone()) {
-        const QStringList lines = describeChange(head.change).split(u'\n');
-        head.name = lines.size() > 1 ? QString(lines.first() + u", …"_s) : lines.first();
-    }
+    if (!head.name.isEmpty() || head.change.isNone())
+        return head;
+    // A name is shown unmasked, so it must not quote a value.
+    const ChangeSpecification &change = head.change.specification();
+    const bool isDescribed = change.steps.size() == 1 && !change.decrypted && !containPayloadValues(change.steps);
+    head.name = isDescribed ? describeChange(head.change).section(u'\n', 0, 0) : DecisionTexts::tr("Fix and redrive");
     return head;
 }
 

@@ -36,13 +36,17 @@ CauseRouter::CauseRouter(const WindowServices &services, LinkController &links)
     connect(m_reviews, &CauseReviewController::progressed, this,
             [this](const QString &sentence) { m_services.statusLine->showMessage(sentence); });
     connect(m_combined, &CombinedRedriveController::runStarted, this, &CauseRouter::runStarted);
-    connect(m_combined, &CombinedRedriveController::runsEnded, notice,
-            [notice](const Session *session, qint64 notDone) {
-                if (notDone > 0)
-                    notice->showOutcome(Banner::Kind::Warning,
-                                        {tr("%Ln reviewed message(s) on %1 were not processed.", nullptr, int(notDone))
-                                             .arg(visible(session->profile().name)),
-                                         tr("The list of runs shows why.")});
+    connect(m_combined, &CombinedRedriveController::runsEnded, this,
+            [this](const Session *session, const RunSequence::Totals &totals) {
+                const QString done = tr("%1: %2 redriven, %3 deleted.")
+                                         .arg(visible(session->profile().name), QLocale().toString(totals.redriven),
+                                              QLocale().toString(totals.deleted));
+                if (totals.notDone == 0)
+                    return m_services.statusLine->showMessage(done, 30'000);
+                m_services.notice->showOutcome(
+                    Banner::Kind::Warning,
+                    {done + u' ' + tr("%Ln reviewed message(s) were not processed.", nullptr, int(totals.notDone)),
+                     tr("The list of runs shows why.")});
             });
 }
 

@@ -44,6 +44,26 @@ QString eventTypeInPayload(QByteArrayView json)
     return type;
 }
 
+QString eventCodeInPayload(QByteArrayView json)
+{
+    constexpr qsizetype longest = 150;
+    QString code;
+    forEachPayloadString(json, [&](const PayloadString &each) {
+        const QByteArrayView name = each.isName ? each.text : each.member;
+        if (!code.isEmpty() || each.depth != 1 || !QLatin1StringView(name).contains("type"_L1, Qt::CaseInsensitive)
+            || !fieldrole::isEventTypeName(name))
+            return;
+        QByteArrayView value = each.text;
+        if (each.isName) {
+            value = each.rest.sliced(1).left(longest).trimmed();
+            value = {value.begin(), std::ranges::find_if(value, [](char c) { return c < '0' || c > '9'; })};
+        }
+        if (value.size() <= longest && !value.contains('@') && value != "Notification")
+            code = QString::fromUtf8(value).simplified();
+    });
+    return code;
+}
+
 QString eventTypeInHeaders(const std::vector<Header> &headers)
 {
     static constexpr std::array names{"type"_L1,       "ce_type"_L1,    "ce-type"_L1,     "cloudEvents_type"_L1,

@@ -47,6 +47,7 @@ void forEachPayloadString(QByteArrayView json, const std::function<void(const Pa
             = hasEscapes && jsontext::validate(token) ? exactstring::unescape(token) : QByteArray();
         found.text = unescaped.isEmpty() ? written : QByteArrayView(unescaped);
         found.isName = at < json.end() && *at == ':';
+        found.rest = QByteArrayView(at, json.end());
         if (unescaped.startsWith('{') && !found.isName)
             forEachPayloadString(unescaped, visit);
         else

@@ -17,6 +17,7 @@ struct PayloadString
     QByteArrayView outerMember = {}; //!< the name of the top-level member that it is in
     int depth = 0; //!< 1 in the outermost container
     bool isName = false;
+    QByteArrayView rest = {}; //!< the JSON text after it, from the next token
 };
 
 /*! Visits the strings of \a json, and those of JSON that one of them contains. It neither validates nor allocates,

@@ -134,6 +134,21 @@ private Q_SLOTS:
         }
     }
 
+    void decidedMessagesCountUnlessTheRuleLeavesThemOut()
+    {
+        for (const bool ignoresDecided : {false, true}) {
+            AlertRule rule = depthRule();
+            rule.ignoresDecided = ignoresDecided;
+            AlertEngine engine;
+            engine.setRules({rule}, start);
+            AlertEngine::Reading polled = reading(AlertKind::Depth, 500, start);
+            polled.decided = 400;
+            QCOMPARE(engine.take(place, start, {polled}).raised.size(), ignoresDecided ? 0U : 1U);
+            polled.depth = 501;
+            QCOMPARE(engine.take(place, start + 1000, {polled}).raised.size(), ignoresDecided ? 1U : 0U);
+        }
+    }
+
     void tellsWhatAndWhere()
     {
         AlertEngine engine;

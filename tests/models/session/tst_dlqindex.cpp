@@ -507,6 +507,21 @@ private Q_SLOTS:
         QCOMPARE(index().changedQueues(), QStringList{orders});
     }
 
+    void aDlqThatRefillsToYesterdaysDepthHasChanged()
+    {
+        connectTo(letters(1), ReadEffect::Received);
+        start();
+        index().readChanged();
+        settle();
+        QTRY_VERIFY(index().wholeReadAt(orders) + 1 < QDateTime::currentMSecsSinceEpoch());
+        QVERIFY(await(m_session->redriver().execute(RedriveRequest::remove(letters(1).front(), u"test"_s))).removed);
+
+        connectTo(letters(2, 2), ReadEffect::Received);
+        start();
+        poll();
+        QCOMPARE(index().changedQueues(), QStringList{orders});
+    }
+
     void changedQueuesAreReadOnRequestAndSurviveARestart()
     {
         connectTo(letters(3), ReadEffect::Received);

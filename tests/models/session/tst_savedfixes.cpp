@@ -78,19 +78,14 @@ private Q_SLOTS:
         QVERIFY(await(fixes.save(fix(u" a "_s))));
         QVERIFY(await(fixes.save(fix(u"b"_s))));
         QCOMPARE(codeOf(await(fixes.save(fix(u"a"_s, u"new"_s)))), u"fix-name-taken"_s);
-        QCOMPARE(codeOf(await(fixes.rename(u"a"_s, u"b"_s))), u"fix-name-taken"_s);
         QCOMPARE(codeOf(await(fixes.save(fix(u" "_s)))), u"fix-name-invalid"_s);
-        QCOMPARE(codeOf(await(fixes.rename(u"a"_s, QString(201, u'x')))), u"fix-name-invalid"_s);
-        QCOMPARE(codeOf(await(fixes.rename(u"x"_s, u"y"_s))), u"fix-not-found"_s);
         QCOMPARE(codeOf(await(fixes.remove(u"x"_s))), u"fix-not-found"_s);
         QCOMPARE(namesOf(SavedFixesFile(path()).read().value()), u"a,b"_s);
 
         QVERIFY(await(fixes.save(fix(u"a"_s, u"new"_s), {.replace = true})));
-        QVERIFY(await(fixes.rename(u"a"_s, u"a"_s)));
-        QVERIFY(await(fixes.rename(u"a"_s, u"c"_s)));
         QVERIFY(await(fixes.remove(u"b"_s)));
-        QVERIFY(fixes.fixes() == std::vector{fix(u"c"_s, u"new"_s)});
-        QVERIFY(await(fixes.remove(u"c"_s)));
+        QVERIFY(fixes.fixes() == std::vector{fix(u"a"_s, u"new"_s)});
+        QVERIFY(await(fixes.remove(u"a"_s)));
         QVERIFY(SavedFixesFile(path()).read().value().empty());
     }
 
@@ -193,7 +188,6 @@ private Q_SLOTS:
         QVERIFY(said.contains(path()));
         QVERIFY2(said.contains(", column "_L1) || bytes.isEmpty() || code == "fixes-newer"_L1, qPrintable(said));
         QCOMPARE(codeOf(await(fixes.save(fix(u"a"_s)))), code);
-        QCOMPARE(codeOf(await(fixes.rename(u"a"_s, u"b"_s))), code);
         QCOMPARE(codeOf(await(fixes.remove(u"a"_s))), code);
         QCOMPARE(bytesOf(path()), bytes);
     }

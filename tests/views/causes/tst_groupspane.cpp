@@ -316,18 +316,17 @@ private Q_SLOTS:
             test::notesOn(u"orders"_s, {{key, {.status = CauseStatus::Investigating, .owner = u"Ana"_s}}}));
         click(1);
         QTest::keyClick(table(), Qt::Key_F2);
-        QCOMPARE(find<QComboBox>("causeStatus")->currentText(), u"Investigating"_s);
+        QCOMPARE(find<QComboBox>("causeDecision")->currentText(), u"Investigating"_s);
         QTest::keyClicks(find<QLineEdit>("causeNote"), u" half"_s);
         appendHundred(u"time-out"_s);
         QTRY_COMPARE(cell(0, GroupRows::Value), u"time-out"_s);
-        QTest::keyClick(find<QComboBox>("causeStatus"), Qt::Key_Down);
+        QTest::keyClick(find<QComboBox>("causeDecision"), Qt::Key_Down);
         QTest::keyClicks(find<QLineEdit>("causeTicket"), u"PAY-7"_s);
         QTest::keyClicks(find<QLineEdit>("causeNote"), u" typed"_s);
         QTest::keyClick(find<QLineEdit>("causeNote"), Qt::Key_Return);
         QCOMPARE(edited.size(), 1);
         QCOMPARE(edited.first().at(0).toByteArray(), key);
-        const CauseNote expected{
-            .text = u"half typed"_s, .status = CauseStatus::FixReady, .owner = u"Ana"_s, .ticket = u"PAY-7"_s};
+        const CauseNote expected{.text = u"half typed"_s, .owner = u"Ana"_s, .ticket = u"PAY-7"_s};
         QCOMPARE(edited.first().at(1).value<NoteEdit>().notes.value(u"orders"_s), expected);
 
         QTest::keyClick(table(), Qt::Key_F2);

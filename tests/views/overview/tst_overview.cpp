@@ -213,7 +213,8 @@ private Q_SLOTS:
         f->fail(u"orders"_s, 1, u"second"_s);
         f->fail(u"added"_s, 9, u"first"_s);
         f->refresh();
-        QTRY_COMPARE(details(), u"3 new causes"_s);
+        QTRY_COMPARE(column(), u"orders|mail|added"_s);
+        QTRY_COMPARE(details(), u"2 new causes"_s); // one of them in two queues
         QCOMPARE(column(), u"orders|mail|added"_s);
         QCOMPARE(m_table->visualRect(cell(1)), second);
         QEvent leave(QEvent::Leave);
@@ -368,6 +369,7 @@ private Q_SLOTS:
         openQuietQueues();
         m_controller->showWindow();
         auto *window = qobject_cast<OverviewWindow *>(m_controller->window());
+        window->findChild<QTabWidget *>("overviewTabs")->setCurrentIndex(1);
         const auto *table = window->findChild<OverviewTable *>();
         window->resize(1920, 1080);
         QTRY_VERIFY(table->rowHeight(0) > m_table->rowHeight(0));
@@ -388,6 +390,7 @@ private Q_SLOTS:
         openQuietQueues();
         m_controller->showWindow();
         auto *window = qobject_cast<OverviewWindow *>(m_controller->window());
+        window->findChild<QTabWidget *>("overviewTabs")->setCurrentIndex(1);
         const QString png = f->dir.filePath(u"overview.png"_s);
         window->savePicture(png);
         QCOMPARE(QImage(png).size(), window->size() * window->devicePixelRatio());

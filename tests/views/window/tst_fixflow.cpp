@@ -360,7 +360,7 @@ private Q_SLOTS:
         addJobs({job(3, 7), job(4, 7), job(5, 8)}, u"jobs"_s, 3);
         show(u"job-3"_s);
         QTRY_COMPARE(offer(), u"Review for all 2…"_s);
-        QTRY_VERIFY2(card().startsWith(u"Saved fix “Change /version from 7 to 3”"_s), qPrintable(card()));
+        QTRY_VERIFY2(card().startsWith(u"Saved fix “Fix and redrive”"_s), qPrintable(card()));
         click("fixReviewAll");
         click("planConfirm");
         QTRY_COMPARE(broker().deadLetters(u"jobs"_s), 1);
@@ -467,15 +467,8 @@ private Q_SLOTS:
         click("fixReviewAll");
         QTRY_VERIFY(text("dryRunResult").contains(u": 2 ready"_s));
         QVERIFY(find<QLabel>("planDecrypted")->isVisible());
-        click("fixSave");
-        find<QLineEdit>("fixName")->setText(u"Card"_s);
-        QVERIFY(!find<QPushButton>("fixSaveConfirm")->isEnabled());
-
-        click("fixDecrypted");
-        click("fixSaveConfirm");
-        QTRY_VERIFY(text("fixSaveStatus").startsWith(u"Saved"_s));
-        QVERIFY(isOnDisk("murmured"));
-        QVERIFY(QFile::remove(fixesFile()));
+        QVERIFY(find<QCheckBox>("planRemember")->text().endsWith(u"write its decrypted values to disk"_s));
+        QVERIFY(!find<QCheckBox>("planRemember")->isChecked());
 
         bool wasOnDisk = false;
         const QObject context;

@@ -50,7 +50,7 @@ class TestGroupsFlow : public QObject
     }
     void openWith(int count)
     {
-        m_session = m_fixture->open(m_fixture->addProfile(u"payments"_s), made(count));
+        m_session = m_fixture->openQueue(m_fixture->addProfile(u"payments"_s), made(count));
         QTRY_COMPARE(groups()->model()->rowCount(), 2);
     }
     void select(int row)
@@ -304,7 +304,7 @@ private Q_SLOTS:
         auto all = made(80);
         for (size_t i = 0; i < all.size(); i += 2) // more causes than fit the pane
             all[i].error = i < 10 ? u"time-out"_s : QString(u"rare "_s + QString(qsizetype(i), u'x'));
-        m_session = m_fixture->open(m_fixture->addProfile(u"payments"_s), all);
+        m_session = m_fixture->openQueue(m_fixture->addProfile(u"payments"_s), all);
         QTRY_COMPARE(groups()->model()->rowCount(), 37);
         type(u"queue:orders"_s);
         click(0);
@@ -394,7 +394,7 @@ private Q_SLOTS:
                                  u"HTTP 404"_s};
         for (size_t i = 0; i < all.size(); ++i)
             all[i].error = errors[qsizetype(i)];
-        m_fixture->open(id, all);
+        m_fixture->openQueue(id, all);
         QTRY_COMPARE(note(0), u"first · second"_s);
         QCOMPARE(note(1), u"gateway"_s);
         QCOMPARE(note(2), u"gateway"_s);
@@ -417,6 +417,7 @@ private Q_SLOTS:
         std::vector all{test::sampleLetter(1, u"customs"_s), test::sampleLetter(2, u"payments"_s)};
         all[0].error = all[1].error = u"Rejected"_s;
         m_session = m_fixture->open(m_fixture->addProfile(u"shop"_s), all);
+        m_fixture->find<QAction>("groupsOf")->setChecked(true); // or all queues would have the overview's table
         QTRY_COMPARE(groups()->model()->rowCount(), 1);
         select(0);
         QTest::keyClick(groups(), Qt::Key_F2);

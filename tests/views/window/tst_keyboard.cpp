@@ -119,7 +119,7 @@ private Q_SLOTS:
 
         press(Qt::Key_6, Qt::ControlModifier);
         QWidget *chart = QApplication::focusWidget();
-        QWidget *causes = m_fixture->find<QWidget>("groupsTable");
+        QWidget *causes = m_fixture->find<QWidget>("connectionCauses");
         QTRY_VERIFY(causes->isVisible());
         QCOMPARE(cycle({}), (QList<QWidget *>{causes, tree, chart, causes}));
     }

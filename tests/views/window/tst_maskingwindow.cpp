@@ -293,7 +293,7 @@ private Q_SLOTS:
         letters[0].error = letters[1].error = u"out of stock"_s;
         letters[2].error = u"no account for Quenby"_s;
         letters[0].payload = letters[2].payload = Slice();
-        m_fixture->workspace.setCurrent(m_fixture->open(m_fixture->addProfile(u"other"_s), letters));
+        m_fixture->openQueue(m_fixture->addProfile(u"other"_s), letters);
         m_fixture->window->showPane(Pane::Causes);
         setRules(u"/name"_s);
         QTRY_VERIFY(showing(marker).contains("groupsTable"_L1));

@@ -14,6 +14,7 @@
 #include "views/common/plainlabel.h"
 #include "views/fixes/fixcontroller.h"
 #include "windowfixture.h"
+#include "session/groupnotes.h"
 
 #include <QAbstractButton>
 #include <QAction>
@@ -63,7 +64,7 @@ class TestNextSteps : public QObject
     }
     void open(const std::vector<DeadLetter> &letters = fourCauses(), Environment environment = Environment::Development)
     {
-        m_session = m_fixture->open(m_fixture->addProfile(u"shop"_s, environment), letters);
+        m_session = m_fixture->openQueue(m_fixture->addProfile(u"shop"_s, environment), letters);
         m_fixture->window->showPane(Pane::Causes);
         QTRY_VERIFY(!cell(0).isEmpty());
     }
@@ -152,10 +153,10 @@ private Q_SLOTS:
         QCOMPARE(m_session->letters().rowCount(), 1);
     }
 
-    void aFixCoversOneQueueAndSaysSo()
+    void aFixCoversOneGroupAndSaysSo()
     {
         auto letters = fourCauses();
-        letters[0].address.queue = u"refunds"_s;
+        letters[0].address.group = u"audit"_s;
         open(letters);
         press(WrongType);
         QTRY_VERIFY(text("dryRunResult").contains(u": 3 ready"));
@@ -230,12 +231,12 @@ private Q_SLOTS:
     void aResolvedCauseComesBack()
     {
         open();
-        QTest::keyClick(table(), Qt::Key_F2);
-        m_fixture->find<QComboBox>("causeStatus")->setCurrentText(u"Resolved"_s);
-        QTest::keyClick(m_fixture->find<QLineEdit>("causeNote"), Qt::Key_Return);
-        QTRY_COMPARE(cell(WrongType, GroupRows::Status), u"Resolved"_s);
         const GroupNotesFile file(m_fixture->dir.filePath(u"group-notes.json"_s));
-        QTRY_COMPARE(file.read().value().size(), 1);
+        const QByteArray key = qobject_cast<const GroupRows *>(table()->model())->group(WrongType)->value.key;
+        QVERIFY(file.put({m_session->profile().id, GroupBy().id(), key, u"orders"_s},
+                         {.status = CauseStatus::Resolved, .resolvedAt = QDateTime::currentMSecsSinceEpoch()}));
+        m_fixture->window->findChild<GroupNotes *>()->load();
+        QTRY_COMPARE(cell(WrongType, GroupRows::Status), u"Resolved"_s);
 
         auto letters = fourCauses();
         letters.insert(letters.begin(), test::sampleLetter(11));
@@ -276,7 +277,7 @@ private Q_SLOTS:
     {
         open();
         m_fixture->broker->pages.hold();
-        m_session->loader().load({.queue = u"orders"_s});
+        m_session->loader().load({.queue = u"orders"_s, .group = u"billing"_s});
         QTRY_COMPARE(text("groupsEmpty"), u"Loading messages…"_s);
         click("lettersStop");
         m_fixture->broker->openAll();

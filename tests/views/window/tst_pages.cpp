@@ -74,11 +74,11 @@ private Q_SLOTS:
         const Session *session = m_fixture->openInBackground(id, test::sampleLetters(3));
         QTRY_VERIFY(!session->queues().empty());
         QVERIFY(isShown("overviewPage"));
-        QCOMPARE(builtPanes(), QStringList());
+        QCOMPARE(builtPanes(), QStringList{u"dlo::DepthPane"_s}); // its own chart
 
         Q_EMIT window().overview()->queueRequested(id, u"orders"_s);
         QVERIFY(isShown("summaryPage") && !isShown("overviewPage"));
-        QCOMPARE(builtPanes().size(), 5);
+        QCOMPARE(builtPanes().size(), 6);
         QCOMPARE(menuEntries(), entries);
         QTRY_COMPARE(text("queueTitle"), u"orders"_s);
         QTRY_VERIFY(text("queueDepth").startsWith(u"3 dead letters"));
@@ -200,15 +200,16 @@ private Q_SLOTS:
             QTRY_VERIFY(session->index().history({letter.address.queue, {}}));
         }
         session->depth().setClock(&QDateTime::currentMSecsSinceEpoch);
-        auto *table = m_fixture->find<QAbstractItemView>("groupsTable");
-        QTRY_COMPARE(table->model()->rowCount(), 2);
+        auto *table = m_fixture->find<QAbstractItemView>("connectionCauses");
         QTRY_COMPARE(m_fixture->find<PlainLabel>("groupsRemark")->fullText(), u"Read 3 h ago."_s);
 
-        const QModelIndexList rows = table->model()->match(table->model()->index(0, LetterGroupsModel::Value),
-                                                           Qt::DisplayRole, mail.error, 1, Qt::MatchContains);
-        QCOMPARE(rows.size(), 1);
-        table->setCurrentIndex(rows.first());
-        m_fixture->trigger("groupsFilter");
+        const auto rows = [&] {
+            return table->model()->match(table->model()->index(0, LetterGroupsModel::Value), Qt::DisplayRole,
+                                         mail.error, 1, Qt::MatchContains);
+        };
+        QTRY_COMPARE(rows().size(), 1);
+        table->setCurrentIndex(rows().first());
+        QTest::keyClick(table, Qt::Key_Return);
         QTRY_COMPARE(session->loader().query().queue, u"mail"_s);
         QCOMPARE(m_fixture->broker->pages.count(), 0); // reading still needs consent
     }

@@ -60,6 +60,16 @@ public:
         return openInBackground(id, letters);
     }
 
+    //! Like open(), and then lists only the first message's queue, whose Summary has the table "groupsTable".
+    Session *openQueue(const QString &id, const std::vector<DeadLetter> &letters)
+    {
+        Session *session = open(id, letters);
+        workspace.setCurrent(session);
+        session->select({.queue = letters.front().address.queue});
+        [&] { QTRY_COMPARE(session->loader().state(), LetterLoader::State::Complete); }();
+        return session;
+    }
+
     //! Like open(), but leaves the choice of the page to the window.
     Session *openInBackground(const QString &id, const std::vector<DeadLetter> &letters,
                               const std::function<void(FakeBroker &)> &prepare = {})

@@ -1,0 +1,163 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#include "app/command/redrivefixture.h"
+
+#include <QJsonArray>
+#include <QStandardPaths>
+
+using namespace Qt::StringLiterals;
+using namespace dlo;
+using test::Ended;
+
+//! redrive --remember, redrive --decided and check --ignore-decided.
+class TestCommandDecisions : public QObject, test::CommandRedriveFixture
+{
+    Q_OBJECT
+
+    int m_number = 0;
+
+    //! Each in a partition of its own, unless one is named.
+    void fail(int count, const QByteArray &members, const QString &error, const QString &partition = {})
+    {
+        for (int i = 0; i < count; ++i) {
+            const QString id = u"letter-%1"_s.arg(++m_number);
+            m_broker->addDeadLetter(u"refunds"_s, partition.isEmpty() ? id : partition, u"g"_s, id,
+                                    "{\"n\":" + QByteArray::number(m_number) + ',' + members + '}', error);
+        }
+    }
+    void night()
+    {
+        fail(3, R"("type":"ping")", u"not supported"_s);
+        fail(2, R"("type":"order.paid")", u"gateway timed out"_s);
+    }
+    [[nodiscard]] Ended remember(const QStringList &options) const
+    {
+        return run(QStringList{u"redrive"_s, u"--queue=refunds"_s, u"--remember"_s, u"--run"_s, u"--json"_s} + options);
+    }
+    void decide()
+    {
+        night();
+        const Ended deleted
+            = remember({u"--filter=error:supported"_s, u"--action=delete"_s, u"--reason=health checks"_s});
+        QVERIFY2(deleted.code == 0, deleted.error.constData());
+        QCOMPARE(remember({}).code, 0);
+        QCOMPARE(left(), 0);
+    }
+    [[nodiscard]] Ended decided(const QString &mode = u"--run"_s) const
+    {
+        return run({u"redrive"_s, u"--decided"_s, u"--json"_s, mode});
+    }
+    [[nodiscard]] static QJsonObject totals(const Ended &ended)
+    {
+        return object(ended.lines().constLast())["decisions"_L1].toObject();
+    }
+    [[nodiscard]] int left() const { return m_broker->deadLetters(u"refunds"_s); }
+
+private Q_SLOTS:
+    void initTestCase() { QStandardPaths::setTestModeEnabled(true); }
+    void init() { serve(); }
+    void cleanup()
+    {
+        m_program.reset();
+        m_broker.reset();
+    }
+
+    void tomorrowIsOneCommand()
+    {
+        decide();
+        night();
+        fail(1, R"("type":"order.refunded")", u"not supported"_s);
+        fail(1, R"("type":"order.paid")", u"out of stock"_s);
+        QCOMPARE(decided(u"--dry-run"_s).code, 0);
+        QCOMPARE(left(), 7);
+
+        const Ended ended = decided();
+        QVERIFY2(ended.code == 0, ended.error.constData());
+        QCOMPARE(totals(ended),
+                 (QJsonObject{{"decided"_L1, 5}, {"leftOut"_L1, 0}, {"waiting"_L1, 0}, {"undecided"_L1, 2}}));
+        QVERIFY(ended.error.contains("needs-decision"));
+        QCOMPARE(left(), 2);
+        QVERIFY(std::ranges::any_of(m_broker->deadPayloads(u"refunds"_s),
+                                    [](const QByteArray &each) { return each.contains("refunded"); }));
+        QCOMPARE(messages().size(), 4U);
+        QCOMPARE(different(), 4);
+        QCOMPARE(decided().code, 0);
+        QCOMPARE(messages().size(), 4U);
+    }
+
+    void aDryRunRemembersNothing()
+    {
+        night();
+        QCOMPARE(run({u"redrive"_s, u"--queue=refunds"_s, u"--remember"_s, u"--dry-run"_s}).code, 0);
+        QCOMPARE(totals(decided())["decided"_L1].toInt(-1), 0);
+        QCOMPARE(left(), 5);
+    }
+
+    void messagesWithAWarningAboutOrderAreLeftOut()
+    {
+        decide();
+        fail(1, R"("type":"order.created")", u"out of stock"_s, u"customer-7"_s);
+        fail(1, R"("type":"order.paid")", u"gateway timed out"_s, u"customer-7"_s);
+        fail(1, R"("type":"order.paid")", u"gateway timed out"_s);
+        const Ended ended = decided();
+        QCOMPARE(ended.code, 6);
+        QCOMPARE(totals(ended)["leftOut"_L1].toInt(), 1);
+        QVERIFY2(ended.out.contains(R"({"leftOut":{"code":"overtakes")"), ended.out.constData());
+        QCOMPARE(left(), 2);
+    }
+
+    void anotherBrokerHasNoDecisions()
+    {
+        decide();
+        const auto first = std::move(m_broker);
+        auto program = std::move(m_program);
+        serve();
+        m_program = std::move(program);
+        night();
+        QCOMPARE(totals(decided())["decided"_L1].toInt(-1), 0);
+        QCOMPARE(left(), 5);
+    }
+
+    void aRememberedFixIsListedAndPlanned()
+    {
+        fail(2, R"("v":7)", u"bad version"_s);
+        QFile patch(m_program->path(u"patch"_s));
+        QVERIFY(patch.open(QIODevice::WriteOnly) && patch.write(R"({"w":2.50})") > 0 && patch.flush());
+        QCOMPARE(remember({u"--merge-patch"_s, patch.fileName(), u"--name=Add w"_s}).code, 0);
+        QCOMPARE(object(m_program->run({u"fixes"_s, u"--json"_s}).out)["name"_L1].toString(), u"Add w"_s);
+        fail(1, R"("v":7)", u"bad version"_s);
+        QCOMPARE(run({u"plan"_s, u"refunds"_s, m_plan, u"--fix=Add w"_s}).code, 0);
+        QCOMPARE(object(run({u"causes"_s, u"refunds"_s, u"--json"_s}).out)["decisions"_L1][0]["kind"_L1].toString(),
+                 u"fix"_s);
+        QCOMPARE(decided().code, 0);
+        QCOMPARE(messages().size(), 3U);
+        QVERIFY2(messages().back().payload.endsWith(R"("w":2.50})"), messages().back().payload.constData());
+    }
+
+    void whatCannotBeRememberedIsNotSent()
+    {
+        fail(2, R"("v":1)", {});
+        const Ended ended = remember({u"--action=delete"_s, u"--reason=junk"_s});
+        QCOMPARE(ended.code, 5);
+        QVERIFY(ended.error.contains("cannot-remember"));
+        QCOMPARE(remember({u"--limit=1"_s}).code, 2);
+        QCOMPARE(run({u"redrive"_s, u"--decided"_s}).code, 2);
+        QCOMPARE(decided(u"--filter=x"_s).code, 2);
+        QCOMPARE(left(), 2);
+    }
+
+    void checkLeavesOutDecidedCausesOnRequest()
+    {
+        decide();
+        night();
+        const QStringList check{u"check"_s, u"refunds"_s, u"--critical=0"_s};
+        QCOMPARE(run(check).code, 2);
+        QCOMPARE(run(check + QStringList{u"--ignore-decided"_s}).code, 0);
+        fail(1, R"("type":"order.refunded")", u"not supported"_s);
+        QCOMPARE(run(check + QStringList{u"--ignore-decided"_s}).code, 2);
+    }
+};
+
+QTEST_GUILESS_MAIN(TestCommandDecisions)
+#include "tst_commanddecisions.moc"

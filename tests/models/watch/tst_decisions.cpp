@@ -1,0 +1,348 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#include "decisions/reviewedcauses.h"
+#include "diagnosis/cause.h"
+#include "letters/groups/groupby.h"
+#include "session/groupnotesfile.h"
+#include "support/fakebroker.h"
+#include "watch/causeoverview.h"
+
+#include <QJsonArray>
+#include <QJsonObject>
+#include <QTemporaryDir>
+#include <QTest>
+
+using namespace Qt::StringLiterals;
+using namespace dlo;
+
+//! What a remembered decision covers, and when it returns to the user.
+class TestDecisions : public QObject
+{
+    Q_OBJECT
+    using State = CauseShare::State;
+    using Reason = CauseShare::Reason;
+    static constexpr EpochMs hour = 3'600'000;
+    static constexpr EpochMs now = 1'800'000'000'000;
+
+    std::vector<LetterEntry> m_letters;
+    CauseNote m_note;
+    RunVerdicts m_verdicts;
+    int m_number = 0;
+
+    //! Adds messages that failed two hours ago.
+    std::vector<LetterEntry> fail(int count, const QByteArray &payload, const QString &error = u"not supported"_s,
+                                  const std::function<void(DeadLetter &)> &edit = {})
+    {
+        std::vector<LetterEntry> added;
+        for (int i = 0; i < count; ++i) {
+            DeadLetter letter = test::sampleLetter(++m_number, u"orders"_s, u"billing"_s);
+            letter.payload = Slice::of(payload);
+            letter.error = error;
+            letter.failedAt = now - 2 * hour;
+            if (edit)
+                edit(letter);
+            added.push_back(m_letters.emplace_back(LetterEntry::of(letter)));
+        }
+        return added;
+    }
+    [[nodiscard]] DecisionsByQueue stored() const
+    {
+        DecisionsByQueue all;
+        for (const Decision &decision : m_note.decisions)
+            all[u"orders"_s][decision.cause].push_back(decision);
+        return all;
+    }
+    static PlanHead deleting() { return {.broker = u"b"_s, .action = RedriveAction::Remove, .reason = u"junk"_s}; }
+    static PlanHead replaying() { return {.broker = u"b"_s}; }
+    static PlanHead fixing(const QByteArray &from, const QByteArray &to)
+    {
+        const QByteArray patch
+            = R"([{"op":"test","path":"/v","value":)" + from + R"(},{"op":"replace","path":"/v","value":)" + to + "}]";
+        return {.broker = u"b"_s,
+                .action = RedriveAction::Republish,
+                .change = Change::of({.steps = {step::Patch{patch}}}).value()};
+    }
+    std::optional<RememberObstacle> decide(const std::vector<LetterEntry> &letters, const PlanHead &head,
+                                           const QString &filter = {}, qint64 run = 1)
+    {
+        const auto causes = reviewedCauses(
+            {PlannedLetters::of(letters), std::make_shared<const EntryList>(m_letters), filter}, head, stored(), {});
+        for (const ReviewedCause &cause : causes.value_or(ReviewedCauses()))
+            m_note = CauseNote::fromJson(cause.addTo(m_note, head, run).toJson());
+        return causes ? std::nullopt : std::optional(causes.error());
+    }
+    //! The share of \a letter now.
+    [[nodiscard]] CauseShare shareOf(const LetterEntry &letter) const
+    {
+        for (const SortedMessages &each :
+             sortMessages(u"orders"_s, m_letters, {.decisions = stored(), .verdicts = m_verdicts, .now = now})) {
+            if (std::ranges::contains(each.letters, letter.key(), &LetterEntry::key))
+                return each.share;
+        }
+        return {};
+    }
+    [[nodiscard]] QString kindFor(const LetterEntry &letter) const
+    {
+        const CauseShare share = shareOf(letter);
+        return share.state == State::Decided && share.decision ? QString(storedName(share.decision->kind)) : QString();
+    }
+
+private Q_SLOTS:
+    void init()
+    {
+        m_letters.clear();
+        m_verdicts.clear();
+        m_note = {};
+    }
+
+    void aRefundWithTheWordingOfJunkIsNotCovered()
+    {
+        QVERIFY(!decide(fail(3, R"({"type":"ping"})"), deleting()));
+        const LetterEntry ping = fail(2, R"({"type":"ping"})").front();
+        const LetterEntry refund = fail(1, R"({"type":"order.refunded"})").front();
+        const LetterEntry untyped = fail(1, "{}").front();
+        QCOMPARE(causeOf(refund, {}), causeOf(ping, {}));
+        QCOMPARE(kindFor(ping), u"delete"_s);
+        QCOMPARE(shareOf(ping).count, 5);
+        for (const LetterEntry &other : {refund, untyped}) {
+            QCOMPARE(shareOf(other).state, State::Undecided);
+            QCOMPARE(shareOf(other).reason, Reason::OtherType);
+            QCOMPARE(shareOf(other).count, 1);
+        }
+
+        QVERIFY(!decide({refund}, replaying()));
+        QCOMPARE(kindFor(refund), u"redrive"_s);
+        QCOMPARE(kindFor(ping), u"delete"_s);
+    }
+
+    void aNumberOrAVersionedNameIsATypeToo()
+    {
+        QVERIFY(!decide(fail(1, R"({"n":1})"), deleting()));
+        QVERIFY(!decide(fail(1, R"({"type": 3})"), deleting()));
+        QCOMPARE(kindFor(fail(1, R"({"n":2,"type":3})").front()), u"delete"_s);
+        for (const char *payload : {R"({"type":37})", R"({"eventType":"refund.v10"})"})
+            QCOMPARE(shareOf(fail(1, payload).front()).reason, Reason::OtherType);
+    }
+
+    void aNewDecisionReplacesTheOldOneForItsTypesOnly()
+    {
+        const auto pings = fail(2, R"({"type":"ping"})");
+        const auto pongs = fail(2, R"({"type":"pong"})");
+        QVERIFY(!decide(m_letters, deleting()));
+        QVERIFY(!decide(pongs, replaying()));
+        QCOMPARE(kindFor(pings.front()), u"delete"_s);
+        QCOMPARE(kindFor(pongs.front()), u"redrive"_s);
+        QVERIFY(!decide(pings, replaying(), {}, 2));
+        QCOMPARE(m_note.decisions.size(), 1U);
+        QCOMPARE(m_note.decisions.front().runs, (QList<qint64>{1, 2}));
+    }
+
+    void itCoversOnlyTheReviewedFilter()
+    {
+        const auto tests = fail(2, R"({"tenant":"test"})");
+        const auto real = fail(2, R"({"tenant":"acme"})");
+        QCOMPARE(decide(tests, deleting()), RememberObstacle::PartOfCause);
+        QCOMPARE(decide({tests.front()}, deleting(), uR"(/tenant = "test")"_s), RememberObstacle::PartOfCause);
+        QVERIFY(!decide(tests, deleting(), uR"(/tenant = "test")"_s));
+        QCOMPARE(kindFor(tests.front()), u"delete"_s);
+        QCOMPARE(shareOf(real.front()).reason, Reason::OutsideFilter);
+
+        QVERIFY(!decide(real, replaying()));
+        QCOMPARE(kindFor(tests.front()), u"delete"_s);
+        QCOMPARE(kindFor(real.front()), u"redrive"_s);
+        // The redrive was never reviewed for the messages of the filter.
+        removeDecision(m_note.decisions, m_note.decisions.front());
+        QCOMPARE(kindFor(tests.front()), QString());
+    }
+
+    void aFilterIsKeptAlthoughAllMessagesMatchedIt()
+    {
+        QVERIFY(!decide(fail(2, R"({"tenant":"test"})"), deleting(), uR"(/tenant = "test")"_s));
+        QCOMPARE(kindFor(fail(1, R"({"tenant":"acme"})").front()), QString());
+    }
+
+    void itCoversOnlyTheReviewedGroup()
+    {
+        const auto billing = fail(2, "{}");
+        const auto audit
+            = fail(1, "{}", u"not supported"_s, [](DeadLetter &letter) { letter.address.group = u"audit"_s; });
+        QVERIFY(!decide(billing, deleting()));
+        QCOMPARE(kindFor(billing.front()), u"delete"_s);
+        QCOMPARE(kindFor(audit.front()), QString());
+    }
+
+    void aDeleteNeedsAnErrorTextOrAnEventType()
+    {
+        const auto silent = fail(2, R"({"n":1})", {});
+        QCOMPARE(decide(silent, deleting()), RememberObstacle::Unidentified);
+        QVERIFY(!decide(silent, replaying()));
+        QVERIFY(!decide(fail(2, R"({"type":"ping"})", {}), deleting()));
+    }
+
+    void aFixCoversWhatItRepairs()
+    {
+        const auto fitting = fail(2, R"({"v":7})");
+        const auto others = fail(1, R"({"v":8})");
+        QVERIFY(!decide(fitting, fixing("7", "3.10")));
+        QCOMPARE(kindFor(fitting.front()), u"fix"_s);
+        QCOMPARE(m_note.decisions.front().head().change, fixing("7", "3.10").change);
+        QCOMPARE(shareOf(others.front()).reason, Reason::FixDoesNotFit);
+
+        // A delete for the rest never gets the messages of the fix, also when that is changed.
+        QVERIFY(!decide(others, deleting()));
+        QVERIFY(!decide(fitting, fixing("7", "4")));
+        QCOMPARE(kindFor(fitting.front()), u"fix"_s);
+        QCOMPARE(kindFor(others.front()), u"delete"_s);
+    }
+
+    void keptOriginalsCannotBeRemembered()
+    {
+        QCOMPARE(decide(fail(1, "{}"), {.broker = u"b"_s, .action = RedriveAction::Republish, .removeOriginal = false}),
+                 RememberObstacle::KeepsOriginals);
+    }
+
+    void confirmationsAreNotRemembered()
+    {
+        QVERIFY(!decide(fail(1, "{}"),
+                        {.broker = u"b"_s, .knowsSentBefore = true, .sideEffects = SideEffectPolicy::Force}));
+        const PlanChoices choices = m_note.decisions.front().choices();
+        QVERIFY(!choices.knowsSentBefore && choices.sideEffects != SideEffectPolicy::Force && !choices.pace);
+    }
+
+    void itReturnsWhereItsLastRedriveFailedAgain()
+    {
+        const LetterEntry letter = fail(2, "{}").front();
+        QVERIFY(!decide(m_letters, replaying()));
+        m_verdicts[1]
+            = {.reason = Verification::Reason::None, .failedAgain = 9, .failedByRoute = {{{u"shipments"_s, {}}, 9}}};
+        QCOMPARE(shareOf(letter).state, State::Decided);
+        QCOMPARE(shareOf(letter).heldRuns, 1);
+        m_verdicts[1].failedByRoute[{u"orders"_s, {}}] = 1;
+        QCOMPARE(shareOf(letter).reason, Reason::FailedAgain);
+        QCOMPARE(shareOf(letter).state, State::Undecided);
+
+        m_note = withRun(m_note, m_note.decisions.front(), 2, 2);
+        m_verdicts[2] = {.reason = Verification::Reason::None};
+        QCOMPARE(shareOf(letter).state, State::Decided);
+        QCOMPARE(std::pair(shareOf(letter).heldRuns, shareOf(letter).judgedRuns), std::pair(1, 2));
+    }
+
+    void itReturnsAtTenTimesTheUsualNumberPerDay()
+    {
+        const LetterEntry letter = fail(3, "{}").front();
+        QVERIFY(!decide(m_letters, deleting()));
+        for (int day = 2; day < 16; ++day) // a holiday
+            fail(3, "{}", u"not supported"_s, [day](DeadLetter &each) { each.failedAt = now - 24 * hour * day; });
+        fail(26, "{}");
+        QCOMPARE(shareOf(letter).state, State::Decided);
+        fail(1, "{}");
+        QCOMPARE(shareOf(letter).reason, Reason::Surge);
+    }
+
+    void aWaitEnds_data()
+    {
+        QTest::addColumn<qint64>("until");
+        QTest::addColumn<bool>("awaitsRecovery");
+        QTest::addColumn<qint64>("failedAgo");
+        QTest::addColumn<qint64>("expiresIn");
+        QTest::addColumn<int>("reason");
+        const qint64 week = hour * 24 * 7;
+        QTest::newRow("a release") << qint64(0) << false << hour * 5 << week << int(Reason::None);
+        QTest::newRow("expiry") << qint64(0) << false << hour * 5 << hour * 23 << int(Reason::Expiring);
+        QTest::newRow("before the time") << now + 1 << false << hour * 5 << week << int(Reason::None);
+        QTest::newRow("at the time") << now << false << hour * 5 << week << int(Reason::WaitIsOver);
+        QTest::newRow("still failing") << qint64(0) << true << hour / 2 << week << int(Reason::None);
+        QTest::newRow("recovered") << qint64(0) << true << hour * 2 << week << int(Reason::Recovered);
+    }
+    void aWaitEnds()
+    {
+        QFETCH(qint64, until);
+        QFETCH(bool, awaitsRecovery);
+        QFETCH(qint64, failedAgo);
+        QFETCH(qint64, expiresIn);
+        QFETCH(int, reason);
+        const Decision wait{.until = until > 0 ? std::optional(until) : std::nullopt, .awaitsRecovery = awaitsRecovery};
+        const auto shares = sharesOf({{MessageKind::ofType({}), 1, 1, now - failedAgo, now + expiresIn}},
+                                     {.decisions = {wait}, .now = now});
+        QCOMPARE(shares.front().reason, Reason(reason));
+        QCOMPARE(shares.front().state, Reason(reason) == Reason::None ? State::Waiting : State::Undecided);
+    }
+
+    void aScheduledActionWaitsAndIsThenDue()
+    {
+        PlanHead head = replaying();
+        head.startsAt = now + 1;
+        const LetterEntry letter = fail(1, "{}").front();
+        QVERIFY(!decide(m_letters, head));
+        QCOMPARE(shareOf(letter).state, State::Waiting);
+        m_note.decisions.front().until = now;
+        QCOMPARE(shareOf(letter).state, State::Decided);
+    }
+
+    void everyStoredStatusWaits()
+    {
+        for (const CauseStatus status : causeStatuses | std::views::drop(1)) {
+            const CauseShare share = sharesOf({{{}, 1, 1}}, {.note = {.status = status}, .now = now}).front();
+            QCOMPARE(share.state, State::Waiting);
+            QCOMPARE(share.decision.value_or(Decision{.kind = Decision::Kind::Delete}).kind, Decision::Kind::Wait);
+        }
+        QCOMPARE(
+            sharesOf({{{}, 1, 1}}, {.note = {.status = CauseStatus::Resolved}, .hasComeBack = true}).front().reason,
+            Reason::CameBack);
+        QCOMPARE(sharesOf({{{}, 1, 1}}, {.note = {.status = CauseStatus::WontFix, .isUntied = true}}).front().state,
+                 State::Undecided);
+    }
+
+    void messagesThatWereNotTestedAreNotCovered()
+    {
+        QVERIFY(!decide(fail(1, R"({"v":7})"), fixing("7", "3")));
+        for (const MessageKind &kind : {MessageKind(), MessageKind::ofType({})})
+            QCOMPARE(sharesOf({{kind, 1, 1}}, {.decisions = m_note.decisions}).front().reason, Reason::NotChecked);
+    }
+
+    void aDamagedOrNewerDecisionCoversNothingAndIsKept()
+    {
+        QVERIFY(!decide(fail(1, "{}"), deleting(), u"supported"_s));
+        const QJsonObject whole = m_note.decisions.front().toJson();
+        std::vector<QJsonObject> variants{whole};
+        variants.front().insert("onlyOnSundays"_L1, true);
+        for (const QString &name : whole.keys()) {
+            variants.emplace_back(whole).remove(name);
+            variants.emplace_back(whole).insert(name, QJsonObject());
+        }
+        for (const QJsonObject &variant : variants) {
+            const CauseNote note = CauseNote::fromJson({{"decisions"_L1, QJsonArray{variant}}});
+            const auto notes = ConnectionNotes::select({{{u"c"_s, GroupBy().id(), "key", u"orders"_s}, note}}, {u"c"_s},
+                                                       GroupBy().id());
+            QVERIFY(notes.decisions([](const QString &, const QString &) { return true; }).isEmpty());
+            QCOMPARE(note.toJson()["decisions"_L1].toArray().first().toObject(), variant);
+        }
+    }
+
+    void oneCauseInSeveralQueuesIsOneRow()
+    {
+        const auto row
+            = [](const QString &broker, const QString &queue, const QString &cause, const CauseShare &share) {
+                  return OverviewRow{.profileId = broker,
+                                     .queue = queue,
+                                     .change = {.causes = {{.text = cause, .shares = {share}}}},
+                                     .broker = broker};
+              };
+        const CauseShare decided{
+            .state = State::Decided, .decision = Decision{.kind = Decision::Kind::Redrive}, .count = 10};
+        CauseShare failed = decided;
+        failed.state = State::Undecided;
+        failed.reason = Reason::FailedAgain;
+        const auto causes
+            = causesOf({row(u"a"_s, u"mail"_s, u"timeout"_s, decided), row(u"a"_s, u"mail"_s, u"timeout"_s, decided),
+                        row(u"b"_s, u"dlq"_s, u"timeout [from stock]"_s, decided),
+                        row(u"a"_s, u"shipments"_s, u"timeout"_s, failed)});
+        QCOMPARE(causes.size(), 2U);
+        QCOMPARE(causes[0].parts.front().queue, u"shipments"_s);
+        QCOMPARE(causes[1].count, 20); // two connections to one broker count once
+    }
+};
+
+QTEST_GUILESS_MAIN(TestDecisions)
+#include "tst_decisions.moc"

@@ -1,0 +1,248 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#include "session/groupnotes.h"
+#include "windowfixture.h"
+
+#include "dlq/dlqindex.h"
+#include "letters/groups/groupreader.h"
+#include "practice/practicebroker.h"
+#include "repeats/redrivesummary.h"
+#include "session/savedfixesfile.h"
+#include "views/causes/causetable.h"
+#include "views/common/plainlabel.h"
+#include "watch/changetracker.h"
+#include "support/await.h"
+
+#include <QCheckBox>
+#include <QComboBox>
+#include <QLineEdit>
+#include <QListView>
+#include <QMenu>
+#include <QPushButton>
+
+using namespace Qt::StringLiterals;
+using namespace dlo;
+
+//! Deciding causes on the overview, and reviewing them the next day.
+class TestRoutine : public QObject
+{
+    Q_OBJECT
+    using Column = LetterGroupsModel::Column;
+
+    std::unique_ptr<practice::PracticeBroker> m_broker;
+    std::unique_ptr<test::WindowFixture> m_fixture;
+    Session *m_session = nullptr;
+    int m_number = 0;
+
+    void fail(const QString &queue, int count, const QByteArray &members, const QString &error)
+    {
+        for (int i = 0; i < count; ++i) {
+            const QString id = u"letter-%1"_s.arg(++m_number);
+            m_broker->addDeadLetter(queue, id, u"g"_s, id,
+                                    "{\"n\":" + QByteArray::number(m_number) + ',' + members + '}', error);
+        }
+    }
+    void night()
+    {
+        for (const QString &queue : {u"mail"_s, u"stock"_s})
+            fail(queue, 2, R"("type":"order.paid")", u"Connection timed out"_s);
+        fail(u"stock"_s, 3, R"("type":"ping")", u"not supported"_s);
+    }
+    //! Again, as after a restart.
+    void start()
+    {
+        m_fixture->window.reset();
+        QVERIFY(!m_session || m_fixture->workspace.close(u"shop"_s));
+        m_fixture->makeWindow();
+        m_fixture->workspace.open(u"shop"_s, Credential{}, false);
+        m_session = m_fixture->workspace.session(u"shop"_s);
+        m_session->index().start();
+        m_fixture->window->resize(1366, 768);
+        m_fixture->window->show();
+        m_fixture->window->showPane(Pane::Overview);
+    }
+    [[nodiscard]] CauseTable *table() const { return m_fixture->find<CauseTable>("overviewCauses"); }
+    [[nodiscard]] QString column(int number) const
+    {
+        QStringList texts;
+        for (int row = 0; row < table()->model()->rowCount(); ++row)
+            texts += table()->model()->index(row, number).data().toString();
+        return texts.join(u'|');
+    }
+    void select(const QString &title)
+    {
+        QTRY_VERIFY2(column(Column::Value).split(u'|').contains(title), qPrintable(column(Column::Value)));
+        table()->setCurrentIndex(table()->model()->index(int(column(Column::Value).split(u'|').indexOf(title)), 0));
+    }
+    void step(const QString &title)
+    {
+        select(title);
+        QTest::keyClick(table(), Qt::Key_Space);
+    }
+    void choose(const QString &title, const char *action)
+    {
+        select(title);
+        auto *menu = table()->parent()->findChild<QMenu *>("causeListMenu");
+        Q_EMIT menu->aboutToShow();
+        menu->findChild<QAction *>(QLatin1StringView(action))->trigger();
+    }
+    template <typename Widget>
+    Widget *shown(const char *name) const
+    {
+        const auto all = m_fixture->window->findChildren<Widget *>(QLatin1StringView(name));
+        const auto found = std::ranges::find_if(all, &QWidget::isVisible);
+        return found == all.end() ? nullptr : *found;
+    }
+    void click(const char *name)
+    {
+        QTRY_VERIFY2(shown<QAbstractButton>(name) && shown<QAbstractButton>(name)->isEnabled(), name);
+        shown<QAbstractButton>(name)->click();
+    }
+    void decide()
+    {
+        night();
+        start();
+        QTRY_COMPARE(column(Column::Count), u"4|3"_s);
+        step(u"Connection timed out"_s);
+        click("planRemember");
+        click("planConfirm");
+        QTRY_VERIFY(m_broker->deadLetters() == 3 && !m_session->isBusy() && m_session->runs().open().empty());
+        choose(u"not supported"_s, "causeListDelete");
+        click("planRemember");
+        QTest::keyClicks(shown<QLineEdit>("planReason"), u"health checks"_s);
+        click("planConfirm");
+        QTRY_VERIFY(m_broker->deadLetters() == 0 && !m_session->isBusy());
+        QTRY_COMPARE(column(Column::Value), u"2 decisions without messages"_s);
+    }
+    [[nodiscard]] QString headline() const { return m_fixture->find<PlainLabel>("overviewHeadline")->fullText(); }
+
+private Q_SLOTS:
+    void init()
+    {
+        m_broker = std::make_unique<practice::PracticeBroker>(practice::Options{.letters = 0, .consumers = false});
+        QVERIFY(m_broker->start());
+        m_fixture = std::make_unique<test::WindowFixture>();
+        ConnectionProfile profile;
+        profile.id = profile.name = u"shop"_s;
+        profile.url = m_broker->url();
+        QVERIFY(m_fixture->profiles.put(profile));
+        m_session = nullptr;
+    }
+    void cleanup()
+    {
+        m_fixture.reset();
+        m_broker.reset();
+    }
+
+    void tomorrowIsOneReview()
+    {
+        decide();
+        night();
+        fail(u"stock"_s, 1, R"("type":"order.refunded")", u"not supported"_s);
+        start();
+        QTRY_COMPARE(column(Column::Value),
+                     u"not supported [type order.refunded]|Decided|Connection timed out|not supported"_s);
+        QTRY_COMPARE(column(Column::FirstSeen), u"stock||2 queues|stock"_s);
+        QCOMPARE(column(Column::Status), u"New type|||"_s);
+        QTRY_COMPARE(column(Column::Step), u"Show messages|Review all 7…|Redrive|Delete · “health checks”"_s);
+        QTRY_COMPARE(headline(), u"1 cause needs a decision"_s);
+        QCOMPARE(m_fixture->window->findChild<ChangeTracker *>()->decidedCount(*m_session, {u"stock"_s, {}}), 5);
+        QCOMPARE(m_broker->deadLetters(), 8); // the window starts nothing by itself
+
+        step(u"Decided"_s);
+        click("combinedConfirm");
+        QTRY_COMPARE(m_broker->deadLetters(), 1);
+        QCOMPARE(m_broker->messages(u"mail"_s).size() + m_broker->messages(u"stock"_s).size(), 8U);
+        QVERIFY(m_broker->deadPayloads(u"stock"_s).front().contains("refunded"));
+
+        // Each queue reports its own part of the run.
+        QTRY_VERIFY(!m_session->isBusy());
+        const auto last
+            = test::await(redrivesummary::latest(&m_fixture->journal, m_session->broker(), std::nullopt, u"mail"_s));
+        QCOMPARE(last.value().value_or(RedriveSummary()).sentCount(), 2);
+    }
+
+    void anUntickedLineStays()
+    {
+        decide();
+        night();
+        start();
+        QTRY_COMPARE(column(Column::Count), u"|4|3"_s);
+        step(u"Decided"_s);
+        QTRY_VERIFY(shown<QListView>("combinedConnections"));
+        QAbstractItemModel *lines = shown<QListView>("combinedConnections")->model();
+        QVERIFY(lines->setData(lines->index(1, 0), Qt::Unchecked, Qt::CheckStateRole));
+        click("combinedConfirm");
+        QTRY_VERIFY(m_broker->messages(u"stock"_s).size() == 4 && m_session->runs().open().empty());
+        QCOMPARE(m_broker->deadLetters(), 3);
+    }
+
+    void aNewTypeShowsOnlyItsMessages()
+    {
+        decide();
+        night();
+        fail(u"stock"_s, 1, R"("type":"order.refunded")", u"not supported"_s);
+        start();
+        step(u"not supported [type order.refunded]"_s);
+        QTRY_VERIFY(m_session->letters().total() == 6 && m_session->letters().rowCount() == 1);
+    }
+
+    void oneDialogWaitsInAllQueuesAndTheRowForgetsIt()
+    {
+        night();
+        start();
+        QTRY_COMPARE(column(Column::Count), u"4|3"_s);
+        choose(u"Connection timed out"_s, "causeListWait");
+        QTest::keyClicks(m_fixture->find<QLineEdit>("causeAwaited"), u"release 4.2"_s);
+        QTest::keyClicks(m_fixture->find<QLineEdit>("causeTicket"), u"OPS-412"_s);
+        QTest::keyClick(m_fixture->find<QLineEdit>("causeTicket"), Qt::Key_Return);
+        start();
+        QTRY_COMPARE(column(Column::Count), u"3||4"_s);
+        QCOMPARE(column(Column::Step), u"Show messages||Until release 4.2"_s);
+
+        choose(u"Connection timed out"_s, "causeListForget");
+        click("forgetConfirm");
+        QTRY_COMPARE(headline(), u"2 causes need a decision"_s);
+        QVERIFY(column(Column::Status).contains(u"OPS-412"));
+    }
+
+    void aRedriveEndsTheWait()
+    {
+        night();
+        start();
+        QTRY_COMPARE(column(Column::Count), u"4|3"_s);
+        choose(u"Connection timed out"_s, "causeListWait");
+        QTest::keyClicks(m_fixture->find<QLineEdit>("causeAwaited"), u"release 4.2"_s);
+        QTest::keyClick(m_fixture->find<QLineEdit>("causeAwaited"), Qt::Key_Return);
+        QTRY_COMPARE(column(Column::Count), u"3||4"_s);
+        choose(u"Connection timed out"_s, "causeListRedrive");
+        click("planConfirm");
+        QTRY_COMPARE(m_broker->deadLetters(), 3);
+        QTRY_VERIFY(m_fixture->window->findChild<GroupNotes *>()->decisions(*m_session).isEmpty());
+    }
+
+    void storedStatusesAndFixesAreKeptAndDeleteNothing()
+    {
+        night();
+        const QByteArray key = GroupReader::valueOfCause(u"not supported"_s).key;
+        QVERIFY(GroupNotesFile(m_fixture->dir.filePath(u"group-notes.json"_s))
+                    .put({u"shop"_s, GroupBy().id(), key, u"stock"_s},
+                         {.text = u"safe to delete"_s, .status = CauseStatus::WontFix}));
+        const SavedFixesFile fixes(m_fixture->dir.filePath(u"fixes.json"_s));
+        const Change change = Change::of({.steps = {step::Set{u"/qty"_s, "1"}}}).value();
+        QVERIFY(fixes.save({u"Retry"_s, u"mail"_s, u"v2|Connection timed out"_s, change})
+                && fixes.save({u"Old"_s, u"gone"_s, u"v2|old"_s, change}));
+        start();
+        QTRY_COMPARE(column(Column::Count), u"4||3|"_s);
+        QTRY_COMPARE(column(Column::Step), u"Review fix…||Won’t fix|Show"_s);
+
+        step(u"1 decision without messages"_s);
+        step(u"old"_s);
+        click("forgetConfirm");
+        QTRY_COMPARE(fixes.read().value().size(), 1U);
+    }
+};
+
+QTEST_MAIN(TestRoutine)
+#include "tst_routine.moc"
