@@ -7,6 +7,7 @@
 #include "letters/groups/maskedgroups.h"
 
 #include <algorithm>
+#include <span>
 
 namespace dlo {
 
@@ -198,35 +199,15 @@ bool FailureRecords::maySave() const
 
 void FailureRecords::save(QDataStream &stream) const
 {
-    stream << m_groups << m_sources << qint64(m_causes.size());
+    stream << m_groups << m_sources << m_kinds << qint64(m_causes.size());
     for (const RecordedCause &cause : m_causes) {
-        stream << cause.key << cause.dependsOnSamples << cause.maskedText;
+        stream << cause.key << cause.dependsOnSamples << cause.failureClass << cause.maskedText;
         for (const QStringList &names : {cause.otherNames, cause.signatures})
             stream << (cause.isOfDecrypted ? QStringList() : names);
     }
-    stream << qint64(rows.size());
-    for (const FailureRecord &row : rows)
-        stream << row.id << row.time << row.expiresAt << row.leftAt << row.checkedAt << row.address << row.partition
-               << row.cause << row.group << row.source << row.timeKind;
-    stream << m_kinds;
-    for (const RecordedCause &cause : m_causes)
-        stream << cause.failureClass;
-    for (const FailureRecord &row : rows)
-        stream << row.kind;
-}
-
-//! They come last, because earlier versions wrote none.
-bool FailureRecords::loadKinds(QDataStream &stream)
-{
-    if (stream.atEnd())
-        return true;
-    stream >> m_kinds;
-    for (RecordedCause &cause : m_causes)
-        stream >> cause.failureClass;
-    for (FailureRecord &row : rows)
-        stream >> row.kind;
-    return !m_kinds.isEmpty()
-        && std::ranges::all_of(rows, [this](const FailureRecord &row) { return row.kind < m_kinds.size(); });
+    // The file is a cache of this computer, and reading each field would delay the start.
+    static_assert(std::has_unique_object_representations_v<FailureRecord>);
+    stream << QByteArrayView(std::as_bytes(std::span(rows))).toByteArray();
 }
 
 std::optional<FailureRecords> FailureRecords::load(QDataStream &stream)
@@ -234,21 +215,25 @@ std::optional<FailureRecords> FailureRecords::load(QDataStream &stream)
     const auto isValid = [&stream] { return stream.status() == QDataStream::Ok; };
     FailureRecords records;
     qint64 count = 0;
-    for (stream >> records.m_groups >> records.m_sources >> count; count > 0 && isValid(); --count) {
+    for (stream >> records.m_groups >> records.m_sources >> records.m_kinds >> count; count > 0 && isValid(); --count) {
         RecordedCause cause;
-        stream >> cause.key >> cause.dependsOnSamples >> cause.maskedText >> cause.otherNames >> cause.signatures;
+        stream >> cause.key >> cause.dependsOnSamples >> cause.failureClass >> cause.maskedText >> cause.otherNames
+            >> cause.signatures;
         std::ignore = records.indexOfCause(cause);
     }
-    for (stream >> count; count > 0 && isValid(); --count) {
-        FailureRecord &row = records.rows.emplace_back();
-        stream >> row.id >> row.time >> row.expiresAt >> row.leftAt >> row.checkedAt >> row.address >> row.partition
-            >> row.cause >> row.group >> row.source >> row.timeKind;
-        if (row.cause >= records.m_causes.size() || row.group >= records.m_groups.size()
-            || row.source >= records.m_sources.size())
-            return std::nullopt;
-    }
-    return records.loadKinds(stream) && isValid() && !records.m_groups.isEmpty() ? std::optional(std::move(records))
-                                                                                 : std::nullopt;
+    QByteArray bytes;
+    stream >> bytes;
+    if (!isValid() || size_t(bytes.size()) % sizeof(FailureRecord) != 0 || records.m_groups.isEmpty()
+        || records.m_kinds.isEmpty())
+        return std::nullopt;
+    records.rows.resize(size_t(bytes.size()) / sizeof(FailureRecord));
+    std::ranges::copy(std::as_bytes(std::span(std::as_const(bytes))),
+                      std::as_writable_bytes(std::span(records.rows)).begin());
+    const auto isInRange = [&records](const FailureRecord &row) {
+        return row.cause < records.m_causes.size() && row.group < records.m_groups.size()
+            && row.source < records.m_sources.size() && row.kind < records.m_kinds.size();
+    };
+    return std::ranges::all_of(records.rows, isInRange) ? std::optional(std::move(records)) : std::nullopt;
 }
 
 } // namespace dlo

@@ -41,6 +41,7 @@ struct FailureRecord
     quint16 source = 0; //!< index into FailureRecords::sources()
     quint16 kind = 0; //!< index into FailureRecords::kinds()
     Time timeKind = Time::None;
+    quint8 padding = 0; //!< it is stored as bytes
 
     [[nodiscard]] static quint64 idOf(const LetterEntry &letter); //!< it may differ with another version of Qt
     [[nodiscard]] static quint64 addressOf(const QString &partitionId, const QString &transactionId);
@@ -102,12 +103,12 @@ public:
 
     //! False if a cause may show decrypted values.
     [[nodiscard]] bool maySave() const;
+    static constexpr int layout = 2; //!< of what save() writes
     void save(QDataStream &stream) const;
     [[nodiscard]] static std::optional<FailureRecords> load(QDataStream &stream);
 
 private:
     [[nodiscard]] quint32 indexOfCause(const RecordedCause &cause);
-    [[nodiscard]] bool loadKinds(QDataStream &stream);
     FailureRecord &addRow(const LetterEntry &letter, quint32 cause);
 
     std::vector<RecordedCause> m_causes;

@@ -233,7 +233,8 @@ void HistoryStore::build()
     const IndexFile::Row stamp{.identity = m_context.info.identity.toString(),
                                .settings
                                = QStringList{QCoreApplication::applicationVersion(), QString::fromLatin1(qVersion()),
-                                             CauseKey::versioned(QStringLiteral("-")), connection.failureMapping}
+                                             CauseKey::versioned(QStringLiteral("-")), connection.failureMapping,
+                                             QString::number(FailureRecords::layout)}
                                      .join(u' '),
                                .masks = masks.ids().join(u'\n')};
     const bool loads = std::exchange(m_needsLoad, false);

@@ -13,6 +13,7 @@
 #include "decisions/decisionwatch.h"
 
 #include <QDateTime>
+#include <QDeadlineTimer>
 
 #include <algorithm>
 #include <ranges>
@@ -80,6 +81,7 @@ private:
     DecisionWatch m_decisions;
     QHash<DepthKey, QueueChange> m_cache;
     EpochMs m_openedAt;
+    QDeadlineTimer m_opening{std::chrono::seconds(1)};
     EpochMs m_periodLoadedAt = 0;
     bool m_isAdopting = false;
 };
@@ -233,8 +235,10 @@ QCoro::Task<> ChangeTracker::Connection::loadPeriod()
 void ChangeTracker::Connection::invalidate()
 {
     m_cache.clear();
+    // Changes are gathered, except while the first picture is awaited.
+    using namespace std::chrono_literals;
     if (!m_tracker.m_changeDelay.isActive())
-        m_tracker.m_changeDelay.start();
+        m_tracker.m_changeDelay.start(m_opening.hasExpired() ? 100ms : 10ms);
 }
 
 QueueChange ChangeTracker::Connection::change(const DepthKey &key)
@@ -247,8 +251,7 @@ QueueChange ChangeTracker::Connection::change(const DepthKey &key)
 QueueChange ChangeTracker::Connection::compare(const DepthKey &key, const DepthSnapshot &before) const
 {
     // The first sample settles the baseline. Where there are no samples, failure times have to do.
-    if (m_isAdopting || (!m_latest && m_visit.seen && m_session.depth().sampledAt() == 0))
-        return {.since = before.at, .isPartial = true};
+    const bool awaitsBaseline = m_isAdopting || (!m_latest && m_visit.seen && m_session.depth().sampledAt() == 0);
     const auto depthIn = [&key](const QHash<QString, qint64> &depths) {
         return key.second.isEmpty() && depths.contains(key.first) ? std::optional(depths[key.first]) : std::nullopt;
     };
@@ -273,7 +276,13 @@ QueueChange ChangeTracker::Connection::compare(const DepthKey &key, const DepthS
         if (fix.queue == key.first && fix.heldAt)
             evidence.fixesHeldAt.insert(fix.cause, *fix.heldAt);
     }
-    return queueChange(evidence);
+    if (!awaitsBaseline)
+        return queueChange(evidence);
+    // The stored causes can be shown already, but not yet as new.
+    QueueChange change{.since = before.at, .causes = queueChange(evidence).causes, .isPartial = true};
+    for (CauseChange &cause : change.causes)
+        std::tie(cause.kind, cause.arrived) = std::pair(CauseChange::Kind::Known, 0);
+    return change;
 }
 
 QueueChange ChangeTracker::Connection::total()
@@ -327,7 +336,6 @@ ChangeTracker::ChangeTracker(Workspace &workspace, GroupNotes &notes, const QStr
     , m_activeAt(m_visits->lastSeenAt())
 {
     m_changeDelay.setSingleShot(true);
-    m_changeDelay.setInterval(std::chrono::milliseconds(100));
     connect(&m_changeDelay, &QTimer::timeout, this, &ChangeTracker::changed);
     connect(&workspace, &Workspace::sessionClosing, this, [this](const Session *session) {
         m_connections.erase(session);

@@ -194,6 +194,11 @@ std::vector<OverviewRow> OverviewSource::queueRows(Session &session, const Overv
     if (session.catalogue().readAt() == 0) { // The credential may not be allowed to list queues.
         for (const DepthKey &key : session.depth().keys())
             rowOf(key.first);
+        if (const auto indexed = session.index().history({})) { // or the list is still on its way
+            for (const QString &queue :
+                 indexed->causes | std::views::transform(&CauseHistory::queues) | std::views::join)
+                rowOf(queue);
+        }
     }
     for (const Blockage &blockage : session.blockages().blockages())
         rowOf(blockage.queue).blockages.push_back(blockage);

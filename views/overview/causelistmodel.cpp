@@ -54,7 +54,12 @@ std::vector<CauseListModel::Row> CauseListModel::noticesOf(const Overview &overv
                                          .item = item,
                                          .where = visible(row.queue.isEmpty() ? row.connectionName : row.queue)});
         };
-        if (row.queue.isEmpty())
+        const auto hasCauses = [&row](const OverviewRow &other) {
+            return other.profileId == row.profileId && !other.change.causes.empty();
+        };
+        // The headline says so meanwhile, and the rows of stored causes must not move.
+        if (row.queue.isEmpty()
+            && (row.state != OverviewRow::State::Connecting || std::ranges::none_of(overview.rows, hasCauses)))
             add(Row::Kind::Connection, {}, overviewtexts::attention(row, overview.now).value(0));
         for (qsizetype at = 0; const Blockage &blockage : row.blockages)
             add(Row::Kind::Blockage, blockage.group + u'\n' + blockage.partition,

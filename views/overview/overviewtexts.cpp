@@ -139,7 +139,9 @@ QString causesDetails(const Overview &overview, const std::vector<OverviewCause>
     if (count > 0)
         parts << Tr::tr("%Ln dead letter(s)", nullptr, pluralCount(count));
     const bool isPartial = overview.unknownQueues + overview.uncheckedConnections + overview.loadingConnections > 0;
-    if (overview.arrived > 0)
+    if (overview.loadingConnections > 0 && count > 0)
+        parts << Tr::tr("Checking for new dead letters…");
+    else if (overview.arrived > 0)
         parts << (isPartial ? Tr::tr("at least %1 new %2", "a number and a period")
                             : Tr::tr("%1 new %2", "a number and a period"))
                      .arg(QLocale().toString(overview.arrived), periodText(overview));

@@ -117,11 +117,10 @@ QCoro::Task<Result<bool>> mayPush(QueenLink *link)
 QCoro::Task<Result<void>> tryReading(QueenLink *link, Generation generation, BrokerInfo *info)
 {
     const bool cpp = generation == Generation::Cpp015;
-    const auto url = cpp ? link->paths().route("/api/v1/resources/queues") : link->paths().letters({}, 1);
+    // Without a queue, the broker sorts all its dead letters for one row, and that row may be one that it cannot list.
+    const auto url = cpp ? link->paths().route("/api/v1/resources/queues")
+                         : link->paths().letters({.queue = u"dead-letter-office-probe"_s}, 1);
     auto response = accepted(co_await link->send(get(url)), Intent::Read);
-    // The newest dead letter may be one that the broker cannot list. A page beyond the end depends on none.
-    if (!cpp && (response ? isUnreadablePage(response->body) : response.error().httpStatus == 500))
-        response = accepted(co_await link->send(get(link->paths().letters({}, 1, offsetBeyondEnd))), Intent::Read);
     if (response) {
         co_return co_await offload(std::move(response->body), [cpp, generation](QByteArray body) -> Result<void> {
             if (cpp) {

@@ -212,7 +212,8 @@ void TestQueenProbe::readOnlyTokenSendsNoPost()
     queen.then({u"rust-1.6/health"_s, u"rust-1.6/dlq"_s});
     const auto info = await(queen.client().probe());
     QVERIFY(info.has_value());
-    QCOMPARE(queen.requests(), (QStringList{u"GET /health"_s, u"GET /api/v1/dlq?limit=1"_s}));
+    QCOMPARE(queen.requests(),
+             (QStringList{u"GET /health"_s, u"GET /api/v1/dlq?queue=dead-letter-office-probe&limit=1"_s}));
     for (const auto ability :
          {Ability::Push, Ability::Remove, Ability::Replay, Ability::ReplayElsewhere, Ability::Purge})
         QCOMPARE(info->capabilities.can(ability).reason, Reason::CredentialMayNot);
