@@ -125,7 +125,8 @@ void CombinedReviewDialog::buildLayout()
     column->addLayout(body, 1);
     column->addWidget(divider);
     column->addLayout(footer);
-    resize(preferredSize.boundedTo(screen()->availableSize() - windowFrame));
+    resize(preferredSize.boundedTo(
+        screen()->availableSize().expandedTo(parentWidget() ? parentWidget()->size() : QSize()) - windowFrame));
 }
 
 void CombinedReviewDialog::addRow(ConnectionReview *connection)
@@ -220,7 +221,9 @@ void CombinedReviewDialog::showRow(const Row &row)
     const ConnectionReview::Status &status = row.status;
     const qsizetype all = std::ssize(row.connection->letters());
     QString verdict = row.isChecking() ? tr("Checking…") : tr("Left out");
-    QString detail = status.reason.isEmpty() ? row.connection->found().subtitle : status.reason;
+    QString detail = row.connection->found().subtitle; // the page of a cause gives the reason
+    if (detail.isEmpty() || (row.connection->review() && !status.reason.isEmpty()))
+        detail = status.reason;
     auto tone = row.isChecking() || row.item->checkState() != Qt::Checked ? pill::Tone::Neutral : pill::Tone::Warning;
     if (status.state == ConnectionReview::State::Ready) {
         QStringList parts;
@@ -285,13 +288,16 @@ void CombinedReviewDialog::showFooter()
     const Row *locked = findRow(&Row::isLocked);
     m_unlock->setVisible(locked != nullptr);
     if (locked) {
-        QString name = fontMetrics().elidedText(locked->item->text(), Qt::ElideMiddle, m_list->width() / 2);
+        QString name
+            = fontMetrics().elidedText(visible(locked->connection->name()), Qt::ElideMiddle, m_list->width() / 2);
         m_unlock->setText(tr("Unlock %1…").arg(name.replace(u'&', u"&&"_s)));
     }
     const bool deletes = std::ranges::any_of(m_rows, [](const Row &row) {
         return row.status.removes && row.connection->session() && !row.connection->session()->policy().marksHandled();
     });
-    if (discarded == 0)
+    if (ready + checking == 0 && !m_rows.front().connection->found().title.isEmpty())
+        m_confirm->setText(tr("Run"));
+    else if (discarded == 0)
         m_confirm->setText(tr("Redrive %Ln message(s)", nullptr, int(redriven + checking)));
     else if (redriven + checking == 0)
         m_confirm->setText(deletes ? tr("Delete %Ln message(s)", nullptr, int(discarded))
