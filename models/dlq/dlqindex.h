@@ -99,6 +99,12 @@ public:
     [[nodiscard]] bool mayHaveShrunk(const QString &queue) const;
     [[nodiscard]] bool isIdle() const; //!< no work is waiting or under way
 
+    //! \a observer gets the messages of each read that has side effects, so that it need not read them again.
+    void setReadObserver(std::function<void(const std::vector<LetterEntry> &)> observer)
+    {
+        m_context.readObserver = std::move(observer);
+    }
+
 Q_SIGNALS:
     void changed(const QString &queue); //!< its state, or the history of the queue or of one of its groups
 

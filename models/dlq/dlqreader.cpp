@@ -80,6 +80,8 @@ QCoro::Task<> recordWithCauses(QPointer<IndexContext> context, bool maySample, s
     }
     if (!context)
         co_return;
+    if (context->readObserver && !context->canReadFreely())
+        context->readObserver(letters);
     auto classifying = QtConcurrent::run([&letters, records, decoder = context->letters.decoder(),
                                           masks = context->masks(), tests = context->kindTests()] {
         for (const LetterEntry &letter : letters)

@@ -58,6 +58,7 @@ public:
     QPointer<Broker> broker; //!< set while it is connected
     IndexedConnection connection;
     std::function<KindTests()> kindTests = [] { return KindTests(); };
+    std::function<void(const std::vector<LetterEntry> &)> readObserver; //!< see DlqIndex::setReadObserver()
 
     [[nodiscard]] const Capabilities &can() const { return info.capabilities; }
     //! Reading is possible, and does not count as a delivery.

@@ -7,6 +7,7 @@
 #include "repeats/redrivesummary.h"
 #include "session/session.h"
 #include "journal/repeatfailures.h"
+#include "dlq/dlqindex.h"
 
 #include <QDateTime>
 
@@ -48,6 +49,12 @@ RepeatFailureTracker::RepeatFailureTracker(Session &session, Journal &journal, c
     });
     connect(&journal, &Journal::changed, this, &RepeatFailureTracker::readSoon);
     connect(&session.loader(), &LetterLoader::changed, this, &RepeatFailureTracker::onList);
+    session.index().setReadObserver([self = QPointer(this)](const std::vector<LetterEntry> &letters) {
+        std::vector<quint32> rows(letters.size());
+        std::iota(rows.begin(), rows.end(), 0U);
+        if (self)
+            self->take({EntryList(letters), std::move(rows)});
+    });
     m_tickTimer.start();
     read();
 }

@@ -5,6 +5,7 @@
 #include "support/journalsteps.h"
 #include "journal/journalworker.h"
 #include "support/system.h"
+#include "dlq/dlqindex.h"
 
 #include <QSignalSpy>
 #include <QSemaphore>
@@ -27,6 +28,7 @@ private Q_SLOTS:
     void cleanup() { tearDown(); }
 
     void isTold();
+    void inWhatTheIndexReadsWithSideEffects();
     void byMessageIdAndContent();
     void contentThatIsAmbiguous();
     void inSeveralGroups();
@@ -93,6 +95,26 @@ void DiedAgainTest::isTold()
     list({again, sampleLetter(7)});
     settle();
     QCOMPARE(m_told.size(), size_t(1));
+}
+
+void DiedAgainTest::inWhatTheIndexReadsWithSideEffects()
+{
+    QVERIFY(sent(1, {.transactionId = u"dlq:1"_s}) > 0);
+    begin(byListOnly);
+    auto broker = std::make_unique<test::FakeBroker>();
+    BrokerInfo info = broker->info();
+    info.capabilities.reading = ReadEffect::Received;
+    broker->setInfo(info);
+    broker->setQueues({{.name = u"orders"_s}});
+    m_session->open(std::move(broker));
+    QTRY_COMPARE(m_session->state(), Session::State::Ready);
+    settle();
+    QVERIFY(!m_session->canReadFreely());
+    const auto again = dead(5, u"dlq:1"_s, 3000);
+    m_session->index().addMessages(again.address.queue, {LetterEntry::of(again)}, QDateTime::currentMSecsSinceEpoch(),
+                                   true);
+    QTRY_COMPARE(m_told.size(), size_t(1));
+    QCOMPARE(m_told[0].letter, again.key());
 }
 
 void DiedAgainTest::byMessageIdAndContent()
