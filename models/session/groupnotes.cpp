@@ -8,6 +8,8 @@
 #include "letters/groups/groupby.h"
 
 #include <QFuture>
+#include <QFileInfo>
+#include <QTimeZone>
 
 #include <utility>
 
@@ -16,6 +18,7 @@ namespace dlo {
 GroupNotes::GroupNotes(const QString &file, QObject *parent)
     : QObject(parent)
     , m_file(file)
+    , m_path(file)
 { }
 
 GroupNotes::~GroupNotes()
@@ -32,6 +35,24 @@ void GroupNotes::load()
             takeOver(*outcome);
         else
             Q_EMIT failed(outcome.error());
+    });
+}
+
+void GroupNotes::reloadIfModified()
+{
+    using Reading = std::pair<QDateTime, std::optional<GroupNotesFile::Notes>>;
+    if (std::exchange(m_isChecking, true))
+        return;
+    WorkerResult(m_worker.run([file = m_file, path = m_path, known = m_modifiedAt] {
+        Reading reading(QFileInfo(path).lastModified(QTimeZone::UTC), std::nullopt);
+        if (const auto stored = reading.first == known ? std::nullopt : std::optional(file.read()); stored && *stored)
+            reading.second = **stored;
+        return reading;
+    })).then(this, [this](const Reading &reading) {
+        m_isChecking = false;
+        m_modifiedAt = reading.first;
+        if (reading.second)
+            takeOver(*reading.second);
     });
 }
 

@@ -7,6 +7,7 @@
 #include "storage/serialworker.h"
 
 #include <QObject>
+#include <QDateTime>
 
 #include <chrono>
 
@@ -27,6 +28,7 @@ public:
 
     //! Reads the file again, and emits changed() if it differs from the cache.
     void load();
+    void reloadIfModified(); //!< fails silently, because nobody has asked
     //! \a connection is a profile's id, and \a by a GroupBy::id().
     [[nodiscard]] ConnectionNotes notes(const QString &connection, const QString &by) const;
     [[nodiscard]] DecisionsByQueue decisions(const Session &session) const;
@@ -46,6 +48,9 @@ private:
     void takeOver(const GroupNotesFile::Notes &stored);
 
     GroupNotesFile m_file;
+    QString m_path;
+    QDateTime m_modifiedAt; //!< at the last reloadIfModified()
+    bool m_isChecking = false;
     GroupNotesFile::Notes m_notes; //!< in the file, as far as is known
     GroupNotesFile::Notes m_unwritten; //!< typed here and not known to be in the file; an empty one removes
     GroupNotesFile::Notes m_unkept;

@@ -110,6 +110,14 @@ private Q_SLOTS:
         QTRY_COMPARE(of(GroupNotesFile(file()).read()).size(), 1);
     }
 
+    void seesWhatACommandHasWritten()
+    {
+        GroupNotes notes(file());
+        of(GroupNotesFile(file()).put(id("a"), {.text = u"of a command"_s}));
+        notes.reloadIfModified();
+        QTRY_COMPARE(notes.notes(u"c"_s, u"signature"_s).ofQueue(u"q"_s).value("a").text, u"of a command"_s);
+    }
+
     void isWrittenBeforeTheEnd()
     {
         {
