@@ -605,6 +605,14 @@
         <source>Fix and redrive</source>
         <translation>Korrektur und Redrive</translation>
     </message>
+    <message>
+        <source>Not reviewed</source>
+        <translation>Abweichend</translation>
+    </message>
+    <message>
+        <source>These messages differ from the reviewed ones in their consumer group, routing key or content.</source>
+        <translation>Diese Nachrichten unterscheiden sich von den geprüften in Consumer-Gruppe, Routing-Key oder Inhalt.</translation>
+    </message>
 </context>
 <context>
     <name>Decryption</name>
@@ -13260,6 +13268,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Redrive %1 and delete %2</source>
         <translation>%1 zurückführen und %2 löschen</translation>
+    </message>
+    <message>
+        <source>Run</source>
+        <translation>Ausführen</translation>
     </message>
 </context>
 <context>

@@ -87,7 +87,7 @@ void printCause(CommandOutput &out, const LetterGroups &causes, const LetterGrou
     const QString key = text.value_or(CauseKey::noError);
     Decisions decisions;
     for (const QString &queue : cause.queues)
-        std::ranges::copy(stored.value(queue).value(key), std::back_inserter(decisions));
+        std::ranges::copy(stored.value(queue).value(CauseKey::untyped(key)), std::back_inserter(decisions));
     if (out.isJson()) {
         QByteArrayList decided;
         std::ranges::transform(decisions, std::back_inserter(decided), &StoredDecisions::toJson);

@@ -33,13 +33,16 @@ public:
     QCoro::Task<ExitCode> run(QStringList queues)
     {
         for (const QString &queue : std::as_const(queues)) {
+            if (mustStop()) {
+                m_context.out().warn(u"not-started"_s,
+                                     u"%1 was not read, and its decisions were not carried out."_s.arg(queue));
+                continue;
+            }
             const LetterQuery query{.queue = queue, .whateverItDoes = m_context.arguments().has(u"read-anyway"_s)};
             auto reading = co_await m_stored.read(query);
             note(reading ? reading->isComplete ? ExitCode::Done : ExitCode::Incomplete : reading.error());
             if (reading)
                 co_await runQueue(queue, *std::move(reading));
-            if (mustStop())
-                break;
         }
         JsonRecord json;
         json.number("decided", m_decided)
@@ -89,7 +92,14 @@ private:
                                      u"%1 in %2, \"%3\": %4"_s.arg(counted(share.count, u"message", u"messages"), queue,
                                                                    causetexts::title(messages.cause),
                                                                    decisiontexts::explanation(share)));
-            if (share.state == CauseShare::State::Decided && share.decision && !mustStop())
+            if (share.state != CauseShare::State::Decided || !share.decision)
+                continue;
+            if (mustStop())
+                m_context.out().warn(
+                    u"not-started"_s,
+                    u"%1 in %2, \"%3\": not started."_s.arg(counted(share.count, u"message", u"messages"), queue,
+                                                            causetexts::title(messages.cause)));
+            else
                 note(co_await carryOut(queue, *share.decision, &messages));
         }
     }

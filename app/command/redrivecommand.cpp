@@ -124,7 +124,7 @@ CommandPage redrivePage()
          u"Also send messages that have failed after three or more redrives, or already got this change."_s},
         GroupContinuation::option()};
     return {.name = u"redrive"_s,
-            .arguments = u"(--queue QUEUE | --decided | PLAN) [--dry-run | --run]"_s,
+            .arguments = u"(--queue QUEUE | --decided | PLAN) [--run]"_s,
             .most = 1,
             .summary = u"Redrive a queue's dead letters, or run a plan."_s,
             .examples

@@ -1,5 +1,7 @@
 dlo_add_library(NAME decisions ROOT ${PROJECT_SOURCE_DIR}/models
     SOURCES
+        contentdigest.cpp
+        contentdigest.h
         causeshare.cpp
         causeshare.h
         decisionwatch.cpp
@@ -8,4 +10,4 @@ dlo_add_library(NAME decisions ROOT ${PROJECT_SOURCE_DIR}/models
         queuereading.h
         reviewedcauses.cpp
         reviewedcauses.h
-    LINK dlo_repeats)
+    LINK dlo_repair dlo_repeats)

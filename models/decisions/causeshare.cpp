@@ -7,6 +7,7 @@
 #include "diagnosis/cause.h"
 #include "letters/search/lettersearch.h"
 #include "plan/changescope.h"
+#include "decisions/contentdigest.h"
 
 #include <QTimeZone>
 
@@ -26,7 +27,8 @@ ShareReason gapIn(const Decision &decision, const MessageKind &kind)
     if (!decision.eventTypes.isEmpty() && !decision.eventTypes.contains(kind.eventType()))
         return ShareReason::OtherType;
     for (const auto &[test, gap] : {std::pair(decision.filterTest(), ShareReason::OutsideFilter),
-                                    std::pair(decision.fixTest, ShareReason::FixDoesNotFit)}) {
+                                    std::pair(decision.fixTest, ShareReason::FixDoesNotFit),
+                                    std::pair(decision.likenessTest(), ShareReason::NotReviewed)}) {
         if (const auto result = test.isEmpty() ? std::optional(true) : kind.resultOf(test); result != true)
             return result ? gap : ShareReason::NotChecked;
     }
@@ -166,6 +168,15 @@ KindTests testsOf(const DecisionsByQueue &decisions, const RepublishRules &rules
                 tests.push_back({decision.filterTest(), queue, decision.cause,
                                  [search](const LetterEntry &letter) { return search && search->matches(letter); }});
             }
+            if (const QString test = decision.likenessTest(); !test.isEmpty()) {
+                tests.push_back({test, queue, decision.cause,
+                                 [groups = decision.groups, contents = decision.contents, head = decision.head(),
+                                  rules](const LetterEntry &letter) {
+                                     return groups.contains(letter.failedGroup())
+                                         && (contents.isEmpty()
+                                             || contents.contains(contentDigest(letter, head, rules)));
+                                 }});
+            }
             if (!decision.fixTest.isEmpty()) {
                 tests.push_back({decision.fixTest, queue, decision.cause,
                                  [change = decision.head().change, rules](const LetterEntry &letter) {
@@ -210,7 +221,7 @@ std::vector<SortedMessages> sortMessages(const QString &queue, const std::vector
         std::vector<size_t> shareOfKind;
         const size_t first = sorted.size();
         for (CauseShare &share : sharesOf(kinds,
-                                          {queue, sources.decisions.value(queue).value(key), note,
+                                          {queue, sources.decisions.value(queue).value(CauseKey::untyped(key)), note,
                                            std::ranges::any_of(kinds, isLater), &sources.verdicts, sources.now},
                                           &shareOfKind))
             sorted.push_back({key, std::move(share)});

@@ -28,6 +28,7 @@ struct CauseShare
         None,
         OtherType,
         OutsideFilter,
+        NotReviewed, //!< another consumer group, or other content: see contentDigest()
         NotChecked, //!< the index has not tested them yet
         FixDoesNotFit,
         // With these, \c decision covers the messages, and has returned to the user.

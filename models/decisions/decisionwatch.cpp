@@ -60,6 +60,7 @@ DecisionWatch::DecisionWatch(Session &session, GroupNotes &notes)
     connect(&session, &Session::brokerChanged, this, &DecisionWatch::takeNotes);
     connect(&session.index(), &DlqIndex::changed, this, readSoon); // a command may have verified a run
     connect(&session.index(), &DlqIndex::changed, this, &DecisionWatch::retestIfNeeded, Qt::QueuedConnection);
+    connect(&session.index(), &DlqIndex::changed, &notes, &GroupNotes::reloadIfModified); // by a command
     session.index().setKindTests([self = QPointer(this)] {
         return self ? testsOf(self->m_decisions, RepublishRules::of(self->m_session.client())) : KindTests();
     });
@@ -85,7 +86,8 @@ void DecisionWatch::retestIfNeeded(const QString &queue)
     if (!history || m_retested.contains(queue) || !m_decisions.contains(queue))
         return;
     for (const CauseHistory &cause : history->causes) {
-        const auto shares = sharesOf(cause.kinds, {.decisions = m_decisions.value(queue).value(cause.text)});
+        const auto shares
+            = sharesOf(cause.kinds, {.decisions = m_decisions.value(queue).value(CauseKey::untyped(cause.text))});
         if (std::ranges::contains(shares, CauseShare::Reason::NotChecked, &CauseShare::reason)) {
             m_retested += queue;
             return m_session.index().retest(queue);

@@ -7,6 +7,7 @@
 #include "letters/groups/groupreader.h"
 #include "letters/groups/searchline.h"
 #include "letters/search/lettersearch.h"
+#include "decisions/contentdigest.h"
 
 #include <algorithm>
 
@@ -16,7 +17,22 @@ namespace dlo {
 
 namespace {
 
-using CausePlace = std::pair<QString, QString>; //!< the queue and the cause
+using CausePlace = std::pair<QString, QString>; //!< the queue and Decision::cause
+
+CausePlace placeOf(const LetterEntry &letter, const MessageDecoder &decoder)
+{
+    return {letter.queue(), CauseKey::untyped(causeOf(letter, decoder))};
+}
+
+void widen(Decision &decision, const QString &eventType, const QString &group, const QString &content)
+{
+    for (const auto &[list, value] : {std::pair(&decision.eventTypes, eventType), std::pair(&decision.groups, group)}) {
+        if (!list->contains(value))
+            *list += value;
+    }
+    if (!content.isEmpty() && decision.contents.size() < Decision::mostContents && !decision.contents.contains(content))
+        decision.contents += content;
+}
 
 Decision scopeOf(const CausePlace &place, const QString &filter, const ReviewedMessages &messages, const PlanHead &head)
 {
@@ -57,18 +73,19 @@ QString groupOf(const ReviewedMessages &messages, const MessageDecoder &decoder)
         const LetterEntry letter = messages.letters.entry(row);
         if (letter.group() != group)
             return {};
-        places.insert({letter.queue(), causeOf(letter, decoder)});
+        places.insert(placeOf(letter, decoder));
     }
     const auto isOfOtherGroup = [&](const LetterEntry &letter) {
-        return letter.group() != group && places.contains({letter.queue(), causeOf(letter, decoder)});
+        return letter.group() != group && places.contains(placeOf(letter, decoder));
     };
     return std::ranges::any_of(*messages.listed, isOfOtherGroup) ? group : QString();
 }
 
-//! Whether the new decisions would cover a listed message that is not in the review.
-bool coversOthers(const ReviewedMessages &messages, const ReviewedCauses &causes, DecisionsByQueue decisions,
+//! Whether the new decisions would extend to a listed message that is not in the review.
+bool coversOthers(const ReviewedMessages &messages, const ReviewedCauses &causes, const DecisionsByQueue &before,
                   const RepublishRules &rules)
 {
+    DecisionsByQueue decisions = before;
     QHash<CausePlace, const Decision *> added;
     for (const ReviewedCause &cause : causes) {
         addDecision(decisions[cause.queue][cause.decision.cause], cause.decision, cause.replaces);
@@ -78,13 +95,18 @@ bool coversOthers(const ReviewedMessages &messages, const ReviewedCauses &causes
     for (size_t row = 0; row < messages.letters.size(); ++row)
         reviewed.insert(messages.letters.key(row));
     const KindTests tests = testsOf(decisions, rules);
+    const KindTests earlierTests = testsOf(before, rules);
     return std::ranges::any_of(*messages.listed, [&](const LetterEntry &letter) {
-        const Decision *own = added.value({letter.queue(), causeOf(letter, rules.decoder())});
+        const Decision *own = added.value(placeOf(letter, rules.decoder()));
         if (!own || !letter.handling().isOpen() || reviewed.contains(letter.key()))
             return false;
         const MessageKind kind = kindOf(letter, rules.decoder(), tests);
         const Decision *covering = decisionFor(kind, decisions[letter.queue()][own->cause]);
-        return covering && covering->doesTheSameAs(*own) && own->eventTypes.contains(kind.eventType());
+        if (!covering || !covering->doesTheSameAs(*own))
+            return false;
+        const Decisions earlier = before.value(letter.queue()).value(own->cause);
+        const Decision *covered = decisionFor(kindOf(letter, rules.decoder(), earlierTests), earlier);
+        return !covered || !covered->doesTheSameAs(*own);
     });
 }
 
@@ -145,6 +167,7 @@ std::expected<ReviewedCauses, RememberObstacle> reviewedCauses(const ReviewedMes
                                                                const RepublishRules &rules)
 {
     constexpr size_t mostCauses = 100;
+    constexpr qsizetype mostOverwrittenValues = 10; // a review of more shows that the fix is meant for any
     if (const auto obstacle = obstacleIn(head))
         return std::unexpected(*obstacle);
     const MessageDecoder &decoder = rules.decoder();
@@ -161,7 +184,7 @@ std::expected<ReviewedCauses, RememberObstacle> reviewedCauses(const ReviewedMes
         const MessageKind kind = kindOf(letter, decoder, tests);
         if (head.action == RedriveAction::Remove && !mayRememberDelete(failure, kind.eventType()))
             return std::unexpected(RememberObstacle::Unidentified);
-        const auto [entry, isNew] = found.try_emplace({letter.queue(), failure.key});
+        const auto [entry, isNew] = found.try_emplace(placeOf(letter, decoder));
         auto &[cause, tally] = entry->second;
         if (isNew) {
             if (found.size() > mostCauses)
@@ -171,10 +194,9 @@ std::expected<ReviewedCauses, RememberObstacle> reviewedCauses(const ReviewedMes
                 return std::unexpected(RememberObstacle::DecryptedCause);
             cause = {letter.queue(), scopeOf(entry->first, filter, messages, head)};
         }
-        if (!cause.decision.eventTypes.contains(kind.eventType()))
-            cause.decision.eventTypes += kind.eventType();
+        widen(cause.decision, kind.eventType(), letter.failedGroup(), contentDigest(letter, head, rules));
         tally.add(letter.failureTime() ? letter.failureTime() : letter.enqueuedAt(), std::nullopt);
-        const Decisions earlier = decisions.value(letter.queue()).value(failure.key);
+        const Decisions earlier = decisions.value(letter.queue()).value(cause.decision.cause);
         // A narrower decision takes precedence, and leaves the wider one for the other messages.
         if (const Decision *covering = decisionFor(kind, earlier); covering
             && (filter.isEmpty() || filter == covering->filter) && !std::ranges::contains(cause.replaces, *covering))
@@ -183,6 +205,8 @@ std::expected<ReviewedCauses, RememberObstacle> reviewedCauses(const ReviewedMes
     ReviewedCauses causes;
     for (auto &[cause, tally] : found | std::views::values) {
         cause.decision.eventTypes.sort();
+        if (cause.decision.kind == Decision::Kind::Fix && cause.decision.contents.size() > mostOverwrittenValues)
+            cause.decision.contents.clear();
         cause.decision.dailyCounts += tally.finish({}).perDay;
         causes.push_back(std::move(cause));
     }

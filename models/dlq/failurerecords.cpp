@@ -69,7 +69,7 @@ MessageKind kindOf(const LetterEntry &letter, const MessageDecoder &decoder, con
 {
     MessageKind kind = MessageKind::ofType(eventTypeOf(letter, decoder));
     for (const KindTest &test : tests) {
-        if (test.queue == letter.queue() && test.cause == failureCauseOf(letter, decoder).key)
+        if (test.queue == letter.queue() && test.cause == CauseKey::untyped(failureCauseOf(letter, decoder).key))
             kind.addResult(test.id, test.passes(letter));
     }
     return kind;

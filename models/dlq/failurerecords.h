@@ -60,7 +60,7 @@ struct KindTest
 {
     QString id = {};
     QString queue = {};
-    QString cause = {};
+    QString cause = {}; //!< CauseKey::untyped()
     std::function<bool(const LetterEntry &)> passes = {}; //!< called on workers
 };
 using KindTests = std::vector<KindTest>;

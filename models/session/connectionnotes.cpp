@@ -4,11 +4,23 @@
 #include "session/connectionnotes.h"
 
 #include "letters/groups/groupby.h"
+#include "diagnosis/cause/causekey.h"
 
 #include <algorithm>
 #include <ranges>
 
 namespace dlo {
+
+namespace {
+
+//! Of the note that has the decisions for the cause with this \a key and \a text.
+QByteArray decisionKeyOf(const QByteArray &key, const QString &text)
+{
+    const QString untyped = CauseKey::untyped(text);
+    return untyped == text ? key : causeNoteKey(CauseKey::versioned(untyped));
+}
+
+} // namespace
 
 ConnectionNotes ConnectionNotes::select(const GroupNotesFile::Notes &stored, const QStringList &connections,
                                         const QString &by)
@@ -37,11 +49,12 @@ ConnectionNotes ConnectionNotes::select(const GroupNotesFile::Notes &stored, con
     return result;
 }
 
-NotesByQueue ConnectionNotes::ofCause(const QByteArray &key, const QSet<QString> &queues) const
+NotesByQueue ConnectionNotes::ofCause(const QByteArray &key, const QSet<QString> &queues, const QString &text) const
 {
+    const QByteArray decisionKey = decisionKeyOf(key, text);
     NotesByQueue notes;
     for (const QString &queue : queues)
-        notes.insert(queue, ofQueue(queue).value(key));
+        notes.insert(queue, ofQueue(queue).value(key))->decisions = ofQueue(queue).value(decisionKey).decisions;
     return notes;
 }
 
@@ -77,15 +90,20 @@ ConnectionNotes ConnectionNotes::withAliases(const LegacyCauses &legacy) const
 }
 
 QList<std::pair<GroupNoteId, CauseNote>> ConnectionNotes::changesFor(const GroupNoteId &cause, const NoteEdit &edit,
-                                                                     const LegacyCauses &legacy) const
+                                                                     const LegacyCauses &legacy,
+                                                                     const QString &text) const
 {
+    const QByteArray decisionKey = decisionKeyOf(cause.key, text);
     QList<std::pair<GroupNoteId, CauseNote>> changes;
     const auto replace = [&](const QString &queue, const CauseNote &note) {
         const auto put = [&](const QByteArray &key, const CauseNote &content) {
             changes.append({{cause.connection, cause.by, key, queue}, content});
         };
-        put(cause.key, note);
         const CauseNotes stored = ofQueue(queue);
+        put(cause.key, decisionKey == cause.key ? note : note.withoutDecisions());
+        if (CauseNote shared = stored.value(decisionKey);
+            decisionKey != cause.key && std::exchange(shared.decisions, note.decisions) != note.decisions)
+            put(decisionKey, shared);
         const CauseNotes shown = withLegacyNotes(stored, legacy);
         std::set<QByteArray> replaced = legacy.value(cause.key);
         std::erase_if(replaced, [&stored](const QByteArray &alias) { return !stored.contains(alias); });

@@ -134,6 +134,13 @@ QString Decision::filterTest() const
     return filter.isEmpty() ? QString() : testIdOf(filterZone + ' ' + filter.toUtf8());
 }
 
+QString Decision::likenessTest() const
+{
+    if (contents.isEmpty() && std::ranges::all_of(groups, &QString::isEmpty))
+        return {};
+    return testIdOf(QString(fixTest + u'\n' + groups.join(u'\n') + u'\n' + contents.join(u' ')).toUtf8());
+}
+
 std::optional<qint64> Decision::usualPerDay() const
 {
     QList<qint64> sorted = dailyCounts;
@@ -147,6 +154,8 @@ Decision Decision::fromJson(const QJsonObject &object)
                   .broker = object["broker"_L1].toString(),
                   .account = object["account"_L1].toString(),
                   .eventTypes = object["eventTypes"_L1].toVariant().toStringList(),
+                  .groups = object["groups"_L1].toVariant().toStringList(),
+                  .contents = object["contents"_L1].toVariant().toStringList(),
                   .filter = object["filter"_L1].toString(),
                   .filterZone = object["filterZone"_L1].toString().toUtf8(),
                   .label = object["label"_L1].toString().left(longestLabel),
@@ -179,6 +188,8 @@ QJsonObject Decision::toJson() const
             {"broker"_L1, broker},
             {"account"_L1, account},
             {"eventTypes"_L1, QJsonArray::fromStringList(eventTypes)},
+            {"groups"_L1, QJsonArray::fromStringList(groups)},
+            {"contents"_L1, QJsonArray::fromStringList(contents)},
             {"filter"_L1, filter},
             {"filterZone"_L1, QString::fromUtf8(filterZone)},
             {"kind"_L1, storedName(kind)},
@@ -212,8 +223,13 @@ void addDecision(Decisions &decisions, Decision decision, const Decisions &repla
         decisions.insert(decisions.begin() + qsizetype(position), std::move(decision));
         return;
     }
-    decision.eventTypes = same->eventTypes + types;
-    decision.eventTypes.removeDuplicates();
+    const bool coversAnyContent = same->contents.isEmpty() || decision.contents.isEmpty();
+    for (const auto list : {&Decision::eventTypes, &Decision::groups, &Decision::contents}) {
+        decision.*list = *same.*list + decision.*list;
+        (decision.*list).removeDuplicates();
+    }
+    const qsizetype kept = coversAnyContent ? 0 : std::min(decision.contents.size(), Decision::mostContents);
+    decision.contents = decision.contents.last(kept);
     for (const auto history : {&Decision::dailyCounts, &Decision::runs}) {
         // A wait goes on from the number of messages that the user has just seen.
         const QList<qint64> all

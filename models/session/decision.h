@@ -24,13 +24,16 @@ struct Decision
         Wait,
     };
     static constexpr qsizetype longestLabel = 200;
+    static constexpr qsizetype mostContents = 1000;
     static constexpr qsizetype historyLength = 10; //!< of \c runs and \c dailyCounts
 
     // What it covers.
-    QString cause = {}; //!< FailureCause::key
+    QString cause = {}; //!< CauseKey::untyped()
     QString broker = {}; //!< as in PlanHead, like the next
     QString account = {};
     QStringList eventTypes = {}; //!< an empty one stands for messages without a type. Only a Wait may have none.
+    QStringList groups = {}; //!< the consumer groups that failed. An empty one stands for none; none for all.
+    QStringList contents = {}; //!< digests, see contentDigest(). None: any content.
     QString filter = {};
     QByteArray filterZone = {}; //!< the ID of the time zone that the filter's times are in
 
@@ -60,6 +63,8 @@ struct Decision
     [[nodiscard]] bool doesTheSameAs(const Decision &other) const;
     //! KindTest::id; empty if it has none.
     [[nodiscard]] QString filterTest() const;
+    //! KindTest::id for \c groups and \c contents; empty if they limit nothing.
+    [[nodiscard]] QString likenessTest() const;
     [[nodiscard]] std::optional<qint64> usualPerDay() const;
 
     [[nodiscard]] static Decision fromJson(const QJsonObject &object);

@@ -85,7 +85,7 @@ CauseChange causeChange(const CauseHistory &cause, const ChangeEvidence &evidenc
         change.kind = CauseChange::Kind::New;
     }
     change.shares = sharesOf(cause.kinds,
-                             {evidence.queue, evidence.decisions.value(cause.text), change.note,
+                             {evidence.queue, evidence.decisions.value(CauseKey::untyped(cause.text)), change.note,
                               change.kind == CauseChange::Kind::CameBack, evidence.verdicts, evidence.now});
     if (change.isRoutine())
         change.kind = CauseChange::Kind::Known;

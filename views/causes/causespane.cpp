@@ -515,7 +515,8 @@ void CausesPane::editNote()
     const QByteArray key = m_rows->group(cause.row())->value.key;
     const NotesByQueue notes = m_rows->notesOf(*m_rows->group(cause.row()));
     DecisionSubject subject = m_broker;
-    if (const QString &text = m_rows->group(cause.row())->value.text; m_rows->hasCauses() && !m_broker.broker.isEmpty())
+    const QString text = m_rows->hasCauses() ? m_rows->group(cause.row())->value.text : QString();
+    if (m_rows->hasCauses() && !m_broker.broker.isEmpty())
         subject.cause = text.isEmpty() ? CauseKey::noError : text;
     subject.shares = m_rows->changeAt(cause.row()).shares;
     QMap<QString, DecisionSubject> subjects;
@@ -523,7 +524,8 @@ void CausesPane::editNote()
         subjects.insert(queue, subject);
     delete m_noteDialog;
     m_noteDialog = new CauseNoteDialog(cause.data().toString(), notes, subjects, this);
-    connect(m_noteDialog, &QDialog::accepted, this, [this, key] { Q_EMIT noteEdited(key, m_noteDialog->edit()); });
+    connect(m_noteDialog, &QDialog::accepted, this,
+            [this, key, text] { Q_EMIT noteEdited(key, text, m_noteDialog->edit()); });
     m_noteDialog->open();
 }
 

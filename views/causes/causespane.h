@@ -106,7 +106,7 @@ Q_SIGNALS:
     void stepRequested(const QByteArray &key); //!< one that leads to a review
     void visibleRowsChanged();
     void notified(dlo::Banner::Kind kind, const dlo::sentences::Message &message); //!< while the pane is hidden
-    void noteEdited(const QByteArray &key, const dlo::NoteEdit &edit);
+    void noteEdited(const QByteArray &key, const QString &cause, const dlo::NoteEdit &edit);
 
 protected:
     void showEvent(QShowEvent *event) override;

@@ -10,6 +10,7 @@
 #include "views/common/dialogparts.h"
 #include "views/text/causetexts.h"
 #include "views/text/decisiontexts.h"
+#include "diagnosis/cause/causekey.h"
 
 #include <QComboBox>
 #include <QHBoxLayout>
@@ -158,8 +159,12 @@ CauseNote DecisionForm::applied(CauseNote note, const DecisionSubject &subject) 
 void DecisionForm::wait(Decisions &decisions, const DecisionSubject &subject, const CauseShare &share) const
 {
     const bool hasDecision = share.decision && share.status == CauseStatus::None;
-    Decision next{
-        .cause = subject.cause, .broker = subject.broker, .account = subject.account, .eventTypes = share.eventTypes};
+    Decision next{.cause = CauseKey::untyped(subject.cause),
+                  .broker = subject.broker,
+                  .account = subject.account,
+                  .eventTypes = share.eventTypes};
+    if (const QString type = CauseKey::parse(subject.cause).eventType; next.eventTypes.isEmpty() && !type.isEmpty())
+        next.eventTypes += type;
     if (hasDecision && share.decision->kind != Decision::Kind::Wait && choice() != Choice::WaitForEvent
         && share.reason != CauseShare::Reason::FailedAgain) {
         next = *share.decision;

@@ -45,7 +45,7 @@ void GroupRows::updateColumns(Column first, Column last)
 
 NotesByQueue GroupRows::notesOf(const LetterGroup &group) const
 {
-    return m_notes.ofCause(group.value.key, group.queues);
+    return m_notes.ofCause(group.value.key, group.queues, hasCauses() ? group.value.text : QString());
 }
 
 CauseNote GroupRows::noteAt(int row) const

@@ -45,7 +45,9 @@ DecisionController::DecisionController(Workspace &workspace, GroupNotes &notes, 
 CauseNote DecisionController::storedNote(const CausePart &part) const
 {
     const ConnectionNotes notes = m_notes.notes(part.profileId, GroupBy().id());
-    return notes.withAliases(aliasesOf(part, notes)).ofQueue(part.queue).value(part.cause.key);
+    return notes.withAliases(aliasesOf(part, notes))
+        .ofCause(part.cause.key, {part.queue}, part.cause.text)
+        .value(part.queue);
 }
 
 void DecisionController::store(const CausePart &part, const CauseNote &note, bool removesUntied)
@@ -54,8 +56,9 @@ void DecisionController::store(const CausePart &part, const CauseNote &note, boo
     if (!session)
         return;
     const ConnectionNotes notes = m_notes.notes(part.profileId, GroupBy().id());
-    const auto changes = notes.changesFor({part.profileId, GroupBy().id(), part.cause.key},
-                                          {{{part.queue, note}}, removesUntied}, aliasesOf(part, notes));
+    const auto changes
+        = notes.changesFor({part.profileId, GroupBy().id(), part.cause.key}, {{{part.queue, note}}, removesUntied},
+                           aliasesOf(part, notes), part.cause.text);
     for (const auto &[id, changed] : changes)
         m_notes.set(id, changed, !session->profile().temporary);
 }

@@ -379,12 +379,13 @@ void CausesController::updateNotes()
     m_pane.rows()->setNotes(storedNotes().withAliases(m_legacy));
 }
 
-void CausesController::keepNote(const QByteArray &key, const NoteEdit &edit)
+void CausesController::keepNote(const QByteArray &key, const QString &cause, const NoteEdit &edit)
 {
     if (!m_session)
         return;
     const ConnectionProfile &profile = m_session->profile();
-    const auto changes = storedNotes().changesFor({profile.id, m_pane.rows()->groupBy().id(), key}, edit, m_legacy);
+    const auto changes
+        = storedNotes().changesFor({profile.id, m_pane.rows()->groupBy().id(), key}, edit, m_legacy, cause);
     for (const auto &[id, note] : changes)
         m_notes->set(id, note, !profile.temporary);
 }

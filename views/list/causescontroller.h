@@ -55,7 +55,7 @@ private:
     [[nodiscard]] ConnectionNotes storedNotes() const;
     void findLegacyNotes();
     void updateNotes();
-    void keepNote(const QByteArray &key, const NoteEdit &edit);
+    void keepNote(const QByteArray &key, const QString &cause, const NoteEdit &edit);
 
     CausesPane &m_pane;
     LettersPane &m_letters;

@@ -135,6 +135,14 @@ QString causesDetails(const Overview &overview, const std::vector<OverviewCause>
     qint64 count = 0;
     for (const OverviewCause &cause : causes)
         count += cause.count;
+    QSet<QString> counted;
+    for (const OverviewRow &row : overview.rows) {
+        const bool isUnread = !row.queue.isEmpty() && row.change.causes.empty();
+        if (const QString place = row.broker + u'\n' + row.queue; isUnread && !counted.contains(place)) {
+            counted += place;
+            count += row.depth.value_or(0);
+        }
+    }
     QStringList parts;
     if (count > 0)
         parts << Tr::tr("%Ln dead letter(s)", nullptr, pluralCount(count));

@@ -92,6 +92,8 @@ QString label(CauseShare::Reason reason)
         return DecisionTexts::tr("New type");
     case CauseShare::Reason::OutsideFilter:
         return DecisionTexts::tr("Not covered");
+    case CauseShare::Reason::NotReviewed:
+        return DecisionTexts::tr("Not reviewed");
     case CauseShare::Reason::NotChecked:
         return DecisionTexts::tr("Not checked");
     case CauseShare::Reason::FixDoesNotFit:
@@ -121,6 +123,9 @@ QString explanation(const CauseShare &share)
         return DecisionTexts::tr("The decision for this cause does not cover this event type.");
     case CauseShare::Reason::OutsideFilter:
         return DecisionTexts::tr("These messages do not match the filter of the decision for this cause.");
+    case CauseShare::Reason::NotReviewed:
+        return DecisionTexts::tr(
+            "These messages differ from the reviewed ones in their consumer group, routing key or content.");
     case CauseShare::Reason::NotChecked:
         return DecisionTexts::tr("These messages have not been read since the decision for this cause was made.");
     case CauseShare::Reason::FixDoesNotFit:

@@ -66,6 +66,15 @@ CauseKey CauseKey::parse(const QString &key)
     return parts;
 }
 
+QString CauseKey::untyped(const QString &key)
+{
+    if (!key.endsWith(u']'))
+        return key;
+    CauseKey parts = parse(key);
+    parts.eventType.clear();
+    return parts.text();
+}
+
 QString CauseKey::text() const
 {
     // Groups and filters take 1,024 bytes. The digest keeps causes apart that differ only in what is left out.

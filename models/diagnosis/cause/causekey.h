@@ -29,6 +29,8 @@ struct CauseKey
     [[nodiscard]] static QString versioned(const QString &key) { return versionPrefix + key; }
     [[nodiscard]] static bool isVersioned(const QString &stored) { return stored.startsWith(versionPrefix); }
     [[nodiscard]] static QString unversioned(const QString &stored);
+    //! What decisions are kept under. A key has its event type only while no healthy message has that type.
+    [[nodiscard]] static QString untyped(const QString &key);
     //! Empty if \a dlq is named after \a source, as "orders.dlq" is.
     [[nodiscard]] static QString sourceFor(const QString &dlq, const QString &source);
 };

@@ -7,6 +7,7 @@
 #include "session/groupnotesfile.h"
 #include "support/fakebroker.h"
 #include "watch/causeoverview.h"
+#include "session/notelookup.h"
 
 #include <QJsonArray>
 #include <QJsonObject>
@@ -123,6 +124,99 @@ private Q_SLOTS:
         QCOMPARE(kindFor(fail(1, R"({"n":2,"type":3})").front()), u"delete"_s);
         for (const char *payload : {R"({"type":37})", R"({"eventType":"refund.v10"})"})
             QCOMPARE(shareOf(fail(1, payload).front()).reason, Reason::OtherType);
+    }
+
+    void aDeleteCoversOnlyMessagesLikeTheReviewedOnes_data()
+    {
+        QTest::addColumn<QByteArray>("junk");
+        QTest::addColumn<QByteArray>("other");
+        const auto add = [](const char *name, const QByteArray &pattern) {
+            QTest::newRow(name) << QByteArray(pattern).replace("KIND", "ping")
+                                << QByteArray(pattern).replace("KIND", "refund");
+        };
+        add("nested type", R"({"data":{"type":"KIND","id":ID}})");
+        add("type in an envelope", R"({"type":"event","data":{"type":"KIND","id":ID}})");
+        add("job", R"({"displayName":"KIND","id":ID})");
+        add("name", R"({"name":"KIND","id":ID})");
+        add("topic", R"({"topic":"KIND","id":ID})");
+        add("members", R"({"KIND":true,"id":ID})");
+    }
+    void aDeleteCoversOnlyMessagesLikeTheReviewedOnes()
+    {
+        QFETCH(QByteArray, junk);
+        QFETCH(QByteArray, other);
+        QVERIFY(!decide(fail(3, QByteArray(junk).replace("ID", "1")), deleting()));
+        const LetterEntry later = fail(1, junk.replace("ID", "2")).front();
+        const LetterEntry refund = fail(1, other.replace("ID", "3")).front();
+        QCOMPARE(kindFor(later), u"delete"_s);
+        QCOMPARE(shareOf(refund).state, State::Undecided);
+        QCOMPARE(shareOf(refund).reason, Reason::NotReviewed);
+
+        QVERIFY(!decide({refund}, deleting()));
+        QCOMPARE(m_note.decisions.size(), 1U);
+        QCOMPARE(kindFor(refund), u"delete"_s);
+        QCOMPARE(kindFor(later), u"delete"_s);
+    }
+
+    void aDeleteCoversOnlyTheReviewedRoutingKeys()
+    {
+        const auto failWith = [this](const QByteArray &key) {
+            return fail(1, "{}", u"not supported"_s, [&key](DeadLetter &letter) {
+                letter.headers = {{u"x-exception-message"_s, {}, "not supported"_ba},
+                                  {u"x-original-exchange"_s, {}, "events"_ba},
+                                  {u"x-original-routingKey"_s, {}, key}};
+            });
+        };
+        QVERIFY(!decide(failWith("monitor.ping"), deleting()));
+        QCOMPARE(kindFor(failWith("monitor.ping").front()), u"delete"_s);
+        QCOMPARE(shareOf(failWith("refund.issued").front()).reason, Reason::NotReviewed);
+    }
+
+    void itCoversOnlyTheReviewedConsumerGroups()
+    {
+        for (const PlanHead &head : {deleting(), replaying()}) {
+            init();
+            QVERIFY(!decide(fail(2, "{}"), head));
+            const auto ofOtherGroup
+                = fail(1, "{}", u"not supported"_s, [](DeadLetter &letter) { letter.address.group = u"audit"_s; });
+            QCOMPARE(shareOf(ofOtherGroup.front()).reason, Reason::NotReviewed);
+            QCOMPARE(shareOf(fail(1, "{}").front()).state, State::Decided);
+            QVERIFY(!decide(ofOtherGroup, head));
+            QCOMPARE(shareOf(ofOtherGroup.front()).state, State::Decided);
+        }
+    }
+
+    void aFixedValueOverwritesOnlyTheReviewedValues()
+    {
+        const PlanHead setsEuro{
+            .broker = u"b"_s,
+            .action = RedriveAction::Republish,
+            .change
+            = Change::of({.steps = {step::Patch{R"([{"op":"replace","path":"/currency","value":"EUR"}])"}}}).value()};
+        QVERIFY(!decide(fail(2, R"({"n":1,"currency":"eur"})"), setsEuro));
+        QCOMPARE(kindFor(fail(1, R"({"n":2,"currency":"eur"})").front()), u"fix"_s);
+        QCOMPARE(shareOf(fail(1, R"({"n":3,"currency":"usd"})").front()).reason, Reason::NotReviewed);
+    }
+
+    void aCauseKeepsItsDecisionWhenItLosesItsEventType()
+    {
+        const auto silent = fail(2, R"({"type":"order.packed"})", {});
+        const QString typed = causeOf(silent.front(), {});
+        const QString untyped = causeOf(fail(1, "{}", {}).front(), {});
+        QCOMPARE(CauseKey::parse(typed).eventType, u"order.packed"_s);
+        QVERIFY(!decide(silent, replaying()));
+        QCOMPARE(m_note.decisions.front().cause, untyped);
+        QCOMPARE(kindFor(silent.front()), u"redrive"_s);
+        QCOMPARE(shareOf(fail(1, R"({"type":"order.paid"})", {}).front()).reason, Reason::OtherType);
+
+        // The row of either key shows the decision, and can forget it.
+        const auto idOf = [](const QString &cause) {
+            return GroupNoteId{u"c"_s, GroupBy().id(), causeNoteKey(CauseKey::versioned(cause)), u"orders"_s};
+        };
+        const auto notes = ConnectionNotes::select({{idOf(untyped), m_note}}, {u"c"_s}, GroupBy().id());
+        QCOMPARE(notes.ofCause(idOf(typed).key, {u"orders"_s}, typed).value(u"orders"_s).decisions, m_note.decisions);
+        const auto changes = notes.changesFor(idOf(typed), {{{u"orders"_s, CauseNote()}}}, {}, typed);
+        QVERIFY(changes.contains(std::pair(idOf(untyped), CauseNote())));
     }
 
     void aNewDecisionReplacesTheOldOneForItsTypesOnly()

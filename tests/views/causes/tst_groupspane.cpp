@@ -327,7 +327,7 @@ private Q_SLOTS:
         QCOMPARE(edited.size(), 1);
         QCOMPARE(edited.first().at(0).toByteArray(), key);
         const CauseNote expected{.text = u"half typed"_s, .owner = u"Ana"_s, .ticket = u"PAY-7"_s};
-        QCOMPARE(edited.first().at(1).value<NoteEdit>().notes.value(u"orders"_s), expected);
+        QCOMPARE(edited.first().at(2).value<NoteEdit>().notes.value(u"orders"_s), expected);
 
         QTest::keyClick(table(), Qt::Key_F2);
         QTest::keyClick(find<QLineEdit>("causeNote"), Qt::Key_Escape);
