@@ -214,6 +214,7 @@ std::vector<SortedMessages> sortMessages(const QString &queue, const std::vector
     std::vector<SortedMessages> sorted;
     for (auto &[key, cause] : causes) {
         std::vector<KindCount> kinds;
+        kinds.reserve(cause.tallies.size());
         for (auto &[kind, tally] : cause.tallies)
             kinds.push_back(tally.finish(MessageKind::fromText(kind)));
         const CauseNote note = noteOf(sources.notes.ofQueue(queue), key, cause.otherNames);

@@ -210,7 +210,9 @@ QString eventTypeOf(const LetterEntry &letter, const MessageDecoder &decoder)
     QByteArrayView json;
     if (isStoredAsJson(letter, decoder))
         json = *letter.payload();
-    else if (letter.payload() && (decoded = readPayload(letter.letter(), decoder)))
+    else if (letter.payload())
+        decoded = readPayload(letter.letter(), decoder);
+    if (decoded)
         json = decoded->text;
     if (const QString type = eventTypeInPayload(json); !type.isEmpty())
         return storableType(type, letter, decoded);
