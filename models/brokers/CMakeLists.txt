@@ -261,6 +261,7 @@ dlo_add_library(NAME brokers ROOT ${PROJECT_SOURCE_DIR}/models
         rabbitmq/amqppublisher.h
         rabbitmq/amqpsettings.h
         rescuelog.h
+        restore.h
         retrytime.cpp
         retrytime.h
         actionpreview.h

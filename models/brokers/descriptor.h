@@ -6,6 +6,7 @@
 #include "brokers/finding.h"
 #include "brokers/brokerregistry.h"
 #include "brokers/clientconfig.h"
+#include "brokers/restore.h"
 #include "brokers/urlinput.h"
 
 #include <QCoreApplication>
@@ -114,6 +115,10 @@ public:
     [[nodiscard]] virtual bool needsHandledMarks() const { return false; }
     //! As Capabilities::settlementOf() is MarkHandled, but without a connection. The default key stands for any letter.
     [[nodiscard]] virtual bool isSettledByMark(const LetterKey & /*letter*/) const { return needsHandledMarks(); }
+    [[nodiscard]] virtual RestoreMethod restoreMethod(const LetterKey & /*letter*/) const
+    {
+        return RestoreMethod::None;
+    }
     //! Reading may need a RescueLog, so even a command that only reads has to open the journal.
     [[nodiscard]] virtual bool needsRescueLog() const { return false; }
     [[nodiscard]] virtual bool needsReadConsent() const { return false; } //!< see Capabilities::reading

@@ -155,6 +155,13 @@ inline constexpr FindingType destinationIsOtherDlq{
     .text = QT_TRANSLATE_NOOP("Finding", "The destination is a DLQ, so the messages may never reach a consumer."),
     .remedy = QT_TRANSLATE_NOOP("Finding", "Choose the queue that the consumer reads."),
     .option = "`plan --to-queue QUEUE`"};
+inline constexpr FindingType sourceNotKept{
+    .code = "source-not-kept",
+    .level = FindingLevel::Warning,
+    .array = FindingArray::Effects,
+    .text = QT_TRANSLATE_N_NOOP("Finding",
+                                "%Ln message(s) have no room for a header that keeps their source queue or error."),
+    .remedy = QT_TRANSLATE_NOOP("Finding", "Check the destination when you redrive them later.")};
 inline constexpr FindingType allGroups{
     .code = "all-groups",
     .level = FindingLevel::Warning,
@@ -616,6 +623,7 @@ inline constexpr std::array all{&liveQueue,
                                 &mayOvertake,
                                 &newQueue,
                                 &destinationIsOtherDlq,
+                                &sourceNotKept,
                                 &allGroups,
                                 &otherDestination,
                                 &defaultDestination,

@@ -3,6 +3,7 @@ dlo_add_library(NAME journal ROOT ${PROJECT_SOURCE_DIR}/models
         alertrecord.h
         entries/causeactions.cpp
         entries/causeactions.h
+        entries/restores.h
         entries/runentries.cpp
         entries/runentries.h
         entries/entryfate.cpp

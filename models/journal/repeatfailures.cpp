@@ -7,6 +7,7 @@
 #include "journal/entries/entryreader.h"
 #include "journal/entries/journalrow.h"
 #include "journal/entries/letterrecord.h"
+#include "journal/entries/restores.h"
 #include "journal/journalworker.h"
 
 #include <QSet>
@@ -22,8 +23,8 @@ Result<std::vector<JournalEntry>> followed(JournalFile &file, const QString &bro
 {
     static const QString sql
         = u"SELECT %1, CASE action WHEN 'replay' THEN letter_hash ELSE sent_hash END AS content_hash FROM entries "
-          "WHERE broker=? AND (changed_at, id)>(?, ?) AND at>=? AND %2 ORDER BY changed_at, id LIMIT ?"_s.arg(
-              journalrow::columns, journalrow::isFollowed);
+          "WHERE broker=? AND (changed_at, id)>(?, ?) AND at>=? AND %2 AND NOT %3 ORDER BY changed_at, id LIMIT ?"_s
+              .arg(journalrow::columns, journalrow::isFollowed, isRestoreRow());
     // What began since then also changed since then, which lets the index limit the search.
     return file.query(sql, {broker, std::max(after.changedAt, since - 1), after.id, since, Journal::followedAtOnce})
         .list([](const QSqlQuery &row) {

@@ -43,6 +43,7 @@ struct RunRecord
     bool keepsOrder = false; //!< RunOptions::keepOrder; false if an earlier release began the run
     bool isWorkedOn = false; //!< by a living process; not written
     LetterKey firstLetter = {}; //!< of its first entry, if it has one; looked up when it is read
+    bool isRestore = false; //!< that entry puts its message back into the DLQ
 };
 
 } // namespace dlo

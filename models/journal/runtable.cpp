@@ -7,6 +7,7 @@
 #include "journal/entries/journalrow.h"
 #include "journal/entries/letterrecord.h"
 #include "core/errorcode.h"
+#include "journal/entries/restores.h"
 #include "journal/journalworker.h"
 #include "journal/outcometable.h"
 
@@ -142,14 +143,16 @@ Result<std::vector<RunRecord>> selectRuns(JournalFile &file, QLatin1StringView c
                       .isWorkedOn = file.isWorkedOn(row.value(12).toString())};
         run.counts.alsoRemoved = row.value(14).toLongLong();
         run.firstLetter = readLetterKey(row.value(15).toString()).value_or(LetterKey());
+        run.isRestore = row.value(16).toBool();
         return run;
     };
     const auto sql = u"SELECT id, at, changed_at, broker, connection, connection_name, who, name, action, state, "
                      "counts, plan_file, owner, "
                      "(SELECT count(*) %1), "
                      "(SELECT count(*) FROM entries WHERE run=runs.id AND side_effect), "
-                     "(SELECT letter_key FROM entries WHERE run=runs.id AND run<>0 LIMIT 1) FROM runs "_s.arg(
-                         journalrow::fromOpenFailuresOf("runs.id"_L1));
+                     "(SELECT letter_key FROM entries WHERE run=runs.id AND run<>0 LIMIT 1), "
+                     "(SELECT %2 FROM entries WHERE run=runs.id AND run<>0 LIMIT 1) FROM runs "_s.arg(
+                         journalrow::fromOpenFailuresOf("runs.id"_L1), isRestoreRow());
     auto runs = file.query(sql + clauses, values).list(runOf);
     if (!runs)
         return runs;

@@ -200,7 +200,8 @@ RunOptions PlanDraft::defaultPace() const
                                        m_connection->queues, destination());
     if (m_defaults == Defaults::Current) {
         pace.failureLimit = FailureLimit();
-        pace.isPaced = action() != RedriveAction::Remove && std::ssize(letters()) > RunOptions::mostUnpaced;
+        pace.isPaced = action() != RedriveAction::Remove && !m_choices.copy.restores
+            && std::ssize(letters()) > RunOptions::mostUnpaced;
     }
     return pace;
 }

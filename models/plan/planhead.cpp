@@ -26,7 +26,7 @@ constexpr double fastest = 1'000'000; //!< a second
 constexpr qint64 mostOfCanary = planfile::mostLetters;
 constexpr std::chrono::milliseconds longestWait = std::chrono::days(30);
 
-constexpr std::array<QByteArrayView, 28> headNames{"format",
+constexpr std::array<QByteArrayView, 29> headNames{"format",
                                                    "version",
                                                    "program",
                                                    "name",
@@ -53,9 +53,10 @@ constexpr std::array<QByteArrayView, 28> headNames{"format",
                                                    "automaticAtOnce",
                                                    "paced",
                                                    "retryForMs",
-                                                   "startsAtMs"};
+                                                   "startsAtMs",
+                                                   "restore"};
 //! How many of headNames each version knows.
-constexpr std::array<std::size_t, planfile::newestVersion> namesOfVersion{15, 18, 19, 24, 25, 28};
+constexpr std::array<std::size_t, planfile::newestVersion> namesOfVersion{15, 18, 19, 24, 25, 29};
 //! In the order of RedriveAction, SideEffectPolicy and IdScheme.
 constexpr std::array<QByteArrayView, 4> actionWords{"replay", "republish", "remove", "push"};
 constexpr std::array<QByteArrayView, 3> sideEffectWords{"skip", "allow", "force"};
@@ -229,6 +230,9 @@ void readHead(Reading &reading, JsonObject &of, qint64 version, PlanHead &head)
         head.copy.route.routingKey = of.text("routingKey");
     head.copy.keepsRetryState = of.flag("keepRetryState").value_or(false);
     head.copy.sendsPlainText = of.flag("plainText").value_or(false);
+    head.copy.restores = of.flag("restore").value_or(false);
+    if (head.copy.restores && head.action != RedriveAction::Push)
+        of.note(Code::WrongMember, "restore");
     if (of.given("mapping"))
         head.copy.mapping = of.text("mapping");
     if (version == 1) {
@@ -267,7 +271,7 @@ void readHead(Reading &reading, JsonObject &of, qint64 version, PlanHead &head)
 
 int versionOf(const PlanHead &head)
 {
-    if (head.pace.isPaced || head.pace.retryFor || head.startsAt)
+    if (head.pace.isPaced || head.pace.retryFor || head.startsAt || head.copy.restores)
         return 6;
     if (head.pace.isAutomatic)
         return 5;
@@ -317,6 +321,8 @@ QByteArray write(const PlanHead &head)
         appendFlag(out, "keepRetryState", true);
     if (!head.copy.mapping.isEmpty())
         appendText(out, "mapping", head.copy.mapping);
+    if (head.copy.restores)
+        appendFlag(out, "restore", true);
     if (head.pace.isAutomatic)
         appendNumber(out, "automaticAtOnce", head.pace.concurrency);
     if (head.pace.isPaced)

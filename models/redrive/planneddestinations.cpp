@@ -46,7 +46,7 @@ std::vector<DestinationCopies> copiesOfPlan(const RedrivePlan &plan, const Repub
     std::map<QString, DestinationCopies> byQueue;
     for (const auto &[row, count] : examples) {
         const DeadLetter letter = plan.letters[row];
-        const QString fallback = plan.to ? QString() : rules.defaultDestination(letter);
+        const QString fallback = plan.to || plan.copy.restores ? QString() : rules.defaultDestination(letter);
         const Destination to = plan.destinationOf(letter);
         const QString &queue = fallback.isEmpty() ? to.queue : fallback;
         DestinationCopies &copies = byQueue[queue];

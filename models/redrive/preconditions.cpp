@@ -61,6 +61,8 @@ VerdictCode refusal(const RedriveRequest &request, const Broker &broker)
     if (isOfAll(request.action)
         || !ability(info.capabilities, request.action, request.to.has_value(), request.removeOriginal))
         return VerdictCode::NotPermitted;
+    if (request.copy.restores && (request.action != RedriveAction::Push || !info.capabilities.deadLetterQueues))
+        return VerdictCode::NotPermitted;
     if (!request.letter.handling.isOpen() && request.action != RedriveAction::Push)
         return VerdictCode::AlreadyHandled;
     if (const auto code = destinationRefusal(request, broker); code != VerdictCode::None)

@@ -4,6 +4,7 @@
 #include "redrive/preparedmessage.h"
 
 #include "brokers/failures/failureformats.h"
+#include "brokers/restore.h"
 #include "content/maskmarker.h"
 #include "redrive/redriver.h"
 #include "redrive/transactionid.h"
@@ -45,10 +46,14 @@ void keepFailureData(OutgoingMessage &content, const DeadLetter &letter, const C
     const auto add = [&](QLatin1StringView name, const QString &value) {
         auto headers = content.headers;
         headers.push_back({name, type, value.toUtf8()});
-        if (value.isEmpty() || !headerrules::problems(can.headers, headers, content.ownHeaders).empty())
+        if (value.isEmpty())
             return;
-        content.headers = std::move(headers);
-        content.addedHeaders += name;
+        if (headerrules::problems(can.headers, headers, content.ownHeaders).empty()) {
+            content.headers = std::move(headers);
+            content.addedHeaders += name;
+        } else {
+            content.losesFailureData = true;
+        }
     };
     if (stated.sourceQueue.isEmpty() && !stated.route && stated.position.value_or(OriginPosition()).topic.isEmpty())
         add(failures::keptSourceHeader, letter.sourceQueue);
@@ -192,6 +197,10 @@ void assignIds(PreparedMessage &message, const DeadLetter &letter, const QByteAr
     } else if (can.identity == Identity::Weak && !item.isRestore) {
         message.originPrefix = transactionIdPrefix(letter); // its row ID is the same in every DLQ
     }
+    // An import of plain payloads has no source, and may name a live queue as its own.
+    if (can.deadLetterQueues && item.isRestore && !request.isParking
+        && (request.copy.restores || !letter.sourceQueue.isEmpty()))
+        ids.append(restoreIdPrefix + ids.constLast().section(u'-', 1));
     message.item.transactionId = ids.takeLast();
     message.otherTransactionIds = ids;
 }

@@ -102,7 +102,9 @@ std::expected<RedriveRequest, LetterRefusal> RedrivePlan::requestFor(const DeadL
                            .wrappedPayload = std::move(wrapped),
                            .copy = copy,
                            .hasDecryptedValues = hasDecryptedValues};
-    if (to && isAddressed)
+    if (copy.restores)
+        request.to = Destination{letter.address.queue, rules.numbersPartitions() ? QString() : letter.home().partition};
+    else if (to && isAddressed)
         request.to = to;
     else if (to && rules.numbersPartitions())
         request.to = Destination{to->queue, partitionNumber(letter, *to)};
@@ -114,6 +116,8 @@ std::expected<RedriveRequest, LetterRefusal> RedrivePlan::requestFor(const DeadL
 Destination RedrivePlan::destinationOf(const DeadLetter &letter) const
 {
     Destination home = letter.home();
+    if (copy.restores)
+        return {letter.address.queue, home.partition};
     if (!to)
         return home;
     return {to->queue, to->partition.isEmpty() ? home.partition : to->partition};

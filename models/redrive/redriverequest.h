@@ -32,6 +32,7 @@ struct CopyOptions
     bool keepsRetryState = false; //!< a framework's retry count in the payload is not reset
     QString mapping = {}; //!< the RepublishRules::mappingDigest() that the plan was made with
     bool sendsPlainText = false; //!< what the user's keys or codec decrypt is not encrypted again
+    bool restores = false; //!< for Push: each message goes back into its own DLQ, whatever destination is named
     bool operator==(const CopyOptions &) const = default;
 };
 

@@ -33,7 +33,7 @@ using namespace Qt::StringLiterals;
 
 qsizetype dlo::RedriveSummary::sentCount() const
 {
-    return run.action == RedriveAction::Remove
+    return run.action == RedriveAction::Remove || run.isRestore
         ? 0
         : run.counts.of(RowState::Done) + run.counts.of(RowState::SentNotRemoved);
 }

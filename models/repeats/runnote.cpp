@@ -116,7 +116,7 @@ RunNote RunNote::of(const SavedPlan &plan)
             isEncrypted = letter.protection != Protection::Plain || EncryptedValue::mayBeIn(letter.payload.view());
         }
         const auto columns = plan.letters.columns(row);
-        if (head.action == RedriveAction::Remove)
+        if (head.action == RedriveAction::Remove || head.copy.restores)
             note.addQueue(columns.queue);
         else
             note.addQueue(head.to ? head.to->queue : columns.originQueue());

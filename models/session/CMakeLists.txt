@@ -100,4 +100,6 @@ dlo_add_library(NAME session ROOT ${PROJECT_SOURCE_DIR}/models
         repairhistory.h
         sampleloader.cpp
         sampleloader.h
+        trashselection.cpp
+        trashselection.h
     LINK dlo_letters dlo_redrive dlo_plan dlo_drafts dlo_dlq Qt6::Concurrent Qt6Keychain::Qt6Keychain)

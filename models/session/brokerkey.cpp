@@ -29,4 +29,9 @@ Settlement settlementOf(const QString &brokerKey, const LetterKey &letter)
                                                                                 : Settlement::Delete;
 }
 
+RestoreMethod restoreMethodOf(const QString &brokerKey, const LetterKey &letter)
+{
+    return descriptorFor(brokerKey.section(u' ', 0, 0)).restoreMethod(letter);
+}
+
 } // namespace dlo

@@ -4,6 +4,7 @@
 #pragma once
 
 #include "brokers/capabilities.h"
+#include "brokers/restore.h"
 
 #include <QString>
 
@@ -25,5 +26,7 @@ struct ConnectionProfile;
 /*! What a stored action did to \a letter, whose broker may not be connected: MarkHandled or else Delete. The key that
    the journal records decides, as it did for the action itself: one broker may delete some letters and mark others. */
 [[nodiscard]] Settlement settlementOf(const QString &brokerKey, const LetterKey &letter);
+//! Likewise, how a delete of \a letter is undone.
+[[nodiscard]] RestoreMethod restoreMethodOf(const QString &brokerKey, const LetterKey &letter);
 
 } // namespace dlo

@@ -4,6 +4,8 @@
 #include "verification/copymatcher.h"
 
 #include "brokers/broker.h"
+#include "brokers/failures/failureformats.h"
+#include "brokers/restore.h"
 #include "journal/entries/journalrow.h"
 
 namespace dlo {
@@ -122,6 +124,11 @@ CopyMatcher::Match CopyMatcher::match(const DeadLetter &letter, Arrival arrival)
     if (found) // a copy that is listed in its destination has not failed
         return m_sent.sent(found->id).queue == letter.address.queue ? Match() : matchOf(found);
 
+    // This program has put it there. A redrive replaces that ID and removes that header.
+    if (letter.transactionId.startsWith(restoreIdPrefix)
+        || (!m_rules.failures.keepsFailureData()
+            && std::ranges::contains(letter.headers, failures::keptSourceHeader, &Header::name)))
+        return {};
     const bool isFromElsewhere = letter.sourceQueue.isEmpty()
         ? m_sent.earliest(letter.address.queue) && !m_origins.contains(letter.address.queue)
         : !m_sent.earliest(letter.sourceQueue);

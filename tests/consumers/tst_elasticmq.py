@@ -160,6 +160,32 @@ class Fifo(ConsumerChecks, SqsCase):
         self.assertCountEqual([each["group"] for each in self.received], "AABB")
 
 
+class Restore(SqsCase):
+    tries = 1
+    address = ()
+
+    def test_delete_is_undone_without_reaching_the_consumer(self):
+        self.queue.send_message(MessageBody=json.dumps(order(0)), **dict(self.address))
+        self.await_dead(1)
+        self.received.clear()
+        self.redrive("--reason", "a mistake", action="delete")
+        self.await_dead(0)
+        self.command("trash", "1", "--plan", "restore", "--to-queue", self.dlq)
+        self.command("redrive", "restore", "--run")
+        self.command("redrive", "restore", "--run", exit_codes=(6,))
+        self.await_dead(1)
+        self.assertEqual(self.received, [])
+        self.assertEqual(self.letters()[0]["sourceQueue"], self.source)
+        self.redrive()
+        self.await_idle(accepted=BROKEN)
+        self.assertEqual([each["n"] for each in self.received], [0])
+
+
+class RestoreFifo(Restore):
+    suffix = ".fifo"
+    address = (("MessageGroupId", "A"),)
+
+
 class Healthy(HealthyCase, SqsCase):
     tries = 1
 

@@ -27,6 +27,7 @@ public:
     [[nodiscard]] bool needsReadConsent() const override { return true; }
     bool sharesAddress() const override { return true; }
     std::span<const FindingType *const> findingTypes() const override { return findings::all; }
+    RestoreMethod restoreMethod(const LetterKey & /*letter*/) const override { return RestoreMethod::Publish; }
     QList<CredentialKind> credentialKinds() const override { return {CredentialKind::ApiKey}; }
 
     Result<std::unique_ptr<Broker>> create(const BrokerEndpoint &endpoint) const override

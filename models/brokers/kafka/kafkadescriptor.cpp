@@ -81,6 +81,7 @@ public:
         return {};
     }
 
+    RestoreMethod restoreMethod(const LetterKey & /*letter*/) const override { return RestoreMethod::Reopen; }
     QList<CredentialKind> credentialKinds() const override
     {
         using enum CredentialKind;

@@ -60,6 +60,10 @@ public:
         return mayBeSameVhost(one, other);
     }
 
+    RestoreMethod restoreMethod(const LetterKey &letter) const override
+    {
+        return isSettledByMark(letter) ? RestoreMethod::None : RestoreMethod::Publish;
+    }
     QList<CredentialKind> credentialKinds() const override { return {CredentialKind::UserLogin, CredentialKind::None}; }
 
     CredentialType credentialType(CredentialKind kind) const override

@@ -62,6 +62,7 @@ public:
         return source && (source->method != AwsMethod::Instance || !source->roles.empty()) ? source->name() : QString();
     }
 
+    RestoreMethod restoreMethod(const LetterKey & /*letter*/) const override { return RestoreMethod::Publish; }
     QList<CredentialKind> credentialKinds() const override
     {
         return {CredentialKind::Ambient, CredentialKind::AccessKey};

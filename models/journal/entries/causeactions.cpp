@@ -3,6 +3,7 @@
 
 #include "journal/entries/causeactions.h"
 
+#include "journal/entries/restores.h"
 #include "journal/journalworker.h"
 #include "journal/entries/journalrow.h"
 #include "journal/entries/letterrecord.h"
@@ -72,7 +73,8 @@ struct CauseSearch
         for (; rows.next(); ++count) {
             const JournalEntry entry = journalrow::entryOf(rows.row());
             below = entry.id;
-            if (entry.broker != broker || (queue && entry.letter.queue != queue) || isOfAll(entry.action))
+            if (entry.broker != broker || (queue && entry.letter.queue != queue) || isOfAll(entry.action)
+                || isRestore(entry))
                 continue;
             auto letter = readLetterRecord(rows.value(u"letter"_s).toByteArray());
             if (!letter)

@@ -10,7 +10,7 @@ namespace dlo {
 void DestinationCheck::add(const CheckedMessage &message)
 {
     const DeadLetter &letter = message.letter();
-    if (can().deadLetterQueues && plan().action != RedriveAction::Push)
+    if (can().deadLetterQueues && (plan().action != RedriveAction::Push || plan().copy.restores))
         m_dlqs.insert(letter.address.queue);
     if (!message.isSent())
         return;
@@ -19,8 +19,11 @@ void DestinationCheck::add(const CheckedMessage &message)
     target.isElsewhere |= plan().action == RedriveAction::Push || message.queue() != letter.address.queue;
     target.plainTexts += message.isPlainText ? 1 : 0;
     target.hasMoved |= message.isPlainText && message.queue() != letter.home().queue;
-    m_moved += message.isMoved() && (!can().deadLetterQueues || !letter.sourceQueue.isEmpty()) ? 1 : 0;
-    m_restoresWithoutSource |= !plan().to && message.request.pushes() && context().isRestore(message);
+    if (!plan().copy.restores) {
+        m_moved += message.isMoved() && (!can().deadLetterQueues || !letter.sourceQueue.isEmpty()) ? 1 : 0;
+        m_restoresWithoutSource |= !plan().to && message.request.pushes() && context().isRestore(message);
+    }
+    m_withoutFailureData += message.message.content.losesFailureData ? 1 : 0;
     for (const QString &name : message.message.content.addedHeaders)
         ++m_addedHeaders[name];
 }
@@ -95,6 +98,7 @@ QCoro::Task<> DestinationCheck::finish()
         findings().add(
             Finding(finding::addsHeaders, std::ranges::max(m_addedHeaders), {m_addedHeaders.keys().join(u", ")})
                 .because(tr("They keep the source and the error.")));
+    findings().addCount(finding::sourceNotKept, m_withoutFailureData);
     findings().addCount(finding::otherDestination, m_moved);
     findings().addIf(!m_targets.isEmpty() && can().deadLetterQueues && can().settlement == Settlement::Delete,
                      finding::permissionUnchecked);

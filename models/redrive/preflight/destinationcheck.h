@@ -35,6 +35,7 @@ private:
     QMap<QString, Target> m_targets;
     QMap<QString, qsizetype> m_addedHeaders; //!< messages by name
     qsizetype m_moved = 0;
+    qsizetype m_withoutFailureData = 0;
     bool m_restoresWithoutSource = false;
 };
 

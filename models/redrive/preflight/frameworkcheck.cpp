@@ -24,7 +24,8 @@ void FrameworkCheck::proposeMapping(PreflightReport &report, const RedrivePlan &
                                     const std::stop_token &stop)
 {
     const std::size_t size = plan.pushes() && rules.decoder().mayUnwrap() ? plan.letters.size() : 0;
-    if (size == 0 || (plan.to && plan.to->queue == plan.letters[0].address.queue)) // a restore changes nothing
+    // A restore changes nothing.
+    if (size == 0 || plan.copy.restores || (plan.to && plan.to->queue == plan.letters[0].address.queue))
         return;
     const std::size_t sampled = std::min(size, MappingProposal::sampleSize);
     std::vector<DeadLetter> sample;

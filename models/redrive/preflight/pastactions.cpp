@@ -5,6 +5,7 @@
 
 #include "journal/entries/journalrow.h"
 #include "journal/entries/letterrecord.h"
+#include "journal/entries/restores.h"
 #include "journal/journalworker.h"
 #include "verification/verification.h"
 
@@ -21,9 +22,10 @@ QCoro::Task<PastActions> PastActions::read(QPointer<Journal> journal, QString br
         constexpr qsizetype mostBytes = 32 << 20;
         const EpochMs since = QDateTime::currentMSecsSinceEpoch() - std::chrono::milliseconds(trackingPeriod).count();
         auto rows = file.query(
-            u"SELECT at, broker=? AND step IN ('sent','removing','done') AND NOT side_effect, %1, "
+            u"SELECT at, broker=? AND step IN ('sent','removing','done') AND NOT side_effect AND NOT %3, %1, "
             "to_queue, new_transaction_id, new_message_id, letter, iif(action<>'remove', payload, NULL), %2 "
-            "FROM entries ORDER BY id DESC LIMIT ?"_s.arg(journalrow::isFollowed, journalrow::sentOtherBytes),
+            "FROM entries ORDER BY id DESC LIMIT ?"_s.arg(journalrow::isFollowed, journalrow::sentOtherBytes,
+                                                          isRestoreRow()),
             {broker, mostEntries});
         PastActions found;
         int read = 0;

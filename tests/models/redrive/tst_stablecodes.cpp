@@ -66,7 +66,7 @@ private Q_SLOTS:
             "not-atomic numbers-may-be-rounded order-after-redrive order-unchecked other-destination "
             "other-messages overtakes permission-unchecked plain-text presence-unchecked receives-others "
             "removal-deferred resets-retry-state schema-unchecked sent-decrypted server-redrive-unchecked side-effects "
-            "side-effects-unchecked still-occurring strips-headers unknown-fields unordered unwrapped "
+            "side-effects-unchecked source-not-kept still-occurring strips-headers unknown-fields unordered unwrapped "
             "violates-schema");
     }
 };
