@@ -179,7 +179,7 @@ void LetterPane::connectControllers()
     connect(m_sending.get(), &SendController::attentionNeeded, m_tabs, &QTabWidget::setCurrentWidget);
     connect(m_sending.get(), &SendController::editSent, this, &LetterPane::editSent);
     connect(m_verdicts.get(), &VerdictController::letterRequested, this, &LetterPane::letterRequested);
-    connect(m_verdicts.get(), &VerdictController::trashRequested, this, [this] { Q_EMIT keptRequested(0); });
+    connect(m_verdicts.get(), &VerdictController::undoRequested, this, &LetterPane::undoRequested);
     connect(m_verdicts.get(), &VerdictController::batchEntryEnded, this, &LetterPane::onEnded);
     connect(m_flow, &RedriveController::ended, this, &LetterPane::onEnded);
     connect(m_flow, &RedriveController::exportRequested, this, &LetterPane::exportRequested);

@@ -100,6 +100,7 @@ Q_SIGNALS:
     void exportRequested(); //!< of the shown message
     void draftsChanged();
     void draftsNotKeptAnyMore(int count); //!< deleted from disk because their payloads turned out to be encrypted
+    void undoRequested(const dlo::LetterKey &key); //!< undo the delete of this message
     void letterRequested(const dlo::LetterKey &key); //!< select this message in the list
     void keptRequested(qint64 entry); //!< open the trash at this journal entry; 0: at the newest
 

@@ -6,8 +6,10 @@
 #include "letters/names/namecache.h"
 #include "masking/displaymask.h"
 #include "repeats/redrivesummary.h"
+#include "session/brokerkey.h"
 #include "session/session.h"
 #include "views/common/dialogparts.h"
+#include "views/text/restoretexts.h"
 #include "views/text/visibletext.h"
 #include "views/letter/currentletter.h"
 #include "views/letter/letteractions.h"
@@ -69,15 +71,15 @@ VerdictController::VerdictController(const CurrentLetter &current, const LetterA
     , m_dialogParent(dialogParent)
     , m_sendAgain(new QAction(tr("&Send again…"), &banner))
     , m_showLetter(new QAction(tr("Sho&w message"), &banner))
-    , m_showTrash(new QAction(tr("Show in trash"), &banner))
+    , m_undo(new QAction(&banner))
 {
     m_sendAgain->setObjectName("actionSendAgain"_L1);
     m_showLetter->setObjectName("actionShowThatLetter"_L1);
-    m_showTrash->setObjectName("actionShowInTrash"_L1);
+    m_undo->setObjectName("actionUndoDelete"_L1);
     setUpDelay(m_later, std::chrono::milliseconds(100), this, &VerdictController::readVerification);
     connect(m_sendAgain, &QAction::triggered, this, [this] { m_flow.askToSendAgain(m_subject); });
     connect(m_showLetter, &QAction::triggered, this, [this] { Q_EMIT letterRequested(LetterKey(m_subject)); });
-    connect(m_showTrash, &QAction::triggered, this, &VerdictController::trashRequested);
+    connect(m_undo, &QAction::triggered, this, [this] { Q_EMIT undoRequested(LetterKey(m_subject)); });
     connect(actions.unfinished(), &QAction::triggered, this, &VerdictController::openUnfinished);
     connect(&flow, &RedriveController::begun, this, [this] {
         m_lingering.reset();
@@ -194,9 +196,13 @@ QAction *VerdictController::actionFor(const Verdict &verdict, Subject subject) c
         return m_sendAgain;
     if (verdict.outcome == Outcome::Unknown || verdict.outcome == Outcome::SentNotRemoved)
         return subject == Subject::Current ? m_actions.resolve() : m_actions.unfinished();
-    if (verdict.outcome == Outcome::Done && verdict.action == RedriveAction::Remove)
-        return m_showTrash;
     auto *session = m_current.session();
+    if (verdict.outcome == Outcome::Done && verdict.action == RedriveAction::Remove && session
+        && wasHandled(verdict.letter)) {
+        m_undo->setText(
+            restoretexts::undoButton(restoreMethodOf(session->broker(), verdict.letter) != RestoreMethod::None));
+        return m_undo;
+    }
     const bool isListed = session && session->letters().rowOf(verdict.letter) >= 0;
     return subject != Subject::Current && isListed ? m_showLetter : nullptr;
 }

@@ -41,7 +41,7 @@ public:
 
 Q_SIGNALS:
     void letterRequested(const dlo::LetterKey &key);
-    void trashRequested();
+    void undoRequested(const dlo::LetterKey &letter); //!< of its delete on the current connection
     void batchEntryEnded(const dlo::Verdict &verdict, const QString &connection); //!< in the unfinished actions
 
 private:
@@ -66,7 +66,7 @@ private:
     QWidget *m_dialogParent;
     QAction *m_sendAgain;
     QAction *m_showLetter;
-    QAction *m_showTrash;
+    QAction *m_undo;
     QPointer<UnfinishedDialog> m_unfinished;
     std::optional<std::pair<Verdict, Subject>> m_named; //!< the banner's content, while it shows a payload value
     LetterKey m_subject; //!< of the banner

@@ -3,39 +3,18 @@
 
 #include "views/list/reopencontroller.h"
 
-#include "session/reopening.h"
 #include "session/workspace.h"
 #include "views/list/letterspane.h"
 #include "views/list/lettertableview.h"
 #include "views/send/questiondialog.h"
 #include "views/common/windowactions.h"
+#include "views/send/reopenprogress.h"
 
-#include <QProgressDialog>
+#include <QAction>
 
 using namespace Qt::StringLiterals;
 
 namespace dlo {
-
-namespace {
-
-sentences::Message reopenResult(const ReopenReport &report)
-{
-    QStringList parts{ReopenController::tr("%Ln message(s) reopened", nullptr, int(report.reopened))};
-    const std::pair<qint64, QString> others[] = {{report.alreadyOpen, ReopenController::tr("%1 already open")},
-                                                 {report.gone, ReopenController::tr("%1 no longer in DLQ")},
-                                                 {report.failed, ReopenController::tr("%1 failed")},
-                                                 {report.unknown, ReopenController::tr("%1 unknown")},
-                                                 {report.notStarted, ReopenController::tr("%1 not started")}};
-    for (const auto &[count, text] : others) {
-        if (count > 0)
-            parts.append(text.arg(QLocale().toString(count)));
-    }
-    auto message = report.error ? sentences::ofError(*report.error) : sentences::Message();
-    message.what = (parts.join(u" · "_s) + u". "_s + message.what).trimmed();
-    return message;
-}
-
-} // namespace
 
 ReopenController::ReopenController(QAction *action, Workspace &workspace, LettersPane &letters, QWidget *window)
     : SessionController(window)
@@ -97,27 +76,16 @@ QCoro::Task<void> ReopenController::reopen(QPointer<Session> session, LetterList
     if (!session)
         co_return;
     const QPointer self(this);
-    const QPointer progress(
-        new QProgressDialog(tr("Reopening messages…"), tr("Stop"), 0, int(letters.size()), m_window));
-    progress->setMinimumDuration(500);
     const auto keyAt = [letters](size_t at) { return letters[at].key(); };
-    const auto proceed = [session, progress](size_t done) {
-        if (!session || !progress || progress->wasCanceled())
-            return false;
-        progress->setValue(int(done));
-        return bool(session->policy().mayReopen());
-    };
     m_running = true;
     updateUi();
-    const ReopenReport report = co_await reopenLetters(session->client(), letters.size(), keyAt, proceed);
-    delete progress;
-    if (session)
-        session->listUpdater().noteReopened();
+    const auto [kind, message]
+        = co_await reopenWithProgress(session, letters.size(), keyAt, Reopening::AnyMark, m_window);
     if (!self)
         co_return;
     m_running = false;
     updateUi();
-    Q_EMIT notified(report.isComplete() ? Banner::Kind::Success : Banner::Kind::Warning, reopenResult(report));
+    Q_EMIT notified(kind, message);
 }
 
 } // namespace dlo

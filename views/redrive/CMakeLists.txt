@@ -45,6 +45,8 @@ dlo_add_library(NAME views_redrive ROOT ${PROJECT_SOURCE_DIR}
         purgecontroller.h
         purgedialog.cpp
         purgedialog.h
+        restorecontroller.cpp
+        restorecontroller.h
         runactions.cpp
         runactions.h
         runcard.cpp

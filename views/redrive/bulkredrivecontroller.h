@@ -77,6 +77,7 @@ Q_SIGNALS:
     void runStarted(dlo::RedriveRunner *run);
     void runsRequested();
     void trashRequested();
+    void undoRequested(const dlo::RunRecord &run); //!< of a delete
     void moveRequested(); //!< PlanReview::moveRequested()
     //! ReviewDialog::exportRequested(), with the messages under review. Empty for a plan from a file.
     void exportRequested(const dlo::LetterList &letters);

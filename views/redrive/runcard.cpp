@@ -12,7 +12,9 @@
 #include "views/common/dialogparts.h"
 #include "views/redrive/bulkredrivecontroller.h"
 #include "views/redrive/progressdialog.h"
+#include "views/redrive/restorecontroller.h"
 #include "views/redrive/runpane.h"
+#include "views/text/restoretexts.h"
 #include "views/text/runtexts.h"
 #include "views/text/visibletext.h"
 
@@ -134,7 +136,7 @@ void RunCard::buildLayout()
     m_resolve = addButton("runCardResolve", tr("Resolve…"));
     m_check = addButton("runCardCheck", tr("Check now"));
     m_check->setToolTip(tr("Read the DLQ now to see whether any of these messages failed again"));
-    m_trash = addButton("runCardTrash", tr("Show in trash"));
+    m_undo = addButton("runCardUndo", restoretexts::undoButton(true));
     m_details = addButton("runCardDetails", tr("Details…"));
     row->addStrut(m_details->sizeHint().height()); // the same height with and without buttons
 }
@@ -168,8 +170,10 @@ void RunCard::connectButtons()
         if (follower())
             follower()->verification().checkNow(checkable());
     });
-    connect(m_trash, &QToolButton::clicked, this, &RunCard::makeCurrent);
-    connect(m_trash, &QToolButton::clicked, m_flow, &BulkRedriveController::trashRequested);
+    connect(m_undo, &QToolButton::clicked, this, [this] {
+        if (const auto &summary = m_latest->summary(); summary && m_flow)
+            Q_EMIT m_flow->undoRequested(summary->run);
+    });
     connect(m_details, &QToolButton::clicked, this, &RunCard::showDetails);
 }
 
@@ -272,8 +276,10 @@ void RunCard::showButtons(const ProgressPane *pane)
     const RedriveSummary *summary = !pane && m_latest->summary() ? &*m_latest->summary() : nullptr;
     m_resolve->setVisible(summary && summary->unresolved > 0 && !summary->run.isWorkedOn && m_unfinished);
     m_check->setVisible(summary && !checkable().empty());
-    m_trash->setVisible(summary && summary->run.action == RedriveAction::Remove
-                        && summary->run.counts.of(RowState::Done) > 0);
+    if (summary)
+        m_undo->setText(restoretexts::undoButton(RestoreController::canRestore(summary->run)));
+    m_undo->setVisible(summary && summary->run.action == RedriveAction::Remove && !summary->run.isWorkedOn
+                       && summary->run.counts.of(RowState::Done) > 0);
     m_details->setText(pane && pane->status().kind == RunStatus::Kind::Halted ? tr("Review…") : tr("Details…"));
     m_details->setVisible(pane || (summary && summary->entry == 0));
 }

@@ -87,7 +87,7 @@ private:
     QToolButton *m_stop = nullptr;
     QToolButton *m_check = nullptr;
     QToolButton *m_resolve = nullptr;
-    QToolButton *m_trash = nullptr;
+    QToolButton *m_undo = nullptr;
     QToolButton *m_details = nullptr;
     QTimer m_tick;
 };

@@ -68,6 +68,7 @@ Kind kindOf(const RedriveSummary &summary)
     if (run.state == RunRecord::State::Open || run.counts.of(RowState::Done) < run.counts.matched())
         return Kind::Incomplete;
     return summary.verification.state() == Verification::State::Held || run.action == RedriveAction::Remove
+            || run.isRestore
         ? Kind::Clean
         : Kind::Unchecked;
 }
@@ -145,7 +146,7 @@ QString outcome(const RedriveSummary &summary)
         counts.set(state, left);
     }
     const bool hasUncounted = open > 0 && !isInProgress(run);
-    return dotted({runtexts::results(counts, run.action, settlementOf(run.broker, run.firstLetter)),
+    return dotted({runtexts::results(counts, run.action, settlementOf(run.broker, run.firstLetter), run.isRestore),
                    resolved > 0 ? Tr::tr("%Ln resolved later", nullptr, int(resolved)) : QString(),
                    hasUncounted ? Tr::tr("%Ln unresolved", nullptr, int(summary.unresolved)) : QString()});
 }

@@ -34,7 +34,8 @@ AdvancedForm::AdvancedForm(const QString &name, const PlanDraft &draft, bool cho
     connect(this, &AdvancedForm::effectsChanged, this, &AdvancedForm::changed);
     if (draft.message())
         return;
-    column->addWidget(m_pace = new PaceForm(draft.action() != RedriveAction::Remove, this));
+    column->addWidget(m_pace
+                      = new PaceForm(draft.action() != RedriveAction::Remove && !draft.choices().copy.restores, this));
     column->addWidget(m_start = new StartForm(this));
     m_outlasts = checkBox("planOutlastsUnlock"_L1, tr("Let this run send after the connection locks again"), this);
     m_outlasts->setToolTip(tr("Only this run may. Locking the connection yourself ends the permission."));

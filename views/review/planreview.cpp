@@ -135,7 +135,8 @@ void PlanReview::buildRun(bool offersOtherAction)
     const bool isFix = m_draft.choices().onlyRepaired;
     m_dialog->showMethod(isFix || !m_draft.choices().change.isNone(), offersOtherAction);
     fields.addWidget(m_steps = new StepList(m_dialog));
-    m_steps->setVisible(m_draft.pushes());
+    const bool restores = m_draft.choices().copy.restores;
+    m_steps->setVisible(m_draft.pushes() && !restores);
     m_steps->setChange(m_draft.choices().change);
     m_decrypted = m_dialog->addLine("planDecrypted"_L1);
     addChoices();
@@ -150,8 +151,8 @@ void PlanReview::buildRun(bool offersOtherAction)
     fields.addWidget(m_remember = new RememberForm(m_session, m_dialog));
     connect(m_remember, &RememberForm::changed, this, &PlanReview::updateButtons, Qt::QueuedConnection);
     m_samples = new SamplesView(
-        m_draft.pushes(), [this](const DeadLetter &letter) { return sentences::whyNot(forbids(letter)); }, m_session,
-        m_dialog);
+        m_draft.pushes() && !restores, [this](const DeadLetter &letter) { return sentences::whyNot(forbids(letter)); },
+        m_session, m_dialog);
     m_samples->setWhole(m_draft.selected().whole);
     m_samples->setIdScheme(m_draft.selected().head.ids);
     m_dialog->content().addWidget(m_samples);
@@ -159,7 +160,7 @@ void PlanReview::buildRun(bool offersOtherAction)
     if (isFix || isMany)
         m_dialog->enlarge();
     addOptions(action() == RedriveAction::Replay ? bool(m_draft.can().can(Ability::ReplayElsewhere))
-                                                 : action() != RedriveAction::Remove);
+                                                 : action() != RedriveAction::Remove && !restores);
     m_dialog->addButton(m_save = plainButton("planSave"_L1, tr("&Save plan…"), m_dialog));
     m_save->setToolTip(tr("Save the messages and the action to a file"));
     if (action() != RedriveAction::Remove && isMany)
@@ -237,6 +238,8 @@ void PlanReview::addOptions(bool choosesDestination)
 
 void PlanReview::start()
 {
+    if (action() == RedriveAction::Remove)
+        showLine(m_dialog->addLine("deleteWayBack"_L1), drafttexts::wayBack(m_draft));
     connect(&m_dialog->reason(), &QLineEdit::textChanged, this, &PlanReview::updateButtons);
     connect(m_preflight, &PreflightPanel::changed, this, &PlanReview::showDryRun);
     connect(&m_session->names(), &NameCache::changed, this, &PlanReview::showSubject);
@@ -273,6 +276,7 @@ PlanDraft PlanReview::draft() const
         choices.sendsEnvelope = m_envelope && m_envelope->isChecked();
         choices.knowsSentBefore = m_sentBefore->isWanted();
         choices.copy = m_preflight->withChoices({.route = m_advanced->destination().route().choice()});
+        choices.copy.restores = m_draft.choices().copy.restores;
         choices.pace = m_advanced->pace();
     }
     PlanDraft current = m_draft;
@@ -376,7 +380,7 @@ void PlanReview::showSubject()
 void PlanReview::showScope()
 {
     showSubject();
-    if (!m_draft.scope() || !m_session || !m_advanced)
+    if (!m_draft.scope() || !m_session || !m_advanced || m_draft.choices().copy.restores)
         return;
     const PlanTotals &totals = m_draft.scope()->totals;
     const bool hasDefault = std::ranges::any_of(totals.queues.keys(), [this](const QString &dlq) {

@@ -22,6 +22,8 @@ dlo_add_library(NAME views_send ROOT ${PROJECT_SOURCE_DIR}
         questiondialog.h
         readingtime.cpp
         readingtime.h
+        reopenprogress.cpp
+        reopenprogress.h
         reviewdialog.cpp
         reviewdialog.h
         unfinishedbatchpane.cpp

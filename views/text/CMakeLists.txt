@@ -57,6 +57,8 @@ dlo_add_library(NAME views_text ROOT ${PROJECT_SOURCE_DIR}
         verdictsdone.cpp
         visibletext.cpp
         visibletext.h
+        restoretexts.cpp
+        restoretexts.h
         runtexts.cpp
         runtexts.h
         runrecordtexts.cpp

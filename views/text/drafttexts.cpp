@@ -6,8 +6,10 @@
 #include "brokers/headerrules.h"
 #include "plan/plandraft.h"
 #include "redrive/preparedmessage.h"
+#include "session/brokerkey.h"
 #include "views/text/headersentences.h"
 #include "views/text/plantexts.h"
+#include "views/text/restoretexts.h"
 #include "views/text/runtexts.h"
 #include "views/text/sentences.h"
 #include "views/text/visibletext.h"
@@ -37,6 +39,8 @@ bool marksHandled(const PlanDraft &draft)
 
 QString title(const PlanDraft &draft)
 {
+    if (draft.choices().copy.restores)
+        return restoretexts::title(std::ssize(draft.letters()));
     if (!draft.message())
         return runtexts::title(draft.action(), std::ssize(draft.scope() ? draft.scope()->letters : draft.letters()),
                                settlementOf(draft));
@@ -47,6 +51,8 @@ QString title(const PlanDraft &draft)
 
 QString confirm(const PlanDraft &draft, qsizetype messages)
 {
+    if (draft.choices().copy.restores)
+        return restoretexts::confirm(messages);
     if (!draft.message())
         return runtexts::confirm(draft.action(), messages, draft.can().settlement);
     const bool keeps = draft.keepsOriginals();
@@ -98,6 +104,13 @@ QString deleteNotice(const PlanDraft &draft, const QString &name)
         : Tr::tr("message %1, consumer group %2").arg(visible(name), sentences::groupName(address.group));
     return Tr::tr("Deletes the dead letter (%1) from %2 without redriving it. The trash keeps a record of it.")
         .arg(subject, sentences::destination({address.queue, address.partition.value_or(QString())}));
+}
+
+QString wayBack(const PlanDraft &draft)
+{
+    const SavedPlan &plan = draft.selected();
+    return restoretexts::wayBack(restoreMethodOf(plan.head.broker, plan.letters.anyKey()), settlementOf(draft),
+                                 draft.can());
 }
 
 QString hiddenCharacters(const Destination &to)

@@ -22,6 +22,7 @@ namespace dlo::drafttexts {
 //! Of the payloads; empty if it is not known. \a prepared: the copy of a single message, or null.
 [[nodiscard]] QString size(const PlanDraft &draft, const PreparedMessage *prepared);
 [[nodiscard]] QString deleteNotice(const PlanDraft &draft, const QString &name); //!< for a single message
+[[nodiscard]] QString wayBack(const PlanDraft &draft); //!< of a delete
 [[nodiscard]] QString hiddenCharacters(const Destination &to); //!< empty: it has none
 [[nodiscard]] QString problem(const PlanDraft &draft); //!< empty: it has none
 

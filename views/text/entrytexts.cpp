@@ -5,6 +5,7 @@
 
 #include "core/displaytime.h"
 #include "journal/entries/journalrescues.h"
+#include "journal/entries/restores.h"
 #include "journal/outcometable.h"
 #include "letters/names/namecache.h"
 #include "session/session.h"
@@ -103,7 +104,7 @@ QString action(const JournalEntry &entry)
     case RedriveAction::MoveAll:
         return Tr::tr("Server-side redrive");
     case RedriveAction::Push:
-        return Tr::tr("Republish to queue");
+        return isRestore(entry) ? Tr::tr("Restore to the DLQ") : Tr::tr("Republish to queue");
     }
     return {};
 }

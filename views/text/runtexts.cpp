@@ -64,8 +64,11 @@ QString counted(RowState state, Settlement settlement)
     return {};
 }
 
-QString allDone(RedriveAction action, int messages, Settlement settlement)
+QString allDone(const RedrivePlan &plan, int messages, Settlement settlement)
 {
+    const RedriveAction action = plan.action;
+    if (plan.copy.restores)
+        return Tr::tr("%Ln message(s) restored.", nullptr, messages);
     if (action == RedriveAction::Remove && settlement == Settlement::MarkHandled)
         return Tr::tr("%Ln message(s) discarded.", nullptr, messages);
     if (action == RedriveAction::Replay)
@@ -153,7 +156,7 @@ QString state(const RedriveRunner &run)
         case RedriveAction::Republish:
             return Tr::tr("Republishing…");
         case RedriveAction::Push:
-            return Tr::tr("Republishing to queue…");
+            return run.plan().copy.restores ? Tr::tr("Restoring…") : Tr::tr("Republishing to queue…");
         case RedriveAction::Purge: // are no runs
         case RedriveAction::MoveAll:
         case RedriveAction::Remove:
@@ -235,7 +238,7 @@ QString prospects(RedriveCounts counts, Settlement settlement, const RedriveCoun
         Tr::tr("%1 handled with another dead letter"));
 }
 
-QString results(const RedriveCounts &counts, RedriveAction action, Settlement settlement)
+QString results(const RedriveCounts &counts, RedriveAction action, Settlement settlement, bool isRestore)
 {
     const auto done = int(counts.of(RowState::Done));
     RedriveCounts others = counts;
@@ -243,6 +246,8 @@ QString results(const RedriveCounts &counts, RedriveAction action, Settlement se
     QStringList parts{runtexts::counts(others, settlement)};
     if (done > 0 && action == RedriveAction::Remove && settlement == Settlement::MarkHandled)
         parts.prepend(Tr::tr("%Ln discarded", nullptr, done));
+    else if (done > 0 && isRestore)
+        parts.prepend(Tr::tr("%Ln restored", nullptr, done));
     else if (done > 0)
         parts.prepend(action == RedriveAction::Replay       ? Tr::tr("%Ln replayed", nullptr, done)
                           : action == RedriveAction::Remove ? Tr::tr("%Ln deleted", nullptr, done)
@@ -374,7 +379,7 @@ sentences::Message ending(const RedriveRunner &run)
     const auto done = counts.of(RowState::Done);
     auto what = run.state() == RedriveRunner::State::Cancelled ? Tr::tr("Stopped. ") : QString();
     what += done == counts.matched()
-        ? allDone(run.plan().action, int(done), settlement(run))
+        ? allDone(run.plan(), int(done), settlement(run))
         : Tr::tr("%1 of %Ln message(s) done.", nullptr, int(counts.matched())).arg(number(done));
     if (const auto besides = sentences::sideEffects(counts, run.alsoRemoved()); !besides.isEmpty())
         what += u' ' + besides;

@@ -33,7 +33,7 @@ namespace dlo::runtexts {
 [[nodiscard]] QString counts(const RedriveCounts &counts, Settlement settlement);
 //! The same, naming the action: "9 republished · 1 refused".
 [[nodiscard]] QString results(const RedriveCounts &counts, RedriveAction action,
-                              Settlement settlement = Settlement::Delete);
+                              Settlement settlement = Settlement::Delete, bool isRestore = false);
 //! counts(), and "2 failed again" if any did.
 [[nodiscard]] QString counts(const RedriveCounts &counts, qint64 diedAgain, Settlement settlement);
 //! "12 a second · about 3 s left"; empty when there is nothing to say.

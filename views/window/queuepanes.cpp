@@ -27,6 +27,7 @@
 #include "views/list/reopencontroller.h"
 #include "views/masking/maskingcontroller.h"
 #include "views/redrive/bulkredrivecontroller.h"
+#include "views/redrive/restorecontroller.h"
 #include "views/sharing/incidentcontroller.h"
 #include "views/sharing/linkcontroller.h"
 #include "views/trash/trashcontroller.h"
@@ -134,6 +135,7 @@ void QueuePanes::connectMessage()
     connect(m_message, &LetterPane::keptRequested, m_services.trash, &TrashController::openAt);
     connect(m_message, &LetterPane::letterRequested, this, &QueuePanes::showMessages);
     connect(m_message, &LetterPane::letterRequested, m_list, &LettersPane::showLetter);
+    connect(m_message, &LetterPane::undoRequested, m_services.restores, &RestoreController::undoDelete);
     connect(m_message, &LetterPane::exportRequested, m_services.actions->exportLetters, &QAction::trigger);
     connect(m_message, &LetterPane::letterHandled, this, [&workspace] {
         if (Session *session = workspace.current())

@@ -17,6 +17,7 @@
 #include "views/redrive/bulkredrivecontroller.h"
 #include "views/redrive/movecontroller.h"
 #include "views/redrive/purgecontroller.h"
+#include "views/redrive/restorecontroller.h"
 #include "views/redrive/runactions.h"
 #include "views/redrive/runcard.h"
 #include "views/redrive/runscontroller.h"
@@ -55,6 +56,7 @@ WindowServices::WindowServices(QMainWindow &owner, Workspace &openWorkspace, QSe
     , statusLine(new StatusLine(&window))
     , connections(new ConnectionController(workspace, *actions, &window))
     , redrives(new BulkRedriveController(workspace.journal(), &window))
+    , restores(new RestoreController(workspace, *redrives, &window))
     , runs(new RunsController(workspace.journal(), &window))
     , runCard(new RunCard(workspace, *redrives, &window))
     , notice(new WindowNotice(*runs, letterActions->unfinished(), actions->listRuns, &window))
@@ -115,6 +117,8 @@ void WindowServices::connectRuns() const
     runCard->setUnfinishedAction(letterActions->unfinished());
     QObject::connect(actions->trash, &QAction::triggered, trash, &TrashController::open);
     QObject::connect(purge, &PurgeController::notified, notice, &WindowNotice::showOutcome);
+    QObject::connect(restores, &RestoreController::notified, notice, &WindowNotice::showOutcome);
+    QObject::connect(restores, &RestoreController::connectRequested, connections, &ConnectionController::connectTo);
     QObject::connect(moves, &MoveController::notified, notice, &WindowNotice::showOutcome);
     QObject::connect(moves, &MoveController::exportRequested, exports, &ExportController::openForAll);
     QObject::connect(moves, &MoveController::progressRequested, redrives, &BulkRedriveController::showMove);

@@ -26,6 +26,7 @@ class LetterActions;
 class MaskingController;
 class MoveController;
 class PurgeController;
+class RestoreController;
 class RunCard;
 class RunsController;
 class SavedFixes;
@@ -61,6 +62,7 @@ struct WindowServices
     StatusLine *statusLine;
     ConnectionController *connections;
     BulkRedriveController *redrives;
+    RestoreController *restores;
     RunsController *runs;
     RunCard *runCard;
     WindowNotice *notice;

@@ -258,6 +258,11 @@ void TestLetterSending::deletingNeedsAReason()
     confirm->click();
     QTRY_COMPARE(m_broker->lettersThere().size(), size_t(2));
     QTRY_VERIFY(banner().startsWith(u"Deleted"_s));
+    const QSignalSpy undo(&*m_pane, &LetterPane::undoRequested);
+    auto *action = m_pane->findChild<QAction *>(u"actionUndoDelete"_s);
+    QCOMPARE(action->text(), u"Redrive from the trash…"_s);
+    action->trigger();
+    QCOMPARE(undo.at(0).at(0).value<LetterKey>(), sampleLetter(1).key());
 }
 
 void TestLetterSending::otherGroupsAreNotHidden()

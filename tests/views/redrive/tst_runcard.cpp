@@ -274,11 +274,13 @@ private Q_SLOTS:
     void aDeleteLinksToTheTrash()
     {
         const QSignalSpy trash(m_flow, &BulkRedriveController::trashRequested);
+        const QSignalSpy undo(m_flow, &BulkRedriveController::undoRequested);
         start({.action = RedriveAction::Remove, .reason = u"test data"_s});
-        press("runCardTrash");
+        press("runCardUndo");
+        QCOMPARE(undo.count(), 1);
         QCOMPARE(text(), u"3 deleted"_s);
         m_flow->current()->findChild<QToolButton *>(u"bannerAction"_s)->click();
-        QCOMPARE(trash.count(), 2);
+        QCOMPARE(trash.count(), 1);
     }
 
     void onlyHeldIsGreen()
