@@ -20,12 +20,14 @@
 #include "journal/journal.h"
 #include "journal/marks/journalmarks.h"
 #include "journal/entries/journalrescues.h"
+#include "journal/trash/trashencryption.h"
 #include "platform/shell.h"
 #include "session/brokerkey.h"
 #include "session/profilestore.h"
 #include "session/proxypasswords.h"
 #include "session/secretstore.h"
 #include "session/decryptionkeys.h"
+#include "session/trashchoice.h"
 #include "sharing/filebroker.h"
 #include "storage/lockedfile.h"
 #include "views/text/sentences.h"
@@ -114,6 +116,20 @@ bool hasJournalContent(const QString &path)
     return (mayExist(path) && (!file.isFile() || file.size() > 0)) || mayExist(path + "-wal"_L1);
 }
 
+std::unique_ptr<Journal> makeCommandJournal(CommandContext *context, const QString &file)
+{
+    const auto choiceOf = [context](const QString &id) {
+        if (context->arguments().values(u"option"_s).contains(encryptTrashOption + "=yes"_L1)) // not saved
+            return TrashChoice::Encrypt;
+        return trashChoiceOf(context->savedProfile(id));
+    };
+    auto journal = std::make_unique<Journal>(file);
+    TrashEncryption::of(*journal).setBackend({.choiceOf = choiceOf,
+                                              .readSecret = std::bind_front(&CommandContext::keptSecret, context),
+                                              .writeSecret = std::bind_front(&CommandContext::keepSecret, context)});
+    return journal;
+}
+
 //! Where accounts share an address, the journal's guards against sending twice hold within one connection only.
 void warnOfSeparateJournal(CommandOutput &out, const ConnectionProfile &profile,
                            const std::vector<ConnectionProfile> &saved)
@@ -199,7 +215,7 @@ Journal &CommandContext::journal()
 {
     if (!m_journal) {
         QDir().mkpath(m_folders.data);
-        m_journal = std::make_unique<Journal>(journalFile());
+        m_journal = makeCommandJournal(this, journalFile());
     }
     return *m_journal;
 }
@@ -211,7 +227,7 @@ Journal &CommandContext::journalForReading()
     if (!m_scratchFolder) {
         m_scratchFolder = std::make_unique<QTemporaryDir>();
         if (m_scratchFolder->isValid())
-            m_scratchJournal = std::make_unique<Journal>(m_scratchFolder->filePath(u"journal.sqlite"_s));
+            m_scratchJournal = makeCommandJournal(this, m_scratchFolder->filePath(u"journal.sqlite"_s));
     }
     return m_scratchJournal ? *m_scratchJournal : journal();
 }

@@ -9,6 +9,7 @@
 #include "brokers/signin/signinoptions.h"
 #include "core/addressmap.h"
 #include "core/typedvalue.h"
+#include "session/trashchoice.h"
 #include "session/brokermatcher.h"
 
 #include <QCryptographicHash>
@@ -52,6 +53,8 @@ QString optionProblem(const BrokerDescriptor &broker, const QString &key, const 
         return AddressMap::problem(value);
     if (key == retryTimesOption && retryTimes({{key, value}}).size() != value.split(u'\n', Qt::SkipEmptyParts).size())
         return u"It needs one line for each queue: the name, a tab and a duration of up to 14 days."_s;
+    if (key == encryptTrashOption)
+        return value == "yes"_L1 || value == "no"_L1 ? QString() : u"It must be yes or no."_s;
     QStringList keys{deadLetterQueuesOption, liveQueuesOption,      retryTimesOption,
                      failureMappingOption,   keepFailureDataOption, addressMapOption};
     for (const BrokerOption &option : broker.options()) {

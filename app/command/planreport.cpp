@@ -3,6 +3,8 @@
 
 #include "command/planreport.h"
 
+#include "journal/trash/trashencryption.h"
+#include "views/text/trashtexts.h"
 #include "command/commandcontext.h"
 #include "command/counted.h"
 #include "command/jsonrecord.h"
@@ -237,8 +239,11 @@ ExitCode PlanReport::result(const RedriveCounts &counts, HaltReason halt, const 
     if (halt != HaltReason::None) {
         if (why.isEmpty() && error && halt != HaltReason::LeaseLost)
             why = sentences::ofError(*error).what;
-        const bool isElsewhere
-            = error && (isIdentityError(*error) || (isConnectionTrouble(halt) && !sentences::isBrokerFailure(*error)));
+        if (error && isTrashKeyError(*error))
+            why = trashtexts::keyUnavailable(*error);
+        const bool isElsewhere = error
+            && (isTrashKeyError(*error) || isIdentityError(*error)
+                || (isConnectionTrouble(halt) && !sentences::isBrokerFailure(*error)));
         code = m_out.fail(error && isReadRisk(*error) ? ExitCode::Incomplete : codeOf(halt),
                           QString((isElsewhere ? u"Stopped."_s : sentences::ofHalt(halt).what) + u' ' + why).trimmed(),
                           error.value_or(Error{.code = codeName(halt)}));

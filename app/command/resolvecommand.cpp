@@ -189,7 +189,7 @@ void warnOfWrongAnswer(CommandOutput &out, UnfinishedBatch::Mode mode)
         out.warn(u"settled-as-sent"_s,
                  u"Your answer is not verified. A message that did not arrive will be "
                  "missing from the destination after its dead letter is deleted. You can "
-                 "republish it from the trash, unless its payload was encrypted."_s);
+                 "republish it from the trash, if that has its payload."_s);
     else if (mode == UnfinishedBatch::Mode::NotSent)
         out.warn(u"settled-as-not-sent"_s,
                  u"Your answer is not verified. A message that did arrive will be "
@@ -330,7 +330,7 @@ CommandPage resolvePage()
               "--as. Nothing is sent in that case.\n\n"
               "--as sent: the messages arrived. For a republish or delete, the dead letter is deleted, and the entry "
               "stays open until it is gone. Any other entry is closed. If a message did not in fact arrive, it is "
-              "missing from the destination and remains only in the trash, which keeps no decrypted payloads.\n\n"
+              "missing from the destination and remains only in the trash, which may lack decrypted payloads.\n\n"
               "--as not-sent: the messages did not arrive. The entries are closed, and a new plan "
               "sends the messages, as does `resume` if their run is unfinished. If a message did in fact arrive, it is "
               "then delivered twice. An entry that the "

@@ -9,6 +9,7 @@
 #include "command/redriverecord.h"
 #include "command/texttable.h"
 #include "core/typedvalue.h"
+#include "exchange/letterline.h"
 #include "journal/trash/journalarchive.h"
 #include "journal/entries/journalrescues.h"
 #include "journal/entries/journalrow.h"
@@ -16,6 +17,7 @@
 #include "session/historydecoder.h"
 #include "views/text/searchsentences.h"
 #include "views/text/sentences.h"
+#include "views/text/trashtexts.h"
 #include "redrive/republishrules.h"
 
 #include <array>
@@ -29,7 +31,7 @@ namespace {
 QByteArray trashRecord(const TrashedLetter &found)
 {
     constexpr std::array fates{"removed"_L1, "may-be-removed"_L1, "moved"_L1, "may-be-moved"_L1};
-    constexpr std::array payloads{"kept"_L1, "encrypted"_L1, "none"_L1, "emptied"_L1};
+    constexpr std::array payloads{"kept"_L1, "encrypted"_L1, "none"_L1, "emptied"_L1, "locked"_L1};
     return JsonRecord()
         .number("entry", found.entry.id)
         .text("fate", QString(fates.at(size_t(found.fate))))
@@ -140,9 +142,18 @@ QCoro::Task<std::expected<DeadLetter, ExitCode>> restorable(CommandContext *cont
     auto letter = co_await context->journalForReading().kept(id);
     if (!letter)
         co_return std::unexpected(context->out().fail(letter.error(), context->journalFile()));
-    if (!letter->payload.isPresent())
+    if (!letter->payload.isPresent()) {
+        JournalArchive archive(context->journalForReading());
+        if (const auto stored = co_await archive.entry(id); stored && stored->kept == TrashKept::Locked)
+            co_return fails(ExitCode::Refused, u"Entry %1: "_s + trashtexts::whyNoPayload(stored->kept),
+                            u"payload-locked"_s);
         co_return fails(ExitCode::Refused, u"The trash does not have the payload of entry %1."_s,
                         u"payload-not-kept"_s);
+    }
+    if (isDecrypted(letter->protection) && !context->arguments().has(u"decrypted"_s))
+        co_return fails(ExitCode::Refused,
+                        u"Entry %1 is encrypted. Use --decrypted to write its payload to the plan."_s,
+                        u"payload-decrypted"_s);
     co_return *std::move(letter);
 }
 
@@ -212,7 +223,7 @@ CommandPage trashPage()
           "sent: check and run the plan with `redrive`. A message that was already redriven needs "
           "--yes-sent-before there.\n\n"
           "JSON: one object per entry with entry, fate (removed, may-be-removed, moved, may-be-moved), payload "
-          "(kept, encrypted, none, emptied), payloadBytes and journal (as printed by `journal`). With --plan: "
+          "(kept, encrypted, none, emptied, locked), payloadBytes and journal (as printed by `journal`). With --plan: "
           "{\"plan\":{file, letters, bytes, payloadsLeftOut}}."_s,
         .options
         = std::vector<
@@ -222,7 +233,8 @@ CommandPage trashPage()
                               = u"List only entries that match this filter or list of values. Plain words also find the reason, user and connection. Text that is not a filter is searched as words."_s,
                               .mayStartWithSlash = true},
                              {u"limit"_s, u"N"_s, u"List at most N entries (default: 500)."_s},
-                             {u"plan"_s, u"FILE"_s, u"Write a plan that restores the given entries."_s}}
+                             {u"plan"_s, u"FILE"_s, u"Write a plan that restores the given entries."_s},
+                             {u"decrypted"_s, {}, u"Write payloads that the trash keeps encrypted to the plan."_s}}
             + pushPlanOptions() + connectionOptions()};
 }
 

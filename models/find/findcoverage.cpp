@@ -12,7 +12,7 @@ bool FindGap::canRetry() const
 {
     return needsRenewal() || (error && error->deliveriesLeft)
         || std::ranges::contains(std::array{Reason::NeedsSignIn, Reason::Failed, Reason::Cancelled, Reason::Unseen,
-                                            Reason::HistoryFailed},
+                                            Reason::HistoryFailed, Reason::HistoryLocked},
                                  reason);
 }
 
@@ -57,6 +57,7 @@ QString codeName(FindGap::Reason reason)
                                       "undecodable",
                                       "too-many-matches",
                                       "history-failed",
+                                      "history-locked",
                                       "retry-queue",
                                       "queues-not-listed",
                                       "bulk-actions",

@@ -30,6 +30,7 @@ struct FindGap
         Undecodable,
         TooManyMatches,
         HistoryFailed,
+        HistoryLocked, //!< TrashKept::Locked
         // These do not make a search incomplete: every healthy system has them at times.
         RetryQueue,
         QueuesNotListed, //!< only the DLQs that the user has entered are known

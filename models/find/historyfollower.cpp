@@ -50,6 +50,7 @@ void HistoryFollower::follow(const FindHits &listed)
 
 void HistoryFollower::retry()
 {
+    m_isSearched = m_isSearched && !hasLockedEntries();
     if (m_isSearched || std::exchange(m_isRunning, true))
         return;
     readSoon();
@@ -119,6 +120,8 @@ void HistoryFollower::addTo(FindCoverage &coverage) const
         return;
     if (!m_isSearched)
         coverage.gaps.push_back({.reason = m_error ? HistoryFailed : Cancelled, .error = m_error});
+    if (hasLockedEntries())
+        coverage.gaps.push_back({.reason = HistoryLocked, .messages = m_coverage.locked});
     if (const qint64 count = m_coverage.untested(); count > 0)
         coverage.gaps.push_back({.reason = HistoryWithoutPayloads, .messages = count});
     if (m_coverage.purges + m_coverage.serverSideRedrives > 0)

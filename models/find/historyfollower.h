@@ -26,6 +26,7 @@ public:
     void retry();
     void cancel();
 
+    [[nodiscard]] bool hasLockedEntries() const { return m_coverage.locked > 0; } //!< only restart() reads them again
     [[nodiscard]] bool isRunning() const { return m_isRunning; } //!< not while it only follows changes
     void addTo(FindCoverage &coverage) const;
     void addTo(MergeInput &input) const;

@@ -65,6 +65,8 @@ std::optional<FindHit> HistoryMatcher::match(const StoredMessage &message, const
     if (outcome.matches.empty()) {
         if (message.kept == TrashKept::Emptied)
             ++coverage.emptied;
+        else if (message.isCopyLocked || (outcome.isUntested && message.kept == TrashKept::Locked))
+            ++coverage.locked;
         else if (outcome.isUntested && message.kept != TrashKept::NoPayload)
             ++(message.kept == TrashKept::LeftOut ? coverage.encrypted : coverage.undecodable);
         return std::nullopt;

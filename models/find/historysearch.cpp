@@ -7,7 +7,7 @@
 #include "find/historymatcher.h"
 #include "journal/entries/entryfate.h"
 #include "journal/fixtable.h"
-#include "journal/journalworker.h"
+#include "journal/trash/trashencryption.h"
 #include "repeats/redrivesummary.h"
 
 #include <QCoroFuture>
@@ -151,7 +151,7 @@ private:
     QCoro::Task<Result<void>> searchUnread()
     {
         while (!m_unread.isEmpty()) {
-            const auto page = co_await callJournal(m_journal, readStoredPage, m_unread, m_options.brokers);
+            const auto page = co_await callJournalWithKeys(m_journal, readStoredPage, m_unread, m_options.brokers);
             if (!page || isStopped())
                 co_return page ? cancelled() : fail(page.error());
             for (const StoredMessage &message : page->messages)
@@ -285,7 +285,10 @@ private:
 
 HistorySearch::HistorySearch(Journal *journal, FindQuery query, Options options)
     : m_reader(std::make_shared<Reader>(journal, std::move(query), std::move(options)))
-{ }
+{
+    if (journal)
+        TrashEncryption::of(*journal).retry();
+}
 
 HistorySearch::~HistorySearch()
 {

@@ -29,6 +29,8 @@ struct HistoryCoverage
     qint64 purges = 0;
     qint64 serverSideRedrives = 0;
 
+    qint64 locked = 0; //!< messages that are stored encrypted, without their key; not part of untested()
+
     [[nodiscard]] qint64 untested() const { return emptied + encrypted + undecodable; }
     bool operator==(const HistoryCoverage &) const = default;
 };

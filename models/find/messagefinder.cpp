@@ -37,13 +37,7 @@ MessageFinder::MessageFinder(FindQuery query, Journal &journal, Options options,
     connect(m_dlqs.get(), &DlqScheduler::found, m_history.get(), &HistoryFollower::follow);
     connect(m_dlqs.get(), &DlqScheduler::found, this, &MessageFinder::invalidateRows);
     connect(m_dlqs.get(), &DlqScheduler::progressed, this, &MessageFinder::scheduleUpdate);
-    connect(m_dlqs.get(), &DlqScheduler::masksChanged, this, [this] {
-        m_history->restart();
-        MergeInput input;
-        m_dlqs->addTo(input);
-        for (const auto &page : input.listed)
-            m_history->follow(*page);
-    });
+    connect(m_dlqs.get(), &DlqScheduler::masksChanged, this, &MessageFinder::restartHistory);
     connect(m_history.get(), &HistoryFollower::hitsChanged, this, &MessageFinder::invalidateRows);
     connect(m_history.get(), &HistoryFollower::progressed, this, &MessageFinder::scheduleUpdate);
     connect(&m_updateTimer, &QTimer::timeout, this, &MessageFinder::update);
@@ -73,9 +67,20 @@ void MessageFinder::confirmReads()
     markRunning();
 }
 
+void MessageFinder::restartHistory()
+{
+    m_history->restart();
+    MergeInput input;
+    m_dlqs->addTo(input);
+    for (const auto &page : input.listed)
+        m_history->follow(*page);
+}
+
 void MessageFinder::retry()
 {
     Q_EMIT retrying();
+    if (m_history->hasLockedEntries())
+        restartHistory();
     m_history->retry();
     m_dlqs->retry();
     markRunning();

@@ -59,6 +59,7 @@ private:
     void scheduleUpdate();
     void update();
     void publish(std::shared_ptr<const FindResults> results, FindCoverage coverage);
+    void restartHistory();
     void markRunning();
     [[nodiscard]] bool isReading() const;
 

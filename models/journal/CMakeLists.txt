@@ -92,4 +92,8 @@ dlo_add_library(NAME journal ROOT ${PROJECT_SOURCE_DIR}/models
         entries/earliercopy.cpp entries/earliercopy.h
         fixtable.cpp
         fixtable.h
-    LINK dlo_storage dlo_exchange dlo_letters dlo_brokers)
+        trash/trashencryption.cpp
+        trash/trashencryption.h
+        trash/trashkey.cpp
+        trash/trashkey.h
+    LINK dlo_storage dlo_exchange dlo_letters dlo_brokers dlo_payload OpenSSL::Crypto)

@@ -11,6 +11,8 @@
 #include "journal/entries/pendingremovals.h"
 #include "journal/repeatfailures.h"
 #include "journal/runtable.h"
+#include "journal/entries/journalrow.h"
+#include "journal/trash/trashencryption.h"
 #include "core/errorcode.h"
 
 using namespace Qt::StringLiterals;
@@ -53,7 +55,21 @@ QCoro::Task<Result<QString>> Journal::keepAside()
 
 QCoro::Task<Journal::BatchResult> Journal::claimAll(std::vector<EntryClaim> claims)
 {
-    return callJournal<JournalAccess::Write>(this, entrywriter::claimAll, std::move(claims));
+    const QPointer self(this);
+    TrashEncryption &encryption = TrashEncryption::of(*this);
+    TrashWriteKeys keys;
+    for (const EntryClaim &claim : claims) {
+        const QString &connection = claim.entry->connection;
+        if (!self || keys.contains(connection) || !journalrow::needsEncryption(claim)
+            || !encryption.encrypts(connection))
+            continue;
+        const auto key = co_await encryption.writeKey();
+        if (!key)
+            co_return fail(key.error());
+        keys.insert(connection, *key);
+    }
+    auto writing = callJournal<JournalAccess::Write>(self, entrywriter::claimAll, std::move(claims), std::move(keys));
+    co_return co_await writing;
 }
 
 QCoro::Task<Journal::BatchResult> Journal::updateAll(std::vector<EntryUpdate> updates)
@@ -76,7 +92,21 @@ QCoro::Task<Result<qsizetype>> Journal::countSentBefore(QString broker, std::vec
 
 QCoro::Task<Result<void>> Journal::prepareRemoval(qint64 id, std::vector<TakenAlong> takenAlong)
 {
-    return callJournal<JournalAccess::Write>(this, pendingremovals::prepare, id, std::move(takenAlong));
+    const QPointer self(this);
+    const auto isDecrypted
+        = [](const TakenAlong &other) { return journalrow::payloadKept(other.letter, true) == journalrow::Encrypted; };
+    Result<TrashKey> key;
+    if (std::ranges::any_of(takenAlong, isDecrypted)) {
+        const auto owner = co_await entry(id);
+        if (!owner)
+            co_return fail(owner.error());
+        if (self && TrashEncryption::of(*this).encrypts(owner->connection))
+            key = co_await TrashEncryption::of(*this).writeKey();
+    }
+    if (!key)
+        co_return fail(key.error());
+    auto writing = callJournal<JournalAccess::Write>(self, pendingremovals::prepare, id, std::move(takenAlong), *key);
+    co_return co_await writing;
 }
 
 QCoro::Task<Result<DueRemovals>> Journal::dueRemovals(QString broker, qint64 id, QStringList keys)
@@ -181,12 +211,12 @@ QCoro::Task<Result<bool>> Journal::storedBefore(qint64 id, const QString &messag
 
 QCoro::Task<Result<std::optional<QByteArray>>> Journal::sentPayload(qint64 id)
 {
-    return callJournal(this, entryreader::sentPayload, id);
+    return callJournalWithKeys(this, entryreader::sentPayload, id);
 }
 
 QCoro::Task<Result<std::optional<std::vector<Header>>>> Journal::sentHeaders(qint64 id)
 {
-    return callJournal(this, entryreader::sentHeaders, id);
+    return callJournalWithKeys(this, entryreader::sentHeaders, id);
 }
 
 QCoro::Task<Result<std::vector<JournalEntry>>> Journal::entries(const QList<qint64> &ids)
@@ -209,7 +239,7 @@ QCoro::Task<Result<std::vector<JournalEntry>>> Journal::unfinished()
 
 QCoro::Task<Result<DeadLetter>> Journal::kept(qint64 id)
 {
-    return callJournal(this, entryreader::kept, id);
+    return callJournalWithKeys(this, entryreader::kept, id);
 }
 
 } // namespace dlo

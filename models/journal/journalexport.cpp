@@ -85,16 +85,20 @@ Result<std::vector<ExportedEntry>> journalexport::rows(JournalFile &file, qint64
         "ifnull(sent_payload, payload) AS sent_payload, sent_headers_kept, "
         "sent_headers FROM entries WHERE id>? ORDER BY id LIMIT %2"_s.arg(journalrow::columns, QString::number(most)),
         {id});
+    const auto exported = [&found](const QString &column) { // what is encrypted is never exported
+        const TrashKept kept = trashfile::keptOf(found.value(column).toInt(), false);
+        return kept == TrashKept::Locked ? TrashKept::LeftOut : kept;
+    };
     std::vector<ExportedEntry> rows;
     for (qint64 bytes = 0; bytes < largeBytes && (rows.empty() || !until.hasExpired()) && found.next();) {
         ExportedEntry row{.entry = journalrow::entryOf(found.row())};
         if (auto letter = readLetterRecord(found.value(u"letter"_s).toByteArray()))
             row.letter = std::move(*letter);
         row.mayHaveBeenSent = found.value(u"may_have_been_sent"_s).toBool();
-        row.kept = trashfile::keptOf(found.value(u"payload_kept"_s).toInt());
+        row.kept = exported(u"payload_kept"_s);
         if (row.kept == TrashKept::Whole)
             row.letter.payload = Slice::of(found.value(u"payload"_s).toByteArray());
-        row.sentKept = trashfile::keptOf(found.value(u"sent_payload_kept"_s).toInt());
+        row.sentKept = exported(u"sent_payload_kept"_s);
         if (row.sentKept == TrashKept::Whole)
             row.sentPayload = found.value(u"sent_payload"_s).toByteArray();
         if (found.value(u"sent_headers_kept"_s).toInt() == journalrow::Kept)

@@ -17,6 +17,7 @@ QByteArrayView nameOf(TrashKept kept)
     case TrashKept::Whole:
         return "whole";
     case TrashKept::LeftOut:
+    case TrashKept::Locked:
         return "leftOut";
     case TrashKept::Emptied:
         return "emptied";

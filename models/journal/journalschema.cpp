@@ -129,10 +129,21 @@ QStringList version10()
             "PRIMARY KEY (run, entry)) WITHOUT ROWID"_s};
 }
 
+//! Ciphertext has columns of its own, so that no query can mistake it for a payload.
+QStringList version11()
+{
+    return {addColumn("key_id TEXT"_L1),
+            addColumn("encrypted_payload BLOB"_L1),
+            addColumn("encrypted_sent_payload BLOB"_L1),
+            addColumn("encrypted_sent_headers BLOB"_L1),
+            u"ALTER TABLE pending_removals ADD COLUMN key_id TEXT"_s,
+            u"ALTER TABLE pending_removals ADD COLUMN encrypted_payload BLOB"_s};
+}
+
 //! Version 1 was never released. Its entries do not name their broker, so they could not guard anything.
 constexpr int oldestVersion = 2;
 constexpr std::array versions
-    = {version2, version3, version4, version5, version6, version7, version8, version9, version10};
+    = {version2, version3, version4, version5, version6, version7, version8, version9, version10, version11};
 
 QStringList migrationFrom(int stored)
 {

@@ -3,6 +3,7 @@
 
 #include "journal/redriveresult.h"
 
+#include "journal/trash/trashencryption.h"
 #include "journal/journal.h"
 #include "brokers/endpointoptions.h"
 #include "brokers/lease.h"
@@ -56,7 +57,7 @@ HaltReason haltFor(const Verdict &verdict)
     }
     if (!verdict.error)
         return HaltReason::None;
-    if (isJournalTrouble(verdict.error->code))
+    if (isJournalTrouble(verdict.error->code) || isTrashKeyError(*verdict.error))
         return HaltReason::Journal;
     if (isIdentityError(*verdict.error))
         return HaltReason::OtherAccount;

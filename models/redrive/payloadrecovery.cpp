@@ -3,6 +3,7 @@
 
 #include "redrive/payloadrecovery.h"
 
+#include "exchange/letterline.h"
 #include "payload/envelope.h"
 #include "redrive/outcomes.h"
 #include "redrive/redriver.h"
@@ -76,6 +77,12 @@ bool PayloadRecovery::mayHelp(VerdictCode code, const DeadLetter &letter)
 {
     return code == VerdictCode::PayloadLeftOut || code == VerdictCode::NotDecryptable
         || (code == VerdictCode::NoPayload && letter.bodyNotKept);
+}
+
+bool PayloadRecovery::readsForTrash(const RedrivePlan &plan, const DeadLetter &letter)
+{
+    return isDecrypted(letter.protection) && !letter.payload.isPresent() && !letter.bodyNotKept && !plan.isAddressed
+        && plan.action != RedriveAction::Push;
 }
 
 QCoro::Task<std::expected<RedriveRequest, Verdict>> PayloadRecovery::request(PayloadRecovery from, std::size_t row)

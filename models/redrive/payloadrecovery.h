@@ -24,6 +24,8 @@ struct PayloadRecovery
 
     //! RedrivePlan::requestFor() refused \a letter with \a code for want of a payload that may still be had.
     [[nodiscard]] static bool mayHelp(VerdictCode code, const DeadLetter &letter);
+    //! A run reads this payload only so that the trash can keep it encrypted. A single action does not.
+    [[nodiscard]] static bool readsForTrash(const RedrivePlan &plan, const DeadLetter &letter);
     //! The request for the plan's letter in \a row, or how it ends without one.
     static QCoro::Task<std::expected<RedriveRequest, Verdict>> request(PayloadRecovery from, std::size_t row);
 };

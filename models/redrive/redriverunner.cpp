@@ -3,6 +3,7 @@
 
 #include "redrive/redriverunner.h"
 
+#include "journal/trash/trashencryption.h"
 #include "journal/outcometable.h"
 #include "journal/runtable.h"
 #include "redrive/foreigncopies.h"
@@ -93,7 +94,7 @@ QCoro::Task<> recoverRequest(Action *action, PayloadRecovery from)
         action->verdict = {.action = from.plan->action, .letter = key, .letterGone = true};
         co_return action->conclude(Outcome::Gone, VerdictCode::TakenAlong);
     }
-    if (!PayloadRecovery::mayHelp(action->verdict.code, action->request.letter))
+    if (action->lacksRequest && !PayloadRecovery::mayHelp(action->verdict.code, action->request.letter))
         co_return action->conclude(Outcome::Refused);
     auto recovered = co_await PayloadRecovery::request(from, action->row);
     action->lacksRequest = !recovered && recovered.error().code != VerdictCode::None;
@@ -520,9 +521,13 @@ QCoro::Task<> RedriveRunner::launch(Batch batch)
     } else {
         makeRequests();
     }
+    const auto lacksPayloadForTrash = [this](const Action &action) {
+        return !action.isOver() && PayloadRecovery::readsForTrash(*m_plan, action.request.letter)
+            && TrashEncryption::of(m_journal).encrypts(m_redriver.origin().connection);
+    };
     std::vector<QCoro::Task<>> recoveries;
     for (const auto &action : batch) {
-        if (self && action->lacksRequest)
+        if (self && (action->lacksRequest || lacksPayloadForTrash(*action)))
             recoveries.push_back(recoverRequest(action.get(), from));
     }
     for (const auto &recovery : recoveries)

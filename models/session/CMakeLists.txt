@@ -102,4 +102,6 @@ dlo_add_library(NAME session ROOT ${PROJECT_SOURCE_DIR}/models
         sampleloader.h
         trashselection.cpp
         trashselection.h
+        trashchoice.cpp
+        trashchoice.h
     LINK dlo_letters dlo_redrive dlo_plan dlo_drafts dlo_dlq Qt6::Concurrent Qt6Keychain::Qt6Keychain)

@@ -3,6 +3,7 @@
 
 #include "session/profileentry.h"
 
+#include "session/trashchoice.h"
 #include "brokers/descriptor.h"
 #include "brokers/endpointoptions.h"
 #include "brokers/signin/namedsecrets.h"
@@ -94,7 +95,7 @@ QStringList knownOptions(const QJsonObject &entry)
     QStringList keys{
         accountOption,         queuesOption, deadLetterQueuesOption, liveQueuesOption, failureMappingOption,
         keepFailureDataOption, linksOption,  addressMapOption,       retryTimesOption, readConsentOption};
-    keys += namedsecrets::tlsOption;
+    keys << namedsecrets::tlsOption << encryptTrashOption;
     const QJsonObject given = entry["options"_L1].toObject();
     for (const BrokerOption &option : descriptorFor(entry["kind"_L1].toString(ConnectionProfile().kind)).options()) {
         keys += option.key;

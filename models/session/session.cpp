@@ -3,6 +3,8 @@
 
 #include "session/session.h"
 
+#include "journal/entries/entryreader.h"
+#include "journal/journalworker.h"
 #include "brokers/deliverystore.h"
 #include "brokers/brokerregistry.h"
 #include "brokers/signin/signinoptions.h"
@@ -559,7 +561,9 @@ QCoro::Task<Result<std::vector<QByteArray>>> Session::acceptedPayloads(QString q
         if ((entry.action != RedriveAction::Republish && entry.action != RedriveAction::Push)
             || entry.step != Step::Done || entry.to.queue != queue || entry.broker != broker())
             continue;
-        auto payload = co_await m_journal.sentPayload(entry.id);
+        TrashKeyring none; // a schema inferred from decrypted payloads could quote them on disk
+        auto reading = callJournal(&m_journal, entryreader::sentPayload, std::ref(none), entry.id);
+        auto payload = co_await reading;
         if (payload && *payload)
             payloads.push_back(std::move(**payload));
     }

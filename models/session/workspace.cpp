@@ -14,6 +14,7 @@
 #include "session/healthysamples.h"
 #include "session/profilestore.h"
 #include "session/secretstore.h"
+#include "session/trashchoice.h"
 #include "core/errorcode.h"
 #include "depth/depthkeeper.h"
 
@@ -38,6 +39,7 @@ QMap<QString, QString> connectOptions(const ConnectionProfile &profile)
     options.remove(queuesOption);
     options.remove(linksOption);
     options.remove(readConsentOption);
+    options.remove(encryptTrashOption);
     options.remove(accountOption);
     return options;
 }
@@ -65,6 +67,7 @@ Workspace::Workspace(ProfileStore &profiles, SecretStore &secrets, Journal &jour
     , m_journal(journal)
     , m_pool(pool)
 {
+    setUpTrashEncryption(journal, profiles, secrets);
     connect(&profiles, &ProfileStore::changed, this, &Workspace::applyQueueOptions);
     for (const ProxyPasswords *passwords : {&m_proxyPasswords, &m_registryPasswords})
         connect(passwords, &ProxyPasswords::keychainFailed, this, &Workspace::keychainFailed);

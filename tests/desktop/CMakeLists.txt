@@ -15,8 +15,9 @@ set_property(TEST tst_desktoprabbit APPEND PROPERTY
 set_tests_properties(tst_desktopkafka PROPERTIES FIXTURES_REQUIRED kafka COST 90)
 set_property(TEST tst_desktopkafka APPEND PROPERTY ENVIRONMENT DLO_TEST_KAFKA=${PROJECT_BINARY_DIR}/kafka/server.json)
 set_property(GLOBAL APPEND PROPERTY DLO_KAFKA_TESTS tst_desktopkafka)
-set_tests_properties(tst_desktopqueen PROPERTIES FIXTURES_REQUIRED queen COST 90)
-set_property(TEST tst_desktopqueen APPEND PROPERTY ENVIRONMENT DLO_TEST_QUEEN=${PROJECT_BINARY_DIR}/queen/server.json)
+set_tests_properties(tst_desktopqueen tst_desktoptrashkey PROPERTIES FIXTURES_REQUIRED queen COST 90)
+set_property(TEST tst_desktopqueen tst_desktoptrashkey APPEND PROPERTY
+    ENVIRONMENT DLO_TEST_QUEEN=${PROJECT_BINARY_DIR}/queen/server.json)
 
 # The overview ranks every DLQ of the cluster, so no other test may fail records meanwhile.
 get_property(kafka_tests GLOBAL PROPERTY DLO_KAFKA_TESTS)

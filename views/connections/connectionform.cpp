@@ -11,6 +11,7 @@
 #include "core/typedvalue.h"
 #include "core/workerresult.h"
 #include "session/profilecheck.h"
+#include "session/trashchoice.h"
 #include "views/common/fieldlimit.h"
 #include "views/common/plainlabel.h"
 #include "views/connections/secretfields.h"
@@ -99,6 +100,7 @@ ConnectionForm::ConnectionForm(QWidget *parent, BrokerDescriptors brokers)
     , m_environment(comboBox(u"connectionEnvironment"_s, tr("Environment"), this))
     , m_readOnly(checkBox("connectionReadOnly", tr("Read-&only (unlock to send or delete)"), this))
     , m_readConsent(checkBox("connectionReadConsent", tr("Always read messages without asking"), this))
+    , m_encryptTrash(checkBox("connectionEncryptTrash", tr("Keep decrypted payloads in the trash, encrypted"), this))
     , m_safetyNote(note(u"connectionSafetyNote"_s, this))
     , m_pace(new QSpinBox(this))
     , m_paceCost(elidedLabel("connectionPaceCost", this))
@@ -170,6 +172,7 @@ QWidget *ConnectionForm::generalPage()
     m_form->addRow(QString(), m_readOnly);
     m_form->addRow(blankLabel(), m_safetyNote);
     m_form->addRow(QString(), m_readConsent);
+    m_form->addRow(QString(), m_encryptTrash);
     setTabOrder(m_broker, m_import);
     QWidget *previous = m_import;
     for (int row = 1; row < m_form->rowCount(); ++row) {
@@ -253,6 +256,7 @@ void ConnectionForm::setProfile(const ConnectionProfile &profile)
     brokerOptions.remove(retryTimesOption);
     brokerOptions.remove(readConsentOption);
     m_readConsent->setChecked(hasReadConsent(profile));
+    m_encryptTrash->setChecked(brokerOptions.take(encryptTrashOption) == u"yes");
     m_proxy->takeFrom(brokerOptions);
     m_failures->takeFrom(brokerOptions);
     m_links->takeFrom(brokerOptions);
@@ -402,6 +406,8 @@ ConnectionProfile ConnectionForm::profile() const
     profile.options.insert(m_links->options());
     if (m_readConsent->isChecked() && broker().needsReadConsent())
         profile.options.insert(readConsentOption, u"yes"_s);
+    if (m_encryptTrash->isChecked() || m_profile.options.contains(encryptTrashOption))
+        profile.options.insert(encryptTrashOption, m_encryptTrash->isChecked() ? u"yes"_s : u"no"_s);
     profile.options.insert(m_signIn->options());
     namedsecrets::setTlsNames(profile.options, m_tlsSecrets->available());
     profile.proxy = m_proxy->setting();

@@ -96,6 +96,7 @@ private:
     QComboBox *m_environment;
     QCheckBox *m_readOnly;
     QCheckBox *m_readConsent;
+    QCheckBox *m_encryptTrash;
     PlainLabel *m_safetyNote;
     QSpinBox *m_pace;
     PlainLabel *m_paceCost;

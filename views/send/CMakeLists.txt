@@ -32,4 +32,6 @@ dlo_add_library(NAME views_send ROOT ${PROJECT_SOURCE_DIR}
         unfinisheddialog.h
         unlockdialog.cpp
         unlockdialog.h
+        trashoffer.cpp
+        trashoffer.h
     LINK dlo_views_payload)

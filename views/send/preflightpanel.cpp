@@ -4,11 +4,14 @@
 #include "views/send/preflightpanel.h"
 
 #include "content/maskmarker.h"
+#include "journal/trash/trashencryption.h"
 #include "session/session.h"
 #include "views/common/dialogparts.h"
 #include "views/send/effectsview.h"
+#include "views/send/trashoffer.h"
 #include "views/text/preflightsentences.h"
 #include "views/text/sentences.h"
+#include "views/text/trashtexts.h"
 #include "views/text/visibletext.h"
 
 #include <QPushButton>
@@ -41,6 +44,7 @@ PreflightPanel::PreflightPanel(Session *session, const QString &effectsName, QWi
     , m_skip(new QCheckBox(tr("S&kip messages with side effects"), this))
     , m_force(new QCheckBox(tr("Force: also delete messages with the same transaction ID"), this))
     , m_create(new QCheckBox(QString(), this))
+    , m_offer(new TrashOffer(session, this))
     , m_accept(new QCheckBox(tr("Delete payloads that cannot be restored"), this))
     , m_confirm(new QCheckBox(tr("Redrive again anyway"), this))
     , m_reset(new QCheckBox(tr("Reset the retry count in the payload"), this))
@@ -62,6 +66,12 @@ PreflightPanel::PreflightPanel(Session *session, const QString &effectsName, QWi
     add(m_skip, "preflightSkip"_L1);
     add(m_force, "preflightForce"_L1);
     add(m_create, "preflightCreate"_L1);
+    add(m_offer, "preflightKeep"_L1);
+    connect(m_offer, &TrashOffer::chosen, this, &PreflightPanel::restart);
+    connect(m_offer, &TrashOffer::notSaved, this, [this](const Error &error) {
+        m_outcome->setText(u"⚠ "_s + sentences::ofError(error).what);
+        m_outcome->show();
+    });
     add(m_accept, "preflightAccept"_L1);
     add(m_confirm, "preflightConfirm"_L1);
     add(m_reset, "preflightReset"_L1);
@@ -200,6 +210,7 @@ void PreflightPanel::showReport()
 {
     const PreflightReport *found = report();
     m_retry->setVisible(m_preflight->state() == Preflight::State::Stopped);
+    m_offer->showFor(*m_preflight);
     if (found == nullptr) {
         Q_EMIT changed();
         return;
@@ -237,6 +248,8 @@ QString PreflightPanel::whyNot() const
         if (m_preflight->haltReason() == HaltReason::ServerRedriveRunning)
             return tr("A server-side redrive of this DLQ is running. Wait for it to end.");
         const auto &error = m_preflight->haltError();
+        if (error && isTrashKeyError(*error))
+            return trashtexts::keyUnavailable(*error);
         const QString why = m_preflight->haltReason() == HaltReason::OtherAccount
             ? tr("The plan was created for a different account or cluster.")
             : error ? sentences::ofError(*error).what

@@ -17,10 +17,12 @@ namespace dlo {
 class EffectsView;
 class PlainLabel;
 class Session;
+class TrashOffer;
 
 /*! The preflight of what a dialog is about to do: what else happens, and the questions that follow from it. The dialog
     hands over its plan whenever a field changes, and may be confirmed only while whyNot() is empty. Object names:
-    preflightSkip, preflightForce, preflightCreate, preflightAccept, preflightExport, preflightRetry. GUI thread. */
+    preflightSkip, preflightForce, preflightCreate, preflightAccept, preflightKeep, preflightExport, preflightRetry. GUI
+   thread. */
 class PreflightPanel : public QWidget
 {
     Q_OBJECT
@@ -67,10 +69,11 @@ private:
     qsizetype m_irreversible = 0; //!< that m_accept asks about
     QStringList m_toConfirm; //!< that m_confirm asks about
     EffectsView *m_effects;
-    PlainLabel *m_outcome; //!< why a mapping was not saved
+    PlainLabel *m_outcome; //!< why a mapping or the answer to m_offer was not saved
     QCheckBox *m_skip;
     QCheckBox *m_force;
     QCheckBox *m_create;
+    TrashOffer *m_offer;
     QCheckBox *m_accept;
     QCheckBox *m_confirm;
     QCheckBox *m_reset;

@@ -146,6 +146,10 @@ QString sentenceOf(std::span<const FindGap> gaps)
         return Tr::tr("Too many messages match, so some are left out. Use a more specific search.");
     case HistoryFailed:
         return Tr::tr("The history could not be searched.");
+    case HistoryLocked:
+        return Tr::tr("%Ln encrypted message(s) in the history were not searched, because the keychain is locked or "
+                      "lacks their key.",
+                      nullptr, messages);
     case RetryQueue:
         return Tr::tr("%Ln message(s) in retry queues on %1 were not searched.", nullptr, messages).arg(names);
     case QueuesNotListed:

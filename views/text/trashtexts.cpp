@@ -55,14 +55,24 @@ QString whyNoPayload(TrashKept kept)
     case TrashKept::Whole:
         return {};
     case TrashKept::LeftOut:
-        return Tr::tr("The payload was not stored: it was encrypted on the broker, and decrypted payloads are never "
-                      "saved to the trash.");
+        return Tr::tr("The payload was not stored: it was encrypted on the broker, and the connection was not set to "
+                      "keep such payloads.");
+    case TrashKept::Locked:
+        return Tr::tr("The payload is stored encrypted, and its key is unavailable. Unlock the keychain, or use the "
+                      "computer and account that stored it.");
     case TrashKept::NoPayload:
         return Tr::tr("The broker returned no payload, so none was stored.");
     case TrashKept::Emptied:
         break;
     }
     return Tr::tr("The payload, headers and error were permanently deleted from the trash.");
+}
+
+QString keyUnavailable(const Error &error)
+{
+    const sentences::Message cause = sentences::ofError(error);
+    return Tr::tr("The trash cannot keep these payloads without its encryption key. %1")
+        .arg(cause.what + u' ' + cause.next);
 }
 
 QString whyNotPutBack(const TrashedLetter &letter)

@@ -16,6 +16,8 @@ namespace dlo::trashtexts {
 [[nodiscard]] QString fate(const TrashedLetter &letter);
 //! Why there is no payload to look at; empty: there is one.
 [[nodiscard]] QString whyNoPayload(TrashKept kept);
+//! Why nothing is sent or deleted after an isTrashKeyError(), and what to do.
+[[nodiscard]] QString keyUnavailable(const Error &error);
 //! Why a letter cannot be put back; empty: nothing in the letter itself is against it.
 [[nodiscard]] QString whyNotPutBack(const TrashedLetter &letter);
 //! "12 letters and 3 copies of others, 4.0 MiB".

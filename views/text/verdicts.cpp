@@ -302,7 +302,8 @@ std::optional<Message> stillUnknown(const Verdict &verdict)
                    "because the broker might not detect a duplicate."),
             look};
     if (code == VerdictCode::PayloadNotKept)
-        return Message{Tr::tr("The payload was encrypted and was not kept, so the message cannot be resent to resolve "
+        return Message{Tr::tr("The payload was encrypted and was not kept, or its key is unavailable, so the message "
+                              "cannot be resent to resolve "
                               "the outcome. Nothing was sent."),
                        look};
     if (code == VerdictCode::OtherTransaction)

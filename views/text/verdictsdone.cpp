@@ -92,8 +92,15 @@ Message removed(const Verdict &verdict)
         return {Tr::tr("Resolved manually in the journal: the dead letter was deleted."), {}};
     const auto others = othersThatWent(verdict);
     if (others.isEmpty())
-        return {Tr::tr("Deleted. A copy is kept in the trash; decrypted payloads are not kept."), {}};
-    return {Tr::tr("Deleted. %1 Copies are kept in the trash; decrypted payloads are not kept.").arg(others), {}};
+        return {
+            Tr::tr(
+                "Deleted. A copy is kept in the trash; decrypted payloads only if the connection is set to keep them."),
+            {}};
+    return {
+        Tr::tr(
+            "Deleted. %1 Copies are kept in the trash; decrypted payloads only if the connection is set to keep them.")
+            .arg(others),
+        {}};
 }
 
 } // namespace

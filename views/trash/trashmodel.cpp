@@ -188,6 +188,8 @@ QString TrashModel::text(const TrashedLetter &letter, int column) const
         return sentences::size(letter.payloadBytes);
     case TrashKept::Emptied:
         return tr("Erased", "in the place of a payload's size");
+    case TrashKept::Locked:
+        return tr("Locked", "in the place of a payload's size");
     case TrashKept::LeftOut:
     case TrashKept::NoPayload:
         break;

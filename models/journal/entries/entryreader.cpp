@@ -33,9 +33,10 @@ Result<JournalEntry> entry(JournalFile &file, qint64 id)
     return std::move(found->front());
 }
 
-Result<DeadLetter> kept(JournalFile &file, qint64 id)
+Result<DeadLetter> kept(JournalFile &file, TrashKeyring &keyring, qint64 id)
 {
-    auto row = file.query(u"SELECT letter, payload_kept, payload FROM entries WHERE id=?"_s, {id});
+    auto row = file.query(
+        u"SELECT letter, payload_kept, payload, key_id, letter_key, encrypted_payload FROM entries WHERE id=?"_s, {id});
     if (!row.next())
         return fail(row.result().error_or(noEntry()));
     auto letter = readLetterRecord(row.value(0).toByteArray());
@@ -43,6 +44,10 @@ Result<DeadLetter> kept(JournalFile &file, qint64 id)
         return fail(journalError(u"cannot read the stored message"_s));
     if (row.value(1).toInt() == journalrow::Kept)
         letter->payload = Slice::of(row.value(2).toByteArray());
+    if (row.value(1).toInt() == journalrow::Encrypted) {
+        if (const auto payload = journalrow::decrypted(row.row(), keyring, TrashValue::Payload))
+            letter->payload = Slice::of(*payload);
+    }
     return *std::move(letter);
 }
 
@@ -82,21 +87,33 @@ Result<bool> storedBefore(JournalFile &file, qint64 id, const QString &messageId
     return file.query(sql, {id, messageId}).hasRow();
 }
 
-Result<std::optional<QByteArray>> sentPayload(JournalFile &file, qint64 id)
+Result<std::optional<QByteArray>> sentPayload(JournalFile &file, TrashKeyring &keyring, qint64 id)
 {
-    auto row = file.query(u"SELECT ifnull(sent_payload, payload) FROM entries WHERE id=? AND sent_payload_kept=?"_s,
-                          {id, int(journalrow::Kept)});
-    return row.result(row.next() ? std::optional(row.value(0).toByteArray()) : std::nullopt);
+    auto row = file.query(u"SELECT sent_payload_kept, ifnull(sent_payload, payload), encrypted_sent_payload IS NULL, "
+                          "key_id, letter_key, encrypted_payload, encrypted_sent_payload FROM entries WHERE id=?"_s,
+                          {id});
+    const int kept = row.next() ? row.value(0).toInt() : int(journalrow::NoPayload);
+    if (kept == journalrow::Encrypted)
+        return journalrow::decrypted(row.row(), keyring,
+                                     row.value(2).toBool() ? TrashValue::Payload : TrashValue::SentPayload);
+    return row.result(kept == journalrow::Kept ? std::optional(row.value(1).toByteArray()) : std::nullopt);
 }
 
-Result<std::optional<std::vector<Header>>> sentHeaders(JournalFile &file, qint64 id)
+Result<std::optional<std::vector<Header>>> sentHeaders(JournalFile &file, TrashKeyring &keyring, qint64 id)
 {
-    auto row = file.query(u"SELECT sent_headers_kept, sent_headers FROM entries WHERE id=?"_s, {id});
+    auto row = file.query(u"SELECT sent_headers_kept, sent_headers, key_id, letter_key, encrypted_sent_headers "
+                          "FROM entries WHERE id=?"_s,
+                          {id});
     if (!row.next() || row.value(0).toInt() == journalrow::LeftOut)
         return row.result(std::optional<std::vector<Header>>());
     if (row.value(0).toInt() == journalrow::NoPayload)
         return std::vector<Header>();
-    auto headers = readHeadersRecord(row.value(1).toByteArray());
+    const auto record = row.value(0).toInt() == journalrow::Encrypted
+        ? journalrow::decrypted(row.row(), keyring, TrashValue::SentHeaders)
+        : row.value(1).toByteArray();
+    if (!record)
+        return std::nullopt;
+    auto headers = readHeadersRecord(*record);
     if (!headers)
         return fail(journalError(u"cannot read the stored headers"_s));
     return headers;

@@ -125,7 +125,8 @@ std::unexpected<Error> refuseClaim(VerdictCode code)
     return fail({.kind = ErrorKind::Conflict, .code = codeName(code), .component = Component::Journal});
 }
 
-Result<qint64> claim(JournalFile &file, const JournalEntry &entry, const DeadLetter &letter)
+Result<qint64> claim(JournalFile &file, const JournalEntry &entry, const DeadLetter &letter,
+                     const TrashWriteKeys &writeKeys)
 {
     const QString key = letter.key().toString();
     const auto found = claimcheck::check(file, entry, key);
@@ -137,7 +138,7 @@ Result<qint64> claim(JournalFile &file, const JournalEntry &entry, const DeadLet
     }
     if (found->refusal() != VerdictCode::None)
         return refuseClaim(found->refusal());
-    return journalrow::insert(file, std::array{EntryClaim{&entry, &letter}}, {key});
+    return journalrow::insert(file, std::array{EntryClaim{&entry, &letter}}, {key}, writeKeys);
 }
 
 } // namespace
@@ -147,7 +148,7 @@ Result<void> settleAbandoned(JournalFile &file)
     return settle(file, {}, {});
 }
 
-Journal::BatchResult claimAll(JournalFile &file, const std::vector<EntryClaim> &claims)
+Journal::BatchResult claimAll(JournalFile &file, const std::vector<EntryClaim> &claims, const TrashWriteKeys &writeKeys)
 {
     if (std::ranges::any_of(claims, [](const EntryClaim &each) { return !each.entry->originPrefix.isEmpty(); })) {
         static const QString sql = u"CREATE INDEX IF NOT EXISTS "_s + journalschema::sentAsIndex;
@@ -179,8 +180,9 @@ Journal::BatchResult claimAll(JournalFile &file, const std::vector<EntryClaim> &
             ids.emplace_back(refuseClaim(VerdictCode::Claimed));
             continue;
         }
-        const auto id = count == 0 ? claim(file, *rest.front().entry, *rest.front().letter)
-                                   : journalrow::insert(file, rest.first(size_t(count)), keys.sliced(first, count));
+        const auto id = count == 0
+            ? claim(file, *rest.front().entry, *rest.front().letter, writeKeys)
+            : journalrow::insert(file, rest.first(size_t(count)), keys.sliced(first, count), writeKeys);
         if (!id && (count > 0 || id.error().kind == ErrorKind::Unavailable))
             return fail(id.error());
         if (!id && id.error().code == codeName(VerdictCode::Claimed) && rest.front().lane)

@@ -5,12 +5,14 @@
 
 #include "journal/journal.h"
 #include "journal/journalfile.h"
+#include "journal/trash/trashkey.h"
 
 //! The life of an entry, from its claim to its last step. See the functions of Journal.
 namespace dlo::entrywriter {
 
 // Inside a transaction:
-[[nodiscard]] Journal::BatchResult claimAll(JournalFile &file, const std::vector<EntryClaim> &claims);
+[[nodiscard]] Journal::BatchResult claimAll(JournalFile &file, const std::vector<EntryClaim> &claims,
+                                            const TrashWriteKeys &writeKeys);
 [[nodiscard]] Journal::BatchResult updateAll(JournalFile &file, const std::vector<EntryUpdate> &updates);
 //! Releases the entries whose owner is gone: Planned becomes Failed, and Sending becomes Unknown.
 [[nodiscard]] Result<void> settleAbandoned(JournalFile &file);

@@ -68,52 +68,83 @@ bool mayBeWritten(const DeadLetter &letter, const std::vector<Header> &headers)
            });
 }
 
-//! In the order of insert(). Payloads that must not be written are left out here.
-QVariantList valuesOf(JournalFile &file, const JournalEntry &entry, const DeadLetter &letter, const QString &key)
+struct KeptValues
 {
-    const PayloadKept kept = payloadKept(letter);
-    const bool keepSent = !entry.isPayloadSecret && mayBeWritten(letter, entry.payload);
-    const bool keepHeaders = entry.headers && mayBeWritten(letter, *entry.headers);
+    PayloadKept payload = NoPayload;
+    PayloadKept sentPayload = NoPayload;
+    PayloadKept sentHeaders = NoPayload;
+
+    [[nodiscard]] bool hasEncrypted() const
+    {
+        return payload == Encrypted || sentPayload == Encrypted || sentHeaders == Encrypted;
+    }
+};
+
+KeptValues keptValues(const JournalEntry &entry, const DeadLetter &letter, bool encrypts)
+{
+    const PayloadKept secret = encrypts ? Encrypted : LeftOut;
+    KeptValues kept{.payload = payloadKept(letter, encrypts)};
+    if (entry.payload)
+        kept.sentPayload = !entry.isPayloadSecret && mayBeWritten(letter, entry.payload) ? Kept : secret;
+    if (entry.headers)
+        kept.sentHeaders = mayBeWritten(letter, *entry.headers) ? Kept : secret;
+    return kept;
+}
+
+//! In the order of insert(). What must not be written as it is gets encrypted here, or left out if \a writeKey is null.
+Result<QVariantList> valuesOf(JournalFile &file, const JournalEntry &entry, const DeadLetter &letter,
+                              const QString &key, const TrashKey &writeKey)
+{
+    const KeptValues kept = keptValues(entry, letter, !writeKey.isNull());
     const QVariant hash = letter.payload.isPresent() ? hashOf(letter.payload.view(), file.idKey()) : QVariant();
     const bool isUnedited = entry.payload && hash.isValid() && letter.payload.view() == *entry.payload;
     QVariant sentHash;
     if (entry.payload)
         sentHash = isUnedited ? hash : hashOf(*entry.payload, file.idKey());
+    const PayloadKept storedSent
+        = isUnedited && kept.sentPayload == kept.payload ? NoPayload : kept.sentPayload; // NULL: as payload
+    const QByteArray headers = entry.headers ? writeHeadersRecord(*entry.headers) : QByteArray();
+    const std::array encrypted{
+        encryptedColumn(kept.payload, letter.payload.view(), writeKey, TrashValue::Payload, key),
+        encryptedColumn(storedSent, entry.payload.value_or(QByteArray()), writeKey, TrashValue::SentPayload, key),
+        encryptedColumn(kept.sentHeaders, headers, writeKey, TrashValue::SentHeaders, key)};
     const EpochMs now = QDateTime::currentMSecsSinceEpoch();
-    return {entry.at > 0 ? entry.at : now,
-            now,
-            entry.broker,
-            entry.connection,
-            entry.connectionName,
-            nameOf(entry.action),
-            nameOf(entry.step),
-            key,
-            entry.to.queue,
-            entry.to.partition,
-            entry.newTransactionId,
-            entry.reason.isEmpty()
-                ? entry.note
-                : QString((entry.action == RedriveAction::Remove ? ""_L1 : "reason: "_L1) + entry.reason),
-            entry.removesOriginal,
-            file.owner(),
-            writeLetterRecord(letter),
-            int(kept),
-            kept == Kept ? letter.payload.bytes() : QVariant(),
-            int(keepSent            ? Kept
-                    : entry.payload ? LeftOut
-                                    : NoPayload),
-            keepSent && !isUnedited ? *entry.payload : QVariant(), // NULL: as payload
-
-            int(keepHeaders         ? Kept
-                    : entry.headers ? LeftOut
-                                    : NoPayload),
-            keepHeaders ? writeHeadersRecord(*entry.headers) : QVariant(),
-            userName(),
-            entry.run,
-            hash,
-            sentHash,
-            entry.account,
-            entry.reason};
+    QVariantList values{entry.at > 0 ? entry.at : now,
+                        now,
+                        entry.broker,
+                        entry.connection,
+                        entry.connectionName,
+                        nameOf(entry.action),
+                        nameOf(entry.step),
+                        key,
+                        entry.to.queue,
+                        entry.to.partition,
+                        entry.newTransactionId,
+                        entry.reason.isEmpty()
+                            ? entry.note
+                            : QString((entry.action == RedriveAction::Remove ? ""_L1 : "reason: "_L1) + entry.reason),
+                        entry.removesOriginal,
+                        file.owner(),
+                        writeLetterRecord(letter),
+                        int(kept.payload),
+                        kept.payload == Kept ? letter.payload.bytes() : QVariant(),
+                        int(kept.sentPayload),
+                        storedSent == Kept ? *entry.payload : QVariant(),
+                        int(kept.sentHeaders),
+                        kept.sentHeaders == Kept ? headers : QVariant(),
+                        userName(),
+                        entry.run,
+                        hash,
+                        sentHash,
+                        entry.account,
+                        entry.reason,
+                        kept.hasEncrypted() ? writeKey.id() : QVariant()};
+    for (const auto &column : encrypted) {
+        if (!column)
+            return fail(column.error());
+        values += *column;
+    }
+    return values;
 }
 
 } // namespace
@@ -133,11 +164,35 @@ QString messageKeyOf(QStringView key)
     return u"%1/%2"_s.arg(key.sliced(slash + 1), key.first(slash));
 }
 
-PayloadKept payloadKept(const DeadLetter &letter)
+PayloadKept payloadKept(const DeadLetter &letter, bool encrypts)
 {
     if (!letter.payload.isPresent())
         return letter.protection == Protection::Plain ? NoPayload : LeftOut;
-    return mayBeWritten(letter.protection) ? Kept : LeftOut;
+    if (mayBeWritten(letter.protection))
+        return Kept;
+    return encrypts ? Encrypted : LeftOut;
+}
+
+bool needsEncryption(const EntryClaim &claim)
+{
+    return keptValues(*claim.entry, *claim.letter, true).hasEncrypted();
+}
+
+Result<QVariant> encryptedColumn(PayloadKept kept, QByteArrayView plain, const TrashKey &key, TrashValue role,
+                                 const QString &letter)
+{
+    if (kept != Encrypted)
+        return QVariant();
+    if (const auto stored = key.encrypt(plain, role, letter))
+        return QVariant(*stored);
+    return fail(journalError(u"cannot encrypt the payload"_s));
+}
+
+std::optional<QByteArray> decrypted(const QSqlQuery &row, TrashKeyring &keyring, TrashValue role)
+{
+    constexpr std::array names{"encrypted_payload"_L1, "encrypted_sent_payload"_L1, "encrypted_sent_headers"_L1};
+    return keyring.find(row.value(u"key_id"_s).toString())
+        .decrypt(row.value(names[size_t(role)]).toByteArray(), role, row.value(u"letter_key"_s).toString());
 }
 
 QString nameOf(MatchedBy by)
@@ -191,17 +246,22 @@ QString text(const QString &string)
     return string.isNull() ? u""_s : string;
 }
 
-Result<qint64> insert(JournalFile &file, std::span<const EntryClaim> claims, const QStringList &keys)
+Result<qint64> insert(JournalFile &file, std::span<const EntryClaim> claims, const QStringList &keys,
+                      const TrashWriteKeys &writeKeys)
 {
     QVariantList values;
-    for (qsizetype index = 0; const auto &[entry, letter, lane] : claims)
-        values += valuesOf(file, *entry, *letter, keys[index++]);
-    const QStringList rows(keys.size(), u"(?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?)"_s);
+    for (qsizetype index = 0; const auto &[entry, letter, lane] : claims) {
+        const auto row = valuesOf(file, *entry, *letter, keys[index++], writeKeys.value(entry->connection));
+        if (!row)
+            return fail(row.error());
+        values += *row;
+    }
+    const QStringList rows(keys.size(), u"(?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?)"_s);
     const auto sql
         = u"INSERT INTO entries (at, changed_at, broker, connection, connection_name, action, step, letter_key, "
           "to_queue, to_partition, new_transaction_id, note, removes_original, owner, letter, payload_kept, payload, "
           "sent_payload_kept, sent_payload, sent_headers_kept, sent_headers, who, run, letter_hash, sent_hash, "
-          "account, reason) VALUES "_s;
+          "account, reason, key_id, encrypted_payload, encrypted_sent_payload, encrypted_sent_headers) VALUES "_s;
     const auto last = file.query(sql + rows.join(u','), values).insertedId();
     if (!last)
         return fail(last.error());

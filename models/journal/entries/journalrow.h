@@ -4,6 +4,7 @@
 #pragma once
 
 #include "journal/journal.h"
+#include "journal/trash/trashkey.h"
 
 #include <QLatin1StringView>
 #include <span>
@@ -41,7 +42,9 @@ inline constexpr QLatin1StringView letterTransaction{
     R"(json_extract('["'||replace(letter_key,'/','","')||'"]','$[3]'))"};
 //! Bytes that are gone once a row is emptied.
 inline constexpr QLatin1StringView keptBytes{"(ifnull(length(payload),0)+ifnull(length(sent_payload),0)"
-                                             "+ifnull(length(sent_headers),0)+length(letter))"};
+                                             "+ifnull(length(sent_headers),0)+ifnull(length(encrypted_payload),0)"
+                                             "+ifnull(length(encrypted_sent_payload),0)"
+                                             "+ifnull(length(encrypted_sent_headers),0)+length(letter))"};
 //! Rows that sent other bytes than those of their letter. The condition of an index, too.
 inline constexpr QLatin1StringView sentOtherBytes{"sent_hash IS NOT NULL AND sent_hash IS NOT letter_hash"};
 //! The letter's key with its row id moved to the end, so that the letters of one message are adjacent. Entries are
@@ -62,13 +65,21 @@ enum PayloadKept
     NoPayload = 0,
     Kept = 1,
     LeftOut = 2,
-    Emptied = 3 //!< it was kept until the trash was emptied; of payload_kept, the letter's text went with it
+    Emptied = 3, //!< it was kept until the trash was emptied; of payload_kept, the letter's text went with it
+    Encrypted = 4, //!< in the column of the same name that starts with "encrypted_", with the key in key_id
 };
 
 //! \a key: LetterKey::toString().
 [[nodiscard]] QString messageKeyOf(QStringView key);
-//! What the journal keeps of the payload of \a letter.
-[[nodiscard]] PayloadKept payloadKept(const DeadLetter &letter);
+//! What the journal keeps of the payload of \a letter, if its connection \a encrypts or does not.
+[[nodiscard]] PayloadKept payloadKept(const DeadLetter &letter, bool encrypts = false);
+//! Some of the claim can be stored only in encrypted form.
+[[nodiscard]] bool needsEncryption(const EntryClaim &claim);
+//! The value for an "encrypted_" column: NULL unless \a kept is Encrypted. \a letter: LetterKey::toString().
+[[nodiscard]] Result<QVariant> encryptedColumn(PayloadKept kept, QByteArrayView plain, const TrashKey &key,
+                                               TrashValue role, const QString &letter);
+//! Decrypts a value of \a row, which has key_id, letter_key and that value's "encrypted_" column.
+[[nodiscard]] std::optional<QByteArray> decrypted(const QSqlQuery &row, TrashKeyring &keyring, TrashValue role);
 [[nodiscard]] QString nameOf(Step step);
 [[nodiscard]] QString nameOf(RedriveAction action);
 //! A step not known here is Unknown.
@@ -84,7 +95,8 @@ enum PayloadKept
 //! Never null: a null string would be written as NULL.
 [[nodiscard]] QString text(const QString &string);
 //! Adds rows with consecutive IDs, and returns the first. \a keys: LetterKey::toString() of each.
-[[nodiscard]] Result<qint64> insert(JournalFile &file, std::span<const EntryClaim> claims, const QStringList &keys);
+[[nodiscard]] Result<qint64> insert(JournalFile &file, std::span<const EntryClaim> claims, const QStringList &keys,
+                                    const TrashWriteKeys &writeKeys = {});
 [[nodiscard]] JournalEntry entryOf(const QSqlQuery &query);
 
 } // namespace dlo::journalrow

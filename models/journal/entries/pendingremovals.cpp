@@ -17,17 +17,23 @@ QString awaitsRemoval()
 }
 } // namespace
 
-Result<void> prepare(JournalFile &file, qint64 entry, const std::vector<TakenAlong> &takenAlong)
+Result<void> prepare(JournalFile &file, qint64 entry, const std::vector<TakenAlong> &takenAlong,
+                     const TrashKey &writeKey)
 {
     for (const TakenAlong &row : takenAlong) {
         const DeadLetter &letter = row.letter;
-        const auto kept = journalrow::payloadKept(letter);
+        const auto kept = journalrow::payloadKept(letter, !writeKey.isNull());
+        const QString key = letter.key().toString();
         const QByteArray payload = letter.payload.bytes();
         const auto hash = letter.payload.isPresent() ? QVariant(journalrow::hashOf(payload, file.idKey())) : QVariant();
+        const auto encrypted = journalrow::encryptedColumn(kept, payload, writeKey, TrashValue::Payload, key);
+        if (!encrypted)
+            return fail(encrypted.error());
         // Resolving an entry adds its rows again, when it is no longer known which were selected.
-        auto added = file.query(u"INSERT OR IGNORE INTO pending_removals VALUES (?,?,?,?,?,?,?)"_s,
-                                {entry, letter.key().toString(), writeLetterRecord(letter), int(kept),
-                                 kept == journalrow::Kept ? QVariant(payload) : QVariant(), hash, row.isSideEffect})
+        auto added = file.query(u"INSERT OR IGNORE INTO pending_removals VALUES (?,?,?,?,?,?,?,?,?)"_s,
+                                {entry, key, writeLetterRecord(letter), int(kept),
+                                 kept == journalrow::Kept ? QVariant(payload) : QVariant(), hash, row.isSideEffect,
+                                 encrypted->isValid() ? writeKey.id() : QVariant(), *encrypted})
                          .result();
         if (!added)
             return added;
@@ -57,11 +63,12 @@ Result<void> close(JournalFile &file, qint64 entry, bool removed)
     static const QString intoTrash
         = u"INSERT INTO entries (at, changed_at, broker, account, connection, connection_name, who, run, action, step, "
           "note, to_queue, to_partition, new_transaction_id, removes_original, sent_payload_kept, letter_key, letter, "
-          "payload_kept, payload, letter_hash, side_effect) "
+          "payload_kept, payload, letter_hash, side_effect, key_id, encrypted_payload) "
           "SELECT e.changed_at, e.changed_at, e.broker, e.account, e.connection, e.connection_name, e.who, e.run, "
           "CASE WHEN p.side_effect THEN 'remove' ELSE e.action END, "
           "'gone', 'taken-along', '', '', '', 1, 0, p.letter_key, p.letter, p.payload_kept, p.payload, "
-          "p.letter_hash, p.side_effect FROM pending_removals p JOIN entries e ON e.id=p.entry WHERE p.entry=?"_s;
+          "p.letter_hash, p.side_effect, p.key_id, p.encrypted_payload "
+          "FROM pending_removals p JOIN entries e ON e.id=p.entry WHERE p.entry=?"_s;
     // These have entries of their own, which become their records in the trash.
     static const QString waiting
         = u"(SELECT id FROM entries INDEXED BY one_open_entry WHERE owner IS NULL AND %1 "

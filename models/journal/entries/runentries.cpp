@@ -4,7 +4,7 @@
 #include "journal/entries/runentries.h"
 
 #include "journal/entries/entryreader.h"
-#include "journal/journalworker.h"
+#include "journal/trash/trashencryption.h"
 
 using namespace Qt::StringLiterals;
 
@@ -25,19 +25,20 @@ QCoro::Task<Result<QList<qint64>>> ids(Journal *journal, qint64 run)
 
 QCoro::Task<Result<std::vector<Message>>> read(Journal *journal, const QList<qint64> &ids)
 {
-    return callJournal(journal, [ids](JournalFile &file) -> Result<std::vector<Message>> {
-        std::vector<Message> messages;
-        for (const qint64 id : ids) {
-            auto entry = entryreader::entry(file, id);
-            if (!entry)
-                return fail(entry.error());
-            auto letter = entryreader::kept(file, id);
-            if (!letter)
-                return fail(letter.error());
-            messages.push_back({*std::move(entry), *std::move(letter)});
-        }
-        return messages;
-    });
+    return callJournalWithKeys(journal,
+                               [ids](JournalFile &file, TrashKeyring &keyring) -> Result<std::vector<Message>> {
+                                   std::vector<Message> messages;
+                                   for (const qint64 id : ids) {
+                                       auto entry = entryreader::entry(file, id);
+                                       if (!entry)
+                                           return fail(entry.error());
+                                       auto letter = entryreader::kept(file, keyring, id);
+                                       if (!letter)
+                                           return fail(letter.error());
+                                       messages.push_back({*std::move(entry), *std::move(letter)});
+                                   }
+                                   return messages;
+                               });
 }
 
 } // namespace dlo::runentries

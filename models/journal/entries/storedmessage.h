@@ -11,6 +11,7 @@
 namespace dlo {
 
 class JournalFile;
+struct TrashKeyring;
 
 //! The messages of a journal entry as they are stored, to be unpacked on a worker.
 struct StoredMessage
@@ -26,6 +27,8 @@ struct StoredMessage
     std::optional<QByteArray> editedPayload = std::nullopt;
     QByteArray sentHeaders = {};
     SentAs sentAs = {};
+    bool isCopyDecrypted = false; //!< what was sent is stored encrypted
+    bool isCopyLocked = false; //!< and could not be decrypted
 
     //! Nothing if the record is damaged.
     [[nodiscard]] std::optional<DeadLetter> original(const MessageDecoder &decoder) const;
@@ -49,7 +52,7 @@ struct StoredPage
 };
 
 //! Reads from the end of \a range for a few milliseconds. For the journal's worker.
-[[nodiscard]] Result<StoredPage> readStoredPage(JournalFile &file, EntryRange range,
+[[nodiscard]] Result<StoredPage> readStoredPage(JournalFile &file, TrashKeyring &keyring, EntryRange range,
                                                 const std::optional<QSet<QString>> &brokers);
 
 //! Adds the failure details that a list has and the journal does not store. It may parse the payload.

@@ -9,6 +9,7 @@
 #include "journal/journalschema.h"
 #include "journal/journalworker.h"
 #include "journal/trash/trashemptying.h"
+#include "journal/trash/trashencryption.h"
 #include "journal/trash/trashfile.h"
 #include "journal/trash/trashfilter.h"
 
@@ -110,10 +111,11 @@ QCoro::Task<Result<TrashPage>> JournalArchive::trash(TrashQuery query, std::opti
         if (stop.stop_requested())
             co_return fail(stopped());
         const qsizetype missing = most - qsizetype(found.letters.size());
-        auto part = co_await callJournal(journal, [&, from = found.next](JournalFile &source) {
-            return trashfile::page(source, query, search != nullptr, from, search ? pageSize : missing,
-                                   QDeadlineTimer(piece));
-        });
+        auto part
+            = co_await callJournalWithKeys(journal, [&, from = found.next](JournalFile &source, TrashKeyring &keyring) {
+                  return trashfile::page(source, keyring, query, search != nullptr, from, search ? pageSize : missing,
+                                         QDeadlineTimer(piece));
+              });
         if (self && part && search)
             part = co_await filtered(*std::move(part), search, missing, stop);
         if (!self)
@@ -157,12 +159,12 @@ QCoro::Task<Result<TrashSurvey>> JournalArchive::survey(std::stop_token stop,
 
 QCoro::Task<Result<DeadLetter>> JournalArchive::letter(qint64 id)
 {
-    return callJournal(m_journal, entryreader::kept, id);
+    return callJournalWithKeys(m_journal, entryreader::kept, id);
 }
 
 QCoro::Task<Result<TrashedLetter>> JournalArchive::entry(qint64 id)
 {
-    return callJournal(m_journal, trashfile::entry, id);
+    return callJournalWithKeys(m_journal, trashfile::entry, id);
 }
 
 QCoro::Task<Result<std::optional<JournalEntry>>> JournalArchive::cameOf(QString broker, LetterKey letter)

@@ -48,10 +48,12 @@ Result<void> emptyOne(JournalFile &file, qint64 id, EmptiedTrash &done, std::set
     runs.insert(row.value(3).toLongLong());
     const auto sql
         = u"UPDATE entries SET letter=?, payload=NULL, payload_kept=%1, sent_payload=NULL, "
-          "sent_payload_kept=CASE WHEN sent_payload_kept=%2 THEN %1 ELSE sent_payload_kept END, sent_headers=NULL, "
-          "sent_headers_kept=CASE WHEN sent_headers_kept=%2 THEN %3 ELSE sent_headers_kept END WHERE id=?"_s.arg(
-              QString::number(journalrow::Emptied), QString::number(journalrow::Kept),
-              QString::number(journalrow::LeftOut));
+          "sent_payload_kept=CASE WHEN sent_payload_kept IN (%2,%4) THEN %1 ELSE sent_payload_kept END, "
+          "sent_headers=NULL, "
+          "sent_headers_kept=CASE WHEN sent_headers_kept IN (%2,%4) THEN %3 ELSE sent_headers_kept END, "
+          "key_id=NULL, encrypted_payload=NULL, encrypted_sent_payload=NULL, encrypted_sent_headers=NULL WHERE id=?"_s
+              .arg(QString::number(journalrow::Emptied), QString::number(journalrow::Kept),
+                   QString::number(journalrow::LeftOut), QString::number(journalrow::Encrypted));
     return file.query(sql, {facts, id}).result();
 }
 

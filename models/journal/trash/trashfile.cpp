@@ -17,6 +17,13 @@ namespace {
 //! Ids that one statement looks at: where hardly any is wanted it comes back all the same.
 constexpr qint64 window = 2000;
 
+//! What letterOf() reads.
+QString trashColumns()
+{
+    return u"%1, payload_kept, key_id, ifnull(length(payload), length(encrypted_payload)-%2) AS payload_bytes"_s.arg(
+        journalrow::columns, QString::number(TrashKey::overhead));
+}
+
 struct Statement
 {
     QString sql;
@@ -25,10 +32,10 @@ struct Statement
 
 Statement statement(const TrashQuery &query, bool withPayload)
 {
-    Statement made{.sql = u"SELECT %1, payload_kept, length(payload) AS payload_bytes%2 FROM entries "
-                          "WHERE id<? AND id>=? AND %3"_s.arg(journalrow::columns,
-                                                              withPayload ? ", payload"_L1 : QLatin1StringView(),
-                                                              journalrow::isTrash),
+    Statement made{.sql = u"SELECT %1%2 FROM entries WHERE id<? AND id>=? AND %3"_s.arg(
+                       trashColumns(),
+                       withPayload ? ", payload, letter_key, encrypted_payload"_L1 : QLatin1StringView(),
+                       journalrow::isTrash),
                    .values = {}};
     const auto add = [&made](QLatin1StringView condition, const QVariant &value) {
         made.sql += condition;
@@ -46,21 +53,23 @@ Statement statement(const TrashQuery &query, bool withPayload)
     return made;
 }
 
-TrashedLetter letterOf(const QSqlQuery &row)
+TrashedLetter letterOf(const QSqlQuery &row, TrashKeyring &keyring)
 {
     TrashedLetter found;
     found.entry = journalrow::entryOf(row);
     found.fate = fateOf(found.entry).value_or(TrashFate::MayBeRemoved);
     if (auto letter = readLetterRecord(row.value(u"letter"_s).toByteArray()))
         found.letter = std::move(*letter);
-    found.kept = keptOf(row.value(u"payload_kept"_s).toInt());
+    const int kept = row.value(u"payload_kept"_s).toInt();
+    found.kept
+        = keptOf(kept, kept == journalrow::Encrypted && !keyring.find(row.value(u"key_id"_s).toString()).isNull());
     found.payloadBytes = row.value(u"payload_bytes"_s).toLongLong();
     return found;
 }
 
 } // namespace
 
-TrashKept keptOf(int kept)
+TrashKept keptOf(int kept, bool hasKey)
 {
     switch (kept) {
     case journalrow::Kept:
@@ -69,13 +78,15 @@ TrashKept keptOf(int kept)
         return TrashKept::LeftOut;
     case journalrow::Emptied:
         return TrashKept::Emptied;
+    case journalrow::Encrypted:
+        return hasKey ? TrashKept::Whole : TrashKept::Locked;
     default:
         return TrashKept::NoPayload;
     }
 }
 
-Result<TrashPage> page(JournalFile &file, const TrashQuery &query, bool withPayloads, std::optional<qint64> below,
-                       qsizetype most, const QDeadlineTimer &until)
+Result<TrashPage> page(JournalFile &file, TrashKeyring &keyring, const TrashQuery &query, bool withPayloads,
+                       std::optional<qint64> below, qsizetype most, const QDeadlineTimer &until)
 {
     if (!below) {
         const auto newest = file.query(u"SELECT max(id) FROM entries"_s).number();
@@ -92,9 +103,12 @@ Result<TrashPage> page(JournalFile &file, const TrashQuery &query, bool withPayl
         while (rows.next()) {
             below = rows.value(0).toLongLong();
             page.reached = rows.value(1).toLongLong();
-            auto found = letterOf(rows.row());
+            auto found = letterOf(rows.row(), keyring);
             if (withPayloads && found.kept == TrashKept::Whole) {
-                found.letter.payload = Slice::of(rows.value(u"payload"_s).toByteArray());
+                const auto payload = rows.value(u"payload_kept"_s).toInt() == journalrow::Encrypted
+                    ? journalrow::decrypted(rows.row(), keyring, TrashValue::Payload)
+                    : rows.value(u"payload"_s).toByteArray();
+                found.letter.payload = payload ? Slice::of(*payload) : Slice();
                 bytes += found.payloadBytes;
             }
             if (fateOf(found.entry))
@@ -115,15 +129,13 @@ Result<TrashPage> page(JournalFile &file, const TrashQuery &query, bool withPayl
     return page;
 }
 
-Result<TrashedLetter> entry(JournalFile &file, qint64 id)
+Result<TrashedLetter> entry(JournalFile &file, TrashKeyring &keyring, qint64 id)
 {
-    auto row = file.query(
-        u"SELECT %1, payload_kept, length(payload) AS payload_bytes FROM entries WHERE id=?"_s.arg(journalrow::columns),
-        {id});
+    auto row = file.query(u"SELECT %1 FROM entries WHERE id=?"_s.arg(trashColumns()), {id});
     if (!row.next())
         return fail(row.result().error_or(
             Error{.kind = ErrorKind::NotFound, .code = u"no-entry"_s, .component = Component::Journal}));
-    return letterOf(row.row());
+    return letterOf(row.row(), keyring);
 }
 
 Result<Place> count(JournalFile &file, Place place, TrashSurvey &survey, const QDeadlineTimer &until)

@@ -3,6 +3,7 @@
 
 #pragma once
 
+#include "journal/trash/trashkey.h"
 #include "journal/trash/trashquery.h"
 #include "journal/journalfile.h"
 
@@ -16,11 +17,12 @@ inline constexpr qsizetype maxPageBytes = 4 << 20;
 
 //! Does not apply TrashQuery::words. Letters in entries below \a below (nothing: from the newest), at most \a most,
 //! until \a until.
-[[nodiscard]] Result<TrashPage> page(JournalFile &file, const TrashQuery &query, bool withPayloads,
-                                     std::optional<qint64> below, qsizetype most, const QDeadlineTimer &until);
+[[nodiscard]] Result<TrashPage> page(JournalFile &file, TrashKeyring &keyring, const TrashQuery &query,
+                                     bool withPayloads, std::optional<qint64> below, qsizetype most,
+                                     const QDeadlineTimer &until);
 
 //! See JournalArchive::entry().
-[[nodiscard]] Result<TrashedLetter> entry(JournalFile &file, qint64 id);
+[[nodiscard]] Result<TrashedLetter> entry(JournalFile &file, TrashKeyring &keyring, qint64 id);
 
 //! Where counting goes on.
 struct Place
@@ -32,7 +34,7 @@ struct Place
 //! Adds to \a survey what comes after \a place, until \a until.
 [[nodiscard]] Result<Place> count(JournalFile &file, Place place, TrashSurvey &survey, const QDeadlineTimer &until);
 
-//! Of a value of journalrow::PayloadKept.
-[[nodiscard]] TrashKept keptOf(int kept);
+//! Of a value of journalrow::PayloadKept. \a hasKey: TrashKeyring::find() has the row's key_id.
+[[nodiscard]] TrashKept keptOf(int kept, bool hasKey);
 
 } // namespace dlo::trashfile

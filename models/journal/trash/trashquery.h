@@ -42,9 +42,10 @@ enum class TrashFate : std::uint8_t
 enum class TrashKept : std::uint8_t
 {
     Whole,
-    LeftOut, //!< it was encrypted, and its plain text is never written down
+    LeftOut, //!< it was decrypted, and its connection does not keep such payloads (TrashChoice)
     NoPayload, //!< the broker told none
-    Emptied //!< out of the trash: who, when and what was done is known, and the ids
+    Emptied, //!< out of the trash: who, when and what was done is known, and the ids
+    Locked, //!< it is stored encrypted, and the keychain does not provide its key
 };
 
 //! A letter that was removed or moved by this program.

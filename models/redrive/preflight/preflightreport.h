@@ -74,6 +74,7 @@ struct PreflightReport
     qsizetype withSideEffects = 0; //!< selected dead letters whose removal takes unselected ones along
     QMap<QString, qsizetype> alsoRemoved = {}; //!< those unselected dead letters, by consumer group
     qsizetype irreversible = 0; //!< removed payloads that would be neither sent nor in the trash
+    qsizetype decrypted = 0; //!< messages of which the journal can keep something only in encrypted form
     //! Groups that may process the DLQ itself. ConsumerGroup::deadLetters: how many selected records each has passed.
     std::vector<ConsumerGroup> passedBy = {};
 

@@ -14,12 +14,15 @@ class RemovalCheck final : public PreflightCheck
 {
     Q_DECLARE_TR_FUNCTIONS(RemovalCheck)
 public:
-    using PreflightCheck::PreflightCheck;
+    explicit RemovalCheck(PreflightContext &context);
 
     void add(const CheckedMessage &message) override;
     QCoro::Task<> finish() override;
 
 private:
+    [[nodiscard]] bool hasDecrypted(const CheckedMessage &message) const;
+
+    bool m_encrypts = false; //!< TrashChoice::Encrypt
     qsizetype m_processed = 0;
     qsizetype m_otherMessages = 0; //!< different messages with the same transaction ID
     qsizetype m_unchecked = 0;

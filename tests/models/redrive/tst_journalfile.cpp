@@ -28,6 +28,7 @@ private Q_SLOTS:
     void settingsOfTheFile();
     void upgrades_data();
     void upgrades();
+    void upgradesAFileOfVersion10();
     void survivesReopening();
     void unusableFile_data();
     void unusableFile();
@@ -69,7 +70,7 @@ void JournalFileTest::settingsOfTheFile()
     Journal journal(m_file);
     QVERIFY(await(journal.ready()));
     QCOMPARE(peek(m_file, u"PRAGMA journal_mode"_s), QStringList{u"wal"_s});
-    QCOMPARE(peek(m_file, u"PRAGMA user_version"_s), QStringList{u"10"_s});
+    QCOMPARE(peek(m_file, u"PRAGMA user_version"_s), QStringList{u"11"_s});
 }
 
 //! A file of an earlier version is brought up to date and keeps what it remembers.
@@ -109,6 +110,7 @@ void JournalFileTest::upgrades()
                               u"DROP TABLE verifications"_s,
                               u"CREATE INDEX by_letter ON entries(broker, letter_key, new_transaction_id)"_s};
     QStringList columns{u"died_at"_s, u"died_as"_s, u"died_by"_s, u"account"_s, u"side_effect"_s, u"reason"_s};
+    columns += {u"key_id"_s, u"encrypted_payload"_s, u"encrypted_sent_payload"_s, u"encrypted_sent_headers"_s};
     if (version < 4) {
         statements += QStringList{u"DROP INDEX by_run"_s, u"DROP TABLE runs"_s};
         columns += {u"who"_s, u"run"_s, u"new_message_id"_s, u"letter_hash"_s, u"sent_hash"_s};
@@ -136,7 +138,23 @@ void JournalFileTest::upgrades()
     QCOMPARE(await(journal.followed(entry().broker, 0))->size(), size_t(1));
     QCOMPARE(await(journal.noteDiedAgain(*next, sampleLetter(3).key(), 7)), true);
     QVERIFY(await(journal.addAlert({.queue = u"orders"_s})));
+    QCOMPARE(peek(m_file, u"PRAGMA user_version"_s), QStringList{u"11"_s});
+}
+
+void JournalFileTest::upgradesAFileOfVersion10()
+{
+    m_file = m_dir->filePath(u"journal.sqlite"_s);
+    QVERIFY(QFile::copy(QStringLiteral(DLO_TEST_DATA "/stored-8e6993a1/journal.sqlite"), m_file));
+    QVERIFY(QFile::setPermissions(m_file, QFile::ReadOwner | QFile::WriteOwner));
     QCOMPARE(peek(m_file, u"PRAGMA user_version"_s), QStringList{u"10"_s});
+    Journal journal(m_file);
+    QCOMPARE(await(journal.entries())->size(), size_t(3));
+    QVERIFY(await(journal.kept(1))->payload.bytes().contains(R"("qty":"101")"));
+    QVERIFY(await(journal.sentPayload(1))->value().contains(R"("qty":101)"));
+    QCOMPARE(await(journal.entry(3))->reason, u"test order"_s);
+    const auto id = await(test::claimEntry(&journal, entry(), sampleLetter(1)));
+    QVERIFY(id && await(journal.prepareRemoval(*id, {{.letter = sampleLetter(2)}})));
+    QCOMPARE(peek(m_file, u"PRAGMA user_version"_s), QStringList{u"11"_s});
 }
 
 void JournalFileTest::survivesReopening()

@@ -47,7 +47,9 @@ public:
 private:
     static std::unexpected<Error> denied()
     {
-        return fail({.kind = ErrorKind::Unavailable, .code = QStringLiteral("keychain-denied")});
+        return fail({.kind = ErrorKind::Unavailable,
+                     .code = QStringLiteral("keychain-denied"),
+                     .component = Component::Keychain});
     }
 };
 

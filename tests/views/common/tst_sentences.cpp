@@ -262,7 +262,7 @@ private Q_SLOTS:
         verdict.action = RedriveAction::Remove;
         verdict.outcome = Outcome::Done;
         what = sentences::ofVerdict(verdict).what;
-        QVERIFY2(what.contains(u"decrypted payloads are not kept"_s), qPrintable(what));
+        QVERIFY2(what.contains(u"decrypted payloads only if"_s), qPrintable(what));
         // C++ 0.15 rounds.
         QVERIFY(sentences::fateReason(FateReason::BrokerRewrites).contains(u"rounded"_s));
     }

@@ -94,7 +94,7 @@ private Q_SLOTS:
         QTest::newRow("deleted")
             << int(RedriveAction::Remove) << one << false << qint64(-1)
             << u"Deleted. Also deleted the dead letter of audit with the same transaction ID. Copies are "
-               "kept in the trash; decrypted payloads are not kept."_s;
+               "kept in the trash; decrypted payloads only if the connection is set to keep them."_s;
         QTest::newRow("replayed")
             << int(RedriveAction::Replay) << one << false << qint64(-1)
             << u"Replayed to orders, partition 8812. The dead letter was deleted. Also deleted the dead "

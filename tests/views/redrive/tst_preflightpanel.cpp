@@ -3,6 +3,11 @@
 
 // What the bulk dialog says and asks about side effects, new queues and payloads that cannot be restored.
 
+#include "journal/trash/trashencryption.h"
+#include "models/watch/lockablekeychain.h"
+#include "session/profilestore.h"
+#include "session/trashchoice.h"
+#include "support/await.h"
 #include "views/common/colours.h"
 #include "views/send/effectsview.h"
 #include "views/redrive/manyfixture.h"
@@ -48,6 +53,25 @@ class PreflightPanelTest : public test::ManyFixture
 {
     Q_OBJECT
 
+    std::unique_ptr<ProfileStore> m_profiles;
+    std::unique_ptr<test::LockableKeychain> m_keychain;
+
+    void beginWithDecryptedPayloads()
+    {
+        begin(3);
+        for (DeadLetter &letter : m_letters)
+            letter.protection = Protection::DecryptedByBroker;
+        m_broker->setLetters(m_letters);
+        m_keychain = std::make_unique<test::LockableKeychain>();
+        m_profiles = std::make_unique<ProfileStore>(m_dir->filePath(u"connections.json"_s));
+        QVERIFY(m_profiles->load() && m_profiles->put(m_session->profile()));
+        setUpTrashEncryption(*m_journal, *m_profiles, *m_keychain);
+    }
+    void askToDelete(const std::vector<DeadLetter> &letters)
+    {
+        m_flow->askPlan({.head = {.action = RedriveAction::Remove, .reason = u"test"_s}, .letters = letters}, {});
+    }
+    TrashChoice choice() { return trashChoiceOf(m_profiles->find(m_session->profile().id)); }
     QString effects() { return find<EffectsView>("planEffects")->lines().join(u'\n'); }
     bool mayConfirm() { return find<QPushButton>("planConfirm")->isEnabled(); }
     //! At the broker, and not in the list that is shown.
@@ -190,6 +214,79 @@ private Q_SLOTS:
         find<QPushButton>("preflightExport")->click();
         QCOMPARE(exports.size(), 1);
         QCOMPARE(m_broker->lettersThere().size(), 3U);
+    }
+
+    void encryptedTrashMakesTheDeleteReversible_data()
+    {
+        QTest::addColumn<bool>("planHasPayloads");
+        QTest::newRow("from the list") << true;
+        QTest::newRow("from a plan file") << false;
+    }
+    void encryptedTrashMakesTheDeleteReversible()
+    {
+        QFETCH(const bool, planHasPayloads);
+        beginWithDecryptedPayloads();
+        std::vector planned{m_letters[0], m_letters[1]};
+        for (DeadLetter &letter : planned)
+            letter.payload = planHasPayloads ? letter.payload : Slice();
+        askToDelete(planned);
+        QVERIFY(effects().contains(u"cannot be undone"_s));
+        QVERIFY(!find<QCheckBox>("preflightKeep")->isHidden());
+        find<QCheckBox>("preflightKeep")->click();
+        QCOMPARE(effects(), u"No side effects."_s);
+        QCOMPARE(choice(), TrashChoice::Encrypt);
+        runToEnd();
+        QCOMPARE(m_broker->lettersThere().size(), 1U);
+        QByteArrayList kept;
+        for (const qint64 entry : {1, 2})
+            kept += test::await(m_journal->kept(entry))->payload.bytes();
+        QVERIFY(kept.contains(m_letters[0].payload.bytes()) && kept.contains(m_letters[1].payload.bytes()));
+    }
+
+    void declinedOfferIsNotRepeated()
+    {
+        beginWithDecryptedPayloads();
+        askToDelete({m_letters[0]});
+        find<QCheckBox>("preflightAccept")->click();
+        runToEnd();
+        QCOMPARE(choice(), TrashChoice::LeaveOut);
+        QTRY_VERIFY(!question());
+        askToDelete({m_letters[1]});
+        QVERIFY(effects().contains(u"cannot be undone"_s));
+        QVERIFY(find<QCheckBox>("preflightKeep")->isHidden());
+        QCOMPARE(m_keychain->reads, 0);
+    }
+
+    void unavailableKeyStopsTheReview()
+    {
+        beginWithDecryptedPayloads();
+        QVERIFY(TrashEncryption::of(*m_journal).choose(m_session->profile().id, TrashChoice::Encrypt));
+        m_keychain->isLocked = true;
+        askToDelete(m_letters);
+        QVERIFY(!mayConfirm());
+        QVERIFY2(text("planWhyNot").contains(u"encryption key"_s), qPrintable(text("planWhyNot")));
+        QVERIFY(!find<QCheckBox>("preflightKeep")->isHidden() && find<QCheckBox>("preflightKeep")->isChecked());
+        m_keychain->isLocked = false;
+        find<QPushButton>("preflightRetry")->click();
+        QVERIFY(mayConfirm());
+    }
+
+    void runPausesWithoutTheKey()
+    {
+        beginWithDecryptedPayloads();
+        askToDelete(m_letters);
+        find<QCheckBox>("preflightAccept")->click();
+        QVERIFY(TrashEncryption::of(*m_journal).choose(m_session->profile().id, TrashChoice::Encrypt));
+        m_keychain->isLocked = true;
+        confirm();
+        QTRY_COMPARE(shownRun()->run()->haltReason(), HaltReason::Journal);
+        QTRY_COMPARE(shownRun()->run()->state(), RedriveRunner::State::Paused);
+        QCOMPARE(m_broker->lettersThere().size(), 3U);
+        m_keychain->isLocked = false;
+        shownRun()->run()->resume();
+        QTRY_COMPARE(shownRun()->run()->state(), RedriveRunner::State::Finished);
+        QVERIFY(m_broker->lettersThere().empty());
+        QVERIFY(test::await(m_journal->kept(1))->payload.isPresent());
     }
 
     void planOfAnotherAccountIsNotRun()

@@ -1,0 +1,179 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#include "journal/trash/trashencryption.h"
+
+#include "core/wakeup.h"
+
+#include <QTimer>
+
+using namespace Qt::StringLiterals;
+
+namespace dlo {
+
+namespace {
+
+//! The name of a key in the keychain, and in the journal's table \c keys.
+QString trashKeyEntry(const QString &id)
+{
+    return "trash-key/"_L1 + id;
+}
+
+std::unexpected<Error> trashKeyFailure(ErrorKind kind, const QString &text = {})
+{
+    return fail({.kind = kind, .code = ErrorCode::NoKeychain, .serverText = text, .component = Component::Keychain});
+}
+
+Result<std::vector<QString>> readTrashKeyIds(JournalFile &file)
+{
+    return file.query(u"SELECT value FROM keys WHERE name LIKE ? ORDER BY rowid DESC"_s, {trashKeyEntry(u"%"_s)})
+        .list([](const QSqlQuery &row) { return row.value(0).toString(); });
+}
+
+Result<void> addTrashKeyId(JournalFile &file, const QString &id)
+{
+    return file.query(u"INSERT OR IGNORE INTO keys VALUES (?,?)"_s, {trashKeyEntry(id), id}).result();
+}
+
+//! A place in the queue for the keychain. The next caller continues from the event loop, after this one's caller.
+class KeychainTurn
+{
+public:
+    explicit KeychainTurn(std::shared_ptr<Wakeup> &last)
+        : m_previous(std::exchange(last, m_own))
+    { }
+    ~KeychainTurn()
+    {
+        QTimer::singleShot(0, [own = m_own] { own->open(); });
+    }
+    Q_DISABLE_COPY_MOVE(KeychainTurn)
+
+    [[nodiscard]] Wakeup &previous() const { return *m_previous; }
+
+private:
+    std::shared_ptr<Wakeup> m_own = std::make_shared<Wakeup>();
+    std::shared_ptr<Wakeup> m_previous;
+};
+
+} // namespace
+
+bool isTrashKeyError(const Error &error)
+{
+    return error.component == Component::Keychain && error.kind == ErrorKind::Unavailable;
+}
+
+TrashEncryption::TrashEncryption(Journal &journal)
+    : QObject(&journal)
+    , m_journal(journal)
+    , m_lastTurn(std::make_shared<Wakeup>())
+{
+    m_lastTurn->open();
+}
+
+TrashEncryption &TrashEncryption::of(Journal &journal)
+{
+    auto *found = journal.findChild<TrashEncryption *>(Qt::FindDirectChildrenOnly);
+    return found ? *found : *new TrashEncryption(journal);
+}
+
+TrashChoice TrashEncryption::choiceOf(const QString &connection) const
+{
+    return m_backend.choiceOf ? m_backend.choiceOf(connection) : TrashChoice::LeaveOut;
+}
+
+Result<void> TrashEncryption::choose(const QString &connection, TrashChoice choice) const
+{
+    return m_backend.saveChoice ? m_backend.saveChoice(connection, choice) : Result<void>();
+}
+
+QCoro::Task<Result<TrashKey>> TrashEncryption::readKey(QString id)
+{
+    const QPointer self(this);
+    if (m_keys.contains(id))
+        co_return m_keys.value(id);
+    if (!m_backend.readSecret)
+        co_return trashKeyFailure(ErrorKind::Unavailable);
+    auto reading = m_backend.readSecret(trashKeyEntry(id));
+    const auto secret = co_await reading;
+    if (!secret)
+        co_return fail(secret.error());
+    const TrashKey key(*secret);
+    if (key.id() != id)
+        co_return trashKeyFailure(ErrorKind::NotFound);
+    if (self)
+        m_keys.insert(id, key);
+    co_return key;
+}
+
+QCoro::Task<Result<TrashKey>> TrashEncryption::findOrCreateKey(Creation creation)
+{
+    const QPointer self(this);
+    const auto ids = co_await callJournal(&m_journal, readTrashKeyIds);
+    if (!ids)
+        co_return fail(ids.error());
+    for (const QString &id : *ids) {
+        if (!self)
+            break;
+        if (const auto key = co_await readKey(id); key || key.error().kind != ErrorKind::NotFound)
+            co_return key;
+    }
+    const TrashKey key = TrashKey::generate();
+    if (!self || key.isNull() || !m_backend.writeSecret)
+        co_return trashKeyFailure(ErrorKind::Unavailable);
+    if (creation == Creation::Allowed) {
+        auto writing = m_backend.writeSecret(trashKeyEntry(key.id()), key.secret());
+        if (const auto written = co_await writing; !written || !self)
+            co_return written ? trashKeyFailure(ErrorKind::Unavailable) : fail(written.error());
+    }
+    const auto stored = co_await readKey(key.id());
+    if (!stored && stored.error().kind != ErrorKind::NotFound)
+        co_return stored;
+    if (creation == Creation::DryRun)
+        co_return TrashKey();
+    if (!stored || !self)
+        co_return trashKeyFailure(ErrorKind::Unavailable, u"the key was not stored"_s);
+    const auto added = co_await callJournal<JournalAccess::Write>(&m_journal, addTrashKeyId, key.id());
+    co_return added ? stored : fail(added.error());
+}
+
+QCoro::Task<Result<TrashKey>> TrashEncryption::writeKey(Creation creation)
+{
+    const QPointer self(this);
+    const auto askedAt = Clock::now();
+    const KeychainTurn turn(m_lastTurn);
+    Wakeup &previous = turn.previous();
+    co_await previous;
+    if (!self)
+        co_return trashKeyFailure(ErrorKind::Unavailable);
+    if (!m_writeKey.isNull())
+        co_return std::as_const(m_writeKey);
+    if (m_writeKeyFailure && askedAt < m_writeKeyFailure->first) // one prompt for all who were waiting
+        co_return fail(std::as_const(m_writeKeyFailure->second));
+    const auto key = co_await findOrCreateKey(creation);
+    if (self && key)
+        m_writeKey = *key;
+    else if (self)
+        m_writeKeyFailure.emplace(Clock::now(), key.error());
+    co_return key;
+}
+
+QCoro::Task<bool> TrashEncryption::load(QSet<QString> ids)
+{
+    const QPointer self(this);
+    const KeychainTurn turn(m_lastTurn);
+    Wakeup &previous = turn.previous();
+    co_await previous;
+    bool hasAny = false;
+    for (const QString &id : std::as_const(ids)) {
+        const auto askedAt = Clock::now();
+        if (!self || (askedAt < m_loadsResumeAt && !m_keys.contains(id)))
+            continue;
+        const auto key = co_await readKey(id);
+        hasAny |= key.has_value();
+        if (self && !key && Clock::now() - askedAt >= m_promptTime)
+            m_loadsResumeAt = Clock::now() + std::chrono::minutes(1);
+    }
+    co_return hasAny;
+}
+
+} // namespace dlo
