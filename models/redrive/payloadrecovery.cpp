@@ -3,7 +3,6 @@
 
 #include "redrive/payloadrecovery.h"
 
-#include "exchange/letterline.h"
 #include "payload/envelope.h"
 #include "redrive/outcomes.h"
 #include "redrive/redriver.h"
@@ -81,7 +80,9 @@ bool PayloadRecovery::mayHelp(VerdictCode code, const DeadLetter &letter)
 
 bool PayloadRecovery::readsForTrash(const RedrivePlan &plan, const DeadLetter &letter)
 {
-    return isDecrypted(letter.protection) && !letter.payload.isPresent() && !letter.bodyNotKept && !plan.isAddressed
+    const bool decrypted
+        = letter.protection == Protection::DecryptedByBroker || letter.protection == Protection::DecryptedHere;
+    return decrypted && !letter.payload.isPresent() && !letter.bodyNotKept && !plan.isAddressed
         && plan.action != RedriveAction::Push;
 }
 
