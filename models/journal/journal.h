@@ -88,7 +88,7 @@ struct JournalEntry
     //! Journal). entries() and unfinished() omit it: use Journal::sentPayload().
     std::optional<QByteArray> payload = std::nullopt;
     //! For a claim of a Republish or Push: the headers to publish, if the broker accepts any. New or edited ones are
-    //! not stored for a decrypted message. See Journal::sentHeaders().
+    //! treated like a decrypted payload. See Journal::sentHeaders().
     std::optional<std::vector<Header>> headers = std::nullopt;
     QString reason = {}; //!< the user's. A claim also puts it into \c note.
     //! For a claim only: the dead letter's payload, which tells apart messages that share a transaction ID.
@@ -167,7 +167,7 @@ struct EntryUpdate
     becomes Unknown, and Sent and Removing remain to be finished.
 
     Call from the GUI thread; only the destructor blocks. One thread (JournalWorker) accesses the file and groups
-    concurrent writes. A payload whose Protection is not Plain is stored as its envelope or not at all, never decrypted.
+    concurrent writes. A decrypted payload is stored encrypted (TrashEncryption) or not at all; an envelope as it is.
     The file's mode is 0600, and a newly created folder's is 0700. */
 class Journal : public QObject
 {
@@ -198,7 +198,7 @@ public:
     //! The ID of each entry, or why it was refused. If the file fails, nothing is written.
     using BatchResult = Result<std::vector<Result<qint64>>>;
     //! Writes the intents for different messages of one broker and run, each with its whole dead letter.
-    //! Conflict: see claimcheck::Findings::refusal(). Unavailable "journal": nothing may be sent.
+    //! Conflict: see claimcheck::Findings::refusal(). Unavailable "journal" or isTrashKeyError(): nothing may be sent.
     QCoro::Task<BatchResult> claimAll(std::vector<EntryClaim> claims);
     //! Each update without an error is on disk. Conflict "claimed": this instance does not own the entry.
     QCoro::Task<BatchResult> updateAll(std::vector<EntryUpdate> updates);
@@ -220,7 +220,8 @@ public:
     QCoro::Task<Result<bool>> followsUnsent(qint64 id);
     //! An earlier entry for the same dead letter has \a messageId as the ID of its copy.
     QCoro::Task<Result<bool>> storedBefore(qint64 id, const QString &messageId);
-    //! The payload of a Republish or Push; nothing if it was not allowed to be stored.
+    //! The payload of a Republish or Push; nothing if it was not stored or its key is unavailable. It may be decrypted
+    //! text, which must not be written to disk.
     QCoro::Task<Result<std::optional<QByteArray>>> sentPayload(qint64 id);
     //! Likewise its headers. An empty list means that it had none.
     QCoro::Task<Result<std::optional<std::vector<Header>>>> sentHeaders(qint64 id);
@@ -268,7 +269,7 @@ public:
     //! The step of the run's latest action on each dead letter, by LetterKey::toString().
     //! A side-effect skip or a refused delete reads as Failed, so that a resume checks it again.
     QCoro::Task<Result<QHash<QString, Step>>> stepsOfRun(qint64 id);
-    //! The entry's dead letter, without its payload if that was not allowed to be stored.
+    //! The entry's dead letter, with its Protection. It has no payload if that was not stored or is locked.
     QCoro::Task<Result<DeadLetter>> kept(qint64 id);
 
 Q_SIGNALS:
