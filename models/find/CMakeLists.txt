@@ -41,5 +41,7 @@ dlo_add_library(NAME find ROOT ${PROJECT_SOURCE_DIR}/models
         findquery.h
         matchlocator.cpp
         matchlocator.h
-    OPTIMISE findquery.cpp matchlocator.cpp
+        valueindex.cpp
+        valueindex.h
+    OPTIMISE findquery.cpp matchlocator.cpp valueindex.cpp
     LINK dlo_plan dlo_repeats dlo_session)

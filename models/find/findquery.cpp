@@ -6,6 +6,7 @@
 #include "content/maskmarker.h"
 #include "core/typedvalue.h"
 #include "find/matchlocator.h"
+#include "find/valueindex.h"
 #include "letters/search/fieldproposal.h"
 #include "letters/search/lettersearch.h"
 #include "letters/search/messagefields.h"
@@ -69,15 +70,44 @@ struct FindQuery::Private
     QString headerSubject = {};
     std::optional<FieldPath> field = std::nullopt;
     std::optional<ListTest> list = std::nullopt;
+    std::optional<ValueIndex> index = std::nullopt; //!< of a list that may be in any field
+    bool isFieldNamed = false;
+    bool hasShortNumbers = false;
     LetterSearch filter = {};
     QString name = {}; //!< of "orderId=8812"
     LetterSearch namedValue = {};
 
+    [[nodiscard]] static Private ofList(ValueList given, const ListScope &scope)
+    {
+        const bool hasPath = scope.kind == ListScope::Kind::Path;
+        const bool isName = scope.kind == ListScope::Kind::Name;
+        const ListTest test(isName ? ListScope() : scope, ValueSet::of(std::move(given.values)));
+        Private parts{.values = test.values().values(),
+                      .header = isName ? scope.name : given.header,
+                      .field = hasPath ? std::optional(scope.path) : std::nullopt,
+                      .list = test,
+                      .isFieldNamed = isName};
+        parts.hasShortNumbers = !std::ranges::all_of(parts.values, isDistinctive);
+        if (test.scope().kind == ListScope::Kind::Any) {
+            parts.index.emplace(parts.values);
+            parts.headerSubject = fieldSubject(parts.header);
+        }
+        return parts;
+    }
+
     [[nodiscard]] MatchOutcome matchList(FieldReader &message) const
     {
+        if (!index)
+            return matchInScope(message);
+        auto matches = locateValues(list->values(), *index, message);
+        const bool isUntested = matches.empty() && !isPayloadReadable(message);
+        return {std::move(matches), isUntested, fieldWithSubject(message, headerSubject)};
+    }
+
+    [[nodiscard]] MatchOutcome matchInScope(FieldReader &message) const
+    {
         ListTest::Outcome found = list->find(message);
-        MatchOutcome outcome{.isUntested = found.hits.empty() && !found.isComplete,
-                             .headerField = fieldWithSubject(message, headerSubject)};
+        MatchOutcome outcome{.isUntested = found.hits.empty() && !found.isComplete};
         for (ListTest::Hit &hit : found.hits) {
             outcome.matches.push_back({.value = hit.value,
                                        .field = std::move(hit.field),
@@ -127,7 +157,11 @@ struct FindQuery::Private
 };
 
 FindQuery::FindQuery()
-    : m_private(std::make_shared<const Private>())
+    : FindQuery(Private())
+{ }
+
+FindQuery::FindQuery(Private parts)
+    : m_private(std::make_shared<const Private>(std::move(parts)))
 { }
 
 std::expected<FindQuery, SearchError> FindQuery::parse(const QString &text, const QDateTime &now)
@@ -153,33 +187,15 @@ std::expected<FindQuery, SearchError> FindQuery::parse(const QString &text, cons
     }
     if (!filter)
         return std::unexpected(filter.error());
-    if (const SearchNode *root = filter->root(); root && root->list) {
-        const ListScope &scope = root->list->scope();
-        ValueList list{.values = root->list->values().values()};
-        if (scope.kind == ListScope::Kind::Name)
-            list.header = scope.name;
-        if (scope.kind != ListScope::Kind::Part)
-            return ofList(std::move(list),
-                          scope.kind == ListScope::Kind::Path ? std::optional(scope.path) : std::nullopt);
-        parsed = {.values = list.values, .list = root->list};
-    }
+    if (const SearchNode *root = filter->root(); root && root->list)
+        return FindQuery(Private::ofList({.values = root->list->values().values()}, root->list->scope()));
     parsed.filter = *std::move(filter);
-    FindQuery query;
-    query.m_private = std::make_shared<const Private>(std::move(parsed));
-    return query;
+    return FindQuery(std::move(parsed));
 }
 
-FindQuery FindQuery::ofList(ValueList list, std::optional<FieldPath> field)
+FindQuery FindQuery::ofList(ValueList list, const std::optional<FieldPath> &field)
 {
-    const ListTest test(field ? ListScope::ofPath(*field) : ListScope(), ValueSet::of(std::move(list.values)));
-    const QString subject = field ? QString() : fieldSubject(list.header);
-    FindQuery query;
-    query.m_private = std::make_shared<const Private>(Private{.values = test.values().values(),
-                                                              .header = std::move(list.header),
-                                                              .headerSubject = subject,
-                                                              .field = std::move(field),
-                                                              .list = test});
-    return query;
+    return FindQuery(Private::ofList(std::move(list), field ? ListScope::ofPath(*field) : ListScope()));
 }
 
 bool FindQuery::isList() const
@@ -202,9 +218,24 @@ const QString &FindQuery::header() const
     return m_private->header;
 }
 
+bool FindQuery::isFieldNamed() const
+{
+    return m_private->isFieldNamed;
+}
+
 const std::optional<FieldPath> &FindQuery::field() const
 {
     return m_private->field;
+}
+
+bool FindQuery::needsField(qsizetype value) const
+{
+    return needsField() && (m_private->isFieldNamed || !isDistinctive(values()[value]));
+}
+
+bool FindQuery::needsField() const
+{
+    return !field() && (m_private->isFieldNamed || m_private->hasShortNumbers);
 }
 
 MatchOutcome FindQuery::match(const LetterEntry &letter, const MessageDecoder &decoder, const MaskRules &masks) const

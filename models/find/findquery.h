@@ -34,11 +34,12 @@ struct FieldMatch
     bool isExact = false;
     bool isDecrypted = false; //!< the excerpt must not reach the disk unasked
     MatchRank rank = MatchRank::Part; //!< Exact if and only if isExact
+    bool isNear = false; //!< of a list: the value is spelled differently here, or is only a part of the field
 };
 
 struct MatchOutcome
 {
-    std::vector<FieldMatch> matches = {}; //!< the best one for a filter; one per value and field for a list
+    std::vector<FieldMatch> matches = {}; //!< the best one for a filter; see locateValues() for a list
     bool isUntested = false; //!< there is no match, but the message could not be read completely
     //! The field of this message that FindQuery::header() names, even without a match. proposeField() needs its tally.
     QString headerField = {};
@@ -51,14 +52,18 @@ public:
     FindQuery(); //!< matches nothing
     //! A list if ValueList::isList() or the filter is only "PATH in (…)", and otherwise a filter.
     [[nodiscard]] static std::expected<FindQuery, SearchError> parse(const QString &text, const QDateTime &now);
-    //! Without \a field, a value matches any field, header or ID that equals it.
-    [[nodiscard]] static FindQuery ofList(ValueList list, std::optional<FieldPath> field);
+    //! Without \a field, each value is looked for everywhere, like the text of a filter.
+    [[nodiscard]] static FindQuery ofList(ValueList list, const std::optional<FieldPath> &field);
 
     [[nodiscard]] bool isList() const;
     [[nodiscard]] bool isNamedValue() const; //!< such as "Order ID: 8812", which is not read as a filter
     [[nodiscard]] const QStringList &values() const; //!< of a filter: its text alone
     [[nodiscard]] const QString &header() const; //!< ValueList::header
+    [[nodiscard]] bool isFieldNamed() const; //!< header() is the name in "orderId in (…)"
     [[nodiscard]] const std::optional<FieldPath> &field() const;
+    //! Whether the \a value with this index counts only in the list's field. Short numbers equal others by chance.
+    [[nodiscard]] bool needsField(qsizetype value) const;
+    [[nodiscard]] bool needsField() const; //!< whether any value does, although field() is not given
 
     //! For a worker. Its cost does not depend on the number of values. \a masks apply to the excerpts.
     [[nodiscard]] MatchOutcome match(const LetterEntry &letter, const MessageDecoder &decoder,
@@ -66,6 +71,8 @@ public:
 
 private:
     struct Private;
+    explicit FindQuery(Private parts);
+
     std::shared_ptr<const Private> m_private;
 };
 

@@ -31,6 +31,28 @@ std::optional<EpochMs> FindRow::time() const
     return hit()->action && hit()->action->at > 0 ? std::optional(hit()->action->at) : std::nullopt;
 }
 
+const FindHit &FindRow::hitOfPart(size_t index) const
+{
+    return index < hits.size() ? *hits[index] : *nearMatches[index - hits.size()].hit;
+}
+
+FindRow FindRow::part(size_t index) const
+{
+    if (index < hits.size())
+        return {.id = id, .value = value, .name = name, .hits = {hits[index]}};
+    const NearMatch &each = nearMatches[index - hits.size()];
+    return {.id = id, .value = value, .name = name, .hits = {each.hit}, .match = each.match, .isNear = true};
+}
+
+FindRow FindRow::shown() const
+{
+    if (!hasOnlyNearMatches())
+        return *this;
+    FindRow row = part(0);
+    row.nearMatches = nearMatches;
+    return row;
+}
+
 qsizetype FindResults::openMessageCount() const
 {
     qsizetype sum = 0;
@@ -72,6 +94,10 @@ std::vector<FindRow> rowsForOutput(const FindQuery &query, const FindResults &re
     for (FindRow &row : rows) {
         if (row.match.isDecrypted)
             row.match.excerpt.clear();
+        for (NearMatch &each : row.nearMatches) {
+            if (each.match.isDecrypted)
+                each.match.excerpt.clear();
+        }
         if (!results.isList && row.hit() && row.hit()->name.isDecrypted)
             row.name = messageIdOf(*row.hit());
     }

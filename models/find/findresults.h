@@ -13,6 +13,13 @@ namespace dlo {
 
 using FindHits = std::vector<std::shared_ptr<const FindHit>>;
 
+//! A message that has a value of a list in another spelling, inside a longer text, or in a field that does not count.
+struct NearMatch
+{
+    std::shared_ptr<const FindHit> hit = {};
+    FieldMatch match = {};
+};
+
 //! One message that matches a filter, or one value of a list.
 struct FindRow
 {
@@ -21,7 +28,9 @@ struct FindRow
     QString name = {}; //!< the list's value, or the message's name
     FindHits hits = {}; //!< open ones first, then the newest; empty if none was found
     FieldMatch match = {}; //!< of hit()
-    QString otherField = {}; //!< a field that has the list's value, but is not the chosen one
+    std::vector<NearMatch> nearMatches = {}; //!< the best first; they do not change the state
+    bool isNear = false; //!< of a part() or shown(): hit() is a near match
+    bool isInOtherField = false; //!< \c match is not in FindResults::field
 
     [[nodiscard]] const FindHit *hit() const { return hits.empty() ? nullptr : hits.front().get(); }
     [[nodiscard]] FindState state() const { return hits.empty() ? FindState::NotFound : hits.front()->state; }
@@ -30,6 +39,12 @@ struct FindRow
     [[nodiscard]] bool hasFailedAgain() const;
     //! When an open message failed, or when another was redriven or deleted.
     [[nodiscard]] std::optional<EpochMs> time() const;
+
+    [[nodiscard]] bool hasOnlyNearMatches() const { return hits.empty() && !nearMatches.empty(); }
+    [[nodiscard]] size_t partCount() const { return hits.size() + nearMatches.size(); }
+    [[nodiscard]] const FindHit &hitOfPart(size_t index) const;
+    [[nodiscard]] FindRow part(size_t index) const; //!< one of its hits, and then of its near matches, as a row
+    [[nodiscard]] FindRow shown() const; //!< for a table: without hits, its best near match stands for it
 };
 
 //! A field in which values of a list were found. Queues may spell it differently.
@@ -55,11 +70,12 @@ struct FindResults
     std::array<qsizetype, 4> counts = {}; //!< rows by FindState, without those of unknown outcome
     qsizetype unknownOutcomes = 0; //!< without those in progress
     qsizetype inProgress = 0;
+    qsizetype nearRows = 0; //!< those of FindState::NotFound that have a near match
     qsizetype bestRows = 0; //!< of a filter: those that are not incidental matches
     qsizetype exactRows = 0; //!< of a filter; they come first
     QString field = {}; //!< of a list; empty until one is known
     std::vector<FindField> fields = {}; //!< the choices for MessageFinder::setField(), the best first
-    //! Of a filter, only those of the \c bestRows. Messages in files and of unknown outcome are left out.
+    //! Of a filter, only those of the \c bestRows. Near matches, files and unknown outcomes are left out.
     std::vector<OpenMessages> open = {};
 
     [[nodiscard]] qsizetype count(FindState state) const { return counts[size_t(state)]; }

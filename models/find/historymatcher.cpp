@@ -34,7 +34,7 @@ void HistoryMatcher::addMatchesOfCopy(MatchOutcome &outcome, DeadLetter copy, co
         });
         if (rival == matches.end())
             matches.push_back(std::move(match));
-        else if (match.rank < rival->rank)
+        else if (std::pair(match.isNear, match.rank) < std::pair(rival->isNear, rival->rank))
             *rival = std::move(match);
     }
 }

@@ -62,7 +62,7 @@ DlqScan::Match HitMatcher::test(const LetterEntry &letter)
     }
     if (outcome.matches.empty())
         return outcome.isUntested ? DlqScan::Match::Untested : DlqScan::Match::No;
-    return m_limit->hasRoomFor(outcome.matches) ? DlqScan::Match::Yes : DlqScan::Match::No;
+    return m_limit->hasRoomFor(outcome.matches, this) ? DlqScan::Match::Yes : DlqScan::Match::No;
 }
 
 void HitMatcher::describe(FindHit &hit, const MaskRules &masks, const MessageNamer &namer) const

@@ -80,7 +80,9 @@ private:
         auto updated = std::make_shared<FindHit>(*listed);
         updated->action = action;
         for (const FieldMatch &match : entry.matches) { // A fix may have given the copy another of the values.
-            if (!std::ranges::contains(listed->matches, match.value, &FieldMatch::value))
+            const auto isAsGood
+                = [&match](const FieldMatch &own) { return own.value == match.value && (match.isNear || !own.isNear); };
+            if (std::ranges::none_of(listed->matches, isAsGood))
                 updated->matches.push_back(match);
         }
         if (closes)

@@ -21,6 +21,8 @@ ListFields::ListFields(const MergeInput &input, const std::vector<FindHits> &mes
     tally(input, messages);
     m_isProposed = input.field.isEmpty();
     m_chosen = m_isProposed ? propose() : input.field;
+    if (m_isProposed && m_query.isFieldNamed() && fieldSubject(m_chosen) != fieldSubject(m_query.header()))
+        m_chosen = m_query.header();
     const auto same
         = std::ranges::find(m_choices, keyOf(m_chosen), [this](const FindField &each) { return keyOf(each.path); });
     if (!m_chosen.isEmpty() && same != m_choices.end())
@@ -42,11 +44,13 @@ bool ListFields::refersToOtherMessage(const FindHit &hit, const FieldMatch &matc
 
 bool ListFields::counts(const FindHit &hit, const FieldMatch &match) const
 {
-    if (m_query.field())
+    if (match.isNear)
+        return false;
+    if (m_query.field() || (m_isProposed && !m_query.needsField(match.value)))
         return true;
     if (m_chosen.isEmpty() || refersToOtherMessage(hit, match))
         return false;
-    return keyOf(match.field) == keyOf(m_chosen) || (m_isProposed && matchesSameSubject(hit, match, m_chosen));
+    return isChosen(match.field) || (m_isProposed && matchesSameSubject(hit, match, m_chosen));
 }
 
 void ListFields::tally(const MergeInput &input, const std::vector<FindHits> &messages)
@@ -62,7 +66,7 @@ void ListFields::tally(const MergeInput &input, const std::vector<FindHits> &mes
     for (const auto &hit : messages | std::views::join) {
         m_identifyingKeys.insert(keyOf(hit->name.field));
         for (const FieldMatch &match : hit->matches) {
-            if (refersToOtherMessage(*hit, match))
+            if (match.isNear || refersToOtherMessage(*hit, match))
                 continue;
             Tally &each = tallies[keyOf(match.field)];
             each.values.insert(match.value);
@@ -90,16 +94,9 @@ QString ListFields::propose() const
 bool matchesSameSubject(const FindHit &hit, const FieldMatch &match, const QString &field)
 {
     const QString subject = fieldSubject(field);
-    const QString matched = fieldSubject(match.field);
-    if (subject.isEmpty() || matched.isEmpty())
+    if (subject.isEmpty() || fieldSubject(match.field) != subject)
         return false;
-    const bool isName = hit.name.field == match.field;
-    if (matched == subject)
-        return isName || (isIdentifierName(match.field) && fieldSubject(hit.name.field) != subject);
-    // A SalesOrder is probably the order, but a short number may equal that of a WorkOrder by chance.
-    constexpr qsizetype distinctiveLength = 9;
-    return isName && hit.name.text.size() >= distinctiveLength
-        && (matched.endsWith(subject) || subject.endsWith(matched));
+    return hit.name.field == match.field || (isIdentifierName(match.field) && fieldSubject(hit.name.field) != subject);
 }
 
 } // namespace dlo

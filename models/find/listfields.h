@@ -7,7 +7,7 @@
 
 namespace dlo {
 
-//! Chooses the field that the values of a list belong to, and tells which matches are in it. For a worker.
+//! Chooses the field that the values of a list belong to, for those that FindQuery::needsField(). For a worker.
 class ListFields
 {
 public:
@@ -15,7 +15,8 @@ public:
 
     [[nodiscard]] const QString &chosen() const { return m_chosen; } //!< empty if no field fits
     [[nodiscard]] const std::vector<FindField> &choices() const { return m_choices; }
-    [[nodiscard]] bool counts(const FindHit &hit, const FieldMatch &match) const;
+    [[nodiscard]] bool counts(const FindHit &hit, const FieldMatch &match) const; //!< or is it only near?
+    [[nodiscard]] bool isChosen(const QString &field) const { return keyOf(field) == keyOf(m_chosen); }
 
 private:
     [[nodiscard]] QString keyOf(const QString &field) const;

@@ -4,6 +4,7 @@
 #include "find/matchlocator.h"
 
 #include "content/exactstring.h"
+#include "find/valueindex.h"
 #include "letters/search/fieldproposal.h"
 #include "letters/search/messagefields.h"
 #include "letters/search/searchnode.h"
@@ -11,6 +12,10 @@
 #include <QRegularExpression>
 
 #include <algorithm>
+#include <cctype>
+#include <map>
+#include <ranges>
+#include <set>
 
 using namespace Qt::StringLiterals;
 
@@ -38,12 +43,17 @@ MatchRank rankOfSpan(QStringView text, qsizetype from, qsizetype to)
     if (to == text.size() && (from == 0 || (from == 1 && text.front() == u'#')))
         return MatchRank::Exact;
     const auto at = [text](qsizetype index) { return index >= 0 && index < text.size() ? text[index] : QChar(); };
+    qsizetype start = from; // with the leading zeros of a number
+    while (at(from).isDigit() && at(start - 1) == u'0')
+        --start;
     // The capitals in "ORD8812" are a prefix, unlike the hexadecimal digits in "3FA8812".
     const bool followsPrefix
-        = at(from).isDigit() && std::ranges::all_of(text.first(from), [](QChar c) { return c.isUpper(); });
-    const bool isFraction = at(from - 1) == u'.' && at(from - 2).isDigit();
+        = at(from).isDigit() && std::ranges::all_of(text.first(start), [](QChar c) { return c.isUpper(); });
+    const bool followsUrlEscape = at(from - 3) == u'%';
+    const bool continuesWord = at(start - 1).isLetterOrNumber() && !followsPrefix && !followsUrlEscape;
+    const bool isFraction = at(start - 1) == u'.' && at(start - 2).isDigit();
     const bool hasFraction = at(to) == u'.' && at(to + 1).isDigit();
-    if ((at(from - 1).isLetterOrNumber() && !followsPrefix) || at(to).isLetterOrNumber() || isFraction || hasFraction)
+    if (continuesWord || at(to).isLetterOrNumber() || isFraction || hasFraction)
         return MatchRank::Part;
     static const QRegularExpression uuid(uR"([[:xdigit:]]{8}(?:-[[:xdigit:]]{4}){3}-[[:xdigit:]]{12})"_s);
     constexpr qsizetype uuidLength = 36;
@@ -59,6 +69,95 @@ bool isSearchedBy(SearchField term, const MessageField &field)
         || (term == SearchField::Id && field.part == Part::Id)
         || (term == SearchField::Trace && field.part == Part::Trace)
         || (term == SearchField::Partition && field.part == Part::Partition);
+}
+
+//! Whether a short number is only some digits of a longer one, or of a hexadecimal ID.
+bool isChanceOccurrence(QStringView text, qsizetype from, qsizetype to, MatchRank rank)
+{
+    if (rank != MatchRank::Part || isDistinctive(text.sliced(from, to - from)))
+        return false;
+    const auto isHex = [](QChar c) { return std::isxdigit(uchar(c.toLatin1())) != 0; };
+    const auto endsInHex = [&isHex](auto &&side) {
+        constexpr qsizetype reach = 8;
+        const auto nearest = side | std::views::take(reach);
+        const auto other = std::ranges::find_if_not(nearest, isHex);
+        return other == nearest.end() || !other->isLetter();
+    };
+    QStringView before = text.first(from);
+    while (before.endsWith(u'0'))
+        before.chop(1);
+    const QStringView after = text.sliced(to);
+    return (!before.isEmpty() && before.back().isDigit()) || (!after.isEmpty() && after.front().isDigit())
+        || (endsInHex(before | std::views::reverse) && endsInHex(after));
+}
+
+//! A text of a message in which a search looks. It is valid only during the call that receives it.
+struct SearchedText
+{
+    QByteArrayView bytes = {};
+    MatchRank limit = MatchRank::Exact; //!< the best rank of a match in it
+    const MessageField *field = nullptr;
+    QString part = {}; //!< the name if it is not a field
+
+    [[nodiscard]] QString name() const { return field ? field->name() : part; }
+};
+using TextVisitor = std::function<void(const SearchedText &)>;
+
+bool readsPayload(SearchField term)
+{
+    return term == SearchField::Anywhere || term == SearchField::Payload;
+}
+
+void visitFieldTexts(FieldReader &message, SearchField term, const TextVisitor &visit)
+{
+    const FieldVisitor visitField = [&](const MessageField &field) {
+        const bool isLooseWord = field.part == MessageField::Part::Word && field.label.isEmpty();
+        if (isSearchedBy(term, field))
+            visit({.bytes = field.value, .limit = isLooseWord ? MatchRank::Word : MatchRank::Exact, .field = &field});
+    };
+    const LetterEntry &letter = message.letter();
+    if (readsPayload(term))
+        visitPayloadFields(message, visitField);
+    if (term == SearchField::Anywhere || term == SearchField::Error || term == SearchField::Cause
+        || term == SearchField::Signature) {
+        visit({.bytes = letter.error().toUtf8(), .part = u"error:"_s});
+        visit({.bytes = letter.exceptionType().toUtf8(), .part = u"error:"_s});
+    }
+    visitMetadataFields(letter, visitField);
+}
+
+//! For a text that is in no field: it may be a name, or span several values.
+void visitOtherTexts(FieldReader &message, SearchField term, const TextVisitor &visit)
+{
+    const auto visitPart = [&visit](const QString &part, QByteArrayView bytes) {
+        visit({.bytes = bytes, .limit = MatchRank::Part, .part = part});
+    };
+    if (const DecodedMessage *decoded = readsPayload(term) ? message.decoded() : nullptr) {
+        visitPart(u"payload:"_s, message.text());
+        for (const QByteArray &value : decoded->binaryValues())
+            visitPart(u"payload:"_s, value);
+    }
+    if (readsPayload(term) && !message.hasChain() && !(message.decoded() && message.isPlain()))
+        visitPart(u"payload:"_s, message.stored());
+    if (term != SearchField::Anywhere)
+        return;
+    const LetterEntry &letter = message.letter();
+    visitPart(u"queue:"_s, letter.queue().toUtf8());
+    visitPart(u"group:"_s, letter.failedGroup().toUtf8());
+    visitPart(u"partition:"_s, letter.partitionId().toUtf8());
+    for (const Header &header : letter.headers())
+        visitPart(u"header:"_s, header.name.toUtf8());
+}
+
+void keepBetterMatch(FieldMatch &best, const QString &field, QStringView text, qsizetype at, MatchRank rank)
+{
+    if (rank > best.rank
+        || (!best.field.isEmpty() && rank == best.rank && fieldPreference(field) <= fieldPreference(best.field)))
+        return;
+    best.field = field;
+    best.excerpt = excerptAround(text, at);
+    best.isExact = rank == MatchRank::Exact;
+    best.rank = rank;
 }
 
 class MatchLocator
@@ -104,35 +203,17 @@ private:
 
     void visitText(SearchField term, const TextPattern &pattern)
     {
-        const FieldVisitor visitField = [&](const MessageField &field) {
-            if (!isSearchedBy(term, field))
-                return;
-            if (pattern.matches(field.value)) {
-                const bool isLooseWord = field.part == MessageField::Part::Word && field.label.isEmpty();
-                offerText(field.name(), QString::fromUtf8(field.value), pattern,
-                          isLooseWord ? MatchRank::Word : MatchRank::Exact);
+        const TextVisitor offerIfMatching = [&](const SearchedText &text) {
+            if (pattern.matches(text.bytes)) {
+                offerText(text.name(), QString::fromUtf8(text.bytes), pattern, text.limit);
             } else if (term == SearchField::Header) {
-                offerText(field.name(), QString::fromUtf8(field.label) + u'=' + QString::fromUtf8(field.value),
+                offerText(text.name(), QString::fromUtf8(text.field->label) + u'=' + QString::fromUtf8(text.bytes),
                           pattern);
             }
         };
-        const LetterEntry &letter = m_message.letter();
-        const bool readsPayload = term == SearchField::Anywhere || term == SearchField::Payload;
-        if (readsPayload)
-            visitPayloadFields(m_message, visitField);
-        if (term == SearchField::Anywhere || term == SearchField::Error || term == SearchField::Cause
-            || term == SearchField::Signature) {
-            offerText(u"error:"_s, letter.error(), pattern);
-            offerText(u"error:"_s, letter.exceptionType(), pattern);
-        }
-        visitMetadataFields(letter, visitField);
-        // The text may be a member's name, or span several values.
-        if (readsPayload && m_best.field.isEmpty() && m_message.decoded())
-            offerText(u"payload:"_s, QString::fromUtf8(m_message.text()), pattern, MatchRank::Part);
-        if (term == SearchField::Anywhere && m_best.field.isEmpty()) {
-            offerText(u"queue:"_s, letter.queue(), pattern, MatchRank::Part);
-            offerText(u"group:"_s, letter.failedGroup(), pattern, MatchRank::Part);
-        }
+        visitFieldTexts(m_message, term, offerIfMatching);
+        if (m_best.field.isEmpty())
+            visitOtherTexts(m_message, term, offerIfMatching);
     }
 
     void offerText(const QString &field, const QString &text, const TextPattern &pattern,
@@ -153,12 +234,8 @@ private:
 
     void offer(const QString &field, const QString &text, qsizetype at, MatchRank rank)
     {
-        if (rank > m_best.rank || (m_accepts && !m_accepts(field)))
-            return;
-        if (!m_best.field.isEmpty() && rank == m_best.rank && fieldPreference(field) <= fieldPreference(m_best.field))
-            return;
-        m_best
-            = {.field = field, .excerpt = excerptAround(text, at), .isExact = rank == MatchRank::Exact, .rank = rank};
+        if (!m_accepts || m_accepts(field))
+            keepBetterMatch(m_best, field, text, at, rank);
     }
 
     FieldReader &m_message;
@@ -197,6 +274,46 @@ std::optional<FieldMatch> locateNamedMatch(const QString &name, const SearchNode
     });
     locator.visit(term);
     return locator.best().rank == MatchRank::Part ? std::nullopt : std::optional(locator.best());
+}
+
+std::vector<FieldMatch> locateValues(const ValueSet &values, const ValueIndex &index, FieldReader &message)
+{
+    std::map<std::pair<qsizetype, QString>, FieldMatch> filled;
+    std::map<qsizetype, FieldMatch> nearest;
+    std::set<qsizetype> located;
+    const auto findNear = [&](const SearchedText &text) {
+        QString plain = QString::fromUtf8(text.bytes);
+        if (plain.size() != text.bytes.size()) // It is not ASCII.
+            plain = TextPattern::plainForm(plain);
+        for (const auto &[value, from, to] : index.find(plain)) {
+            if (located.contains(value))
+                continue;
+            if (const MatchRank rank = rankOfSpan(plain, from, to); !isChanceOccurrence(plain, from, to, rank))
+                keepBetterMatch(nearest[value], text.name(), plain, from, std::max(text.limit, rank));
+        }
+    };
+    visitFieldTexts(message, SearchField::Anywhere, [&](const SearchedText &text) {
+        if (const qsizetype value = values.indexOf(text.bytes); value >= 0) {
+            const QString name = text.name();
+            keepBetterMatch(filled[{value, name}], name, values.values()[value], 0, MatchRank::Exact);
+            located.insert(value);
+            nearest.erase(value);
+        }
+        findNear(text);
+    });
+    for (const qsizetype value : nearest | std::views::keys)
+        located.insert(value);
+    visitOtherTexts(message, SearchField::Anywhere, findNear);
+
+    std::vector<FieldMatch> matches;
+    matches.reserve(filled.size() + nearest.size());
+    for (auto &[key, match] : filled)
+        matches.emplace_back(std::move(match)).value = key.first;
+    for (auto &[value, match] : nearest) {
+        match.isNear = true;
+        matches.emplace_back(std::move(match)).value = value;
+    }
+    return matches;
 }
 
 } // namespace dlo

@@ -8,6 +8,8 @@
 
 namespace dlo {
 
+class ValueIndex;
+class ValueSet;
 struct SearchNode;
 
 //! The field that best explains why \a message matches \a filter. It is empty if no condition concerns a field.
@@ -16,5 +18,9 @@ struct SearchNode;
    without such a field, a distinctive text may be in any field. */
 [[nodiscard]] std::optional<FieldMatch> locateNamedMatch(const QString &name, const SearchNode &term,
                                                          FieldReader &message);
+/*! locateMatch() for all \a values in one pass: each field that a value fills, or else its best near match. A short
+    number is not near a longer one, or a hexadecimal ID, that has its digits. \a index is that of \a values. */
+[[nodiscard]] std::vector<FieldMatch> locateValues(const ValueSet &values, const ValueIndex &index,
+                                                   FieldReader &message);
 
 } // namespace dlo

@@ -9,6 +9,7 @@
 
 #include <algorithm>
 #include <functional>
+#include <map>
 #include <ranges>
 
 namespace dlo {
@@ -81,20 +82,33 @@ void addListRows(FindResults &results, const MergeInput &input, const std::vecto
     for (const QString &value : input.query.values())
         results.rows.push_back({.id = value, .value = value, .name = value});
     for (const auto &hit : messages | std::views::join) {
+        const auto order = [&](const FieldMatch &match) {
+            return std::tuple(!fields.counts(*hit, match), match.rank, !fields.isChosen(match.field),
+                              match.field != hit->name.field);
+        };
+        std::map<qsizetype, const FieldMatch *> best;
         for (const FieldMatch &match : hit->matches) {
-            FindRow &row = results.rows[size_t(match.value)];
-            if (!fields.counts(*hit, match)) {
-                // A message without an identifying field may well be the wanted one.
-                if (row.otherField.isEmpty() || hit->name.field.isEmpty() || hit->name.field == match.field)
-                    row.otherField = match.field;
+            if (const FieldMatch *&rival = best[match.value]; !rival || order(match) < order(*rival))
+                rival = &match;
+        }
+        for (const auto &[value, match] : best) {
+            FindRow &row = results.rows[size_t(value)];
+            if (!fields.counts(*hit, *match)) {
+                row.nearMatches.push_back({hit, *match});
                 continue;
             }
-            if (!row.hits.empty() && row.hits.back() == hit)
-                continue;
-            if (row.hits.empty())
-                row.match = match;
+            if (row.hits.empty()) {
+                row.match = *match;
+                row.isInOtherField = !fields.isChosen(match->field);
+            }
             row.hits.push_back(hit);
         }
+    }
+    for (FindRow &row : results.rows) {
+        std::ranges::stable_sort(row.nearMatches, {}, [&fields](const NearMatch &each) {
+            return std::pair(!fields.isChosen(each.match.field), each.match.rank);
+        });
+        results.nearRows += row.hasOnlyNearMatches() ? 1 : 0;
     }
 }
 

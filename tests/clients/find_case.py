@@ -42,6 +42,9 @@ class FindChecks:
         rows, warnings = self.find(*search)
         self.assertEqual(([row["value"] for row in rows], warnings), (values, []))
         self.assertEqual({row["field"] for row in rows}, {"/orderId"})
+        self.assertEqual((rows[1]["state"], rows[1]["id"]), ("not-found", None))
+        near = {(each["state"], each["field"]) for each in rows[1]["near"]}
+        self.assertIn(("open", "/customerId"), near)
 
         self.act(rows[2], "--action", "republish")
         self.act(rows[3], "--action", "delete", "--reason", "test order")

@@ -46,21 +46,22 @@ FindLines FindLines::arrange(std::shared_ptr<const FindResults> results, const F
         next.lines.push_back({.row = number});
         if (from != absent)
             next.moves[size_t(from)] = line;
-        if (row.hits.size() < 2 || !expanded.contains(row.id))
+        if (row.partCount() < 2 || !expanded.contains(row.id))
             continue;
         QMultiHash<LetterKey, size_t> previousHits;
         const auto previousHit = [&previous](size_t at) -> const FindHit & {
-            return *previous.results->rows[size_t(previous.lines[at].row)].hits[size_t(previous.lines[at].hit)];
+            return previous.results->rows[size_t(previous.lines[at].row)].hitOfPart(size_t(previous.lines[at].hit));
         };
         for (auto at = size_t(from) + 1; at < previous.lines.size() && previous.lines[at].hit >= 0; ++at)
             previousHits.insert(previousHit(at).key, at);
-        for (int index = 0; const auto &hit : row.hits) {
-            auto candidates = previousHits.values(hit->key);
+        for (size_t index = 0; index < row.partCount(); ++index) {
+            const FindHit &hit = row.hitOfPart(index);
+            auto candidates = previousHits.values(hit.key);
             candidates.removeIf(
-                [&](size_t at) { return next.moves[at] >= 0 || !isSameFoundMessage(previousHit(at), *hit); });
+                [&](size_t at) { return next.moves[at] >= 0 || !isSameFoundMessage(previousHit(at), hit); });
             if (!candidates.isEmpty())
                 next.moves[std::ranges::min(candidates)] = int(next.lines.size());
-            next.lines.push_back({.row = number, .hit = index++});
+            next.lines.push_back({.row = number, .hit = int(index)});
         }
     }
     if (std::ranges::equal(next.moves, std::views::iota(0, absent)))
@@ -72,9 +73,7 @@ FindRow FindLines::at(int line) const
 {
     const auto [number, hit] = lines.at(size_t(line));
     const FindRow &row = results->rows[size_t(number)];
-    if (hit < 0)
-        return row;
-    return {.id = row.id, .value = row.value, .name = row.name, .hits = {row.hits[size_t(hit)]}};
+    return hit < 0 ? row.shown() : row.part(size_t(hit));
 }
 
 std::vector<FoundLetters> FindLines::openMessages(const Ranges &selection) const
@@ -84,11 +83,13 @@ std::vector<FoundLetters> FindLines::openMessages(const Ranges &selection) const
         for (int line = first; line <= last; ++line)
             std::ranges::move(at(line).hits, std::back_inserter(selected));
     }
+    if (selection.empty())
+        std::ranges::copy(results->rows | std::views::transform(&FindRow::hits) | std::views::join,
+                          std::back_inserter(selected));
     std::vector<FoundLetters> found;
     for (auto &open : selection.empty() ? std::vector(results->open) : openMessagesOf(selected)) {
         // The messages may have been read through another connection to the same broker.
-        const auto hits = results->rows | std::views::transform(&FindRow::hits) | std::views::join;
-        const auto sample = *std::ranges::find(hits, open.letters.front(), &FindHit::letter);
+        const auto sample = *std::ranges::find(selected, open.letters.front(), &FindHit::letter);
         found.push_back({.connection = open.connection,
                          .connectionName = sample->connectionName,
                          .broker = sample->broker,

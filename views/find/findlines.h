@@ -16,7 +16,7 @@ struct FindLines
     struct Line
     {
         int row = 0;
-        int hit = -1; //!< -1: the row itself
+        int hit = -1; //!< see FindRow::part(); -1: the row itself
     };
     using Ranges = std::vector<std::pair<int, int>>; //!< first and last lines
 
@@ -28,8 +28,9 @@ struct FindLines
     [[nodiscard]] static FindLines arrange(std::shared_ptr<const FindResults> results, const FindLines &previous,
                                            const QSet<QString> &expanded, bool keepOrder);
 
-    [[nodiscard]] FindRow at(int line) const; //!< the line of a message has only that hit
-    //! What can be redriven in \a selection, or in all results if it is empty. Each message once. For a worker.
+    [[nodiscard]] FindRow at(int line) const; //!< FindRow::shown(), or the part for the line of a message
+    /*! What can be redriven in \a selection, or in all results if it is empty. Each message once. A near match is
+        included only if a selected line shows it. For a worker. */
     [[nodiscard]] std::vector<FoundLetters> openMessages(const Ranges &selection) const;
 };
 

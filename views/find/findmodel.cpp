@@ -18,6 +18,8 @@ namespace {
 
 pill::Tone toneOfResult(const FindRow &row)
 {
+    if (row.isNear)
+        return pill::Tone::Warning;
     if (row.isOutcomeUnknown())
         return row.isInProgress() ? pill::Tone::Neutral : pill::Tone::Warning;
     if (row.state() == FindState::Open || row.hasFailedAgain())
@@ -99,7 +101,7 @@ bool FindModel::isChild(int line) const
 
 bool FindModel::canExpand(int line) const
 {
-    return hasLine(line) && !isChild(line) && results().rows[size_t(m_lines->lines[size_t(line)].row)].hits.size() > 1;
+    return hasLine(line) && !isChild(line) && results().rows[size_t(m_lines->lines[size_t(line)].row)].partCount() > 1;
 }
 
 //! A running job is not replaced, or a steady stream of snapshots would never be shown.
@@ -165,8 +167,10 @@ QVariant FindModel::data(const QModelIndex &index, int role) const
     if (role != Qt::DisplayRole && role != Qt::ToolTipRole && role != toneRole)
         return {};
     // A value may have thousands of hits, so its row is not copied.
-    const FindRow child = isChild(line) ? m_lines->at(line) : FindRow();
-    const FindRow &row = isChild(line) ? child : results().rows[size_t(m_lines->lines[size_t(line)].row)];
+    const FindRow &whole = results().rows[size_t(m_lines->lines[size_t(line)].row)];
+    const bool isPart = isChild(line) || whole.hasOnlyNearMatches();
+    const FindRow part = isPart ? m_lines->at(line) : FindRow();
+    const FindRow &row = isPart ? part : whole;
     if (role == toneRole)
         return int(toneOfResult(row));
     if (role == Qt::DisplayRole && index.column() == WhenColumn && row.time())

@@ -113,7 +113,7 @@ void FindPage::showSearch(const FindQuery &query, const FindCoverage &coverage)
              std::ranges::all_of(coverage.gaps, &FindGap::isNote) ? QString() : findtexts::progress(coverage));
     m_notice->setCoverage(coverage,
                           !coverage.isRunning && (results.rows.empty() || results.count(FindState::NotFound) > 0));
-    m_field->setVisible(query.isList() && !query.field());
+    m_field->setVisible(query.needsField());
     showFields();
 
     const bool hasFinished = !coverage.isRunning && !m_progress->isHidden();

@@ -12,14 +12,15 @@ namespace dlo {
 
 namespace {
 
-QByteArray findCsvLine(const FindRow &row, const FindResults &results, const QString &notSearched)
+QByteArray findCsvLine(const FindRow &found, const FindResults &results, const QString &notSearched)
 {
+    const FindRow row = found.shown();
     const FindHit none;
     const FindHit &hit = row.hit() ? *row.hit() : none;
     const FindAction action = hit.action.value_or(FindAction());
     CsvRow line;
     line.text(row.value);
-    line.text(row.isOutcomeUnknown() ? QStringLiteral("unknown") : codeName(row.state()));
+    line.text(found.isOutcomeUnknown() ? QStringLiteral("unknown") : codeName(found.state()));
     line.text(findtexts::state(row, results.isPending));
     line.text(hit.connectionName);
     line.text(hit.key.queue);
@@ -31,8 +32,8 @@ QByteArray findCsvLine(const FindRow &row, const FindResults &results, const QSt
     line.text(row.match.excerpt);
     line.text(row.name);
     line.text(messageIdOf(hit));
-    line.number(std::ssize(row.hits));
-    line.text(row.state() == FindState::Open ? QString() : notSearched);
+    line.number(std::ssize(found.hits));
+    line.text(found.state() == FindState::Open ? QString() : notSearched);
     return line.bytes();
 }
 

@@ -61,6 +61,23 @@ QString redrivenState(const FindRow &row)
     return row.hasFailedAgain() ? Tr::tr("Redriven, failed again") : Tr::tr("Redriven");
 }
 
+QString messageState(const FindRow &row)
+{
+    if (row.isOutcomeUnknown())
+        return row.isInProgress() ? Tr::tr("In progress") : Tr::tr("Outcome unknown");
+    switch (row.state()) {
+    case FindState::Open:
+        return row.hasFailedAgain() ? Tr::tr("Open, failed again") : Tr::tr("Open");
+    case FindState::Redriven:
+        return redrivenState(row);
+    case FindState::Deleted:
+        return Tr::tr("Deleted");
+    case FindState::NotFound:
+        break;
+    }
+    return Tr::tr("Not found");
+}
+
 QStringList actionParts(const FindHit &hit)
 {
     const FindAction &action = *hit.action;
@@ -214,7 +231,8 @@ QString summary(const FindResults &results, const FindCoverage &coverage)
     add(Tr::tr("%1 deleted"), results.count(FindState::Deleted));
     add(Tr::tr("%1 in progress"), results.inProgress);
     add(Tr::tr("%1 with unknown outcome"), results.unknownOutcomes);
-    if (const qsizetype missing = results.count(FindState::NotFound); results.isPending)
+    add(Tr::tr("%1 with only a near match"), results.nearRows);
+    if (const qsizetype missing = results.count(FindState::NotFound) - results.nearRows; results.isPending)
         add(Tr::tr("%1 not found yet"), missing);
     else if (missing > 0)
         parts += Tr::tr("%1 not found %2").arg(number(missing), extent(coverage));
@@ -237,19 +255,10 @@ QString progress(const FindCoverage &coverage)
 
 QString state(const FindRow &row, bool isPending)
 {
-    if (row.isOutcomeUnknown())
-        return row.isInProgress() ? Tr::tr("In progress") : Tr::tr("Outcome unknown");
-    switch (row.state()) {
-    case FindState::Open:
-        return row.hasFailedAgain() ? Tr::tr("Open, failed again") : Tr::tr("Open");
-    case FindState::Redriven:
-        return redrivenState(row);
-    case FindState::Deleted:
-        return Tr::tr("Deleted");
-    case FindState::NotFound:
-        break;
-    }
-    return isPending ? Tr::tr("Searching…") : Tr::tr("Not found");
+    if (row.isNear)
+        return Tr::tr("Near match");
+    const bool mayBeFound = isPending && row.state() == FindState::NotFound && !row.isOutcomeUnknown();
+    return mayBeFound ? Tr::tr("Searching…") : messageState(row);
 }
 
 QString where(const FindRow &row)
@@ -257,21 +266,30 @@ QString where(const FindRow &row)
     if (!row.hit())
         return {};
     const QString first = place(row.hit()->connectionName, row.hit()->key.queue);
-    const auto alike = std::ranges::count(row.hits, row.state(), [](const auto &hit) { return hit->state; });
-    return alike == 1 ? first : Tr::tr("%1 and %2 more").arg(first, number(alike - 1));
+    const auto alike = row.isNear
+        ? std::ssize(row.nearMatches)
+        : std::ranges::count(row.hits, row.state(), [](const auto &hit) { return hit->state; });
+    return alike <= 1 ? first : Tr::tr("%1 and %2 more").arg(first, number(alike - 1));
 }
 
 QString why(const FindRow &row)
 {
     const FindHit *hit = row.hit();
     if (!hit)
-        return row.otherField.isEmpty() ? QString()
-                                        : Tr::tr("Only in another field: %1").arg(fieldName(row.otherField));
+        return row.nearMatches.empty() ? QString() : Tr::tr("Near match in %1").arg(where(row.shown()));
     if (hit->state == FindState::Open && hit->isRepeatFailure && !hit->letter && !hit->action)
         return Tr::tr("Search again to see the new error");
     QStringList parts = hit->action ? actionParts(*hit) : QStringList();
     if (hit->state == FindState::Open && !hit->cause.isEmpty())
         parts.prepend(oneLine(hit->cause));
+    if (row.isNear)
+        parts.prepend(messageState(row));
+    if (row.isNear || row.isInOtherField)
+        parts.prepend(match(row));
+    const auto open
+        = std::ranges::find(row.nearMatches, FindState::Open, [](const NearMatch &each) { return each.hit->state; });
+    if (!row.isNear && hit->state != FindState::Open && open != row.nearMatches.end())
+        parts.prepend(Tr::tr("A near match is open in %1").arg(place(open->hit->connectionName, open->hit->key.queue)));
     return parts.join(u"; ");
 }
 

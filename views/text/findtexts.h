@@ -15,7 +15,7 @@ namespace dlo::findtexts {
 [[nodiscard]] QString summary(const FindResults &results, const FindCoverage &coverage);
 [[nodiscard]] QString progress(const FindCoverage &coverage); //!< "Searched 1,255 messages and the history"
 
-//! "Open", "Open, failed again", "Redriven, held", "Outcome unknown", "Not found", or "Searching…" while \a isPending.
+//! "Open", "Open, failed again", "Redriven, held", "Near match", "Not found", or "Searching…" while \a isPending.
 [[nodiscard]] QString state(const FindRow &row, bool isPending = false);
 [[nodiscard]] QString where(const FindRow &row); //!< "Shop › orders", "Shop › orders and 2 more"
 [[nodiscard]] QString why(const FindRow &row); //!< the failure cause, "Run 31: <fix>", or the reason for a deletion

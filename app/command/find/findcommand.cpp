@@ -144,12 +144,14 @@ CommandPage findPage()
         .examples = {u"ORD-8812"_s, u"--values orders.csv --format csv"_s},
         .description
         = u"TEXT is a filter, such as ORD-8812 or '/orderId = 8812', and gives one row per message, exact matches "
-          "first. --values gives one row per value, in the order of the file, also for those that were not found.\n\n"
+          "first. --values gives one row per value, in the order of the file, also for those that were not found. "
+          "A value that is only spelled differently, or is part of a longer text, is a near match and is not found.\n\n"
           "Without a connection option, all saved connections are searched. A secret from the environment is then "
           "used only if exactly one of them needs that kind of secret.\n\n"
           "JSON: one object per row, with value, state (open, redriven, deleted or not-found), outcomeUnknown, "
           "failedAgain, connection, queue, group, id, atMs, error, run, entry, who, reason, verification, details, "
-          "name, field, match, exact, complete and others (the row's further messages). If outcomeUnknown is true, "
+          "name, field, match, exact, complete, others (the row's further messages) and near (its near matches). If "
+          "outcomeUnknown is true, "
           "the state is not certain; see the resolve command.\n\n"
           "The exit code is 0 if the search was complete, whether or not it found anything. Exit code 6 means that "
           "something was not searched; the warnings say what."_s,
@@ -159,7 +161,7 @@ CommandPage findPage()
                               u"Search for up to %1 values: lines, a comma-separated list or a spreadsheet column. Use - for standard input."_s
                                   .arg(ValueList::maxValues)},
                              {u"field"_s, u"PATH"_s,
-                              u"The field that holds the values. A name such as orderId also stands for order_id and /data/orderId. By default, the field that fits best."_s,
+                              u"The field that holds the values. A name such as orderId also stands for order_id and /data/orderId. By default, any field; for short numbers, the one that fits best."_s,
                               false, checkField, true},
                              {u"yes"_s,
                               {},

@@ -52,6 +52,14 @@ QByteArray findRowJson(const FindRow &row, const QString &field, bool isComplete
         JsonRecord other;
         others += addFoundMessage(other, {.hits = {hit}}).take();
     }
+    QByteArrayList nearMatches;
+    for (const NearMatch &each : row.nearMatches) {
+        JsonRecord other;
+        nearMatches += addFoundMessage(other, {.hits = {each.hit}})
+                           .textOrNull("field", each.match.field)
+                           .textOrNull("match", each.match.excerpt)
+                           .take();
+    }
     JsonRecord record;
     return addFoundMessage(record.text("value", row.value), row)
         .textOrNull("name", row.name)
@@ -60,6 +68,7 @@ QByteArray findRowJson(const FindRow &row, const QString &field, bool isComplete
         .flag("exact", row.hit() ? std::optional(row.match.isExact) : std::nullopt)
         .flag("complete", isComplete)
         .raw("others", QByteArray('[' + others.join(',') + ']'))
+        .raw("near", QByteArray('[' + nearMatches.join(',') + ']'))
         .take();
 }
 
@@ -67,7 +76,7 @@ void printFindTable(CommandOutput &out, const std::vector<FindRow> &rows, bool i
 {
     QList<QStringList> table{
         {isList ? u"VALUE"_s : u"MESSAGE"_s, u"STATE"_s, u"MATCH"_s, u"WHERE"_s, u"WHEN"_s, u"ID"_s, u"WHY"_s}};
-    for (const FindRow &row : rows) {
+    for (const FindRow &row : rows | std::views::transform(&FindRow::shown)) {
         table.append({row.name, findtexts::state(row), findtexts::match(row), findtexts::where(row),
                       row.time().transform(sentences::utcTime).value_or(QString()),
                       row.hit() ? messageIdOf(*row.hit()) : QString(), findtexts::why(row)});

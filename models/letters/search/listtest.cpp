@@ -125,9 +125,7 @@ ListTest::Outcome ListTest::findInFields(FieldReader &message) const
         visitMetadataFields(message.letter(), lookUp);
     if (isPayload || !isPart) {
         visitPayloadFields(message, lookUp);
-        const DecodedMessage *decoded = message.decoded();
-        outcome.isComplete
-            = decoded && decoded->unreadFields().isEmpty() && (decoded->json() || decoded->text().isValidUtf8());
+        outcome.isComplete = isPayloadReadable(message);
     }
     if (m_scope.kind == ListScope::Kind::Name && !outcome.hits.empty())
         keepNamed(outcome.hits, message);

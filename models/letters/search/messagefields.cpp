@@ -165,6 +165,12 @@ void visitMetadataFields(const LetterEntry &letter, const FieldVisitor &visit)
     visitText(Part::Partition, letter.partition().value_or(letter.partitionId()));
 }
 
+bool isPayloadReadable(FieldReader &message)
+{
+    const DecodedMessage *decoded = message.decoded();
+    return decoded && decoded->unreadFields().isEmpty() && (decoded->json() || decoded->text().isValidUtf8());
+}
+
 QString fieldWithSubject(FieldReader &message, const QString &subject)
 {
     QString found;

@@ -39,6 +39,8 @@ using FieldVisitor = std::function<void(const MessageField &)>;
 void visitPayloadFields(FieldReader &message, const FieldVisitor &visit);
 //! Visits the headers, the IDs and the partition's name.
 void visitMetadataFields(const LetterEntry &letter, const FieldVisitor &visit);
+//! False if visitPayloadFields() may have missed a value.
+[[nodiscard]] bool isPayloadReadable(FieldReader &message);
 //! The field of \a message that has the fieldSubject() of a column's header. Empty if there is none.
 [[nodiscard]] QString fieldWithSubject(FieldReader &message, const QString &subject);
 //! Whether \a value is unlikely to stand in an unrelated field by chance, as a short number does.

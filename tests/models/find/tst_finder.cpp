@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
+#include "find/hitlimit.h"
 #include "find/messagefinder.h"
 
 #include "find/findsource.h"
@@ -302,6 +303,22 @@ private Q_SLOTS:
         start(u"Order ID\n7003\n7004"_s);
         finish();
         QCOMPARE(states(), u"not-found not-found");
+    }
+
+    void nearMatchesAreOnlyExamples()
+    {
+        std::vector<DeadLetter> letters;
+        for (int number = 1; number <= 3 * HitLimit::maxNearMatches; ++number)
+            letters.push_back(letter(number, R"({"url":"/orders/ORD-1"})"));
+        letters.push_back(letter(99, R"({"orderId":"ORD-1","url":"/orders/ORD-2"})"));
+        m_shop->setLetters(letters);
+        start(u"ORD-1\nORD-2"_s, {.maxPartialMatches = 2});
+        finish();
+        QCOMPARE(states(), u"open not-found");
+        QCOMPARE(gaps(), u"");
+        QCOMPARE(std::ssize(m_finder->results()->rows.front().nearMatches), HitLimit::maxNearMatches);
+        QCOMPARE(m_finder->results()->nearRows, 1);
+        QCOMPARE(m_finder->results()->openMessageCount(), 1);
     }
 
     void rowsFollowTheJournal()

@@ -61,7 +61,8 @@ private Q_SLOTS:
         rows("$.items[*].sku 188123 part", {"8123"});
         rows("error: no mailbox ana@example.org word", {"error:mailbox"});
         rows("header:record.key K-5 exact; id: m-77 exact", {"K-5, m-77"});
-        rows("$.items[*].sku 007 exact; $.items[*].sku 188123 exact", {"007\n7\n188123\n8812"});
+        rows("$.items[*].sku 007 exact; $.items[*].sku 188123 exact; $.items[*].sku 007 word; /orderId ORD-8812 word",
+             {"007\n7\n188123\n8812"});
         rows("", {"orderId=555", "orderId=881", "9999"});
     }
     void namesTheField()
@@ -91,7 +92,8 @@ private Q_SLOTS:
 
     void readsBrokenPayloads()
     {
-        QCOMPARE(found(u"8812\n88"_s, "{\"orderId\":8812,\"next\":88"), u"payload:orderId 8812 exact"_s);
+        QCOMPARE(found(u"8812\n88"_s, "{\"orderId\":8812,\"next\":88"),
+                 u"payload:orderId 8812 exact; payload: {\"orderId\":8812,\"next\":88 part"_s);
         for (const QString &text : {u"8812"_s, u"8812,8813"_s, u"/orderId in (1)"_s, u"orderId=8812"_s}) {
             QVERIFY(query(text).match(LetterEntry::of({}), {}).isUntested);
             QVERIFY(!query(text).match(letter("{}"), {}).isUntested);

@@ -137,7 +137,9 @@ private Q_SLOTS:
             QCOMPARE(m_hits.size(), 1U);
             QCOMPARE(m_hits[id].key, sampleLetter(8812).key());
         }
-        QCOMPARE(m_hits[id].matches.size(), 2U);
+        QCOMPARE(std::ranges::count(m_hits[id].matches, false, &FieldMatch::isNear), 2);
+        search(u"ord-8812\nord-9999"_s);
+        QVERIFY(m_hits.size() == 1 && m_hits[id].matches.at(0).isNear);
         search(u"8812"_s, {.brokers = QSet{u"another"_s}});
         QVERIFY(m_hits.empty());
     }

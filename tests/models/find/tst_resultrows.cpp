@@ -153,19 +153,19 @@ private Q_SLOTS:
         m_input.query = FindQuery::ofList({.values = {u"8812"_s}, .header = u"Order ID"_s}, std::nullopt);
         add(6, u"/WorkOrder"_s, {u"8812"_s, u"/WorkOrder"_s});
         QCOMPARE(buildResults(m_input).openMessageCount(), 3);
-        add(7, u"/SalesOrder"_s, {u"0000008812"_s, u"/SalesOrder"_s});
-        QCOMPARE(buildResults(m_input).openMessageCount(), 4);
         m_input.field = u"/orderId"_s;
         QCOMPARE(buildResults(m_input).openMessageCount(), 2);
     }
 
-    void missingValueNamesTheFieldThatHasIt()
+    void valueInAnotherFieldIsNear()
     {
         useList();
         list(message(1));
         m_input.field = u"/invoiceId"_s;
         QCOMPARE(onlyRow().state(), FindState::NotFound);
-        QCOMPARE(onlyRow().otherField, u"/orderId");
+        QCOMPARE(onlyRow().shown().match.field, u"/orderId");
+        QCOMPARE(buildResults(m_input).nearRows, 1);
+        QVERIFY(buildResults(m_input).open.empty());
     }
 
     void runningActionIsNoUnknownOutcome()
@@ -189,6 +189,11 @@ private Q_SLOTS:
         QCOMPARE(row.name, u"row-1");
         QVERIFY(row.match.excerpt.isEmpty());
         QCOMPARE(rowsForOutput(m_input.query, results, true).front().name, u"secret");
+
+        useList();
+        m_input.field = u"/invoiceId"_s;
+        const FindRow nearRow = rowsForOutput(m_input.query, buildResults(m_input), false).front().shown();
+        QVERIFY(nearRow.isNear && nearRow.match.excerpt.isEmpty());
     }
 
     void longestListKeepsItsOrder()

@@ -203,17 +203,43 @@ private Q_SLOTS:
         QVERIFY(isShown("overviewPage") && !isShown("bandResults"));
     }
 
+    void aNearMatchIsRedrivenOnlyIfSelected()
+    {
+        search(u"ORD-8812\nord-8813\nORD-7777\n"_s);
+        QTRY_COMPARE(column(FindModel::StateColumn), u"Open|Near match|Not found"_s);
+        QCOMPARE(column(FindModel::WhereColumn), u"Shop › orders|Shop › orders|"_s);
+        QVERIFY(column(FindModel::WhyColumn).contains(u"|orderId: ORD-8813; Open; "_s));
+        QTRY_VERIFY(text("findCounts").startsWith(u"1 open · 1 with only a near match · 1 not found in"_s));
+        QTRY_COMPARE(button("findRedrive")->text(), u"Redrive 1…"_s);
+        table()->selectRow(1);
+        QTRY_COMPARE(button("findRedrive")->text(), u"Redrive 1 selected…"_s);
+        press(Qt::Key_F9);
+        click("planConfirm");
+        QTRY_VERIFY(column(FindModel::WhyColumn).contains(u"|orderId: ORD-8813; Redriven"_s));
+        QVERIFY(std::ranges::contains(m_shop->lettersThere(), u"row-8812"_s, &DeadLetter::rowId));
+        QVERIFY(!std::ranges::contains(m_shop->lettersThere(), u"row-8813"_s, &DeadLetter::rowId));
+    }
+
+    void shortNumbersNeedTheChosenField()
+    {
+        DeadLetter letter = order(1, u"orders"_s);
+        letter.payload = Slice::of(R"({"orderId":7001,"customerId":7002})"_ba);
+        m_shop->setLetters({letter});
+        search(u"Order ID\n7001\n7002\n"_s);
+        QTRY_COMPARE(column(FindModel::StateColumn), u"Open|Near match"_s);
+        QVERIFY(isShown("findField"));
+        auto *field = m_fixture->find<QComboBox>("findField");
+        QTest::keyClick(field, field->currentIndex() == 0 ? Qt::Key_Down : Qt::Key_Up);
+        QTRY_COMPARE(column(FindModel::StateColumn), u"Near match|Open"_s);
+    }
+
     void aListIsRedrivenAndExported()
     {
         const test::FakeBroker *events = addBroker(u"Events"_s, u"returns"_s, {8820, 8812});
-        search(u"ORD-8812\nORD-8813\nORD-8914\nORD-8820\n"_s);
+        search(u"ORD-8812\nORD-8813\nORD-7777\nORD-8820\n"_s);
         QTRY_COMPARE(column(FindModel::StateColumn), u"Open|Open|Not found|Open"_s);
         QCOMPARE(text("findHeading"), u"4 values of orderId"_s);
-        auto *field = m_fixture->find<QComboBox>("findField");
-        QTest::keyClick(field, Qt::Key_Down);
-        QTRY_COMPARE(column(FindModel::StateColumn), u"Not found|Not found|Open|Not found"_s);
-        QTest::keyClick(field, Qt::Key_Up);
-        QTRY_COMPARE(column(FindModel::StateColumn), u"Open|Open|Not found|Open"_s);
+        QVERIFY(!isShown("findField"));
         QTRY_COMPARE(button("findRedrive")->text(), u"Redrive 4…"_s);
 
         press(Qt::Key_Return);
@@ -244,7 +270,7 @@ private Q_SLOTS:
         QTRY_VERIFY(text("statusMessage").contains(u"report.csv"_s));
         QVERIFY(report.open(QIODevice::ReadOnly));
         const QByteArray csv = report.readAll().replace("\"", "");
-        QVERIFY2(csv.contains("ORD-8813,redriven") && csv.contains("ORD-8914,not-found"), csv.constData());
+        QVERIFY2(csv.contains("ORD-8813,redriven") && csv.contains("ORD-7777,not-found"), csv.constData());
 
         table()->selectRow(3);
         press(Qt::Key_Return);
