@@ -16,8 +16,10 @@
 #include "core/savefile.h"
 
 #include <QCoreApplication>
+#include <QCoroFuture>
 #include <QDateTime>
 #include <QFileInfo>
+#include <QtConcurrentRun>
 
 #include <cerrno>
 #include <ranges>
@@ -61,12 +63,19 @@ QCoro::Task<ExitCode> exportAll(CommandContext *context, CommandConnection *conn
     if (const auto begun = sink->begin(headOf(*connection, stream->query(), filter->line())); !begun)
         co_return exportFailed(context, file, begun.error().serverText);
     while (true) {
-        const auto letters = co_await filter->next(stream);
+        auto letters = co_await filter->next(stream);
         if (!letters)
             co_return letters.error();
         if (letters->empty())
             break;
         const auto decoded = co_await filter->decoded(&*letters);
+        if (!context->arguments().has(u"decrypted"_s)) {
+            auto omitting = QtConcurrent::run([&, decoder = MessageDecoder::of(connection->broker.get())] {
+                for (DeadLetter &letter : *letters)
+                    letter = withoutOmittedValues(std::move(letter), sink->format(), decoder);
+            });
+            co_await qCoro(omitting).waitForFinished();
+        }
         for (const auto &[letter, text] : std::views::zip(*letters, decoded)) {
             if (const auto added = sink->add(letter, text); !added)
                 co_return exportFailed(context, file, added.error().serverText);

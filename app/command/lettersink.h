@@ -31,6 +31,7 @@ public:
     [[nodiscard]] Result<void> add(const DeadLetter &letter, const std::optional<QByteArray> &decoded = std::nullopt);
     [[nodiscard]] Result<void> end();
 
+    [[nodiscard]] ExportFormat format() const { return m_format; }
     [[nodiscard]] qint64 letters() const { return m_letters; }
     [[nodiscard]] qint64 tooLarge() const { return m_tooLarge; }
     [[nodiscard]] qint64 leftOut() const { return m_leftOut; } //!< decrypted payloads, whose letters are written

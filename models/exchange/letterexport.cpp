@@ -7,6 +7,7 @@
 #include "exchange/letterswriter.h"
 #include "core/errorcode.h"
 #include "core/savefile.h"
+#include "masking/omittedpayload.h"
 
 #include <QBuffer>
 
@@ -101,7 +102,9 @@ std::optional<Error> writeTo(QIODevice &file, const LettersExport &what, ExportO
     for (auto it = letters.begin(); done && it != letters.end(); ++it) {
         if (stop.stop_requested())
             return stopped;
-        const DeadLetter letter = what.convert(*it);
+        DeadLetter letter = what.convert(*it);
+        if (!what.decrypted)
+            letter = withoutOmittedValues(std::move(letter), what.format, what.decoder);
         done = isTable ? exportRow(file, letter, what, outcome) : exportLine(writer, letter, what, outcome);
         if (counter)
             ++*counter;
@@ -116,6 +119,15 @@ std::optional<Error> writeTo(QIODevice &file, const LettersExport &what, ExportO
 }
 
 } // namespace
+
+DeadLetter withoutOmittedValues(DeadLetter letter, ExportFormat format, const MessageDecoder &decoder)
+{
+    // A line with the cipher text can be imported, so it keeps its headers as they are.
+    if (format != ExportFormat::Csv && !isDecrypted(letter.protection))
+        return letter;
+    const auto omitted = OmittedPayload::ofDecrypted(letter, decoder);
+    return omitted.removedFrom(std::move(letter));
+}
 
 ExportSurvey surveyLetters(const LetterList &letters)
 {

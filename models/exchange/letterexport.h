@@ -41,6 +41,9 @@ struct ExportSurvey
 //! Any thread; a million letters take some tens of milliseconds.
 [[nodiscard]] ExportSurvey surveyLetters(const LetterList &letters);
 
+//! For an export without decrypted payloads: \a letter without the values that its error quotes from one. May wait.
+[[nodiscard]] DeadLetter withoutOmittedValues(DeadLetter letter, ExportFormat format, const MessageDecoder &decoder);
+
 //! What is to be written. A value.
 struct LettersExport
 {

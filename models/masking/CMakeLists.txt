@@ -20,6 +20,8 @@ dlo_add_library(NAME masking ROOT ${PROJECT_SOURCE_DIR}/models
         masksurvey.h
         messagemasker.cpp
         messagemasker.h
+        omittedpayload.cpp
+        omittedpayload.h
         privatedata.cpp
         privatedata.h
         redaction.cpp

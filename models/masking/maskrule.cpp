@@ -14,8 +14,8 @@ namespace dlo {
 namespace {
 
 //! In the order of MaskRule::Kind.
-constexpr std::array patternIds{"pattern:email"_L1, "pattern:card"_L1, "pattern:secret"_L1,
-                                "pattern:phone"_L1, "pattern:iban"_L1, "pattern:ip"_L1};
+constexpr std::array patternIds{"pattern:email"_L1, "pattern:card"_L1, "pattern:secret"_L1,  "pattern:phone"_L1,
+                                "pattern:iban"_L1,  "pattern:ip"_L1,   "pattern:personal"_L1};
 
 } // namespace
 
@@ -49,6 +49,8 @@ QString MaskRule::title() const
         return tr("IBANs");
     case Kind::IpAddress:
         return tr("IP addresses");
+    case Kind::Personal:
+        return tr("Names, addresses and IDs");
     case Kind::Field:
     case Kind::Header:
         break;

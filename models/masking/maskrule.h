@@ -23,7 +23,8 @@ public:
         Phone,
         Iban,
         IpAddress,
-        // These have a name.
+        Personal, //!< see privatedata::looksPersonal()
+                  // These have a name.
         Field,
         Header
     };

@@ -82,13 +82,13 @@ MaskRules MaskRules::ofIds(const QStringList &ids)
 MaskRules MaskRules::builtIn()
 {
     using enum MaskRule::Kind;
-    return of({{Email}, {Card}, {Secret}});
+    return of({{Email}, {Card}, {Secret}, {Phone}, {Iban}, {IpAddress}, {Personal}});
 }
 
 MaskRules MaskRules::suspicious()
 {
-    using enum MaskRule::Kind;
-    MaskRules rules = builtIn() + of({{Phone}, {Iban}, {IpAddress}});
+    MaskRules rules = builtIn();
+    rules.m_rules.removeOne({MaskRule::Kind::Personal});
     rules.m_findsPersonalNames = true;
     return rules;
 }

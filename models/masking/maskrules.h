@@ -21,9 +21,9 @@ public:
     MaskRules(const QStringList &paths, const QStringList &headers);
     [[nodiscard]] static MaskRules of(const QList<MaskRule> &rules);
     [[nodiscard]] static MaskRules ofIds(const QStringList &ids);
-    //! For whatever is handed over: e-mail addresses, card numbers and secrets.
+    //! For whatever is handed over: every pattern.
     [[nodiscard]] static MaskRules builtIn();
-    //! Finds what still looks private in a masked message: every pattern, and fields with personal names.
+    //! Finds what still looks private in a masked message: builtIn(), with a rule for each personal field.
     [[nodiscard]] static MaskRules suspicious();
     [[nodiscard]] static bool isValidPath(const QString &path);
 

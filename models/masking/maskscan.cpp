@@ -268,7 +268,7 @@ void MaskScan::note(const QString &value, const MaskRule &rule)
     m_hits[rule].insert(value);
     if (rule.kind == MaskRule::Kind::Secret && privatedata::isDefaultPassword(value))
         return;
-    if (!rule.isPattern() || value.size() >= MaskedValues::shortestDistinct)
+    if (!rule.isPattern() || rule.kind == MaskRule::Kind::Personal || value.size() >= MaskedValues::shortestDistinct)
         m_values.add(value);
     // A number may be repeated without its spaces.
     if (const QString digits = privatedata::normalised(value); digits.size() >= 10 && digits.toULongLong() > 0)

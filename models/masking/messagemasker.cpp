@@ -31,6 +31,7 @@ MessageMasker::MessageMasker(const MaskScan &scan, MaskedValues others, Markers 
     , m_markers(markers)
     , m_lastNumber(scan.payload().stack.bytes().count(maskmarker::bytes))
     , m_hiddenWords(foldedWordsOf(scan.hiddenText().value_or(QString())))
+    , m_binary(scan.isHidden() && !scan.rules().masksPayloads() ? OmittedPayload(scan.payload()) : OmittedPayload())
 { }
 
 QString MessageMasker::text(const QString &text, Reach reach) const
@@ -65,9 +66,9 @@ QString MessageMasker::failure(const QString &text) const
     const bool mayQuoteHidden = m_scan.isHidden() && m_scan.rules().masksPayloads() && !text.isEmpty();
     if (wasReadFromMaskedValue(text) || (mayQuoteHidden && !m_scan.hiddenText()))
         return maskmarker::text;
-    QString masked = this->text(text, Reach::Failure);
+    const QString masked = this->text(text, Reach::Failure);
     if (!mayQuoteHidden)
-        return masked;
+        return m_binary.removedFrom(masked);
     return redact(masked, [this](const QString &reading) {
         MaskedValues quoted;
         for (const QString &word : foldedWordsOf(reading) & m_hiddenWords)
@@ -148,7 +149,7 @@ QByteArray MessageMasker::bytes(const MessagePart &part, Reach reach)
 QByteArray MessageMasker::header(const Header &header, const MessagePart &part)
 {
     const QByteArray &value = part.stack.payload();
-    if (m_scan.isHidden() && m_scan.rules().masksPayloads() && !m_scan.selectionOf(part).isWhole) {
+    if (m_scan.isHidden() && !m_scan.selectionOf(part).isWhole) {
         const QString own = QString::fromUtf8(value);
         const QString &error = m_scan.letter().error;
         const bool repeatsPayload = value.size() >= MaskedValues::shortestDistinct && isTextPayload(value)

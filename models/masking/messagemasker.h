@@ -4,6 +4,7 @@
 #pragma once
 
 #include "masking/maskscan.h"
+#include "masking/omittedpayload.h"
 
 namespace dlo {
 
@@ -22,7 +23,7 @@ public:
 
     //! In the encodings and envelopes of MaskScan::letter(). What has nothing to hide keeps its bytes.
     [[nodiscard]] DeadLetter letter();
-    //! An error text or stack trace. With paths and a payload that is hidden whole, it loses the payload's words.
+    //! An error text or stack trace. If the payload is hidden whole, it loses that payload's words.
     [[nodiscard]] QString failure(const QString &text) const;
     [[nodiscard]] QString text(const QString &text, MaskedValues::Reach reach = MaskedValues::Reach::Message) const;
 
@@ -39,6 +40,7 @@ private:
     qsizetype m_lastNumber = 0;
     qsizetype m_maskedNames = 0;
     QSet<QString> m_hiddenWords;
+    OmittedPayload m_binary; //!< a payload that the patterns hide whole
 };
 
 [[nodiscard]] QSet<QString> foldedWordsOf(const QString &text);

@@ -89,6 +89,7 @@ const QRegularExpression *expressionFor(Kind kind, const QString &text)
         return digitsIn(text) >= 10 ? &iban : nullptr;
     case Kind::IpAddress:
         return text.count(u'.') >= 3 ? &address : nullptr;
+    case Kind::Personal:
     case Kind::Field:
     case Kind::Header:
         break;
@@ -175,6 +176,8 @@ bool isNamed(Kind kind, const QString &name, QStringView value)
         return name.endsWith(u"iban");
     case Kind::IpAddress:
         return name == u"ip" || endsWithAny(name, {u"ipaddress", u"clientip", u"remoteaddr", u"forwardedfor"});
+    case Kind::Personal:
+        return looksPersonal(name, value);
     case Kind::Field:
     case Kind::Header:
         break;
@@ -185,8 +188,9 @@ bool isNamed(Kind kind, const QString &name, QStringView value)
 bool looksPersonal(const QString &name, QStringView value)
 {
     static const QRegularExpression personal(
-        uR"(\A(name|login|dob|ssn|zip|lat|lng|lon|line[12])\z|birth|passport|street)"
+        uR"(\A(name|login|dob|ssn|zip|lat|lng|lon|line[12])\z|birth|passport|street|geburts)"
         uR"(|(first|last|middle|full|given|family|sur|user|nick|display|customer|contact|holder|patient|recipient)name\z)"
+        uR"(|(vorname|nachname|stra(ss|ß)e|adresse)\z)"
         uR"(|(address(line)?\d?|zipcode|post(al)?code|latitude|longitude|taxid|nationalid|(account|security)number|holder|sessionid)\z)"_s);
     static const QRegularExpression random(uR"(\A(?=.*[a-z])(?=.*[A-Z])(?=(?:\D*+\d){3})[\w+/=-]{24,}\z)"_s);
     return (name.contains(personal) && !value.contains(u"://") && !value.contains(u'\\'))

@@ -25,7 +25,7 @@ struct NamedValue
 [[nodiscard]] QString normalised(QStringView name);
 // These take a normalised name.
 [[nodiscard]] bool isNamed(MaskRule::Kind kind, const QString &name, QStringView value);
-//! Worth asking the user about: a person's name, address or document, or a long random string.
+//! A person's name, address or document, or a long random string.
 [[nodiscard]] bool looksPersonal(const QString &name, QStringView value);
 //! It holds an error text or a stack trace, which may quote the payload.
 [[nodiscard]] bool isFailureText(const QString &name);

@@ -21,20 +21,24 @@ namespace {
 class FileMasking
 {
 public:
-    FileMasking(MaskRules rules, MessageDecoder decoder)
+    FileMasking(MaskRules rules, MessageDecoder decoder, bool withDecrypted)
         : m_rules(std::move(rules))
         , m_decoder(std::move(decoder))
+        , m_withDecrypted(withDecrypted)
     { }
 
     //! Call it for each message before any of the others.
     void scan(const LetterEntry &entry)
     {
-        if (m_rules.isEmpty())
-            return;
-        const MaskScan scan(m_rules, entry.letter(), m_decoder);
-        m_values.add(scan.values());
-        m_originals.insert(scan.originalPointer());
-        if (const QString error = MessageMasker(scan).failure(entry.error()); error != entry.error())
+        QString error = entry.error();
+        if (!m_rules.isEmpty()) {
+            const MaskScan scan(m_rules, entry.letter(), m_decoder);
+            m_values.add(scan.values());
+            m_originals.insert(scan.originalPointer());
+            error = MessageMasker(scan).failure(error);
+        }
+        error = omittedPayloadOf(entry).removedFrom(error);
+        if (error != entry.error())
             m_errors.insert({&entry.block(), entry.at()}, error);
     }
 
@@ -49,7 +53,7 @@ public:
             return m_decoder.portable(entry.letter());
         const MaskScan scan(m_rules, entry.letter(), m_decoder);
         MessageMasker masker(scan, m_values, MessageMasker::Markers::Numbered);
-        DeadLetter masked = masker.letter();
+        DeadLetter masked = omittedPayloadOf(entry).removedFrom(masker.letter());
         masked.error = error(entry);
         if (masker.text(masked.rowId) != masked.rowId) // it has to stay unique
             masked.rowId = QString::fromLatin1(maskmarker::numbered(++m_maskedRows));
@@ -70,7 +74,7 @@ public:
     [[nodiscard]] QString causeInFile(const LetterEntry &entry) const
     {
         const QString &own = failureCauseOf(entry, m_decoder).key;
-        if (m_rules.isEmpty() || (!hasWordsBeyondError(entry, own) && error(entry) == entry.error()))
+        if ((m_rules.isEmpty() || !hasWordsBeyondError(entry, own)) && error(entry) == entry.error())
             return own;
         const MaskScan scan(m_rules, entry.letter(), m_decoder);
         DeadLetter masked = MessageMasker(scan, m_values, MessageMasker::Markers::Numbered).letter();
@@ -98,8 +102,14 @@ public:
     }
 
 private:
+    [[nodiscard]] OmittedPayload omittedPayloadOf(const LetterEntry &entry) const
+    {
+        return m_withDecrypted ? OmittedPayload() : OmittedPayload::ofDecrypted(entry.letter(), m_decoder);
+    }
+
     MaskRules m_rules;
     MessageDecoder m_decoder;
+    bool m_withDecrypted;
     MaskedValues m_values;
     QSet<QString> m_originals;
     QHash<std::pair<const LetterBlock *, quint32>, QString> m_errors; //!< those that their own message changes
@@ -193,7 +203,7 @@ IncidentOutcome writeIncident(LettersExport what, const IncidentSources &sources
                               std::atomic<qint64> *done)
 {
     // Without a decoder, the export adds no decoded copy, which would not be masked.
-    FileMasking masking(sources.rules, std::exchange(what.decoder, {}));
+    FileMasking masking(sources.rules, std::exchange(what.decoder, {}), what.decrypted);
     for (auto it = what.letters.begin(); it != what.letters.end() && !stop.stop_requested(); ++it)
         masking.scan(*it);
     IncidentCauses causes(what, sources, masking);

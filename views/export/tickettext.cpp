@@ -163,12 +163,23 @@ bool Ticket::hasDecryptedSample() const
 TicketText ticketText(const Ticket &ticket)
 {
     const MaskScan scan(ticket.rules, ticket.sample, ticket.decoder);
-    const MaskedMessage masked = MaskedMessage::of(scan, ticket.decoder);
+    MaskedMessage masked = MaskedMessage::of(scan, ticket.decoder);
+    const QString ruledCause = maskedCause(LetterEntry::of(ticket.sample), ticket.rules, ticket.decoder);
+    QString cause = ruledCause;
+    if (!ticket.includesDecrypted) {
+        const QString error = OmittedPayload::ofDecrypted(ticket.sample, ticket.decoder).removedFrom(masked.error);
+        cause = withoutMaskedWords(cause, std::exchange(masked.error, error), error);
+    }
+    DeepLink link = linkToCause(ticket.link, ticket.sample, ticket.rules, ticket.decoder);
+    if (cause != ruledCause) {
+        link.cause.clear();
+        link.message = ticket.sample.rowId;
+    }
     const QString queue = markdown::escaped(visible(ticket.sample.address.queue));
     QStringList blocks{
         "## "_L1 + TicketTr::tr("Dead letters in %1 (%2)").arg(queue, markdown::escaped(visible(ticket.connection))),
         TicketTr::tr("As of %1.").arg(ticketTime(ticket.at)), "### "_L1 + TicketTr::tr("Failure cause"),
-        ticketBlock(maskedCause(LetterEntry::of(ticket.sample), ticket.rules, ticket.decoder))};
+        ticketBlock(cause)};
     CauseNote note = ticket.note;
     for (QString *text : {&note.text, &note.ticket})
         *text = MessageMasker(scan).text(*text);
@@ -179,9 +190,8 @@ TicketText ticketText(const Ticket &ticket)
     if (!note.isEmpty() || note.isUntied)
         blocks.append(markdown::escaped(causetexts::line(note)));
     if (!ticket.link.kind.isEmpty())
-        blocks.append(
-            TicketTr::tr("To open it, paste this into the filter of Dead Letter Office: %1")
-                .arg(u'<' + linkToCause(ticket.link, ticket.sample, ticket.rules, ticket.decoder).toString() + u'>'));
+        blocks.append(TicketTr::tr("To open it, paste this into the filter of Dead Letter Office: %1")
+                          .arg(u'<' + link.toString() + u'>'));
     blocks += ticketCounts(ticket) + ticketSample(ticket, scan, masked) + ticketActions(ticket.actions);
     blocks.append(markdown::escaped(masktexts::appliedRules(ticket.rules.ids())));
     TicketText text{.markdown = blocks.join("\n\n"_L1) + u'\n'};

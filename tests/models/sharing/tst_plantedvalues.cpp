@@ -97,9 +97,8 @@ private Q_SLOTS:
                 const QByteArray planted = sought.isEmpty() ? value : sought;
                 QTest::addRow("%s, %s, path", name.constData(), place)
                     << letter << planted << QStringList{QString::fromLatin1("$.." + name)};
-                if (name != "name")
-                    QTest::addRow("%s, %s, default", name.constData(), place)
-                        << letter << planted << MaskRules::builtIn().ids();
+                QTest::addRow("%s, %s, default", name.constData(), place)
+                    << letter << planted << MaskRules::builtIn().ids();
             };
             const QByteArray member = '\'' + name + "':'" + value + '\'';
             const QByteArray object = json('{' + member + '}');
@@ -152,6 +151,21 @@ private Q_SLOTS:
                                          << builtIn;
         for (const char *start : {"Authorization: Token ", "Cookie: a=1; sid=", "password2="})
             QTest::newRow(start) << message("{}", start + "q7Zk29xLm4Vb"_ba) << "q7Zk29xLm4Vb"_ba << builtIn;
+        const QMap<QByteArray, QByteArray> personal{
+            {"firstName", "Qiu"},           {"last_name", "Quillfeather"},
+            {"street", "12 Larkspur Lane"}, {"postalCode", "SW1A 2QX"},
+            {"dateOfBirth", "1984-02-29"},  {"phone", "030 5550 1234"},
+            {"note", "+49 30 55501234"},    {"account", "DE89370400440532013000"},
+            {"ssn", "078-05-1120"},         {"socialSecurityNumber", "219-09-9999"},
+            {"passportNo", "C01X00T47"},    {"origin", "203.0.113.77"},
+            {"Nachname", "Quillfeder"}};
+        for (const auto &[name, value] : personal.asKeyValueRange()) {
+            QTest::newRow(name.constData())
+                << message("{'customer':{'" + name + "':'" + value + "'}}", "rejected " + value + '!')
+                << QByteArray(value + (value.size() < 4 ? "!" : "")) << builtIn;
+        }
+        QTest::newRow("quoted from a binary payload")
+            << message("\x0a\x01x\x12\x05QuillB", "no customer Quill") << "customer Quill"_ba << builtIn;
         QTest::newRow("card in a note") << message("{'note':'use 5555 5555 5555 4444.'}") << "5555 4444"_ba << builtIn;
         QTest::newRow("password in a URL")
             << message("{}", "postgres://app:hunter2@db/shop") << "hunter2"_ba << builtIn;
@@ -167,6 +181,42 @@ private Q_SLOTS:
         const Incident incident = FileSummary::read(path(), false)->incident;
         QCOMPARE(incident.maskRules, rules);
         QCOMPARE(incident.causes.at(0).cause, causeOfError(received().error).key);
+    }
+
+    void anErrorDoesNotQuoteAnOmittedPayload_data()
+    {
+        QTest::addColumn<QByteArray>("payload");
+        const QByteArray object = json("{'who':'Zoltan Quill','code':'k9','due':73519,'qty':3}");
+        QTest::newRow("JSON") << object;
+        QTest::newRow("nested") << QByteArray("{'data':" + inString(object) + '}');
+        QTest::newRow("Base64") << object.toBase64();
+        QTest::newRow("XML") << "<a><who>Zoltan Quill</who><due>73519</due></a>"_ba;
+    }
+    void anErrorDoesNotQuoteAnOmittedPayload()
+    {
+        QFETCH(QByteArray, payload);
+        DeadLetter letter = message(payload, "Dear Mr Quill: 73519 owed by zoltan quill after 3 tries");
+        letter.protection = Protection::DecryptedByBroker;
+        for (const bool decrypted : {false, true}) {
+            LettersExport what{
+                .file = path(), .replace = true, .decrypted = decrypted, .letters = LetterEntry::ofAll({letter})};
+            QByteArrayList files;
+            for (const MaskRules &rules : {MaskRules(), MaskRules::builtIn()}) {
+                QVERIFY(!writeIncident(what, {.rules = rules}).file.error);
+                QFile file(path());
+                QVERIFY(file.open(QFile::ReadOnly));
+                files << file.readAll();
+            }
+            for (const ExportFormat format : {ExportFormat::Letters, ExportFormat::Csv}) {
+                what.format = format;
+                files << copyLetters(what, 100'000).bytes;
+            }
+            for (const QByteArray &file : std::as_const(files)) {
+                QVERIFY2(file.contains("after 3 tries"), file.constData());
+                for (const char *value : {"Zoltan", "Quill", "73519"})
+                    QVERIFY2(reveals(file, value) == decrypted, file.constData());
+            }
+        }
     }
 
     void aValueIsGoneFromOtherMessagesNotesAndFixes()
@@ -228,7 +278,10 @@ private Q_SLOTS:
             "{'first-name':'Zoltan','lastName':'Quill','note':'DE89 3704 0044 0532 0130 00','to':'a@example.org'}",
             "no answer at +49 30 1234567", {{u"x-username"_s, "zq77"}});
         MaskSurvey before;
-        before.add(MaskScan(MaskRules::builtIn(), letter, {}), {}, false);
+        before.add(MaskScan(MaskRules::of({{MaskRule::Kind::Email}}), letter, {}), {}, false);
+        MaskSurvey byDefault;
+        byDefault.add(MaskScan(MaskRules::builtIn(), letter, {}), {}, false);
+        QVERIFY(byDefault.suspects.empty());
         QCOMPARE(before.hidden.at({MaskRule::Kind::Email}), 1);
         const MaskRules proposed = MaskRules::of(QMap(before.suspects).keys());
         QCOMPARE(proposed.ids().join(u' '),

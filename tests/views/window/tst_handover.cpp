@@ -321,9 +321,12 @@ private Q_SLOTS:
         };
         QTRY_COMPARE(row(0), u"E-mail addresses: 3 hidden"_s);
         QCOMPARE(row(1), u"Card numbers: none found"_s);
-        QCOMPARE(row(3), u"lastName: 3 readable"_s);
-        QVERIFY(rules->setData(rules->index(3, 0), Qt::Checked, Qt::CheckStateRole));
-        QTRY_COMPARE(row(3), u"lastName: 3 hidden"_s);
+        QCOMPARE(row(6), u"Names, addresses and IDs: 3 hidden"_s);
+        QCOMPARE(rules->rowCount(), 7);
+        QVERIFY(rules->setData(rules->index(6, 0), Qt::Unchecked, Qt::CheckStateRole));
+        QTRY_COMPARE(row(7), u"lastName: 3 readable"_s);
+        QVERIFY(rules->setData(rules->index(7, 0), Qt::Checked, Qt::CheckStateRole));
+        QTRY_COMPARE(row(7), u"lastName: 3 hidden"_s);
         QTest::keyClicks(m_ours->find<QLineEdit>("maskReviewField"), u"remark"_s);
         QVERIFY(!m_ours->find<QPushButton>("exportStart")->isEnabled());
         QTest::keyClick(m_ours->find<QLineEdit>("maskReviewField"), Qt::Key_Return);

@@ -168,6 +168,18 @@ private Q_SLOTS:
         ticket.sample.protection = Protection::DecryptedByBroker;
         QVERIFY(!ticketText(ticket).markdown.contains(u"8813"));
     }
+
+    void theTicketDoesNotQuoteAnOmittedPayload()
+    {
+        Ticket ticket;
+        ticket.sample = {.error = u"Mr Quill is unknown"_s, .payload = Slice::of(R"({"who":"Zoltan Quill"})"_ba)};
+        ticket.sample.protection = Protection::DecryptedByBroker;
+        ticket.link.kind = u"queen"_s;
+        const QString text = ticketText(ticket).markdown;
+        QVERIFY2(text.contains(u"Mr ***MASKED*** is unknown") && !text.contains(u"Quill"), qPrintable(text));
+        ticket.includesDecrypted = true;
+        QVERIFY(ticketText(ticket).markdown.contains(u"Mr Quill is unknown"));
+    }
 };
 
 QTEST_MAIN(TestNamedMessages)
