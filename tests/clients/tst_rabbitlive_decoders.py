@@ -338,6 +338,18 @@ class Decryption(DecoderCase):
             self.execute("--yes-sent-before")
         self.assertEqual(self.remaining("orders"), [sealed] * 2)
 
+    def test_a_table_does_not_quote_the_decrypted_payload(self):
+        headers = {
+            "x-original-exchange": "",
+            "x-original-routingKey": "orders",
+            "x-exception-message": f"No order {SECRET}-000 here",
+            "x-exception-stacktrace": "java.lang.Error",
+        }
+        self.fill(DLQ, [message(Jwe().seal(plain(0)), headers)])
+        self.program.run("export", DLQ, "table.csv", "--format", "csv")
+        table = (self.program.home / "table.csv").read_text()
+        self.assertIn("No order ***MASKED*** here", table)
+
     def test_dry_run_hides_the_decrypted_change(self):
         sealed = self.seed([Jwe().seal(plain(0))])
         self.plan(*self.fix)

@@ -108,14 +108,14 @@ class FindTest(DesktopCase):
         report += [(each, "not-found") for each in MISSING]
         self.search("Order ID\r\n" + "".join(f"{value}\r\n" for value, _ in report))
         app.find("200 values of orderId", "label")
-        app.find_text("178 open · 1 redriven · 1 deleted · 20 not found")
+        app.find_text("178 open · 1 redriven · 1 deleted · 20 with only a near match")
         app.click("Redrive 178…", "push button")  # 4
         review = app.dialog("Redrive search results")
         app.find(re.compile("^178 of 178 ready"), "label", review)
         time.sleep(READING_TIME)  # the dialog ignores an earlier click
         app.click("Redrive 178 messages", "push button", review)  # 5
         app.wait_until_closed(review)
-        self.consume_until("179 redriven · 1 deleted · 20 not found")
+        self.consume_until("179 redriven · 1 deleted · 20 with only a near match")
         self.assertEqual(self.export(), report)  # 6
 
         for (broker, queue), ids in self.listed.items():

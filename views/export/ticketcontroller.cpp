@@ -168,14 +168,11 @@ QCoro::Task<void> TicketController::copy(Ticket ticket)
         ticket.actions = co_await redrivesummary::withVerdicts(journal, *ticket.actions);
     }
     auto writing = QtConcurrent::run(ticketText, ticket);
-    const TicketText text = co_await writing;
+    const QString text = co_await writing;
     if (!self || generation != m_generation)
         co_return;
-    QGuiApplication::clipboard()->setText(text.markdown);
-    Q_EMIT told(
-        !text.suspects.isEmpty()
-            ? tr("Ticket text copied. Still readable, and perhaps private: %1.").arg(text.suspects.join(", "_L1))
-            : tr("Ticket text copied with the masking rules applied."));
+    QGuiApplication::clipboard()->setText(text);
+    Q_EMIT told(tr("Ticket text copied with the masking rules applied."));
 }
 
 } // namespace dlo

@@ -8,7 +8,7 @@
 #include "letters/groups/maskedgroups.h"
 #include "letters/names/messagenamer.h"
 #include "masking/markdown.h"
-#include "masking/masksurvey.h"
+#include "masking/maskedmessage.h"
 #include "views/text/causetexts.h"
 #include "views/text/masktexts.h"
 #include "views/text/sentences.h"
@@ -160,7 +160,7 @@ bool Ticket::hasDecryptedSample() const
     return isDecrypted(sample.protection) || (chain && chain->hasDecrypted());
 }
 
-TicketText ticketText(const Ticket &ticket)
+QString ticketText(const Ticket &ticket)
 {
     const MaskScan scan(ticket.rules, ticket.sample, ticket.decoder);
     MaskedMessage masked = MaskedMessage::of(scan, ticket.decoder);
@@ -194,12 +194,7 @@ TicketText ticketText(const Ticket &ticket)
                           .arg(u'<' + link.toString() + u'>'));
     blocks += ticketCounts(ticket) + ticketSample(ticket, scan, masked) + ticketActions(ticket.actions);
     blocks.append(markdown::escaped(masktexts::appliedRules(ticket.rules.ids())));
-    TicketText text{.markdown = blocks.join("\n\n"_L1) + u'\n'};
-    MaskSurvey survey;
-    survey.add(scan, ticket.decoder, ticket.includesDecrypted);
-    for (const auto &[rule, suspect] : survey.suspects)
-        text.suspects << visible(rule.title());
-    return text;
+    return blocks.join("\n\n"_L1) + u'\n';
 }
 
 } // namespace dlo

@@ -30,14 +30,9 @@ struct Ticket
     [[nodiscard]] bool hasDecryptedSample() const;
 };
 
-struct TicketText
-{
-    QString markdown = {};
-    QStringList suspects = {}; //!< what still looks private in the sample
-};
 //! Markdown with the failure cause, counts, a masked sample and the actions taken. Times are in UTC, because the reader
 //! may be anywhere. Reads every loaded message, so call it on a worker.
-[[nodiscard]] TicketText ticketText(const Ticket &ticket);
+[[nodiscard]] QString ticketText(const Ticket &ticket);
 //! \a list narrowed to the failure cause of \a sample, or to that message if the cause has a masked value.
 [[nodiscard]] DeepLink linkToCause(DeepLink list, const DeadLetter &sample, const MaskRules &rules,
                                    const MessageDecoder &decoder);

@@ -164,9 +164,9 @@ private Q_SLOTS:
         Ticket ticket;
         ticket.sample = m_session->letters().letter(0).value();
         ticket.loaded = m_session->letters().store().snapshot();
-        QVERIFY(ticketText(ticket).markdown.contains(u"| orderId | ID |"));
+        QVERIFY(ticketText(ticket).contains(u"| orderId | ID |"));
         ticket.sample.protection = Protection::DecryptedByBroker;
-        QVERIFY(!ticketText(ticket).markdown.contains(u"8813"));
+        QVERIFY(!ticketText(ticket).contains(u"8813"));
     }
 
     void theTicketDoesNotQuoteAnOmittedPayload()
@@ -175,10 +175,10 @@ private Q_SLOTS:
         ticket.sample = {.error = u"Mr Quill is unknown"_s, .payload = Slice::of(R"({"who":"Zoltan Quill"})"_ba)};
         ticket.sample.protection = Protection::DecryptedByBroker;
         ticket.link.kind = u"queen"_s;
-        const QString text = ticketText(ticket).markdown;
+        const QString text = ticketText(ticket);
         QVERIFY2(text.contains(u"Mr ***MASKED*** is unknown") && !text.contains(u"Quill"), qPrintable(text));
         ticket.includesDecrypted = true;
-        QVERIFY(ticketText(ticket).markdown.contains(u"Mr Quill is unknown"));
+        QVERIFY(ticketText(ticket).contains(u"Mr Quill is unknown"));
     }
 };
 
