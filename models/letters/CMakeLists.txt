@@ -3,16 +3,10 @@ dlo_add_library(NAME letters ROOT ${PROJECT_SOURCE_DIR}/models
         expirywatch.cpp
         expirywatch.h
         groups/chunks.h
-        groups/commonfields.cpp
-        groups/commonfields.h
-        groups/commontally.cpp
-        groups/commontally.h
         groups/groupby.cpp
         groups/groupby.h
         groups/groupreader.cpp
         groups/groupreader.h
-        groups/letterfields.cpp
-        groups/letterfields.h
         groups/letterfollower.cpp
         groups/letterfollower.h
         groups/lettergroups.cpp

@@ -16,10 +16,6 @@ dlo_add_library(NAME views_causes ROOT ${PROJECT_SOURCE_DIR}
         causespane.h
         causetext.cpp
         causetext.h
-        commondialog.cpp
-        commondialog.h
-        commonrows.cpp
-        commonrows.h
         groupbychoice.cpp
         groupbychoice.h
         groupdelegate.cpp

@@ -10,7 +10,6 @@
 #include "session/session.h"
 #include "views/causes/causechoice.h"
 #include "views/causes/causenotedialog.h"
-#include "views/causes/commondialog.h"
 #include "views/causes/groupbychoice.h"
 #include "views/causes/grouprows.h"
 #include "views/causes/groupstable.h"
@@ -59,10 +58,6 @@ CausesPane::CausesPane(QSettings &settings, QWidget *parent)
     , m_step(add("groupsNextStep", tr("Take the ne&xt step"), tr("Press the button in this row (Space)")))
     , m_filter(add("groupsFilter", tr("Filter to these &messages"), tr("Show only these messages in the list (Enter)")))
     , m_select(add("groupsSelect", tr("&Select these messages"), tr("Show only these messages and select them all")))
-    , m_common(add("groupsCommon", tr("Find &common fields…"),
-                   tr("Find the fields that set these messages apart from the rest")))
-    , m_commonOfSelected(add("groupsCommonSelected", tr("Find common fields in se&lection…"),
-                             tr("Find the fields that set the messages selected in the list apart from the rest")))
     , m_note(add("groupsNote", tr("Decision and &note…"),
                  tr("Wait with this row, forget its decision, or edit its owner, ticket and note (F2)")))
     , m_ticket(add("groupsTicket", tr("O&pen ticket"), tr("Open the ticket of this row in the browser")))
@@ -90,7 +85,6 @@ CausesPane::CausesPane(QSettings &settings, QWidget *parent)
     connect(m_table, &GroupsTable::noteRequested, m_note, &QAction::trigger);
     connect(m_table, &GroupsTable::ticketRequested, this, &CausesPane::openTicket);
     connect(m_rows, &GroupRows::dataChanged, this, &CausesPane::updateActions);
-    connect(&DisplayMask::instance(), &DisplayMask::changed, this, [this] { delete m_dialog; });
     m_onlyFiltered->setChecked(m_settings.value(ofKey, false).toBool());
     m_choice->restore(m_settings.value(byKey).toString());
     updateUi();
@@ -134,8 +128,6 @@ void CausesPane::buildMenu()
     m_menu->addSeparator();
     m_menu->addActions({m_filter, m_select, m_note, m_ticket});
     m_menu->addSeparator();
-    m_menu->addActions({m_common, m_commonOfSelected});
-    m_menu->addSeparator();
     m_menu->addAction(m_onlyFiltered);
     m_rows->setOf(LetterSnapshot::Of::InRange);
     m_onlyFiltered->setCheckable(true);
@@ -146,8 +138,6 @@ void CausesPane::buildMenu()
     connect(m_step, &QAction::triggered, this, [this] { takeStep(m_table->currentIndex().row()); });
     connect(m_filter, &QAction::triggered, this, [this] { choose(m_table->currentIndex().row(), Then::FocusList); });
     connect(m_select, &QAction::triggered, this, [this] { choose(m_table->currentIndex().row(), Then::SelectAll); });
-    connect(m_common, &QAction::triggered, this, &CausesPane::askAboutGroup);
-    connect(m_commonOfSelected, &QAction::triggered, this, &CausesPane::selectionAsked);
     connect(m_note, &QAction::triggered, this, &CausesPane::editNote);
     connect(m_ticket, &QAction::triggered, this, [this] { openTicket(m_table->currentIndex().row()); });
     m_table->setContextMenuPolicy(Qt::CustomContextMenu);
@@ -426,11 +416,10 @@ void CausesPane::updateActions()
     const bool has = m_choice->groupBy()
         && m_rows->group(m_table->isVisible() ? m_table->currentIndex().row() : m_table->highlighted());
     m_step->setVisible(m_table->isVisible());
-    for (QAction *action : {m_step, m_filter, m_select, m_common})
+    for (QAction *action : {m_step, m_filter, m_select})
         action->setEnabled(has);
     m_note->setEnabled(has && m_rows->acceptsNotes());
     m_ticket->setVisible(has && m_rows->noteAt(m_table->currentIndex().row()).ticketUrl().has_value());
-    m_commonOfSelected->setEnabled(m_letters != nullptr);
     const QString noCause = has && m_table->highlighted() >= 0 ? QString() : tr("Select a failure cause first.");
     for (const Redrive &redrive : m_redrives) {
         const QString reason = redrive.whyNot.isEmpty() ? noCause : redrive.whyNot;
@@ -470,7 +459,7 @@ void CausesPane::choose(int row, Then then)
         clearCause(); // the actions must not apply to the row that was chosen before
         notify(Banner::Kind::Info,
                {tr("This row cannot be expressed as a filter."),
-                tr("Group by another field, or use “Find common fields”.")});
+                tr("Group by another field.")});
         return;
     }
     if (!clause->isExact && then == Then::SelectAll) {
@@ -534,35 +523,6 @@ void CausesPane::openTicket(int row)
     const auto url = m_rows->noteAt(row).ticketUrl();
     if (url && !QDesktopServices::openUrl(*url))
         notify(Banner::Kind::Warning, {tr("Could not open a browser."), tr("Press F2 to copy the address.")});
-}
-
-void CausesPane::askAboutGroup()
-{
-    const LetterGroup *group = m_rows->group(m_table->currentIndex().row());
-    if (!group)
-        return;
-    const GroupBy &by = m_rows->groups().by;
-    openCommon({.letters = m_rows->snapshot(), .group = LettersOfGroup{.by = by, .key = group->value.key}},
-               m_table->currentIndex().siblingAtColumn(GroupRows::Value).data().toString());
-}
-
-void CausesPane::askAboutSelected(LetterList letters)
-{
-    if (letters.empty()) {
-        notify(Banner::Kind::Info, {tr("No messages selected."), tr("Select messages in the list first.")});
-        return;
-    }
-    openCommon({.letters = m_rows->snapshot(), .group = std::move(letters)}, tr("Selected messages"));
-}
-
-void CausesPane::openCommon(CommonQuestion question, const QString &title)
-{
-    delete m_dialog;
-    m_dialog = new CommonDialog(title, this);
-    connect(m_dialog, &CommonDialog::filterRequested, this, &CausesPane::commonFilterRequested);
-    question.masks = DisplayMask::active();
-    m_dialog->ask(std::move(question));
-    m_dialog->show();
 }
 
 void CausesPane::showNotesError(const Error &error)

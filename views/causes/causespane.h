@@ -4,8 +4,6 @@
 #pragma once
 
 #include "core/error.h"
-#include "letters/groups/commonfields.h"
-#include "letters/letterlist.h"
 #include "letters/lettertablemodel.h"
 #include "journal/verdict.h"
 #include "session/causenote.h"
@@ -32,7 +30,6 @@ class Session;
 
 class CauseChoice;
 class CauseNoteDialog;
-class CommonDialog;
 class GroupByChoice;
 class GroupRows;
 class GroupsTable;
@@ -87,8 +84,6 @@ public:
     void setRestrictions(const std::function<QString(RedriveAction)> &whyNot);
     void setBroker(const Session &session); //!< call it before setRestrictions()
     void addCauseAction(QAction *action); //!< to the menu, after the redrive actions
-    //! What \a letters, which were selected in the list, have in common.
-    void askAboutSelected(LetterList letters);
     void showNotesError(const Error &error);
 
     [[nodiscard]] const QByteArray &requestedKey() const { return m_requested.key; } //!< during filterRequested()
@@ -96,11 +91,8 @@ public:
 Q_SIGNALS:
     //! \a clause is to replace causeClause() in the list's filter; empty: to remove it.
     void filterRequested(const QString &clause, dlo::CausesPane::Then then);
-    //! The same for a field that the messages have in common; it also replaces the previous such \a clause.
-    void commonFilterRequested(const QString &clause);
     //! For all messages of the row with this GroupValue::key.
     void redriveRequested(dlo::RedriveAction action, const QByteArray &key);
-    void selectionAsked(); //!< askAboutSelected() is to be called
     void groupByChanged(); //!< notes are wanted
     void causeChanged(); //!< causeClause() may have changed
     void stepRequested(const QByteArray &key); //!< one that leads to a review
@@ -147,8 +139,6 @@ private:
     void clearCause();
     void editNote();
     void openTicket(int row);
-    void askAboutGroup();
-    void openCommon(CommonQuestion question, const QString &title);
 
     QSettings &m_settings;
     QPointer<LetterTableModel> m_letters;
@@ -165,8 +155,6 @@ private:
     QAction *m_step;
     QAction *m_filter;
     QAction *m_select;
-    QAction *m_common;
-    QAction *m_commonOfSelected;
     QAction *m_note;
     QAction *m_ticket;
     QAction *m_onlyFiltered;
@@ -181,7 +169,6 @@ private:
     QPointer<CauseChoice> m_dropDown;
     QPointer<QWidget> m_notices;
     QTimer m_clock; //!< "3 min ago" grows older
-    QPointer<CommonDialog> m_dialog;
     QPointer<CauseNoteDialog> m_noteDialog;
 };
 

@@ -103,48 +103,6 @@ QString value(const GroupBy &by, const GroupValue &value)
     return by.kind == GroupBy::Kind::Group ? sentences::groupName(value.text) : visible(value.text);
 }
 
-QString value(const LetterField &field, const GroupValue &value)
-{
-    if (field.kind == LetterField::Kind::Group)
-        return sentences::groupName(value.text);
-    const bool isOurs = field.kind == LetterField::Kind::Member || field.kind == LetterField::Kind::Header;
-    return isOurs ? ofPayload(value) : visible(value.text);
-}
-
-QString field(const LetterField &field)
-{
-    switch (field.kind) {
-    case LetterField::Kind::Signature:
-        return Groups::tr("Error");
-    case LetterField::Kind::Queue:
-        return Groups::tr("Queue");
-    case LetterField::Kind::Group:
-        return Groups::tr("Consumer group");
-    case LetterField::Kind::Partition:
-        return Groups::tr("Partition");
-    case LetterField::Kind::Producer:
-        return Groups::tr("Producer");
-    case LetterField::Kind::Header:
-        return Groups::tr("Header %1").arg(visible(field.name));
-    case LetterField::Kind::Member:
-        break;
-    }
-    return Groups::tr("Payload %1", "a JSON Pointer").arg(visible(field.name));
-}
-
-QString common(const CommonField &common)
-{
-    switch (common.is) {
-    case CommonField::Is::There:
-        return Groups::tr("(present)");
-    case CommonField::Is::Missing:
-        return Groups::tr("(missing)");
-    case CommonField::Is::Same:
-        break;
-    }
-    return value(common.field, common.value);
-}
-
 QString share(double share)
 {
     const double percent = share * 100;

@@ -3,7 +3,6 @@
 
 #pragma once
 
-#include "letters/groups/commonfields.h"
 #include "letters/groups/lettergroups.h"
 
 #include <QString>
@@ -15,12 +14,6 @@ namespace dlo::grouptexts {
 [[nodiscard]] QString by(const GroupBy &by);
 //! A value as it is to be shown in one line, see visible().
 [[nodiscard]] QString value(const GroupBy &by, const GroupValue &value);
-//! The same of a field of letters.
-[[nodiscard]] QString value(const LetterField &field, const GroupValue &value);
-//! "Queue", "Header “retry-of”", "Payload /customer/country".
-[[nodiscard]] QString field(const LetterField &field);
-//! "IT", "is there", "is missing".
-[[nodiscard]] QString common(const CommonField &common);
 //! "31 %"; less than one is said so, and nearly all is not all.
 [[nodiscard]] QString share(double share);
 //! "12 groups of 3,400 letters."

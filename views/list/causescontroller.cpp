@@ -85,13 +85,7 @@ CausesController::CausesController(Workspace &workspace, CausesPane &pane, Lette
     connect(m_notes, &GroupNotes::failed, &pane, &CausesPane::showNotesError);
     connect(&pane, &CausesPane::groupByChanged, this, &CausesController::updateNotes);
     connect(&pane, &CausesPane::filterRequested, this, &CausesController::filter);
-    connect(&pane, &CausesPane::commonFilterRequested, this, [this](const QString &clause) {
-        filter(clause, CausesPane::Then::FocusList);
-        m_commonClause = clause;
-    });
     connect(&pane, &CausesPane::redriveRequested, this, &CausesController::collect);
-    connect(&pane, &CausesPane::selectionAsked, this,
-            [this] { m_pane.askAboutSelected(m_letters.table()->selectedLetters()); });
     connect(&pane, &CausesPane::causeChanged, this, &CausesController::followCause);
     connect(&pane, &CausesPane::noteEdited, this, &CausesController::keepNote);
     connect(pane.rows(), &LetterGroupsModel::computed, this, &CausesController::findLegacyNotes);
@@ -102,7 +96,6 @@ CausesController::CausesController(Workspace &workspace, CausesPane &pane, Lette
 
 void CausesController::sessionChanged()
 {
-    m_commonClause.clear();
     m_then = CausesPane::Then::Nothing;
     m_afterLoad = nullptr;
     m_collecting.cancel();
@@ -138,8 +131,6 @@ void CausesController::filter(const QString &clause, CausesPane::Then then)
     }
     QString line = m_letters.filterText();
     line = searchline::without(line, m_pane.causeClause()).value_or(line);
-    if (!clause.isEmpty() && then != CausesPane::Then::Nothing)
-        line = searchline::without(line, std::exchange(m_commonClause, {})).value_or(line);
     if (!clause.isEmpty() && !searchline::without(line, clause))
         line = searchline::narrowed(line, {}, clause);
     m_then = CausesPane::Then::Nothing;

@@ -66,7 +66,6 @@ private:
     SharedFailureHistory m_indexed; //!< shown in place of a list that has not been read
     std::function<void()> m_afterLoad;
     QPointer<ChangeTracker> m_tracker;
-    QString m_commonClause; //!< that "Find common fields" added to the filter last
     QString m_awaitedFilter; //!< m_then follows once it is in force
     CausesPane::Then m_then = CausesPane::Then::Nothing;
     QString m_causeClause; //!< of the failure cause that was chosen last

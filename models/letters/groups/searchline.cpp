@@ -246,44 +246,6 @@ std::optional<Clause> ofGroup(const LetterGroups &groups, const GroupValue &valu
     return ofName(groups.by.id(), groups, value); // the ID of such a grouping is the name of its search field
 }
 
-std::optional<QString> ofCommon(const CommonField &common)
-{
-    using Kind = LetterField::Kind;
-    const GroupValue &value = common.value;
-    switch (common.field.kind) {
-    case Kind::Producer:
-    case Kind::Header:
-        return std::nullopt; // the language has no words for them
-    case Kind::Signature:
-        return value.isWhole ? std::optional(ofCause(value.text)) : std::nullopt;
-
-    case Kind::Queue:
-    case Kind::Group:
-    case Kind::Partition:
-        if (!value.isWhole)
-            return std::nullopt;
-        return nameIs(common.field.kind == Kind::Queue       ? u"queue"_s
-                          : common.field.kind == Kind::Group ? u"group"_s
-                                                             : u"partition"_s,
-                      value.text);
-    case Kind::Member:
-        break;
-    }
-    const auto segments = pointerpath::parse(common.field.name.toUtf8());
-    if (!segments)
-        return std::nullopt;
-    QString place = placeOf(*segments);
-    switch (common.is) {
-    case CommonField::Is::There:
-        return place;
-    case CommonField::Is::Missing:
-        return u"$.. and not "_s + place;
-    case CommonField::Is::Same:
-        break;
-    }
-    return valueIs(place, value);
-}
-
 QString narrowed(const QString &line, const QString &previous, const QString &clause)
 {
     const QString before = line.trimmed();

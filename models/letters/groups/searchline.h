@@ -4,7 +4,6 @@
 #pragma once
 
 #include "content/pointerpath.h"
-#include "letters/groups/commonfields.h"
 #include "letters/groups/lettergroups.h"
 
 #include <QString>
@@ -39,9 +38,6 @@ struct Clause
 [[nodiscard]] QString ofCause(const QString &cause);
 //! The same for a name from an earlier release or an incident file.
 [[nodiscard]] QString ofSignature(const QString &signature);
-
-//! Finds what \a common says of a group; nothing where a line cannot say it.
-[[nodiscard]] std::optional<QString> ofCommon(const CommonField &common);
 
 //! \a line and besides \a clause, in place of \a previous where that was added so before. A line that cannot be read
 //! gives way.

@@ -8,7 +8,6 @@
 #include "content/chain/queuedecoders.h"
 #include "content/exactstring.h"
 #include "letters/cellvalue.h"
-#include "letters/groups/commonfields.h"
 #include "letters/groups/searchline.h"
 #include "letters/lettersorter.h"
 #include "masking/maskedmessage.h"
@@ -189,12 +188,6 @@ private Q_SLOTS:
         QCOMPARE(rows, (LetterSorter::Rows{ofAcme, 0}));
         verifyGroups(u"/tenant"_s, {ofAcme, orders - ofAcme});
         verifyGroups(u"customer.id"_s, {orders});
-        const auto common
-            = findCommonFields({.letters = snapshot(), .group = LettersOfGroup{{}, causeNoteKey(u"v2|timeout"_s)}},
-                               *QThreadPool::globalInstance(), false)
-                  .value();
-        QVERIFY(
-            std::ranges::any_of(common.fields, [](const CommonField &each) { return each.value.text == u"globex"; }));
         QCOMPARE(messageLinks(LinkTemplate::listOf(u"Admin = https://admin.example/{/tenant}"_s), first, {}, m_decoder)
                      .at(0)
                      .url.path(),

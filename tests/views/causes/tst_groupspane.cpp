@@ -6,7 +6,6 @@
 #include "views/common/banner.h"
 #include "views/common/plainlabel.h"
 #include "views/causes/causetext.h"
-#include "views/causes/commondialog.h"
 #include "views/causes/groupstable.h"
 #include "views/causes/grouprows.h"
 #include "views/causes/causespane.h"
@@ -423,39 +422,6 @@ private Q_SLOTS:
         find<QAction>("groupsFilter")->trigger();
         QCOMPARE(filter.size(), 1);
         QVERIFY(bannerSays(u"one of multiple values"_s));
-    }
-
-    void tellsWhatTheyHaveInCommon()
-    {
-        addLetters();
-        find<QAction>("groupsCommon")->trigger();
-        auto *dialog = find<CommonDialog>("commonDialog");
-        auto *rows = dialog->findChild<QTableView *>(u"commonTable"_s);
-        QTRY_VERIFY(rows->model()->rowCount() > 0);
-        QStringList told;
-        for (int row = 0; row < rows->model()->rowCount(); ++row) {
-            QStringList cells;
-            for (int column = 0; column < 4; ++column)
-                cells << rows->model()->index(row, column).data().toString();
-            told << cells.join(u'|');
-        }
-        QVERIFY2(told.contains(u"Payload /country|IT|100%|0%"_s), qPrintable(told.join(u'\n')));
-        QCOMPARE(dialog->findChild<PlainLabel *>(u"commonTitle"_s)->fullText(), u"unknown currency <*>"_s);
-        QVERIFY(dialog->findChild<PlainLabel *>(u"commonAnswer"_s)->fullText().startsWith(u"Compared 40 messages"_s));
-        rows->selectRow(int(told.indexOf(u"Payload /country|IT|100%|0%"_s)));
-        QSignalSpy filter(m_pane.get(), &CausesPane::commonFilterRequested);
-        QTest::keyClick(rows, Qt::Key_Return);
-        QCOMPARE(filter.size(), 1);
-        dialog->findChild<QPushButton *>(u"commonFilter"_s)->click();
-        QCOMPARE(filter.size(), 2);
-        QCOMPARE(filter.first().first().toString(), u"/country = \"IT\""_s);
-        QVERIFY(!dialog->grab().isNull());
-        m_pane->askAboutSelected({});
-        QVERIFY(bannerSays(u"No messages selected"_s));
-        m_pane->askAboutSelected({m_letters->entry(0)});
-        dialog = find<CommonDialog>("commonDialog");
-        QTRY_VERIFY(
-            dialog->findChild<PlainLabel *>(u"commonAnswer"_s)->fullText().contains(u"At least two messages"_s));
     }
 
     void remembersWhatItGroupsBy()

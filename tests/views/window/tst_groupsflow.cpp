@@ -497,14 +497,6 @@ private Q_SLOTS:
         QTRY_COMPARE(letters()->selectedCount(), count * 3 / 4);
     }
 
-    void asksAboutTheSelected()
-    {
-        openWith(40);
-        letters()->selectRow(0);
-        m_fixture->find<QAction>("groupsCommonSelected")->trigger();
-        QVERIFY(m_fixture->window->findChild<QDialog *>(u"commonDialog"_s));
-    }
-
     void notesStay()
     {
         openWith(40);

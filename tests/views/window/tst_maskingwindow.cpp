@@ -274,8 +274,6 @@ private Q_SLOTS:
         QTRY_VERIFY(causes->model()->rowCount() == 2 && showing(marker).contains("groupsTable"_L1));
         chooseFirst();
         QVERIFY(find<QWidget>("groupsBanner")->isVisible());
-        trigger("groupsCommon");
-        QTRY_VERIFY(find<QLabel>("commonAnswer")->text().startsWith("Compared"_L1));
         QCOMPARE(leaks(), QString());
 
         trigger("actionReveal");
