@@ -4,6 +4,8 @@ dlo_add_library(NAME json ROOT ${PROJECT_SOURCE_DIR}/models
         jsonbrackets.h
         jsoncheck.cpp
         jsoncheck.h
+        jsonduplicates.cpp
+        jsonduplicates.h
         jsonfields.cpp
         jsonfields.h
         jsonpieces.h

@@ -24,6 +24,8 @@ dlo_add_library(NAME views_editor ROOT ${PROJECT_SOURCE_DIR}
         largetextpane.h
         largetextview.cpp
         largetextview.h
+        lineedits.cpp
+        lineedits.h
         linenumberarea.h
         lineplace.cpp
         lineplace.h

@@ -22,6 +22,10 @@ EditorActions::EditorActions(QObject *parent)
     , findPrevious(add("editorFindPrevious", tr("Find pre&vious"), {u"Shift+F3"_s}))
     , goTo(add("editorGoTo", tr("&Go to line or JSON Pointer…"), {u"Ctrl+G"_s}))
     , format(add("editorFormat", tr("Format JSON"), {u"Alt+Shift+F"_s}))
+    , moveUp(add("editorMoveUp", tr("Move lines up"), {u"Alt+Up"_s}))
+    , moveDown(add("editorMoveDown", tr("Move lines down"), {u"Alt+Down"_s}))
+    , copyUp(add("editorCopyUp", tr("Copy lines up"), {u"Alt+Shift+Up"_s}))
+    , copyDown(add("editorCopyDown", tr("Copy lines down"), {u"Alt+Shift+Down"_s}))
     , bracket(add("editorBracket", tr("Go to &matching bracket"), {u"Ctrl+M"_s}))
     , copyPointer(add("editorCopyPointer", tr("Copy &JSON Pointer")))
     , nextProblem(add("editorNextProblem", tr("Next pro&blem"), {u"F8"_s}))
@@ -76,6 +80,8 @@ void EditorActions::addTo(QMenu *menu) const
     for (const auto &group : groups) {
         menu->addSeparator();
         menu->addActions(group);
+        if (group.contains(format) && format->isVisible())
+            menu->addMenu(tr("Lines"))->addActions({moveUp, moveDown, copyUp, copyDown});
     }
 }
 

@@ -33,6 +33,10 @@ public:
     QAction *findPrevious;
     QAction *goTo;
     QAction *format;
+    QAction *moveUp;
+    QAction *moveDown;
+    QAction *copyUp;
+    QAction *copyDown;
     QAction *bracket;
     QAction *copyPointer;
     QAction *nextProblem;

@@ -8,6 +8,7 @@
 #include "views/editor/findbar.h"
 #include "views/editor/folding.h"
 #include "views/editor/jsontyping.h"
+#include "views/editor/lineedits.h"
 #include "views/editor/pointerline.h"
 #include "views/editor/problems.h"
 #include "views/editor/texteditor.h"
@@ -27,10 +28,14 @@ EditorPane::EditorPane(TextEditor *editor, QWidget *parent)
 {
     setObjectName("editorPane"_L1);
     layout()->addWidget(m_pointer);
-    m_findBar->setReadOnly(editor->isReadOnly());
+    followReadOnly();
     editor->viewport()->installEventFilter(this);
     const auto on = [this](QAction *action, auto &&act) { connect(action, &QAction::triggered, this, act); };
     on(m_actions->format, [typing = new JsonTyping(editor)] { typing->format(); });
+    on(m_actions->moveUp, [editor] { lineedits::move(*editor, lineedits::Direction::Up); });
+    on(m_actions->moveDown, [editor] { lineedits::move(*editor, lineedits::Direction::Down); });
+    on(m_actions->copyUp, [editor] { lineedits::copy(*editor, lineedits::Direction::Up); });
+    on(m_actions->copyDown, [editor] { lineedits::copy(*editor, lineedits::Direction::Down); });
     on(m_actions->bracket, [this] { m_editor->place()->jumpToBracket(); });
     on(m_actions->copyPointer, [this] { m_pointer->copy(); });
     on(m_actions->nextProblem, [this] { m_editor->problems()->goToNext(); });
@@ -54,12 +59,17 @@ bool EditorPane::eventFilter(QObject *watched, QEvent *event)
         if (press->button() == Qt::RightButton && !m_editor->textCursor().hasSelection())
             m_editor->setTextCursor(m_editor->cursorForPosition(press->position().toPoint()));
     }
-    if (watched == m_editor && event->type() == QEvent::ReadOnlyChange) {
-        m_findBar->setReadOnly(m_editor->isReadOnly());
-        for (QAction *action : {m_actions->replace, m_actions->format})
-            action->setEnabled(!m_editor->isReadOnly());
-    }
+    if (watched == m_editor && event->type() == QEvent::ReadOnlyChange)
+        followReadOnly();
     return SearchablePane::eventFilter(watched, event);
+}
+
+void EditorPane::followReadOnly()
+{
+    m_findBar->setReadOnly(m_editor->isReadOnly());
+    for (QAction *action : {m_actions->replace, m_actions->format, m_actions->moveUp, m_actions->moveDown,
+                            m_actions->copyUp, m_actions->copyDown})
+        action->setEnabled(!m_editor->isReadOnly());
 }
 
 QString EditorPane::selectedText() const

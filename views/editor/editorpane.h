@@ -27,6 +27,7 @@ Q_SIGNALS:
     void menuAboutToShow(QMenu *menu); //!< the context menu
 
 private:
+    void followReadOnly();
     bool eventFilter(QObject *watched, QEvent *event) override;
     [[nodiscard]] QString selectedText() const override;
     void showMenu(const QPoint &point) override;

@@ -3,7 +3,6 @@
 
 #include "views/editor/problems.h"
 
-#include "views/common/colours.h"
 #include "views/editor/texteditor.h"
 
 #include <QTextBlock>
@@ -12,11 +11,12 @@
 
 namespace dlo {
 
-QTextCharFormat problemFormat(bool isHint, const QPalette &palette)
+QTextCharFormat problemFormat(colours::State severity, const QPalette &palette)
 {
+    const bool isHint = severity == colours::State::Info;
     QTextCharFormat format;
     format.setUnderlineStyle(isHint ? QTextCharFormat::DashUnderline : QTextCharFormat::WaveUnderline);
-    format.setUnderlineColor(colours::accent(isHint ? colours::State::Info : colours::State::Error, palette));
+    format.setUnderlineColor(colours::accent(severity, palette));
     if (!isHint) {
         QColor tint = format.underlineColor();
         tint.setAlphaF(0.1F);
@@ -40,6 +40,11 @@ void Problems::setViolations(const std::vector<TextProblem> &violations)
 void Problems::setFaults(const std::vector<TextProblem> &faults)
 {
     replace(m_faults, faults);
+}
+
+void Problems::setWarnings(const std::vector<TextProblem> &warnings)
+{
+    replace(m_warnings, warnings);
 }
 
 void Problems::replace(std::vector<Problem> &list, const std::vector<TextProblem> &problems)
@@ -81,13 +86,13 @@ Problems::Problem Problems::placed(const TextProblem &violation) const
     QTextCursor place(m_editor->document());
     place.setPosition(from);
     place.setPosition(to, QTextCursor::KeepAnchor);
-    return {.place = place, .message = violation.message, .isHint = violation.isHint};
+    return {.place = place, .message = violation.message, .severity = violation.severity};
 }
 
 std::vector<const Problems::Problem *> Problems::sorted() const
 {
     std::vector<const Problem *> all;
-    for (const auto *list : {&m_syntax, &m_faults, &m_violations}) {
+    for (const auto *list : {&m_syntax, &m_faults, &m_violations, &m_warnings}) {
         for (const auto &problem : *list)
             all.push_back(&problem);
     }
@@ -105,12 +110,15 @@ QString Problems::messageAt(int position) const
     return messages.join(u'\n');
 }
 
-bool Problems::isAt(const QTextBlock &block) const
+std::optional<colours::State> Problems::severityAt(const QTextBlock &block) const
 {
-    const auto in
-        = [&](const Problem &problem) { return !problem.isHint && block.contains(problem.place.selectionStart()); };
-    return std::ranges::any_of(m_syntax, in) || std::ranges::any_of(m_faults, in)
-        || std::ranges::any_of(m_violations, in);
+    for (const auto *list : {&m_syntax, &m_faults, &m_violations, &m_warnings}) {
+        for (const auto &problem : *list) {
+            if (problem.severity != colours::State::Info && block.contains(problem.place.selectionStart()))
+                return problem.severity;
+        }
+    }
+    return std::nullopt;
 }
 
 void Problems::step(bool back)
@@ -148,7 +156,7 @@ void Problems::mark()
             continue;
         QTextEdit::ExtraSelection mark;
         mark.cursor = problem->place;
-        mark.format = problemFormat(problem->isHint, m_editor->palette());
+        mark.format = problemFormat(problem->severity, m_editor->palette());
         marks.append(mark);
     }
     m_editor->setMarks(TextEditor::Layer::Problems, marks);

@@ -3,6 +3,8 @@
 
 #pragma once
 
+#include "views/common/colours.h"
+
 #include <QObject>
 #include <QString>
 #include <QTextCharFormat>
@@ -24,13 +26,13 @@ struct TextProblem
     qsizetype from = 0;
     qsizetype to = 0;
     QString message = {};
-    bool isHint = false; //!< it may be harmless
+    colours::State severity = colours::State::Error; //!< Info: a hint that may be harmless
 };
 
-[[nodiscard]] QTextCharFormat problemFormat(bool isHint, const QPalette &palette);
+[[nodiscard]] QTextCharFormat problemFormat(colours::State severity, const QPalette &palette);
 
-//! What is wrong with the text of a TextEditor: syntax, schema violations and diagnosed faults. Marked by a wavy line
-//! and beside the line's number; the places move with the text until others are told.
+//! What is wrong with the text of a TextEditor: syntax, schema violations, diagnosed faults and warnings. Marked by a
+//! wavy line and beside the line's number; the places move with the text until others are told.
 class Problems : public QObject
 {
     Q_OBJECT
@@ -41,12 +43,14 @@ public:
 
     void setViolations(const std::vector<TextProblem> &violations);
     void setFaults(const std::vector<TextProblem> &faults);
+    void setWarnings(const std::vector<TextProblem> &warnings);
     void setSyntaxError(const std::optional<TextProblem> &error);
 
-    [[nodiscard]] bool isEmpty() const { return m_violations.empty() && m_faults.empty() && m_syntax.empty(); }
+    [[nodiscard]] bool isEmpty() const { return sorted().empty(); }
     //! Of what is at \a position, one a line; empty when nothing is.
     [[nodiscard]] QString messageAt(int position) const;
-    [[nodiscard]] bool isAt(const QTextBlock &block) const;
+    //! Of the worst error or warning that begins in \a block.
+    [[nodiscard]] std::optional<colours::State> severityAt(const QTextBlock &block) const;
     //! Selects the next problem after the cursor, or the one before; from the other end when there is none.
     void goToNext() { step(false); }
     void goToPrevious() { step(true); }
@@ -59,7 +63,7 @@ private:
     {
         QTextCursor place;
         QString message;
-        bool isHint;
+        colours::State severity;
     };
     void replace(std::vector<Problem> &list, const std::vector<TextProblem> &problems);
     [[nodiscard]] Problem placed(const TextProblem &violation) const;
@@ -71,6 +75,7 @@ private:
     TextEditor *m_editor;
     std::vector<Problem> m_violations;
     std::vector<Problem> m_faults;
+    std::vector<Problem> m_warnings;
     std::vector<Problem> m_syntax; //!< one at most
 };
 

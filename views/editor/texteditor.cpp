@@ -336,12 +336,13 @@ void TextEditor::paintNumber(QPainter &painter, const QTextBlock &block, const Q
     painter.setPen(Qt::NoPen);
     if (isLineEdited(block.blockNumber()))
         painter.fillRect(QRectF(row.right() - 3, row.top(), 3, row.height()), colours::primary(palette()));
-    if (m_problems->isAt(block)) {
-        // A shape, not a colour alone.
-        painter.setBrush(colours::accent(colours::State::Error, palette()));
-        const QPointF centre(markWidth / 2.0, row.center().y());
-        painter.drawPolygon(QPolygonF{
-            {centre - QPointF(0, 4.5), centre + QPointF(4.5, 0), centre + QPointF(0, 4.5), centre - QPointF(4.5, 0)}});
+    if (const auto severity = m_problems->severityAt(block)) {
+        // A shape, not a colour alone: a diamond for an error, a triangle for a warning.
+        painter.setBrush(colours::accent(*severity, palette()));
+        const QPolygonF diamond{{0, -4.5}, {4.5, 0}, {0, 4.5}, {-4.5, 0}};
+        const QPolygonF triangle{{0, -4.5}, {4.5, 4}, {-4.5, 4}};
+        painter.drawPolygon(
+            (severity == colours::State::Error ? diamond : triangle).translated(markWidth / 2.0, row.center().y()));
     }
     if (!m_folding->canFold(block))
         return;

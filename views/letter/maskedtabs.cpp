@@ -80,7 +80,7 @@ void MaskedTabs::markFaults()
                 if (marks.isEmpty() && view->textCursor().selectionEnd() == 0)
                     view->setTextCursor(place);
                 place.setPosition(int(problem.to), QTextCursor::KeepAnchor);
-                marks.append({place, problemFormat(problem.isHint, view->palette())});
+                marks.append({place, problemFormat(problem.severity, view->palette())});
             }
             view->setExtraSelections(marks);
         });

@@ -97,7 +97,8 @@ std::vector<TextProblem> FaultPlaces::in(const QString &text, const QString &ori
         if (!range && place.isMissing)
             range = objectThatLacks(place.pointer, text);
         if (range)
-            problems.push_back({range->from, range->to, place.message, place.isHint});
+            problems.push_back(
+                {range->from, range->to, place.message, place.isHint ? colours::State::Info : colours::State::Error});
         budget -= text.size();
         if (budget < 0)
             break;

@@ -4,6 +4,7 @@
 #include "views/payload/payloadeditor.h"
 
 #include "core/workerresult.h"
+#include "json/jsonduplicates.h"
 #include "json/utf8.h"
 #include "views/text/sentences.h"
 #include "views/editor/hiddencharacters.h"
@@ -152,6 +153,7 @@ void PayloadEditor::chooseHighlighting(const QString &text)
     problems()->setSyntaxError(std::nullopt);
     problems()->setViolations({});
     problems()->setFaults({});
+    problems()->setWarnings({});
     QPlainTextEdit::clear();
     m_highlighter.reset();
     if (text.isEmpty() && !m_editable)
@@ -202,6 +204,7 @@ void PayloadEditor::finishLoading()
     setReadOnly(!m_editable);
     if (!m_base.isEditable())
         m_lastTyped = typedText(); // line ends of several kinds are one kind in the document
+    markDuplicateKeys();
     applyWrapping();
     moveCursor(QTextCursor::Start);
     showCurrentLine();
@@ -292,6 +295,7 @@ void PayloadEditor::validated(quint64 generation, const QString &text, const Edi
         if (generation == m_generation)
             setEditedLines(diff);
     });
+    markDuplicateKeys();
     const auto &error = composed.error;
     problems()->setSyntaxError(error ? std::optional(TextProblem{.from = error->offset,
                                                                  .to = error->offset + 1,
@@ -302,6 +306,23 @@ void PayloadEditor::validated(quint64 generation, const QString &text, const Edi
         Q_EMIT editedChanged(edited);
     Q_EMIT snapshotChanged();
     Q_EMIT composedChanged();
+}
+
+void PayloadEditor::markDuplicateKeys()
+{
+    onWorker([text = m_lastTyped] {
+        return duplicateKeys(text, Problems::maxShown);
+    }).then(this, [this, generation = m_generation](const std::vector<JsonRange> &keys) {
+        if (generation != m_generation)
+            return;
+        const QString message = tr("Duplicate key. Most consumers use only its last value.");
+        std::vector<TextProblem> warnings;
+        warnings.reserve(keys.size());
+        for (const JsonRange &key : keys)
+            warnings.push_back(
+                {.from = key.from, .to = key.to, .message = message, .severity = colours::State::Warning});
+        problems()->setWarnings(warnings);
+    });
 }
 
 void PayloadEditor::applyTheme()

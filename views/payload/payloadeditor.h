@@ -88,6 +88,7 @@ private:
     [[nodiscard]] bool isOnlyColoured() const;
     void validate();
     void validated(quint64 generation, const QString &text, const EditableText::Composed &composed);
+    void markDuplicateKeys();
     void showHidden();
 
     std::unique_ptr<JsonHighlighter> m_highlighter;

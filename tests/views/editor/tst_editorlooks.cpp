@@ -34,8 +34,8 @@ private Q_SLOTS:
                                  {.from = c, .to = c + 1, .message = u"too large"_s}});
         QTRY_COMPARE(underlined(), (QList{a, c}));
         QCOMPARE(editor()->problems()->messageAt(a), u"<b>too small</b>"_s);
-        QVERIFY(editor()->problems()->isAt(editor()->document()->findBlock(c)));
-        QVERIFY(!editor()->problems()->isAt(editor()->document()->findBlockByNumber(2)));
+        QVERIFY(editor()->problems()->severityAt(editor()->document()->findBlock(c)));
+        QVERIFY(!editor()->problems()->severityAt(editor()->document()->findBlockByNumber(2)));
         press(Qt::Key_F8);
         QCOMPARE(selected(), u"1"_s);
         press(Qt::Key_F8);
