@@ -11,6 +11,7 @@
 #include "views/alerts/durationfield.h"
 #include "views/alerts/webhookfields.h"
 #include "views/common/plainlabel.h"
+#include "views/common/style.h"
 #include "views/common/visibledelegate.h"
 #include "views/text/visibletext.h"
 #include "views/common/widgetstate.h"
@@ -120,10 +121,10 @@ AlertRuleForm::AlertRuleForm(AlertWatch &watch, QWidget *parent)
     , m_form(new QFormLayout)
 {
     setObjectName("alertRuleForm"_L1);
-    setFontWeight(m_sentence, QFont::Bold);
+    style::setFont(m_sentence, style::Text::PaneTitle);
     m_form->setContentsMargins(0, 0, 0, 0);
-    m_form->setHorizontalSpacing(12);
-    m_form->setVerticalSpacing(6);
+    m_form->setHorizontalSpacing(style::largeGap);
+    m_form->setVerticalSpacing(style::gap);
     m_form->setFieldGrowthPolicy(QFormLayout::AllNonFixedFieldsGrow);
     m_form->setRowWrapPolicy(QFormLayout::WrapLongRows);
     buildWhat();

@@ -12,7 +12,7 @@
 #include "views/common/plainlabel.h"
 #include "views/text/visibletext.h"
 #include "watch/alertwatch.h"
-#include "views/common/dialogparts.h"
+#include "views/common/pageparts.h"
 
 #include <QAction>
 #include <QDialogButtonBox>
@@ -94,10 +94,10 @@ QWidget *AlertRulesDialog::buildList()
     m_list->addAction(remove);
     auto *side = new QWidget(this);
     auto *ways = new QHBoxLayout;
-    ways->setSpacing(4);
+    ways->setSpacing(style::gap);
     ways->addWidget(m_add);
     ways->addWidget(m_remove);
-    auto *column = innerColumn(side, 4);
+    auto *column = innerColumn(side, style::gap);
     column->addWidget(m_list, 1);
     column->addLayout(ways);
     column->addWidget(m_suggest);
@@ -111,6 +111,7 @@ void AlertRulesDialog::buildLayout()
         tr("No rules yet, so no alerts will fire. Create a rule or add the suggested ones: more than 100 dead letters "
            "in a queue for two minutes, a new failure cause, and a redriven message that fails again."));
     m_area->setWidget(m_form);
+    m_form->setAutoFillBackground(false);
     m_area->setWidgetResizable(true);
     m_area->setFrameShape(QFrame::NoFrame);
     m_try->setToolTip(tr("Trigger the rule's notification, program and webhook, marked as a test"));
@@ -121,16 +122,19 @@ void AlertRulesDialog::buildLayout()
     connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
     auto *side = buildList();
     auto *right = new QVBoxLayout;
-    right->setSpacing(8);
+    right->setSpacing(style::gap);
+    style::setMuted(m_empty);
     m_empty->setAlignment(Qt::AlignTop | Qt::AlignLeft);
     right->addWidget(m_empty, 1);
     right->addWidget(m_area, 1);
     right->addWidget(m_try, 0, Qt::AlignLeft);
     auto *middle = new QHBoxLayout;
-    middle->setSpacing(16);
+    middle->setContentsMargins(0, style::gap, 0, 0);
+    middle->setSpacing(style::largeGap);
     middle->addWidget(side, 1);
     middle->addLayout(right, 2);
-    auto *column = dialogColumn(this);
+    auto *column = pageColumn(
+        this, wrappedLabel("alertRulesHint", this, tr("Ticked rules are checked while the program is running.")));
     column->addWidget(m_banner);
     column->addLayout(middle, 1);
     column->addWidget(buttons);
@@ -154,6 +158,7 @@ void AlertRulesDialog::fillList(int select)
     m_list->clear();
     for (const auto &rule : m_rules) {
         auto *item = new QListWidgetItem(nameOf(rule), m_list);
+        item->setSizeHint({0, style::pageRowHeight(font())});
         item->setFlags(item->flags() | Qt::ItemIsUserCheckable);
         item->setCheckState(rule.enabled ? Qt::Checked : Qt::Unchecked);
     }

@@ -6,10 +6,13 @@
 #include "core/displaytime.h"
 #include "masking/displaymask.h"
 #include "views/alerts/alerttexts.h"
+#include "views/common/colours.h"
 #include "views/common/plainlabel.h"
 #include "views/text/visibletext.h"
 
 #include <QFont>
+#include <QGuiApplication>
+#include <QPalette>
 
 #include <algorithm>
 
@@ -119,6 +122,11 @@ QVariant AlertsModel::data(const QModelIndex &index, int role) const
             return bold;
         }
         return {};
+    case Qt::ForegroundRole:
+        if (alert.endedAt)
+            return colours::muted(QGuiApplication::palette());
+        return index.column() == State && !alert.acknowledgedAt ? colours::problem(QGuiApplication::palette())
+                                                                : QVariant();
     default:
         return {};
     }

@@ -15,7 +15,6 @@
 #include <QAction>
 #include <QHBoxLayout>
 #include <QKeyEvent>
-#include <QStackedLayout>
 #include <QToolButton>
 #include <QVBoxLayout>
 
@@ -48,7 +47,9 @@ AlertsPane::AlertsPane(AlertWatch &watch, QWidget *parent)
           new PlainLabel(tr("Another window monitors one of these connections. Its new alerts are listed there."),
                          PlainLabel::Fit::Wrap, this))
     , m_table(new QTableView(this))
-    , m_stack(new QStackedLayout)
+    , m_empty(wrappedLabel("alertsEmpty", this,
+                           tr("No alerts. Rules can alert you to a high DLQ depth, a new failure cause or a "
+                              "redriven message that fails again.")))
     , m_acknowledge(add("alertsAcknowledge", tr("&Acknowledge…"), tr("Acknowledge with an optional note (Enter)")))
     , m_letters(add("alertsLetters", tr("Show messa&ges"), tr("Show this queue's dead letters")))
     , m_chart(add("alertsChart", tr("Show in &chart"), tr("Show this queue's DLQ depth over time")))
@@ -57,20 +58,22 @@ AlertsPane::AlertsPane(AlertWatch &watch, QWidget *parent)
     setObjectName("alertsPane"_L1);
     buildTable();
     auto *row = new QHBoxLayout;
-    row->setSpacing(4);
+    row->setSpacing(style::gap);
     for (auto *action : {m_acknowledge, m_letters, m_chart})
         row->addWidget(buttonOf(action, this));
     row->addStretch(1);
     row->addWidget(buttonOf(m_rules, this));
-    m_stack->addWidget(m_table);
-    m_stack->addWidget(buildEmptyState());
+    m_empty->setAlignment(Qt::AlignCenter);
+    style::setMuted(m_empty);
+    style::setPageBackground(this);
     auto *column = new QVBoxLayout(this);
-    column->setContentsMargins(4, 4, 4, 4);
-    column->setSpacing(4);
+    column->setContentsMargins(style::paneMargins);
+    column->setSpacing(style::smallGap);
     column->addLayout(row);
     column->addWidget(m_banner);
     column->addWidget(m_elsewhere);
-    column->addLayout(m_stack, 1);
+    column->addWidget(m_table, 1);
+    column->addWidget(m_empty, 1);
 
     connect(m_acknowledge, &QAction::triggered, this, &AlertsPane::askToAcknowledge);
     connect(m_rules, &QAction::triggered, this, &AlertsPane::rulesRequested);
@@ -117,13 +120,11 @@ void AlertsPane::buildTable()
     m_table->setObjectName("alertsTable"_L1);
     m_table->setAccessibleName(tr("Alerts"));
     m_table->setModel(&m_model);
-    setUpRowTable(m_table);
+    setUpPageTable(m_table);
     m_table->setSelectionMode(QAbstractItemView::ExtendedSelection);
     m_table->setEditTriggers(QAbstractItemView::NoEditTriggers);
-    m_table->setFrameShape(QFrame::NoFrame);
     m_table->verticalHeader()->setSectionResizeMode(QHeaderView::Fixed);
     m_table->horizontalHeader()->setStretchLastSection(true);
-    m_table->horizontalHeader()->setDefaultAlignment(Qt::AlignLeft | Qt::AlignVCenter);
     m_table->setContextMenuPolicy(Qt::ActionsContextMenu);
     m_table->addActions({m_acknowledge, m_letters, m_chart, m_rules});
     m_table->installEventFilter(this);
@@ -138,28 +139,13 @@ void AlertsPane::buildTable()
     connect(m_table, &QTableView::doubleClicked, m_letters, &QAction::trigger);
 }
 
-QWidget *AlertsPane::buildEmptyState()
-{
-    auto *page = new QWidget(this);
-    page->setObjectName("alertsEmpty"_L1);
-    auto *words = new PlainLabel(tr("No alerts. Rules can alert you to a high DLQ depth, a new failure cause or a "
-                                    "redriven message that fails again."),
-                                 PlainLabel::Fit::Wrap, page);
-    auto *button = buttonOf(m_rules, page);
-    button->setObjectName("alertsEmptyRules"_L1);
-    auto *column = new QVBoxLayout(page);
-    column->addWidget(words);
-    column->addWidget(button, 0, Qt::AlignLeft);
-    column->addStretch(1);
-    return page;
-}
-
 void AlertsPane::refill()
 {
     m_model.setAlerts(m_watch.alerts());
     const bool isElsewhere = m_watch.isMonitoredElsewhere();
     m_elsewhere->setVisible(isElsewhere);
-    m_stack->setCurrentIndex(m_model.rowCount() == 0 && !isElsewhere ? 1 : 0);
+    m_empty->setVisible(m_model.rowCount() == 0 && !isElsewhere);
+    m_table->setVisible(m_empty->isHidden());
     if (!m_table->currentIndex().isValid() && m_model.rowCount() > 0)
         m_table->setCurrentIndex(m_model.index(0, 0));
     reflect();

@@ -9,7 +9,6 @@
 #include <QWidget>
 
 class QAction;
-class QStackedLayout;
 class QTableView;
 
 namespace dlo {
@@ -37,7 +36,6 @@ protected:
 
 private:
     void buildTable();
-    QWidget *buildEmptyState();
     QAction *add(const char *name, const QString &text, const QString &tip);
     void refill();
     void reflect();
@@ -50,7 +48,7 @@ private:
     Banner *m_banner;
     PlainLabel *m_elsewhere;
     QTableView *m_table;
-    QStackedLayout *m_stack;
+    PlainLabel *m_empty;
     QAction *m_acknowledge;
     QAction *m_letters;
     QAction *m_chart;

@@ -15,6 +15,7 @@ dlo_add_library(NAME views_common ROOT ${PROJECT_SOURCE_DIR}
         icons.h
         masknotice.cpp
         masknotice.h
+        pageparts.h
         pill.cpp
         pill.h
         plainlabel.cpp

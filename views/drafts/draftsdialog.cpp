@@ -10,8 +10,9 @@
 #include "session/profilestore.h"
 #include "session/workspace.h"
 #include "views/common/banner.h"
-#include "views/common/dialogparts.h"
+#include "views/common/pageparts.h"
 #include "views/common/plaintextdelegate.h"
+#include "views/common/theme.h"
 #include "views/letter/draftrecords.h"
 #include "views/letter/letterpane.h"
 #include "views/text/entrytexts.h"
@@ -92,26 +93,26 @@ void DraftsDialog::buildLayout()
     m_list->setAccessibleName(tr("Drafts"));
     m_list->setHeaderLabels({QString(), tr("Connection"), tr("Queue"), tr("Message"), tr("Still in DLQ")});
     m_list->setRootIsDecorated(false);
-    m_list->setAlternatingRowColors(true);
+    m_list->setFrameShape(QFrame::NoFrame);
     m_list->setUniformRowHeights(true);
     m_list->setAllColumnsShowFocus(true);
     m_list->setItemDelegate(new PlainTextDelegate(m_list));
     m_list->header()->setStretchLastSection(true);
-    auto *what = new PlainLabel(tr("Drafts are unsent edits. They are kept until you send, revert or delete them."),
-                                PlainLabel::Fit::Wrap, this);
-    auto *ways = new QHBoxLayout;
-    ways->setSpacing(8);
-    for (auto *button : {m_open, m_copy, m_save})
-        ways->addWidget(button);
-    ways->addStretch(1);
-    ways->addWidget(m_delete);
-    auto *column = dialogColumn(this);
-    column->addWidget(what);
+    m_empty->setAlignment(Qt::AlignCenter);
+    style::setMuted(m_empty);
+    (new QVBoxLayout(m_list->viewport()))->addWidget(m_empty);
+    m_open->setProperty(theme::primary, true);
+    auto *buttons = new QHBoxLayout;
+    for (auto *button : {m_open, m_copy, m_save, m_delete})
+        buttons->addWidget(button);
+    buttons->addWidget(closeButtonRow("draftsClose"_L1, this), 1);
+    auto *column
+        = pageColumn(this,
+                     wrappedLabel("draftsHint"_L1, this,
+                                  tr("Drafts are unsent edits. They are kept until you send, revert or delete them.")));
     column->addWidget(m_banner);
     column->addWidget(m_list, 1);
-    column->addWidget(m_empty);
-    column->addLayout(ways);
-    column->addWidget(closeButtonRow("draftsClose"_L1, this));
+    column->addLayout(buttons);
 }
 
 std::vector<DraftsDialog::Row> DraftsDialog::rows() const

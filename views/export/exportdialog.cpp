@@ -10,7 +10,7 @@
 #include "views/common/banner.h"
 #include "views/common/colours.h"
 #include "views/common/fieldlimit.h"
-#include "views/common/plainlabel.h"
+#include "views/common/pageparts.h"
 #include "views/export/maskreview.h"
 #include "views/text/sentences.h"
 #include "views/text/visibletext.h"
@@ -26,7 +26,6 @@
 #include <QDir>
 #include <QFileDialog>
 #include <QFileInfo>
-#include <QGroupBox>
 #include <QKeyEvent>
 #include <QLineEdit>
 #include <QLocale>
@@ -161,17 +160,16 @@ void ExportDialog::chooseIncident()
 
 void ExportDialog::build()
 {
-    auto *connection = connectionLabel("exportConnection", m_offer.connection, this);
-    auto *column = dialogColumn(this);
-    column->addWidget(connection);
+    auto *column = pageColumn(this, elidedLabel("exportConnection", this, sentences::connection(m_offer.connection)));
     // A small screen at 200 % has less height than the form wants.
     m_scroll->setObjectName(u"exportScroll"_s);
     m_scroll->setWidgetResizable(true);
     m_scroll->setFrameShape(QFrame::NoFrame);
     m_scroll->setFocusPolicy(Qt::NoFocus);
     m_scroll->setWidget(m_form);
+    m_form->setAutoFillBackground(false);
     column->addWidget(m_scroll, 1);
-    auto *form = innerColumn(m_form, 8);
+    auto *form = innerColumn(m_form, style::gap);
     addChoices(form);
     addFile(form);
     form->addStretch(1);
@@ -209,18 +207,11 @@ void ExportDialog::addChoices(QVBoxLayout *column)
     m_decrypted->setAccessibleDescription(
         tr("These payloads are stored encrypted and would be exported as plain text"));
 
-    auto *which = new QGroupBox(tr("Scope"), m_form);
-    auto *inWhich = new QVBoxLayout(which);
-    for (QWidget *widget : std::initializer_list<QWidget *>{m_takeSelected, m_takeShown, m_note})
-        inWhich->addWidget(widget);
-    auto *as = new QGroupBox(tr("Format"), m_form);
-    auto *inAs = new QVBoxLayout(as);
-    for (QWidget *widget :
-         std::initializer_list<QWidget *>{m_asLetters, m_asCsv, m_asIncident, m_ofFormat, m_masked, m_review,
-                                          m_ofMasking, m_ofPayloads, m_ofDecrypted, m_decrypted})
-        inAs->addWidget(widget);
-    column->addWidget(which);
-    column->addWidget(as);
+    style::setMuted(m_ofFormat);
+    column->addWidget(titledSection(tr("Scope"), {m_takeSelected, m_takeShown, m_note}));
+    column->addWidget(titledSection(tr("Format"),
+                                    {m_asLetters, m_asCsv, m_asIncident, m_ofFormat, m_masked, m_review, m_ofMasking,
+                                     m_ofPayloads, m_ofDecrypted, m_decrypted}));
 }
 
 void ExportDialog::addFile(QVBoxLayout *column)

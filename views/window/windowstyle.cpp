@@ -58,6 +58,13 @@ bool isRowSelectedByMouse(const QStyleOption &option, const QWidget *widget)
         && !view->window()->testAttribute(Qt::WA_KeyboardFocusChange);
 }
 
+bool hasRowLines(const QWidget *view)
+{
+    const auto *table = qobject_cast<const QTableView *>(view);
+    const auto *tree = qobject_cast<const QTreeView *>(view);
+    return (table && !table->showGrid()) || (tree && !tree->isHeaderHidden() && !tree->rootIsDecorated());
+}
+
 bool isDockButton(const QWidget *widget)
 {
     return qobject_cast<const QAbstractButton *>(widget) && qobject_cast<QDockWidget *>(widget->parentWidget());
@@ -455,7 +462,7 @@ void WindowStyle::drawPrimitive(PrimitiveElement element, const QStyleOption *op
                                  colours::divider(option->palette));
     case PE_PanelItemViewRow:
         QProxyStyle::drawPrimitive(element, option, painter, widget);
-        if (const auto *table = qobject_cast<const QTableView *>(widget); table && !table->showGrid())
+        if (hasRowLines(widget))
             paintUnderline(*painter, option->rect, 1, colours::hairline(option->palette));
         return;
     case PE_IndicatorDockWidgetResizeHandle:
@@ -476,14 +483,9 @@ void WindowStyle::drawComplexControl(ComplexControl control, const QStyleOptionC
 {
     if (const auto *bar = qstyleoption_cast<const QStyleOptionSlider *>(option); bar && control == CC_ScrollBar)
         return flatscrollbar::paint(*bar, backgroundBehind(widget, bar->palette), *painter);
-    if (control == CC_ToolButton && isDockButton(widget)) {
-        const auto *dock = static_cast<const QDockWidget *>(widget->parentWidget());
-        if (widget->hasFocus()) {
-            painter->setPen(colours::primary(option->palette));
-            painter->drawRect(widget->rect().adjusted(0, 0, -1, -1));
-        } else if (!dock->underMouse() && !dock->isFloating()) {
-            return;
-        }
+    if (control == CC_ToolButton && isDockButton(widget) && widget->hasFocus()) {
+        painter->setPen(colours::primary(option->palette));
+        painter->drawRect(widget->rect().adjusted(0, 0, -1, -1));
     }
     if (const auto *button = qstyleoption_cast<const QStyleOptionToolButton *>(option);
         button && hasTextAndMenu(*button))
@@ -513,21 +515,10 @@ void WindowStyle::polish(QPalette &palette)
 void WindowStyle::polish(QWidget *widget)
 {
     QProxyStyle::polish(widget);
-    if (qobject_cast<QDockWidget *>(widget))
-        widget->installEventFilter(this);
-    else if (qobject_cast<QHeaderView *>(widget))
+    if (qobject_cast<QHeaderView *>(widget))
         widget->setAttribute(Qt::WA_Hover);
     else if (isDockButton(widget))
         widget->setFocusPolicy(Qt::TabFocus);
-}
-
-bool WindowStyle::eventFilter(QObject *watched, QEvent *event)
-{
-    if (event->type() == QEvent::Enter || event->type() == QEvent::Leave) {
-        for (QAbstractButton *button : watched->findChildren<QAbstractButton *>(Qt::FindDirectChildrenOnly))
-            button->update();
-    }
-    return QProxyStyle::eventFilter(watched, event);
 }
 
 } // namespace dlo

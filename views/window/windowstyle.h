@@ -11,9 +11,9 @@ class QStyleOptionToolButton;
 
 namespace dlo {
 
-/*! Fusion with the palettes of theme.h, the spacing of style.h and flat controls. The buttons of a dock appear under
-   the pointer or with the keyboard focus. Standard icons are replaced by line icons, which follow the palette and do
-   not load the desktop's icon theme. For QApplication::setStyle(). GUI thread. */
+/*! Fusion with the palettes of theme.h, the spacing of style.h and flat controls. Standard icons are replaced by line
+   icons, which follow the palette and do not load the desktop's icon theme. For QApplication::setStyle(). GUI thread.
+ */
 class WindowStyle : public QProxyStyle
 {
     Q_OBJECT
@@ -38,9 +38,6 @@ public:
     using QProxyStyle::polish;
     void polish(QPalette &palette) override;
     void polish(QWidget *widget) override;
-
-protected:
-    bool eventFilter(QObject *watched, QEvent *event) override;
 
 private:
     void drawSpinBox(const QStyleOptionSpinBox &box, QPainter *painter, const QWidget *widget) const;

@@ -161,7 +161,7 @@ private Q_SLOTS:
         QVERIFY(find<QWidget>("alertsEmpty")->isVisible());
         QVERIFY(!find<QTableView>("alertsTable")->isVisible());
         QSignalSpy asked(m_pane.get(), &AlertsPane::rulesRequested);
-        QTest::mouseClick(find<QWidget>("alertsEmptyRules"), Qt::LeftButton);
+        QTest::mouseClick(find<QWidget>("alertsRulesButton"), Qt::LeftButton);
         QCOMPARE(asked.size(), 1);
     }
 

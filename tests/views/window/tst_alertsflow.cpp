@@ -10,6 +10,7 @@
 #include <QAction>
 #include <QComboBox>
 #include <QDialog>
+#include <QAbstractButton>
 #include <QDockWidget>
 #include <QLineEdit>
 #include <QSignalSpy>
@@ -48,6 +49,18 @@ private Q_SLOTS:
         m_fixture->window.reset();
         m_watch.reset();
         m_fixture.reset();
+    }
+
+    void thePaneHasACloseButtonAndOneRulesButton()
+    {
+        window().showPane(Pane::Alerts);
+        const auto *dock = m_fixture->find<QDockWidget>("dockAlerts");
+        const auto opensRules = [](const QAbstractButton *button) { return button->text().contains(u"rules"_s); };
+        QCOMPARE(std::ranges::count_if(dock->findChildren<QAbstractButton *>(), opensRules), 1);
+        auto *close = dock->findChild<QAbstractButton *>(u"qt_dockwidget_closebutton"_s);
+        QTRY_VERIFY(close->isVisible());
+        close->click();
+        QVERIFY(dock->isHidden());
     }
 
     void paneStandsBesideTheOthers()

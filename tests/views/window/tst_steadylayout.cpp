@@ -141,7 +141,7 @@ private Q_SLOTS:
         QTRY_VERIFY(tree->viewport()->rect().contains(tree->visualRect(tree->currentIndex())));
     }
 
-    void aDockButtonAppearsWithTheFocus()
+    void aDockButtonIsShownAndTakesTheFocus()
     {
         m_fixture->showMessages();
         m_fixture->window->showPane(Pane::Activity);
@@ -154,10 +154,7 @@ private Q_SLOTS:
             return image == blank;
         };
         dock->setAttribute(Qt::WA_UnderMouse, false);
-        QVERIFY(isBlank());
-        dock->setAttribute(Qt::WA_UnderMouse, true);
         QVERIFY(!isBlank());
-        dock->setAttribute(Qt::WA_UnderMouse, false);
         QVERIFY(close->focusPolicy() & Qt::TabFocus);
         close->setFocus();
         QVERIFY(!isBlank());
