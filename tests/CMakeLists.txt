@@ -93,7 +93,7 @@ dlo_add_suite(views/common LINK dlo_views_common dlo_alerts)
 dlo_add_suite(views/depth LINK dlo_views_depth dlo_fakebroker)
 dlo_add_suite(views/overview LINK dlo_views_overview dlo_fakebroker)
 dlo_add_suite(views/editor LINK dlo_views_letter)
-dlo_add_suite(views/letter LINK dlo_views_letter dlo_fakebroker)
+dlo_add_suite(views/letter LINK dlo_views_queuesettings dlo_fakebroker)
 dlo_add_suite(views/redrive LINK dlo_views_redrive dlo_practice dlo_fakebroker)
 dlo_add_suite(views/combinedredrive
     LINK dlo_views_redrive dlo_find dlo_practice dlo_fakebroker dlo_sqsstub dlo_rabbitserver dlo_kafkafixtures dlo_queentenant)

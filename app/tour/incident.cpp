@@ -13,6 +13,7 @@
 #include "views/depth/depthpane.h"
 #include "views/send/preflightpanel.h"
 #include "views/window/mainwindow.h"
+#include "views/window/menus.h"
 #include "watch/overviewsource.h"
 
 #include <QAbstractTextDocumentLayout>
@@ -317,9 +318,7 @@ QCoro::Task<bool> Incident::repairFromEdit()
 
 bool Incident::report(int clicks, int dialogs)
 {
-    qsizetype items = 0; // with those that this broker hides
-    for (const QAction *menu : m_office.window().menuBar()->actions())
-        items += std::ranges::count(menu->menu()->actions(), false, &QAction::isSeparator);
+    const int items = countCommands(*m_office.window().menuBar());
     Driver::say(u"menu_items: %1"_s.arg(items));
     Driver::say(u"incident_clicks: %1"_s.arg(clicks));
     Driver::say(u"incident_dialogs: %1"_s.arg(dialogs));
@@ -328,7 +327,7 @@ bool Incident::report(int clicks, int dialogs)
     const QSize size = m_driver.window().size();
     const auto checks = {m_driver.check(size.boundedTo(windowSize) == size,
                                         u"the window (%1×%2) fits a laptop"_s.arg(size.width()).arg(size.height())),
-                         m_driver.check(items <= 45, u"at most 45 menu items"_s),
+                         m_driver.check(items <= maxMenuCommands, u"at most %1 menu commands"_s.arg(maxMenuCommands)),
                          m_driver.check(clicks <= mostClicks, u"at most %1 clicks"_s.arg(mostClicks)),
                          m_driver.check(dialogs <= mostDialogs, u"at most %1 dialog"_s.arg(mostDialogs)),
                          m_driver.check(m_rows >= fewestRows, u"at least %1 rows"_s.arg(fewestRows)),

@@ -80,7 +80,7 @@ class EncryptedJob(MainJob):
         app.click(self.list.cell(0))
         app.find("Hex" if protobuf else "Last decoder: decryption")
         self.pick(app.find("Decode"), 1)  # Decoders of this queue…
-        dialog = app.dialog("Queue decoders")
+        dialog = app.dialog("Queue settings")
         if protobuf:
             for position in (1, 3):
                 self.pick(app.find("Add", within=dialog), position)

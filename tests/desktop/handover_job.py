@@ -42,7 +42,7 @@ class HandOverJob(MainJob):
         self.mask_names()
         cause_link = self.copied("ctrl+alt+shift+l", "cause=")
         message_link = self.copied("ctrl+alt+b", "message=")
-        first.key("ctrl+s")
+        first.key("ctrl+alt+i")
         self.save_as(incident, "Notes: 1 · Fixes: 0")
         first.quit()
         lines = [json.loads(line) for line in incident.read_text().splitlines()]

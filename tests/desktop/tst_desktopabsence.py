@@ -94,7 +94,7 @@ class AbsenceTest(DesktopCase):
         app.start()
         for dlq in self.dlqs:
             if dlq is not self.dlqs[0]:
-                app.choose("View", "Go to", "Start page")
+                app.key("alt+Home")
             app.click(f"Connect to {dlq.connection}", "push button")
             app.find("Summary", "page tab")
         self.show_overview()

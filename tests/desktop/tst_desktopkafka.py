@@ -52,8 +52,9 @@ class KafkaTest(EncryptedJob, HandOverJob):
 
     def check_for_repeat_failures(self):
         """Spring commits only after processing, so no grace period is needed."""
-        self.app.choose("Redrive", "Queue", "Retry time…")
-        dialog = self.app.dialog("Retry time")
+        self.app.choose("Redrive", "Queue settings…")
+        dialog = self.app.dialog("Queue settings")
+        self.app.click("Retry time", "page tab", dialog)
         self.enter(re.compile("^Retry time"), "0", dialog)
         self.app.click("Save", "push button", dialog)
         self.app.wait_until_closed(dialog)

@@ -86,7 +86,7 @@ class Layouts(LayoutCase):
         panes.show("Activity")
         panes.resize("Message", "left", -60)
         working = panes.settled()
-        app.choose("View", "Go to", "Start page")
+        app.key("alt+Home")
         app.wait_equal(panes.shown, {"Connections", "Activity"})
         app.restart()
         app.wait_equal(panes.shown, {"Connections", "Activity"})

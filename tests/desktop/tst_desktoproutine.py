@@ -134,7 +134,7 @@ class RoutineTest(MainJob):
         app = self.app
         for shop in self.shops:
             if shop is not self.shops[0]:
-                app.choose("View", "Go to", "Start page")
+                app.key("alt+Home")
             app.click(f"Connect to {shop.name}", "push button")
             app.find(re.compile(f"^{shop.name} · development"))
         app.click("Overview", "check box")

@@ -172,7 +172,7 @@ class Wayland(StartCase):
     def test_starts_and_restarts(self):
         app = self.application(WaylandDesktop())
         self.start_practice()
-        self.trigger("View", "Panes", "Alerts")
+        self.trigger("View", "Alerts")
         app.wait_equal(self.panes.shown, DEFAULT_PANES | {"Alerts"})
         docks = self.panes.docked()
         self.quit()

@@ -297,8 +297,8 @@ QString obstacle(const AlertRule &rule, const RuleObstacle &obstacle)
     case NoQueue:
         return Tr::tr("This rule cannot fire: there is no queue “%1”. Check the name.").arg(queue);
     case NotDeadLetter:
-        return Tr::tr("This rule cannot fire: “%1” is not a DLQ. Name its DLQ, or select the queue and choose Redrive "
-                      "→ Mark as DLQ.")
+        return Tr::tr("This rule cannot fire: “%1” is not a DLQ. Name its DLQ, or mark it under Redrive → Queue "
+                      "settings.")
             .arg(queue);
     case NoGroups:
         return Tr::tr("This rule cannot fire: this broker’s dead letters have no consumer group. Clear the group.");

@@ -41,7 +41,7 @@ WindowActions::WindowActions(QObject *parent)
                         tr("Copy a link that shows a colleague the messages with this failure cause")))
     , copyForTicket(add("actionCopyForTicket", "copy", tr("Copy for t&icket"), keys("Ctrl+Alt+K"),
                         tr("Copy the failure cause, counts, a masked sample and the actions taken as Markdown")))
-    , saveIncident(add("actionSaveIncident", "export", tr("Save i&ncident file…"), QKeySequence::Save,
+    , saveIncident(add("actionSaveIncident", "export", tr("Save i&ncident file…"), keys("Ctrl+Alt+I"),
                        tr("Save masked messages with their notes, fixes and runs for a colleague")))
     , readRange(add("actionReadRange", "history", tr("States and time ran&ge"), keys("Ctrl+Alt+H"),
                     tr("Choose the states and the time range to read from the broker")))
@@ -69,14 +69,8 @@ WindowActions::WindowActions(QObject *parent)
                 tr("Delete all dead letters of a queue or consumer group on the broker")))
     , moveAll(add("actionMoveAll", "replay-elsewhere", tr("Start ser&ver-side redrive…"), keys("Ctrl+Alt+V"),
                   tr("Have the broker redrive a whole DLQ, and track its progress")))
-    , redrivePolicy(add("actionRedrivePolicy", "queue", tr("Redrive &policy…"), keys("Ctrl+Alt+Y"),
-                        tr("Set a queue's DLQ and maximum receive count")))
-    , markQueue(add("actionMarkQueue", "letter", tr("Mark a&s DLQ…"), keys("Ctrl+Alt+Q"),
-                    tr("Treat the selected queue as a DLQ and set its default destination")))
-    , unmarkQueue(add("actionUnmarkQueue", "revert", tr("R&emove mark"), keys("Ctrl+Alt+U"),
-                      tr("Remove the selected queue's DLQ mark and default destination")))
-    , retryTime(add("actionRetryTime", "queue", tr("Retr&y time…"), keys("Ctrl+Alt+W"),
-                    tr("Set how long the selected queue's consumers can take to give up on a message")))
+    , queueSettings(add("actionQueueSettings", "queue", tr("Queue &settings…"), keys("Ctrl+Alt+Q"),
+                        tr("Set the queue's DLQ mark, retry time, redrive policy, decoders and schema")))
     , addQueue(add("actionAddQueue", "new", tr("&Add queue…"), keys("Ctrl+Shift+N"),
                    tr("Add a queue to a connection that cannot list its queues")))
     , removeQueue(add("actionRemoveQueue", "remove", tr("Remo&ve added queue"), keys("Ctrl+Alt+X"),

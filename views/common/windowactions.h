@@ -43,10 +43,7 @@ public:
     QAction *reopen;
     QAction *purge;
     QAction *moveAll;
-    QAction *redrivePolicy;
-    QAction *markQueue;
-    QAction *unmarkQueue;
-    QAction *retryTime;
+    QAction *queueSettings;
     QAction *addQueue;
     QAction *removeQueue;
     QAction *openPlan;

@@ -30,12 +30,6 @@ dlo_add_library(NAME views_connections ROOT ${PROJECT_SOURCE_DIR}
         linktemplatesform.h
         proxyform.cpp
         proxyform.h
-        queuedialog.cpp
-        queuedialog.h
-        queuemarkcontroller.cpp
-        queuemarkcontroller.h
-        retrytimedialog.cpp
-        retrytimedialog.h
         secretfields.cpp
         secretfields.h
         sidebarwidgets.cpp

@@ -14,7 +14,6 @@
 #include "views/editor/editorpane.h"
 #include "views/letter/maskedtabs.h"
 #include "views/letter/schemaloader.h"
-#include "views/payload/decodersdialog.h"
 #include "views/payload/headersview.h"
 #include "views/payload/payloadeditor.h"
 #include "views/text/blockagetexts.h"
@@ -135,13 +134,8 @@ BlockingMessageDialog::BlockingMessageDialog(Session &session, const Blockage &b
     connect(&session, &QObject::destroyed, this, &QDialog::reject);
     connect(&DisplayMask::instance(), &DisplayMask::changed, this, &BlockingMessageDialog::updateMasking);
     connect(m_payload, &PayloadViews::leaveRequested, this, &QDialog::reject);
-    connect(m_payload, &PayloadViews::queueDecodersRequested, &session, [this] {
-        if (!m_session->client())
-            return;
-        auto *dialog = new DecodersDialog(m_session->client()->decoders(), {m_message.address.queue},
-                                          m_payload->controller().decoders(), this);
-        connect(dialog, &QDialog::accepted, m_session, &Session::reloadDecoders);
-        dialog->open();
+    connect(m_payload, &PayloadViews::queueDecodersRequested, this, [this] {
+        Q_EMIT decodersRequested(m_session, m_message.address.queue, m_payload->controller().decoders());
     });
     load();
 }

@@ -4,6 +4,7 @@
 #pragma once
 
 #include "brokers/progress/blockage.h"
+#include "payload/decode/decoder.h"
 
 #include <QCoroTask>
 #include <QDialog>
@@ -30,6 +31,9 @@ class BlockingMessageDialog final : public QDialog
     Q_OBJECT
 public:
     BlockingMessageDialog(Session &session, const Blockage &blockage, QWidget *parent);
+
+Q_SIGNALS:
+    void decodersRequested(dlo::Session *session, const QString &queue, const std::vector<dlo::DecoderId> &shown);
 
 private:
     [[nodiscard]] QBoxLayout *buildButtons();

@@ -75,7 +75,9 @@ QWidget *ConsumerGroupsController::pane()
 
 void ConsumerGroupsController::showBlockingMessage(Session &session, const Blockage &blockage)
 {
-    (new BlockingMessageDialog(session, blockage, m_window))->open();
+    auto *dialog = new BlockingMessageDialog(session, blockage, m_window);
+    connect(dialog, &BlockingMessageDialog::decodersRequested, this, &ConsumerGroupsController::decodersRequested);
+    dialog->open();
 }
 
 void ConsumerGroupsController::sessionChanged()

@@ -3,6 +3,7 @@
 
 #pragma once
 
+#include "payload/decode/decoder.h"
 #include "views/consumers/deadletteractions.h"
 #include "views/common/sessioncontroller.h"
 
@@ -33,6 +34,7 @@ public:
 
 Q_SIGNALS:
     void messagesRequested(); //!< show the message list, without a filter
+    void decodersRequested(dlo::Session *session, const QString &queue, const std::vector<dlo::DecoderId> &shown);
 
 private:
     void sessionChanged() override;

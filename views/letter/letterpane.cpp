@@ -5,7 +5,6 @@
 
 #include "dlq/dlqindex.h"
 #include "masking/displaymask.h"
-#include "session/healthysamples.h"
 #include "session/schemastore.h"
 #include "session/session.h"
 #include "views/common/plainlabel.h"
@@ -111,7 +110,6 @@ void LetterPane::buildTabs()
     m_tabs->setObjectName("letterTabs"_L1);
     m_tabs->setDocumentMode(true);
     m_payload->setRevertAction(m_actions->revert());
-    m_payload->views()->bar()->addTool(m_schema->menuButton());
     m_payload->addBelow(m_schema);
     m_unwrapped->setText(tr("This is the original message inside a failure record. Republish sends only this."));
     m_unwrapped->hide();
@@ -190,6 +188,10 @@ void LetterPane::connectWidgets()
     addActions(m_actions->all());
     connect(m_actions->edit(), &QAction::triggered, this, &LetterPane::focusEditor);
     connect(m_actions->healthyFile(), &QAction::triggered, m_diagnosis.get(), &DiagnosisController::chooseHealthyFile);
+    connect(m_payload->views(), &PayloadViews::queueDecodersRequested, this, [this] {
+        if (const auto &shown = m_current->shown())
+            Q_EMIT decodersRequested(shown->address.queue);
+    });
     connect(m_actions->revert(), &QAction::triggered, m_payload->views(), &PayloadViews::revert);
     connect(m_actionBar, &LetterActionBar::unlockRequested, this, [this] {
         if (auto *session = m_current->session())
@@ -270,12 +272,16 @@ void LetterPane::openKeys()
 void LetterPane::setSchemaStore(SchemaStore *schemas)
 {
     m_schema->setStore(schemas);
-    if (!schemas)
-        return;
-    connect(schemas, &SchemaStore::changed, this, [this] {
-        if (auto *session = m_current->session(); session && m_current->shown())
-            session->healthySamples().reload(m_current->shown()->address.queue);
-    });
+}
+
+std::optional<QString> LetterPane::schemaSample() const
+{
+    return m_schema->sample();
+}
+
+std::vector<DecoderId> LetterPane::shownDecoders() const
+{
+    return m_payload->views()->controller().decoders();
 }
 
 void LetterPane::setArchive(JournalArchive *archive)
@@ -338,7 +344,7 @@ void LetterPane::showLetter(const std::optional<LetterKey> &key)
     m_pages->setCurrentWidget(letter ? m_page : m_empty);
     m_actionBar->setVisible(letter.has_value());
     m_decryption->decrypt();
-    m_schema->setQueue(session, letter ? letter->address.queue : QString());
+    m_schema->setQueue(session ? session->profile().id : QString(), letter ? letter->address.queue : QString());
     m_verdicts->showForCurrent();
     updateState();
 }

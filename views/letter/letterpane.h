@@ -20,6 +20,7 @@ class QVBoxLayout;
 
 namespace dlo {
 
+enum class DecoderId : std::uint8_t;
 class Banner;
 class CurrentLetter;
 class DecryptionController;
@@ -81,6 +82,8 @@ public:
     void showLetter(const std::optional<LetterKey> &key); //!< of the session's list; none: nothing is selected
     void showSeveral(qsizetype count); //!< until the next showLetter()
     [[nodiscard]] std::optional<DeadLetter> letter() const; //!< as shown, with its details
+    [[nodiscard]] std::vector<DecoderId> shownDecoders() const;
+    [[nodiscard]] std::optional<QString> schemaSample() const; //!< the payload, if a schema may be inferred from it
     [[nodiscard]] LetterActions *actions() const { return m_actions; }
     [[nodiscard]] FixApplier &fixApplier() const { return *m_fixApplier; }
 
@@ -98,6 +101,7 @@ Q_SIGNALS:
     void editSent(const dlo::MessageEdit &edit); //!< an edited message was republished successfully
     void letterHandled(const dlo::Verdict &verdict);
     void exportRequested(); //!< of the shown message
+    void decodersRequested(const QString &queue);
     void draftsChanged();
     void draftsNotKeptAnyMore(int count); //!< deleted from disk because their payloads turned out to be encrypted
     void undoRequested(const dlo::LetterKey &key); //!< undo the delete of this message

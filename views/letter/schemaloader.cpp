@@ -11,7 +11,6 @@
 #include "views/text/changesentences.h"
 #include "views/letter/currentletter.h"
 #include "views/payload/payloadviews.h"
-#include "views/payload/decodersdialog.h"
 
 namespace dlo {
 
@@ -35,23 +34,7 @@ PayloadViews::QueueDecoding queueDecodingOf(const Slice &payload, const SchemaCo
 SchemaLoader::SchemaLoader(const CurrentLetter &current, PayloadViews &views)
     : m_current(current)
     , m_views(views)
-{
-    connect(&views, &PayloadViews::queueDecodersRequested, this, &SchemaLoader::openDialog);
-}
-
-void SchemaLoader::openDialog()
-{
-    const auto &letter = m_current.shown();
-    Session *session = m_current.session();
-    if (!letter || !session || !session->client())
-        return;
-    QStringList queues{letter->address.queue};
-    if (!letter->sourceQueue.isEmpty())
-        queues += letter->sourceQueue;
-    auto *dialog = new DecodersDialog(session->client()->decoders(), queues, m_views.controller().decoders(), &m_views);
-    connect(dialog, &QDialog::accepted, session, &Session::reloadDecoders);
-    dialog->open();
-}
+{ }
 
 void SchemaLoader::clear()
 {

@@ -27,8 +27,6 @@ public:
     void load(bool decode);
 
 private:
-    void openDialog();
-
     const CurrentLetter &m_current;
     PayloadViews &m_views;
     quint64 m_lookup = 0;

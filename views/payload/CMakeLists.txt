@@ -48,6 +48,4 @@ dlo_add_library(NAME views_payload ROOT ${PROJECT_SOURCE_DIR}
         schemaview.h
         storedsentence.cpp
         storedsentence.h
-        decodersdialog.cpp
-        decodersdialog.h
     LINK dlo_views_editor KF6::SyntaxHighlighting)

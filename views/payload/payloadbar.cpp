@@ -74,11 +74,6 @@ PayloadBar::PayloadBar(QWidget *parent)
             [this] { Q_EMIT charsetChosen(TextCharset(m_charset->currentData().toInt())); });
 }
 
-void PayloadBar::addTool(QWidget *tool)
-{
-    layout()->addWidget(tool);
-}
-
 void PayloadBar::addBadge(QWidget *badge)
 {
     auto *row = static_cast<QHBoxLayout *>(layout());

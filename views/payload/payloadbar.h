@@ -30,7 +30,6 @@ public:
     //! First in the menu.
     void setSuggested(const std::vector<DecoderId> &ids);
     void setDecodable(bool decodable);
-    void addTool(QWidget *tool); //!< at the end
     void addBadge(QWidget *badge); //!< before the tools
 
 Q_SIGNALS:

@@ -35,8 +35,6 @@ dlo_add_library(NAME views_redrive ROOT ${PROJECT_SOURCE_DIR}
         runexportbutton.h
         plancontroller.cpp
         plancontroller.h
-        policydialog.cpp
-        policydialog.h
         progressdialog.cpp
         progressdialog.h
         progresspane.cpp

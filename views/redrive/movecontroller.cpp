@@ -4,7 +4,6 @@
 #include "views/redrive/movecontroller.h"
 
 #include "views/redrive/movedialog.h"
-#include "views/redrive/policydialog.h"
 #include "views/common/windowactions.h"
 
 #include <QAction>
@@ -14,11 +13,9 @@ namespace dlo {
 MoveController::MoveController(const WindowActions &actions, QWidget *window)
     : SessionController(window)
     , m_move(actions.moveAll)
-    , m_policy(actions.redrivePolicy)
     , m_window(window)
 {
     connect(m_move, &QAction::triggered, this, &MoveController::open);
-    connect(m_policy, &QAction::triggered, this, &MoveController::openPolicy);
     updateUi();
 }
 
@@ -26,22 +23,17 @@ void MoveController::sessionChanged()
 {
     if (m_dialog)
         m_dialog->reject();
-    if (m_policyDialog)
-        m_policyDialog->reject();
 }
 
 void MoveController::updateUi()
 {
     if (!m_session) {
         WindowActions::permit(m_move, tr("No connection is open."));
-        WindowActions::permit(m_policy, tr("No connection is open."));
         return;
     }
     // One that is under way can be looked at, whatever may be begun.
     WindowActions::permit(m_move,
                           m_session->moves().isRunning(queue()) ? QString() : MoveDialog::whyNot(*m_session, queue()));
-    const auto able = m_session->info().capabilities.can(Ability::SetPolicy);
-    WindowActions::permit(m_policy, sentences::whyNot(able.reason));
 }
 
 void MoveController::open()
@@ -58,14 +50,6 @@ void MoveController::open()
     connect(m_dialog, &ConfirmationDialog::confirmed, this,
             [this, dialog = m_dialog.get()] { move(dialog->request()); });
     m_dialog->open();
-}
-
-void MoveController::openPolicy()
-{
-    if (!m_session || m_policyDialog)
-        return;
-    m_policyDialog = new PolicyDialog(queue(), m_session, m_window);
-    m_policyDialog->open();
 }
 
 QCoro::Task<void> MoveController::move(MoveRequest request)

@@ -14,11 +14,9 @@ class QWidget;
 namespace dlo {
 
 class MoveDialog;
-class PolicyDialog;
 class WindowActions;
 
-//! "Move all by the broker…" and "Redrive policy…", of the queue whose letters are shown: enables the actions or says
-//! why not, asks, and has it begun.
+//! The server-side redrive of the listed queue: enables its action or says why not, asks, and starts it.
 class MoveController final : public SessionController
 {
     Q_OBJECT
@@ -34,14 +32,11 @@ private:
     void sessionChanged() override;
     void updateUi() override;
     void open();
-    void openPolicy();
     QCoro::Task<void> move(MoveRequest request);
 
     QAction *m_move;
-    QAction *m_policy;
     QWidget *m_window;
     QPointer<MoveDialog> m_dialog;
-    QPointer<PolicyDialog> m_policyDialog;
 };
 
 } // namespace dlo

@@ -119,7 +119,7 @@ CommandPalette::CommandPalette(QMainWindow &window, Workspace &workspace, Order 
     column->addWidget(m_list, 1);
     column->addWidget(m_detail);
 
-    for (const QAction *menu : window.menuBar()->actions())
+    for (const QAction *menu : window.menuBar()->actions() + window.actions())
         collect(*menu->menu(), withoutMnemonic(*menu), {});
     collectPlaces(workspace);
     connect(m_search, &SearchLine::fullTextChanged, this, &CommandPalette::filter);

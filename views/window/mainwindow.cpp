@@ -18,7 +18,6 @@
 #include "views/connections/connectiontreepane.h"
 #include "views/connections/firststepnotice.h"
 #include "views/connections/lastplace.h"
-#include "views/connections/queuemarkcontroller.h"
 #include "views/connections/startpage.h"
 #include "views/connections/updatedlabel.h"
 #include "views/consumers/consumergroupscontroller.h"
@@ -40,6 +39,7 @@
 #include "views/masking/maskingcontroller.h"
 #include "views/overview/overviewcontroller.h"
 #include "views/overview/presencemonitor.h"
+#include "views/queuesettings/queuesettingscontroller.h"
 #include "views/redrive/bulkredrivecontroller.h"
 #include "views/redrive/combinedredrivecontroller.h"
 #include "views/redrive/runcard.h"
@@ -99,7 +99,7 @@ MainWindow::MainWindow(Workspace &workspace, QSettings &settings, QWidget *paren
     , m_presence(new PresenceMonitor(*m_services.changes, this))
     , m_lastPlace(
           new LastPlace(workspace, *m_services.changes, settings, *m_services.tree, *m_services.connections, this))
-    , m_marks(new QueueMarkController(workspace, *m_actions, *m_services.tree, this))
+    , m_queueSettings(new QueueSettingsController(workspace, *m_actions, *m_services.tree, this))
     , m_consumers(new ConsumerGroupsController(workspace, *m_services.tree, *m_services.redrives, *m_services.exports,
                                                *m_services.purge, this))
     , m_links(new LinkController(
@@ -190,7 +190,8 @@ QWidget *MainWindow::createOverviewPage()
 QWidget *MainWindow::createQueuePage()
 {
     m_queuePanes = new QueuePanes(m_services, *m_links, *m_consumers, *m_causes, m_overview->createConnectionList());
-    m_queuePanes->list().readNotice()->setMarkAction(m_marks->markListedAction());
+    m_queueSettings->setLetterPane(m_queuePanes->message());
+    m_queuePanes->list().readNotice()->setMarkAction(m_queueSettings->markListedAction());
     m_queuePanes->list().notices()->lossNotice()->setResolveAction(m_services.letterActions->unfinished());
     connect(m_queuePanes->list().findChild<FilterBar *>(), &FilterBar::searchEverywhereRequested, this,
             &MainWindow::search);
@@ -270,7 +271,7 @@ void MainWindow::addNotices()
     m_layout->addNotice(m_limitation);
     m_layout->addNotice(m_services.notice);
     connect(&m_workspace, &Workspace::sessionClosing, m_firstStep, &Banner::dismiss);
-    connect(m_marks, &QueueMarkController::failed, m_services.notice, &WindowNotice::showError);
+    connect(m_queueSettings, &QueueSettingsController::failed, m_services.notice, &WindowNotice::showError);
     connect(m_consumers, &ConsumerGroupsController::notified, m_services.notice, &WindowNotice::showOutcome);
     connect(m_links, &LinkController::notified, m_services.notice, &WindowNotice::showOutcome);
     connect(m_files, &FileController::notified, m_services.notice, &WindowNotice::showOutcome);
@@ -287,7 +288,7 @@ void MainWindow::gateActions()
                                        tr("Open the Messages tab of a queue first."), this);
     auto *queueGate = new ActionGate({m_actions->copyLink, m_actions->copyCauseLink, m_actions->copyForTicket,
                                       m_actions->saveIncident, m_actions->exportLetters, m_actions->readRange,
-                                      m_actions->purge, m_actions->moveAll, m_actions->redrivePolicy},
+                                      m_actions->purge, m_actions->moveAll},
                                      tr("Open a queue first."), this);
     connect(m_layout, &WindowLayout::changed, this, [this, messageGate, queueGate] {
         messageGate->setOpen(m_layout->isShown(Pane::Messages));
@@ -363,6 +364,8 @@ void MainWindow::connectQueueActions()
         });
     }
     connect(m_services.letterActions->edit(), &QAction::triggered, this, [this] { showPane(Pane::Message); });
+    connect(m_consumers, &ConsumerGroupsController::decodersRequested, m_queueSettings,
+            &QueueSettingsController::openDecoders);
     connect(m_consumers, &ConsumerGroupsController::messagesRequested, this, [this] {
         showPane(Pane::Messages);
         queuePanes().list().filterBy({});
@@ -418,7 +421,8 @@ void MainWindow::addBars()
 {
     buildMenus(*this, *m_actions, *m_services.letterActions,
                {.edit = *m_edit,
-                .panes = m_layout->toggleActions(),
+                .panes = {m_layout->toggleAction(Pane::Connections), m_layout->toggleAction(Pane::Message)},
+                .docks = {m_layout->toggleAction(Pane::Activity), m_layout->toggleAction(Pane::Alerts)},
                 .goTo = m_navigator->actions(),
                 .fixes = m_services.fixActions,
                 .find = m_findActions,
@@ -623,7 +627,6 @@ void MainWindow::showBrokerFeatures()
     m_actions->readRange->setVisible(policy.listsHandled());
     m_actions->purge->setVisible(policy.exists(Ability::Purge));
     m_actions->moveAll->setVisible(policy.exists(Ability::MoveAll));
-    m_actions->redrivePolicy->setVisible(policy.exists(Ability::SetPolicy));
     m_layout->setHasConsumerGroups(policy.exists(Ability::ListGroups) && !FileBroker::of(session));
 }
 

@@ -29,7 +29,7 @@ class LinkController;
 class OverviewController;
 class PaneNavigator;
 class PresenceMonitor;
-class QueueMarkController;
+class QueueSettingsController;
 class QueuePanes;
 class RepeatBadges;
 class RepeatFailureMonitor;
@@ -115,7 +115,7 @@ private:
     OverviewController *m_overview;
     PresenceMonitor *m_presence;
     LastPlace *m_lastPlace;
-    QueueMarkController *m_marks;
+    QueueSettingsController *m_queueSettings;
     ConsumerGroupsController *m_consumers;
     LinkController *m_links;
     CauseRouter *m_causes;

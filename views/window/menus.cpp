@@ -10,7 +10,6 @@
 #include "views/common/windowactions.h"
 
 #include <QCoreApplication>
-#include <QHash>
 #include <QMainWindow>
 #include <QMenu>
 #include <QMenuBar>
@@ -49,21 +48,13 @@ void buildMenus(QMainWindow &window, const WindowActions &actions, const LetterA
     const auto sub = [&window](const QString &title, const QString &name, const Groups &groups) {
         return makeMenu(window, title, name, groups)->menuAction();
     };
-    QAction *results = sub(
-        Menus::tr("S&earch results"), u"menuResults"_s,
-        {{parts.find.showResults, parts.find.open},
-         {parts.find.searchMore, parts.find.retry, parts.find.allowRenewal, parts.find.connectMore, parts.find.details},
-         {parts.find.cancel, parts.find.close}});
-    QAction *edit = sub(Menus::tr("&Edit"), u"menuEdit"_s,
-                        {parts.edit.historyActions(),
-                         parts.edit.selectionActions(),
-                         {actions.findLetters, actions.findQueue, results},
-                         {actions.preferences}});
+    QAction *edit = sub(
+        Menus::tr("&Edit"), u"menuEdit"_s,
+        {parts.edit.historyActions(), parts.edit.selectionActions(), {actions.findLetters}, {actions.preferences}});
     QObject::connect(edit->menu(), &QMenu::aboutToShow, &parts.edit, &EditCommands::update);
     QAction *connection = sub(Menus::tr("Connec&tion"), u"menuConnection"_s,
                               {{actions.connectNow, actions.disconnectNow, actions.lock},
-                               {actions.editConnection, actions.removeConnection},
-                               {actions.addQueue, actions.removeQueue}});
+                               {actions.editConnection, actions.removeConnection}});
     QAction *copy = sub(Menus::tr("&Copy"), u"menuCopy"_s,
                         {{letter.copyPayload(), letter.copyCurl(), letter.copyAddress()},
                          {actions.copyLink, actions.copyCauseLink, actions.copyForTicket},
@@ -71,14 +62,10 @@ void buildMenus(QMainWindow &window, const WindowActions &actions, const LetterA
     QAction *method = sub(Menus::tr("&Redrive by"), u"menuMethod"_s,
                           {{letter.replay(), letter.replayElsewhere(), letter.republish(), actions.moveAll}});
     QAction *fix = sub(Menus::tr("&Fix"), u"menuFix"_s,
-                       {{parts.fixes.review, parts.fixes.applyHere, parts.fixes.choose, parts.fixes.lookUp,
-                         actions.applyEditedExport, parts.fixes.dismiss, letter.healthyFile()}});
+                       {{parts.fixes.review, parts.fixes.lookUp, actions.applyEditedExport, letter.healthyFile()}});
     QAction *history
         = sub(Menus::tr("&History"), u"menuHistory"_s,
               {{actions.listRuns, letter.unfinished(), actions.trash}, {actions.showProgress, letter.resolve()}});
-    QAction *queue
-        = sub(Menus::tr("&Queue"), u"menuQueue"_s,
-              {{actions.redrivePolicy, actions.markQueue, actions.unmarkQueue, actions.retryTime}, {actions.purge}});
     window.menuBar()->addActions({
         sub(Menus::tr("&File"), u"menuFile"_s,
             {{actions.newConnection, connection, actions.decryptionKeys},
@@ -88,19 +75,46 @@ void buildMenus(QMainWindow &window, const WindowActions &actions, const LetterA
         edit,
         sub(Menus::tr("&Message"), u"menuLetter"_s,
             {{actions.refresh, actions.autoRefresh, actions.readRange},
-             {letter.edit(), letter.revert(), actions.drafts},
+             {letter.revert(), actions.drafts},
              {copy, actions.saveIncident, actions.exportLetters,
               sub(Menus::tr("&Masking"), u"menuMasking"_s, {parts.masking})}}),
         sub(Menus::tr("&Redrive"), u"menuRedrive"_s,
-            {{letter.redrive(), method, letter.remove(), actions.reopen}, {fix}, {history, queue}, {actions.unlock}}),
+            {{letter.redrive(), method, letter.remove(), actions.reopen},
+             {fix},
+             {history},
+             {actions.queueSettings, actions.purge},
+             {actions.unlock}}),
         sub(Menus::tr("&View"), u"menuView"_s,
-            {{sub(Menus::tr("&Go to"), u"menuGoTo"_s, {parts.goTo, {actions.startPage}}),
-              sub(Menus::tr("&Panes"), u"menuPanes"_s, {parts.panes, {actions.resetLayout}}),
-              sub(Menus::tr("&Zoom"), u"menuZoom"_s, {{actions.zoomIn, actions.zoomOut, actions.zoomReset}})},
-             {actions.overview},
-             {actions.alertRules, actions.alertForQueue}}),
+            {parts.docks + QList{actions.resetLayout},
+             {actions.zoomIn, actions.zoomOut, actions.zoomReset},
+             {actions.alertRules}}),
         sub(Menus::tr("&Help"), u"menuHelp"_s, {{actions.manual, actions.commandPalette}, {actions.about}}),
     });
+    // These menus are never shown. They keep the shortcuts active, and name their commands in the palette.
+    const FindActions &find = parts.find;
+    window.addActions({
+        sub(Menus::tr("Go to"), u"menuGoTo"_s,
+            {parts.goTo, {actions.findQueue, letter.edit(), actions.startPage, actions.overview}}),
+        sub(Menus::tr("Show or hide"), u"menuPanes"_s, {parts.panes}),
+        sub(Menus::tr("Search results"), u"menuResults"_s,
+            {{find.showResults, find.open, find.searchMore, find.retry, find.allowRenewal, find.connectMore,
+              find.details, find.cancel, find.close}}),
+        sub(Menus::tr("Suggested fix"), u"menuFixCard"_s,
+            {{parts.fixes.applyHere, parts.fixes.choose, parts.fixes.dismiss}}),
+        sub(Menus::tr("Sidebar"), u"menuSidebar"_s, {{actions.addQueue, actions.removeQueue, actions.alertForQueue}}),
+    });
+}
+
+int countCommands(const QWidget &menu)
+{
+    int count = 0;
+    for (const QAction *action : menu.actions()) {
+        if (action->menu() && action->menu()->objectName() == "menuHistory"_L1)
+            ++count;
+        else if (!action->isSeparator())
+            count += action->menu() ? countCommands(*action->menu()) : 1;
+    }
+    return count;
 }
 
 void replaceMenuEntry(QMainWindow &window, QAction *entry, QAction *replacement)

@@ -7,6 +7,7 @@
 
 class QAction;
 class QMainWindow;
+class QWidget;
 
 namespace dlo {
 
@@ -21,6 +22,7 @@ struct MenuParts
 {
     EditCommands &edit;
     QList<QAction *> panes; //!< show or hide one
+    QList<QAction *> docks; //!< likewise
     QList<QAction *> goTo;
     const FixActions &fixes;
     const FindActions &find;
@@ -28,8 +30,13 @@ struct MenuParts
     QList<QAction *> masking;
 };
 
-//! The menus File, Edit, Message, Redrive, View and Help of \a window.
+//! The menus File, Edit, Message, Redrive, View and Help of \a window. Commands that only navigate, or that have a
+//! button where they apply, become the window's own actions instead, which the palette lists too.
 void buildMenus(QMainWindow &window, const WindowActions &actions, const LetterActions &letter, const MenuParts &parts);
+
+inline constexpr int maxMenuCommands = 65;
+//! In a menu or menu bar and its submenus, including those that the current broker hides.
+[[nodiscard]] int countCommands(const QWidget &menu);
 
 //! Puts \a replacement in the place of \a entry, with the same text and keys. Does nothing if no menu has \a entry.
 void replaceMenuEntry(QMainWindow &window, QAction *entry, QAction *replacement);

@@ -3,7 +3,6 @@
 
 #include "views/window/queuepanes.h"
 
-#include "session/schemastore.h"
 #include "session/workspace.h"
 #include "views/causes/causespane.h"
 #include "views/common/windowactions.h"
@@ -128,7 +127,6 @@ void QueuePanes::connectMessage()
     m_message->setSettings(&m_services.settings);
     m_message->setDecryptionKeys(m_services.keys);
     m_message->setNotes(m_services.notes);
-    m_message->setSchemaStore(new SchemaStore(SchemaStore::folderBeside(workspace.journal().file()), this));
     m_message->setArchive(&m_services.trash->archive());
     m_services.masking->setLetterPane(*m_message);
     m_services.closeGuard->setLetterPane(*m_message);

@@ -47,7 +47,7 @@ public:
     [[nodiscard]] static QString title(Pane pane);
     [[nodiscard]] static QIcon icon(Pane pane);
     [[nodiscard]] PaneSizes &sizes() { return m_sizes; }
-    [[nodiscard]] QList<QAction *> toggleActions() const { return m_toggles.values(); } //!< open and close a pane
+    [[nodiscard]] QAction *toggleAction(Pane pane) const { return m_toggles.value(pane); } //!< opens and closes it
 
     [[nodiscard]] bool has(Pane pane) const;
     [[nodiscard]] QWidget *content(Pane pane) const; //!< null: not built yet

@@ -361,7 +361,7 @@ private Q_SLOTS:
         auto *warning = find<QLabel>("alertCannotFire");
         QVERIFY(warning->isVisible() && warning->text().contains(u"no queue “typo”"_s));
         find<QComboBox>("alertQueue")->setEditText(u"orders"_s);
-        QVERIFY(warning->text().contains(u"Mark as DLQ"_s));
+        QVERIFY(warning->text().contains(u"Queue settings"_s));
         QVERIFY(find<QListWidget>("alertRules")->item(0)->text().contains(u"cannot fire"_s));
         m_fixture->broker->setQueues({{.name = u"orders"_s, .marked = true}});
         m_fixture->session->refresh();

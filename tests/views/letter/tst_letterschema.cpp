@@ -6,11 +6,12 @@
 #include "session/schemastore.h"
 #include "views/editor/problems.h"
 #include "views/payload/schemaview.h"
+#include "views/queuesettings/queuedialog.h"
+#include "views/queuesettings/schemasection.h"
 
 #include <QComboBox>
 #include <QFileDialog>
 #include <QListWidget>
-#include <QMessageBox>
 #include <QSignalSpy>
 #include <QToolButton>
 
@@ -38,13 +39,14 @@ private Q_SLOTS:
     void anEnvelopeIsNotChecked();
     void aSlowPatternStopsNothing();
     void savesAndDetaches();
-    void filesAreChosenWithoutWaiting();
+    void nothingIsStoredWithoutSaving();
 
 private:
     void openWithSchemas();
     [[nodiscard]] QString write(const QString &name, const QByteArray &bytes) const;
     QString state() { return find<QLabel>(u"schemaState"_s)->text(); }
-    QString noted() { return find<QLabel>(u"schemaNote"_s)->text(); }
+    QString noted() { return settings()->findChild<QLabel *>(u"schemaNote"_s)->text(); }
+    QString pending() { return settings()->findChild<QLabel *>(u"schemaAttached"_s)->text(); }
     SchemaView *view() { return find<SchemaView>(u"schemaView"_s); }
     void showAs(const QString &name)
     {
@@ -52,7 +54,31 @@ private:
         chooser->setCurrentText(name);
         Q_EMIT chooser->activated(chooser->currentIndex());
     }
-    QAction *action(const QString &name) { return find<QAction>(name); }
+    //! Opens them unless they are open.
+    QDialog *settings()
+    {
+        if (!m_settings || !m_settings->isVisible()) {
+            m_settings = new QueueDialog({}, {}, *m_session, m_pane.get());
+            m_settings->addSection(new SchemaSection(u"orders"_s, m_pane->schemaSample(), *m_schemas, *m_session));
+            m_settings->open();
+        }
+        return m_settings;
+    }
+    QPushButton *button(const QString &name) { return settings()->findChild<QPushButton *>(name); }
+    void chooseFile(const QString &name, const QString &path)
+    {
+        button(name)->click();
+        auto *files = settings()->findChild<QFileDialog *>(u"schemaFileDialog"_s);
+        QVERIFY(files && files->isVisible());
+        Q_EMIT files->fileSelected(path);
+        delete files;
+    }
+    void save()
+    {
+        QTRY_VERIFY(pending().contains(u"Saving"_s));
+        button(u"queueConfirm"_s)->click();
+        QTRY_VERIFY(!m_settings);
+    }
     QByteArray attached()
     {
         QFile file(m_schemas->fileOf(u"one"_s, u"orders"_s));
@@ -60,6 +86,7 @@ private:
     }
 
     std::unique_ptr<SchemaStore> m_schemas;
+    QPointer<QueueDialog> m_settings;
 };
 
 void TestLetterSchema::cleanup()
@@ -88,12 +115,12 @@ void TestLetterSchema::saysWhetherItMatches()
 {
     openWithSchemas();
     QVERIFY(state().isEmpty());
-    view()->attachFile(write(u"s.json"_s, R"({"properties":{"version":{"const":7}}})"));
+    chooseFile(u"schemaAttach"_s, write(u"s.json"_s, R"({"properties":{"version":{"const":7}}})"));
+    save();
     QTRY_COMPARE(state(), u"The payload matches the schema."_s);
-    QVERIFY(noted().contains(u"attached"_s));
-    view()->attachFile(write(u"t.json"_s, R"({"properties":{"version":{"minimum":8},"orderId":{"type":"string"}}})"));
-    QTRY_VERIFY(m_pane->findChild<QMessageBox *>(u"schemaReplace"_s));
-    find<QPushButton>(u"schemaReplaceNow"_s)->click();
+    chooseFile(u"schemaAttach"_s,
+               write(u"t.json"_s, R"({"properties":{"version":{"minimum":8},"orderId":{"type":"string"}}})"));
+    save();
     QTRY_COMPARE(state(), u"2 schema violations."_s);
     auto *list = find<QListWidget>(u"schemaPlaces"_s);
     QCOMPARE(list->count(), 2);
@@ -130,7 +157,8 @@ void TestLetterSchema::isMarkedInTheEditor()
     // The diagnosis adds its own marker, before or after this one.
     QVERIFY(editor()->problems()->messageAt(place + 1).split(u'\n').contains(view()->marks().front().message));
     QVERIFY(editor()->problems()->messageAt(0).isEmpty());
-    action(u"schemaDetach"_s)->trigger();
+    button(u"schemaDetach"_s)->click();
+    save();
     QTRY_VERIFY(editor()->problems()->isEmpty());
 }
 
@@ -177,17 +205,15 @@ void TestLetterSchema::otherQueuesHaveTheirOwn()
     QVERIFY(find<QListWidget>(u"schemaPlaces"_s)->isHidden());
     show(3);
     QTRY_COMPARE(state(), u"1 schema violation."_s);
-    m_pane->showLetter(std::nullopt);
-    QVERIFY(!find<QToolButton>(u"schemaMenu"_s)->isEnabled());
 }
 
 void TestLetterSchema::badSchemaFiles()
 {
     openWithSchemas();
     const auto attach = [&](const QByteArray &bytes, const QString &words) {
-        view()->attachFile(write(u"s.json"_s, bytes));
+        chooseFile(u"schemaAttach"_s, write(u"s.json"_s, bytes));
         QTRY_VERIFY2(noted().contains(words), qPrintable(noted()));
-        QVERIFY(!m_schemas->has(u"one"_s, u"orders"_s));
+        QCOMPARE(pending(), u"No schema is attached."_s);
     };
     attach("{", u"line 1, column 2"_s);
     attach(R"({"orderId":1})", u"checks nothing"_s);
@@ -196,7 +222,7 @@ void TestLetterSchema::badSchemaFiles()
     attach(R"({"properties":{"a":{"type":"strin"}}})", u"/properties/a/type"_s);
     attach(R"({"pattern":"("})", u"not a valid regular expression"_s);
     attach(QByteArray(2'000'000, ' '), u"1 MiB"_s);
-    view()->attachFile(m_dir->filePath(u"none.json"_s));
+    chooseFile(u"schemaAttach"_s, m_dir->filePath(u"none.json"_s));
     QTRY_VERIFY(noted().contains(u"none.json"_s));
 }
 
@@ -205,7 +231,7 @@ void TestLetterSchema::badSchemaThatWasKept()
     openWithSchemas();
     QVERIFY(m_schemas->attach(u"one"_s, u"orders"_s, "{")); // by hand, or by another version
     QTRY_VERIFY2(state().contains(u"is not valid JSON"_s), qPrintable(state()));
-    QVERIFY(action(u"schemaDetach"_s)->isEnabled());
+    QVERIFY(button(u"schemaDetach"_s)->isEnabled());
     QVERIFY(m_schemas->attach(u"one"_s, u"orders"_s, R"({"orderId":1})"));
     QTRY_VERIFY2(state().contains(u"checks nothing"_s), qPrintable(state()));
 }
@@ -213,20 +239,18 @@ void TestLetterSchema::badSchemaThatWasKept()
 void TestLetterSchema::learnsAndReplaces()
 {
     openWithSchemas();
-    action(u"schemaLearnThis"_s)->trigger();
+    button(u"schemaLearnThis"_s)->click();
+    QTRY_VERIFY(pending().contains(u"Schema inferred from 1 payload"_s));
+    QVERIFY(button(u"queueConfirm"_s)->isDefault());
+    save();
     QTRY_COMPARE(state(), u"The payload matches the schema."_s);
-    QVERIFY(noted().contains(u"Schema inferred from 1 payload"_s));
     QVERIFY(attached().contains("\"orderId\""));
-    action(u"schemaLearnThis"_s)->trigger(); // the same again asks nothing
-    QTRY_VERIFY(noted().contains(u"Schema inferred"_s));
-    QVERIFY(!m_pane->findChild<QMessageBox *>(u"schemaReplace"_s));
-    const auto before = attached();
-    view()->learnFromFile(write(u"samples.json"_s, R"([{"other":1},{"other":2}])"));
-    QTRY_VERIFY(m_pane->findChild<QMessageBox *>(u"schemaReplace"_s));
-    auto *box = m_pane->findChild<QMessageBox *>(u"schemaReplace"_s);
-    QVERIFY(box->defaultButton() == box->button(QMessageBox::Cancel));
-    box->button(QMessageBox::Cancel)->click();
-    QCOMPARE(attached(), before);
+    chooseFile(u"schemaLearnFile"_s, write(u"samples.json"_s, R"([{"other":1},{"other":2}])"));
+    QTRY_VERIFY(pending().contains(u"discards the current schema"_s));
+    QVERIFY(!button(u"queueConfirm"_s)->isDefault());
+    QVERIFY(attached().contains("\"orderId\""));
+    save();
+    QVERIFY(attached().contains("\"other\""));
 }
 
 void TestLetterSchema::learnsFromAFile()
@@ -234,20 +258,21 @@ void TestLetterSchema::learnsFromAFile()
     openWithSchemas();
     const QString huge = write(u"huge.jsonl"_s, "{\"a\":1}\n");
     QVERIFY(QFile::resize(huge, qint64(1) << 30)); // sparse
-    view()->learnFromFile(huge);
+    chooseFile(u"schemaLearnFile"_s, huge);
     QTRY_VERIFY2(noted().contains(u"limit of 64 MiB"_s), qPrintable(noted()));
-    view()->learnFromFile(write(u"bad.jsonl"_s, "{\"a\":1}\n{\n"));
+    chooseFile(u"schemaLearnFile"_s, write(u"bad.jsonl"_s, "{\"a\":1}\n{\n"));
     QTRY_VERIFY2(noted().contains(u"line 2, column 2"_s), qPrintable(noted()));
-    view()->learnFromFile(
-        write(u"samples.jsonl"_s, "\xef\xbb\xbf{\"orderId\":1,\"version\":7}\r\n\r\n{\"orderId\":2}\n"));
+    chooseFile(u"schemaLearnFile"_s,
+               write(u"samples.jsonl"_s, "\xef\xbb\xbf{\"orderId\":1,\"version\":7}\r\n\r\n{\"orderId\":2}\n"));
+    QTRY_VERIFY(pending().contains(u"Schema inferred from 2 payloads"_s));
+    save();
     QTRY_COMPARE(state(), u"The payload matches the schema."_s);
-    QVERIFY(noted().contains(u"Schema inferred from 2 payloads"_s));
 }
 
 void TestLetterSchema::learnsFromWhatWasAccepted()
 {
     openWithSchemas();
-    action(u"schemaLearnAccepted"_s)->trigger();
+    button(u"schemaLearnAccepted"_s)->click();
     QTRY_VERIFY2(noted().contains(u"has no payloads"_s), qPrintable(noted()));
     m_letters[2].protection = Protection::DecryptedByBroker; // not kept by the journal
     const auto send = [&](int number, const QByteArray &payload) {
@@ -258,8 +283,9 @@ void TestLetterSchema::learnsFromWhatWasAccepted()
     };
     send(2, R"({"accepted":true})");
     send(3, R"({"secret":true})");
-    action(u"schemaLearnAccepted"_s)->trigger();
-    QTRY_VERIFY2(noted().contains(u"Schema inferred from 1 payload"_s), qPrintable(noted()));
+    button(u"schemaLearnAccepted"_s)->click();
+    QTRY_VERIFY2(pending().contains(u"Schema inferred from 1 payload"_s), qPrintable(noted()));
+    save();
     QVERIFY(attached().contains("\"accepted\""));
     QVERIFY(!attached().contains("secret"));
 }
@@ -268,14 +294,13 @@ void TestLetterSchema::nothingIsLearnedFromWhatWasEncrypted()
 {
     m_letters[0].protection = Protection::DecryptedByBroker;
     openWithSchemas();
-    QVERIFY(!action(u"schemaLearnThis"_s)->isEnabled());
-    QVERIFY(action(u"schemaLearnThis"_s)->toolTip().contains(u"written to disk"_s));
-    view()->learnFromPayload();
+    QVERIFY(!button(u"schemaLearnThis"_s)->isEnabled());
+    settings()->reject();
     QVERIFY(m_schemas->attach(u"one"_s, u"orders"_s, R"({"required":["x"]})")); // but it is checked
     QTRY_COMPARE(state(), u"1 schema violation."_s);
     QCOMPARE(attached(), QByteArray(R"({"required":["x"]})"));
     show(2);
-    QVERIFY(action(u"schemaLearnThis"_s)->isEnabled());
+    QVERIFY(button(u"schemaLearnThis"_s)->isEnabled());
 }
 
 void TestLetterSchema::anEnvelopeIsNotChecked()
@@ -299,35 +324,33 @@ void TestLetterSchema::aSlowPatternStopsNothing()
 void TestLetterSchema::savesAndDetaches()
 {
     openWithSchemas();
-    QVERIFY(!action(u"schemaSave"_s)->isEnabled());
-    QVERIFY(!action(u"schemaDetach"_s)->isEnabled());
+    QVERIFY(!button(u"schemaSave"_s)->isEnabled());
+    QVERIFY(!button(u"schemaDetach"_s)->isEnabled());
+    settings()->reject();
     const QByteArray text("{ \"minProperties\" : 1.0 }\n");
     QVERIFY(m_schemas->attach(u"one"_s, u"orders"_s, text));
     QTRY_COMPARE(state(), u"The payload matches the schema."_s);
-    view()->saveTo(m_dir->filePath(u"mine.json"_s));
+    chooseFile(u"schemaSave"_s, m_dir->filePath(u"mine.json"_s));
+    QTRY_COMPARE(noted(), u"Schema saved."_s);
     QFile mine(m_dir->filePath(u"mine.json"_s));
     QVERIFY(mine.open(QIODevice::ReadOnly));
     QCOMPARE(mine.readAll(), text);
-    view()->saveTo(m_dir->filePath(u"nowhere/mine.json"_s));
-    QVERIFY(noted().contains(u"Could not save"_s));
-    action(u"schemaDetach"_s)->trigger();
+    chooseFile(u"schemaSave"_s, m_dir->filePath(u"nowhere/mine.json"_s));
+    QTRY_VERIFY(noted().contains(u"Could not save"_s));
+    button(u"schemaDetach"_s)->click();
+    save();
     QVERIFY(state().isEmpty());
     QVERIFY(!m_schemas->has(u"one"_s, u"orders"_s));
-    QVERIFY(!action(u"schemaSave"_s)->isEnabled());
+    QVERIFY(!button(u"schemaSave"_s)->isEnabled());
 }
 
-void TestLetterSchema::filesAreChosenWithoutWaiting()
+void TestLetterSchema::nothingIsStoredWithoutSaving()
 {
-    m_letters[1].address.queue = u"emails"_s;
     openWithSchemas();
-    action(u"schemaAttach"_s)->trigger();
-    auto *dialog = m_pane->findChild<QFileDialog *>(u"schemaFileDialog"_s);
-    QVERIFY(dialog && dialog->isVisible());
-    show(2); // meanwhile
-    Q_EMIT dialog->fileSelected(write(u"s.json"_s, "true"));
-    QVERIFY2(noted().contains(u"a different queue"_s), qPrintable(noted()));
-    QVERIFY(!m_schemas->has(u"one"_s, u"emails"_s) && !m_schemas->has(u"one"_s, u"orders"_s));
-    dialog->close();
+    chooseFile(u"schemaAttach"_s, write(u"s.json"_s, R"({"required":["x"]})"));
+    QTRY_VERIFY(pending().contains(u"Saving attaches it"_s));
+    settings()->reject();
+    QVERIFY(!m_schemas->has(u"one"_s, u"orders"_s));
 }
 
 QTEST_MAIN(TestLetterSchema)

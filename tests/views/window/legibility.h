@@ -12,6 +12,8 @@
 #include <QDockWidget>
 #include <QFormLayout>
 #include <QGroupBox>
+#include <QMainWindow>
+#include <QMenuBar>
 #include <QHeaderView>
 #include <QLineEdit>
 #include <QMainWindow>
@@ -54,6 +56,12 @@ inline QList<QAction *> actionsBelow(const QWidget &menu)
             all += actionsBelow(*action->menu());
     }
     return all;
+}
+
+//! Those of the menus, and those that only the palette lists.
+inline QList<QAction *> commandsOf(const QMainWindow &window)
+{
+    return actionsBelow(*window.menuBar()) + actionsBelow(window);
 }
 
 //! Finds what a user could not read or reach in one window as it is shown now. Cells of item views are not checked.

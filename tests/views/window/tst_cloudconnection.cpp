@@ -168,11 +168,12 @@ private Q_SLOTS:
         QTRY_COMPARE(std::ssize(ezgh.lying(names::orders)) + std::ssize(ezgh.lying(names::emails)), lying);
         QTRY_VERIFY(!session()->moves().isRunning(dead));
 
-        m_fixture->find<QAction>("actionRedrivePolicy")->trigger();
+        select(dead);
+        m_fixture->find<QAction>("actionQueueSettings")->trigger();
         m_fixture->find<QComboBox>("policyQueue")->setCurrentText(orders);
         m_fixture->find<QComboBox>("policyDeadLetters")->setCurrentText(dead);
         QVERIFY(m_fixture->find<PlainLabel>("policyNow")->text().contains(u"unknown"_s));
-        m_fixture->find<QPushButton>("policySet")->click();
+        m_fixture->find<QPushButton>("queueConfirm")->click();
         const auto receiveCount = [&ezgh] {
             int count = 0;
             ezgh.broker.with([&count](practice::EzghWorld &world) {

@@ -148,7 +148,7 @@ private Q_SLOTS:
     {
         QSet<QKeySequence> keys;
         QStringList withoutReason;
-        for (const QAction *action : actionsBelow(*window().menuBar())) {
+        for (const QAction *action : test::commandsOf(window())) {
             if ((action->menu() && action->objectName().isEmpty()) || action->objectName().contains(u"CopyCurl"_s))
                 continue;
             const QByteArray name = action->text().toUtf8();
@@ -169,7 +169,7 @@ private Q_SLOTS:
     {
         QMap<QKeySequence, QString> windowWide;
         QStringList clashes;
-        const QList<QAction *> inMenus = actionsBelow(*window().menuBar());
+        const QList<QAction *> inMenus = test::commandsOf(window());
         for (const QAction *action : inMenus) {
             for (const QKeySequence &keys : action->shortcuts()) {
                 if (windowWide.contains(keys))
@@ -291,7 +291,7 @@ private Q_SLOTS:
         QSet<QString> listed;
         for (int row = 0; row < list->topLevelItemCount(); ++row)
             listed.insert(list->topLevelItem(row)->text(2));
-        for (const QAction *action : actionsBelow(*window().menuBar())) {
+        for (const QAction *action : test::commandsOf(window())) {
             if (action->isVisible() && !action->shortcut().isEmpty())
                 QVERIFY2(listed.contains(action->shortcut().toString(QKeySequence::NativeText)),
                          qPrintable(action->text()));
@@ -326,6 +326,17 @@ private Q_SLOTS:
         QCOMPARE(detail->fullText(), u"Searches the DLQs of all connections, and the history."_s);
         QTest::keyClick(QApplication::focusWidget(), Qt::Key_Return);
         QTRY_VERIFY(focusIsIn("findPage"));
+    }
+
+    void saveInTheEditorOpensNothing()
+    {
+        m_fixture->editor()->setFocus();
+        const QString text = m_fixture->editor()->toPlainText();
+        press(Qt::Key_S, Qt::ControlModifier);
+        QVERIFY(!window().findChild<QDialog *>(u"exportDialog"_s));
+        QCOMPARE(m_fixture->editor()->toPlainText(), text);
+        press(Qt::Key_I, Qt::ControlModifier | Qt::AltModifier);
+        QTRY_VERIFY(window().findChild<QDialog *>(u"exportDialog"_s));
     }
 
     void f1OpensTheManual()

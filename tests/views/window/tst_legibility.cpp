@@ -129,6 +129,8 @@ class TestLegibility : public QObject
                 }
             }
         }
+        if (auto *tabs = dialog.findChild<QTabWidget *>(u"queueTabs"_s))
+            checkEachTab(state, dialog, *tabs);
         for (const QString &name : {u"connectionKind"_s, u"alertKind"_s}) {
             auto *kind = dialog.findChild<QComboBox *>(name);
             if (!kind || !kind->isVisible() || !kind->isEnabled())
@@ -178,7 +180,7 @@ class TestLegibility : public QObject
 
     void openRemainingMenuEntries()
     {
-        for (QAction *action : test::actionsBelow(*window().menuBar())) {
+        for (QAction *action : test::commandsOf(window())) {
             if (opensAWindow(action) && action->isEnabled() && !m_opened.contains(action))
                 openAndCheck(action);
         }
@@ -417,6 +419,8 @@ private Q_SLOTS:
         }
         openAndCheck(m_fixture->find<QAction>("actionAlertRules"));
         for (const QMenu *menu : window().findChildren<QMenu *>()) { // also those of buttons
+            if (window().actions().contains(menu->menuAction())) // only the palette lists these
+                continue;
             QStringList texts;
             std::ranges::transform(menu->actions(), std::back_inserter(texts), &QAction::text);
             m_problems += test::mnemonicClashes(texts);
@@ -473,7 +477,7 @@ private Q_SLOTS:
         openRemainingMenuEntries();
 
         QStringList neverOpened;
-        for (const QAction *action : test::actionsBelow(*window().menuBar())) {
+        for (const QAction *action : test::commandsOf(window())) {
             if (opensAWindow(action) && !m_opened.contains(action))
                 neverOpened.append(action->objectName());
         }

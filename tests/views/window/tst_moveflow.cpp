@@ -4,7 +4,6 @@
 #include "views/send/readingtime.h"
 #include "views/redrive/movedialog.h"
 #include "views/redrive/movepane.h"
-#include "views/redrive/policydialog.h"
 #include "windowfixture.h"
 #include "views/common/banner.h"
 #include "views/common/plainlabel.h"
@@ -37,7 +36,7 @@ class TestMoveFlow : public QObject
     QAction *action() { return m_fixture->find<QAction>("actionMoveAll"); }
     MoveDialog *dialog() { return window().findChild<MoveDialog *>(u"moveDialog"_s); }
     MovePane *progress() { return window().findChild<MovePane *>(u"moveProgress"_s); }
-    PolicyDialog *policy() { return window().findChild<PolicyDialog *>(u"policyDialog"_s); }
+    QDialog *policy() { return window().findChild<QDialog *>(u"queueDialog"_s); }
     QString text(const char *name) { return m_fixture->find<QLabel>(name)->text(); }
     QString cardText() { return m_fixture->find<PlainLabel>("runCardText")->fullText(); }
 
@@ -230,22 +229,26 @@ private Q_SLOTS:
 
     void setsAndClearsAPolicy()
     {
-        m_fixture->find<QAction>("actionRedrivePolicy")->trigger();
+        m_fixture->find<QAction>("actionQueueSettings")->trigger();
         QVERIFY(policy());
         QCOMPARE(m_fixture->find<QComboBox>("policyQueue")->currentText(), u"orders"_s);
         QCOMPARE(m_fixture->find<QSpinBox>("policyCount")->value(), 5);
         QVERIFY(text("policyNow").contains(u"orders-dead after 5 receives"_s));
         m_fixture->find<QSpinBox>("policyCount")->setValue(7);
-        m_fixture->find<QPushButton>("policySet")->click();
-        QTRY_COMPARE(text("policyNote"), u"Saved on the broker."_s);
+        m_fixture->find<QPushButton>("queueConfirm")->click();
+        QTRY_VERIFY(!policy());
         const auto &[queue, set] = broker().policies.calls().back();
         QCOMPARE(queue, u"orders"_s);
         QCOMPARE(set, std::optional(RedrivePolicy{.deadLetterQueue = u"orders-dead"_s, .maxReceiveCount = 7}));
+
+        m_fixture->find<QAction>("actionQueueSettings")->trigger();
         broker().policies.failNext({.kind = ErrorKind::Forbidden});
-        m_fixture->find<QPushButton>("policyClear")->click();
-        QCOMPARE(broker().policies.count(), 1);
-        m_fixture->find<QPushButton>("policyClearConfirm")->click();
-        QTRY_VERIFY(text("policyNote").startsWith(u"Nothing was changed."_s));
+        m_fixture->find<QComboBox>("policyDeadLetters")->setCurrentIndex(0);
+        QVERIFY(text("policyNote").contains(u"are then lost"_s));
+        QVERIFY(!m_fixture->find<QPushButton>("queueConfirm")->isDefault());
+        m_fixture->find<QPushButton>("queueConfirm")->click();
+        QTRY_VERIFY(text("queueStatus").startsWith(u"The policy was not changed."_s));
+        QCOMPARE(broker().policies.count(), 2);
         QCOMPARE(std::get<1>(broker().policies.calls().back()), std::nullopt);
     }
 
@@ -264,14 +267,15 @@ private Q_SLOTS:
         QFETCH(const QString, queue);
         QFETCH(const QString, to);
         QFETCH(const QString, why);
-        m_fixture->find<QAction>("actionRedrivePolicy")->trigger();
+        m_fixture->find<QAction>("actionQueueSettings")->trigger();
         QVERIFY(policy());
         for (const auto &[box, name] : {std::pair{"policyQueue", queue}, std::pair{"policyDeadLetters", to}}) {
             auto *combo = m_fixture->find<QComboBox>(box);
             combo->setCurrentIndex(combo->findText(name));
         }
         QVERIFY2(text("policyNote").contains(why), qPrintable(text("policyNote")));
-        QVERIFY(!m_fixture->find<QPushButton>("policySet")->isEnabled());
+        m_fixture->find<QPushButton>("queueConfirm")->click();
+        QVERIFY(text("queueStatus").contains(why));
         QCOMPARE(broker().policies.count(), 0);
     }
 

@@ -3,6 +3,7 @@
 
 #include "core/displaytime.h"
 #include "fullwindow.h"
+#include "legibility.h"
 #include "dlq/dlqindex.h"
 #include "letters/groups/lettergroupsmodel.h"
 #include "views/common/plainlabel.h"
@@ -10,6 +11,7 @@
 #include "views/connections/connectionband.h"
 #include "views/connections/connectiontreepane.h"
 #include "views/overview/overviewcontroller.h"
+#include "views/window/menus.h"
 
 #include <QAbstractItemView>
 #include <QClipboard>
@@ -86,10 +88,14 @@ private Q_SLOTS:
 
     void theMenusStayShort()
     {
-        qsizetype items = 0;
-        for (const QAction *menu : window().menuBar()->actions())
-            items += std::ranges::count(menu->menu()->actions(), false, &QAction::isSeparator);
-        QCOMPARE_LE(items, 45);
+        const int commands = countCommands(*window().menuBar());
+        QCOMPARE_LE(commands, 65);
+        QCOMPARE_GT(commands, 55); // the submenus are counted
+        for (const char *name : {"actionStartPage", "actionNextPane", "actionGoToPane3", "actionShowResults"}) {
+            auto *action = m_fixture->find<QAction>(name);
+            QVERIFY2(!test::actionsBelow(*window().menuBar()).contains(action), name);
+            QVERIFY2(test::actionsBelow(window()).contains(action), name);
+        }
     }
 
     void dialogsOpenFromTheStartPage()

@@ -85,7 +85,7 @@ private Q_SLOTS:
     {
         QVERIFY(!action()->isEnabled());
         QVERIFY2(action()->toolTip().contains(u"No connection is open."_s), qPrintable(action()->toolTip()));
-        QVERIFY(m_fixture->find<QMenu>("menuQueue")->actions().contains(action()));
+        QVERIFY(m_fixture->find<QMenu>("menuRedrive")->actions().contains(action()));
         open();
         QTRY_VERIFY2(action()->toolTip().contains(u"Select a queue in the tree."_s), qPrintable(action()->toolTip()));
         QVERIFY(!action()->isEnabled());

@@ -4,9 +4,12 @@
 #include "models/brokers/sqs/stubbedsqs.h"
 #include "windowfixture.h"
 
+#include "content/chain/queuedecoders.h"
 #include "views/common/banner.h"
 #include "views/common/plainlabel.h"
 #include "views/connections/connectiontreepane.h"
+#include "views/letter/letterpane.h"
+#include "views/queuesettings/marksection.h"
 
 #include <QAction>
 #include <QComboBox>
@@ -14,6 +17,8 @@
 #include <QLineEdit>
 #include <QPushButton>
 #include <QSignalSpy>
+#include <QTabWidget>
+#include <QTableView>
 #include <QTreeView>
 
 using namespace Qt::StringLiterals;
@@ -53,6 +58,24 @@ class QueueMarkFlowTest : public QObject
         QTRY_VERIFY(session() && session()->isReady());
     }
     void select(const QString &queue) const { QTRY_VERIFY(tree()->selectPlace(m_id, queue, {})); }
+    void openSettings(const QString &tab) const
+    {
+        action("actionQueueSettings")->trigger();
+        m_fixture->find<QTabWidget>("queueTabs")->setCurrentIndex(int(tabTitles().indexOf(tab)));
+    }
+    [[nodiscard]] QStringList tabTitles() const
+    {
+        const auto *tabs = m_fixture->find<QTabWidget>("queueTabs");
+        QStringList titles;
+        for (int i = 0; i < tabs->count(); ++i)
+            titles.append(tabs->tabText(i));
+        return titles;
+    }
+    void chooseMark(MarkSection::Mark mark) const
+    {
+        openSettings(u"DLQ mark"_s);
+        m_fixture->find<QComboBox>("markKind")->setCurrentIndex(int(mark));
+    }
     void confirmDestination(const QString &queue) const
     {
         m_fixture->find<QComboBox>("markDestination")->setEditText(queue);
@@ -94,17 +117,24 @@ private Q_SLOTS:
         const auto *view = m_fixture->find<QTreeView>("connectionTree");
         QVERIFY(view->currentIndex().data(Qt::AccessibleTextRole).toString().contains(u"destination: orders"_s));
 
-        action("actionMarkQueue")->trigger();
+        chooseMark(MarkSection::Mark::DeadLetters);
         QCOMPARE(m_fixture->find<QComboBox>("markDestination")->currentText(), u"orders"_s);
         confirmDestination({});
         QTRY_VERIFY(!hasDialog());
         QCOMPARE(stored(deadLetterQueuesOption), u"failures"_s);
 
-        action("actionUnmarkQueue")->trigger();
+        chooseMark(MarkSection::Mark::Live);
+        confirmDestination({});
+        QTRY_VERIFY(!hasDialog());
+        QCOMPARE(stored(liveQueuesOption), u"failures"_s);
+
+        chooseMark(MarkSection::Mark::None);
+        confirmDestination({});
+        QTRY_VERIFY(!hasDialog());
         QCOMPARE(stored(deadLetterQueuesOption), QString());
         QCOMPARE(session()->loader().held(), LetterLoader::Held::Live);
         QVERIFY(!session()->counts().of(u"failures"_s));
-        QVERIFY(!action("actionUnmarkQueue")->isEnabled());
+        QCOMPARE(stored(liveQueuesOption), QString());
         QCOMPARE(m_sqs->stub.count(u"ReceiveMessage"_s), 0);
     }
 
@@ -112,7 +142,7 @@ private Q_SLOTS:
     {
         open();
         select(u"orders"_s);
-        action("actionMarkQueue")->trigger();
+        chooseMark(MarkSection::Mark::DeadLetters);
         QCOMPARE(m_fixture->find<Banner>("markWarning")->kind(), Banner::Kind::Error);
         QTest::keyClick(m_fixture->find<QComboBox>("markDestination"), Qt::Key_Return);
         QTRY_VERIFY(!hasDialog());
@@ -126,8 +156,8 @@ private Q_SLOTS:
         action("lettersReadAllTheSame")->trigger();
         QTRY_COMPARE(session()->loader().state(), LetterLoader::State::Complete);
         const QSignalSpy reloaded(&session()->loader(), &LetterLoader::changed);
-        action("actionMarkQueue")->trigger();
-        QVERIFY(!m_fixture->window->findChild<Banner *>(u"markWarning"_s));
+        chooseMark(MarkSection::Mark::DeadLetters);
+        QVERIFY(m_fixture->find<Banner>("markWarning")->isHidden());
         confirmDestination(u"orders"_s);
         QTRY_VERIFY(!hasDialog());
         QCOMPARE(stored(deadLetterQueuesOption), u"orders-dlq\torders"_s);
@@ -155,7 +185,8 @@ private Q_SLOTS:
         QTRY_VERIFY(m_fixture->find<QPushButton>("addQueue")->isVisible());
         m_fixture->find<QPushButton>("addQueue")->click();
         auto *confirm = m_fixture->find<QPushButton>("queueConfirm");
-        QVERIFY(!confirm->isEnabled());
+        confirm->click();
+        QCOMPARE(status(), u"Enter a queue."_s);
         m_fixture->find<QLineEdit>("addQueueName")->setText(u"nope"_s);
         confirm->click();
         QTRY_VERIFY2(status().contains(u"no queue named nope"_s), qPrintable(status()));
@@ -165,7 +196,7 @@ private Q_SLOTS:
         QCOMPARE(stored(queuesOption), u"failures"_s);
         QTRY_COMPARE(tree()->currentQueue(), u"failures"_s);
 
-        action("actionMarkQueue")->trigger();
+        chooseMark(MarkSection::Mark::DeadLetters);
         confirmDestination({});
         QTRY_COMPARE(session()->counts().of(u"failures"_s), 1);
 
@@ -181,12 +212,12 @@ private Q_SLOTS:
         open();
         const Broker *broker = session()->client();
         select(u"orders-dlq"_s);
-        action("actionRetryTime")->trigger();
+        openSettings(u"Retry time"_s);
         QCOMPARE(m_fixture->find<QComboBox>("retryTimeQueue")->currentText(), u"orders"_s);
         const QPointer field(m_fixture->find<QLineEdit>("retryTime"));
         field->setText(u"soon"_s);
         QTest::keyClick(field, Qt::Key_Return);
-        QVERIFY(m_fixture->find<PlainLabel>("retryTimeProblem")->isVisible());
+        QVERIFY(status().startsWith(u"Enter a duration"_s));
         field->setText(u"600"_s);
         QTest::keyClick(field, Qt::Key_Return);
         QTRY_VERIFY(!field);
@@ -197,7 +228,7 @@ private Q_SLOTS:
         open(); // saves the connection without options
         QCOMPARE(retryTimeMsOf(session()->client()->retryTimes(), u"orders"_s), 600'000);
         select(u"orders-dlq"_s);
-        action("actionRetryTime")->trigger();
+        openSettings(u"Retry time"_s);
         auto *again = m_fixture->find<QLineEdit>("retryTime");
         QCOMPARE(again->text(), u"10m"_s);
         again->clear();
@@ -206,13 +237,63 @@ private Q_SLOTS:
         QVERIFY(session()->client()->retryTimes().isEmpty());
     }
 
+    void oneSaveStoresEveryChangedTab()
+    {
+        open();
+        select(u"failures"_s);
+        chooseMark(MarkSection::Mark::DeadLetters);
+        QCOMPARE(tabTitles().join(u'|'), u"DLQ mark|Retry time|Redrive policy|Decoders|Schema"_s);
+        QVERIFY(!m_fixture->find<QComboBox>("policyDeadLetters")->isEnabled()); // the connection is read-only
+        m_fixture->find<QComboBox>("retryTimeQueue")->setCurrentText(u"All queues without a time of their own"_s);
+        m_fixture->find<QLineEdit>("retryTime")->setText(u"soon"_s);
+        m_fixture->find<QAction>("decodersAdd_gzip")->trigger();
+        confirmDestination(u"orders"_s);
+        QTRY_VERIFY2(status().endsWith(u"Already saved: DLQ mark."_s), qPrintable(status()));
+        QVERIFY(m_fixture->find<QLineEdit>("retryTime")->isVisible());
+        QVERIFY(!session()->client()->decoders()->chainOf(u"failures"_s));
+        m_fixture->find<QLineEdit>("retryTime")->setText(u"90s"_s);
+        m_fixture->find<QPushButton>("queueConfirm")->click();
+        QTRY_VERIFY(!hasDialog());
+        QCOMPARE(stored(deadLetterQueuesOption), u"failures\torders"_s);
+        QCOMPARE(retryTimeMsOf(session()->client()->retryTimes(), u"orders"_s), 90'000);
+        QVERIFY(session()->client()->decoders()->chainOf(u"failures"_s)->settings().has(DecoderId::Gzip));
+        QCOMPARE(m_sqs->stub.count(u"SetQueueAttributes"_s), 0);
+    }
+
+    void theDecodeMenuOpensTheDecoders()
+    {
+        open();
+        select(u"orders-dlq"_s);
+        m_fixture->window->showPane(Pane::Messages);
+        action("lettersReadAllTheSame")->trigger();
+        QTRY_COMPARE(session()->letters().total(), 1);
+        m_fixture->find<QTableView>("letterTable")->selectRow(0);
+        QTRY_VERIFY(m_fixture->window->letterPane()->letter());
+        action("decodeQueue")->trigger();
+        QVERIFY(m_fixture->find<QLineEdit>("decodersCommand")->isVisible());
+    }
+
+    void aLockedConnectionKeepsItsPolicy()
+    {
+        open();
+        select(u"orders"_s);
+        openSettings(u"Redrive policy"_s);
+        m_fixture->find<QComboBox>("policyDeadLetters")->setCurrentText(u"failures"_s);
+        m_fixture->find<QPushButton>("queueConfirm")->click();
+        QVERIFY(!status().isEmpty());
+        QCOMPARE(status(), m_fixture->find<PlainLabel>("policyNote")->text());
+        QCOMPARE(m_sqs->stub.count(u"SetQueueAttributes"_s), 0);
+    }
+
     void unavailableWhereDeadLettersStayWithTheirQueue()
     {
         const QString id = m_fixture->addProfile(u"queen"_s);
         m_fixture->open(id, sampleLetters(1));
         QTRY_VERIFY(tree()->selectPlace(id, u"orders"_s, {}));
-        for (const char *name : {"actionMarkQueue", "actionUnmarkQueue", "actionAddQueue", "actionRemoveQueue"})
+        for (const char *name : {"actionAddQueue", "actionRemoveQueue"})
             QVERIFY2(!action(name)->isEnabled(), name);
+        openSettings(u"Retry time"_s);
+        QVERIFY(!tabTitles().contains(u"DLQ mark"_s));
     }
 };
 

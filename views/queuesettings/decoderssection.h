@@ -4,8 +4,7 @@
 #pragma once
 
 #include "content/chain/queuedecoders.h"
-
-#include <QDialog>
+#include "views/queuesettings/queuesection.h"
 
 class QCheckBox;
 class QComboBox;
@@ -16,21 +15,24 @@ namespace dlo {
 class FileField;
 class PlainLabel;
 
-//! Sets the decoders of a queue. Accepted when they are saved; deletes itself when closed.
-class DecodersDialog final : public QDialog
+//! The decoders of a queue.
+class DecodersSection final : public QueueSection
 {
     Q_OBJECT
 
 public:
     //! \a queues: the DLQ, then the message's source if it has one. \a shown is offered for a queue without decoders.
-    DecodersDialog(std::shared_ptr<QueueDecoders> store, const QStringList &queues, std::vector<DecoderId> shown,
-                   QWidget *parent);
+    DecodersSection(const QStringList &queues, std::vector<DecoderId> shown, Session &session);
+
+    //! Also while it is shown, because saving reads the schema file again.
+    [[nodiscard]] bool isChanged() const override { return m_isEdited || (isVisible() && !m_settings.steps.empty()); }
+    QCoro::Task<QString> save() override;
 
 private:
     [[nodiscard]] QLayout *buildSteps();
     void load();
     void showSteps();
-    void save();
+    void onEdited();
 
     std::shared_ptr<QueueDecoders> m_store;
     std::vector<DecoderId> m_shown;
@@ -44,6 +46,7 @@ private:
     QLineEdit *m_type;
     QLineEdit *m_ids;
     PlainLabel *m_problem;
+    bool m_isEdited = false;
 };
 
 } // namespace dlo

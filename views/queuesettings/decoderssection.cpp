@@ -1,9 +1,9 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-#include "views/payload/decodersdialog.h"
+#include "views/queuesettings/decoderssection.h"
 
-#include "core/workerresult.h"
+#include "session/session.h"
 #include "views/common/filefield.h"
 #include "views/common/plainlabel.h"
 #include "views/text/decodersentences.h"
@@ -13,21 +13,23 @@
 
 #include <QCheckBox>
 #include <QComboBox>
-#include <QDialogButtonBox>
+#include <QCoroFuture>
 #include <QDir>
 #include <QFormLayout>
 #include <QLineEdit>
 #include <QMenu>
 #include <QPushButton>
+#include <QtConcurrentRun>
 
 using namespace Qt::StringLiterals;
 
 namespace dlo {
 
-DecodersDialog::DecodersDialog(std::shared_ptr<QueueDecoders> store, const QStringList &queues,
-                               std::vector<DecoderId> shown, QWidget *parent)
-    : QDialog(parent)
-    , m_store(std::move(store))
+DecodersSection::DecodersSection(const QStringList &queues, std::vector<DecoderId> shown, Session &session)
+    : QueueSection(session, tr("Decoders"),
+                   tr("The editor, filters, columns and fixes decode each payload in this order. A repaired message is "
+                      "encoded again."))
+    , m_store(session.client()->decoders())
     , m_shown(std::move(shown))
     , m_queue(new QComboBox)
     , m_steps(new PlainLabel(PlainLabel::Fit::Wrap, this))
@@ -39,9 +41,6 @@ DecodersDialog::DecodersDialog(std::shared_ptr<QueueDecoders> store, const QStri
     , m_ids(new QLineEdit)
     , m_problem(wrappedLabel("decodersProblem", this))
 {
-    setObjectName("decodersDialog"_L1);
-    setWindowTitle(tr("Queue decoders"));
-    setAttribute(Qt::WA_DeleteOnClose);
     m_command->setObjectName("decodersCommand"_L1);
     m_command->setPlaceholderText(tr("A program and its arguments, without a shell"));
     m_ids->setObjectName("decodersSchemaIds"_L1);
@@ -55,33 +54,24 @@ DecodersDialog::DecodersDialog(std::shared_ptr<QueueDecoders> store, const QStri
     if (m_store->chainOf(queues.last()))
         m_queue->setCurrentIndex(m_queue->count() - 1);
 
-    auto *about = new PlainLabel(PlainLabel::Fit::Wrap, this);
-    about->setText(tr("The editor, filters, columns and fixes decode each payload in this order. A repaired message is "
-                      "encoded again."));
-    auto *column = new QVBoxLayout(this);
-    column->addWidget(about);
-    auto *form = new QFormLayout;
-    column->addLayout(form);
-    form->addRow(tr("&Queue:"), m_queue);
-    form->addRow(tr("Decoders:"), buildSteps());
-    form->addRow(tr("Codec co&mmand:"), m_command);
-    form->addRow(QString(), m_secret);
-    form->addRow(tr("Schema &file:"), m_schema);
-    form->addRow(tr("Message t&ype:"), m_type);
-    form->addRow(tr("Schema &ID:"), m_ids);
-    auto *buttons = new QDialogButtonBox(QDialogButtonBox::Save | QDialogButtonBox::Cancel, this);
-    column->addWidget(m_problem, 1);
-    column->addWidget(buttons);
-    buttons->button(QDialogButtonBox::Save)->setObjectName("decodersSave"_L1);
-    buttons->button(QDialogButtonBox::Save)->setDefault(true);
-    connect(buttons, &QDialogButtonBox::accepted, this, &DecodersDialog::save);
-    connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
-    connect(m_queue, &QComboBox::currentIndexChanged, this, &DecodersDialog::load);
+    m_form->addRow(tr("&Queue:"), m_queue);
+    m_form->addRow(tr("Decoders:"), buildSteps());
+    m_form->addRow(tr("Codec co&mmand:"), m_command);
+    m_form->addRow(QString(), m_secret);
+    m_form->addRow(tr("Schema &file:"), m_schema);
+    m_form->addRow(tr("Message t&ype:"), m_type);
+    m_form->addRow(tr("Schema &ID:"), m_ids);
+    m_form->addRow(m_problem);
+    setFocusProxy(m_queue);
+    for (const QLineEdit *field : {m_command, m_type, m_ids})
+        connect(field, &QLineEdit::textChanged, this, &DecodersSection::onEdited);
+    connect(m_secret, &QCheckBox::toggled, this, &DecodersSection::onEdited);
+    connect(m_schema, &FileField::changed, this, &DecodersSection::onEdited);
+    connect(m_queue, &QComboBox::currentIndexChanged, this, &DecodersSection::load);
     load();
-    resize(640, 320);
 }
 
-QLayout *DecodersDialog::buildSteps()
+QLayout *DecodersSection::buildSteps()
 {
     auto *add = new QPushButton(tr("&Add"), this);
     add->setMenu(new QMenu(add));
@@ -89,6 +79,7 @@ QLayout *DecodersDialog::buildSteps()
         auto *action = add->menu()->addAction(sentences::decoderName(id), this, [this, id] {
             m_settings.steps.push_back(id);
             showSteps();
+            onEdited();
         });
         action->setObjectName(u"decodersAdd_%1"_s.arg(decoder::nameOf(id)));
     }
@@ -96,6 +87,7 @@ QLayout *DecodersDialog::buildSteps()
     connect(m_remove, &QPushButton::clicked, this, [this] {
         m_settings.steps.pop_back();
         showSteps();
+        onEdited();
     });
     auto *row = new QHBoxLayout;
     row->addWidget(m_steps, 1);
@@ -106,7 +98,7 @@ QLayout *DecodersDialog::buildSteps()
     return row;
 }
 
-void DecodersDialog::load()
+void DecodersSection::load()
 {
     const auto chain = m_store->chainOf(m_queue->currentData().toString());
     m_settings = chain ? chain->settings() : ChainSettings{.steps = m_shown};
@@ -115,11 +107,12 @@ void DecodersDialog::load()
     m_schema->setFile(m_settings.schema.file);
     m_type->setText(m_settings.schema.type);
     m_ids->setText(m_settings.schema.ids.join(", "_L1));
-    m_problem->setText(chain ? chain->fault() : QString());
+    showLine(m_problem, chain ? chain->fault() : QString());
+    m_isEdited = !chain && !m_shown.empty();
     showSteps();
 }
 
-void DecodersDialog::showSteps()
+void DecodersSection::showSteps()
 {
     QStringList names;
     std::ranges::transform(m_settings.steps, std::back_inserter(names), sentences::decoderName);
@@ -132,34 +125,43 @@ void DecodersDialog::showSteps()
     m_ids->setEnabled(m_type->isEnabled());
 }
 
-void DecodersDialog::save()
+void DecodersSection::onEdited()
 {
+    m_isEdited = true;
+    Q_EMIT edited();
+}
+
+QCoro::Task<QString> DecodersSection::save()
+{
+    const QPointer self(this);
+    const QPointer session(m_session);
     m_settings.codec.words = QProcess::splitCommand(m_command->text());
     m_settings.codec.isSecret = m_secret->isChecked();
     if (m_settings.codec.folder.isEmpty())
         m_settings.codec.folder = QDir::homePath();
-    setEnabled(false);
-    onWorker([settings = m_settings, store = m_store, queue = m_queue->currentData().toString(),
-              file = m_schema->file(), type = m_type->text().trimmed(), ids = m_ids->text()] mutable {
-        // The stored copy stays if its file has gone.
-        if (settings.has(DecoderId::LocalSchema)
-            && (file != settings.schema.file || type != settings.schema.type || QFileInfo::exists(file))) {
-            const auto schema = LocalSchema::read(file, type);
-            if (!schema)
-                return sentences::schemaFileFault(schema.error());
-            settings.schema = *schema;
-        }
-        settings.schema.setIds(ids);
-        if (const QString problem = settings.problemToSave(); !problem.isEmpty())
-            return problem;
-        const auto saved = store->save(queue, settings);
-        return saved ? QString() : tr("Could not save the decoders: %1").arg(saved.error().serverText);
-    }).then(this, [this](const QString &problem) {
-        setEnabled(true);
-        m_problem->setText(problem);
-        if (problem.isEmpty())
-            accept();
-    });
+    auto saving
+        = QtConcurrent::run([settings = m_settings, store = m_store, queue = m_queue->currentData().toString(),
+                             file = m_schema->file(), type = m_type->text().trimmed(), ids = m_ids->text()] mutable {
+              // The stored copy stays if its file has gone.
+              if (settings.has(DecoderId::LocalSchema)
+                  && (file != settings.schema.file || type != settings.schema.type || QFileInfo::exists(file))) {
+                  const auto schema = LocalSchema::read(file, type);
+                  if (!schema)
+                      return sentences::schemaFileFault(schema.error());
+                  settings.schema = *schema;
+              }
+              settings.schema.setIds(ids);
+              if (const QString problem = settings.problemToSave(); !problem.isEmpty())
+                  return problem;
+              const auto saved = store->save(queue, settings);
+              return saved ? QString() : tr("Could not save the decoders: %1").arg(saved.error().serverText);
+          });
+    QString problem = co_await saving;
+    if (self && problem.isEmpty())
+        m_isEdited = false;
+    if (session && problem.isEmpty())
+        session->reloadDecoders();
+    co_return problem;
 }
 
 } // namespace dlo
