@@ -98,7 +98,7 @@ dlo_add_suite(views/redrive LINK dlo_views_redrive dlo_practice dlo_fakebroker)
 dlo_add_suite(views/combinedredrive
     LINK dlo_views_redrive dlo_find dlo_practice dlo_fakebroker dlo_sqsstub dlo_rabbitserver dlo_kafkafixtures dlo_queentenant)
 dlo_add_suite(views/list LINK dlo_views_list dlo_fakebroker)
-dlo_add_suite(views/trash LINK dlo_views_trash dlo_fakebroker)
+dlo_add_suite(views/history LINK dlo_views_history dlo_fakebroker)
 dlo_add_suite(views/alerts LINK dlo_views_alerts dlo_fakebroker)
 dlo_add_suite(views/causes LINK dlo_views_causes dlo_fakebroker)
 dlo_add_suite(views/find LINK dlo_views_window dlo_practice dlo_fakebroker)

@@ -2,6 +2,25 @@
 <!DOCTYPE TS>
 <TS version="2.1" language="de_DE" sourcelanguage="en">
 <context>
+    <name>AddQueueSection</name>
+    <message>
+        <source>Adds an existing queue to this connection. Nothing changes on the broker.</source>
+        <translation>Fügt dieser Verbindung eine vorhandene Queue hinzu. Auf dem Broker ändert sich nichts.</translation>
+    </message>
+    <message>
+        <source>Name, ID, URL or ARN</source>
+        <translation>Name, ID, URL oder ARN</translation>
+    </message>
+    <message>
+        <source>&amp;Queue:</source>
+        <translation>&amp;Queue:</translation>
+    </message>
+    <message>
+        <source>Enter a queue.</source>
+        <translation>Geben Sie eine Queue ein.</translation>
+    </message>
+</context>
+<context>
     <name>AddressMapText</name>
     <message>
         <source>Entry %1 of the address map must have the form HOST:PORT=HOST:PORT, with the real address first.</source>
@@ -1997,6 +2016,17 @@
         <source>Select the older events too, or discard them.</source>
         <translation>Wählen Sie auch die älteren Ereignisse aus, oder verwerfen Sie diese.</translation>
     </message>
+    <message numerus="yes">
+        <source>%Ln message(s) have no room for a header that keeps their source queue or error.</source>
+        <translation>
+            <numerusform>%Ln Nachricht hat keinen Platz für einen Header, der ihre Quell-Queue oder ihren Fehler festhält.</numerusform>
+            <numerusform>%Ln Nachrichten haben keinen Platz für einen Header, der ihre Quell-Queue oder ihren Fehler festhält.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Check the destination when you redrive them later.</source>
+        <translation>Prüfen Sie das Ziel, wenn Sie sie später erneut zustellen.</translation>
+    </message>
 </context>
 <context>
     <name>FixesReader</name>
@@ -3095,6 +3125,10 @@
         <source>IP addresses</source>
         <translation>IP-Adressen</translation>
     </message>
+    <message>
+        <source>Names, addresses and IDs</source>
+        <translation>Namen, Adressen und Kennungen</translation>
+    </message>
 </context>
 <context>
     <name>NamedSecretText</name>
@@ -4185,6 +4219,48 @@
     </message>
 </context>
 <context>
+    <name>ReopenProgress</name>
+    <message numerus="yes">
+        <source>%Ln message(s) reopened</source>
+        <translation>
+            <numerusform>%Ln Nachricht wieder geöffnet</numerusform>
+            <numerusform>%Ln Nachrichten wieder geöffnet</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 already open</source>
+        <translation>%1 bereits offen</translation>
+    </message>
+    <message>
+        <source>%1 redriven since</source>
+        <translation>%1 inzwischen erneut zugestellt</translation>
+    </message>
+    <message>
+        <source>%1 no longer in DLQ</source>
+        <translation>%1 nicht mehr in der DLQ</translation>
+    </message>
+    <message>
+        <source>%1 failed</source>
+        <translation>%1 fehlgeschlagen</translation>
+    </message>
+    <message>
+        <source>%1 unknown</source>
+        <translation>%1 unbekannt</translation>
+    </message>
+    <message>
+        <source>%1 not started</source>
+        <translation>%1 nicht gestartet</translation>
+    </message>
+    <message>
+        <source>Reopening messages…</source>
+        <translation>Nachrichten werden wieder geöffnet…</translation>
+    </message>
+    <message>
+        <source>Stop</source>
+        <translation>Stoppen</translation>
+    </message>
+</context>
+<context>
     <name>RepeatFailureCheck</name>
     <message>
         <source>That was so when the DLQ was last read.</source>
@@ -5223,10 +5299,6 @@
         <translation>Nachrichten dieses Laufs würden eine Nachricht mit unbekanntem Ergebnis überholen. %1</translation>
     </message>
     <message>
-        <source>Resolve it first in “Unfinished actions”.</source>
-        <translation>Klären Sie das Ergebnis zuerst unter „Offene Aktionen“.</translation>
-    </message>
-    <message>
         <source>Cannot read this run&apos;s plan: the file is missing, locked or damaged. %1</source>
         <translation>Der Plan dieses Laufs ist nicht lesbar: Die Datei fehlt, ist gesperrt oder beschädigt. %1</translation>
     </message>
@@ -5322,13 +5394,6 @@
         <translation>
             <numerusform>%1 von %Ln Nachricht erledigt.</numerusform>
             <numerusform>%1 von %Ln Nachrichten erledigt.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Resolve %Ln message(s) in “Unfinished actions”.</source>
-        <translation>
-            <numerusform>Klären Sie %Ln Nachricht unter „Offene Aktionen“.</numerusform>
-            <numerusform>Klären Sie %Ln Nachrichten unter „Offene Aktionen“.</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -6165,10 +6230,6 @@
         <translation>Warten Sie den Abschluss ab und versuchen Sie es erneut.</translation>
     </message>
     <message>
-        <source>Resolve it first under “Unfinished actions”.</source>
-        <translation>Klären Sie es zuerst unter „Offene Aktionen“.</translation>
-    </message>
-    <message>
         <source>Check the data folder&apos;s free space and permissions.</source>
         <translation>Prüfen Sie Speicherplatz und Berechtigungen des Datenordners.</translation>
     </message>
@@ -6189,16 +6250,8 @@
         <translation>Der Broker meldet etwa zu dieser Zeit einen serverseitigen Redrive, es kann aber ein anderer sein.</translation>
     </message>
     <message>
-        <source>Check the queue, then record the outcome under “Unfinished actions”.</source>
-        <translation>Prüfen Sie die Queue und tragen Sie das Ergebnis unter „Offene Aktionen“ ein.</translation>
-    </message>
-    <message>
         <source>It is unknown whether the server-side redrive of %1 started. %2</source>
         <translation>Es ist unbekannt, ob der serverseitige Redrive von %1 gestartet wurde. %2</translation>
-    </message>
-    <message>
-        <source>Resolve the outcome under “Unfinished actions”.</source>
-        <translation>Klären Sie das Ergebnis unter „Offene Aktionen“.</translation>
     </message>
     <message>
         <source>The server-side redrive failed to start. Nothing changed. %1</source>
@@ -6319,10 +6372,6 @@
         <translation>Das Leeren ist fehlgeschlagen. Es wurde nichts geändert. %1</translation>
     </message>
     <message>
-        <source>Check the DLQ, then record the outcome under “Unfinished actions”.</source>
-        <translation>Prüfen Sie die DLQ und tragen Sie das Ergebnis unter „Offene Aktionen“ ein.</translation>
-    </message>
-    <message>
         <source>Dead letters from before the purge remain, but the request is recent and may still take effect.</source>
         <translation>Es gibt noch Dead Letters aus der Zeit vor dem Leeren. Da die Anfrage erst kurz zurückliegt, kann sie noch wirksam werden.</translation>
     </message>
@@ -6333,10 +6382,6 @@
     <message>
         <source>It is unknown whether the dead letters of %1 were purged. %2</source>
         <translation>Es ist unbekannt, ob die DLQ von %1 geleert wurde. %2</translation>
-    </message>
-    <message>
-        <source>Refresh and check the DLQ, then resolve the outcome under “Unfinished actions”.</source>
-        <translation>Aktualisieren und prüfen Sie die DLQ. Klären Sie dann das Ergebnis unter „Offene Aktionen“.</translation>
     </message>
     <message>
         <source>must be of type %1.</source>
@@ -6813,10 +6858,6 @@
         <translation>Das Journal ist nicht verfügbar. Ohne Journal kann nichts gesendet oder gelöscht werden.</translation>
     </message>
     <message>
-        <source>An earlier action on this message is unfinished. Resolve it first under “Unfinished actions”.</source>
-        <translation>Eine frühere Aktion für diese Nachricht ist noch offen. Klären Sie sie zuerst unter „Offene Aktionen“.</translation>
-    </message>
-    <message>
         <source>The payload is not valid JSON, which this broker requires.</source>
         <translation>Die Payload ist kein gültiges JSON, das dieser Broker aber verlangt.</translation>
     </message>
@@ -6855,14 +6896,6 @@
     <message>
         <source>This broker would reject the payload (%1).</source>
         <translation>Dieser Broker würde die Payload zurückweisen (%1).</translation>
-    </message>
-    <message>
-        <source>Refresh and check the DLQ, then record the outcome under “Unfinished actions”.</source>
-        <translation>Aktualisieren und prüfen Sie die DLQ. Tragen Sie dann das Ergebnis unter „Offene Aktionen“ ein.</translation>
-    </message>
-    <message>
-        <source>Look for the message in %1, then record whether it arrived under “Unfinished actions”.</source>
-        <translation>Suchen Sie die Nachricht in %1 und tragen Sie unter „Offene Aktionen“ ein, ob sie angekommen ist.</translation>
     </message>
     <message>
         <source>Nothing was done: this connection is read-only.</source>
@@ -7005,10 +7038,6 @@
         <translation>Die Nachricht wurde an %1 gesendet. Der Dead Letter kann von hier aus nicht gelöscht werden. %2</translation>
     </message>
     <message>
-        <source>Do not send it again. Once it has been handled, resolve it under “Unfinished actions”.</source>
-        <translation>Senden Sie ihn nicht erneut. Klären Sie die Aktion unter „Offene Aktionen“, sobald er bearbeitet ist.</translation>
-    </message>
-    <message>
         <source>Resolved manually in the journal: the message arrived in %1. The dead letter has not been deleted yet.</source>
         <translation>Im Journal manuell geklärt: Die Nachricht ist in %1 angekommen. Der Dead Letter wurde noch nicht gelöscht.</translation>
     </message>
@@ -7041,10 +7070,6 @@
         <translation>Es wurde nichts gesendet, aber das Journal konnte nicht geschrieben werden und führt das Ergebnis als unbekannt.</translation>
     </message>
     <message>
-        <source>Check the data folder&apos;s free space and permissions, then resolve the outcome under “Unfinished actions”.</source>
-        <translation>Prüfen Sie Speicherplatz und Berechtigungen des Datenordners und klären Sie dann das Ergebnis unter „Offene Aktionen“.</translation>
-    </message>
-    <message>
         <source>The message is still in the DLQ, but the replay request is recent and may still take effect.</source>
         <translation>Die Nachricht ist noch in der DLQ. Da die Anfrage erst kurz zurückliegt, kann das Replay noch ausgeführt werden.</translation>
     </message>
@@ -7055,10 +7080,6 @@
     <message>
         <source>Unlock it, then resolve the outcome.</source>
         <translation>Entsperren Sie sie und klären Sie dann das Ergebnis.</translation>
-    </message>
-    <message>
-        <source>The payload was encrypted and was not kept, so the message cannot be resent to resolve the outcome. Nothing was sent.</source>
-        <translation>Die Payload war verschlüsselt und wurde nicht aufbewahrt. Die Nachricht kann daher nicht zum Klären erneut gesendet werden. Es wurde nichts gesendet.</translation>
     </message>
     <message>
         <source>The broker responded with a different transaction ID, so it is unknown whether the message was stored.</source>
@@ -7145,14 +7166,6 @@
     <message>
         <source>Resolved manually in the journal: the dead letter was deleted.</source>
         <translation>Im Journal manuell geklärt: Der Dead Letter wurde gelöscht.</translation>
-    </message>
-    <message>
-        <source>Deleted. A copy is kept in the trash; decrypted payloads are not kept.</source>
-        <translation>Gelöscht. Eine Kopie liegt im Papierkorb; entschlüsselte Payloads werden nicht aufbewahrt.</translation>
-    </message>
-    <message>
-        <source>Deleted. %1 Copies are kept in the trash; decrypted payloads are not kept.</source>
-        <translation>Gelöscht. %1 Kopien liegen im Papierkorb; entschlüsselte Payloads werden nicht aufbewahrt.</translation>
     </message>
     <message>
         <source>Check the destination for a duplicate.</source>
@@ -7839,10 +7852,6 @@
         <source>Skipped: another window, run or process is using this message.</source>
         <translation>Übersprungen: Ein anderes Fenster, ein anderer Lauf oder Prozess verwendet diese Nachricht.</translation>
     </message>
-    <message>
-        <source>Skipped: an earlier action on this message has an unknown outcome. Resolve it in “Unfinished actions”.</source>
-        <translation>Übersprungen: Das Ergebnis einer früheren Aktion für diese Nachricht ist unbekannt. Klären Sie es unter „Offene Aktionen“.</translation>
-    </message>
     <message numerus="yes">
         <source>Replay %Ln message(s)</source>
         <translation>
@@ -8076,10 +8085,6 @@
     <message>
         <source>May have been replayed</source>
         <translation>Replay möglicherweise ausgeführt</translation>
-    </message>
-    <message>
-        <source>The payload was not stored: it was encrypted on the broker, and decrypted payloads are never saved to the trash.</source>
-        <translation>Die Payload wurde nicht gespeichert: Sie war auf dem Broker verschlüsselt, und entschlüsselte Payloads kommen nie in den Papierkorb.</translation>
     </message>
     <message>
         <source>The broker returned no payload, so none was stored.</source>
@@ -8534,10 +8539,6 @@
         <translation>Vor erneutem Senden klären.</translation>
     </message>
     <message>
-        <source>These are the last recorded counts. Resume or abandon the run under “Runs”.</source>
-        <translation>Dies sind die zuletzt erfassten Zahlen. Unter „Läufe“ können Sie den Lauf fortsetzen oder verwerfen.</translation>
-    </message>
-    <message>
         <source>The fix may contain decrypted values, so the plan can be saved only with “Include decrypted payloads”. Both are then visible to anyone who can read the file.</source>
         <translation>Die Korrektur kann entschlüsselte Werte enthalten. Der Plan lässt sich daher nur mit den entschlüsselten Payloads speichern. Beides ist dann für alle sichtbar, die die Datei lesen können.</translation>
     </message>
@@ -8677,10 +8678,6 @@
         <translation>Es wurde nichts gesendet: Die restlichen Nachrichten konnten nicht aus der DLQ gelesen werden. %1</translation>
     </message>
     <message>
-        <source>Check the connection, then resume the run in “Runs”.</source>
-        <translation>Prüfen Sie die Verbindung und setzen Sie den Lauf dann unter „Läufe“ fort.</translation>
-    </message>
-    <message>
         <source>Paused: the broker took back the messages that this run had reserved.</source>
         <translation>Pausiert: Der Broker hat die von diesem Lauf reservierten Nachrichten zurückgenommen.</translation>
     </message>
@@ -8803,10 +8800,6 @@
     <message>
         <source>This rule cannot fire: there is no queue “%1”. Check the name.</source>
         <translation>Diese Regel kann nicht auslösen: Es gibt keine Queue „%1“. Prüfen Sie den Namen.</translation>
-    </message>
-    <message>
-        <source>This rule cannot fire: “%1” is not a DLQ. Name its DLQ, or select the queue and choose Redrive → Mark as DLQ.</source>
-        <translation>Diese Regel kann nicht auslösen: „%1“ ist keine DLQ. Geben Sie ihre DLQ an, oder wählen Sie die Queue aus und dann Redrive → Als DLQ markieren.</translation>
     </message>
     <message>
         <source>%1 is not being monitored</source>
@@ -8944,10 +8937,6 @@
     <message>
         <source>The message was sent to %1, but the dead letter may not be marked as redriven yet.%2</source>
         <translation>Die Nachricht wurde an %1 gesendet, aber der Dead Letter ist möglicherweise noch nicht als zurückgeführt markiert.%2</translation>
-    </message>
-    <message>
-        <source>Resolve it under “Unfinished actions”. Do not send it again.</source>
-        <translation>Klären Sie dies unter „Offene Aktionen“. Senden Sie die Nachricht nicht erneut.</translation>
     </message>
     <message>
         <source>The message is already handled, or retention removed it. Nothing was done.</source>
@@ -9805,10 +9794,6 @@
     <message>
         <source>%1 is encrypted, and cannot be moved or copied to a place that is not.</source>
         <translation>%1 ist verschlüsselt und kann nicht an eine unverschlüsselte Stelle verschoben oder kopiert werden.</translation>
-    </message>
-    <message>
-        <source>Look for the ID %2 in %1, then record whether it arrived under “Unfinished actions”.</source>
-        <translation>Suchen Sie die ID %2 in %1 und halten Sie dann unter „Offene Aktionen“ fest, ob sie angekommen ist.</translation>
     </message>
     <message>
         <source>The redriven messages may be waiting for a retry in “%1”.</source>
@@ -10873,10 +10858,6 @@
         <translation>unklar, ob der Redrive gehalten hat</translation>
     </message>
     <message>
-        <source>Only in another field: %1</source>
-        <translation>Nur in einem anderen Feld: %1</translation>
-    </message>
-    <message>
         <source>Search again to see the new error</source>
         <translation>Erneut suchen, um den neuen Fehler zu sehen</translation>
     </message>
@@ -11137,6 +11118,388 @@
         <source>%1 new %2</source>
         <comment>a number and a period</comment>
         <translation>%1 neu %2</translation>
+    </message>
+    <message>
+        <source>These are the last recorded counts. Resume or abandon the run in “History”.</source>
+        <translation>Dies sind die zuletzt erfassten Zahlen. Unter „Verlauf“ können Sie den Lauf fortsetzen oder verwerfen.</translation>
+    </message>
+    <message>
+        <source>Discarding %1</source>
+        <translation>Verwerfen läuft: %1</translation>
+    </message>
+    <message>
+        <source>Discarded %1</source>
+        <translation>Verworfen: %1</translation>
+    </message>
+    <message>
+        <source>Discard %1</source>
+        <translation>Verwerfen: %1</translation>
+    </message>
+    <message>
+        <source>Deleting %1</source>
+        <translation>Löschen läuft: %1</translation>
+    </message>
+    <message>
+        <source>Deleted %1</source>
+        <translation>Gelöscht: %1</translation>
+    </message>
+    <message>
+        <source>Delete %1</source>
+        <translation>Löschen: %1</translation>
+    </message>
+    <message>
+        <source>Restoring %1</source>
+        <translation>Wiederherstellen läuft: %1</translation>
+    </message>
+    <message>
+        <source>Restored %1</source>
+        <translation>Wiederhergestellt: %1</translation>
+    </message>
+    <message>
+        <source>Restore %1</source>
+        <translation>Wiederherstellen: %1</translation>
+    </message>
+    <message>
+        <source>Republishing %1</source>
+        <translation>Neu veröffentlichen läuft: %1</translation>
+    </message>
+    <message>
+        <source>Republished %1</source>
+        <translation>Neu veröffentlicht: %1</translation>
+    </message>
+    <message>
+        <source>Republish %1</source>
+        <translation>Neu veröffentlichen: %1</translation>
+    </message>
+    <message>
+        <source>Edited and redrove %1</source>
+        <translation>Bearbeitet und erneut zugestellt: %1</translation>
+    </message>
+    <message>
+        <source>Fixed and redrove %1</source>
+        <translation>Korrigiert und erneut zugestellt: %1</translation>
+    </message>
+    <message>
+        <source>Redriving %1</source>
+        <translation>Redrive läuft: %1</translation>
+    </message>
+    <message>
+        <source>Redrove %1</source>
+        <translation>Erneut zugestellt: %1</translation>
+    </message>
+    <message>
+        <source>Redrive %1</source>
+        <translation>Redrive: %1</translation>
+    </message>
+    <message>
+        <source>Saved on its last delivery</source>
+        <translation>Bei letzter Zustellung gesichert</translation>
+    </message>
+    <message>
+        <source>Several causes: %1</source>
+        <translation>Mehrere Ursachen: %1</translation>
+    </message>
+    <message>
+        <source>Yesterday %1</source>
+        <translation>Gestern %1</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln to resolve</source>
+        <translation>
+            <numerusform>%Ln zu klären</numerusform>
+            <numerusform>%Ln zu klären</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Recovered</source>
+        <translation>Zurückgeholt</translation>
+    </message>
+    <message>
+        <source>In the trash</source>
+        <translation>Im Papierkorb</translation>
+    </message>
+    <message>
+        <source>Payload not kept</source>
+        <translation>Payload nicht aufbewahrt</translation>
+    </message>
+    <message>
+        <source>Started</source>
+        <translation>Gestartet</translation>
+    </message>
+    <message>
+        <source>This rule cannot fire: “%1” is not a DLQ. Name its DLQ, or mark it under Redrive → Queue settings.</source>
+        <translation>Diese Regel kann nicht auslösen: „%1“ ist keine DLQ. Geben Sie ihre DLQ an, oder markieren Sie sie unter Redrive → Queue-Einstellungen.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln encrypted message(s) in the history were not searched, because the keychain is locked or lacks their key.</source>
+        <translation>
+            <numerusform>%Ln verschlüsselte Nachricht im Verlauf wurde nicht durchsucht, weil der Schlüsselbund gesperrt ist oder ihr Schlüssel fehlt.</numerusform>
+            <numerusform>%Ln verschlüsselte Nachrichten im Verlauf wurden nicht durchsucht, weil der Schlüsselbund gesperrt ist oder ihr Schlüssel fehlt.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 with only a near match</source>
+        <translation>%1 nur mit ähnlichem Treffer</translation>
+    </message>
+    <message>
+        <source>Near match</source>
+        <translation>Ähnlicher Treffer</translation>
+    </message>
+    <message>
+        <source>Near match in %1</source>
+        <translation>Ähnlicher Treffer in %1</translation>
+    </message>
+    <message>
+        <source>A near match is open in %1</source>
+        <translation>Ein ähnlicher Treffer ist in %1 offen</translation>
+    </message>
+    <message>
+        <source>Resolve it first in “History”.</source>
+        <translation>Klären Sie das Ergebnis zuerst unter „Verlauf“.</translation>
+    </message>
+    <message>
+        <source>Resolve it first under “History”.</source>
+        <translation>Klären Sie es zuerst unter „Verlauf“.</translation>
+    </message>
+    <message>
+        <source>Check the DLQ, then record the outcome under “History”.</source>
+        <translation>Prüfen Sie die DLQ und tragen Sie das Ergebnis unter „Verlauf“ ein.</translation>
+    </message>
+    <message>
+        <source>Refresh and check the DLQ, then resolve the outcome under “History”.</source>
+        <translation>Aktualisieren und prüfen Sie die DLQ. Klären Sie dann das Ergebnis unter „Verlauf“.</translation>
+    </message>
+    <message>
+        <source>Check the queue, then record the outcome under “History”.</source>
+        <translation>Prüfen Sie die Queue und tragen Sie das Ergebnis unter „Verlauf“ ein.</translation>
+    </message>
+    <message>
+        <source>Resolve the outcome under “History”.</source>
+        <translation>Klären Sie das Ergebnis unter „Verlauf“.</translation>
+    </message>
+    <message>
+        <source>An earlier action on this message is unfinished. Resolve it first under “History”.</source>
+        <translation>Eine frühere Aktion für diese Nachricht ist noch offen. Klären Sie sie zuerst unter „Verlauf“.</translation>
+    </message>
+    <message>
+        <source>Refresh and check the DLQ, then record the outcome under “History”.</source>
+        <translation>Aktualisieren und prüfen Sie die DLQ. Tragen Sie dann das Ergebnis unter „Verlauf“ ein.</translation>
+    </message>
+    <message>
+        <source>Look for the message in %1, then record whether it arrived under “History”.</source>
+        <translation>Suchen Sie die Nachricht in %1 und tragen Sie unter „Verlauf“ ein, ob sie angekommen ist.</translation>
+    </message>
+    <message>
+        <source>Look for the ID %2 in %1, then record whether it arrived under “History”.</source>
+        <translation>Suchen Sie die ID %2 in %1 und halten Sie dann unter „Verlauf“ fest, ob sie angekommen ist.</translation>
+    </message>
+    <message>
+        <source>Do not send it again. Once it has been handled, resolve it under “History”.</source>
+        <translation>Senden Sie ihn nicht erneut. Klären Sie die Aktion unter „Verlauf“, sobald er bearbeitet ist.</translation>
+    </message>
+    <message>
+        <source>Check the data folder&apos;s free space and permissions, then resolve the outcome under “History”.</source>
+        <translation>Prüfen Sie Speicherplatz und Berechtigungen des Datenordners und klären Sie dann das Ergebnis unter „Verlauf“.</translation>
+    </message>
+    <message>
+        <source>The payload was encrypted and was not kept, or its key is unavailable, so the message cannot be resent to resolve the outcome. Nothing was sent.</source>
+        <translation>Die Payload war verschlüsselt und wurde nicht aufbewahrt, oder ihr Schlüssel ist nicht verfügbar. Die Nachricht kann daher nicht erneut gesendet werden, um das Ergebnis zu klären. Es wurde nichts gesendet.</translation>
+    </message>
+    <message>
+        <source>Resolve it under “History”. Do not send it again.</source>
+        <translation>Klären Sie dies unter „Verlauf“. Senden Sie die Nachricht nicht erneut.</translation>
+    </message>
+    <message>
+        <source>Deleted. A copy is kept in the trash; decrypted payloads only if the connection is set to keep them.</source>
+        <translation>Gelöscht. Eine Kopie liegt im Papierkorb; entschlüsselte Payloads nur, wenn die Verbindung sie aufbewahrt.</translation>
+    </message>
+    <message>
+        <source>Deleted. %1 Copies are kept in the trash; decrypted payloads only if the connection is set to keep them.</source>
+        <translation>Gelöscht. %1 Kopien liegen im Papierkorb; entschlüsselte Payloads nur, wenn die Verbindung sie aufbewahrt.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln not deleted</source>
+        <translation>
+            <numerusform>%Ln nicht gelöscht</numerusform>
+            <numerusform>%Ln nicht gelöscht</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln already replayed</source>
+        <translation>
+            <numerusform>%Ln bereits per Replay zugestellt</numerusform>
+            <numerusform>%Ln bereits per Replay zugestellt</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln with an unknown outcome, which you must resolve first</source>
+        <translation>
+            <numerusform>%Ln mit unbekanntem Ergebnis, das Sie zuerst klären müssen</numerusform>
+            <numerusform>%Ln mit unbekanntem Ergebnis, das Sie zuerst klären müssen</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln that the broker cannot take back</source>
+        <translation>
+            <numerusform>%Ln, die der Broker nicht zurücknehmen kann</numerusform>
+            <numerusform>%Ln, die der Broker nicht zurücknehmen kann</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln already restored or redriven</source>
+        <translation>
+            <numerusform>%Ln bereits wiederhergestellt oder erneut zugestellt</numerusform>
+            <numerusform>%Ln bereits wiederhergestellt oder erneut zugestellt</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln whose payload is not in the trash</source>
+        <translation>
+            <numerusform>%Ln, deren Payload nicht im Papierkorb liegt</numerusform>
+            <numerusform>%Ln, deren Payload nicht im Papierkorb liegt</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln from another broker</source>
+        <translation>
+            <numerusform>%Ln von einem anderen Broker</numerusform>
+            <numerusform>%Ln von einem anderen Broker</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Left out: %1.</source>
+        <translation>Ausgelassen: %1.</translation>
+    </message>
+    <message>
+        <source>The records become open again. Nothing is sent.</source>
+        <translation>Die Records werden wieder geöffnet. Es wird nichts gesendet.</translation>
+    </message>
+    <message>
+        <source>The messages return to the end of their DLQ. Nothing is sent to their source queue.</source>
+        <translation>Die Nachrichten kehren an das Ende ihrer DLQ zurück. An ihre Quell-Queue wird nichts gesendet.</translation>
+    </message>
+    <message>
+        <source>The messages go to their consumers, and the originals stay handled.</source>
+        <translation>Die Nachrichten gehen an ihre Consumer, und die Originale bleiben erledigt.</translation>
+    </message>
+    <message>
+        <source>The messages go to their consumers, not back to the DLQ.</source>
+        <translation>Die Nachrichten gehen an ihre Consumer, nicht zurück in die DLQ.</translation>
+    </message>
+    <message numerus="yes">
+        <source>Restore %Ln message(s) to the DLQ</source>
+        <translation>
+            <numerusform>%Ln Nachricht in der DLQ wiederherstellen</numerusform>
+            <numerusform>%Ln Nachrichten in der DLQ wiederherstellen</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>&amp;Restore %Ln message(s)</source>
+        <translation>
+            <numerusform>%Ln Nachricht &amp;wiederherstellen</numerusform>
+            <numerusform>%Ln Nachrichten &amp;wiederherstellen</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Undo…</source>
+        <translation>Rückgängig…</translation>
+    </message>
+    <message>
+        <source>Redrive from the trash…</source>
+        <translation>Aus dem Papierkorb erneut zustellen…</translation>
+    </message>
+    <message>
+        <source>You can undo this until retention removes the records.</source>
+        <translation>Sie können dies rückgängig machen, bis die Aufbewahrungsfrist der Records abläuft.</translation>
+    </message>
+    <message>
+        <source>This connection cannot send messages, so it cannot bring them back from the trash.</source>
+        <translation>Diese Verbindung kann keine Nachrichten senden und sie daher nicht aus dem Papierkorb zurückholen.</translation>
+    </message>
+    <message>
+        <source>Messages that the trash keeps can be restored to the DLQ.</source>
+        <translation>Nachrichten, die der Papierkorb aufbewahrt, lassen sich in der DLQ wiederherstellen.</translation>
+    </message>
+    <message>
+        <source>These messages cannot be reopened. You can only redrive what the trash keeps.</source>
+        <translation>Diese Nachrichten lassen sich nicht wieder öffnen. Sie können nur erneut zustellen, was der Papierkorb aufbewahrt.</translation>
+    </message>
+    <message>
+        <source>This broker cannot take a dead letter back. You can only redrive what the trash keeps.</source>
+        <translation>Dieser Broker kann einen Dead Letter nicht zurücknehmen. Sie können nur erneut zustellen, was der Papierkorb aufbewahrt.</translation>
+    </message>
+    <message>
+        <source>These messages take more than %1.</source>
+        <translation>Diese Nachrichten belegen mehr als %1.</translation>
+    </message>
+    <message>
+        <source>Select fewer at a time.</source>
+        <translation>Wählen Sie weniger auf einmal aus.</translation>
+    </message>
+    <message>
+        <source>There is nothing to restore.</source>
+        <translation>Es gibt nichts wiederherzustellen.</translation>
+    </message>
+    <message>
+        <source>There is nothing to redrive.</source>
+        <translation>Es gibt nichts erneut zuzustellen.</translation>
+    </message>
+    <message>
+        <source>No connection leads to the broker that “%1” reached at the time.</source>
+        <translation>Keine Verbindung führt zu dem Broker, den „%1“ damals erreicht hat.</translation>
+    </message>
+    <message>
+        <source>Connect to that broker and try again.</source>
+        <translation>Verbinden Sie sich mit diesem Broker, und versuchen Sie es erneut.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln message(s) restored.</source>
+        <translation>
+            <numerusform>%Ln Nachricht wiederhergestellt.</numerusform>
+            <numerusform>%Ln Nachrichten wiederhergestellt.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Skipped: an earlier action on this message has an unknown outcome. Resolve it in “History”.</source>
+        <translation>Übersprungen: Das Ergebnis einer früheren Aktion für diese Nachricht ist unbekannt. Klären Sie es unter „Verlauf“.</translation>
+    </message>
+    <message>
+        <source>Restoring…</source>
+        <translation>Wird wiederhergestellt…</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln restored</source>
+        <translation>
+            <numerusform>%Ln wiederhergestellt</numerusform>
+            <numerusform>%Ln wiederhergestellt</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Resolve %Ln message(s) in “History”.</source>
+        <translation>
+            <numerusform>Klären Sie %Ln Nachricht unter „Verlauf“.</numerusform>
+            <numerusform>Klären Sie %Ln Nachrichten unter „Verlauf“.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Check the connection, then resume the run in “History”.</source>
+        <translation>Prüfen Sie die Verbindung und setzen Sie den Lauf dann unter „Verlauf“ fort.</translation>
+    </message>
+    <message>
+        <source>Restore to the DLQ</source>
+        <translation>In der DLQ wiederherstellen</translation>
+    </message>
+    <message>
+        <source>The payload was not stored: it was encrypted on the broker, and the connection was not set to keep such payloads.</source>
+        <translation>Die Payload wurde nicht gespeichert: Sie war auf dem Broker verschlüsselt, und die Verbindung war nicht darauf eingestellt, solche Payloads aufzubewahren.</translation>
+    </message>
+    <message>
+        <source>The payload is stored encrypted, and its key is unavailable. Unlock the keychain, or use the computer and account that stored it.</source>
+        <translation>Die Payload ist verschlüsselt gespeichert, und ihr Schlüssel ist nicht verfügbar. Entsperren Sie den Schlüsselbund, oder verwenden Sie den Computer und das Konto, mit denen sie gespeichert wurde.</translation>
+    </message>
+    <message>
+        <source>The trash cannot keep these payloads without its encryption key. %1</source>
+        <translation>Ohne seinen Schlüssel kann der Papierkorb diese Payloads nicht aufbewahren. %1</translation>
     </message>
 </context>
 <context>
@@ -11682,6 +12045,123 @@ Copyright: die Autoren von Dead Letter Office. Freie Software unter der GNU Gene
     </message>
 </context>
 <context>
+    <name>dlo::ActionModel</name>
+    <message>
+        <source>Time (%1)</source>
+        <comment>a time zone</comment>
+        <translation>Zeit (%1)</translation>
+    </message>
+    <message>
+        <source>Action</source>
+        <translation>Aktion</translation>
+    </message>
+    <message>
+        <source>Cause or reason</source>
+        <translation>Ursache oder Grund</translation>
+    </message>
+    <message>
+        <source>Where</source>
+        <translation>Wo</translation>
+    </message>
+    <message>
+        <source>Result</source>
+        <translation>Ergebnis</translation>
+    </message>
+</context>
+<context>
+    <name>dlo::ActionPane</name>
+    <message>
+        <source>Abandon…</source>
+        <translation>Verwerfen…</translation>
+    </message>
+    <message>
+        <source>Resume…</source>
+        <translation>Fortsetzen…</translation>
+    </message>
+    <message>
+        <source>Redrive…</source>
+        <translation>Redrive…</translation>
+    </message>
+    <message>
+        <source>Restore to the DLQ…</source>
+        <translation>In der DLQ wiederherstellen…</translation>
+    </message>
+    <message>
+        <source>Outcome</source>
+        <translation>Ergebnis</translation>
+    </message>
+    <message>
+        <source>All messages</source>
+        <translation>Alle Nachrichten</translation>
+    </message>
+    <message>
+        <source>Problems</source>
+        <translation>Probleme</translation>
+    </message>
+    <message>
+        <source>Failed again</source>
+        <translation>Erneut fehlgeschlagen</translation>
+    </message>
+    <message>
+        <source>Unfinished</source>
+        <translation>Offen</translation>
+    </message>
+    <message>
+        <source>Messages of the action</source>
+        <translation>Nachrichten der Aktion</translation>
+    </message>
+    <message>
+        <source>%1 shown, scroll for more</source>
+        <translation>%1 angezeigt, weitere beim Scrollen</translation>
+    </message>
+    <message>
+        <source>%1 shown</source>
+        <translation>%1 angezeigt</translation>
+    </message>
+    <message>
+        <source>Searching…</source>
+        <translation>Suche läuft…</translation>
+    </message>
+    <message>
+        <source>%1 found, searched back to %2…</source>
+        <translation>%1 gefunden, durchsucht bis %2…</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln message(s) not fully searched: erased, encrypted or not decodable</source>
+        <translation>
+            <numerusform>%Ln Nachricht nicht vollständig durchsucht: gelöscht, verschlüsselt oder nicht dekodierbar</numerusform>
+            <numerusform>%Ln Nachrichten nicht vollständig durchsucht: gelöscht, verschlüsselt oder nicht dekodierbar</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Messages in the trash</source>
+        <translation>Nachrichten im Papierkorb</translation>
+    </message>
+    <message>
+        <source>Matching messages</source>
+        <translation>Passende Nachrichten</translation>
+    </message>
+    <message>
+        <source>run %1</source>
+        <translation>Lauf %1</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln action(s)</source>
+        <translation>
+            <numerusform>%Ln Aktion</numerusform>
+            <numerusform>%Ln Aktionen</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>No message is selected.</source>
+        <translation>Keine Nachricht ausgewählt.</translation>
+    </message>
+    <message>
+        <source>Open “%1”</source>
+        <translation>„%1“ öffnen</translation>
+    </message>
+</context>
+<context>
     <name>dlo::ActivityModel</name>
     <message>
         <source>Method</source>
@@ -11765,29 +12245,6 @@ Copyright: die Autoren von Dead Letter Office. Freie Software unter der GNU Gene
     <message>
         <source>No HTTP requests yet. AMQP and Kafka traffic is not listed.</source>
         <translation>Noch keine HTTP-Anfragen. AMQP- und Kafka-Verkehr wird nicht aufgeführt.</translation>
-    </message>
-</context>
-<context>
-    <name>dlo::AddQueueDialog</name>
-    <message>
-        <source>&amp;Add</source>
-        <translation>&amp;Hinzufügen</translation>
-    </message>
-    <message>
-        <source>Add queue</source>
-        <translation>Queue hinzufügen</translation>
-    </message>
-    <message>
-        <source>Name, ID, URL or ARN</source>
-        <translation>Name, ID, URL oder ARN</translation>
-    </message>
-    <message>
-        <source>&amp;Queue:</source>
-        <translation>&amp;Queue:</translation>
-    </message>
-    <message>
-        <source>Adds an existing queue to this connection. Nothing changes on the broker.</source>
-        <translation>Fügt dieser Verbindung eine vorhandene Queue hinzu. Auf dem Broker ändert sich nichts.</translation>
     </message>
 </context>
 <context>
@@ -12117,6 +12574,10 @@ Copyright: die Autoren von Dead Letter Office. Freie Software unter der GNU Gene
         <source>(limited) %1</source>
         <comment>name of a rule</comment>
         <translation>(eingeschränkt) %1</translation>
+    </message>
+    <message>
+        <source>Ticked rules are checked while the program is running.</source>
+        <translation>Angehakte Regeln werden geprüft, solange das Programm läuft.</translation>
     </message>
 </context>
 <context>
@@ -12449,16 +12910,16 @@ Copyright: die Autoren von Dead Letter Office. Freie Software unter der GNU Gene
         <translation>Der Broker hat noch nicht geantwortet. Wenn Sie warten, wird die Verbindung getrennt, sobald die Aktion erfolgreich war.</translation>
     </message>
     <message>
-        <source>%1
-
-If you close anyway, the outcome stays unknown. You can resolve it later under “Unfinished actions”.</source>
-        <translation>%1
-
-Wenn Sie trotzdem schließen, bleibt das Ergebnis unbekannt. Sie können es später unter „Offene Aktionen“ klären.</translation>
-    </message>
-    <message>
         <source>&amp;Wait</source>
         <translation>&amp;Warten</translation>
+    </message>
+    <message>
+        <source>%1
+
+If you close anyway, the outcome stays unknown. You can resolve it later under “History”.</source>
+        <translation>%1
+
+Wenn Sie trotzdem schließen, bleibt das Ergebnis unbekannt. Sie können es später unter „Verlauf“ klären.</translation>
     </message>
 </context>
 <context>
@@ -12874,22 +13335,6 @@ Wenn Sie trotzdem schließen, bleibt das Ergebnis unbekannt. Sie können es spä
         <translation>Nur diese Nachrichten anzeigen und alle auswählen</translation>
     </message>
     <message>
-        <source>Find &amp;common fields…</source>
-        <translation>&amp;Gemeinsame Felder suchen…</translation>
-    </message>
-    <message>
-        <source>Find the fields that set these messages apart from the rest</source>
-        <translation>Felder suchen, die diese Nachrichten von den übrigen unterscheiden</translation>
-    </message>
-    <message>
-        <source>Find common fields in se&amp;lection…</source>
-        <translation>Gemeinsame Felder der Aus&amp;wahl suchen…</translation>
-    </message>
-    <message>
-        <source>Find the fields that set the messages selected in the list apart from the rest</source>
-        <translation>Felder suchen, die die in der Liste ausgewählten Nachrichten von den übrigen unterscheiden</translation>
-    </message>
-    <message>
         <source>Group all loaded messages, or only those that match the filter and time range</source>
         <translation>Alle geladenen Nachrichten gruppieren oder nur die, die zu Filter und Zeitraum passen</translation>
     </message>
@@ -12922,10 +13367,6 @@ Wenn Sie trotzdem schließen, bleibt das Ergebnis unbekannt. Sie können es spä
         <translation>Diese Zeile lässt sich nicht als Filter ausdrücken.</translation>
     </message>
     <message>
-        <source>Group by another field, or use “Find common fields”.</source>
-        <translation>Gruppieren Sie nach einem anderen Feld oder verwenden Sie „Gemeinsame Felder suchen“.</translation>
-    </message>
-    <message>
         <source>Nothing was selected: some messages have multiple values in this field, and the filter cannot exclude them.</source>
         <translation>Nichts ausgewählt: Einige Nachrichten haben mehrere Werte in diesem Feld, und der Filter kann sie nicht ausschließen.</translation>
     </message>
@@ -12936,18 +13377,6 @@ Wenn Sie trotzdem schließen, bleibt das Ergebnis unbekannt. Sie können es spä
     <message>
         <source>The list also includes messages in which this is one of multiple values.</source>
         <translation>Die Liste enthält auch Nachrichten, in denen dies einer von mehreren Werten ist.</translation>
-    </message>
-    <message>
-        <source>No messages selected.</source>
-        <translation>Keine Nachrichten ausgewählt.</translation>
-    </message>
-    <message>
-        <source>Select messages in the list first.</source>
-        <translation>Wählen Sie zuerst Nachrichten in der Liste aus.</translation>
-    </message>
-    <message>
-        <source>Selected messages</source>
-        <translation>Ausgewählte Nachrichten</translation>
     </message>
     <message>
         <source>Could not load the notes.</source>
@@ -13058,6 +13487,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Wait with this row, forget its decision, or edit its owner, ticket and note (F2)</source>
         <translation>Mit dieser Zeile warten, ihre Entscheidung vergessen oder Zuständigkeit, Ticket und Notiz bearbeiten (F2)</translation>
+    </message>
+    <message>
+        <source>Group by another field.</source>
+        <translation>Gruppieren Sie nach einem anderen Feld.</translation>
     </message>
 </context>
 <context>
@@ -13342,77 +13775,6 @@ Nicht verfügbar: %2</translation>
     </message>
 </context>
 <context>
-    <name>dlo::CommonDialog</name>
-    <message>
-        <source>Comparing…</source>
-        <translation>Vergleich läuft…</translation>
-    </message>
-    <message>
-        <source>&amp;Apply as filter</source>
-        <translation>Als &amp;Filter anwenden</translation>
-    </message>
-    <message>
-        <source>Common fields</source>
-        <translation>Gemeinsame Felder</translation>
-    </message>
-    <message>
-        <source>Show only messages that match the selected row (Enter)</source>
-        <translation>Nur Nachrichten anzeigen, die zur ausgewählten Zeile passen (Eingabetaste)</translation>
-    </message>
-    <message>
-        <source>At least two messages are needed to find common fields.</source>
-        <translation>Für gemeinsame Felder sind mindestens zwei Nachrichten nötig.</translation>
-    </message>
-    <message>
-        <source>No other messages are loaded to compare these with.</source>
-        <translation>Es sind keine weiteren Nachrichten zum Vergleich geladen.</translation>
-    </message>
-    <message numerus="yes">
-        <source>Compared %1 messages with %Ln other(s).</source>
-        <translation>
-            <numerusform>%1 Nachrichten mit %Ln anderen verglichen.</numerusform>
-            <numerusform>%1 Nachrichten mit %Ln anderen verglichen.</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Compared evenly spaced samples: %1 of these %2 messages and %3 of the other %4.</source>
-        <translation>Gleichmäßig verteilte Stichproben verglichen: %1 dieser %2 Nachrichten und %3 der übrigen %4.</translation>
-    </message>
-    <message>
-        <source>No common field sets them apart from the rest.</source>
-        <translation>Kein gemeinsames Feld unterscheidet sie deutlich von den übrigen.</translation>
-    </message>
-    <message>
-        <source>These fields match at least 90% of them and far fewer of the rest:</source>
-        <translation>Diese Felder treffen auf mindestens 90 % von ihnen zu und auf deutlich weniger der übrigen:</translation>
-    </message>
-    <message>
-        <source>This row cannot be expressed as a filter.</source>
-        <translation>Diese Zeile lässt sich nicht als Filter ausdrücken.</translation>
-    </message>
-</context>
-<context>
-    <name>dlo::CommonRows</name>
-    <message>
-        <source>Field</source>
-        <translation>Feld</translation>
-    </message>
-    <message>
-        <source>Value</source>
-        <translation>Wert</translation>
-    </message>
-    <message>
-        <source>In these</source>
-        <comment>share of messages</comment>
-        <translation>In diesen</translation>
-    </message>
-    <message>
-        <source>In others</source>
-        <comment>share of messages</comment>
-        <translation>In übrigen</translation>
-    </message>
-</context>
-<context>
     <name>dlo::ConnectionBand</name>
     <message>
         <source>Connection</source>
@@ -13523,10 +13885,6 @@ Nicht verfügbar: %2</translation>
         <translation>Verbindung trennen</translation>
     </message>
     <message>
-        <source>If you disconnect, no more messages are sent. You can resume the run later under “Runs”.</source>
-        <translation>Nach dem Trennen werden keine weiteren Nachrichten gesendet. Sie können den Lauf später unter „Läufe“ fortsetzen.</translation>
-    </message>
-    <message>
         <source>&amp;Disconnect</source>
         <translation>&amp;Trennen</translation>
     </message>
@@ -13577,6 +13935,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>&amp;Rebind</source>
         <translation>&amp;Neu binden</translation>
+    </message>
+    <message>
+        <source>If you disconnect, no more messages are sent. You can resume the run later under “History”.</source>
+        <translation>Nach dem Trennen werden keine weiteren Nachrichten gesendet. Sie können den Lauf später unter „Verlauf“ fortsetzen.</translation>
     </message>
 </context>
 <context>
@@ -13903,6 +14265,10 @@ Nicht verfügbar: %2</translation>
         <source>Always read messages without asking</source>
         <translation>Nachrichten immer ohne Nachfrage lesen</translation>
     </message>
+    <message>
+        <source>Keep decrypted payloads in the trash, encrypted</source>
+        <translation>Entschlüsselte Payloads verschlüsselt im Papierkorb aufbewahren</translation>
+    </message>
 </context>
 <context>
     <name>dlo::ConnectionReview</name>
@@ -13971,6 +14337,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Filter the sidebar by name</source>
         <translation>Seitenleiste nach Namen filtern</translation>
+    </message>
+    <message>
+        <source>History</source>
+        <translation>Verlauf</translation>
     </message>
 </context>
 <context>
@@ -14371,7 +14741,15 @@ Nicht verfügbar: %2</translation>
     </message>
 </context>
 <context>
-    <name>dlo::DecodersDialog</name>
+    <name>dlo::DecodersSection</name>
+    <message>
+        <source>Decoders</source>
+        <translation>Decoder</translation>
+    </message>
+    <message>
+        <source>The editor, filters, columns and fixes decode each payload in this order. A repaired message is encoded again.</source>
+        <translation>Editor, Filter, Spalten und Korrekturen dekodieren jede Payload in dieser Reihenfolge. Eine reparierte Nachricht wird wieder kodiert.</translation>
+    </message>
     <message>
         <source>&amp;Treat its output as decrypted, and keep it off the disk</source>
         <translation>&amp;Ausgabe als entschlüsselt behandeln und nicht speichern</translation>
@@ -14385,20 +14763,20 @@ Nicht verfügbar: %2</translation>
         <translation>Schemas (*.proto *.desc *.pb *.binpb *.protoset *.avsc);;Alle Dateien (*)</translation>
     </message>
     <message>
-        <source>Queue decoders</source>
-        <translation>Decoder der Queue</translation>
-    </message>
-    <message>
         <source>A program and its arguments, without a shell</source>
         <translation>Ein Programm und seine Argumente, ohne Shell</translation>
     </message>
     <message>
-        <source>Messages from %1</source>
-        <translation>Nachrichten aus %1</translation>
+        <source>Needed if the messages name several</source>
+        <translation>Nötig, wenn die Nachrichten mehrere nennen</translation>
     </message>
     <message>
-        <source>The editor, filters, columns and fixes decode each payload in this order. A repaired message is encoded again.</source>
-        <translation>Editor, Filter, Spalten und Korrekturen dekodieren jede Payload in dieser Reihenfolge. Eine reparierte Nachricht wird wieder kodiert.</translation>
+        <source>Needed if the schema has several</source>
+        <translation>Nötig, wenn das Schema mehrere enthält</translation>
+    </message>
+    <message>
+        <source>Messages from %1</source>
+        <translation>Nachrichten aus %1</translation>
     </message>
     <message>
         <source>&amp;Queue:</source>
@@ -14421,6 +14799,10 @@ Nicht verfügbar: %2</translation>
         <translation>Nachrichtent&amp;yp:</translation>
     </message>
     <message>
+        <source>Schema &amp;ID:</source>
+        <translation>Schema-&amp;ID:</translation>
+    </message>
+    <message>
         <source>&amp;Add</source>
         <translation>&amp;Hinzufügen</translation>
     </message>
@@ -14430,23 +14812,11 @@ Nicht verfügbar: %2</translation>
     </message>
     <message>
         <source>None</source>
-        <translation>Keine Datei</translation>
+        <translation>Keine</translation>
     </message>
     <message>
         <source>Could not save the decoders: %1</source>
         <translation>Die Decoder konnten nicht gespeichert werden: %1</translation>
-    </message>
-    <message>
-        <source>Needed if the messages name several</source>
-        <translation>Nötig, wenn die Nachrichten mehrere nennen</translation>
-    </message>
-    <message>
-        <source>Schema &amp;ID:</source>
-        <translation>Schema-&amp;ID:</translation>
-    </message>
-    <message>
-        <source>Needed if the schema has several</source>
-        <translation>Nötig, wenn das Schema mehrere enthält</translation>
     </message>
 </context>
 <context>
@@ -15642,6 +16012,26 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Format JSON</source>
         <translation>JSON formatieren</translation>
+    </message>
+    <message>
+        <source>Move lines up</source>
+        <translation>Zeilen nach oben verschieben</translation>
+    </message>
+    <message>
+        <source>Move lines down</source>
+        <translation>Zeilen nach unten verschieben</translation>
+    </message>
+    <message>
+        <source>Copy lines up</source>
+        <translation>Zeilen nach oben kopieren</translation>
+    </message>
+    <message>
+        <source>Copy lines down</source>
+        <translation>Zeilen nach unten kopieren</translation>
+    </message>
+    <message>
+        <source>Lines</source>
+        <translation>Zeilen</translation>
     </message>
 </context>
 <context>
@@ -17243,10 +17633,6 @@ queue:  group:  partition:  error:  header:  payload:  id:  trace:  size:&gt;1MB
         <translation>(unbekannt)</translation>
     </message>
     <message>
-        <source>Error</source>
-        <translation>Fehler</translation>
-    </message>
-    <message>
         <source>Queue</source>
         <translation>Queue</translation>
     </message>
@@ -17257,19 +17643,6 @@ queue:  group:  partition:  error:  header:  payload:  id:  trace:  size:&gt;1MB
     <message>
         <source>Partition</source>
         <translation>Partition</translation>
-    </message>
-    <message>
-        <source>Producer</source>
-        <translation>Producer</translation>
-    </message>
-    <message>
-        <source>Header %1</source>
-        <translation>Header %1</translation>
-    </message>
-    <message>
-        <source>Payload %1</source>
-        <comment>a JSON Pointer</comment>
-        <translation>Payload %1</translation>
     </message>
     <message>
         <source>(no error text)</source>
@@ -17286,10 +17659,6 @@ queue:  group:  partition:  error:  header:  payload:  id:  trace:  size:&gt;1MB
     <message>
         <source>(multiple values)</source>
         <translation>(mehrere Werte)</translation>
-    </message>
-    <message>
-        <source>(present)</source>
-        <translation>(vorhanden)</translation>
     </message>
     <message>
         <source>&lt; 1%</source>
@@ -17653,6 +18022,145 @@ queue:  group:  partition:  error:  header:  payload:  id:  trace:  size:&gt;1MB
     </message>
 </context>
 <context>
+    <name>dlo::HistoryMessageModel</name>
+    <message>
+        <source>%1, failed again</source>
+        <comment>the outcome of an action</comment>
+        <translation>%1, erneut fehlgeschlagen</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln attempt(s)</source>
+        <translation>
+            <numerusform>%Ln Versuch</numerusform>
+            <numerusform>%Ln Versuche</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Recovered</source>
+        <translation>Zurückgeholt</translation>
+    </message>
+    <message>
+        <source>Erased</source>
+        <comment>in the place of a payload&apos;s size</comment>
+        <translation>Gelöscht</translation>
+    </message>
+    <message>
+        <source>Message</source>
+        <translation>Nachricht</translation>
+    </message>
+    <message>
+        <source>ID of the copy</source>
+        <translation>ID der Kopie</translation>
+    </message>
+    <message>
+        <source>Time</source>
+        <translation>Zeit</translation>
+    </message>
+    <message>
+        <source>Source</source>
+        <translation>Quelle</translation>
+    </message>
+    <message>
+        <source>Outcome</source>
+        <translation>Ergebnis</translation>
+    </message>
+    <message>
+        <source>Details</source>
+        <translation>Details</translation>
+    </message>
+</context>
+<context>
+    <name>dlo::HistoryPage</name>
+    <message>
+        <source>History</source>
+        <translation>Verlauf</translation>
+    </message>
+    <message>
+        <source>Actions</source>
+        <translation>Aktionen</translation>
+    </message>
+    <message>
+        <source>Filter messages</source>
+        <translation>Nachrichten filtern</translation>
+    </message>
+    <message>
+        <source>Text, reason, user, a filter such as /orderId = 17, or pasted IDs</source>
+        <translation>Text, Grund, Benutzer, ein Filter wie /orderId = 17 oder eingefügte IDs</translation>
+    </message>
+    <message>
+        <source>Kind of action</source>
+        <translation>Art der Aktion</translation>
+    </message>
+    <message>
+        <source>All actions</source>
+        <translation>Alle Aktionen</translation>
+    </message>
+    <message>
+        <source>Redrives</source>
+        <translation>Redrives</translation>
+    </message>
+    <message>
+        <source>Deletes</source>
+        <translation>Löschungen</translation>
+    </message>
+    <message>
+        <source>Unfinished</source>
+        <translation>Offen</translation>
+    </message>
+    <message>
+        <source>Failed again</source>
+        <translation>Erneut fehlgeschlagen</translation>
+    </message>
+    <message>
+        <source>Trash</source>
+        <translation>Papierkorb</translation>
+    </message>
+    <message>
+        <source>Connection</source>
+        <translation>Verbindung</translation>
+    </message>
+    <message>
+        <source>Time range</source>
+        <translation>Zeitraum</translation>
+    </message>
+    <message>
+        <source>Any time</source>
+        <translation>Gesamter Zeitraum</translation>
+    </message>
+    <message>
+        <source>Last 24 hours</source>
+        <translation>Letzte 24 Stunden</translation>
+    </message>
+    <message>
+        <source>Last 7 days</source>
+        <translation>Letzte 7 Tage</translation>
+    </message>
+    <message>
+        <source>Last 30 days</source>
+        <translation>Letzte 30 Tage</translation>
+    </message>
+    <message>
+        <source>Export journal…</source>
+        <translation>Journal exportieren…</translation>
+    </message>
+    <message>
+        <source>All connections</source>
+        <translation>Alle Verbindungen</translation>
+    </message>
+    <message>
+        <source>No unfinished actions.</source>
+        <translation>Keine offenen Aktionen.</translation>
+    </message>
+    <message>
+        <source>No matches.</source>
+        <translation>Keine Treffer.</translation>
+    </message>
+    <message>
+        <source>Redrives and deletes are listed here, with their messages.</source>
+        <translation>Hier stehen Redrives und Löschungen mit ihren Nachrichten.</translation>
+    </message>
+</context>
+<context>
     <name>dlo::HistoryView</name>
     <message>
         <source>Message history</source>
@@ -17717,13 +18225,6 @@ queue:  group:  partition:  error:  header:  payload:  id:  trace:  size:&gt;1MB
     <message>
         <source>Could not load the traces. %1</source>
         <translation>Die Traces konnten nicht geladen werden. %1</translation>
-    </message>
-</context>
-<context>
-    <name>dlo::HistoryWindow</name>
-    <message>
-        <source>History</source>
-        <translation>Verlauf</translation>
     </message>
 </context>
 <context>
@@ -18314,10 +18815,6 @@ Schlüssel liegen im Schlüsselbund des Systems und im Speicher, nie in einer Da
         <translation>Ergebnis einer früheren Aktion zu dieser Nachricht prüfen und sie nach Bestätigung abschließen</translation>
     </message>
     <message>
-        <source>Unfinished a&amp;ctions…</source>
-        <translation>&amp;Offene Aktionen…</translation>
-    </message>
-    <message>
         <source>List and resolve actions with an unknown outcome</source>
         <translation>Aktionen mit unbekanntem Ergebnis anzeigen und klären</translation>
     </message>
@@ -18366,10 +18863,6 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>The payload is unchanged.</source>
         <translation>Die Payload ist unverändert.</translation>
-    </message>
-    <message>
-        <source>Unfinished a&amp;ctions (%1)…</source>
-        <translation>&amp;Offene Aktionen (%1)…</translation>
     </message>
     <message>
         <source>No action on this connection has an unknown outcome.</source>
@@ -18442,6 +18935,14 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Open a file of messages that the consumer accepts</source>
         <translation>Eine Datei mit Nachrichten öffnen, die der Consumer annimmt</translation>
+    </message>
+    <message>
+        <source>Unfinished a&amp;ctions</source>
+        <translation>&amp;Offene Aktionen</translation>
+    </message>
+    <message>
+        <source>Unfinished a&amp;ctions (%1)</source>
+        <translation>&amp;Offene Aktionen (%1)</translation>
     </message>
 </context>
 <context>
@@ -19347,6 +19848,79 @@ Nicht verfügbar: %2</translation>
     </message>
 </context>
 <context>
+    <name>dlo::MaintenanceBar</name>
+    <message>
+        <source>Progress</source>
+        <translation>Fortschritt</translation>
+    </message>
+    <message>
+        <source>Stop</source>
+        <translation>Stoppen</translation>
+    </message>
+    <message>
+        <source>Retention…</source>
+        <translation>Aufbewahrung…</translation>
+    </message>
+    <message>
+        <source>Empty trash…</source>
+        <translation>Papierkorb leeren…</translation>
+    </message>
+    <message>
+        <source>In the trash: %1.</source>
+        <translation>Im Papierkorb: %1.</translation>
+    </message>
+    <message>
+        <source>Empty the trash?</source>
+        <translation>Papierkorb leeren?</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln message(s) selected.</source>
+        <translation>
+            <numerusform>%Ln Nachricht ausgewählt.</numerusform>
+            <numerusform>%Ln Nachrichten ausgewählt.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln message(s) with an unfinished action will be kept.</source>
+        <translation>
+            <numerusform>%Ln Nachricht mit offener Aktion bleibt erhalten.</numerusform>
+            <numerusform>%Ln Nachrichten mit offener Aktion bleiben erhalten.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Payloads, headers and errors are permanently deleted, and the messages can no longer be republished. This cannot be undone. The journal still records who sent or deleted them and when.</source>
+        <translation>Payloads, Header und Fehlertexte werden endgültig gelöscht, und die Nachrichten lassen sich nicht mehr neu veröffentlichen. Dies kann nicht rückgängig gemacht werden. Im Journal bleibt erfasst, wer sie wann gesendet oder gelöscht hat.</translation>
+    </message>
+    <message>
+        <source>Delete &amp;selected</source>
+        <translation>Au&amp;swahl löschen</translation>
+    </message>
+    <message>
+        <source>Delete &amp;all</source>
+        <translation>Alle &amp;löschen</translation>
+    </message>
+    <message>
+        <source>Emptying the trash…</source>
+        <translation>Papierkorb wird geleert…</translation>
+    </message>
+    <message>
+        <source>Export journal</source>
+        <translation>Journal exportieren</translation>
+    </message>
+    <message>
+        <source>Full journal, JSON Lines (*.jsonl)</source>
+        <translation>Vollständiges Journal, JSON Lines (*.jsonl)</translation>
+    </message>
+    <message>
+        <source>CSV table (*.csv)</source>
+        <translation>CSV-Tabelle (*.csv)</translation>
+    </message>
+    <message>
+        <source>Exporting…</source>
+        <translation>Wird exportiert…</translation>
+    </message>
+</context>
+<context>
     <name>dlo::ManualWindow</name>
     <message>
         <source>&amp;Back</source>
@@ -19382,38 +19956,42 @@ Nicht verfügbar: %2</translation>
     </message>
 </context>
 <context>
-    <name>dlo::MarkDialog</name>
+    <name>dlo::MarkSection</name>
     <message>
-        <source>&amp;Mark as DLQ</source>
-        <translation>Als DLQ &amp;markieren</translation>
+        <source>DLQ mark</source>
+        <translation>DLQ-Markierung</translation>
     </message>
     <message>
-        <source>Set default destination</source>
-        <translation>Standardziel festlegen</translation>
+        <source>Messages that name no source queue are redriven to the default destination. The mark is saved with this connection; nothing changes on the broker.</source>
+        <translation>Nachrichten ohne Angabe einer Quell-Queue gehen beim Redrive an das Standardziel. Die Markierung wird mit dieser Verbindung gespeichert; auf dem Broker ändert sich nichts.</translation>
     </message>
     <message>
-        <source>Mark as DLQ</source>
-        <translation>Als DLQ markieren</translation>
+        <source>No mark</source>
+        <translation>Keine Markierung</translation>
     </message>
     <message>
-        <source>&amp;Save</source>
-        <translation>&amp;Speichern</translation>
+        <source>DLQ</source>
+        <translation>DLQ</translation>
     </message>
     <message>
-        <source>Optional</source>
-        <translation>Optional</translation>
+        <source>Live, so that checks do not take it for an error queue</source>
+        <translation>Live-Queue, damit Prüfungen sie nicht für eine Fehler-Queue halten</translation>
     </message>
     <message>
-        <source>Queue:</source>
-        <translation>Queue:</translation>
+        <source>&amp;Mark as:</source>
+        <translation>&amp;Markieren als:</translation>
     </message>
     <message>
         <source>Default &amp;destination:</source>
         <translation>Standard&amp;ziel:</translation>
     </message>
     <message>
-        <source>Messages that name no source queue are redriven to the default destination. The mark is saved with this connection; nothing changes on the broker.</source>
-        <translation>Nachrichten ohne Angabe einer Quell-Queue gehen beim Redrive an das Standardziel. Die Markierung wird mit dieser Verbindung gespeichert; auf dem Broker ändert sich nichts.</translation>
+        <source>Optional</source>
+        <translation>Optional</translation>
+    </message>
+    <message>
+        <source>This queue has its own DLQ, so it is probably live.</source>
+        <translation>Diese Queue hat eine eigene DLQ und ist daher wahrscheinlich aktiv.</translation>
     </message>
     <message>
         <source>This queue has messages in flight, so it may have a consumer.</source>
@@ -19424,20 +20002,8 @@ Nicht verfügbar: %2</translation>
         <translation>Markieren Sie diese Queue nur, wenn sie ausschließlich Dead Letters enthält.</translation>
     </message>
     <message>
-        <source>This queue has its own DLQ, so it is probably live.</source>
-        <translation>Diese Queue hat eine eigene DLQ und ist daher wahrscheinlich aktiv.</translation>
-    </message>
-    <message>
         <source>The live-queue guard does not apply to a marked queue: its messages are treated like any other dead letters.</source>
         <translation>Der Schutz für Live-Queues gilt für markierte Queues nicht: Ihre Nachrichten werden wie die jeder anderen DLQ behandelt.</translation>
-    </message>
-    <message>
-        <source>Mark it as &amp;live instead, so that checks do not take it for an error queue</source>
-        <translation>Stattdessen als &amp;Live-Queue markieren, damit Prüfungen sie nicht für eine Fehler-Queue halten</translation>
-    </message>
-    <message>
-        <source>&amp;Mark as live</source>
-        <translation>Als Live-Queue &amp;markieren</translation>
     </message>
 </context>
 <context>
@@ -19681,10 +20247,6 @@ Nicht verfügbar: %2</translation>
         <translation>&amp;Bearbeiten</translation>
     </message>
     <message>
-        <source>&amp;Go to</source>
-        <translation>Ge&amp;he zu</translation>
-    </message>
-    <message>
         <source>Connec&amp;tion</source>
         <translation>&amp;Verbindung</translation>
     </message>
@@ -19697,32 +20259,36 @@ Nicht verfügbar: %2</translation>
         <translation>&amp;Redrive per</translation>
     </message>
     <message>
-        <source>&amp;History</source>
-        <translation>&amp;Verlauf</translation>
-    </message>
-    <message>
-        <source>&amp;Queue</source>
-        <translation>&amp;Queue</translation>
-    </message>
-    <message>
         <source>&amp;Masking</source>
         <translation>Maskierun&amp;g</translation>
-    </message>
-    <message>
-        <source>&amp;Panes</source>
-        <translation>&amp;Bereiche</translation>
-    </message>
-    <message>
-        <source>&amp;Zoom</source>
-        <translation>&amp;Zoom</translation>
     </message>
     <message>
         <source>&amp;Fix</source>
         <translation>&amp;Korrektur</translation>
     </message>
     <message>
-        <source>S&amp;earch results</source>
-        <translation>Sucher&amp;gebnisse</translation>
+        <source>Go to</source>
+        <translation>Gehe zu</translation>
+    </message>
+    <message>
+        <source>History</source>
+        <translation>Verlauf</translation>
+    </message>
+    <message>
+        <source>Show or hide</source>
+        <translation>Ein- oder ausblenden</translation>
+    </message>
+    <message>
+        <source>Search results</source>
+        <translation>Suchergebnisse</translation>
+    </message>
+    <message>
+        <source>Suggested fix</source>
+        <translation>Korrekturvorschlag</translation>
+    </message>
+    <message>
+        <source>Sidebar</source>
+        <translation>Seitenleiste</translation>
     </message>
 </context>
 <context>
@@ -19870,10 +20436,6 @@ Nicht verfügbar: %2</translation>
         <translation>Von %1 nach %2</translation>
     </message>
     <message>
-        <source>&amp;Stop redrive</source>
-        <translation>Redrive &amp;stoppen</translation>
-    </message>
-    <message>
         <source>Server-side redrive: %1</source>
         <translation>Serverseitiger Redrive: %1</translation>
     </message>
@@ -19924,6 +20486,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Messages moved by a server-side redrive cannot be tracked. Watch the DLQ depth.</source>
         <translation>Nachrichten eines serverseitigen Redrives lassen sich nicht verfolgen. Beobachten Sie die DLQ-Tiefe.</translation>
+    </message>
+    <message>
+        <source>Stop redrive</source>
+        <translation>Redrive stoppen</translation>
     </message>
 </context>
 <context>
@@ -20259,48 +20825,6 @@ Nicht verfügbar: %2</translation>
     </message>
 </context>
 <context>
-    <name>dlo::PastRunDialog</name>
-    <message>
-        <source>Messages of run %1</source>
-        <translation>Nachrichten von Lauf %1</translation>
-    </message>
-    <message>
-        <source>Messages in this run</source>
-        <translation>Nachrichten in diesem Lauf</translation>
-    </message>
-    <message numerus="yes">
-        <source>Not listed: %Ln message(s) on which the run made no attempt.</source>
-        <translation>
-            <numerusform>Nicht aufgeführt: %Ln Nachricht, die der Lauf nicht bearbeitet hat.</numerusform>
-            <numerusform>Nicht aufgeführt: %Ln Nachrichten, die der Lauf nicht bearbeitet hat.</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
-    <name>dlo::PastRunModel</name>
-    <message>
-        <source>%1, failed again</source>
-        <comment>the outcome of an action</comment>
-        <translation>%1, erneut fehlgeschlagen</translation>
-    </message>
-    <message>
-        <source>Message</source>
-        <translation>Nachricht</translation>
-    </message>
-    <message>
-        <source>Source</source>
-        <translation>Quelle</translation>
-    </message>
-    <message>
-        <source>Outcome</source>
-        <translation>Ergebnis</translation>
-    </message>
-    <message>
-        <source>Details</source>
-        <translation>Details</translation>
-    </message>
-</context>
-<context>
     <name>dlo::PayloadBar</name>
     <message>
         <source>JSON</source>
@@ -20419,6 +20943,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Payload</source>
         <translation>Payload</translation>
+    </message>
+    <message>
+        <source>Duplicate key. Most consumers use only its last value.</source>
+        <translation>Doppelter Schlüssel. Die meisten Consumer verwenden nur seinen letzten Wert.</translation>
     </message>
 </context>
 <context>
@@ -20787,22 +21315,18 @@ Nicht verfügbar: %2</translation>
     </message>
 </context>
 <context>
-    <name>dlo::PolicyDialog</name>
+    <name>dlo::PolicySection</name>
     <message>
         <source>Redrive policy</source>
         <translation>Redrive-Richtlinie</translation>
     </message>
     <message>
-        <source>Nothing was changed. %1</source>
-        <translation>Es wurde nichts geändert. %1</translation>
+        <source>Where the broker moves a message that was received too often. Saving changes the broker.</source>
+        <translation>Wohin der Broker eine zu oft empfangene Nachricht verschiebt. Speichern ändert den Broker.</translation>
     </message>
     <message>
-        <source>&amp;Save</source>
-        <translation>&amp;Speichern</translation>
-    </message>
-    <message>
-        <source>&amp;Remove policy…</source>
-        <translation>Richtlinie &amp;entfernen…</translation>
+        <source>None (no policy)</source>
+        <translation>Keine (ohne Richtlinie)</translation>
     </message>
     <message>
         <source>Maximum receives before a message goes to the DLQ</source>
@@ -20844,28 +21368,20 @@ Nicht verfügbar: %2</translation>
         </translation>
     </message>
     <message>
-        <source>Current policy: none. Failing messages are redelivered until they expire.</source>
-        <translation>Aktuelle Richtlinie: keine. Fehlschlagende Nachrichten werden bis zu ihrem Ablauf erneut zugestellt.</translation>
-    </message>
-    <message>
         <source>Current policy: unknown. Saving replaces any existing policy.</source>
         <translation>Aktuelle Richtlinie: unbekannt. Speichern ersetzt eine vorhandene Richtlinie.</translation>
+    </message>
+    <message>
+        <source>Current policy: none. Failing messages are redelivered until they expire.</source>
+        <translation>Aktuelle Richtlinie: keine. Fehlschlagende Nachrichten werden bis zu ihrem Ablauf erneut zugestellt.</translation>
     </message>
     <message>
         <source>Without a policy, failing messages are redelivered until they expire and are then lost.</source>
         <translation>Ohne Richtlinie werden fehlschlagende Nachrichten bis zu ihrem Ablauf erneut zugestellt und gehen dann verloren.</translation>
     </message>
     <message>
-        <source>&amp;Remove policy</source>
-        <translation>Richtlinie &amp;entfernen</translation>
-    </message>
-    <message>
-        <source>Saving…</source>
-        <translation>Wird gespeichert…</translation>
-    </message>
-    <message>
-        <source>Saved on the broker.</source>
-        <translation>Auf dem Broker gespeichert.</translation>
+        <source>The policy was not changed. %1</source>
+        <translation>Die Richtlinie wurde nicht geändert. %1</translation>
     </message>
 </context>
 <context>
@@ -21061,11 +21577,7 @@ Nicht verfügbar: %2</translation>
     </message>
 </context>
 <context>
-    <name>dlo::ProgressDialog</name>
-    <message>
-        <source>Runs and server-side redrives on this connection</source>
-        <translation>Läufe und serverseitige Redrives dieser Verbindung</translation>
-    </message>
+    <name>dlo::ProgressList</name>
     <message>
         <source>%1 · %2 more in progress</source>
         <comment>how far one redrive is, and how many others go on</comment>
@@ -21319,20 +21831,12 @@ Nicht verfügbar: %2</translation>
         <translation>Keine Verbindung geöffnet.</translation>
     </message>
     <message>
-        <source>Checking…</source>
-        <translation>Wird geprüft…</translation>
+        <source>Saving…</source>
+        <translation>Wird gespeichert…</translation>
     </message>
     <message>
-        <source>A DLQ cannot be its own default destination.</source>
-        <translation>Eine DLQ kann nicht ihr eigenes Standardziel sein.</translation>
-    </message>
-    <message>
-        <source>The broker has no queue named %1.</source>
-        <translation>Der Broker hat keine Queue namens %1.</translation>
-    </message>
-    <message>
-        <source>This connection cannot check that %1 exists. Check the spelling, then confirm again to save.</source>
-        <translation>Diese Verbindung kann nicht prüfen, ob %1 existiert. Prüfen Sie die Schreibweise und bestätigen Sie erneut, um zu speichern.</translation>
+        <source>Already saved: %1.</source>
+        <translation>Bereits gespeichert: %1.</translation>
     </message>
 </context>
 <context>
@@ -21359,37 +21863,6 @@ Nicht verfügbar: %2</translation>
     </message>
 </context>
 <context>
-    <name>dlo::QueueMarkController</name>
-    <message>
-        <source>Mark as DLQ…</source>
-        <translation>Als DLQ markieren…</translation>
-    </message>
-    <message>
-        <source>&amp;Set default destination…</source>
-        <translation>Stan&amp;dardziel festlegen…</translation>
-    </message>
-    <message>
-        <source>Mark a&amp;s DLQ…</source>
-        <translation>Als DLQ &amp;markieren…</translation>
-    </message>
-    <message>
-        <source>Select a queue.</source>
-        <translation>Wählen Sie eine Queue aus.</translation>
-    </message>
-    <message>
-        <source>Select a queue that you marked.</source>
-        <translation>Wählen Sie eine markierte Queue aus.</translation>
-    </message>
-    <message>
-        <source>This connection lists all its queues.</source>
-        <translation>Diese Verbindung listet alle ihre Queues auf.</translation>
-    </message>
-    <message>
-        <source>Select a queue that you added.</source>
-        <translation>Wählen Sie eine hinzugefügte Queue aus.</translation>
-    </message>
-</context>
-<context>
     <name>dlo::QueuePage</name>
     <message>
         <source>Views of the queue</source>
@@ -21413,6 +21886,52 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Selection cleared: it would be split into thousands of ranges.</source>
         <translation>Auswahl aufgehoben: Sie würde in Tausende Bereiche zerfallen.</translation>
+    </message>
+</context>
+<context>
+    <name>dlo::QueueSection</name>
+    <message>
+        <source>No connection is open.</source>
+        <translation>Keine Verbindung geöffnet.</translation>
+    </message>
+    <message>
+        <source>A DLQ cannot be its own default destination.</source>
+        <translation>Eine DLQ kann nicht ihr eigenes Standardziel sein.</translation>
+    </message>
+    <message>
+        <source>The broker has no queue named %1.</source>
+        <translation>Der Broker hat keine Queue namens %1.</translation>
+    </message>
+    <message>
+        <source>This connection cannot check that %1 exists. Check the spelling, then confirm again to save.</source>
+        <translation>Diese Verbindung kann nicht prüfen, ob %1 existiert. Prüfen Sie die Schreibweise und bestätigen Sie erneut, um zu speichern.</translation>
+    </message>
+</context>
+<context>
+    <name>dlo::QueueSettingsController</name>
+    <message>
+        <source>Mark as DLQ…</source>
+        <translation>Als DLQ markieren…</translation>
+    </message>
+    <message>
+        <source>Add queue</source>
+        <translation>Queue hinzufügen</translation>
+    </message>
+    <message>
+        <source>Select a queue.</source>
+        <translation>Wählen Sie eine Queue aus.</translation>
+    </message>
+    <message>
+        <source>This connection lists all its queues.</source>
+        <translation>Diese Verbindung listet alle ihre Queues auf.</translation>
+    </message>
+    <message>
+        <source>Select a queue that you added.</source>
+        <translation>Wählen Sie eine hinzugefügte Queue aus.</translation>
+    </message>
+    <message>
+        <source>Queue settings</source>
+        <translation>Queue-Einstellungen</translation>
     </message>
 </context>
 <context>
@@ -21760,33 +22279,6 @@ Nicht verfügbar: %2</translation>
 </context>
 <context>
     <name>dlo::ReopenController</name>
-    <message numerus="yes">
-        <source>%Ln message(s) reopened</source>
-        <translation>
-            <numerusform>%Ln Nachricht wieder geöffnet</numerusform>
-            <numerusform>%Ln Nachrichten wieder geöffnet</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>%1 already open</source>
-        <translation>%1 bereits offen</translation>
-    </message>
-    <message>
-        <source>%1 no longer in DLQ</source>
-        <translation>%1 nicht mehr in der DLQ</translation>
-    </message>
-    <message>
-        <source>%1 failed</source>
-        <translation>%1 fehlgeschlagen</translation>
-    </message>
-    <message>
-        <source>%1 unknown</source>
-        <translation>%1 unbekannt</translation>
-    </message>
-    <message>
-        <source>%1 not started</source>
-        <translation>%1 nicht gestartet</translation>
-    </message>
     <message>
         <source>Select handled messages. The list shows them under “Handled” and “All”.</source>
         <translation>Wählen Sie bearbeitete Nachrichten aus. Die Liste zeigt sie unter „Bearbeitet“ und „Alle“.</translation>
@@ -21813,13 +22305,95 @@ Nicht verfügbar: %2</translation>
             <numerusform>%Ln Nachrichten &amp;wieder öffnen</numerusform>
         </translation>
     </message>
+</context>
+<context>
+    <name>dlo::ResolveBar</name>
     <message>
-        <source>Reopening messages…</source>
-        <translation>Nachrichten werden wieder geöffnet…</translation>
+        <source>Resolve…</source>
+        <translation>Klären…</translation>
     </message>
     <message>
-        <source>Stop</source>
-        <translation>Stoppen</translation>
+        <source>Arrived up to this one…</source>
+        <translation>Bis hier angekommen…</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <comment>a dead letter, and what happened to it</comment>
+        <translation>%1: %2</translation>
+    </message>
+    <message>
+        <source>These messages were not sent in one order.</source>
+        <translation>Diese Nachrichten wurden nicht in fester Reihenfolge gesendet.</translation>
+    </message>
+    <message>
+        <source>Mark each one as sent or not sent.</source>
+        <translation>Markieren Sie jede einzeln als gesendet oder nicht gesendet.</translation>
+    </message>
+    <message>
+        <source>Destination: %1</source>
+        <translation>Ziel: %1</translation>
+    </message>
+    <message>
+        <source>Redrive ID: %1</source>
+        <translation>Redrive-ID: %1</translation>
+    </message>
+    <message>
+        <source>New transaction ID: %1</source>
+        <translation>Neue Transaktions-ID: %1</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln action(s) are incomplete or have an unknown outcome.</source>
+        <translation>
+            <numerusform>%Ln Aktion ist unvollständig oder hat ein unbekanntes Ergebnis.</numerusform>
+            <numerusform>%Ln Aktionen sind unvollständig oder haben ein unbekanntes Ergebnis.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Mark as started…</source>
+        <translation>Als gestartet markieren…</translation>
+    </message>
+    <message>
+        <source>Mark as deleted…</source>
+        <translation>Als gelöscht markieren…</translation>
+    </message>
+    <message>
+        <source>Mark as handled…</source>
+        <translation>Als erledigt markieren…</translation>
+    </message>
+    <message>
+        <source>Mark as sent…</source>
+        <translation>Als gesendet markieren…</translation>
+    </message>
+    <message>
+        <source>Mark as not started…</source>
+        <translation>Als nicht gestartet markieren…</translation>
+    </message>
+    <message>
+        <source>Mark as not deleted…</source>
+        <translation>Als nicht gelöscht markieren…</translation>
+    </message>
+    <message>
+        <source>Mark as not sent…</source>
+        <translation>Als nicht gesendet markieren…</translation>
+    </message>
+    <message>
+        <source>The broker accepted the message. Only deleting the original is pending.</source>
+        <translation>Der Broker hat die Nachricht angenommen. Nur das Löschen des Originals steht noch aus.</translation>
+    </message>
+    <message>
+        <source>Cannot resolve: %1</source>
+        <translation>Klären nicht möglich: %1</translation>
+    </message>
+</context>
+<context>
+    <name>dlo::RestoreController</name>
+    <message>
+        <source>Loading messages…</source>
+        <translation>Nachrichten werden geladen…</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>Abbrechen</translation>
     </message>
 </context>
 <context>
@@ -21854,10 +22428,14 @@ Nicht verfügbar: %2</translation>
     </message>
 </context>
 <context>
-    <name>dlo::RetryTimeDialog</name>
+    <name>dlo::RetryTimeSection</name>
     <message>
         <source>Retry time</source>
         <translation>Wiederholungszeit</translation>
+    </message>
+    <message>
+        <source>How long can a consumer take to give up on a message, with all its retries? Where the broker does not show this, verification uses your time. If it is too short, a redrive can be reported as held and still fail.</source>
+        <translation>Wie lange kann ein Consumer mit allen Wiederholungen brauchen, bis er eine Nachricht aufgibt? Wo der Broker das nicht zeigt, verwendet die Prüfung Ihre Zeit. Ist sie zu kurz, kann ein Redrive als erfolgreich gelten und dennoch fehlschlagen.</translation>
     </message>
     <message>
         <source>Such as 90s or 10m; empty for the default</source>
@@ -21870,14 +22448,6 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>&amp;Retry time:</source>
         <translation>&amp;Wiederholungszeit:</translation>
-    </message>
-    <message>
-        <source>&amp;Save</source>
-        <translation>&amp;Speichern</translation>
-    </message>
-    <message>
-        <source>How long can a consumer take to give up on a message, with all its retries? Where the broker does not show this, verification uses your time. If it is too short, a redrive can be reported as held and still fail.</source>
-        <translation>Wie lange kann ein Consumer mit allen Wiederholungen brauchen, bis er eine Nachricht aufgibt? Wo der Broker das nicht zeigt, verwendet die Prüfung Ihre Zeit. Ist sie zu kurz, kann ein Redrive als erfolgreich gelten und dennoch fehlschlagen.</translation>
     </message>
     <message>
         <source>All queues without a time of their own</source>
@@ -22203,10 +22773,6 @@ Nicht verfügbar: %2</translation>
         <translation>Die DLQ jetzt lesen und prüfen, ob eine dieser Nachrichten erneut fehlgeschlagen ist</translation>
     </message>
     <message>
-        <source>Show in trash</source>
-        <translation>Im Papierkorb anzeigen</translation>
-    </message>
-    <message>
         <source>Details…</source>
         <translation>Details…</translation>
     </message>
@@ -22233,10 +22799,6 @@ Nicht verfügbar: %2</translation>
 <context>
     <name>dlo::RunExportButton</name>
     <message>
-        <source>E&amp;xport CSV…</source>
-        <translation>CSV e&amp;xportieren…</translation>
-    </message>
-    <message>
         <source>Export run results</source>
         <translation>Ergebnisse des Laufs exportieren</translation>
     </message>
@@ -22256,53 +22818,12 @@ Nicht verfügbar: %2</translation>
         <translation>Export nach %1 fehlgeschlagen: %2</translation>
     </message>
     <message>
-        <source>Cancel e&amp;xport (%1%)</source>
-        <translation>E&amp;xport abbrechen (%1 %)</translation>
-    </message>
-</context>
-<context>
-    <name>dlo::RunListModel</name>
-    <message>
-        <source>%1: %2</source>
-        <comment>name of a plan, what it does</comment>
-        <translation>%1: %2</translation>
+        <source>Export CSV…</source>
+        <translation>CSV exportieren…</translation>
     </message>
     <message>
-        <source>Connection</source>
-        <translation>Verbindung</translation>
-    </message>
-    <message>
-        <source>Outcome</source>
-        <translation>Ergebnis</translation>
-    </message>
-    <message>
-        <source>Action</source>
-        <translation>Aktion</translation>
-    </message>
-    <message>
-        <source>Status</source>
-        <translation>Status</translation>
-    </message>
-    <message>
-        <source>User</source>
-        <translation>Benutzer</translation>
-    </message>
-    <message>
-        <source>Started (%1)</source>
-        <comment>a time zone</comment>
-        <translation>Gestartet (%1)</translation>
-    </message>
-    <message>
-        <source>Queue</source>
-        <translation>Queue</translation>
-    </message>
-    <message>
-        <source>Patch</source>
-        <translation>Patch</translation>
-    </message>
-    <message>
-        <source>Verification</source>
-        <translation>Überprüfung</translation>
+        <source>Cancel export (%1%)</source>
+        <translation>Export abbrechen (%1 %)</translation>
     </message>
 </context>
 <context>
@@ -22332,22 +22853,6 @@ Nicht verfügbar: %2</translation>
 <context>
     <name>dlo::RunPane</name>
     <message>
-        <source>&amp;Stop</source>
-        <translation>&amp;Stoppen</translation>
-    </message>
-    <message>
-        <source>&amp;Resume</source>
-        <translation>&amp;Fortsetzen</translation>
-    </message>
-    <message>
-        <source>&amp;Pause</source>
-        <translation>&amp;Pausieren</translation>
-    </message>
-    <message>
-        <source>Start &amp;now</source>
-        <translation>&amp;Jetzt starten</translation>
-    </message>
-    <message>
         <source>%1: %2</source>
         <comment>when a run starts, and what it does</comment>
         <translation>%1: %2</translation>
@@ -22358,32 +22863,8 @@ Nicht verfügbar: %2</translation>
         <translation>%1 %2 von %3</translation>
     </message>
     <message>
-        <source>Only pr&amp;oblems</source>
-        <translation>Nur Pr&amp;obleme</translation>
-    </message>
-    <message>
-        <source>Only repeat &amp;failures</source>
-        <translation>Nur &amp;erneut fehlgeschlagene</translation>
-    </message>
-    <message>
-        <source>Re&amp;try failed…</source>
-        <translation>Fehlgeschlagene &amp;wiederholen…</translation>
-    </message>
-    <message>
-        <source>Messages in this run</source>
-        <translation>Nachrichten dieses Laufs</translation>
-    </message>
-    <message>
         <source>Before the interruption: %1.</source>
         <translation>Vor der Unterbrechung: %1.</translation>
-    </message>
-    <message>
-        <source>No problems so far.</source>
-        <translation>Bisher keine Probleme.</translation>
-    </message>
-    <message>
-        <source>Show in trash</source>
-        <translation>Im Papierkorb anzeigen</translation>
     </message>
     <message>
         <source>Redrive progress</source>
@@ -22412,18 +22893,6 @@ Nicht verfügbar: %2</translation>
         <source>To avoid this, stop the run and review the rest.</source>
         <translation>Um das zu vermeiden, stoppen Sie den Lauf und prüfen Sie den Rest.</translation>
     </message>
-    <message>
-        <source>No messages to list. %1.</source>
-        <translation>Keine Nachrichten aufzulisten. %1.</translation>
-    </message>
-    <message>
-        <source>Redrive &amp;when it recovers</source>
-        <translation>Re&amp;drive nach Erholung</translation>
-    </message>
-    <message>
-        <source>Send the rest wit&amp;hout pacing</source>
-        <translation>Rest &amp;undosiert senden</translation>
-    </message>
     <message numerus="yes">
         <source>Try for %Ln hour(s)</source>
         <translation>
@@ -22431,33 +22900,21 @@ Nicht verfügbar: %2</translation>
             <numerusform>%Ln Stunden lang versuchen</numerusform>
         </translation>
     </message>
-</context>
-<context>
-    <name>dlo::RunTableModel</name>
     <message>
-        <source>Outcome</source>
-        <translation>Ergebnis</translation>
+        <source>Stop</source>
+        <translation>Stoppen</translation>
     </message>
     <message>
-        <source>%1, failed again</source>
-        <comment>the outcome of an action</comment>
-        <translation>%1, erneut fehlgeschlagen</translation>
+        <source>Retry failed…</source>
+        <translation>Fehlgeschlagene wiederholen…</translation>
     </message>
     <message>
-        <source>Message</source>
-        <translation>Nachricht</translation>
+        <source>Redrive when it recovers</source>
+        <translation>Redrive nach Erholung</translation>
     </message>
     <message>
-        <source>Source</source>
-        <translation>Quelle</translation>
-    </message>
-    <message>
-        <source>Attempts</source>
-        <translation>Versuche</translation>
-    </message>
-    <message>
-        <source>Details</source>
-        <translation>Details</translation>
+        <source>Send the rest without pacing</source>
+        <translation>Rest undosiert senden</translation>
     </message>
 </context>
 <context>
@@ -22494,10 +22951,6 @@ Nicht verfügbar: %2</translation>
         <translation>Die ausstehenden Nachrichten werden nicht verarbeitet und bleiben, wo sie sind.</translation>
     </message>
     <message>
-        <source>Completed actions are not undone. Actions with an unknown outcome stay in “Unfinished actions”.</source>
-        <translation>Erledigte Aktionen werden nicht rückgängig gemacht. Aktionen mit unbekanntem Ergebnis bleiben unter „Offene Aktionen“.</translation>
-    </message>
-    <message>
         <source>Only the journal is updated. No request is sent to the broker.</source>
         <translation>Nur das Journal wird aktualisiert. An den Broker geht keine Anfrage.</translation>
     </message>
@@ -22510,51 +22963,16 @@ Nicht verfügbar: %2</translation>
         <translation>Falsche Reihenfolge: Dies kann Nachrichten überholen, deren Ergebnis noch unbekannt ist.</translation>
     </message>
     <message>
-        <source>Unknown outcomes and pending deletes are resolved first. What stays open is in “Unfinished actions”.</source>
-        <translation>Unbekannte Ergebnisse und ausstehende Löschungen werden zuerst geklärt. Was offen bleibt, steht unter „Offene Aktionen“.</translation>
-    </message>
-    <message>
         <source>It stays scheduled for %1.</source>
         <translation>Die Startzeit bleibt %1.</translation>
     </message>
-</context>
-<context>
-    <name>dlo::RunsDialog</name>
     <message>
-        <source>Runs</source>
-        <translation>Läufe</translation>
+        <source>Unknown outcomes and pending deletes are resolved first.</source>
+        <translation>Unbekannte Ergebnisse und ausstehende Löschungen werden zuerst geklärt.</translation>
     </message>
     <message>
-        <source>Only runs with repeat &amp;failures</source>
-        <translation>Nur Läufe mit &amp;erneuten Fehlschlägen</translation>
-    </message>
-    <message>
-        <source>&amp;Resume…</source>
-        <translation>&amp;Fortsetzen…</translation>
-    </message>
-    <message>
-        <source>&amp;Abandon…</source>
-        <translation>&amp;Verwerfen…</translation>
-    </message>
-    <message>
-        <source>Last recorded: %1</source>
-        <translation>Zuletzt erfasst: %1</translation>
-    </message>
-    <message>
-        <source>Dead Letter Office exited before this run finished. Any actions with an unknown outcome are in “Unfinished actions”.</source>
-        <translation>Dead Letter Office wurde vor dem Ende dieses Laufs beendet. Etwaige Aktionen mit unbekanntem Ergebnis stehen unter „Offene Aktionen“.</translation>
-    </message>
-    <message>
-        <source>Patch: %1</source>
-        <translation>Patch: %1</translation>
-    </message>
-    <message>
-        <source>No runs yet. To start one, select several messages and choose Redrive or Delete. Interrupted runs can be resumed here.</source>
-        <translation>Noch keine Läufe. Wählen Sie mehrere Nachrichten und dann Redrive oder Löschen. Unterbrochene Läufe lassen sich hier fortsetzen.</translation>
-    </message>
-    <message>
-        <source>&amp;Messages…</source>
-        <translation>Na&amp;chrichten…</translation>
+        <source>Completed actions are not undone. Actions with an unknown outcome stay open.</source>
+        <translation>Erledigte Aktionen werden nicht rückgängig gemacht. Aktionen mit unbekanntem Ergebnis bleiben offen.</translation>
     </message>
 </context>
 <context>
@@ -22674,18 +23092,66 @@ Nicht verfügbar: %2</translation>
     </message>
 </context>
 <context>
-    <name>dlo::SchemaView</name>
+    <name>dlo::SchemaSection</name>
     <message>
-        <source>The payload matches the schema.</source>
-        <translation>Die Payload entspricht dem Schema.</translation>
+        <source>Schema</source>
+        <translation>Schema</translation>
+    </message>
+    <message>
+        <source>The editor validates this queue&apos;s payloads against a JSON Schema.</source>
+        <translation>Der Editor prüft die Payloads dieser Queue gegen ein JSON-Schema.</translation>
+    </message>
+    <message>
+        <source>A schema is attached.</source>
+        <translation>Ein Schema ist zugeordnet.</translation>
+    </message>
+    <message>
+        <source>No schema is attached.</source>
+        <translation>Es ist kein Schema zugeordnet.</translation>
     </message>
     <message>
         <source>&amp;Attach from file…</source>
         <translation>Aus Datei &amp;zuordnen…</translation>
     </message>
     <message>
-        <source>&amp;Save schema as…</source>
-        <translation>Schema &amp;speichern unter…</translation>
+        <source>Attach JSON Schema</source>
+        <translation>JSON Schema zuordnen</translation>
+    </message>
+    <message>
+        <source>Infer from sample &amp;file…</source>
+        <translation>Aus &amp;Beispieldatei ableiten…</translation>
+    </message>
+    <message>
+        <source>One JSON payload, an array of payloads or one payload per line</source>
+        <translation>Eine JSON-Payload, ein Array von Payloads oder eine Payload pro Zeile</translation>
+    </message>
+    <message>
+        <source>Infer schema from sample payloads</source>
+        <translation>Schema aus Beispiel-Payloads ableiten</translation>
+    </message>
+    <message>
+        <source>Infer from &amp;this payload</source>
+        <translation>Aus &amp;dieser Payload ableiten</translation>
+    </message>
+    <message>
+        <source>The JSON in the editor, unless it was encrypted</source>
+        <translation>Das JSON im Editor, sofern es nicht verschlüsselt war</translation>
+    </message>
+    <message>
+        <source>&amp;Infer from accepted payloads</source>
+        <translation>Aus &amp;angenommenen Payloads ableiten</translation>
+    </message>
+    <message>
+        <source>Use the payloads in the journal that were republished to this queue</source>
+        <translation>Payloads aus dem Journal verwenden, die in dieser Queue neu veröffentlicht wurden</translation>
+    </message>
+    <message>
+        <source>&amp;Export…</source>
+        <translation>&amp;Exportieren…</translation>
+    </message>
+    <message>
+        <source>Save JSON Schema</source>
+        <translation>JSON Schema speichern</translation>
     </message>
     <message>
         <source>&amp;Detach</source>
@@ -22696,8 +23162,54 @@ Nicht verfügbar: %2</translation>
         <translation>JSON (*.json *.jsonl *.ndjson);;Alle Dateien (*)</translation>
     </message>
     <message>
-        <source>&amp;Replace</source>
-        <translation>&amp;Ersetzen</translation>
+        <source>Read %1.</source>
+        <translation>%1 gelesen.</translation>
+    </message>
+    <message>
+        <source>Could not attach the schema. %1</source>
+        <translation>Das Schema konnte nicht zugeordnet werden. %1</translation>
+    </message>
+    <message>
+        <source>The journal has no payloads that were republished to this queue and accepted. It does not store payloads that were encrypted.</source>
+        <translation>Das Journal enthält keine Payloads, die in dieser Queue neu veröffentlicht und angenommen wurden. Payloads, die verschlüsselt waren, speichert es nicht.</translation>
+    </message>
+    <message>
+        <source>Could not infer a schema. %1</source>
+        <translation>Kein Schema abgeleitet. %1</translation>
+    </message>
+    <message>
+        <source>The inferred schema is larger than %1 and was not attached.</source>
+        <translation>Das abgeleitete Schema ist größer als %1 und wurde nicht zugeordnet.</translation>
+    </message>
+    <message numerus="yes">
+        <source>Schema inferred from %Ln payload(s).</source>
+        <translation>
+            <numerusform>Schema aus %Ln Payload abgeleitet.</numerusform>
+            <numerusform>Schema aus %Ln Payloads abgeleitet.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Saving discards the current schema. To keep it, export it first.</source>
+        <translation>Speichern verwirft das aktuelle Schema. Exportieren Sie es zuerst, um es zu behalten.</translation>
+    </message>
+    <message>
+        <source>Saving attaches it.</source>
+        <translation>Speichern ordnet es zu.</translation>
+    </message>
+    <message>
+        <source>Schema saved.</source>
+        <translation>Schema gespeichert.</translation>
+    </message>
+    <message>
+        <source>Could not save the schema: %1</source>
+        <translation>Das Schema konnte nicht gespeichert werden: %1</translation>
+    </message>
+</context>
+<context>
+    <name>dlo::SchemaView</name>
+    <message>
+        <source>The payload matches the schema.</source>
+        <translation>Die Payload entspricht dem Schema.</translation>
     </message>
     <message>
         <source>Vi&amp;olations</source>
@@ -22735,131 +23247,8 @@ Nicht verfügbar: %2</translation>
         </translation>
     </message>
     <message>
-        <source>Infer a schema from the editor&apos;s content</source>
-        <translation>Schema aus dem Inhalt des Editors ableiten</translation>
-    </message>
-    <message>
-        <source>Unavailable: this payload was encrypted, and inferred schemas are written to disk</source>
-        <translation>Nicht verfügbar: Diese Payload war verschlüsselt, und abgeleitete Schemas werden in einer Datei gespeichert</translation>
-    </message>
-    <message>
         <source>Loading schema…</source>
         <translation>Schema wird geladen…</translation>
-    </message>
-    <message>
-        <source>&amp;Schema</source>
-        <translation>S&amp;chema</translation>
-    </message>
-    <message>
-        <source>JSON Schema for this queue&apos;s payloads</source>
-        <translation>JSON Schema für die Payloads dieser Queue</translation>
-    </message>
-    <message>
-        <source>Validate this queue&apos;s payloads against a JSON Schema</source>
-        <translation>Payloads dieser Queue gegen ein JSON Schema prüfen</translation>
-    </message>
-    <message>
-        <source>Infer from sample &amp;file…</source>
-        <translation>Aus &amp;Beispieldatei ableiten…</translation>
-    </message>
-    <message>
-        <source>One JSON payload, an array of payloads or one payload per line</source>
-        <translation>Eine JSON-Payload, ein Array von Payloads oder eine Payload pro Zeile</translation>
-    </message>
-    <message>
-        <source>Infer from &amp;this payload</source>
-        <translation>Aus &amp;dieser Payload ableiten</translation>
-    </message>
-    <message>
-        <source>&amp;Infer from accepted payloads</source>
-        <translation>Aus &amp;angenommenen Payloads ableiten</translation>
-    </message>
-    <message>
-        <source>Use the payloads in the journal that were republished to this queue</source>
-        <translation>Payloads aus dem Journal verwenden, die in dieser Queue neu veröffentlicht wurden</translation>
-    </message>
-    <message>
-        <source>Save the attached schema to a file</source>
-        <translation>Zugeordnetes Schema in einer Datei speichern</translation>
-    </message>
-    <message>
-        <source>Remove the schema from this queue</source>
-        <translation>Schema von dieser Queue entfernen</translation>
-    </message>
-    <message>
-        <source>Attach JSON Schema</source>
-        <translation>JSON Schema zuordnen</translation>
-    </message>
-    <message>
-        <source>Infer schema from sample payloads</source>
-        <translation>Schema aus Beispiel-Payloads ableiten</translation>
-    </message>
-    <message>
-        <source>Save JSON Schema</source>
-        <translation>JSON Schema speichern</translation>
-    </message>
-    <message>
-        <source>Cancelled: a different queue is now shown.</source>
-        <translation>Abgebrochen: Inzwischen wird eine andere Queue angezeigt.</translation>
-    </message>
-    <message>
-        <source>Could not attach the schema. %1</source>
-        <translation>Das Schema konnte nicht zugeordnet werden. %1</translation>
-    </message>
-    <message>
-        <source>Schema attached to this queue.</source>
-        <translation>Das Schema wurde dieser Queue zugeordnet.</translation>
-    </message>
-    <message>
-        <source>The journal has no payloads that were republished to this queue and accepted. It does not store payloads that were encrypted.</source>
-        <translation>Das Journal enthält keine Payloads, die in dieser Queue neu veröffentlicht und angenommen wurden. Payloads, die verschlüsselt waren, speichert es nicht.</translation>
-    </message>
-    <message>
-        <source>Could not infer a schema. %1</source>
-        <translation>Kein Schema abgeleitet. %1</translation>
-    </message>
-    <message numerus="yes">
-        <source>Schema inferred from %Ln payload(s) and attached to this queue.</source>
-        <translation>
-            <numerusform>Schema aus %Ln Payload abgeleitet und dieser Queue zugeordnet.</numerusform>
-            <numerusform>Schema aus %Ln Payloads abgeleitet und dieser Queue zugeordnet.</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>The inferred schema is larger than %1 and was not attached.</source>
-        <translation>Das abgeleitete Schema ist größer als %1 und wurde nicht zugeordnet.</translation>
-    </message>
-    <message>
-        <source>Replace schema</source>
-        <translation>Schema ersetzen</translation>
-    </message>
-    <message>
-        <source>Replace the schema attached to %1?</source>
-        <translation>Das Schema von %1 ersetzen?</translation>
-    </message>
-    <message>
-        <source>The current schema will be discarded. To keep it, save it first.</source>
-        <translation>Das bisherige Schema wird verworfen. Speichern Sie es zuerst, um es zu behalten.</translation>
-    </message>
-    <message>
-        <source>Could not store the schema: %1</source>
-        <translation>Das Schema konnte nicht gespeichert werden: %1</translation>
-    </message>
-    <message>
-        <source>Schema saved.</source>
-        <translation>Schema gespeichert.</translation>
-    </message>
-    <message>
-        <source>Could not save the schema: %1</source>
-        <translation>Das Schema konnte nicht gespeichert werden: %1</translation>
-    </message>
-    <message>
-        <source>Schema detached. This queue&apos;s payloads are no longer validated.</source>
-        <translation>Zuordnung aufgehoben. Die Payloads dieser Queue werden nicht mehr geprüft.</translation>
-    </message>
-    <message>
-        <source>Could not detach the schema: %1</source>
-        <translation>Die Zuordnung konnte nicht aufgehoben werden: %1</translation>
     </message>
 </context>
 <context>
@@ -23429,10 +23818,6 @@ Nicht verfügbar: %2</translation>
         <source>Link to the failure cause copied.</source>
         <translation>Link zur Fehlerursache kopiert.</translation>
     </message>
-    <message>
-        <source>Ticket text copied. Still readable, and perhaps private: %1.</source>
-        <translation>Tickettext kopiert. Noch lesbar und womöglich vertraulich: %1.</translation>
-    </message>
 </context>
 <context>
     <name>dlo::TicketTr</name>
@@ -23586,34 +23971,7 @@ Nicht verfügbar: %2</translation>
     </message>
 </context>
 <context>
-    <name>dlo::TrashController</name>
-    <message>
-        <source>Nothing returns to the DLQ.</source>
-        <translation>Nichts kehrt in die DLQ zurück.</translation>
-    </message>
-    <message>
-        <source>The original stays handled. To undo that, reopen it in the list of handled messages.</source>
-        <translation>Das Original bleibt bearbeitet. Um das rückgängig zu machen, öffnen Sie es in der Liste der bearbeiteten Nachrichten wieder.</translation>
-    </message>
-</context>
-<context>
     <name>dlo::TrashLetterView</name>
-    <message>
-        <source>&amp;Payload</source>
-        <translation>&amp;Payload</translation>
-    </message>
-    <message>
-        <source>&amp;Headers</source>
-        <translation>&amp;Header</translation>
-    </message>
-    <message>
-        <source>De&amp;tails</source>
-        <translation>De&amp;tails</translation>
-    </message>
-    <message>
-        <source>H&amp;istory</source>
-        <translation>&amp;Verlauf</translation>
-    </message>
     <message>
         <source>Headers in the trash are read-only.</source>
         <translation>Header im Papierkorb sind schreibgeschützt.</translation>
@@ -23626,269 +23984,32 @@ Nicht verfügbar: %2</translation>
         <source>Cannot read the payload. %1</source>
         <translation>Die Payload ist nicht lesbar. %1</translation>
     </message>
-</context>
-<context>
-    <name>dlo::TrashModel</name>
-    <message>
-        <source>Queue</source>
-        <translation>Queue</translation>
-    </message>
-    <message>
-        <source>Error</source>
-        <translation>Fehler</translation>
-    </message>
-    <message>
-        <source>Reason</source>
-        <translation>Grund</translation>
-    </message>
     <message>
         <source>Payload</source>
         <translation>Payload</translation>
     </message>
     <message>
-        <source>Deleted as a side effect</source>
-        <translation>Als Nebeneffekt gelöscht</translation>
+        <source>Headers</source>
+        <translation>Header</translation>
     </message>
     <message>
-        <source>Erased</source>
-        <comment>in the place of a payload&apos;s size</comment>
-        <translation>Gelöscht</translation>
+        <source>Details</source>
+        <translation>Details</translation>
     </message>
     <message>
-        <source>Not stored</source>
-        <comment>in the place of a payload&apos;s size</comment>
-        <translation>Nicht gespeichert</translation>
-    </message>
-    <message>
-        <source>Action</source>
-        <translation>Aktion</translation>
-    </message>
-    <message>
-        <source>Consumer group</source>
-        <translation>Consumer-Gruppe</translation>
-    </message>
-    <message>
-        <source>Message</source>
-        <translation>Nachricht</translation>
-    </message>
-    <message>
-        <source>User</source>
-        <translation>Benutzer</translation>
-    </message>
-    <message>
-        <source>Time (%1)</source>
-        <comment>a time zone</comment>
-        <translation>Zeit (%1)</translation>
-    </message>
-    <message>
-        <source>Saved on its last delivery</source>
-        <translation>Bei letzter Zustellung gesichert</translation>
+        <source>History</source>
+        <translation>Verlauf</translation>
     </message>
 </context>
 <context>
-    <name>dlo::TrashRuleDialog</name>
+    <name>dlo::TrashOffer</name>
     <message>
-        <source>Trash retention</source>
-        <translation>Aufbewahrung im Papierkorb</translation>
-    </message>
-    <message>
-        <source>&amp;Save</source>
-        <translation>&amp;Speichern</translation>
-    </message>
-</context>
-<context>
-    <name>dlo::TrashWindow</name>
-    <message>
-        <source>E&amp;xport journal…</source>
-        <translation>Journal e&amp;xportieren…</translation>
+        <source>Keep this connection&apos;s decrypted payloads in the trash, encrypted</source>
+        <translation>Entschlüsselte Payloads dieser Verbindung verschlüsselt im Papierkorb aufbewahren</translation>
     </message>
     <message>
-        <source>&amp;Stop</source>
-        <translation>&amp;Stoppen</translation>
-    </message>
-    <message>
-        <source>Connection</source>
-        <translation>Verbindung</translation>
-    </message>
-    <message>
-        <source>All connections</source>
-        <translation>Alle Verbindungen</translation>
-    </message>
-    <message>
-        <source>Any time</source>
-        <translation>Gesamter Zeitraum</translation>
-    </message>
-    <message>
-        <source>Last 24 hours</source>
-        <translation>Letzte 24 Stunden</translation>
-    </message>
-    <message>
-        <source>Last 7 days</source>
-        <translation>Letzte 7 Tage</translation>
-    </message>
-    <message>
-        <source>Last 30 days</source>
-        <translation>Letzte 30 Tage</translation>
-    </message>
-    <message>
-        <source>&amp;Find:</source>
-        <translation>S&amp;uchen:</translation>
-    </message>
-    <message>
-        <source>%1 shown</source>
-        <translation>%1 angezeigt</translation>
-    </message>
-    <message>
-        <source>In the trash: %1.</source>
-        <translation>Im Papierkorb: %1.</translation>
-    </message>
-    <message>
-        <source>Empty the trash?</source>
-        <translation>Papierkorb leeren?</translation>
-    </message>
-    <message>
-        <source>Exporting…</source>
-        <translation>Wird exportiert…</translation>
-    </message>
-    <message>
-        <source>&amp;Republish to queue…</source>
-        <translation>In &amp;Queue neu veröffentlichen…</translation>
-    </message>
-    <message>
-        <source>Rete&amp;ntion…</source>
-        <translation>&amp;Aufbewahrung…</translation>
-    </message>
-    <message>
-        <source>&amp;Empty trash…</source>
-        <translation>Papierkorb &amp;leeren…</translation>
-    </message>
-    <message>
-        <source>Messages in the trash</source>
-        <translation>Nachrichten im Papierkorb</translation>
-    </message>
-    <message>
-        <source>Search the trash</source>
-        <translation>Papierkorb durchsuchen</translation>
-    </message>
-    <message>
-        <source>Time range</source>
-        <translation>Zeitraum</translation>
-    </message>
-    <message>
-        <source>Searching…</source>
-        <translation>Suche läuft…</translation>
-    </message>
-    <message>
-        <source>No matches.</source>
-        <translation>Keine Treffer.</translation>
-    </message>
-    <message>
-        <source>The trash is empty. Messages that you delete, republish or replay are kept here until you empty it or their retention ends.</source>
-        <translation>Der Papierkorb ist leer. Nach Löschen, Neuveröffentlichen oder Replay bleiben Nachrichten hier, bis Sie ihn leeren oder die Aufbewahrung endet.</translation>
-    </message>
-    <message>
-        <source>%1 found, searched back to %2…</source>
-        <translation>%1 gefunden, durchsucht bis %2…</translation>
-    </message>
-    <message>
-        <source>%1 shown, scroll for more</source>
-        <translation>%1 angezeigt, weitere beim Scrollen</translation>
-    </message>
-    <message>
-        <source>Select a message to view it.</source>
-        <translation>Wählen Sie eine Nachricht aus, um sie anzuzeigen.</translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln message(s) selected.</source>
-        <translation>
-            <numerusform>%Ln Nachricht ausgewählt.</numerusform>
-            <numerusform>%Ln Nachrichten ausgewählt.</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>No message is selected.</source>
-        <translation>Keine Nachricht ausgewählt.</translation>
-    </message>
-    <message>
-        <source>At least one message cannot be republished: %1</source>
-        <translation>Mindestens eine Nachricht kann nicht neu veröffentlicht werden: %1</translation>
-    </message>
-    <message>
-        <source>Open the source connection “%1” first.</source>
-        <translation>Öffnen Sie zuerst die Quellverbindung „%1“.</translation>
-    </message>
-    <message>
-        <source>The selection is too large to republish at once (%1). Select fewer messages.</source>
-        <translation>Die Auswahl ist zu groß, um sie auf einmal neu zu veröffentlichen (%1). Wählen Sie weniger Nachrichten aus.</translation>
-    </message>
-    <message>
-        <source>Loading messages…</source>
-        <translation>Nachrichten werden geladen…</translation>
-    </message>
-    <message>
-        <source>Nothing was republished: a selected payload has since been deleted from the trash.</source>
-        <translation>Es wurde nichts neu veröffentlicht: Eine ausgewählte Payload wurde inzwischen aus dem Papierkorb gelöscht.</translation>
-    </message>
-    <message numerus="yes">
-        <source>Selected: %Ln message(s), %1 of payload.</source>
-        <translation>
-            <numerusform>Ausgewählt: %Ln Nachricht, %1 Payload.</numerusform>
-            <numerusform>Ausgewählt: %Ln Nachrichten, %1 Payload.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln message(s) with an unfinished action will be kept.</source>
-        <translation>
-            <numerusform>%Ln Nachricht mit offener Aktion bleibt erhalten.</numerusform>
-            <numerusform>%Ln Nachrichten mit offener Aktion bleiben erhalten.</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Payloads, headers and errors are permanently deleted, and the messages can no longer be republished. This cannot be undone. The journal still records who sent or deleted them and when.</source>
-        <translation>Payloads, Header und Fehlertexte werden endgültig gelöscht, und die Nachrichten lassen sich nicht mehr neu veröffentlichen. Dies kann nicht rückgängig gemacht werden. Im Journal bleibt erfasst, wer sie wann gesendet oder gelöscht hat.</translation>
-    </message>
-    <message>
-        <source>Delete &amp;selected</source>
-        <translation>Au&amp;swahl löschen</translation>
-    </message>
-    <message>
-        <source>Delete &amp;all</source>
-        <translation>Alle &amp;löschen</translation>
-    </message>
-    <message>
-        <source>Emptying the trash…</source>
-        <translation>Papierkorb wird geleert…</translation>
-    </message>
-    <message>
-        <source>Export journal</source>
-        <translation>Journal exportieren</translation>
-    </message>
-    <message>
-        <source>Full journal, JSON Lines (*.jsonl)</source>
-        <translation>Vollständiges Journal, JSON Lines (*.jsonl)</translation>
-    </message>
-    <message>
-        <source>CSV table (*.csv)</source>
-        <translation>CSV-Tabelle (*.csv)</translation>
-    </message>
-    <message>
-        <source>&amp;Republish to %1…</source>
-        <translation>In %1 &amp;neu veröffentlichen…</translation>
-    </message>
-    <message>
-        <source>Trash</source>
-        <translation>Papierkorb</translation>
-    </message>
-    <message>
-        <source>Text, reason, user, a filter such as /orderId = 17, or pasted IDs</source>
-        <translation>Text, Grund, Benutzer, ein Filter wie /orderId = 17 oder eingefügte IDs</translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln message(s) not fully searched: erased, encrypted or not decodable</source>
-        <translation>
-            <numerusform>%Ln Nachricht nicht vollständig durchsucht: gelöscht, verschlüsselt oder nicht dekodierbar</numerusform>
-            <numerusform>%Ln Nachrichten nicht vollständig durchsucht: gelöscht, verschlüsselt oder nicht dekodierbar</numerusform>
-        </translation>
+        <source>They can then be searched and redriven. The key is stored in the system keychain. You can change this in the connection&apos;s settings.</source>
+        <translation>Sie lassen sich dann durchsuchen und erneut senden. Der Schlüssel liegt im Schlüsselbund des Systems. Sie können dies in den Einstellungen der Verbindung ändern.</translation>
     </message>
 </context>
 <context>
@@ -23968,14 +24089,6 @@ Nicht verfügbar: %2</translation>
         <translation>Setzen Sie den Lauf fort oder senden Sie die Dead Letters erneut.</translation>
     </message>
     <message>
-        <source>Select an action to see why it is still open.</source>
-        <translation>Wählen Sie eine Aktion aus, um zu sehen, warum sie noch offen ist.</translation>
-    </message>
-    <message>
-        <source>S&amp;top</source>
-        <translation>&amp;Stoppen</translation>
-    </message>
-    <message>
         <source>Resolve %1 actions?</source>
         <translation>%1 Aktionen klären?</translation>
     </message>
@@ -23994,10 +24107,6 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Nothing is sent. The dead letters of republish and delete actions are deleted now; other actions are only closed.</source>
         <translation>Es wird nichts gesendet. Bei den Aktionen „Neu veröffentlichen“ und „Löschen“ werden die Dead Letters jetzt gelöscht; andere Aktionen werden nur geschlossen.</translation>
-    </message>
-    <message>
-        <source>A message that did not arrive will be missing from the destination. Its only copy is then in the trash, which does not keep decrypted payloads. Check the destination first.</source>
-        <translation>Eine nicht angekommene Nachricht fehlt im Ziel. Ihre einzige Kopie liegt dann im Papierkorb, der keine entschlüsselten Payloads aufbewahrt. Prüfen Sie zuerst das Ziel.</translation>
     </message>
     <message>
         <source>Mark as &amp;sent</source>
@@ -24039,126 +24148,17 @@ Nicht verfügbar: %2</translation>
         <source>This holds only if the consumer has processed all that arrived. A wrong answer leaves messages out or delivers them twice.</source>
         <translation>Das gilt nur, wenn der Consumer alles Angekommene verarbeitet hat. Bei einer falschen Antwort fehlen Nachrichten oder werden doppelt zugestellt.</translation>
     </message>
-</context>
-<context>
-    <name>dlo::UnfinishedDialog</name>
     <message>
-        <source>Unfinished actions</source>
-        <translation>Offene Aktionen</translation>
+        <source>A message that did not arrive will be missing from the destination. Its only copy is then in the trash, if that has its payload. Check the destination first.</source>
+        <translation>Eine nicht angekommene Nachricht fehlt im Ziel. Ihre einzige Kopie liegt dann im Papierkorb, sofern dieser ihren Payload hat. Prüfen Sie zuerst das Ziel.</translation>
     </message>
     <message>
-        <source>Actions with an unknown outcome</source>
-        <translation>Aktionen mit unbekanntem Ergebnis</translation>
+        <source>Select a message to see why it is still open.</source>
+        <translation>Wählen Sie eine Nachricht aus, um zu sehen, warum sie noch offen ist.</translation>
     </message>
     <message>
-        <source>%1: %2</source>
-        <comment>a dead letter, and what happened to it</comment>
-        <translation>%1: %2</translation>
-    </message>
-    <message>
-        <source>%1  %2: %3</source>
-        <comment>time, action, dead letter</comment>
-        <translation>%1  %2: %3</translation>
-    </message>
-    <message>
-        <source>Selected: %1 of %2.</source>
-        <translation>Ausgewählt: %1 von %2.</translation>
-    </message>
-    <message>
-        <source>&amp;Resolve…</source>
-        <translation>&amp;Klären…</translation>
-    </message>
-    <message>
-        <source>&amp;Actions that are incomplete or have an unknown outcome:</source>
-        <translation>&amp;Aktionen, die unvollständig sind oder ein unbekanntes Ergebnis haben:</translation>
-    </message>
-    <message>
-        <source>No unfinished actions.</source>
-        <translation>Keine offenen Aktionen.</translation>
-    </message>
-    <message>
-        <source>Mark as &amp;sent…</source>
-        <translation>Als &amp;gesendet markieren…</translation>
-    </message>
-    <message>
-        <source>Mark as &amp;not sent…</source>
-        <translation>Als &amp;nicht gesendet markieren…</translation>
-    </message>
-    <message>
-        <source>Action: %1</source>
-        <translation>Aktion: %1</translation>
-    </message>
-    <message>
-        <source>Message: %1</source>
-        <translation>Nachricht: %1</translation>
-    </message>
-    <message>
-        <source>Destination: %1</source>
-        <translation>Ziel: %1</translation>
-    </message>
-    <message>
-        <source>Started from another connection to this broker: %1</source>
-        <translation>Über eine andere Verbindung zu diesem Broker gestartet: %1</translation>
-    </message>
-    <message>
-        <source>(unnamed)</source>
-        <translation>(unbenannt)</translation>
-    </message>
-    <message>
-        <source>New transaction ID: %1</source>
-        <translation>Neue Transaktions-ID: %1</translation>
-    </message>
-    <message>
-        <source>Status: %1</source>
-        <translation>Status: %1</translation>
-    </message>
-    <message>
-        <source>Mark as &amp;started…</source>
-        <translation>Als &amp;gestartet markieren…</translation>
-    </message>
-    <message>
-        <source>Mark as &amp;deleted…</source>
-        <translation>Als &amp;gelöscht markieren…</translation>
-    </message>
-    <message>
-        <source>Mark as &amp;handled…</source>
-        <translation>Als &amp;erledigt markieren…</translation>
-    </message>
-    <message>
-        <source>Mark as &amp;not started…</source>
-        <translation>Als &amp;nicht gestartet markieren…</translation>
-    </message>
-    <message>
-        <source>Mark as &amp;not deleted…</source>
-        <translation>Als &amp;nicht gelöscht markieren…</translation>
-    </message>
-    <message>
-        <source>The broker accepted the message. Only deleting the original is pending.</source>
-        <translation>Der Broker hat die Nachricht angenommen. Nur das Löschen des Originals steht noch aus.</translation>
-    </message>
-    <message>
-        <source>Cannot resolve: %1</source>
-        <translation>Klären nicht möglich: %1</translation>
-    </message>
-    <message>
-        <source>Started: %1</source>
-        <translation>Gestartet: %1</translation>
-    </message>
-    <message>
-        <source>Redrive ID: %1</source>
-        <translation>Redrive-ID: %1</translation>
-    </message>
-    <message>
-        <source>Arrived &amp;up to this one…</source>
-        <translation>&amp;Bis hier angekommen…</translation>
-    </message>
-    <message>
-        <source>These messages were not sent in one order.</source>
-        <translation>Diese Nachrichten wurden nicht in fester Reihenfolge gesendet.</translation>
-    </message>
-    <message>
-        <source>Mark each one as sent or not sent.</source>
-        <translation>Markieren Sie jede einzeln als gesendet oder nicht gesendet.</translation>
+        <source>Stop</source>
+        <translation>Stoppen</translation>
     </message>
 </context>
 <context>
@@ -24275,10 +24275,6 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Sho&amp;w message</source>
         <translation>Nachricht an&amp;zeigen</translation>
-    </message>
-    <message>
-        <source>Show in trash</source>
-        <translation>Im Papierkorb anzeigen</translation>
     </message>
     <message>
         <source>Previous message (%1): %2</source>
@@ -24416,10 +24412,6 @@ Nicht verfügbar: %2</translation>
         <translation>E&amp;xportieren…</translation>
     </message>
     <message>
-        <source>Ru&amp;ns…</source>
-        <translation>Lä&amp;ufe…</translation>
-    </message>
-    <message>
         <source>&amp;Open plan…</source>
         <translation>&amp;Plan öffnen…</translation>
     </message>
@@ -24430,10 +24422,6 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>New &amp;alert for this queue…</source>
         <translation>&amp;Neuer Alarm für diese Queue…</translation>
-    </message>
-    <message>
-        <source>Redrive &amp;policy…</source>
-        <translation>Redrive-Ri&amp;chtlinie…</translation>
     </message>
     <message>
         <source>Add a connection to a broker</source>
@@ -24516,10 +24504,6 @@ Nicht verfügbar: %2</translation>
         <translation>Fortschritt des Laufs und der serverseitigen Redrives dieser Verbindung anzeigen</translation>
     </message>
     <message>
-        <source>List all runs and resume interrupted ones</source>
-        <translation>Alle Läufe anzeigen und unterbrochene fortsetzen</translation>
-    </message>
-    <message>
         <source>Browse deleted, republished and replayed messages, republish them or empty the trash</source>
         <translation>Gelöschte und erneut gesendete Nachrichten durchsuchen, neu veröffentlichen oder den Papierkorb leeren</translation>
     </message>
@@ -24538,10 +24522,6 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Have the broker redrive a whole DLQ, and track its progress</source>
         <translation>Redrive einer ganzen DLQ durch den Broker starten und verfolgen</translation>
-    </message>
-    <message>
-        <source>Set a queue&apos;s DLQ and maximum receive count</source>
-        <translation>DLQ und maximale Empfangsanzahl einer Queue festlegen</translation>
     </message>
     <message>
         <source>Open a saved plan for this connection</source>
@@ -24650,18 +24630,6 @@ Nicht verfügbar: %2</translation>
         <translation>Zurzeit nicht verfügbar.</translation>
     </message>
     <message>
-        <source>Mark a&amp;s DLQ…</source>
-        <translation>Als DLQ &amp;markieren…</translation>
-    </message>
-    <message>
-        <source>Treat the selected queue as a DLQ and set its default destination</source>
-        <translation>Die ausgewählte Queue als DLQ behandeln und ihr Standardziel festlegen</translation>
-    </message>
-    <message>
-        <source>Remove the selected queue&apos;s DLQ mark and default destination</source>
-        <translation>DLQ-Markierung und Standardziel der ausgewählten Queue entfernen</translation>
-    </message>
-    <message>
         <source>&amp;Add queue…</source>
         <translation>Queue &amp;hinzufügen…</translation>
     </message>
@@ -24684,22 +24652,6 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Make the selected redriven or discarded messages open again</source>
         <translation>Die ausgewählten zurückgeführten oder verworfenen Nachrichten wieder öffnen</translation>
-    </message>
-    <message>
-        <source>&amp;Trash…</source>
-        <translation>&amp;Papierkorb…</translation>
-    </message>
-    <message>
-        <source>R&amp;emove mark</source>
-        <translation>Markierung ent&amp;fernen</translation>
-    </message>
-    <message>
-        <source>Retr&amp;y time…</source>
-        <translation>&amp;Wiederholungszeit…</translation>
-    </message>
-    <message>
-        <source>Set how long the selected queue&apos;s consumers can take to give up on a message</source>
-        <translation>Festlegen, wie lange die Consumer der ausgewählten Queue brauchen können, bis sie eine Nachricht aufgeben</translation>
     </message>
     <message>
         <source>Copy &amp;link</source>
@@ -24761,6 +24713,26 @@ Nicht verfügbar: %2</translation>
         <source>Repair the listed messages with an export whose payloads you have edited</source>
         <translation>Die aufgelisteten Nachrichten mit einem Export reparieren, dessen Payloads Sie bearbeitet haben</translation>
     </message>
+    <message>
+        <source>&amp;History</source>
+        <translation>&amp;Verlauf</translation>
+    </message>
+    <message>
+        <source>List all actions with their messages, to resume, resolve or undo them</source>
+        <translation>Alle Aktionen mit ihren Nachrichten anzeigen, um sie fortzusetzen, zu klären oder rückgängig zu machen</translation>
+    </message>
+    <message>
+        <source>&amp;Trash</source>
+        <translation>&amp;Papierkorb</translation>
+    </message>
+    <message>
+        <source>Queue &amp;settings…</source>
+        <translation>Queue-Ein&amp;stellungen…</translation>
+    </message>
+    <message>
+        <source>Set the queue&apos;s DLQ mark, retry time, redrive policy, decoders and schema</source>
+        <translation>DLQ-Markierung, Wiederholungszeit, Redrive-Richtlinie, Decoder und Schema der Queue festlegen</translation>
+    </message>
 </context>
 <context>
     <name>dlo::WindowLayout</name>
@@ -24812,6 +24784,10 @@ Nicht verfügbar: %2</translation>
         <source>Search results</source>
         <translation>Suchergebnisse</translation>
     </message>
+    <message>
+        <source>History</source>
+        <translation>Verlauf</translation>
+    </message>
 </context>
 <context>
     <name>dlo::WindowNotice</name>
@@ -24834,8 +24810,8 @@ Nicht verfügbar: %2</translation>
         </translation>
     </message>
     <message>
-        <source>You can resume under “Runs”.</source>
-        <translation>Fortsetzen ist unter „Läufe“ möglich.</translation>
+        <source>Show in History</source>
+        <translation>Im Verlauf anzeigen</translation>
     </message>
 </context>
 <context>

@@ -401,6 +401,13 @@
             <numerusform>%Ln messages would reach “%1” before an older event for the same %2, which stays in the DLQ.</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>%Ln message(s) have no room for a header that keeps their source queue or error.</source>
+        <translation>
+            <numerusform>%Ln message have no room for a header that keeps their source queue or error.</numerusform>
+            <numerusform>%Ln messages have no room for a header that keeps their source queue or error.</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>MappingProposal</name>
@@ -487,6 +494,16 @@
     </message>
 </context>
 <context>
+    <name>ReopenProgress</name>
+    <message numerus="yes">
+        <source>%Ln message(s) reopened</source>
+        <translation>
+            <numerusform>%Ln message reopened</numerusform>
+            <numerusform>%Ln messages reopened</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>StepText</name>
     <message numerus="yes">
         <source>and %Ln more step(s)</source>
@@ -531,13 +548,6 @@
         <translation>
             <numerusform>%1 of %Ln message done.</numerusform>
             <numerusform>%1 of %Ln messages done.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Resolve %Ln message(s) in “Unfinished actions”.</source>
-        <translation>
-            <numerusform>Resolve %Ln message in “Unfinished actions”.</numerusform>
-            <numerusform>Resolve %Ln messages in “Unfinished actions”.</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -1305,6 +1315,104 @@
             <numerusform>%Ln dead letters</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>%Ln to resolve</source>
+        <translation>
+            <numerusform>%Ln to resolve</numerusform>
+            <numerusform>%Ln to resolve</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln encrypted message(s) in the history were not searched, because the keychain is locked or lacks their key.</source>
+        <translation>
+            <numerusform>%Ln encrypted message in the history were not searched, because the keychain is locked or lacks their key.</numerusform>
+            <numerusform>%Ln encrypted messages in the history were not searched, because the keychain is locked or lacks their key.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln not deleted</source>
+        <translation>
+            <numerusform>%Ln not deleted</numerusform>
+            <numerusform>%Ln not deleted</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln already replayed</source>
+        <translation>
+            <numerusform>%Ln already replayed</numerusform>
+            <numerusform>%Ln already replayed</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln with an unknown outcome, which you must resolve first</source>
+        <translation>
+            <numerusform>%Ln with an unknown outcome, which you must resolve first</numerusform>
+            <numerusform>%Ln with an unknown outcome, which you must resolve first</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln that the broker cannot take back</source>
+        <translation>
+            <numerusform>%Ln that the broker cannot take back</numerusform>
+            <numerusform>%Ln that the broker cannot take back</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln already restored or redriven</source>
+        <translation>
+            <numerusform>%Ln already restored or redriven</numerusform>
+            <numerusform>%Ln already restored or redriven</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln whose payload is not in the trash</source>
+        <translation>
+            <numerusform>%Ln whose payload is not in the trash</numerusform>
+            <numerusform>%Ln whose payload is not in the trash</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln from another broker</source>
+        <translation>
+            <numerusform>%Ln from another broker</numerusform>
+            <numerusform>%Ln from another broker</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Restore %Ln message(s) to the DLQ</source>
+        <translation>
+            <numerusform>Restore %Ln message to the DLQ</numerusform>
+            <numerusform>Restore %Ln messages to the DLQ</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>&amp;Restore %Ln message(s)</source>
+        <translation>
+            <numerusform>&amp;Restore %Ln message</numerusform>
+            <numerusform>&amp;Restore %Ln messages</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln message(s) restored.</source>
+        <translation>
+            <numerusform>%Ln message restored.</numerusform>
+            <numerusform>%Ln messages restored.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln restored</source>
+        <translation>
+            <numerusform>%Ln restored</numerusform>
+            <numerusform>%Ln restored</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Resolve %Ln message(s) in “History”.</source>
+        <translation>
+            <numerusform>Resolve %Ln message in “History”.</numerusform>
+            <numerusform>Resolve %Ln messages in “History”.</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>Verification</name>
@@ -1358,6 +1466,23 @@
         <translation>
             <numerusform>%1 and %Ln other alert</numerusform>
             <numerusform>%1 and %Ln other alerts</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>dlo::ActionPane</name>
+    <message numerus="yes">
+        <source>%Ln message(s) not fully searched: erased, encrypted or not decodable</source>
+        <translation>
+            <numerusform>%Ln message not fully searched: erased, encrypted or not decodable</numerusform>
+            <numerusform>%Ln messages not fully searched: erased, encrypted or not decodable</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln action(s)</source>
+        <translation>
+            <numerusform>%Ln action</numerusform>
+            <numerusform>%Ln actions</numerusform>
         </translation>
     </message>
 </context>
@@ -1491,16 +1616,6 @@
         <translation>
             <numerusform>Discard %Ln message</numerusform>
             <numerusform>Discard %Ln messages</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
-    <name>dlo::CommonDialog</name>
-    <message numerus="yes">
-        <source>Compared %1 messages with %Ln other(s).</source>
-        <translation>
-            <numerusform>Compared %1 messages with %Ln other.</numerusform>
-            <numerusform>Compared %1 messages with %Ln others.</numerusform>
         </translation>
     </message>
 </context>
@@ -1897,6 +2012,16 @@
     </message>
 </context>
 <context>
+    <name>dlo::HistoryMessageModel</name>
+    <message numerus="yes">
+        <source>%Ln attempt(s)</source>
+        <translation>
+            <numerusform>%Ln attempt</numerusform>
+            <numerusform>%Ln attempts</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>dlo::ImportDialog</name>
     <message numerus="yes">
         <source>The file names no source queue for %Ln message(s). All messages go to the destination that you choose.</source>
@@ -2077,6 +2202,23 @@
     </message>
 </context>
 <context>
+    <name>dlo::MaintenanceBar</name>
+    <message numerus="yes">
+        <source>%Ln message(s) selected.</source>
+        <translation>
+            <numerusform>%Ln message selected.</numerusform>
+            <numerusform>%Ln messages selected.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln message(s) with an unfinished action will be kept.</source>
+        <translation>
+            <numerusform>%Ln message with an unfinished action will be kept.</numerusform>
+            <numerusform>%Ln messages with an unfinished action will be kept.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>dlo::MessageDiffView</name>
     <message numerus="yes">
         <source>Payload unchanged: sent byte for byte (%Ln byte(s))</source>
@@ -2144,16 +2286,6 @@
     </message>
 </context>
 <context>
-    <name>dlo::PastRunDialog</name>
-    <message numerus="yes">
-        <source>Not listed: %Ln message(s) on which the run made no attempt.</source>
-        <translation>
-            <numerusform>Not listed: %Ln message on which the run made no attempt.</numerusform>
-            <numerusform>Not listed: %Ln messages on which the run made no attempt.</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
     <name>dlo::PayloadPanel</name>
     <message numerus="yes">
         <source>%Ln byte(s) changed, %1 identical</source>
@@ -2191,7 +2323,7 @@
     </message>
 </context>
 <context>
-    <name>dlo::PolicyDialog</name>
+    <name>dlo::PolicySection</name>
     <message numerus="yes">
         <source>Current policy: %1 after %Ln receive(s)</source>
         <translation>
@@ -2316,13 +2448,6 @@
 <context>
     <name>dlo::ReopenController</name>
     <message numerus="yes">
-        <source>%Ln message(s) reopened</source>
-        <translation>
-            <numerusform>%Ln message reopened</numerusform>
-            <numerusform>%Ln messages reopened</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>Reopen %Ln message(s)</source>
         <translation>
             <numerusform>Reopen %Ln message</numerusform>
@@ -2334,6 +2459,16 @@
         <translation>
             <numerusform>&amp;Reopen %Ln message</numerusform>
             <numerusform>&amp;Reopen %Ln messages</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>dlo::ResolveBar</name>
+    <message numerus="yes">
+        <source>%Ln action(s) are incomplete or have an unknown outcome.</source>
+        <translation>
+            <numerusform>%Ln action are incomplete or have an unknown outcome.</numerusform>
+            <numerusform>%Ln actions are incomplete or have an unknown outcome.</numerusform>
         </translation>
     </message>
 </context>
@@ -2416,19 +2551,22 @@
     </message>
 </context>
 <context>
+    <name>dlo::SchemaSection</name>
+    <message numerus="yes">
+        <source>Schema inferred from %Ln payload(s).</source>
+        <translation>
+            <numerusform>Schema inferred from %Ln payload.</numerusform>
+            <numerusform>Schema inferred from %Ln payloads.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>dlo::SchemaView</name>
     <message numerus="yes">
         <source>%Ln schema violation(s).</source>
         <translation>
             <numerusform>%Ln schema violation.</numerusform>
             <numerusform>%Ln schema violations.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Schema inferred from %Ln payload(s) and attached to this queue.</source>
-        <translation>
-            <numerusform>Schema inferred from %Ln payload and attached to this queue.</numerusform>
-            <numerusform>Schema inferred from %Ln payloads and attached to this queue.</numerusform>
         </translation>
     </message>
 </context>
@@ -2439,37 +2577,6 @@
         <translation>
             <numerusform>%Ln message was or may have been sent before.</numerusform>
             <numerusform>%Ln messages were or may have been sent before.</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
-    <name>dlo::TrashWindow</name>
-    <message numerus="yes">
-        <source>%Ln message(s) selected.</source>
-        <translation>
-            <numerusform>%Ln message selected.</numerusform>
-            <numerusform>%Ln messages selected.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Selected: %Ln message(s), %1 of payload.</source>
-        <translation>
-            <numerusform>Selected: %Ln message, %1 of payload.</numerusform>
-            <numerusform>Selected: %Ln messages, %1 of payload.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln message(s) with an unfinished action will be kept.</source>
-        <translation>
-            <numerusform>%Ln message with an unfinished action will be kept.</numerusform>
-            <numerusform>%Ln messages with an unfinished action will be kept.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln message(s) not fully searched: erased, encrypted or not decodable</source>
-        <translation>
-            <numerusform>%Ln message not fully searched: erased, encrypted or not decodable</numerusform>
-            <numerusform>%Ln messages not fully searched: erased, encrypted or not decodable</numerusform>
         </translation>
     </message>
 </context>

@@ -169,23 +169,24 @@ QCoro::Task<bool> Stations::history()
     Driver::say(u"History"_s);
     if (!co_await m_driver.shortcut(Qt::CTRL | Qt::SHIFT | Qt::Key_J))
         co_return false;
-    if (!co_await m_driver.until([this] { return m_driver.text("runsDetails").contains("republished"_L1); },
-                                 u"Ctrl+Shift+J lists the run"_s))
-        co_return false;
-    if (m_office.workspace().current()->info().capabilities.removal == RemovalReach::LiveMessage)
-        co_return co_await closeWindow("historyWindow"); // the runs kept their originals, so the trash is empty
-    QTabBar *tabs = m_driver.shown("historyWindow")->findChild<QTabWidget *>()->tabBar();
-    Driver::click(*tabs, tabs->tabRect(2).center());
-    const auto hasRows = [this] {
-        const auto *table = m_driver.shown<QTableView>("trashTable");
-        return table && table->model()->rowCount() > 1;
+    const auto rowOfTheFix = [this] {
+        const auto *table = m_driver.shown<QTableView>("historyActions");
+        const QAbstractItemModel *model = table ? table->model() : nullptr;
+        return model ? model->match(model->index(0, 1), Qt::DisplayRole, u"Fixed and redrove"_s).value(0)
+                     : QModelIndex();
     };
-    if (!co_await m_driver.until(hasRows, u"its dead letters are in the Trash tab"_s))
+    if (!co_await m_driver.until([&] { return rowOfTheFix().isValid(); }, u"Ctrl+Shift+J lists the run"_s))
         co_return false;
-    auto *trash = m_driver.shown<QTableView>("trashTable");
-    Driver::click(*trash, trash->model()->index(1, 0));
+    Driver::click(*m_driver.shown<QTableView>("historyActions"), rowOfTheFix());
+    const auto hasMessages = [this] {
+        const QAbstractItemModel *model = m_driver.shown<QTableView>("historyMessages")->model();
+        return m_driver.text("historyTitle").startsWith("Fixed and redrove"_L1) && m_driver.shown("trashLetterTabs")
+            && !model->index(1, 0).data().toString().isEmpty();
+    };
+    if (!co_await m_driver.until(hasMessages, u"its messages are listed below"_s))
+        co_return false;
     co_await m_driver.screenshot(u"history"_s);
-    co_return co_await closeWindow("historyWindow");
+    co_return co_await m_driver.shortcut(Qt::CTRL | Qt::Key_3);
 }
 
 QCoro::Task<bool> Stations::find()

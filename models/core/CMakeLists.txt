@@ -56,6 +56,7 @@ dlo_add_library(NAME core ROOT ${PROJECT_SOURCE_DIR}/models
         uploaddevice.h
         wakeup.h
         latestjob.h
+        lazyrowmodel.h
         workerresult.h
         proxyresolver.cpp
         proxyresolver.h

@@ -1,6 +1,8 @@
 # Searches all DLQs and the journal.
 dlo_add_library(NAME find ROOT ${PROJECT_SOURCE_DIR}/models
     SOURCES
+        messagelabels.cpp
+        messagelabels.h
         dlqdiscovery.cpp
         dlqdiscovery.h
         dlqlisting.cpp

@@ -78,7 +78,7 @@ QCoro::Task<> HistoryFollower::read()
     const std::stop_token stop = m_stop.get_token();
     m_isReading = true;
     m_isReadDue = false;
-    auto reading = m_search->read([this](HistoryPage page) { take(std::move(page)); }, stop);
+    auto reading = m_search->read([this](HistoryMatches page) { take(std::move(page)); }, stop);
     const auto result = co_await reading;
     if (search.expired()) // This object was restarted or destroyed.
         co_return;
@@ -95,7 +95,7 @@ QCoro::Task<> HistoryFollower::read()
         m_timer.start(journalPollInterval);
 }
 
-void HistoryFollower::take(HistoryPage page)
+void HistoryFollower::take(HistoryMatches page)
 {
     m_coverage = page.coverage;
     m_headerFields += page.headerFields;

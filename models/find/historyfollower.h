@@ -38,7 +38,7 @@ Q_SIGNALS:
 private:
     QCoro::Task<> read();
     void readSoon();
-    void take(HistoryPage page);
+    void take(HistoryMatches page);
 
     Journal &m_journal;
     FindQuery m_query;

@@ -40,7 +40,7 @@ void HistoryMatcher::addMatchesOfCopy(MatchOutcome &outcome, DeadLetter copy, co
 }
 
 std::optional<FindHit> HistoryMatcher::match(const StoredMessage &message, const Reading &reading,
-                                             HistoryPage &page) const
+                                             HistoryMatches &page) const
 {
     HistoryCoverage &coverage = page.coverage;
     if (isOfAll(message.action)) {

@@ -25,7 +25,7 @@ public:
     void follow(std::vector<FindHit> hits);
     //! The hit has no state or action yet. Counts \a message in \a page.
     [[nodiscard]] std::optional<FindHit> match(const StoredMessage &message, const Reading &reading,
-                                               HistoryPage &page) const;
+                                               HistoryMatches &page) const;
 
 private:
     void addMatchesOfCopy(MatchOutcome &outcome, DeadLetter copy, const Reading &reading) const;

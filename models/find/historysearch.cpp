@@ -194,7 +194,7 @@ private:
             }
             if (isStopped())
                 break;
-            HistoryPage page = m_totals;
+            HistoryMatches page = m_totals;
             for (size_t at = first; const EntryFate &fate : *fates)
                 update(m_matches[at++], statusOf(fate), page);
             if (!page.hits.empty() || !page.withdrawn.isEmpty())
@@ -240,7 +240,7 @@ private:
                 fate.failedAgainAs ? Verification::State::FailedAgain : redrive.verification};
     }
 
-    static void update(Match &match, const Status &status, HistoryPage &page)
+    static void update(Match &match, const Status &status, HistoryMatches &page)
     {
         const Status before = std::exchange(match.reported, status);
         const EntryFate &fate = status.fate;
@@ -275,7 +275,7 @@ private:
     std::optional<JournalRevision> m_revision; //!< at the start of the latest complete read
     QSet<qint64> m_dropped;
     std::deque<Match> m_matches;
-    HistoryPage m_totals; //!< without hits
+    HistoryMatches m_totals; //!< without hits
     std::atomic_bool m_isAbandoned = false;
     // These belong to the current read.
     Receiver m_receive;

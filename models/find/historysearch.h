@@ -35,7 +35,7 @@ struct HistoryCoverage
     bool operator==(const HistoryCoverage &) const = default;
 };
 
-struct HistoryPage
+struct HistoryMatches
 {
     /*! One for each entry, without FindHit::letter. It replaces an earlier hit with the same FindAction::entry.
         FindState::NotFound means that the journal cannot say where the message is now: see FindAction::fate. */
@@ -59,7 +59,7 @@ public:
         std::function<MaskRules(const QString &connection)> masksFor = {};
         std::function<QString(const Change &)> describeFix = {};
     };
-    using Receiver = std::function<void(HistoryPage)>;
+    using Receiver = std::function<void(HistoryMatches)>;
 
     HistorySearch(Journal *journal, FindQuery query, Options options);
     ~HistorySearch(); //!< cancels a read, whose receiver is not called again

@@ -27,7 +27,8 @@ auto yieldWorkerIf(bool mayWait)
     });
 }
 
-//! A short error says more about one message than its cause, which leaves out numbers and IDs.
+} // namespace
+
 QString shortFailureText(const LetterEntry &letter, const MessageDecoder &decoder)
 {
     constexpr qsizetype maxLength = 120;
@@ -37,8 +38,6 @@ QString shortFailureText(const LetterEntry &letter, const MessageDecoder &decode
         ? CauseKey::parse(cause.key).statement
         : error;
 }
-
-} // namespace
 
 HitMatcher::HitMatcher(FindQuery query, MessageDecoder decoder, FindHit origin, std::shared_ptr<HitLimit> limit)
     : m_query(std::move(query))

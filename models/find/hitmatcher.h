@@ -13,6 +13,9 @@ namespace dlo {
 
 class HitLimit;
 
+//! A short error, or else the cause, which leaves out numbers and IDs. It decodes, so call it on a worker.
+[[nodiscard]] QString shortFailureText(const LetterEntry &letter, const MessageDecoder &decoder);
+
 //! Turns the messages of one read into hits. Thread-safe; it decodes, so call it on a worker of the global pool.
 class HitMatcher
 {

@@ -1,6 +1,10 @@
 # Detects redriven messages that have failed again.
 dlo_add_library(NAME repeats ROOT ${PROJECT_SOURCE_DIR}/models
     SOURCES
+        runresults.cpp
+        runresults.h
+        actionhistory.cpp
+        actionhistory.h
         redrivesummary.h
         redrivesummary.cpp
         latestredrive.h

@@ -215,10 +215,14 @@ RedriveSummary summariseSingle(Sql &sql, const JournalEntry &entry, bool isOwned
     RedriveSummary summary{.run = {.at = entry.at,
                                    .changedAt = entry.changedAt,
                                    .broker = entry.broker,
+                                   .connection = entry.connection,
+                                   .connectionName = entry.connectionName,
+                                   .who = entry.who,
                                    .action = entry.action,
                                    .state = isInFlight ? RunRecord::State::Open : RunRecord::State::Ended,
                                    .diedAgain = entry.diedAgainAt ? 1 : 0,
-                                   .isWorkedOn = isInFlight},
+                                   .isWorkedOn = isInFlight,
+                                   .firstLetter = entry.letter},
                            .entry = entry.id,
                            .note = {.queues = {repeatmatch::destinationOf(entry)}},
                            .unresolved = isOpen(entry.step) ? 1 : 0};
@@ -403,6 +407,13 @@ QCoro::Task<CauseActions> withVerdicts(QPointer<Journal> journal, CauseActions f
         action.verdict = parts.join("; "_L1);
     }
     co_return found;
+}
+
+Result<std::optional<RedriveSummary>> read(JournalFile &file, RedriveId id)
+{
+    Sql sql{file};
+    auto summary = summarise(sql, id);
+    return sql.result.transform([&summary] { return summary; });
 }
 
 QCoro::Task<Result<std::vector<RedriveSummary>>> runs(QPointer<Journal> journal)

@@ -18,6 +18,7 @@
 namespace dlo {
 
 class Journal;
+class JournalFile;
 struct CauseActions;
 struct JournalEntry;
 
@@ -68,6 +69,8 @@ using Verdicts = std::map<RedriveId, Verification>;
 QCoro::Task<Verdicts> verdicts(QPointer<Journal> journal, std::vector<RedriveId> redrives);
 //! Sets CauseAction::verdict. That of a run is about all its messages, whatever their causes.
 QCoro::Task<CauseActions> withVerdicts(QPointer<Journal> journal, CauseActions found);
+//! Nothing if the journal lacks \a id. For the journal's worker.
+[[nodiscard]] Result<std::optional<RedriveSummary>> read(JournalFile &file, RedriveId id);
 //! Journal::runs(), summarised.
 QCoro::Task<Result<std::vector<RedriveSummary>>> runs(QPointer<Journal> journal);
 //! Stores RunNote::of(\a plan), which it works out on a worker.

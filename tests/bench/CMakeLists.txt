@@ -34,6 +34,8 @@ target_link_libraries(bench_rabbitmq PRIVATE dlo_redrive dlo_letters dlo_rabbits
 qt_add_executable(bench_kafka bench_kafka.cpp)
 target_link_libraries(bench_kafka PRIVATE dlo_redrive dlo_letters dlo_kafkafixtures dlo_options)
 
+qt_add_executable(bench_history bench_history.cpp)
+target_link_libraries(bench_history PRIVATE dlo_views_history dlo_options)
 qt_add_executable(bench_journal bench_journal.cpp)
 target_link_libraries(bench_journal PRIVATE dlo_journal dlo_options)
 

@@ -258,31 +258,29 @@ class MainJob(DesktopCase):
 
     def find_run(self):
         app = self.app
-        app.choose("Redrive", "History", "Runs…")
-        runs = app.dialog("History")
-        table = app.find("Runs", "table", runs)
-        app.wait_equal(table.row_count, 1)
-        [[_, action, _, patch, outcome, repeats, status, connection, _]] = table.rows()
-        self.assertEqual(action, f"Republish {self.run_size} messages")
-        self.assertEqual(patch, "/version: 7 → 3")
-        self.assertEqual(outcome, f"{self.run_size} republished")
-        self.assertRegex(repeats, f"^{self.verification}")
-        self.assertEqual((status, connection), ("Finished", CONNECTION))
-        self.assertNotRegex(app.texts(runs), self.never_said)
-        self.close(runs)
+        app.choose("Redrive", "History")
+        page = app.find("History", "filler")
+        table = app.find("Actions", "table", page)
+        title = f"Fixed and redrove {self.run_size}"
+        app.click(app.find(title, within=table))
+        [[_, _, _, where, result]] = [row for row in table.rows() if row[1] == title]
+        self.assertRegex(where, f"^{CONNECTION} › ")
+        self.assertRegex(result, f"^{self.verification}")
+        app.find(re.compile("/version: 7 → 3$"), within=page)
+        app.wait_equal(app.find("Messages of the action", "table", page).row_count, self.run_size)
+        self.assertNotRegex(app.texts(page), self.never_said)
 
     def find_trash(self):
         app = self.app
-        app.choose("Redrive", "History", "Trash…")
-        trash = app.dialog("History")
+        app.key("ctrl+shift+h")
+        trash = app.find("History", "filler")
         count = len(self.sent) + len(self.removed)
         app.find(re.compile(f"^In the trash: {count} messages, "), within=trash)
         app.find(f"{count} shown", within=trash)
-        table = app.find("Messages in the trash", "table", trash)
-        self.assertEqual(
-            [(action, queue) for _, action, queue, *_ in table.rows()],
-            [(self.when_removed[0], self.dlq)]
-            + [(self.when_republished[0], self.dlq)] * len(self.sent),
+        table = app.find("Messages of the action", "table", trash)
+        app.wait_equal(
+            lambda: [outcome for *_, outcome, _ in table.rows()],
+            [self.when_removed[0]] + [self.when_republished[0]] * len(self.sent),
         )
 
         app.click(table.cell(0))
@@ -290,15 +288,15 @@ class MainJob(DesktopCase):
         # The search reads the stored bytes, which are those from before the fix.
         for letter in (self.sent[0], self.sent[-1]):
             piece = re.search(rb'"version":7,"n" :\d+,', letter.payload)[0].decode()
-            self.enter("Search the trash", "", trash)
+            self.enter("Filter messages", "", trash)
             app.find(f"{count} shown", within=trash)
-            self.enter("Search the trash", f"'{piece}'", trash)
+            self.enter("Filter messages", f"'{piece}'", trash)
             app.find(re.compile("^1 shown"), within=trash)
             app.click(table.cell(0))
             app.click("Payload", "page tab", trash)
             self.editor_with(letter.payload, trash)
             self.check_history(trash, self.when_republished[1])
-        self.close(trash)
+        app.key("ctrl+3")
 
     def check_history(self, trash, pattern):
         app = self.app

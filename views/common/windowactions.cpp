@@ -59,9 +59,9 @@ WindowActions::WindowActions(QObject *parent)
                       tr("Keep this connection's list up to date; a broker that audits reads logs each refresh")))
     , showProgress(add("actionShowRun", "run", tr("Show pro&gress"), keys("Ctrl+Shift+G"),
                        tr("Show the progress of this connection's run and server-side redrives")))
-    , listRuns(add("actionListRuns", "activity", tr("Ru&ns…"), keys("Ctrl+Shift+J"),
-                   tr("List all runs and resume interrupted ones")))
-    , trash(add("actionTrash", "delete", tr("&Trash…"), keys("Ctrl+Shift+H"),
+    , history(add("actionHistory", "history", tr("&History"), keys("Ctrl+Shift+J"),
+                  tr("List all actions with their messages, to resume, resolve or undo them")))
+    , trash(add("actionTrash", "delete", tr("&Trash"), keys("Ctrl+Shift+H"),
                 tr("Browse deleted, republished and replayed messages, republish them or empty the trash")))
     , reopen(add("actionReopen", "revert", tr("Reopen &messages…"), keys("Ctrl+Alt+E"),
                  tr("Make the selected redriven or discarded messages open again")))

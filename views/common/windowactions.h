@@ -38,7 +38,7 @@ public:
     QAction *refresh;
     QAction *autoRefresh;
     QAction *showProgress;
-    QAction *listRuns;
+    QAction *history;
     QAction *trash;
     QAction *reopen;
     QAction *purge;

@@ -52,7 +52,7 @@ void BusyQuestion::ask(QWidget *window, const QStringList &also)
         ? tr("The broker has not responded yet. If you wait, the window closes once the action succeeds.")
         : tr("The broker has not responded yet. If you wait, the connection closes once the action succeeds.");
     const auto anyways = tr("%1\n\nIf you close anyway, the outcome stays unknown. You can resolve it later under "
-                            "“Unfinished actions”.")
+                            "“History”.")
                              .arg(what);
     m_box->setInformativeText((QStringList{anyways} + also).join(u"\n\n"_s));
     auto *wait = m_box->addButton(tr("&Wait"), QMessageBox::AcceptRole);

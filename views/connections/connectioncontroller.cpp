@@ -208,7 +208,7 @@ void ConnectionController::askToLeaveRun(const QString &profileId, const Redrive
     box->setAttribute(Qt::WA_DeleteOnClose);
     box->setTextFormat(Qt::PlainText);
     box->setInformativeText(
-        tr("If you disconnect, no more messages are sent. You can resume the run later under “Runs”."));
+        tr("If you disconnect, no more messages are sent. You can resume the run later under “History”."));
     auto *close = box->addButton(tr("&Disconnect"), QMessageBox::DestructiveRole);
     close->setObjectName(u"openRunClose"_s);
     box->setDefaultButton(QMessageBox::Cancel);

@@ -84,6 +84,7 @@ ConnectionTreePane::ConnectionTreePane(Workspace &workspace, QWidget *parent)
     , m_model(workspace)
     , m_proxy(workspace)
     , m_overview(new SidebarButton(this))
+    , m_history(new SidebarButton(this))
     , m_tree(new SidebarTree(this))
     , m_stack(new QStackedLayout)
     , m_unlisted(new QWidget(this))
@@ -93,12 +94,10 @@ ConnectionTreePane::ConnectionTreePane(Workspace &workspace, QWidget *parent)
 {
     setBackgroundRole(QPalette::Window);
     setAutoFillBackground(true);
-    m_overview->setObjectName(u"sidebarOverview"_s);
-    m_overview->setText(tr("Overview"));
-    m_overview->setAccessibleName(m_overview->text());
-    m_overview->setCheckable(true);
+    addPageButton(m_overview, u"sidebarOverview"_s, tr("Overview"));
+    addPageButton(m_history, u"sidebarHistory"_s, tr("History"));
     connect(m_overview, &QToolButton::clicked, this, &ConnectionTreePane::overviewRequested);
-    connect(m_overview, &QToolButton::toggled, m_tree, [this](bool checked) { m_tree->setSelectionShown(!checked); });
+    connect(m_history, &QToolButton::clicked, this, &ConnectionTreePane::historyRequested);
     buildTree();
     followSelectedPlace();
 
@@ -106,6 +105,7 @@ ConnectionTreePane::ConnectionTreePane(Workspace &workspace, QWidget *parent)
     column->setContentsMargins(style::gap, style::pageMargins.top(), style::gap, style::gap);
     column->setSpacing(style::smallGap);
     column->addWidget(m_overview);
+    column->addWidget(m_history);
     column->addLayout(m_stack, 1);
     m_stack->addWidget(m_tree);
     buildUnlistedHint();
@@ -181,7 +181,29 @@ void ConnectionTreePane::setSearchShown(bool shown)
 {
     if (shown)
         m_awaited.reset();
-    m_tree->setSelectionShown(!shown && !m_overview->isChecked());
+    m_isSearchShown = shown;
+    updateSelectionShown();
+}
+
+void ConnectionTreePane::setHistoryShown(bool shown)
+{
+    if (shown && !m_history->isChecked())
+        m_awaited.reset();
+    m_history->setChecked(shown);
+}
+
+void ConnectionTreePane::addPageButton(QToolButton *button, const QString &name, const QString &text)
+{
+    button->setObjectName(name);
+    button->setText(text);
+    button->setAccessibleName(text);
+    button->setCheckable(true);
+    connect(button, &QToolButton::toggled, this, &ConnectionTreePane::updateSelectionShown);
+}
+
+void ConnectionTreePane::updateSelectionShown()
+{
+    m_tree->setSelectionShown(!m_isSearchShown && !m_overview->isChecked() && !m_history->isChecked());
 }
 
 void ConnectionTreePane::keepSelectionWhenOpened(const QString &profileId)
@@ -391,7 +413,7 @@ void ConnectionTreePane::updateEmptyState()
 {
     if (m_stack->count() > 1)
         m_stack->setCurrentIndex(m_model.rowCount() == 0 ? 1 : 0);
-    for (QWidget *control : std::initializer_list<QWidget *>{m_overview, m_find, m_showFind})
+    for (QWidget *control : std::initializer_list<QWidget *>{m_overview, m_history, m_find, m_showFind})
         control->setEnabled(m_model.rowCount() > 0);
 }
 

@@ -25,8 +25,8 @@ class Session;
 class SidebarTree;
 class Workspace;
 
-/*! The sidebar: the Overview entry, then connections → queues → consumer groups with their counts. Selecting a queue or
-   a group shows its letters, selecting a connection shows all of its letters; Enter or a double click on a closed
+/*! The sidebar: Overview and History, then connections → queues → consumer groups with their counts. Selecting a queue
+   or a group shows its letters, selecting a connection shows all of its letters; Enter or a double click on a closed
    connection opens it. */
 class ConnectionTreePane final : public QWidget
 {
@@ -62,6 +62,7 @@ public:
     void focusFind(); //!< shows the name filter, which hides again when it is empty and loses the focus
     //! True highlights the Overview entry instead of the tree's selection, and cancels selectWhenListed().
     void setOverviewShown(bool shown);
+    void setHistoryShown(bool shown); //!< likewise
     void setSearchShown(bool shown); //!< likewise, but highlights nothing
     void setNewConnectionAction(QAction *action);
 
@@ -69,6 +70,7 @@ public:
 
 Q_SIGNALS:
     void overviewRequested();
+    void historyRequested();
     void placeActivated(); //!< the user chose a row of an open connection, which may already have been current
     void placeSelected(); //!< selectPlace() found its row
     void currentProfileChanged();
@@ -83,6 +85,8 @@ protected:
     void changeEvent(QEvent *event) override;
 
 private:
+    void addPageButton(QToolButton *button, const QString &name, const QString &text);
+    void updateSelectionShown();
     struct Awaited
     {
         QString profileId;
@@ -117,6 +121,8 @@ private:
     QueueTreeModel m_model;
     ConnectionTreeProxy m_proxy;
     QToolButton *m_overview;
+    QToolButton *m_history;
+    bool m_isSearchShown = false;
     SidebarTree *m_tree;
     QStackedLayout *m_stack;
     QWidget *m_unlisted; //!< shown for a connection that cannot list its queues

@@ -49,7 +49,7 @@ LetterActions::LetterActions(QObject *parent)
     , m_resolve(add("actionResolve", "resolve", tr("Resolve unkno&wn outcome…"),
                     tr("Check the outcome of an earlier action on this message and complete it after confirmation"),
                     u"Ctrl+Shift+F"_s))
-    , m_unfinished(add("actionUnfinished", "warning", tr("Unfinished a&ctions…"),
+    , m_unfinished(add("actionUnfinished", "warning", tr("Unfinished a&ctions"),
                        tr("List and resolve actions with an unknown outcome"), u"Ctrl+Shift+O"_s))
     , m_revert(add("actionRevert", "revert", tr("Re&vert"), tr("Revert to the original payload"), u"Ctrl+Alt+Z"_s))
     , m_copyPayload(add("actionCopyPayload", "copy", tr("&Copy payload"),
@@ -244,8 +244,8 @@ void LetterActions::updateCopying()
 void LetterActions::updateOpenOutcomes()
 {
     const auto open = m_session ? m_session->policy().unfinished().size() : 0;
-    m_unfinished->setText(open == 0 ? tr("Unfinished a&ctions…")
-                                    : tr("Unfinished a&ctions (%1)…").arg(QLocale().toString(open)));
+    m_unfinished->setText(open == 0 ? tr("Unfinished a&ctions")
+                                    : tr("Unfinished a&ctions (%1)").arg(QLocale().toString(open)));
     setReason(m_unfinished, open == 0 ? tr("No action on this connection has an unknown outcome.") : QString());
     setReason(m_resolve,
               m_state.unresolved && m_state.letter ? entrytexts::whyNotFindOut(m_session, m_state.letter->key())

@@ -64,7 +64,7 @@ public:
     //! Replay, republish and delete are then for all of them: severalRequested().
     void setSeveral(bool several);
 
-    //! "Unfinished actions…" of the whole connection; not one of all(), which are about the letter on the screen.
+    //! "Unfinished actions" of the whole connection; not one of all(), which are about the letter on the screen.
     [[nodiscard]] QAction *unfinished() const { return m_unfinished; }
     //! Why \a action is disabled, as a sentence; empty when it is enabled.
     [[nodiscard]] QString whyDisabled(const QAction *action) const;

@@ -88,7 +88,7 @@ LetterPane::LetterPane(LetterActions *actions, QWidget *parent)
     m_edits = std::make_unique<EditTracker>(*m_current, *m_payload, *m_headers);
     m_sending = std::make_unique<SendController>(*m_current, *m_payload, *m_headers, *m_drafts, *m_edits, *m_actions,
                                                  *m_flow, *m_notice);
-    m_verdicts = std::make_unique<VerdictController>(*m_current, *m_actions, *m_flow, *m_verdictBanner, this);
+    m_verdicts = std::make_unique<VerdictController>(*m_current, *m_actions, *m_flow, *m_verdictBanner);
     m_diagnosis = std::make_unique<DiagnosisController>(*m_current, *m_heading, *m_payload, *m_masked, *m_notice);
     m_names = std::make_unique<NameController>(*m_current, *m_heading, *m_payload);
     m_fixApplier = std::make_unique<FixApplier>(*m_current, *m_payload, *m_drafts, *m_notice);
@@ -178,8 +178,7 @@ void LetterPane::connectControllers()
     connect(m_sending.get(), &SendController::editSent, this, &LetterPane::editSent);
     connect(m_verdicts.get(), &VerdictController::letterRequested, this, &LetterPane::letterRequested);
     connect(m_verdicts.get(), &VerdictController::undoRequested, this, &LetterPane::undoRequested);
-    connect(m_verdicts.get(), &VerdictController::batchEntryEnded, this, &LetterPane::onEnded);
-    connect(m_flow, &RedriveController::ended, this, &LetterPane::onEnded);
+    connect(m_flow, &RedriveController::ended, this, &LetterPane::showVerdict);
     connect(m_flow, &RedriveController::exportRequested, this, &LetterPane::exportRequested);
 }
 
@@ -397,7 +396,7 @@ bool LetterPane::hasUnsavedEdits() const
     return m_drafts->hasUnsavedEdits();
 }
 
-void LetterPane::onEnded(const Verdict &verdict, const QString &connection)
+void LetterPane::showVerdict(const Verdict &verdict, const QString &connection)
 {
     m_sending->finish(verdict, connection);
     m_verdicts->add(verdict, connection);

@@ -95,6 +95,8 @@ public:
     void deleteDraft(const QString &connection, const LetterKey &key); //!< from memory and disk
     [[nodiscard]] bool hasUnsentEdits() const; //!< of any message
     [[nodiscard]] bool hasUnsavedEdits() const; //!< that would be lost on exit
+    //! An action on a message of \a connection has ended, here or on the History page.
+    void showVerdict(const Verdict &verdict, const QString &connection);
 
 Q_SIGNALS:
     void editChanged(); //!< edit() may have changed, also because another message is shown; debounced
@@ -113,7 +115,6 @@ private:
     void buildLayout();
     void connectControllers();
     void connectWidgets();
-    void onEnded(const Verdict &verdict, const QString &connection);
     void onActed(const Verdict &verdict);
     void onGoneChanged(bool gone);
     void updateFacts();

@@ -16,8 +16,6 @@
 #include "views/letter/verdictbanner.h"
 #include "views/text/entrytexts.h"
 #include "views/review/redrivecontroller.h"
-#include "views/send/unfinisheddialog.h"
-#include "views/send/historywindow.h"
 
 #include <QAction>
 
@@ -31,7 +29,9 @@ bool isSentRedrive(const Verdict &verdict)
     return verdict.outcome == Outcome::Done && verdict.action != RedriveAction::Remove && !isOfAll(verdict.action);
 }
 
-Banner::Kind kindOf(const Verdict &verdict)
+} // namespace
+
+Banner::Kind bannerKindOf(const Verdict &verdict)
 {
     // These need attention whatever the outcome.
     for (const auto warns : {VerdictCode::GoneMeanwhile, VerdictCode::GoneUnproven, VerdictCode::SentBefore}) {
@@ -60,15 +60,12 @@ Banner::Kind kindOf(const Verdict &verdict)
     return Banner::Kind::Error;
 }
 
-} // namespace
-
 VerdictController::VerdictController(const CurrentLetter &current, const LetterActions &actions,
-                                     RedriveController &flow, VerdictBanner &banner, QWidget *dialogParent)
+                                     RedriveController &flow, VerdictBanner &banner)
     : m_current(current)
     , m_actions(actions)
     , m_flow(flow)
     , m_banner(banner)
-    , m_dialogParent(dialogParent)
     , m_sendAgain(new QAction(tr("&Send again…"), &banner))
     , m_showLetter(new QAction(tr("Sho&w message"), &banner))
     , m_undo(new QAction(&banner))
@@ -80,7 +77,6 @@ VerdictController::VerdictController(const CurrentLetter &current, const LetterA
     connect(m_sendAgain, &QAction::triggered, this, [this] { m_flow.askToSendAgain(m_subject); });
     connect(m_showLetter, &QAction::triggered, this, [this] { Q_EMIT letterRequested(LetterKey(m_subject)); });
     connect(m_undo, &QAction::triggered, this, [this] { Q_EMIT undoRequested(LetterKey(m_subject)); });
-    connect(actions.unfinished(), &QAction::triggered, this, &VerdictController::openUnfinished);
     connect(&flow, &RedriveController::begun, this, [this] {
         m_lingering.reset();
         m_banner.dismiss();
@@ -98,8 +94,6 @@ void VerdictController::add(const Verdict &verdict, const QString &connection)
         m_failures.insert(verdict.letter, verdict);
     }
     show(verdict, isCurrent ? Subject::Current : Subject::Other);
-    if (m_unfinished && sameConnection)
-        m_unfinished->showVerdict(kindOf(verdict), verdict);
     m_lingering.reset();
     if (isCurrent && (verdict.outcome == Outcome::Done || verdict.letterGone))
         m_lingering = verdict;
@@ -118,8 +112,6 @@ void VerdictController::showForCurrent()
 
 void VerdictController::clear()
 {
-    if (m_unfinished)
-        m_unfinished->reject();
     m_failures.clear();
     m_lingering.reset();
     m_banner.dismiss();
@@ -146,7 +138,7 @@ void VerdictController::show(const Verdict &verdict, Subject subject)
         message.what = tr("Another message (%1): %2", "which dead letter, and what happened to it")
                            .arg(entrytexts::letterName(verdict.letter, verdict.name, name), message.what);
     if (const auto summary = sentences::summaryOf(named); summary.isEmpty())
-        m_banner.showFull(kindOf(verdict), message, actionFor(verdict, subject));
+        m_banner.showFull(bannerKindOf(verdict), message, actionFor(verdict, subject));
     else
         m_banner.showSummary(summary, message, actionFor(verdict, subject));
     m_showsRedrive = isSentRedrive(verdict) && m_handled.contains(verdict.letter) && m_current.session();
@@ -205,26 +197,6 @@ QAction *VerdictController::actionFor(const Verdict &verdict, Subject subject) c
     }
     const bool isListed = session && session->letters().rowOf(verdict.letter) >= 0;
     return subject != Subject::Current && isListed ? m_showLetter : nullptr;
-}
-
-void VerdictController::openUnfinished()
-{
-    if (!m_current.session())
-        return;
-    if (!m_unfinished) {
-        auto *dialog = new UnfinishedDialog(m_current.session(), m_dialogParent); // deletes itself when closed
-        connect(dialog, &UnfinishedDialog::findOutRequested, this,
-                [this, dialog](const JournalEntry &entry) { m_flow.askToResolve(entry, dialog); });
-        connect(
-            dialog, &UnfinishedDialog::settleRequested, this,
-            [this, dialog](const JournalEntry &entry, bool happened) { m_flow.askToSettle(entry, happened, dialog); });
-        connect(dialog, &UnfinishedDialog::batchEntryEnded, this,
-                [this, connection = m_current.connection()](const Verdict &verdict) {
-                    Q_EMIT batchEntryEnded(verdict, connection);
-                });
-        m_unfinished = dialog;
-    }
-    HistoryWindow::present(HistoryWindow::Tab::Unfinished, m_unfinished);
 }
 
 } // namespace dlo

@@ -4,6 +4,7 @@
 #pragma once
 
 #include "journal/verdict.h"
+#include "views/common/banner.h"
 
 #include <QCoroTask>
 #include <QHash>
@@ -21,17 +22,18 @@ namespace dlo {
 class CurrentLetter;
 class LetterActions;
 class RedriveController;
-class UnfinishedDialog;
 class VerdictBanner;
 
+[[nodiscard]] Banner::Kind bannerKindOf(const Verdict &verdict);
+
 /*! Decides which result the banner shows and which action it offers. A failure is shown again with its message; a
-   success stays while the list moves on to the next message. Also opens the list of unfinished actions. */
+   success stays while the list moves on to the next message. */
 class VerdictController : public QObject
 {
     Q_OBJECT
 public:
     VerdictController(const CurrentLetter &current, const LetterActions &actions, RedriveController &flow,
-                      VerdictBanner &banner, QWidget *dialogParent);
+                      VerdictBanner &banner);
 
     void add(const Verdict &verdict, const QString &connection);
     void showForCurrent(); //!< after the selection has changed
@@ -42,7 +44,6 @@ public:
 Q_SIGNALS:
     void letterRequested(const dlo::LetterKey &key);
     void undoRequested(const dlo::LetterKey &letter); //!< of its delete on the current connection
-    void batchEntryEnded(const dlo::Verdict &verdict, const QString &connection); //!< in the unfinished actions
 
 private:
     enum class Subject : std::uint8_t
@@ -57,17 +58,14 @@ private:
     [[nodiscard]] QString nameOf(const LetterKey &letter) const; //!< empty if it has only an ID
     void readVerificationSoon();
     QCoro::Task<> readVerification();
-    void openUnfinished();
 
     const CurrentLetter &m_current;
     const LetterActions &m_actions;
     RedriveController &m_flow;
     VerdictBanner &m_banner;
-    QWidget *m_dialogParent;
     QAction *m_sendAgain;
     QAction *m_showLetter;
     QAction *m_undo;
-    QPointer<UnfinishedDialog> m_unfinished;
     std::optional<std::pair<Verdict, Subject>> m_named; //!< the banner's content, while it shows a payload value
     LetterKey m_subject; //!< of the banner
     bool m_showsRedrive = false; //!< the banner is about a message that was sent on the current connection

@@ -1,11 +1,11 @@
 dlo_add_library(NAME views_redrive ROOT ${PROJECT_SOURCE_DIR}
     SOURCES
+        progresslist.cpp
+        progresslist.h
         runsequence.cpp
         runsequence.h
         bulkredrivecontroller.cpp
         bulkredrivecontroller.h
-        columnfitter.cpp
-        columnfitter.h
         combinedredrivecontroller.cpp
         combinedredrivecontroller.h
         combinedreviewdialog.cpp
@@ -27,16 +27,8 @@ dlo_add_library(NAME views_redrive ROOT ${PROJECT_SOURCE_DIR}
         movepane.h
         movetexts.cpp
         movetexts.h
-        pastrundialog.cpp
-        pastrundialog.h
-        pastrunmodel.cpp
-        pastrunmodel.h
-        runexportbutton.cpp
-        runexportbutton.h
         plancontroller.cpp
         plancontroller.h
-        progressdialog.cpp
-        progressdialog.h
         progresspane.cpp
         progresspane.h
         purgecontroller.cpp
@@ -51,18 +43,10 @@ dlo_add_library(NAME views_redrive ROOT ${PROJECT_SOURCE_DIR}
         runcard.h
         runcardlist.cpp
         runcardlist.h
-        runlistmodel.cpp
-        runlistmodel.h
         runpane.cpp
         runpane.h
-        runscontroller.cpp
-        runscontroller.h
-        runsdialog.cpp
-        runsdialog.h
         runstatus.cpp
         runstatus.h
-        runtablemodel.cpp
-        runtablemodel.h
         saveplandialog.cpp
         saveplandialog.h
     LINK dlo_views_export dlo_views_review dlo_change dlo_plan dlo_watch)

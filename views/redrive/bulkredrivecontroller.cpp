@@ -12,7 +12,7 @@
 #include "views/send/questiondialog.h"
 #include "views/send/reviewdialog.h"
 #include "views/text/runtexts.h"
-#include "views/redrive/progressdialog.h"
+#include "views/redrive/progresslist.h"
 #include "views/redrive/movepane.h"
 #include "repeats/redrivesummary.h"
 #include "redrive/preflight/preflight.h"
@@ -117,14 +117,14 @@ bool BulkRedriveController::isFree(const Session *session)
         return false;
     if (!hasOpenRun(session))
         return true;
-    progressOf(session)->present(progressOf(session)->blockingRun()); // that one first
+    Q_EMIT progressRequested(progressOf(session)->blockingRun()); // that one first
     return false;
 }
 
 bool BulkRedriveController::hasOpenRun(const Session *session) const
 {
-    const ProgressDialog *dialog = progressOf(session);
-    return dialog && dialog->blockingRun();
+    const ProgressList *list = progressOf(session);
+    return list && list->blockingRun();
 }
 
 void BulkRedriveController::equip(PlanReview *review)
@@ -177,7 +177,7 @@ void BulkRedriveController::resume(const RunKeeper::Rest &rest)
 {
     if (!m_session || m_session->broker() != rest.run.broker || hasOpenRun(m_session)) {
         m_journal.leaveRun(rest.run.id);
-        return showRun(); // that one first
+        return showProgress(); // that one first
     }
     auto *launcher = RunLauncher::create(rest, runnerMaker(*m_session), m_journal, RunKeeper::Attended::Yes);
     auto *pane = openRun(*m_session, &launcher->runner(), rest.plan);
@@ -194,7 +194,7 @@ RunPane *BulkRedriveController::openRun(Session &session, RedriveRunner *run, co
 {
     if (plan.outlastsUnlock)
         session.writeLock().exempt(run->redriver());
-    auto *pane = new RunPane(run, &ensureProgress(session));
+    auto *pane = new RunPane(run, m_window);
     pane->setJournal(m_journal);
     connect(pane, &QObject::destroyed, run, &QObject::deleteLater);
     connect(pane, &RunPane::againRequested, this, [this, pane, plan, owner = QPointer(&session)] {
@@ -206,8 +206,7 @@ RunPane *BulkRedriveController::openRun(Session &session, RedriveRunner *run, co
     });
     connect(pane, &RunPane::retryRequested, &session,
             [this, pane, &session](std::chrono::milliseconds duration) { askToRetry(pane, &session, duration); });
-    connect(pane, &RunPane::trashRequested, this, &BulkRedriveController::trashRequested);
-    progressOf(&session)->addRun(pane);
+    ensureProgress(session).addRun(pane);
     Q_EMIT runStarted(run);
     return pane;
 }
@@ -250,30 +249,30 @@ QCoro::Task<void> BulkRedriveController::follow(QPointer<RunPane> pane, QCoro::T
     pane->say(runtexts::notBegun(launched.error()));
 }
 
-ProgressDialog *BulkRedriveController::progress() const
+ProgressList *BulkRedriveController::progress() const
 {
     return progressOf(m_session);
 }
 
-ProgressDialog *BulkRedriveController::progressOf(const Session *session) const
+ProgressList *BulkRedriveController::progressOf(const Session *session) const
 {
-    for (const auto &dialog : m_progress) {
-        if (dialog && session && dialog->session() == session)
-            return dialog;
+    for (const auto &list : m_progress) {
+        if (list && session && list->session() == session)
+            return list;
     }
     return nullptr;
 }
 
-ProgressDialog &BulkRedriveController::ensureProgress(Session &session)
+ProgressList &BulkRedriveController::ensureProgress(Session &session)
 {
-    if (auto *dialog = progressOf(&session))
-        return *dialog;
-    auto *dialog = new ProgressDialog(&session, m_window);
-    connect(dialog, &ProgressDialog::lineChanged, this, &BulkRedriveController::lineChanged);
-    connect(dialog, &QObject::destroyed, this, &BulkRedriveController::lineChanged, Qt::QueuedConnection);
+    if (auto *list = progressOf(&session))
+        return *list;
+    auto *list = new ProgressList(&session, m_window);
+    connect(list, &ProgressList::lineChanged, this, &BulkRedriveController::lineChanged);
+    connect(list, &QObject::destroyed, this, &BulkRedriveController::lineChanged, Qt::QueuedConnection);
     std::erase(m_progress, nullptr);
-    m_progress.emplace_back(dialog);
-    return *dialog;
+    m_progress.emplace_back(list);
+    return *list;
 }
 
 RunPane *BulkRedriveController::current() const
@@ -289,20 +288,26 @@ void BulkRedriveController::followMoves()
 
 void BulkRedriveController::showProgress()
 {
-    if (auto *dialog = progress())
-        dialog->present();
-}
-
-void BulkRedriveController::showRun()
-{
-    if (auto *pane = current())
-        progress()->present(pane);
+    if (ProgressPane *pane = foremost())
+        Q_EMIT progressRequested(pane);
 }
 
 void BulkRedriveController::showMove(const QString &queue)
 {
-    if (auto *dialog = progress())
-        dialog->present(dialog->moveOf(queue));
+    if (MovePane *pane = progress() ? progress()->moveOf(queue) : nullptr)
+        Q_EMIT progressRequested(pane);
+    else
+        showProgress();
+}
+
+QList<ProgressPane *> BulkRedriveController::panes() const
+{
+    QList<ProgressPane *> all;
+    for (const auto &list : m_progress) {
+        if (list)
+            all += list->panes();
+    }
+    return all;
 }
 
 ProgressPane *BulkRedriveController::foremost() const

@@ -6,6 +6,7 @@
 #include "letters/letterlist.h"
 #include "letters/letterstore.h"
 #include "plan/runlauncher.h"
+#include "verification/verification.h"
 
 #include <QObject>
 #include <QPointer>
@@ -21,14 +22,14 @@ class ConfirmationDialog;
 class GroupNotes;
 class Journal;
 class PlanReview;
-class ProgressDialog;
+class ProgressList;
 class ProgressPane;
 class RunPane;
 class Session;
 struct SavedPlan;
 
 /*! From "do this to all of them" to the run: asks in a PlanReview, lets the session carry the plan out, and keeps the
-   progress dialog, which opens only on request. A connection has one run at a time, beside those that are scheduled or
+   progress of the runs. A connection has one run at a time, beside those that are scheduled or
    wait for a recovery. GUI thread. */
 class BulkRedriveController : public QObject
 {
@@ -59,11 +60,11 @@ public:
     RedriveRunner *beginOn(Session &session, const SavedPlan &plan, std::optional<EpochMs> at, Recorder record = {});
     //! Gives the notes on causes, "Remember" and "Save plan" to a review that the caller opens itself.
     void equip(PlanReview *review);
-    [[nodiscard]] ProgressDialog *progressOf(const Session *session) const; //!< null: nothing was begun there yet
+    [[nodiscard]] ProgressList *progressOf(const Session *session) const; //!< null: nothing was begun there yet
+    [[nodiscard]] QList<ProgressPane *> panes() const; //!< of all connections
     [[nodiscard]] bool hasOpenRun(const Session *session) const;
     //! The run and the moves of the connection that is shown.
     void showProgress();
-    void showRun();
     void showMove(const QString &queue); //!< the same, with the move out of \a queue in front
     //! Resumes an interrupted run of the connection that is shown.
     void resume(const RunKeeper::Rest &rest);
@@ -75,8 +76,8 @@ public:
 Q_SIGNALS:
     void lineChanged();
     void runStarted(dlo::RedriveRunner *run);
-    void runsRequested();
-    void trashRequested();
+    void progressRequested(dlo::ProgressPane *pane); //!< to be shown on the History page
+    void actionRequested(dlo::RedriveId action); //!< likewise
     void undoRequested(const dlo::RunRecord &run); //!< of a delete
     void moveRequested(); //!< PlanReview::moveRequested()
     //! ReviewDialog::exportRequested(), with the messages under review. Empty for a plan from a file.
@@ -95,8 +96,8 @@ private:
                              Recorder record = {});
     void askToRetry(RunPane *pane, Session *session, std::chrono::milliseconds duration);
     void followMoves();
-    [[nodiscard]] ProgressDialog *progress() const; //!< of the session that is set
-    ProgressDialog &ensureProgress(Session &session);
+    [[nodiscard]] ProgressList *progress() const; //!< of the session that is set
+    ProgressList &ensureProgress(Session &session);
 
     Journal &m_journal;
     QWidget *m_window;
@@ -104,7 +105,7 @@ private:
     std::function<QString()> m_listFilter;
     QPointer<Session> m_session;
     QPointer<ConfirmationDialog> m_question;
-    std::vector<QPointer<ProgressDialog>> m_progress; //!< one a session
+    std::vector<QPointer<ProgressList>> m_progress; //!< one a session
 };
 
 } // namespace dlo

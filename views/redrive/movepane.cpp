@@ -29,7 +29,7 @@ MovePane::MovePane(const QString &queue, Session *session, QWidget *parent)
     , m_bar(progressBar("moveProgressBar"_L1, tr("Redrive progress"), this))
     , m_text(wrappedLabel("moveProgressText"_L1, this))
     , m_note(wrappedLabel("moveProgressNote"_L1, this))
-    , m_stop(plainButton("moveProgressStop"_L1, tr("&Stop redrive"), this))
+    , m_stop(plainButton("moveProgressStop"_L1, tr("Stop redrive"), this))
 {
     setObjectName("moveProgress"_L1);
     setWindowTitle(tr("Server-side redrive: %1").arg(visible(queue)));
@@ -44,15 +44,14 @@ void MovePane::buildLayout()
 {
     m_banner->setClosable(false);
     auto *column = new QVBoxLayout(this);
-    column->setContentsMargins(0, 8, 0, 0);
+    column->setContentsMargins({});
     column->setSpacing(8);
     column->addWidget(m_banner);
     column->addWidget(m_what);
     column->addWidget(m_bar);
     column->addWidget(m_text);
     column->addWidget(m_note);
-    column->addStretch(1);
-    column->addWidget(buttonRow({m_stop}));
+    column->addWidget(m_stop, 0, Qt::AlignLeading);
 }
 
 std::optional<MoveTask> MovePane::task() const

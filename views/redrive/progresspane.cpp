@@ -4,8 +4,6 @@
 #include "views/redrive/progresspane.h"
 
 #include <QDateTime>
-#include <QDialogButtonBox>
-#include <QPushButton>
 
 namespace dlo {
 
@@ -20,13 +18,10 @@ ProgressPane::ProgressPane(QWidget *parent)
     });
 }
 
-QWidget *ProgressPane::buttonRow(const QList<QPushButton *> &actions)
+void ProgressPane::setConnection(const QString &profileId, const QString &name)
 {
-    auto *buttons = new QDialogButtonBox(QDialogButtonBox::Close, this);
-    for (auto *button : actions)
-        buttons->addButton(button, QDialogButtonBox::ActionRole);
-    connect(buttons, &QDialogButtonBox::rejected, this, &ProgressPane::closeRequested);
-    return buttons;
+    m_connection = profileId;
+    m_connectionName = name;
 }
 
 } // namespace dlo

@@ -7,11 +7,9 @@
 
 #include <QWidget>
 
-class QPushButton;
-
 namespace dlo {
 
-//! A page of the ProgressDialog: how far one piece of work on many letters is. Its window title names the work.
+//! The progress and controls of a run or a server-side redrive, for the History page. Its window title names the work.
 class ProgressPane : public QWidget
 {
     Q_OBJECT
@@ -35,16 +33,16 @@ public:
     virtual void stop() = 0;
     //! In ms since the epoch; 0 while it is open.
     [[nodiscard]] qint64 endedAt() const { return m_endedAt; }
+    void setConnection(const QString &profileId, const QString &name);
+    [[nodiscard]] const QString &connection() const { return m_connection; }
+    [[nodiscard]] const QString &connectionName() const { return m_connectionName; }
 
 Q_SIGNALS:
     void progressed(); //!< status() or controls() may have changed
-    void closeRequested();
-
-protected:
-    //! \a actions beside "Close". None of them is pressed by a stray Return.
-    [[nodiscard]] QWidget *buttonRow(const QList<QPushButton *> &actions);
 
 private:
+    QString m_connection;
+    QString m_connectionName;
     qint64 m_endedAt = 0;
 };
 

@@ -4,7 +4,6 @@
 #include "views/redrive/restorecontroller.h"
 
 #include "journal/entries/priorremoval.h"
-#include "journal/entries/restores.h"
 #include "journal/entries/runentries.h"
 #include "session/brokerkey.h"
 #include "session/profilestore.h"
@@ -38,14 +37,10 @@ RestoreController::RestoreController(Workspace &workspace, BulkRedriveController
     , m_redrives(redrives)
     , m_window(window)
 {
-    connect(&redrives, &BulkRedriveController::undoRequested, this,
-            [this](const RunRecord &run) { loadRun(run.id, canRestore(run) ? Purpose::Restore : Purpose::Redrive); });
+    connect(&redrives, &BulkRedriveController::undoRequested, this, [this](const RunRecord &run) {
+        bringBackRun(run.id, canRestore(run) ? Purpose::Restore : Purpose::Redrive);
+    });
     workspace.forEachSession(this, &RestoreController::watch);
-}
-
-bool RestoreController::canRestore(const JournalEntry &entry)
-{
-    return isRestorable(entry);
 }
 
 bool RestoreController::canRestore(const RunRecord &run)
@@ -54,29 +49,14 @@ bool RestoreController::canRestore(const RunRecord &run)
         && restoreMethodOf(run.broker, run.firstLetter) != RestoreMethod::None;
 }
 
-bool RestoreController::isRestore(const JournalEntry &entry)
-{
-    return dlo::isRestore(entry);
-}
-
 void RestoreController::restore(const std::vector<qint64> &entryIds)
 {
     load({entryIds.begin(), entryIds.end()}, Purpose::Restore);
 }
 
-void RestoreController::restoreRun(qint64 runId)
-{
-    loadRun(runId, Purpose::Restore);
-}
-
 void RestoreController::redrive(const std::vector<qint64> &entryIds)
 {
     load({entryIds.begin(), entryIds.end()}, Purpose::Redrive);
-}
-
-void RestoreController::redriveRun(qint64 runId)
-{
-    loadRun(runId, Purpose::Redrive);
 }
 
 void RestoreController::undoDelete(const LetterKey &letter)
@@ -92,7 +72,7 @@ void RestoreController::watch(Session *session)
         Qt::QueuedConnection);
 }
 
-QCoro::Task<> RestoreController::loadRun(qint64 runId, Purpose purpose)
+QCoro::Task<> RestoreController::bringBackRun(qint64 runId, Purpose purpose)
 {
     const QPointer self(this);
     const auto ids = co_await runentries::ids(&m_workspace.journal(), runId);

@@ -27,17 +27,13 @@ public:
     //! Dialogs belong to \a window.
     RestoreController(Workspace &workspace, BulkRedriveController &redrives, QWidget *window);
 
-    //! A finished delete on a broker that can take the message back. No I/O.
-    [[nodiscard]] static bool canRestore(const JournalEntry &entry);
+    //! A finished delete on a broker that can take the messages back. No I/O.
     [[nodiscard]] static bool canRestore(const RunRecord &run);
-    //! For a run, see RunRecord::isRestore. A reopened record has neither an entry nor a run. No I/O.
-    [[nodiscard]] static bool isRestore(const JournalEntry &entry);
 
     // The IDs are those of the journal, in any order.
     void restore(const std::vector<qint64> &entryIds);
-    void restoreRun(qint64 runId);
     void redrive(const std::vector<qint64> &entryIds);
-    void redriveRun(qint64 runId);
+    QCoro::Task<> bringBackRun(qint64 runId, TrashSelection::Purpose purpose);
     //! Of the latest delete of \a letter on the current connection: restore() if possible, otherwise redrive().
     void undoDelete(const LetterKey &letter);
 
@@ -49,7 +45,6 @@ private:
     using Purpose = TrashSelection::Purpose;
 
     void watch(Session *session);
-    QCoro::Task<> loadRun(qint64 runId, Purpose purpose);
     QCoro::Task<> loadDelete(QString broker, LetterKey letter);
     QCoro::Task<> load(QList<qint64> ids, Purpose purpose);
     void connectFor(TrashSelection selection);

@@ -7,14 +7,13 @@
 #include "session/session.h"
 #include "views/redrive/bulkredrivecontroller.h"
 #include "views/redrive/plancontroller.h"
-#include "views/redrive/runscontroller.h"
 #include "views/common/windowactions.h"
 
 #include <QWidget>
 
 namespace dlo {
 
-RunActions::RunActions(const WindowActions &actions, BulkRedriveController &flow, RunsController &runs, QWidget *window)
+RunActions::RunActions(const WindowActions &actions, BulkRedriveController &flow, QWidget *window)
     : QObject(window)
     , m_actions(actions)
     , m_flow(flow)
@@ -24,9 +23,6 @@ RunActions::RunActions(const WindowActions &actions, BulkRedriveController &flow
     connect(actions.importLetters, &QAction::triggered, m_plans, &PlanController::importLetters);
     connect(actions.applyEditedExport, &QAction::triggered, m_plans, &PlanController::applyEditedExport);
     connect(actions.showProgress, &QAction::triggered, &flow, &BulkRedriveController::showProgress);
-    connect(actions.listRuns, &QAction::triggered, &runs, &RunsController::open);
-    connect(&runs, &RunsController::resumeRequested, &flow, &BulkRedriveController::resume);
-    connect(&flow, &BulkRedriveController::runsRequested, &runs, &RunsController::open);
     connect(&flow, &BulkRedriveController::moveRequested, actions.moveAll, &QAction::trigger);
     connect(&flow, &BulkRedriveController::lineChanged, this, &RunActions::reflect);
     reflect();

@@ -11,16 +11,14 @@ namespace dlo {
 
 class BulkRedriveController;
 class PlanController;
-class RunsController;
 class WindowActions;
 
-//! What the menu offers about the run of the connection that is shown, and about plans and letters from files: possible
-//! or not, and then it says why; and about all runs, those that were interrupted among them.
+//! The commands for the current connection's run, and for plans and messages from files.
 class RunActions final : public QObject
 {
     Q_OBJECT
 public:
-    RunActions(const WindowActions &actions, BulkRedriveController &flow, RunsController &runs, QWidget *window);
+    RunActions(const WindowActions &actions, BulkRedriveController &flow, QWidget *window);
 
 private:
     void reflect();

@@ -11,7 +11,7 @@
 #include "session/workspace.h"
 #include "views/common/dialogparts.h"
 #include "views/redrive/bulkredrivecontroller.h"
-#include "views/redrive/progressdialog.h"
+#include "views/redrive/progresslist.h"
 #include "views/redrive/restorecontroller.h"
 #include "views/redrive/runpane.h"
 #include "views/text/restoretexts.h"
@@ -99,7 +99,7 @@ Session *RunCard::shownSession() const
     return m_ownSession ? m_ownSession->get() : m_flow ? m_flow->session() : nullptr;
 }
 
-ProgressDialog *RunCard::progress() const
+ProgressList *RunCard::progress() const
 {
     return m_flow ? m_flow->progressOf(shownSession()) : nullptr;
 }
@@ -281,7 +281,7 @@ void RunCard::showButtons(const ProgressPane *pane)
     m_undo->setVisible(summary && summary->run.action == RedriveAction::Remove && !summary->run.isWorkedOn
                        && summary->run.counts.of(RowState::Done) > 0);
     m_details->setText(pane && pane->status().kind == RunStatus::Kind::Halted ? tr("Review…") : tr("Details…"));
-    m_details->setVisible(pane || (summary && summary->entry == 0));
+    m_details->setVisible(pane || summary);
 }
 
 void RunCard::showStatus(const RunStatus &status)
@@ -329,14 +329,10 @@ void RunCard::showDetails()
 {
     if (!m_flow)
         return;
-    const RunPane *run = latestRun();
-    const auto &summary = m_latest->summary();
-    if (shownPane())
-        return progress()->present();
-    if (summary && run && run->run() && run->run()->run() == summary->run.id)
-        return progress()->present(latestRun());
-    makeCurrent();
-    Q_EMIT m_flow->runsRequested();
+    if (ProgressPane *pane = shownPane())
+        Q_EMIT m_flow->progressRequested(pane);
+    else if (const auto &summary = m_latest->summary())
+        Q_EMIT m_flow->actionRequested(summary->id());
 }
 
 QSize RunCard::sizeHint() const

@@ -21,7 +21,7 @@ class RepeatFailureMonitor;
 class LatestRedrive;
 class BulkRedriveController;
 class PlainLabel;
-class ProgressDialog;
+class ProgressList;
 class ProgressPane;
 class RunPane;
 class Session;
@@ -56,7 +56,7 @@ private:
     QToolButton *addButton(const char *name, const QString &text);
     void watch(Session *session);
     [[nodiscard]] Session *shownSession() const;
-    [[nodiscard]] ProgressDialog *progress() const; //!< may be null
+    [[nodiscard]] ProgressList *progress() const; //!< may be null
     [[nodiscard]] RunPane *latestRun() const; //!< may be null
     void makeCurrent(); //!< for the windows that show only the current connection
     void buildLayout();

@@ -8,17 +8,13 @@
 #include "repeats/redrivesummary.h"
 #include "views/common/banner.h"
 #include "views/common/dialogparts.h"
-#include "views/common/rowtable.h"
-#include "views/common/visibledelegate.h"
-#include "views/redrive/columnfitter.h"
-#include "views/redrive/runtablemodel.h"
 #include "views/text/pacingtexts.h"
 #include "views/text/runtexts.h"
 #include "views/text/visibletext.h"
 #include "views/text/preflightsentences.h"
+#include "views/common/style.h"
 
 #include <QAction>
-#include <QCheckBox>
 #include <QDateTime>
 #include <QMenu>
 #include <QProgressBar>
@@ -34,22 +30,16 @@ namespace dlo {
 RunPane::RunPane(RedriveRunner *run, QWidget *parent)
     : ProgressPane(parent)
     , m_run(run)
-    , m_rows(new RunTableModel(run, this))
     , m_banner(hiddenBanner("runBanner"_L1, this))
     , m_warnings(hiddenBanner("runWarnings"_L1, this))
     , m_state(elidedLabel("runState"_L1, this))
     , m_counts(wrappedLabel("runCounts"_L1, this))
-    , m_empty(wrappedLabel("runEmpty"_L1, this))
     , m_bar(progressBar("runBar"_L1, tr("Redrive progress"), this))
-    , m_table(new QTableView(this))
-    , m_trouble(checkBox("runTrouble"_L1, tr("Only pr&oblems"), this))
-    , m_onlyDied(checkBox("runOnlyDied"_L1, tr("Only repeat &failures"), this))
     , m_pause(plainButton("runPause"_L1, {}, this))
-    , m_stop(plainButton("runStop"_L1, tr("&Stop"), this))
-    , m_again(plainButton("runAgain"_L1, tr("Re&try failed…"), this))
-    , m_retry(plainButton("runRetry"_L1, tr("Redrive &when it recovers"), this))
-    , m_rest(plainButton("runRest"_L1, tr("Send the rest wit&hout pacing"), this))
-    , m_showTrash(new QAction(tr("Show in trash"), this))
+    , m_stop(plainButton("runStop"_L1, tr("Stop"), this))
+    , m_again(plainButton("runAgain"_L1, tr("Retry failed…"), this))
+    , m_retry(plainButton("runRetry"_L1, tr("Redrive when it recovers"), this))
+    , m_rest(plainButton("runRest"_L1, tr("Send the rest without pacing"), this))
 {
     setObjectName("runPane"_L1);
     setWindowTitle(runtexts::title(run->plan().action, run->counts().matched(), runtexts::settlement(*run)));
@@ -67,17 +57,6 @@ RunPane::RunPane(RedriveRunner *run, QWidget *parent)
     for (const int hours : {1, 4, 12, 24})
         m_retry->menu()->addAction(tr("Try for %Ln hour(s)", nullptr, hours), this,
                                    [this, hours] { Q_EMIT retryRequested(std::chrono::hours(hours)); });
-    connect(m_showTrash, &QAction::triggered, this, &RunPane::trashRequested);
-    connect(m_trouble, &QCheckBox::toggled, this, [this](bool on) {
-        if (on)
-            m_onlyDied->setChecked(false);
-        chooseShown();
-    });
-    connect(m_onlyDied, &QCheckBox::toggled, this, [this](bool on) {
-        if (on)
-            m_trouble->setChecked(false);
-        chooseShown();
-    });
     setUpDelay(m_later, std::chrono::milliseconds(500), this, &RunPane::readVerdict);
     m_clock.setInterval(1000);
     connect(&m_clock, &QTimer::timeout, this, &RunPane::reflect);
@@ -87,38 +66,19 @@ RunPane::RunPane(RedriveRunner *run, QWidget *parent)
 void RunPane::buildLayout()
 {
     m_banner->setClosable(false);
-    m_table->setObjectName("runTable"_L1);
-    m_table->setAccessibleName(tr("Messages in this run"));
-    setUpRowTable(m_table); // first, because a new row height resizes every row
-    m_table->setModel(m_rows);
-    m_table->setItemDelegate(new VisibleDelegate(m_table));
-    m_table->horizontalHeader()->setDefaultAlignment(Qt::AlignLeft | Qt::AlignVCenter);
-    new ColumnFitter(m_table, RunTableModel::Why);
-    m_onlyDied->hide();
-
-    auto *column = new QVBoxLayout(this);
-    column->setContentsMargins(0, 8, 0, 0);
-    column->setSpacing(8);
+    m_bar->setTextVisible(false);
+    m_bar->setFixedSize(12 * style::gap, style::gap);
+    auto *row = new QHBoxLayout;
+    row->setSpacing(style::gap);
+    row->addWidget(m_bar);
+    row->addWidget(m_state, 1);
+    for (QPushButton *button : {m_pause, m_retry, m_rest, m_stop, m_again})
+        row->addWidget(button, 0, Qt::AlignLeading);
+    QVBoxLayout *column = innerColumn(this, style::smallGap);
     column->addWidget(m_warnings);
     column->addWidget(m_banner);
-    column->addWidget(m_bar);
-    column->addWidget(m_state);
+    column->addLayout(row);
     column->addWidget(m_counts);
-    auto *filters = new QHBoxLayout;
-    filters->setSpacing(16);
-    filters->addWidget(m_trouble);
-    filters->addWidget(m_onlyDied);
-    filters->addStretch(1);
-    column->addLayout(filters);
-    column->addWidget(m_table, 1);
-    column->addWidget(m_empty);
-    auto *exported = hiddenBanner("runExported"_L1, this);
-    auto *save = new RunExportButton([this] { return m_rows->results(); }, this);
-    connect(save, &RunExportButton::finished, exported, [exported](const QString &sentence, bool isSaved) {
-        exported->show(isSaved ? Banner::Kind::Info : Banner::Kind::Error, {sentence, {}});
-    });
-    column->addWidget(exported);
-    column->addWidget(buttonRow({m_pause, m_retry, m_rest, m_stop, m_again, save}));
 }
 
 bool RunPane::isOpen() const
@@ -254,10 +214,12 @@ void RunPane::reflect()
     m_state->setText(pace.isEmpty() ? runtexts::state(*m_run) : runtexts::state(*m_run) + u" · "_s + pace);
     m_counts->setText(runtexts::counts(counts, m_died, runtexts::settlement(*m_run)));
     const bool waits = m_run->startsAt().has_value();
-    m_pause->setText(waits ? tr("Start &now") : state == State::Paused ? tr("&Resume") : tr("&Pause"));
+    m_pause->setText(waits ? tr("Start now") : state == State::Paused ? tr("Resume") : tr("Pause"));
     m_pause->setEnabled(waits || state == State::Running || state == State::Watching || state == State::Paused);
     m_stop->setEnabled(isOpen() && state != State::Cancelling);
-    m_again->setEnabled(!isOpen() && counts.of(RowState::Failed) > 0);
+    m_again->setVisible(!isOpen() && counts.of(RowState::Failed) > 0);
+    for (QWidget *progress : std::initializer_list<QWidget *>{m_bar, m_state, m_pause, m_stop, m_counts})
+        progress->setVisible(isOpen());
     const RunPacer &pacer = m_run->pacer();
     m_retry->setVisible(m_run->mayRetry() && !m_run->retries().due());
     m_rest->setVisible(pacer.isPaced() && pacer.step() != RunPacer::Step::Canary && isOpen() && !waits);
@@ -282,7 +244,6 @@ void RunPane::reflect()
         else
             m_banner->dismiss();
     }
-    reflectTable();
     Q_EMIT progressed();
 }
 
@@ -310,16 +271,7 @@ void RunPane::showEnding()
     const bool hasHeld = m_verdict && m_verdict->state() == Verification::State::Held;
     const auto good = deletes || hasHeld ? Banner::Kind::Success : Banner::Kind::Info;
     const auto bad = m_died > 0 ? Banner::Kind::Error : Banner::Kind::Warning;
-    m_banner->show(isWell ? good : bad, message,
-                   deletes && m_run->counts().of(RowState::Done) > 0 ? m_showTrash : nullptr);
-}
-
-void RunPane::chooseShown()
-{
-    m_rows->show(m_trouble->isChecked()        ? RunTableModel::Show::Trouble
-                     : m_onlyDied->isChecked() ? RunTableModel::Show::DiedAgain
-                                               : RunTableModel::Show::All);
-    reflectTable();
+    m_banner->show(isWell ? good : bad, message);
 }
 
 void RunPane::setJournal(Journal &journal)
@@ -348,17 +300,7 @@ QCoro::Task<void> RunPane::readVerdict()
     m_verdict = verdicts.empty() ? std::nullopt : std::optional(verdicts.begin()->second);
     if (before != std::pair(m_died, m_verdict.transform(&Verification::text)) && m_run && !isOpen())
         showEnding();
-    m_rows->setDied({died->keyBegin(), died->keyEnd()});
-    m_onlyDied->setVisible(m_died > 0);
     reflect();
-}
-
-void RunPane::reflectTable()
-{
-    const bool nothing = m_rows->rowCount() == 0;
-    m_empty->setText(m_verdict ? tr("No messages to list. %1.").arg(m_verdict->text()) : tr("No problems so far."));
-    m_empty->setVisible(nothing);
-    m_table->setVisible(!nothing);
 }
 
 } // namespace dlo

@@ -12,20 +12,16 @@
 #include <QPointer>
 #include <QTimer>
 
-class QCheckBox;
 class QProgressBar;
 class QPushButton;
-class QTableView;
 
 namespace dlo {
 
 class Banner;
 class Journal;
 class PlainLabel;
-class RunTableModel;
 
-/*! A run while it goes on and after: how far it is, what became of each letter, and the ways to hold it up. objectName
- * "runPane". */
+//! The progress, controls and result of a run in this window. objectName "runPane".
 class RunPane final : public ProgressPane
 {
     Q_OBJECT
@@ -42,41 +38,33 @@ public:
     void showWarnings(const Findings &findings); //!< of the check before a resume
     //! Of a run that is gone on with: what had ended before, and is none of its rows.
     void setEarlier(const RedriveCounts &counts);
+    [[nodiscard]] bool isResumed() const { return m_earlier.matched() > 0; }
     //! Where it is written down which of what was sent died again. Must outlive this.
     void setJournal(Journal &journal);
 
 Q_SIGNALS:
     void againRequested(); //!< those that failed, as a plan of their own
-    void trashRequested();
     void retryRequested(std::chrono::milliseconds duration); //!< RedriveRunner::retryFor()
 
 private:
     [[nodiscard]] bool isReadyToResume() const; //!< after a lost link
     void buildLayout();
     void reflect();
-    void reflectTable();
     void showEnding();
-    void chooseShown();
     QCoro::Task<void> readVerdict();
     [[nodiscard]] RunStatus finalStatus() const;
 
     QPointer<RedriveRunner> m_run;
-    RunTableModel *m_rows;
     Banner *m_banner;
     Banner *m_warnings;
     PlainLabel *m_state;
     PlainLabel *m_counts;
-    PlainLabel *m_empty;
     QProgressBar *m_bar;
-    QTableView *m_table;
-    QCheckBox *m_trouble;
-    QCheckBox *m_onlyDied;
     QPushButton *m_pause;
     QPushButton *m_stop;
     QPushButton *m_again;
     QPushButton *m_retry;
     QPushButton *m_rest;
-    QAction *m_showTrash;
     sentences::Message m_notBegun;
     QPointer<Journal> m_journal;
     QTimer m_later; //!< the journal changes often while a run goes on

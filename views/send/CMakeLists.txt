@@ -10,8 +10,6 @@ dlo_add_library(NAME views_send ROOT ${PROJECT_SOURCE_DIR}
         effectsview.h
         fidelityview.cpp
         fidelityview.h
-        historywindow.cpp
-        historywindow.h
         leftoutmodel.cpp
         leftoutmodel.h
         namechoice.cpp
@@ -26,10 +24,6 @@ dlo_add_library(NAME views_send ROOT ${PROJECT_SOURCE_DIR}
         reopenprogress.h
         reviewdialog.cpp
         reviewdialog.h
-        unfinishedbatchpane.cpp
-        unfinishedbatchpane.h
-        unfinisheddialog.cpp
-        unfinisheddialog.h
         unlockdialog.cpp
         unlockdialog.h
         trashoffer.cpp

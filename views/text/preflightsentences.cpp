@@ -180,7 +180,7 @@ Message ofHalt(HaltReason reason, int failedAgain)
                 Tr::tr("Agree who will continue. %1").arg(resume)};
     case HaltReason::OrderInDoubt:
         return {Tr::tr("Paused: the remaining messages would overtake one whose outcome is unknown."),
-                Tr::tr("Resolve it first in “Unfinished actions”.") + u' ' + resume};
+                Tr::tr("Resolve it first in “History”.") + u' ' + resume};
     case HaltReason::ServerRedriveRunning:
         return {Tr::tr("Paused: a server-side redrive of this DLQ is running."),
                 Tr::tr("Wait for it to end. %1").arg(resume)};

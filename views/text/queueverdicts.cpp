@@ -53,7 +53,7 @@ Message queueActionRefused(const Verdict &verdict)
                 Tr::tr("Wait for it to finish, then try again.")};
     if (code == VerdictCode::Unresolved)
         return {Tr::tr("%1: an earlier action on this queue has an unknown outcome.").arg(lead),
-                Tr::tr("Resolve it first under “Unfinished actions”.")};
+                Tr::tr("Resolve it first under “History”.")};
     if (code == VerdictCode::Settled)
         return {Tr::tr("The action has already been resolved, possibly together with another one."), {}};
     if (code == VerdictCode::OtherBroker)
@@ -83,7 +83,7 @@ Message purgeFailed(const Verdict &verdict)
 
 Message purgeUnknown(const Verdict &verdict)
 {
-    const auto settle = Tr::tr("Check the DLQ, then record the outcome under “Unfinished actions”.");
+    const auto settle = Tr::tr("Check the DLQ, then record the outcome under “History”.");
     if (verdict.code == VerdictCode::TooEarly)
         return {
             Tr::tr("Dead letters from before the purge remain, but the request is recent and may still take effect."),
@@ -95,7 +95,7 @@ Message purgeUnknown(const Verdict &verdict)
     return {Tr::tr("It is unknown whether the dead letters of %1 were purged. %2")
                 .arg(whose(verdict.letter), because(verdict).trimmed())
                 .trimmed(),
-            Tr::tr("Refresh and check the DLQ, then resolve the outcome under “Unfinished actions”.")};
+            Tr::tr("Refresh and check the DLQ, then resolve the outcome under “History”.")};
 }
 
 Message moveBegun(const Verdict &verdict)
@@ -129,11 +129,11 @@ Message moveUnknown(const Verdict &verdict)
                 Tr::tr("Wait a moment, then resolve it again.")};
     if (verdict.code == VerdictCode::OtherMove)
         return {Tr::tr("The broker reports a server-side redrive at about that time, but it may be a different one."),
-                Tr::tr("Check the queue, then record the outcome under “Unfinished actions”.")};
+                Tr::tr("Check the queue, then record the outcome under “History”.")};
     return {Tr::tr("It is unknown whether the server-side redrive of %1 started. %2")
                 .arg(visible(verdict.letter.queue), because(verdict).trimmed())
                 .trimmed(),
-            Tr::tr("Resolve the outcome under “Unfinished actions”.")};
+            Tr::tr("Resolve the outcome under “History”.")};
 }
 
 } // namespace

@@ -100,7 +100,7 @@ sentences::Message notBegun(const Error &error)
     if (error.code == ErrorCode::PayloadsNotRead)
         return {Tr::tr("Nothing was sent: could not read the remaining messages from the DLQ. %1")
                     .arg(visible(error.serverText)),
-                Tr::tr("Check the connection, then resume the run in “Runs”.")};
+                Tr::tr("Check the connection, then resume the run in “History”.")};
     const bool ofFile = isFileCode(error.code.value()) || error.code == ErrorCode::HeadTooLarge
         || error.code == ErrorCode::LetterTooLarge || error.code == ErrorCode::PlanTooLarge;
     const auto why = ofFile ? error.serverText : sentences::ofError(error).what;
@@ -120,7 +120,7 @@ sentences::Message runError(const Error &error)
         return {Tr::tr("This run has no remaining messages. %1").arg(nothing), {}};
     case ErrorCode::OrderInDoubt:
         return {Tr::tr("Messages in this run would overtake one whose outcome is unknown. %1").arg(nothing),
-                Tr::tr("Resolve it first in “Unfinished actions”.")};
+                Tr::tr("Resolve it first in “History”.")};
     case ErrorCode::RunNotKept:
         return {Tr::tr("This run's plan was not stored because it was too large or contained decrypted values. %1")
                     .arg(nothing),

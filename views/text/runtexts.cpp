@@ -88,8 +88,7 @@ QString ofCode(const RedriveRow &row)
     if (code == VerdictCode::Busy)
         return Tr::tr("Skipped: another window, run or process is using this message.");
     if (code == VerdictCode::Unresolved)
-        return Tr::tr(
-            "Skipped: an earlier action on this message has an unknown outcome. Resolve it in “Unfinished actions”.");
+        return Tr::tr("Skipped: an earlier action on this message has an unknown outcome. Resolve it in “History”.");
     if (code == VerdictCode::Cancelled)
         return {};
     return row.verdict && row.verdict->error ? sentences::ofVerdict(*row.verdict).what : codeName(row);
@@ -368,7 +367,7 @@ QString outlastsUnlock()
 
 QString resolveHint(int messages)
 {
-    return Tr::tr("Resolve %Ln message(s) in “Unfinished actions”.", nullptr, messages);
+    return Tr::tr("Resolve %Ln message(s) in “History”.", nullptr, messages);
 }
 
 sentences::Message ending(const RedriveRunner &run)

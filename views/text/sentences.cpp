@@ -267,7 +267,7 @@ QString whyNot(Reason reason)
     case Reason::NoMessagingPort:
         return Tr::tr("Requires the broker's messaging port, which is unavailable.");
     case Reason::UnknownOutcome:
-        return Tr::tr("An earlier action on this message is unfinished. Resolve it first under “Unfinished actions”.");
+        return Tr::tr("An earlier action on this message is unfinished. Resolve it first under “History”.");
     }
     return {};
 }

@@ -34,11 +34,10 @@ QString because(const Verdict &verdict)
 QString lookThere(const Verdict &verdict)
 {
     if (verdict.action == RedriveAction::Remove)
-        return Tr::tr("Refresh and check the DLQ, then record the outcome under “Unfinished actions”.");
+        return Tr::tr("Refresh and check the DLQ, then record the outcome under “History”.");
     return verdict.newTransactionId.isEmpty()
-        ? Tr::tr("Look for the message in %1, then record whether it arrived under “Unfinished actions”.")
-              .arg(placeOf(verdict))
-        : Tr::tr("Look for the ID %2 in %1, then record whether it arrived under “Unfinished actions”.")
+        ? Tr::tr("Look for the message in %1, then record whether it arrived under “History”.").arg(placeOf(verdict))
+        : Tr::tr("Look for the ID %2 in %1, then record whether it arrived under “History”.")
               .arg(placeOf(verdict), visible(verdict.newTransactionId));
 }
 
@@ -223,11 +222,11 @@ Message sentNotRemoved(const Verdict &verdict)
                 finish};
     if (code == VerdictCode::AmbiguousIdentity)
         return {Tr::tr("The message was sent to %1. %2").arg(place, ambiguousIdentity()),
-                Tr::tr("Do not send it again. Once it has been handled, resolve it under “Unfinished actions”.")};
+                Tr::tr("Do not send it again. Once it has been handled, resolve it under “History”.")};
     if (code == VerdictCode::NotAddressable)
         return {Tr::tr("The message was sent to %1. The dead letter cannot be deleted from here. %2")
                     .arg(place, whyNot(Reason::CannotBeAddressed)),
-                Tr::tr("Do not send it again. Once it has been handled, resolve it under “Unfinished actions”.")};
+                Tr::tr("Do not send it again. Once it has been handled, resolve it under “History”.")};
     if (code == VerdictCode::SettledByHand)
         return {Tr::tr("Resolved manually in the journal: the message arrived in %1. The dead letter has not been "
                        "deleted yet.")
@@ -280,8 +279,7 @@ std::optional<Message> stillUnknown(const Verdict &verdict)
     if (code == VerdictCode::JournalBehind)
         return Message{
             Tr::tr("Nothing was sent, but the journal could not be updated and lists the outcome as unknown."),
-            Tr::tr("Check the data folder's free space and permissions, then resolve the outcome under “Unfinished "
-                   "actions”.")};
+            Tr::tr("Check the data folder's free space and permissions, then resolve the outcome under “History”.")};
     if (code == VerdictCode::TooEarly)
         return Message{
             Tr::tr("The message is still in the DLQ, but the replay request is recent and may still take effect."),
@@ -341,7 +339,7 @@ std::optional<Message> ofMarking(const Verdict &verdict)
     if (verdict.outcome == Outcome::SentNotRemoved)
         return Message{Tr::tr("The message was sent to %1, but the dead letter may not be marked as redriven yet.%2")
                            .arg(placeOf(verdict), because(verdict)),
-                       Tr::tr("Resolve it under “Unfinished actions”. Do not send it again.")};
+                       Tr::tr("Resolve it under “History”. Do not send it again.")};
     if (verdict.outcome == Outcome::Gone)
         return Message{Tr::tr("The message is already handled, or retention removed it. Nothing was done."),
                        Tr::tr("Refresh to update the list.")};

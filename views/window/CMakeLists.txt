@@ -64,4 +64,4 @@ dlo_add_library(NAME views_window ROOT ${PROJECT_SOURCE_DIR}
         windowservices.h
         windowstyle.cpp
         windowstyle.h
-    LINK dlo_views_alerts dlo_views_connections dlo_views_consumers dlo_views_queuesettings dlo_views_drafts dlo_views_export dlo_views_help dlo_views_trash dlo_views_overview dlo_views_find dlo_views_fixes dlo_views_sharing dlo_views_masking dlo_views_tray)
+    LINK dlo_views_alerts dlo_views_connections dlo_views_consumers dlo_views_queuesettings dlo_views_drafts dlo_views_export dlo_views_help dlo_views_history dlo_views_overview dlo_views_find dlo_views_fixes dlo_views_sharing dlo_views_masking dlo_views_tray)

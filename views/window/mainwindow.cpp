@@ -48,7 +48,8 @@
 #include "views/sharing/incidentcontroller.h"
 #include "views/sharing/linkcontroller.h"
 #include "views/text/visibletext.h"
-#include "views/trash/trashcontroller.h"
+#include "views/history/historycontroller.h"
+#include "views/history/historypage.h"
 #include "views/tray/alerttray.h"
 #include "views/tray/closeguard.h"
 #include "views/tray/closingcontroller.h"
@@ -163,6 +164,11 @@ void MainWindow::addPages()
     m_layout->setPage(Page::Overview, [this] { return createOverviewPage(); });
     m_layout->setPage(Page::Queue, [this] { return createQueuePage(); });
     m_layout->setPage(Page::Find, [this] { return createFindPage(); });
+    m_layout->setPage(Page::History, [this] { return &m_services.history->page(); });
+    connect(m_services.history, &HistoryController::pageRequested, this, [this] {
+        m_presence->cancelWatch();
+        m_navigator->goTo(Pane::History);
+    });
     m_layout->setDock(Pane::Activity, [this] {
         m_activity = new ActivityPane(this);
         m_activity->setSession(m_workspace.current());
@@ -170,6 +176,7 @@ void MainWindow::addPages()
         return m_activity;
     });
     connect(m_layout, &WindowLayout::changed, this, [this, wasOverview = false] mutable {
+        m_services.tree->setHistoryShown(m_layout->page() == Page::History);
         const bool isOverview = m_layout->page() == Page::Overview;
         if (std::exchange(wasOverview, isOverview) != isOverview) {
             m_services.tree->setOverviewShown(isOverview);
@@ -224,7 +231,7 @@ QWidget *MainWindow::createFindPage()
     });
     connect(m_findActions.showResults, &QAction::triggered, this, [this] { m_navigator->goTo(Pane::Results); });
     connect(m_find, &FindController::messageRequested, m_links, &LinkController::openFound);
-    connect(m_find, &FindController::entryRequested, m_services.trash, &TrashController::openAt);
+    connect(m_find, &FindController::entryRequested, m_services.history, &HistoryController::showEntry);
     connect(m_find, &FindController::connectRequested, m_services.connections, &ConnectionController::connectTo);
     connect(m_find, &FindController::redriveRequested, redrives, &CombinedRedriveController::ask);
     connect(redrives, &CombinedRedriveController::runStarted, runs, &RunCardList::add);
@@ -355,7 +362,7 @@ void MainWindow::connectLinksAndFiles()
 void MainWindow::connectQueueActions()
 {
     // These are available on every page, but their handlers are connected when the queue page is built.
-    for (QAction *action : {m_actions->decryptionKeys, m_actions->drafts, m_services.letterActions->unfinished()}) {
+    for (QAction *action : {m_actions->decryptionKeys, m_actions->drafts}) {
         connect(action, &QAction::triggered, this, [this, action] {
             if (m_queuePanes)
                 return;
@@ -385,6 +392,8 @@ void MainWindow::connectQueueActions()
             queuePanes().list().focusFilter();
         } else if (m_layout->page() == Page::Find) {
             m_actions->findQueue->trigger();
+        } else if (m_layout->page() == Page::History) {
+            m_services.history->page().focusFilter();
         } else {
             showPane(Pane::Connections);
             m_services.tree->focusFind();
@@ -503,7 +512,8 @@ void MainWindow::connectPreferences()
     connect(preferences, &Preferences::cacheSizeChanged, this, limitCaches);
     limitCaches();
     connect(m_actions->preferences, &QAction::triggered, this, [this, preferences] {
-        (new PreferencesDialog(*preferences, m_services.trash->keeper(), platform::Autostart::ofUser(), this))->open();
+        (new PreferencesDialog(*preferences, m_services.history->keeper(), platform::Autostart::ofUser(), this))
+            ->open();
     });
 }
 

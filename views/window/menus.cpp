@@ -63,9 +63,6 @@ void buildMenus(QMainWindow &window, const WindowActions &actions, const LetterA
                           {{letter.replay(), letter.replayElsewhere(), letter.republish(), actions.moveAll}});
     QAction *fix = sub(Menus::tr("&Fix"), u"menuFix"_s,
                        {{parts.fixes.review, parts.fixes.lookUp, actions.applyEditedExport, letter.healthyFile()}});
-    QAction *history
-        = sub(Menus::tr("&History"), u"menuHistory"_s,
-              {{actions.listRuns, letter.unfinished(), actions.trash}, {actions.showProgress, letter.resolve()}});
     window.menuBar()->addActions({
         sub(Menus::tr("&File"), u"menuFile"_s,
             {{actions.newConnection, connection, actions.decryptionKeys},
@@ -81,7 +78,7 @@ void buildMenus(QMainWindow &window, const WindowActions &actions, const LetterA
         sub(Menus::tr("&Redrive"), u"menuRedrive"_s,
             {{letter.redrive(), method, letter.remove(), actions.reopen},
              {fix},
-             {history},
+             {actions.history},
              {actions.queueSettings, actions.purge},
              {actions.unlock}}),
         sub(Menus::tr("&View"), u"menuView"_s,
@@ -95,6 +92,8 @@ void buildMenus(QMainWindow &window, const WindowActions &actions, const LetterA
     window.addActions({
         sub(Menus::tr("Go to"), u"menuGoTo"_s,
             {parts.goTo, {actions.findQueue, letter.edit(), actions.startPage, actions.overview}}),
+        sub(Menus::tr("History"), u"menuHistory"_s,
+            {{actions.showProgress, letter.unfinished(), letter.resolve(), actions.trash}}),
         sub(Menus::tr("Show or hide"), u"menuPanes"_s, {parts.panes}),
         sub(Menus::tr("Search results"), u"menuResults"_s,
             {{find.showResults, find.open, find.searchMore, find.retry, find.allowRenewal, find.connectMore,
@@ -109,9 +108,7 @@ int countCommands(const QWidget &menu)
 {
     int count = 0;
     for (const QAction *action : menu.actions()) {
-        if (action->menu() && action->menu()->objectName() == "menuHistory"_L1)
-            ++count;
-        else if (!action->isSeparator())
+        if (!action->isSeparator())
             count += action->menu() ? countCommands(*action->menu()) : 1;
     }
     return count;

@@ -19,7 +19,8 @@ enum class Pane : std::uint8_t
     Activity,
     Alerts,
     Overview,
-    Results //!< of a search; it has no such shortcut
+    Results, //!< of a search; it has no such shortcut
+    History //!< nor has this
 };
 
 //! What the main window shows beside the sidebar.
@@ -28,7 +29,8 @@ enum class Page : std::uint8_t
     Start,
     Overview,
     Queue,
-    Find
+    Find,
+    History
 };
 
 } // namespace dlo

@@ -20,8 +20,9 @@ namespace dlo {
 namespace {
 
 //! From left to right and from top to bottom.
-constexpr std::array paneOrder{Pane::Connections, Pane::Overview,       Pane::Results, Pane::Depth,    Pane::Causes,
-                               Pane::Messages,    Pane::ConsumerGroups, Pane::Message, Pane::Activity, Pane::Alerts};
+constexpr std::array paneOrder{Pane::Connections, Pane::Overview, Pane::Results,  Pane::History,
+                               Pane::Depth,       Pane::Causes,   Pane::Messages, Pane::ConsumerGroups,
+                               Pane::Message,     Pane::Activity, Pane::Alerts};
 constexpr int paneCount = int(paneOrder.size());
 
 //! The largest table, tree or editor of \a pane, or else its first control. Null if nothing takes the focus.

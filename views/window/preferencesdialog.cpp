@@ -6,7 +6,7 @@
 #include "views/common/banner.h"
 #include "views/common/dialogparts.h"
 #include "views/text/visibletext.h"
-#include "views/trash/retentionform.h"
+#include "views/history/retentionform.h"
 #include "platform/autostart.h"
 #include "platform/desktop.h"
 

@@ -29,7 +29,7 @@
 #include "views/redrive/restorecontroller.h"
 #include "views/sharing/incidentcontroller.h"
 #include "views/sharing/linkcontroller.h"
-#include "views/trash/trashcontroller.h"
+#include "views/history/historycontroller.h"
 #include "views/tray/closeguard.h"
 #include "views/window/depthcontroller.h"
 #include "views/window/queueheading.h"
@@ -127,10 +127,11 @@ void QueuePanes::connectMessage()
     m_message->setSettings(&m_services.settings);
     m_message->setDecryptionKeys(m_services.keys);
     m_message->setNotes(m_services.notes);
-    m_message->setArchive(&m_services.trash->archive());
+    m_message->setArchive(&m_services.history->archive());
     m_services.masking->setLetterPane(*m_message);
     m_services.closeGuard->setLetterPane(*m_message);
-    connect(m_message, &LetterPane::keptRequested, m_services.trash, &TrashController::openAt);
+    connect(m_message, &LetterPane::keptRequested, m_services.history, &HistoryController::showEntry);
+    connect(m_services.history, &HistoryController::resolved, m_message, &LetterPane::showVerdict);
     connect(m_message, &LetterPane::letterRequested, this, &QueuePanes::showMessages);
     connect(m_message, &LetterPane::letterRequested, m_list, &LettersPane::showLetter);
     connect(m_message, &LetterPane::undoRequested, m_services.restores, &RestoreController::undoDelete);

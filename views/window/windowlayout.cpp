@@ -38,6 +38,20 @@ constexpr QSize preferredWindowSize(1440, 900);
 constexpr QSize minimumWaylandSize(480, 320);
 constexpr QSize frameAllowance(16, 48); // the real frame is known only once the window is shown
 
+std::optional<Page> pageThatIs(Pane pane)
+{
+    switch (pane) {
+    case Pane::Overview:
+        return Page::Overview;
+    case Pane::Results:
+        return Page::Find;
+    case Pane::History:
+        return Page::History;
+    default:
+        return std::nullopt;
+    }
+}
+
 } // namespace
 
 WindowLayout::WindowLayout(QMainWindow &window, QSettings &settings)
@@ -75,14 +89,14 @@ QString WindowLayout::title(Pane pane)
 {
     const std::array titles{tr("Connections"), tr("Failure causes"), tr("Messages"), tr("Consumer groups"),
                             tr("Message"),     tr("DLQ depth"),      tr("Activity"), tr("Alerts"),
-                            tr("Overview"),    tr("Search results")};
+                            tr("Overview"),    tr("Search results"), tr("History")};
     return titles.at(size_t(pane));
 }
 
 QIcon WindowLayout::icon(Pane pane)
 {
-    constexpr std::array names{"tree"_L1,  "warning"_L1,  "queue"_L1, "group"_L1,    "letter"_L1,
-                               "depth"_L1, "activity"_L1, "alert"_L1, "overview"_L1, "find"_L1};
+    constexpr std::array names{"tree"_L1,     "warning"_L1, "queue"_L1,    "group"_L1, "letter"_L1, "depth"_L1,
+                               "activity"_L1, "alert"_L1,   "overview"_L1, "find"_L1,  "history"_L1};
     return lineIcon(names.at(size_t(pane)));
 }
 
@@ -172,10 +186,8 @@ QWidget *WindowLayout::content(Pane pane) const
         return dock->widget();
     if (pane == Pane::Connections)
         return m_sidebar;
-    if (pane == Pane::Overview)
-        return m_pages.value(Page::Overview);
-    if (pane == Pane::Results)
-        return m_pages.value(Page::Find);
+    if (const auto page = pageThatIs(pane))
+        return m_pages.value(*page);
     return queuePage() ? queuePage()->content(pane) : nullptr;
 }
 
@@ -183,10 +195,8 @@ void WindowLayout::show(Pane pane)
 {
     if (m_docks.contains(pane))
         return showDock(pane);
-    if (pane == Pane::Overview)
-        return showPage(Page::Overview);
-    if (pane == Pane::Results)
-        return showPage(Page::Find);
+    if (const auto page = pageThatIs(pane))
+        return showPage(*page);
     if (pane == Pane::Connections) {
         m_sizes.isSidebarOpen = true;
         return applySizes();

@@ -5,7 +5,7 @@
 
 #include "session/session.h"
 #include "views/text/sentences.h"
-#include "views/redrive/runscontroller.h"
+#include "views/history/runscontroller.h"
 
 #include <QAction>
 #include <QDateTime>
@@ -17,13 +17,14 @@ using namespace Qt::StringLiterals;
 
 namespace dlo {
 
-WindowNotice::WindowNotice(RunsController &runs, QAction *unfinished, QAction *listRuns, QWidget *parent)
+WindowNotice::WindowNotice(RunsController &runs, QWidget *parent)
     : Banner(parent)
     , m_runs(runs)
-    , m_unfinished(unfinished)
-    , m_listRuns(listRuns)
+    , m_review(new QAction(tr("Show in History"), this))
 {
     setObjectName("windowNotice"_L1);
+    connect(m_review, &QAction::triggered, this, &WindowNotice::unfinishedRequested);
+    connect(m_review, &QAction::triggered, this, &Banner::dismiss);
     connect(&runs, &RunsController::interruptedChanged, this, [this] {
         m_told = false;
         tell();
@@ -83,12 +84,9 @@ void WindowNotice::tell()
         what.append(tr("%Ln action(s) are incomplete or have an unknown outcome.", nullptr, int(open)));
         next.append(tr("Resolve unfinished actions before you send anything again."));
     }
-    if (runs > 0) {
+    if (runs > 0)
         what.append(tr("%Ln run(s) were interrupted.", nullptr, runs));
-        next.append(tr("You can resume under “Runs”."));
-    }
-    show(Kind::Warning, {what.join(u' '), next.join(u' ')}, open > 0 ? m_unfinished : m_listRuns,
-         open > 0 && runs > 0 ? m_listRuns : nullptr);
+    show(Kind::Warning, {what.join(u' '), next.join(u' ')}, m_review);
 }
 
 } // namespace dlo

@@ -19,8 +19,7 @@ class WindowNotice final : public Banner
 {
     Q_OBJECT
 public:
-    //! \a unfinished and \a listRuns: the ways to see to them.
-    WindowNotice(RunsController &runs, QAction *unfinished, QAction *listRuns, QWidget *parent);
+    WindowNotice(RunsController &runs, QWidget *parent);
 
     void setSession(Session *session); //!< that is shown; may be null
     void showError(const Error &error);
@@ -29,12 +28,14 @@ public:
     //! Of an error: it was tried again.
     void forgetError();
 
+Q_SIGNALS:
+    void unfinishedRequested();
+
 private:
     void tell();
 
     RunsController &m_runs;
-    QAction *m_unfinished;
-    QAction *m_listRuns;
+    QAction *m_review;
     QPointer<Session> m_session;
     qint64 m_since = 0; //!< ms since the epoch, when the session was first shown
     bool m_told = false; //!< of it

@@ -20,10 +20,9 @@
 #include "views/redrive/restorecontroller.h"
 #include "views/redrive/runactions.h"
 #include "views/redrive/runcard.h"
-#include "views/redrive/runscontroller.h"
-#include "views/send/historywindow.h"
+#include "views/history/runscontroller.h"
 #include "views/text/componentsentences.h"
-#include "views/trash/trashcontroller.h"
+#include "views/history/historycontroller.h"
 #include "views/tray/closeguard.h"
 #include "views/tray/closingcontroller.h"
 #include "views/window/statusline.h"
@@ -59,16 +58,16 @@ WindowServices::WindowServices(QMainWindow &owner, Workspace &openWorkspace, QSe
     , restores(new RestoreController(workspace, *redrives, &window))
     , runs(new RunsController(workspace.journal(), &window))
     , runCard(new RunCard(workspace, *redrives, &window))
-    , notice(new WindowNotice(*runs, letterActions->unfinished(), actions->listRuns, &window))
+    , notice(new WindowNotice(*runs, &window))
     , exports(new ExportController(actions->exportLetters, settings, &window))
     , masking(new MaskingController(workspace, settings, &window))
     , closing(new ClosingController(workspace, *exports, &window))
     , closeGuard(new CloseGuard(workspace, *closing, &window))
     , purge(new PurgeController(actions->purge, *exports, &window))
     , moves(new MoveController(*actions, &window))
-    , trash(new TrashController(workspace, settings, *redrives, &window))
+    , history(new HistoryController(workspace, settings, *redrives, *runs, &window))
 {
-    trash->setKeyRing(keys->ring());
+    history->setKeyRing(keys->ring());
     savedFixes->load(); // an error is shown by every attempt to change them
     shareKeys();
     connectTree();
@@ -111,11 +110,18 @@ void WindowServices::connectTree() const
 
 void WindowServices::connectRuns() const
 {
-    new HistoryWindow({actions->listRuns, letterActions->unfinished(), actions->trash}, &window);
-    new RunActions(*actions, *redrives, *runs, &window);
+    new RunActions(*actions, *redrives, &window);
     redrives->setNotes(notes);
     runCard->setUnfinishedAction(letterActions->unfinished());
-    QObject::connect(actions->trash, &QAction::triggered, trash, &TrashController::open);
+    QObject::connect(actions->history, &QAction::triggered, history, &HistoryController::show);
+    QObject::connect(actions->trash, &QAction::triggered, history, &HistoryController::showTrash);
+    QObject::connect(letterActions->unfinished(), &QAction::triggered, history, &HistoryController::showUnfinished);
+    QObject::connect(notice, &WindowNotice::unfinishedRequested, history, &HistoryController::showUnfinished);
+    QObject::connect(tree, &ConnectionTreePane::historyRequested, history, &HistoryController::show);
+    QObject::connect(history, &HistoryController::retentionRequested, actions->preferences, &QAction::trigger);
+    QObject::connect(history, &HistoryController::restoreRequested, restores, &RestoreController::restore);
+    QObject::connect(history, &HistoryController::redriveRequested, restores, &RestoreController::redrive);
+    QObject::connect(history, &HistoryController::connectRequested, connections, &ConnectionController::connectTo);
     QObject::connect(purge, &PurgeController::notified, notice, &WindowNotice::showOutcome);
     QObject::connect(restores, &RestoreController::notified, notice, &WindowNotice::showOutcome);
     QObject::connect(restores, &RestoreController::connectRequested, connections, &ConnectionController::connectTo);

@@ -22,6 +22,7 @@ class ConnectionTreePane;
 class DecryptionKeys;
 class ExportController;
 class GroupNotes;
+class HistoryController;
 class LetterActions;
 class MaskingController;
 class MoveController;
@@ -32,7 +33,6 @@ class RunsController;
 class SavedFixes;
 class Session;
 class StatusLine;
-class TrashController;
 class WindowActions;
 class WindowLayout;
 class WindowNotice;
@@ -72,7 +72,7 @@ struct WindowServices
     CloseGuard *closeGuard;
     PurgeController *purge;
     MoveController *moves;
-    TrashController *trash;
+    HistoryController *history;
 
 private:
     void shareKeys() const;

@@ -35,7 +35,7 @@ Statement statement(const TrashQuery &query, bool withPayload)
     Statement made{.sql = u"SELECT %1%2 FROM entries WHERE id<? AND id>=? AND %3"_s.arg(
                        trashColumns(),
                        withPayload ? ", payload, letter_key, encrypted_payload"_L1 : QLatin1StringView(),
-                       journalrow::isTrash),
+                       conditionOf(query.scope)),
                    .values = {}};
     const auto add = [&made](QLatin1StringView condition, const QVariant &value) {
         made.sql += condition;
@@ -68,6 +68,25 @@ TrashedLetter letterOf(const QSqlQuery &row, TrashKeyring &keyring)
 }
 
 } // namespace
+
+QString conditionOf(HistoryScope scope)
+{
+    switch (scope) {
+    case HistoryScope::All:
+        return u"1"_s;
+    case HistoryScope::Redrives:
+        return u"action NOT IN ('remove','purge')"_s;
+    case HistoryScope::Deletes:
+        return u"action IN ('remove','purge')"_s;
+    case HistoryScope::Unfinished:
+        return "step IN "_L1 + journalrow::openSteps;
+    case HistoryScope::FailedAgain:
+        return u"died_at IS NOT NULL"_s;
+    case HistoryScope::Trash:
+        break;
+    }
+    return journalrow::isTrash;
+}
 
 TrashKept keptOf(int kept, bool hasKey)
 {
@@ -111,7 +130,7 @@ Result<TrashPage> page(JournalFile &file, TrashKeyring &keyring, const TrashQuer
                 found.letter.payload = payload ? Slice::of(*payload) : Slice();
                 bytes += found.payloadBytes;
             }
-            if (fateOf(found.entry))
+            if (query.scope != HistoryScope::Trash || fateOf(found.entry))
                 page.letters.push_back(std::move(found));
             if (qsizetype(page.letters.size()) >= most || bytes >= maxPageBytes || until.hasExpired()) {
                 page.next = below;

@@ -15,6 +15,9 @@ namespace dlo::trashfile {
 
 inline constexpr qsizetype maxPageBytes = 4 << 20;
 
+//! The SQL condition for the entries in \a scope.
+[[nodiscard]] QString conditionOf(HistoryScope scope);
+
 //! Does not apply TrashQuery::words. Letters in entries below \a below (nothing: from the newest), at most \a most,
 //! until \a until.
 [[nodiscard]] Result<TrashPage> page(JournalFile &file, TrashKeyring &keyring, const TrashQuery &query,

@@ -14,6 +14,17 @@
 
 namespace dlo {
 
+//! A part of the journal.
+enum class HistoryScope : std::uint8_t
+{
+    All,
+    Redrives,
+    Deletes,
+    Unfinished, //!< interrupted, or with an unknown outcome
+    FailedAgain,
+    Trash
+};
+
 //! Which kept letters are wanted. A value.
 struct TrashQuery
 {
@@ -23,6 +34,7 @@ struct TrashQuery
     std::optional<EpochMs> from = std::nullopt; //!< the action was begun then or later
     std::optional<EpochMs> until = std::nullopt; //!< before
     QTimeZone zone = QTimeZone::UTC; //!< of the times in \c words
+    HistoryScope scope = HistoryScope::Trash;
 
     bool operator==(const TrashQuery &) const = default;
 };

@@ -26,7 +26,7 @@ class HistorySearchTest : public QObject, test::ArchiveFixture
     HistoryCoverage m_coverage;
     qsizetype m_changes = 0; //!< of the latest read
 
-    void take(const HistoryPage &page)
+    void take(const HistoryMatches &page)
     {
         for (const FindHit &hit : page.hits)
             m_hits[hit.action->entry] = hit;
@@ -38,7 +38,7 @@ class HistorySearchTest : public QObject, test::ArchiveFixture
     void update()
     {
         m_changes = 0;
-        QVERIFY(await(m_search->read([this](const HistoryPage &page) { take(page); })));
+        QVERIFY(await(m_search->read([this](const HistoryMatches &page) { take(page); })));
     }
     void search(const QString &text, const HistorySearch::Options &options = {})
     {
@@ -280,7 +280,7 @@ private Q_SLOTS:
         multiply(249);
         std::stop_source stop;
         const auto stopped = await(m_search->read(
-            [&](const HistoryPage &page) {
+            [&](const HistoryMatches &page) {
                 take(page);
                 stop.request_stop();
             },
@@ -292,7 +292,7 @@ private Q_SLOTS:
         QCOMPARE(m_coverage.searched, 250);
 
         removed(sampleLetter(2));
-        auto abandoned = m_search->read([](const HistoryPage &) { QFAIL("The search no longer exists."); });
+        auto abandoned = m_search->read([](const HistoryMatches &) { QFAIL("The search no longer exists."); });
         m_search.reset();
         QCOMPARE(await(std::move(abandoned)).error().kind, ErrorKind::Cancelled);
     }

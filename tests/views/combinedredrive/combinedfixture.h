@@ -14,7 +14,7 @@
 #include "views/redrive/bulkredrivecontroller.h"
 #include "views/redrive/combinedredrivecontroller.h"
 #include "views/review/planreview.h"
-#include "views/redrive/progressdialog.h"
+#include "views/redrive/progresslist.h"
 #include "views/redrive/runcard.h"
 #include "views/redrive/runcardlist.h"
 #include "views/redrive/runpane.h"

@@ -6,6 +6,7 @@
 #include "combinedfixture.h"
 #include "views/redrive/restorecontroller.h"
 #include "views/send/preflightpanel.h"
+#include "journal/entries/restores.h"
 
 namespace dlo::test {
 
@@ -75,12 +76,12 @@ protected:
         QTRY_COMPARE(m_window->card->status().kind, RunStatus::Kind::Clean);
         const RunRecord run = await(m_window->journal.runs())->front();
         QVERIFY(run.isRestore && !RestoreController::canRestore(run));
-        QVERIFY(RestoreController::isRestore(await(m_window->journal.entries())->front()));
-        QVERIFY(std::ranges::none_of(*await(m_window->journal.followed(run.broker, 0)), &RestoreController::isRestore));
+        QVERIFY(isRestore(await(m_window->journal.entries())->front()));
+        QVERIFY(std::ranges::none_of(*await(m_window->journal.followed(run.broker, 0)), &isRestore));
     }
     void expectNothingToRestore(int count)
     {
-        m_restores->restoreRun(m_deleteRun);
+        m_restores->bringBackRun(m_deleteRun, TrashSelection::Purpose::Restore);
         QTRY_COMPARE(
             m_notice,
             QStringLiteral("There is nothing to restore. Left out: %1 already restored or redriven.").arg(count));

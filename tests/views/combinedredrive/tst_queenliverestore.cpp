@@ -23,8 +23,8 @@ private Q_SLOTS:
             queen.addDeadLetter(u"orders"_s, u"p"_s, u"tx-%1"_s.arg(n), order(n), {u"billing"_s}, u"timeout"_s);
         connectTo(queen.endpoint());
         deleteFound(2, "cannot take a dead letter back");
-        QVERIFY(!RestoreController::canRestore(await(m_window->journal.entries())->front()));
-        m_restores->restoreRun(m_deleteRun);
+        QVERIFY(!isRestorable(await(m_window->journal.entries())->front()));
+        m_restores->bringBackRun(m_deleteRun, TrashSelection::Purpose::Restore);
         QTRY_COMPARE(m_notice, u"There is nothing to restore. Left out: 2 that the broker cannot take back."_s);
         QVERIFY(queen.arrived(u"orders"_s).empty());
 
@@ -33,7 +33,7 @@ private Q_SLOTS:
         expectReview(u"2 ready"_s, {u"all-groups"_s});
         confirm();
         expectResult("2 republished");
-        m_restores->redriveRun(m_deleteRun);
+        m_restores->bringBackRun(m_deleteRun, TrashSelection::Purpose::Redrive);
         expectReview(u"2 refused"_s);
         QByteArrayList arrived;
         for (const auto &message : queen.arrived(u"orders"_s))

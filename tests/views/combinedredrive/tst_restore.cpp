@@ -74,7 +74,7 @@ private Q_SLOTS:
         bury(sqs, u"orders"_s, 0);
         redriveFound(1);
         const JournalEntry redrive = await(m_window->journal.entries())->front();
-        m_restores->restoreRun(m_deleteRun);
+        m_restores->bringBackRun(m_deleteRun, TrashSelection::Purpose::Restore);
         expectReview(u"1 ready"_s);
         confirm();
         expectResult("1 restored");
@@ -103,7 +103,7 @@ private Q_SLOTS:
         QTRY_COMPARE(await(m_window->journal.unfinished())->size(), 1U);
         m_window->redrives->current()->run()->cancel();
         QTRY_VERIFY(!m_window->redrives->hasOpenRun(session()));
-        m_restores->restoreRun(m_deleteRun);
+        m_restores->bringBackRun(m_deleteRun, TrashSelection::Purpose::Restore);
         expectReview(u"1 skipped"_s);
         QVERIFY(!shown("planConfirm")->isEnabled());
         QCOMPARE(bodies(sqs, u"dead"_s), orders({0}));
@@ -117,7 +117,7 @@ private Q_SLOTS:
         connectToStub(sqs);
         deleteFound(1, "can be restored");
         const JournalEntry entry = await(m_window->journal.entries())->front();
-        QVERIFY(RestoreController::canRestore(entry) && !RestoreController::isRestore(entry));
+        QVERIFY(isRestorable(entry) && !isRestore(entry));
         ConnectionProfile profile = session()->profile();
         profile.environment = Environment::Production;
         QVERIFY(m_window->workspace.close(profile.id));

@@ -274,7 +274,7 @@ private Q_SLOTS:
 
         table()->selectRow(3);
         press(Qt::Key_Return);
-        QTRY_VERIFY(isShown("trashTable"));
+        QTRY_VERIFY(isShown("historyMessages"));
     }
 
     void theLongestListIsSearchedWhole()

@@ -122,7 +122,6 @@ private Q_SLOTS:
         find<QPushButton>(u"sendConfirm"_s)->click();
         QTRY_VERIFY(bannerShown());
         QTRY_VERIFY(m_pane->actions()->unfinished()->isEnabled());
-        m_pane->actions()->unfinished()->trigger();
         look();
         show(2);
         look();

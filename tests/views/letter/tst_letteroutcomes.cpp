@@ -8,7 +8,6 @@
 #include <QCheckBox>
 #include <QLabel>
 #include <QLineEdit>
-#include <QListWidget>
 #include <QSignalSpy>
 #include <QTimer>
 #include <QToolButton>
@@ -28,7 +27,6 @@ private Q_SLOTS:
 
     void anUnknownOutcomeOffersToFindOut();
     void findingOutNeedsAnUnlockedConnection();
-    void unfinishedActionsCanBeSettled();
     void aVerdictOfAnotherLetterIsShown();
     void theListGoesOnAndTheVerdictSaysOfWhich();
     void anotherLetterCanBeGoneBackTo();
@@ -81,75 +79,10 @@ void TestLetterOutcomes::findingOutNeedsAnUnlockedConnection()
     QVERIFY(!resolve->isEnabled());
     QCOMPARE(m_pane->actions()->whyDisabled(resolve), sentences::whyNot(Reason::ReadOnlyConnection));
     QVERIFY(m_pane->actions()->unfinished()->isEnabled());
-    m_pane->actions()->unfinished()->trigger();
-    QVERIFY(!find<QPushButton>(u"unfinishedFindOut"_s)->isEnabled());
-    QVERIFY(find<QLabel>(u"unfinishedReason"_s)->text().contains(u"read-only"_s));
     m_session->close();
     QTRY_VERIFY(m_pane->actions()->whyDisabled(resolve).contains(u"Not connected"_s)
                 || m_pane->actions()->whyDisabled(resolve).contains(u"unknown outcome"_s));
     QVERIFY(!resolve->isEnabled());
-}
-
-void TestLetterOutcomes::unfinishedActionsCanBeSettled()
-{
-    open();
-    for (const int number : {1, 2}) {
-        show(number);
-        m_broker->pushes.failNext({.kind = ErrorKind::Timeout, .mayHaveHappened = true});
-        m_pane->actions()->republish()->trigger();
-        find<QPushButton>(u"sendConfirm"_s)->click();
-        QTRY_COMPARE(m_session->policy().unfinished().size(), qsizetype(number));
-        QTRY_VERIFY(!m_pane->findChild<QDialog *>(u"sendDialog"_s));
-    }
-    // Their rows go: nothing of them can be selected any more.
-    m_broker->setLetters({m_letters[2]});
-    m_session->refresh();
-    QTRY_COMPARE(m_session->letters().store().size(), qsizetype(1));
-    m_pane->showLetter(std::nullopt);
-    QVERIFY(m_pane->actions()->unfinished()->isEnabled());
-    m_pane->actions()->unfinished()->trigger();
-    auto *list = find<QListWidget>(u"unfinishedList"_s);
-    QCOMPARE(list->count(), 2);
-    QVERIFY2(list->item(0)->text().contains(u"tx-2"_s), qPrintable(list->item(0)->text()));
-    const auto known = find<QLabel>(u"unfinishedKnown"_s)->text();
-    QVERIFY2(known.contains(u"fix-row-2-"_s) && known.contains(u"unknown whether the message was sent"_s),
-             qPrintable(known));
-
-    find<QPushButton>(u"unfinishedFindOut"_s)->click();
-    auto *confirm = m_pane->findChild<QPushButton *>(u"resolveConfirm"_s);
-    QVERIFY(confirm);
-    const auto read = m_broker->pages.count();
-    m_broker->pages.hold();
-    confirm->click();
-    QTRY_VERIFY(m_broker->pages.count() > read);
-    QTRY_COMPARE(m_session->policy().unfinished().size(),
-                 qsizetype(1)); // taken over; the other one must not take its place
-    QVERIFY(find<QLabel>(u"unfinishedKnown"_s)->text().contains(u"fix-row-2-"_s));
-    QCOMPARE(list->count(), 2);
-    m_broker->pages.release();
-    QTRY_VERIFY(bannerShown());
-    QVERIFY2(banner().contains(u"tx-2"_s), qPrintable(banner()));
-    QTRY_VERIFY2(find<QLabel>(u"unfinishedKnown"_s)->text().contains(u"not found in the DLQ"_s),
-                 qPrintable(find<QLabel>(u"unfinishedKnown"_s)->text() + banner()));
-    QTRY_VERIFY(!m_pane->findChild<QDialog *>(u"resolveDialog"_s));
-
-    find<QPushButton>(u"unfinishedNotArrived"_s)->click();
-    auto *settle = m_pane->findChild<QPushButton *>(u"settleConfirm"_s);
-    QVERIFY(settle);
-    QVERIFY(find<QPushButton>(u"settleCancel"_s)->isDefault());
-    QVERIFY(find<QLabel>(u"settleText"_s)->text().contains(u"creates a duplicate"_s));
-    settle->click();
-    QTRY_COMPARE(list->count(), 1);
-    QTRY_VERIFY2(banner().contains(u"did not arrive"_s), qPrintable(banner()));
-    QTRY_VERIFY(!m_pane->findChild<QDialog *>(u"settleDialog"_s));
-    QTRY_VERIFY(find<QPushButton>(u"unfinishedArrived"_s)->isEnabled());
-    QVERIFY(list->item(0)->text().contains(u"tx-1"_s));
-    find<QPushButton>(u"unfinishedArrived"_s)->click();
-    find<QPushButton>(u"settleConfirm"_s)->click();
-    QTRY_VERIFY2(find<QLabel>(u"unfinishedKnown"_s)->text().contains(u"arrived in"_s),
-                 qPrintable(find<QLabel>(u"unfinishedKnown"_s)->text()));
-    QVERIFY(!find<QPushButton>(u"unfinishedNotArrived"_s)->isEnabled()); // it was sent for certain
-    QCOMPARE(m_broker->pushes.count(), 2);
 }
 
 void TestLetterOutcomes::aVerdictOfAnotherLetterIsShown()

@@ -50,6 +50,10 @@ protected:
         m_window->resize(900, 600);
         m_window->show();
         m_flow = new BulkRedriveController(*m_journal, m_window.get());
+        connect(m_flow, &BulkRedriveController::progressRequested, this, [](ProgressPane *pane) {
+            pane->resize(900, 200);
+            pane->show();
+        });
         m_session->open(std::move(broker));
         QTRY_COMPARE(m_session->letters().store().size(), qsizetype(letters));
         QTRY_COMPARE(m_session->loader().state(), LetterLoader::State::Complete);

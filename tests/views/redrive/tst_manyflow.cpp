@@ -14,7 +14,6 @@
 #include <QLineEdit>
 #include <QPlainTextEdit>
 #include <QProgressBar>
-#include <QTableView>
 
 using namespace Qt::StringLiterals;
 using namespace dlo;
@@ -52,7 +51,7 @@ private Q_SLOTS:
         QTRY_COMPARE(m_session->letters().store().size(), qsizetype(0));
         QVERIFY(!find<QPushButton>("runPause")->isEnabled());
         QVERIFY(!find<QPushButton>("runStop")->isEnabled());
-        QVERIFY(!find<QPushButton>("runAgain")->isEnabled());
+        QVERIFY(!find<QPushButton>("runAgain")->isVisibleTo(shownRun()));
         QTRY_VERIFY(!m_session->isBusy());
     }
 
@@ -103,7 +102,7 @@ private Q_SLOTS:
         m_broker->openAll();
         QTRY_COMPARE(run()->state(), RedriveRunner::State::Paused);
         QCOMPARE(text("runState"), u"Paused"_s);
-        QCOMPARE(pause->text(), u"&Resume"_s);
+        QCOMPARE(pause->text(), u"Resume"_s);
         QVERIFY(!m_session->isBusy());
         const auto before = m_broker->replays.calls().size();
         QVERIFY(before < 60);
@@ -138,7 +137,7 @@ private Q_SLOTS:
         QVERIFY(!m_session->isBusy());
         QCOMPARE(m_session->runs().open().size(), size_t(1));
         auto *now = find<QPushButton>("runPause");
-        QCOMPARE(now->text(), u"Start &now"_s);
+        QCOMPARE(now->text(), u"Start now"_s);
         auto *pressed = stop ? find<QPushButton>("runStop") : now;
         QVERIFY(pressed->isEnabled());
         pressed->setFocus();
@@ -161,26 +160,6 @@ private Q_SLOTS:
         QCOMPARE(m_broker->replays.calls().size(), sent);
         QCOMPARE(run()->counts().of(RowState::Done) + run()->counts().of(RowState::NotStarted), qsizetype(60));
         QVERIFY2(text("bannerText").startsWith(u"Stopped."_s), qPrintable(text("bannerText")));
-    }
-
-    void whatFailedIsShownAndTriedAgain()
-    {
-        begin(10);
-        for (int i = 0; i < 2; ++i)
-            m_broker->replays.failNext({.kind = ErrorKind::Rejected, .serverText = u"<b>no</b>"_s});
-        start(RedriveAction::Replay);
-        finish();
-        QCOMPARE(run()->counts().of(RowState::Refused), qsizetype(2));
-        auto *table = find<QTableView>("runTable");
-        QCOMPARE(table->model()->rowCount(), 10);
-        find<QCheckBox>("runTrouble")->click();
-        QCOMPARE(table->model()->rowCount(), 2);
-        QVERIFY(table->model()->index(0, 4).data().toString().contains(u"<b>no</b>"_s));
-        m_flow->showProgress();
-        const QAbstractItemView *view = table;
-        for (int column = 0; column < 4; ++column)
-            QTRY_VERIFY(table->columnWidth(column) >= view->sizeHintForColumn(column));
-        QTRY_COMPARE(table->horizontalHeader()->length(), table->viewport()->width());
     }
 
     //! The same is done again: not without its change, which the first question was asked for.
@@ -255,7 +234,7 @@ private Q_SLOTS:
         QCOMPARE(m_broker->lettersThere().size(), size_t(0));
     }
 
-    void closingItsWindowHidesIt()
+    void aRunGoesOnWhileItIsHidden()
     {
         begin(30);
         m_broker->replays.hold();
@@ -264,7 +243,7 @@ private Q_SLOTS:
         QVERIFY(!shownRun()->isVisible());
         m_flow->showProgress();
         QVERIFY(shownRun()->isVisible());
-        shownRun()->window()->close();
+        shownRun()->hide();
         QVERIFY(!shownRun()->isVisible());
         QTRY_VERIFY2(m_flow->line().contains(u"of 30"_s), qPrintable(m_flow->line()));
         m_broker->openAll();

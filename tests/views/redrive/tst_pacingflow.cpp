@@ -5,7 +5,6 @@
 
 #include "redrive/pacing/runpacer.h"
 #include "support/await.h"
-#include "views/redrive/runscontroller.h"
 
 #include <QCheckBox>
 #include <QDateTime>
@@ -147,31 +146,6 @@ private Q_SLOTS:
         m_broker->openAll();
         QTRY_COMPARE(run()->state(), State::Finished);
         QCOMPARE(m_broker->stored().size(), 30U);
-    }
-
-    void aScheduledRunIsOfferedAgainWithItsTime()
-    {
-        open(6);
-        m_flow->ask(RedriveAction::Replay, entries());
-        find<QCheckBox>("startLater")->click();
-        const auto at = review()->startsAt();
-        confirm();
-        QTRY_VERIFY(shownRun() && run()->startsAt());
-        QVERIFY(!m_flow->hasOpenRun(m_session.get()));
-        delete shownRun();
-        QTRY_COMPARE(test::await(m_journal->interruptedRuns()).value_or(std::vector<RunRecord>()).size(), 1U);
-
-        auto *runs = new RunsController(*m_journal, m_window.get());
-        connect(runs, &RunsController::resumeRequested, m_flow, &BulkRedriveController::resume);
-        runs->setSession(m_session.get());
-        runs->open();
-        QTRY_VERIFY(find<QPushButton>("runsGoOn")->isVisible() && find<QPushButton>("runsGoOn")->isEnabled());
-        find<QPushButton>("runsGoOn")->click();
-        QTRY_VERIFY(find<QPushButton>("goOnConfirm"));
-        find<QPushButton>("goOnConfirm")->click();
-        QTRY_VERIFY(shownRun());
-        QTRY_COMPARE(run()->startsAt(), at);
-        QCOMPARE(m_broker->replays.count(), 0);
     }
 };
 

@@ -28,6 +28,7 @@ class RunCardTest : public QObject, protected WatchFixture
     Q_OBJECT
 
     using Kind = RunStatus::Kind;
+    int m_requests = 0; //!< for the History page
 
     static std::vector<DeadLetter> threeLetters()
     {
@@ -42,6 +43,9 @@ class RunCardTest : public QObject, protected WatchFixture
         m_flow = new BulkRedriveController(*m_journal, m_window.get());
         m_card = new RunCard(*m_workspace, *m_flow, m_window.get());
         m_card->setWatch(*m_watch);
+        connect(m_flow, &BulkRedriveController::actionRequested, m_flow, [this](RedriveId) { ++m_requests; });
+        connect(m_flow, &BulkRedriveController::progressRequested, m_flow, [this] { ++m_requests; });
+        m_requests = 0;
         (new QVBoxLayout(m_window.get()))->addWidget(m_card);
         m_window->resize(900, 60);
         m_window->show();
@@ -63,7 +67,7 @@ class RunCardTest : public QObject, protected WatchFixture
         QTRY_VERIFY2(button(name)->isVisible() && button(name)->isEnabled(), name);
         QTest::keyClick(button(name), Qt::Key_Space);
     }
-    [[nodiscard]] bool isDialogOpen() const { return m_flow->current()->window()->isVisible(); }
+    [[nodiscard]] bool isRunShown() const { return m_requests > 0; }
     void republishAndCheck()
     {
         start({.action = RedriveAction::Republish});
@@ -136,7 +140,7 @@ private Q_SLOTS:
     {
         QVERIFY(!m_card->isVisible());
         republishAndCheck();
-        QVERIFY(!isDialogOpen());
+        QVERIFY(!isRunShown());
         const QString before = text();
         QTRY_VERIFY(text() != before && text().endsWith(u" s ago"_s));
         m_broker->setLetters({dead(9, m_broker->stored().front().transactionId)});
@@ -145,7 +149,7 @@ private Q_SLOTS:
         QCOMPARE(m_card->status().kind, Kind::FailedAgain);
         QTRY_VERIFY(m_card->status().hint.endsWith(u"New errors: again: <b>9</b>"_s));
         press("runCardDetails");
-        QVERIFY(isDialogOpen());
+        QVERIFY(isRunShown());
     }
 
     void survivesARestart()
@@ -155,7 +159,7 @@ private Q_SLOTS:
         launch();
         QTRY_VERIFY2(text().startsWith(u"3 republished · Held (observed) · checked "_s), qPrintable(text()));
         QVERIFY(!button("runCardCheck")->isVisible());
-        const QSignalSpy runs(m_flow, &BulkRedriveController::runsRequested);
+        const QSignalSpy runs(m_flow, &BulkRedriveController::actionRequested);
         press("runCardDetails");
         QCOMPARE(runs.count(), 1);
         m_flow->setSession(nullptr);
@@ -223,7 +227,7 @@ private Q_SLOTS:
         m_broker->openAll();
         QTRY_VERIFY2(text().startsWith(u"Stopped: 2 replayed · 1 not started"_s), qPrintable(text()));
         QCOMPARE(m_card->status().kind, Kind::Incomplete);
-        QVERIFY(!button("runCardStop")->isVisible() && !isDialogOpen());
+        QVERIFY(!button("runCardStop")->isVisible() && !isRunShown());
     }
 
     void aFailedCanaryIsUrgent()
@@ -233,10 +237,10 @@ private Q_SLOTS:
         QTRY_COMPARE(m_card->status().kind, Kind::Halted);
         QCOMPARE(text(), u"Paused: 1 canary message failed again."_s);
         QVERIFY(m_card->toolTip().contains(u"Fix the cause before you send more."_s));
-        QVERIFY(!button("runCardPause")->isVisible()); // Resume is beside the errors, in the dialog
+        QVERIFY(!button("runCardPause")->isVisible()); // Resume is beside the errors, in History
         QCOMPARE(button("runCardDetails")->text(), u"Review…"_s);
         press("runCardDetails");
-        QVERIFY(isDialogOpen());
+        QVERIFY(isRunShown());
     }
 
     void aRunThatCannotStartIsUrgent()
@@ -271,16 +275,13 @@ private Q_SLOTS:
         QVERIFY(!m_card->status().isUrgent() && !button("runCardResolve")->isVisible());
     }
 
-    void aDeleteLinksToTheTrash()
+    void aDeleteOffersUndo()
     {
-        const QSignalSpy trash(m_flow, &BulkRedriveController::trashRequested);
         const QSignalSpy undo(m_flow, &BulkRedriveController::undoRequested);
         start({.action = RedriveAction::Remove, .reason = u"test data"_s});
         press("runCardUndo");
         QCOMPARE(undo.count(), 1);
         QCOMPARE(text(), u"3 deleted"_s);
-        m_flow->current()->findChild<QToolButton *>(u"bannerAction"_s)->click();
-        QCOMPARE(trash.count(), 1);
     }
 
     void onlyHeldIsGreen()

@@ -204,18 +204,6 @@ private Q_SLOTS:
         QCOMPARE(label("redriveMethod"), u"Republish: a replay cannot carry edits."_s);
     }
 
-    void historyHasRunsAndTrash()
-    {
-        trigger("actionTrash");
-        auto *history = m_fixture->find<QDialog>("historyWindow");
-        const QPointer trash = m_fixture->find<QDialog>("trashWindow");
-        QCOMPARE(trash->window(), history);
-        history->findChild<QTabWidget *>()->setCurrentIndex(0);
-        m_fixture->find<QAbstractButton>("runsClose")->click();
-        QVERIFY(!history->isVisible());
-        QTRY_VERIFY(!trash);
-    }
-
     void bracketsCloseAndEditedLinesAreMarked()
     {
         edit("[{\"a\":\"{\"},[");

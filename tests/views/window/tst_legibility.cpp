@@ -164,7 +164,7 @@ class TestLegibility : public QObject
 
     static bool opensAWindow(const QAction *action)
     {
-        const std::array withoutEllipsis{"actionOverview"_L1, "actionManual"_L1, "actionAbout"_L1, "actionShowRun"_L1};
+        const std::array withoutEllipsis{"actionOverview"_L1, "actionManual"_L1, "actionAbout"_L1};
         return action->text().endsWith(u'…') || std::ranges::contains(withoutEllipsis, action->objectName());
     }
 
@@ -365,16 +365,17 @@ private Q_SLOTS:
         QTRY_VERIFY2(card->fullText().contains(u"orders"_s), qPrintable(card->fullText()));
         check(u"run card"_s, window());
         QTRY_COMPARE(card->text(), card->fullText());
-        for (const char *name : {"actionShowRun", "actionListRuns"})
-            openAndCheck(m_fixture->find<QAction>(name));
+        m_fixture->trigger("actionHistory");
+        auto *trash = m_fixture->find<QTableView>("historyMessages");
+        QTRY_VERIFY(m_fixture->find<QWidget>("trashLetterTabs")->isVisible());
+        check(u"history"_s, window());
 
         m_fixture->trigger("actionTrash");
-        auto *trash = m_fixture->find<QTableView>("trashTable");
         QTRY_VERIFY(trash->model()->rowCount() > 0);
         trash->selectRow(0);
-        QTRY_VERIFY(m_fixture->find<QPushButton>("trashPutBack")->isEnabled());
-        checkDialog(u"trash"_s, *trash->window());
-        click("trashPutBack");
+        QTRY_VERIFY(m_fixture->find<QPushButton>("historyRedrive")->isVisible());
+        check(u"trash"_s, window());
+        click("historyRedrive");
         QTRY_VERIFY(QApplication::activeModalWidget());
         check(u"republish from the trash"_s, *topWindow());
         closeWindows();
@@ -398,11 +399,11 @@ private Q_SLOTS:
         QTRY_COMPARE(run->state(), RedriveRunner::State::Paused);
         check(u"paused card"_s, window());
         click("runCardDetails");
-        check(u"paused run"_s, *topWindow());
+        QTRY_VERIFY(m_fixture->find<QWidget>("runPane")->isVisible());
+        check(u"paused run"_s, window());
         m_fixture->find<QPushButton>("runRetry")->menu()->actions().constFirst()->trigger();
         QVERIFY(run->retries().due());
-        check(u"waiting run"_s, *topWindow());
-        check(u"waiting card"_s, window());
+        check(u"waiting run"_s, window());
         expectNoProblems();
     }
 
@@ -482,9 +483,8 @@ private Q_SLOTS:
                 neverOpened.append(action->objectName());
         }
         expectNoProblems();
-        // These need a handled record, a run, which theIncident() has, or an action whose outcome is unknown.
-        QCOMPARE(neverOpened.join(u' '),
-                 u"actionReopen actionFixFromCsv actionUnfinished actionShowRun actionResolve"_s);
+        // These need a handled record, a fix, or an action whose outcome is unknown.
+        QCOMPARE(neverOpened.join(u' '), u"actionReopen actionFixFromCsv actionResolve"_s);
     }
 };
 

@@ -11,8 +11,8 @@
 #include "views/common/plainlabel.h"
 #include "views/redrive/bulkredrivecontroller.h"
 #include "views/redrive/runpane.h"
-#include "views/redrive/runscontroller.h"
-#include "views/send/unfinisheddialog.h"
+#include "views/history/runscontroller.h"
+#include "views/history/actionpane.h"
 
 #include <QAction>
 #include <QListWidget>
@@ -20,6 +20,7 @@
 #include <QTcpServer>
 #include <QTcpSocket>
 #include <QToolButton>
+#include <QTableView>
 
 using namespace Qt::StringLiterals;
 using namespace dlo;
@@ -165,22 +166,24 @@ private Q_SLOTS:
         QTRY_VERIFY(session()->isReady() && session()->policy().unfinished().size() >= unknown);
 
         // The first unknown message is declared to have arrived, so its dead letter goes and the later ones stay.
-        auto *dialog = new UnfinishedDialog(session(), m_fixture->window.get());
-        dialog->show();
-        auto *list = dialog->findChild<QListWidget *>();
-        list->setCurrentRow(list->count() - int(unknown), QItemSelectionModel::ClearAndSelect);
+        m_fixture->find<QAction>("actionUnfinished")->trigger();
+        auto *table = m_fixture->find<QTableView>("historyMessages");
         const auto arrived = std::ssize(m_staging->messages(u"parcels"_s));
-        QCOMPARE(dialog->current()->letter.transactionId, u"t%1"_s.arg(arrived));
+        QTRY_VERIFY(table->model()->rowCount() >= unknown && !table->isColumnHidden(HistoryMessageModel::CopyId));
+        table->selectRow(table->model()->rowCount() - int(unknown));
+        const auto selected = test::await(
+            m_fixture->journal.entry(m_fixture->window->findChild<ActionPane *>()->selectedKeys().value(0)));
+        QCOMPARE(selected.value().letter.transactionId, u"t%1"_s.arg(arrived));
         m_fixture->find<QPushButton>("unfinishedArrivedUpTo")->click();
-        QTRY_VERIFY(dialog->findChild<QPushButton *>("batchConfirm"_L1));
+        QTRY_VERIFY(m_fixture->window->findChild<QPushButton *>("batchConfirm"_L1));
         QTRY_VERIFY(m_fixture->find<QPushButton>("batchConfirm")->isEnabled());
         m_fixture->find<QPushButton>("batchConfirm")->click();
-        QTRY_COMPARE(list->count(), 0);
+        QTRY_VERIFY(session()->policy().unfinished().isEmpty() && table->model()->rowCount() == 0);
         QCOMPARE(m_staging->deadLetters(), messages - arrived - 1);
         QCOMPARE(std::ssize(m_staging->messages(u"parcels"_s)), arrived);
     }
 
-    void theRunsListResolvesBeforeItResumes()
+    void historyResolvesBeforeItResumes()
     {
         republishUntilTheLinkDrops();
         m_profile.url = m_staging->url();
@@ -190,9 +193,10 @@ private Q_SLOTS:
         m_fixture->workspace.open(m_profile.id);
         auto *runs = m_fixture->window->findChild<RunsController *>();
         QTRY_VERIFY(session() && session()->isReady() && runs->interruptedRuns() == 1);
-        runs->open();
-        for (const char *name : {"runsGoOn", "goOnConfirm"}) {
+        m_fixture->find<QAction>("actionHistory")->trigger();
+        for (const char *name : {"historyResume", "goOnConfirm"}) {
             QTRY_VERIFY(m_fixture->window->findChild<QPushButton *>(name)
+                        && m_fixture->find<QPushButton>(name)->isVisible()
                         && m_fixture->find<QPushButton>(name)->isEnabled());
             m_fixture->find<QPushButton>(name)->click();
         }

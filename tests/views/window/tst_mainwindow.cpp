@@ -120,11 +120,10 @@ private Q_SLOTS:
         QVERIFY(!window().findChild<QDialog *>(u"sendDialog"_s));
     }
 
-    void theRunIsFoundFromTheMenu()
+    void theRunIsFoundByItsShortcut()
     {
         m_fixture->open(m_fixture->addProfile(u"payments"_s), test::sampleLetters(3));
         auto *action = m_fixture->find<QAction>("actionShowRun");
-        QVERIFY(m_fixture->find<QMenu>("menuHistory")->actions().contains(action));
         QVERIFY(!action->isEnabled());
         QVERIFY2(action->toolTip().contains(u"This connection has no run or server-side redrive."_s),
                  qPrintable(action->toolTip()));
@@ -140,13 +139,15 @@ private Q_SLOTS:
         confirm->click();
         QTRY_VERIFY(m_fixture->broker->lettersThere().empty());
         QVERIFY(m_fixture->find<QWidget>("runCard")->isVisible());
-        const auto *run = m_fixture->find<QDialog>("progressDialog");
+        const auto *run = m_fixture->find<QWidget>("runPane");
         QVERIFY(!run->isVisible());
         QTRY_VERIFY(action->isEnabled());
         window().activateWindow();
         QVERIFY(QTest::qWaitForWindowActive(&window()));
         QTest::keyClick(&window(), Qt::Key_G, Qt::ControlModifier | Qt::ShiftModifier);
-        QVERIFY(run->isVisible());
+        QTRY_VERIFY(run->isVisible());
+        QVERIFY(m_fixture->find<QWidget>("historyPage")->isAncestorOf(run));
+        QVERIFY(m_fixture->find<QToolButton>("sidebarHistory")->isChecked());
     }
 
     void unfinishedActionsAreToldAtConnecting()
@@ -166,15 +167,14 @@ private Q_SLOTS:
         auto *action = m_fixture->find<QAction>("actionUnfinished");
         QTRY_VERIFY(action->isEnabled());
         QVERIFY2(action->text().contains(u"(2)"_s), qPrintable(action->text()));
-        QVERIFY(m_fixture->find<QMenu>("menuHistory")->actions().contains(action));
         auto *notice = m_fixture->find<QWidget>("windowNotice");
         QTRY_VERIFY(notice->isVisible());
         const auto text = notice->findChild<QLabel *>(u"bannerText"_s)->text();
         QVERIFY2(text.startsWith(u"2 actions are incomplete or have an unknown outcome"_s), qPrintable(text));
         auto *button = notice->findChild<QToolButton *>(u"bannerAction"_s);
-        QVERIFY(button && button->defaultAction() == action);
         button->click();
-        QVERIFY(m_fixture->find<QDialog>("unfinishedDialog")->isVisible());
+        QTRY_VERIFY(m_fixture->find<QWidget>("unfinishedFindOut")->isVisible());
+        QCOMPARE(m_fixture->find<QTableView>("historyMessages")->model()->rowCount(), 2);
     }
 
     void findingAsOneTypes()

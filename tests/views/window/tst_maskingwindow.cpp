@@ -12,6 +12,7 @@
 #include "views/list/lettertableview.h"
 #include "views/payload/payloadeditor.h"
 #include "support/pushrequest.h"
+#include "views/common/plainlabel.h"
 
 #include <QAction>
 #include <QApplication>
@@ -316,13 +317,13 @@ private Q_SLOTS:
         QCOMPARE(stored.front().headers.at("x-token"), "hunter2token");
 
         trigger("actionTrash");
-        auto *trash = find<QTableView>("trashTable");
+        auto *trash = find<QTableView>("historyMessages");
         QTRY_COMPARE(trash->model()->rowCount(), 1);
         trash->selectRow(0);
-        QTRY_VERIFY(find<QLabel>("trashLetterError")->text().contains("no account for ***MASKED***"_L1));
+        QTRY_VERIFY(find<PlainLabel>("trashLetterError")->fullText().contains("no account for ***MASKED***"_L1));
         QCOMPARE(leaksInTabs(find<QTabWidget>("trashLetterTabs")), QString());
         trigger("actionReveal");
-        QTRY_VERIFY(showing(name).contains("trashTable"_L1) && showing(name).contains("trashLetterError"_L1));
+        QTRY_VERIFY(showing(name).contains("historyMessages"_L1) && showing(name).contains("trashLetterError"_L1));
     }
 
     void aFixIsReviewedMaskedAndReportedInTheTicket()

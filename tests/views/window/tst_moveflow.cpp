@@ -94,7 +94,7 @@ private Q_SLOTS:
         QTRY_COMPARE(cardText(), u"In progress: 0 of about 3 redriven"_s);
         QVERIFY(!progress()->isVisible());
         m_fixture->find<QToolButton>("runCardDetails")->click();
-        QVERIFY(progress()->isVisible());
+        QTRY_VERIFY(progress()->isVisible());
         const auto &[asked] = broker().moveStarts.calls().front();
         QCOMPARE(asked.queue, u"orders-dead"_s);
         QCOMPARE(asked.destination, std::optional(u"nobodys"_s));
@@ -145,7 +145,7 @@ private Q_SLOTS:
         m_session->moves().watch({.id = u"m"_s, .queue = u"orders-dead"_s, .state = MoveState::Running});
         QVERIFY(action()->isEnabled());
         action()->trigger();
-        QVERIFY(progress()->isVisible());
+        QTRY_VERIFY(progress()->isVisible());
         QVERIFY(!dialog());
         QCOMPARE(broker().moveStarts.count(), 0);
     }
@@ -347,7 +347,7 @@ private Q_SLOTS:
         QCOMPARE(cell.data(LetterTableModel::SortRole).toString(), u"orders → orders-dead"_s);
     }
 
-    void runAndMovesShareOnePanelAndOneLine()
+    void runAndMovesShareHistoryAndOneLine()
     {
         m_session->moves().watch({.queue = u"nobodys"_s, .state = MoveState::Running, .moved = 7});
         broker().replays.hold();
@@ -357,16 +357,14 @@ private Q_SLOTS:
         QTRY_VERIFY(m_fixture->find<QPushButton>("planConfirm")->isEnabled());
         m_fixture->find<QPushButton>("planConfirm")->click();
         const auto *run = m_fixture->find<QWidget>("runPane");
-        QCOMPARE(run->window(), progress()->window());
         m_fixture->find<QAction>("actionShowRun")->trigger();
-        QVERIFY(run->isVisible() && !progress()->isVisible());
+        QTRY_VERIFY(run->isVisible() && !progress()->isVisible());
         QTRY_VERIFY2(cardText().endsWith(u"0 of 3 · 1 more in progress"_s), qPrintable(cardText()));
         broker().openAll();
         QTRY_COMPARE(cardText(), u"In progress: 7 redriven"_s);
-        run->window()->close();
         m_fixture->find<QAction>("actionShowRun")->trigger();
-        QVERIFY(progress()->isVisible());
-        QCOMPARE(progress()->window()->windowTitle(), u"Server-side redrive: nobodys"_s);
+        QTRY_VERIFY(progress()->isVisible());
+        QCOMPARE(m_fixture->find<PlainLabel>("historyTitle")->fullText(), u"Server-side redrive: nobodys"_s);
     }
 
     void onlyAWholeMoveEndsGreen_data()
@@ -423,7 +421,7 @@ private Q_SLOTS:
     {
         m_session->moves().watch({.queue = u"orders-dead"_s, .state = MoveState::Running});
         action()->trigger();
-        QVERIFY(QTest::qWaitForWindowExposed(progress()->window()));
+        QTRY_VERIFY(progress()->isVisible());
         m_session->moves().watch(
             {.queue = u"orders-dead"_s, .state = MoveState::Failed, .failure = u"no right "_s.repeated(150)});
         const auto *note = m_fixture->find<QLabel>("moveProgressNote");

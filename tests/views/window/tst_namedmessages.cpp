@@ -7,7 +7,6 @@
 #include "support/await.h"
 #include "views/common/plainlabel.h"
 #include "views/export/tickettext.h"
-#include "views/send/unfinisheddialog.h"
 
 #include <QHeaderView>
 #include <QListWidget>
@@ -145,16 +144,17 @@ private Q_SLOTS:
         QCOMPARE(heading(), u"ORD-8813"_s);
     }
 
-    void anUnknownOutcomeHasItsNameAndItsId()
+    void anUnknownOutcomeHasItsName()
     {
         const DeadLetter letter = m_session->letters().letter(2).value();
         m_app->broker->pushes.failNext({.kind = ErrorKind::Timeout, .mayHaveHappened = true});
         const auto request = RedriveRequest::republish(letter, letter.payload.bytes(), letter.home(), true);
         QCOMPARE(test::await(m_session->redriver().execute(request)).outcome, Outcome::Unknown);
         QTRY_COMPARE(m_session->policy().unfinished().size(), 1);
-        const UnfinishedDialog dialog(m_session, nullptr);
-        const auto row = [&dialog] { return dialog.findChild<QListWidget *>()->item(0)->text(); };
-        QTRY_VERIFY2(row().endsWith(u"ORD-8812 · orders › billing, transaction tx-1"), qPrintable(row()));
+        m_app->trigger("actionUnfinished");
+        const QAbstractItemModel *model = m_app->find<QTableView>("historyMessages")->model();
+        const auto row = [model] { return model->index(0, 0).data().toString(); };
+        QTRY_COMPARE(row(), u"ORD-8812"_s);
         maskOrders();
         QVERIFY(!row().contains(u"8812"));
     }

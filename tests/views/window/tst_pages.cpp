@@ -100,7 +100,7 @@ private Q_SLOTS:
 
     void dialogsOpenFromTheStartPage()
     {
-        for (const char *action : {"actionKeys", "actionDrafts", "actionTrash"}) {
+        for (const char *action : {"actionKeys", "actionDrafts"}) {
             m_fixture->restart();
             m_fixture->show();
             m_fixture->trigger(action);

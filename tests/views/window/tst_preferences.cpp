@@ -7,7 +7,7 @@
 #include "views/text/sentences.h"
 #include "views/text/timerange.h"
 #include "views/connections/connectionband.h"
-#include "views/trash/trashcontroller.h"
+#include "views/history/historycontroller.h"
 #include "views/window/preferencesdialog.h"
 #include "platform/autostart.h"
 
@@ -29,7 +29,7 @@ class TestPreferences : public QObject
     QPointer<QDialog> m_dialog;
 
     Preferences &preferences() { return *m_fixture->window->findChild<Preferences *>(); }
-    TrashKeeper &trash() { return m_fixture->window->findChild<TrashController *>()->keeper(); }
+    TrashKeeper &trash() { return m_fixture->window->findChild<HistoryController *>()->keeper(); }
     platform::Autostart autostart() { return platform::Autostart(m_fixture->dir.filePath(u"config"_s)); }
     QString stored(const char *key) { return m_fixture->settings.value(key).toString(); }
     void choose(const char *box, const QString &text) { m_fixture->find<QComboBox>(box)->setCurrentText(text); }

@@ -227,10 +227,9 @@ private Q_SLOTS:
         QTRY_VERIFY(unfinished->isEnabled());
         QTRY_VERIFY2(action()->toolTip().contains(u"unknown outcome"_s), qPrintable(action()->toolTip()));
         unfinished->trigger();
-        auto *list = m_fixture->find<QDialog>("unfinishedDialog")->findChild<QListWidget *>();
-        QCOMPARE(list->count(), 1);
-        QVERIFY2(list->item(0)->text().endsWith(u"Purge: all dead letters in orders"_s),
-                 qPrintable(list->item(0)->text()));
+        const QAbstractItemModel *model = m_fixture->find<QTableView>("historyMessages")->model();
+        QTRY_COMPARE(model->index(0, 0).data(), u"all dead letters in orders"_s);
+        QTRY_VERIFY(m_fixture->find<QWidget>("unfinishedFindOut")->isVisible());
     }
 
     void namesAreShownAsTheyAre()

@@ -1,0 +1,31 @@
+dlo_add_library(NAME views_history ROOT ${PROJECT_SOURCE_DIR}
+    SOURCES
+        columnshares.cpp
+        columnshares.h
+        actionmodel.cpp
+        actionmodel.h
+        actionpane.cpp
+        actionpane.h
+        actiontexts.cpp
+        actiontexts.h
+        historycontroller.cpp
+        historycontroller.h
+        historymessagemodel.cpp
+        historymessagemodel.h
+        historypage.cpp
+        historypage.h
+        maintenancebar.cpp
+        maintenancebar.h
+        resolvebar.cpp
+        resolvebar.h
+        runexportbutton.cpp
+        runexportbutton.h
+        runscontroller.cpp
+        runscontroller.h
+        unfinishedbatchpane.cpp
+        unfinishedbatchpane.h
+        retentionform.cpp
+        retentionform.h
+        trashletterview.cpp
+        trashletterview.h
+    LINK dlo_views_letter dlo_views_list dlo_views_redrive dlo_journal)
