@@ -13,6 +13,7 @@
 #include "letters/search/searchlexer.h"
 #include "letters/search/searchnode.h"
 #include "masking/messagemasker.h"
+#include "find/listfields.h"
 
 #include <QRegularExpression>
 #include <QHash>
@@ -101,7 +102,13 @@ struct FindQuery::Private
             return matchInScope(message);
         auto matches = locateValues(list->values(), *index, message);
         const bool isUntested = matches.empty() && !isPayloadReadable(message);
-        return {std::move(matches), isUntested, fieldWithSubject(message, headerSubject)};
+        const QString headerField = fieldWithSubject(message, headerSubject);
+        for (FieldMatch &match : matches) {
+            if (!headerField.isEmpty() && isDistinctive(values[match.value])
+                && isReferenceBeside(match.field, headerField))
+                match.isNear = true;
+        }
+        return {std::move(matches), isUntested, headerField};
     }
 
     [[nodiscard]] MatchOutcome matchInScope(FieldReader &message) const

@@ -34,7 +34,8 @@ struct FieldMatch
     bool isExact = false;
     bool isDecrypted = false; //!< the excerpt must not reach the disk unasked
     MatchRank rank = MatchRank::Part; //!< Exact if and only if isExact
-    bool isNear = false; //!< of a list: the value is spelled differently here, or is only a part of the field
+    bool isNear
+        = false; //!< of a list: the value is spelled differently here, is a part of the field, or is a reference
 };
 
 struct MatchOutcome

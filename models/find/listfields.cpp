@@ -46,8 +46,11 @@ bool ListFields::counts(const FindHit &hit, const FieldMatch &match) const
 {
     if (match.isNear)
         return false;
-    if (m_query.field() || (m_isProposed && !m_query.needsField(match.value)))
+    if (m_query.field())
         return true;
+    if (m_isProposed && !m_query.needsField(match.value))
+        return hit.name.field.isEmpty() || !isChosen(hit.name.field)
+            || !(isReferenceBeside(match.field, hit.name.field) || refersToOtherMessage(hit, match));
     if (m_chosen.isEmpty() || refersToOtherMessage(hit, match))
         return false;
     return isChosen(match.field) || (m_isProposed && matchesSameSubject(hit, match, m_chosen));
@@ -89,6 +92,11 @@ QString ListFields::propose() const
     for (const FindField &each : m_choices)
         tallies.push_back({each.path, each.values * (m_identifyingKeys.contains(keyOf(each.path)) ? 2 : 1)});
     return proposeField(m_query.header(), tallies);
+}
+
+bool isReferenceBeside(const QString &field, const QString &ownField)
+{
+    return field.startsWith(u'/') && fieldSubject(field) != fieldSubject(ownField);
 }
 
 bool matchesSameSubject(const FindHit &hit, const FieldMatch &match, const QString &field)

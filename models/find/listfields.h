@@ -32,6 +32,9 @@ private:
     mutable QHash<QString, QString> m_keys; //!< caches fieldKey()
 };
 
+//! Whether \a field, such as /replaces, refers to another record in a message whose own ID is in \a ownField.
+[[nodiscard]] bool isReferenceBeside(const QString &field, const QString &ownField);
+
 /*! Whether \a match is in an ID of the same subject as \a field, such as order_number for orderId. A message that is
     named by such an ID is not found by its other ones. */
 [[nodiscard]] bool matchesSameSubject(const FindHit &hit, const FieldMatch &match, const QString &field);

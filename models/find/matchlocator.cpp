@@ -76,6 +76,9 @@ bool isChanceOccurrence(QStringView text, qsizetype from, qsizetype to, MatchRan
 {
     if (rank != MatchRank::Part || isDistinctive(text.sliced(from, to - from)))
         return false;
+    static const QRegularExpression zeroFraction(uR"(\A\.0+\z)"_s); // as pandas writes a column of IDs with gaps
+    if (from == 0 && zeroFraction.matchView(text.sliced(to)).hasMatch())
+        return false;
     const auto isHex = [](QChar c) { return std::isxdigit(uchar(c.toLatin1())) != 0; };
     const auto endsInHex = [&isHex](auto &&side) {
         constexpr qsizetype reach = 8;

@@ -140,6 +140,8 @@ private Q_SLOTS:
         row("7", "'A-007'", "near");
         row("ORD-881", "'ORD-8811'", "near");
         row("8811", "'inv0008811'", "near");
+        row("8811", "8811.0", "near");
+        row("8811", "8811.05", "none");
         row("8811", "108811", "none");
         row("8811", "188112", "none");
         row("8811", "0.8811", "none");
@@ -152,6 +154,53 @@ private Q_SLOTS:
         QFETCH(QString, value);
         QFETCH(QByteArray, stored);
         QTEST(answer(searchList(value, message("{'orderId':" + stored + '}'))), "expected");
+    }
+
+    void anotherOrderThatRefersToOneIsNear_data()
+    {
+        QTest::addColumn<QString>("header");
+        QTest::addColumn<QByteArray>("payload");
+        QTest::addColumn<QString>("name");
+        QTest::addColumn<QString>("expected");
+        for (const QString &header : {u"Order ID"_s, QString()}) {
+            const auto row = [&header](const char *payload, const char *name, const char *expected) {
+                QTest::addRow("%s %s", qPrintable(header), payload)
+                    << header << QByteArray(payload) << QString::fromLatin1(name) << QString::fromLatin1(expected);
+            };
+            row("{'orderId':'A-9007','replaces':'A-5007'}", "/orderId", "near");
+            row("{'orderId':'A-9007','parentOrderId':'A-5007'}", "/orderId", "near");
+            row("{'orderId':'A-9007','original':{'orderId':'A-5007'}}", "/orderId", "near");
+            row("{'orderId':'A-5007','correlationId':'A-5007'}", "/orderId", "match");
+            row("{'orderId':'77','orderNumber':'A-5007'}", "/orderId", "match");
+            row("{'paymentId':'P-1','orderId':'A-5007'}", "/paymentId", "match");
+            row("{'eventId':'E-1','aggregateId':'A-5007'}", "/eventId", "match");
+        }
+        QTest::newRow("not named by the order")
+            << u"Order ID"_s << "{'eventId':'E-1','orderId':'A-9007','replaces':'A-5007'}"_ba << u"/eventId"_s
+            << u"near"_s;
+    }
+    void anotherOrderThatRefersToOneIsNear()
+    {
+        QFETCH(const QString, header);
+        QFETCH(const QByteArray, payload);
+        QFETCH(const QString, name);
+        const auto query = FindQuery::ofList({.values = {u"A-5007"_s, u"A-5008"_s}, .header = header}, std::nullopt);
+        FindHits hits;
+        for (const auto &[text, field] : {std::pair(payload, name), {"{'orderId':'A-5008'}"_ba, u"/orderId"_s}}) {
+            DeadLetter letter = message(text);
+            letter.rowId = QString::number(hits.size());
+            const LetterEntry entry = LetterEntry::of(letter);
+            hits.push_back(std::make_shared<const FindHit>(FindHit{.key = entry.key(),
+                                                                   .letter = entry,
+                                                                   .matches = query.match(entry, {}).matches,
+                                                                   .name = {.field = field}}));
+        }
+        MergeInput input{.query = query};
+        input.listed.push_back(std::make_shared<const FindHits>(hits));
+        const FindResults results = buildResults(input);
+        const FindRow &row = results.rows.front();
+        QTEST(row.hit() ? u"match"_s : row.hasOnlyNearMatches() ? u"near"_s : u"none"_s, "expected");
+        QCOMPARE(results.openMessageCount(), row.hit() ? 2 : 1);
     }
 
     void explicitFieldStaysExact()
