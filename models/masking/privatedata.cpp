@@ -188,7 +188,7 @@ bool isNamed(Kind kind, const QString &name, QStringView value)
 bool looksPersonal(const QString &name, QStringView value)
 {
     static const QRegularExpression personal(
-        uR"(\A(name|login|dob|ssn|zip|lat|lng|lon|line[12])\z|birth|passport|street|geburts)"
+        uR"(\A(name|recipient|login|dob|ssn|zip|lat|lng|lon|line[12])\z|birth|passport|street|geburts)"
         uR"(|(first|last|middle|full|given|family|sur|user|nick|display|customer|contact|holder|patient|recipient)name\z)"
         uR"(|(vorname|nachname|stra(ss|ß)e|adresse)\z)"
         uR"(|(address(line)?\d?|zipcode|post(al)?code|latitude|longitude|taxid|nationalid|(account|security)number|holder|sessionid)\z)"_s);

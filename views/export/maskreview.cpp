@@ -5,6 +5,7 @@
 
 #include "views/common/dialogparts.h"
 #include "views/common/plainlabel.h"
+#include "views/common/style.h"
 
 #include <QHBoxLayout>
 #include <QHeaderView>
@@ -29,8 +30,8 @@ MaskReview::MaskReview(const MaskRules &fixed, const MaskRules &chosen, MessageD
     m_table->setAccessibleName(tr("Masking rules"));
     m_table->setModel(m_model);
     m_table->setRootIsDecorated(false);
-    m_table->setFixedHeight(14 * fontMetrics().height());
-    m_table->setColumnWidth(MaskReviewModel::Rule, 13 * fontMetrics().height());
+    m_table->setFixedHeight(8 * style::rowHeight(font()) + style::gap); // the header and the built-in rules
+    m_table->setColumnWidth(MaskReviewModel::Rule, 17 * fontMetrics().height());
     m_table->setColumnWidth(MaskReviewModel::Result, 8 * fontMetrics().height());
     m_summary->setMinimumHeight(2 * fontMetrics().lineSpacing()); // so that the dialog keeps its size
     m_field->setObjectName("maskReviewField"_L1);
