@@ -174,7 +174,8 @@ private Q_SLOTS:
         bury(letters);
         QCOMPARE(plan(u"republish"_s).code, 0);
         stopAnsweringPushes(5);
-        const auto process = m_program->start(redriveWords() + m_url);
+        // In batches, five pushes could carry all the messages.
+        const auto process = m_program->start(redriveWords({u"--at-once=1"_s}) + m_url);
         QTRY_VERIFY(messages().size() > 5);
         process->kill();
         QCOMPARE(Program::ended(*process).code, -1);
