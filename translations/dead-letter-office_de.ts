@@ -11120,10 +11120,6 @@
         <translation>%1 neu %2</translation>
     </message>
     <message>
-        <source>These are the last recorded counts. Resume or abandon the run in “History”.</source>
-        <translation>Dies sind die zuletzt erfassten Zahlen. Unter „Verlauf“ können Sie den Lauf fortsetzen oder verwerfen.</translation>
-    </message>
-    <message>
         <source>Discarding %1</source>
         <translation>Verwerfen läuft: %1</translation>
     </message>
@@ -11500,6 +11496,10 @@
     <message>
         <source>The trash cannot keep these payloads without its encryption key. %1</source>
         <translation>Ohne seinen Schlüssel kann der Papierkorb diese Payloads nicht aufbewahren. %1</translation>
+    </message>
+    <message>
+        <source>These are the last recorded counts. You can resume or abandon the run.</source>
+        <translation>Dies sind die zuletzt erfassten Zahlen. Sie können den Lauf fortsetzen oder verwerfen.</translation>
     </message>
 </context>
 <context>
@@ -18036,10 +18036,6 @@ queue:  group:  partition:  error:  header:  payload:  id:  trace:  size:&gt;1MB
         </translation>
     </message>
     <message>
-        <source>Recovered</source>
-        <translation>Zurückgeholt</translation>
-    </message>
-    <message>
         <source>Erased</source>
         <comment>in the place of a payload&apos;s size</comment>
         <translation>Gelöscht</translation>
@@ -18067,6 +18063,26 @@ queue:  group:  partition:  error:  header:  payload:  id:  trace:  size:&gt;1MB
     <message>
         <source>Details</source>
         <translation>Details</translation>
+    </message>
+    <message>
+        <source>Restored</source>
+        <translation>Wiederhergestellt</translation>
+    </message>
+    <message>
+        <source>Republished</source>
+        <translation>Neu veröffentlicht</translation>
+    </message>
+    <message>
+        <source>Deleted, restored</source>
+        <translation>Gelöscht, wiederhergestellt</translation>
+    </message>
+    <message>
+        <source>Deleted, redriven</source>
+        <translation>Gelöscht, erneut zugestellt</translation>
+    </message>
+    <message>
+        <source>Reopened by %1: %2</source>
+        <translation>Wieder geöffnet von %1: %2</translation>
     </message>
 </context>
 <context>
@@ -24008,8 +24024,8 @@ Nicht verfügbar: %2</translation>
         <translation>Entschlüsselte Payloads dieser Verbindung verschlüsselt im Papierkorb aufbewahren</translation>
     </message>
     <message>
-        <source>They can then be searched and redriven. The key is stored in the system keychain. You can change this in the connection&apos;s settings.</source>
-        <translation>Sie lassen sich dann durchsuchen und erneut senden. Der Schlüssel liegt im Schlüsselbund des Systems. Sie können dies in den Einstellungen der Verbindung ändern.</translation>
+        <source>They can then be searched and redriven. The key is stored in the system keychain. Errors and headers are not encrypted. You can change this in the connection&apos;s settings.</source>
+        <translation>Sie lassen sich dann durchsuchen und erneut senden. Der Schlüssel liegt im Schlüsselbund des Systems. Fehler und Header werden nicht verschlüsselt. Sie können dies in den Einstellungen der Verbindung ändern.</translation>
     </message>
 </context>
 <context>

@@ -404,7 +404,7 @@
     <message numerus="yes">
         <source>%Ln message(s) have no room for a header that keeps their source queue or error.</source>
         <translation>
-            <numerusform>%Ln message have no room for a header that keeps their source queue or error.</numerusform>
+            <numerusform>%Ln message has no room for a header that keeps its source queue or error.</numerusform>
             <numerusform>%Ln messages have no room for a header that keeps their source queue or error.</numerusform>
         </translation>
     </message>
@@ -1325,7 +1325,7 @@
     <message numerus="yes">
         <source>%Ln encrypted message(s) in the history were not searched, because the keychain is locked or lacks their key.</source>
         <translation>
-            <numerusform>%Ln encrypted message in the history were not searched, because the keychain is locked or lacks their key.</numerusform>
+            <numerusform>%Ln encrypted message in the history was not searched, because the keychain is locked or lacks its key.</numerusform>
             <numerusform>%Ln encrypted messages in the history were not searched, because the keychain is locked or lacks their key.</numerusform>
         </translation>
     </message>
@@ -2467,7 +2467,7 @@
     <message numerus="yes">
         <source>%Ln action(s) are incomplete or have an unknown outcome.</source>
         <translation>
-            <numerusform>%Ln action are incomplete or have an unknown outcome.</numerusform>
+            <numerusform>%Ln action is incomplete or has an unknown outcome.</numerusform>
             <numerusform>%Ln actions are incomplete or have an unknown outcome.</numerusform>
         </translation>
     </message>

@@ -7,7 +7,6 @@
 #include "journal/entries/journalrow.h"
 #include "journal/trash/trashencryption.h"
 #include "journal/trash/trashfile.h"
-#include "journal/entries/entryfate.h"
 
 #include <QSqlQuery>
 
@@ -185,7 +184,8 @@ Result<std::vector<Message>> readMessages(JournalFile &file, TrashKeyring &keyri
         const auto fates = readFates(file, isDeleted ? QList{id} : QList<qint64>());
         if (!fates)
             return fail(fates.error());
-        messages.push_back({*std::move(stored), isDeleted && fates->front().fate != LetterFate::Deleted});
+        const EntryFate since = isDeleted ? fates->front() : EntryFate();
+        messages.push_back({*std::move(stored), isDeleted && since.fate != LetterFate::Deleted, since});
     }
     return messages;
 }
@@ -216,6 +216,18 @@ QCoro::Task<Result<std::vector<Message>>> messages(Journal *journal, const QList
                                                    qint64 largestPayload)
 {
     return callJournalWithKeys(journal, readMessages, entries, largestPayload);
+}
+
+QCoro::Task<bool> areAllRecovered(QPointer<Journal> journal, RedriveId action)
+{
+    constexpr qsizetype piece = 100;
+    const auto ids = co_await entries(journal, {action}, Outcomes::All);
+    for (qsizetype first = 0; ids && first < ids->size(); first += piece) {
+        const auto fates = co_await callJournal(journal, readFates, ids->mid(first, piece));
+        if (!fates || std::ranges::contains(*fates, LetterFate::Deleted, &EntryFate::fate))
+            co_return false;
+    }
+    co_return ids.has_value();
 }
 
 } // namespace dlo::actionhistory

@@ -5,6 +5,7 @@
 
 #include "journal/trash/trashquery.h"
 #include "repeats/redrivesummary.h"
+#include "journal/entries/entryfate.h"
 
 /*! The journal as one list of actions: runs, and single actions outside any run. The cost of a call depends on what it
     returns, not on the size of the journal. Errors are those of Journal. GUI thread. */
@@ -37,9 +38,12 @@ struct Message
 {
     TrashedLetter stored = {};
     bool isRecovered = false; //!< it was deleted, and has since been restored, reopened or redriven from the trash
+    EntryFate since = {}; //!< of a deleted one
 };
 //! With the payloads of up to \a largestPayload bytes. The ID 0 gives an empty message.
 QCoro::Task<Result<std::vector<Message>>> messages(Journal *journal, const QList<qint64> &entries,
                                                    qint64 largestPayload);
+//! Whether that holds for all that \a action has deleted. False if it cannot be read.
+QCoro::Task<bool> areAllRecovered(QPointer<Journal> journal, RedriveId action);
 
 } // namespace dlo::actionhistory

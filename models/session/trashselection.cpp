@@ -26,6 +26,8 @@ std::optional<TrashSelection::LeftOut> whyLeftOut(const TrashSelection &selectio
         return fate == TrashFate::Moved ? Replayed : Unresolved;
     if (!selection.letters.empty() && entry.broker != selection.first.broker)
         return OtherBroker;
+    if (since.isBackInDlq) // A redrive from the trash would leave it open there.
+        return AlreadyBack;
     if (selection.purpose == TrashSelection::Purpose::Redrive) // the review asks about what was sent before
         return std::nullopt;
     if (!isRestorable(entry))

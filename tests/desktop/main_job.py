@@ -125,9 +125,9 @@ class MainJob(DesktopCase):
         self.remove_one()
 
         self.app.restart()
+        self.reconnect()
         self.find_run()
         self.find_trash()
-        self.reconnect()
         self.app.quit()
         self.check_copies()
         self.check_broker_at_end()
@@ -296,7 +296,6 @@ class MainJob(DesktopCase):
             app.click("Payload", "page tab", trash)
             self.editor_with(letter.payload, trash)
             self.check_history(trash, self.when_republished[1])
-        app.key("ctrl+3")
 
     def check_history(self, trash, pattern):
         app = self.app

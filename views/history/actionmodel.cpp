@@ -109,7 +109,7 @@ QCoro::Task<std::vector<ActionRow>> ActionModel::read(QList<qint64> keys)
     for (const actionhistory::Action &action : *actions) {
         const ActionRow *known = cachedRow(actionKey(action.summary.id()));
         const bool isSame = known && known->action.samples == action.samples && !isOpen(known->first.step)
-            && known->kept == TrashKept::Whole && known->first.action != RedriveAction::Remove;
+            && known->kept == TrashKept::Whole && (known->first.action != RedriveAction::Remove || known->isRecovered);
         rows.push_back(isSame ? *known : ActionRow());
         rows.back().action = action;
         if (!isSame)
@@ -120,6 +120,7 @@ QCoro::Task<std::vector<ActionRow>> ActionModel::read(QList<qint64> keys)
         co_return {};
     std::vector<TrashedLetter> stored(messages->size());
     std::ranges::transform(*messages, stored.begin(), &actionhistory::Message::stored);
+    const QPointer journal(m_archive->journal());
     const auto labels = co_await labelMessages(m_archive, std::move(stored));
     size_t at = 0;
     for (ActionRow &row : rows) {
@@ -127,11 +128,13 @@ QCoro::Task<std::vector<ActionRow>> ActionModel::read(QList<qint64> keys)
             continue;
         row.first = messages->at(at).stored.entry;
         row.kept = messages->at(at).stored.kept;
-        row.isRecovered = row.run().counts.matched() == std::ssize(row.action.samples);
+        bool hasRecovered = false;
         for (; row.labels.size() < row.action.samples.size(); ++at) {
             row.labels.push_back(labels.at(at));
-            row.isRecovered = row.isRecovered && messages->at(at).isRecovered;
+            hasRecovered = hasRecovered || messages->at(at).isRecovered;
         }
+        if (hasRecovered)
+            row.isRecovered = co_await actionhistory::areAllRecovered(journal, row.action.summary.id());
     }
     co_return rows;
 }

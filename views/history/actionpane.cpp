@@ -301,14 +301,16 @@ void ActionPane::updateButtons()
     m_abandon->setVisible(isInterrupted);
     m_resume->setVisible(isInterrupted);
     m_resume->setEnabled(whyNotResume().isEmpty());
-    m_table->setColumnHidden(HistoryMessageModel::When, !isSearch && m_actions.size() < 2);
+    m_table->setColumnHidden(HistoryMessageModel::When, !m_messages->spansActions());
 
     // The review names what it leaves out, so the current message stands for a selection.
-    const bool isChosen = m_table->selectionModel()->hasSelection() || !isSearch;
+    const bool hasSelection = m_table->selectionModel()->hasSelection();
     const bool isDelete = stored.entry.action == RedriveAction::Remove || wasTakenAlong(stored.entry);
-    const QString whyNot = isChosen ? trashtexts::whyNotPutBack(stored) : tr("No message is selected.");
-    m_redrive->setVisible(fateOf(stored.entry) && (isDelete || m_table->selectionModel()->hasSelection()));
-    m_restore->setVisible(isRestorable(stored.entry));
+    const bool isOffered = hasSelection || (isDelete && !isInterrupted && !(m_action && m_action->isRecovered));
+    const QString whyNot
+        = hasSelection || !isSearch ? trashtexts::whyNotPutBack(stored) : tr("No message is selected.");
+    m_redrive->setVisible(isOffered && fateOf(stored.entry));
+    m_restore->setVisible(isOffered && isRestorable(stored.entry));
     for (QPushButton *button : {m_redrive, m_restore}) {
         button->setEnabled(whyNot.isEmpty());
         button->setToolTip(PlainLabel::literalToolTip(whyNot));

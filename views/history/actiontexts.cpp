@@ -48,17 +48,12 @@ Verb verbOf(const ActionRow &row)
     return {Tr::tr("Redriving %1"), row.action.changesPayloads ? changed : Tr::tr("Redrove %1"), Tr::tr("Redrive %1")};
 }
 
-bool isRescue(const ActionRow &row)
-{
-    return rescueCodeOf(row.first) != VerdictCode::None;
-}
-
 } // namespace
 
 QString title(const ActionRow &row)
 {
     const RunRecord &run = row.run();
-    if (isOfAll(run.action) || isRescue(row))
+    if (isOfAll(run.action) || rescueCodeOf(row.first) != VerdictCode::None)
         return entrytexts::action(row.first);
     const QLocale locale;
     const qsizetype all = run.counts.matched();
@@ -74,18 +69,21 @@ QString title(const ActionRow &row)
     return verb.done.arg(done < all ? Tr::tr("%1 of %2").arg(locale.toString(done), messages) : messages);
 }
 
-QString causeOrReason(const ActionRow &row)
+QString reason(const JournalEntry &entry)
 {
-    const JournalEntry &first = row.first;
-    if (wasTakenAlong(first))
+    if (wasTakenAlong(entry))
         return Tr::tr("Deleted as a side effect");
-    if (isRescue(row))
+    if (rescueCodeOf(entry) != VerdictCode::None)
         return Tr::tr("Saved on its last delivery");
     // Before journal 9, only the note held the reason of a delete.
-    if (const QString reason
-        = first.reason.isEmpty() && first.action == RedriveAction::Remove ? first.note : first.reason;
-        !reason.isEmpty())
-        return Tr::tr("“%1”").arg(visible(reason.simplified()));
+    const QString text = entry.reason.isEmpty() && entry.action == RedriveAction::Remove ? entry.note : entry.reason;
+    return text.isEmpty() ? text : Tr::tr("“%1”").arg(visible(text.simplified()));
+}
+
+QString causeOrReason(const ActionRow &row)
+{
+    if (QString given = reason(row.first); !given.isEmpty())
+        return given;
     const bool hasOneError
         = std::ranges::adjacent_find(row.labels, std::not_equal_to(), &MessageLabel::error) == row.labels.cend();
     QStringList causes;
@@ -132,14 +130,15 @@ ResultLabel result(const ActionRow &row)
     const auto verdict = summary.verdict();
     const RunStatus status = runstatus::of(summary, QDateTime::currentMSecsSinceEpoch());
     const pill::Tone tone = toneOf(status.kind);
-    if (status.kind == RunStatus::Kind::Running && !verdict && summary.sentCount() > 0) // a canary or a pause
+    if (status.kind == RunStatus::Kind::Running && !verdict && summary.sentCount() > 0
+        && summary.verification.state() == Verification::State::Waiting) // a canary or a pause
         return {u"%1 · %2"_s.arg(status.text, summary.verification.text()), tone};
     if (status.kind == RunStatus::Kind::Unknown)
         return {Tr::tr("%Ln to resolve", nullptr, int(summary.unresolved)), tone};
     if (status.kind == RunStatus::Kind::FailedAgain && !row.isInterrupted())
         return {Tr::tr("%Ln failed again", nullptr, int(run.diedAgain)), tone};
     const bool isDone = run.state == RunRecord::State::Ended && run.counts.of(RowState::Done) == run.counts.matched();
-    if (row.isRecovered)
+    if (row.isRecovered && !row.isInterrupted())
         return {Tr::tr("Recovered")};
     if (wasTakenAlong(row.first) || (isDone && run.action == RedriveAction::Remove))
         return {row.kept == TrashKept::Whole || row.kept == TrashKept::Locked ? Tr::tr("In the trash")

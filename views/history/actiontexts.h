@@ -16,7 +16,7 @@ struct ActionRow
     actionhistory::Action action = {};
     JournalEntry first = {}; //!< its ID is 0 if no message was started
     TrashKept kept = TrashKept::NoPayload; //!< of that message
-    bool isRecovered = false; //!< known only if the samples are all of its messages
+    bool isRecovered = false; //!< see actionhistory::areAllRecovered()
     std::vector<MessageLabel> labels = {}; //!< of the samples
 
     [[nodiscard]] const RunRecord &run() const { return action.summary.run; }
@@ -27,6 +27,8 @@ struct ActionRow
 namespace actiontexts {
 
 [[nodiscard]] QString title(const ActionRow &row); //!< "Redrove 5 of 38", "Deleted ORD-8812"
+[[nodiscard]] QString reason(
+    const JournalEntry &entry); //!< the user's in quotes, or that of a side effect; may be empty
 [[nodiscard]] QString causeOrReason(const ActionRow &row);
 [[nodiscard]] QString place(const ActionRow &row); //!< "Shop › orders", "Shop › 4 queues"
 [[nodiscard]] QString when(EpochMs at); //!< "09:04", "Yesterday 16:20", or with the date

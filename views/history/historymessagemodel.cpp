@@ -17,6 +17,9 @@
 #include "views/text/runtexts.h"
 #include "views/text/trashtexts.h"
 #include "views/text/visibletext.h"
+#include "journal/entries/restores.h"
+
+#include <QElapsedTimer>
 
 using namespace Qt::StringLiterals;
 
@@ -53,6 +56,20 @@ HistoryMessage recordedMessage(TrashedLetter stored)
                            .isRoutine = state == RowState::Done};
     message.stored = std::move(stored);
     return message;
+}
+
+//! Among the messages of several actions, "Done" would not say what was done.
+QString actionOutcome(const HistoryMessage &message)
+{
+    const JournalEntry &entry = message.stored.entry;
+    if (message.isRecovered)
+        return message.outcome;
+    if (fateOf(entry))
+        return outcomeText(trashtexts::fate(message.stored), entry);
+    if (entry.step != Step::Done || isOfAll(entry.action))
+        return message.outcome;
+    return outcomeText(isRestore(entry) ? HistoryMessageModel::tr("Restored") : HistoryMessageModel::tr("Republished"),
+                       entry);
 }
 
 HistoryMessage liveMessage(TrashedLetter stored, const RedriveRunner &run, qsizetype index)
@@ -104,6 +121,12 @@ RedriveRunner *HistoryMessageModel::liveRun() const
     return run ? run->get() : nullptr;
 }
 
+bool HistoryMessageModel::spansActions() const
+{
+    const auto *actions = std::get_if<std::vector<RedriveId>>(&m_source);
+    return actions ? actions->size() > 1 : std::holds_alternative<TrashQuery>(m_source);
+}
+
 void HistoryMessageModel::setSource(const Source &source, Outcomes which, qint64 included)
 {
     m_stop.request_stop();
@@ -123,7 +146,7 @@ void HistoryMessageModel::setSource(const Source &source, Outcomes which, qint64
 
 void HistoryMessageModel::refresh()
 {
-    if (!m_isListing && !std::holds_alternative<TrashQuery>(m_source))
+    if (!m_isListing && m_pause.hasExpired() && !std::holds_alternative<TrashQuery>(m_source))
         list();
     markOutdated();
 }
@@ -135,6 +158,8 @@ QCoro::Task<> HistoryMessageModel::list()
     const std::stop_token stop = m_stop.get_token(); // The destructor stops it too.
     m_isListing = true;
     Q_EMIT listingChanged();
+    QElapsedTimer timer;
+    timer.start();
     Result<QList<qint64>> found;
     if (const auto *actions = std::get_if<std::vector<RedriveId>>(&m_source))
         found = co_await actionhistory::entries(m_archive->journal(), *actions, m_which);
@@ -144,6 +169,10 @@ QCoro::Task<> HistoryMessageModel::list()
         found = co_await listMatches(stop);
     if (stop.stop_requested())
         co_return;
+    // Listing a large run occupies the journal, which another run may need for sending.
+    constexpr qint64 longListingMs = 100;
+    m_pause.setRemainingTime(timer.hasExpired(longListingMs) && found && found->size() > pageSize ? 20 * timer.elapsed()
+                                                                                                  : 0);
     if (found && m_included != 0 && !found->contains(m_included))
         found->append(m_included);
     if (found)
@@ -224,7 +253,11 @@ QCoro::Task<Result<QList<qint64>>> HistoryMessageModel::lookUpEntries(QList<qint
 
 QCoro::Task<std::vector<qint64>> HistoryMessageModel::entriesOf(QList<qint64> keys)
 {
-    QList<qint64> entries = (co_await lookUpEntries(std::move(keys))).value_or(QList<qint64>());
+    const RedriveRunner *run = liveRun();
+    auto reading = run && m_archive && keys.size() == std::ssize(run->plan().letters)
+        ? actionhistory::entries(m_archive->journal(), {{.run = run->run()}}, Outcomes::All)
+        : lookUpEntries(std::move(keys));
+    QList<qint64> entries = (co_await reading).value_or(QList<qint64>());
     entries.removeAll(0);
     co_return {entries.cbegin(), entries.cend()};
 }
@@ -267,10 +300,13 @@ QCoro::Task<HistoryMessageModel::Messages> HistoryMessageModel::readWithPayloads
     if (!stored || (isLive && !run))
         co_return fail(stored.error_or(closedError()));
     std::vector<HistoryMessage> messages;
-    for (auto &[each, isRecovered] : *stored) {
+    for (auto &[each, isRecovered, since] : *stored) {
         const qint64 key = keys.at(std::ssize(messages));
         messages.push_back(isLive ? liveMessage(std::move(each), *run, key) : recordedMessage(std::move(each)));
         messages.back().isRecovered = isRecovered;
+        if (isRecovered)
+            messages.back().outcome = since.isBackInDlq ? tr("Deleted, restored") : tr("Deleted, redriven");
+        messages.back().since = std::move(since);
     }
     co_return messages;
 }
@@ -354,17 +390,17 @@ QVariant HistoryMessageModel::data(const QModelIndex &index, int role) const
     case When:
         return stored.entry.id == 0 ? QString() : actiontexts::when(stored.entry.at);
     case Where:
-        return whereText(stored);
+        return spansActions() ? visible(stored.entry.connectionName) + u" › "_s + whereText(stored) : whereText(stored);
     case Outcome:
-        if (message->isRecovered)
-            return tr("Recovered");
-        // Among the matches of a search, "Done" would not say what was done.
-        return std::holds_alternative<TrashQuery>(m_source) && fateOf(stored.entry)
-            ? outcomeText(trashtexts::fate(stored), stored.entry)
-            : message->outcome;
+        return spansActions() ? actionOutcome(*message) : message->outcome;
     default:
+        if (const EntryFate &since = message->since; since.fate == LetterFate::Reopened)
+            return tr("Reopened by %1: %2").arg(visible(since.who), actiontexts::when(since.at));
         if (stored.kept == TrashKept::Emptied && message->isRoutine)
             return tr("Erased", "in the place of a payload's size");
+        if (const QString reason = actiontexts::reason(stored.entry);
+            spansActions() && message->isRoutine && !reason.isEmpty())
+            return reason;
         return visible((message->isRoutine ? message->label.error : message->details).left(PlainLabel::maxShown));
     }
 }

@@ -8,6 +8,8 @@
 #include "find/messagelabels.h"
 #include "views/history/runexportbutton.h"
 
+#include <QDeadlineTimer>
+
 #include <stop_token>
 #include <variant>
 
@@ -25,6 +27,7 @@ struct HistoryMessage
     bool isRoutine = false; //!< the details say nothing unusual, so the table has the error instead
     MessageLabel label = {};
     bool isRecovered = false; //!< see actionhistory::Message
+    EntryFate since = {};
 };
 
 //! The messages on the History page. A key is the ID of a journal entry, or an index into a live run. GUI thread.
@@ -53,6 +56,7 @@ public:
     //! \a which does not apply to a TrashQuery. The entry \a included is listed too, unless the run is live.
     void setSource(const Source &source, actionhistory::Outcomes which = {}, qint64 included = 0);
     [[nodiscard]] const Source &source() const { return m_source; }
+    [[nodiscard]] bool spansActions() const;
     void refresh(); //!< the matches of a TrashQuery stay the same
 
     [[nodiscard]] bool isListing() const { return m_isListing; }
@@ -96,6 +100,7 @@ private:
     actionhistory::Outcomes m_which = {};
     qint64 m_included = 0;
     std::stop_source m_stop;
+    QDeadlineTimer m_pause; //!< before refresh() lists again
     std::optional<qint64> m_next; //!< TrashPage::next
     EpochMs m_reached = 0;
     qint64 m_untested = 0;

@@ -140,6 +140,8 @@ void ResolveBar::updateTexts()
                            : removal                      ? tr("Mark as deleted…")
                            : rescue || isKnownSent(entry) ? tr("Mark as handled…")
                                                           : tr("Mark as sent…"));
+    m_arrivedUpTo->setVisible(
+        std::ranges::any_of(m_entries, [](const JournalEntry &each) { return each.action != RedriveAction::Remove; }));
     m_notArrived->setText(move          ? tr("Mark as not started…")
                               : removal ? tr("Mark as not deleted…")
                                         : tr("Mark as not sent…"));

@@ -12,6 +12,7 @@
 #include "views/send/questiondialog.h"
 #include "views/text/runtexts.h"
 #include "core/errorcode.h"
+#include "views/text/restoretexts.h"
 
 #include <QLocale>
 
@@ -120,7 +121,9 @@ void RunsController::askToResume(const RunKeeper::Rest &rest)
          .title = tr("Resume interrupted run"),
          .subject = sentences::connection(m_session->profile()),
          .lines = lines,
-         .confirm = runtexts::confirm(rest.run.action, left, settlementOf(rest.run.broker, rest.plan.letters.anyKey())),
+         .confirm = rest.run.isRestore
+             ? restoretexts::confirm(left)
+             : runtexts::confirm(rest.run.action, left, settlementOf(rest.run.broker, rest.plan.letters.anyKey())),
          .whyNot = [session = m_session, action = rest.run.action] { return runtexts::whyNotRun(session, action); }},
         m_session, m_window);
     m_question = dialog;

@@ -14,6 +14,7 @@
 #include "views/send/reopenprogress.h"
 #include "views/send/reviewdialog.h"
 #include "views/text/restoretexts.h"
+#include "views/send/unlockdialog.h"
 
 #include <QProgressDialog>
 
@@ -176,6 +177,16 @@ void RestoreController::review(Session &session, TrashSelection selection)
         return;
     }
     m_workspace.setCurrent(&session);
+    if (session.writeLock().isLocked()) {
+        auto *unlock = new UnlockDialog(&session, m_window); // deletes itself when closed
+        const auto proceed
+            = [this, owner = QPointer(&session), kept = std::make_shared<TrashSelection>(std::move(selection))] {
+                  if (owner)
+                      review(*owner, std::move(*kept));
+              };
+        connect(unlock, &QDialog::accepted, this, proceed, Qt::QueuedConnection);
+        return unlock->open();
+    }
     const bool restores = selection.purpose == Purpose::Restore;
     if (restores && restoreMethodOf(entry.broker, entry.letter) == RestoreMethod::Reopen)
         return askToReopen(session, std::move(selection));

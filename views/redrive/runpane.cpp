@@ -212,10 +212,12 @@ void RunPane::reflect()
     m_bar->setValue(int(counts.ended()));
     const auto pace = runtexts::pace(*m_run);
     m_state->setText(pace.isEmpty() ? runtexts::state(*m_run) : runtexts::state(*m_run) + u" · "_s + pace);
-    m_counts->setText(runtexts::counts(counts, m_died, runtexts::settlement(*m_run)));
+    m_counts->setText(runtexts::counts(counts, m_died, runtexts::settlement(*m_run))
+                      + (isResumed() ? u" · "_s + earlierText() : QString()));
     const bool waits = m_run->startsAt().has_value();
     m_pause->setText(waits ? tr("Start now") : state == State::Paused ? tr("Resume") : tr("Pause"));
-    m_pause->setEnabled(waits || state == State::Running || state == State::Watching || state == State::Paused);
+    // Disabling it while the run pauses would pass the focus to Stop.
+    m_pause->setEnabled(waits || (isOpen() && state != State::Ready && state != State::Cancelling));
     m_stop->setEnabled(isOpen() && state != State::Cancelling);
     m_again->setVisible(!isOpen() && counts.of(RowState::Failed) > 0);
     for (QWidget *progress : std::initializer_list<QWidget *>{m_bar, m_state, m_pause, m_stop, m_counts})
@@ -254,12 +256,16 @@ void RunPane::setEarlier(const RedriveCounts &counts)
         showEnding();
 }
 
+QString RunPane::earlierText() const
+{
+    return tr("Before the interruption: %1.").arg(runtexts::counts(m_earlier, runtexts::settlement(*m_run)));
+}
+
 void RunPane::showEnding()
 {
     auto message = runtexts::ending(*m_run);
-    if (m_earlier.matched() > 0)
-        message.what
-            += u' ' + tr("Before the interruption: %1.").arg(runtexts::counts(m_earlier, runtexts::settlement(*m_run)));
+    if (isResumed())
+        message.what += u' ' + earlierText();
     if (m_verdict) {
         message.what += u" %1."_s.arg(m_verdict->text());
         message.next = QString(message.next + u' ' + m_verdict->advice()).trimmed();

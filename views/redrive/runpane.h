@@ -50,6 +50,7 @@ private:
     [[nodiscard]] bool isReadyToResume() const; //!< after a lost link
     void buildLayout();
     void reflect();
+    [[nodiscard]] QString earlierText() const;
     void showEnding();
     QCoro::Task<void> readVerdict();
     [[nodiscard]] RunStatus finalStatus() const;

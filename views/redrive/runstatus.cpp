@@ -174,7 +174,7 @@ RunStatus of(const RedriveSummary &summary, qint64 now, std::span<const RedriveS
     if (status.kind == Kind::Unknown)
         status.hint = Tr::tr("Resolve before you send again.");
     else if (run.state == RunRecord::State::Open && !run.isWorkedOn)
-        status.hint = Tr::tr("These are the last recorded counts. Resume or abandon the run in “History”.");
+        status.hint = Tr::tr("These are the last recorded counts. You can resume or abandon the run.");
     else if (summary.sentCount() > 0)
         status.hint = summary.verification.advice();
     if (!unsettled.empty())

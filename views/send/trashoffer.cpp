@@ -14,7 +14,8 @@ TrashOffer::TrashOffer(Session *session, QWidget *parent)
     : QCheckBox(tr("Keep this connection's decrypted payloads in the trash, encrypted"), parent)
     , m_session(session)
 {
-    setToolTip(tr("They can then be searched and redriven. The key is stored in the system keychain. You can change "
+    setToolTip(tr("They can then be searched and redriven. The key is stored in the system keychain. Errors and "
+                  "headers are not encrypted. You can change "
                   "this in the connection's settings."));
     connect(this, &QCheckBox::clicked, this, &TrashOffer::save);
     for (QWidget *ancestor = parent; ancestor; ancestor = ancestor->parentWidget()) {

@@ -75,8 +75,9 @@ void WindowNotice::tell()
             dismiss();
         return;
     }
-    if (std::exchange(m_told, true))
+    if (std::exchange(m_told, true) && !(m_ofUnfinished && !isHidden() && open != m_shownOpen))
         return;
+    m_shownOpen = open;
     m_ofUnfinished = true;
     QStringList what;
     QStringList next;

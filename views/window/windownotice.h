@@ -38,6 +38,7 @@ private:
     QAction *m_review;
     QPointer<Session> m_session;
     qint64 m_since = 0; //!< ms since the epoch, when the session was first shown
+    qsizetype m_shownOpen = 0; //!< the number of actions in the text
     bool m_told = false; //!< of it
     bool m_ofUnfinished = false; //!< it is what is shown
 };

@@ -8,6 +8,7 @@
 #include "journal/entries/letterrecord.h"
 #include "journal/journalworker.h"
 #include "journal/trash/trashquery.h"
+#include "journal/entries/restores.h"
 
 #include <algorithm>
 
@@ -125,7 +126,7 @@ Result<EntryFate> fateOfTakenAlong(JournalFile &file, const FateRow &row)
 }
 
 //! \a condition has one placeholder, for the ID of \a row.
-Result<bool> hasOtherEntry(JournalFile &file, const FateRow &row, QLatin1StringView condition)
+Result<bool> hasOtherEntry(JournalFile &file, const FateRow &row, const QString &condition)
 {
     return file
         .query(u"SELECT 1 FROM entries INDEXED BY by_message WHERE broker=? AND %1=? AND %2"_s.arg(
@@ -159,8 +160,10 @@ Result<EntryFate> withRelatedActions(JournalFile &file, const FateRow &row, Entr
     const auto isRestore = isRestoreToDlq(file, row);
     if (!isPublished || !isRestore)
         return fail(isPublished ? isRestore.error() : isPublished.error());
-    if (*isPublished)
-        return EntryFate();
+    if (*isPublished) {
+        const QString isRestored = "id>? AND step='done' AND "_L1 + isRestoreRow();
+        return hasOtherEntry(file, row, isRestored).transform([](bool back) { return EntryFate{.isBackInDlq = back}; });
+    }
     if (*isRestore)
         return EntryFate{.fate = LetterFate::Restored,
                          .isOutcomeUnknown = result.isOutcomeUnknown,
@@ -174,7 +177,10 @@ Result<EntryFate> withRelatedActions(JournalFile &file, const FateRow &row, Entr
     if (isReopened && result.fate == LetterFate::Redriven)
         result.fate = LetterFate::Copied;
     else if (isReopened && (isDeleted || result.fate == LetterFate::Gone))
-        result = {.fate = LetterFate::Reopened, .at = reopen.value(0).toLongLong(), .who = reopen.value(1).toString()};
+        result = {.fate = LetterFate::Reopened,
+                  .isBackInDlq = true,
+                  .at = reopen.value(0).toLongLong(),
+                  .who = reopen.value(1).toString()};
     return reopen.result(std::move(result));
 }
 

@@ -21,6 +21,7 @@ struct EntryFate
     bool isOutcomeUnknown = false;
     bool isInProgress = false; //!< the outcome is unknown only because a running program awaits the response
     bool isInTrash = false;
+    bool isBackInDlq = false; //!< it was deleted, and then restored or reopened
     EpochMs at = 0;
     QString who = {};
     qint64 run = 0;

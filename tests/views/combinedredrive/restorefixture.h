@@ -7,6 +7,7 @@
 #include "views/redrive/restorecontroller.h"
 #include "views/send/preflightpanel.h"
 #include "journal/entries/restores.h"
+#include "repeats/actionhistory.h"
 
 namespace dlo::test {
 
@@ -64,6 +65,7 @@ protected:
         expectResult(QByteArray(QByteArray::number(count) + " d").constData());
         QTRY_VERIFY(shown("runCardUndo"));
         m_deleteRun = await(m_window->journal.runs())->front().id;
+        QVERIFY(!await(actionhistory::areAllRecovered(&m_window->journal, {.run = m_deleteRun})));
     }
     void undoDelete(int count, const QStringList &warnings = {})
     {
@@ -85,6 +87,11 @@ protected:
         QTRY_COMPARE(
             m_notice,
             QStringLiteral("There is nothing to restore. Left out: %1 already restored or redriven.").arg(count));
+        m_restores->bringBackRun(m_deleteRun, TrashSelection::Purpose::Redrive);
+        QTRY_COMPARE(
+            m_notice,
+            QStringLiteral("There is nothing to redrive. Left out: %1 already restored or redriven.").arg(count));
+        QVERIFY(await(actionhistory::areAllRecovered(&m_window->journal, {.run = m_deleteRun})));
     }
     //! What the last search has listed of each message, sorted.
     [[nodiscard]] QStringList failures() const

@@ -54,6 +54,11 @@ private Q_SLOTS:
         for (const LetterEntry &entry : m_found.front().letters)
             QTRY_COMPARE(await(colleague->lease()->markOf(entry.key()))->isOpen(), entry.key() != taken.key());
         QCOMPARE(server.values(dlq), orders({0, 2, 4}));
+        m_restores->bringBackRun(m_deleteRun, TrashSelection::Purpose::Redrive); // It would leave the two open.
+        QTRY_VERIFY(shown("planConfirm"));
+        QCOMPARE(review()->draft().letters().size(), size_t(1));
+        press("planCancel");
+        QTRY_VERIFY(!review());
         QVERIFY(server.values(topic).isEmpty());
 
         redriveFound(2);

@@ -109,7 +109,7 @@ private Q_SLOTS:
         QCOMPARE(bodies(sqs, u"dead"_s), orders({0}));
     }
 
-    void aClosedConnectionOpensAndProductionStaysLocked()
+    void aClosedConnectionOpensAndProductionAsksToUnlock()
     {
         SqsStub sqs;
         addQueues(sqs);
@@ -124,7 +124,12 @@ private Q_SLOTS:
         QVERIFY(m_window->profiles.put(profile));
 
         m_restores->restore({entry.id});
+        QTRY_VERIFY(shown("unlockConfirm"));
+        QVERIFY(!review());
+        QTest::keyClicks(m_window->widget.findChild<QWidget *>(u"unlockName"_s), profile.name);
+        press("unlockConfirm");
         expectReview(u"1 ready"_s);
+        session()->writeLock().lock();
         QCOMPARE(review()->whyNot(), sentences::whyNot(Reason::ReadOnlyConnection));
         QVERIFY(planhead::read(planhead::write(review()->plan().head))->copy.restores); // for a resume
         press("planCancel");

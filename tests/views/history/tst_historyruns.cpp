@@ -138,7 +138,12 @@ private Q_SLOTS:
         QTRY_COMPARE(action(0, ActionModel::Action), u"Redriving 12"_s);
         QTRY_COMPARE(cells(messages(), Column::Message).value(11), u"12"_s);
         QVERIFY(cells(messages(), Column::Outcome).contains(u"Not started"_s));
+        m_window->activateWindow();
+        QVERIFY(QTest::qWaitForWindowActive(m_window.get()));
+        QTRY_VERIFY(m_broker->replays.waiting() > 0);
+        find<QPushButton>("runPause")->setFocus();
         click("runPause");
+        QCOMPARE(m_window->focusWidget(), find<QPushButton>("runPause")); // not Stop, which is final
         m_broker->openAll();
         QTRY_COMPARE(shownRun()->run()->state(), RedriveRunner::State::Paused);
         QTRY_VERIFY(action(0, ActionModel::Result).startsWith(u"Paused"));

@@ -70,6 +70,9 @@ private Q_SLOTS:
         choose("historyScope", HistoryScope::All);
         filter()->setText(u"orders"_s);
         waitForRows(3);
+        QTRY_COMPARE(cells(messages(), Column::Outcome).first(), u"Republished"_s);
+        QVERIFY(cells(messages(), Column::Where).first().startsWith(u"payments › orders"));
+        QTRY_COMPARE(cells(messages(), Column::Details).last(), u"“a test”"_s);
         choose("historyScope", HistoryScope::Deletes);
         waitForRows(1);
     }
@@ -172,6 +175,8 @@ private Q_SLOTS:
         QTRY_VERIFY(!find<QDialog>("planDialog"));
         m_history->showEntry(entry);
         QTRY_VERIFY(!shownRun()->isVisible());
+        QTRY_COMPARE(action(1, ActionModel::Result), u"Recovered"_s);
+        QTRY_COMPARE(cells(messages(), Column::Outcome), QStringList{u"Deleted, redriven"_s});
         click("historyRedrive");
         QTRY_VERIFY(find<QDialog>("planDialog"));
         auto *anyway = m_window->findChild<SentBeforeForm *>()->findChild<QCheckBox *>();
@@ -240,8 +245,9 @@ private Q_SLOTS:
         begin(0, {.readOnly = true});
         QVERIFY(removed(sampleLetter(1)) > 0);
         click("historyRedrive");
-        QTRY_VERIFY(find<QDialog>("planDialog") || find<QWidget>("historyBanner")->isVisible());
-        QVERIFY(!isOffered("planConfirm"));
+        click("unlockCancel");
+        QTRY_VERIFY(!find<QDialog>("unlockDialog"));
+        QVERIFY(!find<QDialog>("planDialog"));
         QVERIFY(m_broker->stored().empty());
     }
 

@@ -161,7 +161,7 @@ private Q_SLOTS:
         QTRY_COMPARE_GE(text->height(), text->heightForWidth(text->width()));
     }
 
-    void aDeletedMessageLinksToTheTrash()
+    void aDeletedMessageOffersUndo()
     {
         open();
         show(1);
@@ -169,10 +169,10 @@ private Q_SLOTS:
         find<QLineEdit>(u"deleteReason"_s)->setText(u"test"_s);
         find<QPushButton>(u"deleteConfirm"_s)->click();
         QTRY_VERIFY(bannerShown());
-        QSignalSpy trash(m_pane.get(), &LetterPane::keptRequested);
+        const QSignalSpy undo(m_pane.get(), &LetterPane::undoRequested);
         QVERIFY(find<QToolButton>(u"verdictAction"_s)->isVisible());
         find<QToolButton>(u"verdictAction"_s)->click();
-        QCOMPARE(trash.count(), 1);
+        QCOMPARE(undo.count(), 1);
     }
 
     void severalMessagesHaveButtonsAndTheOfferStays()

@@ -171,10 +171,15 @@ private Q_SLOTS:
         QTRY_VERIFY(notice->isVisible());
         const auto text = notice->findChild<QLabel *>(u"bannerText"_s)->text();
         QVERIFY2(text.startsWith(u"2 actions are incomplete or have an unknown outcome"_s), qPrintable(text));
+        QVERIFY(test::await(m_fixture->workspace.current()->redriver().settle(
+                                test::await(m_fixture->journal.entry(1)).value(), false))
+                    .outcome
+                == Outcome::Failed);
+        QTRY_VERIFY(notice->findChild<QLabel *>(u"bannerText"_s)->text().startsWith(u"1 action is"));
         auto *button = notice->findChild<QToolButton *>(u"bannerAction"_s);
         button->click();
         QTRY_VERIFY(m_fixture->find<QWidget>("unfinishedFindOut")->isVisible());
-        QCOMPARE(m_fixture->find<QTableView>("historyMessages")->model()->rowCount(), 2);
+        QCOMPARE(m_fixture->find<QTableView>("historyMessages")->model()->rowCount(), 1);
     }
 
     void findingAsOneTypes()
