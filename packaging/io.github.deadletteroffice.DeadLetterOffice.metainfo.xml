@@ -25,14 +25,16 @@
     <binary>dead-letter-office</binary>
   </provides>
   <releases>
-    <release version="0.4.0" date="2027-01-02" type="development">
+    <release version="0.4.0" date="2027-01-04" type="development">
       <description>
-        <p>A failure cause remembers its decision. The overview opens on the causes, and one review carries out all that are decided.</p>
-        <p>A large redrive sends growing steps, slows down or pauses when its messages fail again, and can wait for the consumer to recover.</p>
-        <p>The review warns of old and repeated events. A message that fails again keeps its place in the order.</p>
-        <p>Reads stop before a RabbitMQ delivery limit or an SQS redrive policy removes a message. A locked connection can be allowed to renew messages.</p>
-        <p>Verification and time filters allow for a broker whose clock or time zone differs from the computer's.</p>
-        <p>The plan command refuses a filter in which a comma is dangerously ambiguous.</p>
+        <p>You decide once what to do with a failure cause. The next day, one review carries out all that is decided.</p>
+        <p>You can undo a delete, and see every action with its messages on one History page.</p>
+        <p>Orders on encrypted queues can be found and redriven later. A pasted list finds what a single search finds.</p>
+        <p>A large redrive slows down or pauses when its messages fail again, and can wait for the consumer to recover.</p>
+        <p>Looking at a DLQ costs the broker less, and stops before a delivery limit removes a message.</p>
+        <p>Incident files and ticket summaries hide all personal data that the program recognises.</p>
+        <p>Before you upgrade, back up the data folder, because earlier releases refuse the new journal.</p>
+        <p>Afterwards, check your notes on causes, which are grouped anew. The manual's page on upgrading lists the changes for scripts.</p>
       </description>
     </release>
     <release version="0.3.0" date="2027-01-01">
