@@ -68,7 +68,7 @@ private Q_SLOTS:
         QCOMPARE_GE(figure(output, u"editor_lines"_s), 25);
 
         const auto pictures = QDir(folder.path()).entryList({u"*.png"_s}, QDir::Files);
-        QCOMPARE(pictures.size(), deletesLiveMessages ? 23 : 24); // there, the trash stays empty
+        QCOMPARE(pictures.size(), 24);
         for (const auto &name : pictures) {
             const QImage picture(folder.filePath(name));
             if (name.contains("overview-"_L1))

@@ -146,5 +146,6 @@ class EncryptedJob(MainJob):
         app.find(re.compile(f"^Dry run( passed)?: {len(orders)} ready"), within=review)
         after = app.find("After (to be sent)", "text", review)
         app.wait(lambda: f'"id": "{SECRET}-c' in after.text(), "the decoded diff")
+        self.choose_pace(review)
         self.confirm(review, title)
         self.card(f"{len(orders)} republished")

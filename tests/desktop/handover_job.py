@@ -23,9 +23,6 @@ class HandOverJob(MainJob):
     def check_link_to_redriven(self, message_link):
         """For a broker that keeps redriven messages."""
 
-    def choose_pace(self, review):
-        """For a broker on which a paced run would wait for a consumer."""
-
     def hand_over(self):
         self.seeded = self.dead_letters()
         self.await_statistics()

@@ -256,6 +256,9 @@ class MainJob(DesktopCase):
         self.removed.append(letter)
         self.check_counts(self.open)
 
+    def choose_pace(self, review):
+        """For a broker on which a paced run would wait for a consumer."""
+
     def find_run(self):
         app = self.app
         app.choose("Redrive", "History")
@@ -267,7 +270,9 @@ class MainJob(DesktopCase):
         self.assertRegex(where, f"^{CONNECTION} › ")
         self.assertRegex(result, f"^{self.verification}")
         app.find(re.compile("/version: 7 → 3$"), within=page)
-        app.wait_equal(app.find("Messages of the action", "table", page).row_count, self.run_size)
+        app.wait_equal(
+            app.find("Messages of the action", "table", page).row_count, self.run_size
+        )
         self.assertNotRegex(app.texts(page), self.never_said)
 
     def find_trash(self):
