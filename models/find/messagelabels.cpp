@@ -29,8 +29,8 @@ MessageLabel failureLabel(const LetterEntry &letter, const LabelSource &source, 
 {
     if (stored.kept == TrashKept::Emptied || isOfAll(stored.entry.action))
         return {};
-    const MessageLabel plain{.error = shortFailureText(letter, source.decoder).simplified(),
-                             .cause = CauseKey::parse(causeOf(letter, source.decoder)).statement.simplified()};
+    MessageLabel plain{.error = shortFailureText(letter, source.decoder).simplified(),
+                       .cause = CauseKey::parse(causeOf(letter, source.decoder)).statement.simplified()};
     if (source.masks.isEmpty())
         return plain;
     if (source.masks.masksPayloads() && !stored.letter.payload.isPresent()) // It may quote any value.

@@ -457,9 +457,7 @@ void CausesPane::choose(int row, Then then)
     const auto clause = searchline::ofGroup(m_rows->groups(), group->value);
     if (!clause) {
         clearCause(); // the actions must not apply to the row that was chosen before
-        notify(Banner::Kind::Info,
-               {tr("This row cannot be expressed as a filter."),
-                tr("Group by another field.")});
+        notify(Banner::Kind::Info, {tr("This row cannot be expressed as a filter."), tr("Group by another field.")});
         return;
     }
     if (!clause->isExact && then == Then::SelectAll) {
