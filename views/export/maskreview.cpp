@@ -30,7 +30,7 @@ MaskReview::MaskReview(const MaskRules &fixed, const MaskRules &chosen, MessageD
     m_table->setAccessibleName(tr("Masking rules"));
     m_table->setModel(m_model);
     m_table->setRootIsDecorated(false);
-    m_table->setFixedHeight(8 * style::rowHeight(font()) + style::gap); // the header and the built-in rules
+    m_table->setFixedHeight(8 * style::rowHeight(font()) + style::smallGap / 2); // the header and the built-in rules
     m_table->setColumnWidth(MaskReviewModel::Rule, 17 * fontMetrics().height());
     m_table->setColumnWidth(MaskReviewModel::Result, 8 * fontMetrics().height());
     m_summary->setMinimumHeight(2 * fontMetrics().lineSpacing()); // so that the dialog keeps its size
@@ -43,7 +43,7 @@ MaskReview::MaskReview(const MaskRules &fixed, const MaskRules &chosen, MessageD
     auto *row = new QHBoxLayout;
     row->addWidget(m_field, 1);
     row->addWidget(add);
-    auto *column = innerColumn(this, 6);
+    auto *column = innerColumn(this, style::smallGap);
     column->addWidget(m_table);
     column->addLayout(row);
     column->addWidget(m_summary);
