@@ -12,6 +12,8 @@
 #include "views/text/causetexts.h"
 #include "views/text/decisiontexts.h"
 
+#include <ranges>
+
 using namespace Qt::StringLiterals;
 
 namespace dlo {

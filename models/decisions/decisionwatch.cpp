@@ -12,6 +12,7 @@
 #include "session/session.h"
 
 #include <set>
+#include <ranges>
 
 namespace dlo {
 

@@ -10,6 +10,7 @@
 #include "decisions/contentdigest.h"
 
 #include <algorithm>
+#include <ranges>
 
 using namespace Qt::StringLiterals;
 

@@ -8,6 +8,7 @@
 
 #include <algorithm>
 #include <utility>
+#include <ranges>
 
 namespace dlo {
 

@@ -17,6 +17,7 @@
 #include <QPointer>
 
 #include <algorithm>
+#include <ranges>
 
 using namespace Qt::StringLiterals;
 using namespace std::chrono_literals;

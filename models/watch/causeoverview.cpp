@@ -7,6 +7,7 @@
 #include "letters/groups/groupreader.h"
 
 #include <algorithm>
+#include <ranges>
 
 namespace dlo {
 

@@ -28,6 +28,7 @@
 #include <QPainter>
 #include <QSplitter>
 #include <QtConcurrentRun>
+#include <QShowEvent>
 
 using namespace Qt::StringLiterals;
 using namespace std::chrono_literals;

@@ -4,6 +4,7 @@
 #pragma once
 
 #include "content/chain/queuedecoders.h"
+#include <QPushButton>
 #include "views/queuesettings/queuesection.h"
 
 class QCheckBox;

@@ -16,6 +16,8 @@
 #include <QCheckBox>
 #include <QVBoxLayout>
 
+#include <ranges>
+
 using namespace Qt::StringLiterals;
 
 namespace dlo {

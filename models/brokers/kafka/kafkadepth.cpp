@@ -20,6 +20,13 @@ using namespace Qt::StringLiterals;
 
 namespace dlo::kafka {
 
+// GCC 14 crashes on a coroutine that uses this type if it is in the unnamed namespace.
+struct CountedLog
+{
+    TopicLog log = {};
+    qint64 unstable = 0;
+};
+
 namespace {
 
 constexpr std::chrono::minutes denialLifetime{5};
@@ -69,12 +76,6 @@ std::vector<OffsetRange> missingFirstOpen(TopicCensus &census, const Tally &tall
     }
     return missing;
 }
-
-struct CountedLog
-{
-    TopicLog log = {};
-    qint64 unstable = 0;
-};
 
 QCoro::Task<Result<CountedLog>> withUnstable(std::shared_ptr<KafkaConnection> connection, Result<TopicLog> log)
 {

@@ -16,11 +16,7 @@ using namespace std::chrono_literals;
 
 namespace dlo::queen {
 
-namespace {
-
-constexpr int sampledRows = 100;
-constexpr std::size_t enoughSamples = 20;
-
+// GCC 14 crashes on a coroutine that uses these types if they are in the unnamed namespace.
 //! Some consumer group has processed it, and another has not.
 struct PartlyConsumed
 {
@@ -35,6 +31,11 @@ struct SampledPage
     std::vector<PartlyConsumed> partlyConsumed = {};
     int waiting = 0;
 };
+
+namespace {
+
+constexpr int sampledRows = 100;
+constexpr std::size_t enoughSamples = 20;
 
 Result<SampledPage> readSampledPage(QByteArray body, Generation /*generation*/)
 {

@@ -6,6 +6,7 @@
 #include "content/chain/chainsettings.h"
 #include "content/refusal.h"
 #include "payload/decode/decoderstack.h"
+#include "core/secret.h"
 
 #include <QMutex>
 
