@@ -100,6 +100,7 @@ private Q_SLOTS:
         QVERIFY(card(0) && !card(1));
         QVERIFY(m_window->card->isVisible());
         shop->openAll();
+        QTRY_COMPARE(shown("runCardPause")->text(), u"Resume"_s);
         press("runCardPause");
         expectCard("3 replayed");
         QCOMPARE(shop->replays.count(), 3);
