@@ -216,6 +216,25 @@ private Q_SLOTS:
         QVERIFY(!isOffered("historyRedrive"));
     }
 
+    void restoringIsOfferedWhereTheBrokerCan()
+    {
+        DeadLetter letter = sampleLetter(1);
+        letter.address.group.clear();
+        const qint64 onSqs = act(letter, RedriveAction::Remove, Step::Done, u"r"_s, u"sqs http://127.0.0.1:1"_s);
+        const qint64 onQueen = removed(sampleLetter(2));
+        std::vector<qint64> requested;
+        connect(m_history, &HistoryController::restoreRequested, this, [&](const auto &all) { requested = all; });
+        m_history->showEntry(onSqs);
+        QTRY_COMPARE(text("historyTitle"), u"Deleted 1"_s);
+        click("historyRestore");
+        QTRY_COMPARE(requested, std::vector{onSqs});
+
+        m_history->showEntry(onQueen);
+        QTRY_COMPARE(text("historyTitle"), u"Deleted 2"_s);
+        QTRY_VERIFY(isOffered("historyRedrive"));
+        QVERIFY(!isOffered("historyRestore"));
+    }
+
     void whyNotRedrive_data()
     {
         QTest::addColumn<RedriveAction>("action");
