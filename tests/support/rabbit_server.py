@@ -7,6 +7,7 @@
 """
 
 import base64
+import contextlib
 import http.client
 import json
 import os
@@ -247,16 +248,23 @@ log.file = false
         self._launch(command, environment)
 
     def _check_ready(self) -> None:
-        # The AMQP listeners open last.
-        socket.create_connection((HOST, self.settings["amqpsPort"]), 5).close()
-        self.api("GET", "overview")
+        # The listeners open before the boot ends. Until then, the API lists every queue as down.
+        if self.evaluate("rabbit:is_running()") != "true":
+            raise ServerError("the node is still booting")
 
-    def evaluate(self, expression: str) -> str:
+    def stop(self, kill: bool = True) -> None:
+        """A kill loses messages as a crash does, but no declaration."""
+        if kill and self._pid() is not None:
+            with contextlib.suppress(OSError, ServerError):
+                self.evaluate("mnesia:sync_log()", timeout=10)
+        super().stop(kill)
+
+    def evaluate(self, expression: str, timeout: float = START_TIMEOUT) -> str:
         """The value of an Erlang expression on the node, as text. rabbitmqctl would need a second to start."""
         folder = os.open(self.folder, os.O_PATH)  # the path of a socket may not be long
         try:
             with socket.socket(socket.AF_UNIX) as control:
-                control.settimeout(START_TIMEOUT)
+                control.settimeout(timeout)
                 control.connect(f"/proc/self/fd/{folder}/control")
                 request = f"{expression}.".encode()
                 control.sendall(len(request).to_bytes(4) + request)
