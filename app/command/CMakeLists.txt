@@ -65,6 +65,8 @@ dlo_add_library(NAME command ROOT ${PROJECT_SOURCE_DIR}/app
         resolvejob.cpp
         resolvejob.h
         resumecommand.cpp
+        answeroptions.cpp
+        answeroptions.h
         retrytimeoptions.cpp
         retrytimeoptions.h
         runcommand.cpp
@@ -74,7 +76,7 @@ dlo_add_library(NAME command ROOT ${PROJECT_SOURCE_DIR}/app
         verifycommand.cpp
         filterargument.cpp filterargument.h
         shelldamage.cpp shelldamage.h
-        skipoption.cpp skipoption.h
+        overrideoptions.cpp overrideoptions.h
         showcommand.cpp
         counted.h
         decoderscommand.cpp
@@ -154,8 +156,6 @@ dlo_add_library(NAME command ROOT ${PROJECT_SOURCE_DIR}/app
         draft/planoptions.h
         draft/planselection.cpp
         draft/planselection.h
-        draft/planwarnings.cpp
-        draft/planwarnings.h
         help/completionscripts.cpp
         help/completionscripts.h
         help/helptext.cpp

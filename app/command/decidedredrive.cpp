@@ -6,9 +6,9 @@
 #include "command/counted.h"
 #include "command/draft/draftcompletion.h"
 #include "command/jsonrecord.h"
-#include "command/plantrial.h"
 #include "command/queuecheck.h"
 #include "command/storeddecisions.h"
+#include "redrive/preflight/plancheck.h"
 #include "views/text/causetexts.h"
 #include "views/text/decisiontexts.h"
 
@@ -122,7 +122,6 @@ private:
 
         Broker *broker = m_connection.broker.get();
         PlanChoices choices = decision.choices();
-        choices.sideEffects = SideEffectPolicy::Skip;
         choices.onlyRepaired = false; // as sorted
         PlanDraft draft(planConnectionOf(m_connection), broker, {.letters = PlannedLetters::of(messages->letters)},
                         choices);
@@ -132,66 +131,20 @@ private:
         if (const ExitCode may = co_await execution.checkAllowed(plan.head); may != ExitCode::Done)
             co_return may;
         m_connection.listed = std::make_shared<const LoadedList>(m_list);
-        const size_t planned = plan.letters.size();
-        if (const ExitCode checked = co_await leaveOutRisks(&plan); checked != ExitCode::Done)
-            co_return checked;
-        if (plan.letters.size() < planned)
-            note(ExitCode::Incomplete);
-        if (plan.letters.empty())
-            co_return ExitCode::Done;
-
         execution.setRecorder([&](qint64 run) {
             note(m_stored.change(queue, decision.cause, [&](CauseNote stored) {
                 return withRun(std::move(stored), decision, messages->share.perDay, run);
             }));
         });
         const ExitCode code = co_await execution.execute(plan);
+        const PlanCheck *check = execution.check();
+        if (!check || check->state() != PlanCheck::State::Finished)
+            co_return code;
+        m_leftOut += check->leftOutCount();
         if (code == ExitCode::Done)
             dropFromList(plan.letters);
-        co_return code;
-    }
-
-    //! Nobody reads the warnings before the run. What is left out can be overtaken in turn, so the check is repeated.
-    QCoro::Task<ExitCode> leaveOutRisks(SavedPlan *plan)
-    {
-        while (!plan->letters.empty()) {
-            PlanTrial &trial = m_context.keep(std::make_unique<PlanTrial>(m_context, m_connection, *plan));
-            if (const auto checked = co_await trial.rowsOf({}); !checked)
-                co_return checked.error();
-            QSet<quint32> rows;
-            for (const Finding &finding : trial.preflight().report().findings) {
-                if (finding.level() == FindingLevel::Confirm || (!finding.isNote() && finding.type().risksDelivery))
-                    leaveOut(finding, plan->letters, rows);
-            }
-            if (rows.isEmpty())
-                break;
-            plan->letters = plan->letters.without(rows);
-        }
-        co_return ExitCode::Done;
-    }
-
-    void leaveOut(const Finding &finding, const PlannedLetters &letters, QSet<quint32> &rows)
-    {
-        CommandOutput &out = m_context.out();
-        out.warn(finding.code(), finding.text());
-        Finding::Rows affected = finding.rows();
-        if (affected.empty()) {
-            affected.resize(letters.size());
-            std::iota(affected.begin(), affected.end(), 0);
-        }
-        for (const quint32 row : affected) {
-            if (rows.contains(row))
-                continue;
-            rows += row;
-            ++m_leftOut;
-            const LetterKey key = letters.key(row);
-            JsonRecord json;
-            json.text("code", finding.code()).text("queue", key.queue).text("id", key.rowId);
-            if (out.isJson())
-                out.record(JsonRecord().raw("leftOut", json.take()).take());
-            else
-                out.line(u"left out"_s.leftJustified(18) + key.rowId + u"  "_s + finding.code());
-        }
+        // Another cause may well be carried out.
+        co_return code == ExitCode::Refused && check->leftOutCount() > 0 ? ExitCode::Incomplete : code;
     }
 
     void dropFromList(const PlannedLetters &done)

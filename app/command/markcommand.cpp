@@ -4,6 +4,7 @@
 #include "command/command.h"
 
 #include "brokers/queuemarking.h"
+#include "command/answeroptions.h"
 #include "command/jsonrecord.h"
 #include "command/retrytimeoptions.h"
 #include "core/errorcode.h"
@@ -134,7 +135,7 @@ CommandPage markPage()
         {u"to-queue"_s, u"QUEUE"_s, u"The default destination, for messages that name no source queue."_s},
         {u"live"_s, {}, u"Mark it as a live queue instead, whatever its name suggests."_s},
         {u"remove"_s, {}, u"Remove the mark."_s}};
-    options = options + retrytimeoptions::forMark();
+    options = options + retrytimeoptions::forMark() + answeroptions::forMark();
     // A mark needs a saved connection, so the options that describe an unsaved one are left out.
     for (const CommandOption &option : connectionOptions()) {
         if (option.name == "connection"_L1 || option.name == "proxy"_L1)
@@ -145,8 +146,9 @@ CommandPage markPage()
         .arguments = u"QUEUE"_s,
         .least = 1,
         .most = 1,
-        .summary = u"Mark a queue as a DLQ or as live, or set its retry time."_s,
-        .examples = {u"lambda-failures --to-queue orders"_s, u"orders --retry-time 10m"_s},
+        .summary = u"Mark a queue as a DLQ or as live, or save its retry time or answers."_s,
+        .examples
+        = {u"lambda-failures --to-queue orders"_s, u"orders --retry-time 10m"_s, u"orders --tolerates-repeats mail"_s},
         .description
         = u"Use this for a DLQ that no redrive policy points to, such as one of Lambda, SNS or EventBridge. QUEUE "
           "is a name, ID, URL or ARN. A marked queue has a DLQ depth and alerts, and the live-queue guard no "
@@ -156,8 +158,10 @@ CommandPage markPage()
           "the broker, so this also works on read-only and production connections.\n\n"
           "A retry time belongs to the queue that messages are redriven to, and leaves its mark alone. A DLQ stands "
           "for its only source, and \"*\" for all queues without a time of their own.\n\n"
+          "An answer says what only a queue's owner knows, so that a redrive no longer leaves messages out for it. "
+          "The warning names the queue and the option.\n\n"
           "JSON: one object with queue, marked (as a DLQ), defaultDestination and live; for a retry time, with "
-          "queue and retryTimeSeconds."_s,
+          "queue and retryTimeSeconds; for answers, with queue and answers [{answer, group}]."_s,
         .options = options + commonOptions()};
 }
 
@@ -173,6 +177,10 @@ QCoro::Task<ExitCode> runMark(CommandContext *context)
     if (isRetryTime && (remove || arguments.has(u"live"_s) || arguments.has(u"to-queue"_s)))
         co_return context->out().failUsage(u"A retry time cannot be combined with --live, --to-queue or --remove. To "
                                            "clear it, use --retry-time default."_s);
+    const bool isAnswer = answeroptions::areGiven(arguments);
+    if (isAnswer && (isRetryTime || remove || arguments.has(u"live"_s) || arguments.has(u"to-queue"_s)))
+        co_return context->out().failUsage(u"Answers cannot be combined with a mark or a retry time. To clear them, "
+                                           "use --forget-answers."_s);
     const auto saved = context->profiles();
     if (!saved)
         co_return saved.error();
@@ -183,6 +191,8 @@ QCoro::Task<ExitCode> runMark(CommandContext *context)
     const auto profile = context->chosen();
     if (!profile)
         co_return profile.error();
+    if (isAnswer)
+        co_return co_await answeroptions::mark(context, *profile);
     if (isRetryTime)
         co_return co_await retrytimeoptions::mark(context, *profile);
     if (remove)

@@ -4,7 +4,6 @@
 #include "command/paceoptions.h"
 #include "core/typedtime.h"
 #include "core/typedvalue.h"
-#include "plan/planhead.h"
 
 using namespace Qt::StringLiterals;
 
@@ -63,13 +62,6 @@ std::vector<CommandOption> options()
          u"Send each partition's messages in order, oldest first. The default "
          "wherever the destination keeps an order."_s},
         {u"any-order"_s, {}, u"Send a partition's messages concurrently. FIFO groups stay in order."_s},
-        {.name = u"side-effects"_s,
-         .value = u"MODE"_s,
-         .meaning = u"What to do when a delete would also remove dead letters outside the "
-                    "plan: allow (default) permits other consumer groups' dead letters for "
-                    "the same message, skip skips the message, and force also permits "
-                    "different messages with the same transaction ID."_s,
-         .choices = {u"allow"_s, u"skip"_s, u"force"_s}},
         {u"stop-partition"_s, {}, u"Stop a partition at its first unsent message."_s},
         {u"failure-limit"_s, u"PERCENT"_s,
          u"Stop if more than this share of the last 20 sends fail or, with pacing, of a step come back; 0 for no limit."_s},
@@ -124,21 +116,6 @@ std::expected<RunOptions, QString> apply(const CommandArguments &arguments, RunO
         return std::unexpected(u"--canary-wait requires --canary."_s);
     pace.canary->wait = *wait;
     return pace;
-}
-
-std::expected<void, QString> apply(const CommandArguments &arguments, PlanHead &head)
-{
-    const auto pace = apply(arguments, head.pace);
-    if (!pace)
-        return std::unexpected(pace.error());
-    head.pace = *pace;
-    if (!arguments.has(u"side-effects"_s))
-        return {};
-    const auto policy = planhead::sideEffectPolicyOf(arguments.value(u"side-effects"_s).toUtf8());
-    if (!policy)
-        return std::unexpected(u"--side-effects must be allow, skip or force."_s);
-    head.sideEffects = *policy;
-    return {};
 }
 
 } // namespace dlo::paceoptions

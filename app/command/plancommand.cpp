@@ -3,14 +3,13 @@
 
 #include "command/command.h"
 
-#include "command/acceptedmapping.h"
 #include "command/counted.h"
 #include "command/draft/draftcompletion.h"
 #include "command/draft/planselection.h"
-#include "command/draft/planwarnings.h"
 #include "command/planoutput.h"
+#include "command/plantrial.h"
 #include "command/preflightoutput.h"
-#include "command/rewritewarning.h"
+#include "plan/checkedplan.h"
 #include "views/text/preflightsentences.h"
 
 using namespace Qt::StringLiterals;
@@ -28,15 +27,12 @@ void reportPlan(CommandContext *context, const PlanWritten &written, const PlanD
         .number("copiesLeftOut", std::ssize(draft.scope()->letters) - std::ssize(draft.letters()));
     preflightoutput::addRepublishCounts(json, expected.republished);
     tellPlanWritten(context->out(), file, counted(written.letters, u"dead letter", u"dead letters"), std::move(json));
-    Findings findings = expected.findings;
-    expected.republished.describe(findings, context->arguments().has(u"keep-retry-state"_s));
-    for (const Finding &finding : findings)
-        preflightoutput::show(context->out(), finding);
-    acceptedmapping::printHint(*context, expected.proposal, context->arguments().words.constFirst());
     for (const auto &[why, count] : expected.refusals.asKeyValueRange())
-        context->out().warn(
-            codeName(why),
-            u"The run will refuse %1. %2"_s.arg(counted(count, u"message", u"messages"), sentences::ofRefusal(why)));
+        context->out().warn(codeName(why),
+                            u"The run will refuse %1. %2"_s.arg(counted(count, u"message", u"messages"),
+                                                                expected.errors.contains(why)
+                                                                    ? sentences::ofError(expected.errors[why]).what
+                                                                    : sentences::ofRefusal(why, expected)));
 }
 
 } // namespace
@@ -55,7 +51,10 @@ CommandPage planPage()
         .description
         = u"Sends nothing. The plan lists its messages, so later arrivals are not included. Check and run it with "
           u"`redrive` "
-          "or in the window. `redrive --queue` needs no plan file. Use - as FILE for standard output. "
+          "or in the window. It has the defaults of `redrive --queue`, which needs no plan file. The run leaves out "
+          "messages that would do harm, unless the plan or the run has --allow. Where the run cannot read the DLQ "
+          "for free, messages that would overtake others are left out of the plan, and the exit code is 6. Use - as "
+          "FILE for standard output. "
           "See \"File formats\" in the manual.\n\n"
           "Actions: replay (the broker returns the unchanged message), republish (publish a copy, edited or not, "
           "then delete the dead letter), delete (requires --reason) and push (publish a "
@@ -86,11 +85,10 @@ CommandPage planPage()
 QCoro::Task<ExitCode> runPlan(CommandContext *context)
 {
     const CommandArguments &arguments = context->arguments();
-    if (!arguments.has(u"action"_s) && !arguments.has(u"fix"_s) && !arguments.has(u"edited-export"_s))
-        co_return context->out().failUsage(u"--action must be redrive, replay, republish, delete or push."_s);
     PlanSelection selection(*context);
     if (const ExitCode read = selection.readArguments(); read != ExitCode::Done)
         co_return read;
+    selection.keepList();
     if (const auto may = mayWritePlan(context->out(), arguments.words.at(1)); may != ExitCode::Done)
         co_return may;
     const auto opened = co_await context->open();
@@ -98,25 +96,28 @@ QCoro::Task<ExitCode> runPlan(CommandContext *context)
         co_return opened.error();
     if (const ExitCode read = co_await selection.read(*opened); read != ExitCode::Done)
         co_return read;
-    const PlanChoices &choices = selection.request().choices;
-    const bool isAutomatic = arguments.has(u"action"_s) && !choices.action;
     const auto draft
-        = co_await selection.draft(*opened, PlannedLetters::of(selection.selected()), choices,
-                                   isAutomatic ? PlanDraft::Defaults::Current : PlanDraft::Defaults::PlanFile);
+        = co_await selection.draft(*opened, PlannedLetters::of(selection.selected()), selection.request().choices);
     if (!draft)
         co_return draft.error();
     Broker *broker = (*opened)->broker.get();
-    const SavedPlan plan = draft->plan();
-    const PreflightReport expected = co_await warnOfPlan(context, broker, plan, selection.list());
+    SavedPlan plan = draft->plan();
     if (const ExitCode checked = checkSchemaIds(context->out(), plan, broker); checked != ExitCode::Done)
         co_return checked;
-    if (plan.head.change != Change())
-        co_await warnOfRewriting(context, broker, plan.redrivePlan());
+    noteKeptOriginals(context->out(), *draft);
+    (*opened)->listed = std::make_shared<const LoadedList>(selection.list());
+    PlanTrial &trial = context->keep(std::make_unique<PlanTrial>(*context, **opened, plan));
+    co_await trial.check();
+    if (trial.result().state() != PlanCheck::State::Finished)
+        co_return co_await trial.refusal();
+    plan = storedAfter(trial.result(), std::move(plan), broker->info().capabilities);
     const auto written = co_await writePlanFile(context, plan, arguments.words.at(1));
     if (!written)
         co_return written.error();
-    reportPlan(context, *written, *draft, expected);
-    co_return selection.lacksSome() ? ExitCode::Incomplete : ExitCode::Done;
+    reportPlan(context, *written, *draft, trial.result().whole().report());
+    co_await trial.showFindings();
+    const bool lacksSome = selection.lacksSome() || plan.letters.size() < draft->letters().size();
+    co_return lacksSome ? ExitCode::Incomplete : ExitCode::Done;
 }
 
 } // namespace dlo

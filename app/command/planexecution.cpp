@@ -3,13 +3,14 @@
 
 #include "command/planexecution.h"
 
+#include "command/answeroptions.h"
 #include "command/counted.h"
 #include "command/draft/draftcompletion.h"
 #include "command/groupcontinuation.h"
 #include "command/planopening.h"
 #include "command/planrun.h"
+#include "command/plantrial.h"
 #include "command/repeatedoptions.h"
-#include "command/skipoption.h"
 #include "command/verifycommand.h"
 #include "journal/journal.h"
 #include "views/text/sentences.h"
@@ -19,6 +20,29 @@ using namespace Qt::StringLiterals;
 namespace dlo {
 
 namespace {
+
+//! \a harms have one code.
+QString overrideQuestion(const PlanHead &head, const std::vector<Finding> &harms)
+{
+    QSet<quint32> rows;
+    for (const Finding &harm : harms)
+        rows.unite({harm.rows().begin(), harm.rows().end()});
+    return u"%1: %2 %3 anyway?"_s.arg(harms.front().code(), head.action == RedriveAction::Remove ? u"Delete" : u"Send",
+                                      counted(rows.size(), u"message", u"messages"));
+}
+
+//! Empty unless a review can settle \a harms for good.
+QString answersText(const std::vector<Finding> &harms)
+{
+    QStringList texts;
+    for (const Finding &harm : harms) {
+        for (const QueueAnswers::Answer &answer : QueueAnswers::neededFor(harm)) {
+            if (answer.question != Question::IndependentEvents)
+                texts += answer.queue + u": "_s + answer.text();
+        }
+    }
+    return texts.join(u". "_s);
+}
 
 QString questionOf(const PlanHead &head, const PreflightReport &report, const ConnectionProfile &profile)
 {
@@ -56,61 +80,80 @@ QCoro::Task<ExitCode> PlanExecution::checkAllowed(PlanHead head)
 
 QCoro::Task<ExitCode> PlanExecution::execute(SavedPlan plan)
 {
-    if (const ExitCode skipped = co_await skipoption::apply(&m_context, &m_connection, &plan);
-        skipped != ExitCode::Done)
-        co_return skipped;
     if (m_context.arguments().has(u"whole-groups"_s)) {
         if (const auto may = GroupContinuation::check(m_context, m_connection.broker->info().capabilities, plan);
             may != ExitCode::Done)
             co_return may;
     }
     if (m_mode == Mode::DryRun) {
-        const ExitCode code = co_await m_context.keep(std::make_unique<PlanTrial>(m_context, m_connection, plan)).run();
+        PlanTrial &trial = m_context.keep(std::make_unique<PlanTrial>(m_context, m_connection, plan));
+        m_check = &trial.result();
+        const ExitCode code = co_await trial.run();
         const ExitCode checked
             = m_connection.listed ? checkSchemaIds(m_context.out(), plan, m_connection.broker.get()) : ExitCode::Done;
         co_return checked == ExitCode::Done ? code : checked;
-    }
-    if (m_connection.listed) {
-        if (const ExitCode reviewed = co_await review(&plan); reviewed != ExitCode::Done)
-            co_return reviewed;
     }
     co_await RunKeeper::sweep(&m_context.journal());
     co_return co_await run(std::move(plan));
 }
 
-QCoro::Task<ExitCode> PlanExecution::review(SavedPlan *plan)
+QCoro::Task<ExitCode> PlanExecution::review(SavedPlan *plan, bool asks)
 {
-    PlanTrial &trial = m_context.keep(std::make_unique<PlanTrial>(m_context, m_connection, *plan));
-    co_await trial.check();
-    const Preflight &check = trial.preflight();
-    if (m_mode == Mode::Ask && check.state() == Preflight::State::Finished)
-        co_await trial.showPreview();
-    co_await trial.showFindings(preflightoutput::Skipping::Possible);
-    if (m_mode == Mode::Ask && check.haltError())
-        co_return m_context.out().fail(*check.haltError(), m_context.journalFile());
-    ExitCode code = trial.refusal(m_mode == Mode::Run && !m_context.arguments().has(u"yes-redrive-again"_s));
-    if (code == ExitCode::Done)
+    PlanTrial *trial = nullptr;
+    QSet<QString> asked;
+    do {
+        trial = &m_context.keep(std::make_unique<PlanTrial>(m_context, m_connection, *plan));
+        m_check = &trial->result();
+        co_await trial->check();
+        if (asks && m_check->state() == PlanCheck::State::Finished)
+            co_await trial->showPreview();
+        co_await trial->showFindings();
+    } while (asks && co_await askOverrides(plan, &asked));
+    ExitCode code = co_await trial->refusal();
+    if (code == ExitCode::Done && m_connection.listed)
         code = checkSchemaIds(m_context.out(), *plan, m_connection.broker.get());
-    if (code == ExitCode::Done && m_mode == Mode::Ask) {
-        code = co_await ask(plan, &check.report());
-        *plan = confirmedAfter(&check.report(), *plan);
-    }
-    plan->unverifiable = check.report().unverifiable;
+    if (code == ExitCode::Done && asks)
+        code = co_await ask(plan);
     co_return code;
 }
 
-QCoro::Task<ExitCode> PlanExecution::ask(const SavedPlan *plan, const PreflightReport *report)
+//! Asks about each harm once. True if an answer has changed what would be sent.
+QCoro::Task<bool> PlanExecution::askOverrides(SavedPlan *plan, QSet<QString> *asked)
 {
     CommandOutput &out = m_context.out();
-    if (report->ready() == 0 && !m_context.isInterrupted())
+    bool hasChanged = false;
+    for (const Finding &harm : m_check->leftOut()) {
+        const QString code = harm.code();
+        if (m_check->state() != PlanCheck::State::Finished || m_context.isInterrupted() || asked->contains(code)
+            || plan->head.overrides.skipped.contains(code))
+            continue;
+        *asked += code;
+        co_await m_context.giveBack(); // the answer may take long
+        std::vector<Finding> harms;
+        std::ranges::copy_if(m_check->leftOut(), std::back_inserter(harms),
+                             [&code](const Finding &each) { return each.code() == code; });
+        if (!co_await out.confirm(overrideQuestion(plan->head, harms)))
+            continue;
+        plan->head.overrides.allowed += code;
+        hasChanged = true;
+        const QString answers = answersText(harms);
+        if (!answers.isEmpty() && !m_connection.profile.temporary
+            && co_await out.confirm(answers + u". Save that, and do not ask again?"_s))
+            std::ignore = answeroptions::save(m_context, m_connection, harms); // it reports an error itself
+    }
+    co_return hasChanged;
+}
+
+QCoro::Task<ExitCode> PlanExecution::ask(const SavedPlan *plan)
+{
+    CommandOutput &out = m_context.out();
+    if (m_check->report().ready() == 0 && !m_context.isInterrupted())
         co_return out.fail(ExitCode::Incomplete, u"Nothing was sent: none of the messages can be processed."_s,
                            {.code = u"nothing-to-do"_s});
     co_await m_context.giveBack(); // the answer may take long
     bool isConfirmed = !m_context.isInterrupted();
-    if (isConfirmed && !report->findings.toConfirm().isEmpty() && !m_context.arguments().has(u"yes-redrive-again"_s))
-        isConfirmed = co_await out.confirm(u"Redrive again anyway?"_s);
     if (isConfirmed)
-        isConfirmed = co_await out.confirm(questionOf(plan->head, *report, m_connection.profile));
+        isConfirmed = co_await out.confirm(questionOf(plan->head, m_check->report(), m_connection.profile));
     co_return isConfirmed ? ExitCode::Done
                           : out.fail(ExitCode::Refused, u"Cancelled. Nothing was changed."_s, {.code = u"cancelled"_s});
 }
@@ -123,14 +166,12 @@ QCoro::Task<ExitCode> PlanExecution::run(SavedPlan plan)
     QList<qint64> awaited;
     ExitCode code = ExitCode::Done;
     while (true) {
-        const bool isReviewed = std::exchange(m_connection.listed, nullptr) != nullptr;
-        PlanRun &run = m_context.keep(std::make_unique<PlanRun>(m_context, m_connection, plan));
-        if (isReviewed)
-            run.setChecked();
+        if (code = co_await review(&plan, m_mode == Mode::Ask && !m_check); code != ExitCode::Done)
+            break;
+        m_connection.listed = nullptr;
+        PlanRun &run = m_context.keep(std::make_unique<PlanRun>(m_context, m_connection, *m_check, plan));
         if (m_mode == Mode::Ask)
             run.setAttended();
-        if (!m_context.arguments().has(u"yes-redrive-again"_s))
-            run.requireConfirmation();
         code = co_await run.run();
         if (m_record && run.id() != 0)
             m_record(run.id());

@@ -8,7 +8,7 @@
 
 namespace dlo {
 
-struct PreflightReport;
+class PlanCheck;
 
 //! What `redrive` does with a plan, wherever it comes from. Errors have been reported when they are returned.
 class PlanExecution
@@ -32,16 +32,20 @@ public:
     //! Called after each run that has begun.
     void setRecorder(std::function<void(qint64 run)> record) { m_record = std::move(record); }
     QCoro::Task<ExitCode> execute(SavedPlan plan);
+    //! After execute(): the check that the plan was carried out by. Null if it was not checked.
+    [[nodiscard]] const PlanCheck *check() const { return m_check; }
 
 private:
-    QCoro::Task<ExitCode> review(SavedPlan *plan);
-    QCoro::Task<ExitCode> ask(const SavedPlan *plan, const PreflightReport *report);
+    QCoro::Task<ExitCode> review(SavedPlan *plan, bool asks);
+    QCoro::Task<bool> askOverrides(SavedPlan *plan, QSet<QString> *asked);
+    QCoro::Task<ExitCode> ask(const SavedPlan *plan);
     QCoro::Task<ExitCode> run(SavedPlan plan);
     QCoro::Task<ExitCode> awaitVerdicts(QList<qint64> runs);
 
     CommandContext &m_context;
     CommandConnection &m_connection;
     Mode m_mode;
+    const PlanCheck *m_check = nullptr; //!< the context keeps it
     std::function<void(qint64)> m_record;
 };
 

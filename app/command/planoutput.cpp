@@ -121,8 +121,7 @@ QCoro::Task<ExitCode> writePushPlan(CommandContext *context, const CommandConnec
     PlanDraft draft(planConnectionOf(*connection), connection->broker.get(), plan,
                     {.action = RedriveAction::Push,
                      .sendsAllCopies = true, // `redrive` chooses
-                     .to = to.queue.isEmpty() ? std::nullopt : std::optional(to)},
-                    PlanDraft::Defaults::PlanFile);
+                     .to = to.queue.isEmpty() ? std::nullopt : std::optional(to)});
     co_await draft.complete(connection->broker.get(), stopOnInterrupt(context));
     plan = draft.plan();
     if (const auto may = mayCarryOut(*context, *connection, plan.head); may != ExitCode::Done)

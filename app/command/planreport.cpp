@@ -4,6 +4,7 @@
 #include "command/planreport.h"
 
 #include "journal/trash/trashencryption.h"
+#include "redrive/preflight/plancheck.h"
 #include "views/text/trashtexts.h"
 #include "command/commandcontext.h"
 #include "command/counted.h"
@@ -103,6 +104,7 @@ PlanReport::PlanReport(CommandContext &context, qsizetype letters)
     : m_out(context.out())
     , m_connectionOptions(repeatedConnection(context.arguments()) + repeatedOptions(context.arguments(), {u"unlock"_s}))
     , m_told(std::size_t(letters))
+    , m_skipped(context.arguments().values(u"skip"_s))
 { }
 
 QCoro::Task<> PlanReport::loadNames(const Broker *broker, PlannedLetters letters)
@@ -132,6 +134,42 @@ void PlanReport::row(qsizetype index, const DeadLetter &letter, const RedriveRow
         print(index, letter, row, isDryRun);
 }
 
+MessageName PlanReport::nameOf(const DeadLetter &letter) const
+{
+    const LetterKey key = letter.key();
+    return !m_names.contains(key) && m_namer.isQuick(letter) ? m_namer.nameOf(letter) : m_names.value(key);
+}
+
+void PlanReport::leftOut(const PlanCheck &check)
+{
+    std::map<quint32, QString> codes; // by row
+    for (const Finding &harm : check.leftOut()) {
+        for (const quint32 row : harm.rows()) {
+            if (codes.try_emplace(row, harm.code()); m_skipped.contains(harm.code()))
+                codes[row].clear();
+        }
+    }
+    const auto skipped = qsizetype(std::erase_if(codes, [](const auto &each) { return each.second.isEmpty(); }));
+    if (!m_skipped.isEmpty())
+        m_out.note(u"--skip leaves %1 in the DLQ."_s.arg(counted(skipped, u"message", u"messages")),
+                   JsonRecord().raw("skip", JsonRecord().number("messages", skipped).take()).take());
+    for (const auto &[row, code] : codes) {
+        const DeadLetter letter = check.plan().letters[row];
+        const qsizetype index = std::ssize(m_told) + m_leftOut++;
+        if (m_out.isJson())
+            m_out.record(nameoutput::withName(redriverecord::ofLeftOut(index, letter.key(), code), nameOf(letter)));
+        else
+            m_out.line(u"left out"_s.leftJustified(18) + nameoutput::afterId(letter.rowId, nameOf(letter)) + u"  "_s
+                       + code);
+    }
+}
+
+RedriveCounts PlanReport::withLeftOut(RedriveCounts counts) const
+{
+    counts.set(RowState::Skipped, counts.of(RowState::Skipped) + m_leftOut);
+    return counts;
+}
+
 void PlanReport::reopen(qsizetype index, const LetterKey &copy)
 {
     if (std::exchange(m_copies[index], copy) != copy)
@@ -146,8 +184,7 @@ void PlanReport::print(qsizetype index, const DeadLetter &letter, const RedriveR
     if (m_omitsDone && row.state == RowState::Done && row.code == VerdictCode::None)
         return;
     const LetterKey key = letter.key();
-    const MessageName name
-        = !m_names.contains(key) && m_namer.isQuick(letter) ? m_namer.nameOf(letter) : m_names.value(key);
+    const MessageName name = nameOf(letter);
     if (m_out.isJson()) {
         m_out.record(nameoutput::withName(redriverecord::ofRow(index, key, row), name));
         return;
@@ -190,9 +227,10 @@ void PlanReport::progress(const RedriveCounts &counts, double perSecond, std::op
     m_out.note(progressText(counts, perSecond, left), JsonRecord().raw("progress", json.take()).take());
 }
 
-void PlanReport::sum(std::optional<qint64> run, const RedriveCounts &counts, HaltReason halt,
+void PlanReport::sum(std::optional<qint64> run, const RedriveCounts &processed, HaltReason halt,
                      const QMap<QString, qsizetype> &alsoRemoved, const PreflightReport *preflight)
 {
+    const RedriveCounts counts = withLeftOut(processed);
     for (const auto &[index, held] : m_deferred.asKeyValueRange())
         print(index, held.first, held.second, !run);
     if (m_out.isJson()) {
@@ -226,7 +264,9 @@ void PlanReport::sum(std::optional<qint64> run, const RedriveCounts &counts, Hal
         if (const auto count = counts.of(state); count > 0)
             parts << QString::number(count) + u' ' + redriverecord::nameOf(state);
     }
-    const QString what = run ? u"Run %1"_s.arg(*run) : u"Dry run, nothing was sent"_s;
+    const QString what = run ? u"Run %1"_s.arg(*run)
+        : preflight          ? u"Dry run, nothing was sent"_s
+                             : u"Nothing was sent"_s;
     m_out.line(u"%1: %2 = %3"_s.arg(what, counted(counts.matched(), u"message", u"messages"),
                                     parts.isEmpty() ? u"0"_s : parts.join(u" + "_s)));
 }
@@ -234,7 +274,7 @@ void PlanReport::sum(std::optional<qint64> run, const RedriveCounts &counts, Hal
 ExitCode PlanReport::result(const RedriveCounts &counts, HaltReason halt, const std::optional<Error> &error,
                             QString why)
 {
-    const bool isAllDone = counts.of(RowState::Done) + m_withOthers == counts.matched();
+    const bool isAllDone = counts.of(RowState::Done) + m_withOthers == counts.matched() + m_leftOut;
     auto code = isAllDone && counts.possibleDuplicates == 0 ? ExitCode::Done : ExitCode::Incomplete;
     if (halt != HaltReason::None) {
         if (why.isEmpty() && error && halt != HaltReason::LeaseLost)

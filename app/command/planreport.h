@@ -15,6 +15,7 @@
 namespace dlo {
 
 class CommandContext;
+class PlanCheck;
 
 //! What is said of a plan that is carried out: a line for each letter, once, and a sum that adds up.
 class PlanReport
@@ -27,6 +28,8 @@ public:
     static constexpr size_t namedInAdvance = 10'000;
     //! Where a letter stands; told when it has come to its end and was not told before.
     void row(qsizetype index, const DeadLetter &letter, const RedriveRow &row, bool isDryRun = false);
+    //! A row for each message that \a check leaves out, numbered after the others. sum() and result() count them.
+    void leftOut(const PlanCheck &check);
     void reopen(qsizetype index, const LetterKey &copy); //!< the run sends that row again, as its failed \a copy
     void omitDoneRows() { m_omitsDone = true; } //!< unless there is more to say of them
     //! As text: destinations, sample diffs, and the messages that would not be done.
@@ -44,6 +47,8 @@ public:
                                   QString why = {});
 
 private:
+    [[nodiscard]] RedriveCounts withLeftOut(RedriveCounts counts) const;
+    [[nodiscard]] MessageName nameOf(const DeadLetter &letter) const;
     void print(qsizetype index, const DeadLetter &letter, const RedriveRow &row, bool isDryRun);
 
     QMap<qsizetype, std::pair<DeadLetter, RedriveRow>>
@@ -54,6 +59,8 @@ private:
     QHash<LetterKey, MessageName> m_names;
     std::vector<bool> m_told;
     QHash<qsizetype, LetterKey> m_copies; //!< by row
+    QStringList m_skipped; //!< --skip, whose messages are no longer selected
+    qsizetype m_leftOut = 0;
     bool m_omitsDone = false;
     bool m_unresolved = false; //!< something was left alone because of what is open of it
     qsizetype m_withOthers = 0; //!< rows whose message was handled through another of its dead letters

@@ -9,7 +9,9 @@
 #include "journal/journal.h"
 #include "command/origin.h"
 #include "command/progressline.h"
+#include "plan/checkedplan.h"
 #include "redrive/pacing/runpacer.h"
+#include "redrive/preflight/plancheck.h"
 #include "views/text/pacingtexts.h"
 #include "views/text/preflightsentences.h"
 #include "core/errorcode.h"
@@ -21,25 +23,33 @@ using namespace Qt::StringLiterals;
 
 namespace dlo {
 
-PlanRun::PlanRun(CommandContext &context, CommandConnection &connection, const SavedPlan &plan)
+PlanRun::PlanRun(CommandContext &context, CommandConnection &connection, const PlanCheck &check, const SavedPlan &plan)
     : m_context(context)
     , m_connection(connection)
-    , m_preflight(context, connection, plan)
-    , m_report(context, qsizetype(plan.letters.size()))
+    , m_check(check)
+    , m_report(context, std::ssize(check.letters()))
 {
-    m_launcher = RunLauncher::create(plan, std::bind_front(&PlanRun::makeRunner, this), context.journal(),
-                                     RunKeeper::Attended::No);
+    m_launcher = RunLauncher::create(planAfter(check, plan), std::bind_front(&PlanRun::makeRunner, this),
+                                     context.journal(), RunKeeper::Attended::No);
 }
 
-PlanRun::PlanRun(CommandContext &context, CommandConnection &connection, const RunKeeper::Rest &rest)
+PlanRun::PlanRun(CommandContext &context, CommandConnection &connection, const PlanCheck &check,
+                 const RunKeeper::Rest &rest)
     : m_context(context)
     , m_connection(connection)
-    , m_preflight(context, connection, rest.plan)
-    , m_report(context, qsizetype(rest.plan.letters.size()))
-    , m_skipping(preflightoutput::Skipping::Impossible)
+    , m_check(check)
+    , m_report(context, std::ssize(check.letters()))
 {
-    m_launcher = RunLauncher::create(rest, std::bind_front(&PlanRun::makeRunner, this), context.journal(),
-                                     RunKeeper::Attended::No);
+    m_launcher = RunLauncher::create(restAfter(check, rest), std::bind_front(&PlanRun::makeRunner, this),
+                                     context.journal(), RunKeeper::Attended::No);
+}
+
+RedriveCounts PlanRun::counts() const
+{
+    const RunKeeper &keeper = m_launcher->keeper();
+    RedriveCounts all = keeper.counts();
+    all.set(RowState::NotStarted, all.of(RowState::NotStarted) - keeper.before().of(RowState::NotStarted));
+    return all;
 }
 
 RedriveRunner *PlanRun::makeRunner(RedrivePlan plan)
@@ -80,28 +90,14 @@ ExitCode PlanRun::notLaunched(const Error &error)
         error);
 }
 
-QCoro::Task<bool> PlanRun::review()
-{
-    co_await m_preflight.showFindings(m_skipping);
-    if (const ExitCode refusal = m_preflight.refusal(m_requiresConfirmation); refusal != ExitCode::Done)
-        m_refusal = refusal;
-    m_context.setSending(!m_refusal);
-    if (!m_refusal && m_context.isInterrupted())
-        m_runner->cancel();
-    co_return !m_refusal;
-}
-
 QCoro::Task<ExitCode> PlanRun::run()
 {
-    co_await m_report.loadNames(m_connection.broker.get(), m_preflight.preflight().plan().letters);
-    const RunLauncher::Review reviewing = std::bind_front(&PlanRun::review, this);
-    m_context.setSending(m_isChecked);
-    if (m_isChecked && m_context.isInterrupted())
+    co_await m_report.loadNames(m_connection.broker.get(), m_check.plan().letters);
+    m_report.leftOut(m_check);
+    m_context.setSending(true);
+    if (m_context.isInterrupted())
         m_runner->cancel();
-    auto launching = m_isChecked ? m_launcher->launch() : m_launcher->launchAfter(m_preflight.begin(), reviewing);
-    const auto launched = co_await launching;
-    if (m_refusal)
-        co_return ExitCode(*m_refusal);
+    const auto launched = co_await m_launcher->launch();
     if (!launched) {
         m_context.setSending(false);
         co_return notLaunched(launched.error());

@@ -8,7 +8,7 @@
 #include "core/wakeup.h"
 #include "plan/runlauncher.h"
 #include "redrive/redriverunner.h"
-#include "command/plantrial.h"
+#include "command/commandcontext.h"
 
 #include <QTimer>
 
@@ -23,14 +23,13 @@ class PlanRun : public QObject
 {
     Q_OBJECT
 public:
-    PlanRun(CommandContext &context, CommandConnection &connection, const SavedPlan &plan);
+    //! \a check: of \a plan, finished. Only the messages that it leaves are sent.
+    PlanRun(CommandContext &context, CommandConnection &connection, const PlanCheck &check, const SavedPlan &plan);
     //! What is left of a run, as RunKeeper::take() gave it.
-    PlanRun(CommandContext &context, CommandConnection &connection, const RunKeeper::Rest &rest);
+    PlanRun(CommandContext &context, CommandConnection &connection, const PlanCheck &check,
+            const RunKeeper::Rest &rest);
     ~PlanRun() override;
 
-    //! Makes run() refuse a plan whose preview needs the user's confirmation.
-    void requireConfirmation() { m_requiresConfirmation = true; }
-    void setChecked() { m_isChecked = true; } //!< the caller has just made the preflight, and shown its findings
     void setAttended(); //!< a person watches, and then waits for the verdict
     QCoro::Task<ExitCode> run();
     [[nodiscard]] qint64 id() const { return m_runner->run(); }
@@ -40,7 +39,6 @@ public:
 
 private:
     RedriveRunner *makeRunner(RedrivePlan plan);
-    QCoro::Task<bool> review();
     ExitCode notLaunched(const Error &error);
     void onProgress(const QList<qsizetype> &rows);
     void reportProgress();
@@ -51,20 +49,16 @@ private:
     [[nodiscard]] QString haltDetails() const;
     void printNextSteps();
     void onState();
-    [[nodiscard]] RedriveCounts counts() const { return m_launcher->keeper().counts(); } //!< of the whole plan
+    [[nodiscard]] RedriveCounts counts() const; //!< of the whole plan, without what is left out
 
     CommandContext &m_context;
     CommandConnection &m_connection;
-    PlanTrial m_preflight;
+    const PlanCheck &m_check;
     std::unique_ptr<RedriveRunner> m_runner;
     RunLauncher *m_launcher = nullptr; //!< the runner's
     PlanReport m_report;
     QTimer m_progress;
     Wakeup m_over;
-    std::optional<ExitCode> m_refusal; //!< by review()
-    preflightoutput::Skipping m_skipping = preflightoutput::Skipping::Possible;
-    bool m_requiresConfirmation = false;
-    bool m_isChecked = false;
     bool m_isAttended = false;
     bool m_isOver = false;
 };

@@ -5,6 +5,7 @@
 
 #include "brokers/messageidentity.h"
 #include "command/acceptedmapping.h"
+#include "command/planreport.h"
 #include "journal/journal.h"
 #include "command/origin.h"
 #include "command/preflightoutput.h"
@@ -42,54 +43,76 @@ PreflightContext::SiblingSource siblingsIn(const std::shared_ptr<const EntryList
 
 PlanTrial::PlanTrial(CommandContext &context, CommandConnection &connection, const SavedPlan &plan)
     : m_context(context)
+    , m_connection(connection)
     , m_broker(connection.broker.get())
     , m_change(plan.head.change)
-    , m_report(context, qsizetype(plan.letters.size()))
-    , m_trial(context.withKeys(plan.redrivePlan()), originOf(connection), context.journalForReading())
+    , m_check(context.withKeys(plan.redrivePlan()), QueueAnswers::of(connection.profile.options),
+              std::bind_front(&PlanTrial::makePreflight, this))
 {
-    m_trial.setBroker(connection.broker.get());
-    m_trial.setSchemaFiles(SchemaStore::filesOf(context.journalFile(), context.savedIdsOf(connection.profile)));
-    if (const auto &list = connection.listed) {
-        m_trial.setListed(*list);
-        if (!m_broker->info().capabilities.deadLetterQueues)
-            m_trial.setUnlistedSiblings(siblingsIn(list->entries));
-    }
-    connect(&context, &CommandContext::interrupted, &m_trial, &Preflight::cancel);
+    connect(&context, &CommandContext::interrupted, &m_check, &PlanCheck::cancel);
 }
 
 PlanTrial::~PlanTrial() = default;
 
-Preflight *PlanTrial::begin()
+Preflight *PlanTrial::makePreflight(RedrivePlan plan, QObject *parent)
 {
-    m_progress.emplace(m_context.out()).follow([this] {
-        return u"Checking: %1 of %2"_s.arg(m_trial.report().counts.ended()).arg(m_trial.plan().letters.size());
-    });
-    if (m_context.isInterrupted())
-        m_trial.cancel();
-    return &m_trial;
+    auto *pass = new Preflight(std::move(plan), originOf(m_connection), m_context.journalForReading(), parent);
+    pass->setBroker(m_broker);
+    pass->setSchemaFiles(SchemaStore::filesOf(m_context.journalFile(), m_context.savedIdsOf(m_connection.profile)));
+    if (const auto &list = m_connection.listed) {
+        pass->setListed(*list);
+        if (!m_broker->info().capabilities.deadLetterQueues)
+            pass->setUnlistedSiblings(siblingsIn(list->entries));
+    }
+    m_checkedRows.clear();
+    connect(pass, &Preflight::progressed, this, [this](const QList<qsizetype> &rows) { m_checkedRows += rows; });
+    return pass;
 }
 
-QCoro::Task<> PlanTrial::warn(preflightoutput::Skipping skipping)
+QCoro::Task<> PlanTrial::runCheck(Preflight::Mode mode)
 {
-    m_progress.reset();
-    preflightoutput::warn(m_context.out(), m_trial.report(), m_trial.plan().action, skipping);
-    if (const PlannedLetters &letters = m_trial.plan().letters; !letters.empty())
-        acceptedmapping::printHint(m_context, m_trial.report().proposal, letters[0].address.queue);
-    if (m_change != Change() && m_trial.report().changed > 0)
-        co_await warnOfRewriting(&m_context, m_broker, m_trial.plan());
+    ProgressLine line(m_context.out());
+    line.follow([this] {
+        const Preflight &pass = m_check.preflight();
+        return u"Checking: %1 of %2"_s.arg(pass.counts().ended()).arg(pass.plan().letters.size());
+    });
+    m_check.setMode(mode);
+    if (m_context.isInterrupted())
+        m_check.cancel();
+    co_await m_check.runToEnd();
+}
+
+QCoro::Task<> PlanTrial::check()
+{
+    return runCheck(Preflight::Mode::Preview);
+}
+
+QCoro::Task<> PlanTrial::warn()
+{
+    preflightoutput::warn(m_context.out(), m_check);
+    if (const PlannedLetters &letters = m_check.plan().letters; !letters.empty())
+        acceptedmapping::printHint(m_context, m_check.whole().report().proposal, letters[0].address.queue);
+    if (m_change != Change() && m_check.report().changed > 0)
+        co_await warnOfRewriting(&m_context, m_broker, m_check.preflight().plan());
 }
 
 void PlanTrial::showNotes()
 {
-    for (const Finding &finding : m_trial.report().findings) {
-        if (finding.isNote())
+    for (const Finding &finding : m_check.report().findings) {
+        if (!finding.hasRemedy())
             preflightoutput::show(m_context.out(), finding);
     }
 }
 
+QCoro::Task<> PlanTrial::showFindings()
+{
+    co_await warn();
+    showNotes();
+}
+
 PreflightReport PlanTrial::readableReport() const
 {
-    PreflightReport report = m_trial.report();
+    PreflightReport report = m_check.report();
     for (PreflightReport::Sample &sample : report.samples) {
         for (QByteArray *payload : {&sample.before, &sample.after}) {
             if (const auto decoded = DecodedMessage::through(*payload, m_change.specification().decoders))
@@ -106,88 +129,70 @@ PreflightReport PlanTrial::readableReport() const
     return report;
 }
 
-QCoro::Task<> PlanTrial::check()
-{
-    m_trial.setMode(Preflight::Mode::Preview);
-    co_await begin()->runToEnd();
-    m_progress.reset();
-}
-
 QCoro::Task<> PlanTrial::showPreview()
 {
     const PreflightReport report = readableReport();
     std::vector<quint32> sampleRows;
     sampleRows.reserve(report.samples.size());
-    const Selection selection(m_trial.plan().letters);
+    const Selection selection(m_check.letters());
     for (const PreflightReport::Sample &sample : report.samples)
         sampleRows.push_back(quint32(selection.rowOf(sample.letter).value_or(0)));
-    co_await m_report.loadNames(m_broker, m_trial.plan().letters.only(std::move(sampleRows)));
-    m_report.preview(report);
+    PlanReport output(m_context, 0);
+    co_await output.loadNames(m_broker, m_check.letters().only(std::move(sampleRows)));
+    output.preview(report);
 }
 
-ExitCode PlanTrial::refusal(bool needsConfirmation)
+bool PlanTrial::leavesNothing() const
 {
-    if (m_trial.haltReason() == HaltReason::ServerRedriveRunning)
-        return m_report.result({}, HaltReason::ServerRedriveRunning, std::nullopt);
-    // A preflight that could not finish has not found out what needs confirmation.
-    if (const auto &error = m_trial.haltError(); needsConfirmation && error && m_broker->preview())
-        return m_context.out().fail(*error, m_context.journalFile());
-    if (needsConfirmation && !m_trial.report().findings.toConfirm().isEmpty())
-        return m_context.out().fail(ExitCode::Refused,
-                                    u"Nothing was sent. Fix the cause first, or use --yes-redrive-again."_s,
-                                    {.code = u"needs-confirmation"_s});
-    return ExitCode::Done;
+    return m_check.state() == PlanCheck::State::Finished && m_check.leftOutCount() > 0 && m_check.report().ready() == 0;
+}
+
+ExitCode PlanTrial::failAllLeftOut()
+{
+    return m_context.out().fail(ExitCode::Refused, u"Nothing was sent: every message is left out or refused."_s,
+                                {.code = u"all-skipped"_s});
+}
+
+QCoro::Task<ExitCode> PlanTrial::refusal()
+{
+    const bool isFinished = m_check.state() == PlanCheck::State::Finished;
+    if (isFinished && !leavesNothing())
+        co_return ExitCode::Done;
+    const Preflight &pass = m_check.preflight();
+    PlanReport output(m_context, std::ssize(m_check.letters()));
+    RedriveCounts counts = pass.counts();
+    if (isFinished) {
+        co_await output.loadNames(m_broker, m_check.plan().letters);
+        for (const qsizetype row : std::as_const(m_checkedRows))
+            output.row(row, m_check.letters()[std::size_t(row)], pass.row(row));
+        output.leftOut(m_check);
+    } else {
+        counts = {};
+        counts.add(std::ssize(m_check.plan().letters));
+    }
+    output.sum(std::nullopt, counts, pass.haltReason());
+    const ExitCode code = output.result(counts, pass.haltReason(), pass.haltError());
+    co_return isFinished &&code != ExitCode::Unknown ? failAllLeftOut() : code;
 }
 
 QCoro::Task<ExitCode> PlanTrial::run()
 {
-    co_await m_report.loadNames(m_broker, m_trial.plan().letters);
-    connect(&m_trial, &Preflight::progressed, this, &PlanTrial::onProgress);
-    co_await begin()->runToEnd();
-    co_await warn(preflightoutput::Skipping::Possible);
+    co_await runCheck(Preflight::Mode::DryRun);
+    const Preflight &pass = m_check.preflight();
+    PlanReport output(m_context, std::ssize(m_check.letters()));
+    co_await output.loadNames(m_broker, m_check.plan().letters);
+    for (const qsizetype row : std::as_const(m_checkedRows)) {
+        if (!m_context.out().isBroken() && !m_context.isInterrupted())
+            output.row(row, m_check.letters()[std::size_t(row)], pass.row(row), true);
+    }
+    output.leftOut(m_check);
+    co_await warn();
     if (m_context.out().isJson()) // as text, the notes are part of the report
         showNotes();
     const PreflightReport report = readableReport();
-    m_report.sum(std::nullopt, report.counts, m_trial.haltReason(), report.alsoRemoved, &report);
-    co_return m_report.result(report.counts, m_trial.haltReason(), m_trial.haltError());
-}
-
-QCoro::Task<std::expected<QSet<quint32>, ExitCode>> PlanTrial::rowsOf(QStringList codes)
-{
-    co_await begin()->runToEnd();
-    m_progress.reset();
-    if (m_trial.state() != Preflight::State::Finished) {
-        const auto &error = m_trial.haltError();
-        co_return std::unexpected(
-            error ? m_context.out().fail(*error, m_context.journalFile())
-                  : m_context.out().fail(ExitCode::Refused,
-                                         u"Nothing was sent: the check for messages to leave out did not finish."_s,
-                                         {.code = u"preflight-incomplete"_s}));
-    }
-    QSet<quint32> rows;
-    for (const Finding &finding : m_trial.report().findings) {
-        if (codes.contains(finding.code()) && !finding.isNote())
-            rows.unite({finding.rows().begin(), finding.rows().end()});
-    }
-    co_return rows;
-}
-
-QCoro::Task<> PlanTrial::showFindings(preflightoutput::Skipping skipping)
-{
-    co_await warn(skipping);
-    showNotes();
-    if (m_trial.haltReason() != HaltReason::None)
-        m_context.out().warn(
-            u"preflight-incomplete"_s,
-            u"Could not check all effects of the run in advance (%1)."_s.arg(codeName(m_trial.haltReason())));
-}
-
-void PlanTrial::onProgress(const QList<qsizetype> &rows)
-{
-    for (const qsizetype row : rows)
-        m_report.row(row, m_trial.plan().letters[std::size_t(row)], m_trial.row(row), true);
-    if (m_context.out().isBroken())
-        QMetaObject::invokeMethod(&m_trial, &Preflight::cancel, Qt::QueuedConnection);
+    output.sum(std::nullopt, report.counts, pass.haltReason(), report.alsoRemoved, &report);
+    const ExitCode code = output.result(report.counts, pass.haltReason(), pass.haltError());
+    co_return leavesNothing() && code != ExitCode::Unknown ? failAllLeftOut() : code;
 }
 
 } // namespace dlo

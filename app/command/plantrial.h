@@ -4,15 +4,12 @@
 #pragma once
 
 #include "command/commandcontext.h"
-#include "command/planreport.h"
-#include "command/preflightoutput.h"
-#include "command/progressline.h"
 #include "plan/savedplan.h"
-#include "redrive/preflight/preflight.h"
+#include "redrive/preflight/plancheck.h"
 
 namespace dlo {
 
-/*! The preflight of a plan on the command line. Read-only connections and locked production do not matter. Once; lives
+/*! The PlanCheck of a plan on the command line. Read-only connections and locked production do not matter. Once; lives
     until the event loop has ended. */
 class PlanTrial : public QObject
 {
@@ -21,34 +18,35 @@ public:
     PlanTrial(CommandContext &context, CommandConnection &connection, const SavedPlan &plan);
     ~PlanTrial() override;
 
-    //! The dry run: a line for each letter, the report and the sum.
+    //! The dry run: a line for each message, the report and the sum.
     QCoro::Task<ExitCode> run();
-    //! The rows that the findings with \a codes are about. Prints nothing but an error.
-    QCoro::Task<std::expected<QSet<quint32>, ExitCode>> rowsOf(QStringList codes);
+    //! The check before a run. It prints only its progress.
+    QCoro::Task<> check();
 
-    //! Before a run: the preflight for RunLauncher::launchAfter(), whose progress is shown until showFindings().
-    [[nodiscard]] Preflight *begin();
-    QCoro::Task<> showFindings(preflightoutput::Skipping skipping);
-    //! After that: Done unless the run must not start, which has been reported.
-    [[nodiscard]] ExitCode refusal(bool needsConfirmation);
+    // After check():
+    [[nodiscard]] const PlanCheck &result() const { return m_check; }
     //! For a person: what the run would do, without a line for each message.
     QCoro::Task<> showPreview();
-    //! The whole preflight, as for a run.
-    QCoro::Task<> check();
-    [[nodiscard]] const Preflight &preflight() const { return m_trial; }
+    QCoro::Task<> showFindings();
+    //! Done unless the run must not start, because the check has not finished or has left out every message. That has
+    //! then been reported.
+    QCoro::Task<ExitCode> refusal();
 
 private:
-    QCoro::Task<> warn(preflightoutput::Skipping skipping);
+    Preflight *makePreflight(RedrivePlan plan, QObject *parent);
+    QCoro::Task<> runCheck(Preflight::Mode mode);
+    QCoro::Task<> warn();
     void showNotes();
     [[nodiscard]] PreflightReport readableReport() const;
-    void onProgress(const QList<qsizetype> &rows);
+    [[nodiscard]] bool leavesNothing() const;
+    [[nodiscard]] ExitCode failAllLeftOut();
 
     CommandContext &m_context;
+    CommandConnection &m_connection;
     Broker *m_broker;
     Change m_change;
-    PlanReport m_report;
-    Preflight m_trial;
-    std::optional<ProgressLine> m_progress;
+    QList<qsizetype> m_checkedRows; //!< of the latest pass, in the order of the run
+    PlanCheck m_check;
 };
 
 } // namespace dlo

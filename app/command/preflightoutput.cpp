@@ -3,12 +3,14 @@
 
 #include "command/preflightoutput.h"
 
+#include "command/answeroptions.h"
 #include "command/counted.h"
 #include "command/jsonrecord.h"
 #include "command/nameoutput.h"
 #include "command/redriverecord.h"
 #include "json/jsontext.h"
 #include "payload/linediff.h"
+#include "redrive/preflight/plancheck.h"
 #include "views/text/preflightsentences.h"
 
 #include <ranges>
@@ -25,17 +27,18 @@ QString noteText(const Finding &finding)
     return isAboutPacing ? QString(finding.text() + u" To send everything at once, use --unpaced."_s) : finding.text();
 }
 
-QString levelName(FindingLevel level)
+QString levelName(const Finding &finding)
 {
-    switch (level) {
-    case FindingLevel::Confirm:
-        return u"confirm"_s;
-    case FindingLevel::Warning:
-        return u"warning"_s;
-    case FindingLevel::Note:
-        break;
-    }
-    return u"info"_s;
+    return finding.isHarm() ? u"warning"_s : u"info"_s;
+}
+
+QString leftOutText(const Finding &finding)
+{
+    QString text = u"%1 Left out: %2. To override, use --allow %3"_s.arg(
+        textOf(finding), counted(std::ssize(finding.rows()), u"message", u"messages"), finding.code());
+    if (const QString command = answeroptions::commandFor(finding); !command.isEmpty())
+        text += u", or save the answer with `%1`"_s.arg(command);
+    return text + u'.';
 }
 
 //! The lines that differ, after "- " and "+ ". JSON is indented first.
@@ -89,48 +92,45 @@ void addRepublishCounts(JsonRecord &record, const RepublishCounts &counts)
         .raw("defaultDestinations", countsByName("queue", counts.defaultDestinations));
 }
 
-QString textOf(const Finding &finding, Skipping skipping)
+QString textOf(const Finding &finding)
 {
-    if (finding.isNote())
+    if (!finding.hasRemedy())
         return finding.text();
-    QStringList options;
-    if (finding.type().option)
-        options += QString::fromLatin1(finding.type().option);
-    if (skipping == Skipping::Possible && !finding.rows().empty())
-        options += u"--skip "_s + finding.code();
     const QString text = finding.text() + u' ' + finding.remedy();
-    return options.isEmpty() ? text : u"%1 Use %2."_s.arg(text, options.join(u", or "_s));
+    return finding.type().option ? u"%1 Use %2."_s.arg(text, QLatin1StringView(finding.type().option)) : text;
 }
 
 QByteArray noteJson(const Finding &finding)
 {
     return JsonRecord()
         .text("code", finding.code())
-        .text("level", levelName(finding.level()))
-        .text("text", finding.isNote() ? finding.text() : finding.text() + u' ' + finding.remedy())
+        .text("level", levelName(finding))
+        .text("text", QString(finding.text() + u' ' + finding.remedy()).trimmed())
         .take();
 }
 
 void show(CommandOutput &out, const Finding &finding)
 {
-    if (finding.isNote() && !finding.isFolded() && !out.isJson())
-        out.note(noteText(finding));
-    else if (finding.isNote())
-        out.remark(finding.code(), finding.text());
-    else
+    if (finding.hasRemedy())
         out.warn(finding.code(), textOf(finding));
+    else if (!finding.isFolded() && !out.isJson())
+        out.note(noteText(finding));
+    else
+        out.remark(finding.code(), finding.text());
 }
 
-void warn(CommandOutput &out, const PreflightReport &report, RedriveAction action, Skipping skipping)
+void warn(CommandOutput &out, const PlanCheck &check)
 {
-    for (const Finding &finding : report.findings) {
-        if (!finding.isNote())
-            out.warn(finding.code(), textOf(finding, report.isOfSome(finding) ? skipping : Skipping::Impossible));
+    for (const Finding &finding : check.report().findings) {
+        if (!finding.hasRemedy())
+            continue;
+        if (check.isLeftOut(finding) && !check.plan().overrides.skipped.contains(finding.code()))
+            out.warn(finding.code(), leftOutText(finding));
+        else if (finding.isHarm() && !check.isLeftOut(finding))
+            out.warn(finding.code(), finding.text() + u" You have allowed this."_s);
+        else if (!check.isLeftOut(finding))
+            show(out, finding);
     }
-    if (const auto count = report.forceable(action); count > 0)
-        out.warn(u"needs-force"_s,
-                 u"%1 refused because deleting could also remove other dead letters. Use "
-                 "--side-effects force to override."_s.arg(counted(count, u"message", u"messages")));
 }
 
 void print(CommandOutput &out, const PreflightReport &report, const QHash<LetterKey, MessageName> &names)
@@ -150,16 +150,15 @@ void print(CommandOutput &out, const PreflightReport &report, const QHash<Letter
     if (const Finding *reset = report.findings.find(finding::resetsRetryState);
         reset && report.republished.resetsPayloads)
         out.line(reset->text() + u" To leave the retry count in the payload as it is, use --keep-retry-state."_s);
-    qsizetype notes = 0; // that are not shown
+    qsizetype unchecked = 0; // that are not shown
     for (const Finding &finding : report.findings) {
-        if (finding.isNote() && (out.isVerbose() || !finding.isFolded()))
+        if (!finding.hasRemedy() && (out.isVerbose() || !finding.isFolded()))
             out.line(noteText(finding));
-        else if (finding.isNote())
-            ++notes;
+        else if (finding.type().isUnchecked)
+            ++unchecked;
     }
-    if (notes > 0)
-        out.line(u"%1 on routine effects and on what was not checked: see --verbose."_s.arg(
-            counted(notes, u"note", u"notes")));
+    if (unchecked > 0)
+        out.line(u"%1 not possible: see --verbose."_s.arg(counted(unchecked, u"check was", u"checks were")));
 }
 
 QByteArray json(const QMap<QString, qsizetype> &groups)
@@ -202,7 +201,7 @@ QByteArray json(const PreflightReport &report)
         findings.append(
             JsonRecord()
                 .text("code", finding.code())
-                .text("level", levelName(finding.level()))
+                .text("level", levelName(finding))
                 .number("count", finding.count() > 0 ? std::optional<qint64>(finding.count()) : std::nullopt)
                 .text("text", finding.text())
                 .textOrNull("remedy", finding.remedy())

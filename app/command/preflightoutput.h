@@ -8,24 +8,21 @@
 #include "letters/names/messagenamer.h"
 #include "redrive/preflight/preflightreport.h"
 
+namespace dlo {
+class PlanCheck;
+}
+
 //! A PreflightReport on the command line.
 namespace dlo::preflightoutput {
 
-//! What the command that shows a finding lets the user do about it.
-enum class Skipping : std::uint8_t
-{
-    Possible, //!< --skip
-    Impossible,
-};
-
-//! The text of \a finding and, unless it is a note, its remedy with the options for that.
-[[nodiscard]] QString textOf(const Finding &finding, Skipping skipping = Skipping::Impossible);
+//! The text of \a finding and its remedy, with the option for that.
+[[nodiscard]] QString textOf(const Finding &finding);
 //! {"code":…,"level":…,"text":…}, as in the array "notes".
 [[nodiscard]] QByteArray noteJson(const Finding &finding);
 //! A warning or a remark on standard error.
 void show(CommandOutput &out, const Finding &finding);
-//! The warnings, on standard error.
-void warn(CommandOutput &out, const PreflightReport &report, RedriveAction action, Skipping skipping);
+//! The findings that have a remedy, on standard error. A harm says how to override it.
+void warn(CommandOutput &out, const PlanCheck &check);
 //! For people: destinations, example diffs and, with --verbose, the notes.
 void print(CommandOutput &out, const PreflightReport &report, const QHash<LetterKey, MessageName> &names);
 [[nodiscard]] QByteArray json(const PreflightReport &report);

@@ -79,11 +79,7 @@ ExitCode checkDraft(CommandOutput &out, const PlanDraft &draft)
         return out.failUsage(u"--to-partition must be a number, or key."_s);
     if (problem)
         return out.failUsage(drafttexts::problem(draft));
-    if (draft.deletesLiveMessages() && !draft.choices().keepsOriginals)
-        out.note(drafttexts::liveMessages() + u" So the originals are kept, unless you use --delete-original."_s);
-    else if (draft.action() == RedriveAction::Republish && draft.keepsOriginals() && !draft.choices().keepsOriginals)
-        out.warn(u"originals-kept"_s,
-                 u"This connection cannot delete dead letters, so the originals stay in the DLQ."_s);
+    noteKeptOriginals(out, draft);
     return ExitCode::Done;
 }
 
@@ -129,8 +125,7 @@ QCoro::Task<ExitCode> redriveQueue(CommandContext *context, PlanExecution::Mode 
             choices.onlyRepaired = !letters.empty();
         }
     }
-    const auto draft = co_await selection.draft(*opened, PlannedLetters::of(std::move(letters)), choices,
-                                                PlanDraft::Defaults::Current);
+    const auto draft = co_await selection.draft(*opened, PlannedLetters::of(std::move(letters)), choices);
     if (!draft)
         co_return draft.error();
     if (context->isInterrupted())
@@ -144,7 +139,7 @@ QCoro::Task<ExitCode> redriveQueue(CommandContext *context, PlanExecution::Mode 
         code = co_await remember.prepare(*opened, *draft, reviewed);
     }
     if (code == ExitCode::Done && !draft->letters().empty()) {
-        execution.setRecorder(std::bind_front(&RememberOption::record, &remember));
+        execution.setRecorder([&](qint64 run) { remember.record(run, *execution.check()); });
         (*opened)->listed = std::make_shared<const LoadedList>(selection.list());
         code = co_await execution.execute(draft->plan());
         code = code == ExitCode::Done ? remember.result() : code;

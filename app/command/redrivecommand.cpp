@@ -9,7 +9,6 @@
 #include "command/planopening.h"
 #include "command/queueredrive.h"
 #include "command/retrytimeoptions.h"
-#include "command/skipoption.h"
 #include "command/rememberoption.h"
 #include "command/decidedredrive.h"
 #include "command/paceoptions.h"
@@ -65,7 +64,7 @@ ExitCode checkDecidedArguments(CommandContext &context, PlanExecution::Mode mode
     const CommandArguments &arguments = context.arguments();
     if (arguments.words.size() > (arguments.has(u"queue"_s) ? 1 : 0))
         return context.out().failUsage(u"--decided takes no plan file. To limit it to a queue, use --queue."_s);
-    QStringList others{u"skip"_s, u"side-effects"_s, u"yes-sent-before"_s, u"yes-redrive-again"_s, u"whole-groups"_s};
+    QStringList others{u"whole-groups"_s};
     for (const CommandOption &option : queueOptions() + planoptions::ofRun()) {
         if (!std::ranges::contains(paceoptions::options(), option.name, &CommandOption::name))
             others += option.name;
@@ -114,15 +113,6 @@ CommandPage redrivePage()
         {u"decided"_s, {}, u"Carry out the remembered decisions, of all queues or of --queue."_s},
         {u"dry-run"_s, {}, u"Check without sending or deleting."_s},
         {u"run"_s, {}, u"Send without asking."_s}};
-    const std::vector<CommandOption> last{
-        skipoption::option(),
-        {u"yes-sent-before"_s,
-         {},
-         u"Also send messages that the journal or the destination shows as already sent. This delivers a second copy."_s},
-        {u"yes-redrive-again"_s,
-         {},
-         u"Also send messages that have failed after three or more redrives, or already got this change."_s},
-        GroupContinuation::option()};
     return {.name = u"redrive"_s,
             .arguments = u"(--queue QUEUE | --decided | PLAN) [--run]"_s,
             .most = 1,
@@ -143,10 +133,10 @@ CommandPage redrivePage()
               "the question, the exit code is 5 if you declined, and otherwise that of the run or else of `verify`.\n\n"
               "--remember records the action for each selected cause when the run begins. It covers this queue and the "
               "event types, --group and --filter of the selection. --decided carries out the recorded actions, with a "
-              "run for each queue and cause. It skips causes that wait or need a new decision. It leaves out messages "
-              "with a warning about order, duplicates or loss, lists them, and then exits with 6. Its JSON has "
-              "{\"decided\":{queue, cause, letters, decision}} before each run, {\"leftOut\":{code, queue, id}} for "
-              "each such message, and at the end {\"decisions\":{decided, leftOut, waiting, undecided}}, which counts "
+              "run for each queue and cause. It skips causes that wait or need a new decision. It exits with 6 if it "
+              "leaves out messages. Its JSON has "
+              "{\"decided\":{queue, cause, letters, decision}} before each run, and at the end "
+              "{\"decisions\":{decided, leftOut, waiting, undecided}}, which counts "
               "the messages of the queues that it has read.\n\n"
               u"PLAN is a file written by `plan` or the window, or - for standard input. A truncated or modified file "
               u"is refused as a whole. "
@@ -164,8 +154,9 @@ CommandPage redrivePage()
               "flight. Use `resume` for the messages that were not started.\n\n"
               "A paced run sends growing steps, waits for the consumer after each, and counts its copies that come "
               "back. Above the failure limit it slows down or stops. It exits with 6 if it has seen any come back.\n\n"
-              "Both modes warn on standard error of what they have found that can cause harm, with a remedy. --verbose "
-              "adds notes on routine effects and on what could not be checked. "
+              "A message that would do harm is left out and stays in the DLQ; the others are sent. The warning on "
+              "standard error names the harm's code, which --allow takes. Its row has the outcome skipped, that code, "
+              "and leftOut {code, queue, id}. --verbose adds notes, and what could not be checked. "
               "Payloads that are encrypted or were omitted from the plan are fetched and decrypted in "
               "memory.\n\n"
               "A message that failed in several consumer groups has several dead letters. If each would produce its "
@@ -181,10 +172,11 @@ CommandPage redrivePage()
               "dry run. The object also has sideEffects {alsoRemoved, groups, possibleDuplicates} and, in a dry run, "
               "preflight {destinations, changed, samples, removed, irreversible, unknownFields, effects, notes, "
               "findings}.\n\n"
-              "Exit codes: 0 if all messages are done; 6 if some are not; 7 if an outcome is unknown or a delete is "
+              "Exit codes: 0 if all messages are done; 6 if some are not; 5 if all are left out; 7 if an outcome is "
+              "unknown or a delete is "
               "pending; 3, 4 or 9 if a broker, credentials or journal error stopped the run."_s,
-            .options = first + queueOptions() + planoptions::ofRun() + last + retrytimeoptions::forOneCall()
-                + connectionOptions()};
+            .options = first + queueOptions() + planoptions::ofRun() + std::vector{GroupContinuation::option()}
+                + retrytimeoptions::forOneCall() + connectionOptions()};
 }
 
 QCoro::Task<ExitCode> runRedrive(CommandContext *context)
@@ -195,8 +187,6 @@ QCoro::Task<ExitCode> runRedrive(CommandContext *context)
     if (arguments.has(u"dry-run"_s) && arguments.has(u"run"_s))
         co_return out.failUsage(u"Specify either --dry-run to check or --run to send."_s);
     const Mode mode = arguments.has(u"run"_s) ? Mode::Run : arguments.has(u"dry-run"_s) ? Mode::DryRun : Mode::Ask;
-    if (const ExitCode usage = skipoption::checkUsage(*context); usage != ExitCode::Done)
-        co_return usage;
     if (arguments.has(u"decided"_s)) {
         if (const ExitCode usage = checkDecidedArguments(*context, mode); usage != ExitCode::Done)
             co_return usage;

@@ -166,6 +166,18 @@ QByteArray ofRow(qsizetype index, const LetterKey &letter, const RedriveRow &row
     return record.take();
 }
 
+QByteArray ofLeftOut(qsizetype index, const LetterKey &letter, const QString &code)
+{
+    return JsonRecord()
+        .number("row", index)
+        .text("outcome", nameOf(RowState::Skipped))
+        .text("code", code)
+        .number("attempts", 0)
+        .raw("letter", ofKey(letter))
+        .raw("leftOut", JsonRecord().text("code", code).text("queue", letter.queue).text("id", letter.rowId).take())
+        .take();
+}
+
 QByteArray ofVerification(const Verification &verification)
 {
     const bool hasPassed = verification.state() == Verification::State::Held;

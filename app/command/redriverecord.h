@@ -28,6 +28,8 @@ namespace redriverecord {
 
 //! A letter of a run, by its place in the plan.
 [[nodiscard]] QByteArray ofRow(qsizetype index, const LetterKey &letter, const RedriveRow &row);
+//! The row of a message that the harm with \a code keeps out of the run.
+[[nodiscard]] QByteArray ofLeftOut(qsizetype index, const LetterKey &letter, const QString &code);
 [[nodiscard]] QByteArray ofRun(const RunRecord &run, const RedriveSummary &summary);
 [[nodiscard]] QByteArray ofVerification(const Verification &verification);
 

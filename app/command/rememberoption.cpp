@@ -3,7 +3,9 @@
 
 #include "command/rememberoption.h"
 
+#include "command/answeroptions.h"
 #include "command/jsonrecord.h"
+#include "redrive/preflight/plancheck.h"
 #include "views/text/causetexts.h"
 #include "views/text/decisiontexts.h"
 
@@ -62,13 +64,21 @@ QCoro::Task<ExitCode> RememberOption::prepare(CommandConnection *connection, Pla
                                                                     parts.join(u" · "_s)),
                  JsonRecord().raw("remember", json.take()).take());
     }
+    m_connection = connection;
     m_causes = *std::move(causes);
     m_stored = *std::move(stored);
     co_return ExitCode::Done;
 }
 
-void RememberOption::record(qint64 run)
+void RememberOption::record(qint64 run, const PlanCheck &check)
 {
+    // Allowing these old events says nothing about the next ones.
+    std::vector<Finding> allowed;
+    std::ranges::copy_if(check.report().findings, std::back_inserter(allowed), [&check](const Finding &each) {
+        return each.isHarm() && !check.isLeftOut(each) && each.type().question != Question::IndependentEvents;
+    });
+    if (CommandConnection *connection = std::exchange(m_connection, nullptr))
+        m_result = answeroptions::save(m_context, *connection, allowed);
     for (const ReviewedCause &cause : std::exchange(m_causes, {})) {
         if (m_stored && m_result == ExitCode::Done)
             m_result = m_stored->change(cause.queue, cause.decision.cause,

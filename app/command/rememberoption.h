@@ -10,6 +10,8 @@
 
 namespace dlo {
 
+class PlanCheck;
+
 //! --remember. Errors have been reported when they are returned.
 class RememberOption
 {
@@ -22,11 +24,12 @@ public:
     [[nodiscard]] ExitCode checkUsage() const;
     //! Before the run: refuses a plan that cannot be remembered, and says what the decision covers.
     QCoro::Task<ExitCode> prepare(CommandConnection *connection, PlanDraft draft, ReviewedMessages messages);
-    void record(qint64 run);
+    void record(qint64 run, const PlanCheck &check);
     [[nodiscard]] ExitCode result() const { return m_result; } //!< of record()
 
 private:
     CommandContext &m_context;
+    CommandConnection *m_connection = nullptr; //!< null unless something is to be recorded
     std::optional<StoredDecisions> m_stored;
     ReviewedCauses m_causes;
     PlanHead m_head;

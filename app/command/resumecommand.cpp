@@ -3,8 +3,10 @@
 
 #include "command/command.h"
 
+#include "command/overrideoptions.h"
 #include "command/paceoptions.h"
 #include "command/planopening.h"
+#include "command/plantrial.h"
 #include "command/retrytimeoptions.h"
 #include "command/resolvejob.h"
 #include "core/typedvalue.h"
@@ -100,8 +102,9 @@ QCoro::Task<ExitCode> resumeRun(CommandContext *context, qint64 id)
         report.sum(id, rest->before, HaltReason::None);
         co_return report.result(rest->before, HaltReason::None, std::nullopt);
     }
-    if (const auto applied = paceoptions::apply(context->arguments(), rest->plan.head); !applied)
-        co_return context->out().failUsage(applied.error());
+    const auto pace = paceoptions::apply(context->arguments(), rest->plan.head.pace);
+    if (!pace)
+        co_return context->out().failUsage(pace.error());
     if (*opened == nullptr)
         opened = co_await openBrokerOf(context, rest->plan.head, PlanUse::Run);
     if (!opened)
@@ -110,17 +113,22 @@ QCoro::Task<ExitCode> resumeRun(CommandContext *context, qint64 id)
         co_return context->out().fail(ExitCode::Refused, *(*opened)->lock, {.code = u"read-only"_s});
     if (const auto may = mayCarryOut(*context, **opened, rest->plan.head); may != ExitCode::Done)
         co_return may;
-    const RunOptions pace = rest->plan.head.pace;
     rest = co_await RunKeeper::withReturned(&context->journal(), (*opened)->broker.get(), *std::move(rest));
     if (!rest)
         co_return failRunNotTaken(context, id, rest.error());
-    rest->plan.head.pace = pace;
+    rest->plan.head.pace = *pace;
+    rest->plan.head.overrides.add(overrideoptions::read(context->arguments()));
     if (rest->plan.head.pace.keepOrder && rest->before.of(RowState::Unknown) > 0)
         context->out().warn(u"may-overtake"_s,
                             u"Out of order: this may overtake messages whose outcome is still unknown."_s);
     if (rest->plan.head.startsAt > QDateTime::currentMSecsSinceEpoch())
         context->out().note(u"This run was scheduled for later. It starts now."_s);
-    PlanRun &run = context->keep(std::make_unique<PlanRun>(*context, **opened, *rest));
+    PlanTrial &trial = context->keep(std::make_unique<PlanTrial>(*context, **opened, rest->plan));
+    co_await trial.check();
+    co_await trial.showFindings();
+    if (const ExitCode refusal = co_await trial.refusal(); refusal != ExitCode::Done)
+        co_return refusal;
+    PlanRun &run = context->keep(std::make_unique<PlanRun>(*context, **opened, trial.result(), *rest));
     co_return co_await run.run();
 }
 
@@ -141,11 +149,14 @@ CommandPage resumePage()
               "sent. A paced run first sends its messages that have failed again, unless you add --unpaced. --stop "
               "abandons the run instead, and its remaining "
               "messages are not processed.\n\n"
+              "The remaining messages are checked again. Those that would now do harm are left out, and the run stays "
+              "unfinished until you allow them or abandon it.\n\n"
               "Output and exit codes are the same as for `redrive`. The summary covers the whole run; row numbers "
               "count only the remaining messages."_s,
             .options
             = std::vector<CommandOption>{{u"stop"_s, {}, u"Abandon the run."_s}, readAnywayOption(), unlockOption()}
-                + paceoptions::options() + retrytimeoptions::forOneCall() + connectionOptions()};
+                + overrideoptions::ofRun() + paceoptions::options() + retrytimeoptions::forOneCall()
+                + connectionOptions()};
 }
 
 QCoro::Task<ExitCode> runResume(CommandContext *context)

@@ -127,7 +127,7 @@ Findings moveFindings(const CommandConnection &connection, const MovePreview &pr
     found.add(Finding(finding::irreversible)
                   .because(canCancel ? u"--cancel only stops the redrive."_s
                                      : u"Once started, the redrive cannot be stopped."_s)
-                  .warnsIf(false));
+                  .harmsIf(false));
     if (connection.lock)
         found.add(Finding(finding::readOnly).because(*connection.lock));
     found.addIf(!preview.destinationChecked, finding::destinationNotChecked);
@@ -153,7 +153,7 @@ void writeMovePreview(CommandOutput &out, const MoveRequest &request, const Queu
         out.line(u"Messages: "_s + (source.deadLetters ? u"about %1"_s.arg(*source.deadLetters) : u"not reported"_s));
         out.line(u"Rate:     "_s + (rate > 0 ? u"at most %1 per second"_s.arg(rate) : u"the broker's maximum"_s));
         for (const Finding &finding : findings)
-            out.line(finding.isNote() ? finding.text() : finding.text() + u' ' + finding.remedy());
+            out.line(!finding.hasRemedy() ? finding.text() : finding.text() + u' ' + finding.remedy());
         return;
     }
     QByteArrayList list;

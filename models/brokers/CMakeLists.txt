@@ -262,6 +262,8 @@ dlo_add_library(NAME brokers ROOT ${PROJECT_SOURCE_DIR}/models
         rabbitmq/amqpsettings.h
         rescuelog.h
         restore.h
+        queueanswers.cpp
+        queueanswers.h
         retrytime.cpp
         retrytime.h
         actionpreview.h

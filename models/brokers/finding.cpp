@@ -14,9 +14,19 @@ using namespace Qt::StringLiterals;
 
 namespace dlo {
 
+namespace {
+
+std::pair<FindingLevel, bool> rankOf(const Finding &finding)
+{
+    return {finding.level(), !finding.hasRemedy()};
+}
+
+} // namespace
+
 Finding::Finding(const FindingType &type, qsizetype count, QStringList arguments)
     : m_type(&type)
     , m_level(type.level)
+    , m_hasRemedy(type.remedy != nullptr)
     , m_array(type.array)
     , m_count(count)
     , m_arguments(std::move(arguments))
@@ -38,12 +48,43 @@ Finding Finding::because(const QString &detail) &&
     return std::move(*this);
 }
 
-Finding Finding::warnsIf(bool isHarmful) &&
+Finding Finding::harmsIf(bool isHarmful) &&
 {
-    Q_ASSERT(m_type->mayBeNote);
     if (!isHarmful)
         m_level = FindingLevel::Note;
+    return std::move(*this).advisesIf(isHarmful);
+}
+
+Finding Finding::advisesIf(bool isObserved) &&
+{
+    m_hasRemedy = m_hasRemedy && isObserved;
     return std::move(*this);
+}
+
+Finding Finding::concerning(const QString &queue, const QStringList &subjects) &&
+{
+    m_queue = queue;
+    m_subjects = subjects;
+    return std::move(*this);
+}
+
+Finding Finding::withRows(Rows rows) const
+{
+    Finding renumbered = *this;
+    renumbered.m_rows = std::move(rows);
+    return renumbered;
+}
+
+bool Finding::absorb(const Finding &other)
+{
+    if (std::tie(m_type, m_arguments, m_queue, m_subjects)
+        != std::tie(other.m_type, other.m_arguments, other.m_queue, other.m_subjects))
+        return false;
+    Rows all;
+    std::ranges::set_union(m_rows, other.m_rows, std::back_inserter(all));
+    m_rows = std::move(all);
+    m_count += other.m_count;
+    return true;
 }
 
 QString Finding::text() const
@@ -58,14 +99,14 @@ QString Finding::text() const
 
 QString Finding::remedy() const
 {
-    return isNote() ? QString() : QCoreApplication::translate("Finding", m_type->remedy);
+    return m_hasRemedy ? QCoreApplication::translate("Finding", m_type->remedy) : QString();
 }
 
 void Findings::add(Finding finding)
 {
     if (std::ranges::contains(m_all, finding))
         return;
-    const auto place = std::ranges::upper_bound(m_all, finding.level(), {}, &Finding::level);
+    const auto place = std::ranges::upper_bound(m_all, rankOf(finding), {}, rankOf);
     m_all.insert(place, std::move(finding));
 }
 
@@ -96,7 +137,7 @@ void Findings::sort(std::span<const FindingType *const> types)
 {
     std::ranges::stable_sort(m_all, {}, [types](const Finding &each) {
         const auto found = std::ranges::find(types, &each.type());
-        return std::pair(each.level(), found == types.end() ? -1 : found - types.begin());
+        return std::pair(rankOf(each), found == types.end() ? -1 : found - types.begin());
     });
 }
 
@@ -116,17 +157,7 @@ qsizetype Findings::countOf(const FindingType &type) const
 
 qsizetype Findings::warnings() const
 {
-    return std::ranges::count(m_all, false, &Finding::isNote);
-}
-
-QStringList Findings::toConfirm() const
-{
-    QStringList texts;
-    for (const Finding &each : m_all) {
-        if (each.level() == FindingLevel::Confirm)
-            texts.append(each.text());
-    }
-    return texts;
+    return std::ranges::count_if(m_all, &Finding::hasRemedy);
 }
 
 namespace namelist {

@@ -15,9 +15,18 @@ namespace dlo {
 //! The most serious first.
 enum class FindingLevel : std::uint8_t
 {
-    Confirm, //!< the action is refused unless the user confirms it
-    Warning, //!< something that can cause harm was observed in these messages or this broker
-    Note, //!< true of every such action, or could not be checked
+    Harm, //!< its messages are left out, unless the user allows it: see PlanCheck
+    Note, //!< leaves nothing out
+};
+
+//! What only a queue's owner knows. See QueueAnswers.
+enum class Question : std::uint8_t
+{
+    None,
+    ToleratesRepeats, //!< for each consumer group
+    IndependentEvents,
+    IgnoresRoutingKey,
+    AcceptsPlainText,
 };
 
 //! The JSON array of a dry run that lists a finding.
@@ -32,12 +41,14 @@ struct FindingType
 {
     const char *code = nullptr;
     FindingLevel level = FindingLevel::Note;
-    bool mayBeNote = false; //!< where the harm cannot occur: see Finding::warnsIf()
-    bool risksDelivery = false; //!< as a warning, it is about order, duplicates or loss
-    bool isAlwaysShown = false; //!< also as a note, because the user must know it before the run
+    bool mayBeNote = false; //!< where the harm cannot occur: see Finding::harmsIf()
+    Question question = Question::None; //!< whose answer makes it harmless
+    bool needsList = false; //!< only a reader of the whole DLQ finds it
+    bool isUnchecked = false; //!< it says that a check was not possible
+    bool isAlwaysShown = false; //!< also without a remedy, because the user must know it before the run
     FindingArray array = FindingArray::Notes;
     const char *text = nullptr; //!< %Ln is the count, and %1 and %2 are the arguments
-    const char *remedy = nullptr; //!< required unless it is a note
+    const char *remedy = nullptr; //!< required for a harm
     const char *option = nullptr; //!< the remedy on the command line
 };
 
@@ -52,31 +63,46 @@ public:
     [[nodiscard]] static Finding about(const FindingType &type, Rows rows, QStringList arguments = {});
     //! Adds a translated sentence about this case.
     [[nodiscard]] Finding because(const QString &detail) &&;
-    //! Makes it a note unless \a isHarmful. Needs FindingType::mayBeNote.
-    [[nodiscard]] Finding warnsIf(bool isHarmful) &&;
+    //! Makes it a note without a remedy unless \a isHarmful. Needs FindingType::mayBeNote.
+    [[nodiscard]] Finding harmsIf(bool isHarmful) &&;
+    //! The same for a note: only if \a isObserved does it keep its remedy.
+    [[nodiscard]] Finding advisesIf(bool isObserved) &&;
+    //! What its FindingType::question is asked about: a queue, and the consumer groups if it is asked for each.
+    [[nodiscard]] Finding concerning(const QString &queue, const QStringList &subjects = {}) &&;
+    //! The same finding in another numbering of the messages.
+    [[nodiscard]] Finding withRows(Rows rows) const;
+    //! Takes over the messages of \a other if it says the same about them.
+    bool absorb(const Finding &other);
 
     [[nodiscard]] const FindingType &type() const { return *m_type; }
     [[nodiscard]] QString code() const { return QString::fromLatin1(m_type->code); }
     [[nodiscard]] FindingLevel level() const { return m_level; }
     [[nodiscard]] bool isNote() const { return m_level == FindingLevel::Note; }
-    [[nodiscard]] bool isFolded() const { return isNote() && !m_type->isAlwaysShown; }
+    [[nodiscard]] bool isHarm() const { return m_level == FindingLevel::Harm; }
+    [[nodiscard]] bool hasRemedy() const { return m_hasRemedy; } //!< true of every harm
+    [[nodiscard]] bool isFolded() const { return !m_hasRemedy && !m_type->isAlwaysShown; }
     [[nodiscard]] FindingArray array() const { return m_array; }
     void setArray(FindingArray array) { m_array = array; }
     [[nodiscard]] qsizetype count() const { return m_count; } //!< 0: it is not about single messages
     [[nodiscard]] const Rows &rows() const { return m_rows; } //!< in ascending order; may be empty
+    [[nodiscard]] const QString &queue() const { return m_queue; } //!< see concerning()
+    [[nodiscard]] const QStringList &subjects() const { return m_subjects; }
     [[nodiscard]] QString text() const;
-    [[nodiscard]] QString remedy() const; //!< empty for a note
+    [[nodiscard]] QString remedy() const; //!< empty unless hasRemedy()
 
     bool operator==(const Finding &) const = default;
 
 private:
     const FindingType *m_type;
     FindingLevel m_level;
+    bool m_hasRemedy;
     FindingArray m_array;
     qsizetype m_count;
     QStringList m_arguments;
     QString m_detail;
     Rows m_rows;
+    QString m_queue;
+    QStringList m_subjects;
 };
 
 //! The findings of one preview, the most serious first.
@@ -94,10 +120,10 @@ public:
 
     [[nodiscard]] const Finding *find(const FindingType &type) const; //!< the most serious one, or null
     [[nodiscard]] bool contains(const FindingType &type) const { return find(type) != nullptr; }
-    [[nodiscard]] bool warnsOf(const FindingType &type) const { return contains(type) && !find(type)->isNote(); }
+    [[nodiscard]] bool warnsOf(const FindingType &type) const { return contains(type) && find(type)->hasRemedy(); }
+    [[nodiscard]] bool hasHarm(const FindingType &type) const { return contains(type) && find(type)->isHarm(); }
     [[nodiscard]] qsizetype countOf(const FindingType &type) const; //!< the sum of their counts
-    [[nodiscard]] qsizetype warnings() const; //!< all but the notes
-    [[nodiscard]] QStringList toConfirm() const; //!< their texts
+    [[nodiscard]] qsizetype warnings() const; //!< those with a remedy
 
     [[nodiscard]] auto begin() const { return m_all.cbegin(); }
     [[nodiscard]] auto end() const { return m_all.cend(); }

@@ -13,50 +13,43 @@ namespace dlo::finding {
 // Removal
 inline constexpr FindingType liveQueue{
     .code = "live-queue",
-    .level = FindingLevel::Warning,
-    .risksDelivery = true,
+    .level = FindingLevel::Harm,
     .array = FindingArray::Effects,
     .text = QT_TRANSLATE_NOOP("Finding", "No queue is known to use this one as its DLQ. These may be live messages."),
     .remedy = QT_TRANSLATE_NOOP("Finding", "If it is a DLQ, mark it as one."),
     .option = "`mark QUEUE`"};
 inline constexpr FindingType irreversible{.code = "irreversible",
-                                          .level = FindingLevel::Warning,
+                                          .level = FindingLevel::Harm,
                                           .mayBeNote = true,
-                                          .risksDelivery = true,
                                           .array = FindingArray::Effects,
                                           .text = QT_TRANSLATE_NOOP("Finding", "This cannot be undone."),
                                           .remedy = QT_TRANSLATE_NOOP("Finding", "Export the messages first."),
                                           .option = "`export --decrypted`"};
 inline constexpr FindingType sideEffects{
     .code = "side-effects",
-    .level = FindingLevel::Warning,
-    .risksDelivery = true,
+    .level = FindingLevel::Harm,
+    .mayBeNote = true,
+    .isAlwaysShown = true,
     .array = FindingArray::Effects,
     .text = QT_TRANSLATE_NOOP("Finding", "Also deletes unselected dead letters of the same messages: %1."),
-    .remedy = QT_TRANSLATE_NOOP("Finding", "Select those too, or skip the messages with side effects."),
-    .option = "--side-effects skip"};
+    .remedy = QT_TRANSLATE_NOOP("Finding", "Select those too.")};
 inline constexpr FindingType otherMessages{
     .code = "other-messages",
-    .level = FindingLevel::Warning,
-    .risksDelivery = true,
+    .level = FindingLevel::Harm,
     .array = FindingArray::Effects,
     .text = QT_TRANSLATE_N_NOOP(
-        "Finding", "This includes %Ln different message(s) that only share the transaction ID and will not be sent."),
-    .remedy = QT_TRANSLATE_NOOP("Finding", "Select those too, or do not force the delete."),
-    .option = "--side-effects allow"};
+        "Finding", "Deleting %Ln message(s) also deletes different messages that only share the transaction ID."),
+    .remedy = QT_TRANSLATE_NOOP("Finding", "Select those too.")};
 inline constexpr FindingType sideEffectsUnchecked{
     .code = "side-effects-unchecked",
-    .level = FindingLevel::Warning,
-    .risksDelivery = true,
+    .level = FindingLevel::Harm,
     .array = FindingArray::Effects,
     .text = QT_TRANSLATE_NOOP(
         "Finding", "The queue has unreadable entries. Any of them may also be deleted, with no copy in the trash."),
-    .remedy = QT_TRANSLATE_NOOP("Finding", "Do not force the delete."),
-    .option = "--side-effects allow"};
+    .remedy = QT_TRANSLATE_NOOP("Finding", "Remove the unreadable entries first.")};
 inline constexpr FindingType removalDeferred{
     .code = "removal-deferred",
-    .level = FindingLevel::Warning,
-    .risksDelivery = true,
+    .level = FindingLevel::Note,
     .array = FindingArray::Effects,
     .text = QT_TRANSLATE_NOOP(
         "Finding",
@@ -64,8 +57,7 @@ inline constexpr FindingType removalDeferred{
     .remedy = QT_TRANSLATE_NOOP("Finding", "Correct what the other message is refused for.")};
 inline constexpr FindingType liveMessage{
     .code = "live-message",
-    .level = FindingLevel::Warning,
-    .risksDelivery = true,
+    .level = FindingLevel::Harm,
     .array = FindingArray::Effects,
     .text = QT_TRANSLATE_NOOP(
         "Finding",
@@ -86,6 +78,7 @@ inline constexpr FindingType receivesOthers{
 inline constexpr FindingType presenceUnchecked{
     .code = "presence-unchecked",
     .level = FindingLevel::Note,
+    .isUnchecked = true,
     .array = FindingArray::Effects,
     .text = QT_TRANSLATE_NOOP("Finding", "Not checked: whether the DLQ has changed since it was read.")};
 inline constexpr FindingType unknownAfterCrash{
@@ -98,17 +91,19 @@ inline constexpr FindingType unknownAfterCrash{
 // Order
 inline constexpr FindingType overtakes{
     .code = "overtakes",
-    .level = FindingLevel::Warning,
+    .level = FindingLevel::Harm,
     .mayBeNote = true,
-    .risksDelivery = true,
+    .question = Question::IndependentEvents,
+    .needsList = true,
     .array = FindingArray::Effects,
     .text = QT_TRANSLATE_N_NOOP("Finding", "Out of order: %Ln message(s) overtake an older one that stays in the DLQ."),
     .remedy = QT_TRANSLATE_NOOP("Finding", "Select the older messages too, or leave these out.")};
 inline constexpr FindingType orderAfterRedrive{
     .code = "order-after-redrive",
-    .level = FindingLevel::Warning,
+    .level = FindingLevel::Harm,
     .mayBeNote = true,
-    .risksDelivery = true,
+    .question = Question::IndependentEvents,
+    .needsList = true,
     .array = FindingArray::Effects,
     .text = QT_TRANSLATE_N_NOOP("Finding",
                                 "The original order of %Ln message(s) is unknown: messages that failed again after a "
@@ -116,17 +111,13 @@ inline constexpr FindingType orderAfterRedrive{
     .remedy = QT_TRANSLATE_NOOP("Finding", "Leave them out, and redrive them one at a time in the right order.")};
 inline constexpr FindingType orderUnchecked{
     .code = "order-unchecked",
-    .level = FindingLevel::Warning,
-    .mayBeNote = true,
-    .risksDelivery = true,
+    .level = FindingLevel::Note,
     .array = FindingArray::Effects,
     .text = QT_TRANSLATE_NOOP("Finding", "The original order is not certain."),
     .remedy = QT_TRANSLATE_NOOP("Finding", "Redrive the messages of one key separately, in the right order.")};
 inline constexpr FindingType unordered{
     .code = "unordered",
-    .level = FindingLevel::Warning,
-    .mayBeNote = true,
-    .risksDelivery = true,
+    .level = FindingLevel::Note,
     .array = FindingArray::Effects,
     .text = QT_TRANSLATE_NOOP("Finding", "Order is not preserved: an older message may arrive after a newer one."),
     .remedy = QT_TRANSLATE_NOOP("Finding", "Send them in order."),
@@ -134,6 +125,7 @@ inline constexpr FindingType unordered{
 inline constexpr FindingType mayOvertake{
     .code = "may-overtake",
     .level = FindingLevel::Note,
+    .isUnchecked = true,
     .array = FindingArray::Effects,
     .text = QT_TRANSLATE_NOOP(
         "Finding", "Not checked: whether this overtakes an older message. The list is incomplete or out of date.")};
@@ -141,8 +133,7 @@ inline constexpr FindingType mayOvertake{
 // Destination
 inline constexpr FindingType newQueue{
     .code = "new-queue",
-    .level = FindingLevel::Warning,
-    .risksDelivery = true,
+    .level = FindingLevel::Harm,
     .array = FindingArray::Effects,
     .text
     = QT_TRANSLATE_NOOP("Finding", "The broker has no queue %1. Sending creates it, and it may have no consumers."),
@@ -150,23 +141,23 @@ inline constexpr FindingType newQueue{
     .option = "`plan --to-queue QUEUE`"};
 inline constexpr FindingType destinationIsOtherDlq{
     .code = "destination-is-other-dlq",
-    .level = FindingLevel::Warning,
+    .level = FindingLevel::Note,
     .array = FindingArray::Effects,
     .text = QT_TRANSLATE_NOOP("Finding", "The destination is a DLQ, so the messages may never reach a consumer."),
     .remedy = QT_TRANSLATE_NOOP("Finding", "Choose the queue that the consumer reads."),
     .option = "`plan --to-queue QUEUE`"};
 inline constexpr FindingType sourceNotKept{
     .code = "source-not-kept",
-    .level = FindingLevel::Warning,
+    .level = FindingLevel::Note,
     .array = FindingArray::Effects,
     .text = QT_TRANSLATE_N_NOOP("Finding",
                                 "%Ln message(s) have no room for a header that keeps their source queue or error."),
     .remedy = QT_TRANSLATE_NOOP("Finding", "Check the destination when you redrive them later.")};
 inline constexpr FindingType allGroups{
     .code = "all-groups",
-    .level = FindingLevel::Warning,
+    .level = FindingLevel::Harm,
     .mayBeNote = true,
-    .risksDelivery = true,
+    .question = Question::ToleratesRepeats,
     .array = FindingArray::Effects,
     .text = QT_TRANSLATE_NOOP("Finding", "Every consumer group of “%1” gets the copy."),
     .remedy = QT_TRANSLATE_NOOP("Finding",
@@ -184,12 +175,14 @@ inline constexpr FindingType defaultDestination{
     .text = QT_TRANSLATE_NOOP("Finding", "Messages without a source queue go to the DLQ's default destination: %1.")};
 inline constexpr FindingType destinationUnchecked{.code = "destination-unchecked",
                                                   .level = FindingLevel::Note,
+                                                  .isUnchecked = true,
                                                   .array = FindingArray::Effects,
                                                   .text
                                                   = QT_TRANSLATE_NOOP("Finding", "Not checked: whether “%1” exists.")};
 inline constexpr FindingType destinationUnreadable{
     .code = "destination-unreadable",
     .level = FindingLevel::Note,
+    .isUnchecked = true,
     .array = FindingArray::Effects,
     .text = QT_TRANSLATE_NOOP("Finding",
                               "Not checked: whether the destination exists and accepts messages of this size. Its "
@@ -197,54 +190,59 @@ inline constexpr FindingType destinationUnreadable{
 inline constexpr FindingType destinationRoleUnchecked{
     .code = "destination-role-unchecked",
     .level = FindingLevel::Note,
+    .isUnchecked = true,
     .array = FindingArray::Effects,
     .text = QT_TRANSLATE_NOOP("Finding", "Not checked: whether the destination is itself a DLQ.")};
 inline constexpr FindingType permissionUnchecked{
     .code = "permission-unchecked",
     .level = FindingLevel::Note,
+    .isUnchecked = true,
     .array = FindingArray::Effects,
     .text
     = QT_TRANSLATE_NOOP("Finding", "Not checked: the permission to send. Without it, the messages stay in the DLQ.")};
 inline constexpr FindingType accountUnchecked{
     .code = "account-unchecked",
     .level = FindingLevel::Note,
+    .isUnchecked = true,
     .array = FindingArray::Effects,
     .text = QT_TRANSLATE_NOOP("Finding", "Not checked: the plan does not specify which cluster or account it is for.")};
 inline constexpr FindingType serverRedriveUnchecked{
     .code = "server-redrive-unchecked",
     .level = FindingLevel::Note,
+    .isUnchecked = true,
     .array = FindingArray::Effects,
     .text = QT_TRANSLATE_NOOP("Finding", "Not checked: whether a server-side redrive of this DLQ is running.")};
 
 // Content
 inline constexpr FindingType violatesSchema{
     .code = "violates-schema",
-    .level = FindingLevel::Warning,
+    .level = FindingLevel::Harm,
     .array = FindingArray::Effects,
     .text = QT_TRANSLATE_N_NOOP("Finding", "The queue's JSON Schema rejects %Ln payload(s)."),
     .remedy = QT_TRANSLATE_NOOP("Finding", "Repair them, or leave them out.")};
 inline constexpr FindingType stillInvalid{
     .code = "still-invalid",
-    .level = FindingLevel::Warning,
+    .level = FindingLevel::Note,
     .text = QT_TRANSLATE_N_NOOP("Finding", "%Ln changed payload(s) would still break the rule that they failed on."),
     .remedy = QT_TRANSLATE_NOOP("Finding", "Repair them, or leave them out.")};
 inline constexpr FindingType schemaUnchecked{
     .code = "schema-unchecked",
     .level = FindingLevel::Note,
+    .isUnchecked = true,
     .array = FindingArray::Effects,
     .text = QT_TRANSLATE_N_NOOP("Finding",
                                 "Not checked: %Ln payload(s) against the queue's JSON Schema. The payload or the "
                                 "schema cannot be read as JSON.")};
 inline constexpr FindingType fillsOneValue{
     .code = "fills-one-value",
-    .level = FindingLevel::Warning,
+    .level = FindingLevel::Harm,
     .array = FindingArray::Effects,
     .text = QT_TRANSLATE_NOOP("Finding", "Several messages get the same value for %1."),
     .remedy = QT_TRANSLATE_NOOP("Finding", "If each needs its own, look the values up in a CSV file."),
     .option = "`plan --lookup FILE`"};
 inline constexpr FindingType unknownFields{
     .code = "unknown-fields",
-    .level = FindingLevel::Warning,
+    .level = FindingLevel::Harm,
     .array = FindingArray::Effects,
     .text = QT_TRANSLATE_N_NOOP(
         "Finding", "Republishing drops fields of %Ln message(s) that this version does not recognise: %1."),
@@ -252,7 +250,7 @@ inline constexpr FindingType unknownFields{
     .option = "`plan --action replay`"};
 inline constexpr FindingType numbersMayBeRounded{
     .code = "numbers-may-be-rounded",
-    .level = FindingLevel::Warning,
+    .level = FindingLevel::Harm,
     .array = FindingArray::Effects,
     .text = QT_TRANSLATE_N_NOOP("Finding", "The broker may have rounded long numbers in %Ln message(s)."),
     .remedy = QT_TRANSLATE_NOOP("Finding", "If exact values matter, check them with the producer.")};
@@ -264,13 +262,13 @@ inline constexpr FindingType jsonReprinted{
     = QT_TRANSLATE_NOOP("Finding", "The broker reprints JSON: keys are sorted, and decimals keep about 15 digits.")};
 inline constexpr FindingType mappingFindsNothing{
     .code = "mapping-finds-nothing",
-    .level = FindingLevel::Warning,
+    .level = FindingLevel::Harm,
     .array = FindingArray::Effects,
     .text = QT_TRANSLATE_NOOP("Finding", "The failure mapping finds no %1 in any message, so the copies have none."),
     .remedy = QT_TRANSLATE_NOOP("Finding", "Correct the connection's failure mapping.")};
 inline constexpr FindingType unmappedFailure{
     .code = "unmapped-failure",
-    .level = FindingLevel::Warning,
+    .level = FindingLevel::Harm,
     .mayBeNote = true,
     .text = QT_TRANSLATE_N_NOOP("Finding", "%Ln message(s) have failure data that this mapping would read: %1."),
     .remedy = QT_TRANSLATE_NOOP("Finding", "Accept the mapping, and select the messages again."),
@@ -281,38 +279,34 @@ inline constexpr FindingType keyRestored{
     .text = QT_TRANSLATE_N_NOOP("Finding", "Sends %Ln message(s) with the original key, which is in a header.")};
 inline constexpr FindingType keyLost{
     .code = "key-lost",
-    .level = FindingLevel::Warning,
-    .risksDelivery = true,
+    .level = FindingLevel::Harm,
     .text
     = QT_TRANSLATE_N_NOOP("Finding", "The framework replaced the key of %Ln message(s) with their partition number."),
     .remedy = QT_TRANSLATE_NOOP("Finding", "If consumers need the key, edit each message and set record.key.")};
 inline constexpr FindingType secondRecord{
     .code = "second-record",
-    .level = FindingLevel::Warning,
-    .risksDelivery = true,
+    .level = FindingLevel::Note,
     .text = QT_TRANSLATE_N_NOOP(
         "Finding", "Laravel also keeps %Ln job(s) in failed_jobs, from where queue:retry would run them again."),
     .remedy
     = QT_TRANSLATE_NOOP("Finding", "After the redrive, remove them there with “php artisan queue:forget UUID”.")};
 inline constexpr FindingType base64Guessed{
     .code = "base64-guessed",
-    .level = FindingLevel::Warning,
-    .mayBeNote = true,
+    .level = FindingLevel::Note,
     .text = QT_TRANSLATE_N_NOOP(
         "Finding", "The queue's messages do not confirm the Base64 padding or alphabet of %Ln edited message(s)."),
     .remedy = QT_TRANSLATE_NOOP("Finding", "Try one message first. A change file can state the style."),
     .option = "--canary 1"};
 inline constexpr FindingType keepsRetryState{
     .code = "keeps-retry-state",
-    .level = FindingLevel::Warning,
-    .mayBeNote = true,
+    .level = FindingLevel::Note,
     .array = FindingArray::Effects,
     .text = QT_TRANSLATE_NOOP("Finding", "Keeps this retry state, which may stop retries or hide the next error: %1."),
     .remedy = QT_TRANSLATE_NOOP("Finding",
                                 "Add the line “reset = NAME” or “strip = NAME” to the connection's failure mapping.")};
 inline constexpr FindingType replaysRetryState{
     .code = "replays-retry-state",
-    .level = FindingLevel::Warning,
+    .level = FindingLevel::Harm,
     .text = QT_TRANSLATE_NOOP("Finding", "A replay keeps the used attempts in %1, so the job may not be run."),
     .remedy = QT_TRANSLATE_NOOP("Finding", "Republish instead, which resets them."),
     .option = "`plan --action republish`"};
@@ -334,22 +328,23 @@ inline constexpr FindingType stripsHeaders{
 // Encryption
 inline constexpr FindingType plainText{
     .code = "plain-text",
-    .level = FindingLevel::Warning,
+    .level = FindingLevel::Harm,
     .mayBeNote = true,
+    .question = Question::AcceptsPlainText,
     .array = FindingArray::Effects,
     .text = QT_TRANSLATE_N_NOOP("Finding",
                                 "The payloads of %Ln message(s) were encrypted at rest and are sent as plaintext."),
     .remedy = QT_TRANSLATE_NOOP("Finding", "Choose a destination that encrypts, or turn its encryption on.")};
 inline constexpr FindingType sentDecrypted{
     .code = "sent-decrypted",
-    .level = FindingLevel::Warning,
+    .level = FindingLevel::Note,
     .array = FindingArray::Effects,
     .text = QT_TRANSLATE_NOOP(
         "Finding", "Encrypted payloads are sent as plain text. Anyone who can read the destination can read them."),
     .remedy = QT_TRANSLATE_NOOP("Finding", "Turn plain text off to encrypt them again.")};
 inline constexpr FindingType mixedEncryption{
     .code = "mixed-encryption",
-    .level = FindingLevel::Warning,
+    .level = FindingLevel::Harm,
     .array = FindingArray::Effects,
     .text = QT_TRANSLATE_NOOP("Finding",
                               "These messages differ in what is encrypted. A value for a field that is missing or not "
@@ -357,7 +352,7 @@ inline constexpr FindingType mixedEncryption{
     .remedy = QT_TRANSLATE_NOOP("Finding", "Repair each kind of message separately.")};
 inline constexpr FindingType movesEnvelope{
     .code = "moves-envelope",
-    .level = FindingLevel::Warning,
+    .level = FindingLevel::Harm,
     .array = FindingArray::Effects,
     .text = QT_TRANSLATE_NOOP(
         "Finding",
@@ -375,9 +370,9 @@ inline constexpr FindingType encryptedAgain{
 // Duplicates and repeat failures
 inline constexpr FindingType alreadyConsumed{
     .code = "already-consumed",
-    .level = FindingLevel::Warning,
+    .level = FindingLevel::Harm,
     .mayBeNote = true,
-    .risksDelivery = true,
+    .question = Question::ToleratesRepeats,
     .array = FindingArray::Effects,
     .text = QT_TRANSLATE_N_NOOP("Finding",
                                 "Consumer groups of the DLQ have read %Ln of these record(s): %1. They may only have "
@@ -390,55 +385,49 @@ inline constexpr FindingType mayDuplicate{
     .text = QT_TRANSLATE_NOOP("Finding", "If the response is lost, retrying may create a duplicate.")};
 inline constexpr FindingType failedAgain{
     .code = "failed-again",
-    .level = FindingLevel::Warning,
+    .level = FindingLevel::Note,
     .text = QT_TRANSLATE_N_NOOP("Finding",
                                 "%Ln unchanged message(s) already failed again after a redrive, within the last hour."),
     .remedy = QT_TRANSLATE_NOOP("Finding", "Fix the messages or their consumer, then try one message first.")};
 inline constexpr FindingType causeFailedAgain{
     .code = "cause-failed-again",
-    .level = FindingLevel::Warning,
+    .level = FindingLevel::Note,
     .text = QT_TRANSLATE_N_NOOP("Finding",
                                 "A redriven message with the same cause as %Ln unchanged message(s) failed again "
                                 "within the last hour."),
     .remedy = QT_TRANSLATE_NOOP("Finding", "Fix the messages or their consumer, then try one message first.")};
 inline constexpr FindingType trialUnchecked{
     .code = "trial-unchecked",
-    .level = FindingLevel::Warning,
-    .mayBeNote = true,
+    .level = FindingLevel::Note,
     .text
     = QT_TRANSLATE_NOOP("Finding", "It is not known whether a recent redrive of the same cause has failed again."),
     .remedy = QT_TRANSLATE_NOOP("Finding", "Refresh the list first.")};
 inline constexpr FindingType stillOccurring{
     .code = "still-occurring",
-    .level = FindingLevel::Warning,
-    .mayBeNote = true,
+    .level = FindingLevel::Note,
     .array = FindingArray::Effects,
     .text = QT_TRANSLATE_N_NOOP("Finding", "Cause still occurring: %Ln unchanged message(s) may fail again."),
     .remedy = QT_TRANSLATE_NOOP("Finding", "Fix the cause first, or try a few messages as a canary."),
     .option = "--canary 1"};
 inline constexpr FindingType redriveLoop{
     .code = "redrive-loop",
-    .level = FindingLevel::Confirm,
-    .risksDelivery = true,
+    .level = FindingLevel::Harm,
     .text = QT_TRANSLATE_N_NOOP("Finding", "%Ln message(s) already failed after three or more redrives."),
-    .remedy = QT_TRANSLATE_NOOP("Finding", "Fix the cause first, or confirm that you want to redrive again."),
-    .option = "--yes-redrive-again"};
+    .remedy = QT_TRANSLATE_NOOP("Finding", "Fix the cause first.")};
 inline constexpr FindingType changedTwice{
     .code = "changed-twice",
-    .level = FindingLevel::Confirm,
-    .risksDelivery = true,
+    .level = FindingLevel::Harm,
     .text = QT_TRANSLATE_N_NOOP(
         "Finding", "%Ln message(s) already got this change in an earlier redrive, and would get it twice."),
     .remedy = QT_TRANSLATE_NOOP("Finding", "Resume that run, or leave them out and redrive them without the change.")};
 inline constexpr FindingType noDeadLetterQueue{
     .code = "no-dead-letter-queue",
-    .level = FindingLevel::Warning,
-    .risksDelivery = true,
+    .level = FindingLevel::Harm,
     .text = QT_TRANSLATE_NOOP("Finding", "A message that fails again in “%1” may reach no DLQ."),
     .remedy = QT_TRANSLATE_NOOP("Finding", "Give the queue a DLQ first.")};
 inline constexpr FindingType canaryUnverifiable{
     .code = "canary-unverifiable",
-    .level = FindingLevel::Warning,
+    .level = FindingLevel::Note,
     .text = QT_TRANSLATE_NOOP("Finding", "The run may pause after its canary, because %1."),
     .remedy = QT_TRANSLATE_NOOP("Finding", "Correct that first, or send without a canary."),
     .option = "--canary 0"};
@@ -448,8 +437,7 @@ inline constexpr FindingType canaryDuration{
     .text = QT_TRANSLATE_NOOP("Finding", "Verifying the canary can take %1, plus the time for any backlog.")};
 inline constexpr FindingType pacingLimited{
     .code = "pacing-limited",
-    .level = FindingLevel::Warning,
-    .mayBeNote = true,
+    .level = FindingLevel::Note,
     .isAlwaysShown = true,
     .text = QT_TRANSLATE_NOOP("Finding", "Pacing is limited in “%1”."),
     .remedy = QT_TRANSLATE_NOOP("Finding", "Start the consumer, or send everything without pacing."),
@@ -461,16 +449,17 @@ inline constexpr FindingType resendsFailures{
                               "everyone who reads the destination.")};
 inline constexpr FindingType newerRecord{
     .code = "newer-record",
-    .level = FindingLevel::Warning,
-    .risksDelivery = true,
+    .level = FindingLevel::Harm,
+    .question = Question::IndependentEvents,
     .text = QT_TRANSLATE_N_NOOP("Finding",
                                 "%Ln message(s) may be out of date: a newer event for the same %2 was processed or is "
                                 "waiting in “%1”."),
     .remedy = QT_TRANSLATE_NOOP("Finding", "Leave them out, and discard those that are out of date.")};
 inline constexpr FindingType olderRecord{
     .code = "older-record",
-    .level = FindingLevel::Warning,
-    .risksDelivery = true,
+    .level = FindingLevel::Harm,
+    .question = Question::IndependentEvents,
+    .needsList = true,
     .text = QT_TRANSLATE_N_NOOP(
         "Finding", "%Ln message(s) would reach “%1” before an older event for the same %2, which stays in the DLQ."),
     .remedy = QT_TRANSLATE_NOOP("Finding", "Select the older events too, or discard them.")};
@@ -479,23 +468,21 @@ inline constexpr FindingType newerUnchecked{
     .text = QT_TRANSLATE_NOOP("Finding", "Not checked in full: whether “%1” has had newer events for these messages.")};
 inline constexpr FindingType compacted{
     .code = "compacted",
-    .level = FindingLevel::Warning,
+    .level = FindingLevel::Harm,
     .mayBeNote = true,
-    .risksDelivery = true,
+    .question = Question::IndependentEvents,
     .text = QT_TRANSLATE_NOOP("Finding",
                               "“%1” is compacted. Each copy replaces the latest value of its key, which may be newer."),
     .remedy = QT_TRANSLATE_NOOP("Finding", "Check that the keys have no newer values.")};
 inline constexpr FindingType originalAndCopy{
     .code = "original-and-copy",
-    .level = FindingLevel::Warning,
-    .risksDelivery = true,
+    .level = FindingLevel::Harm,
     .text = QT_TRANSLATE_N_NOOP("Finding",
                                 "%Ln message(s) repeat an event that is selected too, or that was already processed."),
     .remedy = QT_TRANSLATE_NOOP("Finding", "Compare them, and leave the repeats out.")};
 inline constexpr FindingType identicalSent{
     .code = "identical-sent",
-    .level = FindingLevel::Warning,
-    .risksDelivery = true,
+    .level = FindingLevel::Harm,
     .text = QT_TRANSLATE_NOOP(
         "Finding",
         "Identical messages were sent or deleted before. If the broker has crashed since, these may be the same ones."),
@@ -504,12 +491,12 @@ inline constexpr FindingType identicalSent{
 // Changes
 inline constexpr FindingType changesNothing{
     .code = "changes-nothing",
-    .level = FindingLevel::Warning,
+    .level = FindingLevel::Note,
     .text = QT_TRANSLATE_N_NOOP("Finding", "The change has no effect on %Ln message(s)."),
     .remedy = QT_TRANSLATE_NOOP("Finding", "Correct the change, or leave them out.")};
 inline constexpr FindingType changesEnvelope{
     .code = "changes-envelope",
-    .level = FindingLevel::Warning,
+    .level = FindingLevel::Harm,
     .text = QT_TRANSLATE_NOOP("Finding", "The change applies to the envelope, not to the message inside it."),
     .remedy = QT_TRANSLATE_NOOP(
         "Finding", "To change the message, edit it in the decoded view, or list decoders in a change file.")};
@@ -517,17 +504,16 @@ inline constexpr FindingType changesEnvelope{
 // Consumer groups and message properties
 inline constexpr FindingType blockedPartition{
     .code = "blocked-partition",
-    .level = FindingLevel::Warning,
-    .risksDelivery = true,
+    .level = FindingLevel::Note,
     .text = QT_TRANSLATE_N_NOOP("Finding",
                                 "Consumer group “%1” is blocked in partition “%2”. %Ln redriven message(s) will wait "
                                 "behind the blocking message."),
     .remedy = QT_TRANSLATE_NOOP("Finding", "Unblock the consumer first. The Consumer groups tab shows the message.")};
 inline constexpr FindingType conflatingGroup{
     .code = "conflating-group",
-    .level = FindingLevel::Warning,
+    .level = FindingLevel::Harm,
     .mayBeNote = true,
-    .risksDelivery = true,
+    .question = Question::IndependentEvents,
     .text = QT_TRANSLATE_N_NOOP("Finding",
                                 "Consumer group “%1” conflates: it receives only the newest message of a partition. "
                                 "%Ln redriven message(s) can hide a newer message, or each other."),
@@ -535,8 +521,7 @@ inline constexpr FindingType conflatingGroup{
         "Finding", "Let the group catch up, and redrive only what is still the latest state of its partition.")};
 inline constexpr FindingType groupMissing{
     .code = "group-missing",
-    .level = FindingLevel::Warning,
-    .risksDelivery = true,
+    .level = FindingLevel::Harm,
     .text = QT_TRANSLATE_N_NOOP("Finding",
                                 "Consumer group “%1”, in which %Ln message(s) failed, no longer reads “%2”. If it "
                                 "subscribes again to new messages only, it never receives the copies."),
@@ -544,6 +529,7 @@ inline constexpr FindingType groupMissing{
 inline constexpr FindingType groupsUnchecked{
     .code = "groups-unchecked",
     .level = FindingLevel::Note,
+    .isUnchecked = true,
     .text = QT_TRANSLATE_NOOP("Finding", "Not checked: which consumer groups read “%1”. Each of them gets the copy.")};
 inline constexpr FindingType traceIdLost{
     .code = "trace-id-lost",
@@ -557,23 +543,20 @@ inline constexpr FindingType producerChanged{
 // Server-side redrives
 inline constexpr FindingType expiresOnArrival{
     .code = "expires-on-arrival",
-    .level = FindingLevel::Confirm,
-    .risksDelivery = true,
+    .level = FindingLevel::Harm,
     .text = QT_TRANSLATE_N_NOOP(
         "Finding", "%Ln message(s) will be lost on arrival: older than the destination's retention period."),
     .remedy = QT_TRANSLATE_NOOP("Finding", "Export first, or republish instead."),
     .option = "`plan --action republish`"};
 inline constexpr FindingType expiryUnknown{
     .code = "expiry-unknown",
-    .level = FindingLevel::Confirm,
-    .risksDelivery = true,
+    .level = FindingLevel::Harm,
     .text = QT_TRANSLATE_N_NOOP("Finding", "Expiry could not be checked for %Ln message(s)."),
     .remedy = QT_TRANSLATE_NOOP("Finding", "Export first, or republish instead."),
     .option = "`plan --action republish`"};
 inline constexpr FindingType expiryNotCounted{
     .code = "expiry-not-counted",
-    .level = FindingLevel::Confirm,
-    .risksDelivery = true,
+    .level = FindingLevel::Harm,
     .text = QT_TRANSLATE_NOOP(
         "Finding",
         "Messages older than the destination's retention period are lost on arrival. They were not all counted."),
@@ -581,7 +564,7 @@ inline constexpr FindingType expiryNotCounted{
     .option = "`plan --action republish`"};
 inline constexpr FindingType readOnly{
     .code = "read-only",
-    .level = FindingLevel::Warning,
+    .level = FindingLevel::Note,
     .text = QT_TRANSLATE_NOOP("Finding", "The redrive cannot be started on this connection."),
     .remedy = QT_TRANSLATE_NOOP("Finding", "Use a connection that may write, or unlock this one."),
     .option = "--unlock NAME"};
@@ -594,10 +577,12 @@ inline constexpr FindingType allUnchanged{
 inline constexpr FindingType destinationNotChecked{
     .code = "destination-not-checked",
     .level = FindingLevel::Note,
+    .isUnchecked = true,
     .text = QT_TRANSLATE_NOOP("Finding", "Could not check that the destination exists.")};
 inline constexpr FindingType statusNotRead{
     .code = "status-not-read",
     .level = FindingLevel::Note,
+    .isUnchecked = true,
     .text = QT_TRANSLATE_NOOP("Finding", "Could not list the redrives of this DLQ, so progress may not be available.")};
 
 // Copies on brokers with headers

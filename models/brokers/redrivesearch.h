@@ -52,14 +52,14 @@ public:
 namespace finding {
 inline constexpr FindingType alreadyRedriven{
     .code = "already-redriven",
-    .level = FindingLevel::Warning,
-    .risksDelivery = true,
+    .level = FindingLevel::Note,
     .text = QT_TRANSLATE_N_NOOP("Finding", "Someone else has redriven %Ln message(s) to “%1” at %2."),
     .remedy = QT_TRANSLATE_NOOP(
         "Finding", "Discard them here. They are sent again only if you confirm that you want duplicates.")};
 inline constexpr FindingType redrivesUnchecked{
     .code = "redrives-unchecked",
     .level = FindingLevel::Note,
+    .isUnchecked = true,
     .text = QT_TRANSLATE_NOOP("Finding",
                               "Not fully checked: whether someone else has redriven these messages. “%1” could not be "
                               "read, or only in part.")};

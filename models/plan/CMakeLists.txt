@@ -3,6 +3,7 @@ dlo_add_library(NAME plan ROOT ${PROJECT_SOURCE_DIR}/models
         foundplan.cpp foundplan.h
         keptplan.cpp keptplan.h
         lettersimport.cpp lettersimport.h
+        checkedplan.cpp checkedplan.h
         planchoices.cpp planchoices.h
         plandraft.cpp plandraft.h
         planfault.h

@@ -24,8 +24,7 @@ PlanChoices PlanChoices::of(const PlanHead &head)
             .changeSource = ChangeSource::Plan,
             .to = head.to,
             .keepsOriginals = !head.removeOriginal,
-            .knowsSentBefore = head.knowsSentBefore,
-            .sideEffects = head.sideEffects,
+            .overrides = head.overrides,
             .copy = head.copy,
             .pace = head.pace};
 }

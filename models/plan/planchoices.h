@@ -36,9 +36,8 @@ struct PlanChoices
 
     std::optional<Destination> to = std::nullopt;
     std::optional<bool> keepsOriginals = std::nullopt;
-    bool knowsSentBefore = false;
+    Overrides overrides = {};
     bool sendsEnvelope = false; //!< see PlanDraft::Message::isEnvelope
-    SideEffectPolicy sideEffects = SideEffectPolicy::Allow;
     CopyOptions copy = {};
     std::optional<RunOptions> pace = std::nullopt;
 

@@ -6,7 +6,6 @@
 #include "brokers/headerrules.h"
 #include "brokers/queueroles.h"
 #include "exchange/letterline.h"
-#include "redrive/preflight/preflightreport.h"
 
 #include <QCoreApplication>
 #include <QCoroFuture>
@@ -18,13 +17,11 @@
 
 namespace dlo {
 
-PlanDraft::PlanDraft(PlanConnection connection, const Broker *client, SavedPlan selected, PlanChoices choices,
-                     Defaults defaults)
+PlanDraft::PlanDraft(PlanConnection connection, const Broker *client, SavedPlan selected, PlanChoices choices)
     : m_connection(std::make_shared<const PlanConnection>(std::move(connection)))
     , m_rules(RepublishRules::of(client))
     , m_selected(std::move(selected))
     , m_choices(std::move(choices))
-    , m_defaults(defaults)
 {
     const BrokerInfo &info = m_connection->info;
     // A search result that was removed since must not be replaced by an identical message.
@@ -156,8 +153,8 @@ bool PlanDraft::deletesLiveMessages() const
 
 bool PlanDraft::keepsOriginals() const
 {
-    const bool avoidsDelete = action() == RedriveAction::Republish && m_defaults == Defaults::Current
-        && (deletesLiveMessages() || !can().can(Ability::Remove));
+    const bool avoidsDelete
+        = action() == RedriveAction::Republish && (deletesLiveMessages() || !can().can(Ability::Remove));
     return m_choices.keepsOriginals.value_or(action() == RedriveAction::Push || avoidsDelete);
 }
 
@@ -198,11 +195,9 @@ RunOptions PlanDraft::defaultPace() const
 {
     RunOptions pace = dlo::defaultPace(action(), can(), m_scope ? m_scope->totals.examples : PlannedLetters(),
                                        m_connection->queues, destination());
-    if (m_defaults == Defaults::Current) {
-        pace.failureLimit = FailureLimit();
-        pace.isPaced = action() != RedriveAction::Remove && !m_choices.copy.restores
-            && std::ssize(letters()) > RunOptions::mostUnpaced;
-    }
+    pace.failureLimit = FailureLimit();
+    pace.isPaced = action() != RedriveAction::Remove && !m_choices.copy.restores
+        && std::ssize(letters()) > RunOptions::mostUnpaced;
     return pace;
 }
 
@@ -273,8 +268,7 @@ SavedPlan PlanDraft::plan() const
     head.removeOriginal = !keepsOriginals();
     head.change = change();
     head.reason = m_choices.reason;
-    head.knowsSentBefore = m_choices.knowsSentBefore;
-    head.sideEffects = m_choices.sideEffects;
+    head.overrides = m_choices.overrides;
     head.pace = m_choices.pace ? *m_choices.pace : defaultPace();
     head.startsAt.reset();
     head.copy = m_choices.copy;
@@ -289,8 +283,7 @@ RedriveRequest PlanDraft::request() const
     RedriveRequest request{.action = action(),
                            .letter = letters().front(),
                            .reason = m_choices.reason,
-                           .knowsSentBefore = m_choices.knowsSentBefore,
-                           .sideEffects = m_choices.sideEffects,
+                           .overrides = m_choices.overrides,
                            .copy = m_choices.copy};
     if (pushes() || to != home)
         request.to = to;
@@ -301,14 +294,6 @@ RedriveRequest PlanDraft::request() const
         request.isUnwrapped = m_message->isUnwrapped;
     }
     return request;
-}
-
-SavedPlan confirmedAfter(const PreflightReport *report, SavedPlan plan)
-{
-    if (plan.head.sideEffects == SideEffectPolicy::Allow && (!report || report->withSideEffects == 0))
-        plan.head.sideEffects = SideEffectPolicy::Skip;
-    plan.unverifiable = report ? report->unverifiable : QSet<QString>();
-    return plan;
 }
 
 } // namespace dlo

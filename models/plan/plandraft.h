@@ -9,8 +9,6 @@
 
 namespace dlo {
 
-struct PreflightReport;
-
 //! The connection that a plan is made for.
 struct PlanConnection
 {
@@ -26,11 +24,6 @@ struct PlanConnection
 class PlanDraft
 {
 public:
-    enum class Defaults : std::uint8_t
-    {
-        Current,
-        PlanFile, //!< of the commands that write one: they always delete originals, and set no failure limit or pacing
-    };
     enum class Problem : std::uint8_t
     {
         TooManyMessages,
@@ -55,8 +48,7 @@ public:
     };
 
     //! A new plan for the messages of \a selected, whose head is ignored. \a client is not kept, and may be null.
-    PlanDraft(PlanConnection connection, const Broker *client, SavedPlan selected, PlanChoices choices,
-              Defaults defaults = Defaults::Current);
+    PlanDraft(PlanConnection connection, const Broker *client, SavedPlan selected, PlanChoices choices);
     //! It stays bound to the broker and time that it was made for.
     [[nodiscard]] static PlanDraft ofPlan(PlanConnection connection, const Broker *client, const SavedPlan &plan);
     //! For a new review, on this connection. With \a isItsBroker, it stays bound to its account.
@@ -111,13 +103,8 @@ private:
     RepublishRules m_rules;
     SavedPlan m_selected; //!< its head has what no choice replaces
     PlanChoices m_choices;
-    Defaults m_defaults;
     std::shared_ptr<const Message> m_message;
     std::shared_ptr<const PlanScope> m_scope;
 };
-
-//! \a plan as the user has confirmed it after \a report, which may be null: where that showed no side effects, those
-//! that turn up later are skipped.
-[[nodiscard]] SavedPlan confirmedAfter(const PreflightReport *report, SavedPlan plan);
 
 } // namespace dlo

@@ -7,6 +7,7 @@
 #include "exchange/jsonmemberwrite.h"
 #include "exchange/letterline.h"
 #include "core/errorcode.h"
+#include "json/jsonwrite.h"
 
 #include <array>
 #include <chrono>
@@ -21,12 +22,13 @@ namespace {
 
 using Code = LineProblem::Code;
 
+constexpr int firstWithOverrides = 7;
 constexpr int mostAttempts = 1'000;
 constexpr double fastest = 1'000'000; //!< a second
 constexpr qint64 mostOfCanary = planfile::mostLetters;
 constexpr std::chrono::milliseconds longestWait = std::chrono::days(30);
 
-constexpr std::array<QByteArrayView, 29> headNames{"format",
+constexpr std::array<QByteArrayView, 31> headNames{"format",
                                                    "version",
                                                    "program",
                                                    "name",
@@ -54,12 +56,13 @@ constexpr std::array<QByteArrayView, 29> headNames{"format",
                                                    "paced",
                                                    "retryForMs",
                                                    "startsAtMs",
-                                                   "restore"};
+                                                   "restore",
+                                                   "allow",
+                                                   "skip"};
 //! How many of headNames each version knows.
-constexpr std::array<std::size_t, planfile::newestVersion> namesOfVersion{15, 18, 19, 24, 25, 29};
-//! In the order of RedriveAction, SideEffectPolicy and IdScheme.
+constexpr std::array<std::size_t, planfile::newestVersion> namesOfVersion{15, 18, 19, 24, 25, 29, 31};
+//! In the order of RedriveAction and IdScheme.
 constexpr std::array<QByteArrayView, 4> actionWords{"replay", "republish", "remove", "push"};
-constexpr std::array<QByteArrayView, 3> sideEffectWords{"skip", "allow", "force"};
 constexpr std::array<QByteArrayView, 2> idWords{"shared", "journal"};
 constexpr std::array<QByteArrayView, 2> placeNames{"queue", "partition"};
 constexpr std::array<QByteArrayView, 7> paceNames{"atOnce",   "perSecond",    "keepOrder", "stopPartition",
@@ -208,9 +211,55 @@ Enum readWord(JsonObject &of, QByteArrayView name, std::span<const QByteArrayVie
     return {};
 }
 
+QSet<QString> readCodes(JsonObject &of, QByteArrayView name)
+{
+    constexpr std::size_t mostCodes = 1000;
+    QSet<QString> codes;
+    const auto value = of.given(name);
+    const auto elements = value ? jsonvalue::elements(*value, mostCodes) : std::nullopt;
+    if (value && !elements)
+        of.note(Code::WrongMember, name);
+    for (const QByteArrayView element : elements.value_or(std::vector<QByteArrayView>())) {
+        if (const auto code = jsonvalue::bytes(element))
+            codes += QString::fromUtf8(*code);
+        else
+            of.note(Code::WrongMember, name);
+    }
+    return codes;
+}
+
+Overrides readOverrides(JsonObject &of, qint64 version)
+{
+    Overrides overrides;
+    if (version < firstWithOverrides)
+        of.require("knowsSentBefore");
+    if (of.flag("knowsSentBefore").value_or(false))
+        overrides = Overrides::sendingAgain();
+    if (version > 1 && (version < firstWithOverrides || of.given("sideEffects"))) {
+        const QString word = of.text("sideEffects");
+        const auto sideEffects = Overrides::ofSideEffects(word);
+        if (!sideEffects)
+            of.note(Code::WrongMember, "sideEffects");
+        else if (word != u"allow") // that was the default, and is nobody's consent
+            overrides.add(*sideEffects);
+    }
+    overrides.add({readCodes(of, "allow"), readCodes(of, "skip")});
+    return overrides;
+}
+
+void appendCodes(QByteArray &out, QByteArrayView name, const QSet<QString> &codes)
+{
+    QByteArrayList elements;
+    for (const QString &code : codes)
+        jsonwrite::appendString(elements.emplace_back(), code);
+    std::ranges::sort(elements);
+    appendName(out, name);
+    out += '[' + elements.join(',') + ']';
+}
+
 void readHead(Reading &reading, JsonObject &of, qint64 version, PlanHead &head)
 {
-    for (const QByteArrayView name : {"action", "to", "change", "pace", "knowsSentBefore", "removeOriginal"})
+    for (const QByteArrayView name : {"action", "to", "change", "pace", "removeOriginal"})
         of.require(name);
     head.name = of.text("name");
     head.program = of.text("program");
@@ -218,7 +267,7 @@ void readHead(Reading &reading, JsonObject &of, qint64 version, PlanHead &head)
     head.who = of.text("who");
     head.broker = of.text("brokerKey");
     head.reason = of.text("reason");
-    head.knowsSentBefore = of.flag("knowsSentBefore").value_or(false);
+    head.overrides = readOverrides(of, version);
     head.removeOriginal = of.flag("removeOriginal").value_or(true);
     head.action = readWord<RedriveAction>(of, "action", actionWords);
     head.payloadsAtBroker = of.flag("payloadsAtBroker").value_or(false);
@@ -239,7 +288,6 @@ void readHead(Reading &reading, JsonObject &of, qint64 version, PlanHead &head)
         head.ids = IdScheme::PerJournal;
     } else {
         head.account = of.text("account");
-        head.sideEffects = readWord<SideEffectPolicy>(of, "sideEffects", sideEffectWords);
         head.ids = readWord<IdScheme>(of, "ids", idWords);
     }
     if (const auto source = of.given("broker"))
@@ -271,6 +319,8 @@ void readHead(Reading &reading, JsonObject &of, qint64 version, PlanHead &head)
 
 int versionOf(const PlanHead &head)
 {
+    if (head.overrides != Overrides())
+        return firstWithOverrides;
     if (head.pace.isPaced || head.pace.retryFor || head.startsAt || head.copy.restores)
         return 6;
     if (head.pace.isAutomatic)
@@ -306,8 +356,13 @@ QByteArray write(const PlanHead &head)
     appendName(out, "change");
     out += head.change.toJson();
     appendText(out, "reason", head.reason);
-    appendFlag(out, "knowsSentBefore", head.knowsSentBefore);
-    appendBytes(out, "sideEffects", sideEffectWords[std::size_t(head.sideEffects)]);
+    if (head.overrides == Overrides()) {
+        appendFlag(out, "knowsSentBefore", false);
+        appendBytes(out, "sideEffects", "allow");
+    } else {
+        appendCodes(out, "allow", head.overrides.allowed);
+        appendCodes(out, "skip", head.overrides.skipped);
+    }
     appendBytes(out, "ids", idWords[std::size_t(head.ids)]);
     if (head.payloadsAtBroker)
         appendFlag(out, "payloadsAtBroker", true);
@@ -356,13 +411,6 @@ std::expected<PlanHead, PlanFault> read(QByteArrayView line)
     if (reading.fault)
         return std::unexpected(std::move(*reading.fault));
     return head;
-}
-
-std::optional<SideEffectPolicy> sideEffectPolicyOf(QByteArrayView word)
-{
-    const auto *found = std::ranges::find(sideEffectWords, word);
-    return found == sideEffectWords.end() ? std::nullopt
-                                          : std::optional(SideEffectPolicy(found - sideEffectWords.begin()));
 }
 
 bool begins(QByteArrayView line)

@@ -23,8 +23,6 @@ namespace planhead {
 //! Codes: "plan-foreign", "plan-letters-file", "plan-newer", "plan-missing-member", "plan-wrong-member",
 //! "plan-unknown-member", "plan-change".
 [[nodiscard]] std::expected<PlanHead, PlanFault> read(QByteArrayView line);
-//! By its word in a head.
-[[nodiscard]] std::optional<SideEffectPolicy> sideEffectPolicyOf(QByteArrayView word);
 //! The beginning of a head as it is written here, or of a part of that beginning: of a file that was cut.
 [[nodiscard]] bool begins(QByteArrayView line);
 

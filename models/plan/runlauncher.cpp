@@ -8,7 +8,6 @@
 #include "plan/brokerpayloads.h"
 #include "plan/keptplan.h"
 #include "core/errorcode.h"
-#include "redrive/preflight/preflight.h"
 
 #include <QCoreApplication>
 #include <QDateTime>
@@ -44,20 +43,6 @@ RunLauncher *RunLauncher::create(const RunKeeper::Rest &rest, const MakeRunner &
     launcher->m_keeper->goOn(rest);
     launcher->m_runner->tolerateDuplicates();
     return launcher;
-}
-
-QCoro::Task<Result<void>> RunLauncher::launchAfter(Preflight *check, Review review, std::optional<EpochMs> at)
-{
-    const QPointer<RunLauncher> self(this);
-    const QPointer<Preflight> preflight(check);
-    check->setMode(Preflight::Mode::Preview);
-    co_await check->runToEnd();
-    if (!self || !preflight)
-        co_return Result<void>();
-    m_runner->setUnverifiable(preflight->report().unverifiable);
-    if (!co_await review() || !self)
-        co_return Result<void>();
-    co_return co_await launch(at);
 }
 
 QCoro::Task<Result<void>> RunLauncher::launch(std::optional<EpochMs> at)

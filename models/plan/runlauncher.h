@@ -8,8 +8,6 @@
 
 namespace dlo {
 
-class Preflight;
-
 /*! Starts and resumes runs, for the window and the command line alike: the plan and the run's row are on disk before
     the first request. Belongs to its runner. GUI thread. */
 class RunLauncher : public QObject
@@ -20,10 +18,10 @@ public:
     //! Makes the runner of a plan, with its broker, lock and keys, not started.
     using MakeRunner = std::function<RedriveRunner *(RedrivePlan)>;
 
-    //! A new run of \a plan, which launch() starts.
+    //! A new run of \a plan, as planAfter() has left it, which launch() starts.
     [[nodiscard]] static RunLauncher *create(const SavedPlan &plan, const MakeRunner &make, Journal &journal,
                                              RunKeeper::Attended attended);
-    //! What is left of an interrupted run, which launchAfter() resumes.
+    //! What is left of an interrupted run, as restAfter() has left it, which launch() resumes.
     [[nodiscard]] static RunLauncher *create(const RunKeeper::Rest &rest, const MakeRunner &make, Journal &journal,
                                              RunKeeper::Attended attended);
 
@@ -31,12 +29,6 @@ public:
     //! still Ready. A runner that was cancelled meanwhile is not started. After "payloads-not-read" (see
     //! brokerpayloads.h) the run can be resumed later.
     QCoro::Task<Result<void>> launch(std::optional<EpochMs> at = std::nullopt);
-    //! Shows what the check has found. False: the run does not start.
-    using Review = std::function<QCoro::Task<bool>()>;
-    //! For a run that has not just been reviewed, as after an interruption: runs \a check of the same plan, calls
-    //! \a review, and launches it. If the check cannot finish, the run still checks each message itself.
-    QCoro::Task<Result<void>> launchAfter(Preflight *check, Review review, std::optional<EpochMs> at = std::nullopt);
-
     [[nodiscard]] RedriveRunner &runner() const { return *m_runner; }
     [[nodiscard]] RunKeeper &keeper() const { return *m_keeper; }
 

@@ -22,7 +22,7 @@ namespace planfile {
 inline constexpr QByteArrayView format("dead-letter-office/plan");
 inline constexpr int version = 2;
 //! A plan is written in the oldest version that has all of its members, so that older programs can read it.
-inline constexpr int newestVersion = 6;
+inline constexpr int newestVersion = 7;
 //! Bytes: a change may hold an edited payload (Change::maxEditedPayload).
 inline constexpr qsizetype longestHead = qsizetype(64) * 1024 * 1024;
 inline constexpr qint64 mostLetters = 1'000'000;
@@ -49,8 +49,7 @@ struct PlanHead
     bool removeOriginal = true;
     Change change = {}; //!< of what is pushed
     QString reason = {};
-    bool knowsSentBefore = false;
-    SideEffectPolicy sideEffects = SideEffectPolicy::Allow;
+    Overrides overrides = {};
     IdScheme ids = IdScheme::Shared;
     RunOptions pace = {}; //!< Canary::look is not kept
     bool payloadsAtBroker = false; //!< as in RedrivePlan; writePlan() then leaves the plain payloads out

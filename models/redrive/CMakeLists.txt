@@ -40,6 +40,12 @@ dlo_add_library(NAME redrive ROOT ${PROJECT_SOURCE_DIR}/models
         preflight/removalcheck.cpp preflight/removalcheck.h
         preflight/repeatedchangecheck.cpp preflight/repeatedchangecheck.h
         preflight/repeatfailurecheck.cpp preflight/repeatfailurecheck.h
+        overrides.cpp
+        overrides.h
+        preflight/plancheck.cpp
+        preflight/plancheck.h
+        preflight/sideeffectcheck.cpp
+        preflight/sideeffectcheck.h
         preflight/preflight.cpp
         preflight/preflight.h
         preflight/preflightreport.cpp

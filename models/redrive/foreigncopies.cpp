@@ -110,7 +110,7 @@ QCoro::Task<ForeignCopies::SendTimes> ForeignCopies::find(QPointer<Broker> broke
 
 QCoro::Task<> ForeignCopies::refuseRedriven(Batch batch)
 {
-    std::erase_if(batch, [](const auto &action) { return action->isOver() || action->request.knowsSentBefore; });
+    std::erase_if(batch, [](const auto &action) { return action->isOver() || action->request.overrides.sendsAgain(); });
     if (batch.empty())
         co_return;
     std::vector<Message> messages;

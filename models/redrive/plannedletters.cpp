@@ -110,6 +110,13 @@ PlannedLetters PlannedLetters::resumed(std::vector<DeadLetter> letters, QSet<Let
     return rest;
 }
 
+PlannedLetters PlannedLetters::withSentEarlier(const QSet<LetterKey> &more) const
+{
+    PlannedLetters same = *this;
+    same.m_sentEarlier += more;
+    return same;
+}
+
 PlannedLetters PlannedLetters::only(std::vector<quint32> rows) const
 {
     PlannedLetters some;
@@ -117,6 +124,7 @@ PlannedLetters PlannedLetters::only(std::vector<quint32> rows) const
     some.m_isFromList = m_isFromList;
     some.m_foundAt = m_foundAt;
     some.m_foundIn = m_foundIn;
+    some.m_sentEarlier = m_sentEarlier;
     const auto shared = sharedList(std::move(rows));
     some.m_storedAt = [storedAt = m_storedAt, shared](size_t at) { return storedAt((*shared)[at]); };
     some.m_anyKey = some.empty() ? LetterKey() : some.key(0);

@@ -110,7 +110,7 @@ JournalEntry claim(const RedriveRequest &request, const BrokerInfo &info)
         entry.reason = request.reason;
     entry.removesOriginal = request.removes();
     entry.removesSiblings = reach(info.capabilities, request.action, request.removeOriginal) != RemovalReach::RowOnly;
-    entry.knowsSentBefore = request.knowsSentBefore;
+    entry.knowsSentBefore = request.overrides.sendsAgain();
     if (request.action != RedriveAction::Push && !request.letter.bodyNotKept)
         entry.listedPayload = request.letter.payload;
     entry.listedProtection = request.letter.protection;

@@ -164,7 +164,8 @@ void assignIds(PreparedMessage &message, const DeadLetter &letter, const QByteAr
     const PushItem &item = message.item;
     // Two repairs of an encrypted letter have one shared ID. That must not swallow a second one that is wanted, and the
     // broker has to say when it drops one.
-    const bool mayShare = letter.protection == Protection::Plain || (can.tellsDuplicates && !request.knowsSentBefore);
+    const bool mayShare
+        = letter.protection == Protection::Plain || (can.tellsDuplicates && !request.overrides.sendsAgain());
     QStringList ids; // the last one is used
     const auto add
         = [&](const DeadLetter &of, QByteArrayView payload, const std::optional<std::vector<Header>> &headers) {

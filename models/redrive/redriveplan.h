@@ -102,12 +102,10 @@ struct RedrivePlan
     bool removeOriginal = true; //!< for Republish
     PayloadFor payload = {}; //!< for Republish and Push; empty: each letter's own bytes
     QString reason = {}; //!< for Remove
-    //! The person was told that some may have been sent before and wants them all the same.
-    bool knowsSentBefore = false;
+    Overrides overrides = {};
     RunOptions pace = {};
     // As in RedriveRequest:
     std::optional<std::vector<Header>> headers = std::nullopt;
-    SideEffectPolicy sideEffects = SideEffectPolicy::Allow;
     IdScheme ids = IdScheme::Shared;
     QString account = {};
     KeySource keys = {};

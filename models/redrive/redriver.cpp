@@ -77,7 +77,7 @@ QCoro::Task<> skipIfRemoved(Action *action)
     if (twins)
         action->entry.twinPrefix = twins->content;
     if (!twins || twins->count == 1 || context.options.plannedAt == 0 || !action->request.removes()
-        || action->request.knowsSentBefore)
+        || action->request.overrides.sendsAgain())
         co_return;
     const auto earlier = co_await priorRemoval(context.journal, action->entry.broker, verdict.letter);
     if (!earlier)

@@ -7,7 +7,9 @@ namespace dlo {
 
 RedriveRequest RedriveRequest::replay(DeadLetter letter, std::optional<Destination> to, bool knowsSentBefore)
 {
-    return {.letter = std::move(letter), .to = std::move(to), .knowsSentBefore = knowsSentBefore};
+    return {.letter = std::move(letter),
+            .to = std::move(to),
+            .overrides = knowsSentBefore ? Overrides::sendingAgain() : Overrides()};
 }
 
 RedriveRequest RedriveRequest::republish(DeadLetter letter, QByteArray payload, Destination to, bool removeOriginal,
@@ -19,7 +21,7 @@ RedriveRequest RedriveRequest::republish(DeadLetter letter, QByteArray payload, 
             .removeOriginal = removeOriginal,
             .payload = std::move(payload),
             .headers = std::move(headers),
-            .knowsSentBefore = knowsSentBefore};
+            .overrides = knowsSentBefore ? Overrides::sendingAgain() : Overrides()};
 }
 
 RedriveRequest RedriveRequest::remove(DeadLetter letter, QString reason)

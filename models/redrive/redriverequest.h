@@ -4,19 +4,12 @@
 #pragma once
 
 #include "journal/verdict.h"
+#include "redrive/overrides.h"
 
 #include <optional>
 #include <vector>
 
 namespace dlo {
-
-//! What to do when removing a letter would also remove dead letters that were not selected.
-enum class SideEffectPolicy : std::uint8_t
-{
-    Skip, //!< leave that letter alone
-    Allow, //!< remove other consumer groups' dead letters of the same message; refuse anything else
-    Force, //!< also remove different messages with the same transaction id, and ignore unreadable rows
-};
 
 //! How the transaction id of a push is made, see transactionid.h.
 enum class IdScheme : std::uint8_t
@@ -46,8 +39,7 @@ struct RedriveRequest
     QByteArray payload = {}; //!< for Republish and Push
     std::optional<std::vector<Header>> headers = std::nullopt; //!< pushed in place of the letter's own
     QString reason = {}; //!< for Remove
-    bool knowsSentBefore = false; //!< send it although the journal says that it may have been sent
-    SideEffectPolicy sideEffects = SideEffectPolicy::Allow;
+    Overrides overrides = {};
     IdScheme ids = IdScheme::Shared;
     QString account = {}; //!< refused at any other BrokerInfo::account; empty: not bound
     //! \c payload stands for RepublishRules::unwrapped(). Otherwise it stands for the whole body, and is unwrapped when

@@ -70,8 +70,6 @@ public:
     [[nodiscard]] qint64 run() const { return m_run; }
     //! Before start(): the source of payloads that are not in memory.
     void setWhole(RedrivePlan::LetterFor whole) { m_plan->whole = std::move(whole); }
-    //! Before start(): RedrivePlan::unverifiable.
-    void setUnverifiable(QSet<QString> destinations) { m_plan->unverifiable = std::move(destinations); }
     //! Duplicates that the broker reports no longer pause the run.
     void tolerateDuplicates();
     //! Waits for the broker and resolves what it can of the run's open entries.

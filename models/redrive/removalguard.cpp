@@ -3,6 +3,7 @@
 
 #include "redrive/removalguard.h"
 
+#include "brokers/findingtypes.h"
 #include "brokers/messageidentity.h"
 
 #include <algorithm>
@@ -28,12 +29,18 @@ Verdict RemovalDecision::applyTo(Verdict verdict) const
     return verdict;
 }
 
+bool reachesAllGroups(const RedriveRequest &request)
+{
+    return request.destination().queue == request.letter.address.queue;
+}
+
 RemovalDecision guardRemoval(const RedriveRequest &request, const LetterLookup &lookup, const DueRemovals &due)
 {
     using Kind = RemovalDecision::Kind;
     const auto refuse = [](VerdictCode code) { return RemovalDecision{.kind = Kind::Refuse, .code = code}; };
     const DeadLetter &letter = lookup.current ? *lookup.current : request.letter;
-    const bool forced = request.sideEffects == SideEffectPolicy::Force;
+    const auto allows
+        = [&request](const FindingType &type) { return request.overrides.allows(QLatin1StringView(type.code)); };
     // 0.1.0 wrote plans without headers, and with "null" for a body that the broker did not keep.
     // A recovered body comes with the original's headers, which the list does not have.
     const bool isRecovered = request.letter.bodyNotKept && request.letter.payload.isPresent();
@@ -50,15 +57,22 @@ RemovalDecision guardRemoval(const RedriveRequest &request, const LetterLookup &
                    return due.contains(each.letter.key().toString()) && isSameMessage(each.letter, message);
                });
     };
-    if (request.sideEffects == SideEffectPolicy::Skip && std::ranges::any_of(lookup.others, isUnselected))
-        return refuse(VerdictCode::SideEffects);
+    QStringList groups;
+    for (const LetterLookup::Other &other : lookup.others) {
+        if (isUnselected(other) && isSameMessage(letter, other.letter))
+            groups += other.letter.address.group;
+    }
+    if (!groups.isEmpty() && !allows(finding::sideEffects)
+        && (!reachesAllGroups(request)
+            || request.overrides.skipped.contains(QLatin1StringView(finding::sideEffects.code))))
+        return {.kind = Kind::Refuse, .code = VerdictCode::SideEffects, .unselectedGroups = groups};
     // A replay by address could send an unreadable row in place of this one.
-    if (!lookup.isComplete && (!forced || request.action == RedriveAction::Replay))
+    if (!lookup.isComplete && (!allows(finding::sideEffectsUnchecked) || request.action == RedriveAction::Replay))
         return refuse(VerdictCode::SideEffectsUnknown);
     if (request.action != RedriveAction::Remove && isDue(letter))
         return {.kind = Kind::AlreadySent, .code = VerdictCode::SentWithOther};
 
-    RemovalDecision decision{.mayBeMore = !lookup.isComplete};
+    RemovalDecision decision{.unselectedGroups = groups, .mayBeMore = !lookup.isComplete};
     bool waits = false;
     for (const LetterLookup::Other &other : lookup.others) {
         decision.takenAlong.push_back({other.letter, isUnselected(other)});
@@ -71,7 +85,7 @@ RemovalDecision guardRemoval(const RedriveRequest &request, const LetterLookup &
             = other.isSelected || std::ranges::any_of(lookup.others, [&other](const LetterLookup::Other &each) {
                   return each.isSelected && isSameMessage(each.letter, other.letter);
               });
-        if (!messageSelected && !forced)
+        if (!messageSelected && !allows(finding::otherMessages))
             return refuse(VerdictCode::SharedId);
         decision.takenAlong.back().isOtherMessage = !messageSelected;
         waits = waits || (messageSelected && request.action == RedriveAction::Republish);

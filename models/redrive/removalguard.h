@@ -22,11 +22,16 @@ struct RemovalDecision
     Kind kind = Kind::Proceed;
     VerdictCode code = VerdictCode::None; //!< of all but Proceed
     std::vector<TakenAlong> takenAlong = {}; //!< of Proceed
+    //! Of Proceed and of the refusal SideEffects: those with an unselected dead letter of the same message.
+    QStringList unselectedGroups = {};
     bool mayBeMore = false; //!< of Proceed: the queue has unreadable rows
 
     //! \a verdict with what this says: the outcome of AlreadySent and Refuse, otherwise who else is affected.
     [[nodiscard]] Verdict applyTo(Verdict verdict) const;
 };
+
+//! Every consumer group that has failed the message gets its copy.
+[[nodiscard]] bool reachesAllGroups(const RedriveRequest &request);
 
 /*! Queen deletes by queue, partition and transaction id, and so removes every dead letter that has them: those of other
     consumer groups, and different messages that reused the id. This decides whether that may happen. */

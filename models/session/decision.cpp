@@ -163,7 +163,6 @@ Decision Decision::fromJson(const QJsonObject &object)
                   .awaitsRecovery = object["awaitsRecovery"_L1].toBool(),
                   .decidedAt = object["decidedAtMs"_L1].toInteger(),
                   .dailyCounts = numbersIn(object["dailyCounts"_L1]),
-                  .acceptedWarnings = object["acceptedWarnings"_L1].toVariant().toStringList(),
                   .runs = numbersIn(object["runs"_L1])};
     if (const qint64 time = object["untilMs"_L1].toInteger(); time > 0)
         read.until = time;
@@ -199,7 +198,6 @@ QJsonObject Decision::toJson() const
             {"awaitsRecovery"_L1, awaitsRecovery},
             {"decidedAtMs"_L1, decidedAt},
             {"dailyCounts"_L1, arrayOfNumbers(dailyCounts)},
-            {"acceptedWarnings"_L1, QJsonArray::fromStringList(acceptedWarnings)},
             {"runs"_L1, arrayOfNumbers(runs)}};
 }
 

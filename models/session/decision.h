@@ -48,7 +48,6 @@ struct Decision
     // What has come of it.
     EpochMs decidedAt = 0;
     QList<qint64> dailyCounts = {}; //!< KindCount::perDay at each review, oldest first
-    QStringList acceptedWarnings = {}; //!< the codes of those that the user has seen when deciding
     QList<qint64> runs = {}; //!< RunRecord::id, oldest first
 
     //! Set if it is damaged or from a newer version. It then covers nothing, and is written back as it was.

@@ -4,6 +4,7 @@
 #include "session/profilestore.h"
 
 #include "brokers/endpointoptions.h"
+#include "brokers/queueanswers.h"
 #include "session/profileentry.h"
 #include "storage/lockedfile.h"
 #include "core/errorcode.h"
@@ -123,13 +124,15 @@ Result<void> ProfileStore::put(const ConnectionProfile &profile)
             clean.options.insert(accountOption, found->options.value(accountOption));
         if (clean.options.value(accountOption).isEmpty())
             clean.options.remove(accountOption);
-        // The connection dialog does not edit marks or retry times.
+        // The connection dialog does not edit marks, retry times or answers.
         if (found != m_profiles.end() && found->kind == clean.kind && !clean.options.contains(deadLetterQueuesOption))
             setDeadLetterMarks(clean.options, deadLetterMarks(found->options));
         if (found != m_profiles.end() && found->kind == clean.kind && !clean.options.contains(liveQueuesOption))
             setLiveQueues(clean.options, liveQueues(found->options));
         if (found != m_profiles.end() && found->kind == clean.kind && !clean.options.contains(retryTimesOption))
             setRetryTimes(clean.options, retryTimes(found->options));
+        if (found != m_profiles.end() && found->kind == clean.kind && !clean.options.contains(queueAnswersOption))
+            QueueAnswers::of(found->options).writeTo(clean.options);
         if (found == m_profiles.end())
             m_profiles.push_back(clean);
         else

@@ -5,7 +5,7 @@
 
 #include "dlq/dlqindex.h"
 #include "letters/names/namecache.h"
-#include "redrive/preflight/preflight.h"
+#include "redrive/preflight/plancheck.h"
 #include "redrive/redriverunner.h"
 #include "session/linkrecovery.h"
 #include "session/blockagewatch.h"
@@ -116,6 +116,20 @@ Preflight *RunRegistry::makePreflight(RedrivePlan plan, QObject *parent) const
     preflight->setBlockages(m_session.blockages().blockages());
     preflight->setSchemaFiles(SchemaStore::filesOf(m_session.journal().file(), {m_session.profile().id}));
     return preflight;
+}
+
+PlanCheck *RunRegistry::makeCheck(RedrivePlan plan, QObject *parent, const QueueAnswers &given) const
+{
+    QueueAnswers answers = QueueAnswers::of(m_session.profile().options);
+    for (const QueueAnswers::Answer &answer : given.all())
+        answers.add(answer);
+    // A later pass that finds the session closed has no broker, and stops.
+    const auto make = [self = QPointer(this), origin = m_session.origin(),
+                       &journal = m_session.journal()](RedrivePlan pass, QObject *check) {
+        return self ? self->makePreflight(std::move(pass), check)
+                    : new Preflight(std::move(pass), origin, journal, check);
+    };
+    return new PlanCheck(std::move(plan), std::move(answers), make, parent);
 }
 
 std::vector<RedriveRunner *> RunRegistry::open() const

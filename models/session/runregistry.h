@@ -3,6 +3,7 @@
 
 #pragma once
 
+#include "brokers/queueanswers.h"
 #include "journal/verdict.h"
 #include "redrive/redriveplan.h"
 
@@ -11,6 +12,7 @@
 
 namespace dlo {
 
+class PlanCheck;
 class Preflight;
 class RedriveRunner;
 class Session;
@@ -28,6 +30,8 @@ public:
     [[nodiscard]] RedriveRunner *make(RedrivePlan plan);
     //! Not started. Works while the connection is read-only, too.
     [[nodiscard]] Preflight *makePreflight(RedrivePlan plan, QObject *parent) const;
+    //! The same with the rule, and the connection's answers as well as those \a given in a review.
+    [[nodiscard]] PlanCheck *makeCheck(RedrivePlan plan, QObject *parent, const QueueAnswers &given = {}) const;
     void setKeySource(RedrivePlan::KeySource keys) { m_keys = std::move(keys); } //!< for the envelopes of both
 
     void forEach(const std::function<void(RedriveRunner &)> &call) const;

@@ -3,6 +3,7 @@
 
 #include "session/session.h"
 
+#include "brokers/queueanswers.h"
 #include "journal/entries/entryreader.h"
 #include "journal/journalworker.h"
 #include "brokers/deliverystore.h"
@@ -208,6 +209,7 @@ void Session::setQueueOptions(const QMap<QString, QString> &options)
     setEnteredQueues(m_profile.options, added);
     setLiveQueues(m_profile.options, liveQueues(options));
     setRetryTimes(m_profile.options, retryTimes(options));
+    QueueAnswers::of(options).writeTo(m_profile.options);
     for (Broker *broker : {m_broker.get(), m_waiting && *m_waiting ? (*m_waiting)->get() : nullptr}) {
         if (broker) {
             broker->setDeadLetterMarks(marks);

@@ -3,6 +3,7 @@
 
 #include "session/workspace.h"
 
+#include "brokers/queueanswers.h"
 #include "brokers/signin/signinoptions.h"
 #include "session/namedsecretstore.h"
 #include "session/spellingwatch.h"
@@ -36,6 +37,7 @@ QMap<QString, QString> connectOptions(const ConnectionProfile &profile)
     options.remove(deadLetterQueuesOption);
     options.remove(liveQueuesOption);
     options.remove(retryTimesOption);
+    options.remove(queueAnswersOption);
     options.remove(queuesOption);
     options.remove(linksOption);
     options.remove(readConsentOption);
@@ -152,6 +154,7 @@ void Workspace::applyQueueOptions()
             || (deadLetterMarks(stored->options) == deadLetterMarks(current)
                 && liveQueues(stored->options) == liveQueues(current)
                 && retryTimes(stored->options) == retryTimes(current)
+                && QueueAnswers::of(stored->options) == QueueAnswers::of(current)
                 && enteredQueues(stored->options) == enteredQueues(current)))
             continue;
         const auto options = stored->options;

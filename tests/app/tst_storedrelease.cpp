@@ -422,10 +422,10 @@ private Q_SLOTS:
         QCOMPARE(head.who, u"nobody"_s);
         // What it sent in 0.1.0 went under ids of that journal, and must meet them again.
         QCOMPARE(head.ids, IdScheme::PerJournal);
-        QCOMPARE(head.sideEffects, SideEffectPolicy::Allow);
+        QCOMPARE(head.overrides, Overrides());
         QVERIFY(head.account.isEmpty());
         QCOMPARE(head.broker, broker);
-        QVERIFY(!head.to && head.removeOriginal && !head.knowsSentBefore);
+        QVERIFY(!head.to && head.removeOriginal);
         QCOMPARE(head.reason, head.action == RedriveAction::Remove ? u"fixture-reason"_s : QString());
         QCOMPARE(head.pace.concurrency, 8);
         QCOMPARE(head.pace.perSecond, paced ? std::optional(50.0) : std::nullopt);

@@ -3,7 +3,9 @@
 
 #include "views/redrive/bulkredrivecontroller.h"
 
+#include "plan/checkedplan.h"
 #include "plan/savedplan.h"
+#include "redrive/preflight/plancheck.h"
 #include "session/session.h"
 #include "views/redrive/movedialog.h"
 #include "views/review/planreview.h"
@@ -27,14 +29,6 @@ using namespace Qt::StringLiterals;
 namespace dlo {
 
 namespace {
-
-//! The user has confirmed this run before, so they do not stop it.
-QCoro::Task<bool> showWarnings(QPointer<RunPane> pane, const Preflight *check)
-{
-    if (pane)
-        pane->showWarnings(check->report().findings);
-    co_return true;
-}
 
 RunLauncher::MakeRunner runnerMaker(Session &session)
 {
@@ -179,15 +173,25 @@ void BulkRedriveController::resume(const RunKeeper::Rest &rest)
         m_journal.leaveRun(rest.run.id);
         return showProgress(); // that one first
     }
-    auto *launcher = RunLauncher::create(rest, runnerMaker(*m_session), m_journal, RunKeeper::Attended::Yes);
-    auto *pane = openRun(*m_session, &launcher->runner(), rest.plan);
-    pane->setEarlier(rest.before);
-    connect(&launcher->runner(), &RedriveRunner::progressed, pane,
-            [pane, launcher] { pane->setEarlier(launcher->keeper().before()); });
-    Preflight *check = m_session->runs().makePreflight(rest.plan.redrivePlan(), launcher);
-    follow(pane,
-           launcher->launchAfter(check, std::bind_front(showWarnings, QPointer(pane), check), rest.plan.head.startsAt),
-           std::nullopt);
+    PlanCheck *check = m_session->runs().makeCheck(rest.plan.redrivePlan(), this);
+    check->setMode(Preflight::Mode::Preview);
+    check->runToEnd().then([this, check = QPointer(check), session = QPointer(m_session), rest] {
+        if (!check)
+            return;
+        check->deleteLater();
+        if (!session || check->state() != PlanCheck::State::Finished) {
+            m_journal.leaveRun(rest.run.id);
+            return;
+        }
+        const RunKeeper::Rest checked = restAfter(*check, rest);
+        auto *launcher = RunLauncher::create(checked, runnerMaker(*session), m_journal, RunKeeper::Attended::Yes);
+        auto *pane = openRun(*session, &launcher->runner(), checked.plan);
+        pane->setEarlier(checked.before);
+        connect(&launcher->runner(), &RedriveRunner::progressed, pane,
+                [pane, launcher] { pane->setEarlier(launcher->keeper().before()); });
+        pane->showWarnings(check->report().findings);
+        follow(pane, launcher->launch(rest.plan.head.startsAt), std::nullopt);
+    });
 }
 
 RunPane *BulkRedriveController::openRun(Session &session, RedriveRunner *run, const SavedPlan &plan)

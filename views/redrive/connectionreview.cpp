@@ -151,16 +151,9 @@ ConnectionReview::Status ConnectionReview::status() const
     Status status{
         .state = State::Ready, .ready = report->ready(), .removes = m_review->action() == RedriveAction::Remove};
     for (const Finding &finding : report->findings) {
-        if (finding.isNote())
+        if (!finding.hasRemedy())
             continue;
         status.warnings += finding.text();
-        const auto accepts = [&finding](const RememberForm::Continued &each) {
-            return each.decision.acceptedWarnings.contains(finding.code());
-        };
-        // A warning about the delivery of particular messages is news every time.
-        if (!m_found.continued.empty() && std::ranges::all_of(m_found.continued, accepts)
-            && !(finding.type().risksDelivery && report->isOfSome(finding)))
-            status.acceptedWarnings += finding.text();
     }
     return status;
 }

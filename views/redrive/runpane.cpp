@@ -175,7 +175,7 @@ void RunPane::showWarnings(const Findings &findings)
 {
     QStringList texts;
     for (const Finding &finding : findings) {
-        if (!finding.isNote())
+        if (finding.hasRemedy())
             texts.append(visible(finding.text()));
     }
     if (!texts.isEmpty())

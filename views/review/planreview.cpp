@@ -205,7 +205,7 @@ void PlanReview::addChoices()
         connect(m_onlyFirst, &QCheckBox::toggled, this, [this] { showLetters(false); });
     }
     fields.addWidget(m_sentBefore = new SentBeforeForm(m_session->journal(), m_dialog));
-    m_sentBefore->setWanted(choices.knowsSentBefore);
+    m_sentBefore->setWanted(choices.overrides.sendsAgain());
     connect(m_sentBefore, &SentBeforeForm::wantedChanged, this, [this] {
         if (!isSingle() || m_hasForeignCopy)
             recheck();
@@ -224,7 +224,7 @@ void PlanReview::addChoices()
     connect(m_keep, &QCheckBox::toggled, this, [this] { showLetters(false); });
     if (m_draft.deletesLiveMessages())
         showLine(m_dialog->addLine("sendLiveMessage"_L1), drafttexts::liveMessages());
-    m_preflight->setPolicy(choices.sideEffects);
+    m_preflight->setOverrides(choices.overrides);
     m_preflight->setChoices(choices.copy);
     m_dialog->reason().setText(choices.reason);
 }
@@ -266,7 +266,7 @@ PlanDraft PlanReview::draft() const
 {
     PlanChoices choices = m_draft.choices();
     choices.reason = m_dialog->reason().text().trimmed();
-    choices.sideEffects = m_preflight->policy();
+    choices.overrides = m_preflight->overrides();
     if (m_advanced) {
         if (action() == RedriveAction::Republish)
             choices.keepsOriginals = m_keep->isChecked();
@@ -274,7 +274,8 @@ PlanDraft PlanReview::draft() const
             choices.to = m_advanced->destination().destination();
         choices.sendsAllCopies = m_onlyFirst && !m_onlyFirst->isChecked();
         choices.sendsEnvelope = m_envelope && m_envelope->isChecked();
-        choices.knowsSentBefore = m_sentBefore->isWanted();
+        if (m_sentBefore->isWanted())
+            choices.overrides.add(Overrides::sendingAgain());
         choices.copy = m_preflight->withChoices({.route = m_advanced->destination().route().choice()});
         choices.copy.restores = m_draft.choices().copy.restores;
         choices.pace = m_advanced->pace();
@@ -427,7 +428,8 @@ void PlanReview::recheck()
         auto single = RedrivePlan::of(current.request());
         single.account = m_session->info().identity.toString();
         // A refused message can be sent again from its result, and the effects shown here must hold for that too.
-        single.knowsSentBefore |= !m_hasForeignCopy && action() != RedriveAction::Remove;
+        if (!m_hasForeignCopy && action() != RedriveAction::Remove)
+            single.overrides.allowed += Overrides::sentBefore;
         if (m_advanced && m_session->policy().partitionKind() == PartitionKind::FifoGroup)
             m_advanced->setHasFifoGroups(!isStandardQueue(m_session->queues(), to.queue));
         m_preflight->check(std::move(single));
@@ -650,7 +652,9 @@ std::optional<EpochMs> PlanReview::startsAt() const
 
 SavedPlan PlanReview::confirmedPlan() const
 {
-    SavedPlan confirmed = confirmedAfter(m_preflight->report(), plan());
+    SavedPlan confirmed = plan();
+    if (const PreflightReport *report = m_preflight->report())
+        confirmed.unverifiable = report->unverifiable;
     confirmed.outlastsUnlock = m_advanced && m_advanced->outlastsUnlock();
     return confirmed;
 }
@@ -673,7 +677,6 @@ RedriveRequest PlanReview::confirmedRequest() const
 {
     const SavedPlan confirmed = confirmedPlan();
     RedriveRequest request = draft().request();
-    request.sideEffects = confirmed.head.sideEffects;
     request.isUnverifiable = !confirmed.unverifiable.isEmpty();
     return request;
 }

@@ -123,7 +123,7 @@ void RedriveController::askToSendAgain(const LetterKey &letter)
     if (!m_session || isAsking() || found == m_again.cend())
         return;
     auto request = *found;
-    request.knowsSentBefore = true;
+    request.overrides.add(Overrides::sendingAgain());
     const auto whyNot = [this, action = request.action, row = request.letter] {
         return m_session ? sentences::whyNot(m_session->policy().may(action, &row).reason) : QString();
     };

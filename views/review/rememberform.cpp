@@ -174,8 +174,7 @@ RememberForm::Recorder RememberForm::recorder(const PlanHead &head, const QStrin
     if (!m_notes || !m_session)
         return {};
     ReviewedCauses causes = m_causes;
-    for (ReviewedCause &cause : causes)
-        cause.decision.acceptedWarnings = warnings;
+    Q_UNUSED(warnings);
     std::vector<Continued> continued = causes.empty() ? m_continued : std::vector<Continued>();
     std::erase_if(continued, [&head](const Continued &each) {
         const PlanHead decided = each.decision.head();

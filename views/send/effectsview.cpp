@@ -121,7 +121,7 @@ void EffectsView::showReport(const PreflightReport &report)
         grid->addWidget(skip, grid->rowCount() - 1, 2, Qt::AlignTop);
     }
     for (const Finding &note : m_findings) {
-        if (!note.isNote() || note.isFolded())
+        if (note.hasRemedy() || note.isFolded())
             continue;
         addLine(grid, sentences::ofFinding(note), false, hasRemedyButton(note), nullptr);
         offerRemedy(grid, note, nullptr);

@@ -109,10 +109,10 @@ void PreflightPanel::forgetReadings()
     m_readings->payloads = std::make_shared<PayloadRecovery::Recovered>();
 }
 
-void PreflightPanel::setPolicy(SideEffectPolicy policy)
+void PreflightPanel::setOverrides(const Overrides &overrides)
 {
-    m_skip->setChecked(policy == SideEffectPolicy::Skip);
-    m_force->setChecked(policy == SideEffectPolicy::Force);
+    m_skip->setChecked(overrides.skipped.contains(u"side-effects"_s));
+    m_force->setChecked(overrides.allows(u"other-messages"_s));
 }
 
 void PreflightPanel::setChoices(const CopyOptions &copy)
@@ -133,11 +133,12 @@ bool PreflightPanel::keepsRetryState() const
     return !m_reset->isChecked();
 }
 
-SideEffectPolicy PreflightPanel::policy() const
+Overrides PreflightPanel::overrides() const
 {
-    if (m_force->isChecked())
-        return SideEffectPolicy::Force;
-    return m_skip->isChecked() ? SideEffectPolicy::Skip : SideEffectPolicy::Allow;
+    return Overrides::ofSideEffects(m_force->isChecked()      ? u"force"
+                                        : m_skip->isChecked() ? u"skip"
+                                                              : u"allow")
+        .value_or(Overrides());
 }
 
 const PreflightReport *PreflightPanel::report() const
@@ -195,7 +196,7 @@ void PreflightPanel::restart()
     if (m_plan && m_session) {
         if (m_session->catalogue().readAt() > 0)
             m_readings->queues = m_session->queues();
-        m_plan->sideEffects = policy();
+        m_plan->overrides.add(overrides());
         m_plan->copy = withChoices(m_plan->copy);
         m_preflight = m_session->runs().makePreflight(*m_plan, this);
         m_preflight->setMode(m_mode);
@@ -218,8 +219,9 @@ void PreflightPanel::showReport()
     const bool isBulk = m_plan->letters.size() > 1;
     m_effects->showReport(*found);
     m_outcome->hide();
-    m_skip->setVisible(m_skip->isChecked() || (isBulk && found->withSideEffects > 0));
-    m_force->setVisible(m_force->isChecked() || found->forceable(m_plan->action) > 0);
+    m_skip->setVisible(m_skip->isChecked() || (isBulk && !found->alsoRemoved.isEmpty()));
+    m_force->setVisible(m_force->isChecked() || found->findings.contains(finding::otherMessages)
+                        || found->findings.contains(finding::sideEffectsUnchecked));
     // An answer holds for what it was given to.
     if (std::exchange(m_newQueues, found->newQueues) != found->newQueues)
         m_create->setChecked(false);
@@ -230,7 +232,12 @@ void PreflightPanel::showReport()
     if (std::exchange(m_irreversible, irreversible) < irreversible)
         m_accept->setChecked(false);
     m_accept->setVisible(m_irreversible > 0);
-    if (std::exchange(m_toConfirm, found->findings.toConfirm()) != found->findings.toConfirm())
+    QStringList loops;
+    for (const Finding &each : found->findings) {
+        if (&each.type() == &finding::redriveLoop || &each.type() == &finding::changedTwice)
+            loops += each.text();
+    }
+    if (std::exchange(m_toConfirm, loops) != loops)
         m_confirm->setChecked(false);
     m_confirm->setVisible(!m_toConfirm.isEmpty());
     m_reset->setVisible(keepsRetryState() || found->republished.resetsPayloads);

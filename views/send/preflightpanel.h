@@ -37,7 +37,7 @@ public:
     void invalidate();
     //! The next plan has other letters.
     void forgetReadings();
-    void setPolicy(SideEffectPolicy policy);
+    void setOverrides(const Overrides &overrides);
     void setChoices(const CopyOptions &copy);
     [[nodiscard]] CopyOptions withChoices(CopyOptions copy) const;
     [[nodiscard]] bool keepsRetryState() const;
@@ -45,7 +45,7 @@ public:
     //! Null while it is being worked out, and when that failed.
     [[nodiscard]] const PreflightReport *report() const;
     [[nodiscard]] QString whyNot() const;
-    [[nodiscard]] SideEffectPolicy policy() const; //!< as chosen
+    [[nodiscard]] Overrides overrides() const; //!< as chosen
     [[nodiscard]] EffectsView &effects() const { return *m_effects; }
     //! Payloads that were decrypted or fetched for the check.
     [[nodiscard]] const PayloadRecovery::Recovered &recovered() const { return *m_readings->payloads; }

@@ -84,7 +84,7 @@ QString stillFailing(EpochMs latest)
 
 QString ofFinding(const Finding &finding)
 {
-    return visible(finding.isNote() ? finding.text() : finding.text() + u' ' + finding.remedy());
+    return visible(!finding.hasRemedy() ? finding.text() : finding.text() + u' ' + finding.remedy());
 }
 
 QString ofRefusal(const LetterRefusal &refusal)

@@ -9,6 +9,7 @@
 #include "command/stoponinterrupt.h"
 #include "content/chain/queuedecoders.h"
 #include "session/brokerkey.h"
+#include "views/text/drafttexts.h"
 
 using namespace Qt::StringLiterals;
 
@@ -90,6 +91,15 @@ QCoro::Task<> completeDraft(CommandContext *context, Broker *broker, PlanDraft *
             u"The destination is \"%1\", the only source of \"%2\"."_s.arg(to->queue, draft->letters().anyKey().queue));
     if (repeatedMessages(*draft) > 0)
         reportRepeatedMessages(context->out(), *draft);
+}
+
+void noteKeptOriginals(CommandOutput &out, const PlanDraft &draft)
+{
+    if (draft.deletesLiveMessages() && !draft.choices().keepsOriginals)
+        out.note(drafttexts::liveMessages() + u" So the originals are kept, unless you use --delete-original."_s);
+    else if (draft.action() == RedriveAction::Republish && draft.keepsOriginals() && !draft.choices().keepsOriginals)
+        out.warn(u"originals-kept"_s,
+                 u"This connection cannot delete dead letters, so the originals stay in the DLQ."_s);
 }
 
 ExitCode checkSchemaIds(CommandOutput &out, const SavedPlan &plan, const Broker *broker)

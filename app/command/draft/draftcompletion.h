@@ -15,5 +15,7 @@ QCoro::Task<> completeDraft(CommandContext *context, Broker *broker, PlanDraft *
 [[nodiscard]] qsizetype repeatedMessages(const PlanDraft &draft);
 //! Refuses a change after its messages were found to name several schemas. Call it once all were decoded.
 [[nodiscard]] ExitCode checkSchemaIds(CommandOutput &out, const SavedPlan &plan, const Broker *broker);
+//! Says so if the draft keeps the originals although the user has not asked for that.
+void noteKeptOriginals(CommandOutput &out, const PlanDraft &draft);
 
 } // namespace dlo

@@ -7,6 +7,7 @@
 #include "command/commandfiles.h"
 #include "command/fixescommand.h"
 #include "command/letterfilter.h"
+#include "command/overrideoptions.h"
 #include "command/paceoptions.h"
 #include "command/queuecheck.h"
 #include "command/valueoptions.h"
@@ -134,7 +135,7 @@ std::vector<CommandOption> ofNewPlan()
 
 std::vector<CommandOption> ofRun()
 {
-    return paceoptions::options()
+    return overrideoptions::ofRun() + paceoptions::options()
         + std::vector<CommandOption>{
             {u"all-copies"_s,
              {},
@@ -152,12 +153,10 @@ std::vector<CommandOption> ofRun()
 ExitCode readRunOptions(CommandContext &context, PlanChoices &choices)
 {
     const CommandArguments &arguments = context.arguments();
-    PlanHead head{.sideEffects = choices.sideEffects, .pace = choices.pace.value_or(RunOptions())};
-    if (const auto applied = paceoptions::apply(arguments, head); !applied)
-        return context.out().failUsage(applied.error());
-    choices.sideEffects = head.sideEffects;
+    if (const auto pace = paceoptions::apply(arguments, choices.pace.value_or(RunOptions())); !pace)
+        return context.out().failUsage(pace.error());
+    choices.overrides.add(overrideoptions::read(arguments));
     choices.sendsAllCopies = arguments.has(u"all-copies"_s);
-    choices.knowsSentBefore |= arguments.has(u"yes-sent-before"_s);
     CopyOptions &copy = choices.copy;
     if (arguments.has(u"to-exchange"_s))
         copy.route.exchange = arguments.value(u"to-exchange"_s);

@@ -259,8 +259,7 @@ QCoro::Task<std::expected<EditedExport::Fix, ExitCode>> PlanSelection::fixOfExpo
 }
 
 QCoro::Task<std::expected<PlanDraft, ExitCode>> PlanSelection::draft(CommandConnection *connection,
-                                                                     PlannedLetters letters, PlanChoices choices,
-                                                                     PlanDraft::Defaults defaults)
+                                                                     PlannedLetters letters, PlanChoices choices)
 {
     Broker *broker = connection->broker.get();
     if (m_request.edited) {
@@ -279,8 +278,7 @@ QCoro::Task<std::expected<PlanDraft, ExitCode>> PlanSelection::draft(CommandConn
             co_await learnSpelling(broker, std::move(sample).value_or(std::vector<DeadLetter>()));
         }
     }
-    PlanDraft made(planConnectionOf(*connection), broker, {.letters = std::move(letters)}, std::move(choices),
-                   defaults);
+    PlanDraft made(planConnectionOf(*connection), broker, {.letters = std::move(letters)}, std::move(choices));
     co_await completeDraft(&m_context, broker, &made);
     co_return made;
 }

@@ -35,7 +35,7 @@ public:
 
     //! Of \a letters, which are among the selected ones.
     QCoro::Task<std::expected<PlanDraft, ExitCode>> draft(CommandConnection *connection, PlannedLetters letters,
-                                                          PlanChoices choices, PlanDraft::Defaults defaults);
+                                                          PlanChoices choices);
 
 private:
     void noteRead(const DeadLetter &letter);

@@ -15,7 +15,7 @@ namespace dlo::ezgh {
 namespace findings {
 inline constexpr FindingType outOfReach{
     .code = "out-of-reach",
-    .level = FindingLevel::Warning,
+    .level = FindingLevel::Note,
     .text
     = QT_TRANSLATE_NOOP("Finding", "Only the first %2 messages of “%1” can be reached. The run fails for others."),
     .remedy = QT_TRANSLATE_NOOP("Finding", "Redrive or delete the older messages first.")};

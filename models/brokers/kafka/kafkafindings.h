@@ -14,15 +14,14 @@ namespace dlo::kafka::findings {
 // Order
 inline constexpr FindingType tombstones{
     .code = "tombstones",
-    .level = FindingLevel::Warning,
-    .risksDelivery = true,
+    .level = FindingLevel::Harm,
+    .question = Question::IndependentEvents,
     .text = QT_TRANSLATE_N_NOOP("Finding", "%Ln record(s) with a null value will delete the key from “%1”."),
     .remedy = QT_TRANSLATE_NOOP("Finding", "Leave them out if the keys are still in use.")};
 inline constexpr FindingType partitionByKey{
     .code = "partition-by-key",
-    .level = FindingLevel::Warning,
+    .level = FindingLevel::Harm,
     .mayBeNote = true,
-    .risksDelivery = true,
     .text = QT_TRANSLATE_N_NOOP("Finding", "Partitions %Ln record(s) in “%1” by key, with %2."),
     .remedy = QT_TRANSLATE_NOOP("Finding",
                                 "Set the producers' partitioner in the connection's options, or name the header with "
@@ -36,15 +35,14 @@ inline constexpr FindingType partitionAny{
 // Destination
 inline constexpr FindingType sourceInDoubt{
     .code = "source-in-doubt",
-    .level = FindingLevel::Warning,
-    .risksDelivery = true,
+    .level = FindingLevel::Harm,
     .text
     = QT_TRANSLATE_NOOP("Finding", "The headers name “%1” as the source, but the records may have failed in “%2”."),
     .remedy = QT_TRANSLATE_NOOP("Finding", "Check the destination."),
     .option = "`plan --to-queue QUEUE`"};
 inline constexpr FindingType noConsumers{
     .code = "no-consumers",
-    .level = FindingLevel::Warning,
+    .level = FindingLevel::Harm,
     .mayBeNote = true,
     .text
     = QT_TRANSLATE_NOOP("Finding", "No consumer group that this user can see reads “%1”. Share groups cannot be seen."),
@@ -52,6 +50,7 @@ inline constexpr FindingType noConsumers{
 inline constexpr FindingType configUnchecked{
     .code = "config-unchecked",
     .level = FindingLevel::Note,
+    .isUnchecked = true,
     .text = QT_TRANSLATE_NOOP("Finding", "Not checked: the size limit, retention and compaction of “%1”.")};
 inline constexpr FindingType restores{
     .code = "restores",
@@ -61,22 +60,21 @@ inline constexpr FindingType restores{
 // Copies
 inline constexpr FindingType headerTypesLost{
     .code = "header-types-lost",
-    .level = FindingLevel::Warning,
+    .level = FindingLevel::Note,
     .text = QT_TRANSLATE_N_NOOP(
         "Finding",
         "Kafka headers have no types. The typed headers and properties of %Ln message(s) become plain headers."),
     .remedy = QT_TRANSLATE_NOOP("Finding", "Check that the consumer can read them as bytes.")};
 inline constexpr FindingType timestampReplaced{
     .code = "timestamp-replaced",
-    .level = FindingLevel::Warning,
+    .level = FindingLevel::Note,
     .text = QT_TRANSLATE_NOOP("Finding", "“%1” uses LogAppendTime, so the broker replaces kept timestamps."),
     .remedy = QT_TRANSLATE_NOOP(
         "Finding", "If consumers need the original time, add it as a header, and stop keeping timestamps."),
     .option = "--option keepTimestamps=no"};
 inline constexpr FindingType timestampExpired{
     .code = "timestamp-expired",
-    .level = FindingLevel::Warning,
-    .risksDelivery = true,
+    .level = FindingLevel::Harm,
     .text = QT_TRANSLATE_N_NOOP("Finding",
                                 "The kept timestamp of %Ln record(s) is older than the retention of “%1”. The broker "
                                 "may delete the copy before it is consumed."),
@@ -90,27 +88,25 @@ inline constexpr FindingType compresses{
 // Handled marks
 inline constexpr FindingType originRedriven{
     .code = "origin-redriven",
-    .level = FindingLevel::Warning,
-    .risksDelivery = true,
+    .level = FindingLevel::Harm,
     .text = QT_TRANSLATE_N_NOOP("Finding",
                                 "The shared ledger shows an earlier redrive of %Ln message(s) from another dead "
                                 "letter. Consumers get a duplicate."),
     .remedy = QT_TRANSLATE_NOOP("Finding", "Leave them out, and discard them.")};
 inline constexpr FindingType handledSince{
     .code = "handled-since",
-    .level = FindingLevel::Warning,
-    .risksDelivery = true,
+    .level = FindingLevel::Note,
     .text = QT_TRANSLATE_N_NOOP("Finding", "Skips %Ln message(s) handled since the list was read."),
     .remedy = QT_TRANSLATE_NOOP("Finding", "Someone else is working on this DLQ. Agree who will continue.")};
 inline constexpr FindingType notInLedger{
     .code = "not-in-ledger",
-    .level = FindingLevel::Warning,
-    .risksDelivery = true,
+    .level = FindingLevel::Note,
     .text = QT_TRANSLATE_NOOP("Finding", "The shared ledger does not record this."),
     .remedy = QT_TRANSLATE_NOOP("Finding", "Discard any open originals, or a colleague may send them again.")};
 inline constexpr FindingType originUnchecked{
     .code = "origin-unchecked",
     .level = FindingLevel::Note,
+    .isUnchecked = true,
     .text = QT_TRANSLATE_NOOP(
         "Finding", "Not checked: whether a colleague has redriven these messages for another consumer group.")};
 inline constexpr FindingType marksLocal{

@@ -277,7 +277,7 @@ QCoro::Task<> KafkaPreview::checkPartitioner(QString topic, const Sends *sends)
     }
     m_found.add(Finding(findings::partitionByKey, sends->byKey, {topic, names.at(qsizetype(m_kafka->partitioner))})
                     .because(detail)
-                    .warnsIf(isRight == false));
+                    .harmsIf(isRight == false));
 }
 
 void KafkaPreview::describeTopic(const QString &topic, const Sends &sends)
@@ -286,7 +286,7 @@ void KafkaPreview::describeTopic(const QString &topic, const Sends &sends)
     m_found.addIf(!sends.config, {findings::configUnchecked, 0, {topic}});
     if (isCompacted(config)) {
         m_found.addRows(findings::tombstones, sends.tombstones, {topic});
-        m_found.addIf(sends.restored == sends.records, Finding(finding::compacted, 0, {topic}).warnsIf(false));
+        m_found.addIf(sends.restored == sends.records, Finding(finding::compacted, 0, {topic}).harmsIf(false));
     }
     if (usesAppendTime(config))
         m_found.addCount(findings::timestampReplaced, sends.keptTimes, {topic});
@@ -382,12 +382,12 @@ QCoro::Task<> KafkaPreview::describeGroups(QString topic, Sends *sends, Result<s
             ? tr("A group that processed the original gets it again: %1.").arg(namelist::ofGroups(duplicates))
             : names.size() == 1 ? tr("The only group is %1.").arg(namelist::quoted(names))
                                 : QString();
-        m_found.add(Finding(finding::allGroups, redriven, {topic}).because(detail).warnsIf(isHarmful));
+        m_found.add(Finding(finding::allGroups, redriven, {topic}).because(detail).harmsIf(isHarmful));
     }
     if (!isComplete)
         m_found.add({finding::groupsUnchecked, 0, {topic}});
     else if (names.isEmpty()) // a user who sees no group at all probably may not
-        m_found.add(Finding(findings::noConsumers, 0, {topic}).warnsIf(!groups->empty()));
+        m_found.add(Finding(findings::noConsumers, 0, {topic}).harmsIf(!groups->empty()));
 }
 
 } // namespace

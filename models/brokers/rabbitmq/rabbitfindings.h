@@ -13,29 +13,31 @@ namespace dlo::rabbitmq::findings {
 // Routing
 inline constexpr FindingType routingKeyChanged{
     .code = "routing-key-changed",
-    .level = FindingLevel::Warning,
+    .level = FindingLevel::Harm,
     .mayBeNote = true,
+    .question = Question::IgnoresRoutingKey,
     .text = QT_TRANSLATE_N_NOOP("Finding", "Replaces the routing key “%1” with “%2” in %Ln message(s)."),
     .remedy
     = QT_TRANSLATE_NOOP("Finding", "If the consumer depends on the key, choose the exchange and routing key yourself."),
     .option = "--to-exchange and --routing-key"};
 inline constexpr FindingType routeInferred{
     .code = "route-inferred",
-    .level = FindingLevel::Warning,
+    .level = FindingLevel::Harm,
     .mayBeNote = true,
+    .question = Question::IgnoresRoutingKey,
     .text = QT_TRANSLATE_NOOP(
         "Finding", "A retry or delay queue may have replaced the routing key, so the original one is uncertain."),
     .remedy = QT_TRANSLATE_NOOP("Finding", "If the consumer depends on it, enter it."),
     .option = "--routing-key KEY"};
 inline constexpr FindingType otherQueues{
     .code = "other-queues",
-    .level = FindingLevel::Warning,
-    .risksDelivery = true,
+    .level = FindingLevel::Harm,
     .text = QT_TRANSLATE_NOOP("Finding", "These queues also get a copy: %1."),
     .remedy = QT_TRANSLATE_NOOP("Finding", "Leave the exchange and routing key empty to reach only the destination.")};
 inline constexpr FindingType routingKeyDenied{
     .code = "routing-key-denied",
-    .level = FindingLevel::Warning,
+    .level = FindingLevel::Harm,
+    .question = Question::IgnoresRoutingKey,
     .text = QT_TRANSLATE_NOOP("Finding",
                               "This user may not write to “%1” with some of the routing keys. Those messages get "
                               "another exchange and key, or are refused."),
@@ -73,19 +75,19 @@ inline constexpr FindingType recordsRoute{
 inline constexpr FindingType routeUnchecked{
     .code = "route-unchecked",
     .level = FindingLevel::Note,
+    .isUnchecked = true,
     .text = QT_TRANSLATE_NOOP("Finding", "Not checked: which queues the chosen exchange and routing key reach.")};
 
 // Repeat failures
 inline constexpr FindingType secondDeathLost{
     .code = "second-death-lost",
-    .level = FindingLevel::Warning,
-    .risksDelivery = true,
+    .level = FindingLevel::Harm,
     .text = QT_TRANSLATE_N_NOOP("Finding", "%Ln message(s) will be lost if they fail again in “%1”."),
     .remedy
     = QT_TRANSLATE_NOOP("Finding", "Give the queue a dead-letter exchange that routes these messages to a DLQ.")};
 inline constexpr FindingType secondDeathDiffers{
     .code = "second-death-differs",
-    .level = FindingLevel::Warning,
+    .level = FindingLevel::Harm,
     .text = QT_TRANSLATE_N_NOOP("Finding",
                                 "If they fail again in “%1”, %Ln message(s) take another path than the first time."),
     .remedy = QT_TRANSLATE_NOOP(
@@ -94,19 +96,19 @@ inline constexpr FindingType secondDeathDiffers{
 inline constexpr FindingType secondDeathUnchecked{
     .code = "second-death-unchecked",
     .level = FindingLevel::Note,
+    .isUnchecked = true,
     .text = QT_TRANSLATE_NOOP("Finding", "Not checked: whether a message that fails again in “%1” returns to a DLQ.")};
 
 // Destination
 inline constexpr FindingType resourceAlarm{
     .code = "resource-alarm",
-    .level = FindingLevel::Warning,
+    .level = FindingLevel::Note,
     .text
     = QT_TRANSLATE_NOOP("Finding", "The broker has a memory or disk alarm. Nothing can be published until it clears."),
     .remedy = QT_TRANSLATE_NOOP("Finding", "Wait until it has cleared.")};
 inline constexpr FindingType destinationFull{
     .code = "destination-full",
-    .level = FindingLevel::Warning,
-    .risksDelivery = true,
+    .level = FindingLevel::Note,
     .text = QT_TRANSLATE_N_NOOP("Finding", "“%1” has room for %2 of %Ln message(s). Publishing stops when it is full."),
     .remedy = QT_TRANSLATE_NOOP("Finding", "Limit the rate to what its consumers process, or raise its length limit."),
     .option = "--rate N"};
@@ -117,44 +119,45 @@ inline constexpr FindingType lengthLimit{
 inline constexpr FindingType alarmUnchecked{
     .code = "alarm-unchecked",
     .level = FindingLevel::Note,
+    .isUnchecked = true,
     .text = QT_TRANSLATE_NOOP("Finding", "Not checked: whether the broker has a memory or disk alarm.")};
 inline constexpr FindingType roomUnchecked{
     .code = "room-unchecked",
     .level = FindingLevel::Note,
+    .isUnchecked = true,
     .text = QT_TRANSLATE_NOOP(
         "Finding", "Not checked: whether “%1” has a length limit. A full queue may drop its oldest messages.")};
 inline constexpr FindingType sizeUnchecked{
     .code = "size-unchecked",
     .level = FindingLevel::Note,
+    .isUnchecked = true,
     .text = QT_TRANSLATE_N_NOOP(
         "Finding", "Not checked: whether the server accepts %Ln message(s) over its default limit of 16 MiB.")};
 
 // Copies
 inline constexpr FindingType userIdMoved{
     .code = "user-id-moved",
-    .level = FindingLevel::Warning,
+    .level = FindingLevel::Note,
     .text = QT_TRANSLATE_N_NOOP(
         "Finding",
         "Moves the user_id of %Ln message(s) to the header x-dlo-user-id, because RabbitMQ refuses another user's ID."),
     .remedy = QT_TRANSLATE_NOOP("Finding", "If the consumer checks it, connect as that user.")};
 inline constexpr FindingType expires{
     .code = "expires",
-    .level = FindingLevel::Warning,
-    .risksDelivery = true,
+    .level = FindingLevel::Harm,
     .text = QT_TRANSLATE_N_NOOP("Finding",
                                 "%Ln message(s) will expire if not consumed in time: the expiration property is set."),
     .remedy
     = QT_TRANSLATE_NOOP("Finding", "Make sure that the consumer is running, or remove the property in the editor.")};
 inline constexpr FindingType taskExpired{
     .code = "task-expired",
-    .level = FindingLevel::Warning,
-    .risksDelivery = true,
+    .level = FindingLevel::Harm,
     .text = QT_TRANSLATE_N_NOOP("Finding",
                                 "Workers will discard %Ln task(s): the expires header or max_age option has run out."),
     .remedy = QT_TRANSLATE_NOOP("Finding", "Change it in the editor, or leave them out.")};
 inline constexpr FindingType amqp10{
     .code = "amqp-1-0",
-    .level = FindingLevel::Warning,
+    .level = FindingLevel::Harm,
     .text = QT_TRANSLATE_NOOP("Finding",
                               "AMQP 1.0 is in use. The copy of a message that was published with it loses fields such "
                               "as subject, to and group-sequence, and other fields change their type."),
@@ -162,6 +165,7 @@ inline constexpr FindingType amqp10{
 inline constexpr FindingType amqp10Unchecked{
     .code = "amqp-1-0-unchecked",
     .level = FindingLevel::Note,
+    .isUnchecked = true,
     .text
     = QT_TRANSLATE_NOOP("Finding",
                         "Not checked: whether AMQP 1.0 is in use. The copy of an AMQP 1.0 message loses fields. To see "
@@ -188,8 +192,7 @@ inline constexpr FindingType expirationNotRestored{
 // Passes over the DLQ
 inline constexpr FindingType severalPasses{
     .code = "several-passes",
-    .level = FindingLevel::Warning,
-    .mayBeNote = true,
+    .level = FindingLevel::Note,
     .text = QT_TRANSLATE_N_NOOP(
         "Finding", "The rate limit or canary makes this about %Ln pass(es) over “%1”. Each pause adds one."),
     .remedy = QT_TRANSLATE_NOOP(
@@ -210,6 +213,7 @@ inline constexpr FindingType holdsMessages{
 inline constexpr FindingType deliveryLimitUnchecked{
     .code = "delivery-limit-unchecked",
     .level = FindingLevel::Note,
+    .isUnchecked = true,
     .text = QT_TRANSLATE_NOOP("Finding",
                               "Not checked: the delivery limit of “%1”. On a quorum queue, each pass can cost the "
                               "other messages one delivery.")};

@@ -301,7 +301,7 @@ void RabbitPreview::describeMessages()
     const bool needsOrder
         = std::ranges::any_of(m_sends, [](const auto &each) { return each.second.target.queue.singleActiveConsumer; });
     const auto doubtOrder = [&](bool holds, const QString &why) {
-        m_found.addIf(holds, Finding(finding::orderUnchecked).because(why).warnsIf(needsOrder));
+        m_found.addIf(holds, Finding(finding::orderUnchecked).because(why).advisesIf(needsOrder));
     };
     doubtOrder(m_contradictsTimestamps, tr("The DLQ is not in the order of the messages' timestamps."));
     doubtOrder(m_renewed > 0 && m_renewed < m_redriven,
@@ -367,7 +367,7 @@ void RabbitPreview::describeRoute(const Sends &sends)
         m_found.add({findings::otherQueues, sends.messages, {sends.others.queues.join(u", "_s)}});
     m_found.addIf(sends.others.unknown, findings::routeUnchecked);
     if (!sends.uncertainKeys.empty())
-        m_found.add(Finding::about(findings::routeInferred, sends.uncertainKeys).warnsIf(mayDependOnKey(target)));
+        m_found.add(Finding::about(findings::routeInferred, sends.uncertainKeys).harmsIf(mayDependOnKey(target)));
     if (sends.rerouted == 0)
         return;
     const PublishRoute &route = sends.example.route;
@@ -383,7 +383,7 @@ void RabbitPreview::describeRoute(const Sends &sends)
     else
         m_found.add(Finding::about(findings::routingKeyChanged, sends.rekeyed, {original.routingKey, route.routingKey})
                         .because(why)
-                        .warnsIf(!sends.isChosen && !original.routingKey.isEmpty() && mayDependOnKey(target)));
+                        .harmsIf(!sends.isChosen && !original.routingKey.isEmpty() && mayDependOnKey(target)));
     m_found.addIf(sends.example.original.has_value(), findings::recordsRoute);
 }
 
@@ -405,7 +405,7 @@ void RabbitPreview::describePass(const QueueFacts &queue, int removals, Pace pac
     const int passes = int(timed) + (pace.hasCanary && removals > 1 ? 3 : 0); // it reads before and after
     if (passes > 1)
         m_found.add(Finding(findings::severalPasses, passes, {queue.name})
-                        .warnsIf(!isFree && queue.deliveryLimit && passes >= *queue.deliveryLimit));
+                        .advisesIf(!isFree && queue.deliveryLimit && passes >= *queue.deliveryLimit));
 }
 
 } // namespace dlo::rabbitmq

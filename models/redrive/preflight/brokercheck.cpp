@@ -50,7 +50,7 @@ QCoro::Task<> BrokerCheck::findConsumed()
     }
     if (!passed.empty())
         findings().add(Finding::about(finding::alreadyConsumed, std::move(passed), {namelist::ofGroups(counts)})
-                           .warnsIf(!report().passedBy.empty()));
+                           .harmsIf(!report().passedBy.empty()));
 }
 
 QCoro::Task<> BrokerCheck::finish()

@@ -50,7 +50,7 @@ void ConsumerGroupCheck::checkTarget(const QString &queue, const Target &target,
     const QString detail = tr("These groups did not fail the original, so they process it twice: %1.");
     findings().add(Finding(finding::allGroups, std::ssize(target.rows), {queue})
                        .because(duplicates.isEmpty() ? QString() : detail.arg(namelist::ofGroups(duplicates)))
-                       .warnsIf(!duplicates.isEmpty()));
+                       .harmsIf(!duplicates.isEmpty()));
     for (const auto &[group, rows] : target.rowsOfGroup.asKeyValueRange()) {
         if (!readers.contains(group))
             findings().add(Finding::about(finding::groupMissing, rows, {groupDisplayName(group), queue}));
@@ -67,7 +67,7 @@ QCoro::Task<> ConsumerGroupCheck::checkConflation(const Target *target, Consumer
         return each.lag == 0 && target->partitions.contains(each.partition);
     });
     findings().add(Finding::about(finding::conflatingGroup, target->rows, {groupDisplayName(group.name)})
-                       .warnsIf(caughtUp < target->partitions.size()));
+                       .harmsIf(caughtUp < target->partitions.size()));
 }
 
 QCoro::Task<> ConsumerGroupCheck::finish()
@@ -99,7 +99,7 @@ QCoro::Task<> ConsumerGroupCheck::finish()
                     co_await checkConflation(&target, group);
             }
         } else {
-            findings().add(Finding(finding::allGroups, std::ssize(target.rows), {queue}).warnsIf(false));
+            findings().add(Finding(finding::allGroups, std::ssize(target.rows), {queue}).harmsIf(false));
             findings().add({finding::groupsUnchecked, 0, {queue}});
         }
     }

@@ -122,7 +122,7 @@ QCoro::Task<> ContentCheck::finish()
                 .because(m_invalidExample.isEmpty() ? QString() : tr("For example: %1").arg(m_invalidExample)));
     findings().addIf(!m_filledTwice.isEmpty(), {finding::fillsOneValue, 0, {namelist::quoted(m_filledTwice)}});
     findings().addIf(m_guessedSpellings > 0,
-                     Finding(finding::base64Guessed, m_guessedSpellings).warnsIf(m_mayMisspell));
+                     Finding(finding::base64Guessed, m_guessedSpellings).advisesIf(m_mayMisspell));
     findings().addRows(finding::stillInvalid, std::move(m_stillInvalid));
     findings().addRows(finding::changesNothing, std::move(m_missed));
     findings().addRows(finding::changesEnvelope, std::move(m_changedEnvelopes));

@@ -78,7 +78,7 @@ void DestinationCheck::checkTarget(const QString &queue, const Target &target)
         : *encrypts ? tr("The destination queue encrypts them again, but only if the broker has a key.")
                     : tr("The destination queue stores them unencrypted.");
     findings().add(
-        Finding(finding::plainText, target.plainTexts).because(detail).warnsIf(!encrypts.value_or(!target.hasMoved)));
+        Finding(finding::plainText, target.plainTexts).because(detail).harmsIf(!encrypts.value_or(!target.hasMoved)));
 }
 
 QCoro::Task<> DestinationCheck::finish()

@@ -137,7 +137,7 @@ QCoro::Task<> EventCheck::checkQueue(QString queue, const Planned *planned)
                                       : QString()));
     }
     if (source && source->isCompacted)
-        findings().add(Finding(finding::compacted, 0, {queue}).warnsIf(!isComplete));
+        findings().add(Finding(finding::compacted, 0, {queue}).harmsIf(!isComplete));
 }
 
 QCoro::Task<QString> EventCheck::labelOf(DeadLetter message)

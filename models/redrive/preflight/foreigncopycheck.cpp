@@ -48,7 +48,7 @@ QCoro::Task<> ForeignCopyCheck::refuseRedriven(std::shared_ptr<std::vector<Check
         redriven.first = redriven.rows.empty() ? sentAt : std::min(redriven.first, sentAt);
         redriven.last = std::max(redriven.last, sentAt);
         redriven.rows.push_back(message.row);
-        if (message.request.knowsSentBefore)
+        if (message.request.overrides.sendsAgain())
             continue;
         message.close(Outcome::Refused, {VerdictCode::SentBefore});
         message.verdict.earlier = ForeignCopies::redriveAt(sentAt);
@@ -65,7 +65,7 @@ QCoro::Task<> ForeignCopyCheck::finish()
 {
     for (auto &[queue, redriven] : m_redriven) {
         const QStringList arguments{queue, redriveTimesText(redriven.first, redriven.last)};
-        if (plan().knowsSentBefore)
+        if (plan().overrides.sendsAgain())
             findings().addRows(finding::alreadyRedriven, std::move(redriven.rows), arguments);
         else // they are left out already
             findings().addCount(finding::alreadyRedriven, std::ssize(redriven.rows), arguments);

@@ -42,7 +42,7 @@ void FrameworkCheck::proposeMapping(PreflightReport &report, const RedrivePlan &
     }
     report.findings.add(Finding(finding::unmappedFailure, count, {proposal.lines.join(QStringLiteral("; "))})
                             .because(proposal.sample())
-                            .warnsIf(proposal.changesCopy));
+                            .harmsIf(proposal.changesCopy));
 }
 
 QCoro::Task<> FrameworkCheck::finish()

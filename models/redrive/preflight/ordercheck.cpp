@@ -188,7 +188,7 @@ QCoro::Task<> OrderCheck::findUnordered()
             isStandard.insert(queue, found && isStandardQueue(*found, queue));
         }
         if (!isStandard.value(queue))
-            findings().add(Finding(finding::unordered, m_sharingKey).warnsIf(m_sharingKey > 0 || hasQueueTypes));
+            findings().add(Finding(finding::unordered, m_sharingKey).advisesIf(m_sharingKey > 0 || hasQueueTypes));
     }
 }
 
@@ -199,10 +199,10 @@ QCoro::Task<> OrderCheck::finish()
     findings().addIf(m_reusesOffsets,
                      Finding(finding::orderUnchecked, m_sharingKey)
                          .because(tr("Source offsets were reused, as after a topic is recreated."))
-                         .warnsIf(m_sharingKey > 0));
+                         .advisesIf(m_sharingKey > 0));
     findings().addIf(
         m_lacksPositions,
-        Finding(finding::orderUnchecked).because(tr("The messages have no source offsets.")).warnsIf(false));
+        Finding(finding::orderUnchecked).because(tr("The messages have no source offsets.")).advisesIf(false));
     co_await findUnordered();
     co_await findOvertaken();
 }

@@ -103,7 +103,7 @@ QCoro::Task<Findings> Overtaking::describe(Overtaking found, QPointer<Broker> br
         const bool matters = !(found.sameKey.*list).empty();
         Finding::Rows &rows = (matters ? found.sameKey : found.sameQueue).*list;
         if (!rows.empty())
-            findings.add(Finding::about(type, std::move(rows)).warnsIf(matters));
+            findings.add(Finding::about(type, std::move(rows)).harmsIf(matters));
     };
     add(finding::overtakes, &Rows::certain);
     add(finding::orderAfterRedrive, &Rows::afterRedrive);
@@ -111,7 +111,7 @@ QCoro::Task<Findings> Overtaking::describe(Overtaking found, QPointer<Broker> br
         findings.add(Finding(finding::orderUnchecked)
                          .because(QCoreApplication::translate(
                              "Finding", "Dead letters of other consumer groups stay, and have no offsets to compare."))
-                         .warnsIf(false));
+                         .advisesIf(false));
     co_return findings;
 }
 

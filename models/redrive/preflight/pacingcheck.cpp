@@ -55,7 +55,7 @@ QCoro::Task<> PacingCheck::checkConsumers()
         const QString limit = isStopped ? tr("It has no active consumer, so the run waits after its first messages.")
                                         : limitOf(backlog);
         if (!limit.isEmpty())
-            findings().add(Finding(finding::pacingLimited, 0, {queue}).because(limit).warnsIf(isStopped));
+            findings().add(Finding(finding::pacingLimited, 0, {queue}).because(limit).advisesIf(isStopped));
     }
 }
 

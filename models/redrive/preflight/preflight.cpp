@@ -27,6 +27,7 @@
 #include "redrive/preflight/removalcheck.h"
 #include "redrive/preflight/repeatedchangecheck.h"
 #include "redrive/preflight/repeatfailurecheck.h"
+#include "redrive/preflight/sideeffectcheck.h"
 #include "redrive/serverredrivecheck.h"
 
 #include <QCoroFuture>
@@ -336,8 +337,8 @@ QCoro::Task<bool> Preflight::prepare()
         return lanes;
     });
     m_checks = makeChecks<OrderCheck, DestinationCheck, ConsumerGroupCheck, BlockageCheck, ContentCheck, FrameworkCheck,
-                          DuplicateCheck, EventCheck, RepeatedChangeCheck, RemovalCheck, RepeatFailureCheck,
-                          PacingCheck, InterruptionCheck, BrokerCheck>(*m_context);
+                          DuplicateCheck, EventCheck, RepeatedChangeCheck, RemovalCheck, SideEffectCheck,
+                          RepeatFailureCheck, PacingCheck, InterruptionCheck, BrokerCheck>(*m_context);
     m_foreignCopies = std::make_shared<ForeignCopyCheck>(*m_context);
     m_checks.push_back(m_foreignCopies);
     if (!presence->hasSelection()) {
@@ -669,6 +670,8 @@ void Preflight::settle(CheckedMessage &message)
         m_context->report.prepared = message.message;
     if (message.isOpen)
         noteDone(message);
+    for (std::size_t at = 0; !message.isOpen && at < m_checks.size(); ++at)
+        m_checks[at]->addRefused(message);
     const RetryDecision ruling = ruleOn(message.verdict);
     put(message.row, ruling.state, ruling.why);
     if (message.verdict.code == VerdictCode::None && message.verdict.error)

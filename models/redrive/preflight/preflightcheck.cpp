@@ -10,6 +10,18 @@
 
 namespace dlo {
 
+std::shared_ptr<PreflightReadings> PreflightReadings::narrowedTo(const Finding::Rows &rows)
+{
+    if (!narrowed || narrowedRows != rows) {
+        narrowed = nullptr; // or else the copy would keep it
+        narrowed = std::make_shared<PreflightReadings>(*this);
+        narrowed->presence = std::make_shared<PresenceCheck>();
+        narrowed->overtakesListed.reset();
+        narrowedRows = rows;
+    }
+    return narrowed;
+}
+
 QCoro::Task<std::shared_ptr<const PastActions>> PreflightContext::pastActions() const
 {
     const auto shared = readings;

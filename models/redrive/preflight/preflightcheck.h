@@ -55,6 +55,11 @@ struct PreflightReadings
     std::shared_ptr<const PastActions> pastActions = nullptr;
     QHash<QString, std::shared_ptr<const SourceEvents>> sourceEvents = {}; //!< by destination
     bool hasSearchedForCopies = false; //!< of recent redrives; those that were found are in the journal
+    Finding::Rows narrowedRows = {};
+    std::shared_ptr<PreflightReadings> narrowed = nullptr;
+
+    //! For a plan with only these \a rows. What does not depend on the selection is not read again.
+    [[nodiscard]] std::shared_ptr<PreflightReadings> narrowedTo(const Finding::Rows &rows);
 };
 
 //! What the checks of one preflight share. It outlives their pending calls.
@@ -113,6 +118,8 @@ public:
     virtual void add(const CheckedMessage &message) = 0;
     //! A message that would be refused or skipped, and so stays in the DLQ.
     virtual void addLeft(RedriveLanes::Row /*row*/) { }
+    //! A message that the run would refuse, with its verdict.
+    virtual void addRefused(const CheckedMessage & /*message*/) { }
     //! After the last message. The checks finish side by side, so none may rely on another's part of the report.
     virtual QCoro::Task<> finish() = 0;
 

@@ -37,19 +37,12 @@ void RepublishCounts::describe(Findings &findings, bool isKeptByChoice) const
     const bool isInPayload = std::ranges::all_of(
         keptRetryState.keys(), [](const QString &at) { return at.startsWith(u'/') || at.endsWith(u"Stamp"); });
     findings.addIf(!keptRetryState.isEmpty(),
-                   listing(finding::keepsRetryState, keptRetryState).warnsIf(!isKeptByChoice || !isInPayload));
+                   listing(finding::keepsRetryState, keptRetryState).advisesIf(!isKeptByChoice || !isInPayload));
     findings.addCount(finding::unwrapped, unwrapped);
     findings.addCount(finding::keyRestored, restoredKeys);
     findings.addIf(!strippedHeaders.isEmpty(), listing(finding::stripsHeaders, strippedHeaders));
     findings.addIf(!resetRetryState.isEmpty(), listing(finding::resetsRetryState, resetRetryState));
     findings.addIf(!defaultDestinations.isEmpty(), listing(finding::defaultDestination, defaultDestinations));
-}
-
-qsizetype PreflightReport::forceable(RedriveAction action) const
-{
-    if (action == RedriveAction::Replay)
-        return 0;
-    return refusals.value({VerdictCode::SideEffectsUnknown}) + refusals.value({VerdictCode::SharedId});
 }
 
 } // namespace dlo

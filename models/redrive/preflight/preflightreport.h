@@ -71,15 +71,12 @@ struct PreflightReport
     std::map<Trait, CopyRules::Rule> differences = {}; //!< ActionPreview::differences()
 
     qsizetype removed = 0; //!< selected dead letters that would be gone afterwards
-    qsizetype withSideEffects = 0; //!< selected dead letters whose removal takes unselected ones along
     QMap<QString, qsizetype> alsoRemoved = {}; //!< those unselected dead letters, by consumer group
     qsizetype irreversible = 0; //!< removed payloads that would be neither sent nor in the trash
     qsizetype decrypted = 0; //!< messages of which the journal can keep something only in encrypted form
     //! Groups that may process the DLQ itself. ConsumerGroup::deadLetters: how many selected records each has passed.
     std::vector<ConsumerGroup> passedBy = {};
 
-    //! Messages that SideEffectPolicy::Force would carry out.
-    [[nodiscard]] qsizetype forceable(RedriveAction action) const;
     //! Leaving out the messages of \a finding avoids it, and leaves others to send.
     [[nodiscard]] bool isOfSome(const Finding &finding) const
     {

@@ -44,13 +44,10 @@ void RemovalCheck::add(const CheckedMessage &message)
     const bool isReplaced = (message.isChanged || message.message.content.isUnwrapped) && own.payload.isPresent();
     ++report().removed;
     report().irreversible += (deletes || isReplaced) && !isReadLater && isLost(own) ? 1 : 0;
-    report().withSideEffects += message.verdict.alsoRemoved.isEmpty() ? 0 : 1;
     for (const TakenAlong &other : message.removal.takenAlong) {
         report().irreversible += (deletes || other.isOtherMessage) && isLost(other.letter) ? 1 : 0;
         report().removed += other.isSideEffect ? 0 : 1;
-        m_otherMessages += other.isOtherMessage ? 1 : 0;
     }
-    m_unchecked += message.removal.mayBeMore ? 1 : 0;
 }
 
 QCoro::Task<> RemovalCheck::finish()
@@ -60,10 +57,6 @@ QCoro::Task<> RemovalCheck::finish()
                            .because(tr("The trash will not keep %Ln payload(s): encrypted, possibly encrypted, or not "
                                        "provided by the broker.",
                                        nullptr, int(lost))));
-    if (!report().alsoRemoved.isEmpty())
-        findings().add({finding::sideEffects, report().withSideEffects, {namelist::ofGroups(report().alsoRemoved)}});
-    findings().addCount(finding::otherMessages, m_otherMessages);
-    findings().addCount(finding::sideEffectsUnchecked, m_unchecked);
     if (preconditions::reach(can(), plan().action, plan().removeOriginal) == RemovalReach::LiveMessage)
         findings().addCount(finding::liveMessage, m_processed);
     const bool removes = m_processed > 0 && removesLetter(plan().action, plan().removeOriginal);

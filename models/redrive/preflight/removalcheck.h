@@ -24,8 +24,6 @@ private:
 
     bool m_encrypts = false; //!< TrashChoice::Encrypt
     qsizetype m_processed = 0;
-    qsizetype m_otherMessages = 0; //!< different messages with the same transaction ID
-    qsizetype m_unchecked = 0;
 };
 
 } // namespace dlo

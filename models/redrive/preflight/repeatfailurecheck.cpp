@@ -108,7 +108,7 @@ QCoro::Task<> RepeatFailureCheck::checkRecentRedrives()
                          .because(hasGrown                       ? tr("The DLQ has new messages.")
                                       : plan().letters.foundAt() ? QString()
                                                                  : tr("The DLQ has not been read since."))
-                         .warnsIf(hasGrown));
+                         .advisesIf(hasGrown));
 }
 
 QCoro::Task<> RepeatFailureCheck::findOccurringCauses()
@@ -138,7 +138,7 @@ QCoro::Task<> RepeatFailureCheck::findOccurringCauses()
     const bool isSample = !isRead && plan().letters.foundAt();
     findings().add(Finding::about(finding::stillOccurring, std::move(m_unchanged))
                        .because(isCurrent ? QString() : tr("That was so when the DLQ was last read."))
-                       .warnsIf(isCurrent && !isSample && !plan().pace.canary && !plan().pace.isPaced));
+                       .advisesIf(isCurrent && !isSample && !plan().pace.canary && !plan().pace.isPaced));
 }
 
 QCoro::Task<> RepeatFailureCheck::checkWayBack(QString queue, bool needsPolicy)

@@ -3,6 +3,7 @@
 
 #include "redrive/send/sendcontext.h"
 
+#include "brokers/findingtypes.h"
 #include "journal/entries/priorremoval.h"
 #include "redrive/preflight/presencecheck.h"
 #include "redrive/send/sendwindow.h"
@@ -58,7 +59,9 @@ QCoro::Task<Result<bool>> SendContext::reserve(Action *action) const
 
 QCoro::Task<Result<std::optional<RemovalDecision>>> SendContext::decideRemoval(const Action *action) const
 {
-    const auto request = action->isRecovery ? RedriveRequest::remove(action->request.letter, {}) : action->request;
+    auto request = action->isRecovery ? RedriveRequest::remove(action->request.letter, {}) : action->request;
+    if (action->isRecovery) // the action has passed this guard before it began
+        request.overrides.allowed += QLatin1StringView(finding::sideEffects.code);
     if (!broker())
         co_return disconnected();
     const auto found = co_await presence->lookUp(connection, request.letter, options.listAge, listTimeout);

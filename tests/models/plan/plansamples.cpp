@@ -94,7 +94,7 @@ PlanHead fullHead()
             .removeOriginal = false,
             .change = changeOf({.steps = {step::Merge{"{ \"version\": 8.0 }"}}}),
             .reason = u"ticket 4711"_s,
-            .knowsSentBefore = true,
+            .overrides = Overrides::sendingAgain(),
             .pace = {.concurrency = 3,
                      .perSecond = 0.1,
                      .keepOrder = true,
@@ -117,7 +117,8 @@ PlanHead randomHead(QRandomGenerator &random)
         head.to = Destination{randomText(random), randomText(random)};
     head.removeOriginal = random.bounded(2) == 0;
     head.change = randomChange(random);
-    head.knowsSentBefore = random.bounded(2) == 0;
+    if (random.bounded(2) == 0)
+        head.overrides = {.allowed = {u"all-groups"_s, u"overtakes"_s}, .skipped = {u"side-effects"_s}};
     head.pace = randomPace(random);
     head.pace.isPaced = random.bounded(2) == 0;
     if (random.bounded(4) == 0)
@@ -129,21 +130,20 @@ PlanHead randomHead(QRandomGenerator &random)
 
 QString difference(const PlanHead &a, const PlanHead &b)
 {
-    const std::pair<bool, QLatin1StringView> members[]
-        = {{a.name == b.name, "name"_L1},
-           {a.program == b.program, "program"_L1},
-           {a.madeAt == b.madeAt, "madeAt"_L1},
-           {a.who == b.who, "who"_L1},
-           {a.broker == b.broker, "broker"_L1},
-           {a.source == b.source, "source"_L1},
-           {a.action == b.action, "action"_L1},
-           {a.to == b.to, "to"_L1},
-           {a.removeOriginal == b.removeOriginal, "removeOriginal"_L1},
-           {a.change == b.change, "change"_L1},
-           {a.reason == b.reason, "reason"_L1},
-           {a.knowsSentBefore == b.knowsSentBefore, "knowsSentBefore"_L1},
-           {a.startsAt == b.startsAt, "startsAt"_L1},
-           {same(a.pace, b.pace), "pace"_L1}};
+    const std::pair<bool, QLatin1StringView> members[] = {{a.name == b.name, "name"_L1},
+                                                          {a.program == b.program, "program"_L1},
+                                                          {a.madeAt == b.madeAt, "madeAt"_L1},
+                                                          {a.who == b.who, "who"_L1},
+                                                          {a.broker == b.broker, "broker"_L1},
+                                                          {a.source == b.source, "source"_L1},
+                                                          {a.action == b.action, "action"_L1},
+                                                          {a.to == b.to, "to"_L1},
+                                                          {a.removeOriginal == b.removeOriginal, "removeOriginal"_L1},
+                                                          {a.change == b.change, "change"_L1},
+                                                          {a.reason == b.reason, "reason"_L1},
+                                                          {a.overrides == b.overrides, "overrides"_L1},
+                                                          {a.startsAt == b.startsAt, "startsAt"_L1},
+                                                          {same(a.pace, b.pace), "pace"_L1}};
     QStringList names;
     for (const auto &[isSame, name] : members) {
         if (!isSame)

@@ -34,10 +34,9 @@ PlanDraft scoped(PlanDraft draft)
     return draft;
 }
 
-PlanDraft draftOf(const PlanConnection &connection, std::vector<DeadLetter> letters, const PlanChoices &choices,
-                  PlanDraft::Defaults defaults = PlanDraft::Defaults::Current)
+PlanDraft draftOf(const PlanConnection &connection, std::vector<DeadLetter> letters, const PlanChoices &choices)
 {
-    return scoped({connection, nullptr, {.letters = std::move(letters)}, choices, defaults});
+    return scoped({connection, nullptr, {.letters = std::move(letters)}, choices});
 }
 
 DeadLetter inDlq(const QString &id, const QString &source = {}, const QString &group = {})
@@ -89,10 +88,6 @@ private Q_SLOTS:
         QCOMPARE(one.request().removeOriginal, !keeps);
         QCOMPARE(draftOf(connection, letters, republish).plan().head.removeOriginal, !keeps);
         QVERIFY(draftOf(connection, letters, republish).plan().head.pace.failureLimit);
-
-        const PlanHead released = draftOf(connection, letters, republish, PlanDraft::Defaults::PlanFile).plan().head;
-        QVERIFY(released.removeOriginal);
-        QVERIFY(!released.pace.failureLimit);
     }
 
     void theOnlySourceIsTheDefaultDestination()
@@ -174,14 +169,6 @@ private Q_SLOTS:
         QCOMPARE(problemOf({.to = Destination{u"orders "_s}}), QueueHasOuterSpace);
         QCOMPARE(problemOf({.to = Destination{u"orders"_s, u"two"_s}}), PartitionIsNoNumber);
         QCOMPARE(problemOf({.to = Destination{u"orders"_s, u"key"_s}}), std::nullopt);
-    }
-
-    void aConfirmationCoversOnlyTheSideEffectsThatWereShown()
-    {
-        PreflightReport report;
-        QCOMPARE(confirmedAfter(&report, {}).head.sideEffects, SideEffectPolicy::Skip);
-        report.withSideEffects = 1;
-        QCOMPARE(confirmedAfter(&report, {}).head.sideEffects, SideEffectPolicy::Allow);
     }
 };
 

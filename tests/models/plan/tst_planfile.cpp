@@ -99,7 +99,7 @@ private Q_SLOTS:
         QCOMPARE(plan.action, RedriveAction::Republish);
         QCOMPARE(plan.letters.size(), size_t(3));
         QCOMPARE(plan.to, head.to);
-        QVERIFY(!plan.removeOriginal && plan.knowsSentBefore);
+        QVERIFY(!plan.removeOriginal && plan.overrides.sendsAgain());
         QCOMPARE(plan.reason, head.reason);
         QCOMPARE(plan.pace.canary->letters, 5);
         QVERIFY(plan.payload);

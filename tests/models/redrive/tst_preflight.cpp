@@ -149,7 +149,7 @@ void PreflightTest::prepare(const QString &what)
                 m_broker->pushes.failNext(timeout);
             await(redriver.execute(RedriveRequest::republish(letter, fixed, home, false)));
         });
-        m_plan.knowsSentBefore = what.startsWith(u"knows");
+        m_plan.overrides = what.startsWith(u"knows") ? Overrides::sendingAgain() : Overrides();
     }
     if (what == u"claimed") {
         m_other = std::make_unique<Journal>(m_file);

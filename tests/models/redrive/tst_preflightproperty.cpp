@@ -238,7 +238,8 @@ RedrivePlan randomPlan(World &world, const std::vector<DeadLetter> &dead, QRando
         plan.action = RedriveAction::Push;
     plan.removeOriginal = dice.bounded(5) > 0;
     plan.reason = u"test"_s;
-    plan.sideEffects = SideEffectPolicy(dice.bounded(3));
+    plan.overrides = Overrides::ofSideEffects(std::array{u"skip", u"allow", u"force"}[std::size_t(dice.bounded(3))])
+                         .value_or(Overrides());
     plan.pace = defaultPace(plan.action, can, plan.letters);
     if (plan.pushes() && dice.bounded(2) == 0)
         plan.payload = payloadByChange(Change::of({.steps = {step::Merge{R"({"v":3})"}}}).value());
@@ -374,8 +375,9 @@ void PreflightPropertyTest::compareRemovals(World &world, const std::vector<Dead
     QCOMPARE(selected, report.removed);
     QCOMPARE(unselected, report.alsoRemoved);
     QCOMPARE_LE(unrecoverable, report.irreversible);
-    QVERIFY(report.findings.countOf(finding::otherMessages) == 0 || plan.sideEffects == SideEffectPolicy::Force);
-    QVERIFY(unselected.isEmpty() || plan.sideEffects != SideEffectPolicy::Skip);
+    QVERIFY(report.findings.countOf(finding::otherMessages) <= report.refusals.value({VerdictCode::SharedId})
+            || plan.overrides.allows(u"other-messages"_s));
+    QVERIFY(unselected.isEmpty() || plan.overrides.skipped.isEmpty());
 }
 
 void PreflightPropertyTest::compareArrivals(World &world, const Preflight &preflight)

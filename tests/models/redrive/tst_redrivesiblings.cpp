@@ -191,7 +191,7 @@ void RedriveSiblingsTest::runSaysWhatTheDryRunSays()
 //! Then they are gone, and that it was us is said.
 void RedriveSiblingsTest::onceMore(RedrivePlan plan, const RedriveRunner &first)
 {
-    plan.knowsSentBefore = true; // otherwise that is what is said
+    plan.overrides = Overrides::sendingAgain(); // otherwise that is what is said
     Preflight dry(plan, {.broker = u"practice"_s}, *m_journal);
     dry.setBroker(m_broker.get());
     dry.start();

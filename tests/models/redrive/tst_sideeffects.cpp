@@ -82,13 +82,13 @@ private Q_SLOTS:
         Operator who;
         const auto preview = who.preflight(plan, *world.client, Preflight::Mode::Preview);
         QCOMPARE(preview->report().alsoRemoved, (QMap<QString, qsizetype>{{u"audit"_s, 24}}));
-        QCOMPARE(preview->report().withSideEffects, 24);
+        QCOMPARE(preview->report().findings.countOf(finding::sideEffects), 24);
 
-        plan.sideEffects = SideEffectPolicy::Skip;
+        plan.overrides = Overrides::ofSideEffects(u"skip").value_or(Overrides());
         QCOMPARE(who.run(plan, *world.client)->counts().of(RowState::Skipped), 24);
         QCOMPARE(world.server.deadLetters(world.queue, u"audit"_s), 24);
 
-        plan.sideEffects = SideEffectPolicy::Allow;
+        plan.overrides = Overrides::ofSideEffects(u"allow").value_or(Overrides());
         QCOMPARE(who.run(plan, *world.client)->counts().alsoRemoved, 24);
         QCOMPARE(world.server.deadLetters(world.queue), 0);
         QCOMPARE(who.trash().size(), 254);
@@ -100,7 +100,7 @@ private Q_SLOTS:
         world.bury(u"first"_s, numbered(1), {u"billing"_s, u"audit"_s});
         world.bury(u"second"_s, numbered(2), {u"billing"_s});
         RedrivePlan plan = repair(world, world.letters(u"billing"_s));
-        plan.sideEffects = SideEffectPolicy::Skip;
+        plan.overrides = Overrides::ofSideEffects(u"skip").value_or(Overrides());
         Operator who;
         QCOMPARE(who.run(plan, *world.client)->overtaken(), 1);
     }
@@ -181,7 +181,7 @@ private Q_SLOTS:
         auto letters = world.letters();
         letters.resize(isForced ? 1 : 2);
         RedrivePlan plan = repair(world, letters);
-        plan.sideEffects = isForced ? SideEffectPolicy::Force : SideEffectPolicy::Allow;
+        plan.overrides = Overrides::ofSideEffects(isForced ? u"force" : u"allow").value_or(Overrides());
         Operator who;
         world.server.arm(Fault::DeleteFails);
         QCOMPARE(who.run(plan, *world.client)->counts().of(RowState::SentNotRemoved), std::ssize(letters));
@@ -285,7 +285,7 @@ private Q_SLOTS:
         Operator who;
         QCOMPARE(execute(who, *world.client, request).code, VerdictCode::SideEffectsUnknown);
         QCOMPARE(world.server.deadLetters(world.queue), 5);
-        request.sideEffects = SideEffectPolicy::Force;
+        request.overrides = Overrides::ofSideEffects(u"force").value_or(Overrides());
         QVERIFY(who.preflight(RedrivePlan::of(request), *world.client)
                     ->report()
                     .findings.contains(finding::sideEffectsUnchecked));

@@ -177,7 +177,7 @@ private Q_SLOTS:
         QueenWorld world(profile);
         world.bury(u"T"_s, "{}", {u"billing"_s, u"audit"_s});
         RedrivePlan both{.action = action, .letters = world.letters(selected)};
-        both.sideEffects = SideEffectPolicy::Allow;
+        both.overrides = Overrides::ofSideEffects(u"allow").value_or(Overrides());
         QCOMPARE(m_who->run(both, *world.client)->state(), RedriveRunner::State::Finished);
         const Verifier verifier = loaded(*world.client);
         QCOMPARE(verifier.redrives().begin()->second.destinations.at(world.queue).groups,

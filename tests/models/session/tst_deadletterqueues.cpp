@@ -410,7 +410,7 @@ private Q_SLOTS:
         QTRY_VERIFY(m_session->loader().tellsAll());
         QCOMPARE(m_session->letters().total(), 2);
         auto request = RedriveRequest::remove(sampleLetter(1), {});
-        request.sideEffects = SideEffectPolicy::Force;
+        request.overrides = Overrides::ofSideEffects(u"force").value_or(Overrides());
         QCOMPARE(await(m_session->redriver().execute(request)).outcome, Outcome::Done);
         QTRY_COMPARE(m_session->letters().total(), 0);
     }

@@ -298,10 +298,9 @@ private Q_SLOTS:
 
     void confirmationsAreNotRemembered()
     {
-        QVERIFY(!decide(fail(1, "{}"),
-                        {.broker = u"b"_s, .knowsSentBefore = true, .sideEffects = SideEffectPolicy::Force}));
+        QVERIFY(!decide(fail(1, "{}"), {.broker = u"b"_s, .overrides = Overrides::sendingAgain()}));
         const PlanChoices choices = m_note.decisions.front().choices();
-        QVERIFY(!choices.knowsSentBefore && choices.sideEffects != SideEffectPolicy::Force && !choices.pace);
+        QVERIFY(choices.overrides == Overrides() && !choices.pace);
     }
 
     void itReturnsWhereItsLastRedriveFailedAgain()

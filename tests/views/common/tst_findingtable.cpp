@@ -40,9 +40,8 @@ class FindingTableTest : public QObject
     static QString row(const FindingType &type, const QString &broker)
     {
         const QString level = type.level == FindingLevel::Note ? u"Note"_s
-            : type.level == FindingLevel::Confirm              ? u"Confirm"_s
-            : type.mayBeNote                                   ? u"Warning or note"_s
-                                                               : u"Warning"_s;
+            : type.mayBeNote                                   ? u"Harm or note"_s
+                                                               : u"Harm"_s;
         QString remedy = cell(type.remedy);
         if (const QString option = cell(type.option).remove(u'`'); !option.isEmpty())
             remedy += u" `%1`"_s.arg(option).replace(" and "_L1, "`, `"_L1);
@@ -83,12 +82,12 @@ private Q_SLOTS:
         QCOMPARE(std::ssize(findingTypes()), declared);
     }
 
-    void eachCodeIsDeclaredOnceAndEachWarningHasARemedy()
+    void eachCodeIsDeclaredOnceAndEachHarmHasARemedy()
     {
         QSet<QByteArray> codes;
         for (const FindingType *type : findingTypes()) {
             QVERIFY2(type->text && !codes.contains(type->code), type->code);
-            QVERIFY2((type->level == FindingLevel::Note) == (type->remedy == nullptr), type->code);
+            QVERIFY2(type->level == FindingLevel::Note || type->remedy != nullptr, type->code);
             codes.insert(type->code);
         }
     }

@@ -48,7 +48,7 @@ private Q_SLOTS:
         QVERIFY2(text("planSentBefore").contains(u"⚠ 2 messages were or may have been sent"_s),
                  qPrintable(text("planSentBefore")));
         QVERIFY(text("planSentBefore").contains(u"is skipped"_s));
-        QVERIFY(!review()->plan().head.knowsSentBefore);
+        QVERIFY(!review()->plan().head.overrides.sendsAgain());
         confirm();
         QTRY_VERIFY(shownRun() && shownRun()->run()->state() == RedriveRunner::State::Finished);
         QCOMPARE(count(RowState::Done), 3);
@@ -66,7 +66,7 @@ private Q_SLOTS:
                  qPrintable(text("planSentBefore")));
         anyway->click();
         QVERIFY(!text("planSentBefore").contains(u"is skipped"_s));
-        QVERIFY(review()->plan().head.knowsSentBefore);
+        QVERIFY(review()->plan().head.overrides.sendsAgain());
         confirm();
         QTRY_VERIFY(shownRun() && shownRun()->run()->state() == RedriveRunner::State::Finished);
         QCOMPARE(count(RowState::Done), 5);

@@ -36,7 +36,7 @@ public:
     QCoro::Task<Findings> finish(Pace) override
     {
         static constexpr FindingType loop{
-            .code = "loop", .level = FindingLevel::Confirm, .text = "%Ln in a loop", .remedy = "Stop."};
+            .code = "loop", .level = FindingLevel::Harm, .text = "%Ln in a loop", .remedy = "Stop."};
         static constexpr FindingType removals{.code = "removals", .text = "%Ln removed"};
         Findings all;
         all.addCount(removals, m_removals);

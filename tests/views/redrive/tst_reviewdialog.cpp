@@ -229,9 +229,9 @@ private Q_SLOTS:
         askForOne(RedriveAction::Republish);
         QTRY_VERIFY(find<QWidget>("planSentBefore")->isVisible());
         const auto *one = m_window->findChild<PlanReview *>();
-        QVERIFY(!one->confirmedRequest().knowsSentBefore);
+        QVERIFY(!one->confirmedRequest().overrides.sendsAgain());
         find<QCheckBox>("planSendAnyway")->click();
-        QVERIFY(one->confirmedRequest().knowsSentBefore);
+        QVERIFY(one->confirmedRequest().overrides.sendsAgain());
     }
 
     void notesOfTheCausesAreShown()

@@ -170,7 +170,7 @@ private Q_SLOTS:
         QCOMPARE(refused.earlier.value().at, m_kafka->records(m_pay).at(0).headers.back().value->toLongLong());
         QCOMPARE(copies().size(), 1);
 
-        again.knowsSentBefore = true;
+        again.overrides = Overrides::sendingAgain();
         const PreflightReport report = bob.preview(again);
         QVERIFY(report.isAllDone() && report.findings.warnsOf(finding::alreadyRedriven));
         QCOMPARE(bob.send(again.letters[0], true).outcome, Outcome::Done);

@@ -168,7 +168,7 @@ private Q_SLOTS:
             QCOMPARE(dead[0].headers.value("x-dlo-redrives"_L1).toInt(), redrives);
         }
         QVERIFY(preview(planFor(u"dlq"_s)).contains(u"redrive-loop"_s));
-        QCOMPARE(m_report.findings.toConfirm().size(), 1);
+        QVERIFY(m_report.findings.hasHarm(finding::redriveLoop));
     }
 
     void keyThatNamesAQueueIsNotAddedAsBcc()
