@@ -134,7 +134,6 @@ Findings moveFindings(const CommandConnection &connection, const MovePreview &pr
     found.addIf(!preview.runningChecked, finding::statusNotRead);
     if (!loss)
         return found;
-    found.addIf(loss->recent.latest().has_value(), {finding::stillOccurring, loss->count.letters});
     found.addCount(finding::expiresOnArrival, loss->count.expiring);
     found.addCount(finding::expiryUnknown, loss->count.unknown);
     found.addIf(!loss->isWhole, finding::expiryNotCounted);

@@ -65,7 +65,6 @@ QByteArray StoredDecisions::toJson(const Decision &decision)
 QCoro::Task<std::expected<StoredDecisions::Reading, ExitCode>> StoredDecisions::read(LetterQuery query)
 {
     Broker *broker = m_connection->broker.get();
-    const EpochMs startedAt = QDateTime::currentMSecsSinceEpoch();
     LetterStream stream(*m_context, *broker, query, ReadAhead::Allowed);
     CommandSamples samples(*m_context);
     std::vector<LetterEntry> letters;
@@ -92,7 +91,6 @@ QCoro::Task<std::expected<StoredDecisions::Reading, ExitCode>> StoredDecisions::
     reading.sorted = co_await qCoro(sorting).takeResult();
     reading.list = {.entries = std::make_shared<const EntryList>(std::move(letters)),
                     .coverage = stream.hasReadWholeList() ? LoadedList::Coverage::Queues : LoadedList::Coverage::None,
-                    .readAt = startedAt,
                     .isCurrent = true};
     co_return reading;
 }

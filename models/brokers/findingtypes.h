@@ -64,29 +64,12 @@ inline constexpr FindingType liveMessage{
         "Also deletes the stored message itself. Consumer groups that have not read it yet will never receive it."),
     .remedy = QT_TRANSLATE_NOOP("Finding", "Keep the originals until every group has caught up."),
     .option = "`plan --keep-original`"};
-inline constexpr FindingType notAtomic{.code = "not-atomic",
-                                       .level = FindingLevel::Note,
-                                       .array = FindingArray::Effects,
-                                       .text = QT_TRANSLATE_NOOP("Finding", "The copy is sent first.")};
-inline constexpr FindingType receivesOthers{
-    .code = "receives-others",
-    .level = FindingLevel::Note,
-    .array = FindingArray::Effects,
-    .text = QT_TRANSLATE_NOOP("Finding",
-                              "A message must be received before it can be deleted. This temporarily hides other "
-                              "messages in the queue and increases their receive count.")};
 inline constexpr FindingType presenceUnchecked{
     .code = "presence-unchecked",
     .level = FindingLevel::Note,
     .isUnchecked = true,
     .array = FindingArray::Effects,
     .text = QT_TRANSLATE_NOOP("Finding", "Not checked: whether the DLQ has changed since it was read.")};
-inline constexpr FindingType unknownAfterCrash{
-    .code = "unknown-after-crash",
-    .level = FindingLevel::Note,
-    .text = QT_TRANSLATE_N_NOOP("Finding",
-                                "A crash or a lost connection can leave the outcome of up to %Ln message(s) unknown. "
-                                "A lower concurrency leaves fewer.")};
 
 // Order
 inline constexpr FindingType overtakes{
@@ -163,11 +146,6 @@ inline constexpr FindingType allGroups{
     .remedy = QT_TRANSLATE_NOOP("Finding",
                                 "If they cannot handle a duplicate, choose a queue that only the failed group reads."),
     .option = "`plan --action republish --to-queue QUEUE`"};
-inline constexpr FindingType otherDestination{
-    .code = "other-destination",
-    .level = FindingLevel::Note,
-    .array = FindingArray::Effects,
-    .text = QT_TRANSLATE_NOOP("Finding", "The destination differs from the source.")};
 inline constexpr FindingType defaultDestination{
     .code = "default-destination",
     .level = FindingLevel::Note,
@@ -179,27 +157,6 @@ inline constexpr FindingType destinationUnchecked{.code = "destination-unchecked
                                                   .array = FindingArray::Effects,
                                                   .text
                                                   = QT_TRANSLATE_NOOP("Finding", "Not checked: whether “%1” exists.")};
-inline constexpr FindingType destinationUnreadable{
-    .code = "destination-unreadable",
-    .level = FindingLevel::Note,
-    .isUnchecked = true,
-    .array = FindingArray::Effects,
-    .text = QT_TRANSLATE_NOOP("Finding",
-                              "Not checked: whether the destination exists and accepts messages of this size. Its "
-                              "attributes could not be read.")};
-inline constexpr FindingType destinationRoleUnchecked{
-    .code = "destination-role-unchecked",
-    .level = FindingLevel::Note,
-    .isUnchecked = true,
-    .array = FindingArray::Effects,
-    .text = QT_TRANSLATE_NOOP("Finding", "Not checked: whether the destination is itself a DLQ.")};
-inline constexpr FindingType permissionUnchecked{
-    .code = "permission-unchecked",
-    .level = FindingLevel::Note,
-    .isUnchecked = true,
-    .array = FindingArray::Effects,
-    .text
-    = QT_TRANSLATE_NOOP("Finding", "Not checked: the permission to send. Without it, the messages stay in the DLQ.")};
 inline constexpr FindingType accountUnchecked{
     .code = "account-unchecked",
     .level = FindingLevel::Note,
@@ -360,12 +317,6 @@ inline constexpr FindingType movesEnvelope{
         "not match, consumers receive the envelope, and an encrypting queue encrypts it a second time."),
     .remedy = QT_TRANSLATE_NOOP("Finding", "Republish with your key instead."),
     .option = "`plan --action republish`"};
-inline constexpr FindingType encryptedAgain{
-    .code = "encrypted-again",
-    .level = FindingLevel::Note,
-    .array = FindingArray::Effects,
-    .text = QT_TRANSLATE_NOOP(
-        "Finding", "Edited payloads are encrypted again with their key or codec, which may also set headers.")};
 
 // Duplicates and repeat failures
 inline constexpr FindingType alreadyConsumed{
@@ -378,11 +329,6 @@ inline constexpr FindingType alreadyConsumed{
                                 "Consumer groups of the DLQ have read %Ln of these record(s): %1. They may only have "
                                 "logged them, or may have processed them."),
     .remedy = QT_TRANSLATE_NOOP("Finding", "Ask their owners, and leave the records out if they were processed.")};
-inline constexpr FindingType mayDuplicate{
-    .code = "may-duplicate",
-    .level = FindingLevel::Note,
-    .array = FindingArray::Effects,
-    .text = QT_TRANSLATE_NOOP("Finding", "If the response is lost, retrying may create a duplicate.")};
 inline constexpr FindingType failedAgain{
     .code = "failed-again",
     .level = FindingLevel::Note,
@@ -396,19 +342,6 @@ inline constexpr FindingType causeFailedAgain{
                                 "A redriven message with the same cause as %Ln unchanged message(s) failed again "
                                 "within the last hour."),
     .remedy = QT_TRANSLATE_NOOP("Finding", "Fix the messages or their consumer, then try one message first.")};
-inline constexpr FindingType trialUnchecked{
-    .code = "trial-unchecked",
-    .level = FindingLevel::Note,
-    .text
-    = QT_TRANSLATE_NOOP("Finding", "It is not known whether a recent redrive of the same cause has failed again."),
-    .remedy = QT_TRANSLATE_NOOP("Finding", "Refresh the list first.")};
-inline constexpr FindingType stillOccurring{
-    .code = "still-occurring",
-    .level = FindingLevel::Note,
-    .array = FindingArray::Effects,
-    .text = QT_TRANSLATE_N_NOOP("Finding", "Cause still occurring: %Ln unchanged message(s) may fail again."),
-    .remedy = QT_TRANSLATE_NOOP("Finding", "Fix the cause first, or try a few messages as a canary."),
-    .option = "--canary 1"};
 inline constexpr FindingType redriveLoop{
     .code = "redrive-loop",
     .level = FindingLevel::Harm,
@@ -442,11 +375,6 @@ inline constexpr FindingType pacingLimited{
     .text = QT_TRANSLATE_NOOP("Finding", "Pacing is limited in “%1”."),
     .remedy = QT_TRANSLATE_NOOP("Finding", "Start the consumer, or send everything without pacing."),
     .option = "--unpaced"};
-inline constexpr FindingType resendsFailures{
-    .code = "resends-failures",
-    .text = QT_TRANSLATE_NOOP("Finding",
-                              "If the run slows down or pauses because copies fail again, it sends those once more, to "
-                              "everyone who reads the destination.")};
 inline constexpr FindingType newerRecord{
     .code = "newer-record",
     .level = FindingLevel::Harm,
@@ -501,7 +429,7 @@ inline constexpr FindingType changesEnvelope{
     .remedy = QT_TRANSLATE_NOOP(
         "Finding", "To change the message, edit it in the decoded view, or list decoders in a change file.")};
 
-// Consumer groups and message properties
+// Consumer groups
 inline constexpr FindingType blockedPartition{
     .code = "blocked-partition",
     .level = FindingLevel::Note,
@@ -531,14 +459,6 @@ inline constexpr FindingType groupsUnchecked{
     .level = FindingLevel::Note,
     .isUnchecked = true,
     .text = QT_TRANSLATE_NOOP("Finding", "Not checked: which consumer groups read “%1”. Each of them gets the copy.")};
-inline constexpr FindingType traceIdLost{
-    .code = "trace-id-lost",
-    .level = FindingLevel::Note,
-    .text = QT_TRANSLATE_NOOP("Finding", "The copy does not have the original's trace ID.")};
-inline constexpr FindingType producerChanged{
-    .code = "producer-changed",
-    .level = FindingLevel::Note,
-    .text = QT_TRANSLATE_NOOP("Finding", "The copy does not name the original's producer.")};
 
 // Server-side redrives
 inline constexpr FindingType expiresOnArrival{
@@ -585,11 +505,6 @@ inline constexpr FindingType statusNotRead{
     .isUnchecked = true,
     .text = QT_TRANSLATE_NOOP("Finding", "Could not list the redrives of this DLQ, so progress may not be available.")};
 
-// Copies on brokers with headers
-inline constexpr FindingType addsHeaders{.code = "adds-headers",
-                                         .level = FindingLevel::Note,
-                                         .text = QT_TRANSLATE_NOOP("Finding", "Sets these headers: %1.")};
-
 inline constexpr std::array all{&liveQueue,
                                 &irreversible,
                                 &sideEffects,
@@ -597,10 +512,7 @@ inline constexpr std::array all{&liveQueue,
                                 &sideEffectsUnchecked,
                                 &removalDeferred,
                                 &liveMessage,
-                                &notAtomic,
-                                &receivesOthers,
                                 &presenceUnchecked,
-                                &unknownAfterCrash,
                                 &overtakes,
                                 &orderAfterRedrive,
                                 &orderUnchecked,
@@ -610,12 +522,8 @@ inline constexpr std::array all{&liveQueue,
                                 &destinationIsOtherDlq,
                                 &sourceNotKept,
                                 &allGroups,
-                                &otherDestination,
                                 &defaultDestination,
                                 &destinationUnchecked,
-                                &destinationUnreadable,
-                                &destinationRoleUnchecked,
-                                &permissionUnchecked,
                                 &accountUnchecked,
                                 &serverRedriveUnchecked,
                                 &violatesSchema,
@@ -640,20 +548,15 @@ inline constexpr std::array all{&liveQueue,
                                 &sentDecrypted,
                                 &mixedEncryption,
                                 &movesEnvelope,
-                                &encryptedAgain,
                                 &alreadyConsumed,
-                                &mayDuplicate,
                                 &failedAgain,
                                 &causeFailedAgain,
-                                &trialUnchecked,
-                                &stillOccurring,
                                 &redriveLoop,
                                 &changedTwice,
                                 &noDeadLetterQueue,
                                 &canaryUnverifiable,
                                 &canaryDuration,
                                 &pacingLimited,
-                                &resendsFailures,
                                 &newerRecord,
                                 &olderRecord,
                                 &newerUnchecked,
@@ -666,15 +569,12 @@ inline constexpr std::array all{&liveQueue,
                                 &conflatingGroup,
                                 &groupMissing,
                                 &groupsUnchecked,
-                                &traceIdLost,
-                                &producerChanged,
                                 &expiresOnArrival,
                                 &expiryUnknown,
                                 &expiryNotCounted,
                                 &readOnly,
                                 &allUnchanged,
                                 &destinationNotChecked,
-                                &statusNotRead,
-                                &addsHeaders};
+                                &statusNotRead};
 
 } // namespace dlo::finding

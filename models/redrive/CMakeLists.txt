@@ -23,8 +23,6 @@ dlo_add_library(NAME redrive ROOT ${PROJECT_SOURCE_DIR}/models
         preconditions.cpp
         preconditions.h
         preflight/brokercheck.cpp
-        preflight/interruptioncheck.cpp
-        preflight/interruptioncheck.h
         preflight/pacingcheck.cpp
         preflight/pacingcheck.h preflight/brokercheck.h
         preflight/checkedmessage.cpp preflight/checkedmessage.h
@@ -94,8 +92,6 @@ dlo_add_library(NAME redrive ROOT ${PROJECT_SOURCE_DIR}/models
         outcomes.h
         queueactions.cpp
         queueactions.h
-        preflight/recentfailures.cpp
-        preflight/recentfailures.h
         preflight/recentredrives.cpp
         preflight/recentredrives.h
         recovery.cpp

@@ -48,12 +48,10 @@ void keepFailureData(OutgoingMessage &content, const DeadLetter &letter, const C
         headers.push_back({name, type, value.toUtf8()});
         if (value.isEmpty())
             return;
-        if (headerrules::problems(can.headers, headers, content.ownHeaders).empty()) {
+        if (headerrules::problems(can.headers, headers, content.ownHeaders).empty())
             content.headers = std::move(headers);
-            content.addedHeaders += name;
-        } else {
+        else
             content.losesFailureData = true;
-        }
     };
     if (stated.sourceQueue.isEmpty() && !stated.route && stated.position.value_or(OriginPosition()).topic.isEmpty())
         add(failures::keptSourceHeader, letter.sourceQueue);

@@ -35,7 +35,6 @@ struct OutgoingMessage
     // Set by prepareMessage():
     std::optional<QByteArray> plainText = std::nullopt; //!< of an encrypted payload that is edited or sent decrypted
     bool isSentDecrypted = false;
-    QStringList addedHeaders = {}; //!< that keep the source and error of a message which stays a dead letter
     bool losesFailureData = false; //!< one of those is needed, but there is no room for it
     QSet<QString> encryptedPlaces = {}; //!< JSON Pointers without array indexes; an empty one for the whole payload
 };

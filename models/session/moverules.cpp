@@ -99,15 +99,13 @@ QCoro::Task<Result<MovePreview>> preview(Broker *broker, MoveRequest request)
 QCoro::Task<MoveLoss> countLoss(Broker *broker, MoveRequest request)
 {
     const BrokerClock clock = broker->clock();
-    MoveLoss loss{.recent = RecentFailures(QDateTime::currentMSecsSinceEpoch(), clock)};
+    MoveLoss loss;
     if (broker->info().capabilities.reading == ReadEffect::Received)
         co_return loss;
     const auto queues = (co_await broker->queues()).value_or(std::vector<Queue>());
     DlqScan scan(broker, {.query = {.queue = request.queue}});
     while (const auto letters = co_await scan.next()) {
         const auto more = countExpiring(*letters, queues, request.destination, clock.now());
-        for (const DeadLetter &letter : *letters)
-            loss.recent.add(letter);
         loss.count.letters += more.letters;
         loss.count.expiring += more.expiring;
         loss.count.unknown += more.unknown;

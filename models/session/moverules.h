@@ -5,7 +5,6 @@
 
 #include "brokers/broker.h"
 #include "brokers/expiry.h"
-#include "redrive/preflight/recentfailures.h"
 
 namespace dlo {
 
@@ -36,7 +35,6 @@ struct MoveLoss
 {
     ExpiryCount count = {};
     bool isWhole = false; //!< every message was counted
-    RecentFailures recent = RecentFailures();
 };
 
 //! The rules of a server-side redrive that the dialog and the command share. Redriver::moveAll() adds its own.

@@ -100,17 +100,11 @@ Preflight *RunRegistry::makePreflight(RedrivePlan plan, QObject *parent) const
     auto *preflight = new Preflight(std::move(plan), m_session.origin(), m_session.journal(), parent);
     if (m_session.isReady())
         preflight->setBroker(m_session.client());
-    const LetterLoader &loader = m_session.loader();
-    // A list that begins with the newest failure is as old as its first page.
-    const EpochMs readAt = m_session.info().capabilities.newestFirst ? loader.startedAt() : loader.readAt();
-    const bool hasGrown
-        = m_session.counts().isListOutdated() && m_session.counts().ofList() > m_session.letters().total();
     // The loaded list may be of another DLQ than search results, or older.
     if (const PlannedLetters &letters = preflight->plan().letters; letters.foundIn())
-        preflight->setListed({letters.foundIn(), LoadedList::Coverage::Queues, letters.foundAt().value_or(0)});
+        preflight->setListed({letters.foundIn(), LoadedList::Coverage::Queues});
     else if (!letters.foundAt())
-        preflight->setListed(
-            {m_session.letters().store().snapshot(), listCoverage(m_session, preflight->plan()), readAt, hasGrown});
+        preflight->setListed({m_session.letters().store().snapshot(), listCoverage(m_session, preflight->plan())});
     preflight->setUnlistedSiblings(m_session.index().unlistedSiblings());
     preflight->setNamer(m_session.names().namer());
     preflight->setBlockages(m_session.blockages().blockages());

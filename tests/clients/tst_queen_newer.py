@@ -3,7 +3,6 @@
 """Queen after 1.3, which cannot be run here: the practice broker, with responses changed as in Queen's source."""
 
 import base64
-import datetime
 import http.client
 import http.server
 import json
@@ -415,34 +414,6 @@ class NewerQueenTest(unittest.TestCase):
             self.assertEqual(lifetime(), expected)
         self.assertEqual(lifetime("--option", "dlqMaxAgeSeconds=86400"), DAY_MS)
         self.assertIsNone(lifetime("--option", "dlqMaxAgeSeconds=0"))
-
-    def test_cause_that_is_still_occurring(self):
-        self.start()
-        for age, error in (
-            ("old", "order 17 timed out"),
-            ("old", "no stock"),
-            *(("new", f"order {n} timed out") for n in range(90, 94)),
-        ):
-            self.dead_letter({"age": age}, error=error)
-        now = datetime.datetime.now(datetime.UTC)
-
-        def fail_every_minute(page):
-            for row in page["messages"]:
-                is_old = row["data"]["age"] == "old"
-                minutes = 11 if is_old else 93 - int(row["errorMessage"].split()[1])
-                row["failedAt"] = (
-                    now - datetime.timedelta(minutes=minutes)
-                ).isoformat()
-
-        self.edit("dlq", fail_every_minute)
-        self.assertRegex(
-            self.dry_run("replay", "--filter", "old"),
-            "still occurring.* 1 unchanged message ",
-        )
-        self.assertNotIn("still occurring", self.dry_run("replay", "--filter", "stock"))
-        self.assertNotIn(
-            "still occurring", self.dry_run("republish", "--merge-patch", "fix.json")
-        )
 
     def test_kafka_record_is_searched_shown_and_repaired(self):
         self.start()

@@ -2,9 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """A correct redrive on a healthy system gives no warning, and each harm that is added to it gives one."""
 
-import contextlib
 import json
-import time
 
 from consumer_case import ProgramCase, records
 
@@ -31,26 +29,8 @@ def warnings_in(result):
 
 class HealthyCase(ProgramCase):
     cause = ("--filter", '$.cause = "timeout"')
-    burst = None  # the first and the last second in which a message can have failed
-
-    @contextlib.contextmanager
-    def failing(self):
-        """Encloses the calls that make dead letters."""
-        first = self.burst[0] if self.burst else int(time.time())
-        yield
-        self.burst = (first, int(time.time()))
-
-    def age_failures(self):
-        """On a slow machine the failures take four seconds or more, and then count as still occurring.
-
-        By the manual's rule, that ends before they are as old as their burst was long.
-        """
-        first, last = self.burst
-        if last - first >= 3:
-            self.wait_for(lambda: time.time() - last >= last - first, "older failures")
 
     def plan_cause(self, action="republish"):
-        self.age_failures()
         options = ("plan.jsonl", "--overwrite", "--json", "--action", action)
         return self.command("plan", self.dlq, *options, *self.cause)
 

@@ -196,8 +196,7 @@ class Healthy(HealthyCase, SqsCase):
         for n in ORDERS:
             sent = json.loads(body(n)) | {"version": BROKEN}
             self.queue.send_message(MessageBody=json.dumps(sent), **self.group_of(n))
-        with self.failing():
-            self.await_dead(len(ORDERS))
+        self.await_dead(len(ORDERS))
         self.received.clear()
         self.assert_quiet_redrive()
         self.await_idle(accepted=BROKEN)

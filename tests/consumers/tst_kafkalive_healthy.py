@@ -49,8 +49,7 @@ class HealthyKafka(HealthyCase, KafkaCase):
                 {"name": name, "value": value}
                 for name, value in headers(self.source, *origin).items()
             ]
-        with self.failing():
-            self.kafka.produce(self.dlq, sent)
+        self.kafka.produce(self.dlq, sent)
         self.commit("billing", self.source)
 
     def commit(self, group, topic):
@@ -122,25 +121,6 @@ class HealthyKafka(HealthyCase, KafkaCase):
         self.assert_quiet_redrive()
         self.assert_delivered()
 
-    def warnings_for_failures(self, ages):
-        """Each age is in seconds."""
-        self.create("payments", "payments.dlq")
-        self.dlq = self.prefix + "payments.dlq"
-        now = int(time.time())
-        sent = [
-            {"value": body(n).encode(), "timestamp": (now - age) * 1000}
-            for n, age in enumerate(ages, 1)
-        ]
-        self.kafka.produce(self.dlq, sent)
-        self.plan()
-        return self.warnings()
-
-    def test_burst_that_has_just_ended_is_not_still_occurring(self):
-        self.assertNotIn("still-occurring", self.warnings_for_failures([7, 6, 5, 4, 3]))
-
-    def test_regular_failures_are_still_occurring(self):
-        self.assertIn("still-occurring", self.warnings_for_failures([900, 600, 300, 0]))
-
     def test_records_that_overtake_their_key_can_be_skipped(self):
         self.fail_orders(spring_headers, key="customer-{third}")
         self.plan_cause()
@@ -176,8 +156,7 @@ class HealthyKafka(HealthyCase, KafkaCase):
         ]
         origin = headers(self.source, stored["partition"], stored["offset"])
         newer["headers"] = [{"name": n, "value": v} for n, v in origin.items()]
-        with self.failing():
-            self.kafka.produce(self.dlq, [newer])
+        self.kafka.produce(self.dlq, [newer])
         self.plan_cause()
         self.assertEqual(self.warnings(), {})
         discard = ("--action", "discard", "--reason", "junk", "--filter", "$.n = 99")
@@ -229,8 +208,7 @@ class HealthyKafka(HealthyCase, KafkaCase):
             headers = [{"name": n, "value": v} for n, v in (origin | audit).items()]
             if json.loads(record["value"])["n"] in numbers:
                 dead.append(record | {"headers": headers})
-        with self.failing():
-            self.kafka.produce(self.prefix + dlq, dead)
+        self.kafka.produce(self.prefix + dlq, dead)
 
     def test_group_with_its_own_dlq_that_failed_too_gets_no_duplicate(self):
         self.fail_in_audit_too("audit-dlt", ORDERS)

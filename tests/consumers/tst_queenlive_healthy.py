@@ -22,8 +22,7 @@ class HealthyQueen(HealthyCase):
     def fail_orders(self, numbers=ORDERS, partition="Default", groups=("billing",)):
         for n in numbers:
             sent = [(f"t{n}", body(n))]
-            with self.failing():
-                self.queen.dead_letter("orders", partition, sent, groups, error_of(n))
+            self.queen.dead_letter("orders", partition, sent, groups, error_of(n))
 
     def arrived(self):
         return [json.loads(each["data"])["n"] for each in self.queen.arrived("orders")]

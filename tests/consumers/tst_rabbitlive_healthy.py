@@ -46,8 +46,7 @@ class HealthyRabbit(HealthyCase):
 
     def test_classic(self):
         self.rabbit.declare_dlq("work", self.dlq)
-        with self.failing():
-            self.rabbit.dead_letter("work", self.dlq, orders())
+        self.rabbit.dead_letter("work", self.dlq, orders())
         self.assert_quiet_and_delivered()
 
     def test_wrong_clock(self):
@@ -62,8 +61,7 @@ class HealthyRabbit(HealthyCase):
         route = {"x-dead-letter-exchange": "", "x-dead-letter-routing-key": self.dlq}
         self.rabbit.declare_queue(self.dlq, "quorum")
         self.rabbit.declare_queue("work", "quorum", route)
-        with self.failing():
-            self.rabbit.dead_letter("work", self.dlq, orders())
+        self.rabbit.dead_letter("work", self.dlq, orders())
         self.assert_quiet_and_delivered()
 
     def declare_two_subscribers(self):
@@ -76,8 +74,7 @@ class HealthyRabbit(HealthyCase):
     def test_topic_exchange_with_two_subscribers(self):
         self.declare_two_subscribers()
         self.rabbit.publish("order.paid", orders(), "events")
-        with self.failing():
-            self.rabbit.reject_all("work", self.dlq)
+        self.rabbit.reject_all("work", self.dlq)
         copies = self.assert_quiet_and_delivered()
         self.assertEqual({each.routing_key for each in copies}, {"order.paid"})
         self.assertEqual(self.rabbit.total("audit"), len(ORDERS))
@@ -90,8 +87,7 @@ class HealthyRabbit(HealthyCase):
         self.rabbit.bind(self.dlq, "dlx", "")
         self.rabbit.set_policy("dlx", ".*", {"dead-letter-exchange": "dlx"})
         self.await_statistics()
-        with self.failing():
-            self.rabbit.dead_letter("work", self.dlq, orders())
+        self.rabbit.dead_letter("work", self.dlq, orders())
         self.assert_quiet_and_delivered()
 
     def test_retry_queue_and_parking_lot(self):
@@ -105,7 +101,7 @@ class HealthyRabbit(HealthyCase):
         self.rabbit.declare_queue("work.retry", arguments=delay)
         self.rabbit.declare_queue(self.dlq)
         self.rabbit.publish("work", orders())
-        with self.failing(), self.rabbit.connection.channel() as channel:
+        with self.rabbit.connection.channel() as channel:
             for parked, (method, properties, payload) in enumerate(
                 channel.consume("work", inactivity_timeout=60), 1 - len(ORDERS)
             ):
@@ -128,16 +124,14 @@ class HealthyRabbit(HealthyCase):
             "x-original-exchange": "events",
             "x-original-routingKey": "order.paid",
         }
-        with self.failing():
-            self.rabbit.publish("work", orders(headers=headers), "work.dlx")
+        self.rabbit.publish("work", orders(headers=headers), "work.dlx")
         self.assert_quiet_and_delivered()
         self.assertEqual(self.rabbit.total("audit"), 0)
 
     def test_order_matters_to_a_single_active_consumer(self):
         ordered = {"x-single-active-consumer": True}
         self.rabbit.declare_dlq("work", self.dlq, source_arguments=ordered)
-        with self.failing():
-            self.rabbit.dead_letter("work", self.dlq, orders())
+        self.rabbit.dead_letter("work", self.dlq, orders())
         self.await_statistics()
         [warning] = warnings_in(self.plan_cause())
         self.assertEqual(warning["code"], "overtakes")

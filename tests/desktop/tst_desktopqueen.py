@@ -75,7 +75,7 @@ class QueenTest(MainJob):
         app.click("Redrive…", "push button", app.find("Message", "filler"))
         dialog = app.dialog("Republish message")
         app.find_text("may have rounded long numbers in 1 message", dialog)
-        self.assertNotRegex(app.texts(dialog), "byte for byte|still occurring")
+        self.assertNotRegex(app.texts(dialog), "byte for byte")
         self.confirm(dialog, re.compile("^Republish and "))
         self.card("1 republished")
 

@@ -6,7 +6,6 @@ import contextlib
 import itertools
 import json
 import os
-import time
 from collections import Counter
 from pathlib import Path
 
@@ -14,7 +13,7 @@ import confluent_kafka
 from kafka_server import Server
 from pydantic_orders import error_of
 from queen_tenant import Tenant
-from rabbit_vhost import Vhost, message, wait_for
+from rabbit_vhost import Vhost, message
 from unique_name import unique_name
 
 TIMED_OUT = "Carrier API timed out"
@@ -68,7 +67,6 @@ class Shop(contextlib.ExitStack):
         self.is_carrier_down = False
         self.deliveries = Counter()  # by order ID
         self.processed = []
-        self.failure_times = []
         self.start()
 
     def handle(self, text):
@@ -80,9 +78,7 @@ class Shop(contextlib.ExitStack):
             "order.packed": TIMED_OUT if self.is_carrier_down else None,
             "invoice.booked": LEDGER_CLOSED,
         }.get(payload["type"], UNSUPPORTED)
-        if error:
-            self.failure_times.append(int(time.time()))
-        else:
+        if not error:
             self.processed.append(payload)
         return error
 
@@ -92,7 +88,6 @@ class Shop(contextlib.ExitStack):
 
     def night(self, payloads_by_queue):
         """The carrier is down while these are consumed."""
-        self.failure_times = []
         for queue, payloads in payloads_by_queue.items():
             self.publish(queue, payloads)
         self.is_carrier_down = True
@@ -100,10 +95,7 @@ class Shop(contextlib.ExitStack):
         self.is_carrier_down = False
 
     def await_morning(self):
-        """Failures that took several seconds count as still occurring, until they are as old as that."""
-        first, last = self.failure_times[0], self.failure_times[-1]
-        if last - first >= 3:
-            wait_for(lambda: time.time() - last >= 2 * (last - first), "older failures")
+        """Waits until the broker shows the failures of the night."""
 
 
 class QueenShop(Shop):
@@ -165,7 +157,6 @@ class RabbitShop(Shop):
         for queue in self.queues:
             self.vhost.await_statistics(queue)
             self.vhost.await_statistics(self.dlq(queue))
-        super().await_morning()
 
     def dead(self, queue):
         return ids(map(json.loads, self.vhost.bodies(self.dlq(queue))))

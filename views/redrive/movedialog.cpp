@@ -38,7 +38,6 @@ MoveDialog::MoveDialog(const QString &queue, Session *session, QWidget *parent)
     , m_destination(new QComboBox(this))
     , m_count(wrappedLabel("moveCount"_L1, this))
     , m_expiry(wrappedLabel("moveExpiry"_L1, this))
-    , m_stillFailing(wrappedLabel("moveStillFailing"_L1, this))
     , m_irreversible(
           wrappedLabel("moveIrreversible"_L1, this,
                        tr("This cannot be undone. Messages that expire on arrival are not kept in the trash.")))
@@ -58,7 +57,6 @@ MoveDialog::MoveDialog(const QString &queue, Session *session, QWidget *parent)
     });
     connect(&session->loader(), &LetterLoader::changed, this, [this, before = session->loader().state()]() mutable {
         if (std::exchange(before, m_session->loader().state()) != m_session->loader().state()) {
-            warnOfRecentFailures();
             countExpiring();
             update();
         }
@@ -68,7 +66,6 @@ MoveDialog::MoveDialog(const QString &queue, Session *session, QWidget *parent)
     connect(session, &Session::permissionsChanged, this, &MoveDialog::update);
     connect(session, &Session::dataChanged, this, &MoveDialog::update);
     connect(session, &QObject::destroyed, this, &QDialog::reject);
-    warnOfRecentFailures();
     countExpiring();
     update();
     resize(560, sizeHint().height());
@@ -147,9 +144,8 @@ void MoveDialog::buildLayout()
         tr("The broker redrives all dead letters in %1 at its maximum rate.").arg(visible(m_queue)) + u' ' + limits());
     m_destination->setObjectName("moveDestination"_L1);
     m_destination->setItemDelegate(new VisibleDelegate(m_destination));
-    for (auto *label : {m_expiry, m_stillFailing, m_irreversible})
+    for (auto *label : {m_expiry, m_irreversible})
         setTextColour(label, colours::accent(colours::State::Warning, palette()));
-    m_stillFailing->hide();
     auto *form = new QFormLayout;
     form->addRow(tr("&Destination:"), m_destination);
     form->addRow(tr("Messages:"), m_count);
@@ -158,7 +154,6 @@ void MoveDialog::buildLayout()
     column->addWidget(what);
     column->addLayout(form);
     column->addWidget(m_expiry);
-    column->addWidget(m_stillFailing);
     column->addWidget(m_irreversible);
     auto *exportRow = new QHBoxLayout;
     exportRow->addWidget(m_export);
@@ -206,22 +201,6 @@ void MoveDialog::countExpiring()
     onWorker(count).then(this, [this, number, isWhole](const ExpiryCount &result) {
         if (number == m_counting)
             tellExpiring(result, isWhole);
-    });
-}
-
-void MoveDialog::warnOfRecentFailures()
-{
-    if (m_session->loader().query().queue != m_queue)
-        return;
-    onWorker([letters = m_session->letters().store().snapshot(), readAt = m_session->loader().startedAt(),
-              clock = m_session->brokerClock()] {
-        RecentFailures recent(readAt, clock);
-        recent.add(*letters);
-        return recent.latest();
-    }).then(this, [this](std::optional<EpochMs> at) {
-        showLine(m_stillFailing, at ? QString(u"⚠ "_s + sentences::stillFailing(*at)) : QString());
-        if (at)
-            growToFit(*this);
     });
 }
 

@@ -36,7 +36,6 @@ private:
     void addDestinations();
     void update();
     void countExpiring();
-    void warnOfRecentFailures();
     void tellExpiring(const ExpiryCount &count, bool isWhole);
     [[nodiscard]] static QString whyNotBack(const Session &session, const QString &queue);
     [[nodiscard]] QString limits() const;
@@ -46,7 +45,6 @@ private:
     QComboBox *m_destination;
     PlainLabel *m_count;
     PlainLabel *m_expiry;
-    PlainLabel *m_stillFailing;
     PlainLabel *m_irreversible;
     QPushButton *m_export;
     PlainLabel *m_whyNoExport;

@@ -11,7 +11,6 @@
 #include "plan/savedplan.h"
 
 #include <QLocale>
-#include <QDateTime>
 
 using namespace Qt::StringLiterals;
 
@@ -74,12 +73,6 @@ QString sideEffects(const RedriveCounts &counts, const QMap<QString, qsizetype> 
         parts.append(Tr::tr("%Ln message(s) may have arrived twice because of a concurrent redrive by someone else.",
                             nullptr, int(counts.possibleDuplicates)));
     return parts.join(u' ');
-}
-
-QString stillFailing(EpochMs latest)
-{
-    return Tr::tr("Messages are still failing (last seen: %1). Unless the cause is fixed, they will fail again.")
-        .arg(ago(latest, QDateTime::currentMSecsSinceEpoch()));
 }
 
 QString ofFinding(const Finding &finding)

@@ -22,9 +22,6 @@ namespace dlo::sentences {
 //! What a run did besides its letters; empty: nothing.
 [[nodiscard]] QString sideEffects(const RedriveCounts &counts, const QMap<QString, qsizetype> &alsoRemoved);
 
-//! For a redrive of a whole DLQ whose newest message failed at \a latest.
-[[nodiscard]] QString stillFailing(EpochMs latest);
-
 //! RedriveLanes::overtaken()
 [[nodiscard]] QString overtaken(qsizetype count);
 [[nodiscard]] QString canaryProgress(const std::optional<Verification> &status); //!< while the run waits for it

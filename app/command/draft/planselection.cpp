@@ -124,13 +124,11 @@ QCoro::Task<ExitCode> PlanSelection::read(CommandConnection *connection)
     stream.setObserver(std::bind_front(&PlanSelection::noteRead, this));
     if (choices.limit && listsOldestFirst(can) && ids.isEmpty() && !choices.onlyRepaired && !m_request.edited)
         m_filter.setLimit(*choices.limit);
-    const EpochMs startedAt = QDateTime::currentMSecsSinceEpoch();
     if (const ExitCode read = co_await readStream(&stream); read != ExitCode::Done)
         co_return read;
     if (m_keepsList)
         m_list = {.entries = std::make_shared<const EntryList>(std::move(m_listed)),
                   .coverage = stream.hasReadWholeList() ? LoadedList::Coverage::Queues : LoadedList::Coverage::None,
-                  .readAt = startedAt,
                   .isCurrent = true};
     if (const ExitCode checked = m_filter.checkCommas(choices.actionOn(can)); checked != ExitCode::Done)
         co_return checked;

@@ -86,7 +86,6 @@ private:
     bool m_skipsHandled = false; //!< a push does not
     std::vector<ConsumerGroup> m_dlqConsumers;
     Finding::Rows m_foreign;
-    bool m_aclsChecked = true;
     Findings m_found;
 };
 
@@ -99,7 +98,6 @@ QCoro::Task<Result<void>> KafkaPreview::addPush(PreviewedPush push)
         co_return fail(found.error());
     if (found->mayWrite == false)
         co_return fail({.kind = ErrorKind::Forbidden, .code = errors::topicDenied, .serverText = topic});
-    m_aclsChecked = m_aclsChecked && found->mayWrite.has_value();
     if (!m_sends.contains(topic)) {
         const auto config = co_await m_kafka->config(topic, Freshness::Fresh);
         m_sends[topic].config = config ? std::optional(*config) : std::nullopt;
@@ -241,11 +239,6 @@ QCoro::Task<Findings> KafkaPreview::finish(Pace /*pace*/)
             if (sends.restored < sends.records)
                 co_await describeGroups(topic, &sends, groups);
         }
-        m_found.add(
-            {finding::addsHeaders, 0, {u"x-dlo-redrive-id, x-dlo-redrives, x-dlo-redriven-from, x-dlo-redriven-at"_s}});
-        m_found.addIf(!m_aclsChecked,
-                      Finding(finding::permissionUnchecked)
-                          .because(tr("Sending needs the Write ACL, and resolving an unknown outcome needs Read.")));
     }
     const bool isShared = !m_kafka->ledgerTopic.isEmpty();
     const auto isRedrive = [](const auto &each) { return each.second.restored < each.second.records; };

@@ -110,8 +110,6 @@ QCoro::Task<Result<PlannedPush>> RabbitPreview::planWithPermission(const PushIte
                 mayWrite = co_await m_rabbit->mayWrite(exchange, QStringList(key.second));
             if (mayWrite)
                 m_targets->notePermission(scope, *mayWrite);
-            else
-                addUncheckedPermission(exchange);
             m_mayWrite.insert(key, mayWrite.value_or(true));
         }
         if (m_mayWrite.value(key))
@@ -128,17 +126,9 @@ QCoro::Task<> RabbitPreview::checkFurtherKeys()
         std::optional<bool> mayWrite = true;
         for (qsizetype first = 0; first < keys.size() && mayWrite == true; first += perCheck)
             mayWrite = co_await m_rabbit->mayWrite(exchange, keys.mid(first, perCheck));
-        if (!mayWrite)
-            addUncheckedPermission(exchange);
-        else if (!*mayWrite)
+        if (mayWrite == false)
             m_found.add({findings::routingKeyDenied, 0, {exchangeName(exchange)}});
     }
-}
-
-void RabbitPreview::addUncheckedPermission(const QString &exchange)
-{
-    m_found.add(Finding(finding::permissionUnchecked)
-                    .because(tr("Publishing needs write permission on “%1”.").arg(exchangeName(exchange))));
 }
 
 QCoro::Task<Result<void>> RabbitPreview::addPush(PreviewedPush push)
@@ -259,7 +249,7 @@ void RabbitPreview::countMessage(const PreviewedPush &push)
     const PushItem &item = push.item;
     const std::vector<Header> &original = push.original;
     m_large += item.payload.size() > defaultMaxBodyBytes ? 1 : 0;
-    ++(item.isRestore ? m_restored : m_redriven);
+    m_redriven += item.isRestore ? 0 : 1;
     m_hasAmqp10 = m_hasAmqp10 || isFromAmqp10(original);
     if (item.isRestore)
         return;
@@ -307,10 +297,6 @@ void RabbitPreview::describeMessages()
     doubtOrder(m_renewed > 0 && m_renewed < m_redriven,
                tr("A renewal or restore moved %Ln message(s) to the end of the DLQ.", nullptr, m_renewed));
     m_found.addCount(findings::sizeUnchecked, m_large);
-    m_found.addCount(finding::addsHeaders, m_redriven, {u"x-dlo-redrive-id, x-dlo-redrives"_s});
-    m_found.addIf(m_restored > 0,
-                  Finding(finding::addsHeaders, m_restored, {u"x-dlo-redrive-id"_s})
-                      .because(tr("The exchange and routing key are kept in x-dlo-* headers.")));
     m_found.addCount(findings::removesDeaths, std::ssize(m_changes[CopyChange::DeathsRemoved]));
     m_found.addCount(findings::removesOrigin, std::ssize(m_changes[CopyChange::OriginRemoved]));
     m_found.addCount(findings::expirationNotRestored, m_lostTtl);

@@ -48,7 +48,6 @@ private:
     QCoro::Task<> checkTimes(const PreviewedPush *push);
     void countRoute(Sends &sends, const PreviewedPush &push, const PlannedPush &plan);
     void countMessage(const PreviewedPush &push);
-    void addUncheckedPermission(const QString &exchange);
     void describeMessages();
     void describeRoute(const Sends &sends);
     void describeRoom(const Sends &sends);
@@ -66,7 +65,6 @@ private:
     std::map<QString, int> m_removals;
     std::map<CopyChange, Finding::Rows> m_changes;
     int m_redriven = 0;
-    int m_restored = 0;
     int m_large = 0;
     int m_lostTtl = 0;
     Finding::Rows m_expiredTasks;

@@ -14,7 +14,6 @@ void ContentCheck::add(const CheckedMessage &message)
 {
     if (!message.isSent())
         return;
-    ++m_sent;
     report().republished.add(message.message.content, message.queue());
     const bool isPlain = message.letter().protection == Protection::Plain;
     if (message.schema.isViolated.value() == Observed::Yes) {
@@ -62,8 +61,7 @@ void ContentCheck::checkEncryption(const CheckedMessage &message)
     const OutgoingMessage &content = message.message.content;
     const Protection protection = message.letter().protection;
     report().mayDecrypt |= message.mayBeDecrypted;
-    if (content.plainText)
-        ++(content.isSentDecrypted ? m_sentDecrypted : m_encryptedAgain);
+    m_sentDecrypted += content.plainText && content.isSentDecrypted ? 1 : 0;
     if (const auto &places = content.encryptedPlaces; message.isChanged)
         m_mixesEncryption |= std::exchange(m_encryptedPlaces, places).value_or(places) != places;
     // The broker has not decrypted it, so it moves the envelope itself (queen-http.md section 9).
@@ -80,18 +78,6 @@ void ContentCheck::addSample(const CheckedMessage &message)
     const SchemaContext schemas
         = RepublishRules::of(broker(), plan().ids).decoder().contextOf(message.letter(), message.queue());
     report().samples.push_back({message.verdict.letter, false, content.unedited, content.payload, schemas});
-}
-
-//! Where these are headers, the copy has them.
-void ContentCheck::describeLostProperties()
-{
-    if (can().deadLetterQueues || plan().action == RedriveAction::Push)
-        return;
-    const CopyRules &rules = plan().pushes() ? can().pushed : can().replayed;
-    if (rules.of(Trait::TraceId).fate == Fate::Lost)
-        findings().addCount(finding::traceIdLost, m_sent);
-    if (const Fate fate = rules.of(Trait::Producer).fate; fate == Fate::Lost || fate == Fate::New)
-        findings().addCount(finding::producerChanged, m_sent);
 }
 
 QCoro::Task<> ContentCheck::decodeSamples()
@@ -131,9 +117,7 @@ QCoro::Task<> ContentCheck::finish()
     findings().addIf(m_mixesEncryption, {finding::mixedEncryption, report().changed});
     findings().addCount(finding::schemaUnchecked, m_unvalidated);
     findings().addCount(finding::jsonReprinted, m_reprinted);
-    findings().addCount(finding::encryptedAgain, m_encryptedAgain);
     report().republished.describe(findings(), plan().copy.keepsRetryState);
-    describeLostProperties();
     if ((context().isDryRun || context().listed.isCurrent) && !report().samples.empty())
         co_await decodeSamples();
 }

@@ -23,7 +23,6 @@ private:
     void checkChange(const CheckedMessage &message);
     void checkEncryption(const CheckedMessage &message);
     void addSample(const CheckedMessage &message);
-    void describeLostProperties();
     QCoro::Task<> decodeSamples();
 
     Finding::Rows m_invalid;
@@ -38,12 +37,10 @@ private:
     QSet<FilledField> m_filled;
     QStringList m_filledTwice;
     std::optional<QSet<QString>> m_encryptedPlaces; //!< of the latest changed message
-    qsizetype m_sent = 0;
     qsizetype m_guessedSpellings = 0;
     bool m_mayMisspell = false;
     qsizetype m_reprinted = 0;
     qsizetype m_sentDecrypted = 0;
-    qsizetype m_encryptedAgain = 0;
     bool m_mixesEncryption = false;
 };
 

@@ -19,13 +19,9 @@ void DestinationCheck::add(const CheckedMessage &message)
     target.isElsewhere |= plan().action == RedriveAction::Push || message.queue() != letter.address.queue;
     target.plainTexts += message.isPlainText ? 1 : 0;
     target.hasMoved |= message.isPlainText && message.queue() != letter.home().queue;
-    if (!plan().copy.restores) {
-        m_moved += message.isMoved() && (!can().deadLetterQueues || !letter.sourceQueue.isEmpty()) ? 1 : 0;
-        m_restoresWithoutSource |= !plan().to && message.request.pushes() && context().isRestore(message);
-    }
+    m_restoresWithoutSource
+        |= !plan().copy.restores && !plan().to && message.request.pushes() && context().isRestore(message);
     m_withoutFailureData += message.message.content.losesFailureData ? 1 : 0;
-    for (const QString &name : message.message.content.addedHeaders)
-        ++m_addedHeaders[name];
 }
 
 QCoro::Task<QueueRole> DestinationCheck::roleOf(QString queue)
@@ -48,11 +44,8 @@ QCoro::Task<> DestinationCheck::checkRoles()
     for (const QString &dlq : std::as_const(m_dlqs))
         findings().addIf(co_await roleOf(dlq) != QueueRole::DeadLetter, finding::liveQueue);
     findings().addIf(m_restoresWithoutSource, finding::destinationIsOtherDlq);
-    for (const auto &lookup : ofDestinations) {
-        const QueueRole role = co_await lookup;
-        findings().addIf(role == QueueRole::DeadLetter, finding::destinationIsOtherDlq);
-        findings().addIf(role == QueueRole::Unknown && !plan().to, finding::destinationRoleUnchecked);
-    }
+    for (const auto &lookup : ofDestinations)
+        findings().addIf(co_await lookup == QueueRole::DeadLetter, finding::destinationIsOtherDlq);
 }
 
 void DestinationCheck::checkTarget(const QString &queue, const Target &target)
@@ -94,14 +87,7 @@ QCoro::Task<> DestinationCheck::finish()
         checkTarget(queue, target);
     if (!report().newQueues.isEmpty())
         findings().add({finding::newQueue, 0, {namelist::quoted(report().newQueues)}});
-    if (!m_addedHeaders.isEmpty())
-        findings().add(
-            Finding(finding::addsHeaders, std::ranges::max(m_addedHeaders), {m_addedHeaders.keys().join(u", ")})
-                .because(tr("They keep the source and the error.")));
     findings().addCount(finding::sourceNotKept, m_withoutFailureData);
-    findings().addCount(finding::otherDestination, m_moved);
-    findings().addIf(!m_targets.isEmpty() && can().deadLetterQueues && can().settlement == Settlement::Delete,
-                     finding::permissionUnchecked);
 }
 
 } // namespace dlo

@@ -33,8 +33,6 @@ private:
 
     QSet<QString> m_dlqs;
     QMap<QString, Target> m_targets;
-    QMap<QString, qsizetype> m_addedHeaders; //!< messages by name
-    qsizetype m_moved = 0;
     qsizetype m_withoutFailureData = 0;
     bool m_restoresWithoutSource = false;
 };

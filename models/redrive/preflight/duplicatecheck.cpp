@@ -11,9 +11,6 @@ namespace dlo {
 
 void DuplicateCheck::add(const CheckedMessage &message)
 {
-    if (!message.isSent())
-        return;
-    ++m_sent;
     if (plan().action != RedriveAction::Republish || !message.isKnown || !broker())
         return;
     if (const auto twins = broker()->twinsOf(message.verdict.letter); twins && twins->count > 1)
@@ -21,7 +18,7 @@ void DuplicateCheck::add(const CheckedMessage &message)
 }
 
 //! Identical messages are renumbered, so only their count shows that a broker crash has brought some back.
-QCoro::Task<> DuplicateCheck::findReturnedTwins()
+QCoro::Task<> DuplicateCheck::finish()
 {
     const auto countOf = [this](const LetterKey &key) {
         return broker() ? broker()->twinsOf(key).value_or(Broker::Twins()).count : 0;
@@ -36,14 +33,6 @@ QCoro::Task<> DuplicateCheck::findReturnedTwins()
         if (!removed || (!removed->empty() && std::ranges::none_of(*removed, accountsForAll)))
             co_return findings().add(finding::identicalSent);
     }
-}
-
-QCoro::Task<> DuplicateCheck::finish()
-{
-    // Our own pushes carry an ID that the broker knows again; its own old replay does not (queen-http.md 3.1).
-    if (plan().action == RedriveAction::Replay && can().replay == ReplayKind::PushThenDelete)
-        findings().addCount(finding::mayDuplicate, m_sent);
-    co_await findReturnedTwins();
 }
 
 } // namespace dlo

@@ -7,7 +7,7 @@
 
 namespace dlo {
 
-//! Whether a lost response or a broker crash can deliver a message twice.
+//! Whether a broker crash can deliver a message twice.
 class DuplicateCheck final : public PreflightCheck
 {
 public:
@@ -17,10 +17,7 @@ public:
     QCoro::Task<> finish() override;
 
 private:
-    QCoro::Task<> findReturnedTwins();
-
     QHash<QString, LetterKey> m_twins; //!< one of each set of identical messages, by Broker::Twins::content
-    qsizetype m_sent = 0;
 };
 
 } // namespace dlo

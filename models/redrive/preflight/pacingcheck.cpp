@@ -42,7 +42,6 @@ QCoro::Task<> PacingCheck::finish()
 QCoro::Task<> PacingCheck::checkConsumers()
 {
     constexpr int mostChecked = 20;
-    findings().addIf(removesLetter(plan().action, plan().removeOriginal), finding::resendsFailures);
     const auto reader = broker() ? broker()->progressReader() : nullptr;
     for (const auto &[queue, copies] : m_destinations | std::views::take(mostChecked)) {
         ConsumerBacklog backlog{.status = ConsumerProgress::Status::NoCounts};

@@ -18,7 +18,6 @@
 #include "redrive/preflight/pacingcheck.h"
 #include "redrive/preflight/foreigncopycheck.h"
 #include "redrive/preflight/frameworkcheck.h"
-#include "redrive/preflight/interruptioncheck.h"
 #include "redrive/preflight/consumergroupcheck.h"
 #include "redrive/preflight/contentcheck.h"
 #include "redrive/preflight/destinationcheck.h"
@@ -338,7 +337,7 @@ QCoro::Task<bool> Preflight::prepare()
     });
     m_checks = makeChecks<OrderCheck, DestinationCheck, ConsumerGroupCheck, BlockageCheck, ContentCheck, FrameworkCheck,
                           DuplicateCheck, EventCheck, RepeatedChangeCheck, RemovalCheck, SideEffectCheck,
-                          RepeatFailureCheck, PacingCheck, InterruptionCheck, BrokerCheck>(*m_context);
+                          RepeatFailureCheck, PacingCheck, BrokerCheck>(*m_context);
     m_foreignCopies = std::make_shared<ForeignCopyCheck>(*m_context);
     m_checks.push_back(m_foreignCopies);
     if (!presence->hasSelection()) {
@@ -597,8 +596,6 @@ QCoro::Task<bool> Preflight::askDestination(CheckedMessage *message)
     const auto accepted = co_await broker()->accepts(to, message->message.bytes);
     if (!self || !isRunning())
         co_return false;
-    if (accepted && broker() && broker()->lookupErrors().contains(broker()->canonicalName(to.queue).value_or(to.queue)))
-        m_context->report.findings.add(finding::destinationUnreadable);
     if (accepted)
         m_accepted.insert({to.queue, to.partition}, message->message.bytes);
     else

@@ -34,8 +34,6 @@ struct LoadedList
 
     std::shared_ptr<const EntryList> entries = nullptr;
     Coverage coverage = Coverage::None;
-    EpochMs readAt = 0; //!< 0: unknown
-    bool hasGrown = false; //!< the DLQ has new messages that the list lacks
     bool isCurrent = false; //!< it was read for this plan a moment ago, so even a dry run need not read again
 };
 

@@ -64,7 +64,6 @@ struct PresenceCheck::Pass
     void keep(const DeadLetter &row, const LetterKey &key)
     {
         constexpr size_t mostNewLetters = 2000;
-        recent.add(row);
         if (broker && broker->info().capabilities.reading != ReadEffect::None && newLetters.size() < mostNewLetters
             && (!row.enqueuedAt || broker->clock().toLocal(*row.enqueuedAt) >= begun - RecentRedrives::periodMs)
             && !selection->contains(key))
@@ -112,7 +111,6 @@ struct PresenceCheck::Pass
     QPointer<Broker> broker = nullptr;
     DlqScan scan;
     EpochMs begun = 0;
-    RecentFailures recent;
     std::vector<DeadLetter> newLetters = {};
     std::shared_ptr<OvertakeCheck> order = std::make_shared<OvertakeCheck>();
     bool isReading = false;
@@ -179,7 +177,6 @@ PresenceCheck::PassPtr PresenceCheck::begin(const QPointer<Broker> &broker, Lett
         *pass->order = OvertakeCheck(RedriveLanes::orderOf(broker->info().capabilities), m_places);
     pass->clock = m_clock;
     pass->begun = m_clock();
-    pass->recent = RecentFailures(pass->begun, clockOf(broker));
     return pass;
 }
 
@@ -236,15 +233,6 @@ QCoro::Task<void> PresenceCheck::nextPage(PassPtr pass)
     if (!pass->isReading)
         readOn(pass);
     co_await *wakeup;
-}
-
-std::vector<RecentFailures> PresenceCheck::recentFailures() const
-{
-    std::vector<RecentFailures> byQueue;
-    byQueue.reserve(std::size_t(m_whole.size()));
-    for (const PassPtr &pass : m_whole)
-        byQueue.push_back(pass->recent);
-    return byQueue;
 }
 
 std::vector<DeadLetter> PresenceCheck::newLetters() const

@@ -5,7 +5,6 @@
 
 #include "brokers/broker.h"
 #include "redrive/selection.h"
-#include "redrive/preflight/recentfailures.h"
 #include "redrive/preflight/overtakecheck.h"
 
 #include <QCoroTask>
@@ -71,10 +70,8 @@ public:
     //! What lookUp() would say at once; nothing when it would have to read.
     [[nodiscard]] std::optional<LetterLookup> lookedUp(const QPointer<Broker> &broker, const DeadLetter &letter,
                                                        std::chrono::milliseconds maxAge) const;
-    //! Among all rows that lookUp() has read for the selection.
-    [[nodiscard]] std::vector<RecentFailures> recentFailures() const;
-    //! Those of the same rows that are not selected and were enqueued lately, where another read would have side
-    //! effects.
+    [[nodiscard]] bool hasReadQueues() const { return !m_whole.isEmpty(); } //!< in lookUp(), for the selection
+    //! Those of their rows that are not selected and were enqueued lately, where another read would have side effects.
     [[nodiscard]] std::vector<DeadLetter> newLetters() const;
     //! Of the same rows, one for each queue that was read.
     [[nodiscard]] std::vector<std::shared_ptr<const OvertakeCheck>> overtakeChecks() const;

@@ -121,7 +121,7 @@ struct CauseOutcomes
 {
     EpochMs failedAt = 0;
     EpochMs heldAt = 0;
-    std::map<RedriveId, EpochMs> undecided;
+    std::set<RedriveId> undecided;
 
     CauseOutcomes(const DestinationHistory &history, const RedrivenCause &cause)
     {
@@ -150,7 +150,7 @@ struct CauseOutcomes
             if (tally.failed * heldPerException > tally.heldUnchanged)
                 failedAt = std::max(failedAt, tally.sentAt);
             else if (tally.open > 0)
-                undecided.emplace(redrive, tally.sentAt);
+                undecided.insert(redrive);
             else if (tally.failed == 0 && tally.heldUnchanged > 0)
                 heldAt = std::max(heldAt, tally.sentAt);
         }
@@ -190,10 +190,7 @@ void judgeUnchanged(RecentRedrives &found, const RecentRedrives::Query &query, c
         } else if (last.failedAt > last.heldAt) {
             found.ofFailedCause.push_back(row);
         } else {
-            for (const auto &[redrive, sentAt] : last.undecided) {
-                found.undecided.insert(redrive);
-                found.lastUndecidedAt = std::max(found.lastUndecidedAt, sentAt);
-            }
+            found.undecided.insert(last.undecided.begin(), last.undecided.end());
         }
     }
 }

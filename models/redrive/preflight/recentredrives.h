@@ -35,7 +35,6 @@ struct RecentRedrives
     Finding::Rows failedAgain = {};
     Finding::Rows ofFailedCause = {}; //!< other messages, whose cause has failed again
     std::set<RedriveId> undecided = {}; //!< redrives of the causes of the rest that have not held or failed yet
-    EpochMs lastUndecidedAt = 0; //!< when the last of those was sent
 
     //! Without a readable \a journal, only what the messages say about themselves counts. GUI thread.
     static QCoro::Task<RecentRedrives> read(QPointer<Journal> journal, Query query);

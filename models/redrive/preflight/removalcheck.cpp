@@ -59,17 +59,6 @@ QCoro::Task<> RemovalCheck::finish()
                                        nullptr, int(lost))));
     if (preconditions::reach(can(), plan().action, plan().removeOriginal) == RemovalReach::LiveMessage)
         findings().addCount(finding::liveMessage, m_processed);
-    const bool removes = m_processed > 0 && removesLetter(plan().action, plan().removeOriginal);
-    // What else an acknowledgement costs depends on the queue: the broker's preview says it.
-    findings().addIf(removes && can().deadLetterQueues && can().settlement == Settlement::Delete,
-                     finding::receivesOthers);
-    const bool hasTwoSteps
-        = plan().action == RedriveAction::Replay ? can().replay == ReplayKind::PushThenDelete : plan().pushes();
-    findings().addIf(removes && hasTwoSteps,
-                     Finding(finding::notAtomic)
-                         .because(report().settlement == Settlement::MarkHandled
-                                      ? tr("Then the original is marked as redriven. It stays on the broker.")
-                                      : tr("Then the original is deleted. If that fails, it stays in the DLQ.")));
     co_return;
 }
 

@@ -9,36 +9,16 @@
 #include "brokers/progress/failurequeues.h"
 #include "verification/verifier.h"
 
-#include <QCoroFuture>
-#include <QtConcurrentRun>
-
 #include <algorithm>
 
 namespace dlo {
 
-RepeatFailureCheck::RepeatFailureCheck(PreflightContext &shared)
-    : PreflightCheck(shared)
-{
-    const bool isListed = shared.listed.entries && shared.listed.coverage != LoadedList::Coverage::None;
-    const EpochMs readAt = isListed ? shared.listed.readAt : plan().madeAt;
-    m_planned = RecentFailures(readAt > 0 ? readAt : QDateTime::currentMSecsSinceEpoch(), clockOf(broker()));
-    if (shared.usesLoadedList() && plan().action != RedriveAction::Remove && !plan().payload) {
-        // Fills the caches for findOccurringCauses() beside the other checks.
-        std::ignore
-            = QtConcurrent::run([recent = m_planned, listed = shared.listed.entries] mutable { recent.add(*listed); });
-    }
-}
-
 void RepeatFailureCheck::add(const CheckedMessage &message)
 {
     constexpr int loopingRedrives = 3;
-    if (!message.isSent())
+    if (!message.isSent() || context().isRestore(message))
         return;
     const DeadLetter &letter = message.letter();
-    if (context().listed.coverage == LoadedList::Coverage::None)
-        m_planned.add(letter);
-    if (context().isRestore(message))
-        return;
     const int redrives = context().redrivesOf(message);
     if (redrives >= loopingRedrives)
         m_looping.push_back(message.row);
@@ -50,8 +30,6 @@ void RepeatFailureCheck::add(const CheckedMessage &message)
     m_recent.unchanged[message.queue()].push_back(message.row);
     if (redrives > 0)
         m_recent.redriven.insert(message.row);
-    if (message.queue() == letter.home().queue || (can().deadLetterQueues && letter.sourceQueue.isEmpty()))
-        m_unchanged.push_back(message.row);
 }
 
 //! Records their repeat failures in the journal, as far as that needs no read with side effects.
@@ -85,7 +63,7 @@ QCoro::Task<> RepeatFailureCheck::searchForCopies(std::set<RedriveId> redrives)
     const auto presence = context().readings->presence;
     const std::vector<DeadLetter> letters = presence->newLetters();
     co_await verifier.search(&letters);
-    context().readings->hasSearchedForCopies = !presence->recentFailures().empty();
+    context().readings->hasSearchedForCopies = presence->hasReadQueues();
 }
 
 QCoro::Task<> RepeatFailureCheck::checkRecentRedrives()
@@ -100,45 +78,6 @@ QCoro::Task<> RepeatFailureCheck::checkRecentRedrives()
         recent = co_await RecentRedrives::read(context().journal, m_recent);
     }
     recent.describe(findings());
-    if (recent.undecided.empty() || context().readings->hasSearchedForCopies)
-        co_return;
-    const bool hasGrown = context().listed.hasGrown;
-    findings().addIf(hasGrown || m_planned.readAt() < recent.lastUndecidedAt || plan().letters.foundAt(),
-                     Finding(finding::trialUnchecked)
-                         .because(hasGrown                       ? tr("The DLQ has new messages.")
-                                      : plan().letters.foundAt() ? QString()
-                                                                 : tr("The DLQ has not been read since."))
-                         .advisesIf(hasGrown));
-}
-
-QCoro::Task<> RepeatFailureCheck::findOccurringCauses()
-{
-    constexpr EpochMs longestCurrent = 60'000; // the cause may have been fixed since an older read
-    auto reads = context().readings->presence->recentFailures();
-    const bool isRead = !reads.empty();
-    const auto listed = isRead ? nullptr : context().listed.entries;
-    if (!isRead)
-        reads.push_back(std::move(m_planned));
-    auto searching = QtConcurrent::run([this, &reads, listed] {
-        if (listed)
-            reads.front().add(*listed);
-        std::erase_if(reads, [](RecentFailures &read) { return !read.latest(); });
-        std::ranges::sort(m_unchanged); // the order in memory
-        std::erase_if(m_unchanged, [&](quint32 row) {
-            return std::ranges::none_of(reads, [&](RecentFailures &read) {
-                return plan().letters.visit(row, [&read](const auto &letter) { return read.isOccurring(letter); });
-            });
-        });
-    });
-    co_await qCoro(searching).waitForFinished();
-    if (m_unchanged.empty())
-        co_return;
-    const bool isCurrent = context().startedAt - reads.front().readAt() <= longestCurrent;
-    // The gaps between search results are longer than those between all failures, so they prove too little.
-    const bool isSample = !isRead && plan().letters.foundAt();
-    findings().add(Finding::about(finding::stillOccurring, std::move(m_unchanged))
-                       .because(isCurrent ? QString() : tr("That was so when the DLQ was last read."))
-                       .advisesIf(isCurrent && !isSample && !plan().pace.canary && !plan().pace.isPaced));
 }
 
 QCoro::Task<> RepeatFailureCheck::checkWayBack(QString queue, bool needsPolicy)
@@ -175,8 +114,6 @@ QCoro::Task<> RepeatFailureCheck::finish()
         co_await checkWayBack(queue, needsPolicy);
     if (!m_recent.unchanged.isEmpty())
         co_await checkRecentRedrives();
-    if (!m_unchanged.empty())
-        co_await findOccurringCauses();
 }
 
 } // namespace dlo

@@ -15,7 +15,7 @@ class RepeatFailureCheck final : public PreflightCheck
 {
     Q_DECLARE_TR_FUNCTIONS(RepeatFailureCheck)
 public:
-    explicit RepeatFailureCheck(PreflightContext &shared);
+    using PreflightCheck::PreflightCheck;
 
     void add(const CheckedMessage &message) override;
     QCoro::Task<> finish() override;
@@ -23,13 +23,10 @@ public:
 private:
     QCoro::Task<> checkRecentRedrives();
     QCoro::Task<> searchForCopies(std::set<RedriveId> redrives);
-    QCoro::Task<> findOccurringCauses();
     QCoro::Task<> checkWayBack(QString queue, bool needsPolicy);
 
     Finding::Rows m_looping;
-    Finding::Rows m_unchanged; //!< that go back to where they failed
     RecentRedrives::Query m_recent;
-    RecentFailures m_planned; //!< for when the DLQ is not read
     //! By destination: the broker dead-lettered one of its messages, so its consumer does not move failures itself.
     QMap<QString, bool> m_needsPolicy;
     QSet<QString> m_dropping; //!< the destinations of messages with CheckedMessage::dropsSecondFailure

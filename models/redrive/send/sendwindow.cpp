@@ -32,15 +32,6 @@ void SendWindow::setBroker(const Capabilities &can, RedriveAction action)
     m_limit.setBroker(can, action);
 }
 
-int SendWindow::mostUnknown(const RunOptions &pace, const Capabilities &can, RedriveAction action)
-{
-    SendWindow window;
-    window.m_limit = {pace.concurrency, pace.isAutomatic};
-    window.setBroker(can, action);
-    window.m_limit = {window.m_limit.ceiling(), false};
-    return window.concurrency() + (window.isResolvedManually() ? 0 : window.batchSize());
-}
-
 void SendWindow::close()
 {
     constexpr int unlimited = 1'000'000; // the originals of accepted copies are removed at once

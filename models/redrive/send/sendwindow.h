@@ -39,8 +39,6 @@ public:
     [[nodiscard]] std::optional<int> deleteConcurrency() const { return m_limit.deletes(); }
     [[nodiscard]] int batchSize() const { return concurrency() * (m_mode == RecoveryMode::OneScan ? 4 : 1); }
     [[nodiscard]] bool isResolvedManually() const { return m_mode == RecoveryMode::Manual; }
-    //! How many outcomes a crash can leave unknown in a run with these settings.
-    [[nodiscard]] static int mostUnknown(const RunOptions &pace, const Capabilities &can, RedriveAction action);
     //! How many more messages may be journalled for sending, besides \a journalled unsent ones.
     [[nodiscard]] int room(int journalled, int inFlight) const;
     //! Whether the rate limit lets a message go soon after \a journalled others.

@@ -5,7 +5,6 @@
 
 #include "journal/entries/journalrow.h"
 #include "letters/search/lettersearch.h"
-#include "redrive/preflight/recentfailures.h"
 #include "support/fakebroker.h"
 #include "verification/verifier.h"
 
@@ -145,16 +144,6 @@ private Q_SLOTS:
             QVERIFY2(matches(time), qPrintable(time));
         for (const QString &time : {u"1min"_s, u">5min"_s, u">2h"_s, u"2h..5min"_s})
             QVERIFY2(!matches(time), qPrintable(time));
-    }
-
-    void stillOccurring()
-    {
-        for (const EpochMs pause : {EpochMs(0), 5 * minute}) {
-            RecentFailures recent(QDateTime::currentMSecsSinceEpoch(), m_broker->clock());
-            for (int number = 0; number < 5; ++number)
-                recent.add(failedAgo(number, pause + number * minute));
-            QCOMPARE(recent.latest().has_value(), pause == 0);
-        }
     }
 };
 

@@ -69,15 +69,6 @@ private Q_SLOTS:
             limit.noteResponse(2s, std::nullopt);
         QCOMPARE(limit.messages(), 65);
     }
-
-    void boundsTheUnknownOutcomes()
-    {
-        Capabilities can = batching();
-        QCOMPARE(SendWindow::mostUnknown({.concurrency = 4}, can, RedriveAction::Republish), 4);
-        QCOMPARE(SendWindow::mostUnknown({.isAutomatic = true}, can, RedriveAction::Republish), 128);
-        can.pushed.isFindable = true;
-        QCOMPARE(SendWindow::mostUnknown({.concurrency = 8}, can, RedriveAction::Republish), 40);
-    }
 };
 
 QTEST_GUILESS_MAIN(ConcurrencyLimitTest)

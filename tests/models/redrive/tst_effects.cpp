@@ -81,22 +81,18 @@ void EffectsTest::effects_data()
     const auto plain = Protection::Plain;
     const auto opened = Protection::DecryptedByBroker;
 
-    QTest::newRow("1.4 replay") << Pg14 << replay << true << home << plain
-                                << copy + Effects{u"not-atomic"_s, u"may-duplicate"_s};
+    QTest::newRow("1.4 replay") << Pg14 << replay << true << home << plain << copy;
     QTest::newRow("1.6 replay") << Pg16 << replay << true << home << plain << copy;
     QTest::newRow("2.x replay") << Raft2 << replay << true << home << plain << copy;
     QTest::newRow("1.6 replay of an encrypted one") << Pg16 << replay << true << home << opened << copy;
-    QTest::newRow("1.6 replay elsewhere")
-        << Pg16 << replay << true << elsewhere << plain << copy + Effects{u"other-destination"_s};
+    QTest::newRow("1.6 replay elsewhere") << Pg16 << replay << true << elsewhere << plain << copy;
     QTest::newRow("1.6 replay of an encrypted one elsewhere")
-        << Pg16 << replay << true << elsewhere << opened << copy + Effects{u"other-destination"_s, u"plain-text"_s};
-    QTest::newRow("1.6 replay to a new queue")
-        << Pg16 << replay << true << other << plain << copy + Effects{u"other-destination"_s};
-    QTest::newRow("1.6 republish") << Pg16 << republish << true << home << plain << copy + Effects{u"not-atomic"_s};
+        << Pg16 << replay << true << elsewhere << opened << copy + Effects{u"plain-text"_s};
+    QTest::newRow("1.6 replay to a new queue") << Pg16 << replay << true << other << plain << copy;
+    QTest::newRow("1.6 republish") << Pg16 << republish << true << home << plain << copy;
     QTest::newRow("1.6 republish of an encrypted one")
-        << Pg16 << republish << true << home << opened << copy + Effects{u"not-atomic"_s, u"plain-text"_s};
-    QTest::newRow("1.6 republish of an envelope")
-        << Pg16 << republish << true << home << Protection::Envelope << copy + Effects{u"not-atomic"_s};
+        << Pg16 << republish << true << home << opened << copy + Effects{u"plain-text"_s};
+    QTest::newRow("1.6 republish of an envelope") << Pg16 << republish << true << home << Protection::Envelope << copy;
     QTest::newRow("0.15 push of what was opened here")
         << Cpp015 << republish << false << home << Protection::DecryptedHere << copy + Effects{u"plain-text"_s};
     QTest::newRow("1.6 replay of what was opened here")
@@ -106,7 +102,7 @@ void EffectsTest::effects_data()
     QTest::newRow("1.6 push a copy") << Pg16 << republish << false << home << plain << copy;
     QTest::newRow("1.6 put back") << Pg16 << RedriveAction::Push << true << home << plain << copy;
     QTest::newRow("0.15 republish") << Cpp015 << republish << true << home << plain
-                                    << copy + Effects{u"not-atomic"_s, u"live-message"_s};
+                                    << copy + Effects{u"live-message"_s};
     QTest::newRow("0.15 push a copy") << Cpp015 << republish << false << home << plain << copy;
     QTest::newRow("0.15 delete") << Cpp015 << removal << true << home << plain << Effects{u"live-message"_s};
     QTest::newRow("1.6 delete") << Pg16 << removal << true << home << plain << Effects{};

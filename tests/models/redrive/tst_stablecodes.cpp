@@ -60,13 +60,13 @@ private Q_SLOTS:
         QCOMPARE(
             codes.join(u' ').toLatin1(),
             "account-unchecked all-groups already-consumed default-destination destination-is-other-dlq "
-            "destination-role-unchecked destination-unchecked destination-unreadable encrypted-again "
+            "destination-unchecked "
             "fills-one-value irreversible json-reprinted keeps-retry-state live-message live-queue "
-            "mapping-finds-nothing may-duplicate may-overtake mixed-encryption moves-envelope new-queue "
-            "not-atomic numbers-may-be-rounded order-after-redrive order-unchecked other-destination "
-            "other-messages overtakes permission-unchecked plain-text presence-unchecked receives-others "
+            "mapping-finds-nothing may-overtake mixed-encryption moves-envelope new-queue "
+            "numbers-may-be-rounded order-after-redrive order-unchecked "
+            "other-messages overtakes plain-text presence-unchecked "
             "removal-deferred resets-retry-state schema-unchecked sent-decrypted server-redrive-unchecked side-effects "
-            "side-effects-unchecked source-not-kept still-occurring strips-headers unknown-fields unordered unwrapped "
+            "side-effects-unchecked source-not-kept strips-headers unknown-fields unordered unwrapped "
             "violates-schema");
     }
 };

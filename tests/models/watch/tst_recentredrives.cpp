@@ -29,7 +29,7 @@ class RecentRedrivesTest : public QObject, protected WatchFixture
         if (preflight.report().counts.of(RowState::Done) != std::ssize(preflight.plan().letters))
             return u"not ready"_s;
         QStringList found;
-        for (const auto *type : {&finding::failedAgain, &finding::causeFailedAgain, &finding::trialUnchecked}) {
+        for (const auto *type : {&finding::failedAgain, &finding::causeFailedAgain}) {
             if (const Finding *each = preflight.report().findings.find(*type))
                 found += each->isNote() ? each->code() : u"%1:%2"_s.arg(each->code()).arg(each->count());
         }
@@ -143,36 +143,12 @@ private Q_SLOTS:
         QCOMPARE(m_fake->pages.count(), 1);
     }
 
-    void aSessionWarnsOnceItsDlqHasGrown()
-    {
-        begin(fast);
-        m_watch.reset();
-        giveReadsSideEffects(Settlement::Acknowledge);
-        open({m_all[1]});
-        m_session->loader().load({.queue = u"orders"_s});
-        QTRY_VERIFY(m_session->loader().tellsAll());
-        m_broker->setInfo(m_fake->info());
-        sendTrial();
-        const auto warns = [this] {
-            const std::unique_ptr<Preflight> preflight(
-                m_session->runs().makePreflight({.letters = {m_all[1]}}, nullptr));
-            QCoro::waitFor(preflight->runToEnd());
-            return preflight->report().findings.warnsOf(finding::trialUnchecked);
-        };
-        QVERIFY(!warns());
-        m_broker->setLetters({m_copy, m_all[1]});
-        m_session->depth().setInterval(std::chrono::milliseconds(100));
-        QTRY_VERIFY(m_session->counts().isListOutdated());
-        QVERIFY(warns());
-    }
-
-    void saysWhenItCannotLook()
+    void looksOnlyAtTheLoadedListWhereAReadTakesTheQueue()
     {
         giveReadsSideEffects(Settlement::Acknowledge);
         sendTrial();
         const RedrivePlan plan{.letters = {m_all[1]}, .madeAt = 1};
-        QCOMPARE(review(plan), u"trial-unchecked"_s);
-        QCOMPARE(review(plan, {.hasGrown = true}), u"trial-unchecked:0"_s);
+        QCOMPARE(review(plan), QString());
         QCOMPARE(review(plan, {std::make_shared<const EntryList>(LetterEntry::ofAll(m_all))}),
                  u"cause-failed-again:1"_s);
         QCOMPARE(m_fake->pages.count(), 0);

@@ -185,10 +185,6 @@ private Q_SLOTS:
         letters[1].enqueuedAt = QDateTime::currentMSecsSinceEpoch();
         letters[2].enqueuedAt = std::nullopt;
         letters[3].enqueuedAt = letters[1].enqueuedAt;
-        for (EpochMs at = QDateTime::currentMSecsSinceEpoch(); auto &letter : letters) {
-            letter.error = u"timed out"_s;
-            letter.failedAt = std::exchange(at, at - 60'000);
-        }
         broker().setLetters(letters);
         broker().setQueues({{.name = u"orders"_s, .fifo = false, .retentionSeconds = 3600},
                             {.name = u"orders-dead"_s, .sources = {u"orders"_s}, .fifo = false}});
@@ -200,7 +196,6 @@ private Q_SLOTS:
         action()->trigger();
         QTRY_VERIFY(text("moveExpiry").contains(u"1 message of 4 listed"_s));
         QVERIFY(text("moveExpiry").contains(u"could not be checked for 1 message"_s));
-        QTRY_VERIFY(text("moveStillFailing").contains(u"still failing"_s));
         const auto *move = m_fixture->find<QPushButton>("moveConfirm");
         QVERIFY(!move->isEnabled());
         m_fixture->find<QCheckBox>("moveAcceptLoss")->click();

@@ -138,8 +138,8 @@ private Q_SLOTS:
         m_server->declareQueue(u"other"_s);
         const auto plan = planFor(u"dlq"_s);
         const auto notes = preview(plan);
-        for (const auto &code : {u"cc-moved"_s, u"adds-headers"_s, u"removes-deaths"_s, u"expiration-not-restored"_s,
-                                 u"exchange-changed"_s})
+        for (const auto &code :
+             {u"cc-moved"_s, u"removes-deaths"_s, u"expiration-not-restored"_s, u"exchange-changed"_s})
             QVERIFY2(notes.contains(code), qPrintable(code));
         QCOMPARE(m_server->ready(u"work"_s), 0);
         run(plan, 1);
