@@ -71,6 +71,9 @@ dlo_add_library(NAME brokers ROOT ${PROJECT_SOURCE_DIR}/models
         queen/queenpaths.cpp queen/queenpaths.h
         queen/queenpreview.cpp
         queen/queenpreview.h
+        queen/queenpopper.cpp queen/queenpopper.h
+        queen/queentemporarygroup.cpp queen/queentemporarygroup.h
+        storedpayloads.cpp storedpayloads.h
         queen/queenprobe.cpp queen/queenprobe.h
         queen/queenpush.cpp queen/queenpush.h
         queen/queenpusher.cpp queen/queenpusher.h

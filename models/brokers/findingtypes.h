@@ -209,14 +209,12 @@ inline constexpr FindingType numbersMayBeRounded{
     .code = "numbers-may-be-rounded",
     .level = FindingLevel::Harm,
     .array = FindingArray::Effects,
-    .text = QT_TRANSLATE_N_NOOP("Finding", "The broker may have rounded long numbers in %Ln message(s)."),
-    .remedy = QT_TRANSLATE_NOOP("Finding", "If exact values matter, check them with the producer.")};
-inline constexpr FindingType jsonReprinted{
-    .code = "json-reprinted",
-    .level = FindingLevel::Note,
-    .array = FindingArray::Effects,
-    .text
-    = QT_TRANSLATE_NOOP("Finding", "The broker reprints JSON: keys are sorted, and decimals keep about 15 digits.")};
+    .text = QT_TRANSLATE_N_NOOP(
+        "Finding",
+        "The broker may have rounded long numbers in %Ln message(s), and their exact values cannot be read."),
+    .remedy = QT_TRANSLATE_NOOP(
+        "Finding",
+        "Reading them needs an admin credential and the original message. Otherwise, check them with the producer.")};
 inline constexpr FindingType mappingFindsNothing{
     .code = "mapping-finds-nothing",
     .level = FindingLevel::Harm,
@@ -532,7 +530,6 @@ inline constexpr std::array all{&liveQueue,
                                 &fillsOneValue,
                                 &unknownFields,
                                 &numbersMayBeRounded,
-                                &jsonReprinted,
                                 &mappingFindsNothing,
                                 &unmappedFailure,
                                 &keyRestored,

@@ -39,6 +39,8 @@ dlo_add_library(NAME content ROOT ${PROJECT_SOURCE_DIR}/models
         jsondecimal.h
         jsonequal.cpp
         jsonequal.h
+        storedjson.cpp
+        storedjson.h
         jsonpath/evaluation.cpp
         jsonpath/evaluation.h
         jsonpath/iregexp.cpp

@@ -7,9 +7,12 @@
 
 namespace dlo {
 
-/*! Whether \a json, as a parser with 64-bit integers and doubles has printed it, has a number near the limit of a
-    double's precision: one with a fraction or exponent, and 14 or more digits or an extreme magnitude. A shorter number
-    can also result from rounding (1.000000000000000001), but nothing shows that. Any thread. */
+// Both are about JSON as a parser with 64-bit integers and doubles has printed it. Any thread.
+
+//! Whether \a json has a number other than a 64-bit integer. Any such number can be the result of rounding:
+//! 1.000000000000000001 is printed as 1.0.
+[[nodiscard]] bool hasInexactNumbers(QByteArrayView json);
+//! Whether one of those shows signs of it: 14 to 17 digits, or an extreme magnitude. No double is printed with more.
 [[nodiscard]] bool mayHaveRoundedNumbers(QByteArrayView json);
 
 } // namespace dlo

@@ -25,6 +25,8 @@ namespace dlo::platform {
 void detachFromTerminal(QProcess &process);
 //! Kills a detached \a process and the processes that it started.
 void killDetached(QProcess &process);
+//! Also true if that cannot be found out.
+[[nodiscard]] bool isProcessRunning(int id);
 
 //! The words of \a command by the system's rules. Nothing where that is left to a POSIX shell.
 [[nodiscard]] std::optional<QStringList> splitNativeCommand(const QString &command);

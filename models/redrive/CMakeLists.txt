@@ -126,6 +126,8 @@ dlo_add_library(NAME redrive ROOT ${PROJECT_SOURCE_DIR}/models
         send/sendwindow.h
         send/settlementprotocol.cpp
         send/settlementprotocol.h
+        send/storedbytes.cpp send/storedbytes.h
+        preflight/roundingcheck.cpp preflight/roundingcheck.h
         send/transactionchain.cpp send/transactionchain.h
         transactionproof.cpp transactionproof.h
         copylookup.cpp copylookup.h

@@ -6,6 +6,7 @@
 #include "core/offload.h"
 #include "journal/entries/journalrescues.h"
 #include "journal/entries/journalrow.h"
+#include "json/jsonprecision.h"
 #include "redrive/copylookup.h"
 #include "redrive/copysearch.h"
 #include "redrive/outcomes.h"
@@ -262,6 +263,11 @@ QCoro::Task<std::optional<PushItem>> Recovery::pushedMessage()
     // A decrypted payload that was not edited can be had again; its hash shows that it is the same.
     const auto again = co_await m_context.broker()->details(m_letter);
     if (!again || !again->payload.isPresent() || !journal)
+        co_return std::nullopt;
+    if (m_context.can.pushed.of(Trait::Payload).why == FateReason::BrokerReprints
+        && co_await offload(again->payload.bytes(), &hasInexactNumbers)) // the stored bytes were sent, not these
+        co_return std::nullopt;
+    if (!journal || !m_context.broker())
         co_return std::nullopt;
     const auto isSame
         = [letter = m_letter, entry = m_entry, key = journal->idKey(),

@@ -3,6 +3,7 @@
 
 #include "redrive/redriver.h"
 
+#include "brokers/storedpayloads.h"
 #include "core/offload.h"
 #include "journal/entries/journalrescues.h"
 #include "redrive/copysearch.h"
@@ -12,6 +13,7 @@
 #include "redrive/queueactions.h"
 #include "redrive/recovery.h"
 #include "redrive/send/batchsender.h"
+#include "redrive/send/storedbytes.h"
 #include "journal/entries/priorremoval.h"
 #include "redrive/preparedmessage.h"
 #include "redrive/preconditions.h"
@@ -265,15 +267,19 @@ QCoro::Task<> Redriver::prepare(Batch batch, SendOptions options)
 
     const bool pushes = batch.front()->request.pushes();
     Result<void> ready;
-    if (self && pushes && m_journal.idKey().isEmpty())
+    const bool mayPush
+        = pushes || (self && batch.front()->request.action == RedriveAction::Replay && StoredPayloads::of(m_broker));
+    if (self && mayPush && m_journal.idKey().isEmpty())
         ready = co_await m_journal.ready();
     if (self && pushes)
         co_await markParking(batch);
+    const auto attach = [&, key = self ? m_journal.idKey() : Secret()](Action &action) {
+        attachMessage(action, prepareMessage(action.request, shared->can, check, key, republish), shared->can);
+    };
     if (self && pushes && ready) {
-        const auto work = [&, key = m_journal.idKey()] {
+        const auto work = [&] {
             for (const auto &action : batch)
-                attachMessage(*action, prepareMessage(action->request, shared->can, check, key, republish),
-                              shared->can);
+                attach(*action);
         };
         const auto mayWait = [&republish](const auto &action) {
             return republish.decoder().chainOf(action->request.letter) != nullptr;
@@ -298,6 +304,7 @@ QCoro::Task<> Redriver::prepare(Batch batch, SendOptions options)
     }
     if (self && hasRefusals)
         Q_EMIT busyChanged();
+    co_await storedbytes::apply(batch, republish, attach);
 }
 
 QCoro::Task<Verdict> Redriver::execute(RedriveRequest request)

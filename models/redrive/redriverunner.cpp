@@ -487,6 +487,7 @@ Batch RedriveRunner::takeBatch()
             m_pacer->noteBegun(m_clock->now());
             Action &action = *batch.emplace_back(std::make_shared<Action>());
             action.request.letter = m_plan->letters[*row];
+            action.plan = m_plan;
             action.row = *row;
             action.isLaneInterrupted = m_scheduler->lanes().interruptionOf(*row);
             if (m_plan->pace.keepOrder && !action.isLaneInterrupted) {
@@ -521,13 +522,16 @@ QCoro::Task<> RedriveRunner::launch(Batch batch)
     } else {
         makeRequests();
     }
-    const auto lacksPayloadForTrash = [this](const Action &action) {
+    // Only the payload shows whether a replay that reprints it would round a number.
+    const bool reprints = m_plan->action == RedriveAction::Replay && from.broker
+        && from.broker->info().capabilities.replayed.of(Trait::Payload).why == FateReason::BrokerReprints;
+    const auto lacksPayload = [this, reprints](const Action &action) {
         return !action.isOver() && PayloadRecovery::readsForTrash(*m_plan, action.request.letter)
-            && TrashEncryption::of(m_journal).encrypts(m_redriver.origin().connection);
+            && (reprints || TrashEncryption::of(m_journal).encrypts(m_redriver.origin().connection));
     };
     std::vector<QCoro::Task<>> recoveries;
     for (const auto &action : batch) {
-        if (self && (action->lacksRequest || lacksPayloadForTrash(*action)))
+        if (self && (action->lacksRequest || lacksPayload(*action)))
             recoveries.push_back(recoverRequest(action.get(), from));
     }
     for (const auto &recovery : recoveries)

@@ -1,7 +1,7 @@
 # The main job on messages that other people's clients produce and receive. ./dev test --live installs the clients.
 foreach(name tst_queen_client tst_boto3_client tst_aws_sign_in tst_rabbitlive_pika tst_rabbitlivefault_pika
         tst_queenlive_identity tst_rabbitlive_identity
-        tst_kafkalive_java tst_queenlive_differential tst_queenlive_commands
+        tst_kafkalive_java tst_queenlive_differential tst_queenlive_commands tst_queenlive_numbers
         tst_queenlive_gateway tst_rabbitlivefault_signin tst_kafkalive_secretcommand tst_kafkalive_properties
         tst_rabbitlive_routes tst_kafkalive_origin tst_rabbitlive_evidence tst_rabbitlive_batches
         tst_rabbitlive_decoders tst_rabbitlive_canary tst_rabbitlive_verify tst_kafkalive_team
@@ -18,7 +18,7 @@ set_property(TEST tst_rabbitlive_pika tst_rabbitlivefault_pika tst_kafkalive_jav
     tst_queenlive_gateway tst_rabbitlivefault_signin tst_kafkalive_secretcommand tst_kafkalive_properties
     tst_queenlive_commands tst_rabbitlive_routes tst_kafkalive_origin tst_rabbitlive_evidence tst_rabbitlive_batches
     tst_rabbitlive_decoders tst_rabbitlive_canary tst_rabbitlive_verify tst_kafkalive_team tst_queenlive_samples tst_kafkalive_samples
-    tst_rabbitlive_reads APPEND PROPERTY ENVIRONMENT PYTHONPATH=${PROJECT_SOURCE_DIR}/tests/support)
+    tst_queenlive_numbers tst_rabbitlive_reads APPEND PROPERTY ENVIRONMENT PYTHONPATH=${PROJECT_SOURCE_DIR}/tests/support)
 set_property(TEST tst_queenlive_find tst_rabbitlive_find tst_kafkalive_find
     APPEND PROPERTY ENVIRONMENT PYTHONPATH=${PROJECT_SOURCE_DIR}/tests/support:${PROJECT_SOURCE_DIR}/build/test-clients)
 add_library(powercut MODULE ../support/powercut.cpp)

@@ -65,13 +65,6 @@ def order(number):
     }
 
 
-def reprinted(text):
-    """An order as Queen lists it before 2.7."""
-    value = json.loads(text) | {"big": 1.2345678901234568e29}
-    text = json.dumps(value, sort_keys=True, ensure_ascii=False, separators=(",", ":"))
-    return text.replace("1e-07", "1e-7")
-
-
 class QueenClientTest(unittest.IsolatedAsyncioTestCase):
     async def asyncSetUp(self):
         # unittest turns it on, and it records a stack for each callback.
@@ -115,10 +108,6 @@ class QueenClientTest(unittest.IsolatedAsyncioTestCase):
             text.replace('"version":7', '"version":3', 1) for text in wire.pushed
         ]
         self.assertNotEqual(repaired, wire.pushed)
-        if profile != "raft-2.7":
-            repaired = [reprinted(text) for text in repaired]
-        if profile.startswith("pg-"):  # PostgreSQL has no negative zero
-            repaired = [text.replace("-0.0", "0.0") for text in repaired]
         self.assertEqual(wire.popped, repaired)
         # The client's DLQ call turns errors into an empty list, so ask directly.
         async with httpx.AsyncClient(trust_env=False, timeout=120) as http:

@@ -4,7 +4,6 @@
 
 import json
 import os
-import random
 import time
 import unittest
 import uuid
@@ -214,32 +213,6 @@ class SharedServerTest(QueenCase):
         for action in ("republish", "replay", "push"):
             self.plan(action, "--group", "billing")
             self.assertIn("order-unchecked", self.preflight()["effects"])
-
-    def test_preview_counts_the_numbers_that_change(self):
-        rng = random.Random(1)
-        long = [
-            "12345678901234567890123",
-            "1234567890.123456789012",
-            "94.95886283158103",
-        ]
-        long += [repr(rng.uniform(1, 100)) for _ in range(20)]
-        short = [
-            "19.99",
-            "18446744073709551615",
-            "-9223372036854775808",
-            '"0.12345678901234567890"',
-        ]
-        for action in ("republish", "replay"):
-            sent = [(f"{action}{n}", text) for n, text in enumerate(long + short)]
-            self.queen.dead_letter("orders", "p", sent)
-            self.plan(action)
-            self.assertEqual(self.preflight()["mayBeRounded"], len(long))
-            warnings = self.redrive().stderr
-            self.assertIn("may have rounded long numbers in 23 messages", warnings)
-            self.assertNotIn("replay keeps", warnings)
-            copies = self.arrived()[-len(sent) :]
-            self.assertEqual(copies[len(long) :], short)
-            self.assertFalse(set(copies) & set(long[:3]))
 
     def test_unlistable_letters_cost_only_themselves(self):
         bad = [(f"bad{n}", text) for n, text in enumerate(UNLISTABLE * 2)]

@@ -12,7 +12,7 @@ from queen_tenant import Tenant
 
 
 def order(number, version):
-    return f'{{"api":{version},"n":{number},"rate":0.3333333333333333}}'
+    return f'{{"api":{version},"n":{number},"rate":94.95886283158103}}'
 
 
 def placed_order(number, time="2026-11-13T15:{:02}:23Z", without=None):
@@ -74,15 +74,14 @@ class QueenTest(MainJob):
         self.offer(5)
         app.click("Redrive…", "push button", app.find("Message", "filler"))
         dialog = app.dialog("Republish message")
-        app.find_text("may have rounded long numbers in 1 message", dialog)
-        self.assertNotRegex(app.texts(dialog), "byte for byte")
+        self.assertNotRegex(app.texts(dialog), "byte for byte|rounded")
         self.confirm(dialog, re.compile("^Republish and "))
         self.card("1 republished")
 
         app.click(self.offer(4))
         review = app.dialog("Republish 4 messages")
-        app.find_text("Dry run: 4 ready, with", within=review)
-        app.find_text("may have rounded long numbers in 4 messages", review)
+        app.find_text("Dry run: 4 ready", within=review)
+        self.assertNotIn("rounded", app.texts(review))
         self.confirm(review, "Republish 4 messages")
         self.card("4 republished · ")
         self.assertEqual(

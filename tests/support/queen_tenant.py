@@ -161,10 +161,13 @@ class Tenant:
     def arrived(self, queue: str) -> list[Message]:
         """What a consumer receives that push() did not produce, oldest first in each partition."""
         seen = self._arrived.setdefault(queue, [])
+        known = self._produced | {each["id"] for each in seen}
         for partition in self.partitions(queue):
             while messages := self.pop(queue, partition, "observer", 1000):
                 self.acknowledge(messages, "observer")
-                seen += [each for each in messages if each["id"] not in self._produced]
+                seen += [each for each in messages if each["id"] not in known]
+        # It would be a further consumer group, which gets every later copy too.
+        self.api("DELETE", "consumer-groups/observer")
         return list(seen)
 
     def dead_ids(self, queue: str) -> list[str]:

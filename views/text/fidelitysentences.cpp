@@ -160,8 +160,8 @@ QString fateReason(FateReason why)
                               "bits or 17 digits are rounded, and only the last of duplicate keys is kept. Key order, "
                               "whitespace and number formatting also change.");
     case FateReason::BrokerReprints:
-        return FidelityTr::tr("This broker reprints JSON instead of returning the stored bytes. Long numbers may be "
-                              "rounded, only the last of duplicate keys is kept, and key order and whitespace change.");
+        return FidelityTr::tr("This broker lists a reprint of the JSON. A payload with decimals is sent as it was "
+                              "stored, if that can be read. In others, key order and whitespace may change.");
     case FateReason::BrokerReformats:
         return FidelityTr::tr("Numbers keep their exact values. Key order and whitespace may change, and only the last "
                               "of duplicate keys is kept.");

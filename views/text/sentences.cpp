@@ -5,6 +5,7 @@
 
 #include "brokers/deliverystore.h"
 #include "brokers/endpointoptions.h"
+#include "brokers/findingtypes.h"
 #include "content/maskmarker.h"
 #include "views/text/alertsentences.h"
 #include "views/text/componentsentences.h"
@@ -277,6 +278,8 @@ QString refusal(const Broker::Refusal &refusal)
     if (refusal.code == maskmarker::refusalCode)
         return Tr::tr("The payload or a header contains the masked text %1. Replace it with the real value.")
             .arg(maskmarker::text);
+    if (refusal.code == QLatin1StringView(finding::numbersMayBeRounded.code))
+        return Tr::tr("The broker may have rounded long numbers, and their exact values could not be read.");
     const auto located = [&refusal](const QString &withOffset, const QString &without) {
         return refusal.offset < 0 ? without : withOffset.arg(refusal.offset);
     };

@@ -90,6 +90,7 @@ QCoro::Task<Result<BrokerInfo>> QueenClient::probe()
     if (!identity || !QueenLink::isOpen(link))
         co_return fail(identity.error_or(closedError()));
     probed->info.identity = *identity;
+    m_popper->forgetRefusal();
     m_link.setProbed(probed->generation, probed->info);
     co_await m_queenClock.measure();
     if (!QueenLink::isOpen(link))
@@ -230,6 +231,24 @@ QCoro::Task<Result<DeadLetter>> QueenClient::details(DeadLetter letter)
     if (const auto marked = co_await m_encryption.mark({&*whole, 1}); !marked)
         co_return fail(marked.error());
     co_return whole;
+}
+
+QCoro::Task<Result<bool>> QueenClient::isStored(DeadLetter letter)
+{
+    co_return (co_await m_popper->locate(std::move(letter))).transform([](const auto &message) {
+        return message.has_value();
+    });
+}
+
+QCoro::Task<std::vector<StoredPayloads::Payload>> QueenClient::readStored(std::vector<DeadLetter> letters)
+{
+    return m_popper->read(std::move(letters));
+}
+
+QCoro::Task<Unreleased> QueenClient::giveBack()
+{
+    co_await m_popper->finish();
+    co_return Unreleased();
 }
 
 QCoro::Task<Result<MessageTraces>> QueenClient::traces(DeadLetter letter)

@@ -9,6 +9,7 @@
 #include "brokers/queen/queenhistory.h"
 #include "brokers/queen/queenlink.h"
 #include "brokers/queen/queenpager.h"
+#include "brokers/queen/queenpopper.h"
 #include "brokers/queen/queenpusher.h"
 #include "brokers/queen/queensampler.h"
 
@@ -16,7 +17,12 @@ namespace dlo::queen {
 
 /*! Queen MQ over HTTP, every generation (queen-http.md, queen-cpp-0.15-observed.md). What differs between them is in
    the wire files beside this one; here is the order of calls. */
-class QueenClient final : public Broker, public Replayer, public Purger, public TraceSource, public CurlExporter
+class QueenClient final : public Broker,
+                          public Replayer,
+                          public Purger,
+                          public TraceSource,
+                          public CurlExporter,
+                          public StoredPayloads
 {
     Q_OBJECT
 public:
@@ -62,6 +68,10 @@ public:
     [[nodiscard]] PayloadCheck payloadCheck() const override;
     [[nodiscard]] Normaliser normaliser() const override;
     [[nodiscard]] QString curl(CurlOf what, const DeadLetter &letter) const override;
+    [[nodiscard]] bool mayReadStored() const override { return m_popper->mayRead(); }
+    QCoro::Task<Result<bool>> isStored(DeadLetter letter) override;
+    QCoro::Task<std::vector<Payload>> readStored(std::vector<DeadLetter> letters) override;
+    QCoro::Task<Unreleased> giveBack() override;
     void close() override;
 
 private:
@@ -77,6 +87,7 @@ private:
     QueenSampler m_sampler{&m_link, clock()};
     QueenHistory m_history{&m_link};
     std::shared_ptr<QueenPusher> m_pusher = std::make_shared<QueenPusher>(&m_link);
+    std::shared_ptr<QueenPopper> m_popper = std::make_shared<QueenPopper>(&m_link, clock());
     PageSize m_pageSize;
 };
 

@@ -5,6 +5,7 @@
 
 #include "brokers/queen/queenletters.h"
 #include "brokers/queen/queenlists.h"
+#include "brokers/queen/queentemporarygroup.h"
 
 #include <QSet>
 
@@ -193,7 +194,18 @@ QCoro::Task<Result<std::vector<Queue>>> fetchQueues(QueenLink *link, QueueEncryp
 
 QCoro::Task<Result<std::vector<ConsumerGroup>>> fetchGroups(QueenLink *link)
 {
-    return link->get(Ability::ListGroups, listRequest(link, "/api/v1/consumer-groups"), &readGroups);
+    const auto read = [](const QByteArray &body, Generation generation) {
+        return readGroups(body, generation).transform([&body](std::vector<ConsumerGroup> groups) {
+            return std::pair(std::move(groups), temporarygroup::namesIn(body));
+        });
+    };
+    if (!link)
+        co_return fail(closedError());
+    auto listed = co_await link->get(Ability::ListGroups, listRequest(link, "/api/v1/consumer-groups"), read);
+    if (!listed)
+        co_return fail(listed.error());
+    link->setTemporaryGroups(std::move(listed->second));
+    co_return std::move(listed->first);
 }
 
 QCoro::Task<Result<std::vector<DepthReading>>> fetchDepth(QueenLink *link)

@@ -94,7 +94,9 @@ TokenRole roleInToken(QByteArrayView token)
         roles += *role;
     for (const auto &role : members.value("roles").elements())
         roles += role.toText().value_or(QString());
-    if (roles.contains(u"admin") || roles.contains(u"read-write"))
+    if (roles.contains(u"admin"))
+        return TokenRole::Admin;
+    if (roles.contains(u"read-write"))
         return TokenRole::Writer;
     return roles == QStringList{u"read-only"_s} ? TokenRole::ReadOnly : TokenRole::Unknown;
 }

@@ -33,7 +33,8 @@ enum class TokenRole : std::uint8_t
 {
     Unknown,
     ReadOnly,
-    Writer
+    Writer,
+    Admin
 };
 [[nodiscard]] TokenRole roleInToken(QByteArrayView token);
 

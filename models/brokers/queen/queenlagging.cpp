@@ -5,6 +5,7 @@
 
 #include "brokers/queen/queenjson.h"
 #include "brokers/queen/queenletters.h"
+#include "brokers/queen/queentemporarygroup.h"
 
 #include <QUuid>
 
@@ -57,7 +58,7 @@ Result<std::vector<LaggingPartition>> readLagging(const QByteArray &body, Genera
         const auto createdAt = members.time("oldest_unconsumed_at");
         const auto age = members.count("time_lag_seconds");
         if (place.queue.isEmpty() || place.group.isEmpty() || !createdAt || !age || place.waiting <= 0
-            || std::max(age, place.waiting) > largestLagFigure)
+            || std::max(age, place.waiting) > largestLagFigure || temporarygroup::isTemporary(place.group))
             continue;
         rows.push_back(
             {.place = place, .createdAt = *createdAt, .ageMs = *age * 1000, .lease = textIn(members, "worker_id")});

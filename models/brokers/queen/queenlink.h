@@ -14,6 +14,7 @@
 #include <chrono>
 #include <optional>
 #include <type_traits>
+#include <utility>
 
 namespace dlo::queen {
 
@@ -43,6 +44,9 @@ public:
     //! How far the times in responses are ahead of UTC. Those in requests are read as UTC. See QueenClock.
     [[nodiscard]] EpochMs zoneOffset() const { return m_zoneOffset; }
     void setZoneOffset(EpochMs offset) { m_zoneOffset = offset; }
+    //! The temporarygroup names in the latest list of consumer groups, which leaves them out.
+    void setTemporaryGroups(QStringList names) { m_temporaryGroups = std::move(names); }
+    [[nodiscard]] QStringList takeTemporaryGroups() { return std::exchange(m_temporaryGroups, {}); }
 
     //! Every waiting call returns Cancelled.
     void close();
@@ -117,6 +121,7 @@ private:
     Generation m_generation = Generation::Rust16;
     BrokerInfo m_info;
     EpochMs m_zoneOffset = 0;
+    QStringList m_temporaryGroups;
     std::optional<std::chrono::milliseconds> m_patience;
 };
 

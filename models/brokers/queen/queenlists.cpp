@@ -4,6 +4,7 @@
 #include "brokers/queen/queenlists.h"
 
 #include "brokers/queen/queenjson.h"
+#include "brokers/queen/queentemporarygroup.h"
 
 #include <algorithm>
 #include <cmath>
@@ -101,7 +102,7 @@ std::optional<ConsumerGroup> readGroup(const JsonValue &value)
 {
     JsonMembers members(value);
     const auto name = members.text("name");
-    if (!name)
+    if (!name || temporarygroup::isTemporary(*name))
         return std::nullopt;
     ConsumerGroup group;
     auto queue = members.text("queueName");

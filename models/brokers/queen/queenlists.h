@@ -32,7 +32,7 @@ struct QueueRows
 [[nodiscard]] Result<BrokerIdentity> readIdentity(const QByteArray &body);
 
 //! Reads GET /api/v1/consumer-groups (6.3). Without a group the C++ broker answers with an empty body (observed, A).
-//! Rows without a name are left out; otherwise as readQueues().
+//! Rows without a name and our temporary groups are left out; otherwise as readQueues().
 [[nodiscard]] Result<std::vector<ConsumerGroup>> readGroups(const QByteArray &body, Generation generation);
 
 /*! Reads "options.dedupWindowSeconds" of GET /api/v1/resources/queues/:queue (queen-http.md 6.1: since 1.6 with all

@@ -115,6 +115,16 @@ std::optional<QUrl> Paths::group(const QString &name) const
         [this](const QByteArray &encoded) { return checked("/api/v1/consumer-groups/" + encoded); });
 }
 
+std::optional<QUrl> Paths::pop(const Destination &from, const Query &query) const
+{
+    const auto queue = segment(from.queue);
+    const auto partition = segment(from.partition);
+    if (!queue || !partition)
+        return std::nullopt;
+    const QByteArray path = "/api/v1/pop/queue/" + *queue + "/partition/" + *partition;
+    return checked(path) ? std::optional(route(path, query)) : std::nullopt;
+}
+
 std::optional<QUrl> Paths::traces(const DeadLetter &letter) const
 {
     const auto partition = segment(letter.address.partitionId);

@@ -40,6 +40,7 @@ public:
     [[nodiscard]] std::optional<QUrl> queue(const QString &name) const;
     [[nodiscard]] std::optional<QUrl> queueStatus(const QString &name) const;
     [[nodiscard]] std::optional<QUrl> group(const QString &name) const;
+    [[nodiscard]] std::optional<QUrl> pop(const Destination &from, const Query &query) const;
     [[nodiscard]] std::optional<QUrl> traces(const DeadLetter &letter) const;
 
 private:

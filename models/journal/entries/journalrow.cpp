@@ -96,7 +96,9 @@ Result<QVariantList> valuesOf(JournalFile &file, const JournalEntry &entry, cons
                               const QString &key, const TrashKey &writeKey)
 {
     const KeptValues kept = keptValues(entry, letter, !writeKey.isNull());
-    const QVariant hash = letter.payload.isPresent() ? hashOf(letter.payload.view(), file.idKey()) : QVariant();
+    // Hashes are compared with what the broker lists, which may be a reprint of the payload that is kept.
+    const Slice &listed = entry.listedPayload.isPresent() ? entry.listedPayload : letter.payload;
+    const QVariant hash = letter.payload.isPresent() ? hashOf(listed.view(), file.idKey()) : QVariant();
     const bool isUnedited = entry.payload && hash.isValid() && letter.payload.view() == *entry.payload;
     QVariant sentHash;
     if (entry.payload)

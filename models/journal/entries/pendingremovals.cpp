@@ -66,7 +66,9 @@ Result<void> close(JournalFile &file, qint64 entry, bool removed)
           "payload_kept, payload, letter_hash, side_effect, key_id, encrypted_payload) "
           "SELECT e.changed_at, e.changed_at, e.broker, e.account, e.connection, e.connection_name, e.who, e.run, "
           "CASE WHEN p.side_effect THEN 'remove' ELSE e.action END, "
-          "'gone', 'taken-along', '', '', '', 1, 0, p.letter_key, p.letter, p.payload_kept, p.payload, "
+          "'gone', 'taken-along', '', '', '', 1, 0, p.letter_key, p.letter, p.payload_kept, "
+          // The entry may have the stored bytes of the same message.
+          "iif(p.payload IS NOT NULL AND p.letter_hash=e.letter_hash, ifnull(e.payload, p.payload), p.payload), "
           "p.letter_hash, p.side_effect, p.key_id, p.encrypted_payload "
           "FROM pending_removals p JOIN entries e ON e.id=p.entry WHERE p.entry=?"_s;
     // These have entries of their own, which become their records in the trash.

@@ -5,6 +5,7 @@
 
 #include <QProcess>
 
+#include <cerrno>
 #include <csignal>
 #include <cstdlib>
 
@@ -58,6 +59,11 @@ void killDetached(QProcess &process)
     if (const auto leader = pid_t(process.processId()); leader > 0)
         ::kill(-leader, SIGKILL);
     process.kill(); // it may not have its session yet
+}
+
+bool isProcessRunning(int id)
+{
+    return ::kill(pid_t(id), 0) == 0 || errno != ESRCH;
 }
 
 std::optional<QStringList> splitNativeCommand(const QString &)

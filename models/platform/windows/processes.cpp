@@ -106,6 +106,16 @@ void killDetached(QProcess &process)
     }
 }
 
+bool isProcessRunning(int id)
+{
+    HANDLE process = OpenProcess(SYNCHRONIZE, FALSE, DWORD(id));
+    if (!process)
+        return GetLastError() != ERROR_INVALID_PARAMETER;
+    const bool hasEnded = WaitForSingleObject(process, 0) == WAIT_OBJECT_0;
+    CloseHandle(process);
+    return !hasEnded;
+}
+
 std::optional<QStringList> splitNativeCommand(const QString &command)
 {
     if (QString(command).remove(uR"(\\)"_s).remove(u"\\\""_s).count(u'"') % 2 != 0)

@@ -77,7 +77,7 @@ void CheckedMessage::inspectCopy(const Capabilities &can)
     isPlainText = request.action == RedriveAction::Replay ? isMoved() && own.protection == Protection::DecryptedByBroker
                                                           : own.protection != Protection::Plain
             && (isMoved() || !own.protectionAssumed) && !envelope::looksLikeOne(request.payload);
-    isReprinted = payloadRuleOf(own, request.action, can).why == FateReason::BrokerReprints;
+    const bool isReprinted = payloadRuleOf(own, request.action, can).why == FateReason::BrokerReprints;
     mayBeRounded = isReprinted && (!own.payload.isPresent() || mayHaveRoundedNumbers(own.payload.view()));
 }
 

@@ -45,7 +45,6 @@ struct CheckedMessage
     bool changesEnvelope = false;
     bool mayBeDecrypted = false;
     bool isPlainText = false; //!< it was encrypted at rest, and is sent as the broker decrypted it
-    bool isReprinted = false; //!< FateReason::BrokerReprints
     bool mayBeRounded = false;
     bool dropsSecondFailure = false; //!< failures::dropsSecondFailure()
     bool isPolled = false; //!< failures::isPolled(), on a broker that cannot see that

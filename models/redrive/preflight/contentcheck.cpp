@@ -22,9 +22,6 @@ void ContentCheck::add(const CheckedMessage &message)
         m_invalid.push_back(message.row);
     }
     m_unvalidated += message.schema.isViolated.value() == Observed::Unknown ? 1 : 0;
-    m_reprinted += message.isReprinted ? 1 : 0;
-    if (message.mayBeRounded)
-        m_rounded.push_back(message.row);
     if (message.request.pushes() && !message.unknownFields.isEmpty()) {
         m_withUnknownFields.push_back(message.row);
         report().unknownFields.append(message.unknownFields);
@@ -96,12 +93,7 @@ QCoro::Task<> ContentCheck::decodeSamples()
 
 QCoro::Task<> ContentCheck::finish()
 {
-    const bool replayKeepsNumbers
-        = can().can(Ability::Replay) && can().replayed.of(Trait::Payload).why != FateReason::BrokerReprints;
     findings().addRows(finding::unknownFields, m_withUnknownFields, {namelist::quoted(report().unknownFields)});
-    if (!m_rounded.empty())
-        findings().add(Finding::about(finding::numbersMayBeRounded, std::move(m_rounded))
-                           .because(replayKeepsNumbers ? tr("A replay keeps the exact numbers.") : QString()));
     if (!m_invalid.empty())
         findings().add(
             Finding::about(finding::violatesSchema, std::move(m_invalid))
@@ -116,7 +108,6 @@ QCoro::Task<> ContentCheck::finish()
     findings().addCount(finding::sentDecrypted, m_sentDecrypted);
     findings().addIf(m_mixesEncryption, {finding::mixedEncryption, report().changed});
     findings().addCount(finding::schemaUnchecked, m_unvalidated);
-    findings().addCount(finding::jsonReprinted, m_reprinted);
     report().republished.describe(findings(), plan().copy.keepsRetryState);
     if ((context().isDryRun || context().listed.isCurrent) && !report().samples.empty())
         co_await decodeSamples();

@@ -28,7 +28,6 @@ private:
     Finding::Rows m_invalid;
     QString m_invalidExample;
     qsizetype m_unvalidated = 0;
-    Finding::Rows m_rounded;
     Finding::Rows m_withUnknownFields;
     Finding::Rows m_missed;
     Finding::Rows m_stillInvalid;
@@ -39,7 +38,6 @@ private:
     std::optional<QSet<QString>> m_encryptedPlaces; //!< of the latest changed message
     qsizetype m_guessedSpellings = 0;
     bool m_mayMisspell = false;
-    qsizetype m_reprinted = 0;
     qsizetype m_sentDecrypted = 0;
     bool m_mixesEncryption = false;
 };

@@ -26,6 +26,7 @@
 #include "redrive/preflight/removalcheck.h"
 #include "redrive/preflight/repeatedchangecheck.h"
 #include "redrive/preflight/repeatfailurecheck.h"
+#include "redrive/preflight/roundingcheck.h"
 #include "redrive/preflight/sideeffectcheck.h"
 #include "redrive/serverredrivecheck.h"
 
@@ -335,9 +336,9 @@ QCoro::Task<bool> Preflight::prepare()
             lanes.interleave();
         return lanes;
     });
-    m_checks = makeChecks<OrderCheck, DestinationCheck, ConsumerGroupCheck, BlockageCheck, ContentCheck, FrameworkCheck,
-                          DuplicateCheck, EventCheck, RepeatedChangeCheck, RemovalCheck, SideEffectCheck,
-                          RepeatFailureCheck, PacingCheck, BrokerCheck>(*m_context);
+    m_checks = makeChecks<OrderCheck, DestinationCheck, ConsumerGroupCheck, BlockageCheck, ContentCheck, RoundingCheck,
+                          FrameworkCheck, DuplicateCheck, EventCheck, RepeatedChangeCheck, RemovalCheck,
+                          SideEffectCheck, RepeatFailureCheck, PacingCheck, BrokerCheck>(*m_context);
     m_foreignCopies = std::make_shared<ForeignCopyCheck>(*m_context);
     m_checks.push_back(m_foreignCopies);
     if (!presence->hasSelection()) {

@@ -10,6 +10,7 @@
 
 namespace dlo {
 
+struct RedrivePlan;
 struct SendContext;
 
 //! One request on its way through the BatchSender, with its journal entry and its result so far.
@@ -29,6 +30,8 @@ struct Action
     };
 
     RedriveRequest request = {};
+    std::shared_ptr<const RedrivePlan> plan = nullptr; //!< of a run
+    std::optional<DeadLetter> kept = std::nullopt; //!< for the journal, in place of the request's: see storedbytes
     PushItem message = {};
     std::optional<MoveRequest> move = std::nullopt; //!< of RedriveAction::MoveAll
     JournalEntry entry = {};

@@ -308,8 +308,8 @@ QCoro::Task<> BatchSender::claim(Batch batch)
         action->isWaiting = true;
         action->entry.step = action->isIntentJournalled ? action->firstStep() : Step::Planned;
         const bool isInOrder = action->request.action != RedriveAction::Remove;
-        claims.push_back(
-            {&action->entry, &action->request.letter, isInOrder ? action->isLaneInterrupted.get() : nullptr});
+        claims.push_back({&action->entry, action->kept ? &*action->kept : &action->request.letter,
+                          isInOrder ? action->isLaneInterrupted.get() : nullptr});
     }
     Journal::BatchResult ids = fail(noJournalError());
     ++m_writes;

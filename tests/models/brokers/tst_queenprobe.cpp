@@ -225,7 +225,7 @@ void TestQueenProbe::roles()
     using queen::TokenRole;
     QCOMPARE(roleInToken(jwt(R"({"role":"read-only"})")), TokenRole::ReadOnly);
     QCOMPARE(roleInToken(jwt(R"({"roles":["read-only","read-write"]})")), TokenRole::Writer);
-    QCOMPARE(roleInToken(jwt(R"({"role":"admin"})")), TokenRole::Writer);
+    QCOMPARE(roleInToken(jwt(R"({"role":"admin"})")), TokenRole::Admin);
     for (const auto &odd : {QByteArray("qk_env_abc"), QByteArray("a.b"), QByteArray("a.!.c"), jwt("[]"), jwt("{"),
                             jwt(R"({"role":"viewer"})"), jwt(R"({"role":7})"), QByteArray()})
         QCOMPARE(roleInToken(odd), TokenRole::Unknown);

@@ -294,7 +294,8 @@ void FidelityPracticeTest::holdAgainst(const Fidelity &said, const Arrived &copy
             break;
         case Trait::Payload:
             if (why == FateReason::BrokerReprints)
-                right = fate != Fate::Kept && stored == sent && letter.payload.bytes() != produced;
+                right = fate != Fate::Kept && stored == (sent == edited ? sent : produced)
+                    && letter.payload.bytes() != produced;
             else if (why == FateReason::BrokerReformats)
                 right = fate == Fate::Unknown && stored == R"({"id": 7, "total": 1.10})";
             else

@@ -61,7 +61,7 @@ private Q_SLOTS:
             codes.join(u' ').toLatin1(),
             "account-unchecked all-groups already-consumed default-destination destination-is-other-dlq "
             "destination-unchecked "
-            "fills-one-value irreversible json-reprinted keeps-retry-state live-message live-queue "
+            "fills-one-value irreversible keeps-retry-state live-message live-queue "
             "mapping-finds-nothing may-overtake mixed-encryption moves-envelope new-queue "
             "numbers-may-be-rounded order-after-redrive order-unchecked "
             "other-messages overtakes plain-text presence-unchecked "

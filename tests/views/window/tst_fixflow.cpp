@@ -364,8 +364,7 @@ private Q_SLOTS:
         click("fixReviewAll");
         click("planConfirm");
         QTRY_COMPARE(broker().deadLetters(u"jobs"_s), 1);
-        const auto reprinted = [](int id) { return job(id, 3).replace("1.10", "1.1"); };
-        QCOMPARE(published(u"jobs"_s), (QList{reprinted(1), reprinted(2), reprinted(3), reprinted(4)}));
+        QCOMPARE(published(u"jobs"_s), (QList{job(1, 3), job(2, 3), job(3, 3), job(4, 3)}));
     }
 
     void theOfferEndsWhenDismissedOrWithTheQueue()
