@@ -5,6 +5,7 @@ dlo_add_library(NAME plan ROOT ${PROJECT_SOURCE_DIR}/models
         lettersimport.cpp lettersimport.h
         checkedplan.cpp checkedplan.h
         planchoices.cpp planchoices.h
+        methodchoice.cpp methodchoice.h
         plandraft.cpp plandraft.h
         planfault.h
         planhead.cpp planhead.h

@@ -33,6 +33,7 @@ public:
     //! The same with the rule, and the connection's answers as well as those \a given in a review.
     [[nodiscard]] PlanCheck *makeCheck(RedrivePlan plan, QObject *parent, const QueueAnswers &given = {}) const;
     void setKeySource(RedrivePlan::KeySource keys) { m_keys = std::move(keys); } //!< for the envelopes of both
+    [[nodiscard]] const RedrivePlan::KeySource &keySource() const { return m_keys; }
 
     void forEach(const std::function<void(RedriveRunner &)> &call) const;
     //! Runs that have letters left and were not stopped, including those that are paused or scheduled.

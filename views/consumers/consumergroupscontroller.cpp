@@ -189,10 +189,12 @@ void ConsumerGroupsController::continueRequest()
 void ConsumerGroupsController::carryOut(const Request &request)
 {
     const LetterList letters = unfilteredLetters(m_session->letters().store());
-    if (request.kind == Kind::Export)
+    if (request.kind == Kind::Export) {
         m_exports.openForPlace(queryTitle(request.query), letters);
-    else
+    } else {
         m_many.ask(m_session->policy().preferredRedrive(), letters);
+        m_many.avoidHarmfulReplay();
+    }
 }
 
 void ConsumerGroupsController::dropRequest()

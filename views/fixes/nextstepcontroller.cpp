@@ -144,8 +144,11 @@ void NextStepController::review(const QByteArray &key, const CauseStep &step)
         = step.redrivesUnchanged() ? m_session->policy().preferredRedrive() : RedriveAction::Republish;
     if (const QString whyNot = runtexts::whyNotRun(m_session, action); !whyNot.isEmpty())
         return Q_EMIT notified(Banner::Kind::Info, {whyNot, {}});
-    if (step.redrivesUnchanged())
-        return m_redrives.ask(action, step.letters);
+    if (step.redrivesUnchanged()) {
+        m_redrives.ask(action, step.letters);
+        m_redrives.avoidHarmfulReplay();
+        return;
+    }
     auto *plan = new PlanReview(step.fix, PlannedLetters::of(step.letters), m_session, m_window);
     plan->dialog()->setNotice(notice(step));
     m_redrives.review(plan, step.letters);

@@ -4,6 +4,8 @@
 #include "views/letter/letteractions.h"
 
 #include "masking/displaymask.h"
+#include "core/offload.h"
+#include "plan/methodchoice.h"
 #include "session/session.h"
 #include "views/text/masktexts.h"
 #include "views/text/runtexts.h"
@@ -79,7 +81,7 @@ LetterActions::LetterActions(QObject *parent)
                 Q_EMIT severalRequested(what);
         });
     }
-    connect(m_redrive, &QAction::triggered, this, [this] { chosenRedrive()->trigger(); });
+    connect(m_redrive, &QAction::triggered, this, &LetterActions::startRedrive);
     connect(m_copyPayload, &QAction::triggered, this, &LetterActions::copyPayloadNow);
     connect(m_copyCurl, &QAction::triggered, this, [this] { copyCurlNow(CurlOf::Read); });
     connect(m_copyAddress, &QAction::triggered, this, &LetterActions::copyAddressNow);
@@ -204,6 +206,17 @@ QAction *LetterActions::chosenRedrive() const
     // A replay would move the envelope that the broker could not open.
     const bool needsKey = m_state.letter && m_state.letter->protection == Protection::DecryptedHere;
     return m_replay->isEnabled() && !needsKey && !m_state.edited && !m_state.hasEditedHeaders ? m_replay : m_republish;
+}
+
+void LetterActions::startRedrive()
+{
+    const auto &letter = m_state.letter;
+    const bool avoidsReplay = letter && !m_several && m_session && m_republish->isEnabled()
+        && letter->payload.size() <= largestOnThisThread
+        && needsRepublish(*letter, RepublishRules::of(m_session->client()));
+    (avoidsReplay ? m_republish : chosenRedrive())->trigger();
+    if (m_several)
+        Q_EMIT methodLeftOpen();
 }
 
 void LetterActions::updateWording()

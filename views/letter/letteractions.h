@@ -72,11 +72,13 @@ public:
 Q_SIGNALS:
     void changed(); //!< enabled states or reasons
     void severalRequested(dlo::RedriveAction action);
+    void methodLeftOpen(); //!< after severalRequested(): the user asked for a redrive, not for that action
 
 private:
     QAction *add(const char *name, const char *icon, const QString &text, const QString &tip, const QString &keys);
     void setReason(QAction *action, const QString &reason);
     void update();
+    void startRedrive();
     void updateWording();
     void updateCopying();
     void updateOpenOutcomes();

@@ -4,6 +4,7 @@
 #include "views/redrive/bulkredrivecontroller.h"
 
 #include "plan/checkedplan.h"
+#include "plan/methodchoice.h"
 #include "plan/savedplan.h"
 #include "redrive/preflight/plancheck.h"
 #include "session/session.h"
@@ -80,7 +81,22 @@ void BulkRedriveController::ask(RedriveAction action, const LetterList &letters)
         && m_session->loader().query().queue == queue && m_session->policy().mayMoveAll(queue)
         && MoveDialog::whyNotMarked(*m_session, queue).isEmpty())
         review->offerServerRedrive();
+    m_replayReview = action == RedriveAction::Replay ? review : nullptr;
     openQuestion(review, letters);
+}
+
+QCoro::Task<> BulkRedriveController::avoidHarmfulReplay()
+{
+    const QPointer<PlanReview> review = std::exchange(m_replayReview, nullptr);
+    if (!review || !m_session || !m_session->client())
+        co_return;
+    auto choosing
+        = harmlessAction({}, review->draft().selected().letters, m_session->client(), m_session->runs().keySource());
+    const RedriveAction action = co_await choosing;
+    if (!review || !review->dialog()->isVisible() || action == RedriveAction::Replay)
+        co_return;
+    review->dialog()->reject();
+    Q_EMIT review->dialog()->switchRequested(action);
 }
 
 void BulkRedriveController::askPlan(const SavedPlan &plan, const QString &notice)

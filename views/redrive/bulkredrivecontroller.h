@@ -48,6 +48,8 @@ public:
 
     //! \a letters as they are listed.
     void ask(RedriveAction action, const LetterList &letters);
+    //! After ask() for a replay that the user has not named: asks for a republish instead if harmlessAction() says so.
+    QCoro::Task<> avoidHarmfulReplay();
     //! A plan from a file, for the session that is set; \a notice: what is to be known of where it comes from.
     void askPlan(const SavedPlan &plan, const QString &notice);
     //! Opens a review that the caller has prepared, and runs its plan like ask(). Takes ownership; deletes it unseen
@@ -105,6 +107,7 @@ private:
     std::function<QString()> m_listFilter;
     QPointer<Session> m_session;
     QPointer<ConfirmationDialog> m_question;
+    QPointer<PlanReview> m_replayReview; //!< of the latest ask(), until avoidHarmfulReplay()
     std::vector<QPointer<ProgressList>> m_progress; //!< one a session
 };
 

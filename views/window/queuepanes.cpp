@@ -109,6 +109,8 @@ void QueuePanes::connectList()
             &ReopenController::notified, m_services.notice, &WindowNotice::showOutcome);
     connect(letterActions, &LetterActions::severalRequested, this,
             [this, table](RedriveAction action) { m_services.redrives->ask(action, table->selectedLetters()); });
+    connect(letterActions, &LetterActions::methodLeftOpen, m_services.redrives,
+            &BulkRedriveController::avoidHarmfulReplay);
     connect(m_list, &LettersPane::letterChosen, m_message, &LetterPane::showLetter);
     connect(m_list, &LettersPane::severalChosen, m_message, &LetterPane::showSeveral);
     connect(m_list, &LettersPane::rebindRequested, m_services.connections, &ConnectionController::askRebind);
@@ -169,6 +171,8 @@ void QueuePanes::connectSummary(CauseRouter &router, CauseList *allQueues)
     auto *causes = new CausesController(m_services.workspace, *m_causes, *m_list, *m_services.notes, this);
     causes->setChangeTracker(*m_services.changes);
     connect(causes, &CausesController::redriveRequested, m_services.redrives, &BulkRedriveController::ask);
+    connect(causes, &CausesController::redriveRequested, m_services.redrives,
+            &BulkRedriveController::avoidHarmfulReplay);
     connect(causes, &CausesController::queueRequested, this, [this](const QString &profileId, const QString &queue) {
         m_services.tree->selectPlace(profileId, queue, {});
     });

@@ -10,6 +10,7 @@
 #include "command/jsonrecord.h"
 #include "command/namelookup.h"
 #include "command/queuecheck.h"
+#include "plan/methodchoice.h"
 #include "command/readwarnings.h"
 #include "content/chain/queuedecoders.h"
 #include "core/typedvalue.h"
@@ -276,6 +277,7 @@ QCoro::Task<std::expected<PlanDraft, ExitCode>> PlanSelection::draft(CommandConn
             co_await learnSpelling(broker, std::move(sample).value_or(std::vector<DeadLetter>()));
         }
     }
+    choices.action = co_await harmlessAction(choices, letters, broker, m_context.withKeys({}).keys);
     PlanDraft made(planConnectionOf(*connection), broker, {.letters = std::move(letters)}, std::move(choices));
     co_await completeDraft(&m_context, broker, &made);
     co_return made;
