@@ -71,6 +71,7 @@ dlo_add_library(NAME brokers ROOT ${PROJECT_SOURCE_DIR}/models
         queen/queenpaths.cpp queen/queenpaths.h
         queen/queenpreview.cpp
         queen/queenpreview.h
+        queen/queenfilter.cpp queen/queenfilter.h
         queen/queenpopper.cpp queen/queenpopper.h
         queen/queentemporarygroup.cpp queen/queentemporarygroup.h
         storedpayloads.cpp storedpayloads.h

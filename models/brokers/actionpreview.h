@@ -42,8 +42,8 @@ public:
     virtual QCoro::Task<Result<void>> addPush(PreviewedPush push) = 0;
     //! The error with which a replay into \a queue would be refused.
     virtual QCoro::Task<Result<void>> addReplay(QString /*queue*/) { co_return Result<void>(); }
-    //! Notes that a message with a changed payload, headers or address goes to \a queue.
-    virtual void addEdit(const QString & /*queue*/) { }
+    //! After addPush() or addReplay() has accepted the message in \a row: where it came from, and where it goes.
+    virtual void addRoute(quint32 /*row*/, const Destination & /*from*/, const Destination & /*to*/) { }
     //! The error with which the action would be refused access to the dead letters of \a queue.
     virtual QCoro::Task<Result<void>> checkAccess(QString /*queue*/) { co_return Result<void>(); }
     //! Counts a dead letter that the action takes from \a queue, even if it puts it back.

@@ -390,7 +390,7 @@ class NewerQueenTest(unittest.TestCase):
             [("data.version > 5", "Empty")],
         )
         self.assertNotIn("data.version", self.dry_run("republish"))
-        self.assertIn(
+        self.assertNotIn(
             "data.version",
             self.dry_run("replay", "--to-queue", "orders", "--to-partition", "z"),
         )

@@ -3,6 +3,7 @@
 
 #include "brokers/queen/queenpreview.h"
 
+#include "brokers/queen/queenfilter.h"
 #include "brokers/queen/queenfindings.h"
 #include "brokers/queen/queenjson.h"
 #include "brokers/queen/queenunlisted.h"
@@ -33,23 +34,65 @@ QCoro::Task<Result<void>> QueenPreview::addPush(PreviewedPush push)
     const PushItem &item = push.item;
     if (item.payload.startsWith('"') && co_await offload(item.payload, &mayBeQuotedByBroker))
         m_quotedPayloads.push_back(push.row);
-    co_return co_await addReplay(item.to.queue);
+    auto accepted = co_await addReplay(item.to.queue);
+    if (accepted && !m_filters.empty() && (item.payload != push.unedited || item.headers != push.original)) {
+        auto comparing = QtConcurrent::run(&filter::changedNames, push, m_filteredNames);
+        const auto changed = co_await qCoro(comparing).takeResult();
+        m_changedNames.insert(push.row, changed);
+    }
+    co_return accepted;
 }
 
 QCoro::Task<Result<void>> QueenPreview::addReplay(QString queue)
 {
-    if (m_hasRouting && m_broker && !std::exchange(m_queuesRequested, true)) {
-        auto queues = co_await m_broker->queues();
-        m_lookupFailed = !queues;
-        for (const Queue &each : std::move(queues).value_or(std::vector<Queue>())) {
-            if (!each.readsFrom.isEmpty())
-                m_readers.insert(each.name, each.readsFrom);
-        }
-    }
+    if (m_hasRouting && m_broker && !std::exchange(m_queuesRequested, true))
+        co_await readRouting();
     m_destinations.insert(queue);
     if (m_readers.contains(queue))
         co_return fail({.kind = ErrorKind::Rejected, .code = u"reading_queue"_s});
     co_return Result<void>();
+}
+
+void QueenPreview::addRoute(quint32 row, const Destination &from, const Destination &to)
+{
+    if (m_filters.empty())
+        return;
+    QSet<QString> changed = m_changedNames.take(row);
+    changed.insert(u"transactionid"_s); // every copy has a new one
+    if (to.partition != from.partition)
+        changed.insert(u"partition"_s);
+    const bool isNewThere = !sourcesOf(from.queue).contains(to.queue);
+    for (Filter &each : m_filters) {
+        if (each.sources.contains(to.queue) && (isNewThere || each.names.intersects(changed)))
+            each.missed.push_back(row);
+    }
+}
+
+QCoro::Task<> QueenPreview::readRouting()
+{
+    const auto queues = co_await m_broker->queues();
+    Result<std::vector<ConsumerGroup>> groups;
+    if (m_broker)
+        groups = co_await m_broker->groups();
+    m_lookupFailed = !queues || !groups;
+    for (const Queue &each : queues.value_or(std::vector<Queue>())) {
+        if (!each.readsFrom.isEmpty())
+            m_readers.insert(each.name, each.readsFrom);
+    }
+    for (const auto &[reader, sources] : std::as_const(m_readers).asKeyValueRange()) {
+        for (const auto &[source, condition] : sources.asKeyValueRange())
+            addFilter(reader, source, condition);
+    }
+    for (const ConsumerGroup &group : groups.value_or(std::vector<ConsumerGroup>()))
+        addFilter(group.name, group.queue, group.filter);
+}
+
+void QueenPreview::addFilter(const QString &owner, const QString &queue, const QString &condition)
+{
+    if (condition.isEmpty())
+        return;
+    m_filters.push_back({owner, condition, sourcesOf(queue), filter::namesIn(condition)});
+    m_filteredNames += m_filters.back().names;
 }
 
 QStringList QueenPreview::sourcesOf(const QString &reader) const
@@ -63,29 +106,16 @@ QStringList QueenPreview::sourcesOf(const QString &reader) const
     return queues;
 }
 
-bool QueenPreview::mayMiss(const QString &queue, const QString &filter) const
-{
-    return !filter.isEmpty() && std::ranges::any_of(sourcesOf(queue), [&](const QString &source) {
-        // Every copy has a new transaction ID.
-        return m_edited.contains(source) || (m_destinations.contains(source) && filter.contains(u"transactionId"));
-    });
-}
-
 QCoro::Task<Findings> QueenPreview::finish(Pace /*pace*/)
 {
-    Result<std::vector<ConsumerGroup>> groups;
-    if (m_queuesRequested && m_broker)
-        groups = co_await m_broker->groups();
     Findings found;
-    for (const auto &[reader, sources] : m_readers.asKeyValueRange()) {
-        if (m_destinations.contains(reader))
-            found.add({findings::readingQueue, 0, {reader, sourcesOf(reader).join(u", "_s)}});
-        for (const auto &[source, filter] : sources.asKeyValueRange())
-            found.addIf(mayMiss(source, filter), {findings::filterMayNotMatch, 0, {reader, filter}});
+    for (const QString &queue : m_destinations) {
+        if (m_readers.contains(queue)) // its messages are refused, so this only explains why
+            found.add({findings::readingQueue, 0, {queue, sourcesOf(queue).join(u", "_s)}});
     }
-    for (const ConsumerGroup &group : groups.value_or(std::vector<ConsumerGroup>()))
-        found.addIf(mayMiss(group.queue, group.filter), {findings::filterMayNotMatch, 0, {group.name, group.filter}});
-    found.addIf(m_lookupFailed || !groups, findings::routingUnchecked);
+    for (const Filter &each : m_filters)
+        found.addRows(findings::filterMayNotMatch, each.missed, {each.owner, each.condition});
+    found.addIf(m_lookupFailed, findings::routingUnchecked);
     found.addRows(findings::payloadMayBeQuoted, m_quotedPayloads);
     co_return found;
 }

@@ -7,6 +7,7 @@
 #include "brokers/broker.h"
 
 #include <QPointer>
+#include <QSet>
 
 #include <set>
 
@@ -20,15 +21,25 @@ public:
 
     QCoro::Task<Result<void>> addPush(PreviewedPush push) override;
     QCoro::Task<Result<void>> addReplay(QString queue) override;
-    void addEdit(const QString &queue) override { m_edited.insert(queue); }
+    void addRoute(quint32 row, const Destination &from, const Destination &to) override;
     void addRemoval(const QString & /*queue*/) override { }
     QCoro::Task<Findings> finish(Pace pace) override;
 
 private:
+    //! Of a consumer group, or of a queue that reads another.
+    struct Filter
+    {
+        QString owner = {};
+        QString condition = {};
+        QStringList sources = {}; //!< the queues whose messages it tests
+        QSet<QString> names = {}; //!< filter::namesIn()
+        Finding::Rows missed = {}; //!< the copies that may not match
+    };
+
+    QCoro::Task<> readRouting();
+    void addFilter(const QString &owner, const QString &queue, const QString &condition);
     //! The queues that accept messages for \a reader.
     [[nodiscard]] QStringList sourcesOf(const QString &reader) const;
-    //! Whether a message that met \a filter of \a queue may not meet it as a copy.
-    [[nodiscard]] bool mayMiss(const QString &queue, const QString &filter) const;
 
     QPointer<Broker> m_broker;
     bool m_hasRouting;
@@ -36,7 +47,9 @@ private:
     bool m_lookupFailed = false;
     QMap<QString, QMap<QString, QString>> m_readers; //!< Queue::readsFrom
     std::set<QString> m_destinations;
-    std::set<QString> m_edited;
+    std::vector<Filter> m_filters;
+    QSet<QString> m_filteredNames; //!< of all of them
+    QHash<quint32, QSet<QString>> m_changedNames; //!< by row, until addRoute()
     Finding::Rows m_quotedPayloads;
 };
 

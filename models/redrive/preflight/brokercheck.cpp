@@ -13,8 +13,8 @@ void BrokerCheck::add(const CheckedMessage &message)
     ActionPreview *preview = context().preview.get();
     if (!preview)
         return;
-    if (message.isSent() && (message.isEdited() || message.verdict.to != message.letter().home()))
-        preview->addEdit(message.queue());
+    if (message.isSent())
+        preview->addRoute(message.row, message.letter().home(), message.verdict.to);
     if (plan().action != RedriveAction::Push)
         preview->addRemoval(message.letter().address.queue);
     m_rows.push_back(message.row);
