@@ -324,9 +324,9 @@ inline constexpr FindingType alreadyConsumed{
     .question = Question::ToleratesRepeats,
     .array = FindingArray::Effects,
     .text = QT_TRANSLATE_N_NOOP("Finding",
-                                "Consumer groups of the DLQ have read %Ln of these record(s): %1. They may only have "
+                                "The DLQ's consumer group %1 has read %Ln of these record(s). It may only have "
                                 "logged them, or may have processed them."),
-    .remedy = QT_TRANSLATE_NOOP("Finding", "Ask their owners, and leave the records out if they were processed.")};
+    .remedy = QT_TRANSLATE_NOOP("Finding", "Ask its owner whether they were processed.")};
 inline constexpr FindingType failedAgain{
     .code = "failed-again",
     .level = FindingLevel::Note,

@@ -231,8 +231,7 @@ class OriginTest(JavaClientCase):
         group = self.prefix + "replayer"
         self.call("commit", group, self.dlq, 0, 2)
         self.assertRegex(
-            self.execute(mode="--dry-run"),
-            f"(?s)already-consumed.*{group}.*marks-local",
+            self.execute(mode="--dry-run", code=6), f"(?s)already-consumed.*{group}"
         )
         self.program.run(
             "plan",
@@ -573,7 +572,8 @@ class OriginTest(JavaClientCase):
         [self.dlq] = self.create("sink-dlq")
         self.fill(record("0", *connect(self.source)))
         self.program = Program(self)
-        self.assertIn("origin-redriven", self.execute(mode="--dry-run"))
+        self.assertIn("origin-redriven", self.execute(code=5))
+        self.assertEqual(self.values(), [b"0"])
 
     def test_original_beside_a_colleagues_failed_copy(self):
         self.fill(record("0", *streams(self.source)))
@@ -789,7 +789,8 @@ class OriginTest(JavaClientCase):
         [raw] = self.create("raw")
         self.call("commit", self.prefix + "billing", self.source, 1, 0)
         self.fill(record("0", *streams(raw)))
-        self.assertIn("source-in-doubt", self.execute(mode="--dry-run"))
+        self.assertIn("source-in-doubt", self.execute(code=5))
+        self.assertEqual(self.copies(raw), [])
 
     def test_wrapper_is_never_sent(self):
         self.map_wrapper("encoding = base64")

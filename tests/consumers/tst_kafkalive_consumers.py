@@ -130,9 +130,8 @@ class Librdkafka(KafkaCase):
         self.fail_orders(spring_headers)
         self.assert_redrive_repeats_each_partition("--to-queue", self.source)
 
-    def test_partitioner_can_be_chosen(self):
+    def test_partitioner_is_inferred(self):
         self.fail_orders(topic_header_only)
-        self.connection += ("--option", "partitioner=crc32")
         self.assert_redrive_repeats_each_partition()
 
     def test_record_that_fits_only_compressed(self):

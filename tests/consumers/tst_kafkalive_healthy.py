@@ -188,7 +188,7 @@ class HealthyKafka(HealthyCase, KafkaCase):
         self.commit("audit", self.source)
         self.plan_cause()
         self.assertRegex(
-            self.warnings()["all-groups"], rf"again: {self.prefix}audit \(20\)\."
+            self.warnings()["all-groups"], rf"20 record.* by “{self.prefix}audit”\."
         )
 
     def fail_in_audit_too(self, dlq, numbers):
@@ -224,7 +224,7 @@ class HealthyKafka(HealthyCase, KafkaCase):
         self.fail_in_audit_too("audit-dlt", REDRIVEN[:5])
         self.plan_cause()
         self.assertRegex(
-            self.warnings()["all-groups"], rf"again: {self.prefix}audit \(15\)\."
+            self.warnings()["all-groups"], rf"15 record.* by “{self.prefix}audit”\."
         )
 
     def test_check_doubts_a_topic_by_its_headers_and_not_by_part_of_its_name(self):

@@ -57,12 +57,10 @@ QCoro::Task<Result<QStringList>> otherFailedGroups(QPointer<Broker> broker, cons
     co_return groups;
 }
 
-void FailuresByGroup::addPlanned(const MessageOrigin &origin)
+void FailuresByGroup::addPlanned(quint32 row, const MessageOrigin &origin)
 {
-    if (origin.group.isEmpty())
-        return;
-    ++m_planned[origin.group];
-    if (!origin.partition.isEmpty() && !origin.position.isEmpty())
+    m_planned.push_back({row, origin.group, {origin.partition, origin.position}});
+    if (!origin.group.isEmpty() && !origin.partition.isEmpty() && !origin.position.isEmpty())
         m_records[{origin.partition, origin.position}].planned += origin.group;
 }
 
@@ -72,15 +70,22 @@ void FailuresByGroup::addListed(const MessageOrigin &origin, HandledState state)
     if (record == m_records.end())
         return;
     record->wasRedriven = record->wasRedriven || state == HandledState::Redriven;
-    if (!origin.group.isEmpty() && !record->planned.contains(origin.group))
-        record->listed += origin.group;
+    record->listed += origin.group;
 }
 
-qsizetype FailuresByGroup::of(const QString &group) const
+Finding::Rows FailuresByGroup::notFailedBy(const QString &group) const
 {
-    return m_planned.value(group) + std::ranges::count_if(m_records, [&group](const Groups &each) {
-               return !each.wasRedriven && each.listed.contains(group);
-           });
+    const QLatin1StringView connect("connect-"); // a connector's dead letters name it without this prefix
+    const QString connector = group.startsWith(connect) ? group.sliced(connect.size()) : group;
+    const auto isGroup = [&](const QString &name) { return name == group || name == connector; };
+    Finding::Rows rows;
+    for (const Planned &each : m_planned) {
+        const Groups others = m_records.value(each.position);
+        if (!isGroup(each.group) && std::ranges::none_of(others.planned, isGroup)
+            && (others.wasRedriven || std::ranges::none_of(others.listed, isGroup)))
+            rows.push_back(each.row);
+    }
+    return rows;
 }
 
 } // namespace dlo::kafka

@@ -4,6 +4,7 @@
 #pragma once
 
 #include "brokers/broker.h"
+#include "brokers/finding.h"
 #include "brokers/progress/destinationcopies.h"
 
 #include <QPointer>
@@ -14,27 +15,35 @@ namespace dlo::kafka {
     plan has only one of their dead letters, so this reads the destination's DLQs. GUI thread. */
 QCoro::Task<Result<QStringList>> otherFailedGroups(QPointer<Broker> broker, const DestinationCopies *copies);
 
-//! How many of the records that a plan sends back to one topic each consumer group has failed.
+//! Which consumer groups have failed the records that a plan sends back to one topic.
 class FailuresByGroup
 {
 public:
-    void addPlanned(const MessageOrigin &origin);
+    void addPlanned(quint32 row, const MessageOrigin &origin);
     //! After the last addPlanned(): any dead letter that came from the topic.
     void addListed(const MessageOrigin &origin, HandledState state);
 
     //! Some planned records name their group and offset, so addListed() can recognise them.
     [[nodiscard]] bool hasPositions() const { return !m_records.isEmpty(); }
-    [[nodiscard]] qsizetype of(const QString &group) const;
+    //! The planned records that \a group is not known to have failed, and so may get twice.
+    [[nodiscard]] Finding::Rows notFailedBy(const QString &group) const;
 
 private:
+    using Position = std::pair<QString, QString>; //!< partition and offset
+    struct Planned
+    {
+        quint32 row = 0;
+        QString group;
+        Position position;
+    };
     struct Groups
     {
         QStringList planned;
         QStringList listed;
         bool wasRedriven = false; //!< the other groups have had a copy since they failed
     };
-    QHash<QString, qsizetype> m_planned;
-    QHash<std::pair<QString, QString>, Groups> m_records; //!< by partition and offset
+    std::vector<Planned> m_planned;
+    QHash<Position, Groups> m_records;
 };
 
 } // namespace dlo::kafka

@@ -104,6 +104,14 @@ QCoro::Task<Result<TopicConfig>> KafkaConnection::config(QString name, Freshness
                   [this](const QString &topic) { return transport->config(topic); });
 }
 
+QCoro::Task<Result<KeyPlacement::Fit>> KafkaConnection::keyPlacement(TopicInfo topic, Freshness freshness)
+{
+    if (topic.partitions <= 1)
+        co_return KeyPlacement::Fit{partitioner, true};
+    const auto read = [this](const QString &name) { return KeyPlacement::read(transport, name, partitioner); };
+    co_return co_await lookUp(&m_placements, topic.topic.name, freshness, read);
+}
+
 QCoro::Task<Result<std::vector<GroupInfo>>> KafkaConnection::groups()
 {
     const auto self = shared_from_this();

@@ -6,7 +6,7 @@
 #include "brokers/kafka/kafkatransport.h"
 #include "brokers/kafka/topiccensus.h"
 #include "brokers/probedinfo.h"
-#include "brokers/kafka/kafkapartitioner.h"
+#include "brokers/kafka/keyplacement.h"
 #include "brokers/kafka/produceorder.h"
 #include "brokers/kafka/transactionwait.h"
 
@@ -40,7 +40,7 @@ public:
     ProbedInfo info;
     ProduceOrder produceOrder;
     QString ledgerTopic; //!< empty: the marks are local
-    Partitioner partitioner = Partitioner::Murmur2;
+    Partitioner partitioner = Partitioner::Murmur2; //!< unless the records of a topic show another
     QHash<QString, TopicCensus> census; //!< by topic name; readWindow() feeds it
     std::chrono::seconds longestDepthScan{10}; //!< for all topics of one poll
     TransactionWait transactions{transport};
@@ -55,6 +55,8 @@ public:
     //! calls share a request.
     QCoro::Task<Result<TopicInfo>> topic(QString name, Freshness freshness = Freshness::Cached);
     QCoro::Task<Result<TopicConfig>> config(QString name, Freshness freshness = Freshness::Cached);
+    //! How to place a record by its key in \a topic. Previews and runs both use this.
+    QCoro::Task<Result<KeyPlacement::Fit>> keyPlacement(TopicInfo topic, Freshness freshness = Freshness::Monitoring);
     //! Always makes a request.
     QCoro::Task<Result<std::vector<GroupInfo>>> groups();
     //! The last result of groups(), unless it is more than a minute old.
@@ -76,6 +78,7 @@ private:
     QPointer<Broker> m_client;
     Cache<TopicInfo> m_topics;
     Cache<TopicConfig> m_configs;
+    Cache<KeyPlacement::Fit> m_placements;
     std::vector<GroupInfo> m_groups;
     QDeadlineTimer m_groupsValid;
     bool m_closed = false;

@@ -103,6 +103,12 @@ Result<Record> redriveCopy(const PushItem &item, EpochMs now)
     return record;
 }
 
+bool hasExpiredTimestamp(const Record &record, const TopicConfig &config, EpochMs now)
+{
+    const auto retention = retentionMs(config);
+    return record.timestamp && retention && !usesAppendTime(config) && now - *record.timestamp >= *retention;
+}
+
 bool needsCompression(const Record &record, const TopicConfig &config)
 {
     return sizeLimitOf(config) > 0 && batchSizeOf(record) > sizeLimitOf(config);

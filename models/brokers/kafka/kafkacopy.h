@@ -32,6 +32,8 @@ inline constexpr QLatin1StringView tooLarge("kafka-over-size-limit"); //!< Rejec
 QCoro::Task<Result<TopicInfo>> findDestination(std::shared_ptr<KafkaConnection> kafka, Destination to);
 //! The record to produce for \a item, whose destination findDestination() has accepted.
 [[nodiscard]] Result<Record> redriveCopy(const PushItem &item, EpochMs now);
+//! Retention could delete \a record before it is consumed, so the copy gets the current time instead.
+[[nodiscard]] bool hasExpiredTimestamp(const Record &record, const TopicConfig &config, EpochMs now);
 //! Whether \a record is over the limit in \a config unless it is compressed.
 [[nodiscard]] bool needsCompression(const Record &record, const TopicConfig &config);
 //! Why a topic with \a config would refuse \a record. For a worker if needsCompression().

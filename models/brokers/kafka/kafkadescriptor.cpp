@@ -205,8 +205,8 @@ private:
             {.key = partitionerOption,
              .type = Type::Choice,
              .label = tr("Partitio&ner:"),
-             .help = tr("For records whose original partition is unknown. Java producers use murmur2, librdkafka "
-                        "crc32, and Sarama fnv1a."),
+             .help = tr("Used if neither the dead letter nor the topic's records show where a key belongs. Java "
+                        "producers use murmur2, librdkafka crc32, and Sarama fnv1a."),
              .defaultValue = partitionerNames().constFirst(),
              .choices = partitionerNames()},
             {.key = ledgerTopicOption,

@@ -12,21 +12,15 @@
 namespace dlo::kafka::findings {
 
 // Order
-inline constexpr FindingType tombstones{
-    .code = "tombstones",
-    .level = FindingLevel::Harm,
-    .question = Question::IndependentEvents,
-    .text = QT_TRANSLATE_N_NOOP("Finding", "%Ln record(s) with a null value will delete the key from “%1”."),
-    .remedy = QT_TRANSLATE_NOOP("Finding", "Leave them out if the keys are still in use.")};
 inline constexpr FindingType partitionByKey{
     .code = "partition-by-key",
     .level = FindingLevel::Harm,
     .mayBeNote = true,
-    .text = QT_TRANSLATE_N_NOOP("Finding", "Partitions %Ln record(s) in “%1” by key, with %2."),
-    .remedy = QT_TRANSLATE_NOOP("Finding",
-                                "Set the producers' partitioner in the connection's options, or name the header with "
-                                "the original partition in its failure mapping."),
-    .option = "--option partitioner=NAME"};
+    .text = QT_TRANSLATE_N_NOOP("Finding", "The partition of %Ln record(s) in “%1” is chosen by key, with %2."),
+    .remedy = QT_TRANSLATE_NOOP(
+        "Finding",
+        "Choose the partition, or name the header with the original partition in the connection's failure mapping."),
+    .option = "--to-queue TOPIC --to-partition N"};
 inline constexpr FindingType partitionAny{
     .code = "partition-any",
     .level = FindingLevel::Note,
@@ -36,10 +30,10 @@ inline constexpr FindingType partitionAny{
 inline constexpr FindingType sourceInDoubt{
     .code = "source-in-doubt",
     .level = FindingLevel::Harm,
-    .text
-    = QT_TRANSLATE_NOOP("Finding", "The headers name “%1” as the source, but the records may have failed in “%2”."),
-    .remedy = QT_TRANSLATE_NOOP("Finding", "Check the destination."),
-    .option = "`plan --to-queue QUEUE`"};
+    .text = QT_TRANSLATE_N_NOOP(
+        "Finding", "The headers of %Ln record(s) name “%1” as the source, but they may have failed in “%2”."),
+    .remedy = QT_TRANSLATE_NOOP("Finding", "Choose the topic in which they failed as the destination."),
+    .option = "--to-queue TOPIC"};
 inline constexpr FindingType noConsumers{
     .code = "no-consumers",
     .level = FindingLevel::Harm,
@@ -47,15 +41,6 @@ inline constexpr FindingType noConsumers{
     .text
     = QT_TRANSLATE_NOOP("Finding", "No consumer group that this user can see reads “%1”. Share groups cannot be seen."),
     .remedy = QT_TRANSLATE_NOOP("Finding", "Check the destination, and start its consumer first.")};
-inline constexpr FindingType configUnchecked{
-    .code = "config-unchecked",
-    .level = FindingLevel::Note,
-    .isUnchecked = true,
-    .text = QT_TRANSLATE_NOOP("Finding", "Not checked: the size limit, retention and compaction of “%1”.")};
-inline constexpr FindingType restores{
-    .code = "restores",
-    .level = FindingLevel::Note,
-    .text = QT_TRANSLATE_N_NOOP("Finding", "Adds %Ln new open record(s) to the dead-letter topic “%1”.")};
 
 // Copies
 inline constexpr FindingType headerTypesLost{
@@ -74,12 +59,11 @@ inline constexpr FindingType timestampReplaced{
     .option = "--option keepTimestamps=no"};
 inline constexpr FindingType timestampExpired{
     .code = "timestamp-expired",
-    .level = FindingLevel::Harm,
+    .level = FindingLevel::Note,
+    .isAlwaysShown = true,
     .text = QT_TRANSLATE_N_NOOP("Finding",
-                                "The kept timestamp of %Ln record(s) is older than the retention of “%1”. The broker "
-                                "may delete the copy before it is consumed."),
-    .remedy = QT_TRANSLATE_NOOP("Finding", "Stop keeping timestamps."),
-    .option = "--option keepTimestamps=no"};
+                                "Sends %Ln record(s) with the current time. Their original timestamp is older than the "
+                                "retention of “%1”, so the broker could delete the copies unread.")};
 inline constexpr FindingType compresses{
     .code = "compresses",
     .level = FindingLevel::Note,
@@ -91,8 +75,8 @@ inline constexpr FindingType originRedriven{
     .level = FindingLevel::Harm,
     .text = QT_TRANSLATE_N_NOOP("Finding",
                                 "The shared ledger shows an earlier redrive of %Ln message(s) from another dead "
-                                "letter. Consumers get a duplicate."),
-    .remedy = QT_TRANSLATE_NOOP("Finding", "Leave them out, and discard them.")};
+                                "letter. Consumers would get a duplicate."),
+    .remedy = QT_TRANSLATE_NOOP("Finding", "Discard them here.")};
 inline constexpr FindingType handledSince{
     .code = "handled-since",
     .level = FindingLevel::Note,
@@ -109,24 +93,11 @@ inline constexpr FindingType originUnchecked{
     .isUnchecked = true,
     .text = QT_TRANSLATE_NOOP(
         "Finding", "Not checked: whether a colleague has redriven these messages for another consumer group.")};
-inline constexpr FindingType marksLocal{
-    .code = "marks-local",
-    .level = FindingLevel::Note,
-    .text = QT_TRANSLATE_NOOP("Finding", "Handled marks are on this computer only. Set a ledger topic to share them.")};
-inline constexpr FindingType recordStays{
-    .code = "record-stays",
-    .level = FindingLevel::Note,
-    .text = QT_TRANSLATE_NOOP("Finding",
-                              "Kafka cannot delete single records. They stay in “%1” until retention removes them, and "
-                              "other consumers still see them.")};
 
-inline constexpr std::array all{&tombstones,
-                                &partitionByKey,
+inline constexpr std::array all{&partitionByKey,
                                 &partitionAny,
                                 &sourceInDoubt,
                                 &noConsumers,
-                                &configUnchecked,
-                                &restores,
                                 &headerTypesLost,
                                 &timestampReplaced,
                                 &timestampExpired,
@@ -135,8 +106,6 @@ inline constexpr std::array all{&tombstones,
                                 &handledSince,
                                 &notInLedger,
                                 &originUnchecked,
-                                &marksLocal,
-                                &recordStays,
                                 &finding::alreadyRedriven,
                                 &finding::redrivesUnchecked};
 

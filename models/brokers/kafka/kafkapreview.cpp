@@ -14,7 +14,6 @@
 #include "brokers/kafka/ledgererrors.h"
 #include "brokers/findingtypes.h"
 #include "brokers/kafka/kafkafindings.h"
-#include "brokers/kafka/keyplacement.h"
 
 #include "brokers/dlqscan.h"
 
@@ -53,32 +52,36 @@ public:
 private:
     struct Sends
     {
-        std::optional<TopicConfig> config = std::nullopt;
-        int partitions = 0;
+        TopicInfo topic = {};
+        TopicConfig config = {};
         int records = 0;
         int restored = 0;
-        int byKey = 0;
         int keyless = 0;
         int keptTimes = 0;
         int compressed = 0;
-        Finding::Rows tombstones = {};
+        Finding::Rows byKey = {};
         Finding::Rows expired = {}; //!< by their kept timestamp
         QHash<size_t, QString> partitionOfKey = {}; //!< the original one, by the hash of the key
         bool mergesPartitions = false;
         FailuresByGroup failures = {}; //!< of the records that go back to their topic
-        QSet<std::pair<QString, QString>> failedIn = {}; //!< DLQ and group, of records whose stated source it is
+        QMap<QString, Finding::Rows> diverted = {}; //!< the others, by their source
+        //! The records whose stated source it is, by DLQ and group.
+        QMap<std::pair<QString, QString>, Finding::Rows> failedIn = {};
     };
     void countOrigin(Sends &sends, const PreviewedPush &push, const Record &record);
     QCoro::Task<> findRedrivenOrigins();
     QCoro::Task<> checkPartitioner(QString topic, const Sends *sends);
     void describeTopic(const QString &topic, const Sends &sends);
     void checkStatedSource(const QString &topic, const Sends &sends, const std::vector<GroupInfo> &groups);
+    void describeUnreadTopic(const QString &topic, const Sends &sends, const std::vector<GroupInfo> &groups);
     QCoro::Task<> findOtherFailures(QString topic, Sends *sends, QStringList groups);
+    QCoro::Task<> findDuplicates(QString topic, Sends *sends, QStringList groups);
     QCoro::Task<> describeGroups(QString topic, Sends *sends, Result<std::vector<GroupInfo>> groups);
 
     std::shared_ptr<KafkaConnection> m_kafka;
     TopicLister m_deadLetterTopics;
     HeaderRules m_rules = kafkaHeaderRules();
+    TopicRoles m_roles = TopicRoles({});
     std::map<QString, Sends> m_sends;
     QStringList m_sources;
     //! Topic, partition and offset with the row, by PushItem::redrivenFrom. Only with a shared ledger.
@@ -100,10 +103,10 @@ QCoro::Task<Result<void>> KafkaPreview::addPush(PreviewedPush push)
         co_return fail({.kind = ErrorKind::Forbidden, .code = errors::topicDenied, .serverText = topic});
     if (!m_sends.contains(topic)) {
         const auto config = co_await m_kafka->config(topic, Freshness::Fresh);
-        m_sends[topic].config = config ? std::optional(*config) : std::nullopt;
+        m_sends[topic] = {.topic = *found, .config = config.value_or(TopicConfig())};
     }
     Sends &sends = m_sends[topic];
-    const TopicConfig config = sends.config.value_or(TopicConfig());
+    const TopicConfig &config = sends.config;
     const EpochMs now = QDateTime::currentMSecsSinceEpoch();
     const auto record = redriveCopy(item, now);
     if (!record)
@@ -113,27 +116,24 @@ QCoro::Task<Result<void>> KafkaPreview::addPush(PreviewedPush push)
     if (auto accepted = co_await offload(QByteArray(), check, isCompressed ? -1 : 0); !accepted)
         co_return accepted;
     sends.compressed += isCompressed ? 1 : 0;
-    sends.partitions = found->partitions;
     if (item.origin.partition.isEmpty())
-        noteDifference(Trait::Partition, sends.partitions == 1 ? Fate::Kept : Fate::Unknown, FateReason::OriginUnknown);
+        noteDifference(Trait::Partition, found->partitions == 1 ? Fate::Kept : Fate::Unknown,
+                       FateReason::OriginUnknown);
     else
         noteDifference(Trait::Partition, item.to.partition == item.origin.partition ? Fate::Kept : Fate::Changed,
                        FateReason::OtherPartition);
-    const bool keepsTime = record->timestamp && !usesAppendTime(config);
+    const bool isExpired = hasExpiredTimestamp(*record, config, now);
+    const bool keepsTime = record->timestamp && !usesAppendTime(config) && !isExpired;
     noteDifference(Trait::EnqueuedAt, keepsTime ? Fate::Kept : Fate::New, FateReason::TimeOfArrival);
     ++sends.records;
     countOrigin(sends, push, *record);
     sends.restored += item.isRestore ? 1 : 0;
-    if (!record->value)
-        sends.tombstones.push_back(push.row);
-    if (record->partition < 0)
-        ++(record->key ? sends.byKey : sends.keyless);
-    if (const auto time = record->timestamp) {
-        const auto retention = retentionMs(config);
-        ++sends.keptTimes;
-        if (retention && now - *time >= *retention)
-            sends.expired.push_back(push.row);
-    }
+    if (record->partition < 0 && record->key)
+        sends.byKey.push_back(push.row);
+    sends.keyless += record->partition < 0 && !record->key ? 1 : 0;
+    sends.keptTimes += record->timestamp ? 1 : 0;
+    if (isExpired)
+        sends.expired.push_back(push.row);
     if (std::ranges::any_of(push.original, [this](const Header &row) { return !m_rules.type(row.type); }))
         m_foreign.push_back(push.row);
     co_return Result<void>();
@@ -158,9 +158,14 @@ void KafkaPreview::countOrigin(Sends &sends, const PreviewedPush &push, const Re
     const MessageOrigin &origin = item.origin;
     if (item.isRestore)
         return;
+    const QString dlq = item.redrivenFrom.section(u'@', 0, 0);
     if (origin.queue == item.to.queue) {
-        sends.failedIn.insert({item.redrivenFrom.section(u'@', 0, 0), origin.group});
-        sends.failures.addPlanned(origin);
+        sends.failedIn[{dlq, origin.group}].push_back(push.row);
+        sends.failures.addPlanned(push.row, origin);
+    } else if (origin.queue.isEmpty() || m_roles.possibleSources(dlq).contains(item.to.queue)) {
+        sends.failures.addPlanned(push.row, {}); // it may have been there, but nothing tells who failed it
+    } else {
+        sends.diverted[origin.queue].push_back(push.row);
     }
     if (!m_kafka->ledgerTopic.isEmpty() && !origin.position.isEmpty())
         m_origins.insert(item.redrivenFrom, {{origin.queue, origin.partition, origin.position}, push.row});
@@ -242,50 +247,31 @@ QCoro::Task<Findings> KafkaPreview::finish(Pace /*pace*/)
     }
     const bool isShared = !m_kafka->ledgerTopic.isEmpty();
     const auto isRedrive = [](const auto &each) { return each.second.restored < each.second.records; };
-    m_found.addIf(!m_sources.isEmpty() && !isShared, findings::marksLocal);
     m_found.addIf(m_sources.isEmpty() && isShared && std::ranges::any_of(m_sends, isRedrive), findings::notInLedger);
-    for (const QString &topic : std::as_const(m_sources))
-        m_found.add({findings::recordStays, 0, {topic}});
     co_return std::as_const(m_found);
 }
 
 QCoro::Task<> KafkaPreview::checkPartitioner(QString topic, const Sends *sends)
 {
-    if (sends->byKey == 0)
+    if (sends->byKey.empty())
         co_return;
-    KeyPlacement placement;
-    if (sends->partitions > 1)
-        placement = co_await KeyPlacement::read(m_kafka, topic);
-    const QStringList names = partitionerNames();
-    const auto follows = [&](Partitioner partitioner) {
-        return sends->partitions <= 1 ? true : placement.follows(partitioner, sends->partitions);
-    };
-    const auto isRight = follows(m_kafka->partitioner);
-    QString detail = !isRight ? tr("Not checked: whether its producers do the same.")
-        : *isRight            ? QString()
-                              : tr("Its producers put keys in other partitions.");
-    for (qsizetype other = 0; isRight == false && other < names.size(); ++other) {
-        if (follows(Partitioner(other)) == true)
-            detail = tr("Its producers use %1.").arg(names.at(other));
-    }
-    m_found.add(Finding(findings::partitionByKey, sends->byKey, {topic, names.at(qsizetype(m_kafka->partitioner))})
-                    .because(detail)
-                    .harmsIf(isRight == false));
+    const auto read = co_await m_kafka->keyPlacement(sends->topic, Freshness::Cached);
+    const KeyPlacement::Fit fit = read.value_or(KeyPlacement::Fit{m_kafka->partitioner});
+    const bool isWrong = fit.matchesProducers == false && sends->restored < sends->records;
+    const QString detail = isWrong ? tr("Its producers put keys in other partitions.")
+        : !fit.matchesProducers    ? tr("Not checked: whether its producers do the same.")
+                                   : QString();
+    const QString name = partitionerNames().at(qsizetype(fit.partitioner));
+    m_found.add(Finding::about(findings::partitionByKey, sends->byKey, {topic, name}).because(detail).harmsIf(isWrong));
 }
 
 void KafkaPreview::describeTopic(const QString &topic, const Sends &sends)
 {
-    const TopicConfig config = sends.config.value_or(TopicConfig());
-    m_found.addIf(!sends.config, {findings::configUnchecked, 0, {topic}});
-    if (isCompacted(config)) {
-        m_found.addRows(findings::tombstones, sends.tombstones, {topic});
-        m_found.addIf(sends.restored == sends.records, Finding(finding::compacted, 0, {topic}).harmsIf(false));
-    }
-    if (usesAppendTime(config))
+    if (isCompacted(sends.config) && sends.restored == sends.records)
+        m_found.add(Finding(finding::compacted, 0, {topic}).harmsIf(false));
+    if (usesAppendTime(sends.config))
         m_found.addCount(findings::timestampReplaced, sends.keptTimes, {topic});
-    else
-        m_found.addRows(findings::timestampExpired, sends.expired, {topic});
-    m_found.addCount(findings::restores, sends.restored, {topic});
+    m_found.addRows(findings::timestampExpired, sends.expired, {topic});
     m_found.addCount(findings::compresses, sends.compressed, {topic});
     m_found.addCount(findings::partitionAny, sends.keyless, {topic});
     m_found.addIf(
@@ -298,27 +284,31 @@ void KafkaPreview::describeTopic(const QString &topic, const Sends &sends)
 //! A service that forwards headers passes on those of an upstream failure, and Spring's retry topics keep them.
 void KafkaPreview::checkStatedSource(const QString &topic, const Sends &sends, const std::vector<GroupInfo> &groups)
 {
-    const TopicRoles roles({});
-    for (const auto &[dlq, failed] : sends.failedIn) {
-        const QStringList named = roles.possibleSources(dlq);
+    QMap<QString, Finding::Rows> inDoubt; // by the other topic
+    for (const auto &[failedIn, rows] : sends.failedIn.asKeyValueRange()) {
+        const auto &[dlq, failed] = failedIn;
+        const QStringList named = m_roles.possibleSources(dlq);
         for (const GroupInfo &group : groups) {
             const auto other = std::ranges::find_if(group.offsets, [&](const GroupOffset &each) {
                 return !each.topic.startsWith(topic) && (group.name == failed || named.contains(each.topic));
             });
-            if (other == group.offsets.end() || named.contains(topic)
+            if (other == group.offsets.end() || named.contains(topic) || isConsoleConsumer(group.name)
                 || std::ranges::contains(group.offsets, topic, &GroupOffset::topic))
                 continue;
-            return m_found.add({findings::sourceInDoubt, 0, {topic, other->topic}});
+            std::ranges::copy(rows, std::back_inserter(inDoubt[other->topic]));
+            break;
         }
     }
+    for (const auto &[other, rows] : inDoubt.asKeyValueRange())
+        m_found.addRows(findings::sourceInDoubt, rows, {topic, other});
 }
 
-//! Reads the plan's DLQs and those named after \a topic or \a groups. If that takes too long, the warning stays.
+//! Reads the plan's DLQs and those named after \a topic or \a groups. If that takes too long, the finding stays.
 QCoro::Task<> KafkaPreview::findOtherFailures(QString topic, Sends *sends, QStringList groups)
 {
     QSet<QString> dlqs;
-    for (const auto &[dlq, group] : std::as_const(sends->failedIn))
-        dlqs.insert(dlq);
+    for (const auto &[failedIn, rows] : sends->failedIn.asKeyValueRange())
+        dlqs.insert(failedIn.first);
     const QStringList listed = (co_await m_deadLetterTopics()).value_or(QStringList());
     for (const QString &dlq : listed) {
         if (dlq.contains(topic)
@@ -338,49 +328,55 @@ QCoro::Task<> KafkaPreview::findOtherFailures(QString topic, Sends *sends, QStri
     sends->failures = std::move(failures);
 }
 
-//! Those of \a groups that have not failed all \a redriven records, with the number that they get twice.
-QMap<QString, qsizetype> duplicatesByGroup(const QStringList &groups, const FailuresByGroup &failures,
-                                           qsizetype redriven)
-{
-    QMap<QString, qsizetype> duplicates;
-    for (const QString &name : groups) {
-        const auto connect = "connect-"_L1; // a connector's dead letters name it without this prefix
-        const qsizetype failed
-            = std::max(failures.of(name), name.startsWith(connect) ? failures.of(name.sliced(connect.size())) : 0);
-        if (failed < redriven)
-            duplicates.insert(name, redriven - failed);
-    }
-    return duplicates;
-}
-
-QCoro::Task<> KafkaPreview::describeGroups(QString topic, Sends *sends, Result<std::vector<GroupInfo>> groups)
+QStringList groupsOfTopic(const QString &topic, const std::vector<GroupInfo> &groups)
 {
     QStringList names;
-    bool isComplete = groups.has_value();
-    for (const GroupInfo &group : groups.value_or(std::vector<GroupInfo>())) {
-        isComplete = isComplete && !group.error;
+    for (const GroupInfo &group : groups) {
         if (std::ranges::contains(group.offsets, topic, &GroupOffset::topic) && !isConsoleConsumer(group.name))
             names.append(group.name);
     }
     names.sort();
-    const qsizetype redriven = sends->records - sends->restored;
-    auto duplicates = duplicatesByGroup(names, sends->failures, redriven);
-    if (names.size() > 1 && !duplicates.isEmpty() && sends->failures.hasPositions()) {
-        co_await findOtherFailures(topic, sends, duplicates.keys());
-        duplicates = duplicatesByGroup(names, sends->failures, redriven);
+    return names;
+}
+
+QCoro::Task<> KafkaPreview::findDuplicates(QString topic, Sends *sends, QStringList groups)
+{
+    groups.removeIf([sends](const QString &group) { return sends->failures.notFailedBy(group).empty(); });
+    if (!groups.isEmpty() && sends->failures.hasPositions())
+        co_await findOtherFailures(topic, sends, groups);
+    std::map<Finding::Rows, QStringList> duplicates; // so that an answer about one group releases its records
+    for (const QString &group : std::as_const(groups))
+        duplicates[sends->failures.notFailedBy(group)] += group;
+    duplicates.erase(Finding::Rows());
+    for (const auto &[rows, names] : duplicates) {
+        const QString detail = tr("%Ln record(s) may be processed twice by %1.", nullptr, int(rows.size()));
+        m_found.add(Finding::about(finding::allGroups, rows, {topic})
+                        .because(detail.arg(namelist::quoted(names)))
+                        .concerning(topic, names));
     }
-    const bool isHarmful = names.size() > 1 && !duplicates.isEmpty();
-    if (!names.isEmpty()) {
-        const QString detail = isHarmful
-            ? tr("A group that processed the original gets it again: %1.").arg(namelist::ofGroups(duplicates))
-            : names.size() == 1 ? tr("The only group is %1.").arg(namelist::quoted(names))
-                                : QString();
-        m_found.add(Finding(finding::allGroups, redriven, {topic}).because(detail).harmsIf(isHarmful));
+}
+
+//! Share groups, consumers without a group and groups that ACLs hide are invisible. So this is a harm only for
+//! records that leave a topic whose consumers can be seen.
+void KafkaPreview::describeUnreadTopic(const QString &topic, const Sends &sends, const std::vector<GroupInfo> &groups)
+{
+    Finding::Rows stranded;
+    for (const auto &[source, rows] : sends.diverted.asKeyValueRange()) {
+        if (!groupsOfTopic(source, groups).isEmpty())
+            std::ranges::copy(rows, std::back_inserter(stranded));
     }
-    if (!isComplete)
+    m_found.add(Finding::about(findings::noConsumers, stranded, {topic}).harmsIf(!stranded.empty()));
+}
+
+QCoro::Task<> KafkaPreview::describeGroups(QString topic, Sends *sends, Result<std::vector<GroupInfo>> groups)
+{
+    const QStringList names = groups ? groupsOfTopic(topic, *groups) : QStringList();
+    if (names.size() > 1) // an only group is the one that failed them
+        co_await findDuplicates(topic, sends, names);
+    if (!groups || std::ranges::any_of(*groups, [](const GroupInfo &group) { return group.error.has_value(); }))
         m_found.add({finding::groupsUnchecked, 0, {topic}});
-    else if (names.isEmpty()) // a user who sees no group at all probably may not
-        m_found.add(Finding(findings::noConsumers, 0, {topic}).harmsIf(!groups->empty()));
+    else if (names.isEmpty())
+        describeUnreadTopic(topic, *sends, *groups);
 }
 
 } // namespace

@@ -40,14 +40,23 @@ QCoro::Task<Result<PushReceipt>> sendRecord(std::shared_ptr<KafkaConnection> kaf
         Turns::leave(order.turns);
         co_return fail(found.error());
     }
-    if (const auto &key = record->key; key && record->partition < 0)
-        record->partition = partitionOfKey(kafka->partitioner, *key, found->partitions);
+    if (const auto &key = record->key; key && record->partition < 0 && !obstacle()) {
+        const auto fit = co_await kafka->keyPlacement(*found);
+        if (!fit) {
+            noteFailure(fit.error());
+            Turns::leave(order.turns);
+            co_return fail(fit.error());
+        }
+        record->partition = partitionOfKey(fit->partitioner, *key, found->partitions);
+    }
     Result<TopicConfig> described;
     if (!obstacle())
         described = co_await kafka->config(topic);
     if (!described)
         noteFailure(described.error());
     const TopicConfig config = described.value_or(TopicConfig());
+    if (hasExpiredTimestamp(*record, config, QDateTime::currentMSecsSinceEpoch()))
+        record->timestamp.reset();
     constexpr qint64 defaultLimit = 16'384; // the Java producer's batch size, which any usable topic accepts
     const qint64 limit = sizeLimitOf(config) > 0 ? sizeLimitOf(config) : defaultLimit;
     const qint64 bytes = !record->key && isCompacted(config) ? limit : batchSizeOf(*record); // it would fail its batch

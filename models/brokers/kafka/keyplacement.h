@@ -3,7 +3,8 @@
 
 #pragma once
 
-#include "brokers/kafka/kafkaconnection.h"
+#include "brokers/kafka/kafkapartitioner.h"
+#include "brokers/kafka/kafkatransport.h"
 
 namespace dlo::kafka {
 
@@ -11,15 +12,24 @@ namespace dlo::kafka {
 class KeyPlacement
 {
 public:
-    //! Empty after an error. GUI thread.
-    static QCoro::Task<KeyPlacement> read(std::shared_ptr<KafkaConnection> kafka, QString topic);
+    struct Fit
+    {
+        Partitioner partitioner = Partitioner::Murmur2;
+        std::optional<bool> matchesProducers = std::nullopt; //!< empty: none of their keys could be read
+    };
+
+    //! bestFit() for \a topic. Fails only with a link error. GUI thread.
+    static QCoro::Task<Result<Fit>> read(std::shared_ptr<Transport> transport, QString topic, Partitioner preferred);
 
     void add(const Record &record);
-    //! Whether the keys are where \a partitioner puts them. Empty: there are none.
-    [[nodiscard]] std::optional<bool> follows(Partitioner partitioner, int partitions) const;
+    //! The partitioner that explains the most keys, or \a preferred in a tie or if none explains enough.
+    [[nodiscard]] Fit bestFit(Partitioner preferred, int partitions) const;
 
 private:
-    std::vector<std::pair<QByteArray, int>> m_keys; //!< with their partitions
+    using Keys = std::vector<std::pair<QByteArray, int>>; //!< with their partitions
+    Keys m_produced;
+    //! A long run pushes the producers' records out of the sample, and must go on as it began.
+    Keys m_redriven;
 };
 
 } // namespace dlo::kafka

@@ -6,6 +6,8 @@
 #include <QCoroFuture>
 #include <QtConcurrentRun>
 
+#include <ranges>
+
 namespace dlo {
 
 void BrokerCheck::add(const CheckedMessage &message)
@@ -17,7 +19,8 @@ void BrokerCheck::add(const CheckedMessage &message)
         preview->addRoute(message.row, message.letter().home(), message.verdict.to);
     if (plan().action != RedriveAction::Push)
         preview->addRemoval(message.letter().address.queue);
-    m_rows.push_back(message.row);
+    if (!context().isRestore(message))
+        m_rows.push_back(message.row);
 }
 
 QCoro::Task<> BrokerCheck::findConsumed()
@@ -25,32 +28,30 @@ QCoro::Task<> BrokerCheck::findConsumed()
     auto groups = context().preview->dlqConsumers();
     if (groups.empty())
         co_return;
-    auto counting = QtConcurrent::run([this, &groups] {
-        Finding::Rows passed;
+    auto searching = QtConcurrent::run([this, &groups] {
+        std::vector<Finding::Rows> passed(groups.size());
         for (const quint32 row : m_rows) {
             const DeadLetter letter = plan().letters[row];
-            for (ConsumerGroup &group : groups) {
-                if (!hasPassed(group, letter))
-                    continue;
-                group.deadLetters = group.deadLetters.value_or(0) + 1;
-                passed.push_back(row);
+            for (const auto &[group, rows] : std::views::zip(groups, passed)) {
+                if (hasPassed(group, letter))
+                    rows.push_back(row);
             }
         }
         return passed;
     });
-    auto passed = co_await qCoro(counting).takeResult();
-    QMap<QString, qsizetype> counts;
-    for (const ConsumerGroup &group : groups) {
-        if (!group.deadLetters)
+    const auto passed = co_await qCoro(searching).takeResult();
+    for (const auto &[group, rows] : std::views::zip(groups, passed)) {
+        if (rows.empty() || isConsoleConsumer(group.name))
             continue;
-        counts[group.name] += *group.deadLetters;
+        group.deadLetters = std::ssize(rows);
         // Spring's @RetryableTopic adds such a group, whose default handler only logs.
-        if (!group.name.endsWith(QLatin1StringView("-dlt"), Qt::CaseInsensitive) && !isConsoleConsumer(group.name))
+        const bool mayProcess = !group.name.endsWith(QLatin1StringView("-dlt"), Qt::CaseInsensitive);
+        if (mayProcess)
             report().passedBy.push_back(group);
+        findings().add(Finding::about(finding::alreadyConsumed, rows, {namelist::quoted({group.name})})
+                           .harmsIf(mayProcess)
+                           .concerning(group.queue, {group.name}));
     }
-    if (!passed.empty())
-        findings().add(Finding::about(finding::alreadyConsumed, std::move(passed), {namelist::ofGroups(counts)})
-                           .harmsIf(!report().passedBy.empty()));
 }
 
 QCoro::Task<> BrokerCheck::finish()

@@ -230,7 +230,7 @@ private Q_SLOTS:
 
     void copyIsFoundWithAKeptTimestampInAnotherPartition()
     {
-        constexpr EpochMs producedAt = 1'700'000'000'000;
+        const EpochMs producedAt = QDateTime::currentMSecsSinceEpoch() - 86'400'000; // within the retention
         bury("v", 7, {{"kafka_dlt-original-timestamp", QByteArray::number(producedAt)}});
         TeamMember ann(*m_kafka, {{keepTimestampsOption, u"yes"_s}});
         TeamMember bob(*m_kafka);

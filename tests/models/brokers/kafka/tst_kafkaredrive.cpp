@@ -115,6 +115,100 @@ private Q_SLOTS:
         QCOMPARE(m_kafka->records(u"other"_s).size(), 1U);
     }
 
+    void keysFollowTheProducersPartitioner()
+    {
+        m_kafka->addTopic(u"other"_s, 7);
+        bury(12);
+        for (int i = 0; i < 12; ++i) {
+            const QByteArray key = "user-" + QByteArray::number(i);
+            m_kafka->append(u"other"_s, {.partition = partitionOfKey(Partitioner::Crc32, key, 7), .key = key});
+        }
+        RedrivePlan moved = plan();
+        moved.to = Destination{u"other"_s, {}};
+        QVERIFY(!preview(moved).findings.hasHarm(findings::partitionByKey));
+        connectClient(); // a run needs no preview
+        QCOMPARE(run(moved).of(RowState::Done), 12);
+        for (const Record &record : m_kafka->records(u"other"_s))
+            QCOMPARE(record.partition, partitionOfKey(Partitioner::Crc32, record.key.value_or(QByteArray()), 7));
+    }
+
+    void configuredPartitionerAppliesToAnEmptyTopic()
+    {
+        m_kafka->addTopic(u"other"_s, 7);
+        bury(12);
+        connectClient({{partitionerOption, u"fnv1a"_s}});
+        RedrivePlan moved = plan();
+        moved.to = Destination{u"other"_s, {}};
+        QCOMPARE(run(moved).of(RowState::Done), 12);
+        for (const Record &record : m_kafka->records(u"other"_s))
+            QCOMPARE(record.partition, partitionOfKey(Partitioner::Fnv1a, record.key.value_or(QByteArray()), 7));
+    }
+
+    void unknownPartitionerHarmsOnlyRecordsThatArePlacedByKey()
+    {
+        for (int i = 0; i < 30; ++i)
+            m_kafka->append(m_pay, {.partition = 0, .key = "user-" + QByteArray::number(i)});
+        bury(2);
+        m_kafka->append(m_dlt, {.key = "lost"_ba, .value = "v"_ba, .headers = {{"kafka_dlt-original-topic", "pay"}}});
+        QCOMPARE(harmed(plan(), findings::partitionByKey), QByteArrayList{"v"});
+    }
+
+    void onlyGroupsThatDidNotFailARecordGetItTwice()
+    {
+        const auto failIn = [this](const QByteArray &group) {
+            auto headers = originHeaders();
+            headers.push_back({"kafka_dlt-original-consumer-group", group});
+            m_kafka->append(m_dlt, {.value = group, .headers = headers});
+        };
+        failIn("bill");
+        failIn("audit");
+        setGroups({u"bill"_s, u"console-consumer-7"_s}, m_pay);
+        QVERIFY(!preview(plan()).findings.contains(finding::allGroups));
+        setGroups({u"bill"_s, u"audit"_s}, m_pay);
+        QCOMPARE(harmed(plan(), finding::allGroups, {u"audit"_s}), QByteArrayList{"bill"});
+        QCOMPARE(harmed(plan(), finding::allGroups, {u"bill"_s}), QByteArrayList{"audit"});
+
+        m_kafka->addTopic(u"other"_s);
+        setGroups({u"bill"_s, u"audit"_s}, u"other"_s);
+        RedrivePlan moved = plan();
+        moved.to = Destination{u"other"_s, {}};
+        QVERIFY(!preview(moved).findings.contains(finding::allGroups)); // they never had the originals
+    }
+
+    void topicWithoutGroupsIsAHarmOnlyAsAnotherDestination()
+    {
+        bury(1);
+        m_kafka->addTopic(u"typo"_s);
+        RedrivePlan moved = plan();
+        moved.to = Destination{u"typo"_s, {}};
+        setGroups({u"unrelated"_s}, u"mail"_s);
+        for (const RedrivePlan &each : {plan(), moved}) {
+            const Findings found = preview(each).findings;
+            QVERIFY(found.contains(findings::noConsumers) && !found.hasHarm(findings::noConsumers));
+        }
+        setGroups({u"bill"_s}, m_pay);
+        QCOMPARE(harmed(moved, findings::noConsumers), QByteArrayList{"0"});
+    }
+
+    void onlyRecordsThatAReprocessorHasPassedAreConsumed()
+    {
+        bury(3);
+        m_kafka->state().groups = {{.name = u"bill-dlt"_s, .offsets = {{m_dlt, 0, 3}}},
+                                   {.name = u"console-consumer-7"_s, .offsets = {{m_dlt, 0, 3}}},
+                                   {.name = u"replayer"_s, .offsets = {{m_dlt, 0, 1}}}};
+        QCOMPARE(harmed(plan(), finding::alreadyConsumed), QByteArrayList{"0"});
+        QCOMPARE(harmed(plan(), finding::alreadyConsumed, {u"replayer"_s}), QByteArrayList{"0"});
+    }
+
+    void onlyRecordsWithAnInheritedSourceAreInDoubt()
+    {
+        bury(2);
+        m_kafka->addTopic(u"raw"_s);
+        m_kafka->append(m_dlt, {.value = "v"_ba, .headers = {{"kafka_dlt-original-topic", "raw"}}});
+        setGroups({u"bill"_s}, m_pay);
+        QCOMPARE(harmed(plan(), findings::sourceInDoubt), QByteArrayList{"v"});
+    }
+
     void runFillsItsWindowInOffsetOrderWithoutListing()
     {
         bury(30);
@@ -142,7 +236,7 @@ private Q_SLOTS:
         const DeadLetter letter = letters().at(0);
         RedrivePlan discard = plan();
         discard.action = RedriveAction::Remove;
-        QCOMPARE(noteCodes(discard), (QStringList{u"marks-local"_s, u"record-stays"_s}));
+        QCOMPARE(noteCodes(discard), QStringList());
         QCOMPARE(await(m_redriver->execute(RedriveRequest::remove(letter, u"test order"_s))).outcome, Outcome::Done);
         const DeadLetter handled = letters(StateFilter::Handled).at(0);
         QCOMPARE(handled.handling.state, HandledState::Discarded);
@@ -217,18 +311,23 @@ private Q_SLOTS:
     }
 
     //! kafka#22849
-    void oldTimestampIsKeptOnlyOnRequest()
+    void timestampIsKeptOnlyOnRequestAndWithinTheRetention()
     {
-        constexpr EpochMs old = 300'000'000;
+        const EpochMs recent = QDateTime::currentMSecsSinceEpoch() - 3'600'000;
         m_kafka->addTopic(m_pay, 3, {{u"retention.ms"_s, u"86400000"_s}});
-        bury(2, old);
-        QVERIFY(!noteCodes(plan()).contains("timestamp-expired"_L1));
+        bury(1, recent);
         QCOMPARE(redrive(letters().at(0)).outcome, Outcome::Done);
         connectClient({{keepTimestampsOption, u"yes"_s}});
+        bury(1, recent);
+        QVERIFY(!noteCodes(plan()).contains("timestamp-expired"_L1));
+        QCOMPARE(redrive(letters().at(0)).outcome, Outcome::Done);
+        bury(1, 300'000'000);
         QVERIFY(noteCodes(plan()).contains("timestamp-expired"_L1));
         QCOMPARE(redrive(letters().at(0)).outcome, Outcome::Done);
-        QVERIFY(m_kafka->records(m_pay).at(0).timestamp > old);
-        QCOMPARE(m_kafka->records(m_pay).at(1).timestamp, old);
+        const auto copies = m_kafka->records(m_pay);
+        QVERIFY(copies.at(0).timestamp > recent);
+        QCOMPARE(copies.at(1).timestamp, recent);
+        QVERIFY(copies.at(2).timestamp > recent);
     }
 
     void previewNamesGroupsAndCompaction()
@@ -236,19 +335,14 @@ private Q_SLOTS:
         m_kafka->addTopic(m_pay, 3, {{u"cleanup.policy"_s, u"compact"_s}});
         m_kafka->append(m_dlt, {.key = "k"_ba, .headers = originHeaders()});
         Findings found = preview(plan()).findings;
-        QVERIFY(found.warnsOf(findings::tombstones) && found.contains(findings::noConsumers));
-        QVERIFY(found.contains(finding::compacted) && !found.warnsOf(finding::compacted)); // it has no newer value
-        m_kafka->state().groups = {{.name = u"other"_s}};
-        QVERIFY(preview(plan()).findings.warnsOf(findings::noConsumers));
-        m_kafka->state().groups
-            = {{.name = u"bill"_s, .offsets = {{.topic = m_pay}}}, {.name = u"audit"_s, .offsets = {{.topic = m_pay}}}};
-        found = preview(plan()).findings;
-        QVERIFY(found.warnsOf(finding::allGroups)
-                && found.find(finding::allGroups)->text().contains(u"again: audit ("));
+        QVERIFY(found.contains(finding::compacted));
+        QCOMPARE(found.warnings(), 0); // the key of the tombstone has no newer value
+        setGroups({u"bill"_s, u"audit"_s}, m_pay);
+        QCOMPARE(harmed(plan(), finding::allGroups, {u"audit"_s, u"bill"_s}).size(), 1);
         m_kafka->topic(m_pay).denied = {Call::Config};
         m_kafka->failNext(Call::Groups, {.kind = ErrorKind::Forbidden});
         found = preview(plan()).findings;
-        QVERIFY(found.contains(findings::configUnchecked) && found.contains(finding::groupsUnchecked));
+        QVERIFY(found.contains(finding::groupsUnchecked));
         m_kafka->topic(m_pay).denied = {Call::Offsets};
         found = preview(plan()).findings;
         QVERIFY(found.contains(finding::newerUnchecked) && found.warnsOf(finding::compacted));
@@ -698,6 +792,25 @@ private:
         preflight.start();
         [&] { QTRY_COMPARE(preflight.state(), Preflight::State::Finished); }();
         return preflight.report();
+    }
+    //! The payloads that the harms of \a type name, or only the harm about \a groups.
+    QByteArrayList harmed(const RedrivePlan &wanted, const FindingType &type, const QStringList &groups = {})
+    {
+        QByteArrayList payloads;
+        const PreflightReport report = preview(wanted);
+        for (const Finding &each : report.findings) {
+            if (&each.type() != &type || !each.isHarm() || (!groups.isEmpty() && each.subjects() != groups))
+                continue;
+            for (const quint32 row : each.rows())
+                payloads += wanted.letters[row].payload.bytes();
+        }
+        return payloads;
+    }
+    void setGroups(const QStringList &names, const QString &topic)
+    {
+        m_kafka->state().groups.clear();
+        for (const QString &name : names)
+            m_kafka->state().groups.push_back({.name = name, .offsets = {{.topic = topic}}});
     }
     QStringList noteCodes(const RedrivePlan &wanted)
     {

@@ -13,23 +13,43 @@ class KeyPlacementTest : public QObject
 {
     Q_OBJECT
 
-    //! Its timestamp is its offset.
-    static Record stored(qint64 offset, const QByteArray &key, std::optional<QByteArray> value, int partition = 0)
+    static void addKeys(KeyPlacement &placement, Partitioner partitioner, const std::vector<RecordHeader> &headers = {})
     {
-        return {.partition = partition, .offset = offset, .timestamp = offset, .key = key, .value = std::move(value)};
+        for (int number = 0; number < 40; ++number) {
+            const QByteArray key = "user-" + QByteArray::number(number);
+            placement.add({.partition = predictedPartition(partitioner, key, 6), .key = key, .headers = headers});
+        }
     }
 
 private Q_SLOTS:
     void theProducersPartitionerIsRecognised()
     {
-        KeyPlacement placement;
-        QVERIFY(!placement.follows(Partitioner::Murmur2, 6).has_value());
-        for (int number = 0; number < 40; ++number) {
-            const QByteArray key = "user-" + QByteArray::number(number);
-            placement.add(stored(number, key, "v", partitionOfKey(Partitioner::Crc32, key, 6)));
+        for (const Partitioner used : {Partitioner::Murmur2, Partitioner::Crc32, Partitioner::Fnv1a}) {
+            KeyPlacement placement;
+            QCOMPARE(placement.bestFit(used, 6).partitioner, used);
+            QVERIFY(!placement.bestFit(used, 6).matchesProducers.has_value());
+            addKeys(placement, used);
+            QCOMPARE(placement.bestFit(Partitioner::Murmur2, 6).partitioner, used);
+            QCOMPARE(placement.bestFit(Partitioner::Murmur2, 6).matchesProducers, true);
         }
-        QCOMPARE(placement.follows(Partitioner::Crc32, 6), true);
-        QCOMPARE(placement.follows(Partitioner::Murmur2, 6), false);
+    }
+
+    void unknownPartitionerLeavesThePreferredOne()
+    {
+        KeyPlacement placement;
+        addKeys(placement, Partitioner::Crc32);
+        addKeys(placement, Partitioner::Murmur2);
+        QCOMPARE(placement.bestFit(Partitioner::Fnv1a, 6).partitioner, Partitioner::Fnv1a);
+        QCOMPARE(placement.bestFit(Partitioner::Fnv1a, 6).matchesProducers, false);
+    }
+
+    void copiesCountOnlyWhereTheProducersLeaveADoubt()
+    {
+        KeyPlacement placement;
+        addKeys(placement, Partitioner::Crc32, {{"x-dlo-redrive-id", "1"}});
+        QCOMPARE(placement.bestFit(Partitioner::Murmur2, 6).partitioner, Partitioner::Crc32);
+        addKeys(placement, Partitioner::Fnv1a);
+        QCOMPARE(placement.bestFit(Partitioner::Murmur2, 6).partitioner, Partitioner::Fnv1a);
     }
 };
 
