@@ -147,12 +147,21 @@ class RabbitCase(unittest.TestCase):
         self.plan(*options, queue=queue)
         return self.execute()
 
-    def notes(self):
+    def insist(self, code, left=None):
+        """The plan leaves these bodies in the DLQ, by default all, until `code` is allowed."""
+        before = self.remaining()
+        rows = self.execute(exit_codes=(6 if left else 5,))["rows"]
+        self.assertEqual({r["code"] for r in rows if r["outcome"] != "done"}, {code})
+        self.assertEqual(self.remaining(), left or before)
+        if left:
+            self.plan()
+        self.execute("--allow", code)
+        self.assertEqual(self.remaining(), [])
+
+    def notes(self, *options):
         """What the dry run says about the plan."""
-        return " ".join(
-            note["text"]
-            for note in self.execute(mode="--dry-run")["preflight"]["notes"]
-        )
+        report = self.execute(*options, mode="--dry-run")["preflight"]
+        return " ".join(note["text"] for note in report["notes"])
 
     def remaining(self, queue="orders.dlq"):
         return self.rabbit.bodies(queue)

@@ -51,7 +51,8 @@ class RoutesTest(RabbitCase):
         self.rabbit.publish(KEY + ".retry", [message("m")], "retry")
         wait_for(lambda: self.rabbit.ready("orders"), "the retry")
         self.rabbit.reject_all("orders", "orders.dlq")
-        self.assertIn("route-inferred", self.redrive()["output"])
+        self.plan()
+        self.insist("route-inferred")
         self.assertEqual(route_of(*self.rabbit.peek("orders")), ("events", KEY))
 
     def test_read_is_refused_without_permission_to_renew(self):
@@ -70,7 +71,8 @@ class RoutesTest(RabbitCase):
         failed = message("m", spring("events", KEY))
         self.rabbit.publish("error", [failed], "amq.direct")
         self.rabbit.channel.queue_unbind("orders.dlq", "amq.direct", "error")
-        self.assertIn("second-death-lost", self.redrive()["output"])
+        self.plan()
+        self.insist("second-death-lost")
 
     def test_chosen_key_may_not_lead_into_the_dlq(self):
         self.fail_event()
@@ -82,9 +84,40 @@ class RoutesTest(RabbitCase):
         task = {"actor_name": "a", "queue_name": "orders", "options": {"max_age": 5}}
         tasks = [task | {"message_timestamp": 1_700_000_000_000 - n} for n in (0, 1)]
         self.fail_in_orders([message(json.dumps(each)) for each in tasks])
-        output = self.redrive()["output"]
-        self.assertIn("order-unchecked", output)
-        self.assertIn("task-expired", output)
+        self.plan()
+        self.assertIn("order is not certain", self.notes("--allow", "task-expired"))
+        self.insist("task-expired")
+
+    def test_only_messages_that_lose_their_key_stay(self):
+        self.fail_event(KEY)
+        self.rabbit.publish("order.sent", [message("kept")], "events")
+        self.rabbit.reject_all("orders", "orders.dlq")
+        self.plan()
+        self.insist("routing-key-changed", [b"m"])
+        self.assertEqual(
+            [each.routing_key for each in self.rabbit.peek("orders")],
+            ["order.sent", "orders"],
+        )
+
+    def test_expiration_needs_a_consumer(self):
+        self.rabbit.declare_dlq("orders", "orders.dlq")
+        self.fill("orders.dlq", [message("m", expiration="600000"), message("n")])
+        self.plan()
+        self.insist("expires", [b"m"])
+        self.rabbit.start_consumer("orders")
+        self.fill("orders.dlq", [message("o", expiration="600000")])
+        self.redrive()
+        self.assertEqual(self.remaining(), [])
+
+    def test_consumer_that_retries_and_parks_needs_no_dead_letter_exchange(self):
+        self.rabbit.declare_queue("orders")
+        self.dead_letter_into("wait", "orders", **{"x-message-ttl": 0})
+        self.rabbit.publish("wait", [message("m")])
+        wait_for(lambda: self.rabbit.ready("orders"), "the retry")
+        [retried] = self.rabbit.take("orders")
+        self.fill("orders.dlq", [message("m", retried.headers | spring("", "orders"))])
+        self.redrive()
+        self.assertEqual(self.remaining("orders"), [b"m"])
 
     def test_topic_permissions_apply_to_each_key(self):
         self.fail_event()
@@ -105,21 +138,27 @@ class RoutesTest(RabbitCase):
     def test_denied_key_among_many_is_predicted(self):
         self.rabbit.declare_dlq("orders", "orders.dlq")
         self.subscribe("orders")
+        self.rabbit.declare_queue("order.30")
         for number in range(40):
             self.rabbit.publish(f"order.{number}", [message(str(number))], "events")
         self.rabbit.reject_all("orders", "orders.dlq")
-        self.assertNotIn("routing-key-denied", self.redrive()["output"])
-        self.rabbit.reject_all("orders", "orders.dlq")
+        self.rabbit.declare_queue("order.31")
         self.rabbit.api(
             "PUT",
             f"topic-permissions/{self.rabbit.name}/{self.rabbit.user}",
-            {"exchange": "events", "write": "(?<!30)$", "read": ".*"},
+            {"exchange": "events", "write": "(?<!30|32)$", "read": ".*"},
         )
-        self.assertIn("routing-key-denied", self.redrive()["output"])
+        self.plan()
+        self.assertIn("routing-key-denied", self.execute(exit_codes=(6,))["output"])
+        self.assertEqual(self.remaining(), [b"30"])
+        self.assertCountEqual(
+            [each.routing_key for each in self.rabbit.peek("orders")],
+            [f"order.{number}" for number in range(40) if number != 30],
+        )
 
     def test_shared_exchange_is_the_users_choice(self):
         self.fail_event("audit")
-        self.assertIn("exchange-changed", self.redrive()["output"])
+        self.redrive()
         [copy] = self.rabbit.peek("orders")
         self.assertEqual(
             (route_of(copy), copy.headers["x-dlo-original-routing-key"]),
@@ -213,9 +252,9 @@ class RoutesTest(RabbitCase):
             self.execute(mode="--dry-run", exit_codes=(6,))["output"],
         )
         self.rabbit.set_permissions("^$", r"^amq\.default$", ".*")
-        self.assertIn("may not write to the original exchange", self.notes())
+        self.execute(mode="--dry-run")
         self.rabbit.set_permissions("^$", "^events$", ".*")
-        self.assertIn("with the original exchange", self.notes())
+        self.execute(mode="--dry-run")
         self.assertEqual(self.rabbit.total("orders"), 0)
         self.execute()
         self.assertEqual(

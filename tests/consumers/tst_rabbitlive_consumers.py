@@ -64,11 +64,14 @@ class RoutingKey(RoutingKeyChecks, VhostCase):
 
 
 class Amqp10(Amqp10Checks, VhostCase):
-    def test_dry_run_warns(self):
+    def test_message_stays_unless_its_fields_may_be_lost(self):
         self.fail_order("classic")
         self.plan()
-        preview = self.command("redrive", "plan.jsonl", "--dry-run")
-        self.assertIn("AMQP 1.0", preview.stderr)
+        run = ("redrive", "plan.jsonl", "--run")
+        self.assertIn("AMQP 1.0", self.command(*run, exit_codes=(5,)).stderr)
+        self.assertEqual(self.rabbit.total(self.source), 0)
+        self.command(*run, "--allow", "amqp-1-0")
+        self.assertEqual(self.rabbit.total(self.source), 1)
 
 
 if __name__ == "__main__":

@@ -184,7 +184,9 @@ QString fateReason(FateReason why)
     case FateReason::RedriveId:
         return FidelityTr::tr("A redrive ID is sent in a header, to recognise the message if it fails again.");
     case FateReason::RedriveHeaders:
-        return FidelityTr::tr("Redrive headers are added. The effects list any that are moved or removed.");
+        return FidelityTr::tr(
+            "Redrive headers are added, and those that describe the failure are removed. Any that would "
+            "route the copy to other queues are renamed.");
     }
     return {};
 }

@@ -38,35 +38,29 @@ void setEntry(CopyRows &rows, QLatin1StringView name, QLatin1StringView type, QB
     rows.push_back({name, type, std::move(value)});
 }
 
-bool renameEntry(CopyRows &rows, QLatin1StringView from, QLatin1StringView to)
+void renameEntry(CopyRows &rows, QLatin1StringView from, QLatin1StringView to)
 {
     if (!findHeader(rows, from))
-        return false;
+        return;
     eraseEntry(rows, to);
     for (Header &row : rows) {
         if (row.name == from && isTableEntry(row))
             row.name = to;
     }
-    return true;
 }
 
-//! What the broker would refuse, or route to other queues.
-std::set<CopyChange> moveUnsendable(CopyRows &rows, const PublishingUser &user)
+//! What the broker would refuse, or route to other queues. Returns whether that included the user ID.
+bool moveUnsendable(CopyRows &rows, const PublishingUser &user)
 {
-    std::set<CopyChange> changes;
-    if (const Header *id = findProperty(rows, "user_id"_L1)) {
-        QByteArray name = id->value.value_or(QByteArray());
-        if (!user.isImpersonator && (user.name.isEmpty() || name != user.name.toUtf8())) {
-            eraseProperty(rows, "user_id"_L1);
-            setEntry(rows, movedUserHeader, headertype::string, std::move(name));
-            changes.insert(CopyChange::UserMoved);
-        }
-    }
-    if (renameEntry(rows, "CC"_L1, movedCcHeader))
-        changes.insert(CopyChange::CcMoved);
-    if (renameEntry(rows, "BCC"_L1, movedBccHeader))
-        changes.insert(CopyChange::CcMoved);
-    return changes;
+    renameEntry(rows, "CC"_L1, movedCcHeader);
+    renameEntry(rows, "BCC"_L1, movedBccHeader);
+    const Header *id = findProperty(rows, "user_id"_L1);
+    if (!id || user.isImpersonator || (!user.name.isEmpty() && id->value == user.name.toUtf8()))
+        return false;
+    QByteArray name = id->value.value_or(QByteArray());
+    eraseProperty(rows, "user_id"_L1);
+    setEntry(rows, movedUserHeader, headertype::string, std::move(name));
+    return true;
 }
 
 void keepEnvelope(CopyRows &rows, QLatin1StringView field, QLatin1StringView header)
@@ -142,19 +136,15 @@ Result<MessageCopy> redriveCopy(const PushItem &item, const PublishingUser &user
 {
     MessageCopy copy{.message = {item.payload, item.headers}};
     CopyRows &rows = copy.message.headers;
-    copy.changes = moveUnsendable(rows, user);
-    if (const Header *expiration = findProperty(rows, "expiration"_L1)) {
-        if (!isValidExpiration(expiration->value.value_or(QByteArray())))
-            return fail(adapter::rejected(senderror::invalidExpiration));
-        copy.changes.insert(CopyChange::Expires);
-    }
+    copy.movesUser = moveUnsendable(rows, user);
+    if (const Header *expiration = findProperty(rows, "expiration"_L1);
+        expiration && !isValidExpiration(expiration->value.value_or(QByteArray())))
+        return fail(adapter::rejected(senderror::invalidExpiration));
     if (item.isRestore) {
         keepWholeEnvelope(rows);
     } else {
-        if (std::erase_if(rows, isDeathRecord) > 0)
-            copy.changes.insert(CopyChange::DeathsRemoved);
-        if (std::erase_if(rows, isOriginRecord) > 0)
-            copy.changes.insert(CopyChange::OriginRemoved);
+        std::erase_if(rows, isDeathRecord);
+        std::erase_if(rows, isOriginRecord);
         eraseEntry(rows, movedExchangeHeader);
         eraseEntry(rows, movedRoutingKeyHeader);
         setEntry(rows, redriveCountHeader, headertype::int64, QByteArray::number(redriveCount(rows) + qint64(1)));

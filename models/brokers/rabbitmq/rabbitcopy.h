@@ -7,8 +7,6 @@
 #include "core/result.h"
 #include "brokers/rabbitmq/publishrules.h"
 
-#include <set>
-
 // How the message that is published differs from the dead letter. Pure; any thread. Previews and runs both use this.
 namespace dlo::rabbitmq {
 
@@ -28,19 +26,10 @@ struct PublishingUser
     bool isImpersonator = false;
 };
 
-enum class CopyChange : std::uint8_t
-{
-    UserMoved,
-    CcMoved, //!< CC or BCC, which would send a copy to further queues
-    DeathsRemoved,
-    OriginRemoved, //!< Spring's record of the exchange and routing key
-    Expires,
-};
-
 struct MessageCopy
 {
     AmqpMessage message = {};
-    std::set<CopyChange> changes = {};
+    bool movesUser = false; //!< from user_id to movedUserHeader
 };
 
 //! The copy records the \a original route if it takes another.

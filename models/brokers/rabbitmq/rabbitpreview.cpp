@@ -31,23 +31,35 @@ QString exchangeName(const QString &exchange)
 {
     return exchange.isEmpty() ? u"amq.default"_s : exchange;
 }
-//! It was published to a retry or delay queue, so the broker has no record of its earlier route.
-bool lostFirstRoute(const std::vector<Header> &headers)
+
+//! It was first published to a retry or delay queue, so the broker has no record of its earlier route. That does not
+//! matter if the consumer has received it with \a key.
+bool isKeyUncertain(const std::vector<Header> &headers, const QString &key)
 {
     const auto history = failures::deathHistory(headers);
     const Header *first = findHeader(headers, "x-first-death-queue"_L1);
     const DeadLettering *failed = failures::failedIn(history);
-    return failed && first && std::ranges::any_of(history, [&](const DeadLettering &each) {
-               return each.reason == DeadLettering::Reason::Expired && each.queue.toUtf8() == first->value
-                   && each.queue != failed->queue;
-           });
+    const auto isFirstWait = [&](const DeadLettering &each) {
+        return each.reason == DeadLettering::Reason::Expired && each.queue.toUtf8() == first->value
+            && each.queue != failed->queue;
+    };
+    return failed && first && failed->routingKeys.value(0) != key && std::ranges::any_of(history, isFirstWait);
 }
 
-//! The queue is bound with several keys or with a pattern, so its consumer may act on the key.
-bool mayDependOnKey(const Target &target)
+//! A consumer that moves its failures itself needs no dead-letter exchange, even if they have waited in a retry queue.
+bool wasDeadLetteredByBroker(const PushItem &item, const std::vector<Header> &headers)
+{
+    return std::ranges::any_of(failures::deathHistory(headers), [&item](const DeadLettering &each) {
+        return each.reason != DeadLettering::Reason::Expired || each.queue == item.origin.queue;
+    });
+}
+
+//! The queue gets several keys or is bound with a pattern, so its consumer may act on the key. \a seen: those of the
+//! messages, which are all there is to go by if the bindings cannot be read.
+bool mayDependOnKey(const Target &target, const QSet<QString> &seen)
 {
     if (!target.topology)
-        return true;
+        return seen.size() > 1;
     QSet<QString> keys;
     for (const Binding &binding : target.topology->bindingsTo(target.queue.name)) {
         if (!binding.source.isEmpty() && binding.routingKey != target.queue.name)
@@ -55,6 +67,15 @@ bool mayDependOnKey(const Target &target)
     }
     return keys.size() > 1
         || std::ranges::any_of(keys, [](const QString &key) { return key.contains(u'*') || key.contains(u'#'); });
+}
+
+bool keepsKeyIfDenied(const PushItem &item, Target &target, const PublishRoute &route)
+{
+    const QString scope = permissionScope(route.exchange, route.routingKey);
+    target.refusedExchanges.insert(scope);
+    const auto fallback = planPush(item, target);
+    target.refusedExchanges.remove(scope);
+    return fallback && fallback->route.routingKey == route.routingKey;
 }
 
 } // namespace
@@ -90,11 +111,12 @@ QCoro::Task<Result<void>> RabbitPreview::checkAccess(QString queue)
 }
 
 //! Like the run, this falls back on the next route when the broker refuses one.
-QCoro::Task<Result<PlannedPush>> RabbitPreview::planWithPermission(const PushItem *item, Target *target)
+QCoro::Task<Result<PlannedPush>> RabbitPreview::planWithPermission(const PreviewedPush *push, Sends *sends)
 {
     constexpr qsizetype mostChecks = 20;
+    Target *target = &sends->target;
     for (;;) {
-        auto plan = planPush(*item, *target);
+        auto plan = planPush(push->item, *target);
         if (!plan)
             co_return plan;
         const QString &exchange = plan->route.exchange;
@@ -102,9 +124,11 @@ QCoro::Task<Result<PlannedPush>> RabbitPreview::planWithPermission(const PushIte
         const std::pair key(exchange, facts && facts->type != "topic"_L1 ? QString() : plan->route.routingKey);
         const QString scope = facts && facts->type != "topic"_L1 ? exchange : permissionScope(exchange, key.second);
         if (!m_mayWrite.contains(key) && !target->alarm && m_rabbit->hasAmqp() && m_mayWrite.size() >= mostChecks) {
-            m_furtherKeys[exchange] += key.second;
-            m_mayWrite.insert(key, true);
-        } else if (!m_mayWrite.contains(key)) {
+            if (!keepsKeyIfDenied(push->item, *target, plan->route))
+                sends->furtherKeys[exchange][key.second].push_back(push->row);
+            co_return plan;
+        }
+        if (!m_mayWrite.contains(key)) {
             std::optional<bool> mayWrite;
             if (!target->alarm)
                 mayWrite = co_await m_rabbit->mayWrite(exchange, QStringList(key.second));
@@ -118,17 +142,63 @@ QCoro::Task<Result<PlannedPush>> RabbitPreview::planWithPermission(const PushIte
     }
 }
 
-//! Each check costs a connection, so these keys are checked together.
-QCoro::Task<> RabbitPreview::checkFurtherKeys()
+//! Each check costs a connection, so keys are checked together, and a denied batch is halved only so often.
+QCoro::Task<QStringList> RabbitPreview::findDeniedKeys(QString exchange, QStringList keys)
 {
     constexpr qsizetype perCheck = 2000;
-    for (const auto &[exchange, keys] : m_furtherKeys) {
-        std::optional<bool> mayWrite = true;
-        for (qsizetype first = 0; first < keys.size() && mayWrite == true; first += perCheck)
-            mayWrite = co_await m_rabbit->mayWrite(exchange, keys.mid(first, perCheck));
-        if (mayWrite == false)
-            m_found.add({findings::routingKeyDenied, 0, {exchangeName(exchange)}});
+    int splitsLeft = 30;
+    QList<QStringList> batches;
+    for (qsizetype first = 0; first < keys.size(); first += perCheck)
+        batches.append(keys.mid(first, perCheck));
+    QStringList denied;
+    while (!batches.isEmpty()) {
+        const QStringList batch = batches.takeLast();
+        if ((co_await m_rabbit->mayWrite(exchange, batch)).value_or(true))
+            continue;
+        if (batch.size() > 1 && splitsLeft-- > 0)
+            batches << batch.first(batch.size() / 2) << batch.sliced(batch.size() / 2);
+        else
+            denied += batch;
     }
+    co_return denied;
+}
+
+QCoro::Task<> RabbitPreview::checkFurtherKeys(const Sends *sends)
+{
+    for (const auto &[exchange, rowsByKey] : sends->furtherKeys.asKeyValueRange()) {
+        const QStringList denied = co_await findDeniedKeys(exchange, rowsByKey.keys());
+        Finding::Rows rows;
+        for (const QString &key : denied)
+            std::ranges::copy(rowsByKey.value(key), std::back_inserter(rows));
+        if (!rows.empty())
+            m_found.add(Finding::about(findings::routingKeyDenied, std::move(rows), {exchangeName(exchange)})
+                            .harmsIf(!sends->isChosen)
+                            .concerning(sends->target.queue.name));
+    }
+}
+
+QCoro::Task<> RabbitPreview::checkExpiration(const Sends *sends)
+{
+    if (sends->expiring.empty())
+        co_return;
+    const QueueFacts &queue = sends->target.queue;
+    const auto counts = co_await m_rabbit->counts(queue.name); // the statistics may be late
+    const bool isUnread = (counts ? counts->consumers == 0 : queue.consumers == 0) && !queue.isPolled;
+    m_found.add(Finding::about(findings::expires, sends->expiring)
+                    .because(isUnread ? tr("“%1” has no consumer.").arg(queue.name) : QString())
+                    .harmsIf(isUnread));
+}
+
+//! Most messages do not show their protocol, so a connected AMQP 1.0 client puts them in doubt.
+QCoro::Task<> RabbitPreview::checkAmqp10()
+{
+    if (!m_ofUnknownProtocol.empty()) {
+        const auto isInUse = co_await m_rabbit->observeAmqp10Clients();
+        m_found.addIf(!isInUse, findings::amqp10Unchecked);
+        if (isInUse == true)
+            std::ranges::copy(m_ofUnknownProtocol, std::back_inserter(m_fromAmqp10));
+    }
+    m_found.addRows(findings::amqp10, m_fromAmqp10);
 }
 
 QCoro::Task<Result<void>> RabbitPreview::addPush(PreviewedPush push)
@@ -140,7 +210,7 @@ QCoro::Task<Result<void>> RabbitPreview::addPush(PreviewedPush push)
             co_return found;
     }
     Sends &sends = m_sends[item.to.queue];
-    const auto plan = co_await planWithPermission(&item, &sends.target);
+    const auto plan = co_await planWithPermission(&push, &sends);
     if (!plan)
         co_return fail(plan.error());
     if (sends.fill && sends.fitting == sends.messages
@@ -150,12 +220,9 @@ QCoro::Task<Result<void>> RabbitPreview::addPush(PreviewedPush push)
         sends.fill->bytes += item.payload.size();
     }
     ++sends.messages;
-    // Frameworks that republish their failures need no dead-letter exchange.
-    if (plan->repeatFailure != RepeatFailure::NoExchange || findHeader(original, "x-death"_L1))
+    if (plan->repeatFailure != RepeatFailure::NoExchange || wasDeadLetteredByBroker(item, original))
         sends.repeatFailures[plan->repeatFailure].push_back(push.row);
     countRoute(sends, push, *plan);
-    if (!item.isRestore && !item.route.routingKey && lostFirstRoute(original))
-        sends.uncertainKeys.push_back(push.row);
     for (const auto &[trait, name] :
          {std::pair(Trait::MessageId, "message_id"_L1), std::pair(Trait::EnqueuedAt, "timestamp"_L1),
           std::pair(Trait::Producer, "app_id"_L1)}) {
@@ -164,8 +231,10 @@ QCoro::Task<Result<void>> RabbitPreview::addPush(PreviewedPush push)
         noteDifference(trait, (before && after ? *before == *after : before == after) ? Fate::Kept : Fate::Changed,
                        FateReason::Edited);
     }
-    for (const CopyChange change : plan->copy.changes)
-        m_changes[change].push_back(push.row);
+    if (plan->copy.movesUser)
+        m_movedUsers.push_back(push.row);
+    if (!item.isRestore && findProperty(item.headers, "expiration"_L1))
+        sends.expiring.push_back(push.row);
     countMessage(push);
     if (!item.isRestore)
         co_await checkTimes(&push);
@@ -174,12 +243,7 @@ QCoro::Task<Result<void>> RabbitPreview::addPush(PreviewedPush push)
 
 QCoro::Task<Findings> RabbitPreview::finish(Pace pace)
 {
-    if (!m_sends.empty() && !m_hasAmqp10) {
-        const auto found = co_await m_rabbit->observeAmqp10Clients();
-        m_hasAmqp10 = found.value_or(false);
-        m_found.addIf(!found, findings::amqp10Unchecked);
-    }
-    co_await checkFurtherKeys();
+    co_await checkAmqp10();
     describeMessages();
     for (const auto &[queue, sends] : m_sends) {
         if (sends.messages == 0)
@@ -187,17 +251,13 @@ QCoro::Task<Findings> RabbitPreview::finish(Pace pace)
         describeRoom(sends);
         describeRepeatFailure(sends);
         describeRoute(sends);
+        co_await checkFurtherKeys(&sends);
+        co_await checkExpiration(&sends);
     }
     for (const auto &[queue, removals] : m_removals) {
         const auto facts = co_await m_rabbit->facts(queue);
         describePass(facts.value_or(QueueFacts{.name = queue}), removals, pace);
     }
-    // These two describe all messages. With mixed routes, the other findings describe the exceptions.
-    const bool isMixed = m_found.contains(findings::originalRoute) && m_found.contains(findings::defaultExchange);
-    if (isMixed)
-        m_found.remove(findings::defaultExchange);
-    if (isMixed || m_found.contains(findings::routeInferred))
-        m_found.remove(findings::originalRoute);
     co_return std::as_const(m_found);
 }
 
@@ -228,41 +288,36 @@ void RabbitPreview::countRoute(Sends &sends, const PreviewedPush &push, const Pl
 
     const bool isChosen = item.route != RouteChoice();
     const bool isOriginal = plan.original == OriginRoute{route.exchange, route.routingKey};
-    m_found.addIf(route.bcc && route.bcc != item.to.queue, findings::addsBcc);
     if (!route.exchange.isEmpty() && !isOriginal && !isChosen)
         m_found.add({findings::otherExchange, 0, {route.exchange, item.to.queue}});
-    m_found.addIf(isOriginal && !route.exchange.isEmpty(), findings::originalRoute);
-    m_found.addIf(route.exchange.isEmpty() && route.routingKey == item.to.queue, findings::defaultExchange);
     sends.isChosen = isChosen;
-    if (isOriginal || (!isChosen && original.exchange.isEmpty()))
+    if (!item.isRestore && !item.route.routingKey && isKeyUncertain(push.original, route.routingKey))
+        sends.uncertainKeys.push_back(push.row);
+    // On the default exchange, the key only names the queue.
+    if (original.routingKey.isEmpty() || (!isChosen && original.exchange.isEmpty()))
         return;
-    const bool losesKey = original.routingKey != route.routingKey;
-    if (losesKey)
+    sends.originalKeys.insert(original.routingKey);
+    if (original.routingKey != route.routingKey) {
         sends.rekeyed.push_back(push.row);
-    // The example is one whose key changes, if there is any.
-    if (sends.rerouted++ == 0 || losesKey)
-        sends.example = {route, plan.original};
+        sends.changedKey = {original.routingKey, route.routingKey};
+    }
 }
 
 void RabbitPreview::countMessage(const PreviewedPush &push)
 {
     const PushItem &item = push.item;
     const std::vector<Header> &original = push.original;
-    m_large += item.payload.size() > defaultMaxBodyBytes ? 1 : 0;
-    m_redriven += item.isRestore ? 0 : 1;
-    m_hasAmqp10 = m_hasAmqp10 || isFromAmqp10(original);
     if (item.isRestore)
         return;
+    ++m_redriven;
+    if (!findHeader(original, redriveIdHeader) && !findHeader(original, movedExchangeHeader)) // not our own copy
+        (isFromAmqp10(original) ? m_fromAmqp10 : m_ofUnknownProtocol).push_back(push.row);
     if (const auto history = failures::deathHistory(original);
         !history.empty() && !findHeader(original, movedExchangeHeader)) {
         const EpochMs failedAt = history.front().time.value_or(0);
         m_contradictsTimestamps |= std::exchange(m_latestFailures[history.front().queue], failedAt) > failedAt;
     }
     m_renewed += findHeader(original, movedExchangeHeader) ? 1 : 0;
-    const Header *deaths = findHeader(original, "x-death"_L1);
-    if (deaths && deaths->value && deaths->value->contains("\"original-expiration\"")
-        && !findProperty(item.headers, "expiration"_L1))
-        ++m_lostTtl;
 }
 
 QCoro::Task<> RabbitPreview::checkTimes(const PreviewedPush *push)
@@ -283,11 +338,8 @@ QCoro::Task<> RabbitPreview::checkTimes(const PreviewedPush *push)
 
 void RabbitPreview::describeMessages()
 {
-    m_found.addRows(findings::userIdMoved, m_changes[CopyChange::UserMoved]);
-    m_found.addRows(findings::ccMoved, m_changes[CopyChange::CcMoved]);
-    m_found.addRows(findings::expires, m_changes[CopyChange::Expires]);
+    m_found.addRows(findings::userIdMoved, m_movedUsers);
     m_found.addRows(findings::taskExpired, m_expiredTasks);
-    m_found.addIf(m_hasAmqp10, findings::amqp10);
     const bool needsOrder
         = std::ranges::any_of(m_sends, [](const auto &each) { return each.second.target.queue.singleActiveConsumer; });
     const auto doubtOrder = [&](bool holds, const QString &why) {
@@ -296,10 +348,6 @@ void RabbitPreview::describeMessages()
     doubtOrder(m_contradictsTimestamps, tr("The DLQ is not in the order of the messages' timestamps."));
     doubtOrder(m_renewed > 0 && m_renewed < m_redriven,
                tr("A renewal or restore moved %Ln message(s) to the end of the DLQ.", nullptr, m_renewed));
-    m_found.addCount(findings::sizeUnchecked, m_large);
-    m_found.addCount(findings::removesDeaths, std::ssize(m_changes[CopyChange::DeathsRemoved]));
-    m_found.addCount(findings::removesOrigin, std::ssize(m_changes[CopyChange::OriginRemoved]));
-    m_found.addCount(findings::expirationNotRestored, m_lostTtl);
 }
 
 void RabbitPreview::describeRoom(const Sends &sends)
@@ -307,14 +355,11 @@ void RabbitPreview::describeRoom(const Sends &sends)
     const Target &target = sends.target;
     const QString &name = target.queue.name;
     m_found.addIf(bool(target.alarm), findings::resourceAlarm);
-    m_found.addIf(!target.alarm && !target.alarmChecked, findings::alarmUnchecked);
     m_found.addIf(!target.existenceChecked, {finding::destinationUnchecked, 0, {name}});
     if (sends.fill && sends.fitting < sends.messages)
         m_found.add({findings::destinationFull, sends.messages, {name, QLocale().toString(sends.fitting)}});
     else if (!target.queue.policyKnown)
         m_found.add({findings::roomUnchecked, 0, {name}});
-    else if (hasLengthLimit(target.queue))
-        m_found.add({findings::lengthLimit, 0, {name}});
 }
 
 void RabbitPreview::describeRepeatFailure(const Sends &sends)
@@ -352,46 +397,33 @@ void RabbitPreview::describeRoute(const Sends &sends)
     if (!sends.others.queues.isEmpty())
         m_found.add({findings::otherQueues, sends.messages, {sends.others.queues.join(u", "_s)}});
     m_found.addIf(sends.others.unknown, findings::routeUnchecked);
+    const bool mayMatter = mayDependOnKey(target, sends.originalKeys);
     if (!sends.uncertainKeys.empty())
-        m_found.add(Finding::about(findings::routeInferred, sends.uncertainKeys).harmsIf(mayDependOnKey(target)));
-    if (sends.rerouted == 0)
-        return;
-    const PublishRoute &route = sends.example.route;
-    const OriginRoute original = sends.example.original.value_or(OriginRoute());
-    const QString why = sends.isChosen ? QString()
-        : !target.topology ? tr("The bindings of the original exchange “%1” could not be read.").arg(original.exchange)
-        : !target.mayWrite(original.exchange, original.routingKey)
-        ? tr("This user may not write to the original exchange “%1”.").arg(original.exchange)
-        : tr("The original exchange “%1” may not deliver to “%2” alone.").arg(original.exchange, target.queue.name);
-    if (sends.rekeyed.empty())
-        m_found.add(Finding(findings::exchangeChanged, sends.rerouted, {exchangeName(route.exchange), route.routingKey})
-                        .because(why));
-    else
-        m_found.add(Finding::about(findings::routingKeyChanged, sends.rekeyed, {original.routingKey, route.routingKey})
-                        .because(why)
-                        .harmsIf(!sends.isChosen && !original.routingKey.isEmpty() && mayDependOnKey(target)));
-    m_found.addIf(sends.example.original.has_value(), findings::recordsRoute);
+        m_found.add(Finding::about(findings::routeInferred, sends.uncertainKeys)
+                        .harmsIf(mayMatter)
+                        .concerning(target.queue.name));
+    if (!sends.rekeyed.empty())
+        m_found.add(Finding::about(findings::routingKeyChanged, sends.rekeyed, sends.changedKey)
+                        .harmsIf(mayMatter && !sends.isChosen)
+                        .concerning(target.queue.name));
 }
 
 void RabbitPreview::describePass(const QueueFacts &queue, int removals, Pace pace)
 {
     if (queue.type == QueueType::Stream || queue.messages() == removals) // then it has no other messages
         return;
-    const bool isFree = queue.deliveryLimit == QueueFacts::unlimited;
-    if (isFree)
-        m_found.add({findings::holdsMessages, 0, {queue.name}});
-    else if (queue.deliveryLimit)
-        m_found.add({findings::costsDeliveries, 0, {queue.name, QLocale().toString(*queue.deliveryLimit)}});
-    else
+    if (!queue.deliveryLimit)
         m_found.add({findings::deliveryLimitUnchecked, 0, {queue.name}});
+    else if (queue.deliveryLimit != QueueFacts::unlimited)
+        m_found.add({findings::costsDeliveries, 0, {queue.name, QLocale().toString(*queue.deliveryLimit)}});
     // A pass ends after half the consumer timeout, and at every pause.
     const std::chrono::duration<double> longest = queue.consumerTimeout.value_or(serverConsumerTimeout) / 2.0;
     const double seconds = pace.perSecond ? removals / *pace.perSecond : 0;
     const double timed = std::clamp(std::ceil(seconds / std::max(longest.count(), 1.0)), 1.0, double(removals));
     const int passes = int(timed) + (pace.hasCanary && removals > 1 ? 3 : 0); // it reads before and after
-    if (passes > 1)
+    if (passes > 1 && queue.deliveryLimit != QueueFacts::unlimited)
         m_found.add(Finding(findings::severalPasses, passes, {queue.name})
-                        .advisesIf(!isFree && queue.deliveryLimit && passes >= *queue.deliveryLimit));
+                        .advisesIf(queue.deliveryLimit && passes >= *queue.deliveryLimit));
 }
 
 } // namespace dlo::rabbitmq

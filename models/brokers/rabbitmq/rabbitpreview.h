@@ -35,16 +35,22 @@ private:
         int messages = 0;
         int fitting = 0;
         std::map<RepeatFailure, Finding::Rows> repeatFailures = {};
-        int rerouted = 0; //!< messages whose original exchange or key is not used
-        Finding::Rows rekeyed = {}; //!< those of them that lose their key
+        QSet<QString> originalKeys = {};
+        Finding::Rows rekeyed = {}; //!< messages that lose their routing key
+        QStringList changedKey = {}; //!< of one of them: before and after
         Finding::Rows uncertainKeys = {};
-        PlannedPush example = {};
+        //! By exchange and key: messages that lose their key if the user may not write with it, which is not known yet.
+        QMap<QString, QMap<QString, Finding::Rows>> furtherKeys = {};
+        Finding::Rows expiring = {};
         bool isChosen = false; //!< by the user
         Route others = {};
     };
     QCoro::Task<Result<void>> lookUp(QString queue, qint64 bodyBytes);
-    QCoro::Task<Result<PlannedPush>> planWithPermission(const PushItem *item, Target *target);
-    QCoro::Task<> checkFurtherKeys();
+    QCoro::Task<Result<PlannedPush>> planWithPermission(const PreviewedPush *push, Sends *sends);
+    QCoro::Task<QStringList> findDeniedKeys(QString exchange, QStringList keys);
+    QCoro::Task<> checkFurtherKeys(const Sends *sends);
+    QCoro::Task<> checkExpiration(const Sends *sends);
+    QCoro::Task<> checkAmqp10();
     QCoro::Task<> checkTimes(const PreviewedPush *push);
     void countRoute(Sends &sends, const PreviewedPush &push, const PlannedPush &plan);
     void countMessage(const PreviewedPush &push);
@@ -58,19 +64,17 @@ private:
     std::shared_ptr<RabbitTargets> m_targets;
     std::shared_ptr<QueueAccesses> m_queues;
     QHash<std::pair<QString, QString>, bool> m_mayWrite; //!< by exchange and routing key
-    std::map<QString, QStringList> m_furtherKeys; //!< by exchange
     QHash<QString, EpochMs> m_latestFailures; //!< by source queue
     QHash<QString, EpochMs> m_latestPublished; //!< by destination
     std::map<QString, Sends> m_sends;
     std::map<QString, int> m_removals;
-    std::map<CopyChange, Finding::Rows> m_changes;
+    Finding::Rows m_movedUsers;
     int m_redriven = 0;
-    int m_large = 0;
-    int m_lostTtl = 0;
     Finding::Rows m_expiredTasks;
     int m_renewed = 0;
     bool m_contradictsTimestamps = false; //!< the order of the DLQ
-    bool m_hasAmqp10 = false;
+    Finding::Rows m_fromAmqp10;
+    Finding::Rows m_ofUnknownProtocol;
     Findings m_found;
 };
 

@@ -164,7 +164,6 @@ QCoro::Task<Result<Target>> RabbitTargets::lookUp(Connection rabbit, QString que
                   .seesNodes = m_seesNodes,
                   .writePattern = m_writePattern,
                   .refusedExchanges = m_refused,
-                  .alarmChecked = m_alarm.has_value(),
                   .alarm = m_alarm.value_or(std::nullopt)};
     target.topology = m_topology;
     if (target.queue.deadLetterExchange && !target.queue.deadLetterRoutingKey) {

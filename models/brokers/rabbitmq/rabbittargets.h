@@ -27,7 +27,6 @@ struct Target
     bool seesNodes = false; //!< the user has the monitoring or administrator tag
     std::optional<QString> writePattern = std::nullopt;
     QSet<QString> refusedExchanges = {}; //!< names, or permissionScope()
-    bool alarmChecked = false;
     std::optional<QString> alarm = std::nullopt; //!< its reason; empty: none is known
 
     [[nodiscard]] bool mayWrite(const QString &exchange, const QString &routingKey = {}) const;

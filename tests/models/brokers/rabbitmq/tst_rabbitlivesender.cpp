@@ -137,10 +137,10 @@ private Q_SLOTS:
                     .properties = {{u"message_id"_s, u"m-1"_s}, {u"expiration"_s, u"600000"_s}}});
         m_server->declareQueue(u"other"_s);
         const auto plan = planFor(u"dlq"_s);
-        const auto notes = preview(plan);
-        for (const auto &code :
-             {u"cc-moved"_s, u"removes-deaths"_s, u"expiration-not-restored"_s, u"exchange-changed"_s})
-            QVERIFY2(notes.contains(code), qPrintable(code));
+        preview(plan);
+        QCOMPARE(m_report.findings.warnings(), 0);
+        QCOMPARE(m_report.differences.at(Trait::Exchange).fate, Fate::Changed);
+        QCOMPARE(m_report.differences.at(Trait::RoutingKey).fate, Fate::Kept);
         QCOMPARE(m_server->ready(u"work"_s), 0);
         run(plan, 1);
         const auto arrived = m_server->take(u"work"_s);
@@ -322,7 +322,7 @@ private Q_SLOTS:
         QStringList codes;
         for (const Finding &note : await(check->finish({})))
             codes.append(note.code());
-        for (const auto &code : {u"room"_s, u"alarm"_s, u"second-death"_s, u"delivery-limit"_s})
+        for (const auto &code : {u"room"_s, u"second-death"_s, u"delivery-limit"_s})
             QVERIFY2(codes.contains(code + "-unchecked"_L1), qPrintable(code));
         QVERIFY(await(sendMessage(rabbit, item)));
         QCOMPARE(m_server->bodies(u"work"_s), QByteArrayList{"1"});

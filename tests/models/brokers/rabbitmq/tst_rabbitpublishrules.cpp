@@ -72,7 +72,6 @@ private Q_SLOTS:
         expected.push_back(row("x-dlo-redrive-id", "string", "fix-1"));
         QVERIFY(copy->message.headers == expected);
         QCOMPARE(copy->message.body, item.payload);
-        QVERIFY(copy->changes == std::set({CopyChange::DeathsRemoved, CopyChange::OriginRemoved}));
     }
 
     void restoreKeepsTheHistoryAndIsNoRedrive()
@@ -106,7 +105,7 @@ private Q_SLOTS:
         QVERIFY(copy);
         QCOMPARE(findProperty(copy->message.headers, "user_id"_L1) == nullptr, moved);
         QCOMPARE(entry(copy->message, "x-dlo-user-id"), moved ? "shop" : "absent");
-        QCOMPARE(copy->changes.contains(CopyChange::UserMoved), moved);
+        QCOMPARE(copy->movesUser, moved);
     }
 
     void movedUserIdNeverBecomesThePropertyAgain()
@@ -133,7 +132,7 @@ private Q_SLOTS:
             QCOMPARE(redriveCopy(itemWith({row("expiration", "property", value)}), {}).error_or(Error()).code,
                      senderror::invalidExpiration);
         const auto copy = redriveCopy(itemWith({row("expiration", "property", "60000")}), {});
-        QVERIFY(copy && copy->changes.contains(CopyChange::Expires));
+        QVERIFY(copy && findProperty(copy->message.headers, "expiration"_L1));
     }
 
     void headersAreMeasuredWithWhatTheRedriveAdds()
