@@ -29,7 +29,8 @@ bool isOfSecret(const QString &name)
 //! Whether \a option confirms an action or turns off a guard. A typing error must not lead to one.
 bool isOverride(const CommandOption &option)
 {
-    static constexpr std::array words{"yes"_L1, "accept"_L1, "allow"_L1, "anyway"_L1, "force"_L1, "unlock"_L1};
+    static constexpr std::array words{"yes"_L1,    "accept"_L1,  "allow"_L1,   "anyway"_L1,      "force"_L1,
+                                      "unlock"_L1, "accepts"_L1, "ignores"_L1, "independent"_L1, "tolerates"_L1};
     static constexpr std::array names{"all"_L1,        "all-copies"_L1,   "any-order"_L1,       "arrived-up-to"_L1,
                                       "as"_L1,         "decrypted"_L1,    "not-encrypted"_L1,   "overwrite"_L1,
                                       "plain-text"_L1, "side-effects"_L1, "delete-original"_L1, "whole-groups"_L1};

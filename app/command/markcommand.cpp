@@ -146,7 +146,7 @@ CommandPage markPage()
         .arguments = u"QUEUE"_s,
         .least = 1,
         .most = 1,
-        .summary = u"Mark a queue as a DLQ or as live, or save its retry time or answers."_s,
+        .summary = u"Mark a queue as a DLQ or as live, or save facts about it."_s,
         .examples
         = {u"lambda-failures --to-queue orders"_s, u"orders --retry-time 10m"_s, u"orders --tolerates-repeats mail"_s},
         .description

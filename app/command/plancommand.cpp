@@ -108,9 +108,15 @@ QCoro::Task<ExitCode> runPlan(CommandContext *context)
     (*opened)->listed = std::make_shared<const LoadedList>(selection.list());
     PlanTrial &trial = context->keep(std::make_unique<PlanTrial>(*context, **opened, plan));
     co_await trial.check();
-    if (trial.result().state() != PlanCheck::State::Finished)
-        co_return co_await trial.refusal();
-    plan = storedAfter(trial.result(), std::move(plan), broker->info().capabilities);
+    const Capabilities &can = broker->info().capabilities;
+    if (trial.result().state() != PlanCheck::State::Finished) {
+        if (context->isInterrupted() || can.reading != ReadEffect::None) // there, the run cannot repeat all of it
+            co_return co_await trial.refusal();
+        context->out().warn(
+            u"preflight-incomplete"_s,
+            u"Could not check the plan (%1). Its run will."_s.arg(codeName(trial.result().preflight().haltReason())));
+    }
+    plan = storedAfter(trial.result(), std::move(plan), can);
     const auto written = co_await writePlanFile(context, plan, arguments.words.at(1));
     if (!written)
         co_return written.error();

@@ -78,8 +78,8 @@ class QuestionTest(unittest.TestCase):
         with opener.open(address) as response:
             return {row["id"] for row in json.load(response)["messages"]}
 
-    def redrive(self, *options):
-        command = ("redrive", "--queue", "orders", "--url", self.url, *options)
+    def redrive(self, *options, allow=("--allow", "all-groups")):
+        command = ("redrive", "--queue", "orders", "--url", self.url, *allow, *options)
         return Terminal(self, self.program, self.program.path, *command)
 
     def test_nothing_is_sent_without_a_yes(self):
@@ -100,7 +100,7 @@ class QuestionTest(unittest.TestCase):
         before = self.dead()
         command = (self.program.path, "redrive", "--queue", "orders", "--url", self.url)
         wait = ("sh", "-c", 'read -r _ && exec "$@"', "sh")
-        terminal = Terminal(self, self.program, *wait, *command)
+        terminal = Terminal(self, self.program, *wait, *command, "--group", "billing")
         terminal.type("\ny\ny\n")
         terminal.expect(QUESTION)
         terminal.type("n\n")
@@ -133,6 +133,21 @@ class QuestionTest(unittest.TestCase):
         self.assertEqual(terminal.exit_code(), 130)
         self.assertEqual(len(before - self.dead()), 3)
         self.program.run("runs", "--unfinished")
+
+    def test_a_harm_has_a_question_of_its_own(self):
+        self.serve("--no-consumers")
+        before = self.dead()
+        for answer, sent in (("n", 0), ("y", 3)):
+            terminal = self.redrive("--group", "billing", "--limit", "3", allow=())
+            self.assertIn("all-groups: Send 3 messages", terminal.expect(QUESTION))
+            terminal.type(answer + "\n")
+            if sent:
+                self.assertIn("Replay 3 messages", terminal.expect(QUESTION))
+                terminal.type("y\n")
+                terminal.expect("ends only the waiting")
+            else:
+                self.assertEqual(terminal.exit_code(), 5, terminal.text)
+            self.assertEqual(len(before - self.dead()), sent)
 
     def test_run_neither_asks_nor_waits(self):
         self.serve("--no-consumers")

@@ -103,7 +103,7 @@ private Q_SLOTS:
         const Ended ended = decided();
         QCOMPARE(ended.code, 6);
         QCOMPARE(totals(ended)["leftOut"_L1].toInt(), 1);
-        QVERIFY2(ended.out.contains(R"({"leftOut":{"code":"overtakes")"), ended.out.constData());
+        QVERIFY2(ended.out.contains(R"("leftOut":{"code":"overtakes")"), ended.out.constData());
         QCOMPARE(left(), 2);
     }
 

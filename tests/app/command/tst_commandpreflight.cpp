@@ -94,13 +94,15 @@ private Q_SLOTS:
         QCOMPARE(warnings(plan(u"republish"_s, {u"--to-queue"_s, u"refudns"_s, u"--json"_s})),
                  QStringList{u"new-queue"_s});
         QVERIFY(dryRun().error.contains("refudns"));
-        const Ended sent = redrive();
+        QCOMPARE(redrive().code, 5);
+        QVERIFY(m_broker->messages(u"refudns"_s).empty());
+        const Ended sent = redrive({u"--allow=new-queue"_s});
         QCOMPARE(warnings(sent), QStringList{u"new-queue"_s});
         QCOMPARE(sent.code, 0);
         QCOMPARE(m_broker->messages(u"refudns"_s).size(), 1U);
     }
 
-    void sideEffectsAreCountedAndCanBeSkipped()
+    void sideEffectsAreLeftOutUnlessAllowed()
     {
         serve();
         bury(3);
@@ -108,12 +110,15 @@ private Q_SLOTS:
         QCOMPARE(plan(u"remove"_s, {u"--reason"_s, u"test"_s, u"--group"_s, u"g"_s}).code, 0);
         const Ended tried = dryRun({u"--json"_s});
         QCOMPARE(warnings(tried), QStringList{u"side-effects"_s});
-        QCOMPARE(last(tried, "sideEffects"_L1)["groups"_L1][0]["group"_L1].toString(), u"audit"_s);
+        QCOMPARE(tried.code, 6);
+        const Ended allowed = dryRun({u"--json"_s, u"--allow=side-effects"_s});
+        QCOMPARE(last(allowed, "sideEffects"_L1)["groups"_L1][0]["group"_L1].toString(), u"audit"_s);
 
         QCOMPARE(redrive({u"--side-effects"_s, u"no"_s}).code, 2);
-        QCOMPARE(sumOf(redrive({u"--side-effects"_s, u"skip"_s}))["skipped"_L1].toInt(), 1);
+        QCOMPARE(sumOf(redrive())["skipped"_L1].toInt(), 1);
         QCOMPARE(m_broker->deadLetters(), 2);
-        QCOMPARE(last(redrive(), "sideEffects"_L1)["alsoRemoved"_L1].toInt(), 1);
+        QCOMPARE(redrive({u"--side-effects"_s, u"skip"_s}).code, 5);
+        QCOMPARE(last(redrive({u"--side-effects"_s, u"allow"_s}), "sideEffects"_L1)["alsoRemoved"_L1].toInt(), 1);
         QCOMPARE(m_broker->deadLetters(), 0);
         QCOMPARE(object(m_program->run({u"runs"_s, u"--json"_s}).lines().front())["alsoRemoved"_L1].toInt(), 1);
     }
@@ -141,12 +146,16 @@ private Q_SLOTS:
         const QStringList planning{u"plan"_s, u"customers"_s,   m_plan,       u"--group"_s,
                                    u"own"_s,  u"--overwrite"_s, u"--action"_s};
         QCOMPARE(run(planning + QStringList{u"remove"_s, u"--reason"_s, u"test"_s}).code, 0);
-        const Ended deleting = dryRun({u"--json"_s});
+        const Ended deleting = dryRun({u"--json"_s, u"--allow=irreversible"_s});
         QCOMPARE(warnings(deleting), QStringList{u"irreversible"_s});
         QCOMPARE(last(deleting, "preflight"_L1)["irreversible"_L1].toInt(), 2);
 
         // The plan that was asked for has them; the copy that an interrupted run keeps does not.
-        QCOMPARE(run(planning + QStringList{u"republish"_s, u"--merge-patch"_s, patch(), u"--decrypted"_s}).code, 0);
+        QCOMPARE(
+            run(planning
+                + QStringList{u"republish"_s, u"--merge-patch"_s, patch(), u"--decrypted"_s, u"--allow=all-groups"_s})
+                .code,
+            0);
         QVERIFY(!dryRun().out.contains("secret-4711"));
         m_broker->arm(practice::Fault::Gone);
         const Ended paused = redrive();

@@ -44,7 +44,7 @@ private Q_SLOTS:
         for (const auto &line : {u"list orders --json"_s, u"show orders t"_s, u"export orders -"_s})
             QVERIFY2(run(program, line).out.contains("order.paid"), qPrintable(line));
         QCOMPARE(run(program, u"plan orders @plan --action republish"_s).code, 0);
-        QCOMPARE(run(program, u"redrive @plan --run"_s).code, 0);
+        QCOMPARE(run(program, u"redrive @plan --run --allow all-groups"_s).code, 0);
         QCOMPARE(m_broker->messages(u"orders"_s).at(0).headers, headers);
         QCOMPARE(m_broker->deadLetters(), 0);
     }
@@ -77,7 +77,7 @@ private Q_SLOTS:
         const Program program;
         QCOMPARE(run(program, u"export orders @export"_s).code, 0);
         QCOMPARE(run(program, u"plan orders @plan --action replay"_s).code, 0);
-        QCOMPARE(run(program, u"redrive @plan --run"_s).code, 0);
+        QCOMPARE(run(program, u"redrive @plan --run --allow all-groups"_s).code, 0);
         QCOMPARE(m_broker->messages(u"orders"_s).at(0).payload, R"({"pin":"top-secret"})");
         const auto files = filesOf(program);
         QVERIFY(files.contains("visible-id"));

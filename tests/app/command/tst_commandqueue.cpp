@@ -151,7 +151,7 @@ private Q_SLOTS:
         QCOMPARE(payloads(), QByteArrayList{R"({"gift":false,"orderId":"ORD-1","qty":2})"});
     }
 
-    void onQueen015OnlyAPlanDeletesByDefault()
+    void onQueen015OriginalsAreKeptByDefault()
     {
         serve({.profile = practice::Profile::Cpp015});
         bury(4);
@@ -162,7 +162,9 @@ private Q_SLOTS:
         QCOMPARE(depth(), 3);
         QCOMPARE(plan(u"republish"_s, oldest(u"/n = 3"_s)).code, 0);
         QCOMPARE(redrive().code, 0);
-        QCOMPARE(depth(), 2);
+        QCOMPARE(depth(), 3);
+        QCOMPARE(direct({u"--action=delete"_s, u"--reason=test"_s, u"--run"_s}).code, 5);
+        QCOMPARE(depth(), 3);
     }
 
     void productionStaysLocked()
@@ -229,17 +231,16 @@ private Q_SLOTS:
         QVERIFY(messages().empty());
     }
 
-    void onlyTheOneLineFormIsPacedByDefault()
+    void manyMessagesArePacedByDefault()
     {
-        const auto isPaced = [](const test::Ended &ended) { return ended.out.contains("resends-failures"); };
+        const auto isPaced = [this](const QStringList &options) {
+            return run(QStringList{u"plan"_s, u"refunds"_s, u"-"_s} + options).out.contains(R"("paced":true)");
+        };
         bury(21);
-        QVERIFY(isPaced(direct({u"--dry-run"_s})));
-        QVERIFY(!isPaced(direct({u"--dry-run"_s, u"--filter=/n < 20"_s})));
-        QVERIFY(!isPaced(direct({u"--dry-run"_s, u"--failure-limit=0"_s})));
-        QCOMPARE(plan(u"replay"_s).code, 0);
-        const QStringList dryRun{u"redrive"_s, m_plan, u"--dry-run"_s, u"--json"_s};
-        QVERIFY(!isPaced(run(dryRun)));
-        QVERIFY(isPaced(run(dryRun + QStringList{u"--paced"_s})));
+        QVERIFY(isPaced({}));
+        QVERIFY(isPaced({u"--action=republish"_s}));
+        QVERIFY(!isPaced({u"--filter=/n < 20"_s}));
+        QVERIFY(!isPaced({u"--failure-limit=0"_s}));
         QCOMPARE(direct({u"--run"_s, u"--unpaced"_s, u"--retry-for=1h"_s}).code, 2);
         QCOMPARE(direct({u"--run"_s, u"--retry-for=8d"_s}).code, 2);
         QVERIFY(messages().empty());

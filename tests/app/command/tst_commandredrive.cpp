@@ -150,7 +150,7 @@ private Q_SLOTS:
     {
         bury(3);
         QCOMPARE(plan(u"republish"_s, {u"--to-queue=parked"_s, u"--to-partition=x"_s, u"--keep-original"_s}).code, 0);
-        QCOMPARE(redrive().code, 0);
+        QCOMPARE(redrive({u"--allow=new-queue"_s}).code, 0);
         QCOMPARE(m_broker->messages(u"parked"_s).size(), size_t(3));
         QCOMPARE(m_broker->deadLetters(u"refunds"_s), 3);
     }
@@ -160,17 +160,17 @@ private Q_SLOTS:
     {
         bury(3);
         m_broker->addDeadLetter(u"refunds"_s, u"1"_s, u"h"_s, u"letter-1"_s, R"({"n":1,"v":1.10})", u"broken"_s);
-        const Ended planned = plan(u"replay"_s, {u"--json"_s});
+        const Ended planned = plan(u"replay"_s, {u"--json"_s, u"--allow=all-groups"_s});
         QCOMPARE(planned.code, 0);
         const QJsonValue made = object(planned.out).value("plan"_L1);
         QCOMPARE(made["letters"_L1].toInt(), 3);
         QCOMPARE(made["ofSameMessage"_L1].toInt(), 1);
         QCOMPARE(made["copiesLeftOut"_L1].toInt(), 1);
-        QCOMPARE(object(planned.error)["warning"_L1]["code"_L1].toString(), u"same-message"_s);
+        QCOMPARE(object(planned.errorLines().constFirst())["warning"_L1]["code"_L1].toString(), u"same-message"_s);
         const Ended text = plan(u"replay"_s);
         QVERIFY2(text.error.contains("only one dead letter of each message is included"), text.error.constData());
 
-        const Ended all = plan(u"replay"_s, {u"--json"_s, u"--all-copies"_s});
+        const Ended all = plan(u"replay"_s, {u"--json"_s, u"--all-copies"_s, u"--allow=all-groups"_s});
         QCOMPARE(object(all.out)["plan"_L1]["letters"_L1].toInt(), 4);
         QCOMPARE(object(all.out)["plan"_L1]["copiesLeftOut"_L1].toInt(), 0);
         QVERIFY(all.error.contains("same-message"));
@@ -183,7 +183,7 @@ private Q_SLOTS:
         QCOMPARE(messages().size(), size_t(3));
         QCOMPARE(m_broker->deadLetters(u"refunds"_s), 1);
         QVERIFY(QDir(QFileInfo(m_program->journalFile()).path() + u"/plans"_s).isEmpty());
-        QCOMPARE(plan(u"replay"_s, {u"--all-copies"_s}).code, 0);
+        QCOMPARE(plan(u"replay"_s, {u"--all-copies"_s, u"--allow=all-groups"_s}).code, 0);
         // The other group's letter is alone in this plan: only the journal knows that its message went.
         QVERIFY(redrive().out.contains("sent-before"));
         QCOMPARE(messages().size(), size_t(3));
@@ -196,7 +196,7 @@ private Q_SLOTS:
     {
         bury(3);
         m_broker->addDeadLetter(u"refunds"_s, u"1"_s, u"h"_s, u"letter-1"_s, R"({"n":1,"v":1.10})", u"broken"_s);
-        QCOMPARE(plan(u"republish"_s).code, 0);
+        QCOMPARE(plan(u"republish"_s, {u"--allow=all-groups"_s}).code, 0);
         const Ended dry = run({u"redrive"_s, m_plan, u"--dry-run"_s, u"--json"_s});
         const Ended ended = redrive();
         for (const Ended &each : {dry, ended}) {
@@ -215,7 +215,6 @@ private Q_SLOTS:
         const QStringList plan{u"plan"_s, u"refunds"_s, u"x"_s};
         QTest::newRow("neither") << QStringList{u"redrive"_s, u"x"_s};
         QTest::newRow("both") << QStringList{u"redrive"_s, u"x"_s, u"--run"_s, u"--dry-run"_s};
-        QTest::newRow("no action") << plan;
         QTest::newRow("no such action") << plan + QStringList{u"--action=purge"_s};
         QTest::newRow("a change of a replay")
             << plan + QStringList{u"--action=replay"_s, u"--merge-patch=/dev/null"_s, u"--json-patch=/dev/null"_s};
@@ -402,7 +401,7 @@ private Q_SLOTS:
     void twice()
     {
         bury(40);
-        QCOMPARE(plan(u"republish"_s).code, 0);
+        QCOMPARE(plan(u"republish"_s, {u"--unpaced"_s}).code, 0);
         const auto one = m_program->start(redriveWords({u"--json"_s}) + m_url);
         const auto other = m_program->start(redriveWords({u"--json"_s}) + m_url);
         const Ended first = test::Program::ended(*one);

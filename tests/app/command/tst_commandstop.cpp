@@ -33,7 +33,7 @@ class TestCommandStop : public QObject, protected test::CommandRedriveFixture
     [[nodiscard]] std::unique_ptr<QProcess> underWay()
     {
         bury(letters);
-        [&] { QCOMPARE(plan(u"republish"_s).code, 0); }();
+        [&] { QCOMPARE(plan(u"republish"_s, {u"--failure-limit=0"_s}).code, 0); }();
         m_broker->arm(Fault::Slow, 0, 20); // so that requests are usually in flight when it is stopped
         auto process = m_program->start(endlessRun(m_plan));
         [&] { QVERIFY(process->waitForReadyRead(test::tryTimeout())); }();
@@ -111,7 +111,7 @@ private Q_SLOTS:
         process->terminate();
         QCOMPARE(Program::ended(*process).code, 128 + SIGTERM);
         m_broker->addDeadLetter(u"refunds"_s, u"0"_s, u"g"_s, u"later"_s, R"({"n":"later"})", u"e"_s);
-        QCOMPARE(plan(u"republish"_s).code, 0); // the next night's
+        QCOMPARE(plan(u"republish"_s, {u"--failure-limit=0"_s}).code, 0); // the next night's
         QCOMPARE(resume(interruptedRun()).code, 0);
         QCOMPARE(m_broker->deadLetters(u"refunds"_s), 1); // what died later is not of that run
         QCOMPARE(int(messages().size()), letters);
@@ -172,7 +172,7 @@ private Q_SLOTS:
     void killed()
     {
         bury(letters);
-        QCOMPARE(plan(u"republish"_s).code, 0);
+        QCOMPARE(plan(u"republish"_s, {u"--failure-limit=0"_s}).code, 0);
         stopAnsweringPushes(5);
         // In batches, five pushes could carry all the messages.
         const auto process = m_program->start(redriveWords({u"--at-once=1"_s}) + m_url);
@@ -193,7 +193,7 @@ private Q_SLOTS:
     void aPipedPlanIsResumedAfterAKill()
     {
         bury(letters);
-        const Ended planned = run({u"plan"_s, u"refunds"_s, u"-"_s, u"--action=republish"_s});
+        const Ended planned = run({u"plan"_s, u"refunds"_s, u"-"_s, u"--action=republish"_s, u"--failure-limit=0"_s});
         QCOMPARE(planned.code, 0);
         const auto process = m_program->start(endlessRun(u"-"_s));
         process->write(planned.out);
@@ -212,7 +212,7 @@ private Q_SLOTS:
     void secondSignalEndsAtOnce()
     {
         bury(4);
-        QCOMPARE(plan(u"republish"_s).code, 0);
+        QCOMPARE(plan(u"republish"_s, {u"--failure-limit=0"_s}).code, 0);
         stopAnsweringPushes(0);
         const auto process = m_program->start(redriveWords({u"--at-once=1"_s}) + m_url);
         QTRY_COMPARE(messages().size(), size_t(1));
@@ -228,7 +228,7 @@ private Q_SLOTS:
     void nobodyReads()
     {
         bury(letters);
-        QCOMPARE(plan(u"republish"_s).code, 0);
+        QCOMPARE(plan(u"republish"_s, {u"--failure-limit=0"_s}).code, 0);
         const auto process = m_program->start(endlessRun(m_plan), [](QProcess &each) {
             each.setChildProcessModifier([] {
                 std::array<int, 2> ends{};

@@ -55,7 +55,7 @@ private Q_SLOTS:
         QVERIFY(m_broker->messages(u"copies"_s).empty());
         QCOMPARE(command(u"import FILE PLAN"_s).code, 11);
         QCOMPARE(command(u"import PLAN FILE"_s).code, 8);
-        QCOMPARE(sumOf(redrive())["done"_L1].toInt(), 3);
+        QCOMPARE(sumOf(redrive({u"--allow=new-queue"_s}))["done"_L1].toInt(), 3);
         const auto copies = m_broker->messages(u"copies"_s);
         QCOMPARE(copies.size(), 3U);
         QVERIFY(copies.front().payload.endsWith("\"v\":1.10}"));
@@ -80,7 +80,7 @@ private Q_SLOTS:
         QVERIFY2(planned.error.contains("detected: --format jsonl") && planned.error.contains("line 3, column 2"),
                  planned.error.constData());
         QVERIFY(planned.error.contains("will be sent again"));
-        QCOMPARE(sumOf(redrive())["done"_L1].toInt(), 2);
+        QCOMPARE(sumOf(redrive({u"--allow=new-queue"_s}))["done"_L1].toInt(), 2);
         QCOMPARE(command(u"import FILE PLAN --to-queue copies --overwrite"_s).code, 6);
         QVERIFY(redrive().code != 0);
         const auto copies = m_broker->messages(u"copies"_s);
@@ -113,7 +113,7 @@ private Q_SLOTS:
         QCOMPARE(command(u"trash "_s + entry).code, 2);
         QCOMPARE(command(u"trash 999 --plan PLAN --overwrite"_s).code, 10);
         QCOMPARE(command(u"trash %1 --plan PLAN --overwrite --to-queue restored"_s.arg(entry)).code, 0);
-        QCOMPARE(redrive().code, 0);
+        QCOMPARE(redrive({u"--allow=new-queue"_s}).code, 0);
         const auto restored = m_broker->messages(u"restored"_s);
         QCOMPARE(restored.size(), 1U);
         QCOMPARE(restored.front().payload, "{\"n\":1,\"v\":1.10}");
@@ -121,8 +121,8 @@ private Q_SLOTS:
         const Ended printed = command(u"trash %1 --plan - --to-queue piped --json"_s.arg(entry));
         QVERIFY2(printed.code == 0, printed.error.constData());
         QCOMPARE(object(printed.errorLines().constLast())["plan"_L1]["letters"_L1].toInt(), 1);
-        const auto process
-            = m_program->start(QStringList{u"redrive"_s, u"-"_s, u"--run"_s, u"--yes-sent-before"_s} + m_url);
+        const auto process = m_program->start(
+            QStringList{u"redrive"_s, u"-"_s, u"--run"_s, u"--yes-sent-before"_s, u"--allow=new-queue"_s} + m_url);
         process->write(printed.out);
         process->closeWriteChannel();
         QCOMPARE(Program::ended(*process).code, 0);

@@ -48,6 +48,24 @@ private Q_SLOTS:
         QVERIFY(planhead::write(plan->head).contains("\"version\":4,"));
     }
 
+    void onlyExplicitChoicesOfVersion6BecomeOverrides() // saved by release 0.4.0
+    {
+        const auto plan = openPlan({.file = QStringLiteral(DLO_TEST_DATA "/plans/version-6.plan.jsonl")});
+        QVERIFY(plan);
+        QCOMPARE(plan->letters.size(), 2U);
+        QCOMPARE(plan->head.overrides, Overrides());
+        const auto overridesWith = [line = planhead::write(plan->head)](const char *from, const char *to) {
+            const PlanHead head = planhead::read(QByteArray(line).replace(from, to)).value_or(PlanHead());
+            const QByteArray written = planhead::write(head);
+            return written.contains(R"("version":7,)") ? planhead::read(written).value_or(PlanHead()).overrides
+                                                       : Overrides();
+        };
+        const char *usual = R"("sideEffects":"allow")";
+        QVERIFY(overridesWith(usual, R"("sideEffects":"force")").allows(u"other-messages"_s));
+        QCOMPARE(overridesWith(usual, R"("sideEffects":"skip")"), Overrides{.skipped = {u"side-effects"_s}});
+        QCOMPARE(overridesWith(R"("knowsSentBefore":false)", R"("knowsSentBefore":true)"), Overrides::sendingAgain());
+    }
+
     void planOfVersion5StaysUnpaced() // saved by commit 8e6993a1
     {
         auto plan = openPlan({.file = QStringLiteral(DLO_TEST_DATA "/plans/version-5.plan.jsonl")});
@@ -109,8 +127,8 @@ private Q_SLOTS:
             = [](const char *name, const char *from, const char *to, const QString &code, const QString &member = {}) {
                   QTest::newRow(name) << QByteArray(from) << QByteArray(to) << code << member;
               };
-        row("newer", "\"version\":2,\"program\"", "\"version\":7,\"program\"", u"plan-newer"_s);
-        row("much newer", "\"version\":2,\"program\"", "\"version\":7,\"x\":[],\"program\"", u"plan-newer"_s);
+        row("newer", "\"version\":2,\"program\"", "\"version\":8,\"program\"", u"plan-newer"_s);
+        row("much newer", "\"version\":2,\"program\"", "\"version\":8,\"x\":[],\"program\"", u"plan-newer"_s);
         row("version 1 with members of 2", "\"version\":2,\"program\"", "\"version\":1,\"program\"",
             u"plan-unknown-member"_s, u"account"_s);
         row("other side effects", "\"sideEffects\":\"allow\"", "\"sideEffects\":\"all\"", u"plan-wrong-member"_s,
@@ -119,6 +137,10 @@ private Q_SLOTS:
             u"payloadsAtBroker"_s);
         row("republish without payloads", "\"version\":2,\"program\"",
             "\"version\":3,\"payloadsAtBroker\":true,\"program\"", u"plan-wrong-member"_s, u"payloadsAtBroker"_s);
+        row("version 2 with a member of 7", "\"pace\"", R"("allow":[],"pace")", unknown, u"allow"_s);
+        row("a code as a number", R"("version":2,"program")", R"("version":7,"allow":[1],"program")", wrong,
+            u"allow"_s);
+        row("one code as text", R"("version":2,"program")", R"("version":7,"skip":"a","program")", wrong, u"skip"_s);
         row("no version", "\"version\":2,\"program\"", "\"program\"", u"plan-foreign"_s);
         row("version 0", "\"version\":2,\"program\"", "\"version\":0,\"program\"", u"plan-foreign"_s);
         row("other format", "office/plan", "office/plans", u"plan-foreign"_s);
@@ -156,7 +178,9 @@ private Q_SLOTS:
         QFETCH(const QByteArray, to);
         QFETCH(const QString, code);
         QFETCH(const QString, member);
-        auto line = planhead::write(test::fullHead());
+        PlanHead head = test::fullHead();
+        head.overrides = {};
+        auto line = planhead::write(head);
         const auto at = line.indexOf(from);
         QVERIFY(at >= 0);
         line.replace(at, from.size(), to);
