@@ -5,6 +5,7 @@
 
 #include "alerts/alertcommand.h"
 #include "json/jsonwrite.h"
+#include "masking/privatetext.h"
 
 #include <QCryptographicHash>
 #include <QDateTime>
@@ -70,7 +71,8 @@ QString placeOf(const AlertRecord &alert)
 
 QString conditionOf(const AlertRecord &alert)
 {
-    const auto detail = alert.detail.isEmpty() ? QString() : ": "_L1 + oneLine(alert.detail, longestShownDetail);
+    const QString text = alert.kind == AlertKind::NewSignature ? withoutPrivateData(alert.detail) : alert.detail;
+    const auto detail = text.isEmpty() ? QString() : ": "_L1 + oneLine(text, longestShownDetail);
     switch (alert.kind) {
     case AlertKind::Depth:
         return u"DLQ depth %1 exceeds %2"_s.arg(alert.value).arg(alert.limit);

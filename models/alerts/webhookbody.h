@@ -28,7 +28,7 @@ enum class Event : std::uint8_t
 [[nodiscard]] QString alertId(const AlertRecord &alert);
 //! One JSON object: alertId, test, kind, rule, connection, queue, group, value, limit, at (ISO 8601, UTC).
 [[nodiscard]] QByteArray json(const AlertRecord &alert, bool test);
-//! The caller masks AlertRecord::detail.
+//! Applies the built-in masking rules to a cause. The caller applies those of its connection.
 [[nodiscard]] Secret of(WebhookFormat format, const WebhookTarget &target, const AlertRecord &alert, Event event);
 
 } // namespace dlo::webhookbody

@@ -24,6 +24,7 @@ dlo_add_library(NAME masking ROOT ${PROJECT_SOURCE_DIR}/models
         omittedpayload.h
         privatedata.cpp
         privatedata.h
+        privatetext.h
         redaction.cpp
         redaction.h
     LINK dlo_content)

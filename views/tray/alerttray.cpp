@@ -13,6 +13,7 @@
 #include "watch/watchstart.h"
 #include "views/common/dialogparts.h"
 #include "platform/notifier.h"
+#include "masking/privatetext.h"
 
 #include <QApplication>
 #include <QEvent>
@@ -178,7 +179,8 @@ void AlertTray::tell()
     }
     if (toTell.size() == 1) {
         const auto message = alerttexts::notification(toTell.front().first, toTell.front().second);
-        notify(message.what, message.next);
+        const AlertKind kind = toTell.front().first.kind; // a lock screen shows it, and the desktop keeps it
+        notify(message.what, kind == AlertKind::NewSignature ? withoutPrivateData(message.next) : message.next);
     } else {
         notify(tr("%Ln alert(s)", nullptr, int(toTell.size())), titles.join("; "_L1));
     }

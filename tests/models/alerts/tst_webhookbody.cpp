@@ -60,6 +60,19 @@ private Q_SLOTS:
         QVERIFY(!webhookbody::hasEvent(WebhookFormat::Json, Event::Dismissed));
     }
 
+    void noFormatHasPrivateData()
+    {
+        AlertRecord alert = backlog();
+        alert.kind = AlertKind::NewSignature;
+        alert.detail = u"ledger is unreachable at postgres://billing:correcthorse@db/books, api_token=opensesame"_s;
+        using enum WebhookFormat;
+        for (const WebhookFormat format : {Json, Slack, Teams, PagerDuty}) {
+            const QByteArray body = bodyOf(format, alert).toJson();
+            QVERIFY2(!body.contains("correcthorse") && !body.contains("opensesame"), body.constData());
+            QCOMPARE(body.contains("ledger is unreachable"), format != Json);
+        }
+    }
+
     void slack()
     {
         const auto body = bodyOf(WebhookFormat::Slack, backlog());
