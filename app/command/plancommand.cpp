@@ -117,7 +117,7 @@ QCoro::Task<ExitCode> runPlan(CommandContext *context)
             u"Could not check the plan (%1). Its run will."_s.arg(codeName(trial.result().preflight().haltReason())));
     }
     plan = storedAfter(trial.result(), std::move(plan), can);
-    const auto written = co_await writePlanFile(context, plan, arguments.words.at(1));
+    const auto written = co_await writePlanFile(context, broker, plan, arguments.words.at(1));
     if (!written)
         co_return written.error();
     reportPlan(context, *written, *draft, trial.result().whole().report());

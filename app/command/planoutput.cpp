@@ -58,7 +58,8 @@ ExitCode mayWritePlan(CommandOutput &out, const QString &file)
     return ExitCode::Done;
 }
 
-QCoro::Task<std::expected<PlanWritten, ExitCode>> writePlanFile(CommandContext *context, SavedPlan plan, QString file)
+QCoro::Task<std::expected<PlanWritten, ExitCode>> writePlanFile(CommandContext *context, const Broker *broker,
+                                                                SavedPlan plan, QString file)
 {
     CommandOutput &out = context->out();
     if (const auto may = mayWritePlan(out, file); may != ExitCode::Done)
@@ -72,7 +73,8 @@ QCoro::Task<std::expected<PlanWritten, ExitCode>> writePlanFile(CommandContext *
     PlanWriting writing{.file = file,
                         .replace = context->arguments().has(u"overwrite"_s),
                         .decrypted = context->arguments().has(u"decrypted"_s),
-                        .plan = std::move(plan)};
+                        .plan = std::move(plan),
+                        .decoder = MessageDecoder::of(broker)};
     auto future = QtConcurrent::run([writing = std::move(writing), stop = stopOnInterrupt(context), done] {
         return writeAnywhere(writing, stop, done.get());
     });
@@ -126,7 +128,7 @@ QCoro::Task<ExitCode> writePushPlan(CommandContext *context, const CommandConnec
     plan = draft.plan();
     if (const auto may = mayCarryOut(*context, *connection, plan.head); may != ExitCode::Done)
         co_return may;
-    auto writing = writePlanFile(context, std::move(plan), file);
+    auto writing = writePlanFile(context, connection->broker.get(), std::move(plan), file);
     const auto written = co_await writing;
     if (!written)
         co_return written.error();

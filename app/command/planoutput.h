@@ -13,7 +13,8 @@ namespace dlo {
 //! Done unless \a file is "-" and standard output is a terminal, which a message could control.
 [[nodiscard]] ExitCode mayWritePlan(CommandOutput &out, const QString &file);
 //! Writes \a plan to \a file, or to standard output for "-", as --overwrite and --decrypted say. Reports a failure.
-QCoro::Task<std::expected<PlanWritten, ExitCode>> writePlanFile(CommandContext *context, SavedPlan plan, QString file);
+QCoro::Task<std::expected<PlanWritten, ExitCode>> writePlanFile(CommandContext *context, const Broker *broker,
+                                                                SavedPlan plan, QString file);
 //! The members that the JSON summary of every plan has.
 [[nodiscard]] JsonRecord planSummary(const QString &file, const PlanWritten &written);
 //! "Wrote \a messages to …", or \a summary: on standard output, unless the plan went there.

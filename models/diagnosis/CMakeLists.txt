@@ -25,6 +25,8 @@ dlo_add_library(NAME diagnosis ROOT ${PROJECT_SOURCE_DIR}/models
         cause/failureclass.h
         cause/failurereading.cpp
         cause/failurereading.h
+        cause/maskedkey.cpp
+        cause/maskedkey.h
         cause/payloadstrings.cpp
         cause/payloadstrings.h
         cause/stackframe.cpp
@@ -66,4 +68,4 @@ dlo_add_library(NAME diagnosis ROOT ${PROJECT_SOURCE_DIR}/models
         valueform.cpp
         valueform.h
     OPTIMISE cause.cpp cause/errormask.cpp cause/errorword.cpp cause/payloadstrings.cpp signature/errorsignature.cpp
-    LINK dlo_content)
+    LINK dlo_content dlo_masking)

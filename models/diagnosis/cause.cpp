@@ -3,13 +3,16 @@
 
 #include "diagnosis/cause.h"
 
+#include "content/chain/decoderchain.h"
 #include "diagnosis/brokenrule.h"
 #include "diagnosis/cause/cachecontext.h"
 #include "diagnosis/cause/errormask.h"
 #include "diagnosis/cause/eventtype.h"
 #include "diagnosis/cause/failurereading.h"
+#include "diagnosis/cause/maskedkey.h"
 #include "diagnosis/readablepayload.h"
 #include "diagnosis/signature/signatures.h"
+#include "masking/omittedpayload.h"
 
 #include <QCache>
 #include <QCryptographicHash>
@@ -131,10 +134,31 @@ private:
         const bool isOutage = m_cause.failureClass == FailureClass::Outage;
         if (!isOutage && m_cause.kind != ErrorReading::Kind::Validation)
             m_key.function = m_failure.function;
-        if (isOutage && !isPlainJson())
+        const bool isStoredJson = isPlainJson();
+        const OmittedPayload encrypted = encryptedPayload(isStoredJson);
+        if (isOutage && !isStoredJson && encrypted.isEmpty())
             return;
-        if (ErrorMask mask(m_failure.statement); mask.addPayload(json()))
+        const QByteArrayView text = isStoredJson ? *m_letter.payload() : json();
+        ErrorMask mask(m_failure.statement);
+        if (mask.addPayload(text))
             refine(mask.masked());
+        if (!encrypted.isEmpty() && mask.addEncrypted(encrypted, text))
+            refine(mask.masked());
+    }
+
+    //! Empty without a payload, because the journal and plans have masked the error already.
+    OmittedPayload encryptedPayload(bool isStoredJson)
+    {
+        if (!m_letter || !m_letter.payload())
+            return {};
+        if (m_letter.protection() == Protection::Plain) {
+            const auto chain
+                = isStoredJson || !m_decoder.hasChain(m_letter) ? nullptr : m_decoder.chainOf(m_letter.letter());
+            if (!chain || !chain->mayDecrypt())
+                return {};
+        }
+        return payload() && payload()->isDecrypted ? OmittedPayload(MessagePart::of(payload()->text))
+                                                   : OmittedPayload::ofEncrypted(m_letter.letter(), m_decoder);
     }
 
     void describeWithoutError(const Expectations &expected)
@@ -232,7 +256,8 @@ QString typedCauseOf(const LetterEntry &letter, const MessageDecoder &decoder)
 bool mayHaveCause(const FailureCause &cause, const QString &keyWithoutPayload)
 {
     if (cause.kind != ErrorReading::Kind::Silent)
-        return cause.key == keyWithoutPayload || cause.aliases.contains(keyWithoutPayload);
+        return matchesMaskedKey(keyWithoutPayload, cause.key)
+            || std::ranges::any_of(cause.aliases, std::bind_front(matchesMaskedKey, keyWithoutPayload));
     const CauseKey own = CauseKey::parse(cause.key);
     const CauseKey other = CauseKey::parse(keyWithoutPayload);
     return other.statement == CauseKey::noError && other.source == own.source

@@ -21,6 +21,8 @@ dlo_add_library(NAME journal ROOT ${PROJECT_SOURCE_DIR}/models
         entries/sentids.cpp
         entries/sentids.h
         entries/recordorigin.h
+        errormigration.cpp
+        errormigration.h
         instancelock.cpp
         instancelock.h
         journal.cpp
@@ -47,6 +49,8 @@ dlo_add_library(NAME journal ROOT ${PROJECT_SOURCE_DIR}/models
         entries/pendingremovals.cpp
         entries/pendingremovals.h
         outcometable.h
+        plannedmessage.cpp
+        plannedmessage.h
         redriveresult.cpp
         redriveresult.h
         runrecord.h

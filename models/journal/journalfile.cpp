@@ -3,6 +3,7 @@
 
 #include "journal/journalfile.h"
 
+#include "journal/errormigration.h"
 #include "journal/journalaside.h"
 #include "journal/journalkey.h"
 #include "journal/journalschema.h"
@@ -58,6 +59,7 @@ Result<void> JournalFile::connect()
     if (!key)
         return fail(key.error());
     m_idKey = *std::move(key);
+    std::ignore = errormigration::finish(*this); // the journal works without it, and the next start tries again
     m_lock->removeStale();
     m_identity = platform::fileIdentity(m_path);
     return {};

@@ -140,10 +140,18 @@ QStringList version11()
             u"ALTER TABLE pending_removals ADD COLUMN encrypted_payload BLOB"_s};
 }
 
+//! SQL cannot mask a record, so this leaves the work to errormigration::finish().
+QStringList version12()
+{
+    return {u"CREATE TABLE unmasked_errors (last_entry INTEGER NOT NULL)"_s,
+            u"INSERT INTO unmasked_errors SELECT ifnull((SELECT max(id) FROM entries), 0) "
+            "WHERE EXISTS (SELECT 1 FROM entries) OR EXISTS (SELECT 1 FROM runs)"_s};
+}
+
 //! Version 1 was never released. Its entries do not name their broker, so they could not guard anything.
 constexpr int oldestVersion = 2;
 constexpr std::array versions
-    = {version2, version3, version4, version5, version6, version7, version8, version9, version10, version11};
+    = {version2, version3, version4, version5, version6, version7, version8, version9, version10, version11, version12};
 
 QStringList migrationFrom(int stored)
 {

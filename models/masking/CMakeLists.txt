@@ -22,6 +22,8 @@ dlo_add_library(NAME masking ROOT ${PROJECT_SOURCE_DIR}/models
         messagemasker.h
         omittedpayload.cpp
         omittedpayload.h
+        possiblevalues.cpp
+        possiblevalues.h
         privatedata.cpp
         privatedata.h
         privatetext.h

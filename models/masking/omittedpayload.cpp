@@ -3,9 +3,12 @@
 
 #include "masking/omittedpayload.h"
 
+#include "brokers/failures/deathhistory.h"
 #include "content/chain/decoderchain.h"
+#include "content/chain/encryptedvalue.h"
 #include "content/maskmarker.h"
 #include "masking/messagemasker.h"
+#include "masking/possiblevalues.h"
 #include "masking/privatedata.h"
 #include "masking/redaction.h"
 
@@ -14,6 +17,22 @@
 using namespace Qt::StringLiterals;
 
 namespace dlo {
+
+namespace {
+
+bool hasCipherText(QByteArrayView payload)
+{
+    if (!EncryptedValue::mayBeIn(payload))
+        return false;
+    const auto json = JsonIndex::ofView(payload);
+    for (JsonIndex::Token token = 0; json && token < json->count(); ++token) {
+        if (EncryptedValue::ofJson(*json, token))
+            return true;
+    }
+    return EncryptedValue::ofJwe(payload.trimmed()).has_value();
+}
+
+} // namespace
 
 OmittedPayload::OmittedPayload(const MessagePart &payload)
 {
@@ -33,6 +52,31 @@ OmittedPayload OmittedPayload::ofDecrypted(const DeadLetter &letter, const Messa
     if (plain.protection == Protection::Plain || plain.protection == Protection::Envelope)
         return {};
     return OmittedPayload(MessagePart::of(plain.payload.bytes()));
+}
+
+OmittedPayload OmittedPayload::ofEncrypted(const DeadLetter &letter, const MessageDecoder &decoder)
+{
+    const bool wasDecrypted = letter.protection != Protection::Plain && letter.protection != Protection::Envelope;
+    if (const auto chain = decoder.chainOf(letter); chain && chain->mayDecrypt()) {
+        const auto decoded = decoder.decode(letter);
+        if (decoded && (decoded->isDecrypted() || wasDecrypted))
+            return OmittedPayload(MessagePart::of(decoded->text()));
+        if (!decoded && !chain->isAutomatic())
+            return unknown();
+    }
+    if (wasDecrypted && letter.payload.isPresent())
+        return OmittedPayload(MessagePart::of(letter.payload.bytes()));
+    if (wasDecrypted && letter.error.contains(maskmarker::text)) // by a plan, which knew the payload
+        return {};
+    const bool isEncrypted = letter.protection != Protection::Plain || hasCipherText(letter.payload.view());
+    return isEncrypted ? unknown() : OmittedPayload();
+}
+
+OmittedPayload OmittedPayload::unknown()
+{
+    OmittedPayload payload;
+    payload.m_isUnknown = true;
+    return payload;
 }
 
 void OmittedPayload::addValuesOf(const MessagePart &part)
@@ -56,35 +100,44 @@ void OmittedPayload::addValuesOf(const MessagePart &part)
     }
 }
 
+std::vector<QStringView> OmittedPayload::find(const QString &error) const
+{
+    if (m_isUnknown)
+        return possiblevalues::find(error);
+    if (m_bytes.isEmpty())
+        return m_values.find(error, MaskedValues::Reach::Failure);
+    MaskedValues quoted;
+    for (const QString &word : foldedWordsOf(error)) {
+        if (word.size() >= MaskedValues::shortestDistinct && m_bytes.contains(word.toUtf8()))
+            quoted.add(word);
+    }
+    return quoted.find(error, MaskedValues::Reach::Failure);
+}
+
 QString OmittedPayload::removedFrom(const QString &error) const
 {
-    if (m_values.isEmpty() && m_bytes.isEmpty())
-        return error;
-    return redact(error, [this](const QString &reading) {
-        if (m_bytes.isEmpty())
-            return m_values.find(reading, MaskedValues::Reach::Failure);
-        MaskedValues quoted;
-        for (const QString &word : foldedWordsOf(reading)) {
-            if (word.size() >= MaskedValues::shortestDistinct && m_bytes.contains(word.toUtf8()))
-                quoted.add(word);
-        }
-        return quoted.find(reading, MaskedValues::Reach::Failure);
-    });
+    return isEmpty() ? error : redact(error, [this](const QString &reading) { return find(reading); });
 }
 
 DeadLetter OmittedPayload::removedFrom(DeadLetter letter) const
 {
-    if (m_values.isEmpty() && m_bytes.isEmpty())
+    if (isEmpty())
         return letter;
+    const QString error = removedFrom(letter.error);
     for (Header &header : letter.headers) {
         const QString text = QString::fromUtf8(header.value.value_or(QByteArray()));
-        if (!privatedata::isFailureText(privatedata::normalised(header.name))
-            && (letter.error.isEmpty() || !text.contains(letter.error)))
+        // A restored message needs its codes and its route, which an unknown payload would take along.
+        const bool isNamed = privatedata::isFailureText(privatedata::normalised(header.name));
+        const bool hasError = !letter.error.isEmpty() && text.contains(letter.error);
+        const bool reportsFailure = m_isUnknown
+            ? (isNamed && text.contains(u' ')) || (hasError && error != letter.error)
+            : isNamed || hasError;
+        if (!reportsFailure || header.name == failures::deathHeader)
             continue;
         if (const QString masked = removedFrom(text); masked != text)
             header.value = masked.toUtf8();
     }
-    letter.error = removedFrom(letter.error);
+    letter.error = error;
     return letter;
 }
 

@@ -5,6 +5,7 @@
 
 #include "exchange/letterswriter.h"
 #include "journal/entries/journalrow.h"
+#include "journal/plannedmessage.h"
 #include "plan/planhead.h"
 #include "core/errorcode.h"
 #include "platform/files.h"
@@ -48,11 +49,14 @@ LineBlock encodeBlock(const PlanWriting &what, std::size_t from, std::size_t to,
     LineBlock block;
     for (std::size_t row = from; row < to && block.lines.size() < blockBytes && !stop.stop_requested(); ++row) {
         std::expected<DeadLetter, LetterRefusal> letter = plan.letters[row];
-        if (plan.head.payloadsAtBroker && letter->protection == Protection::Plain) {
+        const bool isAtBroker = plan.head.payloadsAtBroker && letter->protection == Protection::Plain;
+        if (!isAtBroker && plan.whole && !letter->payload.isPresent())
+            letter = plan.whole(*letter);
+        if (letter && !what.decrypted && plannedmessage::mask(*letter, plan.head.action, what.decoder))
+            ++block.written.masked;
+        if (isAtBroker) {
             letter->payload = {};
             letter->error.clear(); // often a stack trace, and read again with the payload
-        } else if (plan.whole && !letter->payload.isPresent()) {
-            letter = plan.whole(*letter);
         }
         const bool leaveOut = letter && isDecrypted(letter->protection) && !what.decrypted;
         const auto use = leaveOut ? letterline::PayloadUse::LeftOut : letterline::PayloadUse::Written;
@@ -98,6 +102,7 @@ Result<void> writeLines(LettersWriter &writer, const PlanWriting &what, PlanWrit
         if (auto added = writer.addLines(block.lines, block.written.letters); !added)
             return added;
         written.leftOut += block.written.leftOut;
+        written.masked += block.written.masked;
         written.rowId = block.written.rowId;
         if (done)
             *done += block.written.letters;

@@ -3,6 +3,7 @@
 
 #pragma once
 
+#include "content/messagedecoder.h"
 #include "plan/savedplan.h"
 
 #include <atomic>
@@ -20,6 +21,7 @@ struct PlanWriting
     bool replace = false; //!< a file that is there
     bool decrypted = false; //!< write payloads that were decrypted; otherwise these are left out
     SavedPlan plan = {};
+    MessageDecoder decoder = {}; //!< finds the decrypted values that errors quote, which are masked unless \c decrypted
     qsizetype longestLine = lettersfile::longestLine;
 };
 
@@ -31,6 +33,7 @@ struct PlanWritten
     qint64 letters = 0; //!< written so far
     qint64 bytes = 0; //!< of the file
     qint64 leftOut = 0; //!< decrypted payloads that were not wanted; their letters are in the file
+    qint64 masked = 0; //!< messages whose failure is masked
     QString rowId = {}; //!< of the letter that error is about
 };
 

@@ -90,7 +90,7 @@ Result<RedrivePlan::LetterFor> writeKept(const PlanWriting &what)
     const auto written = writePlan(what);
     if (written.error)
         return fail(*written.error);
-    if (!what.plan.whole || written.leftOut > 0)
+    if (!what.plan.whole || written.leftOut > 0 || written.masked > 0)
         return RedrivePlan::LetterFor();
     const auto kept = openPlan({.file = what.file, .payloadsHeld = 0});
     return kept ? kept->whole : RedrivePlan::LetterFor();
@@ -132,7 +132,8 @@ QCoro::Task<Result<void>> RunKeeper::begin(SavedPlan plan)
         co_return runStopped();
     const QString folder = keptplan::folderOf(*m_journal);
     const QString file = plan.head.change.specification().decrypted ? QString() : keptplan::newName(folder);
-    auto writing = QtConcurrent::run(writeKept, PlanWriting{.file = file, .plan = std::move(plan)});
+    const MessageDecoder decoder = MessageDecoder::of(m_run ? m_run->redriver().broker() : nullptr);
+    auto writing = QtConcurrent::run(writeKept, PlanWriting{.file = file, .plan = std::move(plan), .decoder = decoder});
     const auto written = co_await qCoro(writing).takeResult();
     if (!written)
         co_return fail(written.error());

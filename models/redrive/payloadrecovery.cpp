@@ -3,6 +3,7 @@
 
 #include "redrive/payloadrecovery.h"
 
+#include "journal/plannedmessage.h"
 #include "payload/envelope.h"
 #include "redrive/outcomes.h"
 #include "redrive/redriver.h"
@@ -22,7 +23,8 @@ using Fetched = Result<std::optional<DeadLetter>>;
 
 QCoro::Task<Fetched> fetchFromBroker(PayloadRecovery from, DeadLetter letter)
 {
-    if (!letter.payload.isPresent() && letter.protection != Protection::Plain) {
+    if ((!letter.payload.isPresent() && letter.protection != Protection::Plain)
+        || plannedmessage::needsRereading(letter)) {
         const auto found = co_await from.presence->lookUp(from.broker, letter, anyReading, Redriver::listTimeout);
         if (!found)
             co_return fail(found.error());

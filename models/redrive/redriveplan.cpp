@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 
 #include "redrive/redriveplan.h"
+#include "journal/plannedmessage.h"
 #include "redrive/plantotals.h"
 #include "redrive/preconditions.h"
 
@@ -139,9 +140,9 @@ std::expected<QByteArray, LetterRefusal> RedrivePlan::ownPayload(const DeadLette
         return std::unexpected(LetterRefusal{VerdictCode::NotDecryptable});
     if (letter.payload.isPresent())
         return letter.payload.bytes();
-    const bool decrypted
-        = letter.protection == Protection::DecryptedByBroker || letter.protection == Protection::DecryptedHere;
-    return std::unexpected(LetterRefusal{decrypted ? VerdictCode::PayloadLeftOut : VerdictCode::NoPayload});
+    const bool isLeftOut = letter.protection == Protection::DecryptedByBroker
+        || letter.protection == Protection::DecryptedHere || plannedmessage::needsRereading(letter);
+    return std::unexpected(LetterRefusal{isLeftOut ? VerdictCode::PayloadLeftOut : VerdictCode::NoPayload});
 }
 
 std::expected<QByteArray, LetterRefusal> RedrivePlan::payloadOf(const DeadLetter &letter) const

@@ -6,6 +6,7 @@
 #include "brokers/storedpayloads.h"
 #include "core/offload.h"
 #include "journal/entries/journalrescues.h"
+#include "masking/omittedpayload.h"
 #include "redrive/copysearch.h"
 #include "redrive/foreigncopies.h"
 #include "redrive/preflight/presencecheck.h"
@@ -64,6 +65,18 @@ void attachMessage(Action &action, PreparedMessage message, const Capabilities &
     action.verdict.code = message.refusal.code;
     action.verdict.detail = message.refusal.detail;
     action.verdict.offset = message.refusalOffset;
+}
+
+//! For a worker.
+void maskFailures(const Batch &batch, const MessageDecoder &decoder)
+{
+    for (const auto &action : batch) {
+        const DeadLetter &letter = action->request.letter;
+        if (letter.error.isEmpty() && letter.headers.empty())
+            continue;
+        if (const auto payload = OmittedPayload::ofEncrypted(letter, decoder); !payload.isEmpty())
+            action->kept = payload.removedFrom(letter);
+    }
 }
 
 //! Concludes an action whose dead letter we have already removed, where its key could now match another message.
@@ -273,6 +286,11 @@ QCoro::Task<> Redriver::prepare(Batch batch, SendOptions options)
         ready = co_await m_journal.ready();
     if (self && pushes)
         co_await markParking(batch);
+    const bool hasChain = std::ranges::any_of(batch, [&republish](const auto &action) {
+        return republish.decoder().chainOf(action->request.letter) != nullptr;
+    });
+    if (hasChain)
+        co_await QtConcurrent::run([&] { maskFailures(batch, republish.decoder()); });
     const auto attach = [&, key = self ? m_journal.idKey() : Secret()](Action &action) {
         attachMessage(action, prepareMessage(action.request, shared->can, check, key, republish), shared->can);
     };
@@ -281,10 +299,7 @@ QCoro::Task<> Redriver::prepare(Batch batch, SendOptions options)
             for (const auto &action : batch)
                 attach(*action);
         };
-        const auto mayWait = [&republish](const auto &action) {
-            return republish.decoder().chainOf(action->request.letter) != nullptr;
-        };
-        if (cost > largestOnThisThread || std::ranges::any_of(batch, mayWait))
+        if (cost > largestOnThisThread || hasChain)
             co_await QtConcurrent::run(work);
         else
             work();

@@ -3,6 +3,7 @@
 
 #include "redrive/selection.h"
 
+#include "journal/plannedmessage.h"
 #include "brokers/messageidentity.h"
 
 namespace dlo {
@@ -59,7 +60,7 @@ bool Selection::needs(const DeadLetter &row) const
             return !planned.payload() && planned.protection() != Protection::Plain;
         else // an older plan file has no headers
             return (!planned.payload.isPresent() && planned.protection != Protection::Plain)
-                || (planned.headers.empty() && !row.headers.empty());
+                || (planned.headers.empty() && !row.headers.empty()) || plannedmessage::needsRereading(planned);
     };
     if (own && (row.bodyNotKept || m_letters.visit(*own, isPartial)))
         return true;

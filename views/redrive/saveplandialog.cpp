@@ -33,9 +33,10 @@ constexpr int mostPlanName = 200;
 
 } // namespace
 
-SavePlanDialog::SavePlanDialog(SavedPlan plan, const QString &folder, QWidget *parent)
+SavePlanDialog::SavePlanDialog(SavedPlan plan, const QString &folder, QWidget *parent, MessageDecoder decoder)
     : FileWorkDialog(tr("Save plan"), parent)
     , m_plan(std::move(plan))
+    , m_decoder(std::move(decoder))
     , m_name(new QLineEdit(m_plan.head.name, this))
     , m_file(new QLineEdit(this))
     , m_decrypted(checkBox("savePlanDecrypted"_L1, tr("Include &decrypted payloads"), this))
@@ -141,7 +142,8 @@ void SavePlanDialog::start()
                      = QDir::home().absoluteFilePath(QDir::fromNativeSeparators(typedvalue::unquoted(m_file->text()))),
                      .replace = m_replace->isChecked() || m_file->text() == m_mayReplace,
                      .decrypted = m_decrypted->isChecked(),
-                     .plan = m_plan};
+                     .plan = m_plan,
+                     .decoder = m_decoder};
     what.plan.head.name = m_name->text().trimmed();
     what.plan.head.madeAt = QDateTime::currentMSecsSinceEpoch();
     m_mayReplace.clear();

@@ -18,7 +18,7 @@ class SavePlanDialog : public FileWorkDialog
 {
     Q_OBJECT
 public:
-    SavePlanDialog(SavedPlan plan, const QString &folder, QWidget *parent);
+    SavePlanDialog(SavedPlan plan, const QString &folder, QWidget *parent, MessageDecoder decoder = {});
 
 Q_SIGNALS:
     void saved(const QString &file);
@@ -32,6 +32,7 @@ private:
     [[nodiscard]] QString whyNot() const;
 
     SavedPlan m_plan;
+    MessageDecoder m_decoder;
     QLineEdit *m_name;
     QLineEdit *m_file;
     QCheckBox *m_decrypted;

@@ -8,6 +8,8 @@
 #include "diagnosis/cause/eventtype.h"
 #include "diagnosis/cause/payloadstrings.h"
 #include "diagnosis/fieldrole.h"
+#include "masking/omittedpayload.h"
+#include "masking/possiblevalues.h"
 
 #include <QRegularExpression>
 
@@ -162,6 +164,24 @@ bool ErrorMask::addPayload(QByteArrayView json)
                 m_spans.push_back({at, at + value.size(), *std::move(replacement)});
         }
     });
+    return m_spans.size() > known;
+}
+
+bool ErrorMask::addEncrypted(const OmittedPayload &payload, QByteArrayView json)
+{
+    const size_t known = m_spans.size();
+    for (const QStringView value : payload.find(m_text)) {
+        const qsizetype from = value.begin() - m_text.cbegin();
+        const qsizetype to = from + value.size();
+        const bool isInWord
+            = (from > 0 && m_text[from - 1].isLetter()) || (to < m_text.size() && m_text[to].isLetter());
+        const bool isDecidedElsewhere = !value.contains(u' ')
+            && (std::ranges::any_of(value, [](QChar c) { return c.isDigit(); })
+                || json.contains(QByteArray('"' + value.toUtf8() + '"')));
+        if (!isInWord && !isDecidedElsewhere && !possiblevalues::isCommonWord(value)
+            && !value.contains(maskmarker::text))
+            m_spans.push_back({from, to, placeholder});
+    }
     return m_spans.size() > known;
 }
 

@@ -9,6 +9,8 @@
 
 namespace dlo {
 
+class OmittedPayload;
+
 /*! Replaces what differs between the messages of one cause in an error's statement: words with a digit, addresses and
     the payload's strings. Status codes, vendor codes and event types stay. One thread at a time. */
 class ErrorMask
@@ -20,6 +22,9 @@ public:
     //! A value in quotes is replaced by the name of its field: "No such customer: '<customerId>'". False if the
     //! statement repeats nothing of \a json.
     bool addPayload(QByteArrayView json);
+    /*! Keys are stored, so they also lose the parts and other spellings of an encrypted payload's values. A single word
+        that \a json has as it stands is left to addPayload(), which keeps event types and codes. */
+    bool addEncrypted(const OmittedPayload &payload, QByteArrayView json);
     [[nodiscard]] QString masked() const;
 
 private:

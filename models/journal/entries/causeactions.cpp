@@ -56,7 +56,7 @@ struct CauseSearch
     void sortPiece()
     {
         for (const auto &[entry, letter] : std::exchange(unsorted, {})) {
-            if (const QString signature = causeOf(letter, decoder); !cause || signature == cause)
+            if (const QString signature = causeOf(letter, decoder); !cause || matchesMaskedKey(signature, *cause))
                 add(entry, signature, !letter.payload.isPresent());
         }
     }

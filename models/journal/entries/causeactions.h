@@ -4,6 +4,7 @@
 #pragma once
 
 #include "diagnosis/cause.h"
+#include "diagnosis/cause/maskedkey.h"
 #include "journal/journal.h"
 
 #include <QPointer>
@@ -30,7 +31,7 @@ struct CauseAction
 
     [[nodiscard]] bool concerns(const FailureCause &other) const
     {
-        return lacksPayload ? mayHaveCause(other, cause) : other.key == cause;
+        return lacksPayload ? mayHaveCause(other, cause) : matchesMaskedKey(cause, other.key);
     }
 };
 

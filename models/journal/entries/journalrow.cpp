@@ -6,7 +6,9 @@
 #include "journal/journalfile.h"
 #include "journal/entries/letterrecord.h"
 #include "brokers/sha256.h"
+#include "content/maskmarker.h"
 #include "journal/repeatfailures.h"
+#include "masking/omittedpayload.h"
 #include "platform/user.h"
 
 #include <QDateTime>
@@ -60,12 +62,18 @@ bool mayBeWritten(const DeadLetter &letter, const std::optional<QByteArray> &pay
             || (letter.protection == Protection::Envelope && letter.payload.view() == *payload));
 }
 
-//! Of a letter whose payload may not be written, headers that were typed may hold a piece of it.
+//! Headers that were typed may hold a piece of a payload that may not be written. So may those that \a letter masks.
 bool mayBeWritten(const DeadLetter &letter, const std::vector<Header> &headers)
 {
-    return letter.protection == Protection::Plain || std::ranges::all_of(headers, [&](const Header &header) {
-               return std::ranges::find(letter.headers, header) != letter.headers.end();
-           });
+    const auto isMasked = [&letter](const Header &sent) {
+        return std::ranges::any_of(letter.headers, [&sent](const Header &own) {
+            return own.name == sent.name && own.value && own.value->contains(maskmarker::bytes);
+        });
+    };
+    return std::ranges::all_of(headers, [&](const Header &header) {
+        return (letter.protection == Protection::Plain && !isMasked(header))
+            || std::ranges::contains(letter.headers, header);
+    });
 }
 
 struct KeptValues
@@ -92,9 +100,10 @@ KeptValues keptValues(const JournalEntry &entry, const DeadLetter &letter, bool 
 }
 
 //! In the order of insert(). What must not be written as it is gets encrypted here, or left out if \a writeKey is null.
-Result<QVariantList> valuesOf(JournalFile &file, const JournalEntry &entry, const DeadLetter &letter,
+Result<QVariantList> valuesOf(JournalFile &file, const JournalEntry &entry, const DeadLetter &claimed,
                               const QString &key, const TrashKey &writeKey)
 {
+    const DeadLetter letter = withoutDecryptedValues(claimed);
     const KeptValues kept = keptValues(entry, letter, !writeKey.isNull());
     // Hashes are compared with what the broker lists, which may be a reprint of the payload that is kept.
     const Slice &listed = entry.listedPayload.isPresent() ? entry.listedPayload : letter.payload;
@@ -173,6 +182,11 @@ PayloadKept payloadKept(const DeadLetter &letter, bool encrypts)
     if (mayBeWritten(letter.protection))
         return Kept;
     return encrypts ? Encrypted : LeftOut;
+}
+
+DeadLetter withoutDecryptedValues(const DeadLetter &letter)
+{
+    return letter.protection == Protection::Plain ? letter : OmittedPayload::ofEncrypted(letter).removedFrom(letter);
 }
 
 bool needsEncryption(const EntryClaim &claim)

@@ -73,6 +73,8 @@ enum PayloadKept
 [[nodiscard]] QString messageKeyOf(QStringView key);
 //! What the journal keeps of the payload of \a letter, if its connection \a encrypts or does not.
 [[nodiscard]] PayloadKept payloadKept(const DeadLetter &letter, bool encrypts = false);
+//! \a letter as its record has it. What only the queue's decoders decrypt, the caller of Journal has masked.
+[[nodiscard]] DeadLetter withoutDecryptedValues(const DeadLetter &letter);
 //! Some of the claim can be stored only in encrypted form.
 [[nodiscard]] bool needsEncryption(const EntryClaim &claim);
 //! The value for an "encrypted_" column: NULL unless \a kept is Encrypted. \a letter: LetterKey::toString().

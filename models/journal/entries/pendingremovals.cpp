@@ -21,7 +21,7 @@ Result<void> prepare(JournalFile &file, qint64 entry, const std::vector<TakenAlo
                      const TrashKey &writeKey)
 {
     for (const TakenAlong &row : takenAlong) {
-        const DeadLetter &letter = row.letter;
+        const DeadLetter letter = journalrow::withoutDecryptedValues(row.letter);
         const auto kept = journalrow::payloadKept(letter, !writeKey.isNull());
         const QString key = letter.key().toString();
         const QByteArray payload = letter.payload.bytes();

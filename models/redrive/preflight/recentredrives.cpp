@@ -6,6 +6,7 @@
 #include "brokers/findingtypes.h"
 #include "brokers/messageidentity.h"
 #include "diagnosis/cause.h"
+#include "diagnosis/cause/maskedkey.h"
 #include "journal/entries/journalrow.h"
 #include "journal/entries/letterrecord.h"
 #include "journal/journalworker.h"
@@ -39,7 +40,10 @@ struct RedrivenCause
     }
     [[nodiscard]] bool matches(const RedrivenCause &other) const
     {
-        return hasPayload && other.hasPayload ? name == other.name : ofError == other.ofError;
+        const auto isSame = [](const QString &one, const QString &another) {
+            return matchesMaskedKey(one, another) || matchesMaskedKey(another, one);
+        };
+        return hasPayload && other.hasPayload ? isSame(name, other.name) : isSame(ofError, other.ofError);
     }
     auto operator<=>(const RedrivenCause &) const = default;
 };

@@ -31,7 +31,8 @@ struct Action
 
     RedriveRequest request = {};
     std::shared_ptr<const RedrivePlan> plan = nullptr; //!< of a run
-    std::optional<DeadLetter> kept = std::nullopt; //!< for the journal, in place of the request's: see storedbytes
+    //! For the journal, in place of the request's: with a masked failure, or with the payload of storedbytes.
+    std::optional<DeadLetter> kept = std::nullopt;
     PushItem message = {};
     std::optional<MoveRequest> move = std::nullopt; //!< of RedriveAction::MoveAll
     JournalEntry entry = {};

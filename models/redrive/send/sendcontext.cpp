@@ -4,9 +4,13 @@
 #include "redrive/send/sendcontext.h"
 
 #include "brokers/findingtypes.h"
+#include "masking/omittedpayload.h"
 #include "journal/entries/priorremoval.h"
 #include "redrive/preflight/presencecheck.h"
 #include "redrive/send/sendwindow.h"
+
+#include <QCoroFuture>
+#include <QtConcurrentRun>
 
 namespace dlo {
 
@@ -85,6 +89,14 @@ QCoro::Task<Result<void>> SendContext::prepareRemoval(const Action *action, Remo
 {
     if (decision.takenAlong.empty())
         co_return Result<void>();
+    const MessageDecoder decoder = MessageDecoder::of(broker());
+    const auto hasChain = [&decoder](const TakenAlong &row) { return decoder.chainOf(row.letter) != nullptr; };
+    const auto maskFailures = [&] {
+        for (TakenAlong &row : decision.takenAlong)
+            row.letter = OmittedPayload::ofEncrypted(row.letter, decoder).removedFrom(row.letter);
+    };
+    if (std::ranges::any_of(decision.takenAlong, hasChain))
+        co_await QtConcurrent::run(maskFailures);
     if (!journal)
         co_return fail(noJournalError());
     co_return co_await journal->prepareRemoval(action->entry.id, decision.takenAlong);

@@ -69,7 +69,7 @@ bool useStoredBytes(Action &action, const QByteArray &listed, const std::optiona
         return request.action == RedriveAction::Remove || !mayHaveRoundedNumbers(request.letter.payload.view());
     if (*stored == listed)
         return true;
-    action.kept = request.letter;
+    action.kept = action.kept.value_or(request.letter);
     const bool isAsListed = request.letter.payload.view() == listed;
     if (isAsListed)
         action.kept->payload = Slice::of(*stored);
