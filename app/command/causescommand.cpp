@@ -205,11 +205,7 @@ QCoro::Task<ExitCode> runCauses(CommandContext *context)
         context->out().warn(u"filter-reading"_s,
                             u"The saved filter was read in local time, but --filter reads UTC. If the printed filters "
                             "contain a time, add its zone."_s);
-    if (stream.unreadable() > 0)
-        context->out().warn(u"unreadable"_s,
-                            u"%1 in the broker's response could not be read or counted."_s.arg(
-                                counted(stream.unreadable(), u"row", u"rows")));
-    if (warnOfRead(*context, stream.unseen(), stream.report()) || stream.unreadable() > 0)
+    if (warnOfRead(*context, stream))
         co_return ExitCode::Incomplete;
     if (stream.read() == 0)
         co_return co_await checkQueue(context, broker, context->arguments().words.constFirst());

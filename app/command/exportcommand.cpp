@@ -115,13 +115,7 @@ ExitCode tellWritten(CommandContext *context, const QString &file, const LetterS
                             u"%1 the line size limit of %2 MiB and could not be exported."_s.arg(
                                 counted(sink.tooLarge(), u"message exceeds", u"messages exceed"),
                                 QString::number(lettersfile::longestLine >> 20)));
-    if (unreadable > 0)
-        context->out().warn(
-            u"unreadable"_s,
-            u"%1 in the broker's response could not be read or exported."_s.arg(counted(unreadable, u"row", u"rows")));
-    return warnOfRead(*context, stream.unseen(), stream.report()) || sink.tooLarge() + unreadable > 0
-        ? ExitCode::Incomplete
-        : ExitCode::Done;
+    return warnOfRead(*context, stream) || sink.tooLarge() > 0 ? ExitCode::Incomplete : ExitCode::Done;
 }
 
 } // namespace

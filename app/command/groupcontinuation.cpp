@@ -104,7 +104,7 @@ QCoro::Task<std::expected<SavedPlan, ExitCode>> GroupContinuation::next(CommandC
     if (!followers.empty())
         context->out().note(
             u"Continuing with %1 of the same groups."_s.arg(counted(std::ssize(followers), u"message", u"messages")));
-    else if (!stream.report().areUnseenBehindGroups && warnOfRead(*context, stream.unseen(), stream.report()))
+    else if ((!stream.report().areUnseenBehindGroups || stream.unreadable() > 0) && warnOfRead(*context, stream))
         co_return std::unexpected(ExitCode::Incomplete);
     co_return SavedPlan{.head = m_head, .letters = std::move(followers)};
 }

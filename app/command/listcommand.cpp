@@ -118,16 +118,7 @@ QCoro::Task<ExitCode> runList(CommandContext *context)
     }
     filter.report(stream);
     expiry.print(context->out());
-    const bool unseen = warnOfRead(*context, stream.unseen(), stream.report());
-    if (stream.unreadable() > 0) {
-        const QStringList ids = stream.report().unreadableIds;
-        context->out().warn(u"unreadable"_s,
-                            u"%1 in the broker's response could not be read or listed."_s.arg(
-                                counted(stream.unreadable(), u"row", u"rows"))
-                                + (ids.isEmpty() ? QString() : u" Transaction IDs: %1"_s.arg(ids.join(u", "_s))));
-        co_return ExitCode::Incomplete;
-    }
-    if (unseen)
+    if (warnOfRead(*context, stream))
         co_return ExitCode::Incomplete;
     if (stream.read() == 0 && limit != 0)
         co_return co_await checkQueue(context, (*opened)->broker.get(), context->arguments().words.constFirst());

@@ -6,6 +6,7 @@
 #include "brokers/deliverystore.h"
 #include "command/commandcontext.h"
 #include "command/counted.h"
+#include "command/letterstream.h"
 #include "journal/entries/journalrescues.h"
 #include "views/text/sentences.h"
 
@@ -69,6 +70,17 @@ bool warnOfRead(CommandContext &context, qint64 unseen, const ReadReport &report
     warnOfUnreleased(context, report.unreleased);
     warnOfRenewals(context, report.renewals);
     return unseen > 0;
+}
+
+bool warnOfRead(CommandContext &context, const LetterStream &stream)
+{
+    const QStringList &ids = stream.report().unreadableIds;
+    if (stream.unreadable() > 0)
+        context.out().warn(u"unreadable"_s,
+                           u"Omitted %1 in the broker's response that could not be read."_s.arg(
+                               counted(stream.unreadable(), u"row", u"rows"))
+                               + (ids.isEmpty() ? QString() : u" Transaction IDs: %1"_s.arg(ids.join(u", "_s))));
+    return warnOfRead(context, stream.unseen(), stream.report()) || stream.unreadable() > 0;
 }
 
 QCoro::Task<> warnOfDropped(CommandContext *context, const Broker *broker)

@@ -79,8 +79,7 @@ QCoro::Task<std::expected<StoredDecisions::Reading, ExitCode>> StoredDecisions::
         for (const LetterEntry &entry : LetterEntry::ofAll(*std::move(page)))
             letters.push_back(entry.withListPosition(quint32(letters.size() + 1)));
     }
-    Reading reading{.isComplete
-                    = !warnOfRead(*m_context, stream.unseen(), stream.report()) && stream.unreadable() == 0};
+    Reading reading{.isComplete = !warnOfRead(*m_context, stream)};
     DecisionSources sources{.decisions = m_decisions,
                             .notes = m_notes,
                             .rules = RepublishRules::of(broker),

@@ -103,7 +103,7 @@ QCoro::Task<ExitCode> runTemplate(CommandContext *context)
             known != ExitCode::Done)
             co_return known;
     }
-    const bool lacksSome = warnOfRead(*context, stream.unseen(), stream.report()) || stream.unreadable() > 0;
+    const bool lacksSome = warnOfRead(*context, stream);
     auto making = QtConcurrent::run(LookupTemplate::of, *ValueLookup::fieldsOf(*lookup),
                                     RedrivePlan{.letters = std::move(letters)}, RepublishRules::of(broker),
                                     context->arguments().has(u"decrypted"_s) ? LookupTemplate::Decrypted::Included

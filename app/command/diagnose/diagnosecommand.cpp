@@ -95,11 +95,7 @@ bool warnOfUndiagnosed(CommandContext &context, const LetterStream &stream)
             out.warn(u"letters-cut"_s, u"The file is truncated, so messages may be missing."_s);
         return summary.firstProblem || summary.ending.cut;
     }
-    if (stream.unreadable() > 0)
-        out.warn(
-            u"unreadable"_s,
-            u"%1 in the broker's response could not be read."_s.arg(counted(stream.unreadable(), u"row", u"rows")));
-    return warnOfRead(context, stream.unseen(), stream.report()) || stream.unreadable() > 0;
+    return warnOfRead(context, stream);
 }
 
 QCoro::Task<ExitCode> diagnoseStream(CommandContext *context, LetterStream *stream, LetterFilter *filter,

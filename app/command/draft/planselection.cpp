@@ -177,7 +177,7 @@ QCoro::Task<ExitCode> PlanSelection::readStream(LetterStream *stream)
     if (ids.contains(QString()))
         missing.insert({});
     m_filter.report(*stream);
-    m_lacksSome = warnOfRead(m_context, stream->unseen(), stream->report()) && ids.isEmpty();
+    m_lacksSome = warnOfRead(m_context, *stream) && ids.isEmpty();
     co_return co_await takeNamed(stream, &names, missing);
 }
 
@@ -204,10 +204,6 @@ QCoro::Task<ExitCode> PlanSelection::takeNamed(LetterStream *stream, NameLookup 
                              [this](const LetterEntry &entry) { return !std::ranges::contains(m_selected, entry); });
     }
     std::ranges::sort(m_selected, {}, &LetterEntry::listPosition);
-    if (stream->unreadable() > 0)
-        out.warn(u"unreadable"_s,
-                 u"%1 in the broker's response could not be read or included in the plan."_s.arg(
-                     counted(stream->unreadable(), u"row", u"rows")));
     co_return ExitCode::Done;
 }
 

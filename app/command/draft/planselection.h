@@ -30,7 +30,8 @@ public:
     [[nodiscard]] const std::vector<LetterEntry> &selected() const { return m_selected; }
     //! All that were read. It has no entries unless they were kept.
     [[nodiscard]] const LoadedList &list() const { return m_list; }
-    //! The broker did not hand out all that were asked for, or rows of an edited export were left out.
+    //! The broker did not hand out all that were asked for in a readable form, or rows of an edited export were left
+    //! out.
     [[nodiscard]] bool lacksSome() const { return m_lacksSome; }
 
     //! Of \a letters, which are among the selected ones.
