@@ -161,6 +161,8 @@ dlo_add_library(NAME brokers ROOT ${PROJECT_SOURCE_DIR}/models
         progress/failurefinder.h
         progress/failurequeues.cpp
         progress/failurequeues.h
+        progress/shownretrytime.cpp
+        progress/shownretrytime.h
         progress/progressreader.h
         progress/requiredgroups.cpp
         progress/requiredgroups.h

@@ -138,6 +138,7 @@ void RedriveLoader::addOriginal(verificationstore::Original original)
     const Failure failure = m_search->failureRules().read(letter.headers, letter.payload.view());
     letter.statedGroup = failure.position.value_or(OriginPosition()).group;
     m_search->addOriginal(copy, letter, failure, original.sentPayload);
+    letter.statedFailedAt = failure.failedAt; // the journal does not keep it
     DestinationCopies &copies = m_redrives[m_search->redriveOf(original.entry)].destinations[copy.queue];
     copies.dropsSecondFailure = copies.dropsSecondFailure || failures::dropsSecondFailure(original.sentPayload);
     copies.lastCopy = {copies.addOriginal(letter, original.toPartition, original.otherGroups), copy.transactionId};

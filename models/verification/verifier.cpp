@@ -138,6 +138,12 @@ QCoro::Task<> Verifier::updateProgress(ProgressReader *reader, Redrive *redrive,
                 = ConsumerProgress{.status = ConsumerProgress::Status::NoCounts, .queue = queue};
             if (reader)
                 answer = co_await reader->progressOf(&copies, &tracked.history, readAt);
+            // No counter shows a consumer that retries after it has acknowledged.
+            const EpochMs retriedUntil = copies.lastSentAt + copies.shownRetryTime.milliseconds();
+            if (answer && answer->status == ConsumerProgress::Status::Passed && !tracked.hasPassed
+                && !copies.retryTimeMs && std::max(readAt, copies.lastSentAt) < retriedUntil)
+                answer = ConsumerProgress{
+                    .status = ConsumerProgress::Status::InFlight, .queue = queue, .until = retriedUntil};
             if (answer)
                 slowest.combine(Verification::of(tracked.update(*answer, m_now())));
             else if (!redrive->wasHeld)

@@ -43,7 +43,7 @@ void CommitProgress::noteSkips(const CommitSample &sample, const PartitionCopies
 
 EpochMs CommitProgress::graceEnd(const PartitionCopies &copies, EpochMs now) const
 {
-    const EpochMs grace = copies.retryTimeMs.value_or(defaultGraceMs);
+    const EpochMs grace = copies.retryTimeMs.value_or(std::max(defaultGraceMs, copies.shownRetryTimeMs));
     const EpochMs reachedAt = m_reachedAt.value_or(now);
     // Kafka does not say when an offset was committed. A stopped group may have been started just before this check.
     const bool isLongAgo = !m_wasStopped && reachedAt - std::max(m_behindAt, copies.sentAt) > longestBatchMs + grace;

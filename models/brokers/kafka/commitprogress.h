@@ -25,6 +25,7 @@ struct PartitionCopies
     qint64 lastRemoved = -1; //!< the highest that the topic no longer has
     EpochMs sentAt = 0;
     std::optional<EpochMs> retryTimeMs = std::nullopt;
+    EpochMs shownRetryTimeMs = 0;
 };
 
 /*! Decides whether one group has processed the copies in one partition. Pure, any thread.

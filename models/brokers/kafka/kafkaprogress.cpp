@@ -118,8 +118,8 @@ QCoro::Task<Result<void>> KafkaProgress::locateByOffsets(Check *check)
     if (!removed)
         co_return fail(removed.error());
     for (const auto &[partition, offsets] : copies.offsets.asKeyValueRange())
-        check->partitions[partition]
-            = {std::ranges::max(offsets), removed->value(partition, -1), copies.lastSentAt, copies.retryTimeMs};
+        check->partitions[partition] = {std::ranges::max(offsets), removed->value(partition, -1), copies.lastSentAt,
+                                        copies.retryTimeMs, copies.shownRetryTime.milliseconds()};
     co_return {};
 }
 
@@ -138,7 +138,8 @@ QCoro::Task<Result<void>> KafkaProgress::locateByLastRecords(Check *check)
     for (const auto &[partition, last] : check->history.lastRecords.asKeyValueRange()) {
         if (mayBeAnywhere || copies.partitions.contains(QString::number(partition)))
             check->partitions[partition]
-                = {last, std::min(last, check->log->firstOffset(partition) - 1), copies.lastSentAt, copies.retryTimeMs};
+                = {last, std::min(last, check->log->firstOffset(partition) - 1), copies.lastSentAt, copies.retryTimeMs,
+                   copies.shownRetryTime.milliseconds()};
     }
     co_return {};
 }
@@ -204,7 +205,7 @@ QCoro::Task<Result<ProgressForecast>> KafkaProgress::forecast(const DestinationC
         if (isStopped(*group))
             co_return ProgressForecast{.outcome = {ConsumerProgress::Status::NoConsumer, planned->queue, group->name}};
     }
-    const EpochMs grace = planned->retryTimeMs.value_or(CommitProgress::defaultGraceMs);
+    const EpochMs grace = planned->retryTimeOr(CommitProgress::defaultGraceMs);
     co_return ProgressForecast{
         .durationMs = CommitProgress::commitIntervalMs + grace,
         .reason = tr("a consumer can commit a record while it is still processing it"),

@@ -35,7 +35,7 @@ EpochMs retryTime(const DestinationCopies &copies, const Queue &queue)
 {
     constexpr EpochMs usualTimeout = 30'000;
     const int attempts = queue.policy ? queue.policy->maxReceiveCount : usualAttempts;
-    return copies.retryTimeMs.value_or(queue.timeToDlqMs.value_or(usualTimeout * attempts));
+    return copies.retryTimeOr(queue.timeToDlqMs.value_or(usualTimeout * attempts));
 }
 
 //! What \a retryQueues add to the retry time. The user's time includes them.

@@ -11,6 +11,11 @@ using namespace Qt::StringLiterals;
 
 namespace dlo {
 
+EpochMs DestinationCopies::retryTimeOr(EpochMs assumedMs) const
+{
+    return retryTimeMs.value_or(std::max(assumedMs, shownRetryTime.milliseconds()));
+}
+
 QSet<failurequeues::Route> DestinationCopies::routes() const
 {
     QSet<failurequeues::Route> all;
@@ -63,6 +68,7 @@ QString DestinationCopies::addOriginal(const DeadLetter &original, const QString
     failedHere = failedHere || home.queue == queue;
     wasMovedByPolicy = wasMovedByPolicy || failurequeues::wasMovedByPolicy(original);
     retries = std::max(retries, original.retries.value_or(0));
+    shownRetryTime.add(original);
     if (headerNames.isEmpty())
         std::ranges::transform(original.headers, std::back_inserter(headerNames), &Header::name);
     const auto isPersistent

@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "brokers/values.h"
+#include "brokers/progress/shownretrytime.h"
 
 #include <QMap>
 #include <QSet>
@@ -49,7 +49,10 @@ struct DestinationCopies
     bool hasTransient = false; //!< a RabbitMQ restart loses a copy, also as a dead letter
     QStringList headerNames = {}; //!< of one original; they show the consumer's framework
     int retries = 0; //!< the most that an original had
+    ShownRetryTime shownRetryTime = {};
 
+    //! The user's retry time. Without one, the longer of \a assumedMs and the time that the originals show.
+    [[nodiscard]] EpochMs retryTimeOr(EpochMs assumedMs) const;
     [[nodiscard]] QSet<std::pair<QString, QString>> routes() const; //!< from each origin to the queue
 
     struct Copy

@@ -361,7 +361,7 @@ EpochMs retryTimeOf(const DestinationCopies &copies)
     constexpr int mostRetries = 10;
     const bool isCelery = copies.headerNames.contains(u"task") && copies.headerNames.contains(u"lang");
     const EpochMs delays = isCelery ? defaultCeleryDelay * std::clamp(copies.retries, 0, mostRetries) : 0;
-    return copies.retryTimeMs.value_or(assumedRetryTimeMs + delays);
+    return copies.retryTimeOr(assumedRetryTimeMs + delays);
 }
 
 EpochMs gracePeriodOf(const DestinationCopies &copies, bool isAutoAcknowledged)
@@ -373,7 +373,7 @@ EpochMs gracePeriodOf(const DestinationCopies &copies, bool isAutoAcknowledged)
     static const QRegularExpression frameworks(
         QStringLiteral("^(MT-|NServiceBus\\.|rbs2-|x-exception-|X-Message-Stamp-)"));
     const bool acknowledgesLast = !isAutoAcknowledged && !copies.headerNames.filter(frameworks).isEmpty();
-    return copies.retryTimeMs.value_or(acknowledgesLast ? 0 : assumedProcessingMs);
+    return acknowledgesLast ? copies.retryTimeMs.value_or(0) : copies.retryTimeOr(assumedProcessingMs);
 }
 
 } // namespace dlo::rabbitmq

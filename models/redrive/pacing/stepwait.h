@@ -28,7 +28,7 @@ public:
     {
         Time sentAt{0};
         qint64 tolerance = 0; //!< messages that may still be open, so that one slow failure holds up nothing
-        Time retryTime{0}; //!< the user's
+        Time retryTime{0}; //!< the user's, or the one that the dead letters show
         bool awaitsRetryTime = false;
     };
 

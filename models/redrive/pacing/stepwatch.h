@@ -25,7 +25,7 @@ public:
     QCoro::Task<bool> begin(QPointer<Broker> broker, std::shared_ptr<const RedrivePlan> plan, qint64 run);
     void beginStep() { m_step.clear(); }
     void noteSent(const JournalEntry &entry, const Verdict &verdict, const DeadLetter &original);
-    [[nodiscard]] Time retryTime() const { return m_retryTime; } //!< the longest that the user has set
+    [[nodiscard]] Time retryTime() const { return m_retryTime; } //!< the longest, as set or shown
 
     //! Tells \a wait about the consumers and, once they have taken the step, \a rule about the copies that returned.
     QCoro::Task<Result<StepWait::State>> look(QPointer<Broker> broker, StepWait *wait, PaceRule *rule, Time now);

@@ -84,6 +84,28 @@ private Q_SLOTS:
         QCOMPARE(check(with(Status::NoConsumer)).text(), u"Held (observed)"_s);
     }
 
+    void heldWaitsForTheRetryTimeThatTheOriginalsShow_data()
+    {
+        QTest::addColumn<bool>("isSetByUser");
+        QTest::newRow("shown") << false;
+        QTest::newRow("set") << true;
+    }
+    void heldWaitsForTheRetryTimeThatTheOriginalsShow()
+    {
+        QFETCH(const bool, isSetByUser);
+        std::vector letters{sampleLetter(2, u"orders"_s, {}), sampleLetter(1, u"orders"_s, {})};
+        for (DeadLetter &letter : letters)
+            letter.enqueuedAt = letter.failedAt.value_or(0) - 600'000;
+        m_broker->setLetters(letters);
+        if (isSetByUser)
+            m_broker->setRetryTimes({{u"orders"_s, 0s}});
+        sendAll();
+        m_elapsed = 300'000;
+        QCOMPARE(check({}).reason, isSetByUser ? Verification::Reason::None : Verification::Reason::InFlight);
+        m_elapsed = 700'000;
+        QCOMPARE(check({}).text(), u"Held (observed)"_s);
+    }
+
     void anEstimateIsWithdrawnAndCanHoldAgain()
     {
         sendAll();

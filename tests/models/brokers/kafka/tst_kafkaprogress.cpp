@@ -149,6 +149,16 @@ private Q_SLOTS:
         QVERIFY(isEstimate(at(600)));
     }
 
+    void theGracePeriodCoversTheShownRetryTime()
+    {
+        sendCopies();
+        commit(13);
+        m_copies.shownRetryTime.add({.failedAt = day + 100'000, .enqueuedAt = day});
+        QCOMPARE(at(0).status, Status::InFlight);
+        QCOMPARE(at(114).status, Status::InFlight);
+        QVERIFY(isEstimate(at(115)));
+    }
+
     void aLateFirstCheckDoesNotWait()
     {
         sendCopies();
