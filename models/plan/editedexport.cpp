@@ -51,8 +51,10 @@ std::expected<EditedExport, FileFault> EditedExport::read(const QString &file, u
     EditedExport edited;
     edited.m_file = file;
     LettersReader reader(**device);
+    qint64 lastLine = 1;
     while (auto item = stop.stop_requested() ? std::nullopt : reader.next()) {
         if (auto *row = std::get_if<ReadLetter>(&*item)) {
+            lastLine = row->line;
             std::vector<ReadLetter> &same = edited.m_rowsByKey[row->letter.key()];
             same.push_back(std::move(*row));
         } else {
@@ -69,6 +71,11 @@ std::expected<EditedExport, FileFault> EditedExport::read(const QString &file, u
             .file = file,
             .detail
             = tr("The file is not an export in JSON Lines. Export the messages, and change only their payloads.")});
+    if (reader.ending().cut)
+        edited.m_unreadable.push_back(
+            {.file = file,
+             .line = lastLine + 1,
+             .detail = tr("The file is cut off: it has no end line, so rows may be missing.")});
     return edited;
 }
 

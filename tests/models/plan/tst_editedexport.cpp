@@ -125,6 +125,15 @@ private Q_SLOTS:
                     .decrypted);
     }
 
+    void aFileThatWasCutOffIsReported()
+    {
+        const QByteArray head = letterline::writeHead({}).trimmed();
+        const auto fix = fixOf({head, row(1, R"({"qty":1})")}, {listed(1), listed(2)});
+        QCOMPARE(fix.value().letters.size(), 1U);
+        QCOMPARE(fix->problems.size(), 1U);
+        QVERIFY(fix->problems.front().detail.contains(u"cut off"));
+    }
+
     void otherFilesAreRefused()
     {
         QVERIFY(fixOf({R"({"qty":1})"}, {listed(1)}).error().detail.contains(u"not an export"));
