@@ -211,6 +211,7 @@ QByteArray json(const PreflightReport &report)
     JsonRecord record;
     record.raw("destinations", arrayOf(destinations))
         .number("changed", report.changed)
+        .raw("changedPaths", countsByName("path", report.changedPaths))
         .raw("samples", arrayOf(samples))
         .texts("samplePayloads", payloads)
         .number("schemaViolations", report.findings.countOf(finding::violatesSchema))

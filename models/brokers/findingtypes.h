@@ -426,6 +426,15 @@ inline constexpr FindingType changesEnvelope{
     .text = QT_TRANSLATE_NOOP("Finding", "The change applies to the envelope, not to the message inside it."),
     .remedy = QT_TRANSLATE_NOOP(
         "Finding", "To change the message, edit it in the decoded view, or list decoders in a change file.")};
+inline constexpr FindingType damagedEdit{
+    .code = "damaged-edit",
+    .level = FindingLevel::Harm,
+    .text = QT_TRANSLATE_N_NOOP("Finding", "%Ln edited payload(s) seem to have been damaged by a script or an editor."),
+    .remedy = QT_TRANSLATE_NOOP("Finding", "Edit them again with a tool that keeps long numbers and UTF-8 intact.")};
+inline constexpr FindingType changedPaths{.code = "changed-paths",
+                                          .level = FindingLevel::Note,
+                                          .isAlwaysShown = true,
+                                          .text = QT_TRANSLATE_NOOP("Finding", "Changed: %1.")};
 
 // Consumer groups
 inline constexpr FindingType blockedPartition{
@@ -562,6 +571,8 @@ inline constexpr std::array all{&liveQueue,
                                 &identicalSent,
                                 &changesNothing,
                                 &changesEnvelope,
+                                &damagedEdit,
+                                &changedPaths,
                                 &blockedPartition,
                                 &conflatingGroup,
                                 &groupMissing,

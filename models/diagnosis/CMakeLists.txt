@@ -65,6 +65,10 @@ dlo_add_library(NAME diagnosis ROOT ${PROJECT_SOURCE_DIR}/models
         readablepayload.h
         schemaprofile.cpp
         schemaprofile.h
+        editdamage.cpp
+        editdamage.h
+        valuedamage.cpp
+        valuedamage.h
         valueform.cpp
         valueform.h
     OPTIMISE cause.cpp cause/errormask.cpp cause/errorword.cpp cause/payloadstrings.cpp signature/errorsignature.cpp

@@ -29,6 +29,7 @@ dlo_add_library(NAME redrive ROOT ${PROJECT_SOURCE_DIR}/models
         preflight/blockagecheck.cpp preflight/blockagecheck.h
         preflight/consumergroupcheck.cpp preflight/consumergroupcheck.h
         preflight/contentcheck.cpp preflight/contentcheck.h
+        preflight/editcheck.cpp preflight/editcheck.h
         preflight/frameworkcheck.cpp preflight/frameworkcheck.h
         preflight/destinationcheck.cpp preflight/destinationcheck.h
         preflight/duplicatecheck.cpp preflight/duplicatecheck.h

@@ -120,6 +120,7 @@ struct RedrivePlan
 
     CopyOptions copy = {};
     bool isAddressed = false; //!< \c to is final, also without a partition
+    bool replacesPayloads = false; //!< with bytes that were made outside this program
     QSet<QByteArray> constants = {}; //!< Change::constants()
     Spelling spelling = {}; //!< that its change was made with
     bool hasDecryptedValues = false; //!< ChangeSpecification::decrypted

@@ -5,6 +5,7 @@
 
 #include "brokers/failures/retrystate.h"
 #include "content/chain/decoderchain.h"
+#include "content/changedpaths.h"
 #include "diagnosis/readablepayload.h"
 #include "diagnosis/remainingfault.h"
 #include "json/jsonprecision.h"
@@ -58,6 +59,7 @@ void CheckedMessage::prepare(RedriveRequest made, const Rules &rules)
     isStillInvalid = isChanged && request.payload != content.unedited
         && request.destination().queue == letter().home().queue
         && remainingFault(LetterEntry::of(letter()), request.payload, rules.republish.decoder());
+    inspectEdit(rules);
     constexpr RedriveLanes::Row allCompared = 2000; // then a sample
     if (!isChanged || (row >= allCompared && row % 97 != 0))
         return;
@@ -79,6 +81,17 @@ void CheckedMessage::inspectCopy(const Capabilities &can)
             && (isMoved() || !own.protectionAssumed) && !envelope::looksLikeOne(request.payload);
     const bool isReprinted = payloadRuleOf(own, request.action, can).why == FateReason::BrokerReprints;
     mayBeRounded = isReprinted && (!own.payload.isPresent() || mayHaveRoundedNumbers(own.payload.view()));
+}
+
+void CheckedMessage::inspectEdit(const Rules &rules)
+{
+    const QByteArray &before = message.content.unedited;
+    if (!letter().payload.isPresent() || request.payload == before)
+        return;
+    const MessageDecoder &decoder = rules.republish.decoder();
+    changedPaths = dlo::changedPaths(before, request.payload, decoder.contextOf(letter(), queue()));
+    if (rules.replacesPayloads)
+        damage = damageOfEdit(before, request.payload, letter(), decoder);
 }
 
 void CheckedMessage::checkSchema(const QByteArray &payload, const Rules &rules)

@@ -4,6 +4,7 @@
 #pragma once
 
 #include "content/payloadspelling.h"
+#include "diagnosis/editdamage.h"
 #include "redrive/preflight/journalqueries.h"
 #include "redrive/preflight/payloadchecks.h"
 #include "redrive/preparedmessage.h"
@@ -25,6 +26,7 @@ struct CheckedMessage
         RepublishRules republish = {};
         std::shared_ptr<AttachedSchemas> schemas = nullptr;
         bool hasChange = false;
+        bool replacesPayloads = false; //!< RedrivePlan::replacesPayloads
         QSet<QByteArray> constants = {}; //!< RedrivePlan::constants
         Spelling spelling = {}; //!< RedrivePlan::spelling
         bool isDestinationDlq = false; //!< RedrivePlan::to
@@ -53,6 +55,8 @@ struct CheckedMessage
     QStringList replayedRetryState = {};
     AttachedSchemas::Finding schema = {};
     QList<FilledField> filled = {};
+    QByteArrayList changedPaths = {};
+    std::optional<EditDamage> damage = std::nullopt;
 
     // From the broker's list:
     RemovalDecision removal = {};
@@ -73,6 +77,7 @@ struct CheckedMessage
 
 private:
     void inspectCopy(const Capabilities &can);
+    void inspectEdit(const Rules &rules);
     void checkSchema(const QByteArray &payload, const Rules &rules);
 };
 

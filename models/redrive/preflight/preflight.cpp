@@ -14,6 +14,7 @@
 #include "redrive/preconditions.h"
 #include "redrive/preflight/brokercheck.h"
 #include "redrive/preflight/blockagecheck.h"
+#include "redrive/preflight/editcheck.h"
 #include "redrive/preflight/eventcheck.h"
 #include "redrive/preflight/pacingcheck.h"
 #include "redrive/preflight/foreigncopycheck.h"
@@ -209,6 +210,7 @@ QCoro::Task<> Preflight::run()
         RepublishRules::of(broker(), plan().ids),
         m_schemas,
         bool(plan().payloadBySchema),
+        plan().replacesPayloads,
         plan().constants,
         plan().spelling,
         plan().to && m_context->readings->roles.value(plan().to->queue, QueueRole::Unknown) == QueueRole::DeadLetter};
@@ -336,8 +338,8 @@ QCoro::Task<bool> Preflight::prepare()
             lanes.interleave();
         return lanes;
     });
-    m_checks = makeChecks<OrderCheck, DestinationCheck, ConsumerGroupCheck, BlockageCheck, ContentCheck, RoundingCheck,
-                          FrameworkCheck, DuplicateCheck, EventCheck, RepeatedChangeCheck, RemovalCheck,
+    m_checks = makeChecks<OrderCheck, DestinationCheck, ConsumerGroupCheck, BlockageCheck, ContentCheck, EditCheck,
+                          RoundingCheck, FrameworkCheck, DuplicateCheck, EventCheck, RepeatedChangeCheck, RemovalCheck,
                           SideEffectCheck, RepeatFailureCheck, PacingCheck, BrokerCheck>(*m_context);
     m_foreignCopies = std::make_shared<ForeignCopyCheck>(*m_context);
     m_checks.push_back(m_foreignCopies);

@@ -62,7 +62,8 @@ struct PreflightReport
     QSet<QString> unverifiable = {}; //!< for RedrivePlan::unverifiable
 
     qsizetype changed = 0; //!< payloads that would be sent with other bytes
-    std::vector<Sample> samples = {}; //!< the first of those
+    QMap<QString, qsizetype> changedPaths = {}; //!< messages by changedPaths()
+    std::vector<Sample> samples = {}; //!< the first changed payloads
     QByteArrayList pushed = {}; //!< of a Push: the first payloads that are not encrypted
     RepublishCounts republished = {};
     MappingProposal proposal = {};

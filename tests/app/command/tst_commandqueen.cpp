@@ -84,6 +84,44 @@ private Q_SLOTS:
         QVERIFY(!files.contains("top-secret"));
     }
 
+    void aDamagedRowOfAnEditedExportStays()
+    {
+        begin(Profile::Raft27);
+        for (const QString &id : {u"7"_s, u"9007199254740993"_s})
+            m_broker->addDeadLetter(u"orders"_s, id, u"g"_s, id, R"({"qty":"2","id":)" + id.toUtf8() + '}', u"boom"_s);
+        const Program program;
+        QByteArray rows = run(program, u"export orders -"_s).out;
+        rows.replace(R"(\"2\")", "2").replace("993}", "992}");
+        QFile file(program.path(u"file.jsonl"_s));
+        QVERIFY(file.open(QIODevice::WriteOnly) && file.write(rows) > 0 && file.flush());
+
+        const QString redrive = u"redrive --queue orders --edited-export @jsonl"_s;
+        QVERIFY(run(program, redrive + u" --allow damaged-edit"_s).out.contains("Changed: /qty in 2, /id in 1."));
+        QVERIFY(run(program, redrive + u" --json"_s).out.contains(R"("changedPaths":[{"path":"/qty","messages":1}])"));
+        const Ended ended = run(program, redrive + u" --run"_s);
+        QCOMPARE(ended.code, 6);
+        QVERIFY2(ended.error.contains("Numbers were rounded: /id in 1."), ended.error.constData());
+        QCOMPARE(m_broker->deadPayloads(u"orders"_s), std::vector{R"({"qty":"2","id":9007199254740993})"_ba});
+        QCOMPARE(run(program, redrive + u" --run --allow damaged-edit"_s).code, 6); // the other row matches nothing now
+        QCOMPARE(m_broker->deadLetters(), 0);
+    }
+
+    void anUnreadableRowMakesEveryCommandIncomplete()
+    {
+        begin(Profile::Pg16);
+        m_broker->addDeadLetter(u"orders"_s, u"p"_s, u"g"_s, u"bad"_s, "1e400", u"boom"_s);
+        m_broker->addDeadLetter(u"orders"_s, u"q"_s, u"g"_s, u"good"_s, "{}", u"boom"_s);
+        const Program program;
+        for (const QString &line :
+             {u"list orders"_s, u"causes orders"_s, u"diagnose orders"_s, u"export orders -"_s,
+              u"plan orders @plan --action replay"_s, u"redrive --queue orders"_s, u"redrive --queue orders --run"_s}) {
+            const Ended ended = run(program, line);
+            QVERIFY2(ended.code == 6 && ended.error.contains("could not be read"),
+                     qPrintable(line + QString::fromUtf8(ended.error)));
+        }
+        QCOMPARE(m_broker->deadLetters(), 1);
+    }
+
     void anUnreadableEncryptionSettingIsReportedAsUnknown()
     {
         begin(Profile::Raft2);
