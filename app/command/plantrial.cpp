@@ -74,6 +74,8 @@ QCoro::Task<> PlanTrial::runCheck(Preflight::Mode mode)
     ProgressLine line(m_context.out());
     line.follow([this] {
         const Preflight &pass = m_check.preflight();
+        if (const qint64 read = pass.report().sourceRead; read > 0)
+            return u"Looking for newer events: %1 read"_s.arg(read);
         return u"Checking: %1 of %2"_s.arg(pass.counts().ended()).arg(pass.plan().letters.size());
     });
     m_check.setMode(mode);

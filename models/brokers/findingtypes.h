@@ -14,6 +14,7 @@ namespace dlo::finding {
 inline constexpr FindingType liveQueue{
     .code = "live-queue",
     .level = FindingLevel::Harm,
+    .mayBeNote = true,
     .array = FindingArray::Effects,
     .text = QT_TRANSLATE_NOOP("Finding", "No queue is known to use this one as its DLQ. These may be live messages."),
     .remedy = QT_TRANSLATE_NOOP("Finding", "If it is a DLQ, mark it as one."),
@@ -79,8 +80,9 @@ inline constexpr FindingType overtakes{
     .question = Question::IndependentEvents,
     .needsList = true,
     .array = FindingArray::Effects,
-    .text = QT_TRANSLATE_N_NOOP("Finding", "Out of order: %Ln message(s) overtake an older one that stays in the DLQ."),
-    .remedy = QT_TRANSLATE_NOOP("Finding", "Select the older messages too, or leave these out.")};
+    .text
+    = QT_TRANSLATE_N_NOOP("Finding", "Out of order: %Ln message(s) would overtake an older one that stays in the DLQ."),
+    .remedy = QT_TRANSLATE_NOOP("Finding", "Select the older messages too, or discard them.")};
 inline constexpr FindingType orderAfterRedrive{
     .code = "order-after-redrive",
     .level = FindingLevel::Harm,
@@ -91,7 +93,7 @@ inline constexpr FindingType orderAfterRedrive{
     .text = QT_TRANSLATE_N_NOOP("Finding",
                                 "The original order of %Ln message(s) is unknown: messages that failed again after a "
                                 "redrive have lost their place in the DLQ."),
-    .remedy = QT_TRANSLATE_NOOP("Finding", "Leave them out, and redrive them one at a time in the right order.")};
+    .remedy = QT_TRANSLATE_NOOP("Finding", "Check their order, and send them one at a time.")};
 inline constexpr FindingType orderUnchecked{
     .code = "order-unchecked",
     .level = FindingLevel::Note,
@@ -118,8 +120,8 @@ inline constexpr FindingType newQueue{
     .code = "new-queue",
     .level = FindingLevel::Harm,
     .array = FindingArray::Effects,
-    .text
-    = QT_TRANSLATE_NOOP("Finding", "The broker has no queue %1. Sending creates it, and it may have no consumers."),
+    .text = QT_TRANSLATE_NOOP("Finding",
+                              "The broker has no queue %1. Sending would create it, and it may have no consumers."),
     .remedy = QT_TRANSLATE_NOOP("Finding", "Check the name of the destination."),
     .option = "`plan --to-queue QUEUE`"};
 inline constexpr FindingType destinationIsOtherDlq{
@@ -176,12 +178,12 @@ inline constexpr FindingType violatesSchema{
     .level = FindingLevel::Harm,
     .array = FindingArray::Effects,
     .text = QT_TRANSLATE_N_NOOP("Finding", "The queue's JSON Schema rejects %Ln payload(s)."),
-    .remedy = QT_TRANSLATE_NOOP("Finding", "Repair them, or leave them out.")};
+    .remedy = QT_TRANSLATE_NOOP("Finding", "Repair them, or correct the schema.")};
 inline constexpr FindingType stillInvalid{
     .code = "still-invalid",
     .level = FindingLevel::Note,
     .text = QT_TRANSLATE_N_NOOP("Finding", "%Ln changed payload(s) would still break the rule that they failed on."),
-    .remedy = QT_TRANSLATE_NOOP("Finding", "Repair them, or leave them out.")};
+    .remedy = QT_TRANSLATE_NOOP("Finding", "Correct the change.")};
 inline constexpr FindingType schemaUnchecked{
     .code = "schema-unchecked",
     .level = FindingLevel::Note,
@@ -194,7 +196,7 @@ inline constexpr FindingType fillsOneValue{
     .code = "fills-one-value",
     .level = FindingLevel::Harm,
     .array = FindingArray::Effects,
-    .text = QT_TRANSLATE_NOOP("Finding", "Several messages get the same value for %1."),
+    .text = QT_TRANSLATE_NOOP("Finding", "Several messages would get the same value for %1."),
     .remedy = QT_TRANSLATE_NOOP("Finding", "If each needs its own, look the values up in a CSV file."),
     .option = "`plan --lookup FILE`"};
 inline constexpr FindingType unknownFields{
@@ -219,7 +221,8 @@ inline constexpr FindingType mappingFindsNothing{
     .code = "mapping-finds-nothing",
     .level = FindingLevel::Harm,
     .array = FindingArray::Effects,
-    .text = QT_TRANSLATE_NOOP("Finding", "The failure mapping finds no %1 in any message, so the copies have none."),
+    .text
+    = QT_TRANSLATE_NOOP("Finding", "The failure mapping finds no %1 in any message, so the copies would have none."),
     .remedy = QT_TRANSLATE_NOOP("Finding", "Correct the connection's failure mapping.")};
 inline constexpr FindingType unmappedFailure{
     .code = "unmapped-failure",
@@ -287,8 +290,8 @@ inline constexpr FindingType plainText{
     .mayBeNote = true,
     .question = Question::AcceptsPlainText,
     .array = FindingArray::Effects,
-    .text = QT_TRANSLATE_N_NOOP("Finding",
-                                "The payloads of %Ln message(s) were encrypted at rest and are sent as plaintext."),
+    .text = QT_TRANSLATE_N_NOOP(
+        "Finding", "The payloads of %Ln message(s) were encrypted at rest and would be sent as plaintext."),
     .remedy = QT_TRANSLATE_NOOP("Finding", "Choose a destination that encrypts, or turn its encryption on.")};
 inline constexpr FindingType sentDecrypted{
     .code = "sent-decrypted",
@@ -300,10 +303,11 @@ inline constexpr FindingType sentDecrypted{
 inline constexpr FindingType mixedEncryption{
     .code = "mixed-encryption",
     .level = FindingLevel::Harm,
+    .question = Question::AcceptsPlainText,
     .array = FindingArray::Effects,
     .text = QT_TRANSLATE_NOOP("Finding",
                               "These messages differ in what is encrypted. A value for a field that is missing or not "
-                              "encrypted is sent as plain text."),
+                              "encrypted would be sent as plain text."),
     .remedy = QT_TRANSLATE_NOOP("Finding", "Repair each kind of message separately.")};
 inline constexpr FindingType movesEnvelope{
     .code = "moves-envelope",
@@ -350,7 +354,7 @@ inline constexpr FindingType changedTwice{
     .level = FindingLevel::Harm,
     .text = QT_TRANSLATE_N_NOOP(
         "Finding", "%Ln message(s) already got this change in an earlier redrive, and would get it twice."),
-    .remedy = QT_TRANSLATE_NOOP("Finding", "Resume that run, or leave them out and redrive them without the change.")};
+    .remedy = QT_TRANSLATE_NOOP("Finding", "Resume that run, or redrive them without the change.")};
 inline constexpr FindingType noDeadLetterQueue{
     .code = "no-dead-letter-queue",
     .level = FindingLevel::Harm,
@@ -380,7 +384,8 @@ inline constexpr FindingType newerRecord{
     .text = QT_TRANSLATE_N_NOOP("Finding",
                                 "%Ln message(s) may be out of date: a newer event for the same %2 was processed or is "
                                 "waiting in “%1”."),
-    .remedy = QT_TRANSLATE_NOOP("Finding", "Leave them out, and discard those that are out of date.")};
+    .remedy
+    = QT_TRANSLATE_NOOP("Finding", "Compare them with the newer events, and discard those that are out of date.")};
 inline constexpr FindingType olderRecord{
     .code = "older-record",
     .level = FindingLevel::Harm,
@@ -391,6 +396,7 @@ inline constexpr FindingType olderRecord{
     .remedy = QT_TRANSLATE_NOOP("Finding", "Select the older events too, or discard them.")};
 inline constexpr FindingType newerUnchecked{
     .code = "newer-unchecked",
+    .isUnchecked = true,
     .text = QT_TRANSLATE_NOOP("Finding", "Not checked in full: whether “%1” has had newer events for these messages.")};
 inline constexpr FindingType compacted{
     .code = "compacted",
@@ -405,7 +411,7 @@ inline constexpr FindingType originalAndCopy{
     .level = FindingLevel::Harm,
     .text = QT_TRANSLATE_N_NOOP("Finding",
                                 "%Ln message(s) repeat an event that is selected too, or that was already processed."),
-    .remedy = QT_TRANSLATE_NOOP("Finding", "Compare them, and leave the repeats out.")};
+    .remedy = QT_TRANSLATE_NOOP("Finding", "Compare them, and discard the repeats.")};
 inline constexpr FindingType identicalSent{
     .code = "identical-sent",
     .level = FindingLevel::Harm,
@@ -419,7 +425,7 @@ inline constexpr FindingType changesNothing{
     .code = "changes-nothing",
     .level = FindingLevel::Note,
     .text = QT_TRANSLATE_N_NOOP("Finding", "The change has no effect on %Ln message(s)."),
-    .remedy = QT_TRANSLATE_NOOP("Finding", "Correct the change, or leave them out.")};
+    .remedy = QT_TRANSLATE_NOOP("Finding", "Correct the change, or select only the messages that it fits.")};
 inline constexpr FindingType changesEnvelope{
     .code = "changes-envelope",
     .level = FindingLevel::Harm,

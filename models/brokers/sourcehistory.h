@@ -7,6 +7,9 @@
 
 #include <QCoroTask>
 
+#include <functional>
+#include <stop_token>
+
 namespace dlo {
 
 //! A message that a queue has received and still stores.
@@ -15,29 +18,37 @@ struct SourceEvent
     //! It has the address and source of the dead letters that were asked about, so that it decodes like them. Its
     //! partition, sequence and enqueuedAt are its own.
     DeadLetter message = {};
+    qint64 rank = 0; //!< higher for a later message of its partition
     bool hasFailed = false; //!< it is a dead letter, or a discarded one
     bool isCopy = false; //!< a redrive has sent it
-};
-
-struct SourceEvents
-{
-    std::vector<SourceEvent> events = {}; //!< oldest first in each partition
-    bool isComplete = false;
-    bool isCompacted = false; //!< a copy replaces the latest value of its key
 };
 
 //! Reads what a queue has received since some messages failed, without changing a cursor or a commit. GUI thread.
 class SourceHistory
 {
 public:
-    using Failed = std::shared_ptr<const std::vector<DeadLetter>>;
+    struct Request
+    {
+        QString queue = {};
+        std::size_t failedCount = 0; //!< at least 1
+        std::function<DeadLetter(std::size_t)> failed = {}; //!< called on a worker
+        //! Is given each page, on a worker and one at a time. A message may come twice, then with a lower rank.
+        std::function<void(const std::vector<SourceEvent> &)> take = {};
+        std::function<void(qint64)> progressed = {}; //!< by so many messages
+        std::stop_token stop = {};
+    };
+    struct Outcome
+    {
+        bool isComplete = false;
+        bool isCompacted = false; //!< a copy replaces the latest value of its key
+    };
 
     SourceHistory() = default;
     Q_DISABLE_COPY_MOVE(SourceHistory)
     virtual ~SourceHistory() = default;
 
-    //! Takes a few seconds at most. Messages with other keys or partitions than \a failed may be left out.
-    virtual QCoro::Task<SourceEvents> read(QString queue, Failed failed) = 0;
+    //! Has no limit of time or size. Messages with other keys or partitions than the failed ones may be left out.
+    virtual QCoro::Task<Outcome> read(Request request) = 0;
 };
 
 } // namespace dlo

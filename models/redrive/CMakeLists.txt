@@ -84,6 +84,8 @@ dlo_add_library(NAME redrive ROOT ${PROJECT_SOURCE_DIR}/models
         originalplaces.cpp originalplaces.h
         preflight/eventcheck.cpp preflight/eventcheck.h
         preflight/eventcomparison.cpp preflight/eventcomparison.h
+        preflight/eventfacts.cpp preflight/eventfacts.h
+        preflight/subjectorder.cpp preflight/subjectorder.h
         preflight/eventid.cpp preflight/eventid.h
         preflight/pastactions.cpp preflight/pastactions.h
         haltpolicy.cpp

@@ -20,7 +20,10 @@ public:
         return rowOf(key) || m_letters.sentEarlier().contains(key);
     }
     [[nodiscard]] std::optional<size_t> rowOf(const LetterEntry &entry) const;
-    [[nodiscard]] bool contains(const LetterEntry &entry) const { return rowOf(entry).has_value(); }
+    [[nodiscard]] bool contains(const LetterEntry &entry) const
+    {
+        return rowOf(entry) || (!m_letters.sentEarlier().isEmpty() && m_letters.sentEarlier().contains(entry.key()));
+    }
     //! Rows with the key of an earlier one, in ascending order.
     [[nodiscard]] const std::vector<quint32> &repeated() const { return m_index->repeated; }
     //! A reading of the queue has to keep \a row whole: the removal of a selected letter would take it along, or the

@@ -10,7 +10,6 @@
 #include "brokers/kafka/kafkareader.h"
 
 #include <QCoroFuture>
-#include <QDeadlineTimer>
 #include <QSet>
 #include <QtConcurrentRun>
 
@@ -24,6 +23,8 @@ namespace {
 class FailedRecords
 {
 public:
+    using Counts = QHash<size_t, int>; //!< by content
+
     void add(const DeadLetter &letter, const QString &topic)
     {
         const MessageOrigin origin = letter.origin();
@@ -36,12 +37,16 @@ public:
         m_earliestUnplaced = std::min(m_earliestUnplaced, letter.enqueuedAt.value_or(letter.failedAt.value_or(0)));
     }
 
-    //! A dead letter without a position stands for one record, so this uses it up.
-    bool take(const Record &record)
+    //! A dead letter without a position stands for one record, so this counts it in \a used.
+    bool take(const Record &record, Counts &used) const
     {
         if (m_positions.contains({record.partition, record.offset}))
             return true;
-        return !m_contents.isEmpty() && m_contents[contentOf(record.key, record.value.value_or(QByteArray()))]-- > 0;
+        const size_t content = m_contents.isEmpty() ? 0 : contentOf(record.key, record.value.value_or(QByteArray()));
+        if (used.value(content) >= m_contents.value(content))
+            return false;
+        ++used[content];
+        return true;
     }
 
     [[nodiscard]] const QSet<std::pair<int, qint64>> &positions() const { return m_positions; }
@@ -57,7 +62,7 @@ private:
     }
 
     QSet<std::pair<int, qint64>> m_positions;
-    QHash<size_t, int> m_contents;
+    Counts m_contents;
     EpochMs m_earliestUnplaced = std::numeric_limits<EpochMs>::max();
 };
 
@@ -69,11 +74,12 @@ struct HistoryScope
     bool hasKeyless = false; //!< so any record may matter
     QSet<QString> dlqs = {};
 
-    static HistoryScope of(const std::vector<DeadLetter> &failed, const QString &topic)
+    static HistoryScope of(const SourceHistory::Request &request)
     {
         HistoryScope scope;
-        for (const DeadLetter &letter : failed) {
-            scope.originals.add(letter, topic);
+        for (std::size_t at = 0; at < request.failedCount && !request.stop.stop_requested(); ++at) {
+            const DeadLetter letter = request.failed(at);
+            scope.originals.add(letter, request.queue);
             if (letter.isLogRecord())
                 scope.dlqs.insert(letter.address.queue);
             if (const Header *key = findRecordRow(letter.headers, keyRow); key && key->value)
@@ -82,6 +88,11 @@ struct HistoryScope
                 scope.hasKeyless = true;
         }
         return scope;
+    }
+
+    [[nodiscard]] bool isOther(const Record &record) const
+    {
+        return !hasKeyless && !(record.key && keys.contains(*record.key));
     }
 };
 
@@ -112,45 +123,13 @@ QCoro::Task<Result<std::vector<OffsetRange>>> rangesSince(std::shared_ptr<KafkaC
     co_return ranges;
 }
 
-//! Fetched::atEnd is false after an error or at a limit.
-QCoro::Task<Fetched> fetchHistory(std::shared_ptr<KafkaConnection> kafka, QString topic, const HistoryScope *scope)
+//! A record that failed and was not redriven has not been processed. What cannot be read counts as processed.
+QCoro::Task<FailedRecords> unprocessedRecords(std::shared_ptr<KafkaConnection> kafka, QString topic,
+                                              const HistoryScope *scope, std::stop_token stop)
 {
-    constexpr qint64 mostRead = 500'000;
-    constexpr std::size_t mostKept = 50'000;
-    constexpr qsizetype mostKeptBytes = 64 << 20;
-    constexpr qsizetype stepRecords = 2000;
-    constexpr qsizetype stepBytes = 4 << 20;
-    const auto ranges = co_await rangesSince(kafka, topic, &scope->originals);
-    Fetched kept{.atEnd = ranges && ranges->empty()};
-    if (!ranges || kept.atEnd)
-        co_return kept;
-    const auto fetch = kafka->transport->fetch(topic, *ranges);
-    QDeadlineTimer limit(QDeadlineTimer::Forever); // starts once the connections are made
-    qsizetype bytes = 0;
-    for (qint64 read = 0; !kept.atEnd && !limit.hasExpired() && read < mostRead && kept.records.size() < mostKept
-         && bytes < mostKeptBytes;) {
-        auto step = co_await fetch->next(stepRecords, stepBytes);
-        if (!step)
-            break;
-        if (limit.isForever())
-            limit.setRemainingTime(std::chrono::seconds(3));
-        read += std::ssize(step->records);
-        kept.atEnd = step->atEnd;
-        for (Record &record : step->records) {
-            if (!scope->hasKeyless && !(record.key && scope->keys.contains(*record.key)))
-                continue;
-            bytes += record.value.value_or(QByteArray()).size();
-            kept.records.push_back(std::move(record));
-        }
-    }
-    co_return kept;
-}
-
-//! A record that failed and was not redriven has not been processed. What cannot be read in time counts as processed.
-QCoro::Task<FailedRecords> unprocessedRecords(std::shared_ptr<KafkaConnection> kafka, QString topic, QSet<QString> dlqs)
-{
+    if (scope->dlqs.isEmpty())
+        co_return scope->originals;
     FailedRecords failed;
-    const QDeadlineTimer limit(std::chrono::seconds(5));
     const auto open
         = [&kafka](const LetterQuery &query, ReadAhead ahead) { return makeReader(kafka, query, ahead, {}); };
     const auto visit = [&](const DeadLetter &letter) {
@@ -158,22 +137,24 @@ QCoro::Task<FailedRecords> unprocessedRecords(std::shared_ptr<KafkaConnection> k
             && (letter.sourceQueue.isEmpty() || letter.sourceQueue == topic))
             failed.add(letter, topic);
     };
-    for (const QString &dlq : std::as_const(dlqs)) {
+    for (const QString &dlq : scope->dlqs) {
         DlqScan scan(open,
                      {.query = {.queue = dlq, .range = {.states = StateFilter::All}},
                       .ahead = ReadAhead::Allowed,
-                      .budget = {.deadline = limit}});
+                      .isWanted = [stop] { return !stop.stop_requested(); }});
         std::ignore = co_await scan.forEach(visit);
     }
     co_return failed;
 }
 
-std::vector<SourceEvent> eventsOf(std::vector<Record> records, FailedRecords failed, const DeadLetter &example)
+std::vector<SourceEvent> eventsOf(std::vector<Record> records, const FailedRecords &failed, FailedRecords::Counts &used,
+                                  const DeadLetter &example)
 {
     std::vector<SourceEvent> events;
     for (Record &record : records) {
         SourceEvent &event = events.emplace_back();
-        event.hasFailed = failed.take(record);
+        event.rank = record.offset;
+        event.hasFailed = failed.take(record, used);
         DeadLetter &message = event.message;
         message = {.address = {.queue = example.address.queue, .partition = QString::number(record.partition)},
                    .enqueuedAt = record.timestamp,
@@ -191,21 +172,39 @@ std::vector<SourceEvent> eventsOf(std::vector<Record> records, FailedRecords fai
 
 } // namespace
 
-QCoro::Task<SourceEvents> TopicHistory::read(QString topic, Failed failed)
+QCoro::Task<SourceHistory::Outcome> TopicHistory::read(Request request)
 {
+    constexpr qsizetype stepRecords = 2000;
+    constexpr qsizetype stepBytes = 4 << 20;
     const auto kafka = m_kafka; // this object may be destroyed meanwhile
-    const auto config = co_await kafka->config(topic, Freshness::Cached);
-    auto scoping = QtConcurrent::run([&] { return HistoryScope::of(*failed, topic); });
+    const auto config = co_await kafka->config(request.queue, Freshness::Cached);
+    auto scoping = QtConcurrent::run([&request] { return HistoryScope::of(request); });
     const HistoryScope scope = co_await qCoro(scoping).takeResult();
-    Fetched kept = co_await fetchHistory(kafka, topic, &scope);
-    FailedRecords unprocessed = scope.originals;
-    const auto isOriginal = [originals = scope.originals](const Record &each) mutable { return originals.take(each); };
-    if (!std::ranges::all_of(kept.records, isOriginal))
-        unprocessed = co_await unprocessedRecords(kafka, topic, scope.dlqs);
-    auto converting
-        = QtConcurrent::run([&] { return eventsOf(std::move(kept.records), unprocessed, failed->front()); });
-    auto events = co_await qCoro(converting).takeResult();
-    co_return SourceEvents{std::move(events), kept.atEnd, config && isCompacted(*config)};
+    const auto ranges = co_await rangesSince(kafka, request.queue, &scope.originals);
+    Outcome outcome{.isComplete = ranges && ranges->empty(), .isCompacted = config && isCompacted(*config)};
+    if (!ranges || outcome.isComplete)
+        co_return outcome;
+    const auto fetch = kafka->transport->fetch(request.queue, *ranges);
+    std::optional<FailedRecords> unprocessed; // the DLQ is read only for a record that is no original
+    FailedRecords::Counts used;
+    while (!outcome.isComplete && !request.stop.stop_requested()) {
+        auto step = co_await fetch->next(stepRecords, stepBytes);
+        if (!step)
+            break;
+        request.progressed(std::ssize(step->records));
+        std::erase_if(step->records, [&scope](const Record &each) { return scope.isOther(each); });
+        const auto isOriginal
+            = [&scope, tried = used](const Record &each) mutable { return scope.originals.take(each, tried); };
+        if (!unprocessed && !std::ranges::all_of(step->records, isOriginal))
+            unprocessed = co_await unprocessedRecords(kafka, request.queue, &scope, request.stop);
+        auto taking = QtConcurrent::run([&] {
+            request.take(eventsOf(std::move(step->records), unprocessed ? *unprocessed : scope.originals, used,
+                                  request.failed(0)));
+        });
+        co_await qCoro(taking).waitForFinished();
+        outcome.isComplete = step->atEnd;
+    }
+    co_return outcome;
 }
 
 } // namespace dlo::kafka

@@ -19,7 +19,7 @@ public:
         : m_kafka(std::move(kafka))
     { }
 
-    QCoro::Task<SourceEvents> read(QString topic, Failed failed) override;
+    QCoro::Task<Outcome> read(Request request) override;
 
 private:
     std::shared_ptr<KafkaConnection> m_kafka;

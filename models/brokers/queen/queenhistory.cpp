@@ -9,12 +9,10 @@
 
 #include <QCoroFuture>
 #include <QDateTime>
-#include <QDeadlineTimer>
 #include <QTimeZone>
 #include <QtConcurrentRun>
 
 #include <deque>
-#include <ranges>
 
 using namespace Qt::StringLiterals;
 using namespace std::chrono_literals;
@@ -23,15 +21,21 @@ namespace dlo::queen {
 
 namespace {
 
-using HistoryPage = Result<std::vector<SourceEvent>>;
-
-HistoryPage readHistoryPage(QByteArray body, Generation /*generation*/)
+struct HistoryPage
 {
+    std::vector<SourceEvent> events = {}; //!< the rank of the page's first row is 0
+    qint64 rows = 0;
+    qint64 bytes = 0;
+};
+
+Result<HistoryPage> readHistoryPage(QByteArray body, Generation /*generation*/)
+{
+    HistoryPage page{.bytes = body.size()};
     const auto list = JsonList::read(std::move(body), "messages");
     if (!list)
         return fail(list.error());
-    std::vector<SourceEvent> events;
-    for (const JsonValue &row : list->rows | std::views::reverse) {
+    for (const JsonValue &row : list->rows) {
+        const qint64 rank = -page.rows++;
         JsonMembers members(row);
         const JsonValue *payload = members.find("data");
         if (!payload || payload->isNull())
@@ -45,82 +49,129 @@ HistoryPage readHistoryPage(QByteArray body, Generation /*generation*/)
         else if (members.flag("isEncrypted").value_or(false))
             message.protection = Protection::DecryptedByBroker;
         const bool isCopy = message.transactionId.startsWith("fix-"_L1) || message.transactionId.startsWith("dlq:"_L1);
-        events.push_back({std::move(message), textIn(members, "status") == "dead_letter"_L1, isCopy});
+        page.events.push_back({std::move(message), rank, textIn(members, "status") == "dead_letter"_L1, isCopy});
     }
-    return events;
+    return page;
 }
 
-//! The broker scans a request's whole time range, which is cheap only for a partition.
-std::vector<Query> historyQueries(const QString &queue, const std::vector<DeadLetter> &failed, EpochMs zoneOffset)
+//! A partition or a whole queue. Its list begins with the newest message, so it is read until it reaches the originals.
+struct HistoryList
 {
-    constexpr qsizetype mostPartitions = 64;
-    constexpr qsizetype mostRows = 2000;
-    constexpr qsizetype fewestRows = 200;
-    constexpr auto usualLag = 10min; // between a message and its failure
-    QSet<QString> partitions;
+    QString partition = {};
+    QSet<size_t> missing = {}; //!< hashes of the originals' partitions and transaction IDs
     EpochMs oldest = std::numeric_limits<EpochMs>::max();
-    for (const DeadLetter &letter : failed) {
-        if (partitions.size() <= mostPartitions)
-            partitions.insert(letter.home().partition);
-        oldest = std::min(oldest, letter.enqueuedAt.value_or(letter.failedAt.value_or(0)));
+    qint64 offset = 0;
+    qint64 limit = 200;
+
+    static size_t idOf(const DeadLetter &message)
+    {
+        return qHashMulti(0, message.home().partition, message.transactionId);
     }
-    if (partitions.size() > mostPartitions || partitions.contains(QString()))
-        partitions = {QString()};
-    const QDateTime from = QDateTime::fromMSecsSinceEpoch(oldest - zoneOffset, QTimeZone::UTC) - usualLag;
-    const qsizetype rows = std::max(fewestRows, mostRows / partitions.size());
-    std::vector<Query> queries;
-    for (const QString &partition : std::as_const(partitions)) {
-        Query &query = queries.emplace_back(
-            Query{{"queue", queue}, {"limit", QString::number(rows)}, {"from", from.toString(Qt::ISODateWithMs)}});
+
+    [[nodiscard]] Query query(const QString &queue, EpochMs zoneOffset) const
+    {
+        constexpr auto usualLag = 10min; // between a message and its failure
+        const QDateTime from = QDateTime::fromMSecsSinceEpoch(oldest - zoneOffset, QTimeZone::UTC) - usualLag;
+        Query query{{"queue", queue},
+                    {"limit", QString::number(limit)},
+                    {"offset", QString::number(offset)},
+                    {"from", from.toString(Qt::ISODateWithMs)}};
         if (!partition.isEmpty())
             query.push_back({"partition", partition});
+        return query;
     }
-    return queries;
-}
 
-//! A list begins with the newest message, so it is complete if it reaches back to the originals.
-bool hasAllOriginals(const std::vector<SourceEvent> &events, const std::vector<DeadLetter> &failed)
+    //! False at the end of the list. Each request scans the whole time range, so pages grow as far as is safe.
+    bool advance(const HistoryPage &page)
+    {
+        constexpr qint64 mostRowsOfVersion2 = 1000;
+        constexpr qint64 mostRows = 10'000;
+        constexpr qint64 pageBytes = 8 << 20;
+        if (page.rows < std::min(limit, mostRowsOfVersion2))
+            return false;
+        offset += page.rows;
+        limit = std::clamp<qint64>(pageBytes * page.rows / page.bytes, 1, mostRows);
+        return true;
+    }
+};
+
+//! The broker scans a request's whole time range, which is cheap only for a partition.
+std::deque<HistoryList> historyLists(const SourceHistory::Request &request)
 {
-    QSet<QString> listed;
-    for (const SourceEvent &event : events)
-        listed.insert(event.message.transactionId);
-    return std::ranges::all_of(failed, [&](const DeadLetter &letter) { return listed.contains(letter.transactionId); });
+    constexpr qsizetype mostPartitions = 64;
+    HistoryList whole;
+    QHash<QString, HistoryList> partitions;
+    for (std::size_t at = 0; at < request.failedCount && !request.stop.stop_requested(); ++at) {
+        const DeadLetter letter = request.failed(at);
+        const auto addTo = [&letter](HistoryList &list) {
+            list.missing.insert(HistoryList::idOf(letter));
+            list.oldest = std::min(list.oldest, letter.enqueuedAt.value_or(letter.failedAt.value_or(0)));
+        };
+        addTo(whole);
+        if (const QString name = letter.home().partition; partitions.size() <= mostPartitions) {
+            partitions[name].partition = name;
+            addTo(partitions[name]);
+        }
+    }
+    if (partitions.size() > mostPartitions || partitions.contains(QString()))
+        return {whole};
+    return {partitions.begin(), partitions.end()};
 }
 
 } // namespace
 
-QCoro::Task<SourceEvents> QueenHistory::read(QString queue, Failed failed)
+QCoro::Task<SourceHistory::Outcome> QueenHistory::read(Request request)
 {
     constexpr std::size_t concurrency = 8;
     const QPointer link(m_link); // this object may be destroyed meanwhile
-    SourceEvents found;
-    if (link->generation() == Generation::Cpp015)
-        co_return found;
-    auto planning = QtConcurrent::run(
-        [queue, failed, zoneOffset = link->zoneOffset()] { return historyQueries(queue, *failed, zoneOffset); });
-    auto queries = co_await qCoro(planning).takeResult();
-    const QDeadlineTimer limit(3s);
-    std::deque<QCoro::Task<HistoryPage>> pending;
+    Outcome outcome{.isComplete = link->generation() != Generation::Cpp015};
+    if (!outcome.isComplete)
+        co_return outcome;
+    auto planning = QtConcurrent::run([&request] { return historyLists(request); });
+    auto waiting = co_await qCoro(planning).takeResult();
+    std::deque<std::pair<HistoryList, QCoro::Task<Result<HistoryPage>>>> pending;
+    bool isReadable = true;
     while (true) {
-        for (; pending.size() < concurrency && !queries.empty() && QueenLink::isOpen(link) && !limit.hasExpired();
-             queries.pop_back()) {
-            const HttpRequest request{.url = link->paths().route("/api/v1/messages", queries.back()),
-                                      .timeout = 10s,
-                                      .maxBody = qint64(32) * 1024 * 1024};
-            pending.push_back(link->get(std::nullopt, request, &readHistoryPage));
+        isReadable = isReadable && QueenLink::isOpen(link) && !request.stop.stop_requested();
+        for (; isReadable && pending.size() < concurrency && !waiting.empty(); waiting.pop_front()) {
+            const Query query = waiting.front().query(request.queue, link->zoneOffset());
+            const HttpRequest get{.url = link->paths().route("/api/v1/messages", query),
+                                  .timeout = 60s,
+                                  .maxBody = qint64(32) * 1024 * 1024};
+            pending.emplace_back(std::move(waiting.front()), link->get(std::nullopt, get, &readHistoryPage));
         }
         if (pending.empty())
             break;
-        if (auto page = co_await pending.front())
-            std::ranges::move(*page, std::back_inserter(found.events));
-        else
-            queries.clear();
+        auto page = co_await pending.front().second;
+        HistoryList list = std::move(pending.front().first);
         pending.pop_front();
+        if (!page) {
+            isReadable = isReadable && page.error().kind == ErrorKind::TooLarge && list.limit > 1;
+            list.limit = std::max<qint64>(1, list.limit / 8);
+            waiting.push_back(std::move(list));
+            continue;
+        }
+        auto taking = QtConcurrent::run([&] {
+            std::erase_if(page->events, [&request](const SourceEvent &event) {
+                return event.message.address.queue != request.queue;
+            });
+            for (SourceEvent &event : page->events) {
+                event.rank -= list.offset;
+                list.missing.remove(HistoryList::idOf(event.message));
+            }
+            request.take(page->events);
+        });
+        co_await qCoro(taking).waitForFinished();
+        request.progressed(page->rows);
+        if (list.missing.isEmpty())
+            continue;
+        if (list.advance(*page))
+            waiting.push_back(std::move(list));
+        else
+            outcome.isComplete = false;
     }
-    std::erase_if(found.events, [&queue](const SourceEvent &event) { return event.message.address.queue != queue; });
-    auto checking = QtConcurrent::run([&] { return hasAllOriginals(found.events, *failed); });
-    found.isComplete = co_await qCoro(checking).takeResult();
-    co_return found;
+    outcome.isComplete = outcome.isComplete && waiting.empty();
+    co_return outcome;
 }
 
 } // namespace dlo::queen

@@ -9,7 +9,7 @@ namespace dlo::queen {
 
 class QueenLink;
 
-//! Lists the newest messages of each partition that has a dead letter, or of the queue if there are many. Version 1
+//! Lists each partition that has a dead letter, or the queue if there are many, back to the originals. Version 1
 //! lists only its deduplication window, and 0.15 lists no payloads.
 class QueenHistory final : public SourceHistory
 {
@@ -18,7 +18,7 @@ public:
         : m_link(link)
     { }
 
-    QCoro::Task<SourceEvents> read(QString queue, Failed failed) override;
+    QCoro::Task<Outcome> read(Request request) override;
 
 private:
     QueenLink *m_link;

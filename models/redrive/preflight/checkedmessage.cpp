@@ -61,7 +61,8 @@ void CheckedMessage::prepare(RedriveRequest made, const Rules &rules)
         && remainingFault(LetterEntry::of(letter()), request.payload, rules.republish.decoder());
     inspectEdit(rules);
     constexpr RedriveLanes::Row allCompared = 2000; // then a sample
-    if (!isChanged || (row >= allCompared && row % 97 != 0))
+    isNotCompared = isChanged && row >= allCompared && row % 97 != 0;
+    if (!isChanged || isNotCompared)
         return;
     SchemaContext context = rules.republish.decoder().contextOf(letter(), queue());
     if (!rules.constants.isEmpty())

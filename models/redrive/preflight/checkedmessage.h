@@ -55,6 +55,7 @@ struct CheckedMessage
     QStringList replayedRetryState = {};
     AttachedSchemas::Finding schema = {};
     QList<FilledField> filled = {};
+    bool isNotCompared = false; //!< it is changed, but outside the sample for \c filled and \c spelling
     QByteArrayList changedPaths = {};
     std::optional<EditDamage> damage = std::nullopt;
 

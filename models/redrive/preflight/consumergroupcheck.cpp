@@ -4,6 +4,7 @@
 #include "redrive/preflight/consumergroupcheck.h"
 
 #include "brokers/brokerregistry.h"
+#include "letters/entrylist.h"
 
 #include <QCoroFuture>
 #include <QtConcurrentRun>
@@ -15,14 +16,13 @@ void ConsumerGroupCheck::add(const CheckedMessage &message)
     if (!message.isSent() || can().deadLetterQueues)
         return;
     Target &target = m_targets[message.queue()];
-    target.rows.push_back(message.row);
     const DeadLetter &letter = message.letter();
     const size_t id = qHash(letter.messageId.isEmpty() ? letter.rowId : letter.messageId);
-    target.messages.push_back(id);
-    target.partitions.insert(message.verdict.to.partition);
     const Address &from = letter.address;
     // A broker may list other failures, such as those of its timers, under a name of its own.
-    if (from.queue != message.queue() || from.group.isEmpty() || from.group == u"__timer__")
+    const bool goesBack = from.queue == message.queue() && !from.group.isEmpty() && from.group != u"__timer__";
+    target.copies.push_back({message.row, id, qHash(message.verdict.to.partition), goesBack});
+    if (!goesBack)
         return;
     target.rowsOfGroup[from.group].push_back(message.row);
     target.failedIn[from.group].push_back(id);
@@ -31,75 +31,106 @@ void ConsumerGroupCheck::add(const CheckedMessage &message)
         target.failedIn[group].push_back(id);
 }
 
-void ConsumerGroupCheck::checkTarget(const QString &queue, const Target &target,
-                                     const std::vector<ConsumerGroup> &groups)
+//! Nothing was looked up for a plan that relies on the loaded list. For a worker.
+void ConsumerGroupCheck::addListedFailures(const EntryList &listed)
 {
-    QSet<QString> readers;
-    QMap<QString, qsizetype> duplicates; // by group
-    for (const ConsumerGroup &group : groups) {
-        if (group.queue != queue)
-            continue;
-        readers.insert(group.name);
-        // In another queue, the copy is new to every group.
-        const auto failed = target.failedIn.constFind(group.name);
-        if (const auto processed
-            = std::ssize(target.messages) - (failed == target.failedIn.cend() ? 0 : std::ssize(*failed));
-            processed > 0 && !target.failedIn.isEmpty())
-            duplicates.insert(group.name, processed);
+    for (const LetterEntry &entry : listed) {
+        if (const auto target = m_targets.find(entry.queue()); target != m_targets.end())
+            target->failedIn[entry.group()].push_back(qHash(entry.messageId()));
     }
-    const QString detail = tr("These groups did not fail the original, so they process it twice: %1.");
-    findings().add(Finding(finding::allGroups, std::ssize(target.rows), {queue})
-                       .because(duplicates.isEmpty() ? QString() : detail.arg(namelist::ofGroups(duplicates)))
-                       .harmsIf(!duplicates.isEmpty()));
-    for (const auto &[group, rows] : target.rowsOfGroup.asKeyValueRange()) {
-        if (!readers.contains(group))
-            findings().add(Finding::about(finding::groupMissing, rows, {groupDisplayName(group), queue}));
+}
+
+//! For a worker.
+Finding ConsumerGroupCheck::repeatsIn(const QString &queue, const Target &target, const QStringList &readers)
+{
+    Finding::Rows rows;
+    QMap<QString, qsizetype> counts; // by group
+    for (const QString &group : readers) {
+        Messages failed = target.failedIn.value(group);
+        std::ranges::sort(failed);
+        QSet<size_t> repeated;
+        for (const Copy &copy : target.copies) {
+            if (copy.goesBack && !std::ranges::binary_search(failed, copy.message)) {
+                rows.push_back(copy.row);
+                repeated.insert(copy.message);
+            }
+        }
+        if (!repeated.isEmpty())
+            counts.insert(group, repeated.size());
     }
+    if (rows.empty())
+        return Finding(finding::allGroups, std::ssize(target.copies), {queue}).harmsIf(false);
+    return Finding::about(finding::allGroups, std::move(rows), {queue})
+        .because(tr("These groups did not fail the original, so they would process it twice: %1.")
+                     .arg(namelist::ofGroups(counts)))
+        .concerning(queue, counts.keys());
 }
 
 //! A single copy hides nothing in a partition where the group has caught up.
 QCoro::Task<> ConsumerGroupCheck::checkConflation(const Target *target, ConsumerGroup group)
 {
     std::vector<PartitionLag> lags;
-    if (broker() && target->partitions.size() == std::ssize(target->messages))
+    if (broker())
         lags = (co_await broker()->partitionLags(group.queue, group.name)).value_or(lags);
-    const auto caughtUp = std::ranges::count_if(lags, [target](const PartitionLag &each) {
-        return each.lag == 0 && target->partitions.contains(each.partition);
+    auto searching = QtConcurrent::run([&] {
+        QHash<size_t, QSet<size_t>> caughtUp; // the messages of each such partition
+        for (const PartitionLag &each : lags) {
+            if (each.lag == 0)
+                caughtUp.insert(qHash(each.partition), {});
+        }
+        for (const Copy &copy : target->copies) {
+            if (const auto messages = caughtUp.find(copy.partition); messages != caughtUp.end())
+                messages->insert(copy.message);
+        }
+        Finding::Rows rows;
+        for (const Copy &copy : target->copies) {
+            if (caughtUp.value(copy.partition).size() != 1)
+                rows.push_back(copy.row);
+        }
+        return rows;
     });
-    findings().add(Finding::about(finding::conflatingGroup, target->rows, {groupDisplayName(group.name)})
-                       .harmsIf(caughtUp < target->partitions.size()));
+    const Finding::Rows rows = co_await qCoro(searching).takeResult();
+    const QStringList name{groupDisplayName(group.name)};
+    findings().add(rows.empty() ? Finding(finding::conflatingGroup, std::ssize(target->copies), name).harmsIf(false)
+                                : Finding::about(finding::conflatingGroup, rows, name).concerning(group.queue));
+}
+
+QCoro::Task<> ConsumerGroupCheck::checkTarget(QString queue, const Target *target, std::vector<ConsumerGroup> groups)
+{
+    QStringList readers;
+    for (const ConsumerGroup &group : groups) {
+        if (group.queue != queue)
+            continue;
+        readers += group.name;
+        if (group.conflates)
+            co_await checkConflation(target, group);
+    }
+    auto comparing = QtConcurrent::run([&] { return repeatsIn(queue, *target, readers); });
+    findings().add(co_await qCoro(comparing).takeResult());
+    for (const auto &[group, rows] : target->rowsOfGroup.asKeyValueRange()) {
+        if (!readers.contains(group))
+            findings().add(Finding::about(finding::groupMissing, rows, {groupDisplayName(group), queue}));
+    }
 }
 
 QCoro::Task<> ConsumerGroupCheck::finish()
 {
     if (m_targets.isEmpty())
         co_return;
-    auto counting = QtConcurrent::run([targets = std::move(m_targets)] mutable {
-        const auto removeRepeats = [](Messages &messages) {
-            std::ranges::sort(messages);
-            messages.erase(std::ranges::unique(messages).begin(), messages.end());
-        };
-        for (Target &target : targets) {
-            removeRepeats(target.messages);
-            std::ranges::for_each(target.failedIn, removeRepeats);
-        }
-        return targets;
-    });
     auto &groups = context().readings->groups;
     if (!groups && broker() && can().can(Ability::ListGroups)) {
         if (auto listed = co_await broker()->groups())
             groups = *std::move(listed);
     }
-    m_targets = co_await qCoro(counting).takeResult();
+    if (groups && groups->size() > 1 && context().usesLoadedList()) {
+        auto adding = QtConcurrent::run([this] { addListedFailures(*context().listed.entries); });
+        co_await qCoro(adding).waitForFinished();
+    }
     for (const auto &[queue, target] : std::as_const(m_targets).asKeyValueRange()) {
         if (groups) {
-            checkTarget(queue, target, *groups);
-            for (const std::vector<ConsumerGroup> all = *groups; const ConsumerGroup &group : all) {
-                if (group.conflates && group.queue == queue)
-                    co_await checkConflation(&target, group);
-            }
+            co_await checkTarget(queue, &target, *groups);
         } else {
-            findings().add(Finding(finding::allGroups, std::ssize(target.rows), {queue}).harmsIf(false));
+            findings().add(Finding(finding::allGroups, std::ssize(target.copies), {queue}).harmsIf(false));
             findings().add({finding::groupsUnchecked, 0, {queue}});
         }
     }

@@ -20,19 +20,26 @@ public:
     QCoro::Task<> finish() override;
 
 private:
-    //! Hashes of IDs. A set of a million would stall the window, so finish() removes the repeats on a worker.
+    //! Hashes of IDs. A set of a million would stall the window, so finish() sorts them on a worker.
     using Messages = std::vector<size_t>;
+    struct Copy
+    {
+        quint32 row = 0;
+        size_t message = 0; //!< one message has a row for each group that failed it
+        size_t partition = 0; //!< a hash
+        bool goesBack = false; //!< in another queue, it is new to every group
+    };
     struct Target
     {
-        Finding::Rows rows = {};
-        Messages messages = {}; //!< one message has a row for each group that failed it
-        QHash<QString, Messages> failedIn = {}; //!< the messages, by group
-        QSet<QString> partitions = {};
-        QMap<QString, Finding::Rows> rowsOfGroup = {}; //!< of those that go back to their queue
+        std::vector<Copy> copies = {};
+        QHash<QString, Messages> failedIn = {}; //!< by group
+        QMap<QString, Finding::Rows> rowsOfGroup = {}; //!< of those that go back
     };
 
+    void addListedFailures(const EntryList &listed);
+    [[nodiscard]] static Finding repeatsIn(const QString &queue, const Target &target, const QStringList &readers);
     QCoro::Task<> checkConflation(const Target *target, ConsumerGroup group);
-    void checkTarget(const QString &queue, const Target &target, const std::vector<ConsumerGroup> &groups);
+    QCoro::Task<> checkTarget(QString queue, const Target *target, std::vector<ConsumerGroup> groups);
 
     QMap<QString, Target> m_targets;
 };

@@ -15,6 +15,8 @@ void ContentCheck::add(const CheckedMessage &message)
     if (!message.isSent())
         return;
     report().republished.add(message.message.content, message.queue());
+    if (message.message.content.isUnwrapped)
+        m_unwrapped.push_back(message.row);
     const bool isPlain = message.letter().protection == Protection::Plain;
     if (message.schema.isViolated.value() == Observed::Yes) {
         if (m_invalid.empty() && isPlain)
@@ -44,11 +46,10 @@ void ContentCheck::checkChange(const CheckedMessage &message)
         m_stillInvalid.push_back(message.row);
     if (message.changesEnvelope)
         m_changedEnvelopes.push_back(message.row);
-    for (const FilledField &field : message.filled) {
-        if (m_filled.contains(field) && !m_filledTwice.contains(field.first))
-            m_filledTwice.append(field.first);
-        m_filled.insert(field);
-    }
+    for (const FilledField &field : message.filled)
+        m_filled[field].push_back(message.row);
+    if (message.isNotCompared)
+        m_notCompared.push_back(message.row);
     if (message.isChanged && size_t(report().changed++) < PreflightReport::mostSamples)
         addSample(message);
 }
@@ -59,8 +60,8 @@ void ContentCheck::checkEncryption(const CheckedMessage &message)
     const Protection protection = message.letter().protection;
     report().mayDecrypt |= message.mayBeDecrypted;
     m_sentDecrypted += content.plainText && content.isSentDecrypted ? 1 : 0;
-    if (const auto &places = content.encryptedPlaces; message.isChanged)
-        m_mixesEncryption |= std::exchange(m_encryptedPlaces, places).value_or(places) != places;
+    if (message.isChanged && !plan().copy.sendsPlainText)
+        m_encrypted[message.queue()][content.encryptedPlaces].push_back(message.row);
     // The broker has not decrypted it, so it moves the envelope itself (queen-http.md section 9).
     if (plan().action == RedriveAction::Replay
         && (protection == Protection::Envelope || protection == Protection::DecryptedHere))
@@ -75,6 +76,40 @@ void ContentCheck::addSample(const CheckedMessage &message)
     const SchemaContext schemas
         = RepublishRules::of(broker(), plan().ids).decoder().contextOf(message.letter(), message.queue());
     report().samples.push_back({message.verdict.letter, false, content.unedited, content.payload, schemas});
+}
+
+//! What the sample has shown is assumed of the messages outside it.
+void ContentCheck::describeFilled()
+{
+    Finding::Rows rows = std::move(m_notCompared);
+    QStringList fields;
+    for (const auto &[field, filled] : std::as_const(m_filled).asKeyValueRange()) {
+        if (filled.size() < 2)
+            continue;
+        fields += field.first;
+        std::ranges::copy(filled, std::back_inserter(rows));
+    }
+    fields.sort();
+    fields.removeDuplicates();
+    if (!fields.isEmpty())
+        findings().addRows(finding::fillsOneValue, std::move(rows), {namelist::quoted(fields)});
+}
+
+//! The harm is to the messages that lack the encryption of a place that others have encrypted.
+void ContentCheck::describeMixedEncryption()
+{
+    for (const auto &[queue, kinds] : std::as_const(m_encrypted).asKeyValueRange()) {
+        QSet<QString> all;
+        for (const auto &[places, rows] : kinds.asKeyValueRange())
+            all += places;
+        Finding::Rows exposed;
+        for (const auto &[places, rows] : kinds.asKeyValueRange()) {
+            if (places != all && !places.contains(QString())) // the whole payload
+                std::ranges::copy(rows, std::back_inserter(exposed));
+        }
+        if (!exposed.empty())
+            findings().add(Finding::about(finding::mixedEncryption, std::move(exposed)).concerning(queue));
+    }
 }
 
 QCoro::Task<> ContentCheck::decodeSamples()
@@ -98,7 +133,10 @@ QCoro::Task<> ContentCheck::finish()
         findings().add(
             Finding::about(finding::violatesSchema, std::move(m_invalid))
                 .because(m_invalidExample.isEmpty() ? QString() : tr("For example: %1").arg(m_invalidExample)));
-    findings().addIf(!m_filledTwice.isEmpty(), {finding::fillsOneValue, 0, {namelist::quoted(m_filledTwice)}});
+    describeFilled();
+    describeMixedEncryption();
+    if (const QStringList &empty = report().republished.emptyMappedFields; !empty.isEmpty())
+        findings().addRows(finding::mappingFindsNothing, std::move(m_unwrapped), {namelist::quoted(empty)});
     findings().addIf(m_guessedSpellings > 0,
                      Finding(finding::base64Guessed, m_guessedSpellings).advisesIf(m_mayMisspell));
     findings().addRows(finding::stillInvalid, std::move(m_stillInvalid));
@@ -106,7 +144,6 @@ QCoro::Task<> ContentCheck::finish()
     findings().addRows(finding::changesEnvelope, std::move(m_changedEnvelopes));
     findings().addRows(finding::movesEnvelope, std::move(m_movedEnvelopes));
     findings().addCount(finding::sentDecrypted, m_sentDecrypted);
-    findings().addIf(m_mixesEncryption, {finding::mixedEncryption, report().changed});
     findings().addCount(finding::schemaUnchecked, m_unvalidated);
     report().republished.describe(findings(), plan().copy.keepsRetryState);
     if ((context().isDryRun || context().listed.isCurrent) && !report().samples.empty())

@@ -23,6 +23,8 @@ private:
     void checkChange(const CheckedMessage &message);
     void checkEncryption(const CheckedMessage &message);
     void addSample(const CheckedMessage &message);
+    void describeFilled();
+    void describeMixedEncryption();
     QCoro::Task<> decodeSamples();
 
     Finding::Rows m_invalid;
@@ -33,13 +35,14 @@ private:
     Finding::Rows m_stillInvalid;
     Finding::Rows m_changedEnvelopes;
     Finding::Rows m_movedEnvelopes;
-    QSet<FilledField> m_filled;
-    QStringList m_filledTwice;
-    std::optional<QSet<QString>> m_encryptedPlaces; //!< of the latest changed message
+    Finding::Rows m_unwrapped;
+    QHash<FilledField, Finding::Rows> m_filled;
+    Finding::Rows m_notCompared; //!< CheckedMessage::isNotCompared
+    //! The changed messages, by destination and OutgoingMessage::encryptedPlaces.
+    QMap<QString, QHash<QSet<QString>, Finding::Rows>> m_encrypted;
     qsizetype m_guessedSpellings = 0;
     bool m_mayMisspell = false;
     qsizetype m_sentDecrypted = 0;
-    bool m_mixesEncryption = false;
 };
 
 } // namespace dlo

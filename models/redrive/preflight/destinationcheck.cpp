@@ -11,14 +11,17 @@ void DestinationCheck::add(const CheckedMessage &message)
 {
     const DeadLetter &letter = message.letter();
     if (can().deadLetterQueues && (plan().action != RedriveAction::Push || plan().copy.restores))
-        m_dlqs.insert(letter.address.queue);
+        m_dlqs[letter.address.queue].push_back(message.row);
     if (!message.isSent())
         return;
     ++report().destinations[{message.queue(), plan().to ? plan().to->partition : QString()}];
     Target &target = m_targets[message.queue()];
-    target.isElsewhere |= plan().action == RedriveAction::Push || message.queue() != letter.address.queue;
-    target.plainTexts += message.isPlainText ? 1 : 0;
-    target.hasMoved |= message.isPlainText && message.queue() != letter.home().queue;
+    if (!can().deadLetterQueues && (plan().action == RedriveAction::Push || message.queue() != letter.address.queue))
+        target.elsewhere.push_back(message.row);
+    if (message.isPlainText)
+        target.plainTexts.push_back(message.row);
+    if (message.isPlainText && message.queue() != letter.home().queue)
+        target.movedPlainTexts.push_back(message.row);
     m_restoresWithoutSource
         |= !plan().copy.restores && !plan().to && message.request.pushes() && context().isRestore(message);
     m_withoutFailureData += message.message.content.losesFailureData ? 1 : 0;
@@ -41,8 +44,11 @@ QCoro::Task<> DestinationCheck::checkRoles()
         for (const QStringList queues = m_targets.keys(); const QString &queue : queues)
             ofDestinations.push_back(roleOf(queue));
     }
-    for (const QString &dlq : std::as_const(m_dlqs))
-        findings().addIf(co_await roleOf(dlq) != QueueRole::DeadLetter, finding::liveQueue);
+    for (const auto &[dlq, rows] : std::as_const(m_dlqs).asKeyValueRange()) {
+        const QueueRole role = co_await roleOf(dlq);
+        if (role != QueueRole::DeadLetter)
+            findings().add(Finding::about(finding::liveQueue, rows).harmsIf(role != QueueRole::Unknown));
+    }
     findings().addIf(m_restoresWithoutSource, finding::destinationIsOtherDlq);
     for (const auto &lookup : ofDestinations)
         findings().addIf(co_await lookup == QueueRole::DeadLetter, finding::destinationIsOtherDlq);
@@ -57,21 +63,25 @@ void DestinationCheck::checkTarget(const QString &queue, const Target &target)
         known = found == queues->cend() ? nullptr : &*found;
     }
     // A push creates a queue, unless dead letters have queues of their own.
-    if (target.isElsewhere && !known && !can().deadLetterQueues) {
-        if (queues)
-            report().newQueues.append(queue);
-        else
-            findings().add(
-                Finding(finding::destinationUnchecked, 0, {queue}).because(tr("If it does not, sending creates it.")));
+    if (!target.elsewhere.empty() && !known && queues) {
+        report().newQueues.append(queue);
+        findings().addRows(finding::newQueue, target.elsewhere, {namelist::quoted({queue})});
+    } else if (!target.elsewhere.empty() && !known) {
+        findings().add(
+            Finding(finding::destinationUnchecked, 0, {queue}).because(tr("If it does not, sending creates it.")));
     }
-    if (target.plainTexts == 0)
+    if (target.plainTexts.empty())
         return;
     const auto encrypts = known ? known->encrypted : std::nullopt;
     const QString detail = !encrypts ? tr("It is unknown whether the destination queue encrypts them at rest.")
         : *encrypts ? tr("The destination queue encrypts them again, but only if the broker has a key.")
                     : tr("The destination queue stores them unencrypted.");
-    findings().add(
-        Finding(finding::plainText, target.plainTexts).because(detail).harmsIf(!encrypts.value_or(!target.hasMoved)));
+    // A message's own queue has encrypted it before.
+    const Finding::Rows &rows = encrypts || target.movedPlainTexts.empty() ? target.plainTexts : target.movedPlainTexts;
+    findings().add(Finding::about(finding::plainText, rows)
+                       .because(detail)
+                       .concerning(queue)
+                       .harmsIf(!encrypts.value_or(target.movedPlainTexts.empty()) && !plan().copy.sendsPlainText));
 }
 
 QCoro::Task<> DestinationCheck::finish()
@@ -85,8 +95,6 @@ QCoro::Task<> DestinationCheck::finish()
     }
     for (const auto &[queue, target] : std::as_const(m_targets).asKeyValueRange())
         checkTarget(queue, target);
-    if (!report().newQueues.isEmpty())
-        findings().add({finding::newQueue, 0, {namelist::quoted(report().newQueues)}});
     findings().addCount(finding::sourceNotKept, m_withoutFailureData);
 }
 

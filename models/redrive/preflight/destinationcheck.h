@@ -22,16 +22,16 @@ public:
 private:
     struct Target
     {
-        bool isElsewhere = false; //!< not the queue that the dead letters are listed under
-        qsizetype plainTexts = 0; //!< CheckedMessage::isPlainText
-        bool hasMoved = false; //!< some of those
+        Finding::Rows elsewhere = {}; //!< those that are listed under another queue
+        Finding::Rows plainTexts = {}; //!< CheckedMessage::isPlainText
+        Finding::Rows movedPlainTexts = {}; //!< those of them that come from another queue
     };
 
     QCoro::Task<QueueRole> roleOf(QString queue);
     QCoro::Task<> checkRoles();
     void checkTarget(const QString &queue, const Target &target);
 
-    QSet<QString> m_dlqs;
+    QMap<QString, Finding::Rows> m_dlqs;
     QMap<QString, Target> m_targets;
     qsizetype m_withoutFailureData = 0;
     bool m_restoresWithoutSource = false;

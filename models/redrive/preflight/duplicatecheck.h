@@ -17,7 +17,7 @@ public:
     QCoro::Task<> finish() override;
 
 private:
-    QHash<QString, LetterKey> m_twins; //!< one of each set of identical messages, by Broker::Twins::content
+    QHash<QString, Finding::Rows> m_twins; //!< identical messages, by Broker::Twins::content
 };
 
 } // namespace dlo

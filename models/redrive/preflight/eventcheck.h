@@ -24,21 +24,23 @@ public:
 private:
     struct Planned
     {
-        std::shared_ptr<std::vector<DeadLetter>> messages = std::make_shared<std::vector<DeadLetter>>(); //!< unedited
         Finding::Rows rows = {};
-        bool hasKeys = false;
-        bool isComplete = true;
+        Finding::Rows withKeys = {};
+        PlannedLetters messages = {}; //!< of \c rows, in finish()
     };
 
+    //! An import, a restore or a copy for another queue is meant to have every message.
+    [[nodiscard]] bool mayRepeat(const CheckedMessage &message) const;
     void addPair(const CheckedMessage &message);
     QCoro::Task<> checkQueue(QString queue, const Planned *planned);
-    QCoro::Task<std::shared_ptr<const SourceEvents>> sourceEventsOf(QString queue, const Planned *planned);
+    QCoro::Task<std::shared_ptr<const SourceEvents>> readSource(EventComparison::Input input,
+                                                                const EventComparison *comparison);
     QCoro::Task<QString> labelOf(DeadLetter message);
     QCoro::Task<> describe(QString queue, const Planned *planned, FieldPath field, EventComparison::Result found);
 
     std::map<QString, Planned> m_planned; //!< by destination
-    qsizetype m_kept = 0;
-    qsizetype m_keptBytes = 0;
+    QHash<quint32, DeadLetter> m_asSent; //!< unedited, by row, where the plan has another payload or key
+    std::vector<bool> m_mayRepeat = std::vector<bool>(plan().letters.size()); //!< by row
     CopyPairs m_pairs;
     Finding::Rows m_repeated;
     QString m_repeatEvidence;

@@ -3,305 +3,318 @@
 
 #include "redrive/preflight/eventcomparison.h"
 
-#include "brokers/headerrules.h"
 #include "brokers/messageidentity.h"
-#include "letters/names/namevalue.h"
-#include "redrive/preflight/eventid.h"
-#include "redrive/sourceorder.h"
+
+#include <QtConcurrentMap>
 
 #include <algorithm>
+#include <numeric>
 #include <ranges>
 
 namespace dlo {
 
 namespace {
 
-const std::vector<SourceEvent> &eventsIn(const SourceEvents *source)
+using EventSlot = NewestEvents::Slot;
+
+size_t byTransaction(const EventFacts &event)
 {
-    static const std::vector<SourceEvent> none;
-    return source ? source->events : none;
+    return qHashMulti(0, event.place.partition, event.transaction);
 }
 
-QByteArray recordKeyOf(const DeadLetter &message)
+size_t byOffset(const EventFacts &event)
 {
-    const auto row = std::ranges::find(message.headers, recordKeyRow, &Header::name);
-    return row == message.headers.end() ? QByteArray() : row->value.value_or(QByteArray());
+    return qHashMulti(1, event.place.partition, event.place.offset.value_or(-1));
 }
 
-size_t payloadHashOf(const DeadLetter &message)
+size_t bySourcePosition(const EventFacts &event)
 {
-    return qHash(message.payload.view());
+    return event.place.offset ? byOffset(event) : byTransaction(event);
+}
+
+size_t byContent(const EventFacts &event)
+{
+    return qHashMulti(0, event.payload, event.key);
+}
+
+//! An event in the source has no subscriber.
+size_t byEvent(const EventFacts &event, size_t subscriber)
+{
+    return qHashMulti(0, event.payload, event.eventId, subscriber);
+}
+
+EpochMs latestTimeOf(const EventFacts &failed)
+{
+    return failed.place.producedAt.value_or(failed.place.failedAt.value_or(std::numeric_limits<EpochMs>::max()));
+}
+
+//! Finds the message in the source that a dead letter was.
+class OriginalIndex
+{
+public:
+    explicit OriginalIndex(const std::vector<EventFacts> &events)
+    {
+        for (const EventFacts &event : events) {
+            if (!m_byPosition.contains(bySourcePosition(event))) // a page may repeat the end of the one before
+                m_byPosition.insert(bySourcePosition(event), &event);
+            if (event.place.offset)
+                m_byContent[byContent(event)].push_back(&event);
+        }
+        for (auto &equal : m_byContent)
+            std::ranges::stable_sort(equal, {}, [](const EventFacts *each) { return each->place.producedAt; });
+    }
+
+    [[nodiscard]] const EventFacts *find(const EventFacts &failed) const
+    {
+        const EventFacts *found = m_byPosition.value(byTransaction(failed), m_byPosition.value(byOffset(failed)));
+        const auto equal = m_byContent.constFind(byContent(failed));
+        if (found || failed.place.offset || equal == m_byContent.cend())
+            return found;
+        // A dead letter that names no offset is the last equal record before its failure.
+        const auto later = std::ranges::partition_point(
+            *equal, [&failed](const EventFacts *each) { return each->place.producedAt <= latestTimeOf(failed); });
+        return later == equal->begin() ? nullptr : *std::prev(later);
+    }
+
+private:
+    QHash<size_t, const EventFacts *> m_byPosition;
+    QHash<size_t, std::vector<const EventFacts *>> m_byContent;
+};
+
+std::optional<EventFacts> newerEvent(const EventFacts &planned, const NewestEvents &events, bool isCompacted)
+{
+    std::vector<std::pair<EventSlot, size_t>> related{{EventSlot::Subject, planned.subject},
+                                                      {EventSlot::Tombstone, planned.key}};
+    if (planned.subject == 0 || isCompacted)
+        related.emplace_back(EventSlot::Key, planned.key);
+    else if (planned.isNamedByKey) // a key that other subjects share says nothing about an event without one
+        related.emplace_back(EventSlot::KeyWithoutSubject, planned.key);
+    for (const auto &[slot, value] : related) {
+        // A copy is newer only than another copy. Otherwise its original is what counts.
+        for (const bool isCopy : {false, planned.isCopy}) {
+            for (const EventFacts &other : events.of(slot, value, isCopy)) {
+                if (other.payload != planned.payload && other.place.isAfter(planned.place))
+                    return other;
+            }
+        }
+    }
+    return std::nullopt;
+}
+
+bool wasProcessed(const EventFacts &planned, const NewestEvents &events)
+{
+    const auto isLater = [&planned](const EventFacts &other) { return other.place.isAfter(planned.place); };
+    const auto isAnother = [&planned](const EventFacts &other) { return !other.place.isSame(planned.place); };
+    return planned.eventId != 0
+        && (std::ranges::any_of(events.of(EventSlot::SameEvent, byEvent(planned, 0)), isLater)
+            || std::ranges::any_of(events.of(EventSlot::SameEvent, byEvent(planned, planned.subscriber)), isAnother));
 }
 
 } // namespace
 
-//! A failure is no earlier than its event, so a doubt between the two kinds of time counts as "not after".
-bool EventComparison::Place::isAfter(const Place &other) const
+//! An equal payload is never newer, so each partition keeps its newest two that differ.
+void NewestEvents::add(Slot slot, size_t value, const EventFacts &event)
 {
-    if (!partition.isEmpty() && partition == other.partition) {
-        if (offset && other.offset)
-            return offset > other.offset;
-        if (rank && other.rank)
-            return rank > other.rank;
+    std::vector<EventFacts> &kept = m_events[qHashMulti(0, int(slot), value, event.isCopy)];
+    EventFacts *oldest = nullptr;
+    int count = 0;
+    for (EventFacts &each : kept) {
+        if (each.place.partition != event.place.partition)
+            continue;
+        if (each.payload == event.payload) {
+            each = event.place.isAfter(each.place) ? event : each;
+            return;
+        }
+        ++count;
+        oldest = !oldest || oldest->place.isAfter(each.place) ? &each : oldest;
     }
-    if (producedAt && other.producedAt && producedAt != other.producedAt)
-        return producedAt > other.producedAt;
-    return other.failedAt && (failedAt ? failedAt : producedAt) > other.failedAt;
+    if (count < 2)
+        kept.push_back(event);
+    else if (event.place.isAfter(oldest->place))
+        *oldest = event;
 }
 
-bool EventComparison::Place::isSame(const Place &other) const
+std::vector<EventFacts> NewestEvents::of(Slot slot, size_t value, bool areCopies) const
 {
-    return (rank && rank == other.rank) || (offset && offset == other.offset && partition == other.partition);
+    return m_events.value(qHashMulti(0, int(slot), value, areCopies));
 }
 
 EventComparison::EventComparison(Input input)
     : m_input(std::move(input))
-    , m_source(eventsIn(m_input.source))
-{ }
-
-void EventComparison::indexSource()
 {
-    for (std::size_t rank = 0; rank < m_source.size(); ++rank) {
-        const DeadLetter &message = m_source[rank].message;
-        const bool hasOffset = !message.sequence.isEmpty();
-        m_rankOf.insert({message.home().partition, hasOffset ? message.sequence : message.transactionId}, rank);
-        if (hasOffset)
-            m_ranksOfPayload[qHashMulti(0, payloadHashOf(message), recordKeyOf(message))].push_back(rank);
-    }
-}
-
-EventComparison::Place EventComparison::placeOfSource(std::size_t rank) const
-{
-    const DeadLetter &message = m_source[rank].message;
-    return {message.home().partition,
-            message.sequence.isEmpty() ? std::nullopt : std::optional(message.sequence.toLongLong()), rank,
-            message.enqueuedAt};
-}
-
-std::optional<std::size_t> EventComparison::findInSource(const DeadLetter &letter, const Place &stated) const
-{
-    for (const QString &id : {letter.transactionId, letter.sequence}) {
-        if (const auto found = m_rankOf.constFind({stated.partition, id}); !id.isEmpty() && found != m_rankOf.cend())
-            return *found;
-    }
-    if (stated.offset || m_ranksOfPayload.isEmpty())
-        return std::nullopt;
-    // A dead letter that names no offset is the last equal record before its failure.
-    const auto equal = m_ranksOfPayload.value(qHashMulti(0, payloadHashOf(letter), recordKeyOf(letter)));
-    const auto latest = stated.producedAt ? stated.producedAt : letter.failedAt;
-    const auto later = std::ranges::partition_point(
-        equal, [&](std::size_t rank) { return !latest || m_source[rank].message.enqueuedAt <= latest; });
-    return later == equal.begin() ? std::nullopt : std::optional(*std::prev(later));
-}
-
-EventComparison::Place EventComparison::placeOf(const DeadLetter &listed) const
-{
-    const auto placed = m_input.places.atOriginalPlace(listed);
-    const DeadLetter &letter = placed ? *placed : listed;
-    Place place{.producedAt = letter.enqueuedAt, .failedAt = letter.failureTime()};
-    if (const MessageOrigin origin = letter.origin(); origin.queue == m_input.queue) {
-        place.partition = origin.partition;
-        bool isNumber = false;
-        if (const qint64 offset = origin.position.toLongLong(&isNumber); isNumber && !origin.partition.isEmpty())
-            place.offset = offset;
-    }
-    const auto rank = findInSource(letter, place);
-    return rank ? placeOfSource(*rank) : place;
-}
-
-QByteArray EventComparison::subjectOf(const DeadLetter &message)
-{
-    if (m_input.field == FieldPath() || !message.payload.isPresent())
-        return {};
-    m_result.isComplete = m_result.isComplete && !m_deadline.hasExpired();
-    if (!m_result.isComplete)
-        return {};
-    const LetterEntry entry = LetterEntry::of(message);
-    FieldReader reader(entry, m_input.decoder);
-    const QByteArray value = nameValue(reader, m_input.field).bytes;
-    return {value.constData(), value.size()};
-}
-
-void EventComparison::addEvent(Event event)
-{
-    constexpr std::size_t mostKept = 8;
-    const auto add = [this](Index &index, size_t hash) {
-        auto &newest = index[hash];
-        if (newest.size() == mostKept)
-            newest.erase(newest.begin());
-        newest.push_back(m_events.size());
-    };
-    event.subject = subjectOf(*event.message);
-    if (!m_result.isComplete)
+    m_planned.reserve(m_input.planned.size());
+    for (std::size_t at = 0; at < m_input.planned.size() && !m_input.stop.stop_requested(); ++at)
+        m_planned.push_back(EventFacts::of(m_input.planned[at], m_input.queue, m_input.places));
+    readJournal();
+    findRepeatsInPlan();
+    if (!m_input.hasSource && std::ranges::none_of(m_handled, &Handled::isProcessed))
         return;
-    if (!event.subject.isEmpty())
-        add(m_bySubject, qHashMulti(0, event.subject, event.isCopy));
-    if (const QByteArray key = recordKeyOf(*event.message); !key.isEmpty())
-        add(m_byKey, qHashMulti(0, key, event.isCopy));
-    add(m_byPayload, payloadHashOf(*event.message));
-    m_events.push_back(std::move(event));
+    std::vector<std::size_t> all(m_planned.size());
+    std::iota(all.begin(), all.end(), 0);
+    identify(all);
+    for (const EventFacts &planned : m_planned) {
+        m_wanted << planned.subject << planned.key << planned.eventId;
+        noteOriginal(planned);
+    }
+    m_wanted.remove(0);
 }
 
-//! Those that the consumer has processed or will process. A redriven one has the place of its original.
-void EventComparison::addEvents()
+void EventComparison::identify(const std::vector<std::size_t> &indexes)
 {
-    QSet<std::size_t> notProcessed;
+    QtConcurrent::blockingMap(indexes, [this](std::size_t at) {
+        if (!m_input.stop.stop_requested())
+            m_planned[at].identify(m_input.planned[at], m_input.field, m_input.decoder);
+    });
+}
+
+void EventComparison::noteOriginal(const EventFacts &failed)
+{
+    if (!m_input.hasSource)
+        return;
+    if (failed.transaction != 0)
+        m_positions.insert(byTransaction(failed));
+    if (failed.place.offset)
+        m_positions.insert(byOffset(failed));
+    else
+        m_contents.insert(byContent(failed), std::max(latestTimeOf(failed), m_contents.value(byContent(failed))));
+}
+
+//! A redriven message has the place of its original.
+void EventComparison::readJournal()
+{
     QSet<LetterKey> plannedMessages;
     QSet<QString> plannedIds;
-    for (const DeadLetter &letter : *m_input.planned) {
-        if (const auto rank = m_source.empty() ? std::nullopt : placeOf(letter).rank)
-            notProcessed.insert(*rank);
-        if (m_input.past->actions.empty())
-            continue;
+    const auto concernsQueue = [this](const PastActions::Action &action) {
+        return action.destination == m_input.queue || action.letter.home().queue == m_input.queue;
+    };
+    if (std::ranges::none_of(m_input.past->actions, concernsQueue))
+        return;
+    for (const DeadLetter &letter : m_input.planned) {
         plannedMessages.insert(addressOf(letter.key()).value_or(letter.key()));
         plannedIds << letter.transactionId << (letter.isLogRecord() ? QString() : letter.messageId);
     }
     plannedIds.remove(QString());
-    QSet<QString> copies;
-    for (const PastActions::Action &action : m_input.past->actions) {
+    for (const PastActions::Action &action : m_input.past->actions | std::views::filter(concernsQueue)) {
         const LetterKey key = action.letter.key();
-        if (action.destination != m_input.queue && action.letter.home().queue != m_input.queue)
-            continue;
-        if (!action.copy.transactionId.isEmpty())
-            copies.insert(action.copy.transactionId);
-        const bool isProcessed = action.isProcessed && action.destination == m_input.queue
+        m_copies.insert(EventFacts::of({.message = {.transactionId = action.copy.transactionId}}).transaction);
+        Handled &handled = m_handled.emplace_back(EventFacts::of(action.letter, m_input.queue, m_input.places));
+        handled.original.isCopy = false;
+        handled.isProcessed = action.isProcessed && action.destination == m_input.queue
             && !plannedMessages.contains(addressOf(key).value_or(key))
             && !plannedIds.contains(action.copy.transactionId) && !plannedIds.contains(action.copy.messageId);
-        const Place place = placeOf(action.letter);
-        if (isProcessed)
-            addEvent({.message = &action.letter, .place = place, .isFromJournal = true});
-        if (place.rank && (!isProcessed || action.letter.payload.isPresent()))
-            notProcessed.insert(*place.rank);
+        if (handled.isProcessed && !m_input.stop.stop_requested())
+            handled.original.identify(action.letter, m_input.field, m_input.decoder);
+        noteOriginal(handled.original);
     }
-    for (std::size_t rank = 0; rank < m_source.size(); ++rank) {
-        const SourceEvent &event = m_source[rank];
-        if (!event.hasFailed && !notProcessed.contains(rank))
-            addEvent({.message = &event.message,
-                      .place = placeOfSource(rank),
-                      .isCopy = event.isCopy || copies.contains(event.message.transactionId)});
-    }
+    m_copies.remove(0);
 }
 
-const EventComparison::Event *EventComparison::newerThan(const Event &planned) const
-{
-    const QByteArray key = recordKeyOf(*planned.message);
-    const bool keyDecides = m_input.source && m_input.source->isCompacted;
-    std::vector<std::size_t> candidates;
-    // A copy is newer only than another copy. Otherwise its original is what counts.
-    for (const bool isCopy : {planned.isCopy, false}) {
-        if (!key.isEmpty())
-            std::ranges::copy(m_byKey.value(qHashMulti(0, key, isCopy)), std::back_inserter(candidates));
-        if (!planned.subject.isEmpty())
-            std::ranges::copy(m_bySubject.value(qHashMulti(0, planned.subject, isCopy)),
-                              std::back_inserter(candidates));
-    }
-    for (const std::size_t at : candidates | std::views::reverse) {
-        const Event &other = m_events[at];
-        const bool haveSubjects = !planned.subject.isEmpty() && !other.subject.isEmpty();
-        const bool isRelated = (haveSubjects && planned.subject == other.subject)
-            || ((!haveSubjects || keyDecides) && !key.isEmpty() && key == recordKeyOf(*other.message));
-        if (isRelated && other.place.isAfter(planned.place)
-            && other.message->payload.view() != planned.message->payload.view())
-            return &other;
-    }
-    return nullptr;
-}
-
-bool EventComparison::wasProcessed(const Event &planned) const
-{
-    const DeadLetter &own = *planned.message;
-    return std::ranges::any_of(m_byPayload.value(payloadHashOf(own)), [&](std::size_t at) {
-        const Event &other = m_events[at];
-        const bool isAnother = other.isFromJournal
-            ? !other.place.isSame(planned.place) && other.message->failedGroup() == own.failedGroup()
-            : !other.isCopy && other.place.isAfter(planned.place);
-        if (!isAnother || other.message->payload.view() != own.payload.view())
-            return false;
-        const QByteArray id = eventIdOf(own, m_input.decoder);
-        return !id.isEmpty() && id == eventIdOf(*other.message, m_input.decoder);
-    });
-}
-
-//! Only equal payloads are decoded.
+//! Only equal payloads are decoded for this.
 void EventComparison::findRepeatsInPlan()
 {
-    const std::vector<DeadLetter> &planned = *m_input.planned;
-    QHash<size_t, std::vector<std::size_t>> equal;
-    for (std::size_t at = 0; at < planned.size(); ++at) {
-        if (planned[at].payload.size() > 0)
-            equal[qHashMulti(0, payloadHashOf(planned[at]), planned[at].failedGroup(), planned[at].sourceQueue)]
-                .push_back(at);
+    QHash<size_t, int> timesOfPayload;
+    for (const EventFacts &planned : m_planned)
+        ++timesOfPayload[planned.payload];
+    std::vector<std::size_t> equal;
+    for (std::size_t at = 0; at < m_planned.size(); ++at) {
+        if (m_planned[at].payload != 0 && timesOfPayload.value(m_planned[at].payload) > 1)
+            equal.push_back(at);
     }
-    std::size_t first = planned.size();
-    for (const auto &rows : std::as_const(equal)) {
-        QHash<QByteArray, std::vector<std::size_t>> byId;
-        for (auto row = rows.begin(); rows.size() > 1 && row != rows.end() && !m_deadline.hasExpired(); ++row)
-            byId[eventIdOf(planned[*row], m_input.decoder)].push_back(*row);
-        byId.remove(QByteArray());
-        for (const auto &same : std::as_const(byId)) {
-            m_result.repeated.insert(m_result.repeated.end(), same.begin() + 1, same.end());
-            if (same.size() > 1 && same[1] < first) {
-                first = same[1];
-                m_result.timesPlanned = int(same.size());
-            }
+    identify(equal);
+    const auto eventAt = [this](std::size_t at) { return byEvent(m_planned[at], m_planned[at].subscriber); };
+    QHash<size_t, std::size_t> first;
+    for (const std::size_t at : equal) {
+        const std::size_t earlier = *first.insert(eventAt(at), first.value(eventAt(at), at));
+        // One message has a dead letter for each group that failed it.
+        if (m_planned[at].eventId != 0 && earlier != at
+            && !shareAddress(m_input.planned.key(earlier), m_input.planned.key(at)))
+            m_result.repeated.push_back(at);
+    }
+    if (!m_result.repeated.empty())
+        m_result.timesPlanned = 1 + int(std::ranges::count(m_result.repeated, eventAt(m_result.repeated[0]), eventAt));
+}
+
+bool EventComparison::mayBeOriginal(const EventFacts &event) const
+{
+    const auto latest = event.place.offset ? m_contents.constFind(byContent(event)) : m_contents.cend();
+    return m_positions.contains(bySourcePosition(event))
+        || (latest != m_contents.cend() && event.place.producedAt <= *latest);
+}
+
+void EventComparison::addProcessed(const EventFacts &event, NewestEvents &events) const
+{
+    if (m_wanted.contains(event.subject))
+        events.add(EventSlot::Subject, event.subject, event);
+    if (m_wanted.contains(event.eventId))
+        events.add(EventSlot::SameEvent, byEvent(event, event.subscriber), event);
+    if (!m_wanted.contains(event.key))
+        return;
+    events.add(EventSlot::Key, event.key, event);
+    // The journal lacks a payload for other reasons too.
+    const bool isTombstone = event.payload == 0 && !event.hasFailed;
+    if (event.subject == 0)
+        events.add(isTombstone ? EventSlot::Tombstone : EventSlot::KeyWithoutSubject, event.key, event);
+}
+
+void EventComparison::keep(const std::vector<SourceEvent> &page, SourceEvents &source) const
+{
+    for (auto event = page.begin(); event != page.end() && !m_input.stop.stop_requested(); ++event) {
+        EventFacts facts = EventFacts::of(*event);
+        facts.isCopy = facts.isCopy || m_copies.contains(facts.transaction);
+        if (!facts.hasFailed)
+            facts.identify(event->message, m_input.field, m_input.decoder);
+        if (mayBeOriginal(facts))
+            source.originals.push_back(facts);
+        else if (!facts.hasFailed)
+            addProcessed(facts, source.others);
+    }
+}
+
+//! Gives the dead letters the places of their originals, and returns all that the consumer has processed.
+NewestEvents EventComparison::findOriginals(const SourceEvents &source)
+{
+    const OriginalIndex index(source.originals);
+    NewestEvents events = source.others;
+    QSet<size_t> notProcessed;
+    for (EventFacts &planned : m_planned) {
+        if (const EventFacts *original = index.find(planned)) {
+            planned.place = original->place;
+            planned.isCopy = planned.isCopy || original->isCopy;
+            notProcessed.insert(bySourcePosition(*original));
         }
     }
-    std::ranges::sort(m_result.repeated);
+    for (auto &[failed, isProcessed] : m_handled) {
+        if (const EventFacts *original = index.find(failed)) {
+            failed.place = original->place;
+            if (!isProcessed || failed.payload != 0)
+                notProcessed.insert(bySourcePosition(*original));
+        }
+        if (isProcessed)
+            addProcessed(failed, events);
+    }
+    for (const EventFacts &event : source.originals) {
+        if (!event.hasFailed && !notProcessed.contains(bySourcePosition(event)))
+            addProcessed(event, events);
+    }
+    return events;
 }
 
-//! A failed copy is older than its position says, so it is compared only if it stays.
-void EventComparison::findOlderInDlq()
+EventComparison::Result EventComparison::compare(const SourceEvents &source)
 {
-    constexpr qsizetype mostLeft = 10'000;
-    const auto isRelevant = [this](const LetterEntry &entry) { return entry.sourceQueue() == m_input.queue; };
-    QHash<QByteArray, std::pair<quint32, size_t>> oldestLeft; // by subject: its position and the hash of its payload
-    qsizetype left = 0;
-    for (const LetterEntry &entry : *m_input.dlq) {
-        if (!isRelevant(entry) || m_input.selection->contains(entry) || ++left > mostLeft)
-            continue;
-        const DeadLetter letter = entry.letter();
-        const std::pair place(m_input.places.of(letter) ? 0 : entry.listPosition() + 1, payloadHashOf(letter));
-        if (const QByteArray subject = subjectOf(letter); !subject.isEmpty())
-            oldestLeft.insert(subject, std::min(place, oldestLeft.value(subject, place)));
-    }
-    for (const LetterEntry &entry : *m_input.dlq) {
-        const auto row = oldestLeft.isEmpty() || !isRelevant(entry) ? std::nullopt : m_input.selection->rowOf(entry);
-        if (!row)
-            continue;
-        const DeadLetter letter = entry.letter();
-        const auto older = oldestLeft.constFind(subjectOf(letter));
-        if (older != oldestLeft.cend() && older->first <= entry.listPosition() && older->second != payloadHashOf(letter)
-            && !m_input.places.of(letter))
-            m_result.early.push_back(*row);
-    }
-}
-
-EventComparison::Result EventComparison::run()
-{
-    findRepeatsInPlan();
-    indexSource();
-    addEvents();
-    for (std::size_t at = 0; !m_events.empty() && at < m_input.planned->size(); ++at) {
-        const DeadLetter &letter = (*m_input.planned)[at];
-        const Place place = placeOf(letter);
-        const bool isCopy
-            = (knownRedrives(letter) > 0 && !m_input.places.of(letter)) || (place.rank && m_source[*place.rank].isCopy);
-        const Event planned{&letter, place, subjectOf(letter), isCopy};
-        if (!m_result.isComplete)
-            break;
-        if (wasProcessed(planned)) {
+    const NewestEvents events = findOriginals(source);
+    for (std::size_t at = 0; !m_wanted.isEmpty() && at < m_planned.size(); ++at) {
+        const EventFacts &planned = m_planned[at];
+        if (wasProcessed(planned, events)) {
             m_result.repeated.push_back(at);
             m_result.timesPlanned = std::max(m_result.timesPlanned, 1);
-        } else if (const Event *newer = newerThan(planned)) {
+        } else if (const auto newer = newerEvent(planned, events, source.outcome.isCompacted)) {
             if (m_result.outdated.empty()) {
                 m_result.newerAt = newer->place.producedAt ? newer->place.producedAt : newer->place.failedAt;
-                m_result.isByField = !planned.subject.isEmpty() && planned.subject == newer->subject;
+                m_result.isByField = planned.subject != 0 && planned.subject == newer->subject;
             }
             m_result.outdated.push_back(at);
         }
     }
-    if (m_input.dlq && m_input.selection && m_input.field != FieldPath())
-        findOlderInDlq();
     return std::move(m_result);
 }
 

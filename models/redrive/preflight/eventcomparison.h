@@ -3,36 +3,58 @@
 
 #pragma once
 
-#include "brokers/sourcehistory.h"
-#include "content/fieldreader.h"
-#include "letters/entrylist.h"
-#include "redrive/originalplaces.h"
+#include "redrive/preflight/eventfacts.h"
 #include "redrive/preflight/pastactions.h"
-#include "redrive/selection.h"
-
-#include <QDeadlineTimer>
 
 namespace dlo {
 
+//! The events that a consumer has processed or will process: only the newest of each subject, key and event ID.
+class NewestEvents
+{
+public:
+    enum class Slot : std::uint8_t
+    {
+        Subject,
+        Key,
+        KeyWithoutSubject,
+        Tombstone,
+        SameEvent,
+    };
+
+    void add(Slot slot, size_t value, const EventFacts &event);
+    //! Copies are kept apart from other events.
+    [[nodiscard]] std::vector<EventFacts> of(Slot slot, size_t value, bool areCopies = false) const;
+
+private:
+    QHash<size_t, std::vector<EventFacts>> m_events;
+};
+
+//! What a SourceHistory has said about some messages. It grows with their number, not with that of the events.
+struct SourceEvents
+{
+    FieldPath field = {}; //!< that gave the subjects
+    std::vector<EventFacts> originals = {}; //!< these may be the dead letters of the plan and the journal
+    NewestEvents others = {};
+    SourceHistory::Outcome outcome = {};
+};
+
 /*! Compares the messages that are planned for one queue with each other, and with the events that the queue has had.
 
-    Two events are about the same thing if their identifying fields are equal or, where one has none, their record
-    keys. They are the same event only if their payloads and event IDs are equal. For a worker. */
+    Two events are about the same thing if their identifying fields are equal or, where there is none, their record
+    keys. They are the same event only if their payloads and event IDs are equal. For a worker, one at a time. */
 class EventComparison
 {
 public:
     struct Input
     {
         QString queue = {};
-        const std::vector<DeadLetter> *planned = nullptr; //!< in the order of sending
+        PlannedLetters planned = {}; //!< in the order of sending
         FieldPath field = {}; //!< may be empty
         MessageDecoder decoder = {};
-        const SourceEvents *source = nullptr; //!< may be null
         const PastActions *past = nullptr;
         OriginalPlaces places = {};
-        //! A DLQ that is in the order of failure, and which of its messages are planned. Both may be null.
-        std::shared_ptr<const EntryList> dlq = nullptr;
-        std::shared_ptr<const Selection> selection = nullptr;
+        bool hasSource = false; //!< compare() will get its events
+        std::stop_token stop = {}; //!< makes the result meaningless
     };
     //! Indexes into Input::planned, with the evidence for the first.
     struct Result
@@ -42,58 +64,35 @@ public:
         bool isByField = false;
         std::vector<std::size_t> repeated = {};
         int timesPlanned = 0; //!< 1: it repeats an event that was processed
-        std::vector<std::size_t> early = {}; //!< rows of Input::selection that overtake an event of their subject
-        bool isComplete = true; //!< decoding did not take too long
     };
-
-    [[nodiscard]] static Result compare(Input input) { return EventComparison(std::move(input)).run(); }
-
-private:
-    //! Where a message was in the queue, as far as that is known.
-    struct Place
-    {
-        QString partition = {};
-        std::optional<qint64> offset = std::nullopt;
-        std::optional<std::size_t> rank = std::nullopt; //!< among the source's events
-        std::optional<EpochMs> producedAt = std::nullopt;
-        std::optional<EpochMs> failedAt = std::nullopt;
-
-        [[nodiscard]] bool isAfter(const Place &other) const;
-        [[nodiscard]] bool isSame(const Place &other) const;
-    };
-    struct Event
-    {
-        const DeadLetter *message = nullptr;
-        Place place = {};
-        QByteArray subject = {}; //!< the value of its identifying field
-        bool isCopy = false;
-        bool isFromJournal = false;
-    };
-    using Index = QHash<size_t, std::vector<std::size_t>>; //!< the newest few of m_events, by a hash
 
     explicit EventComparison(Input input);
-    Result run();
-    void indexSource();
-    void addEvents();
-    void addEvent(Event event);
-    [[nodiscard]] Place placeOfSource(std::size_t rank) const;
-    [[nodiscard]] Place placeOf(const DeadLetter &listed) const;
-    [[nodiscard]] std::optional<std::size_t> findInSource(const DeadLetter &letter, const Place &stated) const;
-    [[nodiscard]] QByteArray subjectOf(const DeadLetter &message);
-    [[nodiscard]] const Event *newerThan(const Event &planned) const;
-    [[nodiscard]] bool wasProcessed(const Event &planned) const;
+    //! Keeps what matters of \a page in \a source, which then also serves any part of the plan.
+    void keep(const std::vector<SourceEvent> &page, SourceEvents &source) const;
+    [[nodiscard]] Result compare(const SourceEvents &source); //!< once
+
+private:
+    struct Handled
+    {
+        EventFacts original = {};
+        bool isProcessed = false; //!< its copy
+    };
+
+    void readJournal();
+    void noteOriginal(const EventFacts &failed);
+    void identify(const std::vector<std::size_t> &indexes);
     void findRepeatsInPlan();
-    void findOlderInDlq();
+    [[nodiscard]] bool mayBeOriginal(const EventFacts &event) const;
+    void addProcessed(const EventFacts &event, NewestEvents &events) const;
+    [[nodiscard]] NewestEvents findOriginals(const SourceEvents &source);
 
     Input m_input;
-    const std::vector<SourceEvent> &m_source;
-    QHash<std::pair<QString, QString>, std::size_t> m_rankOf; //!< by partition, and offset or transaction ID
-    QHash<size_t, std::vector<std::size_t>> m_ranksOfPayload;
-    std::vector<Event> m_events;
-    Index m_bySubject;
-    Index m_byKey;
-    Index m_byPayload;
-    QDeadlineTimer m_deadline{std::chrono::seconds(5)};
+    std::vector<EventFacts> m_planned;
+    std::vector<Handled> m_handled; //!< in the journal
+    QSet<size_t> m_copies; //!< the transaction IDs of the journal's
+    QSet<size_t> m_wanted; //!< the subjects, keys and event IDs of the plan
+    QSet<size_t> m_positions; //!< of the originals
+    QHash<size_t, EpochMs> m_contents; //!< of those without a position, with the latest time they can have
     Result m_result;
 };
 

@@ -3,8 +3,6 @@
 
 #include "redrive/preflight/eventid.h"
 
-#include "content/fieldreader.h"
-
 #include <algorithm>
 
 namespace dlo {
@@ -45,17 +43,16 @@ QByteArray eventIdIn(const JsonIndex &json, JsonIndex::Token object, bool isOute
 
 } // namespace
 
-QByteArray eventIdOf(const DeadLetter &message, const MessageDecoder &decoder)
+QByteArray eventIdOf(FieldReader &message)
 {
-    const LetterEntry entry = LetterEntry::of(message);
-    FieldReader reader(entry, decoder);
-    if (const JsonIndex *json = reader.decoded() ? reader.decoded()->json() : nullptr; json && json->isObject(0)) {
+    if (const JsonIndex *json = message.decoded() ? message.decoded()->json() : nullptr; json && json->isObject(0)) {
         if (QByteArray id = eventIdIn(*json, 0, true); !id.isEmpty())
             return id;
     }
+    const auto headers = message.letter().headers();
     const auto header = std::ranges::find_if(
-        message.headers, [](const Header &each) { return isNamedOneOf(each.name.toUtf8(), eventIdNames); });
-    return header == message.headers.end() ? QByteArray() : header->value.value_or(QByteArray());
+        headers, [](const Header &each) { return isNamedOneOf(each.name.toUtf8(), eventIdNames); });
+    return header == headers.end() ? QByteArray() : header->value.value_or(QByteArray());
 }
 
 } // namespace dlo

@@ -3,12 +3,12 @@
 
 #pragma once
 
-#include "content/messagedecoder.h"
+#include "content/fieldreader.h"
 
 namespace dlo {
 
 /*! The ID that the producer gave the event in \a message: a payload field such as eventId, or else a header such as
     message_id. Empty if it has none. For a worker. */
-[[nodiscard]] QByteArray eventIdOf(const DeadLetter &message, const MessageDecoder &decoder);
+[[nodiscard]] QByteArray eventIdOf(FieldReader &message);
 
 } // namespace dlo

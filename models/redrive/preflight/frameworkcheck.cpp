@@ -15,9 +15,11 @@ void FrameworkCheck::add(const CheckedMessage &message)
     if (context().isRestore(message))
         return;
     for (const FindingType *type : message.cautions)
-        ++m_cautions[type];
+        m_cautions[type].push_back(message.row);
     for (const QString &name : message.replayedRetryState)
         ++m_replayedRetryState[name];
+    if (!message.replayedRetryState.isEmpty())
+        m_withRetryState.push_back(message.row);
 }
 
 void FrameworkCheck::proposeMapping(PreflightReport &report, const RedrivePlan &plan, const RepublishRules &rules,
@@ -35,24 +37,25 @@ void FrameworkCheck::proposeMapping(PreflightReport &report, const RedrivePlan &
     const MappingProposal &proposal = report.proposal = rules.proposeMapping(sample);
     if (proposal.lines.isEmpty())
         return;
-    qsizetype count = 0;
+    Finding::Rows rows;
     for (std::size_t row = 0; row < size && !stop.stop_requested(); ++row) {
         const MappingProposal own = MappingProposal::of(plan.letters[row], rules.reading());
-        count += own.lines.value(0) == proposal.lines.constFirst() ? 1 : 0;
+        if (own.lines.value(0) == proposal.lines.constFirst())
+            rows.push_back(quint32(row));
     }
-    report.findings.add(Finding(finding::unmappedFailure, count, {proposal.lines.join(QStringLiteral("; "))})
-                            .because(proposal.sample())
-                            .harmsIf(proposal.changesCopy));
+    const bool isHarm = proposal.changesCopy && !rows.empty();
+    report.findings.add(
+        Finding::about(finding::unmappedFailure, std::move(rows), {proposal.lines.join(QStringLiteral("; "))})
+            .because(proposal.sample())
+            .harmsIf(isHarm));
 }
 
 QCoro::Task<> FrameworkCheck::finish()
 {
-    for (const auto &[type, count] : m_cautions)
-        findings().addCount(*type, count);
-    if (!m_replayedRetryState.isEmpty()) {
-        findings().add(Finding(finding::replaysRetryState, std::ranges::max(m_replayedRetryState),
-                               {namelist::withCounts(m_replayedRetryState)}));
-    }
+    for (const auto &[type, rows] : m_cautions)
+        findings().addRows(*type, rows);
+    findings().addRows(finding::replaysRetryState, std::move(m_withRetryState),
+                       {namelist::withCounts(m_replayedRetryState)});
     if (!can().deadLetterQueues || !plan().pushes())
         co_return;
     auto proposing = QtConcurrent::run(

@@ -23,8 +23,9 @@ public:
                                const std::stop_token &stop);
 
 private:
-    std::map<const FindingType *, qsizetype> m_cautions;
+    std::map<const FindingType *, Finding::Rows> m_cautions;
     QMap<QString, qsizetype> m_replayedRetryState;
+    Finding::Rows m_withRetryState;
 };
 
 } // namespace dlo

@@ -3,6 +3,7 @@
 
 #include "redrive/preflight/ordercheck.h"
 
+#include "brokers/dlqscan.h"
 #include "brokers/queueroles.h"
 #include "letters/entrylist.h"
 #include "redrive/plantotals.h"
@@ -47,6 +48,7 @@ Finding::Rows rowsBehindGaps(const PlannedLetters &letters, const std::vector<Qu
 OrderCheck::OrderCheck(PreflightContext &shared)
     : PreflightCheck(shared)
     , m_isSent(plan().letters.size())
+    , m_rows(plan().letters.size())
     , m_withinPlan(RedriveLanes::orderOf(can()), shared.places)
 {
     if (shared.usesLoadedList() && plan().action != RedriveAction::Remove)
@@ -57,7 +59,7 @@ void OrderCheck::add(const CheckedMessage &message)
 {
     if (!message.isSent())
         return;
-    m_isSent[message.row] = true;
+    m_isSent[message.row] = m_rows[message.row].isSent = true;
     if (plan().pushes())
         m_withinPlan.addSent(message.letter(), message.row, message.row);
     checkPositions(message);
@@ -69,6 +71,7 @@ void OrderCheck::add(const CheckedMessage &message)
 
 void OrderCheck::addLeft(RedriveLanes::Row row)
 {
+    m_rows[row].isLeft = true;
     if (plan().pushes())
         m_withinPlan.addLeft(plan().letters[row], row);
 }
@@ -103,6 +106,7 @@ void OrderCheck::checkRedrives(const CheckedMessage &message, std::optional<size
         && (can().deadLetterQueues || !context().readings->redrives.value_or(QHash<LetterKey, int>()).isEmpty());
     const auto *place = isCounted ? context().places.of(message.letter()) : nullptr;
     const int redrives = place ? knownRedrives(place->original) : isCounted ? context().redrivesOf(message) : 0;
+    m_rows[message.row].redrives = quint8(redrives);
     if (key) {
         const auto earlier = m_redrivesOfKey.constFind(*key);
         m_sharingKey += earlier == m_redrivesOfKey.cend() ? 0 : 1;
@@ -144,36 +148,125 @@ QCoro::Task<> OrderCheck::findOvertaken()
         isIncomplete = !found && found.error().kind != ErrorKind::NotFound;
     }
     const auto read = presence->overtakeChecks();
-    if (read.empty() && list.entries) {
-        const Overtaking listed = co_await compareWithLoadedList();
-        m_afterRedrive.merge(listed);
-    }
+    Overtaking found;
+    if (read.empty() && list.entries)
+        found.merge(co_await compareWithLoadedList());
     const bool hasOnlyResults = read.empty() && plan().letters.foundAt();
     const auto queues = hasOnlyResults && can().listsInQueueOrder ? context().readings->queues : std::nullopt;
-    auto comparing = QtConcurrent::run([this, &read, &queues] {
-        Overtaking found = std::move(m_afterRedrive);
-        if (queues)
-            found.merge({.sameQueue = {.certain = rowsBehindGaps(plan().letters, *queues)}});
-        found.merge(m_withinPlan.result(plan().letters));
+    bool inDlq = false;
+    bool hasGaps = false;
+    auto comparing = QtConcurrent::run([&] {
         for (const auto &check : read)
             found.merge(check->result(plan().letters));
+        inDlq = !found.isEmpty();
+        const Finding::Rows behindGaps = queues ? rowsBehindGaps(plan().letters, *queues) : Finding::Rows();
+        hasGaps = !behindGaps.empty();
+        found.merge({.sameQueue = {.certain = behindGaps}});
+        found.merge(m_afterRedrive);
+        found.merge(m_withinPlan.result(plan().letters));
         found.keepOnly(m_isSent);
-        return found;
     });
-    auto found = co_await qCoro(comparing).takeResult();
-    const Findings described = co_await Overtaking::describe(std::move(found), broker(), plan().letters);
-    for (const Finding &each : described)
-        findings().add(each);
+    co_await qCoro(comparing).waitForFinished();
+    if (found.isUnchecked)
+        findings().add(Finding(finding::orderUnchecked)
+                           .because(tr("Dead letters of other consumer groups stay, and have no offsets to compare."))
+                           .advisesIf(false));
+    if (!found.isEmpty())
+        co_await narrow(std::move(found), inDlq, hasGaps);
 
     const auto isPlanned = [this](const LetterEntry &entry) { return entry.key() == plan().letters.anyKey(); };
     const bool isUnlisted = read.empty() && list.entries && list.coverage == LoadedList::Coverage::None && !isFreeToRead
         && plan().pace.keepOrder && !isPush && std::none_of(list.entries->begin(), list.entries->end(), isPlanned);
     const bool isUnread
         = isFreeToRead && context().isPresenceUnchecked && list.coverage != LoadedList::Coverage::Queues;
-    isIncomplete |= hasOnlyResults && plan().pace.keepOrder && !described.contains(finding::overtakes);
-    findings().addIf(!described.warnsOf(finding::overtakes)
+    isIncomplete |= hasOnlyResults && plan().pace.keepOrder && !findings().contains(finding::overtakes);
+    findings().addIf(!findings().hasHarm(finding::overtakes)
                          && (isIncomplete || isUnlisted || isUnread || presence->hasUnreadableRows()),
                      finding::mayOvertake);
+}
+
+//! In a queue with a single active consumer, all messages are in one order.
+QCoro::Task<> OrderCheck::findSingleConsumers(Overtaking *found)
+{
+    auto grouping = QtConcurrent::run([this, found] { return found->bySource(plan().letters); });
+    const auto bySource = co_await qCoro(grouping).takeResult();
+    const QStringList names = bySource.keys();
+    std::vector<Queue> sources;
+    if (broker())
+        sources = (co_await broker()->queuesNamed(names)).value_or(sources);
+    for (const Queue &source : sources) {
+        if (source.hasSingleActiveConsumer)
+            found->merge({.sameKey = bySource.value(source.name).sameQueue});
+    }
+}
+
+//! Null if they cannot be read. The first read has kept no payloads, since it rarely needs them.
+QCoro::Task<std::shared_ptr<const EntryList>> OrderCheck::relatedInDlqs(std::shared_ptr<const SubjectOrder> subjects)
+{
+    const LoadedList &list = context().listed;
+    const auto presence = context().readings->presence;
+    if (list.entries && (!presence->hasReadQueues() || list.coverage == LoadedList::Coverage::Queues))
+        co_return std::as_const(list.entries);
+    if (can().reading != ReadEffect::None)
+        co_return std::make_shared<const EntryList>(presence->orderedLetters());
+    const auto related = std::make_shared<EntryList>();
+    const auto filter = [subjects](const LetterEntry &entry) {
+        return subjects->isRelated(entry) ? DlqScan::Match::Yes : DlqScan::Match::No;
+    };
+    for (const QString &dlq : subjects->dlqs()) {
+        DlqScan scan(broker(),
+                     {.query = {.queue = dlq},
+                      .ahead = ReadAhead::Allowed,
+                      .filter = filter,
+                      .isWanted = [stop = context().stop.get_token()] { return !stop.stop_requested(); }});
+        while (const auto entries = co_await scan.nextEntries())
+            std::ranges::copy(*entries, std::back_inserter(*related));
+        if (!scan.outcome().reachedLastPage())
+            co_return nullptr;
+    }
+    co_return related;
+}
+
+QCoro::Task<> OrderCheck::narrow(Overtaking found, bool inDlq, bool hasGaps)
+{
+    const bool haveKeys = !m_redrivesOfKey.isEmpty();
+    if (can().listsInQueueOrder)
+        co_await findSingleConsumers(&found);
+    auto reading = QtConcurrent::run(
+        [input = SubjectOrder::Input{plan().letters, std::move(m_rows), RedriveLanes::orderOf(can()), context().places,
+                                     MessageDecoder::of(broker()), haveKeys, context().stop.get_token()}] {
+            return std::make_shared<SubjectOrder>(input);
+        });
+    const auto subjects = co_await qCoro(reading).takeResult();
+    std::shared_ptr<const EntryList> related;
+    if (inDlq && !subjects->dlqs().isEmpty())
+        related = co_await relatedInDlqs(subjects);
+    auto narrowing = QtConcurrent::run([&] {
+        if (related)
+            subjects->compare(*related);
+        return subjects->narrow(std::move(found), !hasGaps && (related || !inDlq)).bySource(plan().letters);
+    });
+    const auto bySource = co_await qCoro(narrowing).takeResult();
+    for (const auto &[source, overtaking] : bySource.asKeyValueRange())
+        describe(source, overtaking, MessageNamer::titleOf(subjects->fieldOf(source)));
+}
+
+void OrderCheck::describe(const QString &source, const Overtaking &found, const QString &field)
+{
+    const auto add = [&](const FindingType &type, const Finding::Rows &harmed, const Finding::Rows &others) {
+        const bool isHarm = !harmed.empty();
+        if (isHarm || !others.empty())
+            findings().add(Finding::about(type, isHarm ? harmed : others).concerning(source).harmsIf(isHarm));
+    };
+    Overtaking harm{.sameKey = found.sameKey};
+    harm.merge({.sameKey = {.afterRedrive = found.sameSubject.afterRedrive}});
+    if (!can().listsInQueueOrder)
+        harm.merge({.sameKey = {.certain = found.sameSubject.certain}});
+    else if (!found.sameSubject.certain.empty())
+        findings().add(
+            Finding::about(finding::olderRecord, found.sameSubject.certain, {source, field}).concerning(source));
+    add(finding::overtakes, harm.sameKey.certain, found.sameQueue.certain);
+    add(finding::orderAfterRedrive, harm.sameKey.afterRedrive, found.sameQueue.afterRedrive);
 }
 
 //! The message groups of a standard queue have no order.

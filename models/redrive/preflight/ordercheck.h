@@ -4,6 +4,7 @@
 #pragma once
 
 #include "redrive/preflight/preflightcheck.h"
+#include "redrive/preflight/subjectorder.h"
 
 #include <QCoreApplication>
 
@@ -25,9 +26,15 @@ private:
     void checkRedrives(const CheckedMessage &message, std::optional<size_t> key);
     [[nodiscard]] QFuture<Overtaking> compareWithLoadedList() const;
     QCoro::Task<> findOvertaken();
+    QCoro::Task<> findSingleConsumers(Overtaking *found);
+    QCoro::Task<std::shared_ptr<const EntryList>> relatedInDlqs(std::shared_ptr<const SubjectOrder> subjects);
+    //! \a inDlq: some of \a found overtake a message that is not in the plan. \a hasGaps: one that was not read.
+    QCoro::Task<> narrow(Overtaking found, bool inDlq, bool hasGaps);
+    void describe(const QString &source, const Overtaking &found, const QString &field);
     QCoro::Task<> findUnordered();
 
     std::vector<bool> m_isSent; //!< by row
+    std::vector<SubjectOrder::Row> m_rows;
     OvertakeCheck m_withinPlan; //!< of its messages that are refused
     OffsetReuseCheck m_offsetReuse;
     QHash<RedriveLanes::Partition, QString> m_lists; //!< the consumer group or DLQ partition of the first message

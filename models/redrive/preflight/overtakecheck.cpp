@@ -4,13 +4,9 @@
 #include "redrive/preflight/overtakecheck.h"
 
 #include "redrive/selection.h"
-#include "brokers/broker.h"
-#include "brokers/findingtypes.h"
-
-#include <QCoroFuture>
-#include <QtConcurrentRun>
 
 #include <algorithm>
+#include <array>
 #include <ranges>
 
 namespace dlo {
@@ -30,12 +26,15 @@ Overtaking::Rows &rowsFor(const DeadLetter &letter, Overtaking &found)
     return !letter.isLogRecord() && orderKeyOf(letter) ? found.sameKey : found.sameQueue;
 }
 
+constexpr std::array overtakingScopes{&Overtaking::sameSubject, &Overtaking::sameKey, &Overtaking::sameQueue};
+constexpr std::array overtakingLists{&Overtaking::Rows::certain, &Overtaking::Rows::afterRedrive};
+
 } // namespace
 
 void Overtaking::merge(const Overtaking &other)
 {
-    for (const auto scope : {&Overtaking::sameKey, &Overtaking::sameQueue}) {
-        for (const auto list : {&Rows::certain, &Rows::afterRedrive})
+    for (const auto scope : overtakingScopes) {
+        for (const auto list : overtakingLists)
             std::ranges::copy(other.*scope.*list, std::back_inserter(this->*scope.*list));
     }
     isUnchecked = isUnchecked || other.isUnchecked;
@@ -43,8 +42,29 @@ void Overtaking::merge(const Overtaking &other)
 
 void Overtaking::keepOnly(const std::vector<bool> &isSent)
 {
-    for (Finding::Rows *rows : {&sameKey.certain, &sameKey.afterRedrive, &sameQueue.certain, &sameQueue.afterRedrive})
-        std::erase_if(*rows, [&isSent](quint32 row) { return !isSent[row]; });
+    for (const auto scope : overtakingScopes) {
+        for (const auto list : overtakingLists)
+            std::erase_if(this->*scope.*list, [&isSent](quint32 row) { return !isSent[row]; });
+    }
+}
+
+bool Overtaking::isEmpty() const
+{
+    return std::ranges::all_of(overtakingScopes, [this](const auto scope) {
+        return (this->*scope).certain.empty() && (this->*scope).afterRedrive.empty();
+    });
+}
+
+QMap<QString, Overtaking> Overtaking::bySource(const PlannedLetters &letters) const
+{
+    QMap<QString, Overtaking> grouped;
+    for (const auto scope : overtakingScopes) {
+        for (const auto list : overtakingLists) {
+            for (const quint32 row : this->*scope.*list)
+                (grouped[letters.columns(row).originQueue()].*scope.*list).push_back(row);
+        }
+    }
+    return grouped;
 }
 
 Overtaking Overtaking::inList(const PlannedLetters &letters, const EntryList &listed, RedriveLanes::Order order,
@@ -65,8 +85,12 @@ Overtaking Overtaking::inList(const PlannedLetters &letters, const EntryList &li
     for (size_t row = 0; skipsOthers && row < letters.size(); ++row)
         partitions.insert(RedriveLanes::partitionOf(letters.columns(row)));
     for (size_t at = 0; const auto &entry : listed) {
-        if (!rows[at++]
-            && (!skipsOthers || partitions.contains(RedriveLanes::partitionOf(PlannedLetters::Columns::of(entry)))))
+        if (rows[at++]
+            || (skipsOthers && !partitions.contains(RedriveLanes::partitionOf(PlannedLetters::Columns::of(entry)))))
+            continue;
+        if (!letters.sentEarlier().isEmpty() && planned.contains(entry))
+            check.addSent(entry.letter(), std::nullopt, entry.listPosition());
+        else
             check.addLeft(entry.letter(), entry.listPosition());
     }
     for (size_t at = 0; const auto &entry : listed) {
@@ -74,45 +98,6 @@ Overtaking Overtaking::inList(const PlannedLetters &letters, const EntryList &li
             check.addSent(entry.letter(), row, entry.listPosition());
     }
     return check.result(letters);
-}
-
-QCoro::Task<Findings> Overtaking::describe(Overtaking found, QPointer<Broker> broker, PlannedLetters letters)
-{
-    const Finding::Rows &any = found.sameQueue.certain.empty() ? found.sameQueue.afterRedrive : found.sameQueue.certain;
-    if (!any.empty() && broker && broker->info().capabilities.listsInQueueOrder) {
-        auto grouping = QtConcurrent::run([letters, rows = found.sameQueue] {
-            QMap<QString, Rows> grouped;
-            for (const auto list : {&Rows::certain, &Rows::afterRedrive}) {
-                for (const quint32 row : rows.*list)
-                    (grouped[letters.columns(row).originQueue()].*list).push_back(row);
-            }
-            return grouped;
-        });
-        const auto bySource = co_await qCoro(grouping).takeResult();
-        const QStringList names = bySource.keys();
-        std::vector<Queue> sources;
-        if (broker)
-            sources = (co_await broker->queuesNamed(names)).value_or(sources);
-        for (const Queue &source : sources) {
-            if (source.hasSingleActiveConsumer)
-                found.merge({.sameKey = bySource.value(source.name)});
-        }
-    }
-    Findings findings;
-    const auto add = [&](const FindingType &type, Finding::Rows Rows::*list) {
-        const bool matters = !(found.sameKey.*list).empty();
-        Finding::Rows &rows = (matters ? found.sameKey : found.sameQueue).*list;
-        if (!rows.empty())
-            findings.add(Finding::about(type, std::move(rows)).harmsIf(matters));
-    };
-    add(finding::overtakes, &Rows::certain);
-    add(finding::orderAfterRedrive, &Rows::afterRedrive);
-    if (found.isUnchecked)
-        findings.add(Finding(finding::orderUnchecked)
-                         .because(QCoreApplication::translate(
-                             "Finding", "Dead letters of other consumer groups stay, and have no offsets to compare."))
-                         .advisesIf(false));
-    co_return findings;
 }
 
 //! A record that failed before another was produced is the older one, even if its topic was recreated since.

@@ -7,16 +7,12 @@
 #include "redrive/originalplaces.h"
 #include "redrive/sourceorder.h"
 
-#include <QCoroTask>
-#include <QPointer>
 #include <QSet>
 
 #include <limits>
 #include <map>
 
 namespace dlo {
-
-class Broker;
 
 //! The messages of a plan that would be sent while an older one stays in the DLQ.
 struct Overtaking
@@ -26,6 +22,7 @@ struct Overtaking
         Finding::Rows certain = {};
         Finding::Rows afterRedrive = {}; //!< one of the two has failed again, and so has lost its position
     };
+    Rows sameSubject = {}; //!< see SubjectOrder
     Rows sameKey = {}; //!< the two have the same orderKeyOf()
     Rows sameQueue = {}; //!< they only share a queue or partition
     bool isUnchecked = false; //!< another group's message stays, and the broker gives no positions to compare
@@ -35,9 +32,9 @@ struct Overtaking
                                            RedriveLanes::Order order, const OriginalPlaces &places = {});
     void merge(const Overtaking &other);
     void keepOnly(const std::vector<bool> &isSent); //!< by row
-    //! Asks \a broker whether order matters in the sources of \a letters, if that decides the level. GUI thread.
-    [[nodiscard]] static QCoro::Task<Findings> describe(Overtaking found, QPointer<Broker> broker,
-                                                        PlannedLetters letters);
+    [[nodiscard]] bool isEmpty() const;
+    //! By the queues that the messages come from. For a worker.
+    [[nodiscard]] QMap<QString, Overtaking> bySource(const PlannedLetters &letters) const;
 };
 
 //! Compares the messages that are sent with those that stay. Any thread; result() is for a worker.

@@ -113,6 +113,7 @@ Preflight::Preflight(RedrivePlan plan, Redriver::Origin origin, Journal &journal
     , m_tally(m_context->plan->letters.size())
 {
     m_context->report.counts = m_tally.counts();
+    m_context->progressed = [this] { Q_EMIT progressed({}); };
 }
 
 Preflight::~Preflight()

@@ -86,6 +86,14 @@ struct PreflightContext
     EpochMs startedAt = 0;
     std::stop_source stop = {};
     PreflightReport report = {};
+    std::function<void()> progressed = {}; //!< while the checks finish
+
+    void noteSourceRead(qint64 messages)
+    {
+        report.sourceRead += messages;
+        if (progressed && !stop.stop_requested())
+            progressed();
+    }
 
     [[nodiscard]] bool usesLoadedList() const
     {

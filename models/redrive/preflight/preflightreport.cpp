@@ -32,8 +32,6 @@ void RepublishCounts::describe(Findings &findings, bool isKeptByChoice) const
     const auto listing = [](const FindingType &type, const QMap<QString, qsizetype> &counts) {
         return Finding(type, counts.isEmpty() ? 0 : std::ranges::max(counts), {namelist::withCounts(counts)});
     };
-    if (!emptyMappedFields.isEmpty())
-        findings.add({finding::mappingFindsNothing, unwrapped, {namelist::quoted(emptyMappedFields)}});
     const bool isInPayload = std::ranges::all_of(
         keptRetryState.keys(), [](const QString &at) { return at.startsWith(u'/') || at.endsWith(u"Stamp"); });
     findings.addIf(!keptRetryState.isEmpty(),

@@ -55,6 +55,7 @@ struct PreflightReport
     Settlement settlement = Settlement::Delete;
     std::optional<PreparedMessage> prepared = std::nullopt; //!< of a plan with one message
     Findings findings = {};
+    qint64 sourceRead = 0; //!< messages of the destinations that were read so far, in search of newer events
 
     //! Messages that would be sent, by queue and, where the plan names one, partition.
     QMap<std::pair<QString, QString>, qsizetype> destinations = {};

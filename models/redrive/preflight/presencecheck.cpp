@@ -68,6 +68,8 @@ struct PresenceCheck::Pass
             && (!row.enqueuedAt || broker->clock().toLocal(*row.enqueuedAt) >= begun - RecentRedrives::periodMs)
             && !selection->contains(key))
             newLetters.push_back(row);
+        if (broker && broker->info().capabilities.reading != ReadEffect::None && orderKeyOf(row))
+            ordered.push_back(LetterEntry::of(row).withListPosition(quint32(ordered.size() + 1)));
         if (const auto planned = selection->rowOf(key); planned || selection->contains(key))
             order->addSent(row, planned);
         else
@@ -112,6 +114,7 @@ struct PresenceCheck::Pass
     DlqScan scan;
     EpochMs begun = 0;
     std::vector<DeadLetter> newLetters = {};
+    std::vector<LetterEntry> ordered = {};
     std::shared_ptr<OvertakeCheck> order = std::make_shared<OvertakeCheck>();
     bool isReading = false;
     std::vector<std::shared_ptr<Wakeup>> waiting = {};
@@ -240,6 +243,14 @@ std::vector<DeadLetter> PresenceCheck::newLetters() const
     std::vector<DeadLetter> all;
     for (const PassPtr &pass : m_whole)
         std::ranges::copy(pass->newLetters, std::back_inserter(all));
+    return all;
+}
+
+std::vector<LetterEntry> PresenceCheck::orderedLetters() const
+{
+    std::vector<LetterEntry> all;
+    for (const PassPtr &pass : m_whole)
+        std::ranges::copy(pass->ordered, std::back_inserter(all));
     return all;
 }
 

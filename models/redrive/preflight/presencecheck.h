@@ -73,6 +73,7 @@ public:
     [[nodiscard]] bool hasReadQueues() const { return !m_whole.isEmpty(); } //!< in lookUp(), for the selection
     //! Those of their rows that are not selected and were enqueued lately, where another read would have side effects.
     [[nodiscard]] std::vector<DeadLetter> newLetters() const;
+    [[nodiscard]] std::vector<LetterEntry> orderedLetters() const; //!< likewise, all those with an orderKeyOf()
     //! Of the same rows, one for each queue that was read.
     [[nodiscard]] std::vector<std::shared_ptr<const OvertakeCheck>> overtakeChecks() const;
     [[nodiscard]] bool hasUnreadableRows() const;

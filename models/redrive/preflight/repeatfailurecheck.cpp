@@ -22,9 +22,12 @@ void RepeatFailureCheck::add(const CheckedMessage &message)
     const int redrives = context().redrivesOf(message);
     if (redrives >= loopingRedrives)
         m_looping.push_back(message.row);
-    m_needsPolicy[message.queue()] |= can().deadLetterQueues && failurequeues::wasMovedByPolicy(letter);
+    Target &target = m_targets[message.queue()];
+    target.all.push_back(message.row);
+    if (can().deadLetterQueues && failurequeues::wasMovedByPolicy(letter))
+        target.needingPolicy.push_back(message.row);
     if (message.dropsSecondFailure)
-        m_dropping.insert(message.queue());
+        target.dropping.push_back(message.row);
     if (message.isEdited())
         return;
     m_recent.unchanged[message.queue()].push_back(message.row);
@@ -80,38 +83,41 @@ QCoro::Task<> RepeatFailureCheck::checkRecentRedrives()
     recent.describe(findings());
 }
 
-QCoro::Task<> RepeatFailureCheck::checkWayBack(QString queue, bool needsPolicy)
+QCoro::Task<> RepeatFailureCheck::checkWayBack(QString queue, const Target *target)
 {
-    QString why;
-    if (m_dropping.contains(queue)) {
-        why = tr(
-            "Symfony Messenger discards a message that fails with its SentToFailureTransportStamp. Let the redrive "
-            "reset the retry state, or use messenger:failed:retry.");
-    } else if (!can().deadLetterQueues && broker()) {
+    const auto add = [&](const Finding::Rows &rows, const QString &why) {
+        findings().add(Finding::about(finding::noDeadLetterQueue, rows, {queue}).because(why));
+        report().unverifiable.insert(queue);
+    };
+    const bool needsPolicy = !target->needingPolicy.empty();
+    if (!target->dropping.empty())
+        add(target->dropping,
+            tr("Symfony Messenger discards a message that fails with its SentToFailureTransportStamp. Let the redrive "
+               "reset the retry state, or use messenger:failed:retry."));
+    if (!can().deadLetterQueues && broker()) {
         if ((co_await broker()->mayDropFailures(queue)).value_or(false))
-            why = tr("Its DLQ is turned off.");
+            add(target->all, tr("Its DLQ is turned off."));
     } else if (needsPolicy && !context().preview && broker()) { // a broker's own preview knows its routes
         const QStringList names{broker()->canonicalName(queue).value_or(queue)};
         const auto found = (co_await broker()->cachedQueues(names, context().startedAt)).value_or(std::vector<Queue>());
         const auto destination = std::ranges::find(found, names.front(), &Queue::name);
         if (destination != found.end() && destination->pending && !destination->policy
             && !destination->isDeadLetterQueue())
-            why = tr("It has no redrive policy, so the message stays there until it expires.")
-                + (plan().to
-                       ? u' ' + tr("To park messages there, first mark it as a DLQ, so that they keep their source.")
-                       : QString());
+            add(target->needingPolicy,
+                tr("It has no redrive policy, so the message stays there until it expires.")
+                    + (plan().to ? u' '
+                               + tr("To park messages there, first mark it as a DLQ, so that they keep their source.")
+                                 : QString()));
     }
-    if (!why.isEmpty())
-        findings().add(Finding(finding::noDeadLetterQueue, 0, {queue}).because(why));
-    if (!why.isEmpty() || (context().preview && context().preview->losesFailures(queue, needsPolicy)))
+    if (context().preview && context().preview->losesFailures(queue, needsPolicy))
         report().unverifiable.insert(queue);
 }
 
 QCoro::Task<> RepeatFailureCheck::finish()
 {
     findings().addRows(finding::redriveLoop, std::move(m_looping));
-    for (const auto &[queue, needsPolicy] : std::as_const(m_needsPolicy).asKeyValueRange())
-        co_await checkWayBack(queue, needsPolicy);
+    for (const auto &[queue, target] : std::as_const(m_targets).asKeyValueRange())
+        co_await checkWayBack(queue, &target);
     if (!m_recent.unchanged.isEmpty())
         co_await checkRecentRedrives();
 }

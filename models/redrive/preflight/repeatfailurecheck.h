@@ -21,15 +21,20 @@ public:
     QCoro::Task<> finish() override;
 
 private:
+    struct Target
+    {
+        Finding::Rows all = {};
+        Finding::Rows needingPolicy = {}; //!< the broker dead-lettered them, so their consumer does not move failures
+        Finding::Rows dropping = {}; //!< CheckedMessage::dropsSecondFailure
+    };
+
     QCoro::Task<> checkRecentRedrives();
     QCoro::Task<> searchForCopies(std::set<RedriveId> redrives);
-    QCoro::Task<> checkWayBack(QString queue, bool needsPolicy);
+    QCoro::Task<> checkWayBack(QString queue, const Target *target);
 
     Finding::Rows m_looping;
     RecentRedrives::Query m_recent;
-    //! By destination: the broker dead-lettered one of its messages, so its consumer does not move failures itself.
-    QMap<QString, bool> m_needsPolicy;
-    QSet<QString> m_dropping; //!< the destinations of messages with CheckedMessage::dropsSecondFailure
+    QMap<QString, Target> m_targets;
 };
 
 } // namespace dlo

@@ -24,7 +24,8 @@ class EventComparisonTest : public QObject
     using Rows = std::vector<std::size_t>;
 
     std::vector<DeadLetter> m_planned;
-    SourceEvents m_source;
+    std::vector<SourceEvent> m_source;
+    SourceEvents m_kept;
     PastActions m_past;
 
     //! Message \a number of one partition.
@@ -50,31 +51,54 @@ class EventComparisonTest : public QObject
         letter.headers = {{recordKeyRow, {}, key}};
         return letter;
     }
-    void process(const DeadLetter &letter) { m_source.events.push_back({.message = letter}); }
+    void process(const DeadLetter &letter) { m_source.push_back({.message = letter}); }
     void deadLetter(const DeadLetter &letter)
     {
-        m_source.events.push_back({.message = letter, .hasFailed = true});
+        m_source.push_back({.message = letter, .hasFailed = true});
         m_planned.push_back(letter);
     }
     void redriven(const DeadLetter &letter, bool isProcessed = true)
     {
         m_past.actions.push_back({letter, u"orders"_s, {u"dlq:"_s + letter.rowId}, isProcessed});
     }
-    [[nodiscard]] EventComparison::Result compare(bool hasField = true) const
+    //! Kafka's log is read from its oldest message, and Queen's from its newest.
+    [[nodiscard]] EventComparison::Result compare(bool hasField = true)
     {
-        return EventComparison::compare(
+        QFETCH_GLOBAL(const bool, isNewestFirst);
+        EventComparison comparison(
             {.queue = u"orders"_s,
-             .planned = &m_planned,
+             .planned = m_planned,
              .field = hasField ? FieldPath::parse(u"/orderId"_s).value_or(FieldPath()) : FieldPath(),
-             .source = &m_source,
-             .past = &m_past});
+             .past = &m_past,
+             .hasSource = true});
+        std::vector<SourceEvent> page = m_source;
+        for (qint64 rank = 0; SourceEvent & event : page)
+            event.rank = rank++;
+        if (isNewestFirst)
+            std::ranges::reverse(page);
+        comparison.keep(page, m_kept);
+        return comparison.compare(m_kept);
+    }
+    static DeadLetter withKey(const QByteArray &key, const DeadLetter &letter)
+    {
+        DeadLetter keyed = letter;
+        keyed.headers = {{recordKeyRow, {}, key}};
+        return keyed;
     }
 
 private Q_SLOTS:
+    void initTestCase_data()
+    {
+        QTest::addColumn<bool>("isNewestFirst");
+        QTest::newRow("oldest first") << false;
+        QTest::newRow("newest first") << true;
+    }
+
     void init()
     {
+        m_kept = {};
         m_planned.clear();
-        m_source = {};
+        m_source.clear();
         m_past = {};
     }
 
@@ -89,7 +113,7 @@ private Q_SLOTS:
         const auto found = compare();
         QCOMPARE(found.outdated, Rows{1});
         QVERIFY(found.isByField && found.repeated.empty());
-        QCOMPARE(found.newerAt, m_source.events[4].message.enqueuedAt);
+        QCOMPARE(found.newerAt, m_source[4].message.enqueuedAt);
     }
 
     void aLaterEventThatFailedTooIsNotNewer()
@@ -158,12 +182,63 @@ private Q_SLOTS:
     void oneEventForTwoSubscribersIsNotRepeated()
     {
         m_planned = {event(1, "A", "PAID", "e-1"), event(2, "A", "PAID", "e-1")};
-        m_planned[1].address.group = u"shipping"_s;
+        m_planned[1].sourceQueue = u"shipping"_s;
         DeadLetter third = event(3, "A", "PAID", "e-1");
-        third.address.group = u"mail"_s;
+        third.sourceQueue = u"mail"_s;
         redriven(third);
         const auto found = compare();
         QVERIFY(found.repeated.empty() && found.outdated.empty());
+    }
+
+    void oneCopyServesEveryGroupOfAQueue()
+    {
+        m_planned = {event(1, "A", "PAID", "e-1"), event(1, "A", "PAID", "e-1"), event(2, "A", "PAID", "e-1")};
+        m_planned[1].address.group = m_planned[2].address.group = u"mail"_s;
+        QCOMPARE(compare().repeated, Rows{2});
+    }
+
+    void aSharedKeyRelatesNoEventWithoutTheField()
+    {
+        deadLetter(withKey("north", event(1, "A-1", "PAID")));
+        deadLetter(withKey("order-B-2", event(2, "B-2", "PAID")));
+        deadLetter(withKey("south", event(3, "C-3", "PAID")));
+        process(withKey("north", event(4, "D-4", "PAID")));
+        process(withKey("north", message(5, R"({"shop":"closed"})")));
+        process(withKey("order-B-2", message(6, "cancelled")));
+        process(withKey("south", message(7, {})));
+        QCOMPARE(compare().outdated, (Rows{1, 2}));
+    }
+
+    void aTombstoneIsOutdatedOnlyByANewerValue()
+    {
+        deadLetter(record(1, "gone", {}));
+        deadLetter(record(2, "back", {}));
+        process(record(3, "back", "a"));
+        process(record(4, "gone", {}));
+        QCOMPARE(compare(false).outdated, Rows{1});
+    }
+
+    void whatIsKeptDoesNotGrowWithTheSource()
+    {
+        deadLetter(event(1, "A", "PAID"));
+        for (int number = 2; number < 500; ++number)
+            process(event(number, number % 2 == 0 ? "A" : QByteArray::number(number), QByteArray::number(number)));
+        const auto found = compare();
+        QCOMPARE(found.outdated, Rows{0});
+        QCOMPARE(m_kept.originals.size(), 1U);
+        EventFacts facts;
+        facts.identify(m_planned[0], FieldPath::parse(u"/orderId"_s).value_or(FieldPath()), {});
+        QCOMPARE(m_kept.others.of(NewestEvents::Slot::Subject, facts.subject).size(), 2U);
+    }
+
+    void theLastMessageOfALongPlanIsCompared()
+    {
+        QFETCH_GLOBAL(const bool, isNewestFirst);
+        const int count = isNewestFirst ? 3 : 50'001;
+        for (int number = 1; number <= count; ++number)
+            m_planned.push_back(message(number, R"({"orderId":)" + QByteArray::number(number) + '}'));
+        process(message(count + 1, R"({"status":"CANCELLED","orderId":)" + QByteArray::number(count) + '}'));
+        QCOMPARE(compare().outdated, Rows{std::size_t(count - 1)});
     }
 
     void aLaterRecordOfTheKeyIsNewer_data()
@@ -182,9 +257,9 @@ private Q_SLOTS:
               record(5, "deleted", "a"), tombstone, record(7, "copied", "a"), record(8, "changed", "a"),
               record(20, "changed", "b"), record(21, "copied", "old")})
             process(each);
-        m_source.events.back().isCopy = true;
+        m_source.back().isCopy = true;
         for (const std::size_t failed : {1U, 2U, 3U, 4U, 6U, 7U}) {
-            DeadLetter &letter = m_planned.emplace_back(m_source.events[failed].message);
+            DeadLetter &letter = m_planned.emplace_back(m_source[failed].message);
             if (!hasOffsets) {
                 letter.sequence.clear();
                 letter.enqueuedAt.reset();
@@ -200,7 +275,7 @@ private Q_SLOTS:
     {
         deadLetter(record(1, "key", "a"));
         process(record(2, "key", "b"));
-        for (SourceEvent &each : m_source.events)
+        for (SourceEvent &each : m_source)
             each.isCopy = true;
         QCOMPARE(compare(false).outdated, Rows{0});
     }
@@ -210,7 +285,7 @@ private Q_SLOTS:
         deadLetter(record(1, "key", "a"));
         process(record(2, "key", "b"));
         for (int offset = 3; offset < 30; ++offset)
-            m_source.events.push_back({.message = record(offset, "key", "old"), .isCopy = true});
+            m_source.push_back({.message = record(offset, "key", "old"), .isCopy = true});
         QCOMPARE(compare(false).outdated, Rows{0});
     }
 
@@ -229,7 +304,10 @@ private Q_SLOTS:
         QFETCH(const QByteArray, payload);
         DeadLetter letter = message(1, payload);
         letter.headers = {{u"message_id"_s, {}, "header"_ba}};
-        QTEST(eventIdOf(letter, {}), "id");
+        const LetterEntry entry = LetterEntry::of(letter);
+        const MessageDecoder decoder;
+        FieldReader reader(entry, decoder);
+        QTEST(eventIdOf(reader), "id");
     }
 };
 

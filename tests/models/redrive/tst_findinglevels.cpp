@@ -4,13 +4,15 @@
 #include "models/redrive/queenworld.h"
 #include "support/fakebroker.h"
 
+#include <QJsonDocument>
+#include <QJsonObject>
 #include <QRandomGenerator>
 
 using namespace Qt::StringLiterals;
 using namespace dlo;
 using namespace dlo::test;
 
-//! A finding is a warning only where its harm can occur.
+//! A finding is a harm only where that can occur, and only for the messages concerned.
 class FindingLevelsTest : public QObject
 {
     Q_OBJECT
@@ -36,18 +38,47 @@ class FindingLevelsTest : public QObject
         return letter;
     }
 
-    static Findings findingsOf(std::vector<DeadLetter> sent, const std::vector<DeadLetter> &left,
-                               std::vector<ConsumerGroup> groups)
+    static DeadLetter with(const QByteArray &payload, DeadLetter letter)
+    {
+        letter.payload = Slice::of(payload);
+        return letter;
+    }
+
+    static QByteArray order(int number, const QByteArray &status)
+    {
+        const QJsonObject payload{{u"orderId"_s, u"A-%1"_s.arg(100 + number)},
+                                  {u"status"_s, QString::fromLatin1(status)}};
+        return QJsonDocument(payload).toJson(QJsonDocument::Compact);
+    }
+
+    static Findings findingsOf(const RedrivePlan &plan, const std::vector<DeadLetter> &left,
+                               std::vector<ConsumerGroup> groups, bool isLoaded = false)
     {
         FakeBroker broker;
-        std::vector<DeadLetter> all = sent;
+        std::vector<DeadLetter> all(plan.letters.begin(), plan.letters.end());
         all.insert(all.end(), left.begin(), left.end());
         broker.setLetters(all);
         broker.setGroups(std::move(groups));
+        broker.setQueues({{.name = u"orders"_s}});
         Operator who;
-        const RedrivePlan plan{
-            .action = RedriveAction::Replay, .letters = std::move(sent), .pace = {.keepOrder = true}};
-        return who.preflight(plan, broker)->report().findings;
+        Preflight preflight(plan, who.origin, who.journal);
+        preflight.setBroker(&broker);
+        if (isLoaded) {
+            preflight.setMode(Preflight::Mode::Preview);
+            preflight.setListed({std::make_shared<EntryList>(LetterEntry::ofAll(all)), LoadedList::Coverage::Queues});
+        }
+        QCoro::waitFor(preflight.runToEnd());
+        return preflight.report().findings;
+    }
+
+    static RedrivePlan replayOf(PlannedLetters letters)
+    {
+        return {.action = RedriveAction::Replay, .letters = std::move(letters), .pace = {.keepOrder = true}};
+    }
+
+    static Finding::Rows harmed(const Findings &found, const FindingType &type)
+    {
+        return found.hasHarm(type) ? found.find(type)->rows() : Finding::Rows();
     }
 
     static ConsumerGroup group(const QString &name) { return {.name = name, .queue = u"orders"_s}; }
@@ -75,41 +106,140 @@ private Q_SLOTS:
                 check.addSent(letter, quint32(sent.size()));
                 sent.push_back(letter);
             }
-            const Findings found = await(Overtaking::describe(check.result(sent), nullptr, sent));
-            QCOMPARE(found.warnsOf(finding::overtakes) ? found.find(finding::overtakes)->rows() : Finding::Rows(),
-                     expected);
+            QCOMPARE(Finding::about(finding::overtakes, check.result(sent).sameKey.certain).rows(), expected);
         }
     }
 
-    void onlyANamedPartitionHasAnOrder()
+    void withoutAFieldOnlyANamedPartitionHasAnOrder()
     {
         for (const QString &partition : {u"Default"_s, u"customer-1"_s}) {
-            const Findings found = findingsOf({inPartition(1, partition), inPartition(3, partition)},
-                                              {inPartition(2, partition)}, {group(u"billing"_s)});
+            const Findings found
+                = findingsOf(replayOf({with("[1]", inPartition(1, partition)), with("[3]", inPartition(3, partition))}),
+                             {inPartition(2, partition)}, {group(u"billing"_s)});
             QCOMPARE(found.find(finding::overtakes)->rows(), Finding::Rows{1});
-            QCOMPARE(found.warnings(), partition == u"Default" ? 0 : 1);
+            QCOMPARE(found.hasHarm(finding::overtakes), partition != u"Default");
         }
     }
 
-    void groupsThatDidNotFailAreNamed()
+    void onlyTheSameOrderIsOvertaken_data()
     {
-        const std::vector groups{group(u"billing"_s), group(u"audit"_s), group(u"search"_s)};
-        const Findings found = findingsOf(
-            {inPartition(1, u"a"_s), inPartition(2, u"b"_s), inPartition(2, u"b"_s, u"audit"_s)}, {}, groups);
-        QVERIFY(found.warnsOf(finding::allGroups));
-        const QString text = found.find(finding::allGroups)->text();
-        QVERIFY2(text.endsWith(u"twice: audit (1), search (2)."), qPrintable(text));
-        const Findings allFailed
-            = findingsOf({inPartition(2, u"b"_s), inPartition(2, u"b"_s, u"audit"_s)}, {}, {groups[0], groups[1]});
-        QCOMPARE(allFailed.warnings(), 0);
+        QTest::addColumn<QString>("partition");
+        QTest::addColumn<QByteArray>("left");
+        QTest::addColumn<Finding::Rows>("expected");
+        QTest::newRow("another order") << u"eu"_s << order(9, "CREATED") << Finding::Rows();
+        QTest::newRow("its predecessor") << u"eu"_s << order(1, "CREATED") << Finding::Rows{1};
+        QTest::newRow("unnamed partition") << u"Default"_s << order(1, "CREATED") << Finding::Rows{1};
+        QTest::newRow("an equal payload") << u"eu"_s << order(1, "PAID") << Finding::Rows();
+        QTest::newRow("unreadable, in a shard") << u"eu"_s << "broken"_ba << Finding::Rows();
+        QTest::newRow("unreadable, in the order's partition") << u"order-A-101"_s << "broken"_ba << Finding::Rows{1};
+    }
+    void onlyTheSameOrderIsOvertaken()
+    {
+        QFETCH(const QString, partition);
+        QFETCH(const QByteArray, left);
+        const RedrivePlan plan = replayOf(
+            {with(order(0, "PAID"), inPartition(2, partition)), with(order(1, "PAID"), inPartition(3, partition))});
+        const DeadLetter later = with(order(0, "SHIPPED"), inPartition(4, partition));
+        for (const bool isLoaded : {false, true}) {
+            const Findings found
+                = findingsOf(plan, {with(left, inPartition(1, partition)), later}, {group(u"billing"_s)}, isLoaded);
+            QTEST(harmed(found, finding::overtakes), "expected");
+            QCOMPARE(found.find(finding::overtakes)->queue(), u"orders"_s);
+        }
     }
 
-    void aConflatingOrDeletedGroupIsAWarning()
+    void aMessageThatWasSentEarlierIsNotOvertaken()
+    {
+        const DeadLetter earlier = with(order(1, "CREATED"), inPartition(1, u"eu"_s));
+        const RedrivePlan plan
+            = replayOf(PlannedLetters::resumed({with(order(1, "PAID"), inPartition(2, u"eu"_s))}, {earlier.key()}));
+        for (const bool isLoaded : {false, true})
+            QVERIFY(!findingsOf(plan, {earlier}, {group(u"billing"_s)}, isLoaded).contains(finding::overtakes));
+    }
+
+    void aFailedCopyHasLostItsPlaceOnlyInItsOwnOrder()
+    {
+        DeadLetter copy = with(order(1, "CREATED"), inPartition(1, u"eu"_s));
+        copy.transactionId = u"dlq:1"_s;
+        const RedrivePlan plan = replayOf(
+            {with(order(0, "PAID"), inPartition(2, u"eu"_s)), with(order(1, "PAID"), inPartition(3, u"eu"_s))});
+        QCOMPARE(harmed(findingsOf(plan, {copy}, {group(u"billing"_s)}), finding::orderAfterRedrive), Finding::Rows{1});
+    }
+
+    void onlyMessagesThatAGroupDidNotFailAreRepeats()
+    {
+        const std::vector groups{group(u"billing"_s), group(u"audit"_s), group(u"search"_s)};
+        const RedrivePlan plan = replayOf({inPartition(1, u"a"_s), inPartition(2, u"b"_s)});
+        const DeadLetter sibling = inPartition(2, u"b"_s, u"audit"_s);
+        for (const bool isLoaded : {false, true}) {
+            const Findings found = findingsOf(plan, {sibling}, groups, isLoaded);
+            QCOMPARE(harmed(found, finding::allGroups), (Finding::Rows{0, 1}));
+            const Finding &repeats = *found.find(finding::allGroups);
+            QVERIFY2(repeats.text().endsWith(u"twice: audit (1), search (2)."), qPrintable(repeats.text()));
+            QCOMPARE(repeats.subjects(), (QStringList{u"audit"_s, u"search"_s}));
+            QCOMPARE(harmed(findingsOf(plan, {sibling}, {groups[0], groups[1]}, isLoaded), finding::allGroups),
+                     Finding::Rows{0});
+        }
+        QCOMPARE(findingsOf(replayOf({plan.letters[1], sibling}), {}, {groups[0], groups[1]}).warnings(), 0);
+    }
+
+    void aConflatingOrDeletedGroupIsAHarm()
     {
         ConsumerGroup conflating = group(u"billing"_s);
         conflating.conflates = true;
-        QVERIFY(findingsOf({inPartition(1, u"a"_s)}, {}, {conflating}).warnsOf(finding::conflatingGroup));
-        QVERIFY(findingsOf({inPartition(1, u"a"_s)}, {}, {}).warnsOf(finding::groupMissing));
+        const RedrivePlan plan = replayOf({inPartition(1, u"a"_s)});
+        QCOMPARE(harmed(findingsOf(plan, {}, {conflating}), finding::conflatingGroup), Finding::Rows{0});
+        QCOMPARE(harmed(findingsOf(plan, {}, {}), finding::groupMissing), Finding::Rows{0});
+    }
+
+    void onlyARedriveLeavesOutRepeats()
+    {
+        const QByteArray event = R"({"eventId":"e-1"})";
+        RedrivePlan plan{.action = RedriveAction::Republish,
+                         .letters = {with(event, inPartition(1, u"a"_s)), with(event, inPartition(2, u"a"_s))}};
+        QCOMPARE(harmed(findingsOf(plan, {}, {}), finding::originalAndCopy), Finding::Rows{1});
+        plan.to = Destination{u"archive"_s, u"a"_s};
+        QCOMPARE(harmed(findingsOf(plan, {}, {}), finding::originalAndCopy), Finding::Rows{1});
+        QCOMPARE(harmed(findingsOf(plan, {}, {}), finding::newQueue), (Finding::Rows{0, 1}));
+        plan.removeOriginal = false;
+        QVERIFY(!findingsOf(plan, {}, {}).contains(finding::originalAndCopy));
+        plan = {.action = RedriveAction::Push, .letters = plan.letters};
+        QVERIFY(!findingsOf(plan, {}, {}).contains(finding::originalAndCopy));
+    }
+
+    void aNewerEventIsFoundBehindManyPages()
+    {
+        constexpr int others = 2400;
+        QueenWorld world(practice::Profile::Raft2);
+        world.bury(u"old"_s, order(0, "PAID"), {u"billing"_s});
+        world.bury(u"current"_s, order(1, "PAID"), {u"billing"_s});
+        QByteArrayList items;
+        for (int number = 0; number <= others; ++number)
+            items += R"({"queue":"refunds","partition":"p","payload":)"
+                + order(number == 0 ? 0 : number + 1, "CANCELLED") + '}';
+        HttpClient http;
+        QVERIFY(await(http.send({.verb = "POST",
+                                 .url = world.server.url().resolved(QUrl(u"/api/v1/push"_s)),
+                                 .headers = {{"Content-Type", "application/json"}},
+                                 .body = R"({"items":[)" + items.join(',') + "]}"})));
+        const RedrivePlan plan = replayOf(world.letters());
+        Operator who;
+        const PreflightReport report = who.preflight(plan, *world.client)->report();
+        const Finding::Rows rows = harmed(report.findings, finding::newerRecord);
+        QCOMPARE(rows.size(), 1U);
+        QCOMPARE(plan.letters[rows[0]].transactionId, u"old"_s);
+        QVERIFY(!report.findings.contains(finding::newerUnchecked));
+        QCOMPARE(report.sourceRead, others + 3);
+
+        Preflight cancelled(plan, who.origin, who.journal);
+        cancelled.setBroker(world.client.get());
+        connect(&cancelled, &Preflight::progressed, this, [&cancelled] {
+            if (cancelled.report().sourceRead > 0)
+                cancelled.cancel();
+        });
+        QCoro::waitFor(cancelled.runToEnd());
+        QCOMPARE(cancelled.state(), Preflight::State::Stopped);
+        QVERIFY(cancelled.report().sourceRead < others);
     }
 };
 

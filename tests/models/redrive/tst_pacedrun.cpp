@@ -302,10 +302,9 @@ private Q_SLOTS:
     {
         fill(50);
         m_plan.pace.retryFor = 4h;
+        m_plan.unverifiable = {u"orders"_s};
         failAfter(0);
         start();
-        QVERIFY(runsUntil(State::Paused));
-        m_runner->setUnverifiable({u"orders"_s});
         QVERIFY(runsUntil([this] { return m_runner->haltReason() == HaltReason::RetryUnsafe; }));
         QVERIFY(runsUntil(State::Paused));
         QVERIFY(!m_runner->retries().due());
