@@ -223,6 +223,7 @@ RedriveCounts RunKeeper::counts() const
     const qsizetype repeated = std::min(
         {leftOut(m_record.counts) - leftOut(m_before), sum - leftOut(all), m_before.overtaken, m_run->overtaken()});
     all.overtaken = sum - std::max<qsizetype>(repeated, 0);
+    all.set(RowState::Skipped, all.of(RowState::Skipped) + m_skipped);
     return all;
 }
 

@@ -59,6 +59,8 @@ public:
     //! For a run that nobody attends, when it is under way no more: writes down how it ended, or that something of it
     //! waits. The run's number is written and known from begin() on.
     QCoro::Task<Result<void>> settle();
+    //! Counts \a messages that a check has kept out of the run as skipped.
+    void addSkipped(qsizetype messages) { m_skipped += messages; }
     //! The run will not be started: leaves it to be resumed, whatever becomes of the runner.
     void leave();
     //! Messages are left, or the run was interrupted and some may turn out not to have been sent.
@@ -95,6 +97,7 @@ private:
     QPointer<Journal> m_journal;
     RunRecord m_record;
     RedriveCounts m_before;
+    qsizetype m_skipped = 0;
     Attended m_attended;
     QTimer m_pace;
     QMetaObject::Connection m_leaving;

@@ -152,10 +152,20 @@ void RedriveRunner::tolerateDuplicates()
     m_policy->tolerateDuplicates();
 }
 
+void RedriveRunner::narrowTo(PlannedLetters letters, QSet<QString> unverifiable)
+{
+    m_plan->letters = std::move(letters);
+    m_plan->unverifiable = std::move(unverifiable);
+    m_tally = std::make_unique<RunTally>(m_plan->letters.size());
+    m_pacer = std::make_shared<RunPacer>(*m_plan, m_journal, m_redriver.origin().broker);
+}
+
 void RedriveRunner::start()
 {
     if (m_state != State::Ready)
         return;
+    if (m_startGate)
+        return m_startGate();
     m_startsAt.reset();
     m_state = State::Running;
     m_tally->restartRate(m_clock->now());

@@ -70,6 +70,10 @@ public:
     [[nodiscard]] qint64 run() const { return m_run; }
     //! Before start(): the source of payloads that are not in memory.
     void setWhole(RedrivePlan::LetterFor whole) { m_plan->whole = std::move(whole); }
+    //! While \a gate is set, start() calls it instead of starting, and the run stays Ready.
+    void setStartGate(std::function<void()> gate) { m_startGate = std::move(gate); }
+    //! When Ready: keeps only \a letters of the plan, and sets RedrivePlan::unverifiable.
+    void narrowTo(PlannedLetters letters, QSet<QString> unverifiable);
     //! Duplicates that the broker reports no longer pause the run.
     void tolerateDuplicates();
     //! Waits for the broker and resolves what it can of the run's open entries.
@@ -186,6 +190,7 @@ private:
     std::optional<Error> m_haltError;
     std::optional<Error> m_linkError; //!< of the latest attempt that reached the network
     quint64 m_linkErrorNumber = 0; //!< attempts up to this one began before that error
+    std::function<void()> m_startGate;
     LinkRestorer m_restoreLink;
     Link m_link = Link::Up;
     bool m_isRestoring = false;

@@ -104,4 +104,6 @@ dlo_add_library(NAME session ROOT ${PROJECT_SOURCE_DIR}/models
         trashselection.h
         trashchoice.cpp
         trashchoice.h
+        startcheck.cpp
+        startcheck.h
     LINK dlo_letters dlo_redrive dlo_plan dlo_drafts dlo_dlq Qt6::Concurrent Qt6Keychain::Qt6Keychain)
