@@ -1,5 +1,7 @@
 dlo_add_library(NAME views_queuesettings ROOT ${PROJECT_SOURCE_DIR}
     SOURCES
+        answerssection.cpp
+        answerssection.h
         decoderssection.cpp
         decoderssection.h
         marksection.cpp

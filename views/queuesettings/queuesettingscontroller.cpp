@@ -9,6 +9,7 @@
 #include "views/common/windowactions.h"
 #include "views/connections/connectiontreepane.h"
 #include "views/letter/letterpane.h"
+#include "views/queuesettings/answerssection.h"
 #include "views/queuesettings/decoderssection.h"
 #include "views/queuesettings/marksection.h"
 #include "views/queuesettings/policysection.h"
@@ -131,6 +132,8 @@ void QueueSettingsController::openSettings(Session *session, const QString &queu
             sections.append(mark);
         }
         sections.append(new RetryTimeSection(queue, *session, m_workspace.profiles()));
+        if (auto *answers = AnswersSection::create(queue, *session, m_workspace.profiles()))
+            sections.append(answers);
     }
     if (session->policy().exists(Ability::SetPolicy))
         sections.append(new PolicySection(queue, *session));
