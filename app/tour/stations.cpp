@@ -400,8 +400,6 @@ QCoro::Task<bool> Stations::reviewAll()
     if (m_office.workspace().current()->info().capabilities.removal != RemovalReach::LiveMessage
         && !m_driver.check(warnings == 0, u"it has no warning"_s))
         co_return false;
-    for (; warnings > 0 && m_driver.shown("combinedWarnings"); --warnings)
-        co_await m_driver.clickButton("combinedWarnings");
     co_return co_await m_driver.confirm("combinedConfirm");
 }
 

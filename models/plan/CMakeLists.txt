@@ -13,6 +13,7 @@ dlo_add_library(NAME plan ROOT ${PROJECT_SOURCE_DIR}/models
         planreader.cpp planreader.h
         planscope.cpp planscope.h
         planwriter.cpp planwriter.h
+        reviewconsent.cpp reviewconsent.h
         runkeeper.cpp runkeeper.h
         runlauncher.cpp runlauncher.h
         savedplan.cpp savedplan.h

@@ -153,6 +153,17 @@ Result<void> Session::rememberReadConsent()
     });
 }
 
+Result<void> Session::addAnswers(const QueueAnswers &given)
+{
+    QueueAnswers all = QueueAnswers::of(m_profile.options);
+    for (const QueueAnswers::Answer &answer : given.all())
+        all.add(answer);
+    all.writeTo(m_profile.options);
+    if (!m_writeOption || given.all().empty())
+        return {};
+    return m_writeOption(queueAnswersOption, m_profile.options.value(queueAnswersOption));
+}
+
 void Session::select(const LetterQuery &query)
 {
     if (hasReadConsent())

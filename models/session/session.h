@@ -68,6 +68,7 @@ public:
     using OptionWriter = std::function<Result<void>(const QString &key, const QString &value)>;
     void setOptionWriter(OptionWriter writer) { m_writeOption = std::move(writer); }
     [[nodiscard]] Result<void> rememberReadConsent(); //!< saves readConsentOption with the connection
+    [[nodiscard]] Result<void> addAnswers(const QueueAnswers &given); //!< saves them with the connection
     //! Saves \a mapping with the connection, and reads the list again with it. Refused during an action.
     [[nodiscard]] Result<void> setFailureMapping(const QString &mapping);
     //! Takes the DLQ marks and added queues of \a options, without reconnecting or locking.

@@ -115,7 +115,8 @@ Session *Workspace::sessionFor(const ConnectionProfile &profile)
     connect(opened, &Session::stateChanged, this, [this, opened] { bind(opened); });
     opened->setSavedConnections(m_profiles);
     opened->setOptionWriter([this, id = profile.id](const QString &key, const QString &value) {
-        return (key == readConsentOption ? Result<void>() : refuseWhileBusy(id)).and_then([&] {
+        const bool affectsNoRun = key == readConsentOption || key == queueAnswersOption;
+        return (affectsNoRun ? Result<void>() : refuseWhileBusy(id)).and_then([&] {
             return m_profiles.changeOptions(id, [&](auto &options) { options.insert(key, value); });
         });
     });

@@ -112,9 +112,6 @@ class FindTest(DesktopCase):
         app.click("Redrive 178…", "push button")  # 4
         review = app.dialog("Redrive search results")
         app.find(re.compile("^178 of 178 ready"), "label", review)
-        # The consumers only poll, so the review may warn that none is active.
-        if app.look("Show warnings", "push button", review):
-            app.click("Show warnings", "push button", review)
         time.sleep(READING_TIME)  # the dialog ignores an earlier click
         app.click("Redrive 178 messages", "push button", review)  # 5
         app.wait_until_closed(review)

@@ -3,7 +3,6 @@
 
 #pragma once
 
-#include "redrive/preflight/preflight.h"
 #include "views/send/preflightpanel.h"
 
 #include <QTest>
@@ -14,7 +13,7 @@ namespace dlo::test {
 inline void waitForPreflights(const QWidget *window)
 {
     const auto isChecking = [](const PreflightPanel *panel) {
-        return std::ranges::contains(panel->findChildren<Preflight *>(), Preflight::State::Running, &Preflight::state);
+        return panel->planCheck() && panel->planCheck()->state() == PlanCheck::State::Running;
     };
     const auto isDone = [&] { return std::ranges::none_of(window->findChildren<PreflightPanel *>(), isChecking); };
     QVERIFY(isDone() || QTest::qWaitFor(isDone, 60'000));

@@ -199,7 +199,6 @@ void SendController::record(const LetterKey &key, const QByteArray &payload,
     m_notice.dismiss();
     if (!payload.isNull()) {
         auto &sent = m_sent[{m_current.connection(), key}];
-        // "Send again" repeats an earlier request without the republish dialog, and keeps that request's edit.
         if (m_confirming && m_confirming->letter.key() == key && m_confirming->payload.edited == payload)
             sent.edit = std::exchange(m_confirming, std::nullopt);
         else if (sent.payload != payload || sent.headers != headers)

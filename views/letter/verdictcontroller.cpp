@@ -66,15 +66,12 @@ VerdictController::VerdictController(const CurrentLetter &current, const LetterA
     , m_actions(actions)
     , m_flow(flow)
     , m_banner(banner)
-    , m_sendAgain(new QAction(tr("&Send again…"), &banner))
     , m_showLetter(new QAction(tr("Sho&w message"), &banner))
     , m_undo(new QAction(&banner))
 {
-    m_sendAgain->setObjectName("actionSendAgain"_L1);
     m_showLetter->setObjectName("actionShowThatLetter"_L1);
     m_undo->setObjectName("actionUndoDelete"_L1);
     setUpDelay(m_later, std::chrono::milliseconds(100), this, &VerdictController::readVerification);
-    connect(m_sendAgain, &QAction::triggered, this, [this] { m_flow.askToSendAgain(m_subject); });
     connect(m_showLetter, &QAction::triggered, this, [this] { Q_EMIT letterRequested(LetterKey(m_subject)); });
     connect(m_undo, &QAction::triggered, this, [this] { Q_EMIT undoRequested(LetterKey(m_subject)); });
     connect(&flow, &RedriveController::begun, this, [this] {
@@ -184,8 +181,6 @@ QCoro::Task<> VerdictController::readVerification()
 
 QAction *VerdictController::actionFor(const Verdict &verdict, Subject subject) const
 {
-    if (verdict.code == VerdictCode::SentBefore && m_flow.canSendAgain(verdict.letter))
-        return m_sendAgain;
     if (verdict.outcome == Outcome::Unknown || verdict.outcome == Outcome::SentNotRemoved)
         return subject == Subject::Current ? m_actions.resolve() : m_actions.unfinished();
     auto *session = m_current.session();

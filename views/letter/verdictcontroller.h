@@ -63,7 +63,6 @@ private:
     const LetterActions &m_actions;
     RedriveController &m_flow;
     VerdictBanner &m_banner;
-    QAction *m_sendAgain;
     QAction *m_showLetter;
     QAction *m_undo;
     std::optional<std::pair<Verdict, Subject>> m_named; //!< the banner's content, while it shows a payload value

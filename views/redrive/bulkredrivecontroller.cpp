@@ -3,11 +3,11 @@
 
 #include "views/redrive/bulkredrivecontroller.h"
 
-#include "plan/checkedplan.h"
 #include "plan/methodchoice.h"
 #include "plan/savedplan.h"
 #include "redrive/preflight/plancheck.h"
 #include "session/session.h"
+#include "session/startcheck.h"
 #include "views/redrive/movedialog.h"
 #include "views/review/planreview.h"
 #include "views/redrive/runpane.h"
@@ -18,7 +18,6 @@
 #include "views/redrive/progresslist.h"
 #include "views/redrive/movepane.h"
 #include "repeats/redrivesummary.h"
-#include "redrive/preflight/preflight.h"
 #include "views/review/rememberform.h"
 
 #include <QWidget>
@@ -30,6 +29,16 @@ using namespace Qt::StringLiterals;
 namespace dlo {
 
 namespace {
+
+void checkAtStart(RunLauncher &launcher, Session &session, RunPane *pane)
+{
+    QObject::connect(new StartCheck(launcher.runner(), session), &StartCheck::ended, pane,
+                     [&launcher, pane](const PlanCheck &check) {
+                         pane->showCheck(check);
+                         if (check.state() == PlanCheck::State::Finished)
+                             launcher.keeper().addSkipped(check.leftOutCount());
+                     });
+}
 
 RunLauncher::MakeRunner runnerMaker(Session &session)
 {
@@ -179,6 +188,10 @@ RedriveRunner *BulkRedriveController::beginOn(Session &session, const SavedPlan 
 {
     auto *launcher = RunLauncher::create(plan, runnerMaker(session), m_journal, RunKeeper::Attended::Yes);
     auto *pane = openRun(session, &launcher->runner(), plan);
+    launcher->keeper().addSkipped(plan.skipped);
+    pane->addLeftOut(plan.skipped);
+    if (at)
+        checkAtStart(*launcher, session, pane);
     follow(pane, launcher->launch(at), plan, std::move(record));
     return &launcher->runner();
 }
@@ -189,25 +202,13 @@ void BulkRedriveController::resume(const RunKeeper::Rest &rest)
         m_journal.leaveRun(rest.run.id);
         return showProgress(); // that one first
     }
-    PlanCheck *check = m_session->runs().makeCheck(rest.plan.redrivePlan(), this);
-    check->setMode(Preflight::Mode::Preview);
-    check->runToEnd().then([this, check = QPointer(check), session = QPointer(m_session), rest] {
-        if (!check)
-            return;
-        check->deleteLater();
-        if (!session || check->state() != PlanCheck::State::Finished) {
-            m_journal.leaveRun(rest.run.id);
-            return;
-        }
-        const RunKeeper::Rest checked = restAfter(*check, rest);
-        auto *launcher = RunLauncher::create(checked, runnerMaker(*session), m_journal, RunKeeper::Attended::Yes);
-        auto *pane = openRun(*session, &launcher->runner(), checked.plan);
-        pane->setEarlier(checked.before);
-        connect(&launcher->runner(), &RedriveRunner::progressed, pane,
-                [pane, launcher] { pane->setEarlier(launcher->keeper().before()); });
-        pane->showWarnings(check->report().findings);
-        follow(pane, launcher->launch(rest.plan.head.startsAt), std::nullopt);
-    });
+    auto *launcher = RunLauncher::create(rest, runnerMaker(*m_session), m_journal, RunKeeper::Attended::Yes);
+    auto *pane = openRun(*m_session, &launcher->runner(), rest.plan);
+    pane->setEarlier(rest.before);
+    connect(&launcher->runner(), &RedriveRunner::progressed, pane,
+            [pane, launcher] { pane->setEarlier(launcher->keeper().before()); });
+    checkAtStart(*launcher, *m_session, pane);
+    follow(pane, launcher->launch(rest.plan.head.startsAt), std::nullopt);
 }
 
 RunPane *BulkRedriveController::openRun(Session &session, RedriveRunner *run, const SavedPlan &plan)

@@ -92,6 +92,8 @@ void CombinedRedriveController::start(const std::vector<ConnectionReview *> &rev
         const PlanReview &review = *each->review();
         steps->second.push_back({review.confirmedPlan(), review.startsAt(), review.recorder()});
     }
+    for (const ConnectionReview *each : reviews)
+        each->review()->saveAnswers();
     for (auto &[session, steps] : bySession) {
         auto *sequence = new RunSequence(*session, m_redrives, std::move(steps));
         connect(sequence, &RunSequence::ended, this,

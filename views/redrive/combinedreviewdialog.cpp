@@ -39,13 +39,6 @@ ConnectionReview::Status CombinedReviewDialog::Row::currentStatus() const
     return connection->status();
 }
 
-bool CombinedReviewDialog::Row::hasUnseenWarnings() const
-{
-    return std::ranges::any_of(status.warnings, [this](const QString &text) {
-        return !seenWarnings.contains(text) && !status.acceptedWarnings.contains(text);
-    });
-}
-
 CombinedReviewDialog::CombinedReviewDialog(const std::vector<ConnectionReview *> &reviews, const QString &title,
                                            QWidget *parent)
     : ConfirmationDialog(parent)
@@ -55,7 +48,6 @@ CombinedReviewDialog::CombinedReviewDialog(const std::vector<ConnectionReview *>
     , m_reason(wrappedLabel("combinedReason"_L1, m_pages))
     , m_counts(elidedLabel("combinedCounts"_L1, this))
     , m_whyNot(elidedLabel("combinedWhyNot"_L1, this))
-    , m_warnings(plainButton("combinedWarnings"_L1, tr("Show warnings"), this))
     , m_unlock(plainButton("combinedUnlock"_L1, {}, this))
     , m_confirm(new QPushButton(this))
 {
@@ -67,17 +59,11 @@ CombinedReviewDialog::CombinedReviewDialog(const std::vector<ConnectionReview *>
     select(m_rows.front());
     connect(m_list->selectionModel(), &QItemSelectionModel::currentChanged, this, [this](const QModelIndex &index) {
         m_selected = size_t(std::max(0, index.row()));
-        m_maySelectWarnings = false;
         refresh();
     });
     connect(m_model, &QStandardItemModel::itemChanged, this, &CombinedReviewDialog::refresh);
-    connect(m_warnings, &QPushButton::clicked, this, [this] {
-        m_list->setFocus(); // the button may disappear, and its focus must not pass to the confirming one
-        if (const Row *row = findRow(&Row::hasUnseenWarnings))
-            select(*row);
-    });
     connect(m_unlock, &QPushButton::clicked, this, [this] {
-        m_list->setFocus();
+        m_list->setFocus(); // the button may disappear, and its focus must not pass to the confirming one
         if (const Row *row = findRow(&Row::isLocked); row && row->connection->session()) {
             select(*row);
             (new UnlockDialog(row->connection->session(), this))->open();
@@ -118,7 +104,6 @@ void CombinedReviewDialog::buildLayout()
     m_whyNot->setAlignment(Qt::AlignTrailing | Qt::AlignVCenter);
     footer->addWidget(m_counts, 1);
     footer->addWidget(m_whyNot, 1);
-    footer->addWidget(m_warnings);
     footer->addWidget(m_unlock);
     footer->addWidget(buttonRow(u"combined"_s, m_confirm, true));
     QVBoxLayout *column = innerColumn(this, 0);
@@ -206,12 +191,6 @@ void CombinedReviewDialog::refresh()
         row.status = row.currentStatus();
         showRow(row);
     }
-    if (m_maySelectWarnings && !findRow(&Row::isChecking)) {
-        m_maySelectWarnings = false;
-        const Row *warned = findRow(&Row::hasUnseenWarnings);
-        if (warned && m_rows[m_selected].status.warnings.isEmpty() && !m_pages->isAncestorOf(focusWidget()))
-            select(*warned);
-    }
     showPage();
     showFooter();
 }
@@ -227,8 +206,8 @@ void CombinedReviewDialog::showRow(const Row &row)
     auto tone = row.isChecking() || row.item->checkState() != Qt::Checked ? pill::Tone::Neutral : pill::Tone::Warning;
     if (status.state == ConnectionReview::State::Ready) {
         QStringList parts;
-        if (!status.warnings.isEmpty())
-            parts += tr("%Ln warning(s)", nullptr, int(status.warnings.size()));
+        if (status.warnings > 0)
+            parts += tr("%Ln warning(s)", nullptr, int(status.warnings));
         if (status.ready < all)
             parts += tr("%1 left out").arg(plantexts::number(all - status.ready));
         tone = parts.isEmpty() ? pill::Tone::Healthy : pill::Tone::Warning;
@@ -249,18 +228,12 @@ void CombinedReviewDialog::showRow(const Row &row)
 
 void CombinedReviewDialog::showPage()
 {
-    Row &row = m_rows[m_selected];
+    const Row &row = m_rows[m_selected];
     m_reason->setText(row.status.reason);
     if (const PlanReview *review = row.connection->review())
         m_pages->setCurrentWidget(review->dialog());
     else
         m_pages->setCurrentWidget(m_reason);
-    for (Row &other : m_rows) {
-        if (other.connection->found().connection != row.connection->found().connection)
-            continue;
-        other.seenWarnings += row.status.warnings; // the same words about one connection are read once
-        other.seenWarnings.removeDuplicates();
-    }
 }
 
 void CombinedReviewDialog::showFooter()
@@ -282,9 +255,7 @@ void CombinedReviewDialog::showFooter()
         counts += tr("%1 left out").arg(plantexts::number(leftOut));
     m_counts->setText(counts.join(u" · "_s));
 
-    const Row *warned = checking > 0 ? nullptr : findRow(&Row::hasUnseenWarnings);
-    m_warnings->setVisible(warned != nullptr);
-    m_whyNot->setText(warned ? tr("Read the warnings for %1 first.").arg(warned->item->text()) : QString());
+    m_whyNot->setText({});
     const Row *locked = findRow(&Row::isLocked);
     m_unlock->setVisible(locked != nullptr);
     if (locked) {
@@ -305,7 +276,7 @@ void CombinedReviewDialog::showFooter()
     else
         m_confirm->setText((deletes ? tr("Redrive %1 and delete %2") : tr("Redrive %1 and discard %2"))
                                .arg(plantexts::number(redriven + checking), plantexts::number(discarded)));
-    m_confirm->setEnabled(ready > 0 && checking == 0 && !warned);
+    m_confirm->setEnabled(ready > 0 && checking == 0);
 }
 
 //! A lock can expire without a signal, as when the computer sleeps.

@@ -17,8 +17,8 @@ class PlainLabel;
 
 /*! One confirmation for several reviews: a row for each, and the review of the selected one beside
     them. One that cannot start is left out. The dialog can be confirmed once the dry runs of the others have
-    ended and each of their warnings has been on the screen. Object names: combinedDialog, combinedConnections,
-    combinedReason, combinedCounts, combinedWhyNot, combinedWarnings, combinedUnlock, combinedConfirm, combinedCancel.
+    ended. Object names: combinedDialog, combinedConnections,
+    combinedReason, combinedCounts, combinedWhyNot, combinedUnlock, combinedConfirm, combinedCancel.
  */
 class CombinedReviewDialog final : public ConfirmationDialog
 {
@@ -35,12 +35,10 @@ private:
         ConnectionReview *connection = nullptr;
         QStandardItem *item = nullptr;
         ConnectionReview::Status status = {}; //!< as shown
-        QStringList seenWarnings = {};
 
         [[nodiscard]] ConnectionReview::Status currentStatus() const;
         [[nodiscard]] bool isChecking() const { return status.state == ConnectionReview::State::Checking; }
         [[nodiscard]] bool isLocked() const { return status.state == ConnectionReview::State::Locked; }
-        [[nodiscard]] bool hasUnseenWarnings() const;
     };
 
     void buildLayout();
@@ -58,7 +56,6 @@ private:
 
     std::vector<Row> m_rows;
     size_t m_selected = 0;
-    bool m_maySelectWarnings = true; //!< until the first dry runs have ended, or the user has selected a row
     bool m_isRefreshing = false;
     QStandardItemModel *m_model;
     QListView *m_list;
@@ -66,7 +63,6 @@ private:
     PlainLabel *m_reason;
     PlainLabel *m_counts;
     PlainLabel *m_whyNot;
-    QPushButton *m_warnings;
     QPushButton *m_unlock;
     QPushButton *m_confirm;
 };

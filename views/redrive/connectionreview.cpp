@@ -148,14 +148,11 @@ ConnectionReview::Status ConnectionReview::status() const
     const PreflightReport *report = m_review->dialog()->preflight().report();
     if (const QString text = m_review->whyNot(); !text.isEmpty() || !report)
         return {State::LeftOut, text};
-    Status status{
-        .state = State::Ready, .ready = report->ready(), .removes = m_review->action() == RedriveAction::Remove};
-    for (const Finding &finding : report->findings) {
-        if (!finding.hasRemedy())
-            continue;
-        status.warnings += finding.text();
-    }
-    return status;
+    return {.state = State::Ready,
+            .ready = report->ready(),
+            .removes = m_review->action() == RedriveAction::Remove,
+            .warnings
+            = report->findings.warnings() - std::ssize(m_review->dialog()->preflight().planCheck()->leftOut())};
 }
 
 } // namespace dlo

@@ -39,8 +39,7 @@ public:
         QString reason = {}; //!< for Locked and LeftOut
         qsizetype ready = 0; //!< messages that the run would process
         bool removes = false; //!< they are discarded instead of redriven
-        QStringList warnings = {};
-        QStringList acceptedWarnings = {}; //!< those among them that the user accepted with the decision
+        qsizetype warnings = 0; //!< about the messages that go
 
         bool operator==(const Status &) const = default;
     };

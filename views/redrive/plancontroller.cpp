@@ -182,7 +182,7 @@ void PlanController::savePlan(PlanReview *question)
 {
     if (!question->session())
         return;
-    auto *dialog = new SavePlanDialog(question->plan(), folder(), question->dialog(),
+    auto *dialog = new SavePlanDialog(question->planToSave(), folder(), question->dialog(),
                                       MessageDecoder::of(question->session()->client()));
     connect(dialog, &SavePlanDialog::saved, this,
             [this](const QString &file) { m_folder = QFileInfo(file).absolutePath(); });

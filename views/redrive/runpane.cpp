@@ -5,6 +5,7 @@
 
 #include "journal/journal.h"
 #include "redrive/pacing/runpacer.h"
+#include "redrive/preflight/plancheck.h"
 #include "repeats/redrivesummary.h"
 #include "views/common/banner.h"
 #include "views/common/dialogparts.h"
@@ -143,6 +144,7 @@ RunStatus RunPane::finalStatus() const
     RedriveCounts &counts = summary.run.counts;
     for (int state = 0; state < int(RowState::Repeated); ++state)
         counts.set(RowState(state), counts.of(RowState(state)) + m_earlier.of(RowState(state)));
+    counts.set(RowState::Skipped, counts.of(RowState::Skipped) + m_leftOut);
     summary.unresolved = counts.of(RowState::Unknown) + counts.of(RowState::SentNotRemoved);
     return runstatus::of(summary, now);
 }
@@ -171,16 +173,24 @@ void RunPane::say(const sentences::Message &message)
     Q_EMIT progressed();
 }
 
-void RunPane::showWarnings(const Findings &findings)
+void RunPane::showCheck(const PlanCheck &check)
 {
+    if (check.state() != PlanCheck::State::Finished)
+        return m_warnings->show(Banner::Kind::Warning,
+                                {sentences::ofStoppedCheck(check.preflight()), tr("The run tries again in a minute.")});
     QStringList texts;
-    for (const Finding &finding : findings) {
-        if (finding.hasRemedy())
-            texts.append(visible(finding.text()));
-    }
-    if (!texts.isEmpty())
-        m_warnings->show(Banner::Kind::Warning,
-                         {texts.join(u' '), tr("To avoid this, stop the run and review the rest.")});
+    for (const Finding &harm : check.leftOut())
+        texts.append(visible(harm.text()));
+    addLeftOut(check.leftOutCount(), texts.join(u' '));
+}
+
+void RunPane::addLeftOut(qsizetype messages, const QString &why)
+{
+    m_leftOut += messages;
+    if (m_leftOut > 0)
+        m_warnings->show(Banner::Kind::Warning, {tr("%Ln message(s) were left out.", nullptr, int(m_leftOut)), why});
+    else
+        m_warnings->dismiss();
 }
 
 void RunPane::stop()
@@ -272,7 +282,7 @@ void RunPane::showEnding()
     }
     const bool isWell = m_run->counts().of(RowState::Done) == m_run->counts().matched() && m_died == 0
         && m_run->overtaken() + m_earlier.overtaken == 0 && !m_run->finishedWithinCanary()
-        && m_earlier.of(RowState::Done) == m_earlier.matched();
+        && m_earlier.of(RowState::Done) == m_earlier.matched() && m_leftOut == 0;
     const bool deletes = m_run->plan().action == RedriveAction::Remove;
     const bool hasHeld = m_verdict && m_verdict->state() == Verification::State::Held;
     const auto good = deletes || hasHeld ? Banner::Kind::Success : Banner::Kind::Info;

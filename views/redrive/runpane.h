@@ -3,7 +3,6 @@
 
 #pragma once
 
-#include "brokers/finding.h"
 #include "redrive/redriverunner.h"
 #include "views/text/sentences.h"
 #include "views/redrive/progresspane.h"
@@ -20,6 +19,7 @@ namespace dlo {
 class Banner;
 class Journal;
 class PlainLabel;
+class PlanCheck;
 
 //! The progress, controls and result of a run in this window. objectName "runPane".
 class RunPane final : public ProgressPane
@@ -35,7 +35,8 @@ public:
     void toggle() override;
     void stop() override;
     void say(const sentences::Message &message); //!< why it did not begin
-    void showWarnings(const Findings &findings); //!< of the check before a resume
+    void showCheck(const PlanCheck &check); //!< of a StartCheck
+    void addLeftOut(qsizetype messages, const QString &why = {}); //!< they are none of the run's rows
     //! Of a run that is gone on with: what had ended before, and is none of its rows.
     void setEarlier(const RedriveCounts &counts);
     [[nodiscard]] bool isResumed() const { return m_earlier.matched() > 0; }
@@ -70,6 +71,7 @@ private:
     QPointer<Journal> m_journal;
     QTimer m_later; //!< the journal changes often while a run goes on
     RedriveCounts m_earlier;
+    qsizetype m_leftOut = 0;
     qsizetype m_died = 0;
     std::optional<Verification> m_verdict;
     QTimer m_clock; //!< the time that is left changes also while nothing ends

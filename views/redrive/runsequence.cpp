@@ -32,6 +32,7 @@ void RunSequence::startNext()
     while (m_redrives && !m_steps.empty()) {
         const Step step = std::move(m_steps.front());
         m_steps.pop_front();
+        m_totals.notDone += step.plan.skipped;
         m_run = m_redrives->beginOn(m_session, step.plan, step.at, step.record);
         if (step.at)
             continue;

@@ -13,7 +13,6 @@ dlo_add_library(NAME views_review ROOT ${PROJECT_SOURCE_DIR}
         routeform.cpp routeform.h
         samplepreview.cpp samplepreview.h
         samplesview.cpp samplesview.h
-        sentbeforeform.cpp sentbeforeform.h
         startform.cpp startform.h
         stepform.cpp stepform.h
         steplist.cpp steplist.h

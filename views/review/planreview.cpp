@@ -8,8 +8,8 @@
 #include "core/workerresult.h"
 #include "letters/manyletters.h"
 #include "letters/names/namecache.h"
+#include "plan/checkedplan.h"
 #include "redrive/changerefusal.h"
-#include "brokers/redrivesearch.h"
 #include "session/session.h"
 #include "views/common/colours.h"
 #include "views/common/dialogparts.h"
@@ -20,7 +20,6 @@
 #include "views/review/routeform.h"
 #include "views/review/samplesview.h"
 #include "views/review/rememberform.h"
-#include "views/review/sentbeforeform.h"
 #include "views/review/steplist.h"
 #include "views/send/causenotesview.h"
 #include "views/send/dryrunview.h"
@@ -62,6 +61,12 @@ PlanDraft reopenedDraft(const Session &session, const SavedPlan &plan)
 {
     return PlanDraft::reopened(planConnectionOf(session), session.client(), plan,
                                session.isBrokerOf(plan.head.broker, plan.head.account));
+}
+
+//! As if nothing were left out, which is what the user judges a harm by. Null until the check has finished.
+const PreflightReport *wholeReport(const PreflightPanel &panel)
+{
+    return panel.report() ? &panel.planCheck()->whole().report() : nullptr;
 }
 
 } // namespace
@@ -165,9 +170,7 @@ void PlanReview::buildRun(bool offersOtherAction)
     m_save->setToolTip(tr("Save the messages and the action to a file"));
     if (action() != RedriveAction::Remove && isMany)
         m_samples->setFocus();
-    m_preflight->effects().offerSkipping();
 
-    connect(&m_preflight->effects(), &EffectsView::skipRequested, this, &PlanReview::leaveOut);
     connect(&m_preflight->effects(), &EffectsView::unpacedRequested, m_advanced, &AdvancedForm::turnOffPacing);
     connect(m_save, &QPushButton::clicked, this, &PlanReview::saveRequested);
     connect(m_move, &QPushButton::clicked, this, [this] {
@@ -204,12 +207,6 @@ void PlanReview::addChoices()
         fields.addWidget(m_onlyFirst);
         connect(m_onlyFirst, &QCheckBox::toggled, this, [this] { showLetters(false); });
     }
-    fields.addWidget(m_sentBefore = new SentBeforeForm(m_session->journal(), m_dialog));
-    m_sentBefore->setWanted(choices.overrides.sendsAgain());
-    connect(m_sentBefore, &SentBeforeForm::wantedChanged, this, [this] {
-        if (!isSingle() || m_hasForeignCopy)
-            recheck();
-    });
     if (isSingle()) {
         fields.addWidget(m_envelope = checkBox("sendEnvelope"_L1, tr("Send the encrypted &envelope as is"), m_dialog));
         m_envelope->setVisible(m_draft.pushes() && m_draft.message()->isEnvelope);
@@ -242,6 +239,7 @@ void PlanReview::start()
         showLine(m_dialog->addLine("deleteWayBack"_L1), drafttexts::wayBack(m_draft));
     connect(&m_dialog->reason(), &QLineEdit::textChanged, this, &PlanReview::updateButtons);
     connect(m_preflight, &PreflightPanel::changed, this, &PlanReview::showDryRun);
+    connect(m_dialog, &ReviewDialog::confirmed, this, &PlanReview::saveAnswers);
     connect(&m_session->names(), &NameCache::changed, this, &PlanReview::showSubject);
     connect(m_session, &Session::permissionsChanged, this, [this] {
         m_draft.setConnection(planConnectionOf(*m_session));
@@ -266,7 +264,7 @@ PlanDraft PlanReview::draft() const
 {
     PlanChoices choices = m_draft.choices();
     choices.reason = m_dialog->reason().text().trimmed();
-    choices.overrides = m_preflight->overrides();
+    choices.overrides = m_preflight->consent().shownOverrides();
     if (m_advanced) {
         if (action() == RedriveAction::Republish)
             choices.keepsOriginals = m_keep->isChecked();
@@ -274,8 +272,6 @@ PlanDraft PlanReview::draft() const
             choices.to = m_advanced->destination().destination();
         choices.sendsAllCopies = m_onlyFirst && !m_onlyFirst->isChecked();
         choices.sendsEnvelope = m_envelope && m_envelope->isChecked();
-        if (m_sentBefore->isWanted())
-            choices.overrides.add(Overrides::sendingAgain());
         choices.copy = m_preflight->withChoices({.route = m_advanced->destination().route().choice()});
         choices.copy.restores = m_draft.choices().copy.restores;
         choices.pace = m_advanced->pace();
@@ -368,10 +364,10 @@ void PlanReview::showSubject()
     const QString name = scope && letters.size() == 1
         ? visible(m_session->names().nameOf(letters.front()).label().left(100))
         : QString();
-    const PreflightReport *report = isSingle() ? m_preflight->report() : nullptr;
+    const PreflightReport *report = isSingle() ? wholeReport(*m_preflight) : nullptr;
     QStringList facts{name, drafttexts::size(m_draft, report && report->prepared ? &*report->prepared : nullptr)};
     facts.removeAll(QString());
-    m_dialog->setWindowTitle(drafttexts::title(m_draft));
+    m_dialog->setWindowTitle(drafttexts::title(m_draft, std::ssize(letters) - m_preflight->leftOutCount()));
     m_dialog->setSubject(std::ssize(letters), scope ? scope->totals.queues.keys() : QStringList(),
                          m_draft.can().settlementOf(m_draft.selected().letters.anyKey()), facts.join(u" · "_s));
     if (isSingle() && action() == RedriveAction::Remove)
@@ -407,8 +403,7 @@ void PlanReview::showLetters(bool scopeChanged)
         if (m_samples)
             m_samples->setLetters(letters);
         m_dialog->causes().setMessages(letters);
-        if (action() != RedriveAction::Remove)
-            m_sentBefore->setLetters(m_session->broker(), letters);
+        m_unsampled.clear();
         m_preflight->forgetReadings();
     } else if (m_samples) {
         m_samples->showChosen();
@@ -427,9 +422,6 @@ void PlanReview::recheck()
     if (isSingle()) {
         auto single = RedrivePlan::of(current.request());
         single.account = m_session->info().identity.toString();
-        // A refused message can be sent again from its result, and the effects shown here must hold for that too.
-        if (!m_hasForeignCopy && action() != RedriveAction::Remove)
-            single.overrides.allowed += Overrides::sentBefore;
         if (m_advanced && m_session->policy().partitionKind() == PartitionKind::FifoGroup)
             m_advanced->setHasFifoGroups(!isStandardQueue(m_session->queues(), to.queue));
         m_preflight->check(std::move(single));
@@ -445,7 +437,7 @@ void PlanReview::showFidelity()
 {
     if (!m_draft.scope() || !m_session || !m_advanced)
         return;
-    const PreflightReport *report = m_preflight->report();
+    const PreflightReport *report = wholeReport(*m_preflight);
     if (isSingle())
         return m_dialog->showFidelity(
             fidelityOf(m_draft.message()->shown, m_diff->question().with(report), m_draft.can()));
@@ -465,8 +457,9 @@ void PlanReview::showFidelity()
 
 void PlanReview::showDryRun()
 {
-    const PreflightReport *report = m_preflight->report();
+    const PreflightReport *report = wholeReport(*m_preflight);
     if (report && m_samples) {
+        showSamples(*m_preflight->planCheck());
         m_samples->setRecovered(m_preflight->recovered());
         offerToMarkPassed();
         if (std::ranges::any_of(report->refusals.keys(), [](const LetterRefusal &refusal) {
@@ -474,28 +467,30 @@ void PlanReview::showDryRun()
             }))
             m_steps->askForZone();
         m_samples->setKeepsRetryState(m_preflight->keepsRetryState());
-        m_sentBefore->setRefused(report->refusals.value({VerdictCode::SentBefore}));
-    } else if (report && m_diff) {
-        if (report->prepared) {
-            m_advanced->destination().setNewId(report->prepared->item.transactionId);
-            m_diff->showPrepared(*report->prepared);
-            showSubject();
-        }
-        if (report->findings.contains(finding::alreadyRedriven) && !std::exchange(m_hasForeignCopy, true)) {
-            m_sentBefore->setRefused(1);
-            QMetaObject::invokeMethod(this, &PlanReview::recheck, Qt::QueuedConnection);
-        }
+    } else if (report && m_diff && report->prepared) {
+        m_advanced->destination().setNewId(report->prepared->item.transactionId);
+        m_diff->showPrepared(*report->prepared);
     }
-    if (report)
+    if (report) {
+        showSubject();
         showFidelity();
+    }
     updateButtons();
+}
+
+void PlanReview::showSamples(const PlanCheck &check)
+{
+    const bool hasBoth = check.leftOutCount() > 0 && !check.letters().empty();
+    const std::vector<Finding> unsampled = hasBoth ? check.leftOut() : std::vector<Finding>();
+    if (std::exchange(m_unsampled, unsampled) != unsampled)
+        m_samples->setLetters(hasBoth ? check.letters() : check.plan().letters);
 }
 
 void PlanReview::offerToMarkPassed()
 {
     QMenu *menu = m_markPassed->menu();
     menu->clear();
-    for (const ConsumerGroup &group : m_preflight->report()->passedBy)
+    for (const ConsumerGroup &group : wholeReport(*m_preflight)->passedBy)
         menu->addAction(tr("%Ln passed by “%1”…", nullptr, int(group.deadLetters.value_or(0)))
                             .arg(visible(group.name).replace(u'&', u"&&"_s)),
                         this, [this, group] { markPassed(group); });
@@ -520,22 +515,6 @@ void PlanReview::markPassed(const ConsumerGroup &group)
     });
 }
 
-//! The rest gets a review of its own, with the same settings.
-void PlanReview::leaveOut(const QSet<quint32> &rows)
-{
-    if (!m_preflight->report()) // they are rows of the plan that was checked
-        return;
-    onWorker([all = draft().letters(), rows] {
-        return all.without(rows);
-    }).then(this, [this](const PlannedLetters &letters) {
-        SavedPlan rest = plan();
-        rest.letters = letters;
-        rest.head.statesPace = true;
-        m_dialog->reject();
-        Q_EMIT replacementRequested(rest);
-    });
-}
-
 void PlanReview::setEdited(const LetterKey &letter)
 {
     m_samples->setEdited(letter);
@@ -551,7 +530,7 @@ void PlanReview::updateButtons()
     m_dialog->setConfirmation(drafttexts::confirm(current, unrefused()), whyNot());
     if (m_advanced) {
         const auto to = current.destination();
-        const PreflightReport *report = m_preflight->report();
+        const PreflightReport *report = wholeReport(*m_preflight);
         const bool isRefused = report && to
             && (!report->newQueues.isEmpty() || report->refusals.contains({VerdictCode::InvalidDestination})
                 || report->refusals.contains({VerdictCode::DestinationIsDlq}));
@@ -563,7 +542,7 @@ void PlanReview::updateButtons()
     if (!isSingle()) {
         m_dialog->setCanSwitch(!m_advanced->hasChanges() && m_steps->isEmpty()
                                && current.keepsOriginals() == m_draft.keepsOriginals());
-        m_save->setEnabled(isComplete()); // also while nothing may be sent
+        m_save->setEnabled(isComplete() && !isChecking()); // also while nothing may be sent
     }
     Q_EMIT changed();
 }
@@ -581,7 +560,7 @@ void PlanReview::setObstacle(const QString &text)
 
 bool PlanReview::isChecking() const
 {
-    const Preflight *check = m_preflight->preflight();
+    const PlanCheck *check = m_preflight->planCheck();
     return m_draft.needsScope() || (m_remember && m_remember->isChecking()) || (!m_hasChange && m_changeError.isEmpty())
         || (check && check->state() == Preflight::State::Running);
 }
@@ -589,7 +568,7 @@ bool PlanReview::isChecking() const
 qsizetype PlanReview::unrefused() const
 {
     const PreflightReport *report = m_preflight->report();
-    return std::ssize(draft().letters())
+    return std::ssize(draft().letters()) - m_preflight->leftOutCount()
         - (report ? std::reduce(report->refusals.cbegin(), report->refusals.cend()) : 0);
 }
 
@@ -612,14 +591,14 @@ QString PlanReview::whyNot() const
     const bool areAllGone
         = report && report->counts.of(RowState::Done) == 0 && report->counts.of(RowState::Gone) >= unrefused();
     if (!isSingle() && (unrefused() == 0 || areAllGone))
-        return tr("None of the messages can be processed.");
+        return m_preflight->consent().harms().empty() || m_preflight->whyNot().isEmpty()
+            ? tr("None of the messages can be processed.")
+            : m_preflight->whyNot();
     for (const QString &problem :
          {drafttexts::problem(current), m_dialog->reasonProblem(), m_advanced ? m_advanced->problem() : QString()}) {
         if (!problem.isEmpty())
             return problem;
     }
-    if (m_hasForeignCopy && !m_sentBefore->isWanted())
-        return tr("Someone else has redriven this message. To send it again, select the checkbox above.");
     if (m_remember && m_remember->isChecking())
         return tr("Checking what the decision would cover…");
     return m_preflight->whyNot();
@@ -650,11 +629,21 @@ std::optional<EpochMs> PlanReview::startsAt() const
     return m_advanced->startsAt();
 }
 
+SavedPlan PlanReview::planToSave() const
+{
+    return m_preflight->report() ? storedAfter(*m_preflight->planCheck(), plan(), m_draft.can()) : plan();
+}
+
+void PlanReview::saveAnswers() const
+{
+    if (m_session) // If that fails, a later review asks again.
+        std::ignore = m_session->addAnswers(m_preflight->consent().shownAnswers());
+}
+
 SavedPlan PlanReview::confirmedPlan() const
 {
-    SavedPlan confirmed = plan();
-    if (const PreflightReport *report = m_preflight->report())
-        confirmed.unverifiable = report->unverifiable;
+    SavedPlan confirmed = m_preflight->report() ? planAfter(*m_preflight->planCheck(), plan()) : SavedPlan();
+    confirmed.skipped = m_preflight->leftOutCount();
     confirmed.outlastsUnlock = m_advanced && m_advanced->outlastsUnlock();
     return confirmed;
 }
@@ -663,14 +652,9 @@ std::function<void(qint64)> PlanReview::recorder() const
 {
     if (!m_remember)
         return {};
-    QStringList warnings;
-    for (const Finding &finding : m_preflight->report() ? m_preflight->report()->findings : Findings()) {
-        if (!finding.isNote())
-            warnings += finding.code();
-    }
     PlanHead head = plan().head;
     head.startsAt = startsAt();
-    return m_remember->recorder(head, warnings);
+    return m_remember->recorder(head);
 }
 
 RedriveRequest PlanReview::confirmedRequest() const

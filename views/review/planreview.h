@@ -3,6 +3,7 @@
 
 #pragma once
 
+#include "brokers/finding.h"
 #include "plan/plandraft.h"
 
 #include <QObject>
@@ -18,11 +19,11 @@ namespace dlo {
 class AdvancedForm;
 class MessageDiffView;
 class PlainLabel;
+class PlanCheck;
 class PreflightPanel;
 class ReviewDialog;
 class RememberForm;
 class SamplesView;
-class SentBeforeForm;
 class Session;
 class StepList;
 struct SavedFix;
@@ -57,13 +58,16 @@ public:
     //! As the fields are now.
     [[nodiscard]] PlanDraft draft() const;
     [[nodiscard]] SavedPlan plan() const { return draft().plan(); }
-    //! The same, to be carried out now: with no side effects but those that are shown.
+    [[nodiscard]] SavedPlan planToSave() const;
+    //! To be carried out now: without the messages that are left out.
     [[nodiscard]] SavedPlan confirmedPlan() const;
     [[nodiscard]] RedriveRequest confirmedRequest() const;
     [[nodiscard]] std::optional<EpochMs> startsAt() const; //!< nothing: immediately
     [[nodiscard]] RememberForm *rememberForm() const { return m_remember; } //!< null for a single action
     //! Stores what is to be remembered, once the run of confirmedPlan() has begun. May be empty.
     [[nodiscard]] std::function<void(qint64 run)> recorder() const;
+
+    void saveAnswers() const; //!< with the connection; done by itself when its own dialog is confirmed
 
     //! The message that a fix was made on, whose diff is right in any case.
     void setEdited(const LetterKey &letter);
@@ -90,13 +94,13 @@ private:
     void takeScope(PlanScope scope, std::vector<DeadLetter> unlike);
     void offerToMarkPassed();
     void markPassed(const ConsumerGroup &group);
-    void leaveOut(const QSet<quint32> &rows);
     void showLetters(bool scopeChanged);
     void showSubject();
     void showScope();
     void recheck();
     void showFidelity();
     void showDryRun();
+    void showSamples(const PlanCheck &check);
     void updateButtons();
 
     [[nodiscard]] bool isSingle() const { return m_draft.message() != nullptr; }
@@ -113,14 +117,13 @@ private:
     std::vector<DeadLetter> m_unlike; //!< unlikeInFidelity()
     quint64 m_scopeRequest = 0; //!< number of the latest
     size_t m_shownLetters = 0;
+    std::vector<Finding> m_unsampled; //!< the harms whose messages are not among the samples
     bool m_hasChange = true; //!< false: it is being typed, or invalid
-    bool m_hasForeignCopy = false; //!< someone else has redriven the single message
     QString m_changeError;
     QString m_obstacle;
 
     // Null where they do not apply.
     AdvancedForm *m_advanced = nullptr;
-    SentBeforeForm *m_sentBefore = nullptr;
     PlainLabel *m_hidden = nullptr; //!< the invisible characters in the destination
     PlainLabel *m_same = nullptr;
     QCheckBox *m_onlyFirst = nullptr;

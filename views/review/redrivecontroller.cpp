@@ -26,8 +26,6 @@ void RedriveController::setSession(Session *session)
         return;
     if (m_dialog)
         m_dialog->reject();
-    m_again.clear();
-    m_underWay.clear();
     m_session = session;
 }
 
@@ -117,38 +115,10 @@ void RedriveController::askToSettle(const JournalEntry &entry, bool happened, QW
     });
 }
 
-void RedriveController::askToSendAgain(const LetterKey &letter)
-{
-    const auto found = m_again.constFind(letter);
-    if (!m_session || isAsking() || found == m_again.cend())
-        return;
-    auto request = *found;
-    request.overrides.add(Overrides::sendingAgain());
-    const auto whyNot = [this, action = request.action, row = request.letter] {
-        return m_session ? sentences::whyNot(m_session->policy().may(action, &row).reason) : QString();
-    };
-    const auto *dialog
-        = ask({.name = u"sendAgain"_s,
-               .title = tr("Send again?"),
-               .subject = entrytexts::letterNameIn(m_session, letter),
-               .lines = {tr("This message, or one with the same origin, was already sent."),
-                         tr("Sending it again delivers a duplicate, unless the broker still recognises its ID.")},
-               .confirm = tr("&Send again"),
-               .whyNot = whyNot},
-              nullptr);
-    connect(dialog, &ConfirmationDialog::confirmed, this, [this, request] { send(request); });
-}
-
 void RedriveController::send(const RedriveRequest &request)
 {
-    if (!m_session)
-        return;
-    const auto key = request.letter.key();
-    auto &redriver = m_session->redriver();
-    if (!redriver.isBusy(key))
-        m_underWay.insert(key, request);
-    m_again.remove(key);
-    follow(redriver.execute(request), key, request.payload, request.headers);
+    if (m_session)
+        follow(m_session->redriver().execute(request), request.letter.key(), request.payload, request.headers);
 }
 
 void RedriveController::follow(QCoro::Task<Verdict> task, const LetterKey &letter, const QByteArray &payload,
@@ -163,15 +133,8 @@ QCoro::Task<void> RedriveController::awaitVerdict(QCoro::Task<Verdict> task, QSt
 {
     const QPointer self(this);
     const auto verdict = co_await std::move(task);
-    if (!self)
-        co_return;
-    const bool here = m_session && m_session->profile().id == connection;
-    if (here && m_underWay.contains(verdict.letter)) {
-        const auto sending = m_underWay.take(verdict.letter);
-        if (verdict.outcome == Outcome::Refused && verdict.code == VerdictCode::SentBefore)
-            m_again.insert(verdict.letter, sending);
-    }
-    Q_EMIT ended(verdict, connection);
+    if (self)
+        Q_EMIT ended(verdict, connection);
 }
 
 } // namespace dlo

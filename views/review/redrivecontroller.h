@@ -10,7 +10,6 @@
 
 #include <QCoroTask>
 #include <QDialog>
-#include <QHash>
 #include <QObject>
 #include <QPointer>
 
@@ -44,9 +43,6 @@ public:
     void askToResolve(const JournalEntry &entry, QWidget *over = nullptr);
     //! The person's own word on how it ended.
     void askToSettle(const JournalEntry &entry, bool happened, QWidget *over = nullptr);
-    //! After a verdict Refused "sent-before": the same once more, knowing that it makes a second copy.
-    void askToSendAgain(const LetterKey &letter);
-    [[nodiscard]] bool canSendAgain(const LetterKey &letter) const { return m_again.contains(letter); }
     [[nodiscard]] bool isAsking() const;
 
 Q_SIGNALS:
@@ -67,8 +63,6 @@ private:
     void send(const RedriveRequest &request);
 
     QWidget *m_window;
-    QHash<LetterKey, RedriveRequest> m_again; //!< refused because they were sent before
-    QHash<LetterKey, RedriveRequest> m_underWay;
     QPointer<Session> m_session;
     QSettings *m_settings = nullptr;
     GroupNotes *m_notes = nullptr;

@@ -169,12 +169,11 @@ QString RememberForm::scopeText() const
     return parts.join(u" · "_s);
 }
 
-RememberForm::Recorder RememberForm::recorder(const PlanHead &head, const QStringList &warnings) const
+RememberForm::Recorder RememberForm::recorder(const PlanHead &head) const
 {
     if (!m_notes || !m_session)
         return {};
-    ReviewedCauses causes = m_causes;
-    Q_UNUSED(warnings);
+    const ReviewedCauses causes = m_causes;
     std::vector<Continued> continued = causes.empty() ? m_continued : std::vector<Continued>();
     std::erase_if(continued, [&head](const Continued &each) {
         const PlanHead decided = each.decision.head();

@@ -39,8 +39,8 @@ public:
     void setDraft(const PlanDraft &draft);
     [[nodiscard]] QCheckBox &box() const { return *m_box; }
     [[nodiscard]] bool isChecking() const { return m_isChecking; } //!< what the decision would cover
-    //! To be called when the run of \a head has begun. It outlives the form. \a warnings: the codes of those shown.
-    [[nodiscard]] Recorder recorder(const PlanHead &head, const QStringList &warnings) const;
+    //! To be called when the run of \a head has begun. It outlives the form.
+    [[nodiscard]] Recorder recorder(const PlanHead &head) const;
 
 Q_SIGNALS:
     void changed(); //!< isChecking()

@@ -10,6 +10,8 @@ dlo_add_library(NAME views_send ROOT ${PROJECT_SOURCE_DIR}
         effectsview.h
         fidelityview.cpp
         fidelityview.h
+        harmcard.cpp
+        harmcard.h
         leftoutmodel.cpp
         leftoutmodel.h
         namechoice.cpp
@@ -26,6 +28,4 @@ dlo_add_library(NAME views_send ROOT ${PROJECT_SOURCE_DIR}
         reviewdialog.h
         unlockdialog.cpp
         unlockdialog.h
-        trashoffer.cpp
-        trashoffer.h
-    LINK dlo_views_payload)
+    LINK dlo_views_payload dlo_plan)

@@ -26,34 +26,39 @@ namespace dlo {
 
 namespace {
 
-bool dryRunPassed(const Preflight &dryRun)
+bool dryRunPassed(const PlanCheck &dryRun)
 {
-    return dryRun.state() == Preflight::State::Finished && dryRun.report().isAllDone();
+    return dryRun.state() == Preflight::State::Finished && dryRun.report().isAllDone() && dryRun.leftOutCount() == 0;
 }
 
-colours::State dryRunColour(const Preflight &dryRun)
+colours::State dryRunColour(const PlanCheck &dryRun)
 {
     return dryRunPassed(dryRun) && dryRun.report().findings.warnings() == 0 ? colours::State::Success
                                                                             : colours::State::Warning;
 }
 
-QString dryRunResult(const Preflight &dryRun)
+QString dryRunResult(const PlanCheck &dryRun)
 {
-    const RedriveCounts &counts = dryRun.counts();
+    const RedriveCounts &counts = dryRun.preflight().counts();
     const auto all = plantexts::number(counts.matched());
     if (dryRunPassed(dryRun) && counts.of(RowState::Done) == counts.matched()) {
         if (const auto warnings = int(dryRun.report().findings.warnings()); warnings > 0)
             return DryRunView::tr("Dry run: %1 ready, with %Ln warning(s).", nullptr, warnings).arg(all);
         return DryRunView::tr("Dry run passed: %1 ready.").arg(all);
     }
-    if (dryRun.state() == Preflight::State::Finished)
-        return DryRunView::tr("Dry run: %1")
-            .arg(runtexts::prospects(counts, dryRun.report().settlement, dryRun.report().withOthers));
+    if (dryRun.state() == Preflight::State::Finished) {
+        QStringList parts{runtexts::prospects(counts, dryRun.report().settlement, dryRun.report().withOthers)};
+        if (dryRun.leftOutCount() > 0)
+            parts += DryRunView::tr("%1 left out").arg(plantexts::number(dryRun.leftOutCount()));
+        parts.removeAll(QString());
+        return DryRunView::tr("Dry run: %1").arg(parts.join(u" · "_s));
+    }
     if (dryRun.state() != Preflight::State::Stopped)
         return DryRunView::tr("Dry run: %1 of %2 checked…").arg(plantexts::number(counts.ended()), all);
-    if (dryRun.haltReason() == HaltReason::PlanFileChanged || dryRun.haltReason() == HaltReason::PlanFileNotRead)
+    if (dryRun.preflight().haltReason() == HaltReason::PlanFileChanged
+        || dryRun.preflight().haltReason() == HaltReason::PlanFileNotRead)
         return DryRunView::tr("Dry run stopped: the plan file has changed or cannot be read. Open it again.");
-    if (dryRun.haltReason() == HaltReason::NotConnected)
+    if (dryRun.preflight().haltReason() == HaltReason::NotConnected)
         return DryRunView::tr("Dry run stopped: the connection is closed.");
     return DryRunView::tr("Dry run stopped.");
 }
@@ -113,7 +118,7 @@ void DryRunView::setNames(NameCache &names)
     m_leftOut->setNames(names);
 }
 
-void DryRunView::showDryRun(const Preflight *dryRun)
+void DryRunView::showDryRun(const PlanCheck *dryRun)
 {
     m_dryRun = dryRun;
     if (dryRun && dryRun->state() == Preflight::State::Running)
@@ -122,7 +127,8 @@ void DryRunView::showDryRun(const Preflight *dryRun)
         m_progress.stop();
     showResult();
 
-    const Preflight *finished = dryRun && dryRun->state() == Preflight::State::Finished ? dryRun : nullptr;
+    const Preflight *finished
+        = dryRun && dryRun->state() == Preflight::State::Finished ? &dryRun->preflight() : nullptr;
     m_destinations->setText(finished ? sentences::destinations(finished->report()) : QString());
     QStringList reasons = finished ? dryRunReasons(finished->report()) : QStringList();
     if (!m_leftAlone.empty())
@@ -131,7 +137,7 @@ void DryRunView::showDryRun(const Preflight *dryRun)
     showLine(m_reasons, reasons.join(u'\n'));
 
     m_leftOut->setMessages(finished, m_leftAlone);
-    const bool isOnlyOne = finished && finished->counts().matched() == 1 && m_leftAlone.empty();
+    const bool isOnlyOne = finished && dryRun->plan().letters.size() == 1 && m_leftAlone.empty();
     const int rows = isOnlyOne ? 0 : std::min(m_leftOut->rowCount(), 3);
     m_table->setVisible(rows > 0);
     if (rows == 0)

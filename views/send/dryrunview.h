@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "redrive/preflight/preflight.h"
+#include "redrive/preflight/plancheck.h"
 
 #include <QPointer>
 #include <QTimer>
@@ -26,7 +26,7 @@ public:
     explicit DryRunView(QWidget *parent);
 
     void setNames(NameCache &names);
-    void showDryRun(const Preflight *dryRun); //!< whenever its state changes; null: none is running
+    void showDryRun(const PlanCheck *dryRun); //!< whenever its state changes; null: none is running
     void setLeftAlone(const PlannedLetters &messages) { m_leftAlone = messages; } //!< that a fix does not match
 
 protected:
@@ -35,7 +35,7 @@ protected:
 private:
     void showResult();
 
-    QPointer<const Preflight> m_dryRun;
+    QPointer<const PlanCheck> m_dryRun;
     PlannedLetters m_leftAlone;
     LeftOutModel *m_leftOut;
     PlainLabel *m_result;

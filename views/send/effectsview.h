@@ -5,6 +5,7 @@
 
 #include "redrive/preflight/preflightreport.h"
 
+#include <QSet>
 #include <QWidget>
 
 class QGridLayout;
@@ -12,34 +13,36 @@ class QToolButton;
 
 namespace dlo {
 
-//! The findings of a preflight: the warnings with their remedies, and the notes folded away. Plain text.
+//! Moves \a stop, which was created late and would be the last tab stop, in front of \a next.
+void insertTabStop(QWidget *stop, QWidget *next);
+
+//! The notes of a preflight. Routine ones, and the checks that were not possible, are folded away. Plain text.
 class EffectsView : public QWidget
 {
     Q_OBJECT
 public:
     explicit EffectsView(QWidget *parent = nullptr);
-    void showReport(const PreflightReport &report);
-    //! Gives a button to each warning that leaving out some messages avoids.
-    void offerSkipping() { m_offersSkipping = true; }
-    //! Including the folded ones.
+    //! The findings of \a inCard get no line here.
+    void showReport(const PreflightReport &report, const std::vector<Finding> &inCard);
+    //! Of all findings, including the folded ones and those in the card.
     [[nodiscard]] QStringList lines() const { return m_lines; }
 
 Q_SIGNALS:
-    void skipRequested(const QSet<quint32> &rows);
     void unpacedRequested();
     void mappingAccepted(); //!< PreflightReport::proposal
 
 private:
-    void addLine(QGridLayout *grid, const QString &text, bool isWarning, bool hasButton, QToolButton *fold);
-    void offerRemedy(QGridLayout *grid, const Finding &finding, QToolButton *fold);
+    QWidgetList addLine(const QString &text, bool isWarning);
+    QWidgetList addNote(const Finding &note);
+    QToolButton *addRemedyButton(const Finding &finding); //!< null if it has none
+    void addFold(QLatin1StringView name, const QString &title, const std::vector<Finding> &notes);
     [[nodiscard]] QToolButton *addButton(QLatin1StringView name);
 
-    QGridLayout *m_grid;
     QWidget *m_rows = nullptr;
+    QWidget *m_end; //!< the tab stops of the rows precede it
+    QGridLayout *m_grid = nullptr; //!< of m_rows
     QStringList m_lines;
-    Findings m_findings;
-    bool m_isUnfolded = false;
-    bool m_offersSkipping = false;
+    QSet<QString> m_unfolded; //!< object names
 };
 
 } // namespace dlo

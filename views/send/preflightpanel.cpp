@@ -4,15 +4,12 @@
 #include "views/send/preflightpanel.h"
 
 #include "content/maskmarker.h"
-#include "journal/trash/trashencryption.h"
 #include "session/session.h"
 #include "views/common/dialogparts.h"
 #include "views/send/effectsview.h"
-#include "views/send/trashoffer.h"
+#include "views/send/harmcard.h"
 #include "views/text/preflightsentences.h"
 #include "views/text/sentences.h"
-#include "views/text/trashtexts.h"
-#include "views/text/visibletext.h"
 
 #include <QPushButton>
 #include <QVBoxLayout>
@@ -23,30 +20,12 @@ using namespace Qt::StringLiterals;
 
 namespace dlo {
 
-namespace {
-//! A check box cannot wrap, so long and numerous names are cut; the effects above it list them in full.
-QString createQueuesText(const QStringList &queues)
-{
-    constexpr qsizetype longest = 60;
-    auto names = queues.join(u", "_s);
-    if (names.size() > longest)
-        names = names.left(longest) + u'…';
-    return PreflightPanel::tr("Create the new queue(s) “%1”", nullptr, int(queues.size()))
-        .arg(visible(names).replace(u'&', u"&&"_s));
-}
-} // namespace
-
-PreflightPanel::PreflightPanel(Session *session, const QString &effectsName, QWidget *parent)
+PreflightPanel::PreflightPanel(Session *session, RedriveAction action, const QString &effectsName, QWidget *parent)
     : QWidget(parent)
     , m_session(session)
+    , m_harms(new HarmCard(action, session->names(), this))
     , m_effects(new EffectsView(this))
     , m_outcome(new PlainLabel(PlainLabel::Fit::Wrap, this))
-    , m_skip(new QCheckBox(tr("S&kip messages with side effects"), this))
-    , m_force(new QCheckBox(tr("Force: also delete messages with the same transaction ID"), this))
-    , m_create(new QCheckBox(QString(), this))
-    , m_offer(new TrashOffer(session, this))
-    , m_accept(new QCheckBox(tr("Delete payloads that cannot be restored"), this))
-    , m_confirm(new QCheckBox(tr("Redrive again anyway"), this))
     , m_reset(new QCheckBox(tr("Reset the retry count in the payload"), this))
     , m_plainText(new QCheckBox(tr("Send as plain text instead of encrypted"), this))
     , m_export(new QPushButton(tr("E&xport first…"), this))
@@ -56,6 +35,7 @@ PreflightPanel::PreflightPanel(Session *session, const QString &effectsName, QWi
     setObjectName("preflightPanel"_L1);
     m_effects->setObjectName(effectsName);
     auto *column = innerColumn(this, 4);
+    column->addWidget(m_harms);
     column->addWidget(m_effects);
     const auto add = [column](QWidget *widget, QLatin1StringView name, Qt::Alignment alignment = {}) {
         widget->setObjectName(name);
@@ -63,17 +43,6 @@ PreflightPanel::PreflightPanel(Session *session, const QString &effectsName, QWi
         column->addWidget(widget, 0, alignment);
     };
     add(m_outcome, "preflightOutcome"_L1);
-    add(m_skip, "preflightSkip"_L1);
-    add(m_force, "preflightForce"_L1);
-    add(m_create, "preflightCreate"_L1);
-    add(m_offer, "preflightKeep"_L1);
-    connect(m_offer, &TrashOffer::chosen, this, &PreflightPanel::restart);
-    connect(m_offer, &TrashOffer::notSaved, this, [this](const Error &error) {
-        m_outcome->setText(u"⚠ "_s + sentences::ofError(error).what);
-        m_outcome->show();
-    });
-    add(m_accept, "preflightAccept"_L1);
-    add(m_confirm, "preflightConfirm"_L1);
     add(m_reset, "preflightReset"_L1);
     m_reset->setChecked(true);
     connect(m_reset, &QCheckBox::clicked, this, &PreflightPanel::restart);
@@ -86,14 +55,14 @@ PreflightPanel::PreflightPanel(Session *session, const QString &effectsName, QWi
     for (auto *button : {m_export, m_retry, m_read})
         button->setAutoDefault(false);
 
-    for (auto *box : {m_skip, m_force}) {
-        connect(box, &QCheckBox::clicked, this, [this, box] {
-            (box == m_skip ? m_force : m_skip)->setChecked(false);
-            restart();
-        });
-    }
-    for (auto *box : {m_create, m_accept, m_confirm})
-        connect(box, &QCheckBox::toggled, this, &PreflightPanel::changed);
+    connect(m_harms, &HarmCard::allowed, this, [this](const QString &code, bool isAllowed) {
+        m_consent.setAllowed(code, isAllowed);
+        restart();
+    });
+    connect(m_harms, &HarmCard::answered, this, [this](const QString &code, bool isAnswered) {
+        m_consent.setAnswered(code, isAnswered);
+        restart();
+    });
     connect(m_export, &QPushButton::clicked, this, &PreflightPanel::exportRequested);
     connect(m_effects, &EffectsView::mappingAccepted, this, &PreflightPanel::acceptMapping, Qt::QueuedConnection);
     connect(m_retry, &QPushButton::clicked, this, &PreflightPanel::restart);
@@ -105,14 +74,9 @@ PreflightPanel::PreflightPanel(Session *session, const QString &effectsName, QWi
 void PreflightPanel::forgetReadings()
 {
     m_mode = Preflight::Mode::Preview; // readQueue() permits one reading, which may count as receiving
+    m_consent.forgetMessages();
     m_readings = std::make_shared<PreflightReadings>();
     m_readings->payloads = std::make_shared<PayloadRecovery::Recovered>();
-}
-
-void PreflightPanel::setOverrides(const Overrides &overrides)
-{
-    m_skip->setChecked(overrides.skipped.contains(u"side-effects"_s));
-    m_force->setChecked(overrides.allows(u"other-messages"_s));
 }
 
 void PreflightPanel::setChoices(const CopyOptions &copy)
@@ -133,22 +97,15 @@ bool PreflightPanel::keepsRetryState() const
     return !m_reset->isChecked();
 }
 
-Overrides PreflightPanel::overrides() const
-{
-    return Overrides::ofSideEffects(m_force->isChecked()      ? u"force"
-                                        : m_skip->isChecked() ? u"skip"
-                                                              : u"allow")
-        .value_or(Overrides());
-}
-
 const PreflightReport *PreflightPanel::report() const
 {
-    return m_preflight && m_preflight->state() == Preflight::State::Finished ? &m_preflight->report() : nullptr;
+    return m_check && m_check->state() == PlanCheck::State::Finished ? &m_check->report() : nullptr;
 }
 
 void PreflightPanel::check(RedrivePlan plan)
 {
     m_plan = std::move(plan);
+    m_consent.notePlanChanged();
     restart();
 }
 
@@ -167,7 +124,8 @@ void PreflightPanel::acceptMapping()
     QPointer<QWidget> dialog = this;
     while (!dialog->isWindow() && !qobject_cast<QDialog *>(dialog)) // a review may be a page of another dialog
         dialog = dialog->parentWidget();
-    const QString mapping = report()->proposal.addedTo(m_session->profile().options.value(failureMappingOption));
+    const QString mapping
+        = m_check->whole().report().proposal.addedTo(m_session->profile().options.value(failureMappingOption));
     QString problem = FailureRules::mappingProblem(mapping);
     if (const auto saved = problem.isEmpty() ? m_session->setFailureMapping(mapping) : Result<void>(); !saved)
         problem = sentences::ofError(saved.error()).what;
@@ -187,22 +145,22 @@ void PreflightPanel::invalidate()
 
 void PreflightPanel::restart()
 {
-    if (m_preflight) { // it may be on the stack
-        m_preflight->disconnect(this);
-        m_preflight->cancel();
-        std::exchange(m_preflight, nullptr)->deleteLater();
+    if (m_check) { // it may be on the stack
+        m_check->disconnect(this);
+        m_check->cancel();
+        std::exchange(m_check, nullptr)->deleteLater();
     }
     m_retry->hide();
     if (m_plan && m_session) {
         if (m_session->catalogue().readAt() > 0)
             m_readings->queues = m_session->queues();
-        m_plan->overrides.add(overrides());
+        m_plan->overrides = m_consent.overrides();
         m_plan->copy = withChoices(m_plan->copy);
-        m_preflight = m_session->runs().makePreflight(*m_plan, this);
-        m_preflight->setMode(m_mode);
-        m_preflight->setReadings(m_readings);
-        connect(m_preflight, &Preflight::stateChanged, this, &PreflightPanel::showReport);
-        m_preflight->start();
+        m_check = m_session->runs().makeCheck(*m_plan, this, m_consent.answers());
+        m_check->setMode(m_mode);
+        m_check->setReadings(m_readings);
+        connect(m_check, &PlanCheck::stateChanged, this, &PreflightPanel::showReport);
+        m_check->start();
     }
     Q_EMIT changed();
 }
@@ -210,39 +168,24 @@ void PreflightPanel::restart()
 void PreflightPanel::showReport()
 {
     const PreflightReport *found = report();
-    m_retry->setVisible(m_preflight->state() == Preflight::State::Stopped);
-    m_offer->showFor(*m_preflight);
+    m_retry->setVisible(m_check->state() == PlanCheck::State::Stopped);
     if (found == nullptr) {
         Q_EMIT changed();
         return;
     }
-    const bool isBulk = m_plan->letters.size() > 1;
-    m_effects->showReport(*found);
+    if (!m_consent.take(*m_check))
+        return restart();
+    m_harms->showHarms(m_consent.harms(), m_plan->letters,
+                       leftOutCount() + found->refusals.value({VerdictCode::SentBefore}));
+    std::vector<Finding> inCard;
+    for (const ReviewConsent::Harm &harm : m_consent.harms())
+        std::ranges::copy(harm.findings, std::back_inserter(inCard));
+    m_effects->showReport(*found, inCard);
     m_outcome->hide();
-    m_skip->setVisible(m_skip->isChecked() || (isBulk && !found->alsoRemoved.isEmpty()));
-    m_force->setVisible(m_force->isChecked() || found->findings.contains(finding::otherMessages)
-                        || found->findings.contains(finding::sideEffectsUnchecked));
-    // An answer holds for what it was given to.
-    if (std::exchange(m_newQueues, found->newQueues) != found->newQueues)
-        m_create->setChecked(false);
-    m_create->setText(createQueuesText(m_newQueues));
-    m_create->setVisible(!m_newQueues.isEmpty());
-    const bool deletes = m_plan->action == RedriveAction::Remove || found->findings.contains(finding::otherMessages);
-    const qsizetype irreversible = deletes ? found->irreversible : 0;
-    if (std::exchange(m_irreversible, irreversible) < irreversible)
-        m_accept->setChecked(false);
-    m_accept->setVisible(m_irreversible > 0);
-    QStringList loops;
-    for (const Finding &each : found->findings) {
-        if (&each.type() == &finding::redriveLoop || &each.type() == &finding::changedTwice)
-            loops += each.text();
-    }
-    if (std::exchange(m_toConfirm, loops) != loops)
-        m_confirm->setChecked(false);
-    m_confirm->setVisible(!m_toConfirm.isEmpty());
-    m_reset->setVisible(keepsRetryState() || found->republished.resetsPayloads);
-    m_plainText->setVisible(m_plainText->isChecked() || found->mayDecrypt);
-    m_export->setVisible(found->irreversible > 0);
+    const PreflightReport &whole = m_check->whole().report();
+    m_reset->setVisible(keepsRetryState() || whole.republished.resetsPayloads);
+    m_plainText->setVisible(m_plainText->isChecked() || whole.mayDecrypt);
+    m_export->setVisible(whole.irreversible > 0);
     m_read->setVisible(m_session && m_session->policy().previewReadsOnRequest()
                        && found->findings.contains(finding::presenceUnchecked));
     layout()->activate();
@@ -251,21 +194,14 @@ void PreflightPanel::showReport()
 
 QString PreflightPanel::whyNot() const
 {
-    if (m_preflight && m_preflight->state() == Preflight::State::Stopped) {
-        if (m_preflight->haltReason() == HaltReason::ServerRedriveRunning)
-            return tr("A server-side redrive of this DLQ is running. Wait for it to end.");
-        const auto &error = m_preflight->haltError();
-        if (error && isTrashKeyError(*error))
-            return trashtexts::keyUnavailable(*error);
-        const QString why = m_preflight->haltReason() == HaltReason::OtherAccount
-            ? tr("The plan was created for a different account or cluster.")
-            : error ? sentences::ofError(*error).what
-                    : QString();
-        return tr("Could not check the effects of this action. %1").arg(why).trimmed();
-    }
+    if (m_check && m_check->state() == PlanCheck::State::Stopped)
+        return sentences::ofStoppedCheck(m_check->preflight());
     const PreflightReport *found = report();
     if (found == nullptr)
         return tr("Checking the effects of this action…");
+    if (const qsizetype sentBefore = found->refusals.value({VerdictCode::SentBefore});
+        found->ready() == 0 && leftOutCount() + sentBefore > 0)
+        return tr("Every message is left out, for the reasons above.");
     const LetterRefusal masked{VerdictCode::BrokerRule, maskmarker::refusalCode};
     if (found->counts.of(RowState::Done) == 0 && found->refusals.contains(masked))
         return tr("Masked text cannot be sent.");
@@ -275,12 +211,6 @@ QString PreflightPanel::whyNot() const
             || isGuarded(VerdictCode::InvalidDestination) || isGuarded(VerdictCode::DestinationIsDlq)
             || isGuarded(VerdictCode::NoOriginal)))
         return tr("No message can be processed.");
-    if (!m_newQueues.isEmpty() && !m_create->isChecked())
-        return tr("Correct the queue name, or confirm that you want to create the queue.");
-    if (m_irreversible > 0 && !m_accept->isChecked())
-        return tr("Export the payloads first, or confirm that they cannot be restored.");
-    if (!m_toConfirm.isEmpty() && !m_confirm->isChecked())
-        return tr("Fix the cause first, or confirm that you want to redrive again.");
     return {};
 }
 

@@ -88,7 +88,7 @@ ReviewDialog::ReviewDialog(const QString &name, RedriveAction action, Session *s
     resize(std::min(760, screen()->availableSize().width()), 0);
 
     connect(m_preflight, &PreflightPanel::changed, this, [this] {
-        m_dryRun->showDryRun(m_preflight->preflight());
+        m_dryRun->showDryRun(m_preflight->planCheck());
         showHeadline();
     });
     connect(m_preflight, &PreflightPanel::exportRequested, this, &ReviewDialog::leaveForExport);
@@ -147,7 +147,7 @@ void ReviewDialog::buildHead(QVBoxLayout *column)
     column->addWidget(m_dryRun = new DryRunView(this));
     m_dryRun->setNames(m_session->names());
     m_lost = addHiddenLine(column, m_name + u"Lost"_s);
-    column->addWidget(m_preflight = new PreflightPanel(m_session, m_name + u"Effects"_s, this));
+    column->addWidget(m_preflight = new PreflightPanel(m_session, m_action, m_name + u"Effects"_s, this));
 }
 
 //! It scrolls only if the screen is too low.
@@ -215,7 +215,7 @@ void ReviewDialog::showHeadline()
         for (const auto &[queue, partition] : report->destinations.keys())
             route.to->append(queue);
     }
-    m_headline->setText(plantexts::headline(m_action, m_messages, route, m_settlement));
+    m_headline->setText(plantexts::headline(m_action, m_messages, route, m_settlement, m_preflight->leftOutCount()));
 }
 
 void ReviewDialog::showMethod(bool isEdited, bool offersOther)

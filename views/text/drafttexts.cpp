@@ -37,13 +37,12 @@ bool marksHandled(const PlanDraft &draft)
 
 } // namespace
 
-QString title(const PlanDraft &draft)
+QString title(const PlanDraft &draft, qsizetype messages)
 {
     if (draft.choices().copy.restores)
-        return restoretexts::title(std::ssize(draft.letters()));
+        return restoretexts::title(messages);
     if (!draft.message())
-        return runtexts::title(draft.action(), std::ssize(draft.scope() ? draft.scope()->letters : draft.letters()),
-                               settlementOf(draft));
+        return runtexts::title(draft.action(), messages, settlementOf(draft));
     if (draft.action() == RedriveAction::Remove)
         return marksHandled(draft) ? Tr::tr("Discard message") : Tr::tr("Delete message");
     return draft.pushes() ? Tr::tr("Republish message") : Tr::tr("Replay message");

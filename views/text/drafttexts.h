@@ -14,7 +14,7 @@ struct PreparedMessage;
 //! What a review says of a PlanDraft. Plain text, translated.
 namespace dlo::drafttexts {
 
-[[nodiscard]] QString title(const PlanDraft &draft);
+[[nodiscard]] QString title(const PlanDraft &draft, qsizetype messages);
 //! For the confirming button. \a messages: of a run, those that it would process.
 [[nodiscard]] QString confirm(const PlanDraft &draft, qsizetype messages);
 [[nodiscard]] QString keepOriginals(const PlanDraft &draft); //!< for the checkbox

@@ -186,10 +186,6 @@ QString noticeOfPlan(const SavedPlan &plan, bool isElsewhere)
         lines.append(u"⚠ "_s
                      + Tr::tr("This plan was created for a different broker. Its messages are not in this broker's "
                               "DLQs and can only be published here as new messages."));
-    if (plan.head.overrides.sendsAgain())
-        lines.append(
-            u"⚠ "_s
-            + Tr::tr("This plan also sends messages that may have been sent before, which may create duplicates."));
     if (plan.leftOut > 0)
         lines.append(u"⚠ "_s + leftOut(plan.leftOut));
     if (plan.whole)

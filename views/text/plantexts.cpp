@@ -56,9 +56,11 @@ QString number(qsizetype count)
     return QLocale().toString(count);
 }
 
-QString headline(RedriveAction action, qsizetype messages, const Route &route, Settlement settlement)
+QString headline(RedriveAction action, qsizetype messages, const Route &route, Settlement settlement, qsizetype leftOut)
 {
-    const QString count = Tr::tr("%Ln message(s)", nullptr, int(messages));
+    const QString count = leftOut == 0
+        ? Tr::tr("%Ln message(s)", nullptr, int(messages))
+        : Tr::tr("%1 of %Ln message(s)", nullptr, int(messages)).arg(number(messages - leftOut));
     const QString names = namesOrCount(route.from);
     const QString from = route.areDlqs || route.from.isEmpty() ? names : Tr::tr("DLQ of %1").arg(names);
     if (action == RedriveAction::Remove)

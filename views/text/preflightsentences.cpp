@@ -8,7 +8,10 @@
 #include "views/text/sentencescontext.h"
 #include "views/text/visibletext.h"
 #include "views/text/changesentences.h"
+#include "views/text/trashtexts.h"
+#include "journal/trash/trashencryption.h"
 #include "plan/savedplan.h"
+#include "redrive/preflight/preflight.h"
 
 #include <QLocale>
 
@@ -78,6 +81,20 @@ QString sideEffects(const RedriveCounts &counts, const QMap<QString, qsizetype> 
 QString ofFinding(const Finding &finding)
 {
     return visible(!finding.hasRemedy() ? finding.text() : finding.text() + u' ' + finding.remedy());
+}
+
+QString ofStoppedCheck(const Preflight &check)
+{
+    if (check.haltReason() == HaltReason::ServerRedriveRunning)
+        return Tr::tr("A server-side redrive of this DLQ is running. Wait for it to end.");
+    const auto &error = check.haltError();
+    if (error && isTrashKeyError(*error))
+        return trashtexts::keyUnavailable(*error);
+    const QString why = check.haltReason() == HaltReason::OtherAccount
+        ? Tr::tr("The plan was created for a different account or cluster.")
+        : error ? ofError(*error).what
+                : QString();
+    return Tr::tr("Could not check the effects of this action. %1").arg(why).trimmed();
 }
 
 QString ofRefusal(const LetterRefusal &refusal)

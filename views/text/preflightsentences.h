@@ -6,11 +6,16 @@
 #include "verification/verification.h"
 #include "redrive/preflight/preflightreport.h"
 
+namespace dlo {
+class Preflight;
+} // namespace dlo
+
 //! What a preflight found, in words. For the window and the commands; plain text, translated.
 namespace dlo::sentences {
 
 //! With its remedy, unless it is a note.
 [[nodiscard]] QString ofFinding(const Finding &finding);
+[[nodiscard]] QString ofStoppedCheck(const Preflight &check); //!< why it could not finish
 //! Why a letter is left alone, fit for before and after a run. Empty for a code that only a verdict can explain.
 [[nodiscard]] QString ofRefusal(const LetterRefusal &refusal);
 //! The same for one of PreflightReport::refusals; never empty.

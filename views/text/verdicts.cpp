@@ -71,7 +71,7 @@ std::optional<Message> refusedHere(VerdictCode code)
     if (code == VerdictCode::SentBefore)
         return Message{Tr::tr("Nothing was sent: the journal shows that this message, or one with the same origin, was "
                               "already sent. Sending it again creates a duplicate."),
-                       Tr::tr("If you want a duplicate, confirm that it should be sent again.")};
+                       Tr::tr("If you want a duplicate, redrive it again and select “Send anyway”.")};
     if (code == VerdictCode::Busy)
         return Message{Tr::tr("Nothing was sent: an action on this message is already in progress."), {}};
     if (code == VerdictCode::Claimed)
@@ -131,7 +131,7 @@ Message refused(const Verdict &verdict)
         return {Tr::tr("Nothing was sent: someone else redrove this message to %1 at %2. Sending it again creates a "
                        "duplicate.")
                     .arg(visible(verdict.to.queue), localTime(verdict.earlier->at)),
-                Tr::tr("If you want a duplicate, confirm that it should be sent again.")};
+                Tr::tr("If you want a duplicate, redrive it again and select “Send anyway”.")};
     if (const auto known = refusedHere(verdict.code))
         return *known;
     if (const auto why

@@ -91,32 +91,6 @@ QCoro::Task<Result<KnownMessages>> knownMessages(QPointer<Journal> journal, QStr
     co_return KnownMessages();
 }
 
-QCoro::Task<Result<qsizetype>> sentBefore(QPointer<Journal> journal, QString broker, PlannedLetters letters)
-{
-    const auto known = co_await knownMessages(journal, broker, letters.size());
-    if (!known)
-        co_return fail(known.error());
-    qsizetype count = 0;
-    for (size_t from = 0; from < letters.size() && !known->isEmpty(); from += atOnce) {
-        auto choosing = QtConcurrent::run([letters, known = *known, from] {
-            std::vector<DeadLetter> candidates;
-            for (size_t row = from; row < std::min(from + atOnce, letters.size()); ++row) {
-                if (known.mayContain(letters.key(row)))
-                    candidates.push_back(letters[row]);
-            }
-            return candidates;
-        });
-        auto candidates = co_await qCoro(choosing).takeResult();
-        if (!journal)
-            break;
-        const auto counted = co_await journal->countSentBefore(broker, std::move(candidates));
-        if (!counted)
-            co_return counted;
-        count += *counted;
-    }
-    co_return count;
-}
-
 QCoro::Task<Result<QSet<std::pair<QString, QString>>>> queuesOfRun(QPointer<Journal> journal, qint64 run)
 {
     QSet<std::pair<QString, QString>> found;

@@ -35,9 +35,6 @@ struct KnownMessages
 //! Reads through the journal, unless that is more work than asking it about so many \a letters.
 QCoro::Task<Result<KnownMessages>> knownMessages(QPointer<Journal> journal, QString broker, size_t letters);
 
-//! How many of them were sent, or may have been, by whichever action and edited or not.
-QCoro::Task<Result<qsizetype>> sentBefore(QPointer<Journal> journal, QString broker, PlannedLetters letters);
-
 //! True while a purge of some of \a letters is under way, here or in another process.
 QCoro::Task<Result<bool>> isBeingPurged(QPointer<Journal> journal, QString broker, PlannedLetters letters);
 

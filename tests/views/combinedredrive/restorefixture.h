@@ -41,7 +41,7 @@ protected:
         QTRY_VERIFY(!review()->isChecking() && review()->dialog()->preflight().report());
         QStringList found;
         for (const Finding &finding : review()->dialog()->preflight().report()->findings) {
-            if (!finding.isNote())
+            if (finding.hasRemedy())
                 found += finding.code();
         }
         QCOMPARE(found.join(u' '), warnings.join(u' '));

@@ -86,7 +86,7 @@ private Q_SLOTS:
         QVERIFY(!shown("combinedConfirm")->isEnabled());
         QTRY_COMPARE(text("combinedCounts"), u"6 of 6 ready"_s);
         QCOMPARE(row(1), u"Events, Staging, 3 messages, Dry run passed"_s);
-        QVERIFY(!shown("planConfirm") && !shown("combinedWarnings") && !shown("combinedUnlock"));
+        QVERIFY(!shown("planConfirm") && !shown("combinedUnlock"));
         QCOMPARE(std::ranges::count_if(m_window->widget.findChildren<ReviewDialog *>(), &QWidget::isVisible), 1);
         press("combinedConfirm");
         expectCard("3 replayed", 1);
@@ -173,22 +173,21 @@ private Q_SLOTS:
         QVERIFY(current->stored().empty());
     }
 
-    void noWarningIsConfirmedUnseen()
+    void eachReviewLeavesOutItsHarms()
     {
         add(u"Shop"_s);
-        add(u"Events"_s, {}, true);
+        const FakeBroker *events = add(u"Events"_s, {}, true);
         const FakeBroker *stock = add(u"Stock"_s, {}, true);
         ask();
-        QTRY_COMPARE(text("combinedCounts"), u"9 of 9 ready"_s);
-        QCOMPARE(list()->currentIndex().row(), 1);
-        QVERIFY(!shown("combinedConfirm")->isEnabled());
-        press("combinedWarnings");
-        QVERIFY(text("planConnection").endsWith(u"Stock"));
-        QVERIFY(shown("combinedConfirm")->isEnabled());
-        press("skipMessages");
+        QTRY_COMPARE(text("combinedCounts"), u"7 of 9 ready · 2 left out"_s);
+        QVERIFY(row(2).contains(u"1 left out"));
+        select(1);
+        press("allow:overtakes");
         QTRY_COMPARE(text("combinedCounts"), u"8 of 9 ready · 1 left out"_s);
         press("combinedConfirm");
-        expectCard("2 replayed", 2);
+        expectCard("3 replayed", 1);
+        QVERIFY(!events->isThere(sampleLetter(10).key()));
+        expectCard("2 replayed · 1 skipped", 2);
         QVERIFY(stock->isThere(sampleLetter(10).key()));
     }
 

@@ -67,7 +67,7 @@ private Q_SLOTS:
         QCOMPARE(rabbit.ready(u"invoices"_s), 0);
     }
 
-    void overtakingIsAWarningOnlyWhereTheSourceKeepsOrder()
+    void overtakingIsAHarmOnlyWhereTheSourceKeepsOrder()
     {
         RabbitServer rabbit;
         for (const QString &queue : {u"emails"_s, u"orders"_s}) {
@@ -78,9 +78,7 @@ private Q_SLOTS:
         }
         connectTo(rabbit.endpoint());
         search(4);
-        expectDryRun("Dry run: 4 ready, with 1 warning.");
-        press("skipMessages");
-        QTRY_COMPARE(text("dryRunResult"), u"Dry run passed: 3 ready."_s);
+        expectDryRun("Dry run: 3 ready · 1 left out");
         press("planConfirm");
         expectCard("3 republished");
         QCOMPARE(rabbit.bodies(u"emails"_s), orders({0, 2}));

@@ -8,7 +8,6 @@
 #include "support/pushrequest.h"
 #include "views/history/maintenancebar.h"
 #include "views/history/retentionform.h"
-#include "views/review/sentbeforeform.h"
 
 #include <QCheckBox>
 #include <QClipboard>
@@ -179,8 +178,8 @@ private Q_SLOTS:
         QTRY_COMPARE(cells(messages(), Column::Outcome), QStringList{u"Deleted, redriven"_s});
         click("historyRedrive");
         QTRY_VERIFY(find<QDialog>("planDialog"));
-        auto *anyway = m_window->findChild<SentBeforeForm *>()->findChild<QCheckBox *>();
-        QTRY_VERIFY(anyway->isVisible());
+        QTRY_VERIFY(find<QCheckBox>("allow:sent-before"));
+        auto *anyway = find<QCheckBox>("allow:sent-before");
         QVERIFY(!isOffered("planConfirm"));
         anyway->click();
         QTRY_VERIFY(isOffered("planConfirm"));

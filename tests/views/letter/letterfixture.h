@@ -55,6 +55,7 @@ protected:
         m_broker = broker.get();
         m_broker->setLetters(m_letters);
         m_broker->setQueues({{.name = u"orders"_s}, {.name = u"emails"_s}});
+        m_broker->setGroups({{.name = u"billing"_s, .queue = u"orders"_s}});
         if (m_configureBroker)
             std::exchange(m_configureBroker, {})(*m_broker);
         m_pane = std::make_unique<LetterPane>();

@@ -318,12 +318,9 @@ void TestLetterHeaders::sentAgainWithThem()
     QTRY_VERIFY(m_pane->actions()->republish()->isEnabled());
     setValue(1, u"5"_s);
     republish();
-    confirm();
-    QVERIFY2(banner().contains(u"already sent"_s), qPrintable(banner()));
+    find<QCheckBox>(u"allow:sent-before"_s)->click();
     QCOMPARE(m_broker->pushes.count(), 1);
-    find<QAction>(u"actionSendAgain"_s)->trigger();
-    QVERIFY(dialog(u"sendAgainDialog"_s));
-    find<QPushButton>(u"sendAgainConfirm"_s)->click();
+    confirm();
     QTRY_COMPARE(m_broker->pushes.count(), 2);
     QCOMPARE(std::get<0>(m_broker->pushes.calls()[1]).headers[1].value, std::optional(QByteArray("5")));
 }

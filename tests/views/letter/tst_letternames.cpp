@@ -107,7 +107,7 @@ private Q_SLOTS:
         queue->setEditText(u"orders\u200B"_s);
         QVERIFY(hidden->isVisible());
         QVERIFY(hidden->text().contains(u"orders⟨U+200B⟩"_s));
-        find<QCheckBox>(u"preflightCreate"_s)->click();
+        find<QCheckBox>(u"allow:new-queue"_s)->click();
         find<QPushButton>(u"sendConfirm"_s)->click();
         QTRY_COMPARE(m_broker->stored().size(), size_t(1));
         QCOMPARE(m_broker->stored()[0].to.queue, u"orders\u200B"_s);

@@ -184,15 +184,10 @@ void TestLetterOutcomes::aSecondCopyIsSentKnowingly()
     QTRY_VERIFY(m_pane->actions()->republish()->isEnabled());
     type(u"7"_s, Qt::Key_9);
     m_pane->actions()->republish()->trigger();
+    QVERIFY(!find<QPushButton>(u"sendConfirm"_s)->isEnabled());
+    find<QCheckBox>(u"allow:sent-before"_s)->click();
+    QCOMPARE(m_broker->pushes.count(), 1);
     find<QPushButton>(u"sendConfirm"_s)->click();
-    QTRY_VERIFY2(banner().contains(u"already sent"_s), qPrintable(banner()));
-    QCOMPARE(m_broker->pushes.count(), 1);
-    auto *button = find<QWidget>(u"verdictBanner"_s)->findChild<QToolButton *>(u"bannerAction"_s);
-    QVERIFY(button && button->isVisible());
-    button->click();
-    QVERIFY(dialog(u"sendAgainDialog"_s));
-    QCOMPARE(m_broker->pushes.count(), 1);
-    find<QPushButton>(u"sendAgainConfirm"_s)->click();
     QTRY_COMPARE(m_broker->pushes.count(), 2);
     QTRY_VERIFY2(banner().contains(u"Republished to"_s), qPrintable(banner()));
 }

@@ -152,7 +152,8 @@ void TestLetterSending::longNamesAreRefusedNotCut()
         const auto before = combo->currentText();
         combo->setEditText(most);
         QCOMPARE(combo->currentText(), most);
-        find<QCheckBox>(u"preflightCreate"_s)->setChecked(true);
+        if (combo->objectName() == u"sendQueue")
+            find<QCheckBox>(u"allow:new-queue"_s)->click();
         QTRY_VERIFY2(confirm->isEnabled(), name);
         for (const auto &tooLong : {most + u'q', most + u"qqqqqqqqq"_s}) {
             combo->setEditText(tooLong);
@@ -284,8 +285,11 @@ void TestLetterSending::otherGroupsAreNotHidden()
     m_broker->openAll();
     const auto deleting = find<EffectsView>(u"deleteEffects"_s)->lines().join(u'\n');
     QVERIFY2(deleting.contains(u"of the same messages: audit (1)"_s), qPrintable(deleting));
-    const auto *warnings = find<EffectsView>(u"deleteEffects"_s);
+    const auto *warnings = find<QWidget>(u"harmCard"_s);
     QTRY_VERIFY(warnings->height() >= warnings->heightForWidth(warnings->width())); // the dialog has grown
+    QVERIFY(!find<QPushButton>(u"deleteConfirm"_s)->isEnabled());
+    find<QCheckBox>(u"allow:side-effects"_s)->click();
+    find<QCheckBox>(u"allow:live-message"_s)->click();
     QVERIFY(find<QPushButton>(u"deleteConfirm"_s)->isEnabled());
     find<QPushButton>(u"deleteCancel"_s)->click();
     QTRY_VERIFY(!m_pane->findChild<QDialog *>(u"deleteDialog"_s));
@@ -338,8 +342,8 @@ void TestLetterSending::namesAreSentAsTyped()
         QCOMPARE(queue->currentText(), typed);
     }
     auto *confirm = find<QPushButton>(u"sendConfirm"_s);
-    find<QCheckBox>(u"preflightCreate"_s)->setChecked(true);
-    QVERIFY(confirm->isEnabled());
+    find<QCheckBox>(u"allow:new-queue"_s)->click();
+    QTRY_VERIFY(confirm->isEnabled());
     queue->setEditText(u"emails "_s);
     QVERIFY(!confirm->isEnabled());
     QVERIFY(find<QLabel>(u"sendWhyNot"_s)->text().contains(u"a space"_s));
@@ -347,7 +351,6 @@ void TestLetterSending::namesAreSentAsTyped()
     partition->setEditText(u" 1"_s);
     QVERIFY(!confirm->isEnabled());
     partition->setEditText(u"1"_s);
-    find<QCheckBox>(u"preflightCreate"_s)->setChecked(true);
     QTRY_VERIFY(confirm->isEnabled());
 }
 
@@ -361,9 +364,9 @@ void TestLetterSending::typingDoesNotScanTheList()
     const int pages = m_broker->pages.count();
     queue->lineEdit()->selectAll();
     QTest::keyClicks(queue->lineEdit(), u"a quite long name of a queue"_s);
-    QVERIFY(find<QCheckBox>(u"preflightCreate"_s)->isVisible());
+    QVERIFY(find<QCheckBox>(u"allow:new-queue"_s)->isVisible());
     queue->setEditText(u"emails"_s);
-    QVERIFY(!find<QCheckBox>(u"preflightCreate"_s)->isVisible());
+    QVERIFY(find<QWidget>(u"harmCard"_s)->isHidden());
     QCOMPARE(m_broker->pages.count(), pages);
 }
 

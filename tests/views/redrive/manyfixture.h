@@ -13,6 +13,7 @@
 #include "views/send/reviewdialog.h"
 #include "support/preflightwait.h"
 
+#include <QCheckBox>
 #include <QLabel>
 #include <QMenu>
 #include <QToolButton>
@@ -94,6 +95,14 @@ protected:
     {
         find<QToolButton>("stepRemove")->click();
         QCoreApplication::sendPostedEvents(nullptr, QEvent::DeferredDelete);
+    }
+    //! Ticks or clears "Send anyway" for a harm, and waits for the new check.
+    void allow(const char *code)
+    {
+        auto *box = find<QCheckBox>((QByteArray("allow:") + code).constData());
+        QVERIFY2(box, code);
+        box->click();
+        dlo::test::waitForPreflights(m_window.get());
     }
     void confirm()
     {

@@ -42,12 +42,11 @@ private Q_SLOTS:
         begin(5);
         sendCopies(2);
         m_flow->ask(RedriveAction::Republish, entries());
-        auto *anyway = find<QCheckBox>("planSendAnyway");
+        auto *anyway = find<QCheckBox>("allow:sent-before");
         QTRY_VERIFY(anyway->isVisible());
         QVERIFY(!anyway->isChecked());
-        QVERIFY2(text("planSentBefore").contains(u"⚠ 2 messages were or may have been sent"_s),
-                 qPrintable(text("planSentBefore")));
-        QVERIFY(text("planSentBefore").contains(u"is skipped"_s));
+        QVERIFY2(text("harm:sent-before").startsWith(u"2 message"_s), qPrintable(text("harm:sent-before")));
+        QVERIFY(text("harmHeading").startsWith(u"2 message"_s));
         QVERIFY(!review()->plan().head.overrides.sendsAgain());
         confirm();
         QTRY_VERIFY(shownRun() && shownRun()->run()->state() == RedriveRunner::State::Finished);
@@ -60,12 +59,11 @@ private Q_SLOTS:
         begin(5);
         sendCopies(1);
         m_flow->ask(RedriveAction::Republish, entries());
-        auto *anyway = find<QCheckBox>("planSendAnyway");
+        auto *anyway = find<QCheckBox>("allow:sent-before");
         QTRY_VERIFY(anyway->isVisible());
-        QVERIFY2(text("planSentBefore").contains(u"⚠ 1 message was or may have been sent"_s),
-                 qPrintable(text("planSentBefore")));
+        QVERIFY2(text("harm:sent-before").startsWith(u"1 message"_s), qPrintable(text("harm:sent-before")));
         anyway->click();
-        QVERIFY(!text("planSentBefore").contains(u"is skipped"_s));
+        QCOMPARE(text("harmHeading"), u"No message is left out"_s);
         QVERIFY(review()->plan().head.overrides.sendsAgain());
         confirm();
         QTRY_VERIFY(shownRun() && shownRun()->run()->state() == RedriveRunner::State::Finished);
@@ -81,7 +79,7 @@ private Q_SLOTS:
                      .outcome,
                  Outcome::Done);
         m_flow->ask(RedriveAction::Push, {LetterEntry::of(letter)});
-        auto *anyway = find<QCheckBox>("planSendAnyway");
+        auto *anyway = find<QCheckBox>("allow:sent-before");
         QTRY_VERIFY(anyway->isVisible());
         anyway->click();
         confirm();
@@ -94,11 +92,8 @@ private Q_SLOTS:
         begin(3);
         QCOMPARE(await(m_session->redriver().execute(RedriveRequest::remove(m_letters.back(), u"test"_s))).outcome,
                  Outcome::Done);
-        QCOMPARE(*await(journalqueries::sentBefore(m_journal.get(), m_session->broker(), PlannedLetters(m_letters))),
-                 0);
         m_flow->ask(RedriveAction::Republish, entries());
-        QTest::qWait(0);
-        QVERIFY(!find<QCheckBox>("planSendAnyway")->isVisible());
+        QVERIFY(!find<QCheckBox>("allow:sent-before"));
     }
 
     //! Of a large plan the letters are held without their payloads, which are read from its file.
@@ -181,7 +176,7 @@ private Q_SLOTS:
             codeName(await(m_session->redriver().execute(RedriveRequest::replay(m_letters.front(), std::nullopt)))),
             u"sent-before"_s);
         m_flow->ask(action, LetterEntry::ofAll(m_letters));
-        QTRY_VERIFY(text("planSentBefore").contains(u"⚠ 30 messages were or may have been sent"_s));
+        QTRY_VERIFY(text("harm:sent-before").startsWith(u"30 message"_s));
         confirm();
         QTRY_VERIFY(shownRun() && shownRun()->run()->state() == RedriveRunner::State::Finished);
         QCOMPARE(count(RowState::Refused), 30);

@@ -62,7 +62,7 @@ private Q_SLOTS:
         QTRY_COMPARE(m_session->counts().ofList(), 2);
         QTRY_VERIFY(m_session->counts().isListOutdated());
 
-        PreflightPanel panel(&*m_session, {}, nullptr);
+        PreflightPanel panel(&*m_session, RedriveAction::Republish, {}, nullptr);
         panel.check(RedrivePlan::of(RedriveRequest::republish(letter, "{}", letter.home(), false)));
         QTRY_VERIFY(panel.report());
         QVERIFY(panel.report()->findings.contains(finding::mayOvertake));
@@ -80,9 +80,9 @@ private Q_SLOTS:
         m_session->depth().sampleNow();
         QTRY_VERIFY(m_session->isUnreachable());
         m_broker->pages.failNext({.kind = ErrorKind::Network});
-        PreflightPanel panel(&*m_session, {}, nullptr);
+        PreflightPanel panel(&*m_session, RedriveAction::Republish, {}, nullptr);
         panel.check(RedrivePlan::of(RedriveRequest::republish(m_letters[0], "{}", m_letters[0].home(), false)));
-        QTRY_COMPARE(panel.preflight()->state(), Preflight::State::Stopped);
+        QTRY_COMPARE(panel.planCheck()->state(), Preflight::State::Stopped);
     }
 
     void saysWhatItDoes()

@@ -56,7 +56,7 @@ private Q_SLOTS:
         QVERIFY(!plan.removeOriginal);
         QCOMPARE(plan.pace.perSecond, 7.0);
         QCOMPARE(text("planAdvancedSummary"), u"to fixed · at most 7 msg/s"_s);
-        find<QCheckBox>("preflightCreate")->click();
+        allow("new-queue");
         confirm();
         QTRY_COMPARE(m_broker->stored().size(), size_t(5));
         QCOMPARE(m_broker->stored().front().to.queue, u"fixed"_s);

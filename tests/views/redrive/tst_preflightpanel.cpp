@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-// What the bulk dialog says and asks about side effects, new queues and payloads that cannot be restored.
+// What the review leaves out, and how the user overrides that.
 
 #include "journal/trash/trashencryption.h"
 #include "models/watch/lockablekeychain.h"
@@ -18,6 +18,7 @@
 #include <QSignalSpy>
 #include <QToolButton>
 #include <QComboBox>
+#include <QTreeView>
 
 using namespace Qt::StringLiterals;
 using namespace dlo;
@@ -71,7 +72,6 @@ class PreflightPanelTest : public test::ManyFixture
     {
         m_flow->askPlan({.head = {.action = RedriveAction::Remove, .reason = u"test"_s}, .letters = letters}, {});
     }
-    TrashChoice choice() { return trashChoiceOf(m_profiles->find(m_session->profile().id)); }
     QString effects() { return find<EffectsView>("planEffects")->lines().join(u'\n'); }
     bool mayConfirm() { return find<QPushButton>("planConfirm")->isEnabled(); }
     //! At the broker, and not in the list that is shown.
@@ -95,22 +95,80 @@ class PreflightPanelTest : public test::ManyFixture
 private Q_SLOTS:
     void cleanup() { end(); }
 
-    void sideEffectsAreCountedAndCanBeSkipped()
+    void messagesWithSideEffectsAreLeftOut()
     {
         begin(250);
         alsoFailInAudit(249);
         alsoFailInAudit(250);
         askToDelete();
         QVERIFY2(effects().contains(u"audit (2)"_s), qPrintable(effects()));
-        QCOMPARE(find<QPushButton>("planConfirm")->text(), u"&Delete 250 messages"_s);
-        find<QCheckBox>("preflightSkip")->click();
-        QVERIFY2(effects().startsWith(u"A crash"_s) && !effects().contains(u'\n'), qPrintable(effects()));
         QCOMPARE(find<QPushButton>("planConfirm")->text(), u"&Delete 248 messages"_s);
-        QCOMPARE(text("dryRunResult"), u"Dry run: 248 ready · 2 skipped"_s);
-        QVERIFY(text("planRefusals").startsWith(u"2 × Skipped"_s));
-        QVERIFY(!text("planRefusals").contains(u"refused"_s, Qt::CaseInsensitive));
+        QVERIFY(text("planSummary").startsWith(u"248 of 250 message"_s));
+        QCOMPARE(text("dryRunResult"), u"Dry run: 248 ready · 2 left out"_s);
+        QCOMPARE(find<QCheckBox>("allow:side-effects")->text(), u"Delete anyway"_s);
+        find<QToolButton>("show:side-effects")->click();
+        QCOMPARE(find<QTreeView>("harmMessages")->model()->rowCount(), 2);
+        allow("side-effects");
+        QCOMPARE(find<QPushButton>("planConfirm")->text(), u"&Delete 250 messages"_s);
+        allow("side-effects");
         runToEnd();
         QCOMPARE(m_broker->lettersThere().size(), 4U);
+        QVERIFY2(shownRun()->status().text.contains(u"2 skipped"_s), qPrintable(shownRun()->status().text));
+        QTRY_COMPARE(test::await(m_journal->runs(1))->front().counts.of(RowState::Skipped), 2);
+    }
+
+    void aTickDoesNotCoverMoreMessages()
+    {
+        begin(3);
+        alsoFailInAudit(2);
+        askToDelete();
+        allow("side-effects");
+        alsoFailInAudit(3);
+        question()->preflight().forgetReadings();
+        find<QPushButton>("preflightRetry")->click();
+        QVERIFY(!find<QCheckBox>("allow:side-effects")->isChecked());
+        QCOMPARE(review()->confirmedPlan().letters.size(), 1U);
+    }
+
+    void anAnswerCountsAtOnceAndIsSavedOnConfirming()
+    {
+        begin(3);
+        const ConsumerGroup billing{.name = u"billing"_s, .queue = u"orders"_s};
+        const ConsumerGroup mail{.name = u"mail"_s, .queue = u"orders"_s};
+        m_broker->setGroups({billing, mail});
+        const auto saved = [this] { return QueueAnswers::of(m_session->profile().options).all().size(); };
+        m_flow->ask(RedriveAction::Replay, {entries()[2]});
+        QVERIFY(!mayConfirm());
+        QVERIFY(text("planWhyNot").contains(u"left out"_s));
+        find<QCheckBox>("answer:all-groups")->click();
+        QVERIFY(mayConfirm() && find<QCheckBox>("answer:all-groups")->isChecked());
+        QCOMPARE(saved(), 0U);
+        runToEnd();
+        QCOMPARE(saved(), 1U);
+        QTRY_VERIFY(!question());
+
+        m_flow->ask(RedriveAction::Replay, entries());
+        QVERIFY(mayConfirm() && find<QWidget>("harmCard")->isHidden());
+        question()->reject();
+        QTRY_VERIFY(!question());
+
+        m_broker->setGroups({billing, mail, {.name = u"search"_s, .queue = u"orders"_s}});
+        m_flow->ask(RedriveAction::Replay, entries());
+        QVERIFY(!mayConfirm() && !find<QCheckBox>("answer:all-groups")->isChecked());
+    }
+
+    void aScheduledRunIsCheckedAgain()
+    {
+        begin(3);
+        m_flow->ask(RedriveAction::Replay, entries());
+        m_flow->begin(review()->confirmedPlan(), QDateTime::currentMSecsSinceEpoch() + 3'600'000);
+        RedriveRunner *run = shownRun()->run();
+        QTRY_VERIFY(run->startsAt());
+        m_broker->setGroups({{.name = u"billing"_s, .queue = u"orders"_s}, {.name = u"mail"_s, .queue = u"orders"_s}});
+        run->start();
+        QTRY_COMPARE(run->state(), RedriveRunner::State::Finished);
+        QCOMPARE(m_broker->replays.count(), 0);
+        QVERIFY(find<QWidget>("runWarnings")->accessibleName().contains(u"mail"_s));
     }
 
     void resultCountsSideEffects()
@@ -118,6 +176,7 @@ private Q_SLOTS:
         begin(3);
         alsoFailInAudit(2);
         askToDelete();
+        allow("side-effects");
         runToEnd();
         QVERIFY(runtexts::ending(*shownRun()->run()).what.contains(u"audit (1)"_s));
     }
@@ -151,8 +210,8 @@ private Q_SLOTS:
         find<QComboBox>("planQueue")->setEditText(u"ordres"_s);
         QVERIFY(effects().contains(u"ordres"_s));
         QVERIFY(!mayConfirm());
-        QVERIFY(find<QCheckBox>("preflightCreate")->text().contains(u"ordres"_s));
-        find<QCheckBox>("preflightCreate")->click();
+        QVERIFY(text("harm:new-queue").contains(u"ordres"_s));
+        allow("new-queue");
         QVERIFY(mayConfirm());
         find<QComboBox>("planQueue")->setEditText(u"ordre"_s); // the answer was about another name
         QVERIFY(!mayConfirm());
@@ -167,13 +226,13 @@ private Q_SLOTS:
         m_broker->previewAnswer = [] { return std::make_shared<LoopingPreview>(); };
         m_flow->ask(RedriveAction::Republish, entries());
         QVERIFY2(effects().startsWith(u"3 in a loop Stop.\n"_s), qPrintable(effects()));
-        QVERIFY(effects().contains(u"\n3 removed\n"_s));
         QVERIFY(!mayConfirm());
-        find<QCheckBox>("preflightConfirm")->click();
+        allow("loop");
+        QVERIFY(effects().contains(u"\n3 removed"_s));
         QVERIFY(mayConfirm());
     }
 
-    void overtakingMessagesCanBeLeftOut()
+    void overtakingMessagesAreLeftOut()
     {
         begin(4);
         for (DeadLetter &letter : m_letters) {
@@ -184,15 +243,10 @@ private Q_SLOTS:
         m_broker->setGroups({{.name = m_letters[0].address.group, .queue = m_letters[0].address.queue}});
         const PlanHead head{.action = RedriveAction::Republish, .pace = {.concurrency = 3, .keepOrder = true}};
         m_flow->askPlan({.head = head, .letters = {m_letters[0], m_letters[2], m_letters[3]}}, {});
-        QCOMPARE(text("dryRunResult"), u"Dry run: 3 ready, with 1 warning."_s);
-        const QPointer first(question());
-        QCOMPARE(find<QToolButton>("skipMessages")->text(), u"Leave out 2 messages"_s);
-        find<QToolButton>("skipMessages")->click();
-        QTRY_VERIFY(!first);
-        QCOMPARE(text("dryRunResult"), u"Dry run passed: 1 ready."_s);
+        QCOMPARE(text("dryRunResult"), u"Dry run: 1 ready · 2 left out"_s);
         const QPalette band = find<QLabel>("dryRunResult")->palette();
         QCOMPARE(band.color(QPalette::Window),
-                 colours::state(colours::State::Success, question()->palette()).background);
+                 colours::state(colours::State::Warning, question()->palette()).background);
         QCOMPARE(review()->plan().head.pace.concurrency, 3);
         runToEnd();
         QCOMPARE(m_broker->stored().size(), 1U);
@@ -208,7 +262,7 @@ private Q_SLOTS:
         m_flow->askPlan({.head = {.action = RedriveAction::Remove, .reason = u"test"_s}, .letters = m_letters}, {});
         QVERIFY(effects().contains(u"cannot be undone"_s));
         QVERIFY(!mayConfirm());
-        find<QCheckBox>("preflightAccept")->click();
+        allow("irreversible");
         QVERIFY(mayConfirm());
         const QSignalSpy exports(m_flow, &BulkRedriveController::exportRequested);
         find<QPushButton>("preflightExport")->click();
@@ -230,31 +284,13 @@ private Q_SLOTS:
         for (DeadLetter &letter : planned)
             letter.payload = planHasPayloads ? letter.payload : Slice();
         askToDelete(planned);
-        QVERIFY(effects().contains(u"cannot be undone"_s));
-        QVERIFY(!find<QCheckBox>("preflightKeep")->isHidden());
-        find<QCheckBox>("preflightKeep")->click();
         QCOMPARE(effects(), u"No side effects."_s);
-        QCOMPARE(choice(), TrashChoice::Encrypt);
         runToEnd();
         QCOMPARE(m_broker->lettersThere().size(), 1U);
         QByteArrayList kept;
         for (const qint64 entry : {1, 2})
             kept += test::await(m_journal->kept(entry))->payload.bytes();
         QVERIFY(kept.contains(m_letters[0].payload.bytes()) && kept.contains(m_letters[1].payload.bytes()));
-    }
-
-    void declinedOfferIsNotRepeated()
-    {
-        beginWithDecryptedPayloads();
-        askToDelete({m_letters[0]});
-        find<QCheckBox>("preflightAccept")->click();
-        runToEnd();
-        QCOMPARE(choice(), TrashChoice::LeaveOut);
-        QTRY_VERIFY(!question());
-        askToDelete({m_letters[1]});
-        QVERIFY(effects().contains(u"cannot be undone"_s));
-        QVERIFY(find<QCheckBox>("preflightKeep")->isHidden());
-        QCOMPARE(m_keychain->reads, 0);
     }
 
     void unavailableKeyStopsTheReview()
@@ -265,7 +301,6 @@ private Q_SLOTS:
         askToDelete(m_letters);
         QVERIFY(!mayConfirm());
         QVERIFY2(text("planWhyNot").contains(u"encryption key"_s), qPrintable(text("planWhyNot")));
-        QVERIFY(!find<QCheckBox>("preflightKeep")->isHidden() && find<QCheckBox>("preflightKeep")->isChecked());
         m_keychain->isLocked = false;
         find<QPushButton>("preflightRetry")->click();
         QVERIFY(mayConfirm());
@@ -275,7 +310,7 @@ private Q_SLOTS:
     {
         beginWithDecryptedPayloads();
         askToDelete(m_letters);
-        find<QCheckBox>("preflightAccept")->click();
+        QVERIFY(mayConfirm());
         QVERIFY(TrashEncryption::of(*m_journal).choose(m_session->profile().id, TrashChoice::Encrypt));
         m_keychain->isLocked = true;
         confirm();

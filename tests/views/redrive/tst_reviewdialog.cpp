@@ -221,16 +221,17 @@ private Q_SLOTS:
         const QSignalSpy ended(m_single, &RedriveController::ended);
         askForOne(RedriveAction::Republish);
         find<QCheckBox>("sendKeep")->click();
-        QVERIFY(!find<QWidget>("planSentBefore")->isVisible());
+        QVERIFY(!find<QWidget>("harmCard")->isVisible());
         find<QPushButton>("sendConfirm")->click();
         QTRY_COMPARE(ended.count(), 1);
         QTRY_VERIFY(!find<QDialog>("sendDialog"));
 
         askForOne(RedriveAction::Republish);
-        QTRY_VERIFY(find<QWidget>("planSentBefore")->isVisible());
+        QVERIFY(find<QWidget>("harm:sent-before"));
+        QVERIFY(!find<QPushButton>("sendConfirm")->isEnabled());
         const auto *one = m_window->findChild<PlanReview *>();
         QVERIFY(!one->confirmedRequest().overrides.sendsAgain());
-        find<QCheckBox>("planSendAnyway")->click();
+        allow("sent-before");
         QVERIFY(one->confirmedRequest().overrides.sendsAgain());
     }
 

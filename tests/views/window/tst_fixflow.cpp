@@ -73,6 +73,10 @@ class TestFixFlow : public QObject
         profile.id = profile.name = u"practice"_s;
         profile.url = broker().url();
         profile.environment = environment;
+        QueueAnswers answers;
+        for (const QString &group : {u"audit"_s, u"billing"_s})
+            answers.add({u"orders"_s, Question::ToleratesRepeats, group});
+        answers.writeTo(profile.options);
         QVERIFY(m_world->profiles.put(profile));
         m_world->workspace.open(profile.id, Credential{}, false);
         m_session = m_world->workspace.session(profile.id);

@@ -295,8 +295,8 @@ private Q_SLOTS:
         m_window->trigger("actionRepublish");
         QTRY_VERIFY(isShown(u"1 refused"_s));
         QVERIFY(!m_window->find<QAbstractButton>("sendConfirm")->isEnabled());
-        QTRY_VERIFY(m_window->find<QAbstractButton>("planSendAnyway")->isVisible());
-        m_window->find<QAbstractButton>("planSendAnyway")->click();
+        QTRY_VERIFY(m_window->findChild<QAbstractButton *>(u"allow:sent-before"_s));
+        m_window->find<QAbstractButton>("allow:sent-before")->click();
         QTRY_VERIFY(m_window->find<QAbstractButton>("sendConfirm")->isEnabled());
         m_window->find<QAbstractButton>("sendConfirm")->click();
         expectRows(0);
