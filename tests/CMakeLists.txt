@@ -94,7 +94,7 @@ dlo_add_suite(views/depth LINK dlo_views_depth dlo_fakebroker)
 dlo_add_suite(views/overview LINK dlo_views_overview dlo_fakebroker)
 dlo_add_suite(views/editor LINK dlo_views_letter)
 dlo_add_suite(views/letter LINK dlo_views_queuesettings dlo_fakebroker)
-dlo_add_suite(views/redrive LINK dlo_views_redrive dlo_practice dlo_fakebroker)
+dlo_add_suite(views/redrive LINK dlo_views_redrive dlo_practice dlo_fakebroker dlo_program START dead-letter-office)
 dlo_add_suite(views/combinedredrive
     LINK dlo_views_redrive dlo_find dlo_practice dlo_fakebroker dlo_sqsstub dlo_rabbitserver dlo_kafkafixtures dlo_queentenant)
 dlo_add_suite(views/list LINK dlo_views_list dlo_fakebroker)
