@@ -53,6 +53,9 @@ QString dryRunResult(const PlanCheck &dryRun)
         parts.removeAll(QString());
         return DryRunView::tr("Dry run: %1").arg(parts.join(u" · "_s));
     }
+    if (const qint64 read = dryRun.preflight().report().sourceRead;
+        read > 0 && dryRun.state() == Preflight::State::Running)
+        return DryRunView::tr("Dry run: searching for newer events, %1 read…").arg(plantexts::number(read));
     if (dryRun.state() != Preflight::State::Stopped)
         return DryRunView::tr("Dry run: %1 of %2 checked…").arg(plantexts::number(counts.ended()), all);
     if (dryRun.preflight().haltReason() == HaltReason::PlanFileChanged
