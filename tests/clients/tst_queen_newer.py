@@ -135,15 +135,16 @@ class NewerQueenTest(unittest.TestCase):
 
     def test_each_generation_tells_consumed_from_skipped_copies(self):
         seek = "/api/v1/consumer-groups/billing/queues/orders/seek"
+        deleting = ("--delete-original", "--allow", "live-message")
         for profile in ("cpp-0.15", "pg-1.6", "raft-2.7"):
             with self.subTest(profile):
                 self.start(profile)
                 self.dead_letter(1)
-                self.redrive("republish")
+                self.redrive("republish", *deleting)
                 self.settle("completed")
                 self.assertEqual(self.verified(0)["evidence"], "observed")
                 self.dead_letter(2)
-                self.redrive("republish")
+                self.redrive("republish", *deleting)
                 self.call("POST", seek, {"toEnd": True})
                 self.assertEqual(self.verified(13)["reason"], "not-consumed")
 
@@ -177,8 +178,14 @@ class NewerQueenTest(unittest.TestCase):
         ):
             self.start(profile)
             self.dead_letter(12345678901234567890123)
+            self.assertNotIn("rounded", self.dry_run("republish"))
+            self.answer = lambda request: (
+                request.route.startswith("messages/")
+                and (404, {"error": "Message not found"})
+            )
             self.assertEqual(
-                "A replay keeps the exact numbers" in self.dry_run("republish"),
+                "A replay keeps the exact numbers"
+                in self.dry_run("republish", code=5 if rounds else 0),
                 rounds,
                 profile,
             )
@@ -191,8 +198,9 @@ class NewerQueenTest(unittest.TestCase):
         self.dead_letter('{"n":1e400}')
         self.assertIn(
             "1 payload may be JSON that the broker could not parse",
-            self.dry_run("republish"),
+            self.redrive("republish", code=6),
         )
+        self.assertEqual(self.arrived(), ['{"n":1}'])
 
     def test_login_and_cluster(self):
         self.start()
@@ -287,7 +295,7 @@ class NewerQueenTest(unittest.TestCase):
         self.edit(
             "dlq", lambda page: [row.pop("messageId") for row in page["messages"]]
         )
-        self.redrive("replay")
+        self.redrive("replay", "--allow", "all-groups")
         self.assertEqual(self.arrived(), [2, 10])
 
     def test_listing_of_the_broker_is_imported(self):
@@ -367,15 +375,10 @@ class NewerQueenTest(unittest.TestCase):
                 "Its sources are: orders. Choose its source as the destination.",
                 self.dry_run(action, queue="italy", code=6),
             )
-        warnings = self.redrive(
-            "republish",
-            "--to-queue",
-            "orders",
-            "--merge-patch",
-            "fix.json",
-            queue="italy",
-        )
+        repair = ("republish", "--to-queue", "orders", "--merge-patch", "fix.json")
+        warnings = self.redrive(*repair, queue="italy", code=5)
         self.assertIn("“italy” receives only messages where data.version = 7", warnings)
+        self.redrive(*repair, "--allow", "filter-may-not-match", queue="italy")
         self.assertEqual(self.arrived(), [{"version": 3}])
 
     def test_filtered_group(self):
@@ -396,7 +399,7 @@ class NewerQueenTest(unittest.TestCase):
         )
         self.assertIn(
             "where data.version > 5",
-            self.dry_run("republish", "--merge-patch", "fix.json"),
+            self.dry_run("republish", "--merge-patch", "fix.json", code=5),
         )
         self.answer = lambda request: request.route == "consumer-groups" and (403, {})
         self.assertIn(
@@ -511,7 +514,7 @@ class NewerQueenTest(unittest.TestCase):
             return on_batch(request) if is_first else None
 
         self.answer = answer
-        self.redrive("republish", *options, code=code)
+        self.redrive("republish", "--unpaced", *options, code=code)
         return sizes
 
     def test_one_partition_is_pushed_in_batches(self):
@@ -649,7 +652,8 @@ class NewerQueenTest(unittest.TestCase):
         record = {"k": b64("new"), "v": b64("{}")}
         self.dead_letter(record)
         self.dead_letter(record | {"k": None})
-        self.program.repair("orders", {"k": b64("new")}, self.broker)
+        allowed = ("--allow", "changes-envelope")
+        self.program.repair("orders", {"k": b64("new")}, self.broker, allowed)
         self.assertEqual(self.arrived(), [record, record])
 
 

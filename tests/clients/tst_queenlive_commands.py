@@ -49,13 +49,21 @@ class QueenCase(unittest.TestCase):
             for line in self.dlo(*words, "--json", code=code).stdout.splitlines()
         ]
 
-    def plan(self, action, *options):
+    def plan(self, action, *options, code=0):
         self.dlo(
-            "plan", "orders", "plan.jsonl", "--overwrite", "--action", action, *options
+            "plan",
+            "orders",
+            "plan.jsonl",
+            "--overwrite",
+            "--action",
+            action,
+            *options,
+            code=code,
         )
 
-    def preflight(self):
-        return self.rows("redrive", "plan.jsonl", "--dry-run")[-1]["preflight"]
+    def preflight(self, *options, code=0):
+        dry_run = ("redrive", "plan.jsonl", "--dry-run", *options)
+        return self.rows(*dry_run, code=code)[-1]["preflight"]
 
     def redrive(self, *options, code=0):
         return self.dlo("redrive", "plan.jsonl", "--run", *options, code=code)
@@ -69,7 +77,7 @@ class SharedServerTest(QueenCase):
         super().setUp()
         self.use_shared_server()
 
-    def test_old_and_repeated_events_can_be_left_out(self):
+    def test_old_and_repeated_events_are_left_out(self):
         def event(name, order, status):
             fields = {"eventId": name, "orderId": f"ORD-{order}", "status": status}
             return json.dumps(fields)
@@ -80,9 +88,11 @@ class SharedServerTest(QueenCase):
         self.queen.push("orders", "p", zip("xyz", later, strict=True))
         self.queen.acknowledge(self.queen.pop("orders", "p", "billing", 3), "billing")
         self.plan("republish")
-        counts = {each["code"]: each["count"] for each in self.preflight()["findings"]}
+        counts = {
+            each["code"]: each["count"] for each in self.preflight(code=6)["findings"]
+        }
         self.assertEqual((counts["newer-record"], counts["original-and-copy"]), (1, 1))
-        self.redrive("--skip", "newer-record", "--skip", "original-and-copy")
+        self.redrive(code=6)
         arrived = [json.loads(each)["eventId"] for each in self.arrived()]
         self.assertEqual(arrived, ["e2", "e3"])
 
@@ -92,8 +102,10 @@ class SharedServerTest(QueenCase):
         self.queen.dead_letter("orders", "p", paid)
         cancelled = json.dumps({"id": ids[0], "status": "cancelled"})
         self.queen.push("orders", "p", [("later", cancelled)])
-        self.plan("republish")
-        counts = {each["code"]: each["count"] for each in self.preflight()["findings"]}
+        self.plan("republish", "--allow", "overtakes")
+        counts = {
+            each["code"]: each["count"] for each in self.preflight(code=6)["findings"]
+        }
         self.assertEqual(counts["newer-record"], 1)
 
     def test_producers_envelope_that_resembles_queens(self):
@@ -192,17 +204,27 @@ class SharedServerTest(QueenCase):
         self.assertNotIn("overtake", resumed.stderr)
         self.assertEqual(len(self.arrived()), 3)
 
-    def test_resume_counts_a_skipped_message_once(self):
+    def test_resume_does_not_send_what_was_left_out(self):
         self.queen.dead_letter(
             "orders", "p", [("s", "{}")], groups=("audit", "billing")
         )
         self.queen.dead_letter("orders", "p", numbered(4))
-        self.plan("republish", "--group", "billing", "--side-effects", "skip")
+        self.plan(
+            "republish",
+            "--group",
+            "billing",
+            "--side-effects",
+            "skip",
+            "--allow",
+            "all-groups",
+            "--allow",
+            "overtakes",
+        )
         self.redrive("--canary", "2", "--canary-wait", "1", code=6)
         self.assertNotIn("refused", self.program.run("runs").stdout)
-        total = self.rows("resume", "1", "--canary", "0", code=6)[-1]["sum"]
-        self.assertEqual((total["done"], total["skipped"]), (4, 1))
-        self.assertIn(" 1 possibly out of order", self.program.run("runs").stdout)
+        total = self.rows("resume", "1", "--canary", "0")[-1]["sum"]
+        self.assertEqual((total["done"], total["matched"]), (4, 4))
+        self.assertEqual(self.queen.dead_ids("orders"), ["s", "s"])
 
     def test_order_against_another_group_is_reported_as_unchecked(self):
         self.queen.dead_letter("orders", "p", numbered(2), groups=("audit", "billing"))
@@ -211,7 +233,7 @@ class SharedServerTest(QueenCase):
         self.queen.dead_letter("orders", "p", numbered(1, 2), groups=("audit",))
         self.queen.dead_letter("orders", "p", numbered(1, 3), groups=("billing",))
         for action in ("republish", "replay", "push"):
-            self.plan(action, "--group", "billing")
+            self.plan(action, "--group", "billing", "--allow", "all-groups")
             self.assertIn("order-unchecked", self.preflight()["effects"])
 
     def test_unlistable_letters_cost_only_themselves(self):
@@ -228,7 +250,7 @@ class SharedServerTest(QueenCase):
             self.dlo("list", "orders", code=6).stderr, "6 rows .* bad0, bad1"
         )
 
-        self.plan("republish")
+        self.plan("republish", code=6)
         self.assertIn("may-overtake", json.dumps(self.preflight()))
         self.redrive()
         self.assertEqual(self.arrived(), [text for _, text in good])
@@ -238,9 +260,9 @@ class SharedServerTest(QueenCase):
         self.queen.configure("orders", {"dedupWindowSeconds": 0})
         self.queen.dead_letter("orders", "p", [("t0", UNLISTABLE[0])])
         self.queen.dead_letter("orders", "p", numbered(1))
-        self.plan("republish")
-        self.redrive(code=6)
-        self.plan("replay")
+        self.plan("republish", code=6)
+        self.redrive(code=5)
+        self.plan("replay", code=6)
         self.redrive("--side-effects", "force", code=6)
         self.assertEqual(self.queen.dead_ids("orders"), ["t0", "t0"])
 
@@ -274,7 +296,7 @@ class SharedServerTest(QueenCase):
         self.plan("replay")
         self.assertNotIn("order-unchecked", self.preflight()["effects"])
         self.queen.dead_letter("orders", "p", numbered(1, 2), ["audit"])
-        self.plan("replay")
+        self.plan("replay", "--allow", "all-groups")
         self.assertIn("order-unchecked", self.preflight()["effects"])
 
     def test_tenants_are_separate_brokers(self):

@@ -34,12 +34,14 @@ class HealthyCase(ProgramCase):
         options = ("plan.jsonl", "--overwrite", "--json", "--action", action)
         return self.command("plan", self.dlq, *options, *self.cause)
 
-    def execute(self, mode, *options):
-        return self.command("redrive", "plan.jsonl", mode, "--json", *options)
+    def execute(self, mode, *options, code=0):
+        return self.command(
+            "redrive", "plan.jsonl", mode, "--json", *options, exit_codes=(code,)
+        )
 
-    def warnings(self, *options):
+    def warnings(self, *options, code=0):
         """The text of each warning of a dry run, by its code."""
-        found = warnings_in(self.execute("--dry-run", *options))
+        found = warnings_in(self.execute("--dry-run", *options, code=code))
         return {each["code"]: each["message"] for each in found}
 
     def assert_quiet_redrive(self, action="republish", count=None):

@@ -36,9 +36,9 @@ class HealthyQueen(HealthyCase):
         job = '{"_queen":{"attempts":2},"displayName":"Bill","job":"H@call","uuid":"u"}'
         self.queen.dead_letter("orders", "Default", [("t", job)])
         self.plan(action="replay")
-        preview = self.command("redrive", "plan.jsonl", "--dry-run")
+        preview = self.command("redrive", "plan.jsonl", "--dry-run", exit_codes=(5,))
         self.assertIn("/_queen/attempts", preview.stderr)
-        self.plan()
+        self.plan(action="redrive")
         run = self.command("redrive", "plan.jsonl", "--run")
         self.assertIn("failed_jobs", run.stderr)
         [copy] = self.queen.arrived("orders")
@@ -58,8 +58,8 @@ class HealthyQueen(HealthyCase):
     def test_named_partition_has_an_order(self):
         self.fail_orders([5, 6, 7], "customer-1")
         self.plan_cause()
-        self.assertEqual(list(self.warnings()), ["overtakes"])
-        self.execute("--run", "--skip", "overtakes")
+        self.assertEqual(list(self.warnings(code=6)), ["overtakes"])
+        self.execute("--run", code=6)
         self.assertEqual(self.arrived(), [5])
 
     def test_group_that_processed_the_message_is_named(self):
@@ -68,7 +68,7 @@ class HealthyQueen(HealthyCase):
             self.queen.pop("orders", "Default", "audit", 10), "audit"
         )
         self.plan_cause()
-        self.assertRegex(self.warnings()["all-groups"], r"twice: audit \(2\)\.")
+        self.assertRegex(self.warnings(code=5)["all-groups"], r"twice: audit \(2\)\.")
 
     def test_message_that_failed_in_every_group(self):
         self.fail_orders([1], "customer-1", ("billing", "audit"))
@@ -82,7 +82,7 @@ class HealthyQueen(HealthyCase):
         popped = self.queen.api("GET", f"pop/queue/orders/partition/hotel-1?{group}")
         self.queen.acknowledge(popped["messages"], "sync")
         self.plan_cause()
-        self.assertNotIn("conflating-group", self.warnings())
+        self.assertNotIn("conflating-group", self.warnings("--allow", "all-groups"))
 
     def test_conflating_group(self):
         self.fail_orders([1], "hotel-1")
@@ -90,7 +90,7 @@ class HealthyQueen(HealthyCase):
         group = "consumerGroup=sync&subscriptionMode=all&conflation=true"
         self.queen.api("GET", f"pop/queue/orders/partition/hotel-1?{group}")
         self.plan_cause("replay")
-        self.assertIn("“sync”", self.warnings()["conflating-group"])
+        self.assertIn("“sync”", self.warnings(code=5)["conflating-group"])
         groups = records(self.command("groups", "--json").stdout)
         self.assertEqual(
             [each["group"] for each in groups if each["conflates"]], ["sync"]
@@ -124,15 +124,16 @@ class HealthyQueen(HealthyCase):
         self.fail_orders([1])
         self.queen.api("DELETE", "consumer-groups/billing")
         self.plan_cause("replay")
-        self.assertEqual(list(self.warnings()), ["group-missing"])
+        self.assertEqual(list(self.warnings(code=5)), ["group-missing"])
 
     def test_dlq_that_is_turned_off(self):
         self.fail_orders([1])
         off = {"deadLetterQueue": False, "dlqAfterMaxRetries": False}
         self.queen.configure("orders", off)
         self.plan_cause("replay")
-        [warning] = warnings_in(self.execute("--run"))
+        [warning] = warnings_in(self.execute("--run", code=5))
         self.assertEqual(warning["code"], "no-dead-letter-queue")
+        self.execute("--run", "--allow", "no-dead-letter-queue")
         self.letters()
         [run] = records(self.program.run("runs", "--json").stdout)
         self.assertIsNone(run["diedAgainCheckedAtMs"])

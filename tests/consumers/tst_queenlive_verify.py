@@ -141,7 +141,7 @@ class Verify(ProgramCase):
         self.redrive("--id", "t0")
         receive()
         self.assert_verdict(OBSERVED)
-        self.redrive()
+        self.redrive("--allow", "conflating-group")
         receive()
         self.assert_verdict(NOT_CONSUMED, run=2)
 

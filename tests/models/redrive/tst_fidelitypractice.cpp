@@ -264,6 +264,8 @@ void FidelityPracticeTest::holdAgainst(const Fidelity &said, const Arrived &copy
     // An atomic replay moves what the producer sent, which the list shows reprinted.
     const bool moved = copy.transactionId.startsWith(u"dlq:"_s);
     const QByteArray produced = R"({"total":1.10,"id":7})";
+    // A replay that would reprint the payload's decimal is carried out as a push.
+    const bool isPushedForReplay = m_broker->info().capabilities.replay == ReplayKind::PushThenDelete;
     const QByteArray original = moved ? produced : letter.payload.bytes();
     const auto is = [](Fate fate, const QString &before, const QString &after) {
         switch (fate) {
@@ -287,7 +289,7 @@ void FidelityPracticeTest::holdAgainst(const Fidelity &said, const Arrived &copy
         case Trait::TransactionId:
             right = is(fate, letter.transactionId, copy.transactionId)
                 && copy.transactionId.startsWith(u"dlq:"_s) == (why == FateReason::FromRow)
-                && copy.transactionId.startsWith(u"fix-"_s) == (why == FateReason::FromContent);
+                && copy.transactionId.startsWith(u"fix-"_s) == (why == FateReason::FromContent || isPushedForReplay);
             break;
         case Trait::MessageId:
             right = is(fate, m_original.id, copy.id);
