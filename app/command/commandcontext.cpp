@@ -118,13 +118,13 @@ bool hasJournalContent(const QString &path)
 
 std::unique_ptr<Journal> makeCommandJournal(CommandContext *context, const QString &file)
 {
-    const auto choiceOf = [context](const QString &id) {
-        if (context->arguments().values(u"option"_s).contains(encryptTrashOption + "=yes"_L1)) // not saved
-            return TrashChoice::Encrypt;
-        return trashChoiceOf(context->savedProfile(id));
+    const auto encrypts = [context](const QString &id) {
+        const QStringList given = context->arguments().values(u"option"_s); // not saved
+        return given.contains(encryptTrashOption + "=yes"_L1)
+            || (!given.contains(encryptTrashOption + "=no"_L1) && encryptsTrash(context->savedProfile(id)));
     };
     auto journal = std::make_unique<Journal>(file);
-    TrashEncryption::of(*journal).setBackend({.choiceOf = choiceOf,
+    TrashEncryption::of(*journal).setBackend({.encrypts = encrypts,
                                               .readSecret = std::bind_front(&CommandContext::keptSecret, context),
                                               .writeSecret = std::bind_front(&CommandContext::keepSecret, context)});
     return journal;

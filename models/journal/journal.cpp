@@ -63,7 +63,8 @@ QCoro::Task<Journal::BatchResult> Journal::claimAll(std::vector<EntryClaim> clai
         if (!self || keys.contains(connection) || !journalrow::needsEncryption(claim)
             || !encryption.encrypts(connection))
             continue;
-        const auto key = co_await encryption.writeKey();
+        using enum TrashEncryption::Purpose;
+        const auto key = co_await encryption.writeKey(claim.entry->action == RedriveAction::Remove ? Delete : Send);
         if (!key)
             co_return fail(key.error());
         keys.insert(connection, *key);
@@ -100,8 +101,10 @@ QCoro::Task<Result<void>> Journal::prepareRemoval(qint64 id, std::vector<TakenAl
         const auto owner = co_await entry(id);
         if (!owner)
             co_return fail(owner.error());
+        using enum TrashEncryption::Purpose;
+        const auto purpose = std::ranges::any_of(takenAlong, &TakenAlong::isOtherMessage) ? Delete : Send;
         if (self && TrashEncryption::of(*this).encrypts(owner->connection))
-            key = co_await TrashEncryption::of(*this).writeKey();
+            key = co_await TrashEncryption::of(*this).writeKey(purpose);
     }
     if (!key)
         co_return fail(key.error());

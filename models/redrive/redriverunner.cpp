@@ -536,8 +536,10 @@ QCoro::Task<> RedriveRunner::launch(Batch batch)
     const bool reprints = m_plan->action == RedriveAction::Replay && from.broker
         && from.broker->info().capabilities.replayed.of(Trait::Payload).why == FateReason::BrokerReprints;
     const auto lacksPayload = [this, reprints](const Action &action) {
-        return !action.isOver() && PayloadRecovery::readsForTrash(*m_plan, action.request.letter)
-            && (reprints || TrashEncryption::of(m_journal).encrypts(m_redriver.origin().connection));
+        if (action.isOver() || !PayloadRecovery::readsForTrash(*m_plan, action.request.letter))
+            return false;
+        const TrashEncryption &encryption = TrashEncryption::of(m_journal);
+        return reprints || (encryption.encrypts(m_redriver.origin().connection) && !encryption.lacksKey());
     };
     std::vector<QCoro::Task<>> recoveries;
     for (const auto &action : batch) {

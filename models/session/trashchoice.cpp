@@ -7,8 +7,6 @@
 #include "session/profilestore.h"
 #include "session/secretstore.h"
 
-using namespace Qt::StringLiterals;
-
 namespace dlo {
 
 namespace {
@@ -29,26 +27,16 @@ QCoro::Task<Result<void>> writeTrashSecret(QPointer<SecretStore> secrets, QStrin
 
 } // namespace
 
-TrashChoice trashChoiceOf(const ConnectionProfile *profile)
+bool encryptsTrash(const ConnectionProfile *profile)
 {
-    if (profile && !profile->options.contains(encryptTrashOption))
-        return TrashChoice::Undecided;
-    return profile && profile->options.value(encryptTrashOption) == u"yes" ? TrashChoice::Encrypt
-                                                                           : TrashChoice::LeaveOut;
+    return !profile || profile->options.value(encryptTrashOption) != u"no";
 }
 
 void setUpTrashEncryption(Journal &journal, ProfileStore &profiles, SecretStore &secrets)
 {
     const QPointer store(&profiles);
-    const auto save = [store](const QString &connection, TrashChoice choice) {
-        const auto change = [choice](QMap<QString, QString> &options) {
-            options.insert(encryptTrashOption, choice == TrashChoice::Encrypt ? u"yes"_s : u"no"_s);
-        };
-        return store ? store->changeOptions(connection, change) : Result<void>();
-    };
     TrashEncryption::of(journal).setBackend(
-        {.choiceOf = [store](const QString &id) { return trashChoiceOf(store ? store->find(id) : nullptr); },
-         .saveChoice = save,
+        {.encrypts = [store](const QString &id) { return encryptsTrash(store ? store->find(id) : nullptr); },
          .readSecret = std::bind_front(readTrashSecret, QPointer(&secrets)),
          .writeSecret = std::bind_front(writeTrashSecret, QPointer(&secrets))});
 }

@@ -10,13 +10,12 @@ namespace dlo {
 class Journal;
 class ProfileStore;
 class SecretStore;
-enum class TrashChoice : std::uint8_t;
 
-//! "yes" or "no": the connection's TrashChoice. Absent until the user has been asked.
+//! "no": the connection leaves decrypted payloads out of the journal. Otherwise it keeps them there, encrypted.
 inline constexpr QLatin1StringView encryptTrashOption("encryptTrash");
 
-//! LeaveOut for a null \a profile.
-[[nodiscard]] TrashChoice trashChoiceOf(const ConnectionProfile *profile);
+//! True for a null \a profile.
+[[nodiscard]] bool encryptsTrash(const ConnectionProfile *profile);
 
 //! Makes the journal's TrashEncryption use these connections and this keychain, for as long as they exist.
 void setUpTrashEncryption(Journal &journal, ProfileStore &profiles, SecretStore &secrets);

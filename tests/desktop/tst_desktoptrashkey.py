@@ -35,7 +35,7 @@ class EncryptedTrash(unittest.TestCase):
         self.env = self.session.env | {"DLO_TOKEN": token}
         self.run_program(
             *("connections", "add", "Shop", "--url", self.queen.server.url),
-            *("--option", f"tenant={self.queen.id}", "--option", "encryptTrash=yes"),
+            *("--option", f"tenant={self.queen.id}"),
         )
 
     def run_program(self, *arguments, code=0, has_keychain=True):
@@ -94,7 +94,7 @@ class EncryptedTrash(unittest.TestCase):
         refused = self.run_program(*restore, "--decrypted", code=5, **without)
         self.assertIn("key is unavailable", refused.stderr)
         last = self.plan(3, *delete)
-        refused = self.run_program("redrive", last, "--run", code=9, **without)
+        refused = self.run_program("redrive", last, "--run", code=5, **without)
         self.assertIn("encryption key", refused.stderr)
         self.assertEqual(self.queen.dead_ids(QUEUE), self.ids[3:])
 

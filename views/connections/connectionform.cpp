@@ -258,7 +258,8 @@ void ConnectionForm::setProfile(const ConnectionProfile &profile)
     brokerOptions.remove(queueAnswersOption);
     brokerOptions.remove(readConsentOption);
     m_readConsent->setChecked(hasReadConsent(profile));
-    m_encryptTrash->setChecked(brokerOptions.take(encryptTrashOption) == u"yes");
+    brokerOptions.remove(encryptTrashOption);
+    m_encryptTrash->setChecked(encryptsTrash(&profile));
     m_proxy->takeFrom(brokerOptions);
     m_failures->takeFrom(brokerOptions);
     m_links->takeFrom(brokerOptions);
@@ -408,7 +409,7 @@ ConnectionProfile ConnectionForm::profile() const
     profile.options.insert(m_links->options());
     if (m_readConsent->isChecked() && broker().needsReadConsent())
         profile.options.insert(readConsentOption, u"yes"_s);
-    if (m_encryptTrash->isChecked() || m_profile.options.contains(encryptTrashOption))
+    if (!m_encryptTrash->isChecked() || m_profile.options.contains(encryptTrashOption))
         profile.options.insert(encryptTrashOption, m_encryptTrash->isChecked() ? u"yes"_s : u"no"_s);
     profile.options.insert(m_signIn->options());
     namedsecrets::setTlsNames(profile.options, m_tlsSecrets->available());

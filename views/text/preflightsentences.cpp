@@ -8,8 +8,6 @@
 #include "views/text/sentencescontext.h"
 #include "views/text/visibletext.h"
 #include "views/text/changesentences.h"
-#include "views/text/trashtexts.h"
-#include "journal/trash/trashencryption.h"
 #include "plan/savedplan.h"
 #include "redrive/preflight/preflight.h"
 
@@ -88,8 +86,6 @@ QString ofStoppedCheck(const Preflight &check)
     if (check.haltReason() == HaltReason::ServerRedriveRunning)
         return Tr::tr("A server-side redrive of this DLQ is running. Wait for it to end.");
     const auto &error = check.haltError();
-    if (error && isTrashKeyError(*error))
-        return trashtexts::keyUnavailable(*error);
     const QString why = check.haltReason() == HaltReason::OtherAccount
         ? Tr::tr("The plan was created for a different account or cluster.")
         : error ? ofError(*error).what

@@ -16,7 +16,7 @@ namespace dlo::trashtexts {
 [[nodiscard]] QString fate(const TrashedLetter &letter);
 //! Why there is no payload to look at; empty: there is one.
 [[nodiscard]] QString whyNoPayload(TrashKept kept);
-//! Why nothing is sent or deleted after an isTrashKeyError(), and what to do.
+//! Why nothing is deleted after an isTrashKeyError(), and what to do.
 [[nodiscard]] QString keyUnavailable(const Error &error);
 //! Why a letter cannot be put back; empty: nothing in the letter itself is against it.
 [[nodiscard]] QString whyNotPutBack(const TrashedLetter &letter);

@@ -4,6 +4,7 @@
 #include "journal/trash/trashencryption.h"
 
 #include "core/wakeup.h"
+#include "journal/journal.h"
 
 #include <QTimer>
 
@@ -76,14 +77,9 @@ TrashEncryption &TrashEncryption::of(Journal &journal)
     return found ? *found : *new TrashEncryption(journal);
 }
 
-TrashChoice TrashEncryption::choiceOf(const QString &connection) const
+bool TrashEncryption::encrypts(const QString &connection) const
 {
-    return m_backend.choiceOf ? m_backend.choiceOf(connection) : TrashChoice::LeaveOut;
-}
-
-Result<void> TrashEncryption::choose(const QString &connection, TrashChoice choice) const
-{
-    return m_backend.saveChoice ? m_backend.saveChoice(connection, choice) : Result<void>();
+    return m_backend.encrypts && m_backend.encrypts(connection);
 }
 
 QCoro::Task<Result<TrashKey>> TrashEncryption::readKey(QString id)
@@ -105,7 +101,7 @@ QCoro::Task<Result<TrashKey>> TrashEncryption::readKey(QString id)
     co_return key;
 }
 
-QCoro::Task<Result<TrashKey>> TrashEncryption::findOrCreateKey(Creation creation)
+QCoro::Task<Result<TrashKey>> TrashEncryption::findOrCreateKey(Purpose purpose)
 {
     const QPointer self(this);
     const auto ids = co_await callJournal(&m_journal, readTrashKeyIds);
@@ -120,7 +116,7 @@ QCoro::Task<Result<TrashKey>> TrashEncryption::findOrCreateKey(Creation creation
     const TrashKey key = TrashKey::generate();
     if (!self || key.isNull() || !m_backend.writeSecret)
         co_return trashKeyFailure(ErrorKind::Unavailable);
-    if (creation == Creation::Allowed) {
+    if (purpose != Purpose::DryRun) {
         auto writing = m_backend.writeSecret(trashKeyEntry(key.id()), key.secret());
         if (const auto written = co_await writing; !written || !self)
             co_return written ? trashKeyFailure(ErrorKind::Unavailable) : fail(written.error());
@@ -128,7 +124,7 @@ QCoro::Task<Result<TrashKey>> TrashEncryption::findOrCreateKey(Creation creation
     const auto stored = co_await readKey(key.id());
     if (!stored && stored.error().kind != ErrorKind::NotFound)
         co_return stored;
-    if (creation == Creation::DryRun)
+    if (purpose == Purpose::DryRun)
         co_return TrashKey();
     if (!stored || !self)
         co_return trashKeyFailure(ErrorKind::Unavailable, u"the key was not stored"_s);
@@ -136,7 +132,7 @@ QCoro::Task<Result<TrashKey>> TrashEncryption::findOrCreateKey(Creation creation
     co_return added ? stored : fail(added.error());
 }
 
-QCoro::Task<Result<TrashKey>> TrashEncryption::writeKey(Creation creation)
+QCoro::Task<Result<TrashKey>> TrashEncryption::writeKey(Purpose purpose)
 {
     const QPointer self(this);
     const auto askedAt = Clock::now();
@@ -147,14 +143,30 @@ QCoro::Task<Result<TrashKey>> TrashEncryption::writeKey(Creation creation)
         co_return trashKeyFailure(ErrorKind::Unavailable);
     if (!m_writeKey.isNull())
         co_return std::as_const(m_writeKey);
-    if (m_writeKeyFailure && askedAt < m_writeKeyFailure->first) // one prompt for all who were waiting
-        co_return fail(std::as_const(m_writeKeyFailure->second));
-    const auto key = co_await findOrCreateKey(creation);
-    if (self && key)
-        m_writeKey = *key;
-    else if (self)
-        m_writeKeyFailure.emplace(Clock::now(), key.error());
-    co_return key;
+    if (m_lacksKey && purpose >= Purpose::Send)
+        co_return TrashKey();
+    Result<TrashKey> key;
+    // One prompt for all who were waiting, and for the checks that follow a dismissed one.
+    if (m_writeKeyFailure && askedAt < std::max(m_writeKeyFailure->first, m_loadsResumeAt)) {
+        key = fail(std::as_const(m_writeKeyFailure->second));
+    } else {
+        key = co_await findOrCreateKey(purpose);
+        if (!self || (!key && isJournalTrouble(key.error().code)))
+            co_return key;
+        m_writeKey = key.value_or(TrashKey());
+        if (!key) {
+            m_writeKeyFailure.emplace(Clock::now(), key.error());
+            pauseIfPrompted(askedAt);
+        }
+    }
+    m_lacksKey = !key && purpose != Purpose::Delete;
+    co_return purpose == Purpose::Send ? key.value_or(TrashKey()) : key;
+}
+
+void TrashEncryption::pauseIfPrompted(Clock::time_point askedAt)
+{
+    if (Clock::now() - askedAt >= m_promptTime)
+        m_loadsResumeAt = Clock::now() + std::chrono::minutes(1);
 }
 
 QCoro::Task<bool> TrashEncryption::load(QSet<QString> ids)
@@ -170,8 +182,8 @@ QCoro::Task<bool> TrashEncryption::load(QSet<QString> ids)
             continue;
         const auto key = co_await readKey(id);
         hasAny |= key.has_value();
-        if (self && !key && Clock::now() - askedAt >= m_promptTime)
-            m_loadsResumeAt = Clock::now() + std::chrono::minutes(1);
+        if (self && !key)
+            pauseIfPrompted(askedAt);
     }
     co_return hasAny;
 }

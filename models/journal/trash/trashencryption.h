@@ -12,14 +12,6 @@ namespace dlo {
 
 class Wakeup;
 
-//! Whether a connection keeps decrypted payloads in the journal, encrypted.
-enum class TrashChoice : std::uint8_t
-{
-    Undecided,
-    Encrypt,
-    LeaveOut,
-};
-
 /*! The connections' choices and the keys of a journal's encrypted payloads.
 
     Each key has a keychain entry of its own, named after its ID, and each journal entry names its key. So no key is
@@ -32,31 +24,30 @@ public:
     //! Connections are profile IDs. The keychain functions are those of SecretStore.
     struct Backend
     {
-        std::function<TrashChoice(const QString &connection)> choiceOf = {};
-        std::function<Result<void>(const QString &connection, TrashChoice)> saveChoice = {}; //!< may be null
+        std::function<bool(const QString &connection)> encrypts = {};
         std::function<QCoro::Task<Result<Secret>>(const QString &entry)> readSecret = {};
         std::function<QCoro::Task<Result<void>>(const QString &entry, const Secret &)> writeSecret = {};
     };
-    enum class Creation : std::uint8_t
+    //! What the key for new entries is wanted for.
+    enum class Purpose : std::uint8_t
     {
-        Allowed,
-        DryRun, //!< only checks that the keychain answers, and may return a null key
+        DryRun, //!< as Check, but it creates no key, so it may get a null one
+        Check, //!< a preflight, which reports what would be lost without the key
+        Send, //!< the copy replaces the payload, so it gets a null key instead of the keychain's error
+        Delete, //!< it gets the error, unless an earlier call has shown that there is no key
     };
 
     [[nodiscard]] static TrashEncryption &of(Journal &journal);
     //! Without one, all connections leave payloads out, and encrypted entries are locked.
     void setBackend(Backend backend) { m_backend = std::move(backend); }
 
-    [[nodiscard]] TrashChoice choiceOf(const QString &connection) const;
-    [[nodiscard]] bool encrypts(const QString &connection) const
-    {
-        return choiceOf(connection) == TrashChoice::Encrypt;
-    }
-    [[nodiscard]] Result<void> choose(const QString &connection, TrashChoice choice) const;
+    [[nodiscard]] bool encrypts(const QString &connection) const;
+    //! The keychain has failed to provide the key. Sends and deletes leave payloads out until a check succeeds.
+    [[nodiscard]] bool lacksKey() const { return m_lacksKey; }
 
     //! The key for new entries. A new one is read back from the keychain before it is used. Errors are the journal's,
     //! or isTrashKeyError(). Calls finish in order.
-    QCoro::Task<Result<TrashKey>> writeKey(Creation creation = Creation::Allowed);
+    QCoro::Task<Result<TrashKey>> writeKey(Purpose purpose);
 
     [[nodiscard]] TrashKeyring keyring() const { return {m_keys}; }
     //! Whether keyring() now has any of \a ids. A slow failure means a dismissed prompt or a timeout, so the keychain
@@ -71,7 +62,8 @@ private:
     explicit TrashEncryption(Journal &journal);
     //! NotFound also if the entry holds something else.
     QCoro::Task<Result<TrashKey>> readKey(QString id);
-    QCoro::Task<Result<TrashKey>> findOrCreateKey(Creation creation);
+    QCoro::Task<Result<TrashKey>> findOrCreateKey(Purpose purpose);
+    void pauseIfPrompted(Clock::time_point askedAt); //!< after a failure
 
     Journal &m_journal;
     Backend m_backend;
@@ -79,11 +71,12 @@ private:
     TrashKey m_writeKey;
     std::shared_ptr<Wakeup> m_lastTurn;
     std::optional<std::pair<Clock::time_point, Error>> m_writeKeyFailure;
+    bool m_lacksKey = false;
     Clock::time_point m_loadsResumeAt;
     std::chrono::milliseconds m_promptTime{500};
 };
 
-//! The connection keeps payloads encrypted, but the keychain does not provide the key. Nothing may be sent or deleted.
+//! The connection keeps payloads encrypted, but the keychain does not provide the key. Nothing may be deleted.
 [[nodiscard]] bool isTrashKeyError(const Error &error);
 
 //! Calls function(file, keyring, arguments...) on the worker of \a journal, and again if keys that it lacked could be

@@ -54,7 +54,7 @@ enum class TrashFate : std::uint8_t
 enum class TrashKept : std::uint8_t
 {
     Whole,
-    LeftOut, //!< it was decrypted, and its connection does not keep such payloads (TrashChoice)
+    LeftOut, //!< it was decrypted, and its connection does not keep such payloads or had no key
     NoPayload, //!< the broker told none
     Emptied, //!< out of the trash: who, when and what was done is known, and the ids
     Locked, //!< it is stored encrypted, and the keychain does not provide its key

@@ -7,7 +7,6 @@
 #include "core/wakeup.h"
 #include "journal/entries/priorremoval.h"
 #include "journal/repeatfailures.h"
-#include "journal/trash/trashencryption.h"
 #include "json/jsonprecision.h"
 #include "letters/manyletters.h"
 #include "redrive/outcomes.h"
@@ -264,13 +263,6 @@ QCoro::Task<bool> Preflight::finishChecks()
     for (const auto &task : pending)
         co_await task;
     context->report.findings.sort(finding::all);
-    if (self && isRunning() && context->report.decrypted > 0
-        && TrashEncryption::of(m_journal).encrypts(context->origin.connection)) {
-        using enum TrashEncryption::Creation;
-        const auto key = co_await TrashEncryption::of(m_journal).writeKey(context->isDryRun ? DryRun : Allowed);
-        if (!key && self && isRunning())
-            halt(HaltReason::Journal, key.error());
-    }
     co_return self &&isRunning();
 }
 

@@ -75,7 +75,6 @@ struct PreflightReport
     qsizetype removed = 0; //!< selected dead letters that would be gone afterwards
     QMap<QString, qsizetype> alsoRemoved = {}; //!< those unselected dead letters, by consumer group
     qsizetype irreversible = 0; //!< removed payloads that would be neither sent nor in the trash
-    qsizetype decrypted = 0; //!< messages of which the journal can keep something only in encrypted form
     //! Groups that may process the DLQ itself. ConsumerGroup::deadLetters: how many selected records each has passed.
     std::vector<ConsumerGroup> passedBy = {};
 

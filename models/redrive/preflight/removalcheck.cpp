@@ -27,36 +27,56 @@ bool RemovalCheck::hasDecrypted(const CheckedMessage &message) const
         || std::ranges::any_of(message.removal.takenAlong, needsKey, &TakenAlong::letter);
 }
 
+//! A copy that is sent replaces the payload, and a mark leaves it at the broker.
+void RemovalCheck::addLoss(Loss &loss, const CheckedMessage &message, bool hasKey) const
+{
+    if (message.verdict.settlement == Settlement::MarkHandled)
+        return;
+    const auto isLost = [hasKey](const DeadLetter &row) {
+        const auto kept = journalrow::payloadKept(row, hasKey);
+        return kept != journalrow::Kept && kept != journalrow::Encrypted;
+    };
+    const DeadLetter &own = message.letter();
+    const bool deletes = !message.isSent();
+    const bool isReadLater = (plan().payloadsAtBroker && own.protection == Protection::Plain && !own.bodyNotKept)
+        || (hasKey && PayloadRecovery::readsForTrash(plan(), own));
+    qsizetype lost = deletes && !isReadLater && isLost(own) ? 1 : 0;
+    for (const TakenAlong &other : message.removal.takenAlong)
+        lost += (deletes || other.isOtherMessage) && isLost(other.letter) ? 1 : 0;
+    loss.payloads += lost;
+    if (lost > 0)
+        loss.rows.push_back(message.row);
+}
+
 void RemovalCheck::add(const CheckedMessage &message)
 {
     ++m_processed;
-    report().decrypted += hasDecrypted(message) ? 1 : 0;
+    m_hasDecrypted = m_hasDecrypted || hasDecrypted(message);
     if (!message.request.removes() || message.removal.kind == RemovalDecision::Kind::Defer)
         return;
-    const DeadLetter &own = message.letter();
-    const bool deletes = !message.isSent();
-    const auto isLost = [this](const DeadLetter &row) {
-        const auto kept = journalrow::payloadKept(row, m_encrypts);
-        return kept != journalrow::Kept && kept != journalrow::Encrypted;
-    };
-    const bool isReadLater = (plan().payloadsAtBroker && own.protection == Protection::Plain && !own.bodyNotKept)
-        || (m_encrypts && PayloadRecovery::readsForTrash(plan(), own));
-    const bool isReplaced = (message.isChanged || message.message.content.isUnwrapped) && own.payload.isPresent();
-    ++report().removed;
-    report().irreversible += (deletes || isReplaced) && !isReadLater && isLost(own) ? 1 : 0;
-    for (const TakenAlong &other : message.removal.takenAlong) {
-        report().irreversible += (deletes || other.isOtherMessage) && isLost(other.letter) ? 1 : 0;
-        report().removed += other.isSideEffect ? 0 : 1;
-    }
+    report().removed += 1 + std::ranges::count(message.removal.takenAlong, false, &TakenAlong::isSideEffect);
+    addLoss(m_withKey, message, true);
+    addLoss(m_withoutKey, message, false);
 }
 
 QCoro::Task<> RemovalCheck::finish()
 {
-    if (const qsizetype lost = report().irreversible; lost > 0)
-        findings().add(Finding(finding::irreversible, lost)
-                           .because(tr("The trash will not keep %Ln payload(s): encrypted, possibly encrypted, or not "
-                                       "provided by the broker.",
-                                       nullptr, int(lost))));
+    bool hasKey = m_encrypts;
+    if (m_encrypts && m_hasDecrypted && context().journal) {
+        using enum TrashEncryption::Purpose;
+        auto asking = TrashEncryption::of(*context().journal).writeKey(context().isDryRun ? DryRun : Check);
+        hasKey = (co_await asking).has_value();
+    }
+    Loss &loss = hasKey ? m_withKey : m_withoutKey;
+    report().irreversible = loss.payloads;
+    if (loss.payloads > 0) {
+        QString why = tr("The trash cannot keep a payload that the broker does not provide.");
+        if (loss.payloads > m_withKey.payloads)
+            why = m_encrypts
+                ? tr("The trash cannot keep decrypted payloads: the keychain does not provide an encryption key.")
+                : tr("The trash keeps no decrypted payloads: that is switched off in the connection's settings.");
+        findings().add(Finding::about(finding::irreversible, std::move(loss.rows)).because(why));
+    }
     if (preconditions::reach(can(), plan().action, plan().removeOriginal) == RemovalReach::LiveMessage)
         findings().addCount(finding::liveMessage, m_processed);
     co_return;

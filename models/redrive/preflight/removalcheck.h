@@ -20,9 +20,20 @@ public:
     QCoro::Task<> finish() override;
 
 private:
-    [[nodiscard]] bool hasDecrypted(const CheckedMessage &message) const;
+    //! The payloads of which no copy would remain, and the messages whose removal loses them.
+    struct Loss
+    {
+        qsizetype payloads = 0;
+        Finding::Rows rows = {};
+    };
 
-    bool m_encrypts = false; //!< TrashChoice::Encrypt
+    [[nodiscard]] bool hasDecrypted(const CheckedMessage &message) const;
+    void addLoss(Loss &loss, const CheckedMessage &message, bool hasKey) const;
+
+    bool m_encrypts = false; //!< TrashEncryption::encrypts()
+    bool m_hasDecrypted = false;
+    Loss m_withKey;
+    Loss m_withoutKey;
     qsizetype m_processed = 0;
 };
 

@@ -39,7 +39,6 @@ class EncryptedTrashTest : public QObject, test::ArchiveFixture
         edited.headers = {{.name = u"card"_s, .value = "planted-header"}};
         return edited;
     }
-    void choose(TrashChoice choice) { QVERIFY(TrashEncryption::of(*m_journal).choose(entry().connection, choice)); }
     //! As a new process, which has no key in memory.
     void restart()
     {
@@ -87,7 +86,6 @@ private Q_SLOTS:
         QVERIFY(m_profiles->load());
         QVERIFY(m_profiles->put({.id = entry().connection, .name = u"shop"_s, .url = QUrl(u"http://shop.invalid"_s)}));
         restart();
-        choose(TrashChoice::Encrypt);
     }
     void cleanup()
     {
@@ -182,7 +180,8 @@ private Q_SLOTS:
     {
         m_keychain->isLocked = true;
         QVERIFY(removed(test::sampleLetter(1)));
-        choose(TrashChoice::LeaveOut);
+        QVERIFY(m_profiles->changeOptions(
+            entry().connection, [](QMap<QString, QString> &options) { options.insert(encryptTrashOption, u"no"_s); }));
         const qint64 id = act(order(2), repair(), Step::Done);
         QCOMPARE(keptOf(id), TrashKept::LeftOut);
         QCOMPARE(trash().size(), 2U);
@@ -218,7 +217,7 @@ private Q_SLOTS:
         QVERIFY(!m_finder->coverage().isComplete());
         QCOMPARE(codeName(m_finder->coverage().gaps.front().reason), u"history-locked"_s);
 
-        // A new action is refused, or gets a key of its own.
+        // A new delete is refused, or gets a key of its own.
         const auto next = await(test::claimEntry(m_journal.get(), entry(RedriveAction::Remove), order(2)));
         QVERIFY(isLocked ? isTrashKeyError(next.error()) : next.has_value());
         QCOMPARE(number(u"SELECT count(DISTINCT key_id) FROM entries"_s), isLocked ? 1 : 2);
@@ -231,10 +230,33 @@ private Q_SLOTS:
         QCOMPARE(await(m_archive->letter(id))->payload.bytes(), order(1).payload.bytes());
     }
 
+    void sendNeedsNoKeychainAndAsksItOnce()
+    {
+        m_keychain->isLocked = true;
+        const qint64 first = act(order(1), repair(), Step::Done);
+        m_keychain->isLocked = false;
+        const qint64 second = act(order(2), repair(), Step::Done);
+        QCOMPARE(keptOf(first), TrashKept::LeftOut);
+        QCOMPARE(keptOf(second), TrashKept::LeftOut);
+        QCOMPARE(filesWith("planted"), QStringList());
+
+        QVERIFY(await(TrashEncryption::of(*m_journal).writeKey(TrashEncryption::Purpose::Check)));
+        QCOMPARE(keptOf(act(order(3), repair(), Step::Done)), TrashKept::Whole);
+    }
+
+    void deleteKeepsNoCopyOnlyAfterACheckHasShownThat()
+    {
+        m_keychain->isLocked = true;
+        QCOMPARE(removed(order(1)), 0);
+        QCOMPARE(removed(order(1)), 0);
+        QVERIFY(!await(TrashEncryption::of(*m_journal).writeKey(TrashEncryption::Purpose::Check)));
+        QCOMPARE(keptOf(removed(order(1))), TrashKept::LeftOut);
+    }
+
     void keyThatTheKeychainDamagesIsNotUsed()
     {
         m_keychain->truncates = true;
-        const auto id = await(test::claimEntry(m_journal.get(), repair(), order(1)));
+        const auto id = await(test::claimEntry(m_journal.get(), entry(RedriveAction::Remove), order(1)));
         QVERIFY(!id && isTrashKeyError(id.error()));
         QCOMPARE(number(u"SELECT count(*) FROM entries"_s), 0);
     }

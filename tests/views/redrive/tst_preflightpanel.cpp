@@ -293,25 +293,31 @@ private Q_SLOTS:
         QVERIFY(kept.contains(m_letters[0].payload.bytes()) && kept.contains(m_letters[1].payload.bytes()));
     }
 
-    void unavailableKeyStopsTheReview()
+    void deleteWithoutTheKeyNeedsTheOverride()
     {
         beginWithDecryptedPayloads();
-        QVERIFY(TrashEncryption::of(*m_journal).choose(m_session->profile().id, TrashChoice::Encrypt));
         m_keychain->isLocked = true;
         askToDelete(m_letters);
         QVERIFY(!mayConfirm());
-        QVERIFY2(text("planWhyNot").contains(u"encryption key"_s), qPrintable(text("planWhyNot")));
-        m_keychain->isLocked = false;
-        find<QPushButton>("preflightRetry")->click();
-        QVERIFY(mayConfirm());
+        allow("irreversible");
+        runToEnd();
+        QVERIFY(m_broker->lettersThere().empty());
     }
 
     void runPausesWithoutTheKey()
     {
         beginWithDecryptedPayloads();
+        const auto setEncryption = [this](const QString &value) {
+            QVERIFY(m_profiles->changeOptions(m_session->profile().id, [&value](QMap<QString, QString> &options) {
+                options.insert(encryptTrashOption, value);
+            }));
+        };
+        setEncryption(u"no"_s);
         askToDelete(m_letters);
+        QVERIFY(!mayConfirm());
+        allow("irreversible");
         QVERIFY(mayConfirm());
-        QVERIFY(TrashEncryption::of(*m_journal).choose(m_session->profile().id, TrashChoice::Encrypt));
+        setEncryption(u"yes"_s);
         m_keychain->isLocked = true;
         confirm();
         QTRY_COMPARE(shownRun()->run()->haltReason(), HaltReason::Journal);

@@ -156,15 +156,16 @@ private Q_SLOTS:
         QCOMPARE(m_fixture->workspace.session(profiles.front().id)->depth().interval(), std::chrono::seconds(45));
     }
 
-    void theTrashChoiceIsUndecidedUntilItIsMade()
+    void theTrashIsEncryptedUnlessThatIsSwitchedOff()
     {
         part<QLineEdit>("connectionUrl")->setText(u"http://127.0.0.1:1"_s);
         const auto save = [this] {
             QTest::mouseClick(part<QPushButton>("connectionSave"), Qt::LeftButton);
             return m_fixture->profiles.profiles().front().options.value(u"encryptTrash"_s);
         };
+        QVERIFY(part<QCheckBox>("connectionEncryptTrash")->isChecked());
         QCOMPARE(save(), QString());
-        for (const QString &expected : {u"yes"_s, u"no"_s}) {
+        for (const QString &expected : {u"no"_s, u"yes"_s}) {
             edit(m_fixture->profiles.profiles().front());
             part<QCheckBox>("connectionEncryptTrash")->click();
             QCOMPARE(save(), expected);
