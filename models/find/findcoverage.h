@@ -34,6 +34,7 @@ struct FindGap
         // These do not make a search incomplete: every healthy system has them at times.
         RetryQueue,
         QueuesNotListed, //!< only the DLQs that the user has entered are known
+        // These make it incomplete if something was not found. They last, so they must not spoil every search.
         BulkActions, //!< purges and server-side redrives, which record no messages
         HistoryWithoutPayloads,
     };
@@ -45,8 +46,9 @@ struct FindGap
     qint64 messages = 0; //!< 0: all, or unknown
     std::optional<Error> error = std::nullopt;
     UnseenReason unseenReason = UnseenReason::Hidden;
+    bool mayHideMissing = false; //!< it may hold what the search has not found
 
-    [[nodiscard]] bool isNote() const { return reason >= Reason::RetryQueue; }
+    [[nodiscard]] bool isNote() const { return reason >= Reason::RetryQueue && !mayHideMissing; }
     [[nodiscard]] bool needsConfirmation() const { return reason <= Reason::Audited; }
     //! The connection is locked, so it may not renew messages near their delivery limit.
     [[nodiscard]] bool needsRenewal() const { return error && error->code == renewalNotAllowed; }

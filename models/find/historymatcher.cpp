@@ -63,11 +63,13 @@ std::optional<FindHit> HistoryMatcher::match(const StoredMessage &message, const
     if (auto copy = message.copyOf(*original))
         addMatchesOfCopy(outcome, *std::move(copy), reading);
     if (outcome.matches.empty()) {
+        // A broker that records failures for each group may not provide the body. Elsewhere, such a message has none.
+        const bool hasNoBody = message.kept == TrashKept::NoPayload && original->address.group.isEmpty();
         if (message.kept == TrashKept::Emptied)
             ++coverage.emptied;
         else if (message.isCopyLocked || (outcome.isUntested && message.kept == TrashKept::Locked))
             ++coverage.locked;
-        else if (outcome.isUntested && message.kept != TrashKept::NoPayload)
+        else if (outcome.isUntested && !hasNoBody)
             ++(message.kept == TrashKept::LeftOut ? coverage.encrypted : coverage.undecodable);
         return std::nullopt;
     }

@@ -166,6 +166,9 @@ void MessageFinder::publish(std::shared_ptr<const FindResults> results, FindCove
     auto replaced = results ? std::exchange(m_results, std::move(results)) : nullptr;
     if (m_limit->wasExceeded(m_results->field))
         coverage.gaps.push_back({.reason = FindGap::Reason::TooManyMatches});
+    const bool isAnyMissing = m_results->bestRows == 0 || m_results->count(FindState::NotFound) > 0;
+    for (FindGap &gap : coverage.gaps)
+        gap.mayHideMissing = isAnyMissing && gap.reason >= FindGap::Reason::BulkActions;
     std::ranges::stable_sort(coverage.gaps, {},
                              [](const FindGap &gap) { return std::tie(gap.reason, gap.connectionName, gap.queue); });
     const bool wasRunning = std::exchange(m_coverage, std::move(coverage)).isRunning;

@@ -173,7 +173,8 @@ QString sentenceOf(std::span<const FindGap> gaps)
         return Tr::tr("Queues cannot be listed on %1, so only the DLQs that you have entered were searched.")
             .arg(names);
     case BulkActions:
-        return Tr::tr("The history does not list the messages of purges and server-side redrives.");
+        return Tr::tr("Messages that left through a server-side redrive or the broker's own purge are not in the "
+                      "history, and were not searched.");
     case HistoryWithoutPayloads:
         return Tr::tr("The history has no readable payload for %Ln message(s).", nullptr, messages);
     default:

@@ -253,6 +253,46 @@ private Q_SLOTS:
         QCOMPARE(keptOf(removed(order(1))), TrashKept::LeftOut);
     }
 
+    void notFoundIsIncompleteIfTheMessageMayHavePassedUnseen_data()
+    {
+        QTest::addColumn<QString>("event");
+        QTest::addColumn<QString>("gap");
+        QTest::newRow("healthy") << u"redrive"_s << QString();
+        for (const char *event : {"purge", "server-side redrive"})
+            QTest::newRow(event) << QString::fromLatin1(event) << u"bulk-actions"_s;
+        for (const char *event : {"no keychain", "emptied", "no body"})
+            QTest::newRow(event) << QString::fromLatin1(event) << u"history-without-payloads"_s;
+    }
+    void notFoundIsIncompleteIfTheMessageMayHavePassedUnseen()
+    {
+        QFETCH(const QString, event);
+        QFETCH(const QString, gap);
+        QVERIFY(removed(order(17, Protection::Plain)));
+        DeadLetter letter = order(2);
+        m_keychain->isLocked = event == u"no keychain";
+        if (event == u"no body") {
+            letter.payload = {};
+            letter.protection = Protection::Plain;
+        }
+        if (event == u"purge" || event == u"server-side redrive") {
+            QVERIFY(act({.address = {.queue = u"orders"_s}},
+                        entry(event == u"purge" ? RedriveAction::Purge : RedriveAction::MoveAll), Step::Done));
+        } else {
+            const qint64 id = act(letter, entry(), Step::Done);
+            QVERIFY(id != 0 && (event != u"emptied" || await(m_archive->empty({id}))));
+        }
+        // The second is only a part of another message's value.
+        for (const QString &missing : {u"planted-9"_s, u"planted-1"_s, u"planted-17\nplanted-9"_s}) {
+            find(missing);
+            const FindCoverage coverage = m_finder->coverage();
+            QCOMPARE(coverage.isComplete(), gap.isEmpty());
+            QCOMPARE(coverage.gaps.empty() ? QString() : codeName(coverage.gaps.front().reason), gap);
+        }
+        find(u"planted-17"_s);
+        QCOMPARE(found(), FindState::Deleted);
+        QVERIFY(m_finder->coverage().isComplete());
+    }
+
     void keyThatTheKeychainDamagesIsNotUsed()
     {
         m_keychain->truncates = true;
