@@ -3,6 +3,7 @@
 
 #include "command/queuecheck.h"
 
+#include "command/origin.h"
 #include "command/commandpage.h"
 #include "core/typedtime.h"
 #include "core/typedvalue.h"
@@ -185,6 +186,22 @@ LettersSource sourceOf(const CommandConnection &connection)
             .product = info.product,
             .generation = info.generation,
             .version = info.version};
+}
+
+QCoro::Task<ExitCode> checkUnfinished(CommandContext *context, const CommandConnection *connection, LetterKey all)
+{
+    const JournalEntry entry = originOf(*connection).stamp({.action = RedriveAction::Purge, .letter = all});
+    const std::vector<JournalEntry> entries{entry};
+    const auto codes = co_await context->journalForReading().claimRefusals(entries);
+    if (!codes)
+        co_return context->out().fail(codes.error(), context->journalFile());
+    if (codes->first().isEmpty())
+        co_return ExitCode::Done;
+    co_return context->out().fail(
+        ExitCode::Refused,
+        u"An action on \"%1\" is in progress or has an unknown outcome. See `journal --unfinished` and `resolve`."_s
+            .arg(all.queue),
+        {.code = codes->first()});
 }
 
 } // namespace dlo

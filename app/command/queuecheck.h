@@ -20,6 +20,8 @@ ExitCode refuse(CommandContext &context, Permission why);
    that is spelled wrong has no dead letters either. Done when it does, or when that cannot be found out. Warns if
    the queue has no group of the name given with --group. */
 QCoro::Task<ExitCode> checkQueue(CommandContext *context, Broker *broker, QString queue);
+//! Before an action on \a all dead letters of a queue or group: refuses while an earlier one there is unfinished.
+QCoro::Task<ExitCode> checkUnfinished(CommandContext *context, const CommandConnection *connection, LetterKey all);
 
 // What queryOf() reads.
 [[nodiscard]] std::vector<CommandOption> queryOptions(); //!< with timeOptions()

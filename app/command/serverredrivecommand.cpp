@@ -8,10 +8,12 @@
 #include "command/jsonrecord.h"
 #include "command/movefollowing.h"
 #include "command/origin.h"
+#include "command/overrideoptions.h"
 #include "command/progressline.h"
 #include "command/queuecheck.h"
 #include "command/redriverecord.h"
 #include "core/typedvalue.h"
+#include "redrive/preflight/plancheck.h"
 #include "session/moverules.h"
 #include "views/text/sentences.h"
 #include "views/text/preflightsentences.h"
@@ -34,8 +36,8 @@ QString moveUsageFault(const CommandArguments &arguments)
     const auto modes = given({u"dry-run"_s, u"yes"_s, u"status"_s, u"cancel"_s});
     if (modes > 1)
         return u"Use only one of --dry-run, --yes, --status and --cancel."_s;
-    if (given({u"dry-run"_s, u"yes"_s}) == 0 && given({u"to-queue"_s, u"rate"_s, u"accept-loss"_s}) > 0)
-        return u"--to-queue, --rate and --accept-loss require --dry-run or --yes."_s;
+    if (given({u"dry-run"_s, u"yes"_s}) == 0 && given({u"to-queue"_s, u"rate"_s, u"allow"_s, u"accept-loss"_s}) > 0)
+        return u"--to-queue, --rate, --allow and --accept-loss require --dry-run or --yes."_s;
     if (modes == 0 && !arguments.has(u"wait"_s))
         return u"A server-side redrive cannot be undone. Preview it with --dry-run or start it with --yes. For one "
                "that has started, use --status, --wait or --cancel."_s;
@@ -102,42 +104,34 @@ std::expected<MoveRequest, ExitCode> moveRequestOf(CommandContext &context, Brok
     return request;
 }
 
-//! What Redriver::moveAll() would say about unfinished actions on the queue.
-QCoro::Task<ExitCode> checkUnfinished(CommandContext *context, Redriver::Origin origin, QString queue)
-{
-    const JournalEntry entry = origin.stamp({.action = RedriveAction::MoveAll, .letter = {.queue = queue}});
-    const std::vector<JournalEntry> entries{entry};
-    const auto codes = co_await context->journalForReading().claimRefusals(entries);
-    if (!codes)
-        co_return context->out().fail(codes.error(), context->journalFile());
-    if (codes->first().isEmpty())
-        co_return ExitCode::Done;
-    co_return context->out().fail(
-        ExitCode::Refused,
-        u"An action on \"%1\" is in progress or has an unknown outcome. See `journal --unfinished` and `resolve`."_s
-            .arg(queue),
-        {.code = codes->first()});
-}
-
-Findings moveFindings(const CommandConnection &connection, const MovePreview &preview, std::optional<MoveLoss> &loss)
+Findings moveFindings(const CommandConnection &connection, const std::optional<MoveLoss> &loss, qint64 repeats)
 {
     const bool canCancel = bool(connection.broker->info().capabilities.can(Ability::CancelMove));
     Findings found;
-    found.add(finding::allUnchanged);
     found.add(Finding(finding::irreversible)
                   .because(canCancel ? u"--cancel only stops the redrive."_s
                                      : u"Once started, the redrive cannot be stopped."_s)
                   .harmsIf(false));
     if (connection.lock)
         found.add(Finding(finding::readOnly).because(*connection.lock));
-    found.addIf(!preview.destinationChecked, finding::destinationNotChecked);
-    found.addIf(!preview.runningChecked, finding::statusNotRead);
+    found.addCount(moverules::repeatsSent, repeats);
     if (!loss)
         return found;
     found.addCount(finding::expiresOnArrival, loss->count.expiring);
     found.addCount(finding::expiryUnknown, loss->count.unknown);
     found.addIf(!loss->isWhole, finding::expiryNotCounted);
     return found;
+}
+
+//! The options without which the redrive does not start. The broker cannot leave out single messages.
+QString missingOverrides(const Findings &findings, const Overrides &overrides)
+{
+    QString options;
+    for (const Finding &finding : findings) {
+        if (leavesOut(finding, overrides, {}))
+            options += u" --allow "_s + finding.code();
+    }
+    return options;
 }
 
 void writeMovePreview(CommandOutput &out, const MoveRequest &request, const Queue &source,
@@ -184,11 +178,17 @@ QCoro::Task<ExitCode> previewMove(CommandContext *context, CommandConnection *co
         co_return refuse(*context, able);
     if (preview->obstacle != MoveObstacle::None)
         co_return refuseMove(*context, preview->obstacle, request);
-    const ExitCode unfinished = co_await checkUnfinished(context, originOf(*connection), request.queue);
+    const LetterKey all{.queue = request.queue};
+    const ExitCode unfinished = co_await checkUnfinished(context, connection, all);
     if (unfinished != ExitCode::Done)
         co_return unfinished;
     const bool isTrial = context->arguments().has(u"dry-run"_s);
+    const Overrides overrides = overrideoptions::read(context->arguments());
     const bool acceptsLoss = context->arguments().has(u"accept-loss"_s);
+    const auto repeats = co_await moverules::countRepeats(&context->journalForReading(), originOf(*connection).broker,
+                                                          preview->source);
+    if (!repeats)
+        co_return out.fail(repeats.error(), context->journalFile());
     std::optional<MoveLoss> loss;
     if (moverules::mayExpire(broker->info().capabilities))
         loss.emplace();
@@ -199,14 +199,14 @@ QCoro::Task<ExitCode> previewMove(CommandContext *context, CommandConnection *co
     }
     if (context->isInterrupted())
         co_return out.fail(ExitCode::Refused, u"Interrupted. Nothing was started."_s, {.code = u"stopped"_s});
-    const Findings findings = moveFindings(*connection, *preview, loss);
+    const Findings findings = moveFindings(*connection, loss, *repeats);
     writeMovePreview(out, request, preview->source, loss, findings);
-    const bool needsConsent = loss && !acceptsLoss && moverules::mayLose(loss->count, loss->isWhole);
+    const QString missing = missingOverrides(findings, overrides);
     if (isTrial && !out.isJson())
-        out.line(needsConsent ? u"Dry run, nothing was started. Starting requires --yes --accept-loss."_s
-                              : u"Dry run, nothing was started."_s);
-    if (needsConsent && !isTrial)
-        co_return out.fail(ExitCode::Refused, u"Messages may be lost. To start anyway, add --accept-loss."_s,
+        out.line(u"Dry run, nothing was started."_s
+                 + (missing.isEmpty() ? QString() : u" Starting requires --yes%1."_s.arg(missing)));
+    if (!missing.isEmpty() && !isTrial)
+        co_return out.fail(ExitCode::Refused, u"Nothing was started. To start anyway, add%1."_s.arg(missing),
                            {.code = u"needs-confirmation"_s});
     co_return ExitCode::Done;
 }
@@ -302,6 +302,8 @@ CommandPage serverRedrivePage()
           "The redrive is refused for a queue that no redrive policy points to, even a marked one, and while another "
           "action on the queue is unfinished. Read-only connections never start or cancel one. A production "
           "connection requires --unlock with its exact name.\n\n"
+          "The broker cannot leave out messages. So the redrive needs --allow if it would send one a second time, or "
+          "if one may expire on arrival.\n\n"
           "The redrive runs on the broker. Interrupting the command ends only the waiting.\n\n"
           "JSON, on standard output: {\"preview\":{queue, destination, sources, deadLetters, rate, expiring, notes}} "
           "and {\"task\":{id, queue, destination, state, moved, toMove, skipped, remaining, startedAtMs, finishedAtMs, "
@@ -316,7 +318,6 @@ CommandPage serverRedrivePage()
                               u"Send all messages to this queue instead of their source queues."_s},
                              {u"rate"_s, u"N"_s, u"At most N messages per second, if the broker can limit the rate."_s,
                               false, rate},
-                             {u"accept-loss"_s, {}, u"Start even if messages may expire on arrival."_s},
                              {u"status"_s, {}, u"List the DLQ's recent server-side redrives, newest first."_s},
                              {u"wait"_s,
                               {},
@@ -325,7 +326,7 @@ CommandPage serverRedrivePage()
                               {},
                               u"Stop the running redrive. Messages already redriven stay in their destination."_s},
                              unlockOption()}
-            + connectionOptions()};
+            + overrideoptions::ofServerRedrive() + connectionOptions()};
 }
 
 QCoro::Task<ExitCode> runServerRedrive(CommandContext *context)

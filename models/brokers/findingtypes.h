@@ -501,22 +501,6 @@ inline constexpr FindingType readOnly{
     .text = QT_TRANSLATE_NOOP("Finding", "The redrive cannot be started on this connection."),
     .remedy = QT_TRANSLATE_NOOP("Finding", "Use a connection that may write, or unlock this one."),
     .option = "--unlock NAME"};
-inline constexpr FindingType allUnchanged{
-    .code = "all-unchanged",
-    .level = FindingLevel::Note,
-    .text = QT_TRANSLATE_NOOP(
-        "Finding",
-        "All messages are sent unchanged. The journal has no entry per message, and the trash keeps no copy.")};
-inline constexpr FindingType destinationNotChecked{
-    .code = "destination-not-checked",
-    .level = FindingLevel::Note,
-    .isUnchecked = true,
-    .text = QT_TRANSLATE_NOOP("Finding", "Could not check that the destination exists.")};
-inline constexpr FindingType statusNotRead{
-    .code = "status-not-read",
-    .level = FindingLevel::Note,
-    .isUnchecked = true,
-    .text = QT_TRANSLATE_NOOP("Finding", "Could not list the redrives of this DLQ, so progress may not be available.")};
 
 inline constexpr std::array all{&liveQueue,
                                 &irreversible,
@@ -586,9 +570,6 @@ inline constexpr std::array all{&liveQueue,
                                 &expiresOnArrival,
                                 &expiryUnknown,
                                 &expiryNotCounted,
-                                &readOnly,
-                                &allUnchanged,
-                                &destinationNotChecked,
-                                &statusNotRead};
+                                &readOnly};
 
 } // namespace dlo::finding

@@ -4,10 +4,15 @@
 #include "session/moverules.h"
 
 #include "brokers/dlqscan.h"
+#include "journal/entries/journalrow.h"
+#include "journal/journalworker.h"
 
 #include <QDateTime>
+#include <QUrl>
 
 #include <algorithm>
+
+using namespace Qt::StringLiterals;
 
 namespace dlo::moverules {
 
@@ -58,6 +63,27 @@ QCoro::Task<Result<std::vector<Queue>>> readMoveSource(Broker *broker, QString q
     co_return queues;
 }
 
+//! A purge or a server-side redrive took all that was there. A later push may be of such a message, from a file.
+Result<qint64> readSentAndKept(JournalFile &file, const QString &broker, const QString &queue, EpochMs since)
+{
+    const QString ofQueue
+        = u"FROM entries INDEXED BY by_message WHERE broker=? AND %1 BETWEEN ? AND ?"_s.arg(journalrow::messageKey);
+    const QString name = QString::fromLatin1(QUrl::toPercentEncoding(queue));
+    const QVariantList range{broker, QString(name + u'/'), QString(name + u'0')}; // '0' follows '/'
+    const auto emptiedBy
+        = file.query(u"SELECT ifnull(max(id), 0) %1 AND action IN ('purge','move-all') AND step='done' AND at>=?"_s.arg(
+                         ofQueue),
+                     range + QVariantList{since})
+              .number();
+    if (!emptiedBy)
+        return emptiedBy;
+    const QString sql
+        = u"SELECT count(*) FROM (SELECT 1 %1 GROUP BY %2 HAVING max(may_have_been_sent AND at>=? AND id>? "
+          "AND (action='republish' OR (action='push' AND ?))) AND NOT max(step='gone' OR %3))"_s.arg(
+              ofQueue, journalrow::messageKey, journalrow::isTrash);
+    return file.query(sql, range + QVariantList{since, *emptiedBy, *emptiedBy == 0}).number();
+}
+
 } // namespace
 
 QCoro::Task<Result<MovePreview>> preview(Broker *broker, MoveRequest request)
@@ -73,7 +99,7 @@ QCoro::Task<Result<MovePreview>> preview(Broker *broker, MoveRequest request)
     const auto source = std::ranges::find(*queues, request.queue, &Queue::name);
     if (source == queues->end())
         co_return MovePreview{.obstacle = MoveObstacle::NoSuchQueue};
-    MovePreview result{.source = *source, .destinationChecked = !request.destination};
+    MovePreview result{.source = *source};
     if (request.destination && looksUpQueues(*broker)) {
         const QStringList names{*request.destination};
         const auto target = co_await broker->queuesNamed(names);
@@ -83,14 +109,12 @@ QCoro::Task<Result<MovePreview>> preview(Broker *broker, MoveRequest request)
             co_return MovePreview{.obstacle = MoveObstacle::NoSuchDestination};
         if (target)
             queues->push_back(target->front());
-        result.destinationChecked = target.has_value();
     }
     result.obstacle = obstacle(*queues, request);
     if (result.obstacle != MoveObstacle::None)
         co_return result;
     // Not a guard: the broker itself allows only one at a time.
     const auto tasks = co_await broker->mover()->moves(request.queue);
-    result.runningChecked = tasks.has_value();
     if (tasks && !std::ranges::all_of(*tasks, &MoveTask::hasEnded))
         result.obstacle = MoveObstacle::AlreadyRunning;
     co_return result;
@@ -112,6 +136,12 @@ QCoro::Task<MoveLoss> countLoss(Broker *broker, MoveRequest request)
     }
     loss.isWhole = scan.outcome().isComplete();
     co_return loss;
+}
+
+QCoro::Task<Result<qint64>> countRepeats(Journal *journal, const QString &broker, const Queue &dlq)
+{
+    const EpochMs since = dlq.retentionSeconds ? QDateTime::currentMSecsSinceEpoch() - *dlq.retentionSeconds * 1000 : 0;
+    return callJournal(journal, readSentAndKept, broker, dlq.name, since);
 }
 
 } // namespace dlo::moverules

@@ -5,8 +5,11 @@
 
 #include "brokers/broker.h"
 #include "brokers/expiry.h"
+#include "brokers/finding.h"
 
 namespace dlo {
+
+class Journal;
 
 //! Why a server-side redrive cannot start.
 enum class MoveObstacle : std::uint8_t
@@ -27,8 +30,6 @@ struct MovePreview
 {
     MoveObstacle obstacle = MoveObstacle::None;
     Queue source = {};
-    bool destinationChecked = true;
-    bool runningChecked = true;
 };
 
 struct MoveLoss
@@ -39,6 +40,13 @@ struct MoveLoss
 
 //! The rules of a server-side redrive that the dialog and the command share. Redriver::moveAll() adds its own.
 namespace moverules {
+
+//! See countRepeats(). It has the code of the refusal that a run gives such a message.
+inline constexpr FindingType repeatsSent{
+    .code = "sent-before",
+    .level = FindingLevel::Harm,
+    .text = QT_TRANSLATE_N_NOOP("Finding", "%Ln message(s) in this DLQ would be sent a second time."),
+    .remedy = QT_TRANSLATE_NOOP("Finding", "Delete what you have already sent, or republish instead.")};
 
 //! By what \a queues say. A queue that is not among them is no obstacle.
 [[nodiscard]] MoveObstacle obstacle(const std::vector<Queue> &queues, const MoveRequest &request);
@@ -51,6 +59,9 @@ namespace moverules {
 QCoro::Task<Result<MovePreview>> preview(Broker *broker, MoveRequest request);
 //! Reads the DLQ, unless that would receive its messages. What cannot be read leaves the count incomplete.
 QCoro::Task<MoveLoss> countLoss(Broker *broker, MoveRequest request);
+/*! The messages of \a dlq that were sent and not removed, which the broker would send again. It asks only the journal,
+    because a read may count as a delivery. \a broker: JournalEntry::broker. */
+QCoro::Task<Result<qint64>> countRepeats(Journal *journal, const QString &broker, const Queue &dlq);
 
 } // namespace moverules
 

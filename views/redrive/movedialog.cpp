@@ -12,7 +12,6 @@
 #include "views/common/growtofit.h"
 #include "views/common/visibledelegate.h"
 #include "views/redrive/purgedialog.h"
-#include "views/text/preflightsentences.h"
 #include "views/text/sentences.h"
 #include "views/text/visibletext.h"
 #include "views/common/theme.h"
@@ -25,6 +24,7 @@
 #include <QVBoxLayout>
 #include <QCheckBox>
 
+#include <algorithm>
 #include <utility>
 
 using namespace Qt::StringLiterals;
@@ -38,6 +38,8 @@ MoveDialog::MoveDialog(const QString &queue, Session *session, QWidget *parent)
     , m_destination(new QComboBox(this))
     , m_count(wrappedLabel("moveCount"_L1, this))
     , m_expiry(wrappedLabel("moveExpiry"_L1, this))
+    , m_repeats(wrappedLabel("moveRepeats"_L1, this))
+    , m_allowRepeats(checkBox("moveAllowRepeats"_L1, tr("&Send anyway"), this))
     , m_irreversible(
           wrappedLabel("moveIrreversible"_L1, this,
                        tr("This cannot be undone. Messages that expire on arrival are not kept in the trash.")))
@@ -63,9 +65,11 @@ MoveDialog::MoveDialog(const QString &queue, Session *session, QWidget *parent)
     });
     connect(m_export, &QPushButton::clicked, this, &MoveDialog::leaveForExport);
     connect(m_acceptLoss, &QCheckBox::toggled, this, &MoveDialog::update);
+    connect(m_allowRepeats, &QCheckBox::toggled, this, &MoveDialog::update);
     connect(session, &Session::permissionsChanged, this, &MoveDialog::update);
     connect(session, &Session::dataChanged, this, &MoveDialog::update);
     connect(session, &QObject::destroyed, this, &QDialog::reject);
+    countRepeats();
     countExpiring();
     update();
     resize(560, sizeHint().height());
@@ -144,8 +148,10 @@ void MoveDialog::buildLayout()
         tr("The broker redrives all dead letters in %1 at its maximum rate.").arg(visible(m_queue)) + u' ' + limits());
     m_destination->setObjectName("moveDestination"_L1);
     m_destination->setItemDelegate(new VisibleDelegate(m_destination));
-    for (auto *label : {m_expiry, m_irreversible})
+    for (auto *label : {m_expiry, m_repeats, m_irreversible})
         setTextColour(label, colours::accent(colours::State::Warning, palette()));
+    m_repeats->hide();
+    m_allowRepeats->hide();
     auto *form = new QFormLayout;
     form->addRow(tr("&Destination:"), m_destination);
     form->addRow(tr("Messages:"), m_count);
@@ -153,6 +159,8 @@ void MoveDialog::buildLayout()
     column->addWidget(connection);
     column->addWidget(what);
     column->addLayout(form);
+    column->addWidget(m_repeats);
+    column->addWidget(m_allowRepeats);
     column->addWidget(m_expiry);
     column->addWidget(m_irreversible);
     auto *exportRow = new QHBoxLayout;
@@ -204,6 +212,28 @@ void MoveDialog::countExpiring()
     });
 }
 
+QCoro::Task<> MoveDialog::countRepeats()
+{
+    const QPointer self(this);
+    const auto &queues = m_session->queues();
+    const auto dlq = std::ranges::find(queues, m_queue, &Queue::name);
+    auto counting = moverules::countRepeats(&m_session->journal(), m_session->broker(),
+                                            dlq == queues.end() ? Queue{.name = m_queue} : *dlq);
+    const auto count = co_await counting;
+    if (!self)
+        co_return;
+    m_areRepeatsCounted = count.has_value();
+    if (!count) {
+        showLine(m_repeats, sentences::ofError(count.error()).what);
+    } else if (*count > 0) {
+        const Finding harm(moverules::repeatsSent, *count);
+        showLine(m_repeats, u"⚠ %1 %2"_s.arg(harm.text(), harm.remedy()));
+        m_allowRepeats->show();
+        growToFit(*this);
+    }
+    update();
+}
+
 void MoveDialog::tellExpiring(const ExpiryCount &count, bool isWhole)
 {
     const QLocale locale;
@@ -244,7 +274,8 @@ void MoveDialog::update()
     if (why.isEmpty() && !request().destination)
         why = whyNotBack(*m_session, m_queue);
     showLine(m_why, why);
-    m_confirm->setEnabled(why.isEmpty() && (!mayLose || m_acceptLoss->isChecked()));
+    const bool mayRepeat = !m_areRepeatsCounted || (!m_allowRepeats->isHidden() && !m_allowRepeats->isChecked());
+    m_confirm->setEnabled(why.isEmpty() && !mayRepeat && (!mayLose || m_acceptLoss->isChecked()));
 }
 
 } // namespace dlo

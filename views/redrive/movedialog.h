@@ -6,6 +6,7 @@
 #include "brokers/moves.h"
 #include "views/send/confirmationdialog.h"
 
+#include <QCoroTask>
 #include <QPointer>
 
 class QCheckBox;
@@ -36,6 +37,7 @@ private:
     void addDestinations();
     void update();
     void countExpiring();
+    QCoro::Task<> countRepeats();
     void tellExpiring(const ExpiryCount &count, bool isWhole);
     [[nodiscard]] static QString whyNotBack(const Session &session, const QString &queue);
     [[nodiscard]] QString limits() const;
@@ -45,6 +47,9 @@ private:
     QComboBox *m_destination;
     PlainLabel *m_count;
     PlainLabel *m_expiry;
+    PlainLabel *m_repeats;
+    QCheckBox *m_allowRepeats; //!< hidden where none would be repeated
+    bool m_areRepeatsCounted = false;
     PlainLabel *m_irreversible;
     QPushButton *m_export;
     PlainLabel *m_whyNoExport;

@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
+#include "support/await.h"
 #include "views/send/readingtime.h"
 #include "views/redrive/movedialog.h"
 #include "views/redrive/movepane.h"
@@ -58,7 +59,7 @@ class TestMoveFlow : public QObject
     }
     void confirm()
     {
-        QTRY_VERIFY(dialog()->readingTime()->isOver());
+        QTRY_VERIFY(m_fixture->find<QPushButton>("moveConfirm")->isEnabled() && dialog()->readingTime()->isOver());
         QTest::keyClick(dialog()->focusWidget(), Qt::Key_Return, Qt::ControlModifier);
         QTRY_VERIFY(!dialog());
     }
@@ -199,7 +200,7 @@ private Q_SLOTS:
         const auto *move = m_fixture->find<QPushButton>("moveConfirm");
         QVERIFY(!move->isEnabled());
         m_fixture->find<QCheckBox>("moveAcceptLoss")->click();
-        QVERIFY(move->isEnabled());
+        QTRY_VERIFY(move->isEnabled());
 
         QVERIFY(m_fixture->find<QLabel>("moveIrreversible")->isVisible());
         QVERIFY(text("moveIrreversible").contains(u"cannot be undone"_s));
@@ -207,6 +208,21 @@ private Q_SLOTS:
         QTRY_VERIFY(!dialog());
         QVERIFY(m_fixture->find<QDialog>("exportDialog")->isVisible());
         QVERIFY(!m_session->moves().isRunning(u"orders-dead"_s));
+    }
+
+    void repeatingASentMessageNeedsTheOverride()
+    {
+        const DeadLetter letter = broker().lettersThere().front();
+        const auto request = RedriveRequest::republish(letter, letter.payload.bytes(), {u"orders"_s, {}}, false);
+        QCOMPARE(test::await(m_session->redriver().execute(request)).outcome, Outcome::Done);
+        QTRY_VERIFY(action()->isEnabled());
+        action()->trigger();
+        QTRY_VERIFY(m_fixture->find<QCheckBox>("moveAllowRepeats")->isVisible());
+        QVERIFY(text("moveRepeats").contains(u"1 message"_s));
+        QVERIFY(!m_fixture->find<QPushButton>("moveConfirm")->isEnabled());
+        m_fixture->find<QCheckBox>("moveAllowRepeats")->click();
+        confirm();
+        QTRY_COMPARE(broker().moveStarts.count(), 1);
     }
 
     //! Of letters that came from nowhere it is only said where they cannot go.
@@ -219,7 +235,7 @@ private Q_SLOTS:
         QVERIFY(!m_fixture->find<QPushButton>("moveConfirm")->isEnabled());
         auto *destination = m_fixture->find<QComboBox>("moveDestination");
         destination->setCurrentIndex(destination->findText(u"orders"_s));
-        QVERIFY(m_fixture->find<QPushButton>("moveConfirm")->isEnabled());
+        QTRY_VERIFY(m_fixture->find<QPushButton>("moveConfirm")->isEnabled());
     }
 
     void setsAndClearsAPolicy()
