@@ -34,6 +34,8 @@ CommandOutput::CommandOutput(Form form, bool quiet, bool verbose)
 
 void CommandOutput::line(const QString &text)
 {
+    if (m_areResultsAside)
+        return note(text);
     qsizetype size = text.size();
     while (size > 0 && text.at(size - 1) == u' ')
         --size;
@@ -42,6 +44,8 @@ void CommandOutput::line(const QString &text)
 
 void CommandOutput::record(const QByteArray &json)
 {
+    if (m_areResultsAside)
+        return note({}, terminalSafe(json));
     raw(terminalSafe(json) + '\n');
 }
 

@@ -40,6 +40,9 @@ public:
     void line(const QString &text);
     //! A line on standard output, for JSON: one JSON text.
     void record(const QByteArray &json);
+    //! While it is set, line() and record() write a note() instead: for a step of a command that has its own result.
+    void setResultsAside(bool areAside) { m_areResultsAside = areAside; }
+    [[nodiscard]] bool areResultsAside() const { return m_areResultsAside; }
     //! Bytes as they are.
     void raw(const QByteArray &bytes);
     //! Call it before writing to standard output by other means than this object.
@@ -92,6 +95,7 @@ private:
     bool m_quiet;
     bool m_verbose;
     bool m_showsProgress;
+    bool m_areResultsAside = false;
     platform::OutputPlace m_outputPlace;
     QString m_progress; //!< on the terminal now
     QString m_queue;

@@ -181,6 +181,8 @@ void PlanReport::print(qsizetype index, const DeadLetter &letter, const RedriveR
     m_told[std::size_t(index)] = true;
     m_withOthers += row.code == VerdictCode::TakenAlong || row.code == VerdictCode::SentWithOther ? 1 : 0;
     m_unresolved = m_unresolved || (row.state == RowState::Skipped && row.code == VerdictCode::Unresolved);
+    if (m_out.areResultsAside() && (row.state == RowState::Done || row.code == VerdictCode::TakenAlong))
+        return;
     if (m_omitsDone && row.state == RowState::Done && row.code == VerdictCode::None)
         return;
     const LetterKey key = letter.key();

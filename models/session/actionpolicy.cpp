@@ -92,7 +92,8 @@ Permission ActionPolicy::mayReplayElsewhere(const DeadLetter *letter) const
 
 Permission ActionPolicy::mayPurge(const QString &queue, const QString &group) const
 {
-    return mayWithAll(RedriveAction::Purge, queue, group);
+    const bool isOnlyWay = capabilities().can(Ability::Purge) && !capabilities().can(Ability::Remove);
+    return mayWithAll(isOnlyWay ? RedriveAction::Purge : RedriveAction::Remove, queue, group);
 }
 
 Permission ActionPolicy::mayMoveAll(const QString &queue) const

@@ -232,17 +232,14 @@ class ReadingTest(RabbitCase):
 
     def test_purge_and_restore_from_the_trash(self):
         self.fail_in_orders(numbered(3))
-        doomed = self.list()[0]
-        self.plan("--id", doomed["rowId"], "--reason", "obsolete", action="remove")
-        self.execute()
+        doomed = [each["payload"].encode() for each in self.list()]
         self.program.run("purge", "orders.dlq", "--reason", "test", "--yes")
         self.assertEqual(self.remaining(), [])
-        (entry,) = records(self.program.run("trash", "--json").stdout)
-        self.program.run(
-            "trash", str(entry["entry"]), "--plan", "plan.jsonl", "--overwrite"
-        )
+        trash = records(self.program.run("trash", "--json").stdout)
+        entries = [str(each["entry"]) for each in trash]
+        self.program.run("trash", *entries, "--plan", "plan.jsonl", "--overwrite")
         self.execute()
-        self.assertEqual(self.rabbit.bodies("orders"), [doomed["payload"].encode()])
+        self.assertCountEqual(self.rabbit.bodies("orders"), doomed)
 
 
 class PublicReportsTest(RabbitCase):

@@ -53,7 +53,9 @@ class Verify(RabbitEvidenceCase):
     def test_purged_dlq_is_no_evidence(self):
         self.republish()
         self.fail_again()
-        self.dlo("purge", self.dlq, "--yes", "--reason", "obsolete")
+        self.dlo(
+            "purge", self.dlq, "--yes", "--reason", "obsolete", "--allow=broker-purge"
+        )
         self.assertEqual(self.verify(13)["reason"], "dlq-emptied")
         self.assertIsNone(self.last_run()["diedAgainCheckedAtMs"])
 
@@ -68,7 +70,14 @@ class Verify(RabbitEvidenceCase):
         self.republish()
         self.rabbit.take("orders")
         self.rabbit.dead_letter("other", "other.dlq", numbered(1))
-        self.dlo("purge", "other.dlq", "--yes", "--reason", "obsolete")
+        self.dlo(
+            "purge",
+            "other.dlq",
+            "--yes",
+            "--reason",
+            "obsolete",
+            "--allow=broker-purge",
+        )
         self.await_check_by_list()
 
     def test_hidden_messages_withdraw_a_check(self):

@@ -100,7 +100,12 @@ class SignInTest(RabbitCase):
         )
         self.program.run("list", "elsewhere.dlq", exit_codes=(10,))
         purge = self.program.run(
-            "purge", "orders.dlq", "--reason", "test", "--yes", exit_codes=(5,)
+            "purge",
+            "orders.dlq",
+            "--reason=test",
+            "--yes",
+            "--allow=broker-purge",
+            exit_codes=(5,),
         )
         self.assertIn("decodes the slash", purge.stdout + purge.stderr)
         self.redrive()

@@ -66,7 +66,7 @@ WindowActions::WindowActions(QObject *parent)
     , reopen(add("actionReopen", "revert", tr("Reopen &messages…"), keys("Ctrl+Alt+E"),
                  tr("Make the selected redriven or discarded messages open again")))
     , purge(add("actionPurge", "purge", tr("Purge DL&Q…"), keys("Ctrl+Alt+P"),
-                tr("Delete all dead letters of a queue or consumer group on the broker")))
+                tr("Move all dead letters of a queue or consumer group to the trash")))
     , moveAll(add("actionMoveAll", "replay-elsewhere", tr("Start ser&ver-side redrive…"), keys("Ctrl+Alt+V"),
                   tr("Have the broker redrive a whole DLQ, and track its progress")))
     , queueSettings(add("actionQueueSettings", "queue", tr("Queue &settings…"), keys("Ctrl+Alt+Q"),

@@ -52,6 +52,8 @@ ConsumerGroupsController::ConsumerGroupsController(Workspace &workspace, Connect
     connect(m_treeActions, &DeadLetterActions::requested, this,
             [this](Kind kind) { request(kind, m_tree.currentQueue(), m_tree.currentGroup()); });
     connect(&tree, &ConnectionTreePane::currentProfileChanged, this, &ConsumerGroupsController::followTree);
+    connect(&purge, &PurgeController::deleteRequested, this,
+            [this](const QString &queue, const QString &group) { request(Kind::Purge, queue, group, true); });
     follow(workspace);
 }
 
@@ -101,7 +103,7 @@ void ConsumerGroupsController::followTree()
 
 void ConsumerGroupsController::updateUi()
 {
-    const bool hasPurge = !m_session || m_session->policy().exists(Ability::Purge);
+    const bool hasPurge = !m_session || m_session->policy().exists(Ability::Remove);
     m_treeActions->action(Kind::Purge)->setVisible(hasPurge);
     m_treeActions->permit([this](Kind kind) { return whyNot(kind, m_tree.currentQueue(), m_tree.currentGroup()); });
     if (!m_pane)
@@ -133,7 +135,7 @@ QString ConsumerGroupsController::whyNot(Kind kind, const QString &queue, const 
     return why;
 }
 
-void ConsumerGroupsController::request(Kind kind, const QString &queue, const QString &group)
+void ConsumerGroupsController::request(Kind kind, const QString &queue, const QString &group, bool wasAsked)
 {
     dropRequest();
     if (const QString why = whyNot(kind, queue, group); !why.isEmpty())
@@ -146,7 +148,7 @@ void ConsumerGroupsController::request(Kind kind, const QString &queue, const QS
         loader.load(query);
     if (!m_tree.selectPlace(m_session->profile().id, queue, group) || loader.query() != query)
         return refuse(tr("%1 is no longer listed.").arg(queryTitle(query)));
-    if (kind == Kind::ShowMessages || kind == Kind::Purge) {
+    if (kind == Kind::ShowMessages || (kind == Kind::Purge && !wasAsked)) {
         Q_EMIT messagesRequested(); // without a filter, so that "Export first…" gets all that a purge deletes
         if (kind == Kind::Purge)
             m_purge.open();
@@ -177,6 +179,11 @@ void ConsumerGroupsController::continueRequest()
     if (loader.state() == LetterLoader::State::Held) {
         Q_EMIT messagesRequested();
         refuse(tr("Load the messages of %1 first, then try again.").arg(title));
+    } else if (!loader.tellsAll() && request.kind == Kind::Purge && m_session->letters().total() > 0) {
+        Q_EMIT notified(Banner::Kind::Warning,
+                        {tr("Not all dead letters of %1 could be loaded. The others stay in the DLQ.").arg(title),
+                         tr("Purge again, or have the broker delete them without a copy.")});
+        carryOut(request);
     } else if (!loader.tellsAll()) {
         refuse(tr("Not all dead letters of %1 could be loaded. Try again, or select messages in the list.").arg(title));
     } else if (m_session->letters().total() == 0) {
@@ -191,6 +198,8 @@ void ConsumerGroupsController::carryOut(const Request &request)
     const LetterList letters = unfilteredLetters(m_session->letters().store());
     if (request.kind == Kind::Export) {
         m_exports.openForPlace(queryTitle(request.query), letters);
+    } else if (request.kind == Kind::Purge) {
+        m_many.ask(RedriveAction::Remove, letters);
     } else {
         m_many.ask(m_session->policy().preferredRedrive(), letters);
         m_many.avoidHarmfulReplay();

@@ -21,7 +21,8 @@ struct Blockage;
 
 /*! Connects the "Consumer groups" pane and the tree's context menu to the actions on all dead letters of a queue or
    consumer group. An action selects its target in the tree, waits until the list is freshly and completely loaded, and
-   then takes every message, whatever the filter shows. If the list cannot be completed, it refuses. */
+   then takes every message, whatever the filter shows. If the list cannot be completed, it refuses, but a purge takes
+   what was loaded. */
 class ConsumerGroupsController final : public SessionController
 {
     Q_OBJECT
@@ -48,7 +49,8 @@ private:
     void followTree();
     void updateUi() override;
     [[nodiscard]] QString whyNot(Kind kind, const QString &queue, const QString &group) const;
-    void request(Kind kind, const QString &queue, const QString &group);
+    //! \a wasAsked: the purge dialog has been answered.
+    void request(Kind kind, const QString &queue, const QString &group, bool wasAsked = false);
     void continueRequest();
     void carryOut(const Request &request);
     void dropRequest();

@@ -66,8 +66,12 @@ void PurgeController::open()
         return;
     m_dialog = new PurgeDialog(queue(), group(), m_session, m_window); // deletes itself when closed
     connect(m_dialog, &PurgeDialog::exportRequested, this, [this] { m_exports.openForAll(); });
-    connect(m_dialog, &ConfirmationDialog::confirmed, this,
-            [this, queue = queue(), dialog = m_dialog.get()] { purge(queue, dialog->group()); });
+    connect(m_dialog, &ConfirmationDialog::confirmed, this, [this, queue = queue(), dialog = m_dialog.get()] {
+        if (dialog->keepsNoCopy())
+            purge(queue, dialog->group());
+        else
+            Q_EMIT deleteRequested(queue, dialog->group());
+    });
     m_dialog->open();
 }
 

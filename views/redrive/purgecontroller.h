@@ -15,8 +15,8 @@ namespace dlo {
 class ExportController;
 class PurgeDialog;
 
-//! "Purge dead letters…", of the queue whose letters are shown: enables the action or says why not, asks, has it done,
-//! and tells what became of it.
+//! "Purge dead letters…", of the queue whose letters are shown: enables the action or says why not, and asks. It has
+//! the broker's own purge done, and tells what became of it.
 class PurgeController final : public SessionController
 {
     Q_OBJECT
@@ -24,6 +24,10 @@ public:
     PurgeController(QAction *action, ExportController &exports, QWidget *window);
 
     void open(); //!< asks about the queue or group that is listed
+
+Q_SIGNALS:
+    //! For a purge through the trash, which is an ordinary delete of all messages. An empty \a group means all.
+    void deleteRequested(const QString &queue, const QString &group);
 
 private:
     void sessionChanged() override;

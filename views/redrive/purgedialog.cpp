@@ -7,10 +7,12 @@
 #include "session/session.h"
 #include "views/common/colours.h"
 #include "views/common/dialogparts.h"
+#include "views/common/growtofit.h"
 #include "views/common/visibledelegate.h"
 #include "views/text/sentences.h"
 #include "views/text/visibletext.h"
 
+#include <QCheckBox>
 #include <QComboBox>
 #include <QDateTime>
 #include <QFormLayout>
@@ -32,6 +34,8 @@ PurgeDialog::PurgeDialog(const QString &queue, const QString &group, Session *se
     , m_scope(wrappedLabel("purgeText"_L1, this))
     , m_group(new QComboBox(this))
     , m_count(wrappedLabel("purgeCount"_L1, this))
+    , m_noCopy(checkBox("purgeNoCopy"_L1, tr("Have the &broker delete them, without a copy"), this))
+    , m_noCopyPart(new QWidget(this))
     , m_ofExport(wrappedLabel("purgeOfExport"_L1, this))
     , m_export(plainButton("purgeExport"_L1, tr("E&xport first…"), this))
     , m_name(new QLineEdit(this))
@@ -43,6 +47,10 @@ PurgeDialog::PurgeDialog(const QString &queue, const QString &group, Session *se
     addGroups(group);
     buildLayout();
     connect(m_name, &QLineEdit::textChanged, this, &PurgeDialog::update);
+    connect(m_noCopy, &QCheckBox::toggled, this, [this] {
+        update();
+        growToFit(*this);
+    });
     connect(m_group, &QComboBox::currentIndexChanged, this, &PurgeDialog::update);
     connect(m_export, &QPushButton::clicked, this, &PurgeDialog::leaveForExport);
     connect(session, &Session::permissionsChanged, this, &PurgeDialog::update);
@@ -56,7 +64,6 @@ PurgeDialog::PurgeDialog(const QString &queue, const QString &group, Session *se
     });
     count();
     update();
-    m_name->setFocus();
     resize(560, sizeHint().height());
 }
 
@@ -81,13 +88,17 @@ QString PurgeDialog::group() const
     return m_group->currentData().toString();
 }
 
+bool PurgeDialog::keepsNoCopy() const
+{
+    return m_noCopy->isChecked();
+}
+
 void PurgeDialog::buildLayout()
 {
     auto *connection = connectionLabel("purgeConnection"_L1, m_session->profile(), this);
     auto *kept = wrappedLabel("purgeNotKept"_L1, this,
                               u"⚠ "_s + tr("This cannot be undone.") + u' '
-                                  + tr("Nothing is kept in the trash, and the journal records only the purge. To keep "
-                                       "copies, export the messages first or delete them from the list instead."));
+                                  + tr("Nothing is kept in the trash, and the journal records only the purge."));
     setTextColour(kept, colours::accent(colours::State::Warning, palette()));
     m_group->setObjectName("purgeGroup"_L1);
     m_group->setItemDelegate(new VisibleDelegate(m_group));
@@ -101,15 +112,19 @@ void PurgeDialog::buildLayout()
     auto *line = new QHBoxLayout;
     line->addWidget(m_export);
     line->addWidget(m_ofExport, 1);
+    auto *noCopy = new QVBoxLayout(m_noCopyPart);
+    noCopy->setContentsMargins({});
+    noCopy->addWidget(kept);
+    noCopy->addLayout(line);
+    noCopy->addWidget(labelFor(m_name, tr("&Type the queue name to confirm:")));
+    noCopy->addWidget(m_name);
+    m_noCopy->setVisible(m_session->policy().exists(Ability::Purge));
     auto *column = dialogColumn(this);
     column->addWidget(connection);
     column->addWidget(m_scope);
     column->addLayout(form);
-    column->addWidget(kept);
-    column->addLayout(line);
-    column->addSpacing(8);
-    column->addWidget(labelFor(m_name, tr("&Type the queue name to confirm:")));
-    column->addWidget(m_name);
+    column->addWidget(m_noCopy);
+    column->addWidget(m_noCopyPart);
     column->addStretch(1);
     column->addWidget(m_why);
     column->addWidget(buttonRow(u"purge"_s, m_confirm));
@@ -126,6 +141,8 @@ void PurgeDialog::count()
 QString PurgeDialog::scopeText() const
 {
     const QString place = visible(m_queue) + (group().isEmpty() ? QString() : u" › "_s + sentences::groupName(group()));
+    if (!keepsNoCopy())
+        return tr("All dead letters of %1 are loaded for a review, and then moved to the trash.").arg(place);
     QString text = tr("The broker deletes all dead letters of %1 in one step, including any that have just arrived or "
                       "are not listed. They are not redelivered.")
                        .arg(place);
@@ -190,13 +207,19 @@ void PurgeDialog::update()
     m_count->setText(countText());
     m_confirm->setText(known && *known > 0 ? tr("&Purge %Ln message(s)", nullptr, int(*known))
                                            : tr("&Purge all messages"));
+    if (!keepsNoCopy())
+        m_confirm->setText(tr("&Review…"));
+    m_noCopyPart->setVisible(keepsNoCopy());
     const auto noExport = whyNoExport(*m_session, m_queue, group());
     m_export->setEnabled(noExport.isEmpty());
     m_ofExport->setText(noExport);
     auto why = whyNot(*m_session, m_queue, group());
+    if (why.isEmpty())
+        why = sentences::whyNot(
+            m_session->info().capabilities.can(keepsNoCopy() ? Ability::Purge : Ability::Remove).reason);
     if (why.isEmpty() && m_countedAt > 0 && known == 0)
         why = tr("There are no messages to purge.");
-    if (why.isEmpty() && m_name->text() != m_queue)
+    if (why.isEmpty() && keepsNoCopy() && m_name->text() != m_queue)
         why = m_name->text().isEmpty() ? tr("Enter the queue name to confirm.") : tr("The queue name does not match.");
     showLine(m_why, why);
     m_confirm->setEnabled(why.isEmpty());

@@ -8,6 +8,7 @@
 
 #include <QPointer>
 
+class QCheckBox;
 class QComboBox;
 class QLineEdit;
 
@@ -16,9 +17,9 @@ namespace dlo {
 class PlainLabel;
 class Session;
 
-/*! Before all dead letters of a queue, or of one group of it, are purged: whose, how many there are by a count read for
-   it, that nothing of them is kept, and a way to export them first. It is confirmed by typing the queue's name. What
-   may not be is said, also when it changes meanwhile. objectName "purgeDialog". */
+/*! Before all dead letters of a queue, or of one group of it, are purged: whose, and how many there are by a count read
+   for it. By default it leads to the review of a delete. The broker's own purge keeps nothing, so it needs a check box
+   and the queue's name. What may not be is said, also when it changes meanwhile. objectName "purgeDialog". */
 class PurgeDialog final : public ConfirmationDialog
 {
     Q_OBJECT
@@ -27,6 +28,7 @@ public:
     PurgeDialog(const QString &queue, const QString &group, Session *session, QWidget *parent);
 
     [[nodiscard]] QString group() const; //!< empty: all
+    [[nodiscard]] bool keepsNoCopy() const; //!< the broker's own purge is chosen
     //! Why the purge cannot be now, in the words of this dialog; empty: it can.
     [[nodiscard]] static QString whyNot(const Session &session, const QString &queue, const QString &group);
     //! Why an export of the list would not hold all of these dead letters; empty: it would.
@@ -47,6 +49,8 @@ private:
     PlainLabel *m_scope;
     QComboBox *m_group;
     PlainLabel *m_count;
+    QCheckBox *m_noCopy;
+    QWidget *m_noCopyPart;
     PlainLabel *m_ofExport;
     QPushButton *m_export;
     QLineEdit *m_name;

@@ -635,7 +635,7 @@ void MainWindow::showBrokerFeatures()
         return;
     const ActionPolicy &policy = session->policy();
     m_actions->readRange->setVisible(policy.listsHandled());
-    m_actions->purge->setVisible(policy.exists(Ability::Purge));
+    m_actions->purge->setVisible(policy.exists(Ability::Remove));
     m_actions->moveAll->setVisible(policy.exists(Ability::MoveAll));
     m_layout->setHasConsumerGroups(policy.exists(Ability::ListGroups) && !FileBroker::of(session));
 }

@@ -156,6 +156,37 @@ private Q_SLOTS:
         connectTo(sqs.stub, Environment::Development);
         run(u"purge orders-dlq --reason test --yes"_s);
         QVERIFY(sqs.stub.queue(u"orders-dlq"_s).messages.empty());
+        QCOMPARE(run(u"trash --json"_s).lines().size(), 2);
+        QCOMPARE(sqs.stub.count(u"PurgeQueue"_s), 0);
+        run(u"purge orders-dlq --reason test --yes --allow broker-purge"_s);
+        QCOMPARE(sqs.stub.count(u"PurgeQueue"_s), 1);
+    }
+
+    void purgeReachesTheEndOfAFifoGroup()
+    {
+        StubbedSqs sqs;
+        sqs.stub.add(u"pay.fifo"_s, u"pay-dlq.fifo"_s);
+        sqs.stub.add(u"pay-dlq.fifo"_s);
+        for (int number = 0; number < 12; ++number) // one receive has at most ten
+            sqs.stub.put(u"pay-dlq.fifo"_s, u"m-%1"_s.arg(number), u"{}"_s, u"group"_s);
+        connectTo(sqs.stub, Environment::Development);
+        QVERIFY(run(u"purge pay-dlq.fifo --reason test --yes --json"_s).out.contains(R"("removed":12)"));
+        QVERIFY(sqs.stub.queue(u"pay-dlq.fifo"_s).messages.empty());
+    }
+
+    void repeatingASentMessageNeedsTheOverride()
+    {
+        StubbedSqs sqs(3);
+        connectTo(sqs.stub, Environment::Development);
+        const QString republish = u"redrive --queue orders-dlq --limit 1 --run --unpaced"_s;
+        run(republish);
+        QVERIFY(!run(u"server-redrive orders-dlq --dry-run"_s).out.contains("--allow"));
+        run(republish + u" --keep-original"_s);
+        QVERIFY(run(u"server-redrive orders-dlq --yes"_s, 5).error.contains("--allow sent-before"));
+        QCOMPARE(sqs.stub.count(u"StartMessageMoveTask"_s), 0);
+        run(u"server-redrive orders-dlq --yes --allow sent-before"_s);
+        QCOMPARE(sqs.stub.count(u"StartMessageMoveTask"_s), 1);
+        QVERIFY(!run(u"server-redrive orders-dlq --dry-run"_s).out.contains("--allow"));
     }
 
     void ezghNeedsTheLossAccepted()

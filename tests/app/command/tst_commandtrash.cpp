@@ -43,9 +43,45 @@ private Q_SLOTS:
         const Ended purged = command(u"purge refunds --reason cleanup --yes --unlock live --json"_s);
         QVERIFY2(purged.code == 0, purged.error.constData());
         QCOMPARE(object(purged.out)["purge"_L1].toObject()["removed"_L1].toInt(), 3);
+        QCOMPARE(purged.lines().size(), 1);
+        QCOMPARE(depth(), 0);
+        QCOMPARE(m_program->run({u"trash"_s, u"--json"_s}).out.count(R"("payload":"kept")"), 3);
+        QCOMPARE(command(u"find nothing-has-this"_s).code, 0);
+        const Ended again = command(u"purge refunds --reason cleanup --yes --unlock live --json"_s);
+        QCOMPARE(again.code, 0);
+        QCOMPARE(object(again.out)["purge"_L1].toObject()["removed"_L1].toInt(-1), 0);
+    }
+
+    //! The commands of a test have no keychain.
+    void purgeLeavesWhatTheTrashCannotKeep()
+    {
+        const QString queue = u"customers"_s; // encrypted
+        m_broker = std::make_unique<practice::PracticeBroker>(
+            practice::Options{.profile = practice::Profile::Raft27, .consumers = false});
+        QVERIFY(m_broker->start());
+        m_url = {u"--url"_s, m_broker->url().toString()};
+        m_broker->addDeadLetter(queue, u"p"_s, u"own"_s, u"a"_s, R"({"pin":4711})", u"broken"_s);
+        const int before = m_broker->deadLetters(queue);
+        const QString purge = u"purge customers --group own --reason cleanup --yes"_s;
+        for (const QString &option : {QString(), u" --option encryptTrash=no"_s}) {
+            const Ended refused = command(purge + option);
+            QCOMPARE(refused.code, 5);
+            QVERIFY2(refused.error.contains(option.isEmpty() ? "keychain" : "switched off"), refused.error.constData());
+            QCOMPARE(m_broker->deadLetters(queue), before);
+        }
+        QCOMPARE(command(purge + u" --allow irreversible"_s).code, 0);
+        QCOMPARE(m_broker->deadLetters(queue), before - 1);
+    }
+
+    void brokerPurgeNeedsTheOverrideAndLeavesAGapInSearches()
+    {
+        QCOMPARE(command(u"purge refunds --reason cleanup --yes --allow broker-purge"_s).code, 0);
         QCOMPARE(depth(), 0);
         QCOMPARE(object(m_program->run({u"journal"_s, u"--json"_s}).out)["note"_L1].toString(),
                  u"3; reason: cleanup"_s);
+        const Ended searched = command(u"find nothing-has-this --json"_s);
+        QCOMPARE(searched.code, 6);
+        QVERIFY2(searched.error.contains("bulk-actions"), searched.error.constData());
     }
 
     void importPublishesAnExport()

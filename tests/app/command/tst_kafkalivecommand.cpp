@@ -56,7 +56,8 @@ private Q_SLOTS:
         const QByteArray table = run(u"export ~pay-dlt - --format csv --state all"_s).out;
         QCOMPARE(table.count(",\"redriven\","), 2);
         QCOMPARE(table.count(",\"discarded\","), 1);
-        QVERIFY(run(u"purge ~pay-dlt --reason test --yes"_s, 5).error.contains("--action discard"));
+        run(u"purge ~pay-dlt --reason test --yes --allow broker-purge"_s, 5);
+        QVERIFY(run(u"purge ~pay-dlt --reason test --yes"_s).out.contains("Deleted 0"));
 
         // The import lands where Java's client puts the same keys.
         m_server->createTopic(m_server->name(u"other"_s), 5);

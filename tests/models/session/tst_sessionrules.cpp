@@ -130,6 +130,9 @@ void SessionRulesTest::purge()
     BrokerInfo info = broker->info();
     info.capabilities.set(Ability::Purge, Reason::NotInThisVersion);
     broker->setInfo(info);
+    QCOMPARE(reason(), Reason::None); // through the trash
+    info.capabilities.set(Ability::Remove, Reason::NotInThisVersion);
+    broker->setInfo(info);
     QCOMPARE(reason(), Reason::NotInThisVersion);
 }
 

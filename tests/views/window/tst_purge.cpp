@@ -5,9 +5,12 @@
 #include "support/await.h"
 #include "views/send/readingtime.h"
 #include "views/redrive/purgedialog.h"
+#include "views/send/reviewdialog.h"
+#include "journal/trash/journalarchive.h"
 #include "windowfixture.h"
 
 #include <QAction>
+#include <QCheckBox>
 #include <QComboBox>
 #include <QDateTime>
 #include <QLabel>
@@ -51,12 +54,18 @@ class TestPurge : public QObject
         QTRY_COMPARE(m_session->loader().state(), LetterLoader::State::Complete);
         QTRY_COMPARE(m_session->letters().rowCount(), letters);
     }
-    void ask()
+    void openDialog()
     {
         QTRY_VERIFY(action()->isEnabled());
         action()->trigger();
         QVERIFY(dialog() && dialog()->isVisible());
         QVERIFY(QTest::qWaitForWindowExposed(dialog()));
+    }
+    //! For the broker's own purge.
+    void ask()
+    {
+        openDialog();
+        m_fixture->find<QCheckBox>("purgeNoCopy")->click();
     }
     void type(const QString &name)
     {
@@ -93,6 +102,40 @@ private Q_SLOTS:
         QTRY_VERIFY(action()->isEnabled());
     }
 
+    void goesThroughTheTrashByDefault_data()
+    {
+        QTest::addColumn<QString>("group");
+        QTest::addColumn<size_t>("count");
+        QTest::newRow("queue") << QString() << size_t(5);
+        QTest::newRow("group") << u"audit"_s << size_t(2);
+    }
+    void goesThroughTheTrashByDefault()
+    {
+        QFETCH(const QString, group);
+        QFETCH(const size_t, count);
+        open();
+        list({.queue = u"orders"_s}, 5);
+        openDialog();
+        QVERIFY(!m_fixture->find<QCheckBox>("purgeNoCopy")->isChecked());
+        auto *groups = m_fixture->find<QComboBox>("purgeGroup");
+        groups->setCurrentIndex(groups->findData(group));
+        confirmByKeyboard();
+        QTRY_VERIFY(window().findChild<ReviewDialog *>());
+        auto *review = window().findChild<ReviewDialog *>();
+        review->findChild<QLineEdit *>(u"planReason"_s)->setText(u"load test"_s);
+        auto *confirm = review->findChild<QPushButton *>(u"planConfirm"_s);
+        QTRY_VERIFY(confirm->isEnabled() && review->readingTime()->isOver());
+        QCOMPARE(broker().lettersThere().size(), size_t(6));
+        confirm->click();
+        QTRY_COMPARE(broker().lettersThere().size(), 6 - count);
+        QVERIFY(broker().purges.calls().empty());
+        JournalArchive archive(m_fixture->journal);
+        const auto trash = await(archive.trash({})).value().letters;
+        QCOMPARE(trash.size(), count);
+        for (const TrashedLetter &each : trash)
+            QCOMPARE(each.kept, TrashKept::Whole);
+    }
+
     void theNameIsTypedAndAllAreGone()
     {
         open();
@@ -101,7 +144,7 @@ private Q_SLOTS:
         auto *confirm = m_fixture->find<QPushButton>("purgeConfirm");
         QVERIFY(!confirm->isEnabled());
         QVERIFY(!confirm->isDefault());
-        QVERIFY(m_fixture->find<QLineEdit>("purgeName")->hasFocus());
+        QVERIFY(m_fixture->find<QLineEdit>("purgeName")->isVisible());
         QTRY_VERIFY2(text("purgeCount").startsWith(u"5 as of "_s), qPrintable(text("purgeCount")));
         QCOMPARE(confirm->text(), u"&Purge 5 messages"_s);
         QCOMPARE(text("purgeWhyNot"), u"Enter the queue name to confirm."_s);
