@@ -88,16 +88,19 @@ private Q_SLOTS:
     {
         begin(Profile::Raft27);
         for (const QString &id : {u"7"_s, u"9007199254740993"_s})
-            m_broker->addDeadLetter(u"orders"_s, id, u"g"_s, id, R"({"qty":"2","id":)" + id.toUtf8() + '}', u"boom"_s);
+            m_broker->addDeadLetter(u"orders"_s, id, u"billing"_s, id, R"({"qty":"2","id":)" + id.toUtf8() + '}',
+                                    u"boom"_s);
         const Program program;
         QByteArray rows = run(program, u"export orders -"_s).out;
         rows.replace(R"(\"2\")", "2").replace("993}", "992}");
         QFile file(program.path(u"file.jsonl"_s));
         QVERIFY(file.open(QIODevice::WriteOnly) && file.write(rows) > 0 && file.flush());
 
-        const QString redrive = u"redrive --queue orders --edited-export @jsonl"_s;
-        QVERIFY(run(program, redrive + u" --allow damaged-edit"_s).out.contains("Changed: /qty in 2, /id in 1."));
-        QVERIFY(run(program, redrive + u" --json"_s).out.contains(R"("changedPaths":[{"path":"/qty","messages":1}])"));
+        const QString redrive = u"redrive --queue orders --allow all-groups --edited-export @jsonl"_s;
+        QVERIFY(
+            run(program, redrive + u" --dry-run --allow damaged-edit"_s).out.contains("Changed: /qty in 2, /id in 1."));
+        QVERIFY(run(program, redrive + u" --dry-run --json"_s)
+                    .out.contains(R"("changedPaths":[{"path":"/qty","messages":1}])"));
         const Ended ended = run(program, redrive + u" --run"_s);
         QCOMPARE(ended.code, 6);
         QVERIFY2(ended.error.contains("Numbers were rounded: /id in 1."), ended.error.constData());
@@ -109,12 +112,13 @@ private Q_SLOTS:
     void anUnreadableRowMakesEveryCommandIncomplete()
     {
         begin(Profile::Pg16);
-        m_broker->addDeadLetter(u"orders"_s, u"p"_s, u"g"_s, u"bad"_s, "1e400", u"boom"_s);
-        m_broker->addDeadLetter(u"orders"_s, u"q"_s, u"g"_s, u"good"_s, "{}", u"boom"_s);
+        m_broker->addDeadLetter(u"orders"_s, u"p"_s, u"billing"_s, u"bad"_s, "1e400", u"boom"_s);
+        m_broker->addDeadLetter(u"orders"_s, u"q"_s, u"billing"_s, u"good"_s, "{}", u"boom"_s);
         const Program program;
-        for (const QString &line :
-             {u"list orders"_s, u"causes orders"_s, u"diagnose orders"_s, u"export orders -"_s,
-              u"plan orders @plan --action replay"_s, u"redrive --queue orders"_s, u"redrive --queue orders --run"_s}) {
+        for (const QString &line : {u"list orders"_s, u"causes orders"_s, u"diagnose orders"_s, u"export orders -"_s,
+                                    u"plan orders @plan --action replay --allow all-groups"_s,
+                                    u"redrive --queue orders --allow all-groups --dry-run"_s,
+                                    u"redrive --queue orders --allow all-groups --run"_s}) {
             const Ended ended = run(program, line);
             QVERIFY2(ended.code == 6 && ended.error.contains("could not be read"),
                      qPrintable(line + QString::fromUtf8(ended.error)));
