@@ -12,6 +12,7 @@
 
 #include <QDateTime>
 #include <QTimeZone>
+#include <QUuid>
 
 #include <algorithm>
 
@@ -111,7 +112,9 @@ QCoro::Task<Result<std::optional<LoggedMessage>>> QueenPopper::locate(DeadLetter
     if (!QueenLink::isOpen(m_link))
         co_return fail(closedError());
     const HttpRequest request{.url = m_link->paths().message(letter).value_or(QUrl())};
-    if (request.url.isEmpty() || !letter.address.partition)
+    // 1.x responds with 500 to the partition ID of a message that comes from another version.
+    const bool isForeign = m_link->generation() != Generation::Raft && QUuid(letter.address.partitionId).isNull();
+    if (request.url.isEmpty() || !letter.address.partition || isForeign)
         co_return std::nullopt;
     const auto message = co_await m_link->get(std::nullopt, request, &readLoggedMessage);
     if (!message && !isFinalAnswer(message.error()))

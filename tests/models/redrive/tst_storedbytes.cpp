@@ -140,6 +140,18 @@ private Q_SLOTS:
         QCOMPARE(user.run(plan, *world.client)->counts().of(RowState::Done), 1);
     }
 
+    void messageFromAnotherVersionIsPushed()
+    {
+        test::QueenWorld world(Profile::Pg16);
+        const DeadLetter letter{.rowId = u"r"_s,
+                                .transactionId = u"t"_s,
+                                .address = {world.queue, u"p"_s, u"9"_s, u"billing"_s},
+                                .payload = Slice::of("1.10")};
+        test::Operator user;
+        std::ignore = user.run({.action = RedriveAction::Push, .letters = {letter}}, *world.client);
+        QCOMPARE(world.arrived(), {"1.10"_ba});
+    }
+
     void integersKeepTheBrokersReplay()
     {
         test::QueenWorld world(Profile::Pg13);
