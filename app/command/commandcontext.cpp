@@ -116,7 +116,8 @@ bool hasJournalContent(const QString &path)
     return (mayExist(path) && (!file.isFile() || file.size() > 0)) || mayExist(path + "-wal"_L1);
 }
 
-std::unique_ptr<Journal> makeCommandJournal(CommandContext *context, const QString &file)
+//! A scratch journal creates no key, which would outlast it in the keychain.
+std::unique_ptr<Journal> makeCommandJournal(CommandContext *context, const QString &file, bool isScratch = false)
 {
     const auto encrypts = [context](const QString &id) {
         const QStringList given = context->arguments().values(u"option"_s); // not saved
@@ -124,9 +125,11 @@ std::unique_ptr<Journal> makeCommandJournal(CommandContext *context, const QStri
             || (!given.contains(encryptTrashOption + "=no"_L1) && encryptsTrash(context->savedProfile(id)));
     };
     auto journal = std::make_unique<Journal>(file);
-    TrashEncryption::of(*journal).setBackend({.encrypts = encrypts,
-                                              .readSecret = std::bind_front(&CommandContext::keptSecret, context),
-                                              .writeSecret = std::bind_front(&CommandContext::keepSecret, context)});
+    TrashEncryption::Backend backend{.encrypts = encrypts,
+                                     .readSecret = std::bind_front(&CommandContext::keptSecret, context)};
+    if (!isScratch)
+        backend.writeSecret = std::bind_front(&CommandContext::keepSecret, context);
+    TrashEncryption::of(*journal).setBackend(std::move(backend));
     return journal;
 }
 
@@ -227,7 +230,7 @@ Journal &CommandContext::journalForReading()
     if (!m_scratchFolder) {
         m_scratchFolder = std::make_unique<QTemporaryDir>();
         if (m_scratchFolder->isValid())
-            m_scratchJournal = makeCommandJournal(this, m_scratchFolder->filePath(u"journal.sqlite"_s));
+            m_scratchJournal = makeCommandJournal(this, m_scratchFolder->filePath(u"journal.sqlite"_s), true);
     }
     return m_scratchJournal ? *m_scratchJournal : journal();
 }

@@ -114,9 +114,10 @@ QCoro::Task<Result<TrashKey>> TrashEncryption::findOrCreateKey(Purpose purpose)
             co_return key;
     }
     const TrashKey key = TrashKey::generate();
-    if (!self || key.isNull() || !m_backend.writeSecret)
+    if (!self || key.isNull())
         co_return trashKeyFailure(ErrorKind::Unavailable);
-    if (purpose != Purpose::DryRun) {
+    const bool creates = purpose != Purpose::DryRun && m_backend.writeSecret;
+    if (creates) {
         auto writing = m_backend.writeSecret(trashKeyEntry(key.id()), key.secret());
         if (const auto written = co_await writing; !written || !self)
             co_return written ? trashKeyFailure(ErrorKind::Unavailable) : fail(written.error());
@@ -124,7 +125,7 @@ QCoro::Task<Result<TrashKey>> TrashEncryption::findOrCreateKey(Purpose purpose)
     const auto stored = co_await readKey(key.id());
     if (!stored && stored.error().kind != ErrorKind::NotFound)
         co_return stored;
-    if (purpose == Purpose::DryRun)
+    if (!creates)
         co_return TrashKey();
     if (!stored || !self)
         co_return trashKeyFailure(ErrorKind::Unavailable, u"the key was not stored"_s);
