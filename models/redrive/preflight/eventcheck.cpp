@@ -65,13 +65,15 @@ void EventCheck::add(const CheckedMessage &message)
     planned.rows.push_back(message.row);
     if (std::ranges::contains(headers, recordKeyRow, &Header::name))
         planned.withKeys.push_back(message.row);
-    const bool isRecovered = plan().letters.columns(message.row).payloadSize != letter.payload.size();
-    if (!pushes || !(content.isUnwrapped || content.restoresKey || message.request.headers || isRecovered))
+    const auto decrypted = context().decryptedLetter(message);
+    if (!decrypted && !(pushes && (content.isUnwrapped || content.restoresKey || message.request.headers)))
         return;
-    DeadLetter &sent = *m_asSent.insert(message.row, letter);
+    DeadLetter &sent = *m_asSent.insert(message.row, decrypted.value_or(letter));
     sent.headers = headers;
     if (content.isUnwrapped)
         sent.payload = Slice::of(content.unedited);
+    else if (plan().whole && !decrypted)
+        sent.payload = {};
 }
 
 QCoro::Task<std::shared_ptr<const SourceEvents>> EventCheck::readSource(EventComparison::Input input,
@@ -132,12 +134,12 @@ QCoro::Task<> EventCheck::checkQueue(QString queue, const Planned *planned)
             Finding::about(finding::compacted, planned->withKeys, {queue}).concerning(queue).harmsIf(!read.isComplete));
 }
 
-QCoro::Task<QString> EventCheck::labelOf(DeadLetter message)
+QCoro::Task<QString> EventCheck::labelOf(const Planned *planned, std::size_t at)
 {
     const MessageNamer namer
         = context().namer.value_or(MessageNamer(MessageDecoder::of(broker()), {}, MessageNamer::Decrypted::Omitted));
-    const std::vector<DeadLetter> one{std::move(message)};
-    co_return (co_await nameOnWorker(namer, one)).front().label();
+    auto naming = QtConcurrent::run([&] { return namer.nameOf(planned->messages[at]).label(); });
+    co_return co_await qCoro(naming).takeResult();
 }
 
 QCoro::Task<> EventCheck::describe(QString queue, const Planned *planned, FieldPath field,
@@ -151,7 +153,7 @@ QCoro::Task<> EventCheck::describe(QString queue, const Planned *planned, FieldP
     };
     std::erase_if(found.repeated, [&](std::size_t at) { return m_mayRepeat[planned->rows[at]]; });
     if (!found.repeated.empty()) {
-        const QString name = co_await labelOf(planned->messages[found.repeated.front()]);
+        const QString name = co_await labelOf(planned, found.repeated.front());
         std::ranges::copy(rowsOf(found.repeated), std::back_inserter(m_repeated));
         m_repeatEvidence = found.timesPlanned > 1
             ? tr("For example, the same event for %1 is selected %Ln time(s).", nullptr, found.timesPlanned).arg(name)
@@ -159,10 +161,10 @@ QCoro::Task<> EventCheck::describe(QString queue, const Planned *planned, FieldP
     }
     if (found.outdated.empty())
         co_return;
-    const DeadLetter example = planned->messages[found.outdated.front()];
+    const DeadLetter example = planned->messages.letters[found.outdated.front()];
     QString name = found.isByField ? QString() : keyTextOf(example);
     if (name.isEmpty())
-        name = co_await labelOf(example);
+        name = co_await labelOf(planned, found.outdated.front());
     const EpochMs at = clockOf(broker()).toLocal(found.newerAt.value_or(0));
     const QString evidence = found.newerAt ? tr("For example, %1 has a newer event from %2.")
                                                  .arg(name, DisplayTime::dateTime(at) + u' ' + DisplayTime::zoneName())
@@ -177,7 +179,7 @@ QCoro::Task<> EventCheck::finish()
 {
     const PlannedLetters asSent = plan().letters.withReplaced(std::move(m_asSent));
     for (auto &[queue, planned] : m_planned) {
-        planned.messages = asSent.only(planned.rows);
+        planned.messages = {asSent.only(planned.rows), plan().whole};
         co_await checkQueue(queue, &planned);
     }
     if (!m_repeated.empty())

@@ -26,7 +26,7 @@ private:
     {
         Finding::Rows rows = {};
         Finding::Rows withKeys = {};
-        PlannedLetters messages = {}; //!< of \c rows, in finish()
+        LoadedLetters messages = {}; //!< of \c rows, in finish()
     };
 
     //! An import, a restore or a copy for another queue is meant to have every message.
@@ -35,7 +35,7 @@ private:
     QCoro::Task<> checkQueue(QString queue, const Planned *planned);
     QCoro::Task<std::shared_ptr<const SourceEvents>> readSource(EventComparison::Input input,
                                                                 const EventComparison *comparison);
-    QCoro::Task<QString> labelOf(DeadLetter message);
+    QCoro::Task<QString> labelOf(const Planned *planned, std::size_t at);
     QCoro::Task<> describe(QString queue, const Planned *planned, FieldPath field, EventComparison::Result found);
 
     std::map<QString, Planned> m_planned; //!< by destination

@@ -189,7 +189,7 @@ void EventComparison::readJournal()
     };
     if (std::ranges::none_of(m_input.past->actions, concernsQueue))
         return;
-    for (const DeadLetter &letter : m_input.planned) {
+    for (const DeadLetter &letter : m_input.planned.letters) {
         plannedMessages.insert(addressOf(letter.key()).value_or(letter.key()));
         plannedIds << letter.transactionId << (letter.isLogRecord() ? QString() : letter.messageId);
     }
@@ -227,7 +227,7 @@ void EventComparison::findRepeatsInPlan()
         const std::size_t earlier = *first.insert(eventAt(at), first.value(eventAt(at), at));
         // One message has a dead letter for each group that failed it.
         if (m_planned[at].eventId != 0 && earlier != at
-            && !shareAddress(m_input.planned.key(earlier), m_input.planned.key(at)))
+            && !shareAddress(m_input.planned.letters.key(earlier), m_input.planned.letters.key(at)))
             m_result.repeated.push_back(at);
     }
     if (!m_result.repeated.empty())

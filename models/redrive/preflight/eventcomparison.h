@@ -48,7 +48,7 @@ public:
     struct Input
     {
         QString queue = {};
-        PlannedLetters planned = {}; //!< in the order of sending
+        LoadedLetters planned = {}; //!< in the order of sending
         FieldPath field = {}; //!< may be empty
         MessageDecoder decoder = {};
         const PastActions *past = nullptr;

@@ -31,6 +31,19 @@ std::optional<qint64> offsetIn(const QString &position)
 
 } // namespace
 
+DeadLetter LoadedLetters::operator[](size_t at) const
+{
+    DeadLetter letter = letters[at];
+    if (whole && !letter.payload.isPresent())
+        letter.payload = whole(letter).value_or(DeadLetter()).payload;
+    return letter;
+}
+
+LetterEntry LoadedLetters::entry(size_t at) const
+{
+    return whole ? LetterEntry::of((*this)[at]) : letters.entry(at);
+}
+
 //! A failure is no earlier than its event, so a doubt between the two kinds of time counts as "not after".
 bool EventPlace::isAfter(const EventPlace &other) const
 {
@@ -103,7 +116,7 @@ bool keyNames(QByteArrayView key, QByteArrayView subject)
     return !subject.isEmpty() && key.contains(subject);
 }
 
-FieldPath identifyingField(const PlannedLetters &messages, bool haveKeys, const MessageDecoder &decoder)
+FieldPath identifyingField(const LoadedLetters &messages, bool haveKeys, const MessageDecoder &decoder)
 {
     std::vector<LetterEntry> sample(std::min(messages.size(), NameGuess::sampleSize));
     for (size_t at = 0; at < sample.size(); ++at)

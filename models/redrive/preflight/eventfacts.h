@@ -6,9 +6,21 @@
 #include "brokers/sourcehistory.h"
 #include "content/fieldreader.h"
 #include "redrive/originalplaces.h"
+#include "redrive/redriveplan.h"
 
 // What the checks compare of a message. Its subject is the value of its identifying field. All of it is for a worker.
 namespace dlo {
+
+//! Messages of a plan with their payloads, which are read when needed if the plan is too large to hold them.
+struct LoadedLetters
+{
+    PlannedLetters letters = {};
+    RedrivePlan::LetterFor whole = {}; //!< RedrivePlan::whole
+
+    [[nodiscard]] size_t size() const { return letters.size(); }
+    [[nodiscard]] DeadLetter operator[](size_t at) const;
+    [[nodiscard]] LetterEntry entry(size_t at) const;
+};
 
 //! Where a message was in its queue, as far as that is known.
 struct EventPlace
@@ -50,6 +62,6 @@ struct EventFacts
 [[nodiscard]] bool keyNames(QByteArrayView key, QByteArrayView subject);
 
 //! Guessed from the first \a messages, which share a queue. Empty if they have none.
-[[nodiscard]] FieldPath identifyingField(const PlannedLetters &messages, bool haveKeys, const MessageDecoder &decoder);
+[[nodiscard]] FieldPath identifyingField(const LoadedLetters &messages, bool haveKeys, const MessageDecoder &decoder);
 
 } // namespace dlo

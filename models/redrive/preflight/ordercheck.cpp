@@ -60,6 +60,8 @@ void OrderCheck::add(const CheckedMessage &message)
     if (!message.isSent())
         return;
     m_isSent[message.row] = m_rows[message.row].isSent = true;
+    if (const auto decrypted = context().decryptedLetter(message))
+        m_decrypted.insert(message.row, *decrypted);
     if (plan().pushes())
         m_withinPlan.addSent(message.letter(), message.row, message.row);
     checkPositions(message);
@@ -229,14 +231,20 @@ QCoro::Task<std::shared_ptr<const EntryList>> OrderCheck::relatedInDlqs(std::sha
 
 QCoro::Task<> OrderCheck::narrow(Overtaking found, bool inDlq, bool hasGaps)
 {
-    const bool haveKeys = !m_redrivesOfKey.isEmpty();
     if (can().listsInQueueOrder)
         co_await findSingleConsumers(&found);
-    auto reading = QtConcurrent::run(
-        [input = SubjectOrder::Input{plan().letters, std::move(m_rows), RedriveLanes::orderOf(can()), context().places,
-                                     MessageDecoder::of(broker()), haveKeys, context().stop.get_token()}] {
-            return std::make_shared<SubjectOrder>(input);
-        });
+    // A resumed run without its payloads has had its messages compared at the start.
+    if (plan().payloadsAtBroker)
+        found.merge({.sameQueue = std::exchange(found.sameKey, {})});
+    SubjectOrder::Input input{
+        .messages = {m_decrypted.isEmpty() ? plan().letters : plan().letters.withReplaced(m_decrypted), plan().whole},
+        .rows = std::move(m_rows),
+        .order = RedriveLanes::orderOf(can()),
+        .places = context().places,
+        .decoder = MessageDecoder::of(broker()),
+        .haveKeys = !m_redrivesOfKey.isEmpty(),
+        .stop = context().stop.get_token()};
+    auto reading = QtConcurrent::run([&input] { return std::make_shared<SubjectOrder>(std::move(input)); });
     const auto subjects = co_await qCoro(reading).takeResult();
     std::shared_ptr<const EntryList> related;
     if (inDlq && !subjects->dlqs().isEmpty())

@@ -35,6 +35,7 @@ private:
 
     std::vector<bool> m_isSent; //!< by row
     std::vector<SubjectOrder::Row> m_rows;
+    QHash<quint32, DeadLetter> m_decrypted; //!< by row
     OvertakeCheck m_withinPlan; //!< of its messages that are refused
     OffsetReuseCheck m_offsetReuse;
     QHash<RedriveLanes::Partition, QString> m_lists; //!< the consumer group or DLQ partition of the first message

@@ -33,6 +33,16 @@ QCoro::Task<std::shared_ptr<const PastActions>> PreflightContext::pastActions() 
     co_return shared->pastActions;
 }
 
+std::optional<DeadLetter> PreflightContext::decryptedLetter(const CheckedMessage &message) const
+{
+    const DeadLetter &letter = message.letter();
+    if (letter.protection == Protection::Plain || plan->letters.columns(message.row).payloadSize > 0)
+        return std::nullopt;
+    if (letter.payload.size() > 0)
+        return letter;
+    return readings->presence->lookedUp(broker, letter, readingAge).value_or(LetterLookup()).current;
+}
+
 int PreflightContext::redrivesOf(const CheckedMessage &message) const
 {
     const LetterKey &key = message.verdict.letter;

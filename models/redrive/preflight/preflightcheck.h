@@ -102,6 +102,8 @@ struct PreflightContext
     }
     //! How often the message was redriven before, by its own count or by the journal.
     [[nodiscard]] int redrivesOf(const CheckedMessage &message) const;
+    //! The dead letter as the broker lists it now, if the plan has left out its decrypted payload.
+    [[nodiscard]] std::optional<DeadLetter> decryptedLetter(const CheckedMessage &message) const;
     QCoro::Task<std::shared_ptr<const PastActions>> pastActions() const; //!< read once, and never null
     //! It goes into a DLQ: its own, or a parking one.
     [[nodiscard]] bool isRestore(const CheckedMessage &message) const

@@ -5,7 +5,6 @@
 
 #include "letters/entrylist.h"
 #include "letters/names/namevalue.h"
-#include "redrive/preflight/eventfacts.h"
 
 #include <algorithm>
 
@@ -13,13 +12,13 @@ namespace dlo {
 
 SubjectOrder::SubjectOrder(Input input)
     : m_input(std::move(input))
-    , m_selection(m_input.letters)
+    , m_selection(m_input.messages.letters)
     , m_subjects(m_input.rows.size())
 {
     QHash<QString, Finding::Rows> bySource;
     for (quint32 row = 0; row < m_input.rows.size(); ++row) {
         if (m_input.rows[row].isSent)
-            bySource[m_input.letters.columns(row).originQueue()].push_back(row);
+            bySource[m_input.messages.letters.columns(row).originQueue()].push_back(row);
     }
     for (const auto &[source, rows] : std::as_const(bySource).asKeyValueRange())
         readSubjects(source, rows);
@@ -28,12 +27,13 @@ SubjectOrder::SubjectOrder(Input input)
 
 void SubjectOrder::readSubjects(const QString &source, const Finding::Rows &rows)
 {
-    const FieldPath field = identifyingField(m_input.letters.only(rows), m_input.haveKeys, m_input.decoder);
+    const FieldPath field = identifyingField({m_input.messages.letters.only(rows), m_input.messages.whole},
+                                             m_input.haveKeys, m_input.decoder);
     if (field == FieldPath())
         return;
     m_fields.insert(source, field);
     for (auto row = rows.begin(); row != rows.end() && !m_input.stop.stop_requested(); ++row) {
-        const LetterEntry entry = m_input.letters.entry(*row);
+        const LetterEntry entry = m_input.messages.entry(*row);
         FieldReader reader(entry, m_input.decoder);
         const QByteArray value = nameValue(reader, field).bytes;
         if (value.isEmpty())
@@ -65,8 +65,8 @@ void SubjectOrder::comparePlan()
 {
     Groups groups;
     for (quint32 row = 0; row < m_input.rows.size(); ++row) {
-        if (const size_t subject = m_input.rows[row].isLeft ? subjectOf(m_input.letters.entry(row)) : 0)
-            groups[subject].push_back({m_input.letters.entry(row), std::nullopt, row, true});
+        if (const size_t subject = m_input.rows[row].isLeft ? subjectOf(m_input.messages.entry(row)) : 0)
+            groups[subject].push_back({m_input.messages.entry(row), std::nullopt, row, true});
     }
     QHash<size_t, quint8> redrives; // of each subject's first message
     for (quint32 row = 0; row < m_input.rows.size(); ++row) {
@@ -75,7 +75,7 @@ void SubjectOrder::comparePlan()
         if (subject != 0 && *redrives.insert(subject, redrives.value(subject, own)) != own)
             m_found.sameSubject.afterRedrive.push_back(row);
         if (const auto group = groups.find(subject); group != groups.end())
-            group->push_back({m_input.letters.entry(row), row, row});
+            group->push_back({m_input.messages.entry(row), row, row});
     }
     compareGroups(groups);
 }
@@ -118,7 +118,7 @@ void SubjectOrder::compareGroups(const Groups &groups)
             else if (!member.isLeft && (m_input.order != RedriveLanes::Order::OfQueue || !m_input.places.of(letter)))
                 check.addSent(letter, member.row, member.place);
         }
-        const Overtaking found = check.result(m_input.letters);
+        const Overtaking found = check.result(m_input.messages.letters);
         m_found.merge({.sameSubject = found.sameKey});
         m_found.merge({.sameSubject = found.sameQueue});
     }

@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "content/fieldreader.h"
+#include "redrive/preflight/eventfacts.h"
 #include "redrive/preflight/overtakecheck.h"
 #include "redrive/selection.h"
 
@@ -25,7 +25,7 @@ public:
     };
     struct Input
     {
-        PlannedLetters letters = {};
+        LoadedLetters messages = {};
         std::vector<Row> rows = {};
         RedriveLanes::Order order = RedriveLanes::Order::OfPlan;
         OriginalPlaces places = {};

@@ -67,7 +67,7 @@ class EventComparisonTest : public QObject
         QFETCH_GLOBAL(const bool, isNewestFirst);
         EventComparison comparison(
             {.queue = u"orders"_s,
-             .planned = m_planned,
+             .planned = {m_planned},
              .field = hasField ? FieldPath::parse(u"/orderId"_s).value_or(FieldPath()) : FieldPath(),
              .past = &m_past,
              .hasSource = true});

@@ -207,6 +207,36 @@ private Q_SLOTS:
         QVERIFY(!findingsOf(plan, {}, {}).contains(finding::originalAndCopy));
     }
 
+    void aPlanWithoutItsPayloadsIsCompared_data()
+    {
+        QTest::addColumn<bool>("isEncrypted");
+        QTest::newRow("left in a large file") << false;
+        QTest::newRow("left out because they are encrypted") << true;
+    }
+    void aPlanWithoutItsPayloadsIsCompared()
+    {
+        QFETCH(const bool, isEncrypted);
+        QueenWorld world(practice::Profile::Pg16, isEncrypted);
+        const QStringList ids{u"stays"_s, u"overtakes"_s, u"other"_s, u"repeat"_s};
+        const QByteArray event = R"({"eventId":"e-1","orderId":"A-101"})";
+        const QByteArrayList payloads{order(0, "CREATED"), order(0, "PAID"), event, event};
+        for (qsizetype at = 0; at < ids.size(); ++at)
+            world.bury(ids[at], payloads[at], {u"billing"_s});
+        const std::vector<DeadLetter> listed = world.letters();
+        const auto listedAs
+            = [&listed](const QString &id) { return *std::ranges::find(listed, id, &DeadLetter::transactionId); };
+        std::vector<DeadLetter> planned;
+        for (const QString &id : ids.mid(1))
+            planned.emplace_back(listedAs(id)).payload = {};
+        RedrivePlan plan = replayOf(planned);
+        if (!isEncrypted)
+            plan.whole = [&listedAs](const DeadLetter &letter) { return listedAs(letter.transactionId); };
+        Operator who;
+        const Findings found = who.preflight(plan, *world.client)->report().findings;
+        QCOMPARE(harmed(found, finding::overtakes), Finding::Rows{0});
+        QCOMPARE(harmed(found, finding::originalAndCopy), Finding::Rows{2});
+    }
+
     void aNewerEventIsFoundBehindManyPages()
     {
         constexpr int others = 2400;
