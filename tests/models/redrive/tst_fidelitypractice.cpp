@@ -174,7 +174,9 @@ Verdict FidelityPracticeTest::act(Way way, const DeadLetter &letter)
     case Way::Remove:
         break;
     }
-    return await(redriver.execute(RedriveRequest::remove(letter, u"not needed"_s)));
+    auto request = RedriveRequest::remove(letter, u"not needed"_s);
+    request.overrides.allowed = {u"side-effects"_s};
+    return await(redriver.execute(request));
 }
 
 void FidelityPracticeTest::isAsSaid_data()
@@ -224,9 +226,10 @@ void FidelityPracticeTest::isAsSaid()
 
     const auto &capabilities = m_broker->info().capabilities;
     const bool removes = way != Way::Copied && way != Way::Push;
-    Preflight preflight(
-        RedrivePlan::of({.action = action, .letter = letter, .removeOriginal = removes, .payload = sent}), {},
-        *m_journal);
+    auto plan = RedrivePlan::of({.action = action, .letter = letter, .removeOriginal = removes, .payload = sent});
+    if (way == Way::Remove)
+        plan.overrides.allowed = {u"side-effects"_s};
+    Preflight preflight(plan, {}, *m_journal);
     preflight.setBroker(m_broker.get());
     preflight.start();
     QTRY_COMPARE(preflight.state(), Preflight::State::Finished);

@@ -37,7 +37,7 @@ class PlanCheckTest : public QObject
             preflight->setBroker(&m_broker);
             return preflight;
         });
-        await(made->runToEnd());
+        QCoro::waitFor(made->runToEnd());
         return made;
     }
 

@@ -81,14 +81,15 @@ private Q_SLOTS:
         RedrivePlan plan{.action = RedriveAction::Remove, .letters = world.letters(u"billing"_s), .reason = u"test"_s};
         Operator who;
         const auto preview = who.preflight(plan, *world.client, Preflight::Mode::Preview);
-        QCOMPARE(preview->report().alsoRemoved, (QMap<QString, qsizetype>{{u"audit"_s, 24}}));
+        QVERIFY(preview->report().findings.hasHarm(finding::sideEffects));
         QCOMPARE(preview->report().findings.countOf(finding::sideEffects), 24);
 
-        plan.overrides = Overrides::ofSideEffects(u"skip").value_or(Overrides());
         QCOMPARE(who.run(plan, *world.client)->counts().of(RowState::Skipped), 24);
         QCOMPARE(world.server.deadLetters(world.queue, u"audit"_s), 24);
 
         plan.overrides = Overrides::ofSideEffects(u"allow").value_or(Overrides());
+        QCOMPARE(who.preflight(plan, *world.client, Preflight::Mode::Preview)->report().alsoRemoved,
+                 (QMap<QString, qsizetype>{{u"audit"_s, 24}}));
         QCOMPARE(who.run(plan, *world.client)->counts().alsoRemoved, 24);
         QCOMPARE(world.server.deadLetters(world.queue), 0);
         QCOMPARE(who.trash().size(), 254);
@@ -297,7 +298,8 @@ private Q_SLOTS:
     {
         QueenWorld world(Profile::Raft2);
         world.bury(u"T"_s, numbered(1), {u"billing"_s, u"audit"_s});
-        const auto request = RedriveRequest::remove(world.letters(u"billing"_s).front(), u"test"_s);
+        auto request = RedriveRequest::remove(world.letters(u"billing"_s).front(), u"test"_s);
+        request.overrides.allowed = {u"side-effects"_s};
         const DeadLetter audit = world.letters(u"audit"_s).front();
         Operator who;
         world.server.arm(Fault::DeleteFails);
