@@ -250,6 +250,8 @@ void JournalKeyTest::goesOnAfterDamage()
 {
     QFETCH(bool, inUse);
     auto journal = std::make_unique<Journal>(m_file);
+    QVERIFY(await(journal->ready()));
+    const qint64 emptySize = peek(m_file, u"PRAGMA page_count"_s).value(0).toLongLong() * 4096;
     for (int number = 0; number < 200; ++number)
         QVERIFY(await(test::claimEntry(journal.get(), entry(), sampleLetter(number))));
     const QByteArray key = keyOf(*journal);
@@ -261,7 +263,7 @@ void JournalKeyTest::goesOnAfterDamage()
         QVERIFY(!await(test::claimEntry(journal.get(), entry(), sampleLetter(201))));
     } else {
         journal.reset();
-        damage(qint64(32) * 4096); // behind the schema and the tables' first pages
+        damage(emptySize); // behind the schema and the tables' first pages
         journal = std::make_unique<Journal>(m_file);
         QVERIFY(!await(journal->ready()));
         QVERIFY(journal->idKey().isEmpty());
