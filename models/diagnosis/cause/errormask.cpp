@@ -170,11 +170,11 @@ bool ErrorMask::addPayload(QByteArrayView json)
 bool ErrorMask::addEncrypted(const OmittedPayload &payload, QByteArrayView json)
 {
     const size_t known = m_spans.size();
+    const QStringView text(m_text); // indexing the string would detach it from the values
     for (const QStringView value : payload.find(m_text)) {
-        const qsizetype from = value.begin() - m_text.cbegin();
+        const qsizetype from = value.begin() - text.begin();
         const qsizetype to = from + value.size();
-        const bool isInWord
-            = (from > 0 && m_text[from - 1].isLetter()) || (to < m_text.size() && m_text[to].isLetter());
+        const bool isInWord = (from > 0 && text[from - 1].isLetter()) || (to < text.size() && text[to].isLetter());
         const bool isDecidedElsewhere = !value.contains(u' ')
             && (std::ranges::any_of(value, [](QChar c) { return c.isDigit(); })
                 || json.contains(QByteArray('"' + value.toUtf8() + '"')));
