@@ -51,9 +51,8 @@ class JavaClientCase(unittest.TestCase):
         }
 
     def redrive(self, dlq, *options):
-        self.program.run(
-            "plan", dlq, "plan.jsonl", "--overwrite", "--action", "republish", *options
-        )
+        action = ("--action", "republish", "--unpaced", *options)
+        self.program.run("plan", dlq, "plan.jsonl", "--overwrite", *action)
         self.program.run("redrive", "plan.jsonl", "--run")
 
     def copies(self, topic):

@@ -14,6 +14,9 @@ from rabbit_vhost import Vhost, message
 
 REDRIVE_HEADERS = ("x-dlo-redrive-id", "x-dlo-redrives")
 
+# For a destination that has no dead-letter exchange.
+NO_WAY_BACK = ("--allow", "second-death-lost")
+
 
 @dataclass(frozen=True)
 class Field:
@@ -123,6 +126,7 @@ class RabbitCase(unittest.TestCase):
             "--action",
             action,
             "--any-order",
+            "--unpaced",
             *options,
         )
 

@@ -132,7 +132,7 @@ class JavaClientsTest(JavaClientCase):
         groups = self.call("groups")
 
         self.queues()
-        self.redrive(dlq)
+        self.redrive(dlq, "--allow", "already-consumed")
         self.program.run("list", self.prefix + "missing", exit_codes=(10,))
         self.assertCountEqual(
             [copy[:2] for copy in self.copies(parcels)],

@@ -17,6 +17,8 @@ from power_cut import run_until_power_cut
 from program import Program
 
 NO_GRACE = ("--retry-time", "0")
+OVERTAKE = ("--allow", "overtakes")  # all records have the same key
+UNMAPPED = ("--allow", "unmapped-failure")
 
 
 def b64(data):
@@ -115,6 +117,7 @@ class OriginTest(JavaClientCase):
             "--overwrite",
             "--action",
             "republish",
+            "--unpaced",
             *options,
             *self.broker,
         )
@@ -146,7 +149,7 @@ class OriginTest(JavaClientCase):
             for row in self.lines("list", self.dlq)
         }
         self.assertEqual(listed, {("boom", "boom")})
-        self.execute()
+        self.execute("--allow", "original-and-copy")  # they name the same offset
         self.assertEqual(
             self.copies(self.source), [(1, b"k", b"%d" % n, []) for n in range(4)]
         )
@@ -158,7 +161,7 @@ class OriginTest(JavaClientCase):
                 for n in (10, 9, 2, 100, 3)
             )
         )
-        self.assertIn("overtakes", self.execute("--id", "0:0", mode="--dry-run"))
+        self.assertIn("overtakes", self.execute("--id", "0:0", code=5))
         self.assertNotIn("overtakes", self.execute("--id", "0:1", mode="--dry-run"))
         self.execute()
         self.assertEqual(self.values(), [b"2", b"3", b"9", b"10", b"100"])
@@ -172,9 +175,9 @@ class OriginTest(JavaClientCase):
             )
         )
         (self.program.home / "fix").write_text('{"a":1}')
-        self.assertIn(
-            "overtaken 1 earlier", self.execute("--merge-patch", "fix", code=6)
-        )
+        repair = partial(self.execute, "--merge-patch", "fix", code=6)
+        self.assertIn('"code":"overtakes"', repair(mode="--dry-run"))
+        self.assertIn("overtaken 1 earlier", repair(*OVERTAKE))
 
     def test_other_dlq_as_destination_is_reported(self):
         [other] = self.create("orders.dlq")
@@ -202,12 +205,13 @@ class OriginTest(JavaClientCase):
             )
         )
         (self.program.home / "fix").write_text('{"line":{"qty":3}}')
-        self.execute("--filter", "not /line/qty = 1", "--merge-patch", "fix")
+        self.execute("--filter", "not /line/qty = 1", "--merge-patch", "fix", *OVERTAKE)
         self.assertEqual(self.values(), [b"\0\0\0\0\1\6\2"])
         # For the second, the registry answers with the schema of its default context.
         for other in self.create("unregistered", "unknown"):
             self.fill(record("\0\0\0\0\1\2\4", *connect(other)))
-            self.execute("--merge-patch", "fix", code=6)
+            output = self.execute("--merge-patch", "fix", code=5)
+            self.assertIn('"outcome":"refused"', output)
             self.assertEqual(self.copies(other), [])
 
     def test_schema_does_not_turn_a_tombstone_into_a_record(self):
@@ -223,16 +227,14 @@ class OriginTest(JavaClientCase):
     def test_filter_sees_the_wrapped_message(self):
         self.map_wrapper()
         self.fill(*(self.wrapper(value=json.dumps({"qty": n})) for n in (1, 2)))
-        self.execute("--filter", "not /qty = 1")
+        self.execute("--filter", "not /qty = 1", *OVERTAKE)
         self.assertEqual(self.values(), [b'{"qty": 2}'])
 
     def test_records_that_a_group_has_passed_can_be_marked(self):
         self.fill(*(record(str(n), *connect(self.source, offset=n)) for n in range(3)))
         group = self.prefix + "replayer"
         self.call("commit", group, self.dlq, 0, 2)
-        self.assertRegex(
-            self.execute(mode="--dry-run", code=6), f"(?s)already-consumed.*{group}"
-        )
+        self.assertRegex(self.execute(code=5), f"(?s)already-consumed.*{group}")
         self.program.run(
             "plan",
             self.dlq,
@@ -310,12 +312,14 @@ class OriginTest(JavaClientCase):
         ):
             self.fail_in_group("billing", f'{{"n":{offset}}}', offset, first)
             self.fail_in_group("mailer", f'{{"n": {offset}}}', offset, second)
-        self.assertIn("4 messages repeat an event", self.execute(mode="--dry-run"))
+        preview = self.execute(mode="--dry-run", code=6)
+        self.assertRegex(preview, "4 message.* repeat an event")
         self.execute("--group", "billing")
         for mode in ("--dry-run", "--run"):
             self.assertIn("sent-before", self.execute(mode=mode, code=6))
         self.assertEqual(self.values(), [b'{"n":%d}' % n for n in range(4)])
-        self.program.run("redrive", "p", "--run", "--yes-sent-before", *self.broker)
+        again = ("--yes-sent-before", "--allow", "newer-record")
+        self.program.run("redrive", "p", "--run", *again, *self.broker)
         self.assertEqual(len(self.values()), 8)
 
     def test_older_record_of_another_group_is_overtaken(self):
@@ -327,10 +331,15 @@ class OriginTest(JavaClientCase):
         )
         self.fail_in_group("billing", "{}", 9, 9)
         self.program.run("plan", self.dlq, "push", "--action", "push", "--id", "0:4")
-        preview = self.program.run("redrive", "push", "--dry-run", "--json")
+        preview = self.program.run(
+            "redrive", "push", "--dry-run", "--json", exit_codes=(5,)
+        )
         self.assertIn("overtakes", preview.stdout)
         for mode in ("--dry-run", "--run"):
-            self.assertIn("overtakes", self.execute("--group", "mailer", mode=mode))
+            self.assertIn(
+                "overtakes", self.execute("--group", "mailer", mode=mode, code=6)
+            )
+        self.assertEqual(len(self.values()), 1)
 
     def test_import_and_republish_know_of_each_other(self):
         for offset, groups in enumerate([("a", "b"), ("b", "c")]):
@@ -435,7 +444,7 @@ class OriginTest(JavaClientCase):
             record("older", ("x-dlo-redrives", 1), *connect(self.source, offset=2)),
         )
         for chosen in ("0:0", "0:1"):
-            output = self.execute("--id", chosen, mode="--dry-run")
+            output = self.execute("--id", chosen, code=5)
             self.assertIn("order-after-redrive", output)
             self.assertNotIn("overtakes", output)
 
@@ -470,6 +479,7 @@ class OriginTest(JavaClientCase):
         self.execute()
         self.call("commit", self.prefix + "stopped", self.source, 1, 0)
         self.fill(*(record(str(n), *streams(self.source, offset=n)) for n in (7, 8)))
+        canary += ("--allow", "all-groups")
         self.assertIn("not-consumed", self.execute(*canary, code=6))
         self.assertEqual(self.values(), [b"0", b"1", b"7"])
 
@@ -588,7 +598,9 @@ class OriginTest(JavaClientCase):
             "original-and-copy", self.program.run("redrive", "p", *again).stdout
         )
         self.return_copy(self.dlq)
-        self.assertIn("original-and-copy", preview("--id", "0:1", "--id", "0:2"))
+        self.assertIn(
+            "original-and-copy", preview("--id", "0:1", "--id", "0:2", code=6)
+        )
 
     def test_merged_partitions_have_no_order(self):
         self.fill(*(record("0", *streams(self.source, partition=n)) for n in (2, 0)))
@@ -665,7 +677,7 @@ class OriginTest(JavaClientCase):
         for offset in range(2):
             self.fail_in_group("mailer", str(offset), offset, 5)
         for mode in ("--dry-run", "--run"):
-            report = self.execute(mode=mode, code=7)
+            report = self.execute(*OVERTAKE, mode=mode, code=7)
             self.assertIn('"outcome":"skipped","code":"unresolved"', report)
         self.assertIn("overtaken", report)
         self.assertEqual(self.values(), [b"0", b"1"])
@@ -673,7 +685,9 @@ class OriginTest(JavaClientCase):
     def test_plan_needs_its_mapping(self):
         self.map_wrapper("encoding = text # a comment\rkey = /Key")
         self.fill(self.wrapper(value="v", key="k"))
-        self.assertIn("mapping-finds-nothing", self.execute(mode="--dry-run"))
+        self.assertIn("mapping-finds-nothing", self.execute(code=5))
+        allow = ("--allow", "mapping-finds-nothing")
+        self.execute(*allow, mode="--dry-run")
         self.program.run("redrive", "p", "--run", exit_codes=(6,))
         other = "failureMapping=error = /reason\noriginal = /body"
         self.program.run(
@@ -685,7 +699,7 @@ class OriginTest(JavaClientCase):
             other,
             exit_codes=(6,),
         )
-        self.execute()
+        self.execute(*allow)
         self.assertEqual(self.values(), [b"v"])
 
     def test_plan_needs_its_header_mapping(self):
@@ -704,13 +718,13 @@ class OriginTest(JavaClientCase):
             self.program.run(*plan, *other, exit_codes=(5,))
         self.program.run(*plan, *self.broker[-2:])
         restore = ("redrive", "t", "--run", "--yes-sent-before")
-        self.program.run(*restore, *self.broker[:-2], exit_codes=(6,))
+        self.program.run(*restore, *UNMAPPED, *self.broker[:-2], exit_codes=(6,))
         self.program.run(*restore, *self.broker)
         self.assertEqual(self.values(), [b'{"a": 1}'] * 2)
 
     def test_plan_without_the_mapped_partition_is_refused(self):
         self.fill(self.wrapper(value={"a": 1}, part=1))
-        self.execute("--to-queue", self.source, mode="--dry-run")
+        self.execute("--to-queue", self.source, *UNMAPPED, mode="--dry-run")
         self.map_wrapper("partition = /part")
         self.program.run("redrive", "p", "--run", *self.broker, exit_codes=(6,))
         self.assertEqual(self.values(), [])
@@ -725,7 +739,7 @@ class OriginTest(JavaClientCase):
             record('{"error":"","value":"c","p":1}'),
             record('{"value":"d"}'),
         )
-        self.execute("--to-queue", self.source, code=6)
+        self.execute("--to-queue", self.source, *OVERTAKE, code=6)
         self.assertCountEqual(self.values(), [b"c", b'{"value":"d"}'])
 
     def test_encoded_wrapper_is_not_sent(self):
@@ -801,7 +815,10 @@ class OriginTest(JavaClientCase):
         )
         for mode in ("--dry-run", "--run"):
             self.assertEqual(
-                self.execute(mode=mode, code=6).count('"code":"no-original"'), 2
+                self.execute(*OVERTAKE, mode=mode, code=6).count(
+                    '"code":"no-original"'
+                ),
+                2,
             )
         self.assertEqual(self.values(), [b"ok"])
 

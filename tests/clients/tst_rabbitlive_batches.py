@@ -6,7 +6,7 @@ import unittest
 from datetime import UTC, datetime
 
 from power_cut import run_until_power_cut
-from rabbit_case import RabbitCase, bodies, numbered, records
+from rabbit_case import NO_WAY_BACK, RabbitCase, bodies, numbered, records
 from rabbit_vhost import message, wait_for
 
 RUN = ("redrive", "p", "--run", "--json", "--at-once", "16")
@@ -14,7 +14,8 @@ RUN = ("redrive", "p", "--run", "--json", "--at-once", "16")
 
 class Batches(RabbitCase):
     def plan_all(self, *options):
-        self.program.run("plan", "orders.dlq", "p", "--action", "republish", *options)
+        action = ("--action", "republish", "--unpaced", *options)
+        self.program.run("plan", "orders.dlq", "p", *action)
 
     def entries(self, *options):
         output = self.program.run(
@@ -61,7 +62,7 @@ class Batches(RabbitCase):
         )
         self.plan_all("--to-queue", "small")
         arrived = []
-        for command in (RUN, ("resume", "1"), ("resume", "1")):
+        for command in (RUN + NO_WAY_BACK, ("resume", "1"), ("resume", "1")):
             result = self.program.run(*command, exit_codes=(0, 3, 5, 6))
             self.assertNotIn("overtaken", result.stdout + result.stderr)
             arrived += [copy.body for copy in self.rabbit.take("small")]

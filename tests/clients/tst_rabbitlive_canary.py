@@ -5,13 +5,13 @@
 import shlex
 import unittest
 
-from rabbit_case import numbered
+from rabbit_case import NO_WAY_BACK, numbered
 from rabbit_evidence_case import RabbitEvidenceCase
 from rabbit_vhost import message, wait_for
 
 
 class Canary(RabbitEvidenceCase):
-    def canary(self, consume, expected):
+    def canary(self, consume, expected, *options):
         self.dlo("plan", self.dlq, "p", "--action", "republish")
         run = self.program.start(
             "redrive",
@@ -22,6 +22,7 @@ class Canary(RabbitEvidenceCase):
             "1",
             "--canary-wait",
             "3",
+            *options,
             *self.connection,
         )
         wait_for(lambda: self.rabbit.ready("orders"), "the canary")
@@ -116,7 +117,7 @@ class Canary(RabbitEvidenceCase):
     def test_canary_whose_failure_would_be_lost(self):
         self.connection += ("--option", f"deadLetterQueues={self.dlq}")
         self.rabbit.channel.exchange_delete("orders.dlx")
-        self.canary(lambda _: None, "no-dead-letter-queue")
+        self.canary(lambda _: None, "no-dead-letter-queue", *NO_WAY_BACK)
         self.dlo("list", self.dlq)
         self.assertIsNone(self.last_run()["diedAgainCheckedAtMs"])
 
@@ -126,7 +127,7 @@ class Canary(RabbitEvidenceCase):
         self.fail_in_orders(numbered(3))
         self.rabbit.connection.channel().queue_delete("orders")
         self.rabbit.declare_queue("orders")
-        self.canary(lambda _: None, "no-dead-letter-queue")
+        self.canary(lambda _: None, "no-dead-letter-queue", *NO_WAY_BACK)
         self.dlo("list", self.dlq)
         self.assertIsNone(self.last_run()["diedAgainCheckedAtMs"])
 

@@ -219,7 +219,7 @@ class Decryption(DecoderCase):
     def test_a_field_that_only_some_encrypt_gets_a_warning(self):
         self.seed([b'{"card":null}', b'{"card":"%s"}' % Jwe().seal(b"abc")])
         self.plan(*self.patch({"card": "new"}))
-        self.assertIn("differ in what is encrypted", self.report("--dry-run"))
+        self.assertIn("differ in what is encrypted", self.report("--dry-run", code=6))
 
     def test_each_form_keeps_its_key_and_gets_a_fresh_nonce(self):
         forms = 2 * [

@@ -5,7 +5,7 @@
 import unittest
 
 from evidence_case import EvidenceChecks
-from rabbit_case import numbered, records
+from rabbit_case import NO_WAY_BACK, numbered, records
 from rabbit_evidence_case import RabbitEvidenceCase
 from rabbit_vhost import message, wait_for
 
@@ -70,9 +70,8 @@ class Rabbit(EvidenceChecks, RabbitEvidenceCase):
         bodies = [f'{{"orderId":"A-{n}","status":"{status}"}}' for n, status in events]
         self.rabbit.dead_letter("orders", self.dlq, [message(each) for each in bodies])
         paid = ("--queue", self.dlq, "--filter=/status = PAID", "--dry-run", "--json")
-        findings = records(self.dlo("redrive", *paid).stdout)[-1]["preflight"][
-            "findings"
-        ]
+        preview = self.dlo("redrive", *paid, codes=(6,))
+        findings = records(preview.stdout)[-1]["preflight"]["findings"]
         counts = {each["code"]: each["count"] for each in findings}
         self.assertEqual(counts["older-record"], 1)
 
@@ -123,7 +122,7 @@ class Rabbit(EvidenceChecks, RabbitEvidenceCase):
     def test_route_that_was_missing_during_the_run_is_no_evidence(self):
         self.connection += ("--option", f"deadLetterQueues={self.dlq}")
         self.rabbit.channel.exchange_delete("orders.dlx")
-        self.republish()
+        self.republish(*NO_WAY_BACK)
         self.rabbit.take("orders")
         self.rabbit.declare_dlq("orders", self.dlq)
         self.rabbit.await_statistics(self.dlq)

@@ -91,9 +91,8 @@ class IdentityTest(unittest.TestCase):
         return self.program.run(*words, exit_codes=(7,)).stdout
 
     def plan(self, action="republish"):
-        self.program.run(
-            "plan", "orders.dlq", "plan.jsonl", "--action", action, *self.address
-        )
+        options = ("--action", action, "--unpaced", *self.address)
+        self.program.run("plan", "orders.dlq", "plan.jsonl", *options)
 
     def test_a_connection_refuses_another_cluster_until_it_is_rebound(self):
         for tag in ("management", "monitoring", "administrator"):

@@ -7,6 +7,7 @@ import struct
 import unittest
 
 from rabbit_case import (
+    NO_WAY_BACK,
     Field,
     RabbitCase,
     bodies,
@@ -322,7 +323,7 @@ class PublicReportsTest(RabbitCase):
             "small", "classic", {"x-max-length": 5, "x-overflow": "reject-publish"}
         )
         self.plan("--to-queue", "small")
-        run = self.execute(exit_codes=(6,))
+        run = self.execute(*NO_WAY_BACK, exit_codes=(6,))
         self.assertEqual(
             (run["sum"]["matched"], run["sum"]["done"], run["sum"]["unknown"]),
             (30, 5, 0),
@@ -379,7 +380,8 @@ class BadInputTest(RabbitCase):
         self.rabbit.declare_queue("small", "classic", {"x-max-length": 3})
         self.rabbit.publish("small", [message("live")])
         self.plan("--to-queue", "small")
-        self.assertIn("destination-full", self.execute(exit_codes=(6,))["output"])
+        run = self.execute(*NO_WAY_BACK, exit_codes=(6,))
+        self.assertIn("destination-full", run["output"])
         self.assertCountEqual(
             self.rabbit.bodies("small") + self.remaining(), [b"live", *bodies(10)]
         )

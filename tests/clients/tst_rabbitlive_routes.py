@@ -213,12 +213,14 @@ class RoutesTest(RabbitCase):
         self.assertTrue(done and unknown, output)
         self.assertEqual(self.rabbit.total("orders"), done + unknown)
 
-    def test_two_dead_letters_of_one_message_get_a_warning(self):
+    def test_two_dead_letters_of_one_message_give_one_copy(self):
         self.fail_in_orders([message("m", {"try": n}, message_id="a") for n in (0, 1)])
         self.plan()
-        self.assertIn("1 message repeats an event", self.notes())
+        output = self.execute(exit_codes=(6,))["output"]
+        self.assertRegex(output, "1 message.* repeats? an event")
+        self.assertEqual((self.remaining("orders"), self.remaining()), ([b"m"], [b"m"]))
 
-    def test_identical_messages_that_came_back_get_a_warning(self):
+    def test_identical_messages_that_came_back_are_left_out(self):
         self.rabbit.declare_queue("orders")
         self.fill("orders.dlq", [message("m")] * 4)
         self.redrive("--to-queue", "orders", "--id", self.list()[0]["rowId"])
@@ -227,7 +229,7 @@ class RoutesTest(RabbitCase):
         )
         self.fill("orders.dlq", [message("m")] * 2)
         self.plan("--to-queue", "orders")
-        self.assertIn("identical-sent", self.execute(mode="--dry-run")["output"])
+        self.insist("identical-sent")
 
     def test_route_that_misses_the_destination_is_refused(self):
         self.fail_event()

@@ -43,10 +43,11 @@ class Verify(RabbitEvidenceCase):
         body = 'O:36:"Envelope":1:{s:27:"SentToFailureTransportStamp";i:1;}'
         self.rabbit.dead_letter("orders", self.dlq, [message(body)])
         self.dlo("plan", self.dlq, "p", "--action", "republish")
-        preview = self.dlo("redrive", "p", "--dry-run", "--canary", "1").stderr
+        redrive = ("redrive", "p", "--allow", "no-dead-letter-queue")
+        preview = self.dlo(*redrive, "--dry-run", "--canary", "1").stderr
         self.assertIn("SentToFailureTransportStamp", preview)
         self.assertIn("may pause after its canary", preview)
-        self.dlo("redrive", "p", "--run")
+        self.dlo(*redrive, "--run")
         self.rabbit.take("orders")
         self.assertEqual(self.verify(13)["reason"], "no-dead-letter-queue")
 

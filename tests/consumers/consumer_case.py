@@ -44,7 +44,7 @@ class ProgramCase(unittest.TestCase):
         return records(self.command("list", self.dlq, "--json", *options).stdout)
 
     def plan(self, *options, action="republish"):
-        file = ("plan.jsonl", "--overwrite")
+        file = ("plan.jsonl", "--overwrite", "--unpaced")  # many cases have no consumer
         self.command("plan", self.dlq, *file, "--action", action, *options)
 
     def redrive(self, *options, action="republish"):

@@ -30,9 +30,16 @@ def warnings_in(result):
 class HealthyCase(ProgramCase):
     cause = ("--filter", '$.cause = "timeout"')
 
-    def plan_cause(self, action="republish"):
-        options = ("plan.jsonl", "--overwrite", "--json", "--action", action)
-        return self.command("plan", self.dlq, *options, *self.cause)
+    def plan_cause(self, action="republish", **more):
+        options = (
+            "--overwrite",
+            "--unpaced",
+            "--json",
+            "--action",
+            action,
+            *self.cause,
+        )
+        return self.command("plan", self.dlq, "plan.jsonl", *options, **more)
 
     def execute(self, mode, *options, code=0):
         return self.command(

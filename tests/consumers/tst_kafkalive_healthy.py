@@ -121,12 +121,14 @@ class HealthyKafka(HealthyCase, KafkaCase):
         self.assert_quiet_redrive()
         self.assert_delivered()
 
-    def test_records_that_overtake_their_key_can_be_skipped(self):
+    def test_records_that_overtake_their_key_are_left_out(self):
         self.fail_orders(spring_headers, key="customer-{third}")
         self.plan_cause()
-        self.assertRegex(self.warnings()["overtakes"], "4 messages.*--skip overtakes")
+        self.assertRegex(
+            self.warnings(code=6)["overtakes"], "4 message.*--allow overtakes"
+        )
         self.assertEqual(self.warnings("--skip", "overtakes"), {})
-        self.execute("--run", "--skip", "overtakes")
+        self.execute("--run", code=6)
         self.assert_delivered([n for n in ORDERS if n % 3])
 
     def check_newer_record(self, headers):
@@ -134,8 +136,8 @@ class HealthyKafka(HealthyCase, KafkaCase):
         newer = {"key": b"order-1", "value": body(100).encode()}
         self.kafka.produce(self.source, [newer])
         self.plan_cause()
-        self.assertRegex(self.warnings()["newer-record"], r"\b1 message\b")
-        self.execute("--run", "--skip", "newer-record")
+        self.assertRegex(self.warnings(code=6)["newer-record"], r"\b1 message\b")
+        self.execute("--run", code=6)
         numbers = [value["n"] for _, value in self.stored()]
         self.assertCountEqual(numbers, [*ORDERS, 100, *REDRIVEN[1:]])
 
@@ -180,7 +182,7 @@ class HealthyKafka(HealthyCase, KafkaCase):
         again["headers"] = [{"name": n, "value": v} for n, v in origin.items()]
         self.kafka.produce(self.dlq, [again])
         self.plan()
-        self.assertIn("newer-record", self.warnings())
+        self.assertIn("newer-record", self.warnings(code=5))
 
     def test_only_groups_that_did_not_fail_are_named(self):
         group = {"kafka_dlt-original-consumer-group": f"{self.prefix}billing".encode()}
@@ -188,7 +190,8 @@ class HealthyKafka(HealthyCase, KafkaCase):
         self.commit("audit", self.source)
         self.plan_cause()
         self.assertRegex(
-            self.warnings()["all-groups"], rf"20 record.* by “{self.prefix}audit”\."
+            self.warnings(code=5)["all-groups"],
+            rf"20 record.* by “{self.prefix}audit”\.",
         )
 
     def fail_in_audit_too(self, dlq, numbers):
@@ -224,7 +227,8 @@ class HealthyKafka(HealthyCase, KafkaCase):
         self.fail_in_audit_too("audit-dlt", REDRIVEN[:5])
         self.plan_cause()
         self.assertRegex(
-            self.warnings()["all-groups"], rf"15 record.* by “{self.prefix}audit”\."
+            self.warnings(code=6)["all-groups"],
+            rf"15 record.* by “{self.prefix}audit”\.",
         )
 
     def test_check_doubts_a_topic_by_its_headers_and_not_by_part_of_its_name(self):
@@ -245,7 +249,7 @@ class HealthyKafka(HealthyCase, KafkaCase):
         self.fail_orders(spring_headers)
         self.commit("reprocessor", self.dlq)
         self.plan_cause()
-        advice = self.warnings()["already-consumed"]
+        advice = self.warnings(code=5)["already-consumed"]
         self.assertIn("may only have logged them", advice)
         self.assertNotIn("discard", advice)
 

@@ -63,7 +63,8 @@ class Progress(KafkaCase):
     def test_both_groups_that_failed_must_pass(self):
         billing, audit = self.start_and_fail("billing"), self.start_and_fail("audit")
         self.call("commit", self.prefix + "unrelated", self.source, 0, 0)
-        self.redrive()  # the plan has only the newer dead letter, which is audit's
+        # The plan has only the newer dead letter, which is audit's.
+        self.redrive("--allow", "all-groups")
         self.assertEqual(len(self.stored()), 2)
         self.fetch(audit)
         self.assertEqual(self.verify(12, *NO_GRACE)["reason"], "backlog")

@@ -31,7 +31,7 @@ class Transactions(RabbitDropCase):
     def test_committed_with_identical_messages(self):
         numbers = sorted([*range(self.count), *range(5, self.count, 3)])
         self.fill(numbers=numbers)
-        self.run_until_commit()
+        self.run_until_commit("--allow", "original-and-copy")
         self.lose_response()
         self.drop()
         self.assertNotIn("someone else", self.resolve())

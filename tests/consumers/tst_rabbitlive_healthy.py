@@ -133,7 +133,7 @@ class HealthyRabbit(HealthyCase):
         self.rabbit.declare_dlq("work", self.dlq, source_arguments=ordered)
         self.rabbit.dead_letter("work", self.dlq, orders())
         self.await_statistics()
-        [warning] = warnings_in(self.plan_cause())
+        [warning] = warnings_in(self.plan_cause(exit_codes=(6,)))
         self.assertEqual(warning["code"], "overtakes")
 
 
