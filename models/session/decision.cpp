@@ -174,7 +174,9 @@ Decision Decision::fromJson(const QJsonObject &object)
         read.fixTest = fixTestOf(head.value_or(PlanHead()));
     }
     // A member that is missing, unknown or of another type might have narrowed what it covers.
-    if (isValid && read.toJson() == object)
+    QJsonObject known = object;
+    known.remove("acceptedWarnings"_L1); // of 0.4.0; without it, more is left out rather than less
+    if (isValid && read.toJson() == known)
         return read;
     return {.unreadable = QJsonDocument(object).toJson(QJsonDocument::Compact)};
 }
