@@ -3,9 +3,8 @@
 
 #include "redrive/preflight/eventcomparison.h"
 
+#include "letters/groups/chunks.h"
 #include "brokers/messageidentity.h"
-
-#include <QtConcurrentMap>
 
 #include <algorithm>
 #include <numeric>
@@ -161,9 +160,13 @@ EventComparison::EventComparison(Input input)
 
 void EventComparison::identify(const std::vector<std::size_t> &indexes)
 {
-    QtConcurrent::blockingMap(indexes, [this](std::size_t at) {
-        if (!m_input.stop.stop_requested())
+    // This runs on the pool itself, where blockingMap() never returns once all threads wait in it.
+    QThreadPool &pool = *QThreadPool::globalInstance();
+    forEachChunk(pool, chunksOf(indexes.size(), pool), [&](const Chunk &chunk) {
+        for (std::size_t next = chunk.from; next < chunk.to && !m_input.stop.stop_requested(); ++next) {
+            const std::size_t at = indexes[next];
             m_planned[at].identify(m_input.planned[at], m_input.field, m_input.decoder);
+        }
     });
 }
 
