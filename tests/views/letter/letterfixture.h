@@ -55,7 +55,12 @@ protected:
         m_broker = broker.get();
         m_broker->setLetters(m_letters);
         m_broker->setQueues({{.name = u"orders"_s}, {.name = u"emails"_s}});
-        m_broker->setGroups({{.name = u"billing"_s, .queue = u"orders"_s}});
+        std::vector<ConsumerGroup> groups{{.name = u"billing"_s, .queue = u"emails"_s}};
+        for (const DeadLetter &letter : m_letters) {
+            if (!std::ranges::contains(groups, letter.address.queue, &ConsumerGroup::queue))
+                groups.push_back({.name = letter.address.group, .queue = letter.address.queue});
+        }
+        m_broker->setGroups(groups);
         if (m_configureBroker)
             std::exchange(m_configureBroker, {})(*m_broker);
         m_pane = std::make_unique<LetterPane>();

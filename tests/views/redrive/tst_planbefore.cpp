@@ -172,6 +172,7 @@ private Q_SLOTS:
             letter.address.group = u"audit"_s;
         }
         m_broker->setLetters(m_letters);
+        m_broker->setGroups({{.name = u"audit"_s, .queue = u"orders"_s}});
         QCOMPARE(
             codeName(await(m_session->redriver().execute(RedriveRequest::replay(m_letters.front(), std::nullopt)))),
             u"sent-before"_s);

@@ -554,7 +554,7 @@ private Q_SLOTS:
         QCOMPARE(find<QPushButton>("planConfirm")->text(), u"&Replay 3 messages"_s);
         onlyFirst->click();
         QCOMPARE(review()->plan().redrivePlan().letters.size(), size_t(4));
-        QCOMPARE(find<QTreeWidget>("planSamples")->topLevelItemCount(), 4);
+        QTRY_COMPARE(find<QTreeWidget>("planSamples")->topLevelItemCount(), 4);
         question()->reject();
         QTRY_VERIFY(!question());
         // Republished and removed, the first takes the other along.

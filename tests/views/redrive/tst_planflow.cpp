@@ -112,7 +112,7 @@ private Q_SLOTS:
         QTest::newRow("empty") << QByteArray() << u"file is empty"_s;
         QTest::newRow("text") << QByteArray("hello\n") << u"not a Dead Letter Office plan"_s;
         QTest::newRow("letters") << letterline::writeHead({}) + '\n' << u"Use “Import messages…”"_s;
-        QTest::newRow("newer") << QByteArray("{\"format\":\"dead-letter-office/plan\",\"version\":7}\n")
+        QTest::newRow("newer") << QByteArray("{\"format\":\"dead-letter-office/plan\",\"version\":99}\n")
                                << u"created by a newer version"_s;
         QTest::newRow("cut") << QByteArray("{\"format\":\"dead-letter-office/plan\",\"vers") << u"it is truncated"_s;
         QTest::newRow("member") << QByteArray("{\"format\":\"dead-letter-office/plan\",\"version\":1}\n")

@@ -238,6 +238,7 @@ private Q_SLOTS:
         for (DeadLetter &letter : m_letters) {
             letter.address.partition = letter.address.partitionId = u"customer-1"_s;
             letter.sequence = QString::number(&letter - m_letters.data());
+            letter.payload = Slice::of(R"({"orderId":"ORD-1","step":)" + letter.sequence.toUtf8() + '}');
         }
         m_broker->setLetters(m_letters);
         m_broker->setGroups({{.name = m_letters[0].address.group, .queue = m_letters[0].address.queue}});

@@ -87,7 +87,7 @@ struct Server
     {
         QVERIFY(broker.start());
         profile = {.id = u"one"_s, .name = u"payments"_s, .url = broker.url()};
-        const auto client = makeBroker({.url = broker.url()});
+        const auto client = makeBroker({.kind = profile.kind, .url = broker.url()});
         QVERIFY(client && test::await((*client)->probe()));
         broker.addDeadLetter(u"other"_s, u"p0"_s, u"billing"_s, u"other"_s, "{}", u"invalid"_s);
         QString id;

@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
+#include "practiceanswers.h"
 #include "practice/practicebroker.h"
 #include "journal/journal.h"
 #include "masking/displaymask.h"
@@ -73,10 +74,7 @@ class TestFixFlow : public QObject
         profile.id = profile.name = u"practice"_s;
         profile.url = broker().url();
         profile.environment = environment;
-        QueueAnswers answers;
-        for (const QString &group : {u"audit"_s, u"billing"_s})
-            answers.add({u"orders"_s, Question::ToleratesRepeats, group});
-        answers.writeTo(profile.options);
+        profile.options = test::practiceAnswers();
         QVERIFY(m_world->profiles.put(profile));
         m_world->workspace.open(profile.id, Credential{}, false);
         m_session = m_world->workspace.session(profile.id);

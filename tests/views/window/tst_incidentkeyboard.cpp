@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
+#include "practiceanswers.h"
 #include "letters/lettertablemodel.h"
 #include "practice/practicebroker.h"
 #include "redrive/redriveplan.h"
@@ -99,6 +100,7 @@ private Q_SLOTS:
         ConnectionProfile profile;
         profile.id = profile.name = u"practice"_s;
         profile.url = m_broker->url();
+        profile.options = test::practiceAnswers();
         QVERIFY(m_world->profiles.put(profile));
         m_world->window->resize(1366, 768);
         m_world->window->show();

@@ -295,7 +295,7 @@ private Q_SLOTS:
         m_window->trigger("actionRepublish");
         QTRY_VERIFY(isShown(u"1 refused"_s));
         QVERIFY(!m_window->find<QAbstractButton>("sendConfirm")->isEnabled());
-        QTRY_VERIFY(m_window->findChild<QAbstractButton *>(u"allow:sent-before"_s));
+        QTRY_VERIFY(m_window->window->findChild<QAbstractButton *>(u"allow:sent-before"_s));
         m_window->find<QAbstractButton>("allow:sent-before")->click();
         QTRY_VERIFY(m_window->find<QAbstractButton>("sendConfirm")->isEnabled());
         m_window->find<QAbstractButton>("sendConfirm")->click();

@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
+#include "practiceanswers.h"
 #include "fullwindow.h"
 #include "legibility.h"
 #include "practice/practicebroker.h"
@@ -200,6 +201,7 @@ class TestLegibility : public QObject
         ConnectionProfile profile;
         profile.id = profile.name = u"practice"_s;
         profile.url = m_broker->url();
+        profile.options = test::practiceAnswers();
         QVERIFY(m_fixture->profiles.put(profile));
         m_fixture->workspace.open(profile.id, Credential{}, false);
         m_session = m_fixture->workspace.session(profile.id);

@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
+#include "practiceanswers.h"
 #include "windowfixture.h"
 
 #include "masking/displaymask.h"
@@ -158,6 +159,7 @@ class TestMaskingWindow : public QObject
         ConnectionProfile profile;
         profile.id = profile.name = u"practice"_s;
         profile.url = m_broker->url();
+        profile.options = test::practiceAnswers();
         QVERIFY(m_fixture->profiles.put(profile));
         m_fixture->window->resize(1366, 740);
         m_fixture->window->show();

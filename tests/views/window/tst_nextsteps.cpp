@@ -52,6 +52,7 @@ class TestNextSteps : public QObject
                 : at < 9          ? u"httpx.ReadTimeout: timed out"_s
                                   : u"The warehouse says no"_s;
             letter.payload = Slice::of(at++ < 4 ? "{\"qty\":\"2\"}"_ba : "{\"qty\":2}"_ba);
+            letter.address.partition = letter.address.partitionId = QString::number(at); // none overtakes another
         }
         return letters;
     }
