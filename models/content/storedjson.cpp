@@ -199,7 +199,9 @@ bool StoredJson::match(Token listed, Token stored)
     }
     const QByteArrayView text = m_listed.token(listed);
     const QByteArrayView exact = m_stored.token(stored);
-    if (m_listed.kind(listed) != JsonTokenKind::Number || !hasInexactNumbers(text))
+    const bool isNumber = m_listed.kind(listed) == JsonTokenKind::Number;
+    m_listsNumbersVerbatim = m_listsNumbersVerbatim && (!isNumber || text == exact);
+    if (!isNumber || !hasInexactNumbers(text))
         return jsonequal::scalarsAreEqual(text, exact);
     Numbers &alike = m_numbers[text.toByteArray()];
     if (alike.count++ == 0)

@@ -20,6 +20,7 @@ public:
     //! Empty unless \a listed can be a listing of \a stored.
     [[nodiscard]] static std::optional<StoredJson> of(const QByteArray &listed, const QByteArray &stored);
 
+    [[nodiscard]] bool listsNumbersVerbatim() const { return m_listsNumbersVerbatim; }
     //! The listing, with the stored text of each number that it has rounded.
     [[nodiscard]] QByteArray listedExactly() const;
     /*! The stored bytes, changed as \a edited changes the listing. New members go last, and a number that was moved
@@ -44,6 +45,7 @@ private:
     JsonIndex m_stored;
     QHash<QByteArray, Numbers> m_numbers;
     std::map<Token, Token> m_rounded; //!< from listed to stored
+    bool m_listsNumbersVerbatim = true;
 };
 
 } // namespace dlo

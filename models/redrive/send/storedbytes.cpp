@@ -85,6 +85,9 @@ bool useStoredBytes(Action &action, const QByteArray &listed, const std::optiona
     }
     if (action.message.payload == *stored) // from the trash
         return true;
+    // Where the numbers turn out to be short and intact, a saved fix goes on sending the bytes that were reviewed.
+    if (action.message.payload != listed && json->listsNumbersVerbatim() && !mayHaveRoundedNumbers(listed))
+        return true;
     auto payload = isAsListed ? changedExactly(action, *json, rules, attach) : std::nullopt;
     if (!payload)
         payload = json->withEdit(action.message.payload);
