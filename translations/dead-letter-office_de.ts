@@ -405,16 +405,12 @@
 <context>
     <name>ConsumerGroupCheck</name>
     <message>
-        <source>These groups did not fail the original, so they process it twice: %1.</source>
-        <translation>In diesen Gruppen ist das Original nicht fehlgeschlagen, sie verarbeiten es daher zweimal: %1.</translation>
+        <source>These groups did not fail the original, so they would process it twice: %1.</source>
+        <translation>In diesen Gruppen ist das Original nicht fehlgeschlagen, sie würden es daher zweimal verarbeiten: %1.</translation>
     </message>
 </context>
 <context>
     <name>ContentCheck</name>
-    <message>
-        <source>A replay keeps the exact numbers.</source>
-        <translation>Ein Replay behält die exakten Zahlen.</translation>
-    </message>
     <message>
         <source>For example: %1</source>
         <translation>Zum Beispiel: %1</translation>
@@ -705,9 +701,38 @@
         <source>The destination queue stores them unencrypted.</source>
         <translation>Die Ziel-Queue speichert sie unverschlüsselt.</translation>
     </message>
+</context>
+<context>
+    <name>EditCheck</name>
     <message>
-        <source>They keep the source and the error.</source>
-        <translation>Sie bewahren die Quelle und den Fehler.</translation>
+        <source>%1 in %2</source>
+        <translation>%1 in %2</translation>
+    </message>
+    <message>
+        <source>the whole payload</source>
+        <translation>die gesamte Payload</translation>
+    </message>
+    <message numerus="yes">
+        <source>and %Ln more</source>
+        <translation>
+            <numerusform>und %Ln weitere</numerusform>
+            <numerusform>und %Ln weitere</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Numbers were rounded: %1.</source>
+        <translation>Zahlen wurden gerundet: %1.</translation>
+    </message>
+    <message>
+        <source>Characters were garbled or lost: %1.</source>
+        <translation>Zeichen wurden verfälscht oder gingen verloren: %1.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln payload(s) are empty, incomplete, encoded twice or of another type.</source>
+        <translation>
+            <numerusform>%Ln Payload ist leer, unvollständig, doppelt kodiert oder von einem anderen Typ.</numerusform>
+            <numerusform>%Ln Payloads sind leer, unvollständig, doppelt kodiert oder von einem anderen Typ.</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -755,6 +780,10 @@
     <message>
         <source>The edited payloads exceed %1 MiB. Split the file.</source>
         <translation>Die geänderten Payloads überschreiten %1 MiB. Teilen Sie die Datei auf.</translation>
+    </message>
+    <message>
+        <source>The file is cut off: it has no end line, so rows may be missing.</source>
+        <translation>Die Datei ist abgeschnitten: Sie hat keine Endzeile, daher können Zeilen fehlen.</translation>
     </message>
 </context>
 <context>
@@ -963,10 +992,6 @@
 <context>
     <name>Finding</name>
     <message>
-        <source>Dead letters of other consumer groups stay, and have no offsets to compare.</source>
-        <translation>Dead Letters anderer Consumer-Gruppen bleiben zurück und haben keine Offsets zum Vergleichen.</translation>
-    </message>
-    <message>
         <source>“%1”</source>
         <translation>„%1“</translation>
     </message>
@@ -995,27 +1020,8 @@
         <translation>Löscht zusätzlich die nicht ausgewählten Dead Letters derselben Nachrichten: %1.</translation>
     </message>
     <message>
-        <source>Select those too, or skip the messages with side effects.</source>
-        <translation>Wählen Sie auch diese aus, oder überspringen Sie die Nachrichten mit Nebeneffekten.</translation>
-    </message>
-    <message numerus="yes">
-        <source>This includes %Ln different message(s) that only share the transaction ID and will not be sent.</source>
-        <translation>
-            <numerusform>Darunter ist %Ln andere Nachricht, die nur dieselbe Transaktions-ID hat und nicht gesendet wird.</numerusform>
-            <numerusform>Darunter sind %Ln andere Nachrichten, die nur dieselbe Transaktions-ID haben und nicht gesendet werden.</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Select those too, or do not force the delete.</source>
-        <translation>Wählen Sie auch diese aus, oder erzwingen Sie das Löschen nicht.</translation>
-    </message>
-    <message>
         <source>The queue has unreadable entries. Any of them may also be deleted, with no copy in the trash.</source>
         <translation>Die Queue enthält unlesbare Einträge. Jeder davon kann mitgelöscht werden, ohne Kopie im Papierkorb.</translation>
-    </message>
-    <message>
-        <source>Do not force the delete.</source>
-        <translation>Erzwingen Sie das Löschen nicht.</translation>
     </message>
     <message>
         <source>A sent message stays in the DLQ until you republish or delete the other message with its transaction ID.</source>
@@ -1034,27 +1040,8 @@
         <translation>Behalten Sie die Originale, bis jede Gruppe aufgeholt hat.</translation>
     </message>
     <message>
-        <source>The copy is sent first.</source>
-        <translation>Die Kopie wird zuerst gesendet.</translation>
-    </message>
-    <message>
-        <source>A message must be received before it can be deleted. This temporarily hides other messages in the queue and increases their receive count.</source>
-        <translation>Zum Löschen muss eine Nachricht empfangen werden. Das verbirgt andere Nachrichten der Queue vorübergehend und erhöht deren Empfangsanzahl.</translation>
-    </message>
-    <message>
         <source>Not checked: whether the DLQ has changed since it was read.</source>
         <translation>Nicht geprüft: ob sich die DLQ seit dem Lesen geändert hat.</translation>
-    </message>
-    <message numerus="yes">
-        <source>Out of order: %Ln message(s) overtake an older one that stays in the DLQ.</source>
-        <translation>
-            <numerusform>Reihenfolge verletzt: %Ln Nachricht überholt eine ältere, die in der DLQ bleibt.</numerusform>
-            <numerusform>Reihenfolge verletzt: %Ln Nachrichten überholen eine ältere, die in der DLQ bleibt.</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Select the older messages too, or leave these out.</source>
-        <translation>Wählen Sie auch die älteren Nachrichten aus, oder lassen Sie diese hier aus.</translation>
     </message>
     <message numerus="yes">
         <source>The original order of %Ln message(s) is unknown: messages that failed again after a redrive have lost their place in the DLQ.</source>
@@ -1062,10 +1049,6 @@
             <numerusform>Die ursprüngliche Reihenfolge von %Ln Nachricht ist unbekannt: Nachrichten, die nach einem Redrive erneut fehlschlugen, haben ihren Platz in der DLQ verloren.</numerusform>
             <numerusform>Die ursprüngliche Reihenfolge von %Ln Nachrichten ist unbekannt: Nachrichten, die nach einem Redrive erneut fehlschlugen, haben ihren Platz in der DLQ verloren.</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>Leave them out, and redrive them one at a time in the right order.</source>
-        <translation>Lassen Sie sie aus, und führen Sie sie einzeln in der richtigen Reihenfolge zurück.</translation>
     </message>
     <message>
         <source>The original order is not certain.</source>
@@ -1088,10 +1071,6 @@
         <translation>Nicht geprüft: ob eine ältere Nachricht überholt wird. Die Liste ist unvollständig oder veraltet.</translation>
     </message>
     <message>
-        <source>The broker has no queue %1. Sending creates it, and it may have no consumers.</source>
-        <translation>Der Broker hat keine Queue %1. Das Senden legt sie an; sie hat möglicherweise keine Consumer.</translation>
-    </message>
-    <message>
         <source>Check the name of the destination.</source>
         <translation>Prüfen Sie den Namen des Ziels.</translation>
     </message>
@@ -1112,28 +1091,12 @@
         <translation>Können sie mit einem Duplikat nicht umgehen, wählen Sie eine Queue, die nur die Gruppe mit dem Fehler liest.</translation>
     </message>
     <message>
-        <source>The destination differs from the source.</source>
-        <translation>Das Ziel weicht von der Quelle ab.</translation>
-    </message>
-    <message>
         <source>Messages without a source queue go to the DLQ&apos;s default destination: %1.</source>
         <translation>Nachrichten ohne Quell-Queue gehen an das Standardziel der DLQ: %1.</translation>
     </message>
     <message>
         <source>Not checked: whether “%1” exists.</source>
         <translation>Nicht geprüft: ob „%1“ existiert.</translation>
-    </message>
-    <message>
-        <source>Not checked: whether the destination exists and accepts messages of this size. Its attributes could not be read.</source>
-        <translation>Nicht geprüft: ob das Ziel existiert und Nachrichten dieser Größe annimmt. Seine Attribute konnten nicht gelesen werden.</translation>
-    </message>
-    <message>
-        <source>Not checked: whether the destination is itself a DLQ.</source>
-        <translation>Nicht geprüft: ob das Ziel selbst eine DLQ ist.</translation>
-    </message>
-    <message>
-        <source>Not checked: the permission to send. Without it, the messages stay in the DLQ.</source>
-        <translation>Nicht geprüft: die Berechtigung zum Senden. Ohne sie bleiben die Nachrichten in der DLQ.</translation>
     </message>
     <message>
         <source>Not checked: whether a server-side redrive of this DLQ is running.</source>
@@ -1145,10 +1108,6 @@
             <numerusform>Das JSON-Schema der Queue lehnt %Ln Payload ab.</numerusform>
             <numerusform>Das JSON-Schema der Queue lehnt %Ln Payloads ab.</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>Repair them, or leave them out.</source>
-        <translation>Reparieren Sie sie, oder lassen Sie sie aus.</translation>
     </message>
     <message numerus="yes">
         <source>Not checked: %Ln payload(s) against the queue&apos;s JSON Schema. The payload or the schema cannot be read as JSON.</source>
@@ -1171,25 +1130,6 @@
     <message>
         <source>A replay keeps these fields.</source>
         <translation>Ein Replay behält diese Felder.</translation>
-    </message>
-    <message numerus="yes">
-        <source>The broker may have rounded long numbers in %Ln message(s).</source>
-        <translation>
-            <numerusform>Der Broker hat in %Ln Nachricht möglicherweise lange Zahlen gerundet.</numerusform>
-            <numerusform>Der Broker hat in %Ln Nachrichten möglicherweise lange Zahlen gerundet.</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>If exact values matter, check them with the producer.</source>
-        <translation>Wenn exakte Werte wichtig sind, prüfen Sie sie beim Producer.</translation>
-    </message>
-    <message>
-        <source>The broker reprints JSON: keys are sorted, and decimals keep about 15 digits.</source>
-        <translation>Der Broker schreibt JSON neu: Schlüssel werden sortiert, Dezimalzahlen behalten etwa 15 Stellen.</translation>
-    </message>
-    <message>
-        <source>The failure mapping finds no %1 in any message, so the copies have none.</source>
-        <translation>Die Fehlerzuordnung findet %1 in keiner Nachricht. In den Kopien fehlt dies daher.</translation>
     </message>
     <message>
         <source>Correct the connection&apos;s failure mapping.</source>
@@ -1214,13 +1154,6 @@
         <source>Removes these error and retry headers: %1.</source>
         <translation>Entfernt diese Fehler- und Retry-Header: %1.</translation>
     </message>
-    <message numerus="yes">
-        <source>The payloads of %Ln message(s) were encrypted at rest and are sent as plaintext.</source>
-        <translation>
-            <numerusform>Die Payload von %Ln Nachricht war verschlüsselt gespeichert und wird im Klartext gesendet.</numerusform>
-            <numerusform>Die Payloads von %Ln Nachrichten waren verschlüsselt gespeichert und werden im Klartext gesendet.</numerusform>
-        </translation>
-    </message>
     <message>
         <source>Choose a destination that encrypts, or turn its encryption on.</source>
         <translation>Wählen Sie ein Ziel, das verschlüsselt, oder schalten Sie seine Verschlüsselung ein.</translation>
@@ -1234,10 +1167,6 @@
         <translation>Schalten Sie den Klartext aus, um sie wieder zu verschlüsseln.</translation>
     </message>
     <message>
-        <source>These messages differ in what is encrypted. A value for a field that is missing or not encrypted is sent as plain text.</source>
-        <translation>Diese Nachrichten sind unterschiedlich verschlüsselt. Ein Wert für ein fehlendes oder unverschlüsseltes Feld wird im Klartext gesendet.</translation>
-    </message>
-    <message>
         <source>Repair each kind of message separately.</source>
         <translation>Reparieren Sie jede Art von Nachricht getrennt.</translation>
     </message>
@@ -1249,46 +1178,12 @@
         <source>Republish with your key instead.</source>
         <translation>Veröffentlichen Sie stattdessen mit Ihrem Schlüssel neu.</translation>
     </message>
-    <message>
-        <source>Edited payloads are encrypted again with their key or codec, which may also set headers.</source>
-        <translation>Bearbeitete Payloads werden mit ihrem Schlüssel oder Codec neu verschlüsselt, der dabei auch Header setzen kann.</translation>
-    </message>
-    <message numerus="yes">
-        <source>Consumer groups of the DLQ have read %Ln of these record(s): %1. They may only have logged them, or may have processed them.</source>
-        <translation>
-            <numerusform>Consumer-Gruppen der DLQ haben %Ln dieser Records gelesen: %1. Sie haben ihn möglicherweise nur protokolliert, vielleicht aber auch verarbeitet.</numerusform>
-            <numerusform>Consumer-Gruppen der DLQ haben %Ln dieser Records gelesen: %1. Sie haben sie möglicherweise nur protokolliert, vielleicht aber auch verarbeitet.</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Ask their owners, and leave the records out if they were processed.</source>
-        <translation>Fragen Sie die Verantwortlichen, und lassen Sie die Records aus, wenn sie verarbeitet wurden.</translation>
-    </message>
-    <message>
-        <source>If the response is lost, retrying may create a duplicate.</source>
-        <translation>Geht die Antwort verloren, kann eine Wiederholung ein Duplikat erzeugen.</translation>
-    </message>
-    <message numerus="yes">
-        <source>Cause still occurring: %Ln unchanged message(s) may fail again.</source>
-        <translation>
-            <numerusform>Ursache tritt noch auf: %Ln unveränderte Nachricht kann erneut fehlschlagen.</numerusform>
-            <numerusform>Ursache tritt noch auf: %Ln unveränderte Nachrichten können erneut fehlschlagen.</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Fix the cause first, or try a few messages as a canary.</source>
-        <translation>Beheben Sie zuerst die Ursache, oder testen Sie einige Nachrichten als Canary.</translation>
-    </message>
     <message numerus="yes">
         <source>%Ln message(s) already failed after three or more redrives.</source>
         <translation>
             <numerusform>%Ln Nachricht ist bereits nach drei oder mehr Redrives fehlgeschlagen.</numerusform>
             <numerusform>%Ln Nachrichten sind bereits nach drei oder mehr Redrives fehlgeschlagen.</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>Fix the cause first, or confirm that you want to redrive again.</source>
-        <translation>Beheben Sie zuerst die Ursache, oder bestätigen Sie das erneute Senden.</translation>
     </message>
     <message>
         <source>A message that fails again in “%1” may reach no DLQ.</source>
@@ -1312,10 +1207,6 @@
             <numerusform>Die Änderung hat auf %Ln Nachricht keine Wirkung.</numerusform>
             <numerusform>Die Änderung hat auf %Ln Nachrichten keine Wirkung.</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>Correct the change, or leave them out.</source>
-        <translation>Korrigieren Sie die Änderung, oder lassen Sie die Nachrichten aus.</translation>
     </message>
     <message>
         <source>The change applies to the envelope, not to the message inside it.</source>
@@ -1351,14 +1242,6 @@
         <source>Not checked: which consumer groups read “%1”. Each of them gets the copy.</source>
         <translation>Nicht geprüft: welche Consumer-Gruppen „%1“ lesen. Jede davon erhält die Kopie.</translation>
     </message>
-    <message>
-        <source>The copy does not have the original&apos;s trace ID.</source>
-        <translation>Die Kopie hat nicht die Trace-ID des Originals.</translation>
-    </message>
-    <message>
-        <source>The copy does not name the original&apos;s producer.</source>
-        <translation>Die Kopie nennt den Producer des Originals nicht.</translation>
-    </message>
     <message numerus="yes">
         <source>%Ln message(s) will be lost on arrival: older than the destination&apos;s retention period.</source>
         <translation>
@@ -1390,54 +1273,12 @@
         <translation>Verwenden Sie eine Verbindung, die schreiben darf, oder entsperren Sie diese.</translation>
     </message>
     <message>
-        <source>All messages are sent unchanged. The journal has no entry per message, and the trash keeps no copy.</source>
-        <translation>Alle Nachrichten werden unverändert gesendet. Das Journal erhält keinen Eintrag je Nachricht, und der Papierkorb behält keine Kopie.</translation>
-    </message>
-    <message>
-        <source>Could not check that the destination exists.</source>
-        <translation>Ob das Ziel existiert, konnte nicht geprüft werden.</translation>
-    </message>
-    <message>
-        <source>Could not list the redrives of this DLQ, so progress may not be available.</source>
-        <translation>Die Redrives dieser DLQ konnten nicht aufgelistet werden. Der Fortschritt ist daher möglicherweise nicht verfügbar.</translation>
-    </message>
-    <message>
-        <source>Sets these headers: %1.</source>
-        <translation>Setzt diese Header: %1.</translation>
-    </message>
-    <message>
-        <source>Leave them out, and discard those that are out of date.</source>
-        <translation>Lassen Sie sie aus, und verwerfen Sie die veralteten.</translation>
-    </message>
-    <message>
         <source>“%1” is compacted. Each copy replaces the latest value of its key, which may be newer.</source>
         <translation>„%1“ wird kompaktiert. Jede Kopie ersetzt den letzten Wert ihres Schlüssels, der neuer sein kann.</translation>
     </message>
     <message>
         <source>Check that the keys have no newer values.</source>
         <translation>Prüfen Sie, dass die Schlüssel keine neueren Werte haben.</translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln record(s) with a null value will delete the key from “%1”.</source>
-        <translation>
-            <numerusform>%Ln Record mit Nullwert löscht den Schlüssel aus „%1“.</numerusform>
-            <numerusform>%Ln Records mit Nullwert löschen den Schlüssel aus „%1“.</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Leave them out if the keys are still in use.</source>
-        <translation>Lassen Sie sie aus, wenn die Schlüssel noch verwendet werden.</translation>
-    </message>
-    <message numerus="yes">
-        <source>Partitions %Ln record(s) in “%1” by key, with %2.</source>
-        <translation>
-            <numerusform>Partitioniert %Ln Record in „%1“ nach Schlüssel, mit %2.</numerusform>
-            <numerusform>Partitioniert %Ln Records in „%1“ nach Schlüssel, mit %2.</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Set the producers&apos; partitioner in the connection&apos;s options, or name the header with the original partition in its failure mapping.</source>
-        <translation>Stellen Sie den Partitionierer der Producer in den Optionen der Verbindung ein, oder nennen Sie in ihrer Fehlerzuordnung den Header mit der ursprünglichen Partition.</translation>
     </message>
     <message numerus="yes">
         <source>Sends %Ln record(s) without a key to any partition of “%1”.</source>
@@ -1447,27 +1288,8 @@
         </translation>
     </message>
     <message>
-        <source>The headers name “%1” as the source, but the records may have failed in “%2”.</source>
-        <translation>Die Header nennen „%1“ als Quelle, aber die Records sind möglicherweise in „%2“ fehlgeschlagen.</translation>
-    </message>
-    <message>
-        <source>Check the destination.</source>
-        <translation>Prüfen Sie das Ziel.</translation>
-    </message>
-    <message>
         <source>Check the destination, and start its consumer first.</source>
         <translation>Prüfen Sie das Ziel, und starten Sie zuerst seinen Consumer.</translation>
-    </message>
-    <message>
-        <source>Not checked: the size limit, retention and compaction of “%1”.</source>
-        <translation>Nicht geprüft: Größenlimit, Aufbewahrungsdauer und Kompaktierung von „%1“.</translation>
-    </message>
-    <message numerus="yes">
-        <source>Adds %Ln new open record(s) to the dead-letter topic “%1”.</source>
-        <translation>
-            <numerusform>Fügt dem Dead-Letter-Topic „%1“ %Ln neuen offenen Record hinzu.</numerusform>
-            <numerusform>Fügt dem Dead-Letter-Topic „%1“ %Ln neue offene Records hinzu.</numerusform>
-        </translation>
     </message>
     <message numerus="yes">
         <source>Kafka headers have no types. The typed headers and properties of %Ln message(s) become plain headers.</source>
@@ -1489,33 +1311,11 @@
         <translation>Brauchen Consumer die ursprüngliche Zeit, fügen Sie sie als Header hinzu, und behalten Sie die Zeitstempel nicht mehr bei.</translation>
     </message>
     <message numerus="yes">
-        <source>The kept timestamp of %Ln record(s) is older than the retention of “%1”. The broker may delete the copy before it is consumed.</source>
-        <translation>
-            <numerusform>Der beibehaltene Zeitstempel von %Ln Record ist älter als die Aufbewahrungsdauer von „%1“. Der Broker kann die Kopie löschen, bevor sie konsumiert wird.</numerusform>
-            <numerusform>Der beibehaltene Zeitstempel von %Ln Records ist älter als die Aufbewahrungsdauer von „%1“. Der Broker kann die Kopie löschen, bevor sie konsumiert wird.</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Stop keeping timestamps.</source>
-        <translation>Behalten Sie die Zeitstempel nicht mehr bei.</translation>
-    </message>
-    <message numerus="yes">
         <source>Compresses %Ln record(s) to fit the size limit of “%1”.</source>
         <translation>
             <numerusform>Komprimiert %Ln Record, damit er das Größenlimit von „%1“ einhält.</numerusform>
             <numerusform>Komprimiert %Ln Records, damit sie das Größenlimit von „%1“ einhalten.</numerusform>
         </translation>
-    </message>
-    <message numerus="yes">
-        <source>The shared ledger shows an earlier redrive of %Ln message(s) from another dead letter. Consumers get a duplicate.</source>
-        <translation>
-            <numerusform>Laut gemeinsamem Ledger wurde %Ln Nachricht bereits aus einem anderen Dead Letter erneut gesendet. Consumer erhalten ein Duplikat.</numerusform>
-            <numerusform>Laut gemeinsamem Ledger wurden %Ln Nachrichten bereits aus einem anderen Dead Letter erneut gesendet. Consumer erhalten Duplikate.</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Leave them out, and discard them.</source>
-        <translation>Lassen Sie sie aus, und verwerfen Sie sie.</translation>
     </message>
     <message numerus="yes">
         <source>Skips %Ln message(s) handled since the list was read.</source>
@@ -1539,14 +1339,6 @@
     <message>
         <source>Not checked: whether a colleague has redriven these messages for another consumer group.</source>
         <translation>Nicht geprüft: ob jemand diese Nachrichten bereits für eine andere Consumer-Gruppe erneut gesendet hat.</translation>
-    </message>
-    <message>
-        <source>Handled marks are on this computer only. Set a ledger topic to share them.</source>
-        <translation>Erledigt-Markierungen gibt es nur auf diesem Computer. Legen Sie zum Teilen ein Ledger-Topic fest.</translation>
-    </message>
-    <message>
-        <source>Kafka cannot delete single records. They stay in “%1” until retention removes them, and other consumers still see them.</source>
-        <translation>Kafka kann keine einzelnen Records löschen. Sie bleiben bis zum Ende der Aufbewahrungsdauer in „%1“ und sind für andere Consumer weiter sichtbar.</translation>
     </message>
     <message>
         <source>“%1” reads from other queues and accepts no messages. Its sources are: %2.</source>
@@ -1579,20 +1371,9 @@
         <source>Not checked: whether the destination reads from other queues or has filtered consumer groups.</source>
         <translation>Nicht geprüft: ob das Ziel aus anderen Queues liest oder gefilterte Consumer-Gruppen hat.</translation>
     </message>
-    <message numerus="yes">
-        <source>Replaces the routing key “%1” with “%2” in %Ln message(s).</source>
-        <translation>
-            <numerusform>Ersetzt in %Ln Nachricht den Routing-Key „%1“ durch „%2“.</numerusform>
-            <numerusform>Ersetzt in %Ln Nachrichten den Routing-Key „%1“ durch „%2“.</numerusform>
-        </translation>
-    </message>
     <message>
         <source>If the consumer depends on the key, choose the exchange and routing key yourself.</source>
         <translation>Wenn der Consumer den Key braucht, wählen Sie Exchange und Routing-Key selbst.</translation>
-    </message>
-    <message>
-        <source>A retry or delay queue may have replaced the routing key, so the original one is uncertain.</source>
-        <translation>Eine Retry- oder Delay-Queue kann den Routing-Key ersetzt haben, daher ist der ursprüngliche unsicher.</translation>
     </message>
     <message>
         <source>If the consumer depends on it, enter it.</source>
@@ -1607,61 +1388,20 @@
         <translation>Lassen Sie Exchange und Routing-Key leer, um nur das Ziel zu erreichen.</translation>
     </message>
     <message>
-        <source>This user may not write to “%1” with some of the routing keys. Those messages get another exchange and key, or are refused.</source>
-        <translation>Dieser Benutzer darf mit einigen der Routing-Keys nicht in „%1“ schreiben. Diese Nachrichten erhalten einen anderen Exchange und Key oder werden abgelehnt.</translation>
-    </message>
-    <message>
         <source>Ask for the topic permission to write with these keys.</source>
         <translation>Bitten Sie um die Topic-Berechtigung, mit diesen Keys zu schreiben.</translation>
-    </message>
-    <message numerus="yes">
-        <source>Publishes %Ln message(s) through “%1” with routing keys such as “%2”.</source>
-        <translation>
-            <numerusform>Veröffentlicht %Ln Nachricht über „%1“ mit dem Routing-Key „%2“.</numerusform>
-            <numerusform>Veröffentlicht %Ln Nachrichten über „%1“ mit Routing-Keys wie „%2“.</numerusform>
-        </translation>
     </message>
     <message>
         <source>This user may not write to amq.default. Publishes through “%1”, with a key that routes only to “%2”.</source>
         <translation>Dieser Benutzer darf nicht auf amq.default schreiben. Sendet über „%1“ mit einem Key, der nur zu „%2“ routet.</translation>
     </message>
     <message>
-        <source>Publishes with the original exchange and routing key.</source>
-        <translation>Veröffentlicht mit dem ursprünglichen Exchange und Routing-Key.</translation>
-    </message>
-    <message>
-        <source>Publishes through the default exchange: only the destination gets a copy, with its name as the routing key.</source>
-        <translation>Sendet über den Default-Exchange: Nur das Ziel erhält eine Kopie, mit seinem Namen als Routing-Key.</translation>
-    </message>
-    <message>
-        <source>Adds the original routing key as BCC and x-dlo-routing-key, so that a message that fails again returns to the DLQ.</source>
-        <translation>Fügt den ursprünglichen Routing-Key als BCC und x-dlo-routing-key hinzu, damit eine erneut fehlschlagende Nachricht wieder in die DLQ gelangt.</translation>
-    </message>
-    <message>
-        <source>Sets the headers x-dlo-original-exchange and x-dlo-original-routing-key.</source>
-        <translation>Setzt die Header x-dlo-original-exchange und x-dlo-original-routing-key.</translation>
-    </message>
-    <message>
         <source>Not checked: which queues the chosen exchange and routing key reach.</source>
         <translation>Nicht geprüft: welche Queues der gewählte Exchange und Routing-Key erreichen.</translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln message(s) will be lost if they fail again in “%1”.</source>
-        <translation>
-            <numerusform>%Ln Nachricht geht verloren, wenn sie in „%1“ erneut fehlschlägt.</numerusform>
-            <numerusform>%Ln Nachrichten gehen verloren, wenn sie in „%1“ erneut fehlschlagen.</numerusform>
-        </translation>
     </message>
     <message>
         <source>Give the queue a dead-letter exchange that routes these messages to a DLQ.</source>
         <translation>Geben Sie der Queue einen Dead-Letter-Exchange, der diese Nachrichten in eine DLQ leitet.</translation>
-    </message>
-    <message numerus="yes">
-        <source>If they fail again in “%1”, %Ln message(s) take another path than the first time.</source>
-        <translation>
-            <numerusform>Bei einem erneuten Fehler in „%1“ nimmt %Ln Nachricht einen anderen Weg als beim ersten Mal.</numerusform>
-            <numerusform>Bei einem erneuten Fehler in „%1“ nehmen %Ln Nachrichten einen anderen Weg als beim ersten Mal.</numerusform>
-        </translation>
     </message>
     <message>
         <source>Choose the original exchange and routing key, or set a dead-letter routing key on the queue.</source>
@@ -1691,23 +1431,8 @@
         <translation>Begrenzen Sie die Rate auf das, was ihre Consumer verarbeiten, oder erhöhen Sie ihr Längenlimit.</translation>
     </message>
     <message>
-        <source>“%1” has a length limit. Publishing stops if it becomes full.</source>
-        <translation>„%1“ hat ein Längenlimit. Ist die Queue voll, wird das Senden angehalten.</translation>
-    </message>
-    <message>
-        <source>Not checked: whether the broker has a memory or disk alarm.</source>
-        <translation>Nicht geprüft: ob der Broker einen Speicher- oder Festplattenalarm meldet.</translation>
-    </message>
-    <message>
         <source>Not checked: whether “%1” has a length limit. A full queue may drop its oldest messages.</source>
         <translation>Nicht geprüft: ob „%1“ ein Längenlimit hat. Eine volle Queue kann ihre ältesten Nachrichten verwerfen.</translation>
-    </message>
-    <message numerus="yes">
-        <source>Not checked: whether the server accepts %Ln message(s) over its default limit of 16 MiB.</source>
-        <translation>
-            <numerusform>Nicht geprüft: ob der Server %Ln Nachricht über seinem Standardlimit von 16 MiB annimmt.</numerusform>
-            <numerusform>Nicht geprüft: ob der Server %Ln Nachrichten über seinem Standardlimit von 16 MiB annimmt.</numerusform>
-        </translation>
     </message>
     <message numerus="yes">
         <source>Moves the user_id of %Ln message(s) to the header x-dlo-user-id, because RabbitMQ refuses another user&apos;s ID.</source>
@@ -1720,57 +1445,9 @@
         <source>If the consumer checks it, connect as that user.</source>
         <translation>Wenn der Consumer sie prüft, verbinden Sie sich als dieser Benutzer.</translation>
     </message>
-    <message numerus="yes">
-        <source>%Ln message(s) will expire if not consumed in time: the expiration property is set.</source>
-        <translation>
-            <numerusform>%Ln Nachricht verfällt ohne rechtzeitigen Abruf: Die Eigenschaft expiration ist gesetzt.</numerusform>
-            <numerusform>%Ln Nachrichten verfallen ohne rechtzeitigen Abruf: Die Eigenschaft expiration ist gesetzt.</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Make sure that the consumer is running, or remove the property in the editor.</source>
-        <translation>Stellen Sie sicher, dass der Consumer läuft, oder entfernen Sie die Eigenschaft im Editor.</translation>
-    </message>
-    <message numerus="yes">
-        <source>Workers will discard %Ln task(s): the expires header or max_age option has run out.</source>
-        <translation>
-            <numerusform>Worker verwerfen %Ln Task: Der Header expires oder die Option max_age ist abgelaufen.</numerusform>
-            <numerusform>Worker verwerfen %Ln Tasks: Der Header expires oder die Option max_age ist abgelaufen.</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Change it in the editor, or leave them out.</source>
-        <translation>Ändern Sie den Wert im Editor, oder lassen Sie die Nachrichten aus.</translation>
-    </message>
-    <message>
-        <source>AMQP 1.0 is in use. The copy of a message that was published with it loses fields such as subject, to and group-sequence, and other fields change their type.</source>
-        <translation>AMQP 1.0 wird verwendet. Die Kopie einer damit veröffentlichten Nachricht verliert Felder wie subject, to und group-sequence, und andere Felder ändern ihren Typ.</translation>
-    </message>
     <message>
         <source>If the consumer needs them, move the messages with an AMQP 1.0 client.</source>
         <translation>Wenn der Consumer sie braucht, verschieben Sie die Nachrichten mit einem AMQP-1.0-Client.</translation>
-    </message>
-    <message numerus="yes">
-        <source>Renames CC or BCC in %Ln message(s) to x-dlo-cc or x-dlo-bcc, so that no other queue gets a copy.</source>
-        <translation>
-            <numerusform>Benennt CC oder BCC in %Ln Nachricht in x-dlo-cc oder x-dlo-bcc um, damit keine andere Queue eine Kopie erhält.</numerusform>
-            <numerusform>Benennt CC oder BCC in %Ln Nachrichten in x-dlo-cc oder x-dlo-bcc um, damit keine andere Queue eine Kopie erhält.</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Removes x-death and the broker&apos;s other dead-letter headers.</source>
-        <translation>Entfernt x-death und die übrigen Dead-Letter-Header des Brokers.</translation>
-    </message>
-    <message>
-        <source>Removes x-original-exchange and x-original-routingKey.</source>
-        <translation>Entfernt x-original-exchange und x-original-routingKey.</translation>
-    </message>
-    <message numerus="yes">
-        <source>Does not restore the original expiration of %Ln message(s).</source>
-        <translation>
-            <numerusform>Stellt die ursprüngliche Ablaufzeit von %Ln Nachricht nicht wieder her.</numerusform>
-            <numerusform>Stellt die ursprüngliche Ablaufzeit von %Ln Nachrichten nicht wieder her.</numerusform>
-        </translation>
     </message>
     <message numerus="yes">
         <source>The rate limit or canary makes this about %Ln pass(es) over “%1”. Each pause adds one.</source>
@@ -1788,10 +1465,6 @@
         <translation>Jeder Durchlauf durch „%1“ kann die anderen Nachrichten eine Zustellung kosten (Limit: %2). Bei der letzten Zustellung wird eine Nachricht durch eine Kopie ersetzt.</translation>
     </message>
     <message>
-        <source>Other messages in “%1” are held meanwhile, then requeued and marked as redelivered.</source>
-        <translation>Andere Nachrichten in „%1“ werden solange gehalten, dann zurückgestellt und als erneut zugestellt markiert.</translation>
-    </message>
-    <message>
         <source>Not checked: the delivery limit of “%1”. On a quorum queue, each pass can cost the other messages one delivery.</source>
         <translation>Nicht geprüft: das Zustelllimit von „%1“. In einer Quorum-Queue kann jeder Durchlauf die anderen Nachrichten eine Zustellung kosten.</translation>
     </message>
@@ -1802,13 +1475,6 @@
     <message>
         <source>No consumer group that this user can see reads “%1”. Share groups cannot be seen.</source>
         <translation>Keine für diesen Benutzer sichtbare Consumer-Gruppe liest „%1“. Share Groups sind nicht sichtbar.</translation>
-    </message>
-    <message numerus="yes">
-        <source>A crash or a lost connection can leave the outcome of up to %Ln message(s) unknown. A lower concurrency leaves fewer.</source>
-        <translation>
-            <numerusform>Nach einem Absturz oder Verbindungsabbruch kann das Ergebnis von bis zu %Ln Nachricht unbekannt sein. Bei geringerer Parallelität sind es weniger.</numerusform>
-            <numerusform>Nach einem Absturz oder Verbindungsabbruch kann das Ergebnis von bis zu %Ln Nachrichten unbekannt sein. Bei geringerer Parallelität sind es weniger.</numerusform>
-        </translation>
     </message>
     <message>
         <source>The run may pause after its canary, because %1.</source>
@@ -1908,10 +1574,6 @@
         <source>Not checked: the plan does not specify which cluster or account it is for.</source>
         <translation>Nicht geprüft: Der Plan gibt nicht an, für welchen Cluster oder welches Konto er gilt.</translation>
     </message>
-    <message>
-        <source>Several messages get the same value for %1.</source>
-        <translation>Mehrere Nachrichten erhalten denselben Wert für %1.</translation>
-    </message>
     <message numerus="yes">
         <source>%Ln unchanged message(s) already failed again after a redrive, within the last hour.</source>
         <translation>
@@ -1929,14 +1591,6 @@
             <numerusform>Eine Nachricht mit derselben Ursache wie %Ln unveränderte Nachricht ist in der letzten Stunde nach einem Redrive erneut fehlgeschlagen.</numerusform>
             <numerusform>Eine Nachricht mit derselben Ursache wie %Ln unveränderte Nachrichten ist in der letzten Stunde nach einem Redrive erneut fehlgeschlagen.</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>It is not known whether a recent redrive of the same cause has failed again.</source>
-        <translation>Es ist nicht bekannt, ob ein kürzlich erfolgter Redrive derselben Ursache erneut fehlgeschlagen ist.</translation>
-    </message>
-    <message>
-        <source>Refresh the list first.</source>
-        <translation>Aktualisieren Sie zuerst die Liste.</translation>
     </message>
     <message>
         <source>Verifying the canary can take %1, plus the time for any backlog.</source>
@@ -1986,24 +1640,12 @@
             <numerusform>%Ln Nachrichten wiederholen ein Ereignis, das ebenfalls ausgewählt ist oder bereits verarbeitet wurde.</numerusform>
         </translation>
     </message>
-    <message>
-        <source>Compare them, and leave the repeats out.</source>
-        <translation>Vergleichen Sie sie, und lassen Sie die Duplikate aus.</translation>
-    </message>
     <message numerus="yes">
         <source>%Ln message(s) already got this change in an earlier redrive, and would get it twice.</source>
         <translation>
             <numerusform>%Ln Nachricht hat diese Änderung schon bei einem früheren Redrive erhalten und erhielte sie doppelt.</numerusform>
             <numerusform>%Ln Nachrichten haben diese Änderung schon bei einem früheren Redrive erhalten und erhielten sie doppelt.</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>Resume that run, or leave them out and redrive them without the change.</source>
-        <translation>Setzen Sie jenen Lauf fort, oder lassen Sie sie aus und senden Sie sie ohne die Änderung.</translation>
-    </message>
-    <message>
-        <source>If the run slows down or pauses because copies fail again, it sends those once more, to everyone who reads the destination.</source>
-        <translation>Wird der Lauf langsamer oder pausiert er, weil Kopien erneut fehlschlagen, sendet er diese noch einmal, an alle, die das Ziel lesen.</translation>
     </message>
     <message numerus="yes">
         <source>%Ln message(s) would reach “%1” before an older event for the same %2, which stays in the DLQ.</source>
@@ -2026,6 +1668,270 @@
     <message>
         <source>Check the destination when you redrive them later.</source>
         <translation>Prüfen Sie das Ziel, wenn Sie sie später erneut zustellen.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln message(s) were or may have been sent before.</source>
+        <translation>
+            <numerusform>%Ln Nachricht wurde bereits oder möglicherweise bereits gesendet.</numerusform>
+            <numerusform>%Ln Nachrichten wurden bereits oder möglicherweise bereits gesendet.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Sending them again creates duplicates.</source>
+        <translation>Erneutes Senden erzeugt Duplikate.</translation>
+    </message>
+    <message>
+        <source>This plan also sends messages that were sent before.</source>
+        <translation>Dieser Plan sendet auch Nachrichten, die bereits gesendet wurden.</translation>
+    </message>
+    <message>
+        <source>Consumer group “%1” tolerates repeats</source>
+        <translation>Die Consumer-Gruppe „%1“ verträgt Wiederholungen</translation>
+    </message>
+    <message>
+        <source>Its events are independent, so their order does not matter</source>
+        <translation>Ihre Ereignisse sind unabhängig, die Reihenfolge spielt keine Rolle</translation>
+    </message>
+    <message>
+        <source>Its consumers ignore the routing key</source>
+        <translation>Ihre Consumer ignorieren den Routing-Key</translation>
+    </message>
+    <message>
+        <source>It may store decrypted payloads</source>
+        <translation>Sie darf entschlüsselte Payloads speichern</translation>
+    </message>
+    <message>
+        <source>Select those too.</source>
+        <translation>Wählen Sie auch diese aus.</translation>
+    </message>
+    <message numerus="yes">
+        <source>Deleting %Ln message(s) also deletes different messages that only share the transaction ID.</source>
+        <translation>
+            <numerusform>Das Löschen von %Ln Nachricht löscht auch andere Nachrichten, die nur dieselbe Transaktions-ID haben.</numerusform>
+            <numerusform>Das Löschen von %Ln Nachrichten löscht auch andere Nachrichten, die nur dieselbe Transaktions-ID haben.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Remove the unreadable entries first.</source>
+        <translation>Entfernen Sie zuerst die unlesbaren Einträge.</translation>
+    </message>
+    <message numerus="yes">
+        <source>Out of order: %Ln message(s) would overtake an older one that stays in the DLQ.</source>
+        <translation>
+            <numerusform>Falsche Reihenfolge: %Ln Nachricht würde eine ältere überholen, die in der DLQ bleibt.</numerusform>
+            <numerusform>Falsche Reihenfolge: %Ln Nachrichten würden eine ältere überholen, die in der DLQ bleibt.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Select the older messages too, or discard them.</source>
+        <translation>Wählen Sie auch die älteren Nachrichten aus, oder verwerfen Sie sie.</translation>
+    </message>
+    <message>
+        <source>Check their order, and send them one at a time.</source>
+        <translation>Prüfen Sie ihre Reihenfolge, und senden Sie sie einzeln.</translation>
+    </message>
+    <message>
+        <source>The broker has no queue %1. Sending would create it, and it may have no consumers.</source>
+        <translation>Der Broker hat keine Queue %1. Das Senden würde sie anlegen, und sie hat möglicherweise keine Consumer.</translation>
+    </message>
+    <message>
+        <source>Repair them, or correct the schema.</source>
+        <translation>Reparieren Sie sie, oder korrigieren Sie das Schema.</translation>
+    </message>
+    <message>
+        <source>Correct the change.</source>
+        <translation>Korrigieren Sie die Änderung.</translation>
+    </message>
+    <message>
+        <source>Several messages would get the same value for %1.</source>
+        <translation>Mehrere Nachrichten würden denselben Wert für %1 erhalten.</translation>
+    </message>
+    <message numerus="yes">
+        <source>The broker may have rounded long numbers in %Ln message(s), and their exact values cannot be read.</source>
+        <translation>
+            <numerusform>Der Broker hat in %Ln Nachricht möglicherweise lange Zahlen gerundet, und die exakten Werte sind nicht lesbar.</numerusform>
+            <numerusform>Der Broker hat in %Ln Nachrichten möglicherweise lange Zahlen gerundet, und die exakten Werte sind nicht lesbar.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Reading them needs an admin credential and the original message. Otherwise, check them with the producer.</source>
+        <translation>Zum Lesen sind Admin-Zugangsdaten und die Originalnachricht nötig. Klären Sie die Werte sonst mit dem Producer.</translation>
+    </message>
+    <message>
+        <source>The failure mapping finds no %1 in any message, so the copies would have none.</source>
+        <translation>Die Fehlerzuordnung findet %1 in keiner Nachricht. In den Kopien würde dies daher fehlen.</translation>
+    </message>
+    <message numerus="yes">
+        <source>The payloads of %Ln message(s) were encrypted at rest and would be sent as plaintext.</source>
+        <translation>
+            <numerusform>Die Payload von %Ln Nachricht war verschlüsselt gespeichert und würde im Klartext gesendet.</numerusform>
+            <numerusform>Die Payloads von %Ln Nachrichten waren verschlüsselt gespeichert und würden im Klartext gesendet.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>These messages differ in what is encrypted. A value for a field that is missing or not encrypted would be sent as plain text.</source>
+        <translation>Diese Nachrichten sind unterschiedlich verschlüsselt. Ein Wert für ein fehlendes oder unverschlüsseltes Feld würde im Klartext gesendet.</translation>
+    </message>
+    <message numerus="yes">
+        <source>The DLQ&apos;s consumer group %1 has read %Ln of these record(s). It may only have logged them, or may have processed them.</source>
+        <translation>
+            <numerusform>Die Consumer-Gruppe %1 der DLQ hat %Ln dieser Records gelesen. Sie hat ihn möglicherweise nur protokolliert, vielleicht aber auch verarbeitet.</numerusform>
+            <numerusform>Die Consumer-Gruppe %1 der DLQ hat %Ln dieser Records gelesen. Sie hat sie möglicherweise nur protokolliert, vielleicht aber auch verarbeitet.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Ask its owner whether they were processed.</source>
+        <translation>Fragen Sie die Zuständigen, ob sie verarbeitet wurden.</translation>
+    </message>
+    <message>
+        <source>Fix the cause first.</source>
+        <translation>Beheben Sie zuerst die Ursache.</translation>
+    </message>
+    <message>
+        <source>Resume that run, or redrive them without the change.</source>
+        <translation>Setzen Sie jenen Lauf fort, oder führen Sie sie ohne die Änderung zurück.</translation>
+    </message>
+    <message>
+        <source>Compare them with the newer events, and discard those that are out of date.</source>
+        <translation>Vergleichen Sie sie mit den neueren Ereignissen, und verwerfen Sie die veralteten.</translation>
+    </message>
+    <message>
+        <source>Compare them, and discard the repeats.</source>
+        <translation>Vergleichen Sie sie, und verwerfen Sie die Wiederholungen.</translation>
+    </message>
+    <message>
+        <source>Correct the change, or select only the messages that it fits.</source>
+        <translation>Korrigieren Sie die Änderung, oder wählen Sie nur die Nachrichten aus, zu denen sie passt.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln edited payload(s) seem to have been damaged by a script or an editor.</source>
+        <translation>
+            <numerusform>%Ln bearbeitete Payload wurde anscheinend von einem Skript oder Editor beschädigt.</numerusform>
+            <numerusform>%Ln bearbeitete Payloads wurden anscheinend von einem Skript oder Editor beschädigt.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Edit them again with a tool that keeps long numbers and UTF-8 intact.</source>
+        <translation>Bearbeiten Sie sie erneut mit einem Werkzeug, das lange Zahlen und UTF-8 unverändert lässt.</translation>
+    </message>
+    <message>
+        <source>Changed: %1.</source>
+        <translation>Geändert: %1.</translation>
+    </message>
+    <message numerus="yes">
+        <source>The partition of %Ln record(s) in “%1” is chosen by key, with %2.</source>
+        <translation>
+            <numerusform>Die Partition von %Ln Record in „%1“ wird nach Schlüssel gewählt, mit %2.</numerusform>
+            <numerusform>Die Partition von %Ln Records in „%1“ wird nach Schlüssel gewählt, mit %2.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Choose the partition, or name the header with the original partition in the connection&apos;s failure mapping.</source>
+        <translation>Wählen Sie die Partition, oder nennen Sie in der Fehlerzuordnung der Verbindung den Header mit der ursprünglichen Partition.</translation>
+    </message>
+    <message numerus="yes">
+        <source>The headers of %Ln record(s) name “%1” as the source, but they may have failed in “%2”.</source>
+        <translation>
+            <numerusform>Die Header von %Ln Record nennen „%1“ als Quelle, aber er ist möglicherweise in „%2“ fehlgeschlagen.</numerusform>
+            <numerusform>Die Header von %Ln Records nennen „%1“ als Quelle, aber sie sind möglicherweise in „%2“ fehlgeschlagen.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Choose the topic in which they failed as the destination.</source>
+        <translation>Wählen Sie als Ziel das Topic, in dem sie fehlgeschlagen sind.</translation>
+    </message>
+    <message numerus="yes">
+        <source>Sends %Ln record(s) with the current time. Their original timestamp is older than the retention of “%1”, so the broker could delete the copies unread.</source>
+        <translation>
+            <numerusform>Sendet %Ln Record mit der aktuellen Zeit. Der ursprüngliche Zeitstempel ist älter als die Aufbewahrung von „%1“, daher könnte der Broker die Kopie ungelesen löschen.</numerusform>
+            <numerusform>Sendet %Ln Records mit der aktuellen Zeit. Der ursprüngliche Zeitstempel ist älter als die Aufbewahrung von „%1“, daher könnte der Broker die Kopien ungelesen löschen.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>The shared ledger shows an earlier redrive of %Ln message(s) from another dead letter. Consumers would get a duplicate.</source>
+        <translation>
+            <numerusform>Laut gemeinsamem Ledger wurde %Ln Nachricht bereits aus einem anderen Dead Letter erneut gesendet. Consumer würden ein Duplikat erhalten.</numerusform>
+            <numerusform>Laut gemeinsamem Ledger wurden %Ln Nachrichten bereits aus einem anderen Dead Letter erneut gesendet. Consumer würden Duplikate erhalten.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Discard them here.</source>
+        <translation>Verwerfen Sie sie hier.</translation>
+    </message>
+    <message numerus="yes">
+        <source>The copies of %Ln message(s) have another routing key, such as “%2” in place of “%1”.</source>
+        <translation>
+            <numerusform>Die Kopie von %Ln Nachricht hat einen anderen Routing-Key, etwa „%2“ statt „%1“.</numerusform>
+            <numerusform>Die Kopien von %Ln Nachrichten haben einen anderen Routing-Key, etwa „%2“ statt „%1“.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>The original routing key of %Ln message(s) is uncertain: a retry or delay queue may have replaced it.</source>
+        <translation>
+            <numerusform>Der ursprüngliche Routing-Key von %Ln Nachricht ist unsicher: Eine Retry- oder Delay-Queue kann ihn ersetzt haben.</numerusform>
+            <numerusform>Der ursprüngliche Routing-Key von %Ln Nachrichten ist unsicher: Eine Retry- oder Delay-Queue kann ihn ersetzt haben.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>This user may not write to “%1” with the routing key of %Ln message(s). They would get another key, or be refused.</source>
+        <translation>
+            <numerusform>Dieser Benutzer darf mit dem Routing-Key von %Ln Nachricht nicht in „%1“ schreiben. Sie würde einen anderen Key erhalten oder abgelehnt.</numerusform>
+            <numerusform>Dieser Benutzer darf mit dem Routing-Key von %Ln Nachrichten nicht in „%1“ schreiben. Sie würden einen anderen Key erhalten oder abgelehnt.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln message(s) would be lost if they failed again in “%1”.</source>
+        <translation>
+            <numerusform>%Ln Nachricht ginge verloren, wenn sie in „%1“ erneut fehlschlüge.</numerusform>
+            <numerusform>%Ln Nachrichten gingen verloren, wenn sie in „%1“ erneut fehlschlügen.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>If they failed again in “%1”, %Ln message(s) would take another path than the first time.</source>
+        <translation>
+            <numerusform>Bei einem erneuten Fehlschlag in „%1“ würde %Ln Nachricht einen anderen Weg nehmen als beim ersten Mal.</numerusform>
+            <numerusform>Bei einem erneuten Fehlschlag in „%1“ würden %Ln Nachrichten einen anderen Weg nehmen als beim ersten Mal.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>The copies of %Ln message(s) expire unless they are consumed in time: the expiration property is set.</source>
+        <translation>
+            <numerusform>Die Kopie von %Ln Nachricht verfällt ohne rechtzeitigen Abruf: Die Eigenschaft expiration ist gesetzt.</numerusform>
+            <numerusform>Die Kopien von %Ln Nachrichten verfallen ohne rechtzeitigen Abruf: Die Eigenschaft expiration ist gesetzt.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Start the consumer, or remove the property in the editor.</source>
+        <translation>Starten Sie den Consumer, oder entfernen Sie die Eigenschaft im Editor.</translation>
+    </message>
+    <message numerus="yes">
+        <source>Workers would discard %Ln task(s): the expires header or max_age option has run out.</source>
+        <translation>
+            <numerusform>Worker würden %Ln Task verwerfen: Der Header expires oder die Option max_age ist abgelaufen.</numerusform>
+            <numerusform>Worker würden %Ln Tasks verwerfen: Der Header expires oder die Option max_age ist abgelaufen.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Change it in the editor, or delete the tasks.</source>
+        <translation>Ändern Sie dies im Editor, oder löschen Sie die Tasks.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln message(s) may have been published with AMQP 1.0, which is in use here. Their copies would lose fields such as subject, to and group-sequence, and other fields would change their type.</source>
+        <translation>
+            <numerusform>%Ln Nachricht wurde möglicherweise mit AMQP 1.0 veröffentlicht, das hier verwendet wird. Ihre Kopie würde Felder wie subject, to und group-sequence verlieren, und andere Felder würden ihren Typ ändern.</numerusform>
+            <numerusform>%Ln Nachrichten wurden möglicherweise mit AMQP 1.0 veröffentlicht, das hier verwendet wird. Ihre Kopien würden Felder wie subject, to und group-sequence verlieren, und andere Felder würden ihren Typ ändern.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln message(s) in this DLQ would be sent a second time.</source>
+        <translation>
+            <numerusform>%Ln Nachricht in dieser DLQ würde ein zweites Mal gesendet.</numerusform>
+            <numerusform>%Ln Nachrichten in dieser DLQ würden ein zweites Mal gesendet.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Delete what you have already sent, or republish instead.</source>
+        <translation>Löschen Sie, was Sie bereits gesendet haben, oder veröffentlichen Sie stattdessen neu.</translation>
     </message>
 </context>
 <context>
@@ -2388,10 +2294,6 @@
         <translation>Partitio&amp;nierer:</translation>
     </message>
     <message>
-        <source>For records whose original partition is unknown. Java producers use murmur2, librdkafka crc32, and Sarama fnv1a.</source>
-        <translation>Für Records, deren ursprüngliche Partition unbekannt ist. Java-Producer verwenden murmur2, librdkafka crc32 und Sarama fnv1a.</translation>
-    </message>
-    <message>
         <source>IAM role:</source>
         <translation>IAM-Rolle:</translation>
     </message>
@@ -2454,6 +2356,10 @@
     <message>
         <source>Enter PEM certificates, without a private key.</source>
         <translation>Geben Sie PEM-Zertifikate ohne privaten Schlüssel ein.</translation>
+    </message>
+    <message>
+        <source>Used if neither the dead letter nor the topic&apos;s records show where a key belongs. Java producers use murmur2, librdkafka crc32, and Sarama fnv1a.</source>
+        <translation>Gilt, wenn weder der Dead Letter noch die Records des Topics zeigen, wohin ein Schlüssel gehört. Java-Producer verwenden murmur2, librdkafka crc32 und Sarama fnv1a.</translation>
     </message>
 </context>
 <context>
@@ -2838,10 +2744,6 @@
         <translation>Records mit demselben Key stammen aus mehreren Partitionen, daher bleibt ihre Reihenfolge in „%1“ nicht erhalten.</translation>
     </message>
     <message>
-        <source>Sending needs the Write ACL, and resolving an unknown outcome needs Read.</source>
-        <translation>Senden erfordert die ACL Write, das Klären eines unbekannten Ergebnisses erfordert Read.</translation>
-    </message>
-    <message>
         <source>Not checked: whether its producers do the same.</source>
         <translation>Nicht geprüft: ob die Producer ebenso verfahren.</translation>
     </message>
@@ -2849,17 +2751,12 @@
         <source>Its producers put keys in other partitions.</source>
         <translation>Die Producer legen Schlüssel in andere Partitionen.</translation>
     </message>
-    <message>
-        <source>Its producers use %1.</source>
-        <translation>Die Producer verwenden %1.</translation>
-    </message>
-    <message>
-        <source>A group that processed the original gets it again: %1.</source>
-        <translation>Eine Gruppe, die das Original verarbeitet hat, erhält es erneut: %1.</translation>
-    </message>
-    <message>
-        <source>The only group is %1.</source>
-        <translation>Die einzige Gruppe ist %1.</translation>
+    <message numerus="yes">
+        <source>%Ln record(s) may be processed twice by %1.</source>
+        <translation>
+            <numerusform>%Ln Record wird von %1 möglicherweise zweimal verarbeitet.</numerusform>
+            <numerusform>%Ln Records werden von %1 möglicherweise zweimal verarbeitet.</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -3193,6 +3090,10 @@
     <message>
         <source>The messages have no source offsets.</source>
         <translation>Die Nachrichten haben keine Quell-Offsets.</translation>
+    </message>
+    <message>
+        <source>Dead letters of other consumer groups stay, and have no offsets to compare.</source>
+        <translation>Dead Letters anderer Consumer-Gruppen bleiben zurück und haben keine Offsets zum Vergleichen.</translation>
     </message>
 </context>
 <context>
@@ -4153,22 +4054,6 @@
 <context>
     <name>RabbitPreview</name>
     <message>
-        <source>The bindings of the original exchange “%1” could not be read.</source>
-        <translation>Die Bindings des ursprünglichen Exchange „%1“ konnten nicht gelesen werden.</translation>
-    </message>
-    <message>
-        <source>This user may not write to the original exchange “%1”.</source>
-        <translation>Dieser Benutzer darf nicht in den ursprünglichen Exchange „%1“ schreiben.</translation>
-    </message>
-    <message>
-        <source>The original exchange “%1” may not deliver to “%2” alone.</source>
-        <translation>Der ursprüngliche Exchange „%1“ liefert möglicherweise nicht allein an „%2“.</translation>
-    </message>
-    <message>
-        <source>Publishing needs write permission on “%1”.</source>
-        <translation>Das Veröffentlichen erfordert die Schreibberechtigung für „%1“.</translation>
-    </message>
-    <message>
         <source>The DLQ is not in the order of the messages&apos; timestamps.</source>
         <translation>Die DLQ folgt nicht den Zeitstempeln der Nachrichten.</translation>
     </message>
@@ -4178,10 +4063,6 @@
             <numerusform>Eine Erneuerung oder Wiederherstellung hat %Ln Nachricht ans Ende der DLQ verschoben.</numerusform>
             <numerusform>Eine Erneuerung oder Wiederherstellung hat %Ln Nachrichten ans Ende der DLQ verschoben.</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>The exchange and routing key are kept in x-dlo-* headers.</source>
-        <translation>Exchange und Routing-Key werden in x-dlo-*-Headern gespeichert.</translation>
     </message>
     <message>
         <source>They reach more queues.</source>
@@ -4199,23 +4080,24 @@
         <source>It has no dead-letter exchange.</source>
         <translation>Die Queue hat keinen Dead-Letter-Exchange.</translation>
     </message>
+    <message>
+        <source>“%1” has no consumer.</source>
+        <translation>„%1“ hat keinen Consumer.</translation>
+    </message>
 </context>
 <context>
     <name>RemovalCheck</name>
-    <message numerus="yes">
-        <source>The trash will not keep %Ln payload(s): encrypted, possibly encrypted, or not provided by the broker.</source>
-        <translation>
-            <numerusform>%Ln Payload wird nicht im Papierkorb aufbewahrt: verschlüsselt, möglicherweise verschlüsselt oder vom Broker nicht geliefert.</numerusform>
-            <numerusform>%Ln Payloads werden nicht im Papierkorb aufbewahrt: verschlüsselt, möglicherweise verschlüsselt oder vom Broker nicht geliefert.</numerusform>
-        </translation>
+    <message>
+        <source>The trash cannot keep a payload that the broker does not provide.</source>
+        <translation>Der Papierkorb kann keine Payload aufbewahren, die der Broker nicht liefert.</translation>
     </message>
     <message>
-        <source>Then the original is marked as redriven. It stays on the broker.</source>
-        <translation>Danach wird das Original als zurückgeführt markiert. Es bleibt auf dem Broker.</translation>
+        <source>The trash cannot keep decrypted payloads: the keychain does not provide an encryption key.</source>
+        <translation>Der Papierkorb kann keine entschlüsselten Payloads aufbewahren: Der Schlüsselbund liefert keinen Schlüssel.</translation>
     </message>
     <message>
-        <source>Then the original is deleted. If that fails, it stays in the DLQ.</source>
-        <translation>Danach wird das Original gelöscht. Schlägt das fehl, bleibt es in der DLQ.</translation>
+        <source>The trash keeps no decrypted payloads: that is switched off in the connection&apos;s settings.</source>
+        <translation>Der Papierkorb bewahrt keine entschlüsselten Payloads auf: Das ist in den Einstellungen der Verbindung ausgeschaltet.</translation>
     </message>
 </context>
 <context>
@@ -4263,10 +4145,6 @@
 <context>
     <name>RepeatFailureCheck</name>
     <message>
-        <source>That was so when the DLQ was last read.</source>
-        <translation>So war es, als die DLQ zuletzt gelesen wurde.</translation>
-    </message>
-    <message>
         <source>Its DLQ is turned off.</source>
         <translation>Die DLQ der Queue ist abgeschaltet.</translation>
     </message>
@@ -4279,16 +4157,15 @@
         <translation>Symfony Messenger verwirft eine Nachricht, die mit ihrem SentToFailureTransportStamp fehlschlägt. Lassen Sie den Redrive den Wiederholungszustand zurücksetzen oder verwenden Sie messenger:failed:retry.</translation>
     </message>
     <message>
-        <source>The DLQ has new messages.</source>
-        <translation>Die DLQ hat neue Nachrichten.</translation>
-    </message>
-    <message>
-        <source>The DLQ has not been read since.</source>
-        <translation>Die DLQ wurde seitdem nicht gelesen.</translation>
-    </message>
-    <message>
         <source>To park messages there, first mark it as a DLQ, so that they keep their source.</source>
         <translation>Um Nachrichten dort zu parken, markieren Sie die Queue zuerst als DLQ, damit sie ihre Quelle behalten.</translation>
+    </message>
+</context>
+<context>
+    <name>RoundingCheck</name>
+    <message>
+        <source>A replay keeps the exact numbers.</source>
+        <translation>Ein Replay behält die exakten Zahlen.</translation>
     </message>
 </context>
 <context>
@@ -6926,10 +6803,6 @@
         <translation>Nicht gesendet: Der Broker meldet die Quell-Queue nicht.</translation>
     </message>
     <message>
-        <source>If you want a duplicate, confirm that it should be sent again.</source>
-        <translation>Wenn Sie ein Duplikat möchten, bestätigen Sie das erneute Senden.</translation>
-    </message>
-    <message>
         <source>Nothing was sent: an action on this message is already in progress.</source>
         <translation>Nicht gesendet: Für diese Nachricht läuft bereits eine Aktion.</translation>
     </message>
@@ -7704,10 +7577,6 @@
     <message>
         <source>This plan was created for a different broker. Its messages are not in this broker&apos;s DLQs and can only be published here as new messages.</source>
         <translation>Dieser Plan wurde für einen anderen Broker erstellt. Seine Nachrichten liegen nicht in den DLQs dieses Brokers und können hier nur als neue Nachrichten veröffentlicht werden.</translation>
-    </message>
-    <message>
-        <source>This plan also sends messages that may have been sent before, which may create duplicates.</source>
-        <translation>Dieser Plan sendet auch Nachrichten, die möglicherweise schon gesendet wurden. Dabei können Duplikate entstehen.</translation>
     </message>
     <message>
         <source>Payloads are read from the file during the run. Do not change the file until the run ends. A dry run shows which messages the patch applies to.</source>
@@ -9784,10 +9653,6 @@
         <translation>Der Wert für %1 hat nicht den erwarteten Typ oder das erwartete Format, oder das Feld ist ein Objekt oder Array.</translation>
     </message>
     <message>
-        <source>Messages are still failing (last seen: %1). Unless the cause is fixed, they will fail again.</source>
-        <translation>Nachrichten schlagen weiterhin fehl (zuletzt gesehen: %1). Ohne Behebung der Ursache schlagen sie erneut fehl.</translation>
-    </message>
-    <message>
         <source>Redrive ID: %1.</source>
         <translation>Redrive-ID: %1.</translation>
     </message>
@@ -10689,10 +10554,6 @@
         <source>Queues cannot be listed on %1, so only the DLQs that you have entered were searched.</source>
         <translation>Auf %1 lassen sich Queues nicht auflisten. Daher wurden nur die von Ihnen eingetragenen DLQs durchsucht.</translation>
     </message>
-    <message>
-        <source>The history does not list the messages of purges and server-side redrives.</source>
-        <translation>Der Verlauf enthält nicht die Nachrichten aus geleerten Queues und serverseitigen Redrives.</translation>
-    </message>
     <message numerus="yes">
         <source>The history has no readable payload for %Ln message(s).</source>
         <translation>
@@ -11500,6 +11361,37 @@
     <message>
         <source>These are the last recorded counts. You can resume or abandon the run.</source>
         <translation>Dies sind die zuletzt erfassten Zahlen. Sie können den Lauf fortsetzen oder verwerfen.</translation>
+    </message>
+    <message>
+        <source>Messages that left through a server-side redrive or the broker&apos;s own purge are not in the history, and were not searched.</source>
+        <translation>Nachrichten, die ein serverseitiger Redrive oder das Leeren durch den Broker entfernt hat, stehen nicht im Verlauf und wurden nicht durchsucht.</translation>
+    </message>
+    <message>
+        <source>A server-side redrive of this DLQ is running. Wait for it to end.</source>
+        <translation>Ein serverseitiger Redrive dieser DLQ läuft. Warten Sie, bis er beendet ist.</translation>
+    </message>
+    <message>
+        <source>The plan was created for a different account or cluster.</source>
+        <translation>Der Plan wurde für ein anderes Konto oder einen anderen Cluster erstellt.</translation>
+    </message>
+    <message>
+        <source>Could not check the effects of this action. %1</source>
+        <translation>Die Auswirkungen dieser Aktion konnten nicht geprüft werden. %1</translation>
+    </message>
+    <message>
+        <source>The broker may have rounded long numbers, and their exact values could not be read.</source>
+        <translation>Der Broker hat möglicherweise lange Zahlen gerundet, und die exakten Werte konnten nicht gelesen werden.</translation>
+    </message>
+    <message>
+        <source>If you want a duplicate, redrive it again and select “Send anyway”.</source>
+        <translation>Wenn Sie ein Duplikat wollen, führen Sie sie erneut zurück, und wählen Sie „Trotzdem senden“.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 of %Ln message(s)</source>
+        <translation>
+            <numerusform>%1 von %Ln Nachricht</numerusform>
+            <numerusform>%1 von %Ln Nachrichten</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -12705,6 +12597,21 @@ Copyright: die Autoren von Dead Letter Office. Freie Software unter der GNU Gene
     </message>
 </context>
 <context>
+    <name>dlo::AnswersSection</name>
+    <message>
+        <source>Answers</source>
+        <translation>Antworten</translation>
+    </message>
+    <message>
+        <source>Reviews and commands rely on these answers. Clear one to be asked again.</source>
+        <translation>Prüfungen und Befehle stützen sich auf diese Antworten. Wählen Sie eine ab, um erneut gefragt zu werden.</translation>
+    </message>
+    <message>
+        <source>Saved answers</source>
+        <translation>Gespeicherte Antworten</translation>
+    </message>
+</context>
+<context>
     <name>dlo::Application</name>
     <message>
         <source>Practice</source>
@@ -13612,10 +13519,6 @@ Nicht verfügbar: %2</translation>
         <translation>Nicht ausgewählt.</translation>
     </message>
     <message>
-        <source>Show warnings</source>
-        <translation>Warnungen anzeigen</translation>
-    </message>
-    <message>
         <source>Checking…</source>
         <translation>Wird geprüft…</translation>
     </message>
@@ -13656,10 +13559,6 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>%1 being checked</source>
         <translation>%1 in Prüfung</translation>
-    </message>
-    <message>
-        <source>Read the warnings for %1 first.</source>
-        <translation>Lesen Sie erst die Warnungen zu %1.</translation>
     </message>
     <message>
         <source>Unlock %1…</source>
@@ -14500,6 +14399,14 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>The action was not started.</source>
         <translation>Die Aktion wurde nicht gestartet.</translation>
+    </message>
+    <message>
+        <source>Not all dead letters of %1 could be loaded. The others stay in the DLQ.</source>
+        <translation>Nicht alle Dead Letters von %1 konnten geladen werden. Die übrigen bleiben in der DLQ.</translation>
+    </message>
+    <message>
+        <source>Purge again, or have the broker delete them without a copy.</source>
+        <translation>Leeren Sie erneut, oder lassen Sie sie vom Broker ohne Kopie löschen.</translation>
     </message>
 </context>
 <context>
@@ -15835,6 +15742,14 @@ Nicht verfügbar: %2</translation>
             <numerusform>%Ln ähnliche Nachrichten ausgelassen: Die Korrektur passt nicht oder reicht nicht aus.</numerusform>
         </translation>
     </message>
+    <message>
+        <source>%1 left out</source>
+        <translation>%1 ausgelassen</translation>
+    </message>
+    <message>
+        <source>Dry run: searching for newer events, %1 read…</source>
+        <translation>Probelauf: Suche nach neueren Ereignissen, %1 gelesen…</translation>
+    </message>
 </context>
 <context>
     <name>dlo::DurationField</name>
@@ -16041,13 +15956,6 @@ Nicht verfügbar: %2</translation>
         <translation>Keine Nebeneffekte.</translation>
     </message>
     <message numerus="yes">
-        <source>Leave out %Ln message(s)</source>
-        <translation>
-            <numerusform>%Ln Nachricht auslassen</numerusform>
-            <numerusform>%Ln Nachrichten auslassen</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>%Ln note(s)</source>
         <translation>
             <numerusform>%Ln Hinweis</numerusform>
@@ -16061,6 +15969,13 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Send everything</source>
         <translation>Alles senden</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln check(s) were not possible</source>
+        <translation>
+            <numerusform>%Ln Prüfung war nicht möglich</numerusform>
+            <numerusform>%Ln Prüfungen waren nicht möglich</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -17706,6 +17621,59 @@ queue:  group:  partition:  error:  header:  payload:  id:  trace:  size:&gt;1MB
     <message>
         <source>Failure cause</source>
         <translation>Fehlerursache</translation>
+    </message>
+</context>
+<context>
+    <name>dlo::HarmCard</name>
+    <message>
+        <source>They tolerate repeats; do not ask again</source>
+        <translation>Sie vertragen Wiederholungen; nicht mehr fragen</translation>
+    </message>
+    <message>
+        <source>The events are independent; do not ask again</source>
+        <translation>Die Ereignisse sind unabhängig; nicht mehr fragen</translation>
+    </message>
+    <message>
+        <source>Consumers ignore the routing key; do not ask again</source>
+        <translation>Consumer ignorieren den Routing-Key; nicht mehr fragen</translation>
+    </message>
+    <message>
+        <source>It may store plain text; do not ask again</source>
+        <translation>Sie darf Klartext speichern; nicht mehr fragen</translation>
+    </message>
+    <message>
+        <source>Affected messages</source>
+        <translation>Betroffene Nachrichten</translation>
+    </message>
+    <message>
+        <source>Delete anyway</source>
+        <translation>Trotzdem löschen</translation>
+    </message>
+    <message>
+        <source>Send anyway</source>
+        <translation>Trotzdem senden</translation>
+    </message>
+    <message>
+        <source>Show</source>
+        <translation>Anzeigen</translation>
+    </message>
+    <message>
+        <source>No message is left out</source>
+        <translation>Keine Nachricht wird ausgelassen</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln message(s) are left out</source>
+        <translation>
+            <numerusform>%Ln Nachricht wird ausgelassen</numerusform>
+            <numerusform>%Ln Nachrichten werden ausgelassen</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln message(s) are left out, and stay in the DLQ</source>
+        <translation>
+            <numerusform>%Ln Nachricht wird ausgelassen und bleibt in der DLQ</numerusform>
+            <numerusform>%Ln Nachrichten werden ausgelassen und bleiben in der DLQ</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -20444,6 +20412,10 @@ Nicht verfügbar: %2</translation>
         <source>Server-side redrive needs a source queue, and no redrive policy points to %1. Republish the messages instead.</source>
         <translation>Ein serverseitiger Redrive braucht eine Quell-Queue, und keine Redrive-Richtlinie verweist auf %1. Veröffentlichen Sie die Nachrichten stattdessen neu.</translation>
     </message>
+    <message>
+        <source>&amp;Send anyway</source>
+        <translation>Trotzdem &amp;senden</translation>
+    </message>
 </context>
 <context>
     <name>dlo::MovePane</name>
@@ -21301,10 +21273,6 @@ Nicht verfügbar: %2</translation>
         <translation>Keine der Nachrichten kann verarbeitet werden.</translation>
     </message>
     <message>
-        <source>Someone else has redriven this message. To send it again, select the checkbox above.</source>
-        <translation>Jemand anderes hat diese Nachricht erneut zugestellt. Um sie nochmals zu senden, aktivieren Sie das Kontrollkästchen oben.</translation>
-    </message>
-    <message>
         <source>Checking what the decision would cover…</source>
         <translation>Umfang der Entscheidung wird geprüft…</translation>
     </message>
@@ -21486,24 +21454,8 @@ Nicht verfügbar: %2</translation>
 <context>
     <name>dlo::PreflightPanel</name>
     <message>
-        <source>Delete payloads that cannot be restored</source>
-        <translation>Nicht wiederherstellbare Payloads löschen</translation>
-    </message>
-    <message>
         <source>Checking the effects of this action…</source>
         <translation>Auswirkungen dieser Aktion werden geprüft…</translation>
-    </message>
-    <message>
-        <source>Export the payloads first, or confirm that they cannot be restored.</source>
-        <translation>Exportieren Sie die Payloads zuerst oder bestätigen Sie, dass sie nicht wiederherstellbar sind.</translation>
-    </message>
-    <message>
-        <source>S&amp;kip messages with side effects</source>
-        <translation>Nachrichten mit Nebeneffe&amp;kten überspringen</translation>
-    </message>
-    <message>
-        <source>Force: also delete messages with the same transaction ID</source>
-        <translation>Erzwingen: auch Nachrichten mit derselben Transaktions-ID löschen</translation>
     </message>
     <message>
         <source>E&amp;xport first…</source>
@@ -21522,51 +21474,24 @@ Nicht verfügbar: %2</translation>
         <translation>DLQ erneut lesen</translation>
     </message>
     <message>
-        <source>Could not check the effects of this action. %1</source>
-        <translation>Die Auswirkungen dieser Aktion konnten nicht geprüft werden. %1</translation>
-    </message>
-    <message>
         <source>No message can be processed.</source>
         <translation>Keine Nachricht kann verarbeitet werden.</translation>
-    </message>
-    <message>
-        <source>Correct the queue name, or confirm that you want to create the queue.</source>
-        <translation>Korrigieren Sie den Queue-Namen oder bestätigen Sie das Erstellen der Queue.</translation>
-    </message>
-    <message numerus="yes">
-        <source>Create the new queue(s) “%1”</source>
-        <translation>
-            <numerusform>Neue Queue „%1“ anlegen</numerusform>
-            <numerusform>Neue Queues „%1“ anlegen</numerusform>
-        </translation>
     </message>
     <message>
         <source>Masked text cannot be sent.</source>
         <translation>Maskierter Text kann nicht gesendet werden.</translation>
     </message>
     <message>
-        <source>Redrive again anyway</source>
-        <translation>Trotzdem erneut senden</translation>
-    </message>
-    <message>
-        <source>Fix the cause first, or confirm that you want to redrive again.</source>
-        <translation>Beheben Sie zuerst die Ursache, oder bestätigen Sie das erneute Senden.</translation>
-    </message>
-    <message>
         <source>Reset the retry count in the payload</source>
         <translation>Wiederholungszähler in der Payload zurücksetzen</translation>
-    </message>
-    <message>
-        <source>A server-side redrive of this DLQ is running. Wait for it to end.</source>
-        <translation>Ein serverseitiger Redrive dieser DLQ läuft. Warten Sie, bis er beendet ist.</translation>
     </message>
     <message>
         <source>Send as plain text instead of encrypted</source>
         <translation>Im Klartext statt verschlüsselt senden</translation>
     </message>
     <message>
-        <source>The plan was created for a different account or cluster.</source>
-        <translation>Der Plan wurde für ein anderes Konto oder einen anderen Cluster erstellt.</translation>
+        <source>Every message is left out, for the reasons above.</source>
+        <translation>Alle Nachrichten werden aus den oben genannten Gründen ausgelassen.</translation>
     </message>
 </context>
 <context>
@@ -21745,10 +21670,6 @@ Nicht verfügbar: %2</translation>
         </translation>
     </message>
     <message>
-        <source>Nothing is kept in the trash, and the journal records only the purge. To keep copies, export the messages first or delete them from the list instead.</source>
-        <translation>Nichts kommt in den Papierkorb, und das Journal erfasst nur das Leeren. Um Kopien zu behalten, exportieren Sie die Nachrichten zuerst oder löschen Sie sie stattdessen in der Liste.</translation>
-    </message>
-    <message>
         <source>Consumer &amp;group:</source>
         <translation>Consumer-&amp;Gruppe:</translation>
     </message>
@@ -21838,6 +21759,22 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Messages that a consumer holds unacknowledged stay in the queue.</source>
         <translation>Nachrichten, die ein Consumer unbestätigt hält, bleiben in der Queue.</translation>
+    </message>
+    <message>
+        <source>Have the &amp;broker delete them, without a copy</source>
+        <translation>Vom &amp;Broker löschen lassen, ohne Kopie</translation>
+    </message>
+    <message>
+        <source>Nothing is kept in the trash, and the journal records only the purge.</source>
+        <translation>Nichts kommt in den Papierkorb, und das Journal erfasst nur das Leeren.</translation>
+    </message>
+    <message>
+        <source>All dead letters of %1 are loaded for a review, and then moved to the trash.</source>
+        <translation>Alle Dead Letters von %1 werden zur Prüfung geladen und dann in den Papierkorb verschoben.</translation>
+    </message>
+    <message>
+        <source>&amp;Review…</source>
+        <translation>P&amp;rüfen…</translation>
     </message>
 </context>
 <context>
@@ -22238,22 +22175,6 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Set outcome manually</source>
         <translation>Ergebnis manuell festlegen</translation>
-    </message>
-    <message>
-        <source>Send again?</source>
-        <translation>Erneut senden?</translation>
-    </message>
-    <message>
-        <source>This message, or one with the same origin, was already sent.</source>
-        <translation>Diese Nachricht oder eine mit demselben Ursprung wurde bereits gesendet.</translation>
-    </message>
-    <message>
-        <source>Sending it again delivers a duplicate, unless the broker still recognises its ID.</source>
-        <translation>Erneutes Senden stellt ein Duplikat zu, sofern der Broker die ID nicht mehr kennt.</translation>
-    </message>
-    <message>
-        <source>&amp;Send again</source>
-        <translation>Erneut &amp;senden</translation>
     </message>
 </context>
 <context>
@@ -22905,10 +22826,6 @@ Nicht verfügbar: %2</translation>
         <source>Pause</source>
         <translation>Pausieren</translation>
     </message>
-    <message>
-        <source>To avoid this, stop the run and review the rest.</source>
-        <translation>Um das zu vermeiden, stoppen Sie den Lauf und prüfen Sie den Rest.</translation>
-    </message>
     <message numerus="yes">
         <source>Try for %Ln hour(s)</source>
         <translation>
@@ -22931,6 +22848,17 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Send the rest without pacing</source>
         <translation>Rest undosiert senden</translation>
+    </message>
+    <message>
+        <source>The run tries again in a minute.</source>
+        <translation>Der Lauf versucht es in einer Minute erneut.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln message(s) were left out.</source>
+        <translation>
+            <numerusform>%Ln Nachricht wurde ausgelassen.</numerusform>
+            <numerusform>%Ln Nachrichten wurden ausgelassen.</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -23367,24 +23295,6 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Redriven from here %1 and failed again.</source>
         <translation>Von hier %1 per Redrive gesendet und erneut fehlgeschlagen.</translation>
-    </message>
-</context>
-<context>
-    <name>dlo::SentBeforeForm</name>
-    <message>
-        <source>Send even if sent &amp;before (creates duplicates)</source>
-        <translation>Trotzdem senden (erzeugt Dup&amp;likate)</translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln message(s) were or may have been sent before.</source>
-        <translation>
-            <numerusform>%Ln Nachricht wurde bereits oder möglicherweise bereits gesendet.</numerusform>
-            <numerusform>%Ln Nachrichten wurden bereits oder möglicherweise bereits gesendet.</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>A message is skipped if sending it again would create a duplicate.</source>
-        <translation>Eine Nachricht wird übersprungen, wenn erneutes Senden ein Duplikat erzeugen würde.</translation>
     </message>
 </context>
 <context>
@@ -24018,17 +23928,6 @@ Nicht verfügbar: %2</translation>
     </message>
 </context>
 <context>
-    <name>dlo::TrashOffer</name>
-    <message>
-        <source>Keep this connection&apos;s decrypted payloads in the trash, encrypted</source>
-        <translation>Entschlüsselte Payloads dieser Verbindung verschlüsselt im Papierkorb aufbewahren</translation>
-    </message>
-    <message>
-        <source>They can then be searched and redriven. The key is stored in the system keychain. Errors and headers are not encrypted. You can change this in the connection&apos;s settings.</source>
-        <translation>Sie lassen sich dann durchsuchen und erneut senden. Der Schlüssel liegt im Schlüsselbund des Systems. Fehler und Header werden nicht verschlüsselt. Sie können dies in den Einstellungen der Verbindung ändern.</translation>
-    </message>
-</context>
-<context>
     <name>dlo::TrayIcon</name>
     <message>
         <source>&amp;Pause</source>
@@ -24285,10 +24184,6 @@ Nicht verfügbar: %2</translation>
 <context>
     <name>dlo::VerdictController</name>
     <message>
-        <source>&amp;Send again…</source>
-        <translation>Erne&amp;ut senden…</translation>
-    </message>
-    <message>
         <source>Sho&amp;w message</source>
         <translation>Nachricht an&amp;zeigen</translation>
     </message>
@@ -24528,10 +24423,6 @@ Nicht verfügbar: %2</translation>
         <translation>DL&amp;Q leeren…</translation>
     </message>
     <message>
-        <source>Delete all dead letters of a queue or consumer group on the broker</source>
-        <translation>Alle Dead Letters einer Queue oder Consumer-Gruppe auf dem Broker löschen</translation>
-    </message>
-    <message>
         <source>Start ser&amp;ver-side redrive…</source>
         <translation>Serverseiti&amp;gen Redrive starten…</translation>
     </message>
@@ -24748,6 +24639,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Set the queue&apos;s DLQ mark, retry time, redrive policy, decoders and schema</source>
         <translation>DLQ-Markierung, Wiederholungszeit, Redrive-Richtlinie, Decoder und Schema der Queue festlegen</translation>
+    </message>
+    <message>
+        <source>Move all dead letters of a queue or consumer group to the trash</source>
+        <translation>Alle Dead Letters einer Queue oder Consumer-Gruppe in den Papierkorb verschieben</translation>
     </message>
 </context>
 <context>
@@ -25017,14 +24912,6 @@ Nicht verfügbar: %2</translation>
         <translation>Eine Redrive-ID wird in einem Header gesendet, um die Nachricht bei erneutem Fehlschlag wiederzuerkennen.</translation>
     </message>
     <message>
-        <source>Redrive headers are added. The effects list any that are moved or removed.</source>
-        <translation>Redrive-Header werden hinzugefügt. Verschobene oder entfernte Header stehen bei den Auswirkungen.</translation>
-    </message>
-    <message>
-        <source>This broker reprints JSON instead of returning the stored bytes. Long numbers may be rounded, only the last of duplicate keys is kept, and key order and whitespace change.</source>
-        <translation>Dieser Broker schreibt JSON neu, statt die gespeicherten Bytes zu liefern. Lange Zahlen können gerundet werden, von doppelten Schlüsseln bleibt nur der letzte, und Schlüsselreihenfolge und Leerraum ändern sich.</translation>
-    </message>
-    <message>
         <source>Numbers keep their exact values. Key order and whitespace may change, and only the last of duplicate keys is kept.</source>
         <translation>Zahlen behalten ihre exakten Werte. Schlüsselreihenfolge und Leerraum können sich ändern, und von doppelten Schlüsseln bleibt nur der letzte.</translation>
     </message>
@@ -25079,6 +24966,14 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Set when the broker receives the message. Any delay or retention period restarts.</source>
         <translation>Wird beim Eingang im Broker gesetzt. Eine Verzögerung oder Aufbewahrungsfrist beginnt neu.</translation>
+    </message>
+    <message>
+        <source>This broker lists a reprint of the JSON. A payload with decimals is sent as it was stored, if that can be read. In others, key order and whitespace may change.</source>
+        <translation>Dieser Broker listet das JSON neu geschrieben auf. Eine Payload mit Dezimalzahlen wird wie gespeichert gesendet, sofern sich das lesen lässt. In anderen können sich Schlüsselreihenfolge und Leerraum ändern.</translation>
+    </message>
+    <message>
+        <source>Redrive headers are added, and those that describe the failure are removed. Any that would route the copy to other queues are renamed.</source>
+        <translation>Redrive-Header werden hinzugefügt, und Header, die den Fehler beschreiben, werden entfernt. Solche, die die Kopie in andere Queues leiten würden, werden umbenannt.</translation>
     </message>
 </context>
 <context>

@@ -12,6 +12,23 @@
     </message>
 </context>
 <context>
+    <name>EditCheck</name>
+    <message numerus="yes">
+        <source>and %Ln more</source>
+        <translation>
+            <numerusform>and %Ln more</numerusform>
+            <numerusform>and %Ln more</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln payload(s) are empty, incomplete, encoded twice or of another type.</source>
+        <translation>
+            <numerusform>%Ln payload is empty, incomplete, encoded twice or of another type.</numerusform>
+            <numerusform>%Ln payloads are empty, incomplete, encoded twice or of another type.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>EventCheck</name>
     <message numerus="yes">
         <source>For example, the same event for %1 is selected %Ln time(s).</source>
@@ -23,20 +40,6 @@
 </context>
 <context>
     <name>Finding</name>
-    <message numerus="yes">
-        <source>This includes %Ln different message(s) that only share the transaction ID and will not be sent.</source>
-        <translation>
-            <numerusform>This includes %Ln different message that only shares the transaction ID and will not be sent.</numerusform>
-            <numerusform>This includes %Ln different messages that only share the transaction ID and will not be sent.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Out of order: %Ln message(s) overtake an older one that stays in the DLQ.</source>
-        <translation>
-            <numerusform>Out of order: %Ln message overtakes an older one that stays in the DLQ.</numerusform>
-            <numerusform>Out of order: %Ln messages overtake an older one that stays in the DLQ.</numerusform>
-        </translation>
-    </message>
     <message numerus="yes">
         <source>The original order of %Ln message(s) is unknown: messages that failed again after a redrive have lost their place in the DLQ.</source>
         <translation>
@@ -66,38 +69,10 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>The broker may have rounded long numbers in %Ln message(s).</source>
-        <translation>
-            <numerusform>The broker may have rounded long numbers in %Ln message.</numerusform>
-            <numerusform>The broker may have rounded long numbers in %Ln messages.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>Unwraps %Ln failure record(s): only the original message is sent.</source>
         <translation>
             <numerusform>Unwraps %Ln failure record: only the original message is sent.</numerusform>
             <numerusform>Unwraps %Ln failure records: only the original messages are sent.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>The payloads of %Ln message(s) were encrypted at rest and are sent as plaintext.</source>
-        <translation>
-            <numerusform>The payload of %Ln message was encrypted at rest and is sent as plaintext.</numerusform>
-            <numerusform>The payloads of %Ln messages were encrypted at rest and are sent as plaintext.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Consumer groups of the DLQ have read %Ln of these record(s): %1. They may only have logged them, or may have processed them.</source>
-        <translation>
-            <numerusform>Consumer groups of the DLQ have read %Ln of these records: %1. They may only have logged it, or may have processed it.</numerusform>
-            <numerusform>Consumer groups of the DLQ have read %Ln of these records: %1. They may only have logged them, or may have processed them.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Cause still occurring: %Ln unchanged message(s) may fail again.</source>
-        <translation>
-            <numerusform>Cause still occurring: %Ln unchanged message may fail again.</numerusform>
-            <numerusform>Cause still occurring: %Ln unchanged messages may fail again.</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -143,31 +118,10 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>%Ln record(s) with a null value will delete the key from “%1”.</source>
-        <translation>
-            <numerusform>%Ln record with a null value will delete the key from “%1”.</numerusform>
-            <numerusform>%Ln records with a null value will delete the key from “%1”.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Partitions %Ln record(s) in “%1” by key, with %2.</source>
-        <translation>
-            <numerusform>Partitions %Ln record in “%1” by key, with %2.</numerusform>
-            <numerusform>Partitions %Ln records in “%1” by key, with %2.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>Sends %Ln record(s) without a key to any partition of “%1”.</source>
         <translation>
             <numerusform>Sends %Ln record without a key to any partition of “%1”.</numerusform>
             <numerusform>Sends %Ln records without a key to any partition of “%1”.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Adds %Ln new open record(s) to the dead-letter topic “%1”.</source>
-        <translation>
-            <numerusform>Adds %Ln new open record to the dead-letter topic “%1”.</numerusform>
-            <numerusform>Adds %Ln new open records to the dead-letter topic “%1”.</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -178,24 +132,10 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>The kept timestamp of %Ln record(s) is older than the retention of “%1”. The broker may delete the copy before it is consumed.</source>
-        <translation>
-            <numerusform>The kept timestamp of %Ln record is older than the retention of “%1”. The broker may delete the copy before it is consumed.</numerusform>
-            <numerusform>The kept timestamp of %Ln records is older than the retention of “%1”. The broker may delete the copy before it is consumed.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>Compresses %Ln record(s) to fit the size limit of “%1”.</source>
         <translation>
             <numerusform>Compresses %Ln record to fit the size limit of “%1”.</numerusform>
             <numerusform>Compresses %Ln records to fit the size limit of “%1”.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>The shared ledger shows an earlier redrive of %Ln message(s) from another dead letter. Consumers get a duplicate.</source>
-        <translation>
-            <numerusform>The shared ledger shows an earlier redrive of %Ln message from another dead letter. Consumers get a duplicate.</numerusform>
-            <numerusform>The shared ledger shows an earlier redrive of %Ln messages from another dead letter. Consumers get a duplicate.</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -213,45 +153,10 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>Replaces the routing key “%1” with “%2” in %Ln message(s).</source>
-        <translation>
-            <numerusform>Replaces the routing key “%1” with “%2” in %Ln message.</numerusform>
-            <numerusform>Replaces the routing key “%1” with “%2” in %Ln messages.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Publishes %Ln message(s) through “%1” with routing keys such as “%2”.</source>
-        <translation>
-            <numerusform>Publishes %Ln message through “%1” with the routing key “%2”.</numerusform>
-            <numerusform>Publishes %Ln messages through “%1” with routing keys such as “%2”.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln message(s) will be lost if they fail again in “%1”.</source>
-        <translation>
-            <numerusform>%Ln message will be lost if it fails again in “%1”.</numerusform>
-            <numerusform>%Ln messages will be lost if they fail again in “%1”.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>If they fail again in “%1”, %Ln message(s) take another path than the first time.</source>
-        <translation>
-            <numerusform>If it fails again in “%1”, %Ln message takes another path than the first time.</numerusform>
-            <numerusform>If they fail again in “%1”, %Ln messages take another path than the first time.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>“%1” has room for %2 of %Ln message(s). Publishing stops when it is full.</source>
         <translation>
             <numerusform>“%1” has room for %2 of %Ln message. Publishing stops when it is full.</numerusform>
             <numerusform>“%1” has room for %2 of %Ln messages. Publishing stops when it is full.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Not checked: whether the server accepts %Ln message(s) over its default limit of 16 MiB.</source>
-        <translation>
-            <numerusform>Not checked: whether the server accepts %Ln message over its default limit of 16 MiB.</numerusform>
-            <numerusform>Not checked: whether the server accepts %Ln messages over its default limit of 16 MiB.</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -262,45 +167,10 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>%Ln message(s) will expire if not consumed in time: the expiration property is set.</source>
-        <translation>
-            <numerusform>%Ln message will expire if not consumed in time: the expiration property is set.</numerusform>
-            <numerusform>%Ln messages will expire if not consumed in time: the expiration property is set.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Workers will discard %Ln task(s): the expires header or max_age option has run out.</source>
-        <translation>
-            <numerusform>Workers will discard %Ln task: the expires header or max_age option has run out.</numerusform>
-            <numerusform>Workers will discard %Ln tasks: the expires header or max_age option has run out.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Renames CC or BCC in %Ln message(s) to x-dlo-cc or x-dlo-bcc, so that no other queue gets a copy.</source>
-        <translation>
-            <numerusform>Renames CC or BCC in %Ln message to x-dlo-cc or x-dlo-bcc, so that no other queue gets a copy.</numerusform>
-            <numerusform>Renames CC or BCC in %Ln messages to x-dlo-cc or x-dlo-bcc, so that no other queue gets a copy.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Does not restore the original expiration of %Ln message(s).</source>
-        <translation>
-            <numerusform>Does not restore the original expiration of %Ln message.</numerusform>
-            <numerusform>Does not restore the original expiration of %Ln messages.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>The rate limit or canary makes this about %Ln pass(es) over “%1”. Each pause adds one.</source>
         <translation>
             <numerusform>The rate limit or canary makes this about %Ln pass over “%1”. Each pause adds one.</numerusform>
             <numerusform>The rate limit or canary makes this about %Ln passes over “%1”. Each pause adds one.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>A crash or a lost connection can leave the outcome of up to %Ln message(s) unknown. A lower concurrency leaves fewer.</source>
-        <translation>
-            <numerusform>A crash or a lost connection can leave the outcome of up to %Ln message unknown. A lower concurrency leaves fewer.</numerusform>
-            <numerusform>A crash or a lost connection can leave the outcome of up to %Ln messages unknown. A lower concurrency leaves fewer.</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -408,6 +278,156 @@
             <numerusform>%Ln messages have no room for a header that keeps their source queue or error.</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>%Ln message(s) were or may have been sent before.</source>
+        <translation>
+            <numerusform>%Ln message was or may have been sent before.</numerusform>
+            <numerusform>%Ln messages were or may have been sent before.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Deleting %Ln message(s) also deletes different messages that only share the transaction ID.</source>
+        <translation>
+            <numerusform>Deleting %Ln message also deletes different messages that only share the transaction ID.</numerusform>
+            <numerusform>Deleting %Ln messages also deletes different messages that only share the transaction ID.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Out of order: %Ln message(s) would overtake an older one that stays in the DLQ.</source>
+        <translation>
+            <numerusform>Out of order: %Ln message would overtake an older one that stays in the DLQ.</numerusform>
+            <numerusform>Out of order: %Ln messages would overtake an older one that stays in the DLQ.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>The broker may have rounded long numbers in %Ln message(s), and their exact values cannot be read.</source>
+        <translation>
+            <numerusform>The broker may have rounded long numbers in %Ln message, and their exact values cannot be read.</numerusform>
+            <numerusform>The broker may have rounded long numbers in %Ln messages, and their exact values cannot be read.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>The payloads of %Ln message(s) were encrypted at rest and would be sent as plaintext.</source>
+        <translation>
+            <numerusform>The payload of %Ln message was encrypted at rest and would be sent as plaintext.</numerusform>
+            <numerusform>The payloads of %Ln messages were encrypted at rest and would be sent as plaintext.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>The DLQ&apos;s consumer group %1 has read %Ln of these record(s). It may only have logged them, or may have processed them.</source>
+        <translation>
+            <numerusform>The DLQ&apos;s consumer group %1 has read %Ln of these records. It may only have logged it, or may have processed it.</numerusform>
+            <numerusform>The DLQ&apos;s consumer group %1 has read %Ln of these records. It may only have logged them, or may have processed them.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln edited payload(s) seem to have been damaged by a script or an editor.</source>
+        <translation>
+            <numerusform>%Ln edited payload seems to have been damaged by a script or an editor.</numerusform>
+            <numerusform>%Ln edited payloads seem to have been damaged by a script or an editor.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>The partition of %Ln record(s) in “%1” is chosen by key, with %2.</source>
+        <translation>
+            <numerusform>The partition of %Ln record in “%1” is chosen by key, with %2.</numerusform>
+            <numerusform>The partition of %Ln records in “%1” is chosen by key, with %2.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>The headers of %Ln record(s) name “%1” as the source, but they may have failed in “%2”.</source>
+        <translation>
+            <numerusform>The headers of %Ln record name “%1” as the source, but it may have failed in “%2”.</numerusform>
+            <numerusform>The headers of %Ln records name “%1” as the source, but they may have failed in “%2”.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Sends %Ln record(s) with the current time. Their original timestamp is older than the retention of “%1”, so the broker could delete the copies unread.</source>
+        <translation>
+            <numerusform>Sends %Ln record with the current time. Its original timestamp is older than the retention of “%1”, so the broker could delete the copy unread.</numerusform>
+            <numerusform>Sends %Ln records with the current time. Their original timestamp is older than the retention of “%1”, so the broker could delete the copies unread.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>The shared ledger shows an earlier redrive of %Ln message(s) from another dead letter. Consumers would get a duplicate.</source>
+        <translation>
+            <numerusform>The shared ledger shows an earlier redrive of %Ln message from another dead letter. Consumers would get a duplicate.</numerusform>
+            <numerusform>The shared ledger shows an earlier redrive of %Ln messages from another dead letter. Consumers would get a duplicate.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>The copies of %Ln message(s) have another routing key, such as “%2” in place of “%1”.</source>
+        <translation>
+            <numerusform>The copy of %Ln message has another routing key, such as “%2” in place of “%1”.</numerusform>
+            <numerusform>The copies of %Ln messages have another routing key, such as “%2” in place of “%1”.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>The original routing key of %Ln message(s) is uncertain: a retry or delay queue may have replaced it.</source>
+        <translation>
+            <numerusform>The original routing key of %Ln message is uncertain: a retry or delay queue may have replaced it.</numerusform>
+            <numerusform>The original routing key of %Ln messages is uncertain: a retry or delay queue may have replaced it.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>This user may not write to “%1” with the routing key of %Ln message(s). They would get another key, or be refused.</source>
+        <translation>
+            <numerusform>This user may not write to “%1” with the routing key of %Ln message. It would get another key, or be refused.</numerusform>
+            <numerusform>This user may not write to “%1” with the routing key of %Ln messages. They would get another key, or be refused.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln message(s) would be lost if they failed again in “%1”.</source>
+        <translation>
+            <numerusform>%Ln message would be lost if it failed again in “%1”.</numerusform>
+            <numerusform>%Ln messages would be lost if they failed again in “%1”.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>If they failed again in “%1”, %Ln message(s) would take another path than the first time.</source>
+        <translation>
+            <numerusform>If it failed again in “%1”, %Ln message would take another path than the first time.</numerusform>
+            <numerusform>If they failed again in “%1”, %Ln messages would take another path than the first time.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>The copies of %Ln message(s) expire unless they are consumed in time: the expiration property is set.</source>
+        <translation>
+            <numerusform>The copy of %Ln message expires unless it is consumed in time: the expiration property is set.</numerusform>
+            <numerusform>The copies of %Ln messages expire unless they are consumed in time: the expiration property is set.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Workers would discard %Ln task(s): the expires header or max_age option has run out.</source>
+        <translation>
+            <numerusform>Workers would discard %Ln task: the expires header or max_age option has run out.</numerusform>
+            <numerusform>Workers would discard %Ln tasks: the expires header or max_age option has run out.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln message(s) may have been published with AMQP 1.0, which is in use here. Their copies would lose fields such as subject, to and group-sequence, and other fields would change their type.</source>
+        <translation>
+            <numerusform>%Ln message may have been published with AMQP 1.0, which is in use here. Its copy would lose fields such as subject, to and group-sequence, and other fields would change their type.</numerusform>
+            <numerusform>%Ln messages may have been published with AMQP 1.0, which is in use here. Their copies would lose fields such as subject, to and group-sequence, and other fields would change their type.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln message(s) in this DLQ would be sent a second time.</source>
+        <translation>
+            <numerusform>%Ln message in this DLQ would be sent a second time.</numerusform>
+            <numerusform>%Ln messages in this DLQ would be sent a second time.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>KafkaPreview</name>
+    <message numerus="yes">
+        <source>%Ln record(s) may be processed twice by %1.</source>
+        <translation>
+            <numerusform>%Ln record may be processed twice by %1.</numerusform>
+            <numerusform>%Ln records may be processed twice by %1.</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>MappingProposal</name>
@@ -480,16 +500,6 @@
         <translation>
             <numerusform>A renewal or restore moved %Ln message to the end of the DLQ.</numerusform>
             <numerusform>A renewal or restore moved %Ln messages to the end of the DLQ.</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
-    <name>RemovalCheck</name>
-    <message numerus="yes">
-        <source>The trash will not keep %Ln payload(s): encrypted, possibly encrypted, or not provided by the broker.</source>
-        <translation>
-            <numerusform>The trash will not keep %Ln payload: encrypted, possibly encrypted, or not provided by the broker.</numerusform>
-            <numerusform>The trash will not keep %Ln payloads: encrypted, possibly encrypted, or not provided by the broker.</numerusform>
         </translation>
     </message>
 </context>
@@ -1413,6 +1423,13 @@
             <numerusform>Resolve %Ln messages in “History”.</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>%1 of %Ln message(s)</source>
+        <translation>
+            <numerusform>%1 of %Ln message</numerusform>
+            <numerusform>%1 of %Ln messages</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>Verification</name>
@@ -1802,17 +1819,17 @@
 <context>
     <name>dlo::EffectsView</name>
     <message numerus="yes">
-        <source>Leave out %Ln message(s)</source>
-        <translation>
-            <numerusform>Leave out %Ln message</numerusform>
-            <numerusform>Leave out %Ln messages</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>%Ln note(s)</source>
         <translation>
             <numerusform>%Ln note</numerusform>
             <numerusform>%Ln notes</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln check(s) were not possible</source>
+        <translation>
+            <numerusform>%Ln check was not possible</numerusform>
+            <numerusform>%Ln checks were not possible</numerusform>
         </translation>
     </message>
 </context>
@@ -1973,6 +1990,23 @@
         <translation>
             <numerusform>%1 (top %2 shown; %Ln message in the rest)</numerusform>
             <numerusform>%1 (top %2 shown; %Ln messages in the rest)</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>dlo::HarmCard</name>
+    <message numerus="yes">
+        <source>%Ln message(s) are left out</source>
+        <translation>
+            <numerusform>%Ln message is left out</numerusform>
+            <numerusform>%Ln messages are left out</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln message(s) are left out, and stay in the DLQ</source>
+        <translation>
+            <numerusform>%Ln message is left out, and stays in the DLQ</numerusform>
+            <numerusform>%Ln messages are left out, and stay in the DLQ</numerusform>
         </translation>
     </message>
 </context>
@@ -2333,16 +2367,6 @@
     </message>
 </context>
 <context>
-    <name>dlo::PreflightPanel</name>
-    <message numerus="yes">
-        <source>Create the new queue(s) “%1”</source>
-        <translation>
-            <numerusform>Create the new queue “%1”</numerusform>
-            <numerusform>Create the new queues “%1”</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
     <name>dlo::PurgeDialog</name>
     <message numerus="yes">
         <source>The purge takes up to %Ln second(s). During that time, new arrivals may also be deleted and another purge is rejected.</source>
@@ -2522,6 +2546,13 @@
             <numerusform>Try for %Ln hours</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>%Ln message(s) were left out.</source>
+        <translation>
+            <numerusform>%Ln message was left out.</numerusform>
+            <numerusform>%Ln messages were left out.</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>dlo::RunsController</name>
@@ -2567,16 +2598,6 @@
         <translation>
             <numerusform>%Ln schema violation.</numerusform>
             <numerusform>%Ln schema violations.</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
-    <name>dlo::SentBeforeForm</name>
-    <message numerus="yes">
-        <source>%Ln message(s) were or may have been sent before.</source>
-        <translation>
-            <numerusform>%Ln message was or may have been sent before.</numerusform>
-            <numerusform>%Ln messages were or may have been sent before.</numerusform>
         </translation>
     </message>
 </context>
