@@ -86,11 +86,6 @@ QCoro::Task<Result<QStringList>> Journal::claimRefusals(std::vector<JournalEntry
     return callJournal(this, claimcheck::refusals, std::move(entries));
 }
 
-QCoro::Task<Result<qsizetype>> Journal::countSentBefore(QString broker, std::vector<DeadLetter> letters)
-{
-    return callJournal(this, claimcheck::countSentBefore, std::move(broker), std::move(letters));
-}
-
 QCoro::Task<Result<void>> Journal::prepareRemoval(qint64 id, std::vector<TakenAlong> takenAlong)
 {
     const QPointer self(this);

@@ -204,9 +204,6 @@ public:
     QCoro::Task<BatchResult> updateAll(std::vector<EntryUpdate> updates);
     //! A dry run of claimAll(). For each entry: empty (allowed), "claimed", "unresolved" or "sent-before".
     QCoro::Task<Result<QStringList>> claimRefusals(std::vector<JournalEntry> entries);
-    //! How many of \a letters were sent, or may have been, themselves or through another consumer group. Writes wait
-    //! meanwhile, so pass some hundreds at most.
-    QCoro::Task<Result<qsizetype>> countSentBefore(QString broker, std::vector<DeadLetter> letters);
     //! Call before a claimed entry's first request. Stores the dead letters that its removal also deletes. They enter
     //! the trash (wasTakenAlong()) in the transaction that closes the entry as removed.
     QCoro::Task<Result<void>> prepareRemoval(qint64 id, std::vector<TakenAlong> takenAlong);

@@ -277,19 +277,4 @@ Result<QStringList> refusals(JournalFile &file, const std::vector<JournalEntry> 
     return codes;
 }
 
-Result<qsizetype> countSentBefore(JournalFile &file, const QString &broker, const std::vector<DeadLetter> &letters)
-{
-    JournalEntry anyCopy{.broker = broker, .action = RedriveAction::Push};
-    qsizetype count = 0;
-    for (const DeadLetter &letter : letters) {
-        anyCopy.listedPayload = letter.payload;
-        anyCopy.listedProtection = letter.protection;
-        const auto found = check(file, anyCopy, letter.key().toString());
-        if (!found)
-            return fail(found.error());
-        count += found->wasSent ? 1 : 0;
-    }
-    return count;
-}
-
 } // namespace dlo::claimcheck

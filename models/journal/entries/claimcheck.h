@@ -31,7 +31,5 @@ struct Findings
 
 // See the functions of Journal.
 [[nodiscard]] Result<QStringList> refusals(JournalFile &file, const std::vector<JournalEntry> &entries);
-[[nodiscard]] Result<qsizetype> countSentBefore(JournalFile &file, const QString &broker,
-                                                const std::vector<DeadLetter> &letters);
 
 } // namespace dlo::claimcheck

@@ -80,7 +80,8 @@ private Q_SLOTS:
         const auto open = await(m_journal->unfinished());
         QCOMPARE(open->size(), 1U);
         QCOMPARE(codeName(rescueCodeOf(open->front())), code);
-        QCOMPARE(await(m_journal->countSentBefore(origin.broker, {letter})).value_or(-1), 0);
+        const JournalEntry copy{.broker = origin.broker, .action = RedriveAction::Push, .letter = letter.key()};
+        QVERIFY(!await(m_journal->claimRefusals({copy})).value().contains(u"sent-before"_s));
         QVERIFY(await(m_journal->followed(origin.broker, 0))->empty());
         const JournalEntry redrive = origin.stamp({.action = RedriveAction::Republish, .letter = letter.key()});
         QCOMPARE(await(m_journal->claimRefusals({redrive}))->front(), QString());

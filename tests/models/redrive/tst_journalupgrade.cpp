@@ -153,7 +153,6 @@ void JournalUpgradeTest::stillGuardsAgainstSendingTwice()
     sibling.rowId = u"another row"_s;
     sibling.address.group = u"another group"_s;
     QCOMPARE(await(test::claimEntry(&journal, entry(), sibling)).error().code, u"sent-before"_s);
-    QCOMPARE(await(journal.countSentBefore(entry().broker, {sampleLetter(1), sibling, sampleLetter(4)})), 2);
     QVERIFY(await(test::claimEntry(&journal, entry(), sampleLetter(4))));
 }
 

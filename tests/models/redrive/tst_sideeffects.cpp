@@ -161,7 +161,6 @@ private Q_SLOTS:
         QCOMPARE(who.run(repair(world, world.letters()), *world.client)->row(0).state, RowState::Done);
         world.bury(u"T"_s, numbered(2), {u"audit"_s});
         const RedrivePlan plan = repair(world, world.letters());
-        QCOMPARE(await(who.journal.countSentBefore(who.origin.broker, world.letters())).value(), 0);
         QCOMPARE(who.preflight(plan, *world.client)->row(0).state, RowState::Done);
         QCOMPARE(who.run(plan, *world.client)->row(0).state, RowState::Done);
         QCOMPARE(world.arrived(), (QByteArrayList{numbered(1, 3), numbered(2, 3)}));
