@@ -3,6 +3,7 @@
 
 #include "dlq/indexfile.h"
 
+#include <QFile>
 #include <QTemporaryDir>
 #include <QTest>
 
@@ -37,6 +38,23 @@ private Q_SLOTS:
         QCOMPARE(second.load().at(0).data, "later"_ba);
         second.save({.queue = u"orders"_s, .readAt = 30, .data = "latest"});
         QCOMPARE(first.load().at(0).data, "latest"_ba);
+    }
+
+    void theCausesOfVersion1AreErased()
+    {
+        IndexFile(path(), u"shop"_s).save({.queue = u"orders"_s, .data = "account DE89370400440532013000"});
+        QFile raw(path());
+        constexpr qint64 userVersionOffset = 60; // in SQLite's file header. The versions have the same table.
+        QVERIFY(raw.open(QFile::ReadWrite) && raw.readAll().contains("DE8937") && raw.seek(userVersionOffset));
+        QCOMPARE(raw.write(QByteArray::fromHex("00000001")), 4);
+        raw.close();
+        {
+            IndexFile migrated(path(), u"shop"_s);
+            QCOMPARE(queuesOf(migrated), QStringList());
+            migrated.save({.queue = u"mail"_s, .data = "1"});
+            QCOMPARE(queuesOf(migrated), QStringList{u"mail"_s});
+        }
+        QVERIFY(raw.open(QFile::ReadOnly) && !raw.readAll().contains("DE8937"));
     }
 
     void brokersAreSeparate()

@@ -303,6 +303,16 @@ private Q_SLOTS:
         QVERIFY(choices.overrides == Overrides() && !choices.pace);
     }
 
+    void warningsThatWereAcceptedAllowNothing() // as release 0.4.0 stored them
+    {
+        QVERIFY(!decide(fail(1, "{}"), replaying()));
+        QJsonObject stored = m_note.decisions.front().toJson();
+        stored["acceptedWarnings"_L1] = QJsonArray{u"all-groups"_s};
+        const Decision read = Decision::fromJson(stored);
+        QCOMPARE(read, m_note.decisions.front());
+        QCOMPARE(read.choices().overrides, Overrides());
+    }
+
     void itReturnsWhereItsLastRedriveFailedAgain()
     {
         const LetterEntry letter = fail(2, "{}").front();
