@@ -11,13 +11,23 @@
 
 namespace dlo {
 
+namespace {
+
+//! The same for the dead letters that several groups have of one message.
+size_t identityOf(const QString &messageId, const QString &partitionId, const QString &transactionId)
+{
+    return messageId.isEmpty() ? qHashMulti(0, partitionId, transactionId) : qHash(messageId);
+}
+
+} // namespace
+
 void ConsumerGroupCheck::add(const CheckedMessage &message)
 {
     if (!message.isSent() || can().deadLetterQueues)
         return;
     Target &target = m_targets[message.queue()];
     const DeadLetter &letter = message.letter();
-    const size_t id = qHash(letter.messageId.isEmpty() ? letter.rowId : letter.messageId);
+    const size_t id = identityOf(letter.messageId, letter.address.partitionId, letter.transactionId);
     const Address &from = letter.address;
     // A broker may list other failures, such as those of its timers, under a name of its own.
     const bool goesBack = from.queue == message.queue() && !from.group.isEmpty() && from.group != u"__timer__";
@@ -36,7 +46,8 @@ void ConsumerGroupCheck::addListedFailures(const EntryList &listed)
 {
     for (const LetterEntry &entry : listed) {
         if (const auto target = m_targets.find(entry.queue()); target != m_targets.end())
-            target->failedIn[entry.group()].push_back(qHash(entry.messageId()));
+            target->failedIn[entry.group()].push_back(
+                identityOf(entry.messageId(), entry.partitionId(), entry.transactionId()));
     }
 }
 
