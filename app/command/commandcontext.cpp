@@ -4,6 +4,7 @@
 #include "command/commandcontext.h"
 
 #include "brokers/signin/signinoptions.h"
+#include "brokers/storedpayloads.h"
 #include "command/acceptedmapping.h"
 #include "brokers/deliverystore.h"
 #include "brokers/descriptor.h"
@@ -624,6 +625,8 @@ QCoro::Task<CommandContext::Opened> CommandContext::openFile(QString path)
 QCoro::Task<> CommandContext::giveBack()
 {
     for (const auto &connection : m_connections) {
+        if (!connection->lock)
+            co_await StoredPayloads::removeLeftovers(connection->broker.get());
         if (connection->broker)
             warnOfUnreleased(*this, co_await connection->broker->giveBack());
     }

@@ -12,4 +12,10 @@ StoredPayloads *StoredPayloads::of(Broker *broker)
     return dynamic_cast<StoredPayloads *>(broker);
 }
 
+QCoro::Task<> StoredPayloads::removeLeftovers(Broker *broker)
+{
+    if (StoredPayloads *source = of(broker))
+        std::ignore = co_await source->readStored({});
+}
+
 } // namespace dlo

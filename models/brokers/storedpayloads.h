@@ -24,6 +24,10 @@ public:
     //! Null if \a broker has none. It lives as long as the broker.
     [[nodiscard]] static StoredPayloads *of(Broker *broker);
 
+    //! Undoes what interrupted calls of readStored() have left, as far as other requests have shown it. Only where
+    //! the connection may write.
+    static QCoro::Task<> removeLeftovers(Broker *broker);
+
     //! False if the credential is known not to suffice. Makes no request.
     [[nodiscard]] virtual bool mayReadStored() const = 0;
     //! Whether the broker still has the message that \a letter was made from. Changes nothing.

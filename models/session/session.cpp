@@ -4,6 +4,7 @@
 #include "session/session.h"
 
 #include "brokers/queueanswers.h"
+#include "brokers/storedpayloads.h"
 #include "journal/entries/entryreader.h"
 #include "journal/journalworker.h"
 #include "brokers/deliverystore.h"
@@ -106,6 +107,10 @@ void Session::connectParts()
         m_loader.cache().remove(verdict.to.queue);
     });
     connect(&m_catalogue, &QueueCatalogue::changed, this, &Session::dataChanged);
+    connect(&m_catalogue, &QueueCatalogue::changed, this, [this] {
+        if (isReady() && !writeLock().isLocked())
+            StoredPayloads::removeLeftovers(m_broker.get());
+    });
     connect(&m_counts, &DeadLetterCounts::changed, this, &Session::dataChanged);
     connect(&m_listUpdater, &ListUpdater::changed, this, &Session::dataChanged);
     connect(&m_health, &ConnectionHealth::changed, this, &Session::stateChanged);
