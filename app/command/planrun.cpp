@@ -4,6 +4,8 @@
 #include "command/planrun.h"
 
 #include "command/counted.h"
+#include "command/plantrial.h"
+#include "command/preflightoutput.h"
 #include "command/repeatedoptions.h"
 #include "command/jsonrecord.h"
 #include "journal/journal.h"
@@ -58,6 +60,11 @@ RedriveRunner *PlanRun::makeRunner(RedrivePlan plan)
                                                m_context.journal());
     m_runner->redriver().setBroker(m_connection.broker.get());
     m_runner->redriver().setLocked(m_connection.lock.has_value());
+    m_runner->setRestCheck(std::bind_front(PlanTrial::makeCheck, std::ref(m_context), std::ref(m_connection)));
+    connect(m_runner.get(), &RedriveRunner::restChecked, this, [this](const PlanCheck &check) {
+        for (const Finding &harm : check.leftOut())
+            preflightoutput::show(m_context.out(), harm);
+    });
     connect(m_runner.get(), &RedriveRunner::progressed, this, &PlanRun::onProgress);
     connect(m_runner.get(), &RedriveRunner::stateChanged, this, &PlanRun::onState);
     connect(m_runner.get(), &RedriveRunner::slowedDown, this,

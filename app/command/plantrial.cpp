@@ -39,6 +39,19 @@ PreflightContext::SiblingSource siblingsIn(const std::shared_ptr<const EntryList
     };
 }
 
+Preflight *preflightOn(CommandContext &context, CommandConnection &connection, RedrivePlan plan, QObject *parent)
+{
+    auto *pass = new Preflight(std::move(plan), originOf(connection), context.journalForReading(), parent);
+    pass->setBroker(connection.broker.get());
+    pass->setSchemaFiles(SchemaStore::filesOf(context.journalFile(), context.savedIdsOf(connection.profile)));
+    if (const auto &list = connection.listed) {
+        pass->setListed(*list);
+        if (!connection.broker->info().capabilities.deadLetterQueues)
+            pass->setUnlistedSiblings(siblingsIn(list->entries));
+    }
+    return pass;
+}
+
 } // namespace
 
 PlanTrial::PlanTrial(CommandContext &context, CommandConnection &connection, const SavedPlan &plan)
@@ -54,16 +67,16 @@ PlanTrial::PlanTrial(CommandContext &context, CommandConnection &connection, con
 
 PlanTrial::~PlanTrial() = default;
 
+PlanCheck *PlanTrial::makeCheck(CommandContext &context, CommandConnection &connection, RedrivePlan plan,
+                                QObject *parent)
+{
+    return new PlanCheck(std::move(plan), QueueAnswers::of(connection.profile.options),
+                         std::bind_front(preflightOn, std::ref(context), std::ref(connection)), parent);
+}
+
 Preflight *PlanTrial::makePreflight(RedrivePlan plan, QObject *parent)
 {
-    auto *pass = new Preflight(std::move(plan), originOf(m_connection), m_context.journalForReading(), parent);
-    pass->setBroker(m_broker);
-    pass->setSchemaFiles(SchemaStore::filesOf(m_context.journalFile(), m_context.savedIdsOf(m_connection.profile)));
-    if (const auto &list = m_connection.listed) {
-        pass->setListed(*list);
-        if (!m_broker->info().capabilities.deadLetterQueues)
-            pass->setUnlistedSiblings(siblingsIn(list->entries));
-    }
+    Preflight *pass = preflightOn(m_context, m_connection, std::move(plan), parent);
     m_checkedRows.clear();
     connect(pass, &Preflight::progressed, this, [this](const QList<qsizetype> &rows) { m_checkedRows += rows; });
     return pass;

@@ -32,6 +32,10 @@ public:
     //! then been reported.
     QCoro::Task<ExitCode> refusal();
 
+    //! Of another plan on the same connection, without output.
+    [[nodiscard]] static PlanCheck *makeCheck(CommandContext &context, CommandConnection &connection, RedrivePlan plan,
+                                              QObject *parent);
+
 private:
     Preflight *makePreflight(RedrivePlan plan, QObject *parent);
     QCoro::Task<> runCheck(Preflight::Mode mode);

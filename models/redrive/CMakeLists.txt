@@ -53,6 +53,8 @@ dlo_add_library(NAME redrive ROOT ${PROJECT_SOURCE_DIR}/models
         redriverequest.h
         removalguard.cpp
         removalguard.h
+        restcheck.cpp
+        restcheck.h
         selection.cpp
         selection.h
         redriveclock.cpp

@@ -14,6 +14,7 @@
 #include "redrive/preflight/presencecheck.h"
 #include "redrive/payloadrecovery.h"
 #include "redrive/preconditions.h"
+#include "redrive/restcheck.h"
 #include "redrive/runscheduler.h"
 #include "redrive/runtally.h"
 #include "redrive/selection.h"
@@ -158,6 +159,11 @@ void RedriveRunner::narrowTo(PlannedLetters letters, QSet<QString> unverifiable)
     m_plan->unverifiable = std::move(unverifiable);
     m_tally = std::make_unique<RunTally>(m_plan->letters.size());
     m_pacer = std::make_shared<RunPacer>(*m_plan, m_journal, m_redriver.origin().broker);
+}
+
+void RedriveRunner::setRestCheck(MakeCheck make)
+{
+    m_restCheck = std::make_shared<RestCheck>(std::move(make), m_clock->wallClock());
 }
 
 void RedriveRunner::start()
@@ -320,6 +326,8 @@ void RedriveRunner::proceed(bool probes)
         return;
     m_retries.noteResumed();
     m_pacer->resume(m_clock->now(), probes);
+    if (m_restCheck)
+        m_restCheck->noteResumed(m_clock->wallClock(), probes);
     m_window->setRate(m_pacer->perSecond(), *m_clock);
     if (m_link == Link::Restored || !m_restoreLink)
         m_link = Link::Up;
@@ -461,7 +469,7 @@ void RedriveRunner::pump()
 bool RedriveRunner::isSending() const
 {
     return m_scheduler && m_state == State::Running && !m_isChecking && m_resolutionReads == 0 && m_link == Link::Up
-        && !m_closing && !m_pacer->mustTakeBack();
+        && !m_closing && !m_pacer->mustTakeBack() && !(m_restCheck && m_restCheck->isDue());
 }
 
 //! Enough that no request waits for its preparation, but so few that no presence check grows old.
@@ -491,6 +499,9 @@ Batch RedriveRunner::takeBatch()
         ++m_launches;
         if (m_scheduler->lanes().isStopped(*row)) {
             m_tally->put(*row, RowState::Skipped, {VerdictCode::PartitionStopped});
+        } else if (const QString harm = m_restCheck ? m_restCheck->harmOf(*row) : QString(); !harm.isEmpty()) {
+            m_tally->edit(*row).attempts = 0;
+            end(*row, RowState::Skipped, {VerdictCode::BrokerRule, harm});
         } else if (!isExclusive || m_scheduler->lockMessage(m_plan->letters.key(*row), *row)) {
             m_tally->edit(*row).attempts = std::uint8_t(std::min(255, m_tally->row(*row).attempts + 1));
             m_tally->put(*row, RowState::UnderWay);
@@ -739,6 +750,26 @@ void RedriveRunner::onIdle()
         checkStep();
     else if (m_state == State::Running && m_scheduler && m_pacer->mustTakeBack() && !m_isChecking && m_link == Link::Up)
         takeBackFailedCopies();
+    else if (m_state == State::Running && m_scheduler && m_restCheck && m_restCheck->isDue() && !m_isChecking
+             && m_resolutionReads == 0 && m_link == Link::Up)
+        checkRest();
+}
+
+QCoro::Task<> RedriveRunner::checkRest()
+{
+    const QPointer<RedriveRunner> self(this);
+    const auto restCheck = m_restCheck;
+    m_isChecking = true;
+    const QPointer<PlanCheck> check = co_await restCheck->run(*m_plan, *m_tally, this);
+    if (!self)
+        co_return;
+    m_isChecking = false;
+    if (check && check->state() == PlanCheck::State::Finished)
+        Q_EMIT restChecked(*check);
+    else if (check)
+        halt(check->preflight().haltReason(), check->preflight().haltError());
+    if (self)
+        pump();
 }
 
 //! Nothing is left to hold back after the last step, so it is watched only where failures are expected.

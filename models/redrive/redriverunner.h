@@ -24,6 +24,8 @@ class BatchSender;
 class ForeignCopies;
 class HaltPolicy;
 class OrderTracker;
+class PlanCheck;
+class RestCheck;
 class RunPacer;
 class RunScheduler;
 class RunTally;
@@ -74,6 +76,9 @@ public:
     void setStartGate(std::function<void()> gate) { m_startGate = std::move(gate); }
     //! When Ready: keeps only \a letters of the plan, and sets RedrivePlan::unverifiable.
     void narrowTo(PlannedLetters letters, QSet<QString> unverifiable);
+    using MakeCheck = std::function<PlanCheck *(RedrivePlan plan, QObject *parent)>;
+    //! After a pause, the run then checks its remaining messages again, and skips those that would now do harm.
+    void setRestCheck(MakeCheck make);
     //! Duplicates that the broker reports no longer pause the run.
     void tolerateDuplicates();
     //! Waits for the broker and resolves what it can of the run's open entries.
@@ -128,6 +133,7 @@ public:
 
 Q_SIGNALS:
     void stateChanged();
+    void restChecked(const dlo::PlanCheck &check); //!< see setRestCheck(); it has finished
     void slowedDown(); //!< see PaceRule::cause()
     //! At most once in 50 ms, and with every stateChanged(): the counts, the rate, and these rows.
     void progressed(const QList<qsizetype> &rows);
@@ -143,6 +149,7 @@ private:
     QCoro::Task<> prepare();
     void proceed(bool probes);
     QCoro::Task<> checkBeforeSending();
+    QCoro::Task<> checkRest();
     QCoro::Task<> readResolutions(bool skipsUnresolved = false);
     void onResolved(Row row, const JournalEntry &entry);
     void halt(HaltReason reason, const std::optional<Error> &error = std::nullopt);
@@ -176,6 +183,7 @@ private:
     RetrySchedule m_retries;
     std::unique_ptr<RunScheduler> m_scheduler; //!< null until the lanes are made
     std::unique_ptr<OrderTracker> m_order; //!< likewise
+    std::shared_ptr<RestCheck> m_restCheck; //!< may be null
     std::shared_ptr<SendWindow> m_window;
     std::shared_ptr<BatchSender> m_sender;
     std::shared_ptr<ForeignCopies> m_foreignCopies; //!< null until the first batch

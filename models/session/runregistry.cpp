@@ -82,6 +82,7 @@ RedriveRunner *RunRegistry::make(RedrivePlan plan)
     run->redriver().shareUnwritten(m_session.redriver());
     if (m_session.isReady())
         run->redriver().setBroker(m_session.client());
+    run->setRestCheck([this](RedrivePlan rest, QObject *parent) { return makeCheck(std::move(rest), parent); });
     new LinkRecovery(m_session, *run);
     std::erase(m_runs, nullptr);
     m_runs.emplace_back(run);

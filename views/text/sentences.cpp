@@ -3,6 +3,7 @@
 
 #include "views/text/sentences.h"
 
+#include "brokers/brokerregistry.h"
 #include "brokers/deliverystore.h"
 #include "brokers/endpointoptions.h"
 #include "brokers/findingtypes.h"
@@ -280,6 +281,11 @@ QString refusal(const Broker::Refusal &refusal)
             .arg(maskmarker::text);
     if (refusal.code == QLatin1StringView(finding::numbersMayBeRounded.code))
         return Tr::tr("The broker may have rounded long numbers, and their exact values could not be read.");
+    const auto isThisHarm = [&refusal](const FindingType *type) {
+        return type->level == FindingLevel::Harm && refusal.code == QLatin1StringView(type->code);
+    };
+    if (std::ranges::any_of(findingTypes(), isThisHarm))
+        return Tr::tr("Left out after the pause, because it would now do harm (%1).").arg(refusal.code);
     const auto located = [&refusal](const QString &withOffset, const QString &without) {
         return refusal.offset < 0 ? without : withOffset.arg(refusal.offset);
     };

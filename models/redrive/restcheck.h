@@ -1,0 +1,33 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#pragma once
+
+#include "redrive/preflight/plancheck.h"
+
+namespace dlo {
+
+//! The PlanCheck of the messages that a paused run has not started, before it goes on. GUI thread.
+class RestCheck
+{
+public:
+    using MakeCheck = std::function<PlanCheck *(RedrivePlan plan, QObject *parent)>;
+
+    RestCheck(MakeCheck make, EpochMs checkedAt);
+
+    //! \a isProbe: the run tries by itself, which it may do every few seconds.
+    void noteResumed(EpochMs now, bool isProbe);
+    [[nodiscard]] bool isDue() const { return m_isDue; } //!< nothing may be sent meanwhile
+    //! The ended check, which is deleted later; null if there was nothing to check. Unless it has finished, it stays
+    //! due. The arguments need to live only until the first suspension.
+    QCoro::Task<QPointer<PlanCheck>> run(const RedrivePlan &plan, const RunTally &tally, QObject *parent);
+    [[nodiscard]] QString harmOf(quint32 row) const { return m_harms.value(row); } //!< empty if it may be sent
+
+private:
+    MakeCheck m_make;
+    EpochMs m_checkedAt;
+    bool m_isDue = false;
+    QHash<quint32, QString> m_harms; //!< codes, by row of the run
+};
+
+} // namespace dlo
