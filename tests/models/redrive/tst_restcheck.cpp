@@ -31,7 +31,7 @@ class RestCheckTest : public QObject, RunnerFixture
         if (!QTest::qWaitFor([this] { return m_broker->replays.waiting() == 1; }, test::tryTimeout()))
             return false;
         m_runner->pause();
-        m_broker->replays.open();
+        m_broker->replays.releaseAll();
         return reaches(RedriveRunner::State::Paused);
     }
 
