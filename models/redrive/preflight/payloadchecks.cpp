@@ -9,6 +9,7 @@
 #include "diagnosis/expectations.h"
 #include "diagnosis/payloadprofile.h"
 #include "json/jsonindex.h"
+#include "json/jsontext.h"
 
 #include <QSet>
 #include <QFile>
@@ -109,7 +110,7 @@ bool changesOnlyEnvelope(const QByteArray &before, const QByteArray &after)
         return false;
     const auto changed = DecodedMessage::of(after);
     if (!message || !changed)
-        return !message && !changed;
+        return !message && !changed && jsontext::validate(before); // broken JSON is no envelope
     return message->text() == changed->text() && message->decoders() == changed->decoders();
 }
 
