@@ -173,6 +173,7 @@ QWidget *ConnectionForm::generalPage()
     m_form->addRow(QString(), m_readOnly);
     m_form->addRow(blankLabel(), m_safetyNote);
     m_form->addRow(QString(), m_readConsent);
+    m_encryptTrash->setChecked(encryptsTrash(&m_profile));
     m_form->addRow(QString(), m_encryptTrash);
     setTabOrder(m_broker, m_import);
     QWidget *previous = m_import;
