@@ -229,7 +229,8 @@ QCoro::Task<bool> Incident::openReview()
         co_return false;
     const auto isReady = [this] {
         return m_driver.text("dryRunResult").contains(u": %L1 ready"_s.arg(m_count))
-            && m_driver.text("planSummary") == u"%L1 messages: DLQ of %2 → %2"_s.arg(m_count).arg(incidentQueue)
+            && m_driver.text("planSummary")
+            == u"Fix and redrive %L1 messages: DLQ of %2 → %2"_s.arg(m_count).arg(incidentQueue)
             && !m_driver.text("fixSummary").isEmpty() && m_driver.shown("planSampleDiff");
     };
     co_return co_await m_driver.until(isReady, u"the review shows the fix, a sample and the dry run"_s);

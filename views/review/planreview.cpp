@@ -124,6 +124,7 @@ PlanReview::PlanReview(const SendPlan &message, const DeadLetter &listed, QSetti
 {
     if (action() != RedriveAction::Remove) {
         m_dialog->showMethod(message.edited || message.headers, true);
+        m_dialog->setEdited(message.edited || message.headers);
         addChoices();
         m_diff = new MessageDiffView(message, m_draft.sentHeaders(), *session, settings, m_dialog);
         addOptions(message.choosesDestination);
@@ -306,6 +307,7 @@ void PlanReview::showChange()
                       "resumed after a crash.")
                  : QString());
     m_samples->setChange(m_steps->isEmpty() ? std::nullopt : change);
+    m_dialog->setEdited(!m_steps->isEmpty());
 }
 
 void PlanReview::prepareLookup(const QStringList &fields)

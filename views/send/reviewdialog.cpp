@@ -203,6 +203,12 @@ void ReviewDialog::setDestination(const QString &queue)
     showHeadline();
 }
 
+void ReviewDialog::setEdited(bool isEdited)
+{
+    m_isEdited = isEdited;
+    showHeadline();
+}
+
 void ReviewDialog::showHeadline()
 {
     if (!m_session)
@@ -211,11 +217,14 @@ void ReviewDialog::showHeadline()
     if (!m_destination.isEmpty()) {
         route.to = QStringList(m_destination);
     } else if (const PreflightReport *report = m_preflight->report()) {
+        if (report->destinations.isEmpty()) // every message is left out
+            report = &m_preflight->planCheck()->whole().report();
         route.to.emplace();
         for (const auto &[queue, partition] : report->destinations.keys())
             route.to->append(queue);
     }
-    m_headline->setText(plantexts::headline(m_action, m_messages, route, m_settlement, m_preflight->leftOutCount()));
+    m_headline->setText(
+        plantexts::headline(m_action, m_messages, route, m_settlement, m_preflight->leftOutCount(), m_isEdited));
 }
 
 void ReviewDialog::showMethod(bool isEdited, bool offersOther)

@@ -38,6 +38,7 @@ public:
     void setDestination(const QString &queue); //!< empty: the headline names those that the dry run finds
     //! Says why it is a replay or a republish. With \a offersOther, a button leads to the other if the broker has it.
     void showMethod(bool isEdited, bool offersOther);
+    void setEdited(bool isEdited); //!< for the headline
     void setCanSwitch(bool can); //!< not while that would drop the user's settings
     void setNotice(const QString &text); //!< what else the user must know; plain text
 
@@ -82,6 +83,7 @@ private:
     qsizetype m_messages = 0;
     QStringList m_queues;
     Settlement m_settlement = Settlement::Delete;
+    bool m_isEdited = false;
     QString m_destination;
 
     PlainLabel *m_band = nullptr;

@@ -56,18 +56,21 @@ QString number(qsizetype count)
     return QLocale().toString(count);
 }
 
-QString headline(RedriveAction action, qsizetype messages, const Route &route, Settlement settlement, qsizetype leftOut)
+QString headline(RedriveAction action, qsizetype messages, const Route &route, Settlement settlement, qsizetype leftOut,
+                 bool isEdited)
 {
-    const QString count = leftOut == 0
+    const QString count = leftOut == 0 || messages == 1
         ? Tr::tr("%Ln message(s)", nullptr, int(messages))
         : Tr::tr("%1 of %Ln message(s)", nullptr, int(messages)).arg(number(messages - leftOut));
     const QString names = namesOrCount(route.from);
     const QString from = route.areDlqs || route.from.isEmpty() ? names : Tr::tr("DLQ of %1").arg(names);
     if (action == RedriveAction::Remove)
-        return (settlement == Settlement::MarkHandled ? Tr::tr("%1: discard in %2") : Tr::tr("%1: delete from %2"))
+        return (settlement == Settlement::MarkHandled ? Tr::tr("Discard %1 in %2") : Tr::tr("Delete %1 from %2"))
             .arg(count, from);
     // Imported and restored messages leave no queue.
-    const QString start = action == RedriveAction::Push ? count : u"%1: %2"_s.arg(count, from);
+    const QString start = action == RedriveAction::Push
+        ? Tr::tr("Send %1").arg(count)
+        : (isEdited ? Tr::tr("Fix and redrive %1: %2") : Tr::tr("Redrive %1: %2")).arg(count, from);
     return route.to && route.to->isEmpty() ? start : start + u" → "_s + namesOrCount(route.to.value_or(QStringList()));
 }
 

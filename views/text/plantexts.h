@@ -20,9 +20,9 @@ struct Route
     bool areDlqs = true; //!< otherwise each of them has a DLQ without a name of its own
     std::optional<QStringList> to = std::nullopt; //!< nothing: not known yet
 };
-//! "30 messages: orders.dlq → orders", or "28 of 30 messages: …" if 2 are \a leftOut.
+//! "Redrive 30 messages: orders.dlq → orders", or "Fix and redrive 28 of 30 messages: …" if 2 are \a leftOut.
 [[nodiscard]] QString headline(RedriveAction action, qsizetype messages, const Route &route, Settlement settlement,
-                               qsizetype leftOut = 0);
+                               qsizetype leftOut = 0, bool isEdited = false);
 //! When the messages failed, and that the set is fixed.
 [[nodiscard]] QString period(const PlanTotals &totals);
 [[nodiscard]] QString partitions(const PlanTotals &totals);

@@ -162,7 +162,7 @@ private Q_SLOTS:
         m_history->show();
         click("historyRedrive");
         QTRY_VERIFY(find<QDialog>("planDialog"));
-        QTRY_COMPARE(text("planSummary"), u"1 message → orders"_s);
+        QTRY_COMPARE(text("planSummary"), u"Send 1 message → orders"_s);
         QVERIFY(find<QWidget>("stepAdd")->isVisible() && find<QWidget>("planAdvanced")->isVisible());
         click("planConfirm");
         QTRY_COMPARE(m_broker->stored().size(), size_t(1));

@@ -90,7 +90,7 @@ private Q_SLOTS:
         begin(30);
         m_flow->ask(RedriveAction::Replay, entries());
         QVERIFY(question());
-        QCOMPARE(text("planSummary"), u"30 messages: DLQ of orders → orders"_s);
+        QCOMPARE(text("planSummary"), u"Redrive 30 messages: DLQ of orders → orders"_s);
         QVERIFY(text("planDetails").endsWith(u"Consumer groups: 1."_s));
         QVERIFY2(text("planDetails").startsWith(u"Failed between "_s), qPrintable(text("planDetails")));
         QCOMPARE(text("dryRunResult"), u"Dry run passed: 30 ready."_s);

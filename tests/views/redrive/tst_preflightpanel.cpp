@@ -103,7 +103,7 @@ private Q_SLOTS:
         askToDelete();
         QVERIFY2(effects().contains(u"audit (2)"_s), qPrintable(effects()));
         QCOMPARE(find<QPushButton>("planConfirm")->text(), u"&Delete 248 messages"_s);
-        QVERIFY(text("planSummary").startsWith(u"248 of 250 message"_s));
+        QVERIFY(text("planSummary").startsWith(u"Delete 248 of 250 messages"_s));
         QCOMPARE(text("dryRunResult"), u"Dry run: 248 ready · 2 left out"_s);
         QCOMPARE(find<QCheckBox>("allow:side-effects")->text(), u"Delete anyway"_s);
         find<QToolButton>("show:side-effects")->click();

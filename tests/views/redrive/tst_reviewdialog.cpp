@@ -84,32 +84,35 @@ private Q_SLOTS:
         const QStringList dlq{u"orders.dlq"_s};
         const QStringList orders{u"orders"_s};
         constexpr auto republish = RedriveAction::Republish;
-        QCOMPARE(headline(republish, {.from = dlq, .to = orders}), u"30 messages: orders.dlq → orders"_s);
-        QCOMPARE(headline(republish, {.from = dlq}), u"30 messages: orders.dlq → …"_s);
-        QCOMPARE(headline(republish, {.from = dlq, .to = QStringList()}), u"30 messages: orders.dlq"_s);
+        QCOMPARE(headline(republish, {.from = dlq, .to = orders}), u"Redrive 30 messages: orders.dlq → orders"_s);
+        QCOMPARE(headline(republish, {.from = dlq}), u"Redrive 30 messages: orders.dlq → …"_s);
+        QCOMPARE(headline(republish, {.from = dlq, .to = QStringList()}), u"Redrive 30 messages: orders.dlq"_s);
         QCOMPARE(headline(republish, {.from = u"d c b a"_s.split(u' '), .to = u"y x y"_s.split(u' ')}),
-                 u"30 messages: 4 queues → x, y"_s);
-        QCOMPARE(headline(RedriveAction::Push, {.from = dlq, .to = orders}), u"30 messages → orders"_s);
-        QCOMPARE(headline(RedriveAction::Remove, {.from = dlq}), u"30 messages: delete from orders.dlq"_s);
+                 u"Redrive 30 messages: 4 queues → x, y"_s);
+        QCOMPARE(headline(RedriveAction::Push, {.from = dlq, .to = orders}), u"Send 30 messages → orders"_s);
+        QCOMPARE(headline(RedriveAction::Remove, {.from = dlq}), u"Delete 30 messages from orders.dlq"_s);
         QCOMPARE(headline(RedriveAction::Remove, {.from = dlq}, Settlement::MarkHandled),
-                 u"30 messages: discard in orders.dlq"_s);
+                 u"Discard 30 messages in orders.dlq"_s);
+        QCOMPARE(plantexts::headline(republish, 96, {.from = dlq, .to = orders}, Settlement::Delete, 7, true),
+                 u"Fix and redrive 89 of 96 messages: orders.dlq → orders"_s);
     }
 
     void oneAndManyHaveTheSameHead_data()
     {
         QTest::addColumn<RedriveAction>("action");
         QTest::addColumn<Environment>("environment");
-        QTest::addColumn<QString>("route");
-        QTest::newRow("replay") << RedriveAction::Replay << Environment::Development << u"DLQ of orders → orders"_s;
+        QTest::addColumn<QString>("title");
+        QTest::newRow("replay") << RedriveAction::Replay << Environment::Development
+                                << u"Redrive %1: DLQ of orders → orders"_s;
         QTest::newRow("republish") << RedriveAction::Republish << Environment::Production
-                                   << u"DLQ of orders → orders"_s;
-        QTest::newRow("delete") << RedriveAction::Remove << Environment::Staging << u"delete from DLQ of orders"_s;
+                                   << u"Redrive %1: DLQ of orders → orders"_s;
+        QTest::newRow("delete") << RedriveAction::Remove << Environment::Staging << u"Delete %1 from DLQ of orders"_s;
     }
     void oneAndManyHaveTheSameHead()
     {
         QFETCH(const RedriveAction, action);
         QFETCH(const Environment, environment);
-        QFETCH(const QString, route);
+        QFETCH(const QString, title);
         start(environment);
         if (environment == Environment::Production)
             QVERIFY(m_session->writeLock().unlock(u"payments"_s));
@@ -127,7 +130,7 @@ private Q_SLOTS:
             QCOMPARE(band->palette().color(QPalette::Window),
                      environment == Environment::Production ? pair.text : pair.background);
             QCOMPARE(band->geometry().topRight(), dialog->rect().topRight());
-            QCOMPARE(headline->fullText(), (isOne ? u"1 message: "_s : u"6 messages: "_s) + route);
+            QCOMPARE(headline->fullText(), title.arg(isOne ? u"1 message"_s : u"6 messages"_s));
             QVERIFY(dialog->findChild<QLabel *>(u"dryRunResult"_s)->text().contains(isOne ? u"1 ready" : u"6 ready"));
             QCOMPARE(dialog->findChild<QWidget *>(u"planSamples"_s) == nullptr, isOne);
         }
@@ -140,7 +143,7 @@ private Q_SLOTS:
         auto *queue = find<QComboBox>("sendQueue");
         QVERIFY(!queue->isVisible());
         queue->setEditText(u"emails"_s);
-        QCOMPARE(fullText("sendSummary"), u"1 message: DLQ of orders → emails"_s);
+        QCOMPARE(fullText("sendSummary"), u"Redrive 1 message: DLQ of orders → emails"_s);
         QVERIFY(!queue->isVisible());
         queue->setEditText({});
         QVERIFY(queue->isVisible()); // where the problem can be corrected
@@ -148,7 +151,7 @@ private Q_SLOTS:
         m_flow->ask(RedriveAction::Republish, entries());
         QCOMPARE(find<QComboBox>("planQueue")->itemText(0), u"emails"_s);
         find<QComboBox>("planQueue")->setEditText(u"emails"_s);
-        QCOMPARE(fullText("planSummary"), u"6 messages: DLQ of orders → emails"_s);
+        QCOMPARE(fullText("planSummary"), u"Redrive 6 messages: DLQ of orders → emails"_s);
     }
 
     void oneAndManyKeepTheOriginalsWhereDeletingHarmsOthers()
