@@ -28,6 +28,18 @@ using namespace Qt::StringLiterals;
 
 namespace dlo {
 
+namespace {
+
+QString whyLeftOut(const PlanCheck &check)
+{
+    QStringList texts;
+    for (const Finding &harm : check.leftOut())
+        texts.append(visible(harm.text()));
+    return texts.join(u' ');
+}
+
+} // namespace
+
 RunPane::RunPane(RedriveRunner *run, QWidget *parent)
     : ProgressPane(parent)
     , m_run(run)
@@ -47,6 +59,7 @@ RunPane::RunPane(RedriveRunner *run, QWidget *parent)
     buildLayout();
     connect(run, &RedriveRunner::progressed, this, &RunPane::reflect);
     connect(run, &RedriveRunner::stateChanged, this, &RunPane::reflect);
+    connect(run, &RedriveRunner::restChecked, this, &RunPane::showRestCheck);
     connect(run, &QObject::destroyed, this, &QObject::deleteLater);
     connect(m_pause, &QPushButton::clicked, this, &RunPane::toggle);
     connect(m_stop, &QPushButton::clicked, run, &RedriveRunner::cancel);
@@ -178,10 +191,15 @@ void RunPane::showCheck(const PlanCheck &check)
     if (check.state() != PlanCheck::State::Finished)
         return m_warnings->show(Banner::Kind::Warning,
                                 {sentences::ofStoppedCheck(check.preflight()), tr("The run tries again in a minute.")});
-    QStringList texts;
-    for (const Finding &harm : check.leftOut())
-        texts.append(visible(harm.text()));
-    addLeftOut(check.leftOutCount(), texts.join(u' '));
+    addLeftOut(check.leftOutCount(), whyLeftOut(check));
+}
+
+//! The run itself counts these messages, as skipped rows.
+void RunPane::showRestCheck(const PlanCheck &check)
+{
+    if (const auto count = int(check.leftOutCount()); count > 0)
+        m_warnings->show(Banner::Kind::Warning,
+                         {tr("The check after the pause left out %Ln message(s).", nullptr, count), whyLeftOut(check)});
 }
 
 void RunPane::addLeftOut(qsizetype messages, const QString &why)

@@ -50,6 +50,7 @@ Q_SIGNALS:
 private:
     [[nodiscard]] bool isReadyToResume() const; //!< after a lost link
     void buildLayout();
+    void showRestCheck(const PlanCheck &check);
     void reflect();
     [[nodiscard]] QString earlierText() const;
     void showEnding();

@@ -171,6 +171,28 @@ private Q_SLOTS:
         QVERIFY(find<QWidget>("runWarnings")->accessibleName().contains(u"mail"_s));
     }
 
+    void aPausedRunShowsWhatItsCheckLeavesOut()
+    {
+        begin(4);
+        m_flow->ask(RedriveAction::Replay, entries());
+        SavedPlan plan = review()->confirmedPlan();
+        plan.head.pace = {.concurrency = 1, .keepOrder = true};
+        m_broker->replays.hold();
+        m_flow->begin(plan);
+        QTRY_COMPARE(m_broker->replays.waiting(), 1);
+        RunPane *pane = shownRun();
+        pane->toggle();
+        m_broker->replays.release();
+        QTRY_COMPARE(pane->run()->state(), RedriveRunner::State::Paused);
+        m_broker->setGroups({{.name = u"billing"_s, .queue = u"orders"_s}, {.name = u"mail"_s, .queue = u"orders"_s}});
+        pane->toggle();
+        QTRY_COMPARE(pane->run()->state(), RedriveRunner::State::Finished);
+        QCOMPARE(m_broker->replays.count(), 1);
+        const QString warning = find<QWidget>("runWarnings")->accessibleName();
+        QVERIFY2(warning.contains(u"left out 3 messages"_s) && warning.contains(u"mail"_s), qPrintable(warning));
+        QVERIFY2(pane->status().text.contains(u"3 skipped"_s), qPrintable(pane->status().text));
+    }
+
     void resultCountsSideEffects()
     {
         begin(3);
