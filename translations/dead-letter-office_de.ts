@@ -9813,14 +9813,6 @@
         <translation>DLQ von %1</translation>
     </message>
     <message>
-        <source>%1: discard in %2</source>
-        <translation>%1: in %2 verwerfen</translation>
-    </message>
-    <message>
-        <source>%1: delete from %2</source>
-        <translation>%1: aus %2 löschen</translation>
-    </message>
-    <message>
         <source>This connection is bound to cluster %1, but its address leads to another one (%2).</source>
         <translation>Diese Verbindung ist an Cluster %1 gebunden, aber ihre Adresse führt zu einem anderen (%2).</translation>
     </message>
@@ -11392,6 +11384,30 @@
             <numerusform>%1 von %Ln Nachricht</numerusform>
             <numerusform>%1 von %Ln Nachrichten</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>Left out after the pause, because it would now do harm (%1).</source>
+        <translation>Nach der Pause ausgelassen, weil sie jetzt Schaden anrichten würde (%1).</translation>
+    </message>
+    <message>
+        <source>Discard %1 in %2</source>
+        <translation>%1 in %2 verwerfen</translation>
+    </message>
+    <message>
+        <source>Delete %1 from %2</source>
+        <translation>%1 aus %2 löschen</translation>
+    </message>
+    <message>
+        <source>Send %1</source>
+        <translation>%1 senden</translation>
+    </message>
+    <message>
+        <source>Fix and redrive %1: %2</source>
+        <translation>%1 korrigieren und senden: %2</translation>
+    </message>
+    <message>
+        <source>Redrive %1: %2</source>
+        <translation>%1 erneut senden: %2</translation>
     </message>
 </context>
 <context>
@@ -22858,6 +22874,13 @@ Nicht verfügbar: %2</translation>
         <translation>
             <numerusform>%Ln Nachricht wurde ausgelassen.</numerusform>
             <numerusform>%Ln Nachrichten wurden ausgelassen.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>The check after the pause left out %Ln message(s).</source>
+        <translation>
+            <numerusform>Die Prüfung nach der Pause hat %Ln Nachricht ausgelassen.</numerusform>
+            <numerusform>Die Prüfung nach der Pause hat %Ln Nachrichten ausgelassen.</numerusform>
         </translation>
     </message>
 </context>

@@ -2553,6 +2553,13 @@
             <numerusform>%Ln messages were left out.</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>The check after the pause left out %Ln message(s).</source>
+        <translation>
+            <numerusform>The check after the pause left out %Ln message.</numerusform>
+            <numerusform>The check after the pause left out %Ln messages.</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>dlo::RunsController</name>
