@@ -5,6 +5,7 @@
 
 #include "brokers/retrytime.h"
 #include "session/session.h"
+#include "views/common/style.h"
 #include "views/text/visibletext.h"
 
 #include <QFormLayout>
@@ -36,6 +37,7 @@ AnswersSection::AnswersSection(Answers answers, Session &session, ProfileStore &
 {
     m_list->setObjectName(u"queueAnswers"_s);
     m_list->setAccessibleName(tr("Saved answers"));
+    m_list->setSpacing(style::smallGap);
     for (const QueueAnswers::Answer &answer : m_answers)
         (new QListWidgetItem(visible(answer.queue + u": "_s + answer.text()), m_list))->setCheckState(Qt::Checked);
     m_form->addRow(m_list);
