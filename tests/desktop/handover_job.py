@@ -149,6 +149,7 @@ class HandOverJob(MainJob):
         title = f"Republish {len(similar)} messages"
         review = app.dialog(title)
         app.find_text("Owner: Ana · Since the deploy", review)
+        self.say_independent(review)
         self.choose_pace(review)
         self.confirm(review, title)
         self.card(f"{len(similar)} republished")

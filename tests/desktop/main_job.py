@@ -206,12 +206,21 @@ class MainJob(DesktopCase):
         app.click("Redrive…", "push button", app.find("Message", "filler"))
         review = app.dialog("Republish message")
         app.find(
-            re.compile(f"^1 message: .+ → {re.escape(self.source)}$"), within=review
+            re.compile(f"^Fix and redrive 1 message: .+ → {re.escape(self.source)}$"),
+            within=review,
         )
+        self.say_independent(review)  # the later reviews do not ask again
         self.confirm(review, re.compile("^Republish and "))
         self.card("1 republished")
         self.expect_sent([letter])
         self.check_counts(self.similar())
+
+    def say_independent(self, review):
+        """All orders have the same ID, and older ones stay in the DLQ."""
+        self.app.find_text("left out, and stays? in the DLQ", review)
+        answer = re.compile("^The events are independent")
+        self.tick(self.app.find(answer, "check box", review))
+        self.app.find("No message is left out", "label", review)
 
     def apply_to_rest(self):
         app = self.app
@@ -226,7 +235,9 @@ class MainJob(DesktopCase):
         self.tick(app.find(re.compile("^Preserve order"), "check box", review))
         for text in (
             "Change /version from 7 to 3",
-            re.compile(f"^{count} messages: .+ → {re.escape(self.source)}$"),
+            re.compile(
+                f"^Fix and redrive {count} messages: .+ → {re.escape(self.source)}$"
+            ),
             f"Destination: {self.source} ({count})",
             passed,
         ):

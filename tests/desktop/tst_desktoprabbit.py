@@ -73,11 +73,10 @@ class RabbitTest(EncryptedJob, HandOverJob):
         app.click(self.list.cell(self.listed().index("task-1")))
         app.click("Redrive…", "push button", app.find("Message", "filler"))
         dialog = app.dialog("Republish message")
-        app.find(f"1 message: {self.dlq} → {self.source}", within=dialog)
+        app.find(f"Redrive 1 message: {self.dlq} → {self.source}", within=dialog)
         self.tick(app.find("Advanced settings", within=dialog))
         for text in (
             r"Changed: payload, headers, exchange\.",
-            "overtakes",
             "routing key “order.paid”",
         ):
             app.find_text(text, dialog)

@@ -30,7 +30,7 @@ private Q_SLOTS:
 
         QCOMPARE(shown("runCardUndo")->text(), u"Redrive from the trash…"_s);
         press("runCardUndo");
-        expectReview(u"2 ready"_s, {u"all-groups"_s});
+        expectReview(u"2 ready"_s);
         confirm();
         expectResult("2 republished");
         m_restores->bringBackRun(m_deleteRun, TrashSelection::Purpose::Redrive);

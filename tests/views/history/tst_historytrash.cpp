@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 
 #include "historyfixture.h"
+#include "session/trashchoice.h"
 
 #include "journal/trash/trashkeeper.h"
 #include "masking/displaymask.h"
@@ -64,7 +65,7 @@ private Q_SLOTS:
         const QAbstractItemModelTester tester(messages()->model());
         showTrash(2);
         QTRY_COMPARE(cells(messages(), Column::Outcome), (QStringList{u"Replayed"_s, u"Deleted"_s}));
-        QCOMPARE(cells(messages(), Column::Message).last(), u"tx-1"_s);
+        QCOMPARE(cells(messages(), Column::Message).last(), u"1"_s); // its order ID, from the encrypted trash
         QVERIFY(cells(messages(), Column::Where).last().endsWith(u" › billing"));
         choose("historyScope", HistoryScope::All);
         filter()->setText(u"orders"_s);
@@ -89,6 +90,8 @@ private Q_SLOTS:
         QVERIFY(!text("historySubtitle").contains("not fully searched"_L1));
         DeadLetter secret = sampleLetter(9);
         secret.protection = Protection::DecryptedByBroker;
+        QVERIFY(m_profiles->changeOptions(
+            u"one"_s, [](QMap<QString, QString> &options) { options.insert(encryptTrashOption, u"no"_s); }));
         QVERIFY(removed(secret) > 0);
         QTest::keyClick(filter(), Qt::Key_Return);
         QTRY_VERIFY(text("historySubtitle").contains("not fully searched"_L1));

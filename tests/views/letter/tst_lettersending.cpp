@@ -322,7 +322,7 @@ void TestLetterSending::namesAreSentAsTyped()
 {
     m_letters[0].address.queue = u"orders"_s;
     open();
-    m_broker->setQueues({{.name = u"Orders"_s}, {.name = u"orders"_s}});
+    m_broker->setQueues({{.name = u"Orders"_s}, {.name = u"orders"_s}, {.name = u"emails"_s}});
     m_session->refresh();
     QTRY_COMPARE(m_session->queues().front().name, u"Orders"_s);
     show(1);

@@ -541,6 +541,10 @@ private Q_SLOTS:
         twin.rowId = u"row-twin"_s;
         twin.address.group = u"audit"_s;
         letters.push_back(LetterEntry::of(twin));
+        m_broker->setGroups({{.name = u"billing"_s, .queue = u"orders"_s}, {.name = u"audit"_s, .queue = u"orders"_s}});
+        QueueAnswers answers;
+        answers.add({u"orders"_s, Question::ToleratesRepeats, u"audit"_s});
+        QVERIFY(m_session->addAnswers(answers));
         auto info = m_broker->info();
         info.capabilities.replay = ReplayKind::AtomicMove;
         info.capabilities.removal = RemovalReach::AllGroupsRows;

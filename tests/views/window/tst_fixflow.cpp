@@ -112,8 +112,9 @@ class TestFixFlow : public QObject
     //! Adds a dead letter job-1, job-2, … for each payload and lists them.
     void addJobs(const QList<QByteArray> &payloads, const QString &queue = u"jobs"_s, int first = 1)
     {
+        const QString group = queue == u"customers" ? u"crm"_s : u"worker"_s; // the only one that reads it
         for (const QByteArray &payload : payloads) {
-            broker().addDeadLetter(queue, u"p"_s, u"worker"_s, u"job-%1"_s.arg(first), payload,
+            broker().addDeadLetter(queue, u"p"_s, group, u"job-%1"_s.arg(first), payload,
                                    u"job %1 is not supported"_s.arg(first));
             ++first;
         }
@@ -445,7 +446,7 @@ private Q_SLOTS:
     void aSuggestionIsAppliedToADecryptedPayload()
     {
         start();
-        broker().addDeadLetter(u"customers"_s, u"p"_s, u"worker"_s, u"job-1"_s, "{\"pin\":\"9081726\"}"_ba,
+        broker().addDeadLetter(u"customers"_s, u"p"_s, u"crm"_s, u"job-1"_s, "{\"pin\":\"9081726\"}"_ba,
                                u"json: cannot unmarshal string into Go struct field Card.pin of type int"_s);
         list(u"customers"_s);
         show(u"job-1"_s);

@@ -10,6 +10,7 @@
 #include "views/list/lettertableview.h"
 #include "views/list/causescontroller.h"
 #include "views/list/letterspane.h"
+#include "session/trashchoice.h"
 #include "windowfixture.h"
 
 #include <QAction>
@@ -349,7 +350,10 @@ private Q_SLOTS:
         auto all = made(40);
         for (DeadLetter &letter : all)
             letter.protection = Protection::DecryptedByBroker;
-        m_session = m_fixture->open(m_fixture->addProfile(u"payments"_s), all);
+        const QString id = m_fixture->addProfile(u"payments"_s);
+        QVERIFY(m_fixture->profiles.changeOptions(
+            id, [](QMap<QString, QString> &options) { options.insert(encryptTrashOption, u"no"_s); }));
+        m_session = m_fixture->open(id, all);
         QTRY_COMPARE(groups()->model()->rowCount(), 2);
         click(1);
         QTRY_COMPARE(letters()->selectedCount(), 1);

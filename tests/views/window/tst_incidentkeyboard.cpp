@@ -12,6 +12,7 @@
 #include "windowfixture.h"
 
 #include <QApplication>
+#include <QJsonDocument>
 #include <QPlainTextEdit>
 #include <QPushButton>
 #include <QTableView>
@@ -86,6 +87,14 @@ class TestIncidentKeyboard : public QObject
             if (payload.contains("\"version\":7}") == broken)
                 payloads.append(payload);
         }
+        std::ranges::sort(payloads);
+        return payloads;
+    }
+    //! The broker lists a reprint, but a payload with decimals is sent as it was stored.
+    static QByteArrayList byValue(QByteArrayList payloads)
+    {
+        for (QByteArray &payload : payloads)
+            payload = QJsonDocument::fromJson(payload).toJson(QJsonDocument::Compact);
         std::ranges::sort(payloads);
         return payloads;
     }
@@ -178,8 +187,7 @@ private Q_SLOTS:
         QByteArrayList arrived;
         for (const auto &message : m_broker->messages(u"orders"_s))
             arrived.append(message.payload);
-        std::ranges::sort(arrived);
-        QCOMPARE(arrived, expected);
+        QCOMPARE(byValue(arrived), byValue(expected));
         QCOMPARE(deadPayloads(true), QByteArrayList());
         QCOMPARE(deadPayloads(false), others);
 

@@ -353,6 +353,7 @@ private Q_SLOTS:
             QTRY_VERIFY2(showing(name).contains(place), place.data());
         trigger("actionReveal");
         QCOMPARE(leaks(), QString());
+        click("allow:fills-one-value"); // both get the same name
         click("planConfirm");
         QTRY_VERIFY(m_session->letters().total() == 0 && !m_session->isBusy());
         const auto stored = m_broker->messages(u"people"_s);
@@ -425,8 +426,9 @@ private Q_SLOTS:
         m_session->loader().load({.queue = u"orders"_s, .group = u"audit"_s});
         selectFirst();
         const DeadLetter letter = *m_session->letters().letter(0);
-        QCOMPARE(test::await(m_session->redriver().execute(RedriveRequest::remove(letter, u"test"_s))).outcome,
-                 Outcome::Done);
+        auto request = RedriveRequest::remove(letter, u"test"_s);
+        request.overrides.allowed = {u"side-effects"_s};
+        QCOMPARE(test::await(m_session->redriver().execute(request)).outcome, Outcome::Done);
         const QString text = ticket();
         for (const auto &action : {u"Delete"_s, u"Deleted as a side effect"_s})
             QVERIFY2(text.contains(QRegularExpression(action + u" \\|[^|]*\\| 1 \\| 0 \\| 0 \\|"_s)), qPrintable(text));

@@ -160,7 +160,10 @@ private Q_SLOTS:
         letters[0].address.group = u"audit"_s;
         open(letters);
         press(WrongType);
+        QTRY_VERIFY(text("dryRunResult").contains(u": 3 left out"));
+        click("answer:all-groups");
         QTRY_VERIFY(text("dryRunResult").contains(u": 3 ready"));
+        QCOMPARE(text("planSummary"), u"Fix and redrive 3 messages: DLQ of orders → orders"_s);
         QVERIFY(std::ranges::any_of(
             m_fixture->find<QWidget>("planDialog")->findChildren<PlainLabel *>(),
             [](const PlainLabel *label) { return label->isVisible() && label->fullText().contains(u"not included"); }));
