@@ -386,6 +386,15 @@ void removals(LetterTableModel &model)
     }
 }
 
+//! A “Send anyway” that is not ticked yet, or null.
+QAbstractButton *openOverride(const QWidget &review)
+{
+    static const QRegularExpression name(u"^allow:"_s);
+    const auto boxes = review.findChildren<QAbstractButton *>(name);
+    const auto open = std::ranges::find_if_not(boxes, &QAbstractButton::isChecked);
+    return open == boxes.end() ? nullptr : *open;
+}
+
 //! From selecting all until the question about them can be answered, and on until the first of them have gone.
 bool plan(MainWindow &window, const LetterTableModel &model)
 {
@@ -403,10 +412,20 @@ bool plan(MainWindow &window, const LetterTableModel &model)
     QPointer<QAbstractButton> button;
     const auto confirm
         = [&] { return button ? button : button = window.findChild<QAbstractButton *>(u"planConfirm"_s); };
-    if (!waitUntil([&] { return confirm() && confirm()->isEnabled(); }))
+    const auto canConfirm = [&] { return confirm() && confirm()->isEnabled(); };
+    if (!waitUntil([&] { return canConfirm() || (confirm() && openOverride(*confirm()->window())); }))
         return false;
-    stalls.end();
     std::printf("plan_ms: %lld\n", timer.restart());
+    const bool isAllowed = waitUntil([&] { // the practice queues have several consumer groups
+        QAbstractButton *sendAnyway = openOverride(*confirm()->window());
+        if (sendAnyway)
+            sendAnyway->click();
+        return !sendAnyway && canConfirm();
+    });
+    stalls.end();
+    if (!isAllowed)
+        return false;
+    timer.restart();
     stalls.begin("run");
     waitUntil([&] { // the question takes no answer before there was time to read it
         if (confirm())

@@ -69,6 +69,7 @@ class Operator:
             "--overwrite",
             "--action",
             "republish",
+            "--failure-limit=0",  # and unpaced, unless the run has --paced
             *self.broker,
         ).wait()
         return self.start("redrive", "plan.jsonl", "--run", *self.pace, *self.broker)

@@ -79,6 +79,7 @@ class Operator:
             "--overwrite",
             "--action",
             "republish",
+            "--failure-limit=0",  # and unpaced, unless the run has --paced
             *self.broker,
         )
         return self.start(

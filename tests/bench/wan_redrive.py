@@ -34,7 +34,7 @@ def our_rate(dlq, *connection, **variables):
         shutil.copy(sys.argv[2], data / "journal.sqlite")
         env = {"HOME": home, "LC_ALL": "C.UTF-8"} | variables
         for words in (
-            ("plan", dlq, "plan", "--action", "republish"),
+            ("plan", dlq, "plan", "--action", "republish", "--unpaced"),
             ("redrive", "plan", "--run", "--at-once", "64"),
         ):
             start = time.monotonic()

@@ -98,16 +98,14 @@ class Comparison:
         return trips, seconds
 
     def compare_redrives(self):
+        options = ("--action", "republish", "--unpaced", *self.setup.plan_options)
+
         def plan_and_run():
-            options = ("--action", "republish", *self.setup.plan_options)
             self.command("plan", self.setup.bulk, "plan.jsonl", *options)
             self.command("redrive", "plan.jsonl", "--run")
 
         def one_command():
-            options = ("--action", "republish", *self.setup.plan_options)
-            self.command(
-                "redrive", "--queue", self.setup.bulk, *options, "--run", "--unpaced"
-            )
+            self.command("redrive", "--queue", self.setup.bulk, *options, "--run")
 
         trips, seconds = self.redrive(plan_and_run)
         script_trips = self.redrive(self.setup.redrive)[0]
