@@ -28,7 +28,7 @@ def save_connection(connection, folder):
     }
 
 
-def show_commands(program, environment, folder, to_list, to_repair):
+def show_commands(program, environment, folder, to_list, to_repair, plan_options):
     wrapper = folder / "dlo"
     variables = [f"{name}={value}" for name, value in environment.items()]
     # Through ./dev, because the program may run only in the Debian 13 tree.
@@ -45,7 +45,7 @@ There is no display. Try these in another terminal:
     cd {folder}
     ./dlo list {to_list}
     echo '{{"version": 3}}' > fix.json
-    ./dlo plan {to_repair} fix.plan.jsonl --action republish --merge-patch fix.json
+    ./dlo plan {to_repair} fix.plan.jsonl --action republish --merge-patch fix.json {plan_options}
     ./dlo redrive fix.plan.jsonl --dry-run
     ./dlo redrive fix.plan.jsonl --run
 
@@ -55,7 +55,7 @@ Press Enter or Ctrl+C to stop the server.""",
     sys.stdin.readline()
 
 
-def run(program, seeded, to_list, to_repair):
+def run(program, seeded, to_list, to_repair, plan_options):
     with tempfile.TemporaryDirectory(prefix="dlo-demo-") as temporary:
         folder = Path(temporary)
         with seeded(folder / "server") as (connection, login):
@@ -66,16 +66,18 @@ def run(program, seeded, to_list, to_repair):
                     env=os.environ | environment,
                     check=False,
                 ).returncode
-            show_commands(program, environment, folder, to_list, to_repair)
+            show_commands(
+                program, environment, folder, to_list, to_repair, plan_options
+            )
             return 0
 
 
-def main(seeded, to_list, to_repair):
+def main(seeded, to_list, to_repair, plan_options=""):
     """`seeded(folder)` is a context manager that runs the server, and gives its connection and login variables."""
     for number in (signal.SIGTERM, signal.SIGHUP):
         signal.signal(number, signal.default_int_handler)
     try:
-        sys.exit(run(sys.argv[1], seeded, to_list, to_repair))
+        sys.exit(run(sys.argv[1], seeded, to_list, to_repair, plan_options))
     except KeyboardInterrupt:
         sys.exit(130)
     except (ServerError, subprocess.CalledProcessError) as failure:

@@ -93,4 +93,6 @@ def seeded(folder: Path) -> Iterator[tuple[dict[str, str], dict[str, str]]]:
 
 
 if __name__ == "__main__":
-    demo.main(seeded, to_list="payments", to_repair="orders")
+    # The group audit reads the queue too, and has no running consumer.
+    options = "--allow all-groups --unpaced"
+    demo.main(seeded, to_list="payments", to_repair="orders", plan_options=options)

@@ -136,4 +136,7 @@ def seeded(folder):
 
 
 if __name__ == "__main__":
-    demo.main(seeded, to_list="payments.dlq", to_repair="orders.dlq")
+    options = "--unpaced"  # no consumer runs
+    demo.main(
+        seeded, to_list="payments.dlq", to_repair="orders.dlq", plan_options=options
+    )
