@@ -67,7 +67,7 @@ class Queen(EvidenceChecks, unittest.TestCase):
             **members,
         )
 
-    def effects(self, patch):
+    def effects(self, patch, code=0):
         (self.program.home / "fix").write_text(json.dumps(patch))
         self.dlo(
             "plan",
@@ -79,9 +79,8 @@ class Queen(EvidenceChecks, unittest.TestCase):
             "--merge-patch",
             "fix",
         )
-        return json.loads(
-            self.dlo("redrive", "p", "--dry-run", "--json").stdout.splitlines()[-1]
-        )["preflight"]["effects"]
+        preview = self.dlo("redrive", "p", "--dry-run", "--json", codes=(code,))
+        return json.loads(preview.stdout.splitlines()[-1])["preflight"]["effects"]
 
     def test_filter_decodes_and_counts_what_it_cannot(self):
         packed = gzip.compress(b'{"qty":1}')
@@ -117,14 +116,18 @@ class Queen(EvidenceChecks, unittest.TestCase):
         self.assertEqual(len(result.stdout.splitlines()), 1)
         self.assertIn('"untested":4', result.stderr)
 
-    def test_change_of_an_envelope_gets_a_warning(self):
-        def preview(value=7):
-            self.effects({"qty": value})
-            return self.dlo("redrive", "p", "--dry-run", "--json").stdout
+    def test_change_of_an_envelope_is_left_out(self):
+        def preview(value=7, code=0):
+            self.effects({"qty": value}, code)
+            return self.dlo("redrive", "p", "--dry-run", "--json", codes=(code,)).stdout
 
         self.assertNotIn("changes-envelope", preview())
         self.bury({"Type": "Notification", "TopicArn": "t", "Message": '{"qty":1}'})
-        self.assertIn("changes-envelope", preview())
+        rows = map(json.loads, preview(code=6).splitlines()[:-1])
+        self.assertCountEqual(
+            [row["code"] for row in rows], ["", "", "changes-envelope"]
+        )
+        self.dlo("redrive", "p", "--dry-run", "--allow", "changes-envelope")
         self.assertIn("changes-nothing", preview(None))
         unchanged = self.republish()
         self.assertNotIn("changes-envelope", unchanged.stdout + unchanged.stderr)
@@ -154,8 +157,8 @@ class Queen(EvidenceChecks, unittest.TestCase):
             self.dlo("import", "in", "q", "--to-queue", "orders", codes=range(2, 12))
             self.assertFalse((self.program.home / "q").exists())
 
-    def test_one_value_for_a_missing_field_gets_a_warning(self):
-        self.assertIn("fills-one-value", self.effects({"customer": {"id": 7}}))
+    def test_one_value_for_a_missing_field_is_left_out(self):
+        self.assertIn("fills-one-value", self.effects({"customer": {"id": 7}}, 5))
         self.assertNotIn("fills-one-value", self.effects({"qty": 3}))
 
     def test_second_failure_keeps_its_place(self):
@@ -173,11 +176,12 @@ class Queen(EvidenceChecks, unittest.TestCase):
         command = ("redrive", "--queue=orders", "--run", "--json")
         self.dlo(*command, "--filter=/qty = 1", "--convert=qty:scale=2")
         self.fail_again()
-        refused = self.dlo(*command, "--convert=qty:scale=2", codes=(5,))
-        self.assertIn("changed-twice", refused.stderr)
-        other = self.dlo(*command[:2], "--dry-run", "--json", "--convert=qty:scale=1")
+        preview = (*command[:2], "--dry-run", "--json")
+        other = self.dlo(*preview, "--convert=qty:scale=1")
         self.assertNotIn("changed-twice", other.stdout)
-        self.dlo(*command, "--convert=qty:scale=2", "--skip=changed-twice")
+        self.dlo(*preview, "--convert=qty:scale=2", "--skip=changed-twice")
+        repeated = self.dlo(*command, "--convert=qty:scale=2", codes=(6,))
+        self.assertIn("changed-twice", repeated.stderr)
         copies = self.call("pop/queue/orders?consumerGroup=billing&batch=9")["messages"]
         self.assertEqual([each["data"]["qty"] for each in copies], [200])
 
@@ -185,7 +189,9 @@ class Queen(EvidenceChecks, unittest.TestCase):
         options = {"deadLetterQueue": False, "dlqAfterMaxRetries": False}
         self.call("configure", {"queue": "lossy", "options": options})
         self.selection = ("--to-queue", "lossy")
-        result = self.republish("--canary", "1", "--canary-wait", "1", codes=(6,))
+        self.assertIn("no-dead-letter-queue", self.republish(codes=(5,)).stdout)
+        canary = ("--canary", "1", "--canary-wait", "1")
+        result = self.republish(*canary, "--allow", "no-dead-letter-queue", codes=(6,))
         self.assertIn("Its DLQ is turned off", result.stderr)
         self.assertIn("no DLQ of", result.stderr)
         self.assertIn("canary-unverifiable", result.stderr)
@@ -212,16 +218,16 @@ class Queen(EvidenceChecks, unittest.TestCase):
         folder.mkdir(parents=True)
         schema = folder / f"{hashlib.sha256(b'1 porders').hexdigest()}.json"
         schema.write_text('{"properties":{"qty":{"type":"integer"}}}')
-        self.assertIn("violates-schema", self.effects({"qty": "3"}))
+        self.assertIn("violates-schema", self.effects({"qty": "3"}, 5))
         self.assertNotIn("violates-schema", self.effects({"qty": 3}))
         self.connection = (
             "--url",
             self.connection[1].replace("127.0.0.1", "localhost"),
         )
-        self.assertIn("violates-schema", self.effects({"qty": "3"}))
+        self.assertIn("violates-schema", self.effects({"qty": "3"}, 5))
         schema.write_text('{"type":"object"}')
         self.bury('{"qty":1}')
-        self.assertIn("violates-schema", self.effects({"qty": 3}))
+        self.assertIn("violates-schema", self.effects({"qty": 3}, 6))
         schema.write_text("{")
         self.assertIn("schema-unchecked", self.effects({"qty": 3}))
 

@@ -23,6 +23,8 @@ REQUESTS = (
     ("republish", "DELETE"),
     ("remove", "DELETE"),
 )
+# The practice queue has a second consumer group and repeated order IDs. Queen 0.15 deletes the stored message too.
+ALLOWED = ("--allow=all-groups", "--allow=overtakes", "--allow=live-message")
 COLUMNS = "step, note, removes_original, may_have_been_sent, owner IS NULL, payload_kept, sent_payload_kept, new_transaction_id<>'', new_message_id<>''"
 
 
@@ -59,14 +61,19 @@ class FaultScript(unittest.TestCase):
                 path = "/api/v1/messages" if verb == "DELETE" else "/api/v1/push"
                 if action == "replay":
                     path = f"/api/v1/dlq/{rows[ids.index(chosen)]['rowId']}"
-                reason = ("--reason", "test") if action == "remove" else ()
+                options = {
+                    "replay": (),
+                    "republish": ("--delete-original",),
+                    "remove": ("--reason", "test"),
+                }[action]
                 program.run(
                     "plan",
                     "orders",
                     "p",
                     "--action",
                     action,
-                    *reason,
+                    *options,
+                    *ALLOWED,
                     "--id",
                     chosen,
                     "--url",

@@ -313,8 +313,8 @@ class NewerQueenTest(unittest.TestCase):
         self.start()
         for age in ("older", "newer"):
             self.dead_letter(age)
-        self.assertIn("overtakes", self.dry_run("replay", "--filter", "newer"))
-        self.assertNotIn("overtakes", self.dry_run("replay", "--filter", "older"))
+        self.assertIn("would overtake", self.dry_run("replay", "--filter", "newer"))
+        self.assertNotIn("overtake", self.dry_run("replay", "--filter", "older"))
 
     def route_queues(self, routes):
         self.edit(
@@ -629,6 +629,7 @@ class NewerQueenTest(unittest.TestCase):
             "republish",
             "--filter",
             "hidden",
+            code=6,  # one row cannot be read
         )
         newest = self.call("GET", "/api/v1/dlq?queue=orders&limit=1")[1]["messages"]
 

@@ -361,7 +361,7 @@ class PublicReportsTest(RabbitCase):
             (1, 3),
         )
         self.plan()
-        self.assertIn("needs-confirmation", self.execute(exit_codes=(5,))["output"])
+        self.assertIn("redrive-loop", self.execute(exit_codes=(5,))["output"])
         self.assertEqual(self.rabbit.ready("orders"), 0)
         self.execute("--yes-redrive-again")
         self.assertEqual(self.rabbit.bodies("orders"), bodies(1))

@@ -372,7 +372,7 @@ class RoutesTest(RabbitCase):
                 f"/n={n}",
                 "--verbose",
             )
-            self.assertEqual("overtakes" in result.stderr, n == 1)
+            self.assertEqual("would overtake" in result.stderr, n == 1)
 
     def test_rascal_state_is_reset(self):
         state = {

@@ -99,6 +99,7 @@ class QuestionTest(unittest.TestCase):
         self.serve("--no-consumers")
         before = self.dead()
         command = (self.program.path, "redrive", "--queue", "orders", "--url", self.url)
+        command += ("--allow", "all-groups")
         wait = ("sh", "-c", 'read -r _ && exec "$@"', "sh")
         terminal = Terminal(self, self.program, *wait, *command, "--group", "billing")
         terminal.type("\ny\ny\n")

@@ -44,7 +44,7 @@ class DropCase(ProgramCase):
 
     def run_until(self, n, *markers, options=()):
         """Starts the run, and holds it within the copy of n, or at the `markers` after that."""
-        self.plan("--unpaced")
+        self.plan()
         self.link.hold_at(name_of(n).encode(), *markers)
         pool = self.enterContext(ThreadPoolExecutor())
         words = ("redrive", "plan.jsonl", "--run", *options, *self.connection)

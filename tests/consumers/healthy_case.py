@@ -57,7 +57,7 @@ class HealthyCase(ProgramCase):
         preview = self.execute("--dry-run")
         self.assertEqual(warnings_in(preview), [])
         findings = records(preview.stdout)[-1]["preflight"]["findings"]
-        self.assertEqual({each["level"] for each in findings}, {"info"})
+        self.assertEqual([each for each in findings if each["level"] != "info"], [])
         notes = [line["note"] for line in records(preview.stderr) if "note" in line]
         self.assertLessEqual(
             {each["code"] for each in findings}, {each["code"] for each in notes}

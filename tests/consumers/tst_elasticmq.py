@@ -145,7 +145,7 @@ class Fifo(ConsumerChecks, SqsCase):
         self.command(
             "import", "orders.jsonl", "plan.jsonl", "--overwrite", *destination
         )
-        self.command("redrive", "plan.jsonl", "--run")
+        self.command("redrive", "plan.jsonl", "--run", "--unpaced")  # no consumer runs
 
     def test_import_keeps_its_order(self):
         self.import_orders("A", 60)
@@ -309,7 +309,8 @@ class Evidence(EvidenceChecks, SqsCase):
         self.backdate_copies(200)
         other = self.create(f"{self.source}-next")
         self.selection = ("--to-queue", f"{self.source}-next")
-        self.assertIn("no-dead-letter-queue", self.republish().stderr)
+        self.assertIn("no-dead-letter-queue", self.republish(codes=(5,)).stderr)
+        self.republish("--allow", "no-dead-letter-queue")
         other.set_attributes(Attributes={"RedrivePolicy": redrive_policy(self.dead)})
         self.dlo("list", self.dlq)
         self.assertIsNone(self.last_run()["diedAgainCheckedAtMs"])

@@ -66,6 +66,7 @@ class LeaderChange(KafkaCase):
         self.assertEqual(self.call("leaders", self.source), [2, 2, 2])
         dead = [
             record(order(n), spring_headers(self.source, n % 3, n // 3))
+            | {"key": b"customer-%d" % (n % 3)}
             for n in range(COUNT)
         ]
         self.kafka.produce(self.dlq, dead)

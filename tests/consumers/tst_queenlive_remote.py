@@ -29,7 +29,7 @@ class Remote(RemoteCase):
         ]
 
     def test_batches_keep_the_order(self):
-        self.redrive("--limit", str(COUNT - 10), "--unpaced")
+        self.redrive("--limit", str(COUNT - 10))
         self.redrive_in_one_command()
         self.assertEqual(self.arrived(), [body(n) for n in range(COUNT)])
         self.assertEqual(self.queen.dead_ids("orders"), [])
@@ -37,7 +37,7 @@ class Remote(RemoteCase):
     def test_duplicate_in_a_batch_does_not_stop_its_neighbours(self):
         self.redrive("--id", "t40", "--keep-original")
         shutil.rmtree(self.program.home / ".local")  # so that was a colleague
-        self.plan("--unpaced")
+        self.plan()
         self.command("redrive", "plan.jsonl", "--run", exit_codes=(6,))
         self.command("resume", "1", exit_codes=(6, 10))
         others = [n for n in range(COUNT) if n != 40]

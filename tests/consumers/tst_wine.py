@@ -186,6 +186,7 @@ class Kafka(Installed, KafkaCase):
         self.create("payments", "payments-dlt")
         dead = [
             record(each, spring_headers(self.source, n % 3, n))
+            | {"key": b"customer-%d" % (n % 3)}
             for n, each in enumerate(ORDERS)
         ]
         self.kafka.produce(self.dlq, dead)
