@@ -375,6 +375,7 @@ void removals(LetterTableModel &model)
 {
     for (const int count : {1, 1000}) {
         std::vector<LetterKey> keys;
+        keys.reserve(count);
         for (int i = 0; i < count; ++i)
             keys.push_back(model.entry(i * 7 % model.rowCount()).key());
         bool removed = false;
