@@ -63,6 +63,10 @@ public:
             if (edited.kind(token) == JsonTokenKind::Number)
                 ++m_editedNumbers[edited.token(token)];
         }
+        for (const Token listed : json.m_rounded | std::views::keys) {
+            if (mayHaveRoundedNumbers(m_listed.token(listed)))
+                m_longNumbers.insert(m_listed.token(listed).toDouble(), listed);
+        }
     }
 
     std::optional<QByteArray> run()
@@ -72,9 +76,23 @@ public:
     }
 
 private:
+    //! A script that reads a rounded number writes it back in its own way, such as 2.5e19 with all its zeros.
+    [[nodiscard]] bool respells(Token edited, Token listed) const
+    {
+        return m_edited.kind(edited) == JsonTokenKind::Number && m_json.m_rounded.contains(listed)
+            && std::is_eq(jsondecimal::compare(m_edited.token(edited), m_listed.token(listed)));
+    }
+
+    [[nodiscard]] QByteArrayView asListed(Token edited) const
+    {
+        const auto listed = m_longNumbers.constFind(m_edited.token(edited).toDouble());
+        return listed != m_longNumbers.cend() && respells(edited, *listed) ? m_listed.token(*listed)
+                                                                           : m_edited.token(edited);
+    }
+
     void write(Token edited, Token listed, Token stored)
     {
-        if (m_edited.value(edited) == m_listed.value(listed))
+        if (m_edited.value(edited) == m_listed.value(listed) || respells(edited, listed))
             m_out += m_stored.value(stored);
         else if (m_edited.isObject(edited) && m_listed.isObject(listed))
             writeObject(edited, listed, stored);
@@ -146,7 +164,7 @@ private:
         for (Token token = first; token <= last; ++token) {
             if (token != first)
                 m_out += m_edited.gap(token);
-            const QByteArrayView text = m_edited.token(token);
+            const QByteArrayView text = asListed(token);
             const Numbers listed = m_json.m_numbers.value(text.toByteArray());
             // A further short number was typed, and only happens to equal a listed one.
             const bool isMoved
@@ -161,6 +179,7 @@ private:
     const JsonIndex &m_stored;
     const JsonIndex &m_edited;
     QHash<QByteArrayView, int> m_editedNumbers;
+    QHash<double, Token> m_longNumbers; //!< of the listing, if it has rounded them
     QByteArray m_out;
     bool m_isAmbiguous = false;
 };
