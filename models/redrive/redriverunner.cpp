@@ -163,7 +163,7 @@ void RedriveRunner::narrowTo(PlannedLetters letters, QSet<QString> unverifiable)
 
 void RedriveRunner::setRestCheck(MakeCheck make)
 {
-    m_restCheck = std::make_shared<RestCheck>(std::move(make), m_clock->wallClock());
+    m_restCheck = std::make_shared<RestCheck>(std::move(make));
 }
 
 void RedriveRunner::start()
@@ -327,7 +327,7 @@ void RedriveRunner::proceed(bool probes)
     m_retries.noteResumed();
     m_pacer->resume(m_clock->now(), probes);
     if (m_restCheck)
-        m_restCheck->noteResumed(m_clock->wallClock(), probes);
+        m_restCheck->setDue();
     m_window->setRate(m_pacer->perSecond(), *m_clock);
     if (m_link == Link::Restored || !m_restoreLink)
         m_link = Link::Up;
@@ -845,6 +845,8 @@ QCoro::Task<> RedriveRunner::takeBackFailedCopies()
             co_return;
         m_redriver.presence()->setSelection(selection);
         m_redriver.presence()->forgetLists();
+        if (m_restCheck)
+            m_restCheck->setDue();
     }
     m_isChecking = false;
     if (!copies) {

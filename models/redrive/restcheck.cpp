@@ -4,16 +4,18 @@
 #include "redrive/restcheck.h"
 
 #include "brokers/brokerregistry.h"
+#include "brokers/findingtypes.h"
 
 namespace dlo {
 
 namespace {
 
-//! The run itself keeps its order and guards each removal. A check of only the rest would take the messages that the
-//! run has dealt with for strangers.
+//! The run itself keeps its order, limits its resends and guards each removal. A check of only the rest would take the
+//! messages that the run has dealt with for strangers.
 Overrides withoutOwnGuards(Overrides overrides)
 {
     overrides.add(Overrides::ofSideEffects(u"force").value_or(Overrides()));
+    overrides.add({.allowed = {QLatin1StringView(finding::redriveLoop.code)}});
     for (const FindingType *type : findingTypes()) {
         if (type->needsList)
             overrides.add({.allowed = {QLatin1StringView(type->code)}});
@@ -23,26 +25,15 @@ Overrides withoutOwnGuards(Overrides overrides)
 
 } // namespace
 
-RestCheck::RestCheck(MakeCheck make, EpochMs checkedAt)
+RestCheck::RestCheck(MakeCheck make)
     : m_make(std::move(make))
-    , m_checkedAt(checkedAt)
 { }
-
-void RestCheck::noteResumed(EpochMs now, bool isProbe)
-{
-    constexpr EpochMs probeInterval = 60'000;
-    if (isProbe && now - m_checkedAt < probeInterval)
-        return;
-    m_isDue = true;
-    m_checkedAt = now;
-}
 
 QCoro::Task<QPointer<PlanCheck>> RestCheck::run(const RedrivePlan &plan, const RunTally &tally, QObject *parent)
 {
     Finding::Rows rows;
     for (quint32 row = 0; row < plan.letters.size(); ++row) {
-        if (tally.row(row).state == RowState::NotStarted
-            && (plan.failedCopies.isEmpty() || !plan.failedCopies.contains(plan.letters.key(row))))
+        if (tally.row(row).state == RowState::NotStarted)
             rows.push_back(row);
     }
     m_isDue = !rows.empty();

@@ -7,16 +7,16 @@
 
 namespace dlo {
 
-//! The PlanCheck of the messages that a paused run has not started, before it goes on. GUI thread.
+//! The PlanCheck of the messages that a run has yet to send, after a pause and before it sends failed copies again. GUI
+//! thread.
 class RestCheck
 {
 public:
     using MakeCheck = std::function<PlanCheck *(RedrivePlan plan, QObject *parent)>;
 
-    RestCheck(MakeCheck make, EpochMs checkedAt);
+    explicit RestCheck(MakeCheck make);
 
-    //! \a isProbe: the run tries by itself, which it may do every few seconds.
-    void noteResumed(EpochMs now, bool isProbe);
+    void setDue() { m_isDue = true; }
     [[nodiscard]] bool isDue() const { return m_isDue; } //!< nothing may be sent meanwhile
     //! The ended check, which is deleted later; null if there was nothing to check. Unless it has finished, it stays
     //! due. The arguments need to live only until the first suspension.
@@ -25,7 +25,6 @@ public:
 
 private:
     MakeCheck m_make;
-    EpochMs m_checkedAt;
     bool m_isDue = false;
     QHash<quint32, QString> m_harms; //!< codes, by row of the run
 };

@@ -3,6 +3,7 @@
 
 #pragma once
 
+#include "redrive/preflight/plancheck.h"
 #include "redrive/redriverunner.h"
 
 #include "redrivefixture.h"
@@ -99,6 +100,18 @@ protected:
         auto clock = std::make_unique<ManualClock>();
         m_clock = clock.get();
         return make(std::move(clock));
+    }
+
+    void checkRestWith(const std::function<Broker *()> &broker)
+    {
+        const auto makePass = [this, broker](RedrivePlan pass, QObject *check) {
+            auto *preflight = new Preflight(std::move(pass), origin, *m_journal, check);
+            preflight->setBroker(broker());
+            return preflight;
+        };
+        m_runner->setRestCheck([makePass](RedrivePlan rest, QObject *parent) {
+            return new PlanCheck(std::move(rest), {}, makePass, parent);
+        });
     }
 
     [[nodiscard]] bool reaches(RedriveRunner::State state, int timeoutMs = tryTimeout()) const

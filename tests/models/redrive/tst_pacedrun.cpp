@@ -139,6 +139,30 @@ private Q_SLOTS:
         QCOMPARE(count(RowState::Done), 200);
     }
 
+    void failedCopiesAreCheckedBeforeAProbe_data()
+    {
+        QTest::addColumn<bool>("hasNewGroup");
+        QTest::newRow("healthy") << false;
+        QTest::newRow("a group that never failed") << true;
+    }
+    void failedCopiesAreCheckedBeforeAProbe()
+    {
+        QFETCH(const bool, hasNewGroup);
+        fill(25);
+        failAfter(0);
+        m_plan.pace.retryFor = 1h;
+        start();
+        checkRestWith([this] { return m_broker.get(); });
+        QVERIFY(runsUntil(State::Paused));
+        recover();
+        if (hasNewGroup)
+            m_broker->setGroups({{.name = u"billing"_s, .queue = u"orders"_s, .lag = 0},
+                                 {.name = u"mail"_s, .queue = u"orders"_s, .lag = 0}});
+        QVERIFY(runsUntil(State::Finished));
+        QCOMPARE(m_processed.size(), hasNewGroup ? 0 : 25);
+        QCOMPARE(m_runner->counts().of(RowState::Skipped), hasNewGroup ? 25 : 0);
+    }
+
     void withoutPacingEverythingIsSent()
     {
         fill(100);

@@ -1,7 +1,6 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-#include "redrive/preflight/plancheck.h"
 #include "runnerfixture.h"
 
 using namespace Qt::StringLiterals;
@@ -18,20 +17,14 @@ class RestCheckTest : public QObject, RunnerFixture
     {
         m_plan.pace = {.concurrency = 1, .keepOrder = true};
         m_broker->setGroups({{.name = m_plan.letters[0].address.group, .queue = m_plan.letters[0].address.queue}});
-        make().setRestCheck([this](RedrivePlan rest, QObject *parent) {
-            const auto makePass = [this](RedrivePlan pass, QObject *check) {
-                auto *preflight = new Preflight(std::move(pass), origin, *m_journal, check);
-                preflight->setBroker(m_checksWithBroker ? m_broker.get() : nullptr);
-                return preflight;
-            };
-            return new PlanCheck(std::move(rest), {}, makePass, parent);
-        });
+        make();
+        checkRestWith([this] { return m_checksWithBroker ? m_broker.get() : nullptr; });
         m_broker->replays.hold();
         m_runner->start();
         if (!QTest::qWaitFor([this] { return m_broker->replays.waiting() == 1; }, test::tryTimeout()))
             return false;
         m_runner->pause();
-        m_broker->replays.releaseAll();
+        m_broker->replays.gate().open();
         return reaches(RedriveRunner::State::Paused);
     }
 
