@@ -202,6 +202,8 @@ void EventComparison::readJournal()
         m_copies.insert(EventFacts::of({.message = {.transactionId = action.copy.transactionId}}).transaction);
         Handled &handled = m_handled.emplace_back(EventFacts::of(action.letter, m_input.queue, m_input.places));
         handled.original.isCopy = false;
+        if (handled.original.place.firstRedrive == 0)
+            handled.original.place.firstRedrive = action.entry;
         handled.isProcessed = action.isProcessed && action.destination == m_input.queue
             && !plannedMessages.contains(addressOf(key).value_or(key))
             && !plannedIds.contains(action.copy.transactionId) && !plannedIds.contains(action.copy.messageId);

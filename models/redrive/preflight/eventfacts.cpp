@@ -55,6 +55,8 @@ bool EventPlace::isAfter(const EventPlace &other) const
     }
     if (producedAt && other.producedAt && producedAt != other.producedAt)
         return producedAt > other.producedAt;
+    if (failedAt && failedAt == other.failedAt) // RabbitMQ has whole seconds, but a run keeps the order of the DLQ
+        return other.firstRedrive > 0 && firstRedrive > other.firstRedrive;
     return other.failedAt && (failedAt ? failedAt : producedAt) > other.failedAt;
 }
 
@@ -76,6 +78,8 @@ EventFacts EventFacts::of(const DeadLetter &failed, const QString &queue, const 
                      .subscriber = qHashMulti(0, failed.sourceQueue, subscriber),
                      .isCopy = knownRedrives(failed) > 0 && !placed,
                      .hasFailed = true};
+    if (const OriginalPlaces::Place *first = places.of(failed))
+        facts.place.firstRedrive = first->entry;
     if (const MessageOrigin origin = original.origin(); origin.queue == queue && !origin.partition.isEmpty()) {
         facts.place.partition = hashUnlessEmpty(origin.partition);
         facts.place.offset = offsetIn(origin.position);

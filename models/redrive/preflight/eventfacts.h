@@ -30,6 +30,7 @@ struct EventPlace
     std::optional<qint64> rank = std::nullopt; //!< SourceEvent::rank
     std::optional<EpochMs> producedAt = std::nullopt;
     std::optional<EpochMs> failedAt = std::nullopt;
+    qint64 firstRedrive = 0; //!< its JournalEntry::id, which orders equal failure times; 0: none
 
     [[nodiscard]] bool isAfter(const EventPlace &other) const;
     [[nodiscard]] bool isSame(const EventPlace &other) const;

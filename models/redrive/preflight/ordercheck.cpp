@@ -62,8 +62,7 @@ void OrderCheck::add(const CheckedMessage &message)
     m_isSent[message.row] = m_rows[message.row].isSent = true;
     if (const auto decrypted = context().decryptedLetter(message))
         m_decrypted.insert(message.row, *decrypted);
-    if (plan().pushes())
-        m_withinPlan.addSent(message.letter(), message.row, message.row);
+    m_withinPlan.addSent(message.letter(), message.row, message.row);
     checkPositions(message);
     checkRedrives(message, orderKeyOf(message.letter()));
     if (plan().pace.keepOrder && !context().places.of(message.letter())
@@ -74,8 +73,7 @@ void OrderCheck::add(const CheckedMessage &message)
 void OrderCheck::addLeft(RedriveLanes::Row row)
 {
     m_rows[row].isLeft = true;
-    if (plan().pushes())
-        m_withinPlan.addLeft(plan().letters[row], row);
+    m_withinPlan.addLeft(plan().letters[row], row);
 }
 
 void OrderCheck::checkPositions(const CheckedMessage &message)

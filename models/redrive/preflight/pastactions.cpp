@@ -23,7 +23,7 @@ QCoro::Task<PastActions> PastActions::read(QPointer<Journal> journal, QString br
         const EpochMs since = QDateTime::currentMSecsSinceEpoch() - std::chrono::milliseconds(trackingPeriod).count();
         auto rows = file.query(
             u"SELECT at, broker=? AND step IN ('sent','removing','done') AND NOT side_effect AND NOT %3, %1, "
-            "to_queue, new_transaction_id, new_message_id, letter, iif(action<>'remove', payload, NULL), %2 "
+            "to_queue, new_transaction_id, new_message_id, letter, iif(action<>'remove', payload, NULL), %2, id "
             "FROM entries ORDER BY id DESC LIMIT ?"_s.arg(journalrow::isFollowed, journalrow::sentOtherBytes,
                                                           isRestoreRow()),
             {broker, mostEntries});
@@ -44,7 +44,8 @@ QCoro::Task<PastActions> PastActions::read(QPointer<Journal> journal, QString br
                                      destination,
                                      {rows.value(4).toString(), rows.value(5).toString()},
                                      rows.value(2).toBool(),
-                                     rows.value(8).toBool()});
+                                     rows.value(8).toBool(),
+                                     rows.value(9).toLongLong()});
         }
         std::ranges::reverse(found.actions);
         found.isComplete = read < mostEntries && bytes < mostBytes;

@@ -20,6 +20,7 @@ struct PastActions
         SentAs copy = {};
         bool isProcessed = false; //!< it was redriven, and is not known to have failed again
         bool wasChanged = false; //!< its copy has another payload
+        qint64 entry = 0; //!< JournalEntry::id
     };
     std::vector<Action> actions = {}; //!< oldest first
     bool isComplete = false; //!< for the last week

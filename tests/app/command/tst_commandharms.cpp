@@ -70,6 +70,16 @@ private Q_SLOTS:
         QCOMPARE(m_broker->deadLetters(), 1);
     }
 
+    void aReplayOvertakesNoMessageThatIsRefused()
+    {
+        // Two different messages with one transaction ID cannot be replayed.
+        m_broker->addDeadLetter(u"refunds"_s, u"ORD-1"_s, u"g"_s, u"first"_s, R"({"orderId":"ORD-1"})", u"timeout"_s);
+        add(u"shipped"_s, u"ORD-1"_s, u"timeout"_s);
+        const Ended ended = command(u"redrive --queue refunds --run"_s);
+        QVERIFY2(ended.out.contains(R"("outcome":"skipped","code":"overtakes")"), ended.out.constData());
+        QCOMPARE(messages().size(), 1U);
+    }
+
     void anAnswerIsAskedOnceForEachGroup()
     {
         addGroup(u"mail"_s);
@@ -108,14 +118,14 @@ private Q_SLOTS:
     void aResumedRunLeavesOutNewHarms()
     {
         add(u"third"_s, u"ORD-3"_s, u"timeout"_s);
-        m_broker->arm(practice::Fault::Gone); // pauses the run
-        const Ended paused = command(u"redrive --queue refunds --action republish --at-once 1 --run"_s);
+        // Nobody consumes the canary, so the run pauses.
+        const Ended paused = command(u"redrive --queue refunds --canary 1 --canary-wait 0 --retry-time 0 --run"_s);
         const int waiting = sumOf(paused)["not-started"_L1].toInt();
         QVERIFY2(waiting > 0, paused.out.constData());
         addGroup(u"mail"_s);
-        QCOMPARE(command(u"resume 1"_s).code, 5);
+        QCOMPARE(command(u"resume 1 --canary 0"_s).code, 5);
         QCOMPARE(std::ssize(messages()), 3 - waiting);
-        QCOMPARE(sumOf(command(u"resume 1 --allow all-groups"_s))["not-started"_L1].toInt(-1), 0);
+        QCOMPARE(sumOf(command(u"resume 1 --canary 0 --allow all-groups"_s))["not-started"_L1].toInt(-1), 0);
         QCOMPARE(messages().size(), 3U);
     }
 };

@@ -133,6 +133,15 @@ private Q_SLOTS:
         QCOMPARE(compare().outdated, Rows{1});
     }
 
+    void theOrderOfARunSettlesEqualFailureTimes()
+    {
+        const EventPlace created{.failedAt = 1000, .firstRedrive = 7};
+        const EventPlace shipped{.failedAt = 1000, .firstRedrive = 9};
+        QVERIFY(shipped.isAfter(created) && !created.isAfter(shipped));
+        QVERIFY(!shipped.isAfter({.failedAt = 1000}));
+        QVERIFY(!shipped.isAfter({.failedAt = 2000, .firstRedrive = 7}));
+    }
+
     void theJournalGivesTheFailureTimeThatAMessageStates()
     {
         const QTemporaryDir folder;
