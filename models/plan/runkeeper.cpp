@@ -44,7 +44,6 @@ bool takeOut(RunKeeper::Rest &rest, QHash<QString, Step> steps, const std::vecto
         steps.remove(each.planned.toString());
         sent.insert(each.failure);
     }
-    const bool keepsOriginals = !rest.plan.head.removeOriginal || rest.run.action == RedriveAction::Push;
     QSet<QString> counted; // a letter may be in the plan twice
     QHash<RedriveLanes::Partition, Step> stopped;
     for (DeadLetter letter : rest.plan.letters) {
@@ -55,8 +54,7 @@ bool takeOut(RunKeeper::Rest &rest, QHash<QString, Step> steps, const std::vecto
             left.push_back(std::move(letter));
         } else if (!counted.contains(key)) {
             counted.insert(key);
-            if (state == RowState::Duplicate || state == RowState::SentNotRemoved
-                || (state == RowState::Done && keepsOriginals))
+            if (state == RowState::Duplicate || state == RowState::SentNotRemoved || state == RowState::Done)
                 sent.insert(letter.key());
             if (state == RowState::SentNotRemoved)
                 ++rest.deferred[addressOf(letter.key()).value_or(letter.key())];

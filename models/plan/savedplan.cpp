@@ -46,8 +46,7 @@ RedrivePlan SavedPlan::redrivePlan() const
                      .madeAt = head.madeAt,
                      .payloadsAtBroker = head.payloadsAtBroker,
                      .copy = head.copy,
-                     .replacesPayloads = head.change.specification().has<step::Payload>()
-                         || head.change.specification().has<step::Payloads>(),
+                     .replacesPayloads = head.change.specification().has<step::Payloads>(),
                      .constants = head.change.constants(),
                      .spelling = head.change.specification().spelling,
                      .hasDecryptedValues = head.change.specification().decrypted,

@@ -37,7 +37,7 @@ public:
     [[nodiscard]] PlannedLetters only(std::vector<quint32> rows) const;
     [[nodiscard]] PlannedLetters without(const QSet<quint32> &rows) const;
     [[nodiscard]] PlannedLetters withReplaced(QHash<quint32, DeadLetter> byRow) const;
-    //! The rest of a resumed run. The dead letters that it \a sent and left in the DLQ still count as selected.
+    //! The rest of a resumed run. The dead letters that it \a sent, if they are still listed, count as selected.
     [[nodiscard]] static PlannedLetters resumed(std::vector<DeadLetter> letters, QSet<LetterKey> sent);
     [[nodiscard]] PlannedLetters withSentEarlier(const QSet<LetterKey> &more) const;
     [[nodiscard]] const QSet<LetterKey> &sentEarlier() const { return m_sentEarlier; }

@@ -118,9 +118,16 @@ QCoro::Task<> ConsumerGroupCheck::checkTarget(QString queue, const Target *targe
     }
     auto comparing = QtConcurrent::run([&] { return repeatsIn(queue, *target, readers); });
     findings().add(co_await qCoro(comparing).takeResult());
+    // A group is listed for its position in a partition, so a queue without any shows none.
+    bool showsGroups = true;
+    if (const QStringList names{queue}; readers.isEmpty() && !target->rowsOfGroup.isEmpty() && broker()) {
+        const auto found = co_await broker()->queuesNamed(names);
+        showsGroups = !found || found->empty() || found->front().partitions != 0;
+    }
     for (const auto &[group, rows] : target->rowsOfGroup.asKeyValueRange()) {
         if (!readers.contains(group))
-            findings().add(Finding::about(finding::groupMissing, rows, {groupDisplayName(group), queue}));
+            findings().add(showsGroups ? Finding::about(finding::groupMissing, rows, {groupDisplayName(group), queue})
+                                       : Finding(finding::groupsUnchecked, 0, {queue}));
     }
 }
 
