@@ -144,8 +144,6 @@ std::expected<void, QString> CommandPage::readOption(const QString &word, QStrin
         value = attached ? word.section(u'=', 1) : rest.takeFirst();
     if (option->mayStartWithSlash && shelldamage::hasRewrittenSlash(value))
         return std::unexpected(shelldamage::rewrittenSlashText(wanted, value));
-    if (const QString expected = option->validate ? option->validate(value) : QString(); !expected.isEmpty())
-        return std::unexpected(u"--%1 must be %2."_s.arg(wanted, expected));
     result.options[wanted] << value;
     return {};
 }
@@ -165,6 +163,12 @@ std::expected<CommandArguments, QString> CommandPage::read(const QStringList &wo
             onlyWords = true;
         else if (const auto taken = readOption(word, rest, result); !taken)
             return std::unexpected(taken.error());
+    }
+    for (const CommandOption &option : options) {
+        for (const QString &value : option.validate ? result.values(option.name) : QStringList()) {
+            if (const QString expected = option.validate(value); !expected.isEmpty())
+                return std::unexpected(u"--%1 must be %2."_s.arg(option.name, expected));
+        }
     }
     if (result.has(u"help"_s) || result.has(u"help-all"_s))
         return result;
