@@ -109,6 +109,10 @@ QCoro::Task<ExitCode> runPlan(CommandContext *context)
     PlanTrial &trial = context->keep(std::make_unique<PlanTrial>(*context, **opened, plan));
     co_await trial.check();
     const Capabilities &can = broker->info().capabilities;
+    if (plan.head.action == RedriveAction::Replay && !can.can(Ability::Replay))
+        context->out().warn(
+            u"no-replay"_s,
+            u"This connection cannot replay messages, so the run will refuse them. Use --action republish."_s);
     if (trial.result().state() != PlanCheck::State::Finished) {
         if (context->isInterrupted() || can.reading != ReadEffect::None) // there, the run cannot repeat all of it
             co_return co_await trial.refusal();

@@ -101,7 +101,9 @@ class QuestionTest(unittest.TestCase):
         command = (self.program.path, "redrive", "--queue", "orders", "--url", self.url)
         command += ("--allow", "all-groups")
         wait = ("sh", "-c", 'read -r _ && exec "$@"', "sh")
-        terminal = Terminal(self, self.program, *wait, *command, "--group", "billing")
+        terminal = Terminal(
+            self, self.program, *wait, *command, "--allow", "all-groups"
+        )
         terminal.type("\ny\ny\n")
         terminal.expect(QUESTION)
         terminal.type("n\n")

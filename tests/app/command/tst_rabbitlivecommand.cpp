@@ -108,9 +108,9 @@ private Q_SLOTS:
         m_server->declareDlq(m_source, m_dlq);
         m_server->deadLetter(m_source, m_dlq, {{.body = "{}", .headers = {{u"x-dlo-redrives"_s, 3}}}});
         run(u"plan orders.dlq @plan --action republish"_s);
-        const Ended trial = run(u"redrive @plan --dry-run --json"_s);
-        QVERIFY2(trial.out.contains("{\"code\":\"redrive-loop\",\"level\":\"confirm\""), trial.out.constData());
-        QVERIFY(run(u"redrive @plan --run"_s, 5).error.contains("--yes-redrive-again"));
+        const Ended trial = run(u"redrive @plan --dry-run --json"_s, 5);
+        QVERIFY2(trial.out.contains("{\"code\":\"redrive-loop\",\"level\":\"warning\""), trial.out.constData());
+        QVERIFY(run(u"redrive @plan --run"_s, 5).error.contains("--allow redrive-loop"));
         QCOMPARE(m_server->ready(m_source), 0);
         run(u"redrive @plan --run --yes-redrive-again"_s);
         QCOMPARE(m_server->ready(m_source), 1);

@@ -78,7 +78,9 @@ void IndexedGroupsTest::siblingsAreKnownBesideAListOfOneGroup()
     QTRY_VERIFY(siblingsOf(1).complete);
     QCOMPARE(siblingsOf(1).groups, QStringList{u"audit"_s});
     // In Activity, as every call is: by Broker::exchanged(), which a fake has no part in.
-    const Verdict verdict = await(m_session->redriver().execute(RedriveRequest::remove(sampleLetter(1), {})));
+    RedriveRequest request = RedriveRequest::remove(sampleLetter(1), {});
+    request.overrides.allowed += u"side-effects"_s;
+    const Verdict verdict = await(m_session->redriver().execute(request));
     QCOMPARE(verdict.outcome, Outcome::Done);
     QVERIFY(verdict.removed && verdict.takesOthers && !verdict.otherGroupsMayBeMore);
     QCOMPARE(verdict.otherGroups, QStringList{u"audit"_s});

@@ -19,7 +19,7 @@ class RecentRedrivesTest : public QObject, protected WatchFixture
 {
     Q_OBJECT
 
-    //! "code:count" of each finding about recent redrives; a note has no count.
+    //! "code:count" of each finding about recent redrives; one without a remedy has no count.
     QString review(RedrivePlan plan, const LoadedList &listed = {})
     {
         Preflight preflight(std::move(plan), {.broker = brokerName()}, *m_journal);
@@ -31,7 +31,7 @@ class RecentRedrivesTest : public QObject, protected WatchFixture
         QStringList found;
         for (const auto *type : {&finding::failedAgain, &finding::causeFailedAgain}) {
             if (const Finding *each = preflight.report().findings.find(*type))
-                found += each->isNote() ? each->code() : u"%1:%2"_s.arg(each->code()).arg(each->count());
+                found += !each->hasRemedy() ? each->code() : u"%1:%2"_s.arg(each->code()).arg(each->count());
         }
         return found.join(u' ');
     }

@@ -77,8 +77,12 @@ private Q_SLOTS:
     {
         qsizetype declared = 0;
         for (QDirIterator it(pathOf(u"models"_s), {u"*.h"_s, u"*.cpp"_s}, QDir::Files, QDirIterator::Subdirectories);
-             it.hasNext();)
-            declared += read(it.next()).count("constexpr FindingType "_L1);
+             it.hasNext();) {
+            // Those with the code of the refusal sent-before only display it.
+            static const QRegularExpression declaration(
+                uR"(constexpr FindingType \w+\{\s*+(?!\.code = (Overrides::sentBefore|"sent-before")))"_s);
+            declared += read(it.next()).count(declaration);
+        }
         QCOMPARE(std::ssize(findingTypes()), declared);
     }
 
