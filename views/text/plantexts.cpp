@@ -42,7 +42,7 @@ QString places(const QHash<QString, qsizetype> &counts)
 QString namesOrCount(QStringList queues)
 {
     queues.removeDuplicates();
-    if (queues.size() > 3)
+    if (queues.size() > 2)
         return Tr::tr("%Ln queue(s)", nullptr, int(queues.size()));
     queues.sort();
     for (QString &name : queues)

@@ -87,8 +87,8 @@ private Q_SLOTS:
         QCOMPARE(headline(republish, {.from = dlq, .to = orders}), u"Redrive 30 messages: orders.dlq → orders"_s);
         QCOMPARE(headline(republish, {.from = dlq}), u"Redrive 30 messages: orders.dlq → …"_s);
         QCOMPARE(headline(republish, {.from = dlq, .to = QStringList()}), u"Redrive 30 messages: orders.dlq"_s);
-        QCOMPARE(headline(republish, {.from = u"d c b a"_s.split(u' '), .to = u"y x y"_s.split(u' ')}),
-                 u"Redrive 30 messages: 4 queues → x, y"_s);
+        QCOMPARE(headline(republish, {.from = u"c b a"_s.split(u' '), .to = u"y x y"_s.split(u' ')}),
+                 u"Redrive 30 messages: 3 queues → x, y"_s);
         QCOMPARE(headline(RedriveAction::Push, {.from = dlq, .to = orders}), u"Send 30 messages → orders"_s);
         QCOMPARE(headline(RedriveAction::Remove, {.from = dlq}), u"Delete 30 messages from orders.dlq"_s);
         QCOMPARE(headline(RedriveAction::Remove, {.from = dlq}, Settlement::MarkHandled),
