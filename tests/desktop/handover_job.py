@@ -146,12 +146,11 @@ class HandOverJob(MainJob):
         app.click("Continue on the broker", "push button", dialog)
         app.wait_until_closed(dialog)
         app.click(re.compile(f"^Review for all {len(similar)}…"))
-        title = f"Republish {len(similar)} messages"
-        review = app.dialog(title)
+        review = app.dialog(re.compile("^Republish "))  # its count follows the check
         app.find_text("Owner: Ana · Since the deploy", review)
         self.say_independent(review)
         self.choose_pace(review)
-        self.confirm(review, title)
+        self.confirm(review, f"Republish {len(similar)} messages")
         self.card(f"{len(similar)} republished")
         self.expect_sent(similar)
         self.check_link_to_redriven(message_link)

@@ -185,7 +185,7 @@ class KafkaTest(EncryptedJob, HandOverJob):
         app.wait_equal(self.list.row_count, count)
         app.click(self.list.cell(0))
         app.key("ctrl+a", "F9")
-        review = app.dialog(f"Republish {count} messages")
+        review = app.dialog(re.compile("^Republish "))
         app.find_text(f"Someone else has redriven {count} messages", review)
         app.click("Cancel", "push button", review)
         app.wait_until_closed(review)

@@ -77,7 +77,7 @@ class RabbitTest(EncryptedJob, HandOverJob):
         self.tick(app.find("Advanced settings", within=dialog))
         for text in (
             r"Changed: payload, headers, exchange\.",
-            "routing key “order.paid”",
+            "overtake",
         ):
             app.find_text(text, dialog)
         self.enter(re.compile("^Exchange"), "amq.default", dialog)
