@@ -72,12 +72,13 @@ private Q_SLOTS:
 
     void aReplayOvertakesNoMessageThatIsRefused()
     {
-        // Two different messages with one transaction ID cannot be replayed.
-        m_broker->addDeadLetter(u"refunds"_s, u"ORD-1"_s, u"g"_s, u"first"_s, R"({"orderId":"ORD-1"})", u"timeout"_s);
-        add(u"shipped"_s, u"ORD-1"_s, u"timeout"_s);
-        const Ended ended = command(u"redrive --queue refunds --run"_s);
+        m_broker->setBodyBudget(1);
+        add(u"created"_s, u"ORD-3"_s, u"timeout"_s);
+        m_broker->setBodyBudget(0);
+        add(u"shipped"_s, u"ORD-3"_s, u"timeout"_s);
+        const Ended ended = command(u"redrive --queue refunds --action replay --run"_s);
         QVERIFY2(ended.out.contains(R"("outcome":"skipped","code":"overtakes")"), ended.out.constData());
-        QCOMPARE(messages().size(), 1U);
+        QCOMPARE(messages().size(), 2U);
     }
 
     void anAnswerIsAskedOnceForEachGroup()
