@@ -131,9 +131,26 @@ private:
         m_out.append(m_stored.gap(m_stored.last(stored))).append('}');
     }
 
+    //! Different numbers that are listed alike. Once elements may have moved, nothing shows which is which.
+    [[nodiscard]] bool hasLookalikes(Token array) const
+    {
+        QSet<QByteArrayView> seen;
+        for (Token token = array; token < m_listed.last(array); ++token) {
+            const QByteArrayView text = m_listed.token(token);
+            if (m_listed.kind(token) != JsonTokenKind::Number || !m_json.m_numbers.value(text.toByteArray()).differ)
+                continue;
+            if (seen.contains(text))
+                return true;
+            seen.insert(text);
+        }
+        return false;
+    }
+
     //! If the length has changed, only the unchanged elements at either end have a counterpart.
     void writeArray(Token edited, Token listed, Token stored)
     {
+        m_isAmbiguous
+            = m_isAmbiguous || (hasLookalikes(listed) && !jsonequal::tokensAreSame(m_edited, edited, m_listed, listed));
         const auto now = valuesInOrder(m_edited, edited);
         const auto before = valuesInOrder(m_listed, listed);
         const auto exact = valuesInOrder(m_stored, stored);

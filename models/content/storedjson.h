@@ -24,7 +24,8 @@ public:
     //! The listing, with the stored text of each number that it has rounded.
     [[nodiscard]] QByteArray listedExactly() const;
     /*! The stored bytes, changed as \a edited changes the listing. New members go last, and a number that was moved
-        gets its stored text. Empty if \a edited is not JSON, or moves one of several numbers that are listed alike. */
+        gets its stored text. Empty if \a edited is not JSON, or may move one of several numbers that are listed alike.
+     */
     [[nodiscard]] std::optional<QByteArray> withEdit(const QByteArray &edited) const;
 
 private:

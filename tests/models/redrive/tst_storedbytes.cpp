@@ -50,6 +50,8 @@ private Q_SLOTS:
         QTest::newRow("respelled and moved")
             << R"({"a":25000000000000000001})"_ba << R"({"a":2.5e19})"_ba << R"({"b":25000000000000000000})"_ba
             << R"({"b":25000000000000000001})"_ba;
+        QTest::newRow("one of two lookalikes removed") << "[25000000000000000001,25000000000000000002,7]"_ba
+                                                       << "[2.5e19,2.5e19,7]"_ba << "[2.5e19,7]"_ba << QByteArray();
         object("first removed", R"({"a":1,"m":[0.5,2]})", R"({ "\u0061": 1, "m": [0.50, 2] })");
         object("all removed", "{}", "{ }");
         object("renamed", R"({"y":{"x":1.0}})", R"({"y":{"x":1.000000000000000001} })");
