@@ -78,11 +78,6 @@ struct PreflightReport
     //! Groups that may process the DLQ itself. ConsumerGroup::deadLetters: how many selected records each has passed.
     std::vector<ConsumerGroup> passedBy = {};
 
-    //! Leaving out the messages of \a finding avoids it, and leaves others to send.
-    [[nodiscard]] bool isOfSome(const Finding &finding) const
-    {
-        return !finding.rows().empty() && std::ssize(finding.rows()) < counts.of(RowState::Done);
-    }
     //! Every message would be done, by itself or through another dead letter of it.
     [[nodiscard]] bool isAllDone() const
     {
