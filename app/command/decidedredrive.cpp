@@ -127,6 +127,7 @@ private:
                         choices);
         co_await completeDraft(&m_context, broker, &draft);
         SavedPlan plan = draft.plan();
+        plan.head.followsDecisions = true;
         PlanExecution execution(m_context, m_connection, m_mode);
         if (const ExitCode may = co_await execution.checkAllowed(plan.head); may != ExitCode::Done)
             co_return may;

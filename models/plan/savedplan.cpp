@@ -50,7 +50,8 @@ RedrivePlan SavedPlan::redrivePlan() const
                      .constants = head.change.constants(),
                      .spelling = head.change.specification().spelling,
                      .hasDecryptedValues = head.change.specification().decrypted,
-                     .unverifiable = unverifiable};
+                     .unverifiable = unverifiable,
+                     .followsDecisions = head.followsDecisions};
     if (plan.payload)
         plan.payloadBySchema = std::bind_front(changedPayload, head.change);
     return plan;

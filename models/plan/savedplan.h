@@ -56,6 +56,7 @@ struct PlanHead
     CopyOptions copy = {};
     std::optional<EpochMs> startsAt = std::nullopt; //!< only in the working copy of a scheduled run
     bool statesPace = false; //!< it was read from a plan file
+    bool followsDecisions = false; //!< as in RedrivePlan
 };
 
 /*! A plan as a file holds it: what is to be done, to which letters. Letters may be without their payloads; then \c

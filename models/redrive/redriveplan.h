@@ -128,6 +128,7 @@ struct RedrivePlan
     QSet<QString> unverifiable = {};
     //! Those of \c letters that are the run's own copies, which have failed again. They have the change already.
     QSet<LetterKey> failedCopies = {};
+    bool followsDecisions = false; //!< remembered decisions have chosen the messages, and nobody looks at each
     static constexpr QLatin1StringView partitionByKey{"key"};
 
     //! The plan whose only request is \a request.
