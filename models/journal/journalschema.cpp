@@ -148,10 +148,18 @@ QStringList version12()
             "WHERE EXISTS (SELECT 1 FROM entries) OR EXISTS (SELECT 1 FROM runs)"_s};
 }
 
+QStringList version13()
+{
+    return {u"CREATE TABLE returned_originals (entry INTEGER PRIMARY KEY, at INTEGER NOT NULL)"_s,
+            u"CREATE TABLE removal_checks (broker TEXT NOT NULL, queue TEXT NOT NULL, run INTEGER NOT NULL, "
+            "at INTEGER NOT NULL, started_at INTEGER NOT NULL, PRIMARY KEY (broker, queue, run)) WITHOUT ROWID"_s,
+            u"CREATE INDEX possible_duplicates ON entries(run) WHERE note='gone-meanwhile'"_s};
+}
+
 //! Version 1 was never released. Its entries do not name their broker, so they could not guard anything.
 constexpr int oldestVersion = 2;
-constexpr std::array versions
-    = {version2, version3, version4, version5, version6, version7, version8, version9, version10, version11, version12};
+constexpr std::array versions = {version2, version3, version4,  version5,  version6,  version7,
+                                 version8, version9, version10, version11, version12, version13};
 
 QStringList migrationFrom(int stored)
 {

@@ -70,7 +70,7 @@ void JournalFileTest::settingsOfTheFile()
     Journal journal(m_file);
     QVERIFY(await(journal.ready()));
     QCOMPARE(peek(m_file, u"PRAGMA journal_mode"_s), QStringList{u"wal"_s});
-    QCOMPARE(peek(m_file, u"PRAGMA user_version"_s), QStringList{u"12"_s});
+    QCOMPARE(peek(m_file, u"PRAGMA user_version"_s), QStringList{u"13"_s});
 }
 
 //! A file of an earlier version is brought up to date and keeps what it remembers.
@@ -109,6 +109,9 @@ void JournalFileTest::upgrades()
                               u"DROP TABLE repeat_checks"_s,
                               u"DROP TABLE verifications"_s,
                               u"DROP TABLE unmasked_errors"_s,
+                              u"DROP TABLE returned_originals"_s,
+                              u"DROP TABLE removal_checks"_s,
+                              u"DROP INDEX possible_duplicates"_s,
                               u"CREATE INDEX by_letter ON entries(broker, letter_key, new_transaction_id)"_s};
     QStringList columns{u"died_at"_s, u"died_as"_s, u"died_by"_s, u"account"_s, u"side_effect"_s, u"reason"_s};
     columns += {u"key_id"_s, u"encrypted_payload"_s, u"encrypted_sent_payload"_s, u"encrypted_sent_headers"_s};
@@ -139,7 +142,7 @@ void JournalFileTest::upgrades()
     QCOMPARE(await(journal.followed(entry().broker, 0))->size(), size_t(1));
     QCOMPARE(await(journal.noteDiedAgain(*next, sampleLetter(3).key(), 7)), true);
     QVERIFY(await(journal.addAlert({.queue = u"orders"_s})));
-    QCOMPARE(peek(m_file, u"PRAGMA user_version"_s), QStringList{u"12"_s});
+    QCOMPARE(peek(m_file, u"PRAGMA user_version"_s), QStringList{u"13"_s});
 }
 
 void JournalFileTest::upgradesAFileOfVersion10()
@@ -155,7 +158,7 @@ void JournalFileTest::upgradesAFileOfVersion10()
     QCOMPARE(await(journal.entry(3))->reason, u"test order"_s);
     const auto id = await(test::claimEntry(&journal, entry(), sampleLetter(1)));
     QVERIFY(id && await(journal.prepareRemoval(*id, {{.letter = sampleLetter(2)}})));
-    QCOMPARE(peek(m_file, u"PRAGMA user_version"_s), QStringList{u"12"_s});
+    QCOMPARE(peek(m_file, u"PRAGMA user_version"_s), QStringList{u"13"_s});
 }
 
 void JournalFileTest::survivesReopening()
