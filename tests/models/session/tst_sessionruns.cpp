@@ -90,6 +90,7 @@ private Q_SLOTS:
         run->start();
         QTRY_VERIFY(before->replays.waiting() > 0);
         auto *after = open();
+        after->setGroups({{.name = u"billing"_s, .queue = u"orders"_s}}); // the rest is checked again
         QCOMPARE(m_session->state(), Session::State::Connecting);
         QVERIFY(!before->isClosed());
         before->openAll();
