@@ -34,7 +34,7 @@ std::vector<Shorthand> runShorthands()
              Overrides::sendingAgain()},
             {u"yes-redrive-again"_s,
              u"Also send messages that have failed after three or more redrives, or already got this change."_s,
-             {.allowed = {u"redrive-loop"_s, u"changed-twice"_s}}}};
+             {.allowed = {u"redrive-loop"_s, u"changed-twice"_s, u"may-change-twice"_s}}}};
 }
 
 //! Options with a purpose of their own, whose user has accepted these harms.

@@ -355,6 +355,24 @@ inline constexpr FindingType changedTwice{
     .text = QT_TRANSLATE_N_NOOP(
         "Finding", "%Ln message(s) already got this change in an earlier redrive, and would get it twice."),
     .remedy = QT_TRANSLATE_NOOP("Finding", "Resume that run, or redrive them without the change.")};
+inline constexpr FindingType mayChangeTwice{
+    .code = "may-change-twice",
+    .level = FindingLevel::Harm,
+    .text
+    = QT_TRANSLATE_N_NOOP("Finding", "%Ln message(s) may already have this change, which would alter them again."),
+    .remedy = QT_TRANSLATE_NOOP("Finding", "Check their values, and redrive those that have it without the change.")};
+inline constexpr FindingType repeatFailure{
+    .code = "repeat-failure",
+    .level = FindingLevel::Harm,
+    .text = QT_TRANSLATE_N_NOOP(
+        "Finding", "%Ln message(s) failed again after a redrive. A remembered decision does not send them again."),
+    .remedy = QT_TRANSLATE_NOOP("Finding", "Redrive, fix or delete them yourself.")};
+inline constexpr FindingType deleteUndone{
+    .code = "delete-undone",
+    .level = FindingLevel::Harm,
+    .text = QT_TRANSLATE_N_NOOP(
+        "Finding", "%Ln message(s) were restored or reopened. A remembered decision does not delete them again."),
+    .remedy = QT_TRANSLATE_NOOP("Finding", "Redrive, fix or delete them yourself.")};
 inline constexpr FindingType noDeadLetterQueue{
     .code = "no-dead-letter-queue",
     .level = FindingLevel::Harm,
@@ -549,6 +567,9 @@ inline constexpr std::array all{&liveQueue,
                                 &causeFailedAgain,
                                 &redriveLoop,
                                 &changedTwice,
+                                &mayChangeTwice,
+                                &repeatFailure,
+                                &deleteUndone,
                                 &noDeadLetterQueue,
                                 &canaryUnverifiable,
                                 &canaryDuration,

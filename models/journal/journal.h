@@ -94,6 +94,7 @@ struct JournalEntry
     //! For a claim only: the dead letter's payload, which tells apart messages that share a transaction ID.
     Slice listedPayload = {};
     Protection listedProtection = Protection::Plain;
+    bool mayRecur = false; //!< for a claim only: PreparedMessage::mayRecur
 };
 
 //! A dead letter that is deleted together with another.

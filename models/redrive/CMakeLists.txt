@@ -88,7 +88,9 @@ dlo_add_library(NAME redrive ROOT ${PROJECT_SOURCE_DIR}/models
         preflight/eventcomparison.cpp preflight/eventcomparison.h
         preflight/eventfacts.cpp preflight/eventfacts.h
         preflight/subjectorder.cpp preflight/subjectorder.h
-        preflight/eventid.cpp preflight/eventid.h
+        preflight/changetraces.cpp preflight/changetraces.h
+        preflight/earlierchanges.cpp preflight/earlierchanges.h
+        preflight/restorecheck.cpp preflight/restorecheck.h
         preflight/pastactions.cpp preflight/pastactions.h
         haltpolicy.cpp
         haltpolicy.h

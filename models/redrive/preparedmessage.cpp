@@ -14,6 +14,9 @@
 #include "redrive/changerefusal.h"
 #include "content/chain/encryptedvalue.h"
 #include "content/chain/decryption.h"
+#include "content/changedpaths.h"
+#include "content/headerfield.h"
+#include "verification/copymatcher.h"
 
 #include <algorithm>
 #include <QRegularExpression>
@@ -35,22 +38,53 @@ void applyCopyRules(std::vector<Header> &headers, const std::vector<Header> &own
         headers.push_back(*row);
 }
 
+//! Percent-encoded JSON Pointers, separated by commas. "*" is the whole payload.
+constexpr QLatin1StringView changedHeader("x-dlo-changed");
+
+//! False if there is no room for it.
+bool addTextHeader(OutgoingMessage &content, QLatin1StringView name, const QByteArray &value, const HeaderRules &rules)
+{
+    const auto text = std::ranges::find(rules.types, HeaderForm::Text, &HeaderType::form);
+    const QString type = text != rules.types.end() ? text->name
+        : rules.types.empty()                      ? QString()
+                                                   : rules.types.front().name;
+    auto headers = content.headers;
+    headers.push_back({name, type, value});
+    if (!headerrules::problems(rules, headers, content.ownHeaders).empty())
+        return false;
+    content.headers = std::move(headers);
+    return true;
+}
+
+//! So that the copy itself tells every data folder where it must not be changed again.
+void recordChange(OutgoingMessage &content, const QByteArrayList &paths, const HeaderRules &rules)
+{
+    constexpr qsizetype longestRecord = 200; // bytes
+    QByteArrayList encoded;
+    for (const QByteArrayList all = recordedChanges(content.headers) + paths; const QByteArray &path : all) {
+        if (const QByteArray each = path.isEmpty() ? QByteArray("*") : path.toPercentEncoding("/*");
+            !encoded.contains(each))
+            encoded += each;
+    }
+    const QByteArray value = encoded.join(',');
+    std::erase_if(content.headers, [](const Header &header) { return header.name == changedHeader; });
+    addTextHeader(content, changedHeader, value.size() > longestRecord ? QByteArray("*") : value, rules);
+}
+
+//! Nothing tells it from an earlier or later message with the same content.
+bool isAnonymous(const DeadLetter &letter, const RepublishRules &rules)
+{
+    return letter.messageId.isEmpty() && letter.transactionId.isEmpty() && !letter.enqueuedAt && !letter.failureTime()
+        && CopyMatcher::identityOf(letter, rules.reading().read(letter.headers, letter.payload.view())).id() == 0;
+}
+
 //! A broker or a wrapper may have told the source and error, which a copy in a DLQ would then lack.
 void keepFailureData(OutgoingMessage &content, const DeadLetter &letter, const Capabilities &can,
                      const FailureRules &rules)
 {
     const Failure stated = rules.read(headerrules::toSend(can.headers, content.headers), content.payload);
-    const auto &types = can.headers.types;
-    const auto text = std::ranges::find(types, HeaderForm::Text, &HeaderType::form);
-    const QString type = text != types.end() ? text->name : types.empty() ? QString() : types.front().name;
     const auto add = [&](QLatin1StringView name, const QString &value) {
-        auto headers = content.headers;
-        headers.push_back({name, type, value.toUtf8()});
-        if (value.isEmpty())
-            return;
-        if (headerrules::problems(can.headers, headers, content.ownHeaders).empty())
-            content.headers = std::move(headers);
-        else
+        if (!value.isEmpty() && !addTextHeader(content, name, value.toUtf8(), can.headers))
             content.losesFailureData = true;
     };
     if (stated.sourceQueue.isEmpty() && !stated.route && stated.position.value_or(OriginPosition()).topic.isEmpty())
@@ -204,7 +238,30 @@ void assignIds(PreparedMessage &message, const DeadLetter &letter, const QByteAr
     message.otherTransactionIds = ids;
 }
 
+void noteRepeatableChange(PreparedMessage &message, const RedriveRequest &request, const Capabilities &can,
+                          const RepublishRules &rules)
+{
+    if (!request.changedTwice)
+        return;
+    message.alteredAgain = changedPaths(request.payload, *request.changedTwice,
+                                        rules.decoder().contextOf(request.letter, request.destination().queue));
+    // The names in an encrypted payload are secret too.
+    const bool isSecret
+        = message.content.plainText || request.hasDecryptedValues || request.letter.protection != Protection::Plain;
+    if (!message.alteredAgain.isEmpty() && can.deadLetterQueues && can.headers.carried)
+        recordChange(message.content, isSecret ? QByteArrayList{QByteArray()} : message.alteredAgain, can.headers);
+}
+
 } // namespace
+
+QByteArrayList recordedChanges(const std::vector<Header> &headers)
+{
+    const auto value = headerValue(headers, changedHeader);
+    QByteArrayList paths = value ? value->split(',') : QByteArrayList();
+    for (QByteArray &path : paths)
+        path = path == "*" ? QByteArray() : QByteArray::fromPercentEncoding(path);
+    return paths;
+}
 
 PushItem pushItemOf(const Verdict &verdict, const DeadLetter &letter, QByteArray payload, std::vector<Header> headers)
 {
@@ -225,6 +282,9 @@ PreparedMessage prepareMessage(const RedriveRequest &request, const Capabilities
     OutgoingMessage &content = message.content;
     message.refusal = applyDecoders(content, request, can, republish);
     applyCopyRules(content.headers, content.ownHeaders, can);
+    noteRepeatableChange(message, request, can, republish);
+    message.mayRecur = request.followsDecisions && can.identity == Identity::Weak && request.removes()
+        && isAnonymous(request.letter, republish);
     if (request.staysDeadLetter() && can.deadLetterQueues && can.headers.carried)
         keepFailureData(content, request.letter, can, republish.reading());
     message.item = pushItemOf(request.verdict(), request.letter, content.payload,

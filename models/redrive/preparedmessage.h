@@ -27,9 +27,16 @@ struct PreparedMessage
     LetterRefusal refusal = {};
     qsizetype refusalOffset = -1; //!< Broker::Refusal::offset
     qsizetype bytes = 0; //!< as Broker::accepts() counts them
+    QByteArrayList alteredAgain = {}; //!< the changedPaths() of RedriveRequest::changedTwice
+    /*! A remembered decision sends a message that has no ID and no time. An identical one that was sent and deleted
+        earlier is then another occurrence of the job, unless the broker has restarted: see DuplicateCheck. */
+    bool mayRecur = false;
 
     [[nodiscard]] bool isRefused() const { return refusal.code != VerdictCode::None; }
 };
+
+//! The paths that earlier redrives have changed in a way that must not be repeated, as \a headers record them.
+[[nodiscard]] QByteArrayList recordedChanges(const std::vector<Header> &headers);
 
 //! Of a request that pushes. \a key: Journal::idKey(). Any thread; a long payload takes its time.
 [[nodiscard]] PreparedMessage prepareMessage(const RedriveRequest &request, const Capabilities &can,

@@ -87,6 +87,13 @@ std::expected<RedriveRequest, LetterRefusal> RedrivePlan::requestFor(const DeadL
         if (auto changed = payloadOf(body))
             wrapped = *std::move(changed);
     }
+    std::optional<QByteArray> twice;
+    if (pushes() && payloadBySchema && body.payload.isPresent()) {
+        DeadLetter result = withOriginal(body, original);
+        result.payload = Slice::of(*bytes);
+        if (auto again = changedPayload(result); again && *again != *bytes)
+            twice = *std::move(again);
+    }
     RedriveRequest request{.action = action,
                            .letter = *std::move(kept),
                            .to = to ? std::optional(destinationOf(letter)) : std::nullopt,
@@ -100,7 +107,9 @@ std::expected<RedriveRequest, LetterRefusal> RedrivePlan::requestFor(const DeadL
                            .isUnwrapped = original.has_value(),
                            .wrappedPayload = std::move(wrapped),
                            .copy = copy,
-                           .hasDecryptedValues = hasDecryptedValues};
+                           .hasDecryptedValues = hasDecryptedValues,
+                           .changedTwice = std::move(twice),
+                           .followsDecisions = followsDecisions};
     if (copy.restores)
         request.to = Destination{letter.address.queue, rules.numbersPartitions() ? QString() : letter.home().partition};
     else if (to && isAddressed)

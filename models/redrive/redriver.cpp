@@ -54,6 +54,7 @@ void attachMessage(Action &action, PreparedMessage message, const Capabilities &
     action.verdict.newTransactionId = action.entry.newTransactionId = message.item.transactionId;
     action.entry.otherTransactionIds = std::move(message.otherTransactionIds);
     action.entry.originPrefix = message.originPrefix;
+    action.entry.mayRecur = message.mayRecur;
     action.entry.payload = message.item.payload;
     // Where the whole copy is not encrypted, an edit may have put a decrypted value in the open.
     const OutgoingMessage &content = message.content;

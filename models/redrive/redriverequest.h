@@ -51,6 +51,9 @@ struct RedriveRequest
     bool hasDecryptedValues = false; //!< ChangeSpecification::decrypted
     bool isUnverifiable = false; //!< its destination is among RedrivePlan::unverifiable
     bool isParking = false; //!< mayPark(), and its destination is a DLQ
+    //! What the plan's change would make of \c payload in turn. Nothing if it leaves its own result alone.
+    std::optional<QByteArray> changedTwice = std::nullopt;
+    bool followsDecisions = false; //!< as in RedrivePlan
 
     [[nodiscard]] static RedriveRequest replay(DeadLetter letter, std::optional<Destination> to,
                                                bool knowsSentBefore = false);

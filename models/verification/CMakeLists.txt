@@ -9,6 +9,8 @@ dlo_add_library(NAME verification ROOT ${PROJECT_SOURCE_DIR}/models
         copymatcher.h
         dlqsearch.cpp
         dlqsearch.h
+        eventid.cpp
+        eventid.h
         verification.cpp
         verification.h
         verificationstore.cpp

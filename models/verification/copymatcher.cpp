@@ -7,12 +7,24 @@
 #include "brokers/failures/failureformats.h"
 #include "brokers/restore.h"
 #include "journal/entries/journalrow.h"
+#include "brokers/failures/retrystate.h"
+#include "brokers/progress/failurequeues.h"
+#include "verification/eventid.h"
+#include "brokers/messageidentity.h"
+#include "letters/statedredrive.h"
 
 namespace dlo {
 
 CopyMatcher::Rules CopyMatcher::Rules::of(const Broker *broker, const Secret &key)
 {
     return broker ? Rules{broker->info().capabilities, broker->failureRules(), key} : Rules{.key = key};
+}
+
+size_t CopyMatcher::ProducerIds::id() const
+{
+    if (!task.isEmpty())
+        return qHash(task, 1);
+    return event.isEmpty() ? 0 : qHash(event, 2);
 }
 
 bool CopyMatcher::ProducerIds::differsFrom(const ProducerIds &other) const
@@ -31,10 +43,20 @@ CopyMatcher::ProducerIds CopyMatcher::identityOf(const DeadLetter &letter, const
              row != letter.headers.end())
         identity.key = row->value.value_or(QByteArray());
     identity.key.detach(); // it may point into a block of letters
+    if (identity.task.isEmpty() && letter.payload.isPresent()) {
+        const DeadLetter original = withOriginal(letter, failure.wrapped);
+        identity.event = eventIdOf(original.headers, original.payload.view());
+    }
     return identity;
 }
 
-void CopyMatcher::add(const CopyIndex::Copy &sent, const std::optional<DeadLetter> &original)
+bool CopyMatcher::wouldKeepMarks(const DeadLetter &letter, const Capabilities &can)
+{
+    return failures::keepsHeaders(letter.headers, letter.payload.view(),
+                                  !can.deadLetterQueues || failurequeues::wasMovedByPolicy(letter));
+}
+
+void CopyMatcher::add(const CopyIndex::Copy &sent)
 {
     m_sent.add(sent);
     m_byContent[sent.content].insert(sent.id);
@@ -43,9 +65,16 @@ void CopyMatcher::add(const CopyIndex::Copy &sent, const std::optional<DeadLette
     m_origins.insert(sent.from.queue);
     m_firstSentAt = std::min(m_firstSentAt, sent.earliestAt());
     m_hasPositions = m_hasPositions && !sent.messageId.isEmpty();
-    if (original)
-        m_identities.insert(sent.id,
-                            identityOf(*original, m_rules.failures.read(original->headers, original->payload.view())));
+}
+
+void CopyMatcher::setProducerIds(qint64 id, const ProducerIds &ids)
+{
+    if (m_sent.sent(id).id == 0 || m_identities.contains(id) || (ids.key.isEmpty() && ids.id() == 0))
+        return;
+    m_identities.insert(id, ids);
+    if (ids.id() != 0)
+        m_byProducerId.insert(ids.id(), id);
+    m_tasks += ids.task.isEmpty() ? 0 : 1;
 }
 
 void CopyMatcher::remove(qint64 id)
@@ -53,7 +82,9 @@ void CopyMatcher::remove(qint64 id)
     if (const auto equal = m_byContent.find(m_sent.sent(id).content);
         equal != m_byContent.end() && equal->remove(id) && equal->isEmpty())
         m_byContent.erase(equal);
-    m_identities.remove(id);
+    const ProducerIds ids = m_identities.take(id);
+    m_byProducerId.remove(ids.id(), id);
+    m_tasks -= ids.task.isEmpty() ? 0 : 1;
     m_sent.remove(id);
 }
 
@@ -100,19 +131,49 @@ bool CopyMatcher::mayBeAnother(const DeadLetter &letter, const CopyIndex::Copy &
     return !isSent(letter.payload.view()) && !(wrapped && isSent(wrapped->payload));
 }
 
+//! Among the copies of the same task or event, the last one that can have become \a letter.
+std::optional<CopyIndex::Found> CopyMatcher::findByProducerId(const DeadLetter &letter, const ProducerIds &ids,
+                                                              Arrival arrival) const
+{
+    constexpr EpochMs second = 1000;
+    auto failedAt = statedTime(letter);
+    if (failedAt && *failedAt % second == 0) // it may be cut to whole seconds
+        *failedAt += second - 1;
+    if (arrival == Arrival::ByItsTime && m_originals.contains(letter.key()))
+        return std::nullopt;
+    const QString source = m_rules.can.deadLetterQueues ? letter.sourceQueue : letter.address.queue;
+    qint64 last = 0;
+    for (const auto candidates = m_byProducerId.values(ids.id()); const qint64 id : candidates) {
+        const CopyIndex::Copy copy = m_sent.sent(id);
+        const bool isAtPlace = source.isEmpty() ? letter.address.queue == copy.from.queue : source == copy.queue;
+        const bool isLater = arrival == Arrival::AfterSending || failedAt.value_or(copy.at) >= copy.at;
+        // Another group's dead letter of the original has its address.
+        if (isAtPlace && isLater && !shareAddress(letter.key(), copy.from) && !ids.differsFrom(m_identities.value(id)))
+            last = std::max(last, id);
+    }
+    return last == 0 ? std::nullopt : std::optional(CopyIndex::Found{last, MatchedBy::Content});
+}
+
+//! For a broker that keeps its dead letters beside their queue.
+CopyMatcher::Match CopyMatcher::matchInPlace(const DeadLetter &letter)
+{
+    auto found = m_sent.find(letter);
+    if (!found && !m_rules.key.isEmpty() && m_sent.needsContent(letter))
+        found = m_sent.findByContent(letter, journalrow::hashOf(letter.payload.view(), m_rules.key));
+    // A consumer that pushes a message again to retry it gives it another transaction ID.
+    if (!found && !m_byProducerId.isEmpty() && letter.failedAt >= m_firstSentAt && !StatedRedrive::of(letter)) {
+        const Failure failure = m_rules.failures.read(letter.headers, letter.payload.view());
+        found = findByProducerId(letter, identityOf(letter, failure), Arrival::ByItsTime);
+    }
+    return {Observation<Doubt>(found.has_value()), found.value_or(CopyIndex::Found())};
+}
+
 CopyMatcher::Match CopyMatcher::match(const DeadLetter &letter, Arrival arrival)
 {
-    const auto matchOf = [](const std::optional<CopyIndex::Found> &found) {
-        return Match{Observation<Doubt>(found.has_value()), found.value_or(CopyIndex::Found())};
-    };
     if (m_sent.isEmpty())
         return {};
-    if (!m_rules.can.deadLetterQueues) {
-        const auto found = m_sent.find(letter);
-        if (found || m_rules.key.isEmpty() || !m_sent.needsContent(letter))
-            return matchOf(found);
-        return matchOf(m_sent.findByContent(letter, journalrow::hashOf(letter.payload.view(), m_rules.key)));
-    }
+    if (!m_rules.can.deadLetterQueues)
+        return matchInPlace(letter);
 
     const bool hasPosition = letter.isLogRecord() && !letter.origin().position.isEmpty();
     DeadLetter ids = letter;
@@ -122,7 +183,7 @@ CopyMatcher::Match CopyMatcher::match(const DeadLetter &letter, Arrival arrival)
     if (found && hasPosition && mayBeAnother(letter, m_sent.sent(found->id)))
         return m_originals.contains(letter.key()) ? Match() : Match{Observation<Doubt>::unknown(Doubt::Rewritten)};
     if (found) // a copy that is listed in its destination has not failed
-        return m_sent.sent(found->id).queue == letter.address.queue ? Match() : matchOf(found);
+        return m_sent.sent(found->id).queue == letter.address.queue ? Match() : Match{Observation<Doubt>(true), *found};
 
     // This program has put it there. A redrive replaces that ID and removes that header.
     if (letter.transactionId.startsWith(restoreIdPrefix)
@@ -139,9 +200,9 @@ CopyMatcher::Match CopyMatcher::match(const DeadLetter &letter, Arrival arrival)
         return {};
     if (!isFromElsewhere)
         return matchContent(letter, arrival);
-    const QByteArray key = m_origins.contains(letter.address.queue) ? identityOf(letter, {}).key : QByteArray();
-    if (!key.isEmpty() && arrival == Arrival::AfterSending
-        && std::ranges::contains(std::as_const(m_identities), key, &ProducerIds::key))
+    const bool needsKey = arrival == Arrival::AfterSending && m_origins.contains(letter.address.queue);
+    const QByteArray key = needsKey ? identityOf(letter, {}).key : QByteArray();
+    if (!key.isEmpty() && std::ranges::contains(std::as_const(m_identities), key, &ProducerIds::key))
         return {Observation<Doubt>::unknown(Doubt::Rewritten)};
     const bool mayBeForwarded = !letter.sourceQueue.isEmpty() && !m_originals.contains(letter.key())
         && (arrival == Arrival::AfterSending || letter.isLogRecord() || latestSendTime(letter))
@@ -157,12 +218,15 @@ CopyMatcher::Match CopyMatcher::matchContent(const DeadLetter &letter, Arrival a
     const Failure failure = m_rules.failures.read(letter.headers, letter.payload.view(), letter.address.queue);
     const ProducerIds identity = identityOf(letter, failure);
     const bool isWrapped = failure.wrapped && failure.wrapped->redrive == WrappedMessage::Redrive::Original;
+    if (const auto found = findByProducerId(letter, identity, arrival))
+        return {Observation<Doubt>(true), *found};
     QSet<qint64> candidates = m_byContent.value(
         journalrow::hashOf(isWrapped ? QByteArrayView(failure.wrapped->payload) : letter.payload.view(), m_rules.key));
-    for (const auto &[id, known] : m_identities.asKeyValueRange()) {
-        if (!known.task.isEmpty() && known.task == identity.task)
-            candidates.insert(id);
-    }
+    for (const auto same = m_byProducerId.values(identity.id()); const qint64 id : same)
+        candidates.insert(id);
+    // A job that recurs has the same payload each time, but not the marks of a copy.
+    const bool mayRecur
+        = !candidates.isEmpty() && !m_rules.isWhileSending && identity.id() == 0 && wouldKeepMarks(letter, m_rules.can);
 
     constexpr int mostCompared = 100; // among more equal messages, one more proves nothing
     bool hasEqual = false;
@@ -173,7 +237,7 @@ CopyMatcher::Match CopyMatcher::matchContent(const DeadLetter &letter, Arrival a
         if (identity.differsFrom(m_identities.value(id)) || letter.address.queue == copy.queue
             || (!letter.sourceQueue.isEmpty() && letter.sourceQueue != copy.queue))
             continue;
-        const bool isNewer = copy.at > 0 && statedTime(letter) > copy.at && letter.key() != copy.from;
+        const bool isNewer = !mayRecur && copy.at > 0 && statedTime(letter) > copy.at && letter.key() != copy.from;
         if (arrival == Arrival::AfterSending
             || (isNewer && (!letter.sourceQueue.isEmpty() || letter.address.queue == copy.from.queue)))
             return {Observation<Doubt>(true), {id, MatchedBy::Content}};
@@ -182,9 +246,7 @@ CopyMatcher::Match CopyMatcher::matchContent(const DeadLetter &letter, Arrival a
     }
     if (hasEqual)
         return doubt(Doubt::SamePayload);
-    if (!m_identities.isEmpty() && std::ranges::all_of(m_identities, [&](const ProducerIds &known) {
-            return !known.task.isEmpty() && identity.differsFrom(known);
-        }))
+    if (m_tasks == m_sent.size() && !identity.task.isEmpty() && !m_byProducerId.contains(identity.id()))
         return {};
     if (letter.sourceQueue.isEmpty() || (letter.isLogRecord() && letter.origin().partition.isEmpty()))
         return doubt(Doubt::NoOrigin);

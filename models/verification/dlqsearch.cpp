@@ -55,11 +55,18 @@ CopyIndex::Copy DlqSearch::copyOf(qint64 entry) const
 void DlqSearch::addOriginal(const CopyIndex::Copy &copy, const DeadLetter &original, const dlo::Failure &failure,
                             const QByteArray &payload)
 {
-    if (m_matcher.sent().sent(copy.id).id != 0)
-        m_matcher.add(copy, original);
     Redrive &redrive = m_redrives[m_redriveOf.value(copy.id)];
     redrive.firstSentAt = std::min(redrive.firstSentAt, copy.earliestAt());
-    redrive.contents.add(CopyMatcher::identityOf(original, failure), copy.content, payload);
+    redrive.contents.add(addProducerIds(copy.id, original, failure), copy.content, payload);
+}
+
+CopyMatcher::ProducerIds DlqSearch::addProducerIds(qint64 entry, const DeadLetter &original,
+                                                   const dlo::Failure &failure)
+{
+    auto ids = CopyMatcher::identityOf(original, failure);
+    m_matcher.setProducerIds(entry, ids);
+    m_beforeBaseline.setProducerIds(entry, ids);
+    return ids;
 }
 
 void DlqSearch::restart()

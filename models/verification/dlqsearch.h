@@ -43,6 +43,10 @@ public:
     void addOriginal(const CopyIndex::Copy &copy, const DeadLetter &original, const dlo::Failure &failure,
                      const QByteArray &payload);
 
+    //! Enough to recognise the copy of a redrive that needs no doubts.
+    CopyMatcher::ProducerIds addProducerIds(qint64 entry, const DeadLetter &original, const dlo::Failure &failure);
+    [[nodiscard]] bool hasTasks() const { return m_matcher.hasTasks() || m_beforeBaseline.hasTasks(); }
+
     void visit(const DeadLetter &letter, Place place);
     [[nodiscard]] std::vector<Failure> takeFailures() { return std::exchange(m_failures, {}); }
     //! \a queue has a message that may be a copy of \a redrive.

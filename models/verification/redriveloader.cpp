@@ -34,6 +34,11 @@ void applyScope(TrackedRedrive &redrive, const RedriveLoader::Scope &scope, Epoc
     redrive.isChecked = isInScope && (scope.rechecksHeld || (redrive.wasHeld ? mayBeWithdrawn : !record.isInDoubt));
 }
 
+bool needsOriginals(const TrackedRedrive &redrive)
+{
+    return redrive.isChecked && (!redrive.wasHeld || redrive.asksAboutAny());
+}
+
 } // namespace
 
 RedriveLoader::RedriveLoader(QPointer<Journal> journal, QString brokerKey, std::shared_ptr<DlqSearch> search)
@@ -53,7 +58,9 @@ QCoro::Task<Result<TrackedRedrives>> RedriveLoader::load(QPointer<Broker> broker
     const auto failures = co_await callJournal(m_journal, repeatfailures::latestByTransactionId, m_brokerKey);
     if (!failures || !broker || !m_journal)
         co_return fail(failures.error_or(closedError()));
-    m_search->setRules(CopyMatcher::Rules::of(broker, m_journal->idKey()));
+    auto rules = CopyMatcher::Rules::of(broker, m_journal->idKey());
+    rules.isWhileSending = scope.isWhileSending;
+    m_search->setRules(rules);
     auto adding = QtConcurrent::run([&, identity = broker->info().identity, clock = broker->clock()] {
         for (const JournalEntry &entry : std::exchange(*entries, {})) {
             if ((scope.includes && !scope.includes(entry)) || identity.contradicts(entry.account))
@@ -66,18 +73,8 @@ QCoro::Task<Result<TrackedRedrives>> RedriveLoader::load(QPointer<Broker> broker
     });
     co_await qCoro(adding).waitForFinished();
     auto read = co_await callJournal(m_journal, [&](JournalFile &file) { return readRecords(file, scope, now); });
-    QList<qint64> withPayloads;
-    QList<qint64> others;
-    for (const TrackedRedrive &redrive : m_redrives | std::views::values) {
-        if (redrive.isChecked && (!redrive.wasHeld || redrive.asksAboutAny())) {
-            withPayloads += redrive.entries.mid(0, CopyContents::mostPayloads);
-            others += redrive.entries.mid(CopyContents::mostPayloads);
-        }
-    }
     if (read)
-        read = co_await loadOriginals(withPayloads, true);
-    if (read)
-        read = co_await loadOriginals(others, false);
+        read = co_await loadOriginals(&scope);
     co_return read.transform([this] { return std::move(m_redrives); });
 }
 
@@ -114,7 +111,26 @@ Result<void> RedriveLoader::readRecords(JournalFile &file, const Scope &scope, E
     return {};
 }
 
-QCoro::Task<Result<void>> RedriveLoader::loadOriginals(QList<qint64> entries, bool withPayloads)
+//! Only the copies of tasks need every payload: nothing but the ID in it stays the same when they are retried.
+QCoro::Task<Result<void>> RedriveLoader::loadOriginals(const Scope *scope)
+{
+    QList<qint64> first;
+    QList<qint64> rest;
+    QList<qint64> restOfHeld;
+    for (const TrackedRedrive &redrive : m_redrives | std::views::values) {
+        if (needsOriginals(redrive) || (redrive.isChecked && scope->rechecksHeld)) {
+            first += redrive.entries.mid(0, CopyContents::mostPayloads);
+            (needsOriginals(redrive) ? rest : restOfHeld) += redrive.entries.mid(CopyContents::mostPayloads);
+        }
+    }
+    if (const auto loaded = co_await loadPages(first, true); !loaded)
+        co_return loaded;
+    if (m_search->hasTasks())
+        rest += restOfHeld;
+    co_return co_await loadPages(rest, m_search->hasTasks());
+}
+
+QCoro::Task<Result<void>> RedriveLoader::loadPages(QList<qint64> entries, bool withPayloads)
 {
     constexpr qsizetype pageSize = CopyContents::mostPayloads;
     for (qsizetype first = 0; first < entries.size(); first += pageSize) {
@@ -136,10 +152,15 @@ void RedriveLoader::addOriginal(verificationstore::Original original)
     DeadLetter &letter = original.letter;
     const CopyIndex::Copy copy = m_search->copyOf(original.entry);
     const Failure failure = m_search->failureRules().read(letter.headers, letter.payload.view());
+    TrackedRedrive &redrive = m_redrives[m_search->redriveOf(original.entry)];
+    if (!needsOriginals(redrive)) {
+        m_search->addProducerIds(original.entry, letter, failure);
+        return;
+    }
     letter.statedGroup = failure.position.value_or(OriginPosition()).group;
     m_search->addOriginal(copy, letter, failure, original.sentPayload);
     letter.statedFailedAt = failure.failedAt; // the journal does not keep it
-    DestinationCopies &copies = m_redrives[m_search->redriveOf(original.entry)].destinations[copy.queue];
+    DestinationCopies &copies = redrive.destinations[copy.queue];
     copies.dropsSecondFailure = copies.dropsSecondFailure || failures::dropsSecondFailure(original.sentPayload);
     copies.lastCopy = {copies.addOriginal(letter, original.toPartition, original.otherGroups), copy.transactionId};
     if (copies.firstCopy.partition.isEmpty())

@@ -20,6 +20,7 @@ public:
         EntryFilter includes = {}; //!< empty: all
         QString origin = {}; //!< if set, redrives from other DLQs only have their repeat failures recorded
         bool rechecksHeld = false; //!< also check the redrives that have held
+        bool isWhileSending = false; //!< CopyMatcher::Rules::isWhileSending
     };
 
     RedriveLoader(QPointer<Journal> journal, QString brokerKey, std::shared_ptr<DlqSearch> search);
@@ -30,7 +31,8 @@ public:
 private:
     void addEntry(const JournalEntry &entry, const CopyIndex::Copy &copy, bool isNew);
     Result<void> readRecords(JournalFile &file, const Scope &scope, EpochMs now);
-    QCoro::Task<Result<void>> loadOriginals(QList<qint64> entries, bool withPayloads);
+    QCoro::Task<Result<void>> loadOriginals(const Scope *scope);
+    QCoro::Task<Result<void>> loadPages(QList<qint64> entries, bool withPayloads);
     void addOriginal(verificationstore::Original original);
 
     QPointer<Journal> m_journal;

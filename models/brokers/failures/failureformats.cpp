@@ -42,7 +42,8 @@ Format springKafka(const QString &prefix, Source::Pick origin)
             .timestamp = {original("original-timestamp"_L1)},
             .group = {{.header = u"kafka_dlt-original-consumer-group"_s, .pick = origin}},
             .strip = {u"kafka_dlt-*"_s, u"kafka_original-*"_s, u"kafka_exception-*"_s, u"kafka_key-exception-*"_s,
-                      u"retry_topic-*"_s}};
+                      u"retry_topic-*"_s},
+            .keepsHeaders = true};
 }
 
 //! The Kafka client has already turned binary numbers into decimal text.
@@ -63,7 +64,8 @@ std::vector<Format> logFormats()
          .timestamp = {inHeader("x-original-timestamp")},
          .strip = {u"x-original-topic"_s, u"x-original-partition"_s, u"x-original-offset"_s, u"x-original-timestamp"_s,
                    u"x-original-timestamp-type"_s, u"x-exception-fqcn"_s, u"x-exception-message"_s,
-                   u"x-exception-stacktrace"_s}},
+                   u"x-exception-stacktrace"_s},
+         .keepsHeaders = true},
         {.name = u"Kafka Connect"_s,
          .oneOf = {inHeader("__connect.errors.topic"), inHeader("__connect.errors.stage")},
          .error = {inHeader("__connect.errors.exception.message")},
@@ -74,7 +76,8 @@ std::vector<Format> logFormats()
          .offset = {inHeader("__connect.errors.offset")},
          .group = {inHeader("__connect.errors.connector.name")},
          .strip = {u"__connect.errors.*"_s},
-         .copiesTimestamp = true},
+         .copiesTimestamp = true,
+         .keepsHeaders = true},
         {.name = u"Kafka Streams"_s,
          .oneOf = {inHeader("__streams.errors.topic"), inHeader("__streams.errors.exception")},
          .error = {inHeader("__streams.errors.message")},
@@ -84,7 +87,8 @@ std::vector<Format> logFormats()
          .partition = {inHeader("__streams.errors.partition")},
          .offset = {inHeader("__streams.errors.offset")},
          .strip = {u"__streams.errors.*"_s},
-         .copiesTimestamp = true},
+         .copiesTimestamp = true,
+         .keepsHeaders = true},
         // The headers of earlier failures follow those of the latest.
         {.name = u"SmallRye"_s,
          .required = {inHeader("dead-letter-topic")},
@@ -97,7 +101,8 @@ std::vector<Format> logFormats()
          .strip = {u"dead-letter-reason"_s, u"dead-letter-cause"_s, u"dead-letter-cause-class-name"_s,
                    u"dead-letter-exception-class-name"_s, u"dead-letter-topic"_s, u"dead-letter-partition"_s,
                    u"dead-letter-offset"_s},
-         .prependsHeaders = true},
+         .prependsHeaders = true,
+         .keepsHeaders = true},
         // Only the earliest set names the topic that the application reads.
         {.name = u"SmallRye"_s,
          .required = {inHeader("delayed-retry-topic")},
@@ -107,7 +112,8 @@ std::vector<Format> logFormats()
          .partition = {inHeader("delayed-retry-partition")},
          .offset = {inHeader("delayed-retry-offset")},
          .strip = {u"delayed-retry-*"_s},
-         .prependsHeaders = true},
+         .prependsHeaders = true,
+         .keepsHeaders = true},
         {.name = u"Kafka share group"_s,
          .required = {inHeader("__dlq.errors.topic")},
          .error = {inHeader("__dlq.errors.message")},
@@ -175,7 +181,8 @@ std::vector<Format> amqpFormats()
          .attempts = {inHeader("retry-count", Decode::Retries)},
          .exchange = {inHeader("x-original-exchange")},
          .routingKey = {inHeader("x-original-routingKey")},
-         .strip = {u"x-exception-message"_s, u"x-exception-stacktrace"_s, u"retry-count"_s}},
+         .strip = {u"x-exception-message"_s, u"x-exception-stacktrace"_s, u"retry-count"_s},
+         .keepsHeaders = true},
         easyNetQ(),
         // Celery records no error; the broker's x-death has the reason.
         {.name = u"Celery"_s,
@@ -186,7 +193,8 @@ std::vector<Format> amqpFormats()
          .notBefore = {inHeader("eta")},
          .discardedAfter = {inHeader("expires")},
          .resets = {{inHeader("retries")}},
-         .retriesByReceivedRoute = true},
+         .retriesByReceivedRoute = true,
+         .keepsHeaders = true},
         {.name = u"Dramatiq"_s,
          .marker = "\"actor_name\"",
          .required = {inBody("/actor_name"), inBody("/queue_name"), inBody("/message_timestamp")},
@@ -206,7 +214,8 @@ std::vector<Format> amqpFormats()
          .error = {inJsonHeader("rascal", "/error/message")},
          .type = {inJsonHeader("rascal", "/error/code", Decode::NotNumber)},
          .resets = {{inJsonHeader("rascal", "/recovery"), "{}"}, {inJsonHeader("rascal", "/error"), "{}"}},
-         .rejects = true},
+         .rejects = true,
+         .keepsHeaders = true},
     };
 }
 
@@ -222,7 +231,8 @@ std::vector<Format> frameworkFormats()
          .attempts = {inHeader("MT-Fault-RetryCount", Decode::Retries)},
          .origin = {inHeader("MT-Fault-InputAddress")},
          .sourceQueue = {inHeader("MT-Fault-InputAddress", Decode::LastSegment)},
-         .strip = {u"MT-Reason"_s, u"MT-Fault-*"_s, u"MT-Redelivery-Count"_s}},
+         .strip = {u"MT-Reason"_s, u"MT-Fault-*"_s, u"MT-Redelivery-Count"_s},
+         .keepsHeaders = true},
         {.name = u"NServiceBus"_s,
          .required = {inHeader("NServiceBus.FailedQ")},
          .error = {inHeader("NServiceBus.ExceptionInfo.Message")},
@@ -234,7 +244,8 @@ std::vector<Format> frameworkFormats()
          .strip = {u"NServiceBus.ExceptionInfo.*"_s, u"NServiceBus.FailedQ"_s, u"NServiceBus.TimeOfFailure"_s,
                    u"NServiceBus.Retries*"_s},
          .packings
-         = {{.header = u"NServiceBus.AmazonSQS.Headers"_s, .object = inHeader("NServiceBus.AmazonSQS.Headers")}}},
+         = {{.header = u"NServiceBus.AmazonSQS.Headers"_s, .object = inHeader("NServiceBus.AmazonSQS.Headers")}},
+         .keepsHeaders = true},
         {.name = u"NServiceBus"_s,
          .marker = "\"NServiceBus.MessageId\"",
          .required = {inBody("/Headers/NServiceBus.MessageId")},
@@ -248,7 +259,8 @@ std::vector<Format> frameworkFormats()
          .attempts = {inHeader("rbs2-delivery-count")},
          .origin = {inHeader("rbs2-source-queue")},
          .sourceQueue = {inHeader("rbs2-source-queue")},
-         .strip = {u"rbs2-error-details"_s, u"rbs2-source-queue"_s, u"rbs2-delivery-count"_s}},
+         .strip = {u"rbs2-error-details"_s, u"rbs2-source-queue"_s, u"rbs2-delivery-count"_s},
+         .keepsHeaders = true},
         {.name = u"Rebus"_s,
          .marker = "\"rbs2-msg-id\"",
          .required = {inBody("/headers/rbs2-msg-id")},

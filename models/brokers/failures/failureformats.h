@@ -154,6 +154,7 @@ struct Format
     bool rejects = false; //!< the broker dead-letters for it, so x-death has the time
     bool retriesByReceivedRoute = false; //!< its consumer publishes a retry with the exchange and key that it received
     bool polls = false; //!< its workers do not subscribe, so RabbitMQ counts no consumer
+    bool keepsHeaders = false; //!< a message keeps its own headers through the retries and into the DLQ
 };
 
 //! In order of precedence. The first ones have a Format::topic, and need nothing but plain headers.

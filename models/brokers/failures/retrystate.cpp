@@ -138,6 +138,23 @@ bool retriesByReceivedRoute(const std::vector<Header> &headers)
     });
 }
 
+bool keepsHeaders(const std::vector<Header> &headers, QByteArrayView payload, bool wasMovedByBroker)
+{
+    MessageFields fields(headers, payload);
+    for (const Packing &packing : builtInPackings())
+        fields.unpack(packing);
+    bool keeps = wasMovedByBroker;
+    for (const Format &format : builtInFormats()) {
+        const bool republishes = !format.resets.empty() || format.resetBody != nullptr;
+        if ((!format.keepsHeaders && !republishes) || !fields.matches(format))
+            continue;
+        if (!format.keepsHeaders)
+            return false;
+        keeps = true;
+    }
+    return keeps;
+}
+
 bool isPolled(const std::vector<Header> &headers, QByteArrayView payload)
 {
     MessageFields fields(headers, payload);

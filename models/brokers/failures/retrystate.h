@@ -30,6 +30,10 @@ QStringList resetRetryState(QByteArray &payload, QByteArrayView unedited, const 
 //! Format::retriesByReceivedRoute
 [[nodiscard]] bool retriesByReceivedRoute(const std::vector<Header> &headers);
 
+/*! Whether a header of the original would still be on this dead letter. Unknown handlers may drop it, and so do
+    frameworks that publish a new message for each retry. \a wasMovedByBroker: into its DLQ. */
+[[nodiscard]] bool keepsHeaders(const std::vector<Header> &headers, QByteArrayView payload, bool wasMovedByBroker);
+
 //! Format::polls
 [[nodiscard]] bool isPolled(const std::vector<Header> &headers, QByteArrayView payload);
 

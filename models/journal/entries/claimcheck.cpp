@@ -108,7 +108,9 @@ bool repeats(JournalQuery &row, const JournalEntry &entry, QStringView key, QStr
     // accept. Every push from the trash is a further copy.
     if (entry.action == RedriveAction::Push || row.value(LeftOriginal).toBool())
         return true;
-    if (row.value(ReopenedSince).toBool())
+    const bool isNextOccurrence = entry.mayRecur && journalrow::stepOf(row.value(StepName).toString()) == Step::Done
+        && (entry.run == 0 || row.value(Run).toLongLong() != entry.run);
+    if (isNextOccurrence || row.value(ReopenedSince).toBool())
         return false;
     const QString sentAs = row.value(SentAsId).toString();
     return !sentAs.isEmpty() && (sentAs == entry.newTransactionId || entry.otherTransactionIds.contains(sentAs));

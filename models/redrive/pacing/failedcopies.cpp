@@ -22,7 +22,8 @@ QCoro::Task<> FailedCopies::search(QPointer<Broker> broker, QPointer<Journal> jo
         co_return;
     Verifier verifier(*journal, run.broker);
     const Verifier::Scope scope{.since = run.at,
-                                .includes = [id = run.id](const JournalEntry &entry) { return entry.run == id; }};
+                                .includes = [id = run.id](const JournalEntry &entry) { return entry.run == id; },
+                                .isWhileSending = true};
     if (co_await verifier.load(broker, scope) && co_await verifier.readProgress(broker))
         co_await verifier.conclude(broker, Verifier::Reading::All);
 }

@@ -105,7 +105,7 @@ QCoro::Task<Result<void>> StepWatch::search(QPointer<Broker> broker, PaceRule::S
     const auto isWatched
         = [this, since](const JournalEntry &entry) { return entry.run == m_run && entry.id >= since.firstEntry; };
     Verifier verifier(*m_journal, m_brokerKey);
-    const Verifier::Scope scope{.since = since.sentSince, .includes = isWatched};
+    const Verifier::Scope scope{.since = since.sentSince, .includes = isWatched, .isWhileSending = true};
     const auto loaded = co_await verifier.load(broker, scope);
     if (loaded)
         co_await verifier.search(arrived);

@@ -91,6 +91,7 @@ void CheckedMessage::inspectEdit(const Rules &rules)
         return;
     const MessageDecoder &decoder = rules.republish.decoder();
     changedPaths = dlo::changedPaths(before, request.payload, decoder.contextOf(letter(), queue()));
+    evidence = ChangeTraces::of(request, message, changedPaths, rules.can, rules.republish);
     if (rules.replacesPayloads)
         damage = damageOfEdit(before, request.payload, letter(), decoder);
 }

@@ -10,6 +10,7 @@
 #include "redrive/preparedmessage.h"
 #include "redrive/redrivelanes.h"
 #include "redrive/removalguard.h"
+#include "redrive/preflight/changetraces.h"
 
 namespace dlo {
 
@@ -57,6 +58,7 @@ struct CheckedMessage
     QList<FilledField> filled = {};
     bool isNotCompared = false; //!< it is changed, but outside the sample for \c filled and \c spelling
     QByteArrayList changedPaths = {};
+    ChangeTraces evidence = {};
     std::optional<EditDamage> damage = std::nullopt;
 
     // From the broker's list:

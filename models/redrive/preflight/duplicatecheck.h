@@ -17,7 +17,15 @@ public:
     QCoro::Task<> finish() override;
 
 private:
-    QHash<QString, Finding::Rows> m_twins; //!< identical messages, by Broker::Twins::content
+    struct Twins
+    {
+        Finding::Rows rows = {};
+        bool mayRecur = false; //!< PreparedMessage::mayRecur
+    };
+    QCoro::Task<bool> mayHaveRestartedSince(EpochMs time);
+
+    QHash<QString, Twins> m_twins; //!< identical messages, by Broker::Twins::content
+    QMap<EpochMs, bool> m_restarts; //!< the answers so far
 };
 
 } // namespace dlo

@@ -4,7 +4,7 @@
 #include "redrive/preflight/eventcheck.h"
 
 #include "core/displaytime.h"
-#include "redrive/preflight/eventid.h"
+#include "verification/eventid.h"
 
 #include <QCoroFuture>
 #include <QtConcurrentRun>

@@ -7,7 +7,7 @@
 #include "letters/names/messagenamer.h"
 #include "letters/names/nameguess.h"
 #include "letters/names/namevalue.h"
-#include "redrive/preflight/eventid.h"
+#include "verification/eventid.h"
 #include "redrive/sourceorder.h"
 
 #include <algorithm>

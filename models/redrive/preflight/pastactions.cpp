@@ -22,10 +22,9 @@ QCoro::Task<PastActions> PastActions::read(QPointer<Journal> journal, QString br
         constexpr qsizetype mostBytes = 32 << 20;
         const EpochMs since = QDateTime::currentMSecsSinceEpoch() - std::chrono::milliseconds(trackingPeriod).count();
         auto rows = file.query(
-            u"SELECT at, broker=? AND step IN ('sent','removing','done') AND NOT side_effect AND NOT %3, %1, "
-            "to_queue, new_transaction_id, new_message_id, letter, iif(action<>'remove', payload, NULL), %2, id "
-            "FROM entries ORDER BY id DESC LIMIT ?"_s.arg(journalrow::isFollowed, journalrow::sentOtherBytes,
-                                                          isRestoreRow()),
+            u"SELECT at, broker=? AND step IN ('sent','removing','done') AND NOT side_effect AND NOT %2, %1, "
+            "to_queue, new_transaction_id, new_message_id, letter, iif(action<>'remove', payload, NULL), id "
+            "FROM entries ORDER BY id DESC LIMIT ?"_s.arg(journalrow::isFollowed, isRestoreRow()),
             {broker, mostEntries});
         PastActions found;
         int read = 0;
@@ -44,8 +43,7 @@ QCoro::Task<PastActions> PastActions::read(QPointer<Journal> journal, QString br
                                      destination,
                                      {rows.value(4).toString(), rows.value(5).toString()},
                                      rows.value(2).toBool(),
-                                     rows.value(8).toBool(),
-                                     rows.value(9).toLongLong()});
+                                     rows.value(8).toLongLong()});
         }
         std::ranges::reverse(found.actions);
         found.isComplete = read < mostEntries && bytes < mostBytes;

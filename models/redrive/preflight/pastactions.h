@@ -19,7 +19,6 @@ struct PastActions
         QString destination = {};
         SentAs copy = {};
         bool isProcessed = false; //!< it was redriven, and is not known to have failed again
-        bool wasChanged = false; //!< its copy has another payload
         qint64 entry = 0; //!< JournalEntry::id
     };
     std::vector<Action> actions = {}; //!< oldest first

@@ -29,6 +29,7 @@
 #include "redrive/preflight/roundingcheck.h"
 #include "redrive/preflight/sideeffectcheck.h"
 #include "redrive/serverredrivecheck.h"
+#include "redrive/preflight/restorecheck.h"
 
 #include <QCoroFuture>
 #include <QCoroTimer>
@@ -299,6 +300,17 @@ QCoro::Task<bool> Preflight::readContext()
     const auto context = m_context;
     if (plan().action == RedriveAction::Remove)
         co_return true;
+    // A run that is being resumed finds its failures itself.
+    if (plan().followsDecisions && !context->readings->hasRecordedFailures && plan().letters.sentEarlier().isEmpty()) {
+        const auto recorded = co_await RepeatFailureCheck::recordFailures(context);
+        if (!self || !isRunning())
+            co_return false;
+        if (!recorded) {
+            halt(broker() ? HaltReason::Journal : HaltReason::NotConnected, recorded.error());
+            co_return false;
+        }
+        context->readings->hasRecordedFailures = true;
+    }
     auto reading = OriginalPlaces::read(&m_journal, context->origin.broker,
                                         broker() ? broker()->failureRules() : FailureRules());
     const QString destination = plan().to.value_or(Destination()).queue;
@@ -333,7 +345,7 @@ QCoro::Task<bool> Preflight::prepare()
     });
     m_checks = makeChecks<OrderCheck, DestinationCheck, ConsumerGroupCheck, BlockageCheck, ContentCheck, EditCheck,
                           RoundingCheck, FrameworkCheck, DuplicateCheck, EventCheck, RepeatedChangeCheck, RemovalCheck,
-                          SideEffectCheck, RepeatFailureCheck, PacingCheck, BrokerCheck>(*m_context);
+                          RestoreCheck, SideEffectCheck, RepeatFailureCheck, PacingCheck, BrokerCheck>(*m_context);
     m_foreignCopies = std::make_shared<ForeignCopyCheck>(*m_context);
     m_checks.push_back(m_foreignCopies);
     if (!presence->hasSelection()) {
@@ -466,6 +478,7 @@ QCoro::Task<bool> Preflight::askJournal(Batch batch)
             claims.back().twinPrefix = broker()->twinsOf(each.verdict.letter).value_or(Broker::Twins()).content;
             claims.back().otherTransactionIds = each.message.otherTransactionIds;
             claims.back().originPrefix = each.message.originPrefix;
+            claims.back().mayRecur = each.message.mayRecur;
         }
     }
     if (claims.empty())

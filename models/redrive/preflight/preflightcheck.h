@@ -53,6 +53,7 @@ struct PreflightReadings
     std::shared_ptr<const PastActions> pastActions = nullptr;
     QHash<QString, std::shared_ptr<const SourceEvents>> sourceEvents = {}; //!< by destination
     bool hasSearchedForCopies = false; //!< of recent redrives; those that were found are in the journal
+    bool hasRecordedFailures = false; //!< RepeatFailureCheck::recordFailures()
     Finding::Rows narrowedRows = {};
     std::shared_ptr<PreflightReadings> narrowed = nullptr;
 
@@ -102,6 +103,11 @@ struct PreflightContext
     }
     //! How often the message was redriven before, by its own count or by the journal.
     [[nodiscard]] int redrivesOf(const CheckedMessage &message) const;
+    //! It is known to have failed after a redrive.
+    [[nodiscard]] bool isCopy(const CheckedMessage &message) const
+    {
+        return redrivesOf(message) > 0 || places.contains(message.verdict.letter);
+    }
     //! The dead letter as the broker lists it now, if the plan has left out its decrypted payload.
     [[nodiscard]] std::optional<DeadLetter> decryptedLetter(const CheckedMessage &message) const;
     QCoro::Task<std::shared_ptr<const PastActions>> pastActions() const; //!< read once, and never null

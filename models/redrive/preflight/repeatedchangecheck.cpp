@@ -1,65 +1,59 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-
 #include "redrive/preflight/repeatedchangecheck.h"
-
-#include "redrive/preflight/pastactions.h"
-
-#include <QCoroFuture>
-#include <QtConcurrentRun>
 
 namespace dlo {
 
-namespace {
-
-//! What \a plan makes of the originals that earlier redrives have changed, as the broker would store it.
-//! For a worker.
-QSet<QByteArray> resultsOfChange(RedrivePlan plan, const RepublishRules &rules, const Broker::Normaliser &normalise,
-                                 const PastActions &past)
-{
-    plan.whole = {};
-    QSet<QByteArray> results;
-    for (const PastActions::Action &action : past.actions) {
-        if (!action.wasChanged || !action.letter.payload.isPresent())
-            continue;
-        const auto request = plan.requestFor(action.letter, rules);
-        if (!request)
-            continue;
-        results.insert(request->payload);
-        if (const auto stored = normalise ? normalise(request->payload) : std::nullopt)
-            results.insert(stored->bytes);
-    }
-    return results;
-}
-
-} // namespace
-
 void RepeatedChangeCheck::add(const CheckedMessage &message)
 {
-    const DeadLetter &letter = message.letter();
-    if (!message.isChanged || (context().redrivesOf(message) == 0 && !context().places.contains(letter.key())))
+    const QByteArrayList &alteredAgain = message.message.alteredAgain;
+    if (message.changedPaths.isEmpty() && alteredAgain.isEmpty())
         return;
-    const OutgoingMessage &content = message.message.content;
-    m_copies.emplace_back(message.row, content.isUnwrapped ? Slice::of(content.unedited) : letter.payload);
+    const bool isCopy = context().isCopy(message);
+    if (alteredAgain.isEmpty() && !isCopy && recordedChanges(message.message.content.ownHeaders).isEmpty())
+        return;
+    QByteArrayList paths = alteredAgain.isEmpty() ? message.changedPaths : alteredAgain;
+    if (!m_messages.empty() && m_messages.back().paths == paths)
+        paths = m_messages.back().paths; // shares the memory
+    m_messages.push_back({message.row, paths, message.evidence.traits});
+    m_facts.push_back({!alteredAgain.isEmpty(), isCopy, message.evidence});
+}
+
+bool RepeatedChangeCheck::mayHaveChange(const Facts &facts, const EarlierChanges::Message &traced) const
+{
+    using Change = EarlierChanges::Change;
+    // Without headers, the ID of a copy does not say what was changed.
+    if (facts.evidence.recordsChange || traced.change == Change::Unknown
+        || (traced.isFromForeignCopy && !can().deadLetterQueues))
+        return true;
+    return plan().followsDecisions && (facts.isCopy || traced.change != Change::None || !facts.evidence.isUntouched);
 }
 
 QCoro::Task<> RepeatedChangeCheck::finish()
 {
-    if (m_copies.empty())
+    if (m_messages.empty())
         co_return;
-    const auto past = co_await context().pastActions();
-    const Broker::Normaliser normalise = broker() ? broker()->normaliser() : nullptr;
-    auto comparing = QtConcurrent::run([this, past, normalise, rules = RepublishRules::of(broker(), plan().ids)] {
-        const QSet<QByteArray> results = resultsOfChange(plan(), rules, normalise, *past);
-        Finding::Rows rows;
-        for (const auto &[row, payload] : m_copies) {
-            if (results.contains(payload.bytes()))
-                rows.push_back(row);
+    EarlierChanges earlier(context().plan, RepublishRules::of(broker(), plan().ids), std::move(m_messages));
+    const bool isTraced = (co_await earlier.trace(context().journal, context().origin.broker)).has_value();
+    Finding::Rows twice;
+    Finding::Rows possibly;
+    bool lacksEvidence = false;
+    for (size_t at = 0; at < m_facts.size(); ++at) {
+        const EarlierChanges::Message &traced = earlier.messages()[at];
+        const Facts &facts = m_facts[at];
+        if (traced.change == EarlierChanges::Change::Same) {
+            twice.push_back(traced.row);
+        } else if (facts.isAlteredAgain && (!isTraced || mayHaveChange(facts, traced))) {
+            possibly.push_back(traced.row);
+            lacksEvidence = lacksEvidence || (plan().followsDecisions && !facts.evidence.isUntouched);
         }
-        return rows;
-    });
-    auto rows = co_await qCoro(comparing).takeResult();
-    findings().addRows(finding::changedTwice, std::move(rows));
+    }
+    findings().addRows(finding::changedTwice, std::move(twice));
+    const QString why = tr("Their consumer may drop the headers that mark a copy. A fix that also sets a version field "
+                           "shows where it has been applied.");
+    if (!possibly.empty())
+        findings().add(
+            Finding::about(finding::mayChangeTwice, std::move(possibly)).because(lacksEvidence ? why : QString()));
 }
 
 } // namespace dlo

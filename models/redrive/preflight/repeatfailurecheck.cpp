@@ -8,10 +8,39 @@
 #include "letters/entrylist.h"
 #include "brokers/progress/failurequeues.h"
 #include "verification/verifier.h"
+#include "redrive/preflight/eventfacts.h"
 
 #include <algorithm>
+#include <QCoroFuture>
+#include <QtConcurrentRun>
 
 namespace dlo {
+
+QCoro::Task<Result<void>> RepeatFailureCheck::recordFailures(std::shared_ptr<PreflightContext> context)
+{
+    QSet<QString> dlqs;
+    auto listing = QtConcurrent::run([&dlqs, plan = context->plan, listed = context->listed.entries] {
+        EntryList all = listed ? *listed : EntryList();
+        for (size_t row = 0; row < plan->letters.size(); ++row) {
+            dlqs.insert(plan->letters.columns(row).queue);
+            if (!listed)
+                all.push_back(LoadedLetters{plan->letters, plan->whole}.entry(row));
+        }
+        return all;
+    });
+    auto letters = co_await qCoro(listing).takeResult();
+    if (!context->journal)
+        co_return fail(closedError());
+    Verifier verifier(*context->journal, context->origin.broker);
+    const Verifier::Scope scope{.since = context->startedAt - std::chrono::milliseconds(trackingPeriod).count(),
+                                .includes
+                                = [&dlqs](const JournalEntry &entry) { return dlqs.contains(entry.letter.queue); },
+                                .rechecksHeld = true};
+    const auto loaded = co_await verifier.load(context->broker, scope);
+    if (loaded && !verifier.redrives().empty())
+        co_await verifier.search(std::move(letters));
+    co_return loaded;
+}
 
 void RepeatFailureCheck::add(const CheckedMessage &message)
 {
@@ -22,6 +51,9 @@ void RepeatFailureCheck::add(const CheckedMessage &message)
     const int redrives = context().redrivesOf(message);
     if (redrives >= loopingRedrives)
         m_looping.push_back(message.row);
+    if (plan().followsDecisions && !plan().pace.retryFor && context().isCopy(message)
+        && !plan().failedCopies.contains(message.verdict.letter))
+        m_returned.push_back(message.row);
     Target &target = m_targets[message.queue()];
     target.all.push_back(message.row);
     if (can().deadLetterQueues && failurequeues::wasMovedByPolicy(letter))
@@ -116,6 +148,7 @@ QCoro::Task<> RepeatFailureCheck::checkWayBack(QString queue, const Target *targ
 QCoro::Task<> RepeatFailureCheck::finish()
 {
     findings().addRows(finding::redriveLoop, std::move(m_looping));
+    findings().addRows(finding::repeatFailure, std::move(m_returned));
     for (const auto &[queue, target] : std::as_const(m_targets).asKeyValueRange())
         co_await checkWayBack(queue, &target);
     if (!m_recent.unchanged.isEmpty())

@@ -17,6 +17,9 @@ class RepeatFailureCheck final : public PreflightCheck
 public:
     using PreflightCheck::PreflightCheck;
 
+    //! Finds the week's copies among the listed messages, also those without our headers, and tells the journal.
+    static QCoro::Task<Result<void>> recordFailures(std::shared_ptr<PreflightContext> context);
+
     void add(const CheckedMessage &message) override;
     QCoro::Task<> finish() override;
 
@@ -33,6 +36,7 @@ private:
     QCoro::Task<> checkWayBack(QString queue, const Target *target);
 
     Finding::Rows m_looping;
+    Finding::Rows m_returned; //!< copies that a remembered decision would send again
     RecentRedrives::Query m_recent;
     QMap<QString, Target> m_targets;
 };

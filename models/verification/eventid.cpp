@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-#include "redrive/preflight/eventid.h"
+#include "verification/eventid.h"
 
 #include <algorithm>
 
@@ -20,7 +20,7 @@ bool isNamedOneOf(QByteArrayView name, QLatin1StringView names)
 
 constexpr QLatin1StringView eventIdNames("eventid eventuuid messageid msgid idempotencykey deduplicationid ceid");
 
-QByteArray eventIdIn(const JsonIndex &json, JsonIndex::Token object, bool isOutermost)
+QByteArray eventIdIn(const JsonIndex &json, JsonIndex::Token object, EventIdFields fields, bool isOutermost)
 {
     // With its quotes. A shorter "id" is more often that of a business record.
     constexpr qsizetype shortestGenerated = 18;
@@ -29,11 +29,12 @@ QByteArray eventIdIn(const JsonIndex &json, JsonIndex::Token object, bool isOute
         const QByteArrayView name = json.token(nameToken);
         if (json.isObject(value) && isOutermost
             && isNamedOneOf(name, QLatin1StringView("metadata meta header headers envelope event"))) {
-            found = eventIdIn(json, value, false);
+            found = eventIdIn(json, value, fields, false);
         } else if (json.isString(value) || json.kind(value) == JsonTokenKind::Number) {
             const QByteArrayView text = json.token(value);
             if ((isNamedOneOf(name, eventIdNames) && text != R"("")")
-                || (isNamedOneOf(name, QLatin1StringView("id uuid guid")) && text.size() >= shortestGenerated))
+                || (fields == EventIdFields::Any && isNamedOneOf(name, QLatin1StringView("id uuid guid"))
+                    && text.size() >= shortestGenerated))
                 found = text.toByteArray();
         }
         return found.isEmpty();
@@ -43,16 +44,26 @@ QByteArray eventIdIn(const JsonIndex &json, JsonIndex::Token object, bool isOute
 
 } // namespace
 
-QByteArray eventIdOf(FieldReader &message)
+QByteArray eventIdOf(FieldReader &message, EventIdFields fields)
 {
     if (const JsonIndex *json = message.decoded() ? message.decoded()->json() : nullptr; json && json->isObject(0)) {
-        if (QByteArray id = eventIdIn(*json, 0, true); !id.isEmpty())
+        if (QByteArray id = eventIdIn(*json, 0, fields, true); !id.isEmpty())
             return id;
     }
     const auto headers = message.letter().headers();
     const auto header = std::ranges::find_if(
         headers, [](const Header &each) { return isNamedOneOf(each.name.toUtf8(), eventIdNames); });
     return header == headers.end() ? QByteArray() : header->value.value_or(QByteArray());
+}
+
+QByteArray eventIdOf(const std::vector<Header> &headers, QByteArrayView payload)
+{
+    const LetterEntry entry = LetterEntry::of({.headers = headers, .payload = Slice::of(payload.toByteArray())});
+    const MessageDecoder decoder;
+    FieldReader reader(entry, decoder);
+    QByteArray id = eventIdOf(reader, EventIdFields::Explicit);
+    id.detach(); // it may point into the entry
+    return id;
 }
 
 } // namespace dlo

@@ -1,0 +1,142 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "redrive/preflight/earlierchanges.h"
+
+#include "content/changedpaths.h"
+#include "journal/entries/journalrow.h"
+#include "journal/entries/letterrecord.h"
+#include "journal/journalworker.h"
+
+#include <QCoroFuture>
+#include <QtConcurrentRun>
+
+using namespace Qt::StringLiterals;
+
+namespace dlo {
+
+struct EarlierChanges::Redrive
+{
+    qint64 entry = 0;
+    QString letter = {}; //!< LetterKey::toString()
+    QStringList copy = {}; //!< its IDs, and the key of the dead letter that it became
+    bool isChanged = false;
+    // Only if it is changed:
+    QByteArray record = {};
+    QByteArray payload = {};
+    QByteArray sent = {};
+};
+
+EarlierChanges::EarlierChanges(std::shared_ptr<const RedrivePlan> plan, RepublishRules rules,
+                               std::vector<Message> messages)
+    : m_plan(std::move(plan))
+    , m_rules(std::move(rules))
+    , m_messages(std::move(messages))
+{ }
+
+//! The newest first.
+Result<std::vector<EarlierChanges::Redrive>> EarlierChanges::readPage(JournalFile &file, const QString &broker,
+                                                                      qint64 before)
+{
+    constexpr qsizetype mostBytes = 8 << 20;
+    static const QString sql
+        = u"SELECT id, letter_key, new_transaction_id, new_message_id, died_as, %1, iif(%1, letter, NULL), "
+          "iif(%1, payload, NULL), iif(%1, sent_payload, NULL) FROM entries WHERE id<? AND +broker=? AND "
+          "action<>'remove' AND (may_have_been_sent OR step IN ('sending','sent','removing','done','unknown')) "
+          "ORDER BY id DESC LIMIT 1000"_s.arg(journalrow::sentOtherBytes);
+    auto rows = file.query(sql, {before, broker});
+    std::vector<Redrive> page;
+    for (qsizetype bytes = 0; bytes < mostBytes && rows.next();) {
+        page.push_back({.entry = rows.value(0).toLongLong(),
+                        .letter = rows.value(1).toString(),
+                        .copy = {rows.value(2).toString(), rows.value(3).toString(), rows.value(4).toString()},
+                        .isChanged = rows.value(5).toBool(),
+                        .record = rows.value(6).toByteArray(),
+                        .payload = rows.value(7).toByteArray(),
+                        .sent = rows.value(8).toByteArray()});
+        bytes += page.back().payload.size() + page.back().sent.size();
+    }
+    return rows.result(std::move(page));
+}
+
+QCoro::Task<Result<void>> EarlierChanges::trace(QPointer<Journal> journal, QString broker)
+{
+    auto indexing = QtConcurrent::run([this] {
+        for (size_t at = 0; at < m_messages.size(); ++at) {
+            follow(m_plan->letters.key(m_messages[at].row), at);
+            for (const size_t trait : {m_messages[at].traits.producerId, m_messages[at].traits.content}) {
+                if (trait != 0)
+                    m_wanted.insert(trait, at);
+            }
+        }
+    });
+    co_await qCoro(indexing).waitForFinished();
+    for (qint64 before = std::numeric_limits<qint64>::max();;) {
+        const auto page = co_await callJournal(journal, readPage, broker, before);
+        if (!page || page->empty())
+            co_return page.transform([](const auto &) { });
+        before = page->back().entry;
+        auto visiting = QtConcurrent::run([&] {
+            for (const Redrive &redrive : *page)
+                visit(redrive);
+        });
+        co_await qCoro(visiting).waitForFinished();
+    }
+}
+
+//! \a letter is \a message, or has become it. Where a broker gives a copy a new message ID, that is its row ID.
+void EarlierChanges::follow(const LetterKey &letter, size_t message)
+{
+    m_messages[message].isFromForeignCopy = letter.transactionId.startsWith("fix-"_L1);
+    for (const QString &id : {letter.transactionId, letter.rowId, letter.toString()}) {
+        if (!id.isEmpty() && !m_wanted.contains(qHash(id), message))
+            m_wanted.insert(qHash(id), message);
+    }
+}
+
+void EarlierChanges::visit(const Redrive &redrive)
+{
+    QList<size_t> copies;
+    for (const QString &id : redrive.copy)
+        copies += id.isEmpty() ? QList<size_t>() : m_wanted.values(qHash(id));
+    for (const size_t at : std::as_const(copies))
+        follow(readLetterKey(redrive.letter).value_or(LetterKey()), at);
+    if (!redrive.isChanged)
+        return;
+    DeadLetter original = readLetterRecord(redrive.record).value_or(DeadLetter());
+    original.payload = Slice::of(redrive.payload);
+    const auto traits = ChangeTraces::Traits::of(original, redrive.sent, m_rules.reading());
+    copies += m_wanted.values(traits.producerId) + m_wanted.values(traits.content);
+    for (const size_t at : QSet(copies.cbegin(), copies.cend())) {
+        Message &message = m_messages[at];
+        if (message.change != Change::Same)
+            message.change = std::max(message.change, changeBy(original, redrive.sent, message));
+    }
+}
+
+EarlierChanges::Change EarlierChanges::changeBy(const DeadLetter &original, const QByteArray &sent,
+                                                const Message &message) const
+{
+    const DeadLetter planned = m_plan->letters[message.row];
+    const DeadLetter now = m_plan->wholeOf(planned).value_or(planned);
+    if (sent.isEmpty() || original.payload.size() == 0 || !now.payload.isPresent())
+        return Change::Unknown;
+    // A plan may choose the change by the message's key.
+    DeadLetter earlier = now;
+    earlier.payload = original.payload;
+    earlier.headers = original.headers;
+    const MessageDecoder &decoder = m_rules.decoder();
+    const SchemaContext context = decoder.contextOf(now);
+    const QByteArray before = decoder.unwrapped(earlier).payload.bytes();
+    const QByteArrayList changedThen = changedPaths(before, sent, context);
+    const QByteArrayList changedSince = changedPaths(before, decoder.unwrapped(now).payload.bytes(), context);
+    const auto request = m_plan->requestFor(earlier, m_rules);
+    const QByteArrayList unlike = request ? changedPaths(request->payload, sent, context) : changedThen;
+    Change change = Change::None;
+    for (const QByteArray &path : message.paths) {
+        if (touchesPath(changedThen, path) && touchesPath(changedSince, path))
+            change = std::max(change, touchesPath(unlike, path) ? Change::Other : Change::Same);
+    }
+    return change;
+}
+
+} // namespace dlo
