@@ -231,6 +231,21 @@ class RoutesTest(RabbitCase):
         self.plan("--to-queue", "orders")
         self.insist("identical-sent")
 
+    def test_decision_sends_a_job_without_an_id_each_time(self):
+        self.rabbit.declare_dlq("orders", "orders.dlq")
+        job = message("rebuild", spring("", "orders"))
+        self.fill("orders.dlq", [job])
+        self.program.run("redrive", "--queue", "orders.dlq", "--remember", "--run")
+        self.fill("orders.dlq", [job])
+        blind = self.program.run("redrive", "--decided", "--run", exit_codes=(6,))
+        self.assertIn("identical-sent", blind.stderr)  # it cannot rule out a restart
+        user = {"password": self.rabbit.password, "tags": "monitoring"}
+        self.rabbit.server.api("PUT", f"users/{self.rabbit.user}", user)
+        for _ in range(2):
+            self.fill("orders.dlq", [job])
+            self.program.run("redrive", "--decided", "--run")
+        self.assertEqual((len(self.remaining("orders")), self.remaining()), (4, []))
+
     def test_route_that_misses_the_destination_is_refused(self):
         self.fail_event()
         for options, code in (

@@ -39,7 +39,9 @@ class UnattendedChecksTest : public QObject
     }
     static QString harms(Operator &who, Broker &broker, const RedrivePlan &plan)
     {
-        const auto checked = who.preflight(plan, broker);
+        const auto checked = std::make_unique<Preflight>(plan, who.origin, who.journal);
+        checked->setBroker(&broker);
+        QCoro::waitFor(checked->runToEnd());
         QStringList codes;
         for (const auto *type :
              {&finding::changedTwice, &finding::mayChangeTwice, &finding::repeatFailure, &finding::deleteUndone}) {
