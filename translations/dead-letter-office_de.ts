@@ -1933,6 +1933,35 @@
         <source>Delete what you have already sent, or republish instead.</source>
         <translation>Löschen Sie, was Sie bereits gesendet haben, oder veröffentlichen Sie stattdessen neu.</translation>
     </message>
+    <message numerus="yes">
+        <source>%Ln message(s) may already have this change, which would alter them again.</source>
+        <translation>
+            <numerusform>%Ln Nachricht hat diese Änderung vielleicht schon und würde erneut verändert.</numerusform>
+            <numerusform>%Ln Nachrichten haben diese Änderung vielleicht schon und würden erneut verändert.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Check their values, and redrive those that have it without the change.</source>
+        <translation>Prüfen Sie die Werte, und führen Sie den Redrive bereits geänderter Nachrichten ohne die Änderung aus.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln message(s) failed again after a redrive. A remembered decision does not send them again.</source>
+        <translation>
+            <numerusform>%Ln Nachricht ist nach einem Redrive erneut fehlgeschlagen. Eine gemerkte Entscheidung sendet sie nicht noch einmal.</numerusform>
+            <numerusform>%Ln Nachrichten sind nach einem Redrive erneut fehlgeschlagen. Eine gemerkte Entscheidung sendet sie nicht noch einmal.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Redrive, fix or delete them yourself.</source>
+        <translation>Führen Sie den Redrive selbst aus, oder korrigieren oder löschen Sie sie.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln message(s) were restored or reopened. A remembered decision does not delete them again.</source>
+        <translation>
+            <numerusform>%Ln Nachricht wurde wiederhergestellt oder wieder geöffnet. Eine gemerkte Entscheidung löscht sie nicht noch einmal.</numerusform>
+            <numerusform>%Ln Nachrichten wurden wiederhergestellt oder wieder geöffnet. Eine gemerkte Entscheidung löscht sie nicht noch einmal.</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>FixesReader</name>
@@ -4159,6 +4188,13 @@
     <message>
         <source>To park messages there, first mark it as a DLQ, so that they keep their source.</source>
         <translation>Um Nachrichten dort zu parken, markieren Sie die Queue zuerst als DLQ, damit sie ihre Quelle behalten.</translation>
+    </message>
+</context>
+<context>
+    <name>RepeatedChangeCheck</name>
+    <message>
+        <source>Their consumer may drop the headers that mark a copy. A fix that also sets a version field shows where it has been applied.</source>
+        <translation>Ihr Consumer verwirft möglicherweise die Header, die eine Kopie kennzeichnen. Eine Korrektur, die auch ein Versionsfeld setzt, zeigt, wo sie angewendet wurde.</translation>
     </message>
 </context>
 <context>

@@ -418,6 +418,27 @@
             <numerusform>%Ln messages in this DLQ would be sent a second time.</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>%Ln message(s) may already have this change, which would alter them again.</source>
+        <translation>
+            <numerusform>%Ln message may already have this change, which would alter it again.</numerusform>
+            <numerusform>%Ln messages may already have this change, which would alter them again.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln message(s) failed again after a redrive. A remembered decision does not send them again.</source>
+        <translation>
+            <numerusform>%Ln message failed again after a redrive. A remembered decision does not send it again.</numerusform>
+            <numerusform>%Ln messages failed again after a redrive. A remembered decision does not send them again.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln message(s) were restored or reopened. A remembered decision does not delete them again.</source>
+        <translation>
+            <numerusform>%Ln message was restored or reopened. A remembered decision does not delete it again.</numerusform>
+            <numerusform>%Ln messages were restored or reopened. A remembered decision does not delete them again.</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>KafkaPreview</name>
