@@ -24,6 +24,7 @@
 #include "repeats/repeatfailuremonitor.h"
 #include "core/errorcode.h"
 #include "platform/user.h"
+#include "decisions/conditions/conditionkey.h"
 
 #include <QDir>
 #include <QEvent>
@@ -53,8 +54,10 @@ void decideRoutine(const Session &session, GroupNotes &notes)
     const auto store = [&notes](const ReviewedCause &cause, const CauseNote &note) {
         notes.set({practiceId, GroupBy().id(), cause.noteKey(), cause.queue}, note, false);
     };
-    const auto decide = [&](const char *queue, const QString &key, PlanHead head, const QString &eventType = {}) {
-        const ReviewedCause cause{QString::fromLatin1(queue), {.cause = key, .eventTypes = {eventType}}};
+    const auto decide = [&](const char *queue, const QString &key, PlanHead head, const Conditions &conditions = {},
+                            const QString &eventType = {}) {
+        ReviewedCause cause{QString::fromLatin1(queue), {.cause = key, .eventTypes = {eventType}}};
+        cause.decision.setConditions(conditions);
         head.broker = session.broker();
         store(cause, cause.addTo({}, head, 0));
     };
@@ -67,12 +70,14 @@ void decideRoutine(const Session &session, GroupNotes &notes)
         decide(queue, u"timeout after <*> ms calling accounts.example"_s,
                {.action = session.policy().preferredRedrive()});
     decide(routine::pingQueue, u"no handler for pings"_s,
-           {.action = RedriveAction::Remove, .reason = u"health checks"_s}, u"ping"_s);
+           {.action = RedriveAction::Remove, .reason = u"health checks"_s}, Conditions::only(u"/type"_s, {u"ping"_s}),
+           u"ping"_s);
     const step::Convert upperCase{.place = u"/currency"_s, .to = step::Convert::To::Upper};
     decide(routine::currencyQueue, u"payment <*>: currency <*> is not an ISO 4217 code"_s,
            {.name = u"Write in upper case"_s,
             .action = RedriveAction::Republish,
-            .change = Change::of({.steps = {upperCase}}).value_or(Change())});
+            .change = Change::of({.steps = {upperCase}}).value_or(Change())},
+           Conditions::only(u"/currency"_s, {u"eur"_s, u"usd"_s}));
     wait(u"orders"_s, u"unknown payload version <*>"_s, u"release 4.2"_s, u"OPS-412"_s);
     wait(u"emails"_s, u"cannot decrypt: the consumer lacks the key <*>"_s, u"key rotation"_s, u"SEC-77"_s);
 }
@@ -115,6 +120,7 @@ Application::Application(const Folders &folders, std::unique_ptr<SecretStore> se
 {
     QDir().mkpath(folders.config);
     QDir().mkpath(folders.data);
+    ConditionKey::setDataFolder(folders.data);
     m_pool->setMaxThreadCount(2);
     m_settings = std::make_unique<QSettings>(folders.config + u"/window.ini"_s, QSettings::IniFormat);
     m_profiles = std::make_unique<ProfileStore>(folders.config + u"/connections.json"_s);

@@ -2,6 +2,8 @@ dlo_add_library(NAME command ROOT ${PROJECT_SOURCE_DIR}/app
     SOURCES
         decidedredrive.cpp
         decidedredrive.h
+        conditionsjson.cpp
+        conditionsjson.h
         rememberoption.cpp
         rememberoption.h
         storeddecisions.cpp

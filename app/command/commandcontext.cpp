@@ -36,6 +36,7 @@
 #include "content/chain/queuedecoders.h"
 #include "session/schemastore.h"
 #include "core/errorcode.h"
+#include "decisions/conditions/conditionkey.h"
 
 #include <QCoroFuture>
 #include <QDir>
@@ -161,6 +162,7 @@ CommandContext::CommandContext(CommandArguments arguments, const CommandFolders 
     , m_secrets(std::move(secrets))
     , m_out(out)
 {
+    ConditionKey::setDataFolder(folders.data);
     for (const Secret &secret : m_environment.secrets())
         m_out.guard(secret);
 }

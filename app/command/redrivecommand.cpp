@@ -24,9 +24,8 @@ std::vector<CommandOption> queueOptions()
     return std::vector<CommandOption>{
                {u"suggested-fix"_s,
                 {},
-                u"Apply the fix that is found for each cause. Leave out messages without one."_s},
-               RememberOption::option()}
-    + planoptions::ofNewPlan();
+                u"Apply the fix that is found for each cause. Leave out messages without one."_s}}
+    + RememberOption::options() + planoptions::ofNewPlan();
 }
 
 //! A plan has its messages and its action. An option that seemed to narrow it must not be ignored.

@@ -8,22 +8,44 @@
 #include "redrive/preflight/plancheck.h"
 #include "views/text/causetexts.h"
 #include "views/text/decisiontexts.h"
+#include "masking/maskstore.h"
 
 #include <QCoroFuture>
 #include <QtConcurrentRun>
+#include <QSettings>
 
 using namespace Qt::StringLiterals;
 
 namespace dlo {
 
-CommandOption RememberOption::option()
+namespace {
+
+//! The first of \a names that no decision of \a causes has or had.
+QString unknownCondition(QStringList names, const ReviewedCauses &causes)
 {
-    return {u"remember"_s, {}, u"Record this as the decision for the selected causes, for --decided and the window."_s};
+    for (const ReviewedCause &cause : causes)
+        names.removeIf([&](const QString &name) { return cause.decision.conditions().removed.contains(name); });
+    return names.value(0);
+}
+
+} // namespace
+
+std::vector<CommandOption> RememberOption::options()
+{
+    return {
+        {u"remember"_s, {}, u"Record this as the decision for the selected causes, for --decided and the window."_s},
+        {.name = u"without-condition"_s,
+         .value = u"NAME"_s,
+         .meaning = u"With --remember: remove a condition of a delete or fix, such as /tenant or fields."_s,
+         .repeats = true,
+         .mayStartWithSlash = true}};
 }
 
 ExitCode RememberOption::checkUsage() const
 {
     const CommandArguments &arguments = m_context.arguments();
+    if (arguments.has(u"without-condition"_s) && !arguments.has(u"remember"_s))
+        return m_context.out().failUsage(u"--without-condition requires --remember."_s);
     for (const QString &name : {u"id"_s, u"limit"_s, u"since"_s, u"until"_s, u"state"_s, u"passed-by"_s}) {
         if (arguments.has(u"remember"_s) && arguments.has(name))
             return m_context.out().failUsage(
@@ -44,6 +66,12 @@ QCoro::Task<ExitCode> RememberOption::prepare(CommandConnection *connection, Pla
     m_head = decisiontexts::named(draft.plan().head);
     m_head.broker = connection->key ? *connection->key : QString();
     messages.letters = draft.scope()->letters;
+    messages.defaultPace = draft.defaultPace();
+    messages.removedConditions = m_context.arguments().values(u"without-condition"_s);
+    QSettings settings(m_context.folders().config + u"/window.ini"_s, QSettings::IniFormat);
+    const QHash<QString, MaskRules> masks = maskstore::load(settings);
+    for (const QString &id : m_context.savedIdsOf(connection->profile))
+        messages.masks = messages.masks + masks.value(id);
     auto finding = QtConcurrent::run(reviewedCauses, messages, m_head, stored->decisions(), draft.rules());
     auto causes = co_await qCoro(finding).takeResult();
     if (!causes || m_head.change.specification().decrypted)
@@ -53,6 +81,9 @@ QCoro::Task<ExitCode> RememberOption::prepare(CommandConnection *connection, Pla
                 + (causes ? u"The fix may contain decrypted values, which only the window writes to disk, on request."_s
                           : decisiontexts::obstacle(causes.error())),
             {.code = u"cannot-remember"_s});
+    if (const QString name = unknownCondition(messages.removedConditions, *causes); !name.isEmpty())
+        co_return out.failUsage(
+            u"The decision has no condition \"%1\". --remember --dry-run lists its conditions."_s.arg(name));
     for (const ReviewedCause &cause : *causes) {
         JsonRecord json;
         json.text("queue", cause.queue)

@@ -20,7 +20,7 @@ public:
         : m_context(context)
     { }
 
-    [[nodiscard]] static CommandOption option();
+    [[nodiscard]] static std::vector<CommandOption> options();
     [[nodiscard]] ExitCode checkUsage() const;
     //! Before the run: refuses a plan that cannot be remembered, and says what the decision covers.
     QCoro::Task<ExitCode> prepare(CommandConnection *connection, PlanDraft draft, ReviewedMessages messages);

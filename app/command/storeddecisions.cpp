@@ -8,6 +8,7 @@
 #include "command/readwarnings.h"
 #include "decisions/decisionwatch.h"
 #include "letters/groups/groupreader.h"
+#include "command/conditionsjson.h"
 
 #include <QCoroFuture>
 #include <QtConcurrentRun>
@@ -57,6 +58,7 @@ QByteArray StoredDecisions::toJson(const Decision &decision)
         .textOrNull("label", decision.label)
         .texts("eventTypes", decision.eventTypes)
         .textOrNull("filter", decision.filter)
+        .raw("conditions", conditionsJson(decision))
         .number("untilMs", decision.until)
         .flag("awaitsRecovery", decision.awaitsRecovery);
     return json.take();

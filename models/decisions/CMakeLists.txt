@@ -1,7 +1,23 @@
 dlo_add_library(NAME decisions ROOT ${PROJECT_SOURCE_DIR}/models
     SOURCES
-        contentdigest.cpp
-        contentdigest.h
+        conditions/conditionkey.cpp
+        conditions/conditionkey.h
+        conditions/conditionmatch.cpp
+        conditions/conditionmatch.h
+        conditions/conditionreview.cpp
+        conditions/conditionreview.h
+        conditions/likenesstally.cpp
+        conditions/likenesstally.h
+        conditions/messagevalues.cpp
+        conditions/messagevalues.h
+        conditions/privatevalues.cpp
+        conditions/privatevalues.h
+        conditions/valuerole.cpp
+        conditions/valuerole.h
+        conditions/widening.cpp
+        conditions/widening.h
+        coverage.cpp
+        coverage.h
         causeshare.cpp
         causeshare.h
         decisionwatch.cpp

@@ -5,11 +5,7 @@
 
 #include "letters/expirywatch.h"
 #include "diagnosis/cause.h"
-#include "letters/search/lettersearch.h"
-#include "plan/changescope.h"
-#include "decisions/contentdigest.h"
-
-#include <QTimeZone>
+#include "decisions/coverage.h"
 
 #include <algorithm>
 #include <ranges>
@@ -19,22 +15,6 @@ namespace dlo {
 namespace {
 
 using ShareReason = CauseShare::Reason;
-
-//! None if \a decision covers \a kind.
-ShareReason gapIn(const Decision &decision, const MessageKind &kind)
-{
-    if (!decision.eventTypes.isEmpty() && !kind.isKnown())
-        return ShareReason::NotChecked;
-    if (!decision.eventTypes.isEmpty() && !decision.eventTypes.contains(kind.eventType()))
-        return ShareReason::OtherType;
-    for (const auto &[test, gap] : {std::pair(decision.filterTest(), ShareReason::OutsideFilter),
-                                    std::pair(decision.fixTest, ShareReason::FixDoesNotFit),
-                                    std::pair(decision.likenessTest(), ShareReason::NotReviewed)}) {
-        if (const auto result = test.isEmpty() ? std::optional(true) : kind.resultOf(test); result != true)
-            return result ? gap : ShareReason::NotChecked;
-    }
-    return ShareReason::None;
-}
 
 CauseShare coverageOf(const MessageKind &kind, const DecisionEvidence &evidence)
 {
@@ -121,18 +101,6 @@ QString CauseShare::id() const
     return QString::number(int(reason)) + (isOfType ? eventTypes.value(0) : QString());
 }
 
-const Decision *decisionFor(const MessageKind &kind, const Decisions &decisions)
-{
-    for (const Decision &decision : decisions) {
-        const ShareReason gap = gapIn(decision, kind);
-        if (gap == ShareReason::None)
-            return &decision;
-        if (gap == ShareReason::NotChecked) // it may take precedence over the later ones
-            break;
-    }
-    return nullptr;
-}
-
 std::vector<CauseShare> sharesOf(const std::vector<KindCount> &kinds, const DecisionEvidence &evidence,
                                  std::vector<size_t> *shareOfKind)
 {
@@ -153,40 +121,6 @@ std::vector<CauseShare> sharesOf(const std::vector<KindCount> &kinds, const Deci
             judge(share, *share.decision, evidence);
     }
     return shares;
-}
-
-KindTests testsOf(const DecisionsByQueue &decisions, const RepublishRules &rules)
-{
-    KindTests tests;
-    for (const auto &[queue, causes] : decisions.asKeyValueRange()) {
-        for (const Decision &decision : causes | std::views::join) {
-            if (!decision.filter.isEmpty()) {
-                const QTimeZone zone(decision.filterZone);
-                auto search = LetterSearch::read(
-                    decision.filter, QDateTime::currentDateTime(zone.isValid() ? zone : QTimeZone(QTimeZone::UTC)));
-                if (search)
-                    search->setDecoder(rules.decoder());
-                tests.push_back({decision.filterTest(), queue, decision.cause,
-                                 [search](const LetterEntry &letter) { return search && search->matches(letter); }});
-            }
-            if (const QString test = decision.likenessTest(); !test.isEmpty()) {
-                tests.push_back({test, queue, decision.cause,
-                                 [groups = decision.groups, contents = decision.contents, head = decision.head(),
-                                  rules](const LetterEntry &letter) {
-                                     return groups.contains(letter.failedGroup())
-                                         && (contents.isEmpty()
-                                             || contents.contains(contentDigest(letter, head, rules)));
-                                 }});
-            }
-            if (!decision.fixTest.isEmpty()) {
-                tests.push_back({decision.fixTest, queue, decision.cause,
-                                 [change = decision.head().change, rules](const LetterEntry &letter) {
-                                     return effectOfFix(change, letter, rules) == FixEffect::Repaired;
-                                 }});
-            }
-        }
-    }
-    return tests;
 }
 
 bool mayRememberDelete(const FailureCause &cause, const QString &eventType)

@@ -28,7 +28,7 @@ struct CauseShare
         None,
         OtherType,
         OutsideFilter,
-        NotReviewed, //!< another consumer group, or other content: see contentDigest()
+        NotReviewed, //!< another consumer group, or outside Decision::conditions()
         NotChecked, //!< the index has not tested them yet
         FixDoesNotFit,
         // With these, \c decision covers the messages, and has returned to the user.
@@ -74,10 +74,6 @@ struct DecisionEvidence
 //! Pure. \a shareOfKind gets the index of the share for each of \a kinds.
 [[nodiscard]] std::vector<CauseShare> sharesOf(const std::vector<KindCount> &kinds, const DecisionEvidence &evidence,
                                                std::vector<size_t> *shareOfKind = nullptr);
-//! The first of \a decisions that covers \a kind; null if none does.
-[[nodiscard]] const Decision *decisionFor(const MessageKind &kind, const Decisions &decisions);
-//! The filters and fixes of \a decisions, for kindOf(). A filter that cannot be read passes nothing.
-[[nodiscard]] KindTests testsOf(const DecisionsByQueue &decisions, const RepublishRules &rules);
 //! A delete needs an error text or an event type to recognise its messages by.
 [[nodiscard]] bool mayRememberDelete(const FailureCause &cause, const QString &eventType);
 

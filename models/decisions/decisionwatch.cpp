@@ -10,6 +10,7 @@
 #include "repeats/redrivesummary.h"
 #include "session/groupnotes.h"
 #include "session/session.h"
+#include "decisions/coverage.h"
 
 #include <set>
 #include <ranges>

@@ -3,11 +3,12 @@
 
 #include "decisions/reviewedcauses.h"
 
+#include "decisions/conditions/conditionreview.h"
+#include "decisions/coverage.h"
 #include "diagnosis/cause.h"
 #include "letters/groups/groupreader.h"
 #include "letters/groups/searchline.h"
 #include "letters/search/lettersearch.h"
-#include "decisions/contentdigest.h"
 
 #include <algorithm>
 #include <ranges>
@@ -25,21 +26,19 @@ CausePlace placeOf(const LetterEntry &letter, const MessageDecoder &decoder)
     return {letter.queue(), CauseKey::untyped(causeOf(letter, decoder))};
 }
 
-void widen(Decision &decision, const QString &eventType, const QString &group, const QString &content)
+void widen(Decision &decision, const QString &eventType, const QString &group)
 {
     for (const auto &[list, value] : {std::pair(&decision.eventTypes, eventType), std::pair(&decision.groups, group)}) {
         if (!list->contains(value))
             *list += value;
     }
-    if (!content.isEmpty() && decision.contents.size() < Decision::mostContents && !decision.contents.contains(content))
-        decision.contents += content;
 }
 
 Decision scopeOf(const CausePlace &place, const QString &filter, const ReviewedMessages &messages, const PlanHead &head)
 {
     Decision decision{
         .cause = place.second, .filter = filter, .filterZone = filter.isEmpty() ? QByteArray() : messages.zone.id()};
-    decision.setPlan(head);
+    decision.setPlan(head, messages.defaultPace);
     return decision;
 }
 
@@ -82,6 +81,28 @@ QString groupOf(const ReviewedMessages &messages, const MessageDecoder &decoder)
     return std::ranges::any_of(*messages.listed, isOfOtherGroup) ? group : QString();
 }
 
+//! The \a earlier decisions that \a cause takes the place of for a message of \a kind.
+void addReplaced(ReviewedCause &cause, const MessageKind &kind, const Decisions &earlier)
+{
+    const Decision *covering = decisionFor(kind, earlier);
+    for (const Decision &each : earlier) {
+        const bool hasIt
+            = &each == covering || (each.needsReview() && gapIn(each, kind) == CauseShare::Reason::NotReviewed);
+        // A narrower decision takes precedence, and leaves the wider one for the other messages.
+        if (hasIt && (cause.decision.filter.isEmpty() || cause.decision.filter == each.filter)
+            && !std::ranges::contains(cause.replaces, each))
+            cause.replaces.push_back(each);
+    }
+}
+
+//! A cause while its messages are gone through.
+struct CauseInReview
+{
+    ReviewedCause cause;
+    ConditionReview conditions;
+    KindTally tally = {};
+};
+
 //! Whether the new decisions would extend to a listed message that is not in the review.
 bool coversOthers(const ReviewedMessages &messages, const ReviewedCauses &causes, const DecisionsByQueue &before,
                   const RepublishRules &rules)
@@ -121,7 +142,7 @@ QByteArray ReviewedCause::noteKey() const
 CauseNote ReviewedCause::addTo(CauseNote note, const PlanHead &head, qint64 run) const
 {
     Decision made = decision;
-    made.setPlan(head);
+    made.setPlan(head, defaultPace);
     made.until = head.startsAt;
     made.decidedAt = QDateTime::currentMSecsSinceEpoch();
     if (run != 0 && made.kind != Decision::Kind::Delete)
@@ -168,7 +189,6 @@ std::expected<ReviewedCauses, RememberObstacle> reviewedCauses(const ReviewedMes
                                                                const RepublishRules &rules)
 {
     constexpr size_t mostCauses = 100;
-    constexpr qsizetype mostOverwrittenValues = 10; // a review of more shows that the fix is meant for any
     if (const auto obstacle = obstacleIn(head))
         return std::unexpected(*obstacle);
     const MessageDecoder &decoder = rules.decoder();
@@ -178,36 +198,38 @@ std::expected<ReviewedCauses, RememberObstacle> reviewedCauses(const ReviewedMes
         filter = searchline::without(filter, clause) ? filter : searchline::narrowed(filter, {}, clause);
     }
     const KindTests tests = testsOf(decisions, rules);
-    std::map<CausePlace, std::pair<ReviewedCause, KindTally>> found;
+    DecisionsByQueue stored = decisions;
+    std::map<CausePlace, CauseInReview> found;
     for (size_t row = 0; row < messages.letters.size(); ++row) {
         const LetterEntry letter = messages.letters.entry(row);
         const FailureCause &failure = failureCauseOf(letter, decoder);
         const MessageKind kind = kindOf(letter, decoder, tests);
         if (head.action == RedriveAction::Remove && !mayRememberDelete(failure, kind.eventType()))
             return std::unexpected(RememberObstacle::Unidentified);
-        const auto [entry, isNew] = found.try_emplace(placeOf(letter, decoder));
-        auto &[cause, tally] = entry->second;
-        if (isNew) {
-            if (found.size() > mostCauses)
+        const CausePlace place = placeOf(letter, decoder);
+        const Decisions &earlier = stored[place.first][place.second];
+        if (!found.contains(place)) {
+            if (found.size() == mostCauses)
                 return std::unexpected(RememberObstacle::TooManyCauses);
             if ((letter.protection() != Protection::Plain || decoder.hasDecrypted())
                 && mayQuotePayload(letter, failure.key, decoder))
                 return std::unexpected(RememberObstacle::DecryptedCause);
-            cause = {letter.queue(), scopeOf(entry->first, filter, messages, head)};
+            const Decision decision = scopeOf(place, filter, messages, head);
+            found.emplace(
+                place,
+                CauseInReview{{.queue = place.first, .decision = decision, .defaultPace = messages.defaultPace},
+                              ConditionReview(decision, earlier, rules, messages.masks)});
         }
-        widen(cause.decision, kind.eventType(), letter.failedGroup(), contentDigest(letter, head, rules));
+        auto &[cause, conditions, tally] = found.at(place);
+        widen(cause.decision, kind.eventType(), letter.failedGroup());
+        conditions.add(letter, kind);
         tally.add(letter.failureTime() ? letter.failureTime() : letter.enqueuedAt(), std::nullopt);
-        const Decisions earlier = decisions.value(letter.queue()).value(cause.decision.cause);
-        // A narrower decision takes precedence, and leaves the wider one for the other messages.
-        if (const Decision *covering = decisionFor(kind, earlier); covering
-            && (filter.isEmpty() || filter == covering->filter) && !std::ranges::contains(cause.replaces, *covering))
-            cause.replaces.push_back(*covering);
+        addReplaced(cause, kind, earlier);
     }
     ReviewedCauses causes;
-    for (auto &[cause, tally] : found | std::views::values) {
+    for (auto &[cause, conditions, tally] : found | std::views::values) {
         cause.decision.eventTypes.sort();
-        if (cause.decision.kind == Decision::Kind::Fix && cause.decision.contents.size() > mostOverwrittenValues)
-            cause.decision.contents.clear();
+        cause.decision.setConditions(conditions.finish(messages.removedConditions));
         cause.decision.dailyCounts += tally.finish({}).perDay;
         causes.push_back(std::move(cause));
     }

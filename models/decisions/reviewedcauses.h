@@ -4,6 +4,7 @@
 #pragma once
 
 #include "decisions/causeshare.h"
+#include "masking/maskrules.h"
 
 #include <QTimeZone>
 
@@ -30,6 +31,9 @@ struct ReviewedMessages
     QString filter = {}; //!< of the list; ignored unless all \c letters match it
     QTimeZone zone = QTimeZone::UTC;
     QString group = {}; //!< that the list is limited to
+    RunOptions defaultPace = {}; //!< PlanDraft::defaultPace()
+    MaskRules masks = {}; //!< the user's: what they hide is stored as hashes
+    QStringList removedConditions = {}; //!< by name; each applies to the causes that have it
 };
 
 struct ReviewedCause
@@ -37,6 +41,7 @@ struct ReviewedCause
     QString queue = {};
     Decision decision = {};
     Decisions replaces = {}; //!< those that covered some of its messages
+    RunOptions defaultPace = {};
 
     [[nodiscard]] QByteArray noteKey() const;
     //! \a note with this decision, to do as \a head says, which \a run has just begun. 0: there is no run.

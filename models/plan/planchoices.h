@@ -40,6 +40,7 @@ struct PlanChoices
     bool sendsEnvelope = false; //!< see PlanDraft::Message::isEnvelope
     CopyOptions copy = {};
     std::optional<RunOptions> pace = std::nullopt;
+    bool addsDefaultOrder = false; //!< \c pace was chosen for other messages, which may have needed no order
 
     [[nodiscard]] static PlanChoices of(const PlanHead &head);
     //! Without \c action, preferredRedrive() unless a choice needs a republish.

@@ -113,7 +113,7 @@ QStringList PlanDraft::decisiveQueues() const
     const QString dlq = letters().anyKey().queue;
     if (!to && lacksSources())
         return {dlq};
-    if (!m_choices.pace && needOrder(can(), m_scope->totals.examples, {}, to))
+    if ((!m_choices.pace || m_choices.addsDefaultOrder) && needOrder(can(), m_scope->totals.examples, {}, to))
         return {dlq, to.value_or(Destination()).queue};
     return {};
 }
@@ -270,6 +270,8 @@ SavedPlan PlanDraft::plan() const
     head.reason = m_choices.reason;
     head.overrides = m_choices.overrides;
     head.pace = m_choices.pace ? *m_choices.pace : defaultPace();
+    if (m_choices.addsDefaultOrder && defaultPace().stopPartition)
+        head.pace.keepOrder = head.pace.stopPartition = true;
     head.startsAt.reset();
     head.copy = m_choices.copy;
     head.copy.mapping = m_selected.head.copy.mapping;

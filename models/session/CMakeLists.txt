@@ -1,5 +1,7 @@
 dlo_add_library(NAME session ROOT ${PROJECT_SOURCE_DIR}/models
     SOURCES
+        conditions.cpp
+        conditions.h
         decision.cpp
         decision.h
         historydecoder.cpp

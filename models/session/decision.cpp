@@ -59,6 +59,22 @@ bool sharesEventType(const Decision &one, const Decision &other)
     return std::ranges::any_of(one.eventTypes, [&](const QString &type) { return other.eventTypes.contains(type); });
 }
 
+bool haveSameSettings(const RunOptions &one, const RunOptions &other)
+{
+    return planhead::write({.pace = one}) == planhead::write({.pace = other});
+}
+
+//! Release 0.4.0 had digests in place of conditions, and accepted warnings. Without them, less is done, not more.
+QJsonObject inCurrentForm(QJsonObject object)
+{
+    object.remove("acceptedWarnings"_L1);
+    if (object.value("contents"_L1).isArray() && !object.contains("conditions"_L1)) {
+        object.remove("contents"_L1);
+        object.insert("conditions"_L1, Conditions().toJson());
+    }
+    return object;
+}
+
 } // namespace
 
 QLatin1StringView storedName(Decision::Kind kind)
@@ -66,7 +82,7 @@ QLatin1StringView storedName(Decision::Kind kind)
     return decisionKindNames.at(size_t(kind));
 }
 
-void Decision::setPlan(const PlanHead &head)
+void Decision::setPlan(const PlanHead &head, const RunOptions &defaults)
 {
     kind = kindOfPlan(head);
     broker = head.broker;
@@ -79,14 +95,19 @@ void Decision::setPlan(const PlanHead &head)
                   .change = head.change,
                   .reason = head.reason,
                   .copy = head.copy};
-    // The defaults depend on the messages. Only a limit that the user has set is worth keeping.
-    if (head.pace.perSecond || awaitsRecovery) {
+    if (!haveSameSettings(head.pace, defaults)) {
         kept.pace = head.pace;
-        kept.pace.canary.reset();
-        kept.pace.isPaced = kind != Kind::Delete;
+        // A few messages are not paced by default, which says nothing about many.
+        kept.pace.isPaced = kind != Kind::Delete && (head.pace.isPaced || !defaults.isPaced);
     }
     plan = planhead::write(kept);
     fixTest = fixTestOf(kept);
+}
+
+void Decision::setConditions(Conditions conditions)
+{
+    QString digest = conditions == Conditions() ? QString() : testIdOf(QJsonDocument(conditions.toJson()).toJson());
+    digestedConditions = {std::move(conditions), std::move(digest)};
 }
 
 PlanHead Decision::head() const
@@ -107,8 +128,10 @@ PlanChoices Decision::choices() const
                        .copy = stored.copy};
     if (stored.action == RedriveAction::Republish)
         chosen.keepsOriginals = false;
-    if (stored.pace.perSecond || stored.pace.retryFor)
+    if (!haveSameSettings(stored.pace, {})) {
         chosen.pace = stored.pace;
+        chosen.addsDefaultOrder = true;
+    }
     return chosen;
 }
 
@@ -136,9 +159,10 @@ QString Decision::filterTest() const
 
 QString Decision::likenessTest() const
 {
-    if (contents.isEmpty() && std::ranges::all_of(groups, &QString::isEmpty))
+    if (!hasConditions() && std::ranges::all_of(groups, &QString::isEmpty))
         return {};
-    return testIdOf(QString(fixTest + u'\n' + groups.join(u'\n') + u'\n' + contents.join(u' ')).toUtf8());
+    return testIdOf(
+        QString(storedName(kind) + u'\n' + groups.join(u'\n') + u'\n' + digestedConditions.second).toUtf8());
 }
 
 std::optional<qint64> Decision::usualPerDay() const
@@ -155,7 +179,6 @@ Decision Decision::fromJson(const QJsonObject &object)
                   .account = object["account"_L1].toString(),
                   .eventTypes = object["eventTypes"_L1].toVariant().toStringList(),
                   .groups = object["groups"_L1].toVariant().toStringList(),
-                  .contents = object["contents"_L1].toVariant().toStringList(),
                   .filter = object["filter"_L1].toString(),
                   .filterZone = object["filterZone"_L1].toString().toUtf8(),
                   .label = object["label"_L1].toString().left(longestLabel),
@@ -164,6 +187,7 @@ Decision Decision::fromJson(const QJsonObject &object)
                   .decidedAt = object["decidedAtMs"_L1].toInteger(),
                   .dailyCounts = numbersIn(object["dailyCounts"_L1]),
                   .runs = numbersIn(object["runs"_L1])};
+    read.setConditions(Conditions::fromJson(object["conditions"_L1].toObject()));
     if (const qint64 time = object["untilMs"_L1].toInteger(); time > 0)
         read.until = time;
     bool isValid = !read.cause.isEmpty() && !read.broker.isEmpty();
@@ -174,9 +198,7 @@ Decision Decision::fromJson(const QJsonObject &object)
         read.fixTest = fixTestOf(head.value_or(PlanHead()));
     }
     // A member that is missing, unknown or of another type might have narrowed what it covers.
-    QJsonObject known = object;
-    known.remove("acceptedWarnings"_L1); // of 0.4.0; without it, more is left out rather than less
-    if (isValid && read.toJson() == known)
+    if (isValid && read.toJson() == inCurrentForm(object))
         return read;
     return {.unreadable = QJsonDocument(object).toJson(QJsonDocument::Compact)};
 }
@@ -190,7 +212,7 @@ QJsonObject Decision::toJson() const
             {"account"_L1, account},
             {"eventTypes"_L1, QJsonArray::fromStringList(eventTypes)},
             {"groups"_L1, QJsonArray::fromStringList(groups)},
-            {"contents"_L1, QJsonArray::fromStringList(contents)},
+            {"conditions"_L1, conditions().toJson()},
             {"filter"_L1, filter},
             {"filterZone"_L1, QString::fromUtf8(filterZone)},
             {"kind"_L1, storedName(kind)},
@@ -223,13 +245,10 @@ void addDecision(Decisions &decisions, Decision decision, const Decisions &repla
         decisions.insert(decisions.begin() + qsizetype(position), std::move(decision));
         return;
     }
-    const bool coversAnyContent = same->contents.isEmpty() || decision.contents.isEmpty();
-    for (const auto list : {&Decision::eventTypes, &Decision::groups, &Decision::contents}) {
+    for (const auto list : {&Decision::eventTypes, &Decision::groups}) {
         decision.*list = *same.*list + decision.*list;
         (decision.*list).removeDuplicates();
     }
-    const qsizetype kept = coversAnyContent ? 0 : std::min(decision.contents.size(), Decision::mostContents);
-    decision.contents = decision.contents.last(kept);
     for (const auto history : {&Decision::dailyCounts, &Decision::runs}) {
         // A wait goes on from the number of messages that the user has just seen.
         const QList<qint64> all

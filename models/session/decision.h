@@ -5,6 +5,7 @@
 
 #include "plan/planchoices.h"
 #include "plan/savedplan.h"
+#include "session/conditions.h"
 
 #include <QStringList>
 #include <QMap>
@@ -24,7 +25,6 @@ struct Decision
         Wait,
     };
     static constexpr qsizetype longestLabel = 200;
-    static constexpr qsizetype mostContents = 1000;
     static constexpr qsizetype historyLength = 10; //!< of \c runs and \c dailyCounts
 
     // What it covers.
@@ -33,7 +33,8 @@ struct Decision
     QString account = {};
     QStringList eventTypes = {}; //!< an empty one stands for messages without a type. Only a Wait may have none.
     QStringList groups = {}; //!< the consumer groups that failed. An empty one stands for none; none for all.
-    QStringList contents = {}; //!< digests, see contentDigest(). None: any content.
+    //! With the digest that tells them apart. Use conditions() and setConditions().
+    std::pair<Conditions, QString> digestedConditions = {};
     QString filter = {};
     QByteArray filterZone = {}; //!< the ID of the time zone that the filter's times are in
 
@@ -53,8 +54,16 @@ struct Decision
     //! Set if it is damaged or from a newer version. It then covers nothing, and is written back as it was.
     QByteArray unreadable = {};
 
-    //! Takes the action of a reviewed \a head, without what was confirmed for those messages only.
-    void setPlan(const PlanHead &head);
+    /*! Takes the action of a reviewed \a head, without what was confirmed for those messages only. Its run settings
+        are kept unless they are the \a defaults for those messages. */
+    void setPlan(const PlanHead &head, const RunOptions &defaults = {});
+    [[nodiscard]] bool hasConditions() const { return kind == Kind::Fix || kind == Kind::Delete; }
+    [[nodiscard]] const Conditions &conditions() const { return digestedConditions.first; }
+    void setConditions(Conditions conditions);
+    //! A delete or a fix of release 0.4.0, which covers nothing until it is reviewed again.
+    [[nodiscard]] bool needsReview() const { return hasConditions() && conditions().likenesses.empty(); }
+    //! Names its filter and its fix, which mark messages as its own even outside its conditions. Empty without either.
+    [[nodiscard]] QString claim() const { return filterTest() + fixTest; }
     [[nodiscard]] PlanHead head() const;
     [[nodiscard]] PlanChoices choices() const; //!< for a new plan
     //! Equal for decisions that a user would call the same, also in different queues.
@@ -62,7 +71,7 @@ struct Decision
     [[nodiscard]] bool doesTheSameAs(const Decision &other) const;
     //! KindTest::id; empty if it has none.
     [[nodiscard]] QString filterTest() const;
-    //! KindTest::id for \c groups and \c contents; empty if they limit nothing.
+    //! KindTest::id for \c groups and conditions(); empty if they limit nothing.
     [[nodiscard]] QString likenessTest() const;
     [[nodiscard]] std::optional<qint64> usualPerDay() const;
 
@@ -77,8 +86,9 @@ using DecisionsByQueue = QMap<QString, DecisionsByCause>;
 //! As in files and JSON output: "redrive", "fix", "delete" or "wait".
 [[nodiscard]] QLatin1StringView storedName(Decision::Kind kind);
 
-/*! Adds \a decision, or continues an equal one. Those that it \a replaces stop covering its event types. One with a
-    filter comes before the others, and any other comes last, so that it takes over no further messages. */
+/*! Adds \a decision, or continues an equal one with the conditions of \a decision. Those that it \a replaces stop
+   covering its event types. One with a filter comes before the others, and any other comes last, so that it takes over
+   no further messages. */
 void addDecision(Decisions &decisions, Decision decision, const Decisions &replaces = {});
 //! Also removes the later ones that would take over its messages without a review.
 void removeDecision(Decisions &decisions, const Decision &decision);

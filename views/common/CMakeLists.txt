@@ -18,6 +18,8 @@ dlo_add_library(NAME views_common ROOT ${PROJECT_SOURCE_DIR}
         pageparts.h
         pill.cpp
         pill.h
+        filterchip.cpp
+        filterchip.h
         plainlabel.cpp
         plainlabel.h
         plaintextdelegate.cpp

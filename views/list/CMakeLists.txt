@@ -10,8 +10,6 @@ dlo_add_library(NAME views_list ROOT ${PROJECT_SOURCE_DIR}
         failedchip.h
         filterbar.cpp
         filterbar.h
-        filterchip.cpp
-        filterchip.h
         filterlistrow.cpp
         filterlistrow.h
         filtermenu.cpp

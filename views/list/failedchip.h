@@ -4,7 +4,7 @@
 #pragma once
 
 #include "letters/lettertablemodel.h"
-#include "views/list/filterchip.h"
+#include "views/common/filterchip.h"
 
 #include <QPointer>
 

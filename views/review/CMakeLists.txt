@@ -3,6 +3,8 @@ dlo_add_library(NAME views_review ROOT ${PROJECT_SOURCE_DIR}
         rememberform.cpp
         rememberform.h
         advancedform.cpp advancedform.h
+        conditionchips.cpp
+        conditionchips.h
         destinationform.cpp destinationform.h
         headerchangesview.cpp headerchangesview.h
         lookupform.cpp lookupform.h

@@ -12,6 +12,8 @@
 #include "views/common/style.h"
 #include "views/common/dialogparts.h"
 #include "views/text/decisiontexts.h"
+#include "masking/displaymask.h"
+#include "views/review/conditionchips.h"
 
 #include <QCheckBox>
 #include <QVBoxLayout>
@@ -49,6 +51,7 @@ RememberForm::RememberForm(Session *session, QWidget *parent)
     , m_session(session)
     , m_box(checkBox("planRemember"_L1, tr("Remember &this decision"), this))
     , m_scope(wrappedLabel("planRememberScope"_L1, this))
+    , m_conditions(new ConditionChips(this))
 {
     m_box->setToolTip(tr(
         "Later messages of the same kind are then listed as decided. Nothing is done to them until you review them."));
@@ -57,8 +60,16 @@ RememberForm::RememberForm(Session *session, QWidget *parent)
     QVBoxLayout *column = innerColumn(this, 0);
     column->addWidget(m_box);
     column->addWidget(m_scope);
+    column->addWidget(m_conditions);
     hide();
-    connect(m_box, &QCheckBox::toggled, this, &RememberForm::check);
+    connect(m_box, &QCheckBox::toggled, this, [this] {
+        m_removedConditions.clear();
+        check();
+    });
+    connect(m_conditions, &ConditionChips::removeRequested, this, [this](const QString &name) {
+        m_removedConditions += name;
+        check();
+    });
 }
 
 void RememberForm::offer(GroupNotes *notes, const QString &filter)
@@ -108,8 +119,12 @@ std::optional<ReviewedMessages> RememberForm::reviewed() const
 {
     if (!m_draft)
         return std::nullopt;
-    ReviewedMessages messages{
-        .letters = m_draft->scope()->letters, .filter = m_filter, .zone = DisplayTime::timeZone()};
+    ReviewedMessages messages{.letters = m_draft->scope()->letters,
+                              .filter = m_filter,
+                              .zone = DisplayTime::timeZone(),
+                              .defaultPace = m_draft->defaultPace(),
+                              .masks = DisplayMask::instance().rules(m_session->profile().id),
+                              .removedConditions = m_removedConditions};
     messages.listed = messages.letters.foundIn();
     if (messages.listed)
         return messages;
@@ -123,8 +138,11 @@ void RememberForm::check()
 {
     const quint64 request = ++m_request;
     m_causes.clear();
-    showLine(m_scope, {});
     m_isChecking = m_box->isChecked() && m_notes && m_session;
+    if (!m_isChecking || m_removedConditions.isEmpty()) { // the next chip stays under the pointer
+        showLine(m_scope, {});
+        m_conditions->setConditions({});
+    }
     if (m_isChecking && m_draft) {
         const auto messages = reviewed();
         if (!messages)
@@ -146,6 +164,12 @@ void RememberForm::take(const std::expected<ReviewedCauses, RememberObstacle> &r
         m_box->setChecked(false);
     }
     m_causes = result.value_or(ReviewedCauses());
+    std::vector<Conditions> conditions;
+    for (const ReviewedCause &cause : m_causes) {
+        if (!std::ranges::contains(conditions, cause.decision.conditions()))
+            conditions.push_back(cause.decision.conditions());
+    }
+    m_conditions->setConditions(conditions);
     showLine(m_scope,
              result ? scopeText() : tr("It cannot be remembered. %1").arg(decisiontexts::obstacle(result.error())));
     Q_EMIT changed();

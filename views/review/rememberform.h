@@ -13,6 +13,7 @@ class QCheckBox;
 
 namespace dlo {
 
+class ConditionChips;
 class GroupNotes;
 class PlainLabel;
 class Session;
@@ -58,11 +59,13 @@ private:
     std::optional<PlanDraft> m_draft; //!< with its scope
     std::vector<Continued> m_continued;
     ReviewedCauses m_causes;
+    QStringList m_removedConditions; //!< since the box was selected
     quint64 m_request = 0; //!< number of the latest
     bool m_isChecking = false;
     bool m_isDecrypted = false; //!< the fix
     QCheckBox *m_box;
     PlainLabel *m_scope;
+    ConditionChips *m_conditions;
 };
 
 } // namespace dlo

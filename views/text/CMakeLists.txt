@@ -1,6 +1,8 @@
 # What the window and the commands say. No widgets.
 dlo_add_library(NAME views_text ROOT ${PROJECT_SOURCE_DIR}
     SOURCES
+        conditiontexts.cpp
+        conditiontexts.h
         decisiontexts.cpp
         decisiontexts.h
         fatetexts.cpp

@@ -8,6 +8,8 @@
 #include "views/text/steptexts.h"
 #include "views/text/visibletext.h"
 #include "change/stepvalues.h"
+#include "masking/displaymask.h"
+#include "views/text/conditiontexts.h"
 
 #include <QCoreApplication>
 #include <QLocale>
@@ -35,6 +37,13 @@ QString actionOf(const Decision &decision)
         break;
     }
     return {};
+}
+
+QString typeName(const QString &type)
+{
+    if (type.isEmpty())
+        return DecisionTexts::tr("(none)", "event type");
+    return type.startsWith(u'#') ? DecisionTexts::tr("(encrypted)", "event type") : visible(type); // see eventTypeOf()
 }
 } // namespace
 
@@ -74,7 +83,8 @@ QString scope(const Decision &decision)
     constexpr qsizetype mostTypes = 5;
     QStringList types;
     for (const QString &type : decision.eventTypes.mid(0, mostTypes))
-        types += type.isEmpty() ? DecisionTexts::tr("(none)", "event type") : visible(type);
+        types += typeName(type);
+    types.removeDuplicates();
     if (decision.eventTypes.size() > mostTypes)
         types += u"…"_s;
     QStringList parts;
@@ -82,6 +92,12 @@ QString scope(const Decision &decision)
         parts += DecisionTexts::tr("Event types: %1").arg(types.join(u", "_s));
     if (!decision.filter.isEmpty())
         parts += DecisionTexts::tr("Filter: %1").arg(visible(decision.filter));
+    // Masking rules may have been added since the values were stored.
+    const bool showsValues = !DisplayMask::instance().hasRules() || DisplayMask::instance().isRevealed();
+    if (decision.needsReview())
+        parts += DecisionTexts::tr("Covers nothing until it is reviewed again");
+    else if (decision.hasConditions())
+        parts += DecisionTexts::tr("Conditions: %1").arg(conditiontexts::line(decision.conditions(), showsValues));
     return parts.join(u" · "_s);
 }
 

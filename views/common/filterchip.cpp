@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-#include "views/list/filterchip.h"
+#include "views/common/filterchip.h"
 
 #include "views/common/style.h"
 

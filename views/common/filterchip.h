@@ -7,7 +7,7 @@
 
 namespace dlo {
 
-//! A condition in the filter bar, which a click removes. Its text is plain, and elided where there is no room.
+//! A condition, which a click removes. Its text is plain, and elided where there is no room.
 class FilterChip : public QToolButton
 {
     Q_OBJECT

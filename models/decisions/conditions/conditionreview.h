@@ -1,0 +1,33 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#pragma once
+
+#include "decisions/conditions/likenesstally.h"
+#include "depth/messagekind.h"
+#include "session/decision.h"
+
+namespace dlo {
+
+//! The conditions of one decision after a review: those that it had, widened for the other messages. For a worker.
+class ConditionReview
+{
+public:
+    //! \a earlier: the stored decisions of its cause. \a masks: the user's.
+    ConditionReview(const Decision &decision, Decisions earlier, const RepublishRules &rules, const MaskRules &masks);
+
+    void add(const LetterEntry &letter, const MessageKind &kind);
+    //! Empty unless the decision is a delete or a fix.
+    [[nodiscard]] Conditions finish(const QStringList &removed);
+
+private:
+    Decisions m_earlier;
+    MessageDecoder m_decoder;
+    ConditionKey m_key;
+    Conditions m_conditions;
+    LikenessTally m_tally;
+    bool m_isNeeded;
+    bool m_isDelete;
+};
+
+} // namespace dlo

@@ -1,0 +1,106 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#include "decisions/conditions/valuerole.h"
+
+#include "content/headerfield.h"
+#include "content/plainwords.h"
+#include "content/pointerpattern.h"
+#include "decisions/conditions/messagevalues.h"
+#include "diagnosis/fieldrole.h"
+#include "diagnosis/valueform.h"
+
+#include <QRegularExpression>
+
+#include <algorithm>
+
+using namespace Qt::StringLiterals;
+
+namespace dlo::valuerole {
+
+namespace {
+
+using ValueFormat = Violation::Format;
+
+//! As fieldrole expects it.
+QString pointerOf(const QString &field)
+{
+    if (field == MessageValues::header + routingKeyField)
+        return u"/topic"_s;
+    return field.startsWith(u'/') ? field : QString(u'/' + field.section(u':', 1));
+}
+
+//! A tenant, even by its ID, is shared by many messages, and often is what makes them junk.
+bool namesKindOfMessage(const QString &pointer)
+{
+    return fieldrole::isVersion(pointer) || fieldrole::isEventType(pointer)
+        || fieldrole::wordsOf(pointerpattern::nameOf(pointer)).contains("tenant"_L1);
+}
+
+bool isIdOrTime(const QString &pointer, QByteArrayView json, const QString &text)
+{
+    const ValueFormat format = valueform::formatOf(json);
+    if (format == ValueFormat::EpochSeconds || format == ValueFormat::EpochMilliseconds)
+        return !fieldrole::isMoney(pointer);
+    if (format != ValueFormat::Any)
+        return format != ValueFormat::Email && format != ValueFormat::Uri;
+    static const QRegularExpression random(uR"((?=\d*[a-f])[\da-f]{16})"_s);
+    constexpr qsizetype fewestOfTime = 6;
+    const qsizetype digits = std::ranges::count_if(text, [](QChar c) { return c.isDigit(); });
+    return text.contains(random) || (digits >= fewestOfTime && fieldrole::isTime(pointer))
+        || (fieldrole::isIdentifier(pointer) && !fieldrole::isCategory(pointer, {})
+            && (digits > 0 || fieldrole::isIndividual({}, json)));
+}
+
+} // namespace
+
+Condition::Role of(const QString &field, QByteArrayView json)
+{
+    using enum Condition::Role;
+    const QString pointer = pointerOf(field);
+    if (valueform::isPlaceholder(json) || namesKindOfMessage(pointer))
+        return Kind;
+    constexpr qsizetype examined = 200;
+    const QString text = textOfValue(json).left(examined);
+    if (isIdOrTime(pointer, json, text))
+        return Unique;
+    static const QRegularExpression number(uR"(\A-?\d[\d.,eE+-]*\z)"_s);
+    const bool isCategory = fieldrole::isCategory(pointer, {});
+    if (text.contains(number))
+        return isCategory ? Kind : Incidental;
+    // A job's name is a word too, but is not written as that of a person or a town is.
+    static const QRegularExpression properName(uR"(\A\p{Lu}\p{Ll}+\z)"_s);
+    const bool isFreeText
+        = text.contains(u' ') || (text.contains(properName) && fieldrole::isIndividual(pointer, json));
+    return fieldrole::isIndividual({}, json) || (isFreeText && !isCategory) ? Incidental : Kind;
+}
+
+QString formOf(QByteArrayView json)
+{
+    if (valueform::isPlaceholder(json))
+        return u"empty"_s;
+    const Violation::Type type = valueform::typeOf(json);
+    if (valueform::isNumeric(type))
+        return json.startsWith('-') ? u"negative"_s : u"number"_s;
+    return type == Violation::Type::Boolean ? u"boolean"_s : u"text"_s;
+}
+
+QString exactFormOf(QByteArrayView json)
+{
+    const Violation::Type type = valueform::typeOf(json);
+    if (valueform::isNumeric(type)) {
+        const ValueFormat format = valueform::formatOf(json);
+        const QString whole = format == ValueFormat::Any ? u"9"_s
+            : format == ValueFormat::EpochSeconds        ? u"9999999999"_s
+                                                         : u"9999999999999"_s;
+        return type == Violation::Type::Integer ? whole : QString(whole + u".9"_s);
+    }
+    if (type != Violation::Type::String)
+        return type == Violation::Type::Null ? u"null"_s : formOf(json);
+    static const QRegularExpression numeric(uR"(\A(?=.*\d)[\d\s.,:/+TZ%\p{Sc}-]{1,40}\z)"_s);
+    static const QRegularExpression digits(uR"(\d+)"_s);
+    QString text = textOfValue(json);
+    return u'"' + (text.contains(numeric) ? text.replace(digits, u"9"_s) : u"abc"_s) + u'"';
+}
+
+} // namespace dlo::valuerole

@@ -1,0 +1,18 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#pragma once
+
+#include "session/conditions.h"
+
+//! What a value of MessageValues is to a condition. Pure functions, any thread.
+namespace dlo::valuerole {
+
+//! Never Overwritten.
+[[nodiscard]] Condition::Role of(const QString &field, QByteArrayView json);
+//! "empty" for what stands for no value, such as 0 or null; otherwise "text", "boolean", "number" or "negative".
+[[nodiscard]] QString formOf(QByteArrayView json);
+//! Like a sample: 9.9 for 19.99, 9 for 1999, and "9,9" for "12,50". It has nothing else of the value.
+[[nodiscard]] QString exactFormOf(QByteArrayView json);
+
+} // namespace dlo::valuerole
