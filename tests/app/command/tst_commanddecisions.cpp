@@ -86,6 +86,21 @@ private Q_SLOTS:
         QCOMPARE(messages().size(), 4U);
     }
 
+    void conditionsAreListedAndCanBeRemoved()
+    {
+        fail(2, R"("tenant":"test","version":1)", u"not supported"_s);
+        const QStringList deleting{u"--action=delete"_s, u"--reason=tests"_s};
+        QCOMPARE(remember(deleting + QStringList{u"--without-condition=/tenat"_s}).code, 2);
+        QCOMPARE(left(), 2);
+        const Ended ended = remember(deleting + QStringList{u"--without-condition=/tenant"_s});
+        QVERIFY2(ended.error.contains(R"("conditions":[[{"name":"/version","text":"/version = 1"},{"name":"fields")"),
+                 ended.error.constData());
+        fail(2, R"("tenant":"demo","version":1)", u"not supported"_s);
+        fail(1, R"("tenant":"test","version":3)", u"not supported"_s);
+        QCOMPARE(totals(decided())["decided"_L1].toInt(), 2);
+        QCOMPARE(left(), 1);
+    }
+
     void aDryRunRemembersNothing()
     {
         night();

@@ -121,7 +121,7 @@ private Q_SLOTS:
     {
         QVERIFY(!decide(fail(1, R"({"n":1})"), deleting()));
         QVERIFY(!decide(fail(1, R"({"type": 3})"), deleting()));
-        QCOMPARE(kindFor(fail(1, R"({"n":2,"type":3})").front()), u"delete"_s);
+        QCOMPARE(kindFor(fail(1, R"({"type":3})").front()), u"delete"_s);
         for (const char *payload : {R"({"type":37})", R"({"eventType":"refund.v10"})"})
             QCOMPARE(shareOf(fail(1, payload).front()).reason, Reason::OtherType);
     }
@@ -193,9 +193,9 @@ private Q_SLOTS:
             .action = RedriveAction::Republish,
             .change
             = Change::of({.steps = {step::Patch{R"([{"op":"replace","path":"/currency","value":"EUR"}])"}}}).value()};
-        QVERIFY(!decide(fail(2, R"({"n":1,"currency":"eur"})"), setsEuro));
-        QCOMPARE(kindFor(fail(1, R"({"n":2,"currency":"eur"})").front()), u"fix"_s);
-        QCOMPARE(shareOf(fail(1, R"({"n":3,"currency":"usd"})").front()).reason, Reason::NotReviewed);
+        QVERIFY(!decide(fail(2, R"({"id":1,"currency":"eur"})"), setsEuro));
+        QCOMPARE(kindFor(fail(1, R"({"id":2,"currency":"eur"})").front()), u"fix"_s);
+        QCOMPARE(shareOf(fail(1, R"({"id":3,"currency":"usd"})").front()).reason, Reason::NotReviewed);
     }
 
     void aCauseKeepsItsDecisionWhenItLosesItsEventType()
@@ -236,7 +236,7 @@ private Q_SLOTS:
     {
         const auto tests = fail(2, R"({"tenant":"test"})");
         const auto real = fail(2, R"({"tenant":"acme"})");
-        QCOMPARE(decide(tests, deleting()), RememberObstacle::PartOfCause);
+        QCOMPARE(decide(tests, replaying()), RememberObstacle::PartOfCause);
         QCOMPARE(decide({tests.front()}, deleting(), uR"(/tenant = "test")"_s), RememberObstacle::PartOfCause);
         QVERIFY(!decide(tests, deleting(), uR"(/tenant = "test")"_s));
         QCOMPARE(kindFor(tests.front()), u"delete"_s);

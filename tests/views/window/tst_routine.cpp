@@ -135,6 +135,31 @@ private Q_SLOTS:
         m_broker.reset();
     }
 
+    void aConditionCanBeRemovedInTheReview()
+    {
+        const auto chips = [this] {
+            auto all = m_fixture->window->findChildren<QAbstractButton *>("planCondition"_L1);
+            all.removeIf([](const QWidget *chip) { return !chip->isVisible(); });
+            return all;
+        };
+        fail(u"stock"_s, 3, R"("tenant":"eu","version":1)", u"not supported"_s);
+        start();
+        choose(u"not supported"_s, "causeListDelete");
+        click("planRemember");
+        QTRY_COMPARE(chips().size(), 3);
+        QVERIFY(chips().first()->text().startsWith(u"/tenant = eu"));
+        chips().first()->click();
+        QTRY_COMPARE(chips().size(), 2);
+        QTest::keyClicks(shown<QLineEdit>("planReason"), u"old version"_s);
+        click("planConfirm");
+        QTRY_VERIFY(m_broker->deadLetters() == 0 && !m_session->isBusy());
+
+        fail(u"stock"_s, 2, R"("tenant":"us","version":1)", u"not supported"_s);
+        fail(u"stock"_s, 1, R"("tenant":"eu","version":3)", u"not supported"_s);
+        start();
+        QTRY_COMPARE(column(Column::Count), u"1|2|2"_s);
+    }
+
     void tomorrowIsOneReview()
     {
         decide();
