@@ -92,6 +92,12 @@ DeadLettering readDeath(const jsonread::JsonValue &entry)
 
 } // namespace
 
+bool isDeadLetteringHeader(const QString &name)
+{
+    return name == deathHeader || name.startsWith(u"x-first-death-") || name.startsWith(u"x-last-death-")
+        || name == u"x-delivery-count" || name == u"x-acquired-count";
+}
+
 std::vector<DeadLettering> deathHistory(const std::vector<Header> &headers)
 {
     const auto header = std::ranges::find(headers, deathHeader, &Header::name);

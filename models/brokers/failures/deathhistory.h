@@ -13,6 +13,8 @@ inline constexpr QLatin1StringView deathHeader("x-death");
 inline constexpr QLatin1StringView originalExchangeHeader("x-dlo-original-exchange");
 inline constexpr QLatin1StringView originalKeyHeader("x-dlo-original-routing-key");
 
+//! The broker writes it when it dead-letters or delivers a message.
+[[nodiscard]] bool isDeadLetteringHeader(const QString &name);
 //! The latest first. Skips entries that name no queue.
 [[nodiscard]] std::vector<DeadLettering> deathHistory(const std::vector<Header> &headers);
 /*! The latest failure in a consumer, or else the latest entry. In a retry loop, the latest entry is often only the end

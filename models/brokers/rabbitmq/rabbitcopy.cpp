@@ -90,10 +90,7 @@ void restoreEnvelope(CopyRows &rows, QLatin1StringView field, QLatin1StringView 
 
 bool isDeathRecord(const Header &row)
 {
-    return row.name.startsWith("x-"_L1) && isTableEntry(row)
-        && (row.name == "x-death"_L1 || row.name.startsWith("x-first-death-"_L1)
-            || row.name.startsWith("x-last-death-"_L1) || row.name == "x-delivery-count"_L1
-            || row.name == "x-acquired-count"_L1);
+    return row.name.startsWith("x-"_L1) && isTableEntry(row) && failures::isDeadLetteringHeader(row.name);
 }
 
 bool isOriginRecord(const Header &row)

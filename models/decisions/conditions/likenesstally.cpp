@@ -76,7 +76,6 @@ bool LikenessTally::Field::varies() const
 void LikenessTally::add(const LetterEntry &letter, const MessageValues &message)
 {
     ++m_messages;
-    m_isDecrypted = m_isDecrypted || message.isDecrypted;
     for (const auto &[name, values] : message.fields.asKeyValueRange()) {
         if (m_fields.size() < mostTalliedFields || m_fields.contains(name))
             addField(name, values, letter, message);
@@ -135,7 +134,7 @@ void LikenessTally::addEffectOfFix(const LetterEntry &letter, const MessageValue
 QString LikenessTally::stored(const QString &field, const QString &text, const LetterEntry &letter)
 {
     if (!m_private.contains(letter.key()))
-        m_private.insert(letter.key(), PrivateValues(letter.letter(), m_isDecrypted, m_masks, m_rules.decoder()));
+        m_private.insert(letter.key(), PrivateValues(letter, m_masks, m_rules.decoder()));
     if (!m_private[letter.key()].contains(field, text))
         return Condition::plainMark + text;
     if (!m_key)

@@ -56,7 +56,6 @@ private:
     MaskRules m_masks;
     std::map<QString, Field> m_fields;
     qint64 m_messages = 0;
-    bool m_isDecrypted = false; //!< any of them
     QHash<LetterKey, PrivateValues> m_private;
     std::optional<ConditionKey> m_key;
 };

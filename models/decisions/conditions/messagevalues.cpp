@@ -3,6 +3,7 @@
 
 #include "decisions/conditions/messagevalues.h"
 
+#include "brokers/failures/deathhistory.h"
 #include "brokers/failures/retrystate.h"
 #include "content/exactstring.h"
 #include "content/headerfield.h"
@@ -117,7 +118,7 @@ void addHeaderValues(ValuesByField &fields, const DeadLetter &letter, const Mess
     for (const Header &header : letter.headers) {
         const QString field = MessageValues::header + header.name;
         if (bookkeeping.contains(header.name) || header.name.startsWith(u"x-dlo-") || describesDelivery(header)
-            || retryFields().contains(field))
+            || failures::isDeadLetteringHeader(header.name) || retryFields().contains(field))
             continue;
         const QByteArray value = header.value.value_or(QByteArray());
         if (const MessagePart part = startsLikeJson(value) ? MessagePart::of(value) : MessagePart(); part.json)

@@ -5,6 +5,8 @@
 
 #include "decisions/conditions/messagevalues.h"
 #include "masking/maskscan.h"
+#include "content/plainwords.h"
+#include "diagnosis/fieldrole.h"
 
 #include <QRegularExpression>
 
@@ -15,13 +17,38 @@ using namespace Qt::StringLiterals;
 
 namespace dlo {
 
-PrivateValues::PrivateValues(const DeadLetter &letter, bool isDecrypted, const MaskRules &rules,
-                             const MessageDecoder &decoder)
-    : m_hidesPayload(isDecrypted)
+namespace {
+
+const MaskRules &personalRules()
 {
-    static const MaskRules suspicious = MaskRules::suspicious();
-    for (const MaskRules &each : {suspicious, rules}) {
-        const MaskScan scan(each, letter, decoder);
+    static const MaskRules rules = MaskRules::suspicious();
+    return rules;
+}
+
+//! What the masking rules pass over: the parts of an address, other proper names, and free texts.
+bool mayBePersonal(const QString &field, const QByteArray &json)
+{
+    const QString text = textOfValue(json);
+    const auto isPersonal
+        = [&text](const QString &name) { return personalRules().ruleForName(name, text).has_value(); };
+    return std::ranges::any_of(field.split(u'/'), isPersonal) || text.contains(u' ')
+        || (!text.isEmpty() && text[0].isUpper() && fieldrole::isIndividual(field, json));
+}
+
+} // namespace
+
+PrivateValues::PrivateValues(const LetterEntry &letter, const MaskRules &rules, const MessageDecoder &decoder)
+{
+    const MessageValues message = MessageValues::of(letter, decoder);
+    m_hidesPayload = message.isDecrypted;
+    for (const auto &[field, values] : message.fields.asKeyValueRange()) {
+        for (const QByteArray &json : values) {
+            if (!field.startsWith(MessageValues::error) && mayBePersonal(field, json))
+                m_found += textOfValue(json);
+        }
+    }
+    for (const MaskRules &each : {personalRules(), rules}) {
+        const MaskScan scan(each, letter.letter(), decoder);
         m_hidesPayload = m_hidesPayload || (scan.isHidden() && scan.state() != MaskState::Missing);
         for (const QSet<QString> &values : scan.hits() | std::views::values)
             m_found += values;

@@ -16,7 +16,7 @@ class PrivateValues
 public:
     PrivateValues() = default;
     //! \a rules: the user's, which apply beside everything that looks personal.
-    PrivateValues(const DeadLetter &letter, bool isDecrypted, const MaskRules &rules, const MessageDecoder &decoder);
+    PrivateValues(const LetterEntry &letter, const MaskRules &rules, const MessageDecoder &decoder);
 
     //! \a field: of MessageValues.
     [[nodiscard]] bool contains(const QString &field, const QString &text) const;

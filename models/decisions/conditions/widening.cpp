@@ -18,7 +18,7 @@ bool allowsAllOf(const Condition &wide, const Condition &narrow)
     if (narrow.forms == QStringList{Condition::absent})
         return true;
     const bool hasValues = wide.values.isEmpty()
-        ? narrow.role != Condition::Role::Kind || narrow.values.isEmpty()
+        ? narrow.role == Condition::Role::Incidental || narrow.values.isEmpty()
         : !narrow.values.isEmpty() && std::ranges::includes(wide.values, narrow.values);
     return hasValues && std::ranges::includes(narrow.required, wide.required);
 }

@@ -25,11 +25,11 @@ class TestDecisionConditions : public QObject
     std::optional<QTemporaryDir> m_folder;
     int m_number = 0;
 
-    //! Each # becomes a new number. The \a text is "payload", "payload|error" or "payload|error|header=value".
+    //! Each $ becomes a new number. The \a text is "payload", "payload|error" or "payload|error|header=value".
     LetterEntry message(QByteArray text, Protection protection = Protection::Plain)
     {
         DeadLetter letter = test::sampleLetter(++m_number, u"orders"_s, u"billing"_s);
-        const QByteArrayList parts = text.replace('#', QByteArray::number(100 + m_number)).split('|');
+        const QByteArrayList parts = text.replace('$', QByteArray::number(100 + m_number)).split('|');
         letter.payload = Slice::of(parts[0]);
         letter.protection = protection;
         letter.error = QString::fromUtf8(parts.value(1, "not supported"));
@@ -50,8 +50,8 @@ class TestDecisionConditions : public QObject
     }
     static PlanHead patching(const QByteArray &path, const QByteArray &value)
     {
-        return fixing(step::Patch{R"([{"op":"add","path":"/v","value":3},{"op":"add","path":")" + path + R"(","value":)"
-                                  + value + "}]"});
+        QByteArray patch = R"([{"op":"add","path":"/v","value":3},{"op":"add","path":"PATH","value":VALUE}])";
+        return fixing(step::Patch{patch.replace("PATH", path).replace("VALUE", value)});
     }
     [[nodiscard]] DecisionsByQueue stored() const
     {
@@ -93,20 +93,20 @@ private Q_SLOTS:
         const auto add = [](const char *name, QByteArray pattern, QByteArray junk, QByteArray valuable) {
             QTest::newRow(name) << pattern << junk << valuable;
         };
-        add("version in the error", R"({"orderId":"A-#"}|Unsupported schema version VALUE)", "1", "3");
-        add("tenant", R"({"orderId":"A-#","tenant":"VALUE"}|Order A-# has no account in VALUE)", "sandbox", "north");
-        add("tenant ID", R"({"id":#,"tenantId":VALUE})", "4711", "4712");
-        add("amount", R"({"id":#,"at":"2026-01-01T10:00:00.#Z","amount":VALUE})", "0", "25000");
-        add("missing ID", R"({"id":#,"customerId":VALUE})", "null", R"("C-77")");
-        add("missing member", R"({"id":#VALUE})", "", R"(,"currency":"EUR")");
-        add("marker", R"({"id":#VALUE})", R"(,"test":true)", "");
-        add("header", R"({"type":"card"}|no handler|message_id=m-#|ce_type=VALUE)", "shop.ping", "shop.refund");
-        add("header with digits", R"({"id":#}|no handler|x-what=VALUE)", "E1001", "E1002");
-        add("element", R"({"args":["ORD-#",VALUE]})", R"("test","eu")", R"("eu")");
-        add("in an array", R"({"items":[{"sku":"S-#","grade":"demo"},{"sku":"S-1","grade":"VALUE"}]})", "demo", "gold");
-        add("in a string", R"({"id":#,"body":"{\"id\":#,\"mode\":\"VALUE\"}"})", "test", "live");
-        add("task", R"({"actor_name":"VALUE","options":{"retries":#,"traceback":"line #\n"}})", "warm_cache", "charge");
-        add("XML", "<m><id>#</id><kind>VALUE</kind></m>", "ping", "refund");
+        add("version in the error", R"({"orderId":"A-$"}|Unsupported schema version VALUE)", "1", "3");
+        add("tenant", R"({"orderId":"A-$","tenant":"VALUE"}|Order A-$ has no account in VALUE)", "sandbox", "north");
+        add("tenant ID", R"({"id":$,"tenantId":VALUE})", "4711", "4712");
+        add("amount", R"({"id":$,"at":"2026-01-01T10:00:00.$Z","amount":VALUE})", "0", "25000");
+        add("missing ID", R"({"id":$,"customerId":VALUE})", "null", R"("C-77")");
+        add("missing member", R"({"id":$VALUE})", "", R"(,"currency":"EUR")");
+        add("marker", R"({"id":$VALUE})", R"(,"test":true)", "");
+        add("header", R"({"type":"card"}|no handler|message_id=m-$|ce_type=VALUE)", "shop.ping", "shop.refund");
+        add("header with digits", R"({"id":$}|no handler|x-what=VALUE)", "E1001", "E1002");
+        add("element", R"({"args":["ORD-$",VALUE]})", R"("test","eu")", R"("eu")");
+        add("in an array", R"({"items":[{"sku":"S-$","grade":"demo"},{"sku":"S-1","grade":"VALUE"}]})", "demo", "gold");
+        add("in a string", R"({"id":$,"body":"{\u0022mode\u0022:\u0022VALUE\u0022}"})", "test", "live");
+        add("task", R"({"actor_name":"VALUE","options":{"retries":$,"traceback":"line $\n"}})", "warm_cache", "charge");
+        add("XML", "<m><id>$</id><kind>VALUE</kind></m>", "ping", "refund");
     }
     void aDeleteTakesOnlyItsJunk()
     {
@@ -127,7 +127,8 @@ private Q_SLOTS:
 
     void idsAndTimesOfOneMessageAreNoConditions()
     {
-        const QByteArray junk = R"({"orderId":"ORD-#","sent":1790000000#,"v":7}|No such thing as ORD-#)";
+        const QByteArray junk
+            = R"({"orderId":"ORD-$","sent":1790000000$,"v":7}|No such thing as ORD-$|x-last-death-queue=a|x-dlo-redrives=1)";
         review(messages(1, junk));
         QCOMPARE(m_decisions.front().conditions().names(), (QStringList{u"/v"_s, u"fields"_s}));
         QVERIFY(covers(junk));
@@ -135,8 +136,11 @@ private Q_SLOTS:
 
     void laterReviewsKeepWhatMadeTheMessagesJunk()
     {
-        const auto order = [](const QByteArray &tenant, const QByteArray &version, const QByteArray &amount = "#") {
-            return QByteArray(R"({"tenant":")" + tenant + R"(","version":)" + version + R"(,"amount":)" + amount + '}');
+        const auto order = [](const QByteArray &tenant, const QByteArray &version, const QByteArray &amount = "$") {
+            return QByteArray(R"({"tenant":"T","version":V,"amount":A})")
+                .replace('T', tenant)
+                .replace('V', version)
+                .replace('A', amount);
         };
         for (const int count : {1, 5}) {
             m_decisions.clear();
@@ -154,13 +158,13 @@ private Q_SLOTS:
 
     void coveredMessagesDoNotHideWhatNewOnesShare()
     {
-        Messages all = messages(3, R"({"amount":#,"test":true})");
+        Messages all = messages(3, R"({"amount":$,"test":true})");
         review(all);
         std::ranges::copy(messages(3, R"({"amount":1,"test":false})"), std::back_inserter(all));
         review(all);
         review(messages(3, R"({"amount":2,"test":false})"));
         QVERIFY(covers(R"({"amount":1,"test":false})") && covers(R"({"amount":2,"test":false})"));
-        QVERIFY(!covers(R"({"amount":#,"test":false})"));
+        QVERIFY(!covers(R"({"amount":$,"test":false})"));
     }
 
     void aRemovedConditionStaysRemoved()
@@ -176,7 +180,7 @@ private Q_SLOTS:
     void aFixOverwritesOnlyReviewedValues()
     {
         const auto order
-            = [](const QByteArray &currency) { return QByteArray(R"({"v":7,"currency":")" + currency + "\"}"); };
+            = [](const QByteArray &currency) { return QByteArray(R"({"v":7,"currency":"C"})").replace('C', currency); };
         review({message(order("eur")), message(order("Eur")), message(order("euro"))},
                patching("/currency", R"("EUR")"));
         QVERIFY(covers(order("eur")) && covers(order("euro")));
@@ -195,9 +199,9 @@ private Q_SLOTS:
 
     void aFixConvertsOnlyReviewedForms()
     {
-        const PlanHead asText = fixing(step::Convert{.place = u"/amount"_s, .to = step::Convert::To::String});
-        review(messages(1, R"({"amount":#.99})"), asText);
-        review(messages(1, R"({"amount":#.5})"), asText);
+        const PlanHead asText = fixing(step::Convert{.place = u"/amount"_s, .to = step::Convert::To::Text});
+        review(messages(1, R"({"amount":$.99})"), asText);
+        review(messages(1, R"({"amount":$.5})"), asText);
         QVERIFY(covers(R"({"amount":19.99})") && !covers(R"({"amount":1999})"));
     }
 
@@ -223,7 +227,7 @@ private Q_SLOTS:
     {
         const auto decrypted = [this](const QByteArray &text) { return message(text, Protection::DecryptedByBroker); };
         review({decrypted(R"({"tenant":"sandbox","v":31}|Unsupported version 31)")});
-        QVERIFY(!onDisk().contains("sandbox") && !onDisk().contains(R"("=)"));
+        QVERIFY(!onDisk().contains("sandbox") && !onDisk().contains("\"="));
         QCOMPARE(fate(decrypted(R"({"tenant":"sandbox","v":31}|Unsupported version 31)")), u"delete"_s);
         QCOMPARE(fate(decrypted(R"({"tenant":"north","v":31}|Unsupported version 31)")), QString());
     }
