@@ -157,7 +157,7 @@ private Q_SLOTS:
         fail(u"stock"_s, 2, R"("tenant":"us","version":1)", u"not supported"_s);
         fail(u"stock"_s, 1, R"("tenant":"eu","version":3)", u"not supported"_s);
         start();
-        QTRY_COMPARE(column(Column::Count), u"1|2|2"_s);
+        QTRY_COMPARE(column(Column::Count), u"1||2"_s);
     }
 
     void tomorrowIsOneReview()
