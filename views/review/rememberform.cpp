@@ -57,7 +57,7 @@ RememberForm::RememberForm(Session *session, QWidget *parent)
         "Later messages of the same kind are then listed as decided. Nothing is done to them until you review them."));
     style::setMuted(m_scope);
     m_scope->hide();
-    QVBoxLayout *column = innerColumn(this, 0);
+    QVBoxLayout *column = innerColumn(this, style::smallGap);
     column->addWidget(m_box);
     column->addWidget(m_scope);
     column->addWidget(m_conditions);

@@ -44,7 +44,7 @@ QString textOf(const QString &field, const Condition &condition, bool withValues
         return ConditionTexts::tr("%1 as reviewed", "a field").arg(visible(field));
     for (QString &value : values)
         value = value.size() == 1 ? u"\"\""_s : visible(value.mid(1));
-    if (condition.values.isEmpty())
+    if (condition.values.isEmpty() || (values.size() > 1 && condition.values == condition.required))
         return ConditionTexts::tr("%1 has %2", "an array, and some of its values")
             .arg(visible(field), values.join(u" & "_s));
     if (mayBeAbsent)
