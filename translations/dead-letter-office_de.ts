@@ -403,6 +403,46 @@
     </message>
 </context>
 <context>
+    <name>ConditionTexts</name>
+    <message>
+        <source>%1 like %2</source>
+        <comment>a field, and a sample of its form such as 9.9</comment>
+        <translation>%1 in der Form %2</translation>
+    </message>
+    <message>
+        <source>%1 is missing</source>
+        <comment>a field</comment>
+        <translation>%1 fehlt</translation>
+    </message>
+    <message>
+        <source>%1 as reviewed</source>
+        <comment>a field</comment>
+        <translation>%1 wie geprüft</translation>
+    </message>
+    <message>
+        <source>%1 has %2</source>
+        <comment>an array, and some of its values</comment>
+        <translation>%1 enthält %2</translation>
+    </message>
+    <message>
+        <source>(missing)</source>
+        <comment>a field</comment>
+        <translation>(fehlt)</translation>
+    </message>
+    <message>
+        <source>the same fields</source>
+        <translation>gleiche Felder</translation>
+    </message>
+    <message>
+        <source>any content</source>
+        <translation>beliebiger Inhalt</translation>
+    </message>
+    <message>
+        <source>or</source>
+        <translation>oder</translation>
+    </message>
+</context>
+<context>
     <name>ConsumerGroupCheck</name>
     <message>
         <source>These groups did not fail the original, so they would process it twice: %1.</source>
@@ -627,6 +667,19 @@
     <message>
         <source>These messages differ from the reviewed ones in their consumer group, routing key or content.</source>
         <translation>Diese Nachrichten unterscheiden sich von den geprüften in Consumer-Gruppe, Routing-Key oder Inhalt.</translation>
+    </message>
+    <message>
+        <source>(encrypted)</source>
+        <comment>event type</comment>
+        <translation>(verschlüsselt)</translation>
+    </message>
+    <message>
+        <source>Covers nothing until it is reviewed again</source>
+        <translation>Gilt erst nach einer erneuten Prüfung wieder</translation>
+    </message>
+    <message>
+        <source>Conditions: %1</source>
+        <translation>Bedingungen: %1</translation>
     </message>
 </context>
 <context>
@@ -13723,6 +13776,25 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Searches for the text exactly as typed.</source>
         <translation>Sucht den Text genau wie eingegeben.</translation>
+    </message>
+</context>
+<context>
+    <name>dlo::ConditionChips</name>
+    <message>
+        <source>Conditions</source>
+        <translation>Bedingungen</translation>
+    </message>
+    <message>
+        <source>For messages with</source>
+        <translation>Für Nachrichten mit</translation>
+    </message>
+    <message>
+        <source>or with</source>
+        <translation>oder mit</translation>
+    </message>
+    <message>
+        <source>Remove this condition</source>
+        <translation>Diese Bedingung entfernen</translation>
     </message>
 </context>
 <context>
