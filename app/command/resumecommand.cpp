@@ -113,7 +113,8 @@ QCoro::Task<ExitCode> resumeRun(CommandContext *context, qint64 id)
         co_return context->out().fail(ExitCode::Refused, *(*opened)->lock, {.code = u"read-only"_s});
     if (const auto may = mayCarryOut(*context, **opened, rest->plan.head); may != ExitCode::Done)
         co_return may;
-    rest = co_await RunKeeper::withReturned(&context->journal(), (*opened)->broker.get(), *std::move(rest));
+    if (staysPaced)
+        rest = co_await RunKeeper::withReturned(&context->journal(), (*opened)->broker.get(), *std::move(rest));
     if (!rest)
         co_return failRunNotTaken(context, id, rest.error());
     rest->plan.head.pace = *pace;

@@ -395,6 +395,17 @@ inline constexpr FindingType pacingLimited{
     .text = QT_TRANSLATE_NOOP("Finding", "Pacing is limited in “%1”."),
     .remedy = QT_TRANSLATE_NOOP("Finding", "Start the consumer, or send everything without pacing."),
     .option = "--unpaced"};
+inline constexpr FindingType resendLimit{
+    .code = "resend-limit",
+    .level = FindingLevel::Note,
+    .isAlwaysShown = true,
+    .text = QT_TRANSLATE_NOOP("Finding", "Unless you resume it, the run sends a failing message at most %1 times.")};
+inline constexpr FindingType repeatedCopy{
+    .code = "repeated-copy",
+    .level = FindingLevel::Harm,
+    .question = Question::ToleratesRepeats,
+    .text = QT_TRANSLATE_N_NOOP("Finding", "%Ln message(s) failed again. Other consumers would get yet another copy."),
+    .remedy = QT_TRANSLATE_NOOP("Finding", "Redrive them once the consumer has recovered.")};
 inline constexpr FindingType newerRecord{
     .code = "newer-record",
     .level = FindingLevel::Harm,
@@ -574,6 +585,8 @@ inline constexpr std::array all{&liveQueue,
                                 &canaryUnverifiable,
                                 &canaryDuration,
                                 &pacingLimited,
+                                &resendLimit,
+                                &repeatedCopy,
                                 &newerRecord,
                                 &olderRecord,
                                 &newerUnchecked,

@@ -40,7 +40,7 @@ bool takeOut(RunKeeper::Rest &rest, QHash<QString, Step> steps, const std::vecto
 {
     std::vector<DeadLetter> left;
     QSet<LetterKey> sent;
-    for (const repeatfailures::Returned &each : toResend) { // the runner puts each copy in place of its original
+    for (const repeatfailures::Returned &each : toResend) { // withReturned() puts each copy in place of its original
         steps.remove(each.planned.toString());
         sent.insert(each.failure);
     }
@@ -73,6 +73,15 @@ bool takeOut(RunKeeper::Rest &rest, QHash<QString, Step> steps, const std::vecto
     rest.plan.letters = PlannedLetters::resumed(std::move(left), std::move(sent));
     // The canary stays: that some were sent does not tell that they lived.
     return !overtakes;
+}
+
+void putInPlace(SavedPlan &plan, const FailedCopies::ByRow &copies)
+{
+    for (const DeadLetter &copy : copies)
+        plan.failedCopies.insert(copy.key());
+    std::vector<DeadLetter> letters;
+    std::ranges::copy(plan.letters.withReplaced(copies), std::back_inserter(letters));
+    plan.letters = PlannedLetters::resumed(std::move(letters), plan.letters.sentEarlier() - plan.failedCopies);
 }
 
 //! Gives what reads the payloads from the kept file, if the run is to read them from there: the file that the plan came
@@ -317,14 +326,28 @@ QCoro::Task<Result<RunKeeper::Rest>> RunKeeper::take(QPointer<Journal> journal, 
 QCoro::Task<Result<RunKeeper::Rest>> RunKeeper::withReturned(QPointer<Journal> journal, QPointer<Broker> broker,
                                                              Rest rest)
 {
-    if (!rest.plan.head.pace.isPaced || rest.before.of(RowState::Done) == 0 || rest.plan.letters.empty())
+    if (!rest.plan.head.pace.isPaced || rest.plan.letters.empty())
         co_return rest;
-    co_await FailedCopies::search(broker, journal, rest.run);
-    if (journal)
-        co_await journal->leaveRun(rest.run.id);
+    if (rest.before.of(RowState::Done) > 0) {
+        co_await FailedCopies::search(broker, journal, rest.run);
+        if (journal)
+            co_await journal->leaveRun(rest.run.id);
+        if (!journal)
+            co_return runStopped();
+        auto again = co_await take(journal, rest.run.id);
+        if (!again)
+            co_return again;
+        rest = *std::move(again);
+    }
     if (!journal)
         co_return runStopped();
-    co_return co_await take(journal, rest.run.id);
+    FailedCopies failed(*journal);
+    const auto plan = std::make_shared<const RedrivePlan>(rest.plan.redrivePlan());
+    // After an error, the run tries it again and pauses.
+    const auto copies = co_await failed.take(broker, plan, rest.run.id, FailedCopies::Occasion::Resume);
+    if (copies && !copies->isEmpty())
+        co_await QtConcurrent::run([&] { putInPlace(rest.plan, *copies); });
+    co_return rest;
 }
 
 QCoro::Task<Result<void>> RunKeeper::giveUp(QPointer<Journal> journal, qint64 id)

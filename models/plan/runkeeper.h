@@ -75,7 +75,8 @@ public:
        "order-in-doubt" (RunOptions::stopPartition, and letters wait behind one of unknown outcome); the codes of
        PlanFault when the plan's file cannot be read. After an error it is as it was. */
     static QCoro::Task<Result<Rest>> take(QPointer<Journal> journal, qint64 id, Returned copies = Returned::SendAgain);
-    //! take() once more, after a search for the copies that \a rest, if it is paced, has not seen return.
+    //! If \a rest is paced: searches for the copies that it has not seen return, and puts all that have failed again in
+    //! the places of their originals.
     static QCoro::Task<Result<Rest>> withReturned(QPointer<Journal> journal, QPointer<Broker> broker, Rest rest);
     //! Ends an interrupted run for good; its letters are left as they are. Conflict as take().
     static QCoro::Task<Result<void>> giveUp(QPointer<Journal> journal, qint64 id);

@@ -42,6 +42,7 @@ RunLauncher *RunLauncher::create(const RunKeeper::Rest &rest, const MakeRunner &
     auto *launcher = new RunLauncher(rest.plan, make, journal, attended);
     launcher->m_keeper->goOn(rest);
     launcher->m_runner->tolerateDuplicates();
+    launcher->m_runner->noteWaited();
     return launcher;
 }
 

@@ -51,6 +51,7 @@ RedrivePlan SavedPlan::redrivePlan() const
                      .spelling = head.change.specification().spelling,
                      .hasDecryptedValues = head.change.specification().decrypted,
                      .unverifiable = unverifiable,
+                     .failedCopies = failedCopies,
                      .followsDecisions = head.followsDecisions};
     if (plan.payload)
         plan.payloadBySchema = std::bind_front(changedPayload, head.change);

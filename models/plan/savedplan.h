@@ -70,6 +70,7 @@ struct SavedPlan
     qint64 payloadBytes = 0; //!< of all letters, here or in the file
     qint64 leftOut = 0; //!< letters whose decrypted payload was not written into the file
     QSet<QString> unverifiable = {}; //!< as in RedrivePlan; not in the file, since each start checks again
+    QSet<LetterKey> failedCopies = {}; //!< as in RedrivePlan; not in the file
     qsizetype skipped = 0; //!< selected messages that its review has left out; not in the file
     bool outlastsUnlock = false; //!< the user lets its run send after the connection locks again; not in the file
 

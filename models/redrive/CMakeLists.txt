@@ -24,6 +24,7 @@ dlo_add_library(NAME redrive ROOT ${PROJECT_SOURCE_DIR}/models
         preconditions.h
         preflight/brokercheck.cpp
         preflight/pacingcheck.cpp
+        preflight/resendcheck.cpp preflight/resendcheck.h
         preflight/pacingcheck.h preflight/brokercheck.h
         preflight/checkedmessage.cpp preflight/checkedmessage.h
         preflight/blockagecheck.cpp preflight/blockagecheck.h
@@ -80,6 +81,7 @@ dlo_add_library(NAME redrive ROOT ${PROJECT_SOURCE_DIR}/models
         pacing/failedcopies.cpp pacing/failedcopies.h
         pacing/pacerule.cpp pacing/pacerule.h
         pacing/retryschedule.cpp pacing/retryschedule.h
+        pacing/returnedmessages.cpp pacing/returnedmessages.h
         pacing/runpacer.cpp pacing/runpacer.h
         pacing/stepwait.cpp pacing/stepwait.h
         pacing/stepwatch.cpp pacing/stepwatch.h

@@ -33,6 +33,12 @@ void OrderTracker::noteSentLate(Row row)
         m_lanes.noteSentLate(row);
 }
 
+void OrderTracker::noteReturned(Row row)
+{
+    if (m_continuesInOrder)
+        m_lanes.noteNotSent(row);
+}
+
 void OrderTracker::noteEnded(Row row, bool mayBeResent)
 {
     const RowState state = m_tally.row(row).state;

@@ -27,6 +27,7 @@ public:
     //! The attempt had no effect, and there will be another.
     void noteAttemptFailed(Row row);
     void noteSentLate(Row row);
+    void noteReturned(Row row); //!< it had ended without being sent, and gets another turn
     //! After the tally has its final state. \a mayBeResent: resolving an unknown outcome may send the message.
     void noteEnded(Row row, bool mayBeResent);
     //! After the tally has the resolved \a state. A message that was not sent goes first if the run \a mayContinue.

@@ -201,15 +201,27 @@ void RedriveLanes::restorePlaces(const PlannedLetters &letters, const OriginalPl
     offerAll();
 }
 
-void RedriveLanes::beginWithLane(std::size_t turn)
+std::vector<RedriveLanes::Row> RedriveLanes::choices() const
 {
-    std::vector<std::uint32_t> open;
-    for (std::uint32_t lane = 0; lane < m_lanes.size(); ++lane) {
-        if (!m_lanes[lane].stopped && m_lanes[lane].inProgress == 0 && m_lanes[lane].next < m_lanes[lane].rows.size())
-            open.push_back(lane);
+    constexpr std::size_t most = 2000; // more than the tries of the longest wait
+    std::vector<Row> rows;
+    for (const Lane &lane : m_lanes) {
+        if (lane.stopped || lane.inProgress > 0)
+            continue;
+        const std::size_t end = std::min(lane.rows.size(), lane.next + (m_keepOrder ? 1 : most));
+        for (std::size_t at = lane.next; at < end && rows.size() < most; ++at)
+            rows.push_back(lane.rows[at]);
     }
-    if (!open.empty())
-        m_firstLane = open[turn % open.size()];
+    return rows;
+}
+
+void RedriveLanes::beginWith(Row choice)
+{
+    Lane &lane = m_lanes[m_laneOf[choice]];
+    const auto first = lane.rows.begin() + std::ptrdiff_t(lane.next);
+    const auto chosen = std::find(first, lane.rows.end(), choice);
+    std::rotate(first, chosen, std::next(chosen));
+    m_firstLane = m_laneOf[choice];
     offerAll();
     m_firstLane.reset();
 }

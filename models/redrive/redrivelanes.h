@@ -43,8 +43,9 @@ public:
     void interleave();
     //! Before next(): puts each copy that has failed again where its original was.
     void restorePlaces(const PlannedLetters &letters, const OriginalPlaces &places, Order order);
-    //! With no row in progress: next() begins with the lane whose \a turn it is.
-    void beginWithLane(std::size_t turn);
+    //! With no row in progress: rows that can go next without breaking the order. Not all, if there are very many.
+    [[nodiscard]] std::vector<Row> choices() const;
+    void beginWith(Row choice); //!< next() gives it first
     //! Letters that are in the plan a second time, in order: they are left out.
     [[nodiscard]] const std::vector<Row> &repeated() const { return m_repeated; }
     //! True when next() has one.

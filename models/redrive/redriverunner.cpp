@@ -9,6 +9,7 @@
 #include "redrive/foreigncopies.h"
 #include "redrive/haltpolicy.h"
 #include "redrive/originalplaces.h"
+#include "redrive/pacing/returnedmessages.h"
 #include "redrive/pacing/runpacer.h"
 #include "redrive/planneddestinations.h"
 #include "redrive/preflight/presencecheck.h"
@@ -25,6 +26,7 @@
 #include "verification/progressbaselines.h"
 
 #include <QCoroFuture>
+#include <QDateTime>
 #include <QPointer>
 #include <QtConcurrentRun>
 
@@ -75,6 +77,13 @@ bool removesOthers(const RedrivePlan &plan, const Broker *broker)
         && preconditions::reach(broker->info().capabilities, plan.action, plan.removeOriginal) != RemovalReach::RowOnly;
 }
 
+//! Someone else has dealt with its message, which may have failed again since.
+bool wasTakenByAnother(const RedriveRow &row)
+{
+    return (row.state == RowState::Gone && row.code != VerdictCode::TakenAlong)
+        || (row.state == RowState::Refused && row.code == VerdictCode::SentBefore);
+}
+
 //! Any thread.
 void makeRequest(Action &action, const RedrivePlan &plan, const RepublishRules &rules)
 {
@@ -121,6 +130,7 @@ RedriveRunner::RedriveRunner(RedrivePlan plan, const Redriver::Origin &origin, J
     , m_pacer(std::make_shared<RunPacer>(*m_plan, journal, origin.broker))
     , m_retries(m_plan->pace.retryFor)
     , m_lastProgress(m_clock->now() - progressInterval)
+    , m_chosenAt(m_plan->madeAt > 0 ? m_plan->madeAt : QDateTime::currentMSecsSinceEpoch())
 {
     const auto flow = [this] {
         if (!isSending() || heldFor() > longestHold)
@@ -166,13 +176,22 @@ void RedriveRunner::setRestCheck(MakeCheck make)
     m_restCheck = std::make_shared<RestCheck>(std::move(make));
 }
 
+//! Without pacing, the DLQ is read once more only if messages turn out to be missing.
+void RedriveRunner::noteWaited()
+{
+    m_looksAtEnd
+        = m_restCheck && (m_plan->action == RedriveAction::Replay || m_plan->action == RedriveAction::Republish);
+    m_isLookDue = m_isLookDue || (m_looksAtEnd && m_pacer->isPaced());
+}
+
 void RedriveRunner::start()
 {
     if (m_state != State::Ready)
         return;
     if (m_startGate)
         return m_startGate();
-    m_startsAt.reset();
+    if (std::exchange(m_startsAt, std::nullopt))
+        noteWaited();
     m_state = State::Running;
     m_tally->restartRate(m_clock->now());
     const QPointer<RedriveRunner> self(this);
@@ -306,6 +325,7 @@ void RedriveRunner::retryFor(std::chrono::milliseconds duration)
     if (!mayRetry())
         return;
     m_pacer->setPaced(true);
+    m_pacer->failedCopies().resetSends();
     m_retries = RetrySchedule(duration);
     m_retries.notePaused(m_clock->wallClock());
     const QPointer<RedriveRunner> self(this);
@@ -326,6 +346,7 @@ void RedriveRunner::proceed(bool probes)
         return;
     m_retries.noteResumed();
     m_pacer->resume(m_clock->now(), probes);
+    noteWaited();
     if (m_restCheck)
         m_restCheck->setDue();
     m_window->setRate(m_pacer->perSecond(), *m_clock);
@@ -469,7 +490,7 @@ void RedriveRunner::pump()
 bool RedriveRunner::isSending() const
 {
     return m_scheduler && m_state == State::Running && !m_isChecking && m_resolutionReads == 0 && m_link == Link::Up
-        && !m_closing && !m_pacer->mustTakeBack() && !(m_restCheck && m_restCheck->isDue());
+        && !m_closing && !m_pacer->mustTakeBack() && !m_isLookDue && !(m_restCheck && m_restCheck->isDue());
 }
 
 //! Enough that no request waits for its preparation, but so few that no presence check grows old.
@@ -737,21 +758,41 @@ void RedriveRunner::onIdle()
     if (m_state == State::Pausing) {
         m_state = State::Paused;
         if (mayRetry())
-            m_retries.notePaused(m_clock->wallClock());
+            m_retries.notePaused(m_clock->wallClock(), m_pacer->probesLeft());
     } else if (m_state == State::Cancelling) {
         m_state = State::Cancelled;
     } else if (isSending() && !m_scheduler->hasMore()) {
-        m_state = State::Finished;
+        finish();
     }
     const bool isBetweenSteps = (m_state == State::Watching || m_state == State::Running) && m_pacer->isBriefWait(now);
     if ((!isSending() && !isBetweenSteps) || heldFor() > longestHold)
         m_redriver.releaseLease();
     if (m_state == State::Watching && m_pacer->phase() == RunPacer::Phase::Waiting && m_pacer->due() <= now)
         checkStep();
-    else if (m_state == State::Running && m_scheduler && m_pacer->mustTakeBack() && !m_isChecking && m_link == Link::Up)
+    else if (m_state == State::Running && m_scheduler && !m_isChecking && m_link == Link::Up)
+        prepareSending();
+}
+
+//! Unless the run has waited, and messages of it may still be in the DLQ.
+void RedriveRunner::finish()
+{
+    if (m_retries.isOn())
+        m_pacer->beginLastRound();
+    m_isLookDue
+        = std::exchange(m_looksAtEnd, false) && counts().of(RowState::Gone) + counts().of(RowState::Refused) > 0;
+    if (isSending())
+        m_state = State::Finished;
+    else
+        m_redriver.releaseLease(); // what it holds would be hidden from the search
+}
+
+void RedriveRunner::prepareSending()
+{
+    if (m_pacer->mustTakeBack())
         takeBackFailedCopies();
-    else if (m_state == State::Running && m_scheduler && m_restCheck && m_restCheck->isDue() && !m_isChecking
-             && m_resolutionReads == 0 && m_link == Link::Up)
+    else if (m_resolutionReads == 0 && m_isLookDue)
+        lookForMessages();
+    else if (m_resolutionReads == 0 && m_restCheck && m_restCheck->isDue())
         checkRest();
 }
 
@@ -778,7 +819,8 @@ void RedriveRunner::endStep()
     const bool isLast = !m_scheduler->hasMore();
     if (isLast && !m_retries.isOn() && !m_pacer->rule().slowedTo())
         return;
-    if (const auto stop = m_pacer->endStep(m_clock->now(), isLast); stop.reason != HaltReason::None)
+    if (const auto stop = m_pacer->endStep(m_clock->now(), isLast, isLast && m_retries.isOn());
+        stop.reason != HaltReason::None)
         return halt(stop.reason);
     if (m_pacer->phase() != RunPacer::Phase::Waiting)
         return;
@@ -817,6 +859,28 @@ QCoro::Task<> RedriveRunner::checkStep()
 }
 
 //! Each takes the row of its original, so that it keeps its place and the message is counted once.
+QCoro::Task<> RedriveRunner::replaceMessages(QHash<Row, DeadLetter> byRow)
+{
+    if (byRow.isEmpty())
+        co_return;
+    const QPointer<RedriveRunner> self(this);
+    for (const Row row : byRow.keys()) {
+        if (m_tally->row(row).state != RowState::NotStarted)
+            m_scheduler->lanes().requeue(row);
+        m_tally->put(row, RowState::NotStarted);
+        m_tally->edit(row) = {};
+    }
+    m_plan->letters = m_plan->letters.withReplaced(std::move(byRow));
+    auto indexing = QtConcurrent::run([all = m_plan->letters] { return std::make_shared<const Selection>(all); });
+    const auto selection = co_await qCoro(indexing).takeResult();
+    if (!self)
+        co_return;
+    m_redriver.presence()->setSelection(selection);
+    m_redriver.presence()->forgetLists();
+    if (m_restCheck)
+        m_restCheck->setDue();
+}
+
 QCoro::Task<> RedriveRunner::takeBackFailedCopies()
 {
     const QPointer<RedriveRunner> self(this);
@@ -826,35 +890,66 @@ QCoro::Task<> RedriveRunner::takeBackFailedCopies()
     if (!self)
         co_return;
     RedriveLanes &lanes = m_scheduler->lanes();
-    if (copies && m_state != State::Cancelled && m_state != State::Cancelling && !copies->isEmpty()) {
+    if (copies && m_state != State::Cancelled && m_state != State::Cancelling) {
         copies->removeIf([&](const auto &copy) {
             const RowState state = m_tally->row(copy.key()).state;
             return lanes.isStopped(copy.key()) || (state != RowState::Done && state != RowState::NotStarted);
         });
         for (const auto &[row, copy] : std::as_const(*copies).asKeyValueRange()) {
             m_plan->failedCopies.insert(copy.key());
-            if (m_tally->row(row).state == RowState::Done)
-                lanes.requeue(row);
-            m_tally->put(row, RowState::NotStarted);
-            m_tally->edit(row) = {};
+            if (pacer->failedCopies().wasOvertaken(row))
+                m_order->noteSentLate(row);
         }
-        m_plan->letters = m_plan->letters.withReplaced(*copies);
-        auto indexing = QtConcurrent::run([all = m_plan->letters] { return std::make_shared<const Selection>(all); });
-        const auto selection = co_await qCoro(indexing).takeResult();
+        co_await replaceMessages(*copies);
         if (!self)
             co_return;
-        m_redriver.presence()->setSelection(selection);
-        m_redriver.presence()->forgetLists();
-        if (m_restCheck)
-            m_restCheck->setDue();
     }
     m_isChecking = false;
-    if (!copies) {
+    if (!copies)
         halt(copies.error().reason, copies.error().error);
-    } else if (pacer->step() == RunPacer::Step::Probe) {
-        lanes.beginWithLane(pacer->probes() - 1); // the partitions take turns
-        pacer->allowFurtherProbes(m_plan->pace.stopPartition ? 0 : qsizetype(lanes.left()));
+    else if (const auto choices = lanes.choices(); pacer->step() == RunPacer::Step::Probe && !choices.empty())
+        lanes.beginWith(pacer->chooseProbe(choices));
+    if (self)
+        pump();
+}
+
+QCoro::Task<> RedriveRunner::lookForMessages()
+{
+    const QPointer<RedriveRunner> self(this);
+    m_isChecking = true;
+    Finding::Rows rows;
+    for (Row row = 0; row < m_plan->letters.size(); ++row) {
+        const RedriveRow &each = m_tally->row(row);
+        if ((each.state == RowState::NotStarted || wasTakenByAnother(each)) && !m_scheduler->lanes().isStopped(row))
+            rows.push_back(row);
     }
+    const auto found = co_await findReturnedMessages(m_redriver.broker(), m_plan, std::move(rows), m_chosenAt);
+    if (!self || m_state == State::Cancelled || m_state == State::Cancelling)
+        co_return;
+    QHash<Row, DeadLetter> letters;
+    QHash<LetterKey, LetterKey> failures;
+    for (const auto all = found.value_or(ReturnedMessages()); const auto &[row, message] : all.asKeyValueRange()) {
+        const LetterKey key = m_plan->letters.key(row);
+        if (m_redriver.presence()->wasTakenAlong(key)) // the run has sent it for another consumer group
+            continue;
+        letters.insert(row, message.letter);
+        if (m_plan->failedCopies.contains(key))
+            m_plan->failedCopies.insert(*failures.insert(key, message.letter.key()));
+        if (message.isChanged)
+            m_restCheck->exclude(row, ReturnedMessage::changedCode);
+        else if (wasTakenByAnother(m_tally->row(row)))
+            m_order->noteReturned(row);
+    }
+    if (!failures.isEmpty())
+        std::ignore = co_await noteFailuresMoved(&m_journal, m_run, failures); // or else they still count as failed
+    if (self)
+        co_await replaceMessages(letters);
+    if (!self)
+        co_return;
+    m_isChecking = false;
+    m_isLookDue = !found;
+    if (!found)
+        halt(RunPacer::haltFor(found.error()).reason, found.error());
     if (self)
         pump();
 }

@@ -79,6 +79,8 @@ public:
     using MakeCheck = std::function<PlanCheck *(RedrivePlan plan, QObject *parent)>;
     //! After a pause, the run then checks its remaining messages again, and skips those that would now do harm.
     void setRestCheck(MakeCheck make);
+    //! Before start(): its messages were chosen long ago, so it looks for them again, as after a pause.
+    void noteWaited();
     //! Duplicates that the broker reports no longer pause the run.
     void tolerateDuplicates();
     //! Waits for the broker and resolves what it can of the run's open entries.
@@ -169,7 +171,11 @@ private:
     void onIdle();
     void endStep();
     QCoro::Task<> checkStep();
+    void finish();
+    void prepareSending();
     QCoro::Task<> takeBackFailedCopies();
+    QCoro::Task<> lookForMessages();
+    QCoro::Task<> replaceMessages(QHash<Row, DeadLetter> byRow);
     void report();
     void setAlarm();
 
@@ -204,6 +210,9 @@ private:
     bool m_isRestoring = false;
     Time m_lastProgress;
     std::optional<Time> m_alarm;
+    EpochMs m_chosenAt = 0; //!< when its messages were in the DLQ
+    bool m_isLookDue = false; //!< for messages that someone else has redriven; nothing is sent meanwhile
+    bool m_looksAtEnd = false; //!< if some were not found
     bool m_isChecking = false;
     int m_launches = 0; //!< since the last alarm, which lets the event loop turn
     bool m_isLaunching = false; //!< one batch is prepared at a time, which keeps their order

@@ -21,12 +21,21 @@ public:
     //! The ended check, which is deleted later; null if there was nothing to check. Unless it has finished, it stays
     //! due. The arguments need to live only until the first suspension.
     QCoro::Task<QPointer<PlanCheck>> run(const RedrivePlan &plan, const RunTally &tally, QObject *parent);
-    [[nodiscard]] QString harmOf(quint32 row) const { return m_harms.value(row); } //!< empty if it may be sent
+    //! Empty if it may be sent.
+    [[nodiscard]] QString harmOf(quint32 row) const { return m_excluded.value(row, m_harms.value(row)); }
+    //! Its message stays in the DLQ for a reason that no check finds.
+    void exclude(quint32 row, const QString &code);
 
 private:
+    QCoro::Task<QPointer<PlanCheck>> check(RedrivePlan plan, Finding::Rows rows, Finding::Rows sent,
+                                           QPointer<QObject> parent);
+
     MakeCheck m_make;
     bool m_isDue = false;
-    QHash<quint32, QString> m_harms; //!< codes, by row of the run
+    bool m_checksOrder = false; //!< the run leaves messages in the DLQ, so it cannot keep the order itself
+    // Codes, by row of the run:
+    QHash<quint32, QString> m_harms;
+    QHash<quint32, QString> m_excluded;
 };
 
 } // namespace dlo

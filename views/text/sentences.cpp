@@ -13,6 +13,7 @@
 #include "views/text/visibletext.h"
 #include "views/text/sentencescontext.h"
 #include "core/errorcode.h"
+#include "redrive/pacing/returnedmessages.h"
 
 using namespace Qt::StringLiterals;
 
@@ -281,6 +282,9 @@ QString refusal(const Broker::Refusal &refusal)
             .arg(maskmarker::text);
     if (refusal.code == QLatin1StringView(finding::numbersMayBeRounded.code))
         return Tr::tr("The broker may have rounded long numbers, and their exact values could not be read.");
+    if (refusal.code == ReturnedMessage::changedCode)
+        return Tr::tr("Someone else has redriven it, and it failed again. It stays in the DLQ, because its payload is "
+                      "not the reviewed one.");
     const auto isThisHarm = [&refusal](const FindingType *type) {
         return type->level == FindingLevel::Harm && refusal.code == QLatin1StringView(type->code);
     };

@@ -46,43 +46,72 @@ QCoro::Task<Result<void>> FailedCopies::readMissing(QPointer<Broker> broker, QSe
     co_return {};
 }
 
-QCoro::Task<Result<FailedCopies::ByRow>> FailedCopies::take(QPointer<Broker> broker,
-                                                            std::shared_ptr<const RedrivePlan> plan, qint64 run,
-                                                            Occasion occasion)
+QCoro::Task<Result<std::vector<FailedCopies::Candidate>>> FailedCopies::candidates(
+    std::shared_ptr<const RedrivePlan> plan, qint64 run, Occasion occasion)
 {
-    constexpr int mostReturns = 2;
-    if (run == 0 || !removesLetter(plan->action, plan->removeOriginal))
-        co_return {};
-    auto returned = co_await callJournal(m_journal, repeatfailures::toResend, run, plan->pace.keepOrder);
+    const auto inOrder = co_await callJournal(m_journal, repeatfailures::toResend, run, plan->pace.keepOrder);
+    auto returned = inOrder;
+    if (inOrder && occasion == Occasion::End && plan->pace.keepOrder && !plan->pace.stopPartition)
+        returned = co_await callJournal(m_journal, repeatfailures::toResend, run, false);
     if (!returned)
         co_return fail(returned.error());
     std::erase_if(*returned, [this](const auto &each) { return m_taken.contains(each.failure); });
     if (returned->empty())
         co_return {};
+    auto indexing = QtConcurrent::run([&] {
+        const Selection selection(plan->letters);
+        std::vector<Candidate> found;
+        for (const auto &each : *returned) {
+            const bool isOvertaken
+                = !std::ranges::binary_search(*inOrder, each.entry, {}, &repeatfailures::Returned::entry);
+            if (const auto row = selection.rowOf(each.sent).or_else([&] { return selection.rowOf(each.planned); }))
+                found.push_back({quint32(*row), each.failure, isOvertaken});
+        }
+        return found;
+    });
+    co_return co_await qCoro(indexing).takeResult();
+}
+
+//! One that is refused without a pause may still be taken after one.
+bool FailedCopies::admit(const Candidate &copy, Occasion occasion)
+{
+    constexpr int mostReturns = 2;
+    const bool isThere = m_known.contains(copy.failure);
+    const bool hasPaused = occasion == Occasion::Resume;
+    if (!hasPaused && (!isThere || m_sentWithoutPause.contains(copy.row)))
+        return false;
+    m_taken.insert(copy.failure);
+    if (!hasPaused)
+        m_sentWithoutPause.insert(copy.row);
+    if (copy.isOvertaken)
+        m_overtaken.insert(copy.row);
+    return isThere && ++m_sends[copy.row] < mostSends && (!hasPaused || ++m_returns[copy.row] <= mostReturns);
+}
+
+QCoro::Task<Result<FailedCopies::ByRow>> FailedCopies::take(QPointer<Broker> broker,
+                                                            std::shared_ptr<const RedrivePlan> plan, qint64 run,
+                                                            Occasion occasion)
+{
+    if (run == 0 || !removesLetter(plan->action, plan->removeOriginal))
+        co_return {};
+    const auto returned = co_await candidates(plan, run, occasion);
+    if (!returned)
+        co_return fail(returned.error());
+    if (returned->empty())
+        co_return {};
     QSet<LetterKey> missing;
-    for (const auto &each : *returned) {
+    for (const Candidate &each : *returned) {
         if (!m_known.contains(each.failure))
             missing.insert(each.failure);
     }
-    // A run that only slows down need not wait for copies that another reader holds.
+    // A run that has not paused need not wait for copies that another reader holds.
     if (const auto read = co_await readMissing(broker, missing);
         !read && (occasion == Occasion::Resume || read.error().code != ErrorCode::NotSeen))
         co_return fail(read.error());
-    auto indexing = QtConcurrent::run([plan] { return std::make_shared<const Selection>(plan->letters); });
-    const auto selection = co_await qCoro(indexing).takeResult();
     ByRow copies;
-    for (const auto &each : *returned) {
-        const auto found = selection->rowOf(each.sent).or_else([&] { return selection->rowOf(each.planned); });
-        const auto row = quint32(found.value_or(0));
-        const bool isThere = found && m_known.contains(each.failure);
-        const bool isSlower = occasion == Occasion::SlowDown;
-        if (isSlower && (!isThere || m_sentSlower.contains(row)))
-            continue;
-        m_taken.insert(each.failure);
-        if (isSlower)
-            m_sentSlower.insert(row);
-        if (isThere && (isSlower || ++m_returns[row] <= mostReturns))
-            copies.insert(row, m_known.value(each.failure));
+    for (const Candidate &each : *returned) {
+        if (admit(each, occasion))
+            copies.insert(each.row, m_known.value(each.failure));
     }
     m_known.clear();
     co_return copies;

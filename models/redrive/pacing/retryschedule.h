@@ -22,8 +22,8 @@ public:
         : m_duration(duration)
     { }
 
-    //! After a pause. Sets due(), unless the time is over.
-    void notePaused(EpochMs now);
+    //! After a pause. Sets due(), unless the time is over. Few \a triesLeft are spread over the remaining time.
+    void notePaused(EpochMs now, std::optional<qsizetype> triesLeft = std::nullopt);
     void noteResumed() { m_due.reset(); }
 
     [[nodiscard]] bool isOn() const { return m_duration.has_value(); }

@@ -10,9 +10,7 @@
 
 namespace dlo {
 
-namespace {
-
-RunPacer::Halt haltFor(const Error &error)
+RunPacer::Halt RunPacer::haltFor(const Error &error)
 {
     if (error.kind == ErrorKind::Network || error.kind == ErrorKind::Timeout)
         return {HaltReason::Network, error};
@@ -22,8 +20,6 @@ RunPacer::Halt haltFor(const Error &error)
         return {HaltReason::HeldByAnother, error};
     return {error.component == Component::Journal ? HaltReason::Journal : HaltReason::PacingUnchecked, error};
 }
-
-} // namespace
 
 RunPacer::RunPacer(const RedrivePlan &plan, Journal &journal, const QString &brokerKey)
     : m_rule(plan.pace, std::ssize(plan.letters))
@@ -109,7 +105,7 @@ void RunPacer::noteSent(quint32 row, const JournalEntry &entry, const Verdict &v
         m_watch.failedCopies().noteProbe(row);
 }
 
-RunPacer::Halt RunPacer::endStep(Time now, bool isLast)
+RunPacer::Halt RunPacer::endStep(Time now, bool isLast, bool findsAll)
 {
     const bool isCanary = m_step == Step::Canary;
     if (isCanary && m_notSent >= size()) {
@@ -125,6 +121,7 @@ RunPacer::Halt RunPacer::endStep(Time now, bool isLast)
         return {};
     }
     m_current.endedAt = now;
+    m_watch.setFindsAll(findsAll);
     m_rule.addStep(m_current);
     m_wait = StepWait({.sentAt = now,
                        .tolerance = m_rule.allowance() / 2,
@@ -132,6 +129,14 @@ RunPacer::Halt RunPacer::endStep(Time now, bool isLast)
                        .awaitsRetryTime = m_step == Step::Probe});
     m_due = m_wait.nextLook(now);
     return {};
+}
+
+void RunPacer::beginLastRound()
+{
+    if (m_step == Step::Canary || m_step == Step::Rest || std::exchange(m_hasBegunLastRound, true))
+        return;
+    m_takeBack = FailedCopies::Occasion::End;
+    beginStep(Step::Growing);
 }
 
 bool RunPacer::isBriefWait(Time now) const
@@ -193,21 +198,21 @@ RunPacer::Halt RunPacer::concludeStep(const Result<StepWait::State> &state, Time
     if (m_step == Step::Probe) { // it leaves the cause of the pause as it was
         m_hasFailed = m_rule.isAboveLimit();
         m_rule.restart();
-    } else {
+    } else if (!m_isLastRound) {
         const PaceRule::Decision decision = m_rule.decide(now);
         m_hasFailed = decision == PaceRule::Decision::Pause;
         if (decision == PaceRule::Decision::SlowDown)
             m_takeBack = FailedCopies::Occasion::SlowDown;
     }
     m_hasProbeFailed = m_hasFailed && m_step == Step::Probe;
-    const bool probesAgain = m_furtherProbes > 0 && std::exchange(m_hasFailed, false);
-    m_furtherProbes = probesAgain ? m_furtherProbes - 1 : 0;
-    beginStep(probesAgain ? Step::Probe : Step::Growing);
+    beginStep(Step::Growing);
     return {m_hasFailed ? HaltReason::FailedAgain : HaltReason::None};
 }
 
 void RunPacer::resume(Time now, bool probes)
 {
+    if (!probes)
+        failedCopies().resetSends();
     m_wait.resume(now);
     m_due = m_step == Step::Canary ? m_due : now;
     const bool hasUnsentProbe = m_step == Step::Probe && m_current.sent == 0;
@@ -215,7 +220,6 @@ void RunPacer::resume(Time now, bool probes)
         return;
     m_rule.restart();
     m_takeBack = FailedCopies::Occasion::Resume;
-    m_furtherProbes = 0;
     beginStep(probes ? Step::Probe : Step::Growing);
 }
 
@@ -230,18 +234,27 @@ QCoro::Task<std::expected<FailedCopies::ByRow, RunPacer::Halt>> RunPacer::takeBa
             co_return std::unexpected(Halt{HaltReason::RetryUnsafe});
         ++m_probes;
     }
-    auto copies
-        = co_await m_watch.failedCopies().take(broker, plan, run, m_takeBack.value_or(FailedCopies::Occasion::Resume));
-    if (copies)
+    const auto occasion = m_takeBack.value_or(FailedCopies::Occasion::Resume);
+    auto copies = co_await failedCopies().take(broker, plan, run, occasion);
+    if (copies) {
         m_takeBack.reset();
+        m_isLastRound = occasion == FailedCopies::Occasion::End && !copies->isEmpty();
+    }
     co_return std::move(copies).transform_error(haltFor);
 }
 
-//! Most tries are short, because each message costs a consumer that is down one more failure.
-void RunPacer::allowFurtherProbes(qsizetype messagesLeft)
+quint32 RunPacer::chooseProbe(const std::vector<quint32> &choices)
 {
-    constexpr std::array<qsizetype, 4> further{0, 1, 1, 15};
-    m_furtherProbes = std::clamp<qsizetype>(messagesLeft - 1, 0, further.at((m_probes - 1) % further.size()));
+    const auto probesLeftOf = [this](quint32 row) { return failedCopies().probesLeft(row); };
+    m_probesLeft = -1; // this one
+    for (const quint32 row : choices)
+        m_probesLeft += probesLeftOf(row);
+    return std::ranges::max(choices, {}, probesLeftOf);
+}
+
+std::optional<qsizetype> RunPacer::probesLeft() const
+{
+    return m_hasProbeFailed ? std::optional(m_probesLeft) : std::nullopt;
 }
 
 std::optional<Verification> RunPacer::canaryStatus() const

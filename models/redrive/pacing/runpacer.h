@@ -54,7 +54,10 @@ public:
     void noteSent(quint32 row, const JournalEntry &entry, const Verdict &verdict, const DeadLetter &original);
     void noteNotSent() { ++m_notSent; }
     //! With nothing under way. Begins the wait if the step is full, or \a isLast and has messages.
-    [[nodiscard]] Halt endStep(Time now, bool isLast);
+    //! With \a findsAll, it looks for every failure of the step.
+    [[nodiscard]] Halt endStep(Time now, bool isLast, bool findsAll);
+    //! After the last step: the copies that have failed in steps within the limit are taken back, once.
+    void beginLastRound();
 
     // While Waiting:
     [[nodiscard]] Time due() const { return m_due; } //!< of the next check()
@@ -72,8 +75,14 @@ public:
                                                                    std::shared_ptr<const RedrivePlan> plan, qint64 run);
     [[nodiscard]] std::size_t probes() const { return m_probes; } //!< including this one
     [[nodiscard]] bool hasProbeFailed() const { return m_hasProbeFailed; } //!< it was the latest step
-    //! If this probe fails, the next messages may follow one by one, in case the first are poison.
-    void allowFurtherProbes(qsizetype messagesLeft);
+    //! Of \a choices, which are not empty, the one that has been sent least.
+    [[nodiscard]] quint32 chooseProbe(const std::vector<quint32> &choices);
+    //! After a failed probe: how many more the messages allow.
+    [[nodiscard]] std::optional<qsizetype> probesLeft() const;
+    [[nodiscard]] FailedCopies &failedCopies() { return m_watch.failedCopies(); }
+
+    //! \a error as a reason to pause.
+    [[nodiscard]] static Halt haltFor(const Error &error);
 
     [[nodiscard]] const PaceRule &rule() const { return m_rule; }
     [[nodiscard]] const StepWait &wait() const { return m_wait; }
@@ -104,7 +113,9 @@ private:
     bool m_hasFailed = false; //!< that is why the run is paused
     bool m_hasProbeFailed = false;
     std::optional<FailedCopies::Occasion> m_takeBack;
-    qsizetype m_furtherProbes = 0;
+    qsizetype m_probesLeft = 0;
+    bool m_hasBegunLastRound = false;
+    bool m_isLastRound = false; //!< it sends only messages that have failed before, so its steps are not judged
     std::shared_ptr<Turns> m_turns = std::make_shared<Turns>(); //!< an interrupted check may still be running
 };
 

@@ -78,7 +78,7 @@ QCoro::Task<Result<StepWait::State>> StepWatch::look(QPointer<Broker> broker, St
     if (!growth)
         co_return fail(growth.error());
     Result<std::vector<DeadLetter>> arrived;
-    if (!growth->messages || *growth->messages > rule->allowance()) {
+    if (!growth->messages || *growth->messages > (m_findsAll ? 0 : rule->allowance())) {
         if (now < wait->sentAt() + std::chrono::milliseconds(growth->lagMs))
             co_return StepWait::State::Waiting;
         arrived = co_await m_arrivals.read();
@@ -91,7 +91,7 @@ QCoro::Task<Result<StepWait::State>> StepWatch::look(QPointer<Broker> broker, St
     if (!counted)
         co_return fail(counted.error());
     // The last copies of a step that fails are probably failing too, and must be known to keep their place.
-    co_return state == StepWait::State::Passed && rule->isAboveLimit() && wait->awaitLast(now)
+    co_return state == StepWait::State::Passed && (m_findsAll || rule->isAboveLimit()) && wait->awaitLast(now)
         ? StepWait::State::Waiting
         : state;
 }

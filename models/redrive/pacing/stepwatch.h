@@ -24,6 +24,8 @@ public:
     //! Before the first step. False: everything goes into DLQs, so there is no consumer to watch.
     QCoro::Task<bool> begin(QPointer<Broker> broker, std::shared_ptr<const RedrivePlan> plan, qint64 run);
     void beginStep() { m_step.clear(); }
+    //! Whether look() also searches for failures that are too few to exceed the limit.
+    void setFindsAll(bool findsAll) { m_findsAll = findsAll; }
     void noteSent(const JournalEntry &entry, const Verdict &verdict, const DeadLetter &original);
     [[nodiscard]] Time retryTime() const { return m_retryTime; } //!< the longest, as set or shown
 
@@ -42,6 +44,7 @@ private:
     QPointer<Journal> m_journal;
     QString m_brokerKey;
     qint64 m_run = 0;
+    bool m_findsAll = false;
     Time m_retryTime{0};
     QPointer<Broker> m_broker; //!< of m_reader
     std::shared_ptr<ProgressReader> m_reader;

@@ -26,6 +26,7 @@
 #include "redrive/preflight/removalcheck.h"
 #include "redrive/preflight/repeatedchangecheck.h"
 #include "redrive/preflight/repeatfailurecheck.h"
+#include "redrive/preflight/resendcheck.h"
 #include "redrive/preflight/roundingcheck.h"
 #include "redrive/preflight/sideeffectcheck.h"
 #include "redrive/serverredrivecheck.h"
@@ -263,6 +264,11 @@ QCoro::Task<bool> Preflight::finishChecks()
         pending.push_back(check->finish());
     for (const auto &task : pending)
         co_await task;
+    auto limiting = QtConcurrent::run(
+        [plan = context->plan, found = context->report.findings] { return resendFindings(*plan, found); });
+    const Findings resends = co_await qCoro(limiting).takeResult();
+    for (const Finding &each : resends)
+        context->report.findings.add(each);
     context->report.findings.sort(finding::all);
     co_return self &&isRunning();
 }

@@ -49,7 +49,7 @@ void RepeatFailureCheck::add(const CheckedMessage &message)
         return;
     const DeadLetter &letter = message.letter();
     const int redrives = context().redrivesOf(message);
-    if (redrives >= loopingRedrives)
+    if (redrives >= loopingRedrives && !plan().failedCopies.contains(letter.key())) // their run limits those
         m_looping.push_back(message.row);
     if (plan().followsDecisions && !plan().pace.retryFor && context().isCopy(message)
         && !plan().failedCopies.contains(message.verdict.letter))

@@ -102,15 +102,15 @@ protected:
         return make(std::move(clock));
     }
 
-    void checkRestWith(const std::function<Broker *()> &broker)
+    void checkRestWith(const std::function<Broker *()> &broker, const QueueAnswers &answers = {})
     {
         const auto makePass = [this, broker](RedrivePlan pass, QObject *check) {
             auto *preflight = new Preflight(std::move(pass), origin, *m_journal, check);
             preflight->setBroker(broker());
             return preflight;
         };
-        m_runner->setRestCheck([makePass](RedrivePlan rest, QObject *parent) {
-            return new PlanCheck(std::move(rest), {}, makePass, parent);
+        m_runner->setRestCheck([makePass, answers](RedrivePlan rest, QObject *parent) {
+            return new PlanCheck(std::move(rest), answers, makePass, parent);
         });
     }
 

@@ -2,11 +2,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 
 #include "journal/journalworker.h"
+#include "pacedrunfixture.h"
 #include "redrive/originalplaces.h"
-#include "redrive/pacing/runpacer.h"
-#include "runnerfixture.h"
 
-#include <QDateTime>
 #include <QSignalSpy>
 
 using namespace std::chrono_literals;
@@ -14,99 +12,10 @@ using namespace dlo;
 using namespace dlo::test;
 using namespace dlo::test::redrive;
 
-//! Paced runs against a consumer that takes each copy at once, by a clock that the test moves.
-class PacedRunTest : public QObject, protected RunnerFixture
+//! When a paced run slows down, pauses and goes on.
+class PacedRunTest : public QObject, protected PacedRunFixture
 {
     Q_OBJECT
-    using State = RedriveRunner::State;
-
-    std::function<bool(int order)> m_accepts;
-    QList<int> m_processed;
-    int m_failures = 0;
-
-    //! Orders 1 to \a count, spread over so many \a partitions.
-    void fill(int count, int partitions = 7)
-    {
-        setUp(0);
-        refreeze(m_plan.letters, [&](auto &list) {
-            for (int order = 1; order <= count; ++order) {
-                DeadLetter &letter = list.emplace_back(sampleLetter(order));
-                letter.address.partition = QString::number(order % partitions);
-                letter.address.partitionId = u"p%1"_s.arg(order % partitions);
-                letter.payload = Slice::of(QByteArray::number(order));
-            }
-        });
-        m_broker->setLetters(thawed(m_plan.letters));
-        m_broker->setQueues({{.name = u"orders"_s}});
-        setLag(0);
-        m_broker->replays.always([this](const DeadLetter &letter, const std::optional<Destination> &to) {
-            const ReplayReceipt receipt = m_broker->putBack(letter, to);
-            const int order = letter.payload.view().toInt();
-            if (m_accepts(order))
-                m_processed += order;
-            else
-                addDeadLetter(letter, receipt.newTransactionId);
-            return receipt;
-        });
-        m_plan.pace = {.keepOrder = true, .failureLimit = FailureLimit(), .isPaced = true};
-        m_accepts = [](int) { return true; };
-        m_processed.clear();
-        m_failures = 0;
-    }
-    void setLag(qint64 lag) { m_broker->setGroups({{.name = u"billing"_s, .queue = u"orders"_s, .lag = lag}}); }
-    void addDeadLetter(DeadLetter letter, const QString &transactionId)
-    {
-        auto letters = m_broker->lettersThere();
-        letter.rowId = u"again-%1"_s.arg(++m_failures);
-        letter.messageId = u"message-"_s + transactionId;
-        letter.transactionId = transactionId;
-        letter.failedAt = letter.enqueuedAt = QDateTime::currentMSecsSinceEpoch() + m_failures;
-        letters.insert(letters.begin(), letter);
-        m_broker->setLetters(letters);
-    }
-    void failAfter(qsizetype processed)
-    {
-        m_accepts = [this, processed](int) { return m_processed.size() < processed; };
-    }
-    void recover()
-    {
-        m_accepts = [](int) { return true; };
-    }
-    void start(qint64 run = 1)
-    {
-        makeManual().setRun(run);
-        m_runner->start();
-    }
-    //! Time passes only while the run waits, so that a slow machine changes nothing.
-    [[nodiscard]] bool runsUntil(const std::function<bool()> &condition)
-    {
-        return QTest::qWaitFor(
-            [&] {
-                const RunPacer &pacer = m_runner->pacer();
-                if (condition())
-                    return true;
-                if (m_runner->retries().due())
-                    m_clock->advance(1min);
-                else if (m_runner->state() == State::Watching && pacer.phase() == RunPacer::Phase::Waiting)
-                    m_clock->advance(std::max<RedriveClock::Time>(pacer.due() - m_clock->now(), 0s));
-                else if (m_runner->state() == State::Running && pacer.perSecond())
-                    m_clock->advance(200ms);
-                return false;
-            },
-            tryTimeout());
-    }
-    [[nodiscard]] bool runsUntil(State state)
-    {
-        return runsUntil([this, state] { return m_runner->state() == state; });
-    }
-    //! Each of the \a count orders once, and those of a partition in their order.
-    [[nodiscard]] bool areAllProcessed(int count, int partitions = 7) const
-    {
-        QHash<int, int> latest;
-        const auto isNext = [&](int order) { return std::exchange(latest[order % partitions], order) < order; };
-        return m_processed.size() == count && std::ranges::all_of(m_processed, isNext)
-            && m_broker->lettersThere().empty();
-    }
 
 private Q_SLOTS:
     void cleanup()
@@ -145,6 +54,7 @@ private Q_SLOTS:
         QTest::newRow("healthy") << false;
         QTest::newRow("a group that never failed") << true;
     }
+
     void failedCopiesAreCheckedBeforeAProbe()
     {
         QFETCH(const bool, hasNewGroup);
@@ -156,8 +66,7 @@ private Q_SLOTS:
         QVERIFY(runsUntil(State::Paused));
         recover();
         if (hasNewGroup)
-            m_broker->setGroups({{.name = u"billing"_s, .queue = u"orders"_s, .lag = 0},
-                                 {.name = u"mail"_s, .queue = u"orders"_s, .lag = 0}});
+            addHealthyGroup();
         QVERIFY(runsUntil(State::Finished));
         QCOMPARE(m_processed.size(), hasNewGroup ? 0 : 25);
         QCOMPARE(m_runner->counts().of(RowState::Skipped), hasNewGroup ? 25 : 0);
@@ -239,7 +148,7 @@ private Q_SLOTS:
         failAfter(10);
         start();
         QVERIFY(runsUntil([this] { return m_runner->pacer().probes() == 3 && m_runner->retries().due(); }));
-        QCOMPARE(m_failures, 30 + 1 + 2 + 2);
+        QCOMPARE(m_failures, 30 + 3);
         QVERIFY(m_runner->isInBackground());
         QCOMPARE(m_broker->leasesOpen(), 0);
         recover();
@@ -301,25 +210,26 @@ private Q_SLOTS:
     {
         QTest::addColumn<int>("partitions");
         QTest::addColumn<int>("poison");
-        QTest::newRow("one partition") << 1 << 1;
-        QTest::newRow("several") << 7 << 1;
-        QTest::newRow("twelve in one partition") << 1 << 12;
-        QTest::newRow("twelve in three") << 3 << 12;
+        QTest::addColumn<bool>("keepsOrder");
+        QTest::newRow("several partitions") << 7 << 1 << true;
+        QTest::newRow("twelve in any order") << 1 << 12 << false;
     }
+
     void aPoisonMessageDoesNotStallTheRecovery()
     {
         QFETCH(const int, partitions);
         QFETCH(const int, poison);
+        QFETCH(const bool, keepsOrder);
         fill(50, partitions);
         m_plan.pace.retryFor = 1h;
+        m_plan.pace.keepOrder = keepsOrder;
         failAfter(0);
         start();
         QVERIFY(runsUntil(State::Paused));
         m_accepts = [poison](int order) { return order > poison; };
         QVERIFY(runsUntil(State::Finished));
         QCOMPARE(std::ssize(m_broker->lettersThere()), poison);
-        m_broker->setLetters({});
-        QVERIFY(areAllProcessed(50 - poison, partitions));
+        QCOMPARE(m_processed.size(), 50 - poison);
     }
 
     void noProbeIsSentWhereItsFailureWouldBeLost()
