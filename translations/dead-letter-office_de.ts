@@ -2015,6 +2015,21 @@
             <numerusform>%Ln Nachrichten wurden wiederhergestellt oder wieder geöffnet. Eine gemerkte Entscheidung löscht sie nicht noch einmal.</numerusform>
         </translation>
     </message>
+    <message>
+        <source>Unless you resume it, the run sends a failing message at most %1 times.</source>
+        <translation>Solange Sie ihn nicht fortsetzen, sendet der Lauf eine fehlschlagende Nachricht höchstens %1-mal.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln message(s) failed again. Other consumers would get yet another copy.</source>
+        <translation>
+            <numerusform>%Ln Nachricht ist erneut fehlgeschlagen. Andere Consumer würden noch eine weitere Kopie erhalten.</numerusform>
+            <numerusform>%Ln Nachrichten sind erneut fehlgeschlagen. Andere Consumer würden noch eine weitere Kopie erhalten.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Redrive them once the consumer has recovered.</source>
+        <translation>Führen Sie den Redrive aus, sobald sich der Consumer erholt hat.</translation>
+    </message>
 </context>
 <context>
     <name>FixesReader</name>
@@ -4248,6 +4263,13 @@
     <message>
         <source>Their consumer may drop the headers that mark a copy. A fix that also sets a version field shows where it has been applied.</source>
         <translation>Ihr Consumer verwirft möglicherweise die Header, die eine Kopie kennzeichnen. Eine Korrektur, die auch ein Versionsfeld setzt, zeigt, wo sie angewendet wurde.</translation>
+    </message>
+</context>
+<context>
+    <name>ResendCheck</name>
+    <message>
+        <source>One that other consumers get too is sent only once, unless they are marked as tolerating repeats.</source>
+        <translation>Erhalten auch andere Consumer sie, wird sie nur einmal gesendet, sofern nicht vermerkt ist, dass diese Wiederholungen vertragen.</translation>
     </message>
 </context>
 <context>
@@ -11497,6 +11519,10 @@
     <message>
         <source>Redrive %1: %2</source>
         <translation>%1 erneut senden: %2</translation>
+    </message>
+    <message>
+        <source>Someone else has redriven it, and it failed again. It stays in the DLQ, because its payload is not the reviewed one.</source>
+        <translation>Jemand anderes hat einen Redrive ausgeführt, und sie ist erneut fehlgeschlagen. Sie bleibt in der DLQ, weil ihre Payload nicht die geprüfte ist.</translation>
     </message>
 </context>
 <context>

@@ -439,6 +439,13 @@
             <numerusform>%Ln messages were restored or reopened. A remembered decision does not delete them again.</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>%Ln message(s) failed again. Other consumers would get yet another copy.</source>
+        <translation>
+            <numerusform>%Ln message failed again. Other consumers would get yet another copy.</numerusform>
+            <numerusform>%Ln messages failed again. Other consumers would get yet another copy.</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>KafkaPreview</name>
