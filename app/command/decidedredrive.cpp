@@ -11,6 +11,7 @@
 #include "redrive/preflight/plancheck.h"
 #include "views/text/causetexts.h"
 #include "views/text/decisiontexts.h"
+#include "decisions/decidedplan.h"
 
 #include <ranges>
 
@@ -78,84 +79,109 @@ private:
 
     QCoro::Task<> runQueue(QString queue, StoredDecisions::Reading reading)
     {
-        // What is deleted cannot be overtaken.
-        std::ranges::stable_partition(reading.sorted, [](const SortedMessages &each) {
-            return each.share.decision && each.share.decision->kind == Decision::Kind::Delete;
-        });
+        for (const SortedMessages &messages : reading.sorted)
+            count(queue, messages);
         m_list = reading.list;
-        for (const SortedMessages &messages : reading.sorted) {
-            const CauseShare &share = messages.share;
-            (share.state == CauseShare::State::Decided       ? m_decided
-                 : share.state == CauseShare::State::Waiting ? m_waiting
-                                                             : m_undecided)
-                += share.count;
-            if (share.reason != CauseShare::Reason::None)
-                m_context.out().warn(u"needs-decision"_s,
-                                     u"%1 in %2, \"%3\": %4"_s.arg(counted(share.count, u"message", u"messages"), queue,
-                                                                   causetexts::title(messages.cause),
-                                                                   decisiontexts::explanation(share)));
-            if (share.state != CauseShare::State::Decided || !share.decision)
-                continue;
-            if (mustStop())
-                m_context.out().warn(
-                    u"not-started"_s,
-                    u"%1 in %2, \"%3\": not started."_s.arg(counted(share.count, u"message", u"messages"), queue,
-                                                            causetexts::title(messages.cause)));
-            else
-                note(co_await carryOut(queue, *share.decision, &messages));
+        m_deleted.clear();
+        for (const DecidedPlan &plan : DecidedPlan::ofQueue(reading.sorted)) {
+            const bool starts = !mustStop();
+            for (const SortedMessages &messages : plan.decided()) {
+                if (starts)
+                    announce(queue, messages);
+                else
+                    warn(u"not-started"_s, queue, messages, u"not started."_s);
+            }
+            if (starts)
+                note(co_await carryOut(queue, &plan));
         }
     }
 
-    QCoro::Task<ExitCode> carryOut(QString queue, Decision decision, const SortedMessages *messages)
+    void count(const QString &queue, const SortedMessages &messages)
     {
+        const CauseShare &share = messages.share;
+        if (share.state == CauseShare::State::Decided) {
+            m_decided += share.count;
+        } else if (share.state == CauseShare::State::Waiting) {
+            m_waiting += share.count;
+        } else {
+            m_undecided += share.count;
+            note(ExitCode::Incomplete);
+            warn(u"needs-decision"_s, queue, messages,
+                 share.reason == CauseShare::Reason::None ? u"Nothing is decided for this cause."_s
+                                                          : decisiontexts::explanation(share));
+        }
+    }
+
+    void warn(const QString &code, const QString &queue, const SortedMessages &messages, const QString &text)
+    {
+        m_context.out().warn(code,
+                             u"%1 in %2, \"%3\": %4"_s.arg(counted(messages.share.count, u"message", u"messages"),
+                                                           queue, causetexts::title(messages.cause), text));
+    }
+
+    void announce(const QString &queue, const SortedMessages &messages)
+    {
+        const Decision decision = messages.share.decision.value_or(Decision());
         CommandOutput &out = m_context.out();
+        if (!out.isJson())
+            return out.line(u"%1: %2 (%3): %4"_s.arg(queue, causetexts::title(messages.cause),
+                                                     QString::number(messages.share.count),
+                                                     decisiontexts::line(decision)));
         JsonRecord json;
         json.text("queue", queue)
-            .text("cause", messages->cause)
-            .number("letters", messages->share.count)
+            .text("cause", messages.cause)
+            .number("letters", messages.share.count)
             .raw("decision", StoredDecisions::toJson(decision));
-        if (out.isJson())
-            out.record(JsonRecord().raw("decided", json.take()).take());
-        else
-            out.line(u"%1: %2 (%3): %4"_s.arg(queue, causetexts::title(messages->cause),
-                                              QString::number(messages->share.count), decisiontexts::line(decision)));
+        out.record(JsonRecord().raw("decided", json.take()).take());
+    }
 
+    QCoro::Task<ExitCode> carryOut(QString queue, const DecidedPlan *decided)
+    {
         Broker *broker = m_connection.broker.get();
-        PlanChoices choices = decision.choices();
-        choices.onlyRepaired = false; // as sorted
-        PlanDraft draft(planConnectionOf(m_connection), broker, {.letters = PlannedLetters::of(messages->letters)},
-                        choices);
+        PlanDraft draft(planConnectionOf(m_connection), broker,
+                        {.letters = PlannedLetters::of(decided->letters()).withSentEarlier(m_deleted)},
+                        decided->choices());
         co_await completeDraft(&m_context, broker, &draft);
-        SavedPlan plan = draft.plan();
-        plan.head.followsDecisions = true;
+        const SavedPlan plan = draft.plan();
         PlanExecution execution(m_context, m_connection, m_mode);
         if (const ExitCode may = co_await execution.checkAllowed(plan.head); may != ExitCode::Done)
             co_return may;
         m_connection.listed = std::make_shared<const LoadedList>(m_list);
-        execution.setRecorder([&](qint64 run) {
-            note(m_stored.change(queue, decision.cause, [&](CauseNote stored) {
-                return withRun(std::move(stored), decision, messages->share.perDay, run);
-            }));
-        });
+        execution.setRecorder([&](qint64 run) { record(queue, *decided, run); });
         const ExitCode code = co_await execution.execute(plan);
         const PlanCheck *check = execution.check();
         if (!check || check->state() != PlanCheck::State::Finished)
             co_return code;
-        m_leftOut += check->leftOutCount();
-        if (code == ExitCode::Done)
-            dropFromList(plan.letters);
-        // Another cause may well be carried out.
-        co_return code == ExitCode::Refused && check->leftOutCount() > 0 ? ExitCode::Incomplete : code;
+        const QHash<LetterKey, QString> leftOut = decided->leftOut(*check);
+        m_leftOut += leftOut.size();
+        if (decided->deletes() && (code == ExitCode::Done || code == ExitCode::Incomplete))
+            dropFromList(decided->letters(), leftOut);
+        // Another plan may well be carried out.
+        co_return !leftOut.isEmpty() && (code == ExitCode::Done || code == ExitCode::Refused) ? ExitCode::Incomplete
+                                                                                              : code;
     }
 
-    void dropFromList(const PlannedLetters &done)
+    //! \a run is about to carry out the decisions of \a plan.
+    void record(const QString &queue, const DecidedPlan &plan, qint64 run)
     {
-        QSet<LetterKey> keys;
-        for (size_t row = 0; row < done.size(); ++row)
-            keys += done.key(row);
+        for (const SortedMessages &messages : plan.decided()) {
+            const Decision decision = messages.share.decision.value_or(Decision());
+            note(m_stored.change(queue, decision.cause, [&](CauseNote stored) {
+                return withRun(std::move(stored), decision, messages.share.perDay, run);
+            }));
+        }
+    }
+
+    //! Also in a dry run, so that no redrive counts as overtaking them.
+    void dropFromList(const LetterList &deleted, const QHash<LetterKey, QString> &leftOut)
+    {
+        for (const LetterEntry &entry : deleted) {
+            if (const LetterKey key = entry.key(); !leftOut.contains(key))
+                m_deleted += key;
+        }
         std::vector<LetterEntry> rest;
         std::ranges::copy_if(*m_list.entries, std::back_inserter(rest),
-                             [&keys](const LetterEntry &each) { return !keys.contains(each.key()); });
+                             [this](const LetterEntry &each) { return !m_deleted.contains(each.key()); });
         m_list.entries = std::make_shared<const EntryList>(std::move(rest));
     }
 
@@ -163,7 +189,8 @@ private:
     CommandConnection &m_connection;
     StoredDecisions m_stored;
     PlanExecution::Mode m_mode;
-    LoadedList m_list; //!< of the current queue, without what has been done
+    LoadedList m_list; //!< of the current queue, without m_deleted
+    QSet<LetterKey> m_deleted;
     ExitCode m_code = ExitCode::Done;
     qint64 m_decided = 0;
     qint64 m_leftOut = 0;

@@ -172,9 +172,8 @@ QCoro::Task<ExitCode> PlanExecution::run(SavedPlan plan)
         PlanRun &run = m_context.keep(std::make_unique<PlanRun>(m_context, m_connection, *m_check, plan));
         if (m_mode == Mode::Ask)
             run.setAttended();
+        run.setRecorder(m_record);
         code = co_await run.run();
-        if (m_record && run.id() != 0)
-            m_record(run.id());
         if (m_mode == Mode::Ask && run.hasSent() && !run.hasRest())
             awaited += run.id();
         if (!groups)

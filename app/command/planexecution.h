@@ -29,7 +29,7 @@ public:
 
     //! Whether the connection, the broker and the journal allow it. Needs no messages.
     QCoro::Task<ExitCode> checkAllowed(PlanHead head);
-    //! Called after each run that has begun.
+    //! Called when a run starts, before anything is sent.
     void setRecorder(std::function<void(qint64 run)> record) { m_record = std::move(record); }
     QCoro::Task<ExitCode> execute(SavedPlan plan);
     //! After execute(): the check that the plan was carried out by. Null if it was not checked.

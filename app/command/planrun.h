@@ -31,6 +31,7 @@ public:
     ~PlanRun() override;
 
     void setAttended(); //!< a person watches, and then waits for the verdict
+    void setRecorder(std::function<void(qint64 run)> record) { m_launcher->setRecorder(std::move(record)); }
     QCoro::Task<ExitCode> run();
     [[nodiscard]] qint64 id() const { return m_runner->run(); }
     [[nodiscard]] bool hasSent() const;

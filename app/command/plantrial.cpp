@@ -107,7 +107,7 @@ QCoro::Task<> PlanTrial::warn()
     preflightoutput::warn(m_context.out(), m_check);
     if (const PlannedLetters &letters = m_check.plan().letters; !letters.empty())
         acceptedmapping::printHint(m_context, m_check.whole().report().proposal, letters[0].address.queue);
-    if (m_change != Change() && m_check.report().changed > 0)
+    if ((m_change != Change() || m_check.plan().parts) && m_check.report().changed > 0)
         co_await warnOfRewriting(&m_context, m_broker, m_check.preflight().plan());
 }
 

@@ -86,9 +86,10 @@ QCoro::Task<std::expected<StoredDecisions::Reading, ExitCode>> StoredDecisions::
                             .notes = m_notes,
                             .rules = RepublishRules::of(broker),
                             .now = QDateTime::currentMSecsSinceEpoch()};
-    sources.verdicts = co_await readVerdicts(m_context->historyOf(*broker).first, m_decisions);
-    auto sorting
-        = QtConcurrent::run([&] { return sortMessages(stream.query().queue.value_or(QString()), letters, sources); });
+    const QString queue = stream.query().queue.value_or(QString());
+    const DecisionsByQueue own{{queue, letters.empty() ? DecisionsByCause() : m_decisions.value(queue)}};
+    sources.verdicts = co_await readVerdicts(m_context->historyOf(*broker).first, own);
+    auto sorting = QtConcurrent::run([&] { return sortMessages(queue, letters, sources); });
     reading.sorted = co_await qCoro(sorting).takeResult();
     reading.list = {.entries = std::make_shared<const EntryList>(std::move(letters)),
                     .coverage = stream.hasReadWholeList() ? LoadedList::Coverage::Queues : LoadedList::Coverage::None,

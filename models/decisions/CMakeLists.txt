@@ -20,6 +20,8 @@ dlo_add_library(NAME decisions ROOT ${PROJECT_SOURCE_DIR}/models
         coverage.h
         causeshare.cpp
         causeshare.h
+        decidedplan.cpp
+        decidedplan.h
         decisionwatch.cpp
         decisionwatch.h
         queuereading.cpp

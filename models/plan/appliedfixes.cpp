@@ -47,6 +47,7 @@ struct FixesOfRun
 {
     std::vector<fixtable::Row> rows = {};
     bool isEncrypted = false;
+    Change change = {};
 };
 
 //! From an even selection of the messages. For a worker.
@@ -57,7 +58,7 @@ FixesOfRun fixesOfRun(qint64 run, const SavedPlan &saved, const RepublishRules &
     const QByteArray change = saved.head.change.toJson();
     const RedrivePlan plan = saved.redrivePlan();
     const std::size_t count = change.size() > largestRecorded ? 0 : std::min(plan.letters.size(), mostLetters);
-    FixesOfRun fixes;
+    FixesOfRun fixes{.change = saved.head.change};
     for (std::size_t at = 0; at < count; ++at) {
         const auto letter = plan.wholeOf(plan.letters[at * plan.letters.size() / count]);
         if (!letter)
@@ -75,13 +76,26 @@ FixesOfRun fixesOfRun(qint64 run, const SavedPlan &saved, const RepublishRules &
     return fixes;
 }
 
-Result<void> storeRun(JournalFile &file, const QString &broker, const FixesOfRun &fixes, const Change &change)
+std::vector<FixesOfRun> fixesOfParts(qint64 run, const SavedPlan &plan, const RepublishRules &rules)
 {
-    Result<void> stored;
-    for (const fixtable::Row &row : fixes.rows)
-        stored
-            = stored.and_then([&] { return fixtable::add(file, broker, row, retentionOf(change, fixes.isEncrypted)); });
-    return stored;
+    std::vector<FixesOfRun> parts;
+    for (const SavedPlan &part : plan.split()) {
+        if (isReusable(part.head.change))
+            parts.push_back(fixesOfRun(run, part, rules));
+    }
+    std::erase_if(parts, [](const FixesOfRun &fixes) { return fixes.rows.empty(); });
+    return parts;
+}
+
+Result<void> storeRun(JournalFile &file, const QString &broker, const std::vector<FixesOfRun> &parts)
+{
+    for (const FixesOfRun &fixes : parts) {
+        for (const fixtable::Row &row : fixes.rows) {
+            if (auto stored = fixtable::add(file, broker, row, retentionOf(fixes.change, fixes.isEncrypted)); !stored)
+                return stored;
+        }
+    }
+    return {};
 }
 
 Result<void> storeSingle(JournalFile &file, const QString &broker, const LetterKey &key, const QString &cause,
@@ -114,12 +128,12 @@ bool returnsToConsumer(const DeadLetter &letter, const QString &destination)
 
 QCoro::Task<> recordRun(QPointer<Journal> journal, QString broker, qint64 run, SavedPlan plan, RepublishRules rules)
 {
-    if (!isReusable(plan.head.change))
+    if (!isReusable(plan.head.change) && plan.head.parts.isEmpty())
         co_return;
-    auto finding = QtConcurrent::run(fixesOfRun, run, plan, rules);
-    const FixesOfRun fixes = co_await qCoro(finding).takeResult();
-    if (!fixes.rows.empty())
-        std::ignore = co_await callJournal<JournalAccess::Write>(journal, storeRun, broker, fixes, plan.head.change);
+    auto finding = QtConcurrent::run(fixesOfParts, run, plan, rules);
+    const std::vector<FixesOfRun> parts = co_await qCoro(finding).takeResult();
+    if (!parts.empty())
+        std::ignore = co_await callJournal<JournalAccess::Write>(journal, storeRun, broker, parts);
 }
 
 QCoro::Task<> recordSingle(QPointer<Journal> journal, QString broker, LetterKey letter, QString cause, Change change)

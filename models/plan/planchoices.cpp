@@ -3,6 +3,8 @@
 
 #include "plan/planchoices.h"
 
+#include <algorithm>
+
 namespace dlo {
 
 bool listsOldestFirst(const Capabilities &can)
@@ -13,6 +15,28 @@ bool listsOldestFirst(const Capabilities &can)
 RedriveAction preferredRedrive(const Capabilities &can)
 {
     return can.can(Ability::Replay) ? RedriveAction::Replay : RedriveAction::Republish;
+}
+
+RunOptions strictestOf(RunOptions one, const RunOptions &other)
+{
+    one.concurrency = std::min(one.concurrency, other.concurrency);
+    one.isAutomatic &= other.isAutomatic;
+    if (other.perSecond)
+        one.perSecond = std::min(one.perSecond.value_or(*other.perSecond), *other.perSecond);
+    one.keepOrder |= other.keepOrder;
+    one.stopPartition |= other.stopPartition;
+    one.attempts = std::min(one.attempts, other.attempts);
+    if (const auto &limit = other.failureLimit) {
+        const FailureLimit own = one.failureLimit.value_or(*limit);
+        one.failureLimit = FailureLimit{std::min(own.share, limit->share), std::min(own.among, limit->among)};
+    }
+    if (const auto &canary = other.canary) {
+        const Canary own = one.canary.value_or(*canary);
+        one.canary = Canary{std::min(own.letters, canary->letters), std::max(own.wait, canary->wait)};
+    }
+    one.isPaced |= other.isPaced;
+    one.retryFor = std::max(one.retryFor, other.retryFor);
+    return one;
 }
 
 PlanChoices PlanChoices::of(const PlanHead &head)
@@ -26,7 +50,9 @@ PlanChoices PlanChoices::of(const PlanHead &head)
             .keepsOriginals = !head.removeOriginal,
             .overrides = head.overrides,
             .copy = head.copy,
-            .pace = head.pace};
+            .pace = head.pace,
+            .parts = head.parts,
+            .followsDecisions = head.followsDecisions};
 }
 
 RedriveAction PlanChoices::actionOn(const Capabilities &can) const

@@ -12,6 +12,9 @@ namespace dlo {
 //! Replay where the broker has it, otherwise republish.
 [[nodiscard]] RedriveAction preferredRedrive(const Capabilities &can);
 
+//! Keeps every limit and safeguard of both.
+[[nodiscard]] RunOptions strictestOf(RunOptions one, const RunOptions &other);
+
 //! What the user has chosen for a plan, in the review or with options. PlanDraft has the defaults of what is unset.
 struct PlanChoices
 {
@@ -41,6 +44,9 @@ struct PlanChoices
     CopyOptions copy = {};
     std::optional<RunOptions> pace = std::nullopt;
     bool addsDefaultOrder = false; //!< \c pace was chosen for other messages, which may have needed no order
+    std::optional<RunOptions> paceLimits = std::nullopt; //!< the default pace is at least as strict
+    PlanParts parts = {};
+    bool followsDecisions = false;
 
     [[nodiscard]] static PlanChoices of(const PlanHead &head);
     //! Without \c action, preferredRedrive() unless a choice needs a republish.

@@ -113,9 +113,13 @@ QStringList PlanDraft::decisiveQueues() const
     const QString dlq = letters().anyKey().queue;
     if (!to && lacksSources())
         return {dlq};
-    if ((!m_choices.pace || m_choices.addsDefaultOrder) && needOrder(can(), m_scope->totals.examples, {}, to))
-        return {dlq, to.value_or(Destination()).queue};
-    return {};
+    if ((m_choices.pace && !m_choices.addsDefaultOrder) || !needOrder(can(), m_scope->totals.examples, {}, to))
+        return {};
+    QStringList names{dlq, to.value_or(Destination()).queue};
+    for (const PlanPart &part : m_choices.parts.all)
+        names += part.to.value_or(Destination()).queue;
+    names.removeDuplicates();
+    return names;
 }
 
 bool PlanDraft::pushes() const
@@ -198,7 +202,12 @@ RunOptions PlanDraft::defaultPace() const
     pace.failureLimit = FailureLimit();
     pace.isPaced = action() != RedriveAction::Remove && !m_choices.copy.restores
         && std::ssize(letters()) > RunOptions::mostUnpaced;
-    return pace;
+    for (const PlanPart &part : m_choices.parts.all) {
+        if (part.to && m_scope)
+            pace = strictestOf(
+                pace, dlo::defaultPace(action(), can(), m_scope->totals.examples, m_connection->queues, part.to));
+    }
+    return m_choices.paceLimits ? strictestOf(pace, *m_choices.paceLimits) : pace;
 }
 
 std::vector<Header> PlanDraft::sentHeaders() const
@@ -272,6 +281,8 @@ SavedPlan PlanDraft::plan() const
     head.pace = m_choices.pace ? *m_choices.pace : defaultPace();
     if (m_choices.addsDefaultOrder && defaultPace().stopPartition)
         head.pace.keepOrder = head.pace.stopPartition = true;
+    head.parts = m_choices.parts;
+    head.followsDecisions = m_choices.followsDecisions;
     head.startsAt.reset();
     head.copy = m_choices.copy;
     head.copy.mapping = m_selected.head.copy.mapping;

@@ -23,12 +23,13 @@ namespace {
 using Code = LineProblem::Code;
 
 constexpr int firstWithOverrides = 7;
+constexpr int firstWithParts = 8;
 constexpr int mostAttempts = 1'000;
 constexpr double fastest = 1'000'000; //!< a second
 constexpr qint64 mostOfCanary = planfile::mostLetters;
 constexpr std::chrono::milliseconds longestWait = std::chrono::days(30);
 
-constexpr std::array<QByteArrayView, 31> headNames{"format",
+constexpr std::array<QByteArrayView, 34> headNames{"format",
                                                    "version",
                                                    "program",
                                                    "name",
@@ -58,15 +59,20 @@ constexpr std::array<QByteArrayView, 31> headNames{"format",
                                                    "startsAtMs",
                                                    "restore",
                                                    "allow",
-                                                   "skip"};
+                                                   "skip",
+                                                   "followsDecisions",
+                                                   "parts",
+                                                   "partOfMessages"};
 //! How many of headNames each version knows.
-constexpr std::array<std::size_t, planfile::newestVersion> namesOfVersion{15, 18, 19, 24, 25, 29, 31};
+constexpr std::array<std::size_t, planfile::newestVersion> namesOfVersion{15, 18, 19, 24, 25, 29, 31, 34};
 //! In the order of RedriveAction and IdScheme.
 constexpr std::array<QByteArrayView, 4> actionWords{"replay", "republish", "remove", "push"};
 constexpr std::array<QByteArrayView, 2> idWords{"shared", "journal"};
 constexpr std::array<QByteArrayView, 2> placeNames{"queue", "partition"};
 constexpr std::array<QByteArrayView, 7> paceNames{"atOnce",   "perSecond",    "keepOrder", "stopPartition",
                                                   "attempts", "failureLimit", "canary"};
+constexpr std::array<QByteArrayView, 9> partNames{
+    "name", "to", "change", "reason", "exchange", "routingKey", "keepRetryState", "plainText", "ignoreRetryFor"};
 constexpr std::array<QByteArrayView, 2> limitNames{"share", "among"};
 constexpr std::array<QByteArrayView, 2> canaryNames{"letters", "waitMs"};
 
@@ -211,15 +217,20 @@ Enum readWord(JsonObject &of, QByteArrayView name, std::span<const QByteArrayVie
     return {};
 }
 
+std::vector<QByteArrayView> readElements(JsonObject &of, QByteArrayView name, std::size_t most = planfile::mostLetters)
+{
+    const auto value = of.given(name);
+    auto elements = value ? jsonvalue::elements(*value, most) : std::nullopt;
+    if (value && !elements)
+        of.note(Code::WrongMember, name);
+    return std::move(elements).value_or(std::vector<QByteArrayView>());
+}
+
 QSet<QString> readCodes(JsonObject &of, QByteArrayView name)
 {
     constexpr std::size_t mostCodes = 1000;
     QSet<QString> codes;
-    const auto value = of.given(name);
-    const auto elements = value ? jsonvalue::elements(*value, mostCodes) : std::nullopt;
-    if (value && !elements)
-        of.note(Code::WrongMember, name);
-    for (const QByteArrayView element : elements.value_or(std::vector<QByteArrayView>())) {
+    for (const QByteArrayView element : readElements(of, name, mostCodes)) {
         if (const auto code = jsonvalue::bytes(element))
             codes += QString::fromUtf8(*code);
         else
@@ -257,6 +268,93 @@ void appendCodes(QByteArray &out, QByteArrayView name, const QSet<QString> &code
     out += '[' + elements.join(',') + ']';
 }
 
+CopyOptions readCopyOptions(JsonObject &of)
+{
+    CopyOptions copy{.keepsRetryState = of.flag("keepRetryState").value_or(false),
+                     .sendsPlainText = of.flag("plainText").value_or(false)};
+    if (of.given("exchange"))
+        copy.route.exchange = of.text("exchange");
+    if (of.given("routingKey"))
+        copy.route.routingKey = of.text("routingKey");
+    return copy;
+}
+
+void appendCopyOptions(QByteArray &out, const CopyOptions &copy)
+{
+    if (const auto &exchange = copy.route.exchange)
+        appendText(out, "exchange", *exchange);
+    if (const auto &key = copy.route.routingKey)
+        appendText(out, "routingKey", *key);
+    if (copy.sendsPlainText)
+        appendFlag(out, "plainText", true);
+    if (copy.keepsRetryState)
+        appendFlag(out, "keepRetryState", true);
+}
+
+Change readChange(Reading &reading, JsonObject &of)
+{
+    const auto change = of.given("change");
+    if (!change) {
+        of.note(Code::WrongMember, "change");
+        return {};
+    }
+    auto made = Change::fromJson(*change);
+    if (made)
+        return std::move(*made);
+    auto fault = malformed(u"plan-change"_s, u"change"_s);
+    fault.change = made.error();
+    reading.note(std::move(fault));
+    return {};
+}
+
+PlanParts readParts(Reading &reading, JsonObject &head)
+{
+    PlanParts parts;
+    for (const QByteArrayView element : readElements(head, "parts")) {
+        reading.object(element, "parts", partNames, [&](JsonObject &of) {
+            of.require("to");
+            const auto to = of.given("to");
+            parts.all.push_back({.name = of.text("name"),
+                                 .to = to ? std::optional(readPlace(reading, *to)) : std::nullopt,
+                                 .change = readChange(reading, of),
+                                 .reason = of.text("reason"),
+                                 .copy = readCopyOptions(of),
+                                 .ignoresRetryFor = of.flag("ignoreRetryFor").value_or(false)});
+        });
+    }
+    for (const QByteArrayView element : readElements(head, "partOfMessages")) {
+        bool isNumber = false;
+        parts.ofRow += element.toUInt(&isNumber);
+        if (!isNumber || parts.ofRow.constLast() >= parts.all.size())
+            head.note(Code::WrongMember, "partOfMessages");
+    }
+    return parts;
+}
+
+void appendParts(QByteArray &out, const PlanParts &parts)
+{
+    QByteArrayList elements;
+    for (const PlanPart &part : parts.all) {
+        QByteArray &text = elements.emplace_back("{");
+        appendText(text, "name", part.name);
+        appendPlace(text, part.to);
+        appendName(text, "change");
+        text += part.change.toJson();
+        appendText(text, "reason", part.reason);
+        appendCopyOptions(text, part.copy);
+        if (part.ignoresRetryFor)
+            appendFlag(text, "ignoreRetryFor", true);
+        text += '}';
+    }
+    appendName(out, "parts");
+    out += '[' + elements.join(',') + ']';
+    elements.clear();
+    for (const quint32 part : parts.ofRow)
+        elements += QByteArray::number(part);
+    appendName(out, "partOfMessages");
+    out += '[' + elements.join(',') + ']';
+}
+
 void readHead(Reading &reading, JsonObject &of, qint64 version, PlanHead &head)
 {
     for (const QByteArrayView name : {"action", "to", "change", "pace", "removeOriginal"})
@@ -273,12 +371,7 @@ void readHead(Reading &reading, JsonObject &of, qint64 version, PlanHead &head)
     head.payloadsAtBroker = of.flag("payloadsAtBroker").value_or(false);
     if (head.payloadsAtBroker && head.action != RedriveAction::Replay && head.action != RedriveAction::Remove)
         of.note(Code::WrongMember, "payloadsAtBroker");
-    if (of.given("exchange"))
-        head.copy.route.exchange = of.text("exchange");
-    if (of.given("routingKey"))
-        head.copy.route.routingKey = of.text("routingKey");
-    head.copy.keepsRetryState = of.flag("keepRetryState").value_or(false);
-    head.copy.sendsPlainText = of.flag("plainText").value_or(false);
+    head.copy = readCopyOptions(of);
     head.copy.restores = of.flag("restore").value_or(false);
     if (head.copy.restores && head.action != RedriveAction::Push)
         of.note(Code::WrongMember, "restore");
@@ -304,21 +397,15 @@ void readHead(Reading &reading, JsonObject &of, qint64 version, PlanHead &head)
     if (const auto duration = of.integer("retryForMs", 1, std::chrono::milliseconds(RunOptions::longestRetry).count()))
         head.pace.retryFor = std::chrono::milliseconds(*duration);
     head.startsAt = of.integer("startsAtMs");
-    const auto change = of.given("change");
-    if (!change)
-        return of.note(Code::WrongMember, "change");
-    auto made = Change::fromJson(*change);
-    if (made) {
-        head.change = std::move(*made);
-        return;
-    }
-    auto fault = malformed(u"plan-change"_s, u"change"_s);
-    fault.change = made.error();
-    reading.note(std::move(fault));
+    head.change = readChange(reading, of);
+    head.followsDecisions = of.flag("followsDecisions").value_or(false);
+    head.parts = readParts(reading, of);
 }
 
 int versionOf(const PlanHead &head)
 {
+    if (head.followsDecisions || !head.parts.isEmpty())
+        return firstWithParts;
     if (head.overrides != Overrides())
         return firstWithOverrides;
     if (head.pace.isPaced || head.pace.retryFor || head.startsAt || head.copy.restores)
@@ -366,14 +453,7 @@ QByteArray write(const PlanHead &head)
     appendBytes(out, "ids", idWords[std::size_t(head.ids)]);
     if (head.payloadsAtBroker)
         appendFlag(out, "payloadsAtBroker", true);
-    if (const auto &exchange = head.copy.route.exchange)
-        appendText(out, "exchange", *exchange);
-    if (const auto &key = head.copy.route.routingKey)
-        appendText(out, "routingKey", *key);
-    if (head.copy.sendsPlainText)
-        appendFlag(out, "plainText", true);
-    if (head.copy.keepsRetryState)
-        appendFlag(out, "keepRetryState", true);
+    appendCopyOptions(out, head.copy);
     if (!head.copy.mapping.isEmpty())
         appendText(out, "mapping", head.copy.mapping);
     if (head.copy.restores)
@@ -386,6 +466,10 @@ QByteArray write(const PlanHead &head)
         appendNumber(out, "retryForMs", head.pace.retryFor->count());
     if (head.startsAt)
         appendNumber(out, "startsAtMs", head.startsAt);
+    if (head.followsDecisions)
+        appendFlag(out, "followsDecisions", true);
+    if (!head.parts.isEmpty())
+        appendParts(out, head.parts);
     appendName(out, "pace");
     out += paceText(head.pace);
     out += '}';

@@ -142,6 +142,11 @@ std::expected<SavedPlan, PlanFault> PlanLetters::finish(PlanHead head)
     const QFileInfo now(m_what.file);
     if (m_isRereadable && (stampOf(m_what.file) != m_stamp || !now.exists()))
         return std::unexpected(planFault(ErrorKind::Conflict, codeName(ErrorCode::PlanFileChanged)));
+    const QList<quint32> ofRow = std::exchange(head.parts.ofRow, {});
+    if (!head.parts.isEmpty() && ofRow.size() != std::ssize(m_letters))
+        return std::unexpected(planFault(ErrorKind::Malformed, codeName(ErrorCode::PlanDamaged)));
+    for (size_t row = 0; const quint32 part : ofRow)
+        head.parts.ofMessage.insert(m_letters[row++].key(), part);
     m_plan.head = std::move(head);
     m_plan.letters = std::move(m_letters);
     if (m_payloadsHeld < m_plan.payloadBytes) {

@@ -29,7 +29,7 @@ constexpr std::size_t blocksAhead = 8;
 
 std::optional<Error> whyNotStorable(const PlanWriting &what)
 {
-    if (what.plan.head.change.specification().decrypted && !what.decrypted)
+    if (what.plan.head.hasDecryptedValues() && !what.decrypted)
         return Error{.kind = ErrorKind::Rejected, .code = ErrorCode::ChangeDecrypted, .component = Component::Program};
     if (qint64(what.plan.letters.size()) > planfile::mostLetters)
         return Error{.kind = ErrorKind::TooLarge, .code = ErrorCode::PlanTooManyLetters, .component = Component::File};
@@ -81,6 +81,8 @@ Result<void> writeLines(LettersWriter &writer, const PlanWriting &what, PlanWrit
     auto head = what.plan.head;
     if (head.who.isEmpty())
         head.who = journalrow::userName();
+    for (std::size_t row = 0; !head.parts.isEmpty() && row < what.plan.letters.size(); ++row)
+        head.parts.ofRow += head.parts.ofMessage.value(what.plan.letters.key(row));
     auto line = planhead::write(head);
     if (line.size() > planfile::longestHead)
         return fail({.kind = ErrorKind::TooLarge, .code = ErrorCode::HeadTooLarge, .component = Component::File});

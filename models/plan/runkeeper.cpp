@@ -77,8 +77,12 @@ bool takeOut(RunKeeper::Rest &rest, QHash<QString, Step> steps, const std::vecto
 
 void putInPlace(SavedPlan &plan, const FailedCopies::ByRow &copies)
 {
-    for (const DeadLetter &copy : copies)
+    PlanParts &parts = plan.head.parts;
+    for (const auto &[row, copy] : copies.asKeyValueRange()) {
         plan.failedCopies.insert(copy.key());
+        if (!parts.isEmpty())
+            parts.ofMessage.insert(copy.key(), parts.ofMessage.value(plan.letters.key(row)));
+    }
     std::vector<DeadLetter> letters;
     std::ranges::copy(plan.letters.withReplaced(copies), std::back_inserter(letters));
     plan.letters = PlannedLetters::resumed(std::move(letters), plan.letters.sentEarlier() - plan.failedCopies);
@@ -138,7 +142,7 @@ QCoro::Task<Result<void>> RunKeeper::begin(SavedPlan plan)
     if (!self)
         co_return runStopped();
     const QString folder = keptplan::folderOf(*m_journal);
-    const QString file = plan.head.change.specification().decrypted ? QString() : keptplan::newName(folder);
+    const QString file = plan.head.hasDecryptedValues() ? QString() : keptplan::newName(folder);
     const MessageDecoder decoder = MessageDecoder::of(m_run ? m_run->redriver().broker() : nullptr);
     auto writing = QtConcurrent::run(writeKept, PlanWriting{.file = file, .plan = std::move(plan), .decoder = decoder});
     const auto written = co_await qCoro(writing).takeResult();

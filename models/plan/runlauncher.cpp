@@ -55,6 +55,8 @@ QCoro::Task<Result<void>> RunLauncher::launch(std::optional<EpochMs> at)
             plan->head.payloadsAtBroker |= brokerpayloads::mayLeaveOut(*plan, broker->info().capabilities);
         if (auto begun = co_await m_keeper->begin(*plan); !begun || !self)
             co_return begun;
+        if (m_record)
+            m_record(m_keeper->id());
         const Redriver &redriver = m_runner->redriver();
         co_await appliedfixes::recordRun(m_journal, redriver.origin().broker, m_keeper->id(), *plan,
                                          RepublishRules::of(redriver.broker()));

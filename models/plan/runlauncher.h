@@ -25,6 +25,9 @@ public:
     [[nodiscard]] static RunLauncher *create(const RunKeeper::Rest &rest, const MakeRunner &make, Journal &journal,
                                              RunKeeper::Attended attended);
 
+    //! Called when a new run has its row in the journal, before anything is sent.
+    void setRecorder(std::function<void(qint64 run)> record) { m_record = std::move(record); }
+
     //! \a at: not before that time. After an error (those of RunKeeper::begin()) nothing was sent and the runner is
     //! still Ready. A runner that was cancelled meanwhile is not started. After "payloads-not-read" (see
     //! brokerpayloads.h) the run can be resumed later.
@@ -40,6 +43,7 @@ private:
     QPointer<Journal> m_journal;
     QString m_folder; //!< of kept plans
     std::optional<SavedPlan> m_unwritten; //!< of a new run
+    std::function<void(qint64)> m_record;
 };
 
 } // namespace dlo

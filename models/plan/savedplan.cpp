@@ -3,7 +3,8 @@
 
 #include "plan/savedplan.h"
 
-#include <QUrl>
+#include <algorithm>
+#include <map>
 
 namespace dlo {
 
@@ -28,6 +29,51 @@ RedrivePlan::PayloadFor payloadByChange(const Change &change)
     if (change.isNone())
         return {};
     return [change](const DeadLetter &letter) { return changedPayload(change, letter, {}); };
+}
+
+PlanHead PlanHead::ofPart(const PlanPart &part) const
+{
+    PlanHead head{.name = part.name,
+                  .madeAt = madeAt,
+                  .broker = broker,
+                  .account = account,
+                  .action = action,
+                  .to = part.to ? part.to : to,
+                  .removeOriginal = removeOriginal,
+                  .change = part.change,
+                  .reason = part.reason,
+                  .overrides = overrides,
+                  .ids = ids,
+                  .pace = pace,
+                  .payloadsAtBroker = payloadsAtBroker,
+                  .copy = part.copy,
+                  .followsDecisions = followsDecisions};
+    if (part.ignoresRetryFor)
+        head.pace.retryFor.reset();
+    head.copy.mapping = copy.mapping;
+    head.copy.keepsRetryState |= copy.keepsRetryState;
+    head.copy.sendsPlainText |= copy.sendsPlainText;
+    return head;
+}
+
+bool PlanHead::hasDecryptedValues() const
+{
+    return change.specification().decrypted
+        || std::ranges::any_of(parts.all, [](const PlanPart &part) { return part.change.specification().decrypted; });
+}
+
+std::vector<SavedPlan> SavedPlan::split() const
+{
+    if (head.parts.isEmpty())
+        return {*this};
+    std::map<quint32, std::vector<quint32>> rows;
+    for (quint32 row = 0; row < letters.size(); ++row)
+        rows[head.parts.ofMessage.value(letters.key(row))].push_back(row);
+    std::vector<SavedPlan> plans;
+    plans.reserve(rows.size());
+    for (const auto &[part, own] : rows)
+        plans.push_back({.head = head.ofPart(head.parts.all[part]), .letters = letters.only(own), .whole = whole});
+    return plans;
 }
 
 RedrivePlan SavedPlan::redrivePlan() const
@@ -55,6 +101,14 @@ RedrivePlan SavedPlan::redrivePlan() const
                      .followsDecisions = head.followsDecisions};
     if (plan.payload)
         plan.payloadBySchema = std::bind_front(changedPayload, head.change);
+    if (head.parts.isEmpty())
+        return plan;
+    std::vector<RedrivePlan> parts;
+    parts.reserve(head.parts.all.size());
+    for (const PlanPart &part : head.parts.all)
+        parts.push_back(SavedPlan{.head = head.ofPart(part)}.redrivePlan());
+    plan.parts = std::make_shared<const std::vector<RedrivePlan>>(std::move(parts));
+    plan.partOfMessage = head.parts.ofMessage;
     return plan;
 }
 

@@ -22,7 +22,7 @@ namespace planfile {
 inline constexpr QByteArrayView format("dead-letter-office/plan");
 inline constexpr int version = 2;
 //! A plan is written in the oldest version that has all of its members, so that older programs can read it.
-inline constexpr int newestVersion = 7;
+inline constexpr int newestVersion = 8;
 //! Bytes: a change may hold an edited payload (Change::maxEditedPayload).
 inline constexpr qsizetype longestHead = qsizetype(64) * 1024 * 1024;
 inline constexpr qint64 mostLetters = 1'000'000;
@@ -32,6 +32,28 @@ inline constexpr qint64 mostHeld = qint64(1024) * 1024 * 1024;
 inline constexpr qint64 payloadsHeld = qint64(64) * 1024 * 1024;
 
 } // namespace planfile
+
+//! What is done to some of a plan's messages. The members are those of PlanHead.
+struct PlanPart
+{
+    QString name = {};
+    std::optional<Destination> to = std::nullopt; //!< nothing: as the head says
+    Change change = {};
+    QString reason = {};
+    CopyOptions copy = {};
+    //! The run has RunOptions::retryFor only for other parts, so the checks do not expect earlier failed copies here.
+    bool ignoresRetryFor = false;
+};
+
+//! Of a plan whose messages share the action and the order, but not the rest.
+struct PlanParts
+{
+    std::vector<PlanPart> all = {}; //!< none: the head holds for every message
+    QHash<LetterKey, quint32> ofMessage = {}; //!< an index into \c all, for each message
+    QList<quint32> ofRow = {}; //!< the same in plan order, only while a file is read or written
+
+    [[nodiscard]] bool isEmpty() const { return all.empty(); }
+};
 
 //! What is to be done, without the letters. A value; no secrets.
 struct PlanHead
@@ -57,6 +79,10 @@ struct PlanHead
     std::optional<EpochMs> startsAt = std::nullopt; //!< only in the working copy of a scheduled run
     bool statesPace = false; //!< it was read from a plan file
     bool followsDecisions = false; //!< as in RedrivePlan
+    PlanParts parts = {};
+
+    [[nodiscard]] PlanHead ofPart(const PlanPart &part) const; //!< without parts
+    [[nodiscard]] bool hasDecryptedValues() const; //!< in any of its changes
 };
 
 /*! A plan as a file holds it: what is to be done, to which letters. Letters may be without their payloads; then \c
@@ -76,6 +102,8 @@ struct SavedPlan
 
     //! To be carried out.
     [[nodiscard]] RedrivePlan redrivePlan() const;
+    //! A plan for each part that has messages, or this one if it has no parts. Goes through all messages.
+    [[nodiscard]] std::vector<SavedPlan> split() const;
 };
 
 //! What a change makes of a letter's payload, for RedrivePlan::payload; empty for no change. Refusals: those of

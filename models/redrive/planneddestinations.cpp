@@ -33,7 +33,8 @@ std::vector<DestinationCopies> copiesOfPlan(const RedrivePlan &plan, const Repub
     std::vector<std::pair<size_t, qsizetype>> examples; // a row, and the number of rows like it
     QHash<size_t, size_t> exampleOfKind;
     for (size_t row = 0; row < plan.letters.size(); ++row) {
-        const auto kind = plan.letters.visit(row, [](const auto &stored) { return destinationKindOf(stored); });
+        const auto kind = plan.letters.visit(row, [](const auto &stored) { return destinationKindOf(stored); })
+                              .transform([&](size_t hash) { return qHashMulti(hash, &plan.partFor(row)); });
         if (const auto known = kind ? exampleOfKind.constFind(*kind) : exampleOfKind.cend();
             known != exampleOfKind.cend()) {
             ++examples[*known].second;
@@ -46,7 +47,8 @@ std::vector<DestinationCopies> copiesOfPlan(const RedrivePlan &plan, const Repub
     std::map<QString, DestinationCopies> byQueue;
     for (const auto &[row, count] : examples) {
         const DeadLetter letter = plan.letters[row];
-        const QString fallback = plan.to || plan.copy.restores ? QString() : rules.defaultDestination(letter);
+        const QString fallback
+            = plan.partFor(row).to || plan.copy.restores ? QString() : rules.defaultDestination(letter);
         const Destination to = plan.destinationOf(letter);
         const QString &queue = fallback.isEmpty() ? to.queue : fallback;
         DestinationCopies &copies = byQueue[queue];

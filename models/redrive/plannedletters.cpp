@@ -106,6 +106,7 @@ PlannedLetters PlannedLetters::withReplaced(QHash<quint32, DeadLetter> byRow) co
 PlannedLetters PlannedLetters::resumed(std::vector<DeadLetter> letters, QSet<LetterKey> sent)
 {
     PlannedLetters rest(std::move(letters));
+    rest.m_isResumed = !sent.isEmpty();
     rest.m_sentEarlier = std::move(sent);
     return rest;
 }
@@ -122,6 +123,7 @@ PlannedLetters PlannedLetters::only(std::vector<quint32> rows) const
     PlannedLetters some;
     some.setSize(rows.size());
     some.m_isFromList = m_isFromList;
+    some.m_isResumed = m_isResumed;
     some.m_foundAt = m_foundAt;
     some.m_foundIn = m_foundIn;
     some.m_sentEarlier = m_sentEarlier;

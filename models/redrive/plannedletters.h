@@ -39,6 +39,7 @@ public:
     [[nodiscard]] PlannedLetters withReplaced(QHash<quint32, DeadLetter> byRow) const;
     //! The rest of a resumed run. The dead letters that it \a sent, if they are still listed, count as selected.
     [[nodiscard]] static PlannedLetters resumed(std::vector<DeadLetter> letters, QSet<LetterKey> sent);
+    [[nodiscard]] bool isResumed() const { return m_isResumed; }
     [[nodiscard]] PlannedLetters withSentEarlier(const QSet<LetterKey> &more) const;
     [[nodiscard]] const QSet<LetterKey> &sentEarlier() const { return m_sentEarlier; }
 
@@ -109,6 +110,7 @@ private:
 
     size_t m_size = 0;
     bool m_isFromList = false;
+    bool m_isResumed = false;
     std::optional<EpochMs> m_foundAt;
     std::shared_ptr<const EntryList> m_foundIn;
     LetterKey m_anyKey;

@@ -55,6 +55,15 @@ std::expected<RedriveRequest, LetterRefusal> RedrivePlan::requestFor(const DeadL
                                                                      const RepublishRules &rules,
                                                                      const std::optional<DeadLetter> &readable) const
 {
+    if (parts) {
+        RedrivePlan part = partFor(letter.key());
+        part.parts = nullptr;
+        part.whole = whole;
+        part.overrides = overrides;
+        part.unverifiable = unverifiable;
+        part.failedCopies = failedCopies;
+        return part.requestFor(letter, rules, readable);
+    }
     if (!failedCopies.isEmpty() && failedCopies.contains(letter.key())) {
         RedrivePlan unchanged = *this;
         unchanged.failedCopies = {};
@@ -121,14 +130,34 @@ std::expected<RedriveRequest, LetterRefusal> RedrivePlan::requestFor(const DeadL
     return request;
 }
 
+const RedrivePlan &RedrivePlan::partFor(const LetterKey &key) const
+{
+    const auto found = partOfMessage.constFind(key);
+    return parts && found != partOfMessage.cend() ? (*parts)[*found] : *this;
+}
+
+std::span<const RedrivePlan> RedrivePlan::allParts() const
+{
+    return parts ? std::span(*parts) : std::span(this, 1);
+}
+
+void RedrivePlan::replaceLetters(QHash<quint32, DeadLetter> byRow)
+{
+    const QHash<LetterKey, quint32> before = partOfMessage;
+    for (auto each = byRow.cbegin(); parts && each != byRow.cend(); ++each)
+        partOfMessage.insert(each->key(), before.value(letters.key(each.key())));
+    letters = letters.withReplaced(std::move(byRow));
+}
+
 Destination RedrivePlan::destinationOf(const DeadLetter &letter) const
 {
     Destination home = letter.home();
     if (copy.restores)
         return {letter.address.queue, home.partition};
-    if (!to)
+    const std::optional<Destination> &named = parts ? partFor(letter.key()).to : to;
+    if (!named)
         return home;
-    return {to->queue, to->partition.isEmpty() ? home.partition : to->partition};
+    return {named->queue, named->partition.isEmpty() ? home.partition : named->partition};
 }
 
 std::expected<DeadLetter, LetterRefusal> RedrivePlan::wholeOf(const DeadLetter &letter) const
@@ -140,7 +169,7 @@ std::expected<DeadLetter, LetterRefusal> RedrivePlan::wholeOf(const DeadLetter &
 
 bool RedrivePlan::needsWorker(const DeadLetter &letter) const
 {
-    return (whole && !letter.payload.isPresent()) || (payload && pushes());
+    return (whole && !letter.payload.isPresent()) || ((payload || parts) && pushes());
 }
 
 std::expected<QByteArray, LetterRefusal> RedrivePlan::ownPayload(const DeadLetter &letter)

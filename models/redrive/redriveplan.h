@@ -19,6 +19,7 @@
 #include <functional>
 #include <optional>
 #include <vector>
+#include <span>
 
 namespace dlo {
 
@@ -129,6 +130,10 @@ struct RedrivePlan
     //! Those of \c letters that are the run's own copies, which have failed again. They have the change already.
     QSet<LetterKey> failedCopies = {};
     bool followsDecisions = false; //!< remembered decisions have chosen the messages, and nobody looks at each
+    //! If the messages are treated differently: a plan without messages for each destination, change, reason and
+    //! CopyOptions. Ask partFor() for those.
+    std::shared_ptr<const std::vector<RedrivePlan>> parts = nullptr;
+    QHash<LetterKey, quint32> partOfMessage = {}; //!< an index into \c parts
     static constexpr QLatin1StringView partitionByKey{"key"};
 
     //! The plan whose only request is \a request.
@@ -139,6 +144,13 @@ struct RedrivePlan
                                                                           const RepublishRules &rules,
                                                                           const std::optional<DeadLetter> &readable
                                                                           = std::nullopt) const;
+
+    //! What holds for this one of \c letters: one of \c parts, or this plan if it has none.
+    [[nodiscard]] const RedrivePlan &partFor(const LetterKey &key) const;
+    [[nodiscard]] const RedrivePlan &partFor(size_t row) const { return parts ? partFor(letters.key(row)) : *this; }
+    [[nodiscard]] std::span<const RedrivePlan> allParts() const; //!< likewise
+    //! Each of \a byRow takes the place and the part of the message in its row.
+    void replaceLetters(QHash<quint32, DeadLetter> byRow);
 
     //! Messages that we make are sent, and payloadOf() is asked.
     [[nodiscard]] bool pushes() const { return action == RedriveAction::Republish || action == RedriveAction::Push; }

@@ -870,7 +870,7 @@ QCoro::Task<> RedriveRunner::replaceMessages(QHash<Row, DeadLetter> byRow)
         m_tally->put(row, RowState::NotStarted);
         m_tally->edit(row) = {};
     }
-    m_plan->letters = m_plan->letters.withReplaced(std::move(byRow));
+    m_plan->replaceLetters(std::move(byRow));
     auto indexing = QtConcurrent::run([all = m_plan->letters] { return std::make_shared<const Selection>(all); });
     const auto selection = co_await qCoro(indexing).takeResult();
     if (!self)

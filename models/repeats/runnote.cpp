@@ -103,11 +103,33 @@ RunNote::Kind notedKind(const FixSteps &steps)
     return steps.size() == 1 && steps.front().index() < kinds.size() ? kinds[steps.front().index()] : Steps;
 }
 
+RunNote noteOfParts(const SavedPlan &plan)
+{
+    RunNote all{.change = RunNote::Kind::None};
+    QStringList patches;
+    for (const SavedPlan &part : plan.split()) {
+        const RunNote note = RunNote::of(part);
+        for (const QString &queue : note.queues)
+            all.addQueue(queue);
+        all.mayHaveMoreQueues |= note.mayHaveMoreQueues;
+        if (note.change != RunNote::Kind::None)
+            all.change = all.change == RunNote::Kind::None ? note.change : RunNote::Kind::Steps;
+        if (!note.patch.isEmpty())
+            patches += note.patch;
+    }
+    all.patch = patches.join("; "_L1);
+    if (all.patch.size() > RunNote::longestPatch)
+        all.patch = all.patch.left(RunNote::longestPatch - 1) + u'…';
+    return all;
+}
+
 } // namespace
 
 RunNote RunNote::of(const SavedPlan &plan)
 {
     const PlanHead &head = plan.head;
+    if (!head.parts.isEmpty())
+        return noteOfParts(plan);
     RunNote note{.change = notedKind(head.change.specification().steps)};
     bool isEncrypted = head.change.specification().decrypted || head.change.specification().needsQueueDecoders;
     for (size_t row = 0; row < plan.letters.size(); ++row) {

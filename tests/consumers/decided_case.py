@@ -57,7 +57,8 @@ class DecidedCase(ProgramCase):
         return sum(each["deadLetters"] for each in result["check"]["queues"])
 
     def decided(self, mode):
-        result = self.command("redrive", "--decided", mode, "--json")
+        """One message always needs a decision."""
+        result = self.command("redrive", "--decided", mode, "--json", exit_codes=(6,))
         return records(result.stdout)[-1]["decisions"]
 
     def assert_state(self, processed, gone, left):

@@ -85,7 +85,7 @@ void SavePlanDialog::build(const QString &folder)
         tr("The file contains the messages, their payloads and the action. In a team folder, others can read it."));
     auto *ofDecrypted = new PlainLabel(PlainLabel::Fit::Wrap, this);
     const auto tell = [this, ofDecrypted](qint64 count) {
-        const bool inChange = m_plan.head.change.specification().decrypted;
+        const bool inChange = m_plan.head.hasDecryptedValues();
         ofDecrypted->setText(u"⚠ "_s
                              + (inChange ? planfiletexts::decryptedChange() : planfiletexts::ofDecrypted(count)));
         ofDecrypted->setVisible(inChange || count > 0);

@@ -104,7 +104,9 @@ void noteKeptOriginals(CommandOutput &out, const PlanDraft &draft)
 
 ExitCode checkSchemaIds(CommandOutput &out, const SavedPlan &plan, const Broker *broker)
 {
-    const auto chain = plan.head.change == Change() || plan.letters.empty()
+    const auto hasChange = [](const auto &of) { return of.change != Change(); };
+    const auto chain
+        = (!hasChange(plan.head) && std::ranges::none_of(plan.head.parts.all, hasChange)) || plan.letters.empty()
         ? nullptr
         : MessageDecoder::of(broker).chainOf(plan.letters[0]);
     const QString conflict = chain ? chain->schemaConflict() : QString();

@@ -20,6 +20,7 @@ namespace {
 constexpr auto statisticsLag = 15s; // three of the server's default intervals
 constexpr auto longestStatisticsWait = 12s;
 constexpr auto topologyLifetime = 5min;
+constexpr auto roleLifetime = 5s; // one interval of the server's statistics
 constexpr size_t mostRecounts = 20;
 constexpr size_t fewQueues = 50;
 
@@ -51,6 +52,8 @@ void RabbitCatalogue::setManagement(std::shared_ptr<RabbitManagement> management
 
 void RabbitCatalogue::setUserQueues(const QStringList &added, const DeadLetterMarks &marks)
 {
+    if (marks != m_marks)
+        m_roleExpiry = {};
     m_added = added;
     m_marks = marks;
 }
@@ -98,10 +101,18 @@ QCoro::Task<Result<QueueRole>> RabbitCatalogue::role(QString queue)
         co_return QueueRole::DeadLetter;
     if (!m_management)
         co_return QueueRole::Unknown;
+    const auto self = shared_from_this();
+    // One listing serves a series of DLQs, each of which only has to be still without consumers.
+    if (const auto known = std::ranges::find(m_cached, queue, &Queue::name);
+        m_counter && !m_roleExpiry.hasExpired() && known != m_cached.end() && known->isDeadLetterQueue()) {
+        if (const auto counts = co_await m_counter(queue); counts && counts->consumers == 0)
+            co_return QueueRole::DeadLetter;
+    }
     const QStringList only{queue};
     const auto all = co_await read(Refresh::Roles, only);
     if (!all)
         co_return fail(all.error());
+    m_roleExpiry.setRemainingTime(roleLifetime);
     const auto found = std::ranges::find(*all, queue, &Queue::name);
     if (found == all->end())
         co_return fail({.kind = ErrorKind::NotFound, .code = managementcode::noSuchQueue, .serverText = queue});

@@ -92,6 +92,7 @@ private:
     QDeadlineTimer m_topologyExpiry;
     std::vector<Queue> m_cached;
     QDeadlineTimer m_cacheExpiry;
+    QDeadlineTimer m_roleExpiry;
     std::shared_ptr<Turns> m_cacheTurns = std::make_shared<Turns>(); //!< concurrent lookups share one refresh
 };
 

@@ -29,7 +29,9 @@ void CheckedMessage::prepare(const RedrivePlan &plan, const Rules &rules)
 void CheckedMessage::prepare(RedriveRequest made, const Rules &rules)
 {
     request = std::move(made);
-    request.isParking = rules.isDestinationDlq && request.mayPark(rules.can);
+    const RedrivePlan &part = rules.plan->partFor(row);
+    request.isParking = part.to && rules.roles.value(part.to->queue, QueueRole::Unknown) == QueueRole::DeadLetter
+        && request.mayPark(rules.can);
     verdict = request.verdict();
     isOpen = hasRequest = true;
     isKnown = rules.known.mayContain(verdict.letter);
@@ -52,23 +54,23 @@ void CheckedMessage::prepare(RedriveRequest made, const Rules &rules)
     isPolled = rules.can.hasExchanges && failures::isPolled(content.ownHeaders, content.unedited);
     dropsSecondFailure = failures::dropsSecondFailure(content.payload);
     checkSchema(content.isSentDecrypted ? request.payload : content.payload, rules);
-    isMissed = rules.hasChange && request.payload == content.unedited;
+    isMissed = part.payloadBySchema && request.payload == content.unedited;
     const auto chain = rules.republish.decoder().chainOf(letter());
     mayBeDecrypted = chain && chain->mayDecrypt() && letter().protection != Protection::Envelope;
     changesEnvelope = isChanged && !chain && changesOnlyEnvelope(content.unedited, content.payload);
     isStillInvalid = isChanged && request.payload != content.unedited
         && request.destination().queue == letter().home().queue
         && remainingFault(LetterEntry::of(letter()), request.payload, rules.republish.decoder());
-    inspectEdit(rules);
+    inspectEdit(part, rules);
     constexpr RedriveLanes::Row allCompared = 2000; // then a sample
     isNotCompared = isChanged && row >= allCompared && row % 97 != 0;
     if (!isChanged || isNotCompared)
         return;
     SchemaContext context = rules.republish.decoder().contextOf(letter(), queue());
-    if (!rules.constants.isEmpty())
-        filled = filledFields(content.unedited, content.payload, context, rules.constants,
+    if (!part.constants.isEmpty())
+        filled = filledFields(content.unedited, content.payload, context, part.constants,
                               expectationsFor(letter(), rules.republish.decoder()));
-    context.spelling = rules.spelling.orElse(context.spelling);
+    context.spelling = part.spelling.orElse(context.spelling);
     if (isEdited() && !content.isSentDecrypted)
         spelling = doubtOfSpelling(content.unedited, content.payload, context);
 }
@@ -84,7 +86,7 @@ void CheckedMessage::inspectCopy(const Capabilities &can)
     mayBeRounded = isReprinted && (!own.payload.isPresent() || mayHaveRoundedNumbers(own.payload.view()));
 }
 
-void CheckedMessage::inspectEdit(const Rules &rules)
+void CheckedMessage::inspectEdit(const RedrivePlan &part, const Rules &rules)
 {
     const QByteArray &before = message.content.unedited;
     if (!letter().payload.isPresent() || request.payload == before)
@@ -92,7 +94,7 @@ void CheckedMessage::inspectEdit(const Rules &rules)
     const MessageDecoder &decoder = rules.republish.decoder();
     changedPaths = dlo::changedPaths(before, request.payload, decoder.contextOf(letter(), queue()));
     evidence = ChangeTraces::of(request, message, changedPaths, rules.can, rules.republish);
-    if (rules.replacesPayloads)
+    if (part.replacesPayloads)
         damage = damageOfEdit(before, request.payload, letter(), decoder);
 }
 

@@ -26,11 +26,8 @@ struct CheckedMessage
         journalqueries::KnownMessages known = {};
         RepublishRules republish = {};
         std::shared_ptr<AttachedSchemas> schemas = nullptr;
-        bool hasChange = false;
-        bool replacesPayloads = false; //!< RedrivePlan::replacesPayloads
-        QSet<QByteArray> constants = {}; //!< RedrivePlan::constants
-        Spelling spelling = {}; //!< RedrivePlan::spelling
-        bool isDestinationDlq = false; //!< RedrivePlan::to
+        std::shared_ptr<const RedrivePlan> plan = nullptr;
+        QHash<QString, QueueRole> roles = {}; //!< of the destinations that it names
     };
 
     RedriveLanes::Row row = 0;
@@ -80,7 +77,7 @@ struct CheckedMessage
 
 private:
     void inspectCopy(const Capabilities &can);
-    void inspectEdit(const Rules &rules);
+    void inspectEdit(const RedrivePlan &part, const Rules &rules);
     void checkSchema(const QByteArray &payload, const Rules &rules);
 };
 

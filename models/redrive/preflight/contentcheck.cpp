@@ -60,7 +60,7 @@ void ContentCheck::checkEncryption(const CheckedMessage &message)
     const Protection protection = message.letter().protection;
     report().mayDecrypt |= message.mayBeDecrypted;
     m_sentDecrypted += content.plainText && content.isSentDecrypted ? 1 : 0;
-    if (message.isChanged && !plan().copy.sendsPlainText)
+    if (message.isChanged && !message.request.copy.sendsPlainText)
         m_encrypted[message.queue()][content.encryptedPlaces].push_back(message.row);
     // The broker has not decrypted it, so it moves the envelope itself (queen-http.md section 9).
     if (plan().action == RedriveAction::Replay
@@ -145,7 +145,9 @@ QCoro::Task<> ContentCheck::finish()
     findings().addRows(finding::movesEnvelope, std::move(m_movedEnvelopes));
     findings().addCount(finding::sentDecrypted, m_sentDecrypted);
     findings().addCount(finding::schemaUnchecked, m_unvalidated);
-    report().republished.describe(findings(), plan().copy.keepsRetryState);
+    report().republished.describe(findings(), std::ranges::any_of(plan().allParts(), [](const RedrivePlan &part) {
+                                      return part.copy.keepsRetryState;
+                                  }));
     if ((context().isDryRun || context().listed.isCurrent) && !report().samples.empty())
         co_await decodeSamples();
 }

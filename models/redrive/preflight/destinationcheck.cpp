@@ -14,7 +14,8 @@ void DestinationCheck::add(const CheckedMessage &message)
         m_dlqs[letter.address.queue].push_back(message.row);
     if (!message.isSent())
         return;
-    ++report().destinations[{message.queue(), plan().to ? plan().to->partition : QString()}];
+    const RedrivePlan &part = plan().partFor(message.row);
+    ++report().destinations[{message.queue(), part.to ? part.to->partition : QString()}];
     Target &target = m_targets[message.queue()];
     if (!can().deadLetterQueues && (plan().action == RedriveAction::Push || message.queue() != letter.address.queue))
         target.elsewhere.push_back(message.row);
@@ -22,8 +23,9 @@ void DestinationCheck::add(const CheckedMessage &message)
         target.plainTexts.push_back(message.row);
     if (message.isPlainText && message.queue() != letter.home().queue)
         target.movedPlainTexts.push_back(message.row);
+    target.isPlainTextAskedFor &= !message.isPlainText || part.copy.sendsPlainText;
     m_restoresWithoutSource
-        |= !plan().copy.restores && !plan().to && message.request.pushes() && context().isRestore(message);
+        |= !plan().copy.restores && !part.to && message.request.pushes() && context().isRestore(message);
     m_withoutFailureData += message.message.content.losesFailureData ? 1 : 0;
 }
 
@@ -81,7 +83,7 @@ void DestinationCheck::checkTarget(const QString &queue, const Target &target)
     findings().add(Finding::about(finding::plainText, rows)
                        .because(detail)
                        .concerning(queue)
-                       .harmsIf(!encrypts.value_or(target.movedPlainTexts.empty()) && !plan().copy.sendsPlainText));
+                       .harmsIf(!encrypts.value_or(target.movedPlainTexts.empty()) && !target.isPlainTextAskedFor));
 }
 
 QCoro::Task<> DestinationCheck::finish()
@@ -89,7 +91,7 @@ QCoro::Task<> DestinationCheck::finish()
     co_await checkRoles();
     // Where dead letters have queues of their own, Broker::accepts() refuses a destination that does not exist.
     if (!context().readings->queues && !can().deadLetterQueues && can().can(Ability::ListQueues) && broker()
-        && !m_targets.isEmpty() && (plan().to || plan().pushes())) {
+        && !m_targets.isEmpty() && (plan().to || plan().parts || plan().pushes())) {
         if (auto queues = co_await broker()->queues())
             context().readings->queues = *std::move(queues);
     }

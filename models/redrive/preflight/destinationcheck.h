@@ -25,6 +25,7 @@ private:
         Finding::Rows elsewhere = {}; //!< those that are listed under another queue
         Finding::Rows plainTexts = {}; //!< CheckedMessage::isPlainText
         Finding::Rows movedPlainTexts = {}; //!< those of them that come from another queue
+        bool isPlainTextAskedFor = true;
     };
 
     QCoro::Task<QueueRole> roleOf(QString queue);

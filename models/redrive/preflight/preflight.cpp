@@ -204,18 +204,14 @@ QCoro::Task<> Preflight::run()
     const QPointer<Preflight> self(this);
     if (!co_await readContext() || !co_await prepare() || !co_await checkOtherRedrives())
         co_return;
-    const Rules rules{
-        can(),
-        broker() ? broker()->payloadCheck() : nullptr,
-        m_journal.idKey(),
-        m_known,
-        RepublishRules::of(broker(), plan().ids),
-        m_schemas,
-        bool(plan().payloadBySchema),
-        plan().replacesPayloads,
-        plan().constants,
-        plan().spelling,
-        plan().to && m_context->readings->roles.value(plan().to->queue, QueueRole::Unknown) == QueueRole::DeadLetter};
+    const Rules rules{can(),
+                      broker() ? broker()->payloadCheck() : nullptr,
+                      m_journal.idKey(),
+                      m_known,
+                      RepublishRules::of(broker(), plan().ids),
+                      m_schemas,
+                      m_context->plan,
+                      m_context->readings->roles};
     std::deque<QFuture<Batch>> ahead;
     Batch checked; // the next worker clears and reuses it
     do {
@@ -307,7 +303,7 @@ QCoro::Task<bool> Preflight::readContext()
     if (plan().action == RedriveAction::Remove)
         co_return true;
     // A run that is being resumed finds its failures itself.
-    if (plan().followsDecisions && !context->readings->hasRecordedFailures && plan().letters.sentEarlier().isEmpty()) {
+    if (plan().followsDecisions && !context->readings->hasRecordedFailures && !plan().letters.isResumed()) {
         const auto recorded = co_await RepeatFailureCheck::recordFailures(context);
         if (!self || !isRunning())
             co_return false;
@@ -319,11 +315,13 @@ QCoro::Task<bool> Preflight::readContext()
     }
     auto reading = OriginalPlaces::read(&m_journal, context->origin.broker,
                                         broker() ? broker()->failureRules() : FailureRules());
-    const QString destination = plan().to.value_or(Destination()).queue;
-    if (broker() && broker()->info().capabilities.deadLetterQueues && plan().pushes() && !destination.isEmpty()
-        && !context->readings->roles.contains(destination)) {
-        const auto role = co_await broker()->role(destination);
-        context->readings->roles.insert(destination, role.value_or(QueueRole::Unknown));
+    for (const RedrivePlan &part : context->plan->allParts()) {
+        const QString destination = part.to.value_or(Destination()).queue;
+        if (context->broker && context->broker->info().capabilities.deadLetterQueues && part.pushes()
+            && !destination.isEmpty() && !context->readings->roles.contains(destination)) {
+            const auto role = co_await context->broker->role(destination);
+            context->readings->roles.insert(destination, role.value_or(QueueRole::Unknown));
+        }
     }
     context->places = co_await reading;
     context->readings->presence->setPlaces(context->places);
@@ -436,7 +434,7 @@ QCoro::Task<bool> Preflight::recoverPayloads(Batch batch, Rules rules)
             continue;
         if (each.verdict.code == VerdictCode::PayloadLeftOut && plan().action != RedriveAction::Push && !mayRead()) {
             // The run will get it from the queue. All that does not depend on the payload is checked.
-            RedrivePlan unread = plan();
+            RedrivePlan unread = plan().partFor(each.row);
             unread.payload = [](const DeadLetter &) { return QByteArray(); };
             if (auto request = unread.requestFor(plan().letters[each.row], rules.republish, plan().letters[each.row])) {
                 each.prepare(*std::move(request), rules);

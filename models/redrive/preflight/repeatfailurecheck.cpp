@@ -51,7 +51,7 @@ void RepeatFailureCheck::add(const CheckedMessage &message)
     const int redrives = context().redrivesOf(message);
     if (redrives >= loopingRedrives && !plan().failedCopies.contains(letter.key())) // their run limits those
         m_looping.push_back(message.row);
-    if (plan().followsDecisions && !plan().pace.retryFor && context().isCopy(message)
+    if (plan().followsDecisions && !plan().partFor(message.row).pace.retryFor && context().isCopy(message)
         && !plan().failedCopies.contains(message.verdict.letter))
         m_returned.push_back(message.row);
     Target &target = m_targets[message.queue()];

@@ -44,6 +44,42 @@ class TestCommandDecisions : public QObject, test::CommandRedriveFixture
         QCOMPARE(remember({}).code, 0);
         QCOMPARE(left(), 0);
     }
+    //! For two deletes, two fixes and a replay. Their alphabetical order is not the order of the messages.
+    void failMixed(const QString &partition)
+    {
+        for (const QString &error :
+             {u"not supported"_s, u"zone is missing"_s, u"gateway timed out"_s, u"only a test"_s, u"bad version"_s})
+            fail(1, R"("type":"order")", error, partition);
+    }
+    void decideMixed()
+    {
+        failMixed({});
+        QCOMPARE(remember({u"--filter=error:supported"_s, u"--action=delete"_s, u"--reason=health checks"_s}).code, 0);
+        QCOMPARE(remember({u"--filter=error:test"_s, u"--action=delete"_s, u"--reason=test data"_s}).code, 0);
+        for (const QString &member : {u"zone"_s, u"version"_s}) {
+            QFile patch(m_program->path(member));
+            QVERIFY(patch.open(QIODevice::WriteOnly) && patch.write("{\"" + member.toUtf8() + "\":1}") > 0
+                    && patch.flush());
+            QCOMPARE(remember({u"--filter=error:"_s + member, u"--merge-patch"_s, patch.fileName()}).code, 0);
+        }
+        QCOMPARE(remember({}).code, 0);
+    }
+    [[nodiscard]] static QByteArrayList mixedResults()
+    {
+        return {R"({"n":7,"type":"order","zone":1})", R"({"n":8,"type":"order"})",
+                R"({"n":10,"type":"order","version":1})"};
+    }
+    [[nodiscard]] QByteArrayList sentAfter(qsizetype count) const
+    {
+        QByteArrayList payloads;
+        for (const auto &message : messages())
+            payloads += message.payload;
+        return payloads.mid(count);
+    }
+    [[nodiscard]] QByteArrayList runs() const
+    {
+        return m_program->run({u"runs"_s, u"--json"_s}).lines();
+    } //!< newest first
     [[nodiscard]] Ended decided(const QString &mode = u"--run"_s) const
     {
         return run({u"redrive"_s, u"--decided"_s, u"--json"_s, mode});
@@ -56,7 +92,11 @@ class TestCommandDecisions : public QObject, test::CommandRedriveFixture
 
 private Q_SLOTS:
     void initTestCase() { QStandardPaths::setTestModeEnabled(true); }
-    void init() { serve(); }
+    void init()
+    {
+        m_number = 0;
+        serve();
+    }
     void cleanup()
     {
         m_program.reset();
@@ -69,11 +109,11 @@ private Q_SLOTS:
         night();
         fail(1, R"("type":"order.refunded")", u"not supported"_s);
         fail(1, R"("type":"order.paid")", u"out of stock"_s);
-        QCOMPARE(decided(u"--dry-run"_s).code, 0);
+        QCOMPARE(decided(u"--dry-run"_s).code, 6);
         QCOMPARE(left(), 7);
 
         const Ended ended = decided();
-        QVERIFY2(ended.code == 0, ended.error.constData());
+        QVERIFY2(ended.code == 6, ended.error.constData());
         QCOMPARE(totals(ended),
                  (QJsonObject{{"decided"_L1, 5}, {"leftOut"_L1, 0}, {"waiting"_L1, 0}, {"undecided"_L1, 2}}));
         QVERIFY(ended.error.contains("needs-decision"));
@@ -82,7 +122,7 @@ private Q_SLOTS:
                                     [](const QByteArray &each) { return each.contains("refunded"); }));
         QCOMPARE(messages().size(), 4U);
         QCOMPARE(different(), 4);
-        QCOMPARE(decided().code, 0);
+        QCOMPARE(decided().code, 6);
         QCOMPARE(messages().size(), 4U);
     }
 
@@ -99,6 +139,74 @@ private Q_SLOTS:
         fail(1, R"("tenant":"test","version":3)", u"not supported"_s);
         QCOMPARE(totals(decided())["decided"_L1].toInt(), 2);
         QCOMPARE(left(), 1);
+    }
+
+    void oneRunKeepsTheOrderAcrossCauses()
+    {
+        decideMixed();
+        failMixed(u"customer-7"_s);
+        const Ended tried = decided(u"--dry-run"_s);
+        QVERIFY2(tried.code == 0, tried.out.constData());
+        const qsizetype runsBefore = runs().size();
+        const Ended ended = decided();
+        QVERIFY2(ended.code == 0, ended.error.constData());
+        QCOMPARE(ended.out.count(R"({"decided":{)"), 5);
+        QCOMPARE(left(), 0);
+        QCOMPARE(sentAfter(3), mixedResults());
+        QCOMPARE(runs().size(), runsBefore + 2);
+
+        const QByteArray journal = m_program->run({u"journal"_s, u"--json"_s}).out;
+        QCOMPARE(journal.count(R"("health checks")"), 2);
+        QCOMPARE(journal.count(R"("test data")"), 2);
+    }
+
+    void aReplayStaysOneWhereTheOrderAllowsIt()
+    {
+        decideMixed();
+        failMixed({});
+        QCOMPARE(decided().code, 0);
+        QStringList actions;
+        for (const QByteArray &line : runs().first(3))
+            actions += object(line)["action"_L1].toString();
+        actions.sort();
+        QCOMPARE(actions, (QStringList{u"remove"_s, u"replay"_s, u"republish"_s}));
+    }
+
+    void aResumedRunStillFollowsEachDecision()
+    {
+        decideMixed();
+        failMixed(u"customer-7"_s);
+        // Nobody consumes the canary, so the run pauses.
+        const Ended paused = run(
+            {u"redrive"_s, u"--decided"_s, u"--run"_s, u"--canary=1"_s, u"--canary-wait=0"_s, u"--retry-time=0"_s});
+        QVERIFY2(sentAfter(3).size() == 1, paused.error.constData());
+        QVERIFY(
+            filesWith(R"("followsDecisions":true)").contains(object(runs().constFirst())["planFile"_L1].toString()));
+        const int last = object(runs().constFirst())["run"_L1].toInt();
+        for (const int id : {last - 1, last}) { // the deletes have paused too
+            const Ended resumed = run({u"resume"_s, QString::number(id), u"--canary=0"_s});
+            QVERIFY2(resumed.code == 0, resumed.error.constData());
+        }
+        QCOMPARE(sentAfter(3), mixedResults());
+    }
+
+    void eachDecisionHasItsDestination()
+    {
+        fail(1, R"("v":1)", u"zone is closed"_s);
+        fail(1, R"("v":1)", u"gateway timed out"_s);
+        QCOMPARE(remember({u"--filter=error:zone"_s, u"--action=republish"_s, u"--to-queue=refunds"_s,
+                           u"--to-partition=parked"_s})
+                     .code,
+                 0);
+        QCOMPARE(remember({u"--action=republish"_s}).code, 0);
+        fail(1, R"("v":1)", u"zone is closed"_s, u"own"_s);
+        fail(1, R"("v":1)", u"gateway timed out"_s, u"own"_s);
+        QCOMPARE(decided().code, 0);
+        QMap<int, QString> partitions;
+        for (const auto &message : messages())
+            partitions[object(message.payload)["n"_L1].toInt()] = message.partition;
+        QCOMPARE(partitions.value(3), u"parked"_s);
+        QCOMPARE(partitions.value(4), u"own"_s);
     }
 
     void aDryRunRemembersNothing()

@@ -8,6 +8,7 @@
 #include "exchange/letterline.h"
 #include "plan/planreader.h"
 
+#include <QTemporaryDir>
 #include <QTest>
 
 using namespace Qt::StringLiterals;
@@ -46,6 +47,44 @@ private Q_SLOTS:
         QCOMPARE(plan->head.pace.concurrency, 8);
         QVERIFY(!plan->head.pace.isAutomatic);
         QVERIFY(planhead::write(plan->head).contains("\"version\":4,"));
+    }
+
+    void planOfVersion7HasNoParts()
+    {
+        const auto plan = openPlan({.file = QStringLiteral(DLO_TEST_DATA "/plans/version-7.plan.jsonl")});
+        QVERIFY(plan);
+        QVERIFY(plan->head.overrides.allows(u"all-groups"_s));
+        QVERIFY(plan->head.parts.isEmpty() && !plan->head.followsDecisions);
+        QVERIFY(planhead::write(plan->head).contains("\"version\":7,"));
+    }
+
+    void eachMessageOfVersion8KeepsItsPart()
+    {
+        auto plan = openPlan({.file = QStringLiteral(DLO_TEST_DATA "/plans/version-8.plan.jsonl")});
+        QVERIFY(plan);
+        QVERIFY(plan->redrivePlan().followsDecisions);
+        const auto requestOf = [](const SavedPlan &from, size_t row) {
+            return from.redrivePlan().requestFor(from.letters[row], {}).value_or(RedriveRequest());
+        };
+        QVERIFY(requestOf(*plan, 0).payload.endsWith(R"("zone":1})"));
+        QCOMPARE(requestOf(*plan, 0).destination().queue, u"edited"_s);
+        QVERIFY(!requestOf(*plan, 0).copy.keepsRetryState);
+
+        plan->letters = plan->letters.only({1});
+        const QTemporaryDir folder;
+        const QString file = folder.filePath(u"rest.plan.jsonl"_s);
+        QVERIFY(!writePlan({.file = file, .plan = *plan}).error);
+        const auto rest = openPlan({.file = file});
+        QVERIFY(rest);
+        QCOMPARE(requestOf(*rest, 0).payload, rest->letters[0].payload.bytes());
+        QCOMPARE(requestOf(*rest, 0).destination().queue, u"parked"_s);
+        QVERIFY(requestOf(*rest, 0).copy.keepsRetryState);
+    }
+
+    void aMessageCannotNameAMissingPart()
+    {
+        QVERIFY(planhead::read(planhead::write({.parts = {.all = {{}, {}}, .ofRow = {1, 0}}})));
+        QVERIFY(!planhead::read(planhead::write({.parts = {.all = {{}, {}}, .ofRow = {2, 0}}})));
     }
 
     void onlyExplicitChoicesOfVersion6BecomeOverrides() // saved by release 0.4.0
@@ -127,8 +166,8 @@ private Q_SLOTS:
             = [](const char *name, const char *from, const char *to, const QString &code, const QString &member = {}) {
                   QTest::newRow(name) << QByteArray(from) << QByteArray(to) << code << member;
               };
-        row("newer", "\"version\":2,\"program\"", "\"version\":8,\"program\"", u"plan-newer"_s);
-        row("much newer", "\"version\":2,\"program\"", "\"version\":8,\"x\":[],\"program\"", u"plan-newer"_s);
+        row("newer", "\"version\":2,\"program\"", "\"version\":9,\"program\"", u"plan-newer"_s);
+        row("much newer", "\"version\":2,\"program\"", "\"version\":9,\"x\":[],\"program\"", u"plan-newer"_s);
         row("version 1 with members of 2", "\"version\":2,\"program\"", "\"version\":1,\"program\"",
             u"plan-unknown-member"_s, u"account"_s);
         row("other side effects", "\"sideEffects\":\"allow\"", "\"sideEffects\":\"all\"", u"plan-wrong-member"_s,
@@ -220,3 +259,4 @@ private Q_SLOTS:
 
 QTEST_GUILESS_MAIN(TestPlanHead)
 #include "tst_planhead.moc"
+#include "plan/planwriter.h"
