@@ -13,7 +13,6 @@
 #include "views/causes/overviewcausetexts.h"
 #include "views/redrive/combinedredrivecontroller.h"
 #include "views/send/questiondialog.h"
-#include "views/text/decisiontexts.h"
 #include "views/text/visibletext.h"
 
 #include <QCoroFuture>
@@ -33,18 +32,13 @@ struct ConnectionReading
     FixSources fixes = {};
 };
 
-struct ReviewLine
-{
-    FoundLetters found = {};
-    QByteArray plan = {}; //!< Decision::plan
-    std::vector<LetterEntry> letters = {};
-    std::vector<CausePart> parts = {};
-};
-
 //! The messages of \a part as they are now. A decision that has returned to the user meanwhile is not among them.
-std::vector<const SortedMessages *> messagesOf(const CausePart &part, const QueueReading &reading)
+std::vector<const SortedMessages *> messagesOf(const CausePart &part, const ConnectionReading &connection)
 {
+    const QueueReading &reading = connection.reading;
     std::vector<const SortedMessages *> found;
+    if (part.profileId != connection.base.connection)
+        return found;
     if (const auto sorted = reading.sorted.find(part.queue); sorted != reading.sorted.end()) {
         for (const SortedMessages &each : sorted->second) {
             const bool isSame = part.share.reason == CauseShare::Reason::NotChecked
@@ -75,39 +69,96 @@ bool chooseAction(FoundLetters &found, CauseRequest::Kind kind, FixSources fixes
     return true;
 }
 
-//! One for each cause and plan. For a worker.
+//! For a new action on \a cause: one line, or none. For a worker.
 std::vector<FoundLetters> linesOf(const OverviewCause &cause, CauseRequest::Kind kind,
                                   const ConnectionReading &connection)
 {
-    std::vector<ReviewLine> lines;
+    FoundLetters found = connection.base;
+    std::vector<LetterEntry> letters;
+    std::vector<CausePart> parts;
     for (const CausePart &part : cause.parts) {
-        for (const SortedMessages *messages : part.profileId == connection.base.connection
-                 ? messagesOf(part, connection.reading)
-                 : std::vector<const SortedMessages *>()) {
+        for (const SortedMessages *messages : messagesOf(part, connection)) {
             const Decision decision = messages->share.decision.value_or(Decision());
-            const bool continues = kind == CauseRequest::Kind::Review;
-            const QByteArray plan = continues ? decision.plan : QByteArray();
-            auto line = std::ranges::find(lines, plan, &ReviewLine::plan);
-            if (line == lines.end())
-                line = lines.insert(line, {connection.base, plan});
-            line->letters.insert(line->letters.end(), messages->letters.begin(), messages->letters.end());
-            line->parts.push_back(part);
-            line->found.filter = decision.filter;
-            line->found.remembers = !continues && !decision.plan.isEmpty();
-            if (continues) {
-                line->found.choices = decision.choices();
-                line->found.continued.push_back({part.queue, decision, messages->share.perDay});
+            letters.insert(letters.end(), messages->letters.begin(), messages->letters.end());
+            parts.push_back(part);
+            found.filter = decision.filter;
+            found.remembers = !decision.plan.isEmpty();
+        }
+    }
+    found.letters = std::move(letters);
+    found.subtitle = overviewcausetexts::where(parts);
+    if (parts.empty() || !chooseAction(found, kind, connection.fixes))
+        return {};
+    return {std::move(found)};
+}
+
+//! One line for each DecidedPlan of each DLQ, with only the messages of \a causes. For a worker.
+std::vector<FoundLetters> decidedLinesOf(const std::vector<OverviewCause> &causes, const ConnectionReading &connection)
+{
+    std::map<QString, std::vector<SortedMessages>> byQueue;
+    QSet<const SortedMessages *> taken;
+    for (const OverviewCause &cause : causes) {
+        for (const CausePart &part : cause.parts) {
+            for (const SortedMessages *messages : messagesOf(part, connection)) {
+                if (taken.contains(messages) || !messages->share.decision || messages->share.decision->plan.isEmpty())
+                    continue;
+                taken += messages;
+                // The user may also review a decision that waits, or that has returned.
+                byQueue[part.queue].emplace_back(*messages).share.state = CauseShare::State::Decided;
             }
         }
     }
-    std::vector<FoundLetters> found;
-    for (ReviewLine &line : lines) {
-        line.found.letters = std::move(line.letters);
-        line.found.subtitle = overviewcausetexts::where(line.parts);
-        if (chooseAction(line.found, kind, connection.fixes))
-            found.push_back(std::move(line.found));
+    std::map<QString, std::vector<LetterEntry>> listed;
+    if (const auto &all = connection.reading.all) {
+        for (const LetterEntry &entry : *all)
+            listed[entry.queue()].push_back(entry);
     }
-    return found;
+    std::vector<FoundLetters> lines;
+    for (const auto &[queue, sorted] : byQueue) {
+        const auto all = std::make_shared<const EntryList>(std::move(listed[queue]));
+        for (DecidedPlan &plan : DecidedPlan::ofQueue(sorted)) {
+            FoundLetters &line = lines.emplace_back(connection.base);
+            line.all = all;
+            line.letters = plan.letters();
+            line.decided = std::move(plan);
+        }
+    }
+    return lines;
+}
+
+void nameDecidedLine(FoundLetters &line, const DecidedPlan &plan, const QHash<QString, QString> &causeTitles)
+{
+    QStringList causes;
+    bool fixes = false;
+    for (const SortedMessages &messages : plan.decided()) {
+        causes += causeTitles.value(messages.cause);
+        fixes |= messages.share.decision && messages.share.decision->kind == Decision::Kind::Fix;
+    }
+    causes.removeDuplicates();
+    const QString title = plan.deletes() ? CauseReviewController::tr("Delete in %1")
+        : fixes                          ? CauseReviewController::tr("Fix in %1")
+                                         : CauseReviewController::tr("Redrive from %1");
+    line.title = title.arg(visible(plan.letters().front().queue()));
+    line.subtitle = causes.join(u" · "_s);
+    line.causeTitles = causeTitles;
+}
+
+//! The lines of a new action have \a request's only cause.
+void nameLines(std::vector<FoundLetters> &lines, const CauseRequest &request, bool namesConnections)
+{
+    QHash<QString, QString> causeTitles;
+    for (const OverviewCause &cause : request.causes) {
+        for (const CausePart &part : cause.parts)
+            causeTitles.insert(part.cause.text, overviewcausetexts::title(cause));
+    }
+    for (FoundLetters &line : lines) {
+        if (line.decided)
+            nameDecidedLine(line, *line.decided, causeTitles);
+        else
+            line.title = overviewcausetexts::title(request.causes.front());
+        if (namesConnections)
+            line.subtitle.prepend(visible(line.connectionName) + u" › "_s);
+    }
 }
 
 } // namespace
@@ -207,29 +258,21 @@ QCoro::Task<> CauseReviewController::review(CauseRequest request)
                                fixSourcesOf(*session)});
     }
     auto making = QtConcurrent::run([request, connections] {
-        std::vector<std::pair<size_t, FoundLetters>> lines;
-        for (size_t at = 0; at < request.causes.size(); ++at) {
-            for (const ConnectionReading &connection : connections) {
-                for (FoundLetters &line : linesOf(request.causes[at], request.kind, connection))
-                    lines.emplace_back(at, std::move(line));
-            }
+        std::vector<FoundLetters> lines;
+        for (const ConnectionReading &connection : connections) {
+            std::ranges::move(request.kind == CauseRequest::Kind::Review
+                                  ? decidedLinesOf(request.causes, connection)
+                                  : linesOf(request.causes.front(), request.kind, connection),
+                              std::back_inserter(lines));
         }
         return lines;
     });
-    auto lines = co_await qCoro(making).takeResult();
+    std::vector<FoundLetters> found = co_await qCoro(making).takeResult();
     if (!self)
         co_return;
     m_isReading = false;
     Q_EMIT progressed({});
-    std::vector<FoundLetters> found;
-    for (auto &[at, line] : lines) {
-        line.title = overviewcausetexts::title(request.causes[at]);
-        if (connections.size() > 1)
-            line.subtitle.prepend(visible(line.connectionName) + u" › "_s);
-        if (!line.continued.empty())
-            line.subtitle.prepend(decisiontexts::line(line.continued.front().decision) + u" · "_s);
-        found.push_back(std::move(line));
-    }
+    nameLines(found, request, connections.size() > 1);
     if (!problems.isEmpty())
         Q_EMIT notified(Banner::Kind::Warning, {problems.mid(0, 3).join(u' '), {}});
     else if (found.empty() && request.kind == CauseRequest::Kind::Fix)

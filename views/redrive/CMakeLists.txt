@@ -14,6 +14,8 @@ dlo_add_library(NAME views_redrive ROOT ${PROJECT_SOURCE_DIR}
         connectionreview.h
         connectionreviewdelegate.cpp
         connectionreviewdelegate.h
+        decisionlist.cpp
+        decisionlist.h
         fileworkdialog.cpp
         fileworkdialog.h
         foundletters.h

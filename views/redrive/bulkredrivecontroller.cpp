@@ -192,7 +192,8 @@ RedriveRunner *BulkRedriveController::beginOn(Session &session, const SavedPlan 
     pane->addLeftOut(plan.skipped);
     if (at)
         checkAtStart(*launcher, session, pane);
-    follow(pane, launcher->launch(at), plan, std::move(record));
+    launcher->setRecorder(std::move(record));
+    follow(pane, launcher->launch(at), plan);
     return &launcher->runner();
 }
 
@@ -256,12 +257,10 @@ void BulkRedriveController::askToRetry(RunPane *pane, Session *session, std::chr
 }
 
 QCoro::Task<void> BulkRedriveController::follow(QPointer<RunPane> pane, QCoro::Task<Result<void>> launching,
-                                                std::optional<SavedPlan> plan, Recorder record)
+                                                std::optional<SavedPlan> plan)
 {
     const QPointer journal(&m_journal);
     const auto launched = co_await launching;
-    if (launched && record && pane && pane->run())
-        record(pane->run()->run());
     if (launched && plan && pane && pane->run())
         redrivesummary::storeNote(journal, pane->run()->run(), *std::move(plan));
     if (launched || !pane || !pane->run() || pane->run()->state() != RedriveRunner::State::Ready)

@@ -94,8 +94,8 @@ private:
     void askPlanOn(Session *session, const SavedPlan &plan, const QString &notice);
     RunPane *openRun(Session &session, RedriveRunner *run, const SavedPlan &plan);
     //! \a plan: to note in the journal; nothing for a resumed run.
-    QCoro::Task<void> follow(QPointer<RunPane> pane, QCoro::Task<Result<void>> launching, std::optional<SavedPlan> plan,
-                             Recorder record = {});
+    QCoro::Task<void> follow(QPointer<RunPane> pane, QCoro::Task<Result<void>> launching,
+                             std::optional<SavedPlan> plan);
     void askToRetry(RunPane *pane, Session *session, std::chrono::milliseconds duration);
     void followMoves();
     [[nodiscard]] ProgressList *progress() const; //!< of the session that is set

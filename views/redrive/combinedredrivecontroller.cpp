@@ -44,7 +44,8 @@ void CombinedRedriveController::review(const std::vector<FoundLetters> &found, c
     if (reviews.empty())
         return;
     // A connection that cannot be reviewed is shown as a row with the reason.
-    if (reviews.size() > 1 || !reviews.front()->isPreparing())
+    const std::optional<DecidedPlan> &decided = reviews.front()->found().decided;
+    if (reviews.size() > 1 || (decided && decided->decided().size() > 1) || !reviews.front()->isPreparing())
         return openCombined(reviews, title);
     ConnectionReview *only = reviews.front();
     m_open = only;
@@ -78,11 +79,12 @@ void CombinedRedriveController::openCombined(const std::vector<ConnectionReview 
 {
     auto *dialog = new CombinedReviewDialog(reviews, title, m_window);
     m_open = dialog;
-    connect(dialog, &ConfirmationDialog::confirmed, this, [this, dialog] { start(dialog->included()); });
+    connect(dialog, &ConfirmationDialog::confirmed, this,
+            [this, dialog] { start(dialog->included(), dialog->notStartedCount()); });
     dialog->open();
 }
 
-void CombinedRedriveController::start(const std::vector<ConnectionReview *> &reviews)
+void CombinedRedriveController::start(const std::vector<ConnectionReview *> &reviews, qsizetype notStarted)
 {
     std::vector<std::pair<Session *, std::deque<RunSequence::Step>>> bySession;
     for (const ConnectionReview *each : reviews) {
@@ -94,10 +96,19 @@ void CombinedRedriveController::start(const std::vector<ConnectionReview *> &rev
     }
     for (const ConnectionReview *each : reviews)
         each->review()->saveAnswers();
+    const auto sum = std::make_shared<RunSequence::Totals>(RunSequence::Totals{.notDone = notStarted});
+    const auto running = std::make_shared<size_t>(bySession.size());
+    const auto add
+        = [this, sum, running, hasSeveral = reviews.size() > 1 || notStarted > 0](const RunSequence::Totals &totals) {
+              sum->redriven += totals.redriven;
+              sum->deleted += totals.deleted;
+              sum->notDone += totals.notDone;
+              if (--*running == 0 && hasSeveral)
+                  Q_EMIT runsEnded(*sum);
+          };
     for (auto &[session, steps] : bySession) {
         auto *sequence = new RunSequence(*session, m_redrives, std::move(steps));
-        connect(sequence, &RunSequence::ended, this,
-                [this, session](const RunSequence::Totals &totals) { Q_EMIT runsEnded(session, totals); });
+        connect(sequence, &RunSequence::ended, this, add);
         sequence->start();
         Q_EMIT runStarted(session);
     }

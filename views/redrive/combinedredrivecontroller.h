@@ -32,12 +32,13 @@ public:
 
 Q_SIGNALS:
     void runStarted(dlo::Session *session);
-    void runsEnded(dlo::Session *session, const dlo::RunSequence::Totals &totals); //!< RunSequence::ended()
+    //! Of all lines of a review that had several, since the cards of their runs replace each other.
+    void runsEnded(const dlo::RunSequence::Totals &totals);
 
 private:
     void openSingle(ConnectionReview *review);
     void openCombined(const std::vector<ConnectionReview *> &reviews, const QString &title);
-    void start(const std::vector<ConnectionReview *> &reviews);
+    void start(const std::vector<ConnectionReview *> &reviews, qsizetype notStarted = 0);
 
     Workspace &m_workspace;
     BulkRedriveController &m_redrives;

@@ -15,6 +15,8 @@
 #include "views/text/plantexts.h"
 #include "views/text/sentences.h"
 #include "views/text/visibletext.h"
+#include "views/review/rememberform.h"
+#include "views/send/preflightpanel.h"
 
 #include <QListView>
 #include <QPushButton>
@@ -161,7 +163,7 @@ void CombinedReviewDialog::shareFields(const ConnectionReview &source)
     const FoundLetters &found = source.found();
     for (const Row &row : m_rows) {
         const PlanReview *other = row.connection->review();
-        if (!other || row.connection == &source || found.title.isEmpty() || !found.continued.empty()
+        if (!other || row.connection == &source || found.title.isEmpty() || found.decided
             || row.connection->found().title != found.title)
             continue;
         other->dialog()->reason().setText(source.review()->dialog()->reason().text());
@@ -187,12 +189,32 @@ void CombinedReviewDialog::refresh()
     if (m_isRefreshing)
         return;
     const QScopedValueRollback refreshing(m_isRefreshing, true);
-    for (Row &row : m_rows) {
+    for (Row &row : m_rows) { // a DLQ's deletes come before its other rows
         row.status = row.currentStatus();
         showRow(row);
+        passOnDeletes(row);
     }
     showPage();
     showFooter();
+}
+
+void CombinedReviewDialog::passOnDeletes(const Row &deleting)
+{
+    const FoundLetters &found = deleting.connection->found();
+    if (!found.decided || !found.decided->deletes())
+        return;
+    const PlanReview *review = deleting.connection->review();
+    PlannedLetters deleted;
+    if (deleting.isChecking() || deleting.isLocked())
+        deleted = PlannedLetters::of(found.letters); // what the check usually finds
+    else if (review && deleting.status.ready > 0)
+        deleted = review->dialog()->preflight().planCheck()->letters();
+    for (const Row &row : m_rows) {
+        const FoundLetters &other = row.connection->found();
+        if (&row != &deleting && other.connection == found.connection
+            && other.letters.front().queue() == found.letters.front().queue())
+            row.connection->setDeletedFirst(deleted);
+    }
 }
 
 void CombinedReviewDialog::showRow(const Row &row)
@@ -201,7 +223,7 @@ void CombinedReviewDialog::showRow(const Row &row)
     const qsizetype all = std::ssize(row.connection->letters());
     QString verdict = row.isChecking() ? tr("Checking…") : tr("Left out");
     QString detail = row.connection->found().subtitle; // the page of a cause gives the reason
-    if (detail.isEmpty() || (row.connection->review() && !status.reason.isEmpty()))
+    if (detail.isEmpty() || (row.connection->review() && !status.reason.isEmpty() && !row.isLocked()))
         detail = status.reason;
     auto tone = row.isChecking() || row.item->checkState() != Qt::Checked ? pill::Tone::Neutral : pill::Tone::Warning;
     if (status.state == ConnectionReview::State::Ready) {
@@ -288,6 +310,16 @@ bool CombinedReviewDialog::isUpToDate()
         row.connection->refresh();
     m_whyNot->setText(tr("A connection has changed. Nothing was sent."));
     return false;
+}
+
+qsizetype CombinedReviewDialog::notStartedCount() const
+{
+    qsizetype count = 0;
+    for (const Row &row : m_rows) {
+        if (row.status.ready == 0 && row.item->checkState() == Qt::Checked)
+            count += std::ssize(row.connection->letters());
+    }
+    return count;
 }
 
 std::vector<ConnectionReview *> CombinedReviewDialog::included() const

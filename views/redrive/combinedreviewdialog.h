@@ -28,6 +28,7 @@ public:
     CombinedReviewDialog(const std::vector<ConnectionReview *> &reviews, const QString &title, QWidget *parent);
 
     [[nodiscard]] std::vector<ConnectionReview *> included() const; //!< those that a confirmation starts
+    [[nodiscard]] qsizetype notStartedCount() const; //!< the messages of the other ticked rows
 
 private:
     struct Row
@@ -46,6 +47,7 @@ private:
     void addPage(const ConnectionReview &connection);
     void shareFields(const ConnectionReview &source);
     void refresh();
+    void passOnDeletes(const Row &deleting);
     static void showRow(const Row &row);
     void showPage();
     void showFooter();

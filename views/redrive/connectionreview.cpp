@@ -13,10 +13,45 @@
 #include "views/send/preflightpanel.h"
 #include "views/send/reviewdialog.h"
 #include "views/text/sentences.h"
+#include "views/redrive/decisionlist.h"
+#include "views/review/rememberform.h"
+
+#include <QVBoxLayout>
 
 #include <algorithm>
 
 namespace dlo {
+
+namespace {
+
+struct PreparedLine
+{
+    FoundPlan plan = {};
+    std::optional<DecidedPlan> decided = std::nullopt;
+    bool hasDrafts = false;
+};
+
+std::optional<DecidedPlan> withoutUnticked(const std::optional<DecidedPlan> &all, const QSet<int> &unticked)
+{
+    if (!all || unticked.isEmpty())
+        return all;
+    std::vector<SortedMessages> ticked;
+    for (int row = 0; const SortedMessages &messages : all->decided()) {
+        if (!unticked.contains(row++))
+            ticked.push_back(messages);
+    }
+    return DecidedPlan(std::move(ticked));
+}
+
+QSet<LetterKey> keysOfPlanned(const PlannedLetters &letters)
+{
+    QSet<LetterKey> keys;
+    for (size_t row = 0; row < letters.size(); ++row)
+        keys += letters.key(row);
+    return keys;
+}
+
+} // namespace
 
 ConnectionReview::ConnectionReview(FoundLetters found, Workspace &workspace, BulkRedriveController &redrives,
                                    QWidget *window)
@@ -66,12 +101,18 @@ void ConnectionReview::prepare()
     m_stage = Stage::Preparing;
     m_identity = m_session->info().identity.toString();
     onWorker([found = m_found, can = m_session->info().capabilities, queues = m_session->queues(),
-              drafts = m_session->letters().drafts()] {
-        const auto hasDraft = [&drafts](const LetterEntry &entry) { return drafts.contains(entry.key()); };
-        return std::pair(planFound(found.letters, found.readAt, can, queues, found.all),
-                         std::ranges::any_of(found.letters, hasDraft));
-    }).then(this, [this](const std::pair<FoundPlan, bool> &prepared) {
-        const auto &[plan, hasDrafts] = prepared;
+              drafts = m_session->letters().drafts(), unticked = m_unticked, deleted = m_deletedFirst] {
+        PreparedLine line{.decided = withoutUnticked(found.decided, unticked)};
+        const LetterList &letters = line.decided ? line.decided->letters() : found.letters;
+        line.plan = planFound(letters, found.readAt, can, queues, found.all);
+        line.plan.letters = line.plan.letters.withSentEarlier(keysOfPlanned(deleted));
+        line.hasDrafts = std::ranges::any_of(
+            letters, [&drafts](const LetterEntry &entry) { return drafts.contains(entry.key()); });
+        return line;
+    }).then(this, [this, number = ++m_preparation](const PreparedLine &prepared) {
+        if (number != m_preparation)
+            return;
+        const auto &[plan, decided, hasDrafts] = prepared;
         m_stage = obstacle().isEmpty() ? Stage::Reviewing : Stage::Waiting;
         if (m_stage == Stage::Waiting)
             return refresh();
@@ -83,8 +124,52 @@ void ConnectionReview::prepare()
             notices += tr("Your drafts are not sent.");
         m_notice = notices.join(u' ').trimmed();
         m_planned = plan.letters;
-        adopt(new PlanReview(m_found.choices, m_planned, m_session, m_window));
+        m_decided = decided;
+        adopt(new PlanReview(decided ? decided->choices() : m_found.choices, m_planned, m_session, m_window));
     });
+}
+
+void ConnectionReview::restart()
+{
+    ++m_preparation;
+    m_stage = Stage::Waiting;
+    if (const QPointer<PlanReview> old = std::exchange(m_review, nullptr))
+        old->dialog()->reject();
+    refresh();
+}
+
+void ConnectionReview::setDeletedFirst(const PlannedLetters &deleted)
+{
+    if (std::exchange(m_deletedFirst, deleted).size() != deleted.size())
+        restart();
+}
+
+void ConnectionReview::showDecisions(PlanReview &review)
+{
+    if (!m_decided)
+        return;
+    std::vector<RememberForm::Continued> continued;
+    for (const SortedMessages &messages : m_decided->decided())
+        continued.push_back(
+            {messages.letters.front().queue(), messages.share.decision.value_or(Decision()), messages.share.perDay});
+    if (continued.size() == 1)
+        review.rememberForm()->offer(m_redrives->notes(), continued.front().decision.filter);
+    review.rememberForm()->setContinued(std::move(continued));
+
+    auto *list = new DecisionList(m_found, m_unticked, review.dialog());
+    review.dialog()->fields().insertWidget(0, list);
+    connect(list, &DecisionList::toggled, this, [this](int row, bool isTicked) {
+        if (isTicked)
+            m_unticked.remove(row);
+        else
+            m_unticked.insert(row);
+        m_toggled = row;
+        restart();
+    });
+    if (const auto row = std::exchange(m_toggled, std::nullopt)) {
+        list->setCurrentRow(*row);
+        QMetaObject::invokeMethod(list, qOverload<>(&QWidget::setFocus), Qt::QueuedConnection);
+    }
 }
 
 void ConnectionReview::adopt(PlanReview *review)
@@ -94,7 +179,7 @@ void ConnectionReview::adopt(PlanReview *review)
     m_redrives->equip(review);
     RememberForm *remember = review->rememberForm();
     remember->offer(m_redrives->notes(), m_found.filter);
-    remember->setContinued(m_found.continued);
+    showDecisions(*review);
     remember->box().setChecked(m_found.remembers && !review->draft().change().specification().decrypted);
     dialog->setNotice(m_notice);
     connect(review, &PlanReview::changed, this, &ConnectionReview::changed);
@@ -106,9 +191,11 @@ void ConnectionReview::adopt(PlanReview *review)
     });
     connect(dialog, &ReviewDialog::switchRequested, this, [this](RedriveAction other) {
         if (m_session)
-            adopt(new PlanReview(other, m_planned, m_session, m_window));
+            adopt(new PlanReview(PlanChoices{.action = other, .followsDecisions = m_decided.has_value()}, m_planned,
+                                 m_session, m_window));
     });
     connect(review, &PlanReview::replacementRequested, this, [this](const SavedPlan &plan) {
+        m_decided.reset();
         if (m_session && !plan.letters.empty())
             adopt(new PlanReview(plan, m_session, m_window));
     });

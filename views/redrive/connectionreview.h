@@ -56,6 +56,9 @@ public:
     [[nodiscard]] bool isPreparing() const { return m_stage == Stage::Preparing; }
     [[nodiscard]] Status status() const; //!< asks the lock and the connection on every call
     void refresh();
+    //! Messages of the same DLQ that another line deletes before this one runs, and that it therefore does not
+    //! overtake.
+    void setDeletedFirst(const PlannedLetters &deleted);
 
 Q_SIGNALS:
     void reviewCreated();
@@ -71,6 +74,8 @@ private:
     };
 
     void prepare();
+    void restart();
+    void showDecisions(PlanReview &review);
     void adopt(PlanReview *review);
     [[nodiscard]] QString obstacle() const; //!< other than the lock
     [[nodiscard]] bool isLocked() const;
@@ -82,6 +87,11 @@ private:
     std::optional<Environment> m_environment;
     QString m_identity;
     Stage m_stage = Stage::Waiting;
+    quint64 m_preparation = 0; //!< number of the latest
+    QSet<int> m_unticked; //!< rows of the DecisionList
+    std::optional<int> m_toggled; //!< the row that gets the focus back
+    std::optional<DecidedPlan> m_decided; //!< without the unticked
+    PlannedLetters m_deletedFirst;
     PlannedLetters m_planned;
     QString m_notice;
     QPointer<PlanReview> m_review;

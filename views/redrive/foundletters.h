@@ -3,12 +3,11 @@
 
 #pragma once
 
-#include "letters/letterlist.h"
-#include "views/review/rememberform.h"
+#include "decisions/decidedplan.h"
 
 namespace dlo {
 
-//! The open messages of a search or a failure cause on one connection, in any of its DLQs.
+//! The open messages of a search or a failure cause in any DLQs of one connection, or those of a DecidedPlan.
 struct FoundLetters
 {
     QString connection = {}; //!< profile ID; the connection may have been closed or removed since
@@ -24,8 +23,11 @@ struct FoundLetters
     std::shared_ptr<const EntryList> all = nullptr; //!< PlannedLetters::foundIn()
     PlanChoices choices = {};
     QString filter = {}; //!< that they were chosen with
-    std::vector<RememberForm::Continued> continued = {};
     bool remembers = false; //!< the check box is selected at first
+
+    // Of a DLQ's decisions.
+    std::optional<DecidedPlan> decided = std::nullopt; //!< gives the choices
+    QHash<QString, QString> causeTitles = {}; //!< by SortedMessages::cause
 };
 
 } // namespace dlo

@@ -15,7 +15,6 @@ RunSequence::RunSequence(Session &session, BulkRedriveController &redrives, std:
     , m_session(session)
     , m_redrives(&redrives)
     , m_steps(std::move(steps))
-    , m_hasSeveral(m_steps.size() > 1)
 { }
 
 void RunSequence::start()
@@ -40,8 +39,7 @@ void RunSequence::startNext()
         connect(m_run, &QObject::destroyed, this, &RunSequence::onState, Qt::QueuedConnection);
         return onState();
     }
-    if (m_hasSeveral)
-        Q_EMIT ended(m_totals);
+    Q_EMIT ended(m_totals);
     deleteLater();
 }
 

@@ -33,7 +33,6 @@ public:
     void start();
 
 Q_SIGNALS:
-    //! Only for several runs, whose cards replace each other.
     void ended(const dlo::RunSequence::Totals &totals);
 
 private:
@@ -45,7 +44,6 @@ private:
     std::deque<Step> m_steps;
     QPointer<RedriveRunner> m_run;
     Totals m_totals;
-    bool m_hasSeveral;
     bool m_isOver = false;
 };
 

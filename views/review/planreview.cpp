@@ -63,6 +63,11 @@ PlanDraft reopenedDraft(const Session &session, const SavedPlan &plan)
                                session.isBrokerOf(plan.head.broker, plan.head.account));
 }
 
+bool hasChangeIn(const PlanParts &parts)
+{
+    return std::ranges::any_of(parts.all, [](const PlanPart &part) { return !part.change.isNone(); });
+}
+
 //! As if nothing were left out, which is what the user judges a harm by. Null until the check has finished.
 const PreflightReport *wholeReport(const PreflightPanel &panel)
 {
@@ -139,10 +144,13 @@ void PlanReview::buildRun(bool offersOtherAction)
 {
     QVBoxLayout &fields = m_dialog->fields();
     const bool isFix = m_draft.choices().onlyRepaired;
-    m_dialog->showMethod(isFix || !m_draft.choices().change.isNone(), offersOtherAction);
+    const PlanParts &parts = m_draft.choices().parts; // which no field can show or edit
+    m_dialog->showMethod(isFix || !m_draft.choices().change.isNone() || hasChangeIn(parts),
+                         offersOtherAction && parts.isEmpty());
+    m_dialog->reason().setReadOnly(!parts.isEmpty());
     fields.addWidget(m_steps = new StepList(m_dialog));
     const bool restores = m_draft.choices().copy.restores;
-    m_steps->setVisible(m_draft.pushes() && !restores);
+    m_steps->setVisible(m_draft.pushes() && !restores && parts.isEmpty());
     m_steps->setChange(m_draft.choices().change);
     m_decrypted = m_dialog->addLine("planDecrypted"_L1);
     addChoices();
@@ -160,13 +168,15 @@ void PlanReview::buildRun(bool offersOtherAction)
         m_draft.pushes() && !restores, [this](const DeadLetter &letter) { return sentences::whyNot(forbids(letter)); },
         m_session, m_dialog);
     m_samples->setWhole(m_draft.selected().whole);
+    m_samples->setParts(parts);
     m_samples->setIdScheme(m_draft.selected().head.ids);
     m_dialog->content().addWidget(m_samples);
     const bool isMany = m_draft.letters().size() > 1;
     if (isFix || isMany)
         m_dialog->enlarge();
-    addOptions(action() == RedriveAction::Replay ? bool(m_draft.can().can(Ability::ReplayElsewhere))
-                                                 : action() != RedriveAction::Remove && !restores);
+    const bool hasDestination = action() == RedriveAction::Replay ? bool(m_draft.can().can(Ability::ReplayElsewhere))
+                                                                  : action() != RedriveAction::Remove && !restores;
+    addOptions(hasDestination && parts.isEmpty());
     m_dialog->addButton(m_save = plainButton("planSave"_L1, tr("&Save plan…"), m_dialog));
     m_save->setToolTip(tr("Save the messages and the action to a file"));
     if (action() != RedriveAction::Remove && isMany)
@@ -307,7 +317,7 @@ void PlanReview::showChange()
                       "resumed after a crash.")
                  : QString());
     m_samples->setChange(m_steps->isEmpty() ? std::nullopt : change);
-    m_dialog->setEdited(!m_steps->isEmpty());
+    m_dialog->setEdited(!m_steps->isEmpty() || hasChangeIn(m_draft.choices().parts));
 }
 
 void PlanReview::prepareLookup(const QStringList &fields)
@@ -443,7 +453,8 @@ void PlanReview::showFidelity()
     if (isSingle())
         return m_dialog->showFidelity(
             fidelityOf(m_draft.message()->shown, m_diff->question().with(report), m_draft.can()));
-    const FidelityQuestion question{.action = action(), .editsPayload = !m_steps->isEmpty()};
+    const FidelityQuestion question{.action = action(),
+                                    .editsPayload = !m_steps->isEmpty() || hasChangeIn(m_draft.choices().parts)};
     auto fidelity = fidelityOfMany(m_unlike, question.with(report), m_draft.can());
     if (report && m_session->policy().partitionKind() == PartitionKind::FifoGroup) {
         const auto isStandard = [this](const auto &to) { return isStandardQueue(m_session->queues(), to.first); };

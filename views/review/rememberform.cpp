@@ -88,7 +88,7 @@ void RememberForm::setContinued(std::vector<Continued> decisions)
 void RememberForm::updateVisibility()
 {
     const PlannedLetters letters = m_draft ? m_draft->selected().letters : PlannedLetters();
-    setVisible(m_notes && (letters.isFromList() || letters.foundIn()));
+    setVisible(m_notes && m_continued.size() <= 1 && (letters.isFromList() || letters.foundIn()));
     m_box->setText(m_isDecrypted             ? tr("Remember &this decision, and write its decrypted values to disk")
                        : m_continued.empty() ? tr("Remember &this decision")
                                              : tr("Remember changes to &this decision"));
@@ -201,7 +201,7 @@ RememberForm::Recorder RememberForm::recorder(const PlanHead &head) const
     std::vector<Continued> continued = causes.empty() ? m_continued : std::vector<Continued>();
     std::erase_if(continued, [&head](const Continued &each) {
         const PlanHead decided = each.decision.head();
-        return decided.change.specification().steps != head.change.specification().steps
+        return (head.parts.isEmpty() && decided.change.specification().steps != head.change.specification().steps)
             || (decided.action == RedriveAction::Remove) != (head.action == RedriveAction::Remove);
     });
     const NoteEditor editor{m_notes, m_session->profile().id, !m_session->profile().temporary};

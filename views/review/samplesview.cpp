@@ -108,7 +108,8 @@ void SamplesView::showNamesAndErrors()
 //! With a change, the list shrinks to its IDs and the diff takes the room beside it.
 void SamplesView::arrange()
 {
-    const bool hasDiff = m_change.has_value();
+    const bool hasDiff
+        = m_change || std::ranges::any_of(m_parts.all, [](const PlanPart &part) { return !part.change.isNone(); });
     const ActionPolicy &policy = m_session->policy();
     m_layout->setDirection(hasDiff ? QBoxLayout::LeftToRight : QBoxLayout::TopToBottom);
     m_layout->setStretch(1, hasDiff ? 3 : 0);
@@ -210,6 +211,10 @@ void SamplesView::showChosen()
         m_words->hide();
         m_diff->hide();
         return;
+    }
+    if (!m_parts.isEmpty()) {
+        const Change &own = m_parts.all[m_parts.ofMessage.value(letter->key())].change;
+        m_change = own.isNone() ? std::nullopt : std::optional(own);
     }
     const auto whyNot = m_whyNot(*letter);
     if (!m_showsPayload) {

@@ -4,8 +4,7 @@
 #pragma once
 
 #include "brokers/broker.h"
-#include "change/change.h"
-#include "redrive/redriveplan.h"
+#include "plan/savedplan.h"
 
 #include <QWidget>
 
@@ -48,6 +47,7 @@ public:
     void setRecovered(const QHash<LetterKey, DeadLetter> &letters);
     //! None: the payloads are sent as they are.
     void setChange(const std::optional<Change> &change);
+    void setParts(PlanParts parts) { m_parts = std::move(parts); } //!< each message is then shown with its own change
     //! What \a WhyNot says may be another now.
     void showChosen();
     //! A change is being typed: what is shown is of the one before.
@@ -69,6 +69,7 @@ private:
     Session *m_session; //!< outlives this: the dialog closes with it
     PlannedLetters m_letters;
     std::optional<Change> m_change;
+    PlanParts m_parts;
     RedrivePlan::LetterFor m_whole;
     IdScheme m_ids = IdScheme::Shared;
     LetterKey m_edited;

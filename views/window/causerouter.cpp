@@ -36,18 +36,16 @@ CauseRouter::CauseRouter(const WindowServices &services, LinkController &links)
     connect(m_reviews, &CauseReviewController::progressed, this,
             [this](const QString &sentence) { m_services.statusLine->showMessage(sentence); });
     connect(m_combined, &CombinedRedriveController::runStarted, this, &CauseRouter::runStarted);
-    connect(m_combined, &CombinedRedriveController::runsEnded, this,
-            [this](const Session *session, const RunSequence::Totals &totals) {
-                const QString done = tr("%1: %2 redriven, %3 deleted.")
-                                         .arg(visible(session->profile().name), QLocale().toString(totals.redriven),
-                                              QLocale().toString(totals.deleted));
-                if (totals.notDone == 0)
-                    return m_services.statusLine->showMessage(done, 30'000);
-                m_services.notice->showOutcome(
-                    Banner::Kind::Warning,
-                    {done + u' ' + tr("%Ln reviewed message(s) were not processed.", nullptr, int(totals.notDone)),
-                     tr("The list of runs shows why.")});
-            });
+    connect(m_combined, &CombinedRedriveController::runsEnded, this, [this](const RunSequence::Totals &totals) {
+        const QString done = tr("%1 redriven, %2 deleted.")
+                                 .arg(QLocale().toString(totals.redriven), QLocale().toString(totals.deleted));
+        if (totals.notDone == 0)
+            return m_services.notice->showOutcome(Banner::Kind::Success, {done, {}});
+        m_services.notice->showOutcome(
+            Banner::Kind::Warning,
+            {done + u' ' + tr("%Ln reviewed message(s) were not processed.", nullptr, int(totals.notDone)),
+             tr("The list of runs shows why.")});
+    });
 }
 
 void CauseRouter::take(const CauseRequest &request)

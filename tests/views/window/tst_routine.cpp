@@ -16,8 +16,9 @@
 
 #include <QCheckBox>
 #include <QComboBox>
+#include <QLabel>
 #include <QLineEdit>
-#include <QListView>
+#include <QListWidget>
 #include <QMenu>
 #include <QPushButton>
 
@@ -35,11 +36,12 @@ class TestRoutine : public QObject
     Session *m_session = nullptr;
     int m_number = 0;
 
-    void fail(const QString &queue, int count, const QByteArray &members, const QString &error)
+    void fail(const QString &queue, int count, const QByteArray &members, const QString &error,
+              const QString &partition = {})
     {
         for (int i = 0; i < count; ++i) {
             const QString id = u"letter-%1"_s.arg(++m_number);
-            m_broker->addDeadLetter(queue, id, u"g"_s, id,
+            m_broker->addDeadLetter(queue, partition.isEmpty() ? id : partition, u"g"_s, id,
                                     "{\"n\":" + QByteArray::number(m_number) + ',' + members + '}', error);
         }
     }
@@ -115,6 +117,31 @@ class TestRoutine : public QObject
         QTRY_VERIFY(m_broker->deadLetters() == 0 && !m_session->isBusy());
         QTRY_COMPARE(column(Column::Value), u"2 decisions without messages"_s);
     }
+    [[nodiscard]] bool shows(const QString &text) const
+    {
+        return std::ranges::any_of(m_fixture->window->findChildren<QLabel *>(), [&text](const QLabel *label) {
+            return label->isVisible() && label->text().contains(text);
+        });
+    }
+    //! A redrive and a delete in "stock", and another redrive in the same partition. Opens Review all.
+    void reviewOnePartition()
+    {
+        decide();
+        fail(u"stock"_s, 1, R"("type":"order.paid")", u"Zone is closed"_s);
+        start();
+        choose(u"Zone is closed"_s, "causeListRedrive");
+        click("planRemember");
+        click("planConfirm");
+        QTRY_VERIFY(m_broker->deadLetters() == 0 && !m_session->isBusy() && m_session->runs().open().empty());
+        fail(u"stock"_s, 1, R"("type":"ping")", u"not supported"_s, u"customer"_s);
+        for (const QString &error : {u"Zone is closed"_s, u"Connection timed out"_s, u"Zone is closed"_s})
+            fail(u"stock"_s, 1, R"("type":"order.paid")", error, u"customer"_s);
+        start();
+        QTRY_VERIFY(column(Column::Step).contains(u"Review all 4…"_s));
+        step(u"Decided"_s);
+        QTRY_VERIFY(shown<PlainLabel>("combinedCounts"));
+        QTRY_COMPARE(shown<PlainLabel>("combinedCounts")->fullText(), u"4 of 4 ready"_s);
+    }
     [[nodiscard]] QString headline() const { return m_fixture->find<PlainLabel>("overviewHeadline")->fullText(); }
 
 private Q_SLOTS:
@@ -181,7 +208,9 @@ private Q_SLOTS:
         QCOMPARE(m_broker->messages(u"mail"_s).size() + m_broker->messages(u"stock"_s).size(), 8U);
         QVERIFY(m_broker->deadPayloads(u"stock"_s).front().contains("refunded"));
 
-        // Each queue reports its own part of the run.
+        QTRY_VERIFY(shows(u"4 redriven, 3 deleted."_s));
+
+        // Each queue reports its own run.
         QTRY_VERIFY(!m_session->isBusy());
         const auto last
             = test::await(redrivesummary::latest(&m_fixture->journal, m_session->broker(), std::nullopt, u"mail"_s));
@@ -201,6 +230,40 @@ private Q_SLOTS:
         click("combinedConfirm");
         QTRY_VERIFY(m_broker->messages(u"stock"_s).size() == 4 && m_session->runs().open().empty());
         QCOMPARE(m_broker->deadLetters(), 3);
+    }
+
+    void oneRunKeepsTheOrderAcrossCauses()
+    {
+        reviewOnePartition();
+        QCOMPARE(shown<QListView>("combinedConnections")->model()->rowCount(), 2);
+        click("combinedConfirm");
+        QTRY_COMPARE(m_broker->deadLetters(), 0);
+        QByteArrayList sent;
+        for (const auto &message : m_broker->messages(u"stock"_s))
+            sent += message.payload.left(7);
+        QCOMPARE(sent.mid(3), (QByteArrayList{R"({"n":10)", R"({"n":11)", R"({"n":12)"}));
+    }
+
+    void whatIsUntickedIsNotOvertaken()
+    {
+        reviewOnePartition();
+        auto *lines = shown<QListView>("combinedConnections");
+        const auto counts = [this] { return shown<PlainLabel>("combinedCounts")->fullText(); };
+        QVERIFY(lines->model()->setData(lines->model()->index(0, 0), Qt::Unchecked, Qt::CheckStateRole));
+        QTRY_COMPARE(counts(), u"0 of 4 ready · 4 left out"_s);
+        QVERIFY(lines->model()->setData(lines->model()->index(0, 0), Qt::Checked, Qt::CheckStateRole));
+        QTRY_COMPARE(counts(), u"4 of 4 ready"_s);
+
+        lines->setCurrentIndex(lines->model()->index(1, 0));
+        QTRY_VERIFY(shown<QListWidget>("planDecisions"));
+        shown<QListWidget>("planDecisions")
+            ->findItems(u"timed out"_s, Qt::MatchContains)
+            .value(0)
+            ->setCheckState(Qt::Unchecked);
+        QTRY_COMPARE(counts(), u"2 of 4 ready · 2 left out"_s);
+        click("combinedConfirm");
+        QTRY_VERIFY(shows(u"1 redriven, 1 deleted."_s));
+        QCOMPARE(m_broker->deadLetters(), 2);
     }
 
     void aNewTypeShowsOnlyItsMessages()
