@@ -83,7 +83,7 @@ private Q_SLOTS:
         DeadLetter listed = m_found.front().letters.front().letter();
         CopyMatcher matcher;
         matcher.setRules(CopyMatcher::Rules::of(session()->client(), m_window->journal.idKey()));
-        matcher.add(CopyIndex::Copy::of(await(m_window->journal.followed(redrive.broker, 0))->at(0), {}), std::nullopt);
+        matcher.add(CopyIndex::Copy::of(await(m_window->journal.followed(redrive.broker, 0))->at(0), {}));
         QCOMPARE(matcher.match(listed, CopyMatcher::Arrival::AfterSending).of.id, 0);
         listed.headers.clear(); // as a real failure would arrive
         QCOMPARE(matcher.match(listed, CopyMatcher::Arrival::AfterSending).of.id, redrive.id);
