@@ -54,6 +54,7 @@ class TestCommandDecisions : public QObject, test::CommandRedriveFixture
     void decideMixed()
     {
         failMixed({});
+        failMixed({}); // so that "n" is no condition
         QCOMPARE(remember({u"--filter=error:supported"_s, u"--action=delete"_s, u"--reason=health checks"_s}).code, 0);
         QCOMPARE(remember({u"--filter=error:test"_s, u"--action=delete"_s, u"--reason=test data"_s}).code, 0);
         for (const QString &member : {u"zone"_s, u"version"_s}) {
@@ -66,8 +67,8 @@ class TestCommandDecisions : public QObject, test::CommandRedriveFixture
     }
     [[nodiscard]] static QByteArrayList mixedResults()
     {
-        return {R"({"n":7,"type":"order","zone":1})", R"({"n":8,"type":"order"})",
-                R"({"n":10,"type":"order","version":1})"};
+        return {R"({"n":12,"type":"order","zone":1})", R"({"n":13,"type":"order"})",
+                R"({"n":15,"type":"order","version":1})"};
     }
     [[nodiscard]] QByteArrayList sentAfter(qsizetype count) const
     {
@@ -152,12 +153,12 @@ private Q_SLOTS:
         QVERIFY2(ended.code == 0, ended.error.constData());
         QCOMPARE(ended.out.count(R"({"decided":{)"), 5);
         QCOMPARE(left(), 0);
-        QCOMPARE(sentAfter(3), mixedResults());
+        QCOMPARE(sentAfter(6), mixedResults());
         QCOMPARE(runs().size(), runsBefore + 2);
 
         const QByteArray journal = m_program->run({u"journal"_s, u"--json"_s}).out;
-        QCOMPARE(journal.count(R"("health checks")"), 2);
-        QCOMPARE(journal.count(R"("test data")"), 2);
+        QCOMPARE(journal.count(R"("health checks")"), 3);
+        QCOMPARE(journal.count(R"("test data")"), 3);
     }
 
     void aReplayStaysOneWhereTheOrderAllowsIt()
@@ -179,7 +180,7 @@ private Q_SLOTS:
         // Nobody consumes the canary, so the run pauses.
         const Ended paused = run(
             {u"redrive"_s, u"--decided"_s, u"--run"_s, u"--canary=1"_s, u"--canary-wait=0"_s, u"--retry-time=0"_s});
-        QVERIFY2(sentAfter(3).size() == 1, paused.error.constData());
+        QVERIFY2(sentAfter(6).size() == 1, paused.error.constData());
         QVERIFY(
             filesWith(R"("followsDecisions":true)").contains(object(runs().constFirst())["planFile"_L1].toString()));
         const int last = object(runs().constFirst())["run"_L1].toInt();
@@ -187,7 +188,7 @@ private Q_SLOTS:
             const Ended resumed = run({u"resume"_s, QString::number(id), u"--canary=0"_s});
             QVERIFY2(resumed.code == 0, resumed.error.constData());
         }
-        QCOMPARE(sentAfter(3), mixedResults());
+        QCOMPARE(sentAfter(6), mixedResults());
     }
 
     void eachDecisionHasItsDestination()

@@ -16,6 +16,7 @@
 
 #include <QCheckBox>
 #include <QComboBox>
+#include <QJsonDocument>
 #include <QLabel>
 #include <QLineEdit>
 #include <QListWidget>
@@ -238,10 +239,10 @@ private Q_SLOTS:
         QCOMPARE(shown<QListView>("combinedConnections")->model()->rowCount(), 2);
         click("combinedConfirm");
         QTRY_COMPARE(m_broker->deadLetters(), 0);
-        QByteArrayList sent;
+        QList<int> sent;
         for (const auto &message : m_broker->messages(u"stock"_s))
-            sent += message.payload.left(7);
-        QCOMPARE(sent.mid(3), (QByteArrayList{R"({"n":10)", R"({"n":11)", R"({"n":12)"}));
+            sent += QJsonDocument::fromJson(message.payload)["n"_L1].toInt();
+        QCOMPARE(sent.mid(3), (QList{m_number - 2, m_number - 1, m_number}));
     }
 
     void whatIsUntickedIsNotOvertaken()
