@@ -13280,6 +13280,18 @@ Wenn Sie trotzdem schließen, bleibt das Ergebnis unbekannt. Sie können es spä
         <source>Review a cause on several connections</source>
         <translation>Ursache in mehreren Verbindungen prüfen</translation>
     </message>
+    <message>
+        <source>Delete in %1</source>
+        <translation>Löschen in %1</translation>
+    </message>
+    <message>
+        <source>Fix in %1</source>
+        <translation>Korrektur in %1</translation>
+    </message>
+    <message>
+        <source>Redrive from %1</source>
+        <translation>Redrive aus %1</translation>
+    </message>
 </context>
 <context>
     <name>dlo::CauseRouter</name>
@@ -13287,16 +13299,16 @@ Wenn Sie trotzdem schließen, bleibt das Ergebnis unbekannt. Sie können es spä
         <source>The list of runs shows why.</source>
         <translation>Die Liste der Läufe nennt den Grund.</translation>
     </message>
-    <message>
-        <source>%1: %2 redriven, %3 deleted.</source>
-        <translation>%1: %2 zurückgeführt, %3 gelöscht.</translation>
-    </message>
     <message numerus="yes">
         <source>%Ln reviewed message(s) were not processed.</source>
         <translation>
             <numerusform>%Ln geprüfte Nachricht wurde nicht verarbeitet.</numerusform>
             <numerusform>%Ln geprüfte Nachrichten wurden nicht verarbeitet.</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>%1 redriven, %2 deleted.</source>
+        <translation>%1 zurückgeführt, %2 gelöscht.</translation>
     </message>
 </context>
 <context>
@@ -14795,6 +14807,13 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Until no message has failed with this cause for an hour.</source>
         <translation>Bis eine Stunde lang keine Nachricht mit dieser Ursache fehlgeschlagen ist.</translation>
+    </message>
+</context>
+<context>
+    <name>dlo::DecisionList</name>
+    <message>
+        <source>Decisions of this run</source>
+        <translation>Entscheidungen dieses Laufs</translation>
     </message>
 </context>
 <context>
