@@ -116,7 +116,7 @@ endif()
 dlo_add_suite(app/practice LINK dlo_practice DEFINE PRACTICE_SOURCES="${PROJECT_SOURCE_DIR}/app/practice")
 dlo_add_suite(app/command LINK dlo_program dlo_command dlo_watch dlo_sqsstub dlo_rabbitserver dlo_kafkafixtures
     START dead-letter-office)
-dlo_add_suite(app/nights LINK dlo_program dlo_command dlo_sqsstub START dead-letter-office)
+dlo_add_suite(app/nights LINK dlo_program dlo_command dlo_fakebroker dlo_sqsstub START dead-letter-office)
 
 add_subdirectory(fuzz)
 if(NOT DLO_SCALE_TESTS)

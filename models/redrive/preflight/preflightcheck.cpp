@@ -5,6 +5,8 @@
 
 #include "brokers/messageidentity.h"
 #include "redrive/preflight/pastactions.h"
+#include "brokers/failures/failureformats.h"
+#include "letters/statedredrive.h"
 
 #include <algorithm>
 
@@ -41,6 +43,18 @@ std::optional<DeadLetter> PreflightContext::decryptedLetter(const CheckedMessage
     if (letter.payload.size() > 0)
         return letter;
     return readings->presence->lookedUp(broker, letter, readingAge).value_or(LetterLookup()).current;
+}
+
+bool PreflightContext::isCopy(const CheckedMessage &message) const
+{
+    const DeadLetter &letter = message.letter();
+    const LetterKey &key = message.verdict.letter;
+    if (places.contains(key) || (readings->redrives && readings->redrives->contains(addressOf(key).value_or(key))))
+        return true;
+    // A parked message has the ID of a redrive too, but no consumer has seen it.
+    const bool isParked
+        = letter.redrives == 0 && std::ranges::contains(letter.headers, failures::keptSourceHeader, &Header::name);
+    return redrivesOf(message) > 0 && !isParked && StatedRedrive::of(letter);
 }
 
 int PreflightContext::redrivesOf(const CheckedMessage &message) const

@@ -104,10 +104,7 @@ struct PreflightContext
     //! How often the message was redriven before, by its own count or by the journal.
     [[nodiscard]] int redrivesOf(const CheckedMessage &message) const;
     //! It is known to have failed after a redrive.
-    [[nodiscard]] bool isCopy(const CheckedMessage &message) const
-    {
-        return redrivesOf(message) > 0 || places.contains(message.verdict.letter);
-    }
+    [[nodiscard]] bool isCopy(const CheckedMessage &message) const;
     //! The dead letter as the broker lists it now, if the plan has left out its decrypted payload.
     [[nodiscard]] std::optional<DeadLetter> decryptedLetter(const CheckedMessage &message) const;
     QCoro::Task<std::shared_ptr<const PastActions>> pastActions() const; //!< read once, and never null

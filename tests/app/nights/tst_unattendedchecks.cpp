@@ -213,6 +213,22 @@ private Q_SLOTS:
         QCOMPARE(harms(atNight(unchanged())), u"repeat-failure"_s);
     }
 
+    void aParkedMessageIsNoCopy()
+    {
+        FakeBroker broker;
+        const auto harmsOf = [&](const DeadLetter &letter) {
+            broker.setLetters({letter});
+            return harms(*m_who, broker, atNight({.letters = {letter}}));
+        };
+        DeadLetter letter = sampleLetter(1);
+        letter.transactionId = u"fix-1"_s;
+        QCOMPARE(harmsOf(letter), u"repeat-failure"_s);
+        for (const QString &header : {u"x-dlo-source-queue"_s, u"x-dlo-redrive-id"_s}) {
+            letter.headers = {{header, {}, "x"_ba}};
+            QCOMPARE(harmsOf(letter), u""_s);
+        }
+    }
+
     void aRestoredMessageIsNotDeletedAgain()
     {
         fail(uR"({"type":"ping"})"_s);
@@ -246,3 +262,4 @@ private Q_SLOTS:
 
 QTEST_GUILESS_MAIN(UnattendedChecksTest)
 #include "tst_unattendedchecks.moc"
+#include "support/fakebroker.h"
