@@ -12,6 +12,7 @@
 #include "views/text/causetexts.h"
 #include "views/text/decisiontexts.h"
 #include "decisions/decidedplan.h"
+#include "command/resolvejob.h"
 
 #include <ranges>
 
@@ -212,6 +213,8 @@ QCoro::Task<ExitCode> redriveDecided(CommandContext *context, PlanExecution::Mod
     // Before a DLQ is read, which may count as a delivery.
     if (connection.lock && mode != PlanExecution::Mode::DryRun)
         co_return context->out().fail(ExitCode::Refused, *connection.lock, {.code = u"read-only"_s});
+    if (mode != PlanExecution::Mode::DryRun)
+        co_await ResolveJob::finishReturned(context, &connection);
 
     QStringList queues;
     for (const auto &[queue, causes] : stored->decisions().asKeyValueRange()) {

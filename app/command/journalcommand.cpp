@@ -10,6 +10,9 @@
 #include "journal/entries/journalrescues.h"
 #include "journal/entries/journalrow.h"
 #include "views/text/sentences.h"
+#include "journal/entries/possibleduplicates.h"
+#include "journal/entries/removalchecks.h"
+#include "journal/journalworker.h"
 
 using namespace Qt::StringLiterals;
 
@@ -17,7 +20,7 @@ namespace dlo {
 
 namespace {
 
-QStringList rowOf(const JournalEntry &entry, const MessageName &name)
+QStringList rowOf(const JournalEntry &entry, const MessageName &name, bool hasReturned)
 {
     const VerdictCode rescue = rescueCodeOf(entry);
     const bool isRescued = rescue != VerdictCode::None;
@@ -29,6 +32,8 @@ QStringList rowOf(const JournalEntry &entry, const MessageName &name)
             entry.letter.queue,
             entry.letter.group,
             nameoutput::afterId(entry.letter.rowId, name) + (entry.diedAgainAt ? u"  failed again"_s : QString())
+                + (mayHaveArrivedTwice(entry) ? u"  may have arrived twice"_s : QString())
+                + (hasReturned ? u"  original returned"_s : QString())
                 + (isRescued ? u"  "_s + codeName(rescue) : QString())};
 }
 
@@ -48,7 +53,8 @@ CommandPage journalPage()
               "push), step (planned, sending, sent, removing, done, refused, failed, gone, duplicate, unknown), open, "
               "broker, connection, connectionId, letter (rowId, queue, partitionId, group, transactionId, "
               "failedAtMs), to (queue, partition), newTransactionId, newMessageId, who, run (the run it belongs to), "
-              "note, diedAgain and, as for `list`, name and nameField. A message that was saved on its last delivery "
+              "note, mayHaveArrivedTwice, originalReturned (the broker lost its delete), diedAgain and, as for `list`, "
+              "name and nameField. A message that was saved on its last delivery "
               "has the action remove and the note "
               "rescue-unknown, rescue-failed or rescue-doubled.\n\n"
               "If the message was seen to fail again, the object also has diedAgainAtMs (null if not "
@@ -74,14 +80,20 @@ QCoro::Task<ExitCode> runJournal(CommandContext *context)
         co_return context->out().fail(entries.error(), context->journalFile());
     QList<QStringList> rows{u"ENTRY,BEGUN (UTC),ACTION,STEP,CONNECTION,QUEUE,GROUP,ID"_s.split(u',')};
     const auto names = co_await nameoutput::ofEntries(&journal, *entries, nullptr);
+    QList<qint64> ids;
+    std::ranges::transform(*entries, std::back_inserter(ids), &JournalEntry::id);
+    const auto returned = co_await callJournal(&journal, removalchecks::returnedAmong, ids);
+    if (!returned)
+        co_return context->out().fail(returned.error(), context->journalFile());
     int listed = 0;
     for (const JournalEntry &entry : *entries) {
         if (listed++ == limit)
             break;
         if (context->out().isJson())
-            context->out().record(nameoutput::withName(redriverecord::ofEntry(entry), names.value(entry.id)));
+            context->out().record(nameoutput::withName(redriverecord::ofEntry(entry, returned->contains(entry.id)),
+                                                       names.value(entry.id)));
         else
-            rows.append(rowOf(entry, names.value(entry.id)));
+            rows.append(rowOf(entry, names.value(entry.id), returned->contains(entry.id)));
     }
     if (rows.size() > 1)
         printTable(context->out(), rows);

@@ -13,6 +13,7 @@
 #include "command/stoponinterrupt.h"
 #include "views/text/drafttexts.h"
 #include "command/rememberoption.h"
+#include "command/resolvejob.h"
 
 #include <QCoroFuture>
 #include <QtConcurrentRun>
@@ -109,6 +110,8 @@ QCoro::Task<ExitCode> redriveQueue(CommandContext *context, PlanExecution::Mode 
     const PlanHead intended = PlanDraft(planConnectionOf(**opened), broker, {}, choices).plan().head;
     if (const ExitCode may = co_await execution.checkAllowed(intended); may != ExitCode::Done)
         co_return may;
+    if (mode != PlanExecution::Mode::DryRun)
+        co_await ResolveJob::finishReturned(context, *opened);
     if (const ExitCode read = co_await selection.read(*opened); read != ExitCode::Done)
         co_return read;
 

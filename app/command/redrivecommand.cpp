@@ -12,6 +12,7 @@
 #include "command/rememberoption.h"
 #include "command/decidedredrive.h"
 #include "command/paceoptions.h"
+#include "command/resolvejob.h"
 
 using namespace Qt::StringLiterals;
 
@@ -97,6 +98,8 @@ QCoro::Task<ExitCode> redrivePlanFile(CommandContext *context, PlanExecution::Mo
     PlanExecution execution(*context, **opened, mode);
     if (const ExitCode may = co_await execution.checkAllowed(plan->head); may != ExitCode::Done)
         co_return may;
+    if (mode != PlanExecution::Mode::DryRun)
+        co_await ResolveJob::finishReturned(context, *opened);
     PlanDraft draft = PlanDraft::ofPlan(planConnectionOf(**opened), broker, *plan);
     draft.setChoices(choices);
     co_await completeDraft(context, broker, &draft);

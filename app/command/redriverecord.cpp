@@ -7,6 +7,7 @@
 #include "journal/entries/journalrow.h"
 #include "views/text/changesentences.h"
 #include "redrive/changerefusal.h"
+#include "journal/entries/possibleduplicates.h"
 
 #include <array>
 
@@ -109,7 +110,7 @@ QByteArray ofKey(const LetterKey &letter)
         .take();
 }
 
-QByteArray ofEntry(const JournalEntry &entry)
+QByteArray ofEntry(const JournalEntry &entry, std::optional<bool> hasReturned)
 {
     JsonRecord record;
     record.number("entry", entry.id)
@@ -129,6 +130,8 @@ QByteArray ofEntry(const JournalEntry &entry)
         .text("who", entry.who)
         .number("run", entry.run == 0 ? std::nullopt : std::optional(entry.run))
         .text("note", entry.note)
+        .flag("mayHaveArrivedTwice", mayHaveArrivedTwice(entry))
+        .flag("originalReturned", hasReturned)
         .flag("diedAgain", entry.diedAgainAt.has_value());
     if (entry.diedAgainAt) {
         record.number("diedAgainAtMs", *entry.diedAgainAt > 0 ? entry.diedAgainAt : std::nullopt)
@@ -197,7 +200,7 @@ QByteArray ofVerification(const Verification &verification)
         .take();
 }
 
-QByteArray ofRun(const RunRecord &run, const RedriveSummary &summary)
+QByteArray ofRun(const RunRecord &run, const RedriveSummary &summary, const QByteArrayList &duplicates)
 {
     JsonRecord counts;
     counts.number("matched", run.counts.matched());
@@ -221,6 +224,8 @@ QByteArray ofRun(const RunRecord &run, const RedriveSummary &summary)
         .raw("verification", summary.sentCount() > 0 ? ofVerification(summary.verification) : "null"_ba)
         .number("alsoRemoved", run.counts.alsoRemoved)
         .number("possibleDuplicates", run.counts.possibleDuplicates)
+        .raw("possibleDuplicateMessages", QByteArray('[' + duplicates.join(',') + ']'))
+        .number("originalsReturned", summary.returned)
         .number("overtaken", run.counts.overtaken)
         .take();
 }

@@ -21,7 +21,7 @@ namespace redriverecord {
 //! "running", "interrupted" (letters of it wait, and nobody works on it), "ended", "stopped"
 [[nodiscard]] QString nameOf(const RunRecord &run);
 [[nodiscard]] QByteArray ofKey(const LetterKey &letter);
-[[nodiscard]] QByteArray ofEntry(const JournalEntry &entry);
+[[nodiscard]] QByteArray ofEntry(const JournalEntry &entry, std::optional<bool> hasReturned = std::nullopt);
 //! \a entry: its id in the journal.
 [[nodiscard]] QByteArray ofVerdict(const Verdict &verdict, qint64 entry,
                                    const std::optional<QString> &loggedId = std::nullopt);
@@ -30,7 +30,8 @@ namespace redriverecord {
 [[nodiscard]] QByteArray ofRow(qsizetype index, const LetterKey &letter, const RedriveRow &row);
 //! The row of a message that the harm with \a code keeps out of the run.
 [[nodiscard]] QByteArray ofLeftOut(qsizetype index, const LetterKey &letter, const QString &code);
-[[nodiscard]] QByteArray ofRun(const RunRecord &run, const RedriveSummary &summary);
+//! \a duplicates: a JSON object for each of RedriveSummary::possibleDuplicates.
+[[nodiscard]] QByteArray ofRun(const RunRecord &run, const RedriveSummary &summary, const QByteArrayList &duplicates);
 [[nodiscard]] QByteArray ofVerification(const Verification &verification);
 
 //! Of a purge or the start of a server-side redrive.

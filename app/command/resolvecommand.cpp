@@ -14,6 +14,9 @@
 #include "views/text/sentences.h"
 #include "command/planopening.h"
 #include "redrive/unfinishedbatch.h"
+#include "brokers/brokerregistry.h"
+#include "journal/entries/removalchecks.h"
+#include "journal/journalworker.h"
 
 #include <algorithm>
 #include <limits>
@@ -286,19 +289,28 @@ QCoro::Task<ExitCode> resolveAt(CommandContext *context, std::vector<JournalEntr
         warnOfWrongAnswer(context->out(), UnfinishedBatch::Mode::NotSent);
     }
 
+    const bool findsOut = !split && mode == UnfinishedBatch::Mode::FindOut;
+    auto code = ExitCode::Done;
+    if (!findsOut && arguments.has(u"all"_s)) // an answer closes the entries that show a lost connection
+        code = co_await ResolveJob::finishReturned(context, &connection);
     ResolveJob job(*context, connection);
     UnfinishedBatch &batch = job.batch();
-    auto code = ExitCode::Done;
     int undecided = 0;
     QObject::connect(&batch, &UnfinishedBatch::reported, &batch, [&](const UnfinishedBatch::Report &report) {
+        if (!std::ranges::contains(entries, report.entry, &JournalEntry::id)
+            && report.status == UnfinishedBatch::Status::Closed)
+            return; // a returned original
         tellResolved(context->out(), report, ids.value(report.entry), names.value(report.entry));
         code = worse(code, codeFor(report));
         undecided += report.verdict.outcome == Outcome::Unknown && !report.verdict.error ? 1 : 0;
         if (context->out().isBroken())
             batch.stop();
     });
-    auto working = split ? batch.settle(*split) : batch.run(entries, mode);
+    auto working = split                      ? batch.settle(*split)
+        : findsOut && arguments.has(u"all"_s) ? batch.resolve(entries, UnfinishedBatch::Dlqs::All)
+                                              : batch.run(entries, mode);
     const auto summary = co_await working;
+    job.reportDeleted(summary);
     if (undecided > 1
         && (co_await ArrivalSplit::at(&context->journal(), entries.front(), {}, can)).value_or(std::nullopt))
         context->out().note(u"The unknown outcomes are listed in the order of sending. Find the last of these IDs that "
@@ -308,7 +320,42 @@ QCoro::Task<ExitCode> resolveAt(CommandContext *context, std::vector<JournalEntr
     total->stillOpen += summary.stillOpen;
     total->knownSent += summary.knownSent;
     total->notStarted -= summary.closed + summary.stillOpen + summary.knownSent;
-    co_return summary.closed + summary.stillOpen + summary.knownSent < std::ssize(entries) ? ExitCode::Unknown : code;
+    co_return summary.notStarted > 0 ? ExitCode::Unknown : code;
+}
+
+//! Whether the command's connection, or else a saved one, leads to the broker of \a entry.
+bool hasConnectionFor(CommandContext &context, const JournalEntry &entry)
+{
+    if (connectionchoice::isNamed(context.arguments())) {
+        const auto profile = context.chosen();
+        return profile && context.matcher(*profile).mayMatch(entry.broker, entry.account);
+    }
+    const auto saved = context.profiles();
+    return saved && connectionchoice::forBroker(*saved, entry.broker, entry.connection, entry.account) != nullptr;
+}
+
+//! For --all: a broker without unfinished entries may have crashed after its last run.
+QCoro::Task<ExitCode> finishReturnedElsewhere(CommandContext *context, const EntriesByBroker *resolved)
+{
+    const bool isNamed = connectionchoice::isNamed(context->arguments());
+    if (!context->arguments().has(u"all"_s) || context->arguments().has(u"run"_s) || (isNamed && !resolved->empty()))
+        co_return ExitCode::Done;
+    const auto latest = co_await callJournal(&context->journal(), removalchecks::latestRemovals);
+    if (!latest)
+        co_return context->out().fail(latest.error(), context->journalFile());
+    auto code = ExitCode::Done;
+    for (const JournalEntry &entry : *latest) {
+        if (resolved->contains(entry.broker) || !descriptorFor(entry.broker.section(u' ', 0, 0)).mayForgetDeletes()
+            || !hasConnectionFor(*context, entry))
+            continue;
+        const auto opened = co_await connectionFor(context, entry);
+        code = worse(code, opened.error_or(ExitCode::Done));
+        if (opened)
+            code = worse(code, co_await ResolveJob::finishReturned(context, *opened));
+        if (isNamed)
+            break;
+    }
+    co_return code;
 }
 
 } // namespace
@@ -325,7 +372,9 @@ CommandPage resolvePage()
               "reports as a duplicate if the first one arrived. On Kafka it scans the destination for the redrive ID, "
               "and sends the record only if it is proven absent. ENTRY is a number from `journal --unfinished`. Each "
               "entry is resolved on its original broker, through the saved connection for that broker. With "
-              "--connection or --url, --all selects only that broker's entries.\n\n"
+              "--connection or --url, --all selects only that broker's entries. On RabbitMQ, --all also deletes "
+              "originals that have "
+              "returned after a crash of the broker.\n\n"
               "If the broker cannot establish the outcome, check the destination yourself and pass the result with "
               "--as. Nothing is sent in that case.\n\n"
               "--as sent: the messages arrived. For a republish or delete, the dead letter is deleted, and the entry "
@@ -371,14 +420,15 @@ QCoro::Task<ExitCode> runResolve(CommandContext *context)
     const auto entries = co_await wantedEntries(context);
     if (!entries)
         co_return entries.error();
+    auto code = co_await finishReturnedElsewhere(context, &*entries);
     if (entries->empty()) {
-        context->out().note(u"No unfinished entries."_s);
-        co_return ExitCode::Done;
+        if (code != ExitCode::Unknown)
+            context->out().note(u"No unfinished entries."_s);
+        co_return code;
     }
     if (splits && entries->size() > 1)
         co_return context->out().failUsage(u"Several brokers have unfinished entries. Add --run or --connection."_s);
     warnOfWrongAnswer(context->out(), *mode);
-    auto code = ExitCode::Done;
     UnfinishedBatch::Summary total;
     for (const auto &[broker, those] : *entries)
         code = worse(code, co_await resolveAt(context, those, *mode, &total));

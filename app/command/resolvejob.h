@@ -5,13 +5,15 @@
 
 #include "redrive/redriver.h"
 #include "redrive/unfinishedbatch.h"
+#include "command/exitcode.h"
 
 namespace dlo {
 
 class CommandContext;
 struct CommandConnection;
 
-//! An UnfinishedBatch on the connection of a command. A signal stops it, and its waits are announced.
+//! An UnfinishedBatch on the connection of a command. A signal stops it. It announces its waits, and
+//! the ReturnedOriginals that it finds.
 class ResolveJob
 {
 public:
@@ -21,7 +23,13 @@ public:
 
     [[nodiscard]] UnfinishedBatch &batch() { return m_batch; }
 
+    //! Looks for ReturnedOriginals, and deletes them unless the connection is locked. Unknown if some remain.
+    static QCoro::Task<ExitCode> finishReturned(CommandContext *context, const CommandConnection *connection);
+    void reportDeleted(const UnfinishedBatch::Summary &summary); //!< of UnfinishedBatch::resolve()
+
 private:
+    void reportFound(const ReturnedOriginals &found);
+
     CommandContext &m_context;
     Redriver m_redriver;
     UnfinishedBatch m_batch;

@@ -73,7 +73,7 @@ QCoro::Task<CommandContext::Opened> resolveBeforeResuming(CommandContext *contex
     if (!opened || (*opened)->lock)
         co_return opened;
     ResolveJob job(*context, **opened);
-    const auto summary = co_await job.batch().resolveRun(id);
+    const auto summary = co_await job.batch().resolveRun(id, UnfinishedBatch::Dlqs::All);
     if (!summary && summary.error().code == ErrorCode::NotSeen)
         co_return std::unexpected(context->out().fail(
             ExitCode::Unknown,
@@ -82,7 +82,9 @@ QCoro::Task<CommandContext::Opened> resolveBeforeResuming(CommandContext *contex
             summary.error()));
     if (!summary)
         co_return std::unexpected(context->out().fail(summary.error(), context->journalFile()));
-    context->out().note(u"Resolved %1 of %2 unfinished actions."_s.arg(summary->closed).arg(entries->size()));
+    job.reportDeleted(*summary);
+    context->out().note(u"Resolved %1 of %2 unfinished actions."_s.arg(summary->closed)
+                            .arg(summary->closed + summary->stillOpen + summary->notStarted));
     co_return opened;
 }
 
@@ -105,7 +107,8 @@ QCoro::Task<ExitCode> resumeRun(CommandContext *context, qint64 id)
     const auto pace = paceoptions::apply(context->arguments(), rest->plan.head.pace);
     if (!pace)
         co_return context->out().failUsage(pace.error());
-    if (*opened == nullptr)
+    const bool hasResolved = *opened != nullptr;
+    if (!hasResolved)
         opened = co_await openBrokerOf(context, rest->plan.head, PlanUse::Run);
     if (!opened)
         co_return opened.error();
@@ -113,6 +116,8 @@ QCoro::Task<ExitCode> resumeRun(CommandContext *context, qint64 id)
         co_return context->out().fail(ExitCode::Refused, *(*opened)->lock, {.code = u"read-only"_s});
     if (const auto may = mayCarryOut(*context, **opened, rest->plan.head); may != ExitCode::Done)
         co_return may;
+    if (!hasResolved)
+        co_await ResolveJob::finishReturned(context, *opened);
     if (staysPaced)
         rest = co_await RunKeeper::withReturned(&context->journal(), (*opened)->broker.get(), *std::move(rest));
     if (!rest)

@@ -8,6 +8,8 @@
 #include "journal/entries/journalrow.h"
 #include "views/text/sentences.h"
 #include "repeats/redrivesummary.h"
+#include "command/jsonrecord.h"
+#include "command/nameoutput.h"
 
 using namespace Qt::StringLiterals;
 
@@ -23,7 +25,32 @@ QString verificationOf(const RedriveSummary &summary)
     return u". "_s + verdict->text() + (verdict->at > 0 ? u", as of "_s + sentences::utcTime(verdict->at) : QString());
 }
 
-QStringList runRow(const RunRecord &run, const RedriveSummary &summary)
+//! The messages of a run that may have arrived twice.
+struct DuplicateNames
+{
+    QStringList texts = {};
+    QByteArrayList records = {};
+};
+
+QCoro::Task<Result<DuplicateNames>> duplicateNamesOf(Journal *journal, QList<qint64> ids)
+{
+    DuplicateNames found;
+    if (ids.isEmpty())
+        co_return found;
+    const auto entries = co_await journal->entries(ids);
+    if (!entries)
+        co_return fail(entries.error());
+    const auto names = co_await nameoutput::ofEntries(journal, *entries, nullptr);
+    for (const JournalEntry &entry : *entries) {
+        const MessageName name = names.value(entry.id);
+        found.texts += name.field.isEmpty() ? entry.letter.rowId : name.text;
+        found.records += nameoutput::withName(
+            JsonRecord().number("entry", entry.id).raw("letter", redriverecord::ofKey(entry.letter)).take(), name);
+    }
+    co_return found;
+}
+
+QStringList runRow(const RunRecord &run, const RedriveSummary &summary, const QStringList &duplicates)
 {
     const auto &counts = run.counts;
     QString others;
@@ -34,6 +61,12 @@ QStringList runRow(const RunRecord &run, const RedriveSummary &summary)
     }
     if (counts.overtaken > 0)
         others += u", %1 possibly out of order"_s.arg(counts.overtaken);
+    if (summary.returned > 0)
+        others += u", %1 returned after the delete"_s.arg(summary.returned);
+    if (constexpr qsizetype mostNames = 5; !duplicates.isEmpty())
+        others += u", %1 may have arrived twice (%2%3)"_s.arg(QString::number(duplicates.size()),
+                                                              duplicates.mid(0, mostNames).join(u", "),
+                                                              duplicates.size() > mostNames ? u", …"_s : QString());
     const QString progress = u"%1 of %2 done, %3 not started"_s.arg(QString::number(counts.of(RowState::Done)),
                                                                     QString::number(counts.matched()),
                                                                     QString::number(counts.of(RowState::NotStarted)))
@@ -61,7 +94,7 @@ CommandPage runsPage()
           "out of "
           "date; `journal` is authoritative.\n\n"
           "JSON: one object per run with run (its ID), atMs, changedAtMs, state (running, interrupted, ended, "
-          "stopped), action, name, broker, connection, connectionId, who, planFile, counts, diedAgain (the number of messages that were seen to fail again), diedAgainCheckedAtMs (when the DLQs were last searched after the consumers had passed the copies; null until then) and verification (the latest result of `verify` or of another check; null if nothing was sent)."_s,
+          "stopped), action, name, broker, connection, connectionId, who, planFile, counts, possibleDuplicateMessages (entry, letter and name of each that may have arrived twice), originalsReturned (deletes that the broker lost), diedAgain (the number of messages that were seen to fail again), diedAgainCheckedAtMs (when the DLQs were last searched after the consumers had passed the copies; null until then) and verification (the latest result of `verify` or of another check; null if nothing was sent)."_s,
         .options = std::vector<CommandOption>{{u"unfinished"_s, {}, u"List only resumable runs."_s}} + commonOptions()};
 }
 
@@ -80,10 +113,14 @@ QCoro::Task<ExitCode> runRuns(CommandContext *context)
         byId.insert(summary.run.id, summary);
     QList<QStringList> rows{u"RUN,BEGUN (UTC),STATE,ACTION,PROGRESS,CONNECTION,NAME"_s.split(u',')};
     for (const RunRecord &run : *runs) {
+        const RedriveSummary summary = byId.value(run.id);
+        const auto duplicates = co_await duplicateNamesOf(&journal, summary.possibleDuplicates);
+        if (!duplicates)
+            co_return context->out().fail(duplicates.error(), context->journalFile());
         if (context->out().isJson())
-            context->out().record(redriverecord::ofRun(run, byId.value(run.id)));
+            context->out().record(redriverecord::ofRun(run, summary, duplicates->records));
         else
-            rows.append(runRow(run, byId.value(run.id)));
+            rows.append(runRow(run, summary, duplicates->texts));
     }
     if (rows.size() > 1)
         printTable(context->out(), rows);

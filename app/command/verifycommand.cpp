@@ -14,6 +14,7 @@
 #include "journal/journalworker.h"
 #include "verification/verifier.h"
 #include "views/text/sentences.h"
+#include "command/resolvejob.h"
 
 #include <QCoroSignal>
 #include <QDateTime>
@@ -167,26 +168,28 @@ CommandPage verifyPage()
     const auto validate = [](const QString &value) {
         return verifyWaitOf(value) ? QString() : u"a duration of up to a day, such as 30 (seconds) or 10m"_s;
     };
-    return {.name = u"verify"_s,
-            .arguments = u"[RUN]"_s,
-            .most = 1,
-            .summary = u"Wait until it is known whether a redrive has held."_s,
-            .examples = {QString(), u"12 --wait 10m"_s},
-            .description
-            = u"RUN is a number from `runs`; the default is the latest run that has sent messages. The command waits "
-              "until the consumers have passed the run's copies, and then searches the DLQs for them. It sends "
-              "nothing. Reading a DLQ has the same side effects as `list`.\n\n"
-              "Exit codes: 0 Held; 6 Failed again, with a line for each such message; 12 Waiting, when the time is "
-              "up; 13 Cannot tell, with the reason.\n\n"
-              "JSON: {\"failedAgain\":{queue, rowId, group, originalRowId, error}} for each message that failed again, "
-              "then {run, verification}. verification has state (held, failed-again, waiting, cannot-tell), evidence "
-              "(observed, estimated), reason, queue, group, ahead, failedAgain, atMs and message."_s,
-            .options
-            = std::vector<CommandOption>{{u"wait"_s, u"DURATION"_s,
-                                          u"The longest time to wait for the consumers (default: 5m); 0 checks once."_s,
-                                          false, validate},
-                                         readAnywayOption()}
-                + retrytimeoptions::forOneCall() + connectionOptions()};
+    return {
+        .name = u"verify"_s,
+        .arguments = u"[RUN]"_s,
+        .most = 1,
+        .summary = u"Wait until it is known whether a redrive has held."_s,
+        .examples = {QString(), u"12 --wait 10m"_s},
+        .description
+        = u"RUN is a number from `runs`; the default is the latest run that has sent messages. The command waits "
+          "until the consumers have passed the run's copies, and then searches the DLQs for them. It sends "
+          "nothing. Reading a DLQ has the same side effects as `list`. Originals that have returned after a crash of "
+          "the broker are deleted again, as by `resolve`, unless the connection is locked.\n\n"
+          "Exit codes: 0 Held; 6 Failed again, with a line for each such message; 12 Waiting, when the time is "
+          "up; 13 Cannot tell, with the reason.\n\n"
+          "JSON: {\"failedAgain\":{queue, rowId, group, originalRowId, error}} for each message that failed again, "
+          "then {run, verification}. verification has state (held, failed-again, waiting, cannot-tell), evidence "
+          "(observed, estimated), reason, queue, group, ahead, failedAgain, atMs and message."_s,
+        .options
+        = std::vector<CommandOption>{{u"wait"_s, u"DURATION"_s,
+                                      u"The longest time to wait for the consumers (default: 5m); 0 checks once."_s,
+                                      false, validate},
+                                     readAnywayOption()}
+            + retrytimeoptions::forOneCall() + connectionOptions()};
 }
 
 QCoro::Task<ExitCode> runVerify(CommandContext *context)
@@ -202,6 +205,7 @@ QCoro::Task<ExitCode> runVerify(CommandContext *context)
     const auto opened = co_await openBrokerOfRun(context, summary->run);
     if (!opened)
         co_return opened.error();
+    co_await ResolveJob::finishReturned(context, *opened);
     co_return co_await verifyRun(context, (*opened)->broker.get(), summary->run.id,
                                  verifyWaitOf(context->arguments().value(u"wait"_s)).value_or(5min));
 }

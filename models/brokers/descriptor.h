@@ -121,6 +121,8 @@ public:
     }
     //! Reading may need a RescueLog, so even a command that only reads has to open the journal.
     [[nodiscard]] virtual bool needsRescueLog() const { return false; }
+    //! A crash of the broker can bring back messages whose deletes it has accepted.
+    [[nodiscard]] virtual bool mayForgetDeletes() const { return false; }
     [[nodiscard]] virtual bool needsReadConsent() const { return false; } //!< see Capabilities::reading
 
     [[nodiscard]] virtual AddressFormat addressFormat() const;

@@ -31,6 +31,7 @@ struct FindAction
     bool isOutcomeUnknown = false;
     bool isInProgress = false; //!< the outcome is unknown only because a running program awaits the response
     bool isInTrash = false;
+    bool isUndone = false; //!< it took the message out of the DLQ, which has it again
     std::optional<Verification::State> verification = std::nullopt; //!< of this message's redrive
     std::optional<LetterKey> failedAgainAs = std::nullopt;
     std::optional<LetterFate> fate = std::nullopt; //!< nothing if only a handled mark records the action

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 
 #include "find/hitmerge.h"
+#include "journal/repeatmatch.h"
 
 #include <algorithm>
 
@@ -67,6 +68,14 @@ private:
         }
     }
 
+    //! An identical message that failed later would have a later time.
+    static bool hasReturned(const FindHit &listed, const FindAction &action)
+    {
+        return listed.state == FindState::Open && !listed.isInFile && !listed.action
+            && (action.fate == LetterFate::Redriven || action.fate == LetterFate::Deleted)
+            && repeatmatch::failedBefore(listed.failedAt, action.at);
+    }
+
     //! False if \a listed is newer than \a entry: it was handled again, or is an identical message with the same key.
     static bool applyAction(Hit &listed, const FindHit &entry)
     {
@@ -75,17 +84,20 @@ private:
         const bool isLater = action.at >= (listed->action ? listed->action->at : listed->readAt);
         if (listed->action && action.fate == LetterFate::Gone) // The mark says more.
             return true;
-        if (!isLater && (listed->state == FindState::Open ? closes : listed->state != entry.state))
+        const bool isNewer = !isLater && (listed->state == FindState::Open ? closes : listed->state != entry.state);
+        const bool isUndone = isNewer && hasReturned(*listed, action);
+        if (isNewer && !isUndone)
             return false;
         auto updated = std::make_shared<FindHit>(*listed);
         updated->action = action;
+        updated->action->isUndone = isUndone;
         for (const FieldMatch &match : entry.matches) { // A fix may have given the copy another of the values.
             const auto isAsGood
                 = [&match](const FieldMatch &own) { return own.value == match.value && (match.isNear || !own.isNear); };
             if (std::ranges::none_of(listed->matches, isAsGood))
                 updated->matches.push_back(match);
         }
-        if (closes)
+        if (closes && !isUndone)
             updated->state = entry.state;
         listed = std::move(updated);
         return true;

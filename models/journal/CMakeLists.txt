@@ -92,6 +92,9 @@ dlo_add_library(NAME journal ROOT ${PROJECT_SOURCE_DIR}/models
         entries/journalrescues.h
         entries/twinremovals.cpp
         entries/twinremovals.h
+        entries/removalchecks.cpp
+        entries/removalchecks.h
+        entries/possibleduplicates.h
         entries/brokertransactions.cpp entries/brokertransactions.h
         entries/earliercopy.cpp entries/earliercopy.h
         fixtable.cpp

@@ -32,6 +32,14 @@ inline constexpr EpochMs clockTolerance = 120'000;
 //! For the history, which has no connection: the recorded failure of \a sent gives a time by the broker's clock.
 [[nodiscard]] bool mayBeFailureOf(const JournalEntry &sent, EpochMs failedAt);
 
+//! Whether a dead letter is certain to be older than \a time, by the broker's clock. Failure times may lack
+//! milliseconds.
+[[nodiscard]] inline bool failedBefore(std::optional<EpochMs> failedAt, EpochMs time)
+{
+    constexpr EpochMs resolution = 1000;
+    return failedAt && *failedAt + resolution <= time;
+}
+
 } // namespace repeatmatch
 
 } // namespace dlo

@@ -10,6 +10,7 @@
 #include "journal/entries/restores.h"
 #include "journal/journalworker.h"
 #include "journal/outcometable.h"
+#include "journal/entries/possibleduplicates.h"
 
 #include <QDateTime>
 #include <QDir>
@@ -30,8 +31,7 @@ constexpr std::array countNames
        "duplicate"_L1,   "sent-not-removed"_L1, "unknown"_L1, "skipped"_L1};
 static_assert(countNames.size() == std::size_t(RowState::Repeated));
 
-constexpr std::array otherCounts = {std::pair("possible-duplicates"_L1, &RedriveCounts::possibleDuplicates),
-                                    std::pair("overtaken"_L1, &RedriveCounts::overtaken)};
+constexpr auto overtakenName = "overtaken"_L1;
 
 //! A skipped message is checked again on resume. So is any refused delete, whose note holds the user's reason instead.
 constexpr auto resumedStep = "iif(step='refused' AND (note='side-effects' OR action='remove'), 'failed', step)"_L1;
@@ -60,10 +60,8 @@ QString textOf(const RedriveCounts &counts)
         if (const auto letters = counts.of(RowState(i)); letters > 0)
             parts.append(u"%1=%2"_s.arg(countNames[i]).arg(letters));
     }
-    for (const auto &[name, count] : otherCounts) {
-        if (counts.*count > 0)
-            parts.append(u"%1=%2"_s.arg(name).arg(counts.*count));
-    }
+    if (counts.overtaken > 0)
+        parts.append(u"%1=%2"_s.arg(overtakenName).arg(counts.overtaken));
     return parts.join(u' ');
 }
 
@@ -80,10 +78,8 @@ RedriveCounts countsOf(const QString &text)
         const qsizetype value = part.section(u'=', 1).toLongLong();
         if (const auto *state = std::find(countNames.begin(), countNames.end(), word); state != countNames.end())
             counts.set(RowState(state - countNames.begin()), value);
-        for (const auto &[name, count] : otherCounts) {
-            if (name == word)
-                counts.*count = value;
-        }
+        if (word == overtakenName)
+            counts.overtaken = value;
     }
     return counts;
 }
@@ -144,15 +140,18 @@ Result<std::vector<RunRecord>> selectRuns(JournalFile &file, QLatin1StringView c
         run.counts.alsoRemoved = row.value(14).toLongLong();
         run.firstLetter = readLetterKey(row.value(15).toString()).value_or(LetterKey());
         run.isRestore = row.value(16).toBool();
+        run.counts.possibleDuplicates = row.value(17).toLongLong();
         return run;
     };
-    const auto sql = u"SELECT id, at, changed_at, broker, connection, connection_name, who, name, action, state, "
-                     "counts, plan_file, owner, "
-                     "(SELECT count(*) %1), "
-                     "(SELECT count(*) FROM entries WHERE run=runs.id AND side_effect), "
-                     "(SELECT letter_key FROM entries WHERE run=runs.id AND run<>0 LIMIT 1), "
-                     "(SELECT %2 FROM entries WHERE run=runs.id AND run<>0 LIMIT 1) FROM runs "_s.arg(
-                         journalrow::fromOpenFailuresOf("runs.id"_L1), isRestoreRow());
+    const auto sql
+        = u"SELECT id, at, changed_at, broker, connection, connection_name, who, name, action, state, "
+          "counts, plan_file, owner, "
+          "(SELECT count(*) %1), "
+          "(SELECT count(*) FROM entries WHERE run=runs.id AND side_effect), "
+          "(SELECT letter_key FROM entries WHERE run=runs.id AND run<>0 LIMIT 1), "
+          "(SELECT %2 FROM entries WHERE run=runs.id AND run<>0 LIMIT 1), "
+          "(SELECT count(*) FROM entries INDEXED BY possible_duplicates WHERE run=runs.id AND %3) FROM runs "_s.arg(
+              journalrow::fromOpenFailuresOf("runs.id"_L1), isRestoreRow(), isPossibleDuplicateRow);
     auto runs = file.query(sql + clauses, values).list(runOf);
     if (!runs)
         return runs;

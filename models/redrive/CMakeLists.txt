@@ -113,6 +113,10 @@ dlo_add_library(NAME redrive ROOT ${PROJECT_SOURCE_DIR}/models
         republishrules.h
         recoverypass.cpp
         recoverypass.h
+        returnedoriginals.cpp
+        returnedoriginals.h
+        returnrule.cpp
+        returnrule.h
         copysearch.cpp
         copysearch.h
         sourceorder.cpp

@@ -5,6 +5,7 @@
 
 #include "brokers/dlqscan.h"
 #include "core/errorcode.h"
+#include "brokers/progress/failurefinder.h"
 
 #include <QDateTime>
 #include <QDeadlineTimer>
@@ -20,16 +21,49 @@ Error incompleteCensus()
     return {.kind = ErrorKind::Unavailable, .code = ErrorCode::NotSeen};
 }
 
-QCoro::Task<Result<RecoveryPass::Census>> takeCensus(QPointer<Broker> broker, QString queue, QDeadlineTimer limit)
+//! A DLQ that is too large for one read shows the same part each time.
+std::optional<Error> reasonToReadAgain(const DlqScan::Outcome &outcome)
+{
+    if (outcome.error)
+        return outcome.error->kind == ErrorKind::NotFound ? std::nullopt : outcome.error;
+    const UnseenReason reason = outcome.report.unseenReason;
+    const bool isLasting = reason == UnseenReason::SizeLimit || reason == UnseenReason::TimeLimit;
+    return outcome.unseen == 0 || isLasting ? std::nullopt : std::optional(incompleteCensus());
+}
+
+void addListed(RecoveryPass::Listed &listed, const DeadLetter &letter, const FailureFinder &finder, qint64 place)
+{
+    ++listed.count;
+    listed.place = place;
+    listed.failedAt = letter.failureTime();
+    listed.hasId = !letter.messageId.isEmpty();
+    listed.isPersistent = finder.isPersistent(letter);
+    listed.keepsItsPlace = listed.keepsItsPlace && finder.keepsItsPlace(letter);
+}
+
+QCoro::Task<Result<RecoveryPass::Census>> takeCensus(QPointer<Broker> broker, QString queue, QDeadlineTimer limit,
+                                                     RecoveryPass::Listing *listing)
 {
     RecoveryPass::Census census{.begun = QDateTime::currentMSecsSinceEpoch()};
+    listing->begun = census.begun;
+    const auto finder = broker ? broker->failureFinder() : nullptr;
+    QHash<QString, size_t> indexes;
+    qint64 place = 0;
     DlqScan scan(broker, {.query = {.queue = queue}, .ahead = ReadAhead::Allowed, .budget = {.deadline = limit}});
     const auto outcome = co_await scan.forEach([&](const DeadLetter &letter) {
-        if (const auto twins = broker ? broker->twinsOf(letter.key()) : std::nullopt)
-            ++census.counts[twins->content];
+        LetterKey key = letter.key();
+        if (const auto twins = broker ? broker->twinsOf(key) : std::nullopt) {
+            if (census.counts[twins->content]++ == 0) {
+                key.rowId = twins->content;
+                indexes.insert(twins->content, listing->contents.size());
+                listing->contents.push_back({.content = key});
+            }
+            addListed(listing->contents[indexes.value(twins->content)], letter, *finder, ++place);
+        }
         if (!letter.transactionId.isEmpty())
             census.transactionIds.insert(letter.transactionId);
     });
+    listing->error = reasonToReadAgain(outcome);
     if (!broker)
         co_return fail({.kind = ErrorKind::Cancelled, .code = codeName(VerdictCode::NotConnected)});
     if (!outcome.isComplete())
@@ -44,7 +78,9 @@ QCoro::Task<> RecoveryPass::count(QPointer<Broker> broker, QString queue, std::c
     if (m_queues.contains(queue))
         co_return;
     m_lease.reset();
-    const auto census = co_await takeCensus(broker, queue, QDeadlineTimer(limit));
+    Listing listing;
+    const auto census = co_await takeCensus(broker, queue, QDeadlineTimer(limit), &listing);
+    m_listings.insert(queue, std::move(listing));
     m_queues.insert(queue, census);
 }
 

@@ -33,10 +33,31 @@ public:
         QSet<QString> transactionIds = {};
     };
 
+    //! One or more identical messages, as a read found them.
+    struct Listed
+    {
+        LetterKey content = {}; //!< its row ID is Broker::Twins::content
+        qint64 count = 0;
+        qint64 place = 0; //!< of the last of them
+        std::optional<EpochMs> failedAt = std::nullopt;
+        bool hasId = false;
+        bool isPersistent = true; //!< see FailureFinder
+        bool keepsItsPlace = true;
+    };
+    //! What a read found, also if it did not see everything.
+    struct Listing
+    {
+        EpochMs begun = 0;
+        std::vector<Listed> contents = {};
+        std::optional<Error> error = std::nullopt; //!< why a later read may find more
+    };
+
     //! Reads \a queue unless it was read before. Releases the lease first, because held messages cannot be read.
     QCoro::Task<> count(QPointer<Broker> broker, QString queue, std::chrono::milliseconds limit);
     //! Unavailable "not-seen" if the queue was not read, or only in part.
     [[nodiscard]] Result<Census> census(const QString &queue) const;
+    //! Of the read of count(). Only the first call has it.
+    [[nodiscard]] Listing takeListing(const QString &queue) { return m_listings.take(queue); }
     [[nodiscard]] std::shared_ptr<Lease> lease(Broker &broker);
 
     //! Changes to \a entry are this pass's own, so they do not outdate its census.
@@ -57,6 +78,7 @@ public:
 
 private:
     QHash<QString, Result<Census>> m_queues;
+    QHash<QString, Listing> m_listings;
     QSet<qint64> m_handled;
     QPointer<Broker> m_leasedFrom;
     std::shared_ptr<Lease> m_lease;

@@ -165,8 +165,49 @@ UnfinishedBatch::UnfinishedBatch(Redriver &redriver, Journal &journal, QObject *
 
 QCoro::Task<UnfinishedBatch::Summary> UnfinishedBatch::run(std::vector<JournalEntry> entries, Mode mode)
 {
+    return work(std::move(entries), mode, std::make_shared<RecoveryPass>());
+}
+
+QCoro::Task<UnfinishedBatch::Summary> UnfinishedBatch::resolve(std::vector<JournalEntry> entries, Dlqs dlqs)
+{
     const QPointer<UnfinishedBatch> self(this);
-    BatchTools tools{.redriver = m_redriver, .journal = m_journal, .pass = std::make_shared<RecoveryPass>()};
+    QSet<QString> queues;
+    QSet<qint64> given;
+    for (const JournalEntry &entry : entries) {
+        queues += entry.letter.queue;
+        given += entry.id;
+    }
+    auto pass = std::make_shared<RecoveryPass>();
+    ReturnedOriginals found;
+    if (!m_stopped && (dlqs == Dlqs::All || !entries.empty())) {
+        const ReturnedOriginals::Scope scope{.queues = dlqs == Dlqs::All ? std::nullopt : std::optional(queues)};
+        found = co_await ReturnedOriginals::find(m_redriver, m_journal, scope, pass);
+    }
+    QSet<qint64> returned;
+    for (const JournalEntry &entry : found.pending) {
+        returned += entry.id;
+        if (!given.contains(entry.id))
+            entries.push_back(entry);
+    }
+    if (self)
+        Q_EMIT searched(found, std::ssize(entries));
+    if (!self || entries.empty())
+        co_return Summary{.notStarted = std::ssize(entries)};
+    qsizetype closed = 0;
+    const QObject counter;
+    connect(this, &UnfinishedBatch::reported, &counter, [&](const Report &report) {
+        closed += report.status == Status::Closed && returned.contains(report.entry) ? 1 : 0;
+    });
+    Summary summary = co_await work(std::move(entries), Mode::FindOut, std::move(pass));
+    summary.returned = closed;
+    co_return summary;
+}
+
+QCoro::Task<UnfinishedBatch::Summary> UnfinishedBatch::work(std::vector<JournalEntry> entries, Mode mode,
+                                                            std::shared_ptr<RecoveryPass> pass)
+{
+    const QPointer<UnfinishedBatch> self(this);
+    BatchTools tools{.redriver = m_redriver, .journal = m_journal, .pass = std::move(pass)};
     std::ranges::sort(entries, {}, [](const JournalEntry &entry) { // a deferred delete waits for a later entry
         return std::pair(verdictCodeOf(entry.note) == VerdictCode::RemovalDeferred, entry.id);
     });
@@ -224,13 +265,13 @@ QCoro::Task<Result<std::vector<JournalEntry>>> UnfinishedBatch::openEntriesOf(Jo
     co_return entries;
 }
 
-QCoro::Task<Result<UnfinishedBatch::Summary>> UnfinishedBatch::resolveRun(qint64 id)
+QCoro::Task<Result<UnfinishedBatch::Summary>> UnfinishedBatch::resolveRun(qint64 id, Dlqs dlqs)
 {
     const QPointer<UnfinishedBatch> self(this);
     auto entries = co_await openEntriesOf(m_journal, id);
     if (!self || !entries)
         co_return fail(entries.error_or(closedError()));
-    const Summary summary = co_await run(*std::move(entries), Mode::FindOut);
+    const Summary summary = co_await resolve(*std::move(entries), dlqs);
     if (!summary.linkError)
         co_return summary;
     if (isHeldByConsumer(*summary.linkError))

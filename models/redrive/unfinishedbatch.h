@@ -6,6 +6,7 @@
 #include "journal/journal.h"
 #include "journal/verdict.h"
 #include "redrive/arrivalsplit.h"
+#include "redrive/returnedoriginals.h"
 
 #include <QCoroTask>
 #include <QObject>
@@ -32,6 +33,11 @@ public:
         //! The user says that they did not arrive, so that the letters can be sent again without another question.
         NotSent,
     };
+    enum class Dlqs : std::uint8_t
+    {
+        OfTheEntries,
+        All,
+    };
     //! What became of one entry, according to the journal afterwards.
     enum class Status : std::uint8_t
     {
@@ -52,14 +58,17 @@ public:
         qsizetype knownSent = 0;
         qsizetype notStarted = 0; //!< after stop(), or after \c linkError
         std::optional<Error> linkError = std::nullopt; //!< why resolving has to be repeated later
+        qsizetype returned = 0; //!< of the closed ones: their originals had returned
     };
 
     UnfinishedBatch(Redriver &redriver, Journal &journal, QObject *parent = nullptr);
 
     //! Destroying the batch is the same as stop().
     QCoro::Task<Summary> run(std::vector<JournalEntry> entries, Mode mode);
-    //! Mode::FindOut for the open entries of one run, before it continues.
-    QCoro::Task<Result<Summary>> resolveRun(qint64 id);
+    //! Mode::FindOut for \a entries, and for the ReturnedOriginals of their DLQs or of all.
+    QCoro::Task<Summary> resolve(std::vector<JournalEntry> entries, Dlqs dlqs = Dlqs::OfTheEntries);
+    //! resolve() for the open entries of one run, before it continues.
+    QCoro::Task<Result<Summary>> resolveRun(qint64 id, Dlqs dlqs = Dlqs::OfTheEntries);
     //! The entries that resolveRun() would work on.
     static QCoro::Task<Result<std::vector<JournalEntry>>> openEntriesOf(Journal *journal, qint64 run);
     //! Mode::Sent for what has arrived, then Mode::NotSent for the rest.
@@ -69,8 +78,12 @@ public:
 
 Q_SIGNALS:
     void reported(const dlo::UnfinishedBatch::Report &report);
+    //! By resolve(), before it starts on so many \a entries.
+    void searched(const dlo::ReturnedOriginals &found, qsizetype entries);
 
 private:
+    QCoro::Task<Summary> work(std::vector<JournalEntry> entries, Mode mode, std::shared_ptr<RecoveryPass> pass);
+
     QPointer<Redriver> m_redriver;
     QPointer<Journal> m_journal;
     bool m_stopped = false;

@@ -7,6 +7,8 @@
 #include "journal/entries/journalrow.h"
 #include "journal/trash/trashencryption.h"
 #include "journal/trash/trashfile.h"
+#include "journal/entries/possibleduplicates.h"
+#include "journal/entries/removalchecks.h"
 
 #include <QSqlQuery>
 
@@ -128,7 +130,7 @@ QString outcomeCondition(Outcomes which)
     case Outcomes::All:
         break;
     case Outcomes::Problems:
-        return u"(step<>'done' OR died_at IS NOT NULL)"_s;
+        return u"(step<>'done' OR died_at IS NOT NULL OR %1)"_s.arg(isPossibleDuplicateRow);
     case Outcomes::FailedAgain:
         return trashfile::conditionOf(HistoryScope::FailedAgain);
     case Outcomes::Unfinished:
@@ -140,9 +142,10 @@ QString outcomeCondition(Outcomes which)
 Result<QList<qint64>> selectEntries(JournalFile &file, const std::vector<RedriveId> &actions, Outcomes which)
 {
     // In SQLite, the other columns of a group with one max() are those of the row that has the maximum.
-    const QString ofRun = u"SELECT latest FROM (SELECT max(id) AS latest, step, died_at, side_effect FROM entries "
-                          "WHERE run=? AND run<>0 GROUP BY letter_key) WHERE %1 ORDER BY side_effect, latest"_s.arg(
-                              outcomeCondition(which));
+    const QString ofRun
+        = u"SELECT latest FROM (SELECT max(id) AS latest, step, died_at, note, action, side_effect FROM entries "
+          "WHERE run=? AND run<>0 GROUP BY letter_key) WHERE %1 ORDER BY side_effect, latest"_s.arg(
+              outcomeCondition(which));
     const QString single = "SELECT id FROM entries WHERE id=? AND "_L1 + outcomeCondition(which);
     QList<qint64> ids;
     for (const RedriveId action : actions) {
@@ -173,6 +176,9 @@ Result<QList<qint64>> selectEntriesOf(JournalFile &file, qint64 run, const std::
 Result<std::vector<Message>> readMessages(JournalFile &file, TrashKeyring &keyring, const QList<qint64> &ids,
                                           qint64 largestPayload)
 {
+    const auto returned = removalchecks::returnedAmong(file, ids);
+    if (!returned)
+        return fail(returned.error());
     std::vector<Message> messages;
     for (const qint64 id : ids) {
         auto stored = id != 0 ? trashfile::entry(file, keyring, id) : TrashedLetter();
@@ -185,7 +191,8 @@ Result<std::vector<Message>> readMessages(JournalFile &file, TrashKeyring &keyri
         if (!fates)
             return fail(fates.error());
         const EntryFate since = isDeleted ? fates->front() : EntryFate();
-        messages.push_back({*std::move(stored), isDeleted && since.fate != LetterFate::Deleted, since});
+        messages.push_back(
+            {*std::move(stored), isDeleted && since.fate != LetterFate::Deleted, since, returned->contains(id)});
     }
     return messages;
 }

@@ -25,7 +25,7 @@ QCoro::Task<Result<std::vector<Action>>> read(Journal *journal, const std::vecto
 enum class Outcomes : std::uint8_t
 {
     All,
-    Problems, //!< not done, or failed again
+    Problems, //!< not done, failed again, or possibly sent twice
     FailedAgain,
     Unfinished
 };
@@ -39,6 +39,7 @@ struct Message
     TrashedLetter stored = {};
     bool isRecovered = false; //!< it was deleted, and has since been restored, reopened or redriven from the trash
     EntryFate since = {}; //!< of a deleted one
+    bool hasReturned = false; //!< its original came back after it was deleted
 };
 //! With the payloads of up to \a largestPayload bytes. The ID 0 gives an empty message.
 QCoro::Task<Result<std::vector<Message>>> messages(Journal *journal, const QList<qint64> &entries,

@@ -12,6 +12,7 @@
 #include "journal/runtable.h"
 #include "journal/outcometable.h"
 #include "verification/verificationstore.h"
+#include "journal/entries/possibleduplicates.h"
 
 #include <QCoroFuture>
 #include <QDateTime>
@@ -62,9 +63,6 @@ constexpr std::array changeNames
     = {"none"_L1, "payload"_L1, "json-patch"_L1, "merge-patch"_L1, "replace"_L1, "lookup"_L1, "convert"_L1, "steps"_L1};
 constexpr int sampledEntries = 200; //!< of a run without a note, to name its queues
 constexpr size_t runsPerTurn = 20; //!< other work on the journal gets its turn in between
-//! The second part of LetterKey::toString(), percent-encoded.
-constexpr auto queueOfEntry
-    = "substr(letter_key, instr(letter_key, '/') + 1, instr(substr(letter_key, instr(letter_key, '/') + 1), '/') - 1)"_L1;
 constexpr EpochMs noLimit = std::numeric_limits<EpochMs>::max();
 
 //! Remembers the first error of its statements.
@@ -110,6 +108,21 @@ RunNote readNote(Sql &sql, const RunRecord &run)
     return note;
 }
 
+//! Call it after readVerification().
+void readReturned(Sql &sql, RedriveSummary &summary)
+{
+    static const QString statement
+        = u"SELECT %1, count(*), max(step IN %2) FROM returned_originals CROSS JOIN entries ON id=entry "
+          "WHERE run=? AND ? IN (0, id) GROUP BY 1"_s.arg(journalrow::letterQueue, journalrow::openSteps);
+    for (const auto &row : sql.rows(statement, {summary.run.id, summary.entry})) {
+        summary.returned += row.value(1).toLongLong();
+        if (row.value(2).toBool())
+            summary.verification.combine({.reason = Verification::Reason::OriginalsReturned,
+                                          .queue = QUrl::fromPercentEncoding(row.value(0).toByteArray()),
+                                          .failedAgain = summary.run.diedAgain});
+    }
+}
+
 //! \a hasSentAfter: whether a message of the redrive was sent after a time, which voids a check.
 void readVerification(Sql &sql, RedriveSummary &summary, const std::function<bool(EpochMs)> &hasSentAfter,
                       bool hasUnknown)
@@ -142,7 +155,7 @@ RedriveSummary summariseRun(Sql &sql, const RunRecord &run, EpochMs sentUntil)
     RedriveSummary summary{.run = run, .note = readNote(sql, run)};
     QMap<std::pair<QString, QString>, qint64> failedByRoute;
     for (const auto &row : sql.rows(u"SELECT %1, to_queue, count(*) %2 GROUP BY 1, 2"_s.arg(
-                                        queueOfEntry, journalrow::fromOpenFailuresOf("?"_L1)),
+                                        journalrow::letterQueue, journalrow::fromOpenFailuresOf("?"_L1)),
                                     {run.id}))
         failedByRoute[{QUrl::fromPercentEncoding(row.value(0).toByteArray()), row.value(1).toString()}]
             += row.value(2).toLongLong();
@@ -163,7 +176,12 @@ RedriveSummary summariseRun(Sql &sql, const RunRecord &run, EpochMs sentUntil)
                       "AND step IN ('sending','unknown') LIMIT 1"_s.arg(journalrow::openSteps),
                       {run.broker, run.id});
     readVerification(sql, summary, hasSentAfter, hasUnknown);
+    readReturned(sql, summary);
     summary.verification.failedByRoute = failedByRoute;
+    for (const auto &row : sql.rows(
+             u"SELECT id FROM entries INDEXED BY possible_duplicates WHERE run=? AND %1"_s.arg(isPossibleDuplicateRow),
+             {run.id}))
+        summary.possibleDuplicates += row.value(0).toLongLong();
     return summary;
 }
 
@@ -183,7 +201,7 @@ void narrowTo(Sql &sql, RedriveSummary &summary, const QString &queue)
     for (
         const auto &row : sql.rows(
             u"SELECT %1, to_queue, step, count(*) FROM entries WHERE run=? AND run<>0 AND NOT side_effect GROUP BY 1, 2, 3"_s
-                .arg(queueOfEntry),
+                .arg(journalrow::letterQueue),
             {summary.run.id})) {
         const RowState state = rowStateOf(journalrow::stepOf(row.value(2).toString()), summary.run.isWorkedOn);
         if (QUrl::fromPercentEncoding(row.value(0).toByteArray()) == queue || row.value(1).toString() == queue)
@@ -228,6 +246,9 @@ RedriveSummary summariseSingle(Sql &sql, const JournalEntry &entry, bool isOwned
                            .unresolved = isOpen(entry.step) ? 1 : 0};
     summary.run.counts.set(state, 1);
     readVerification(sql, summary, [&entry](EpochMs at) { return entry.changedAt > at; }, state == RowState::Unknown);
+    readReturned(sql, summary);
+    if (mayHaveArrivedTwice(entry))
+        summary.possibleDuplicates = {entry.id};
     return summary;
 }
 

@@ -31,6 +31,8 @@ struct RedriveSummary
     qint64 entry = 0; //!< of a single redrive
     RunNote note = {};
     qsizetype unresolved = 0; //!< entries that are still open
+    qsizetype returned = 0; //!< entries whose originals came back after their deletes, see ReturnedOriginals
+    QList<qint64> possibleDuplicates = {}; //!< the entries for which mayHaveArrivedTwice()
     //! When the last completed check for repeat failures began, if that was after the last message was sent.
     std::optional<EpochMs> checkedAt = std::nullopt;
     Verification verification = {}; //!< only if sentCount() > 0

@@ -18,6 +18,8 @@ dlo_add_library(NAME session ROOT ${PROJECT_SOURCE_DIR}/models
         brokermatcher.h
         linkrecovery.cpp
         linkrecovery.h
+        returnwatch.cpp
+        returnwatch.h
         connectionprofile.h
         decryptionkeys.cpp
         decryptionkeys.h

@@ -24,6 +24,7 @@
 #include "session/heldfixes.h"
 #include "session/profilestore.h"
 #include "session/schemastore.h"
+#include "session/returnwatch.h"
 
 #include <QTimer>
 
@@ -79,6 +80,7 @@ Session::Session(ConnectionProfile profile, Journal &journal, QThreadPool *pool,
     , m_blockages(std::make_unique<BlockageWatch>(*this))
 {
     connectParts();
+    new ReturnWatch(*this);
     m_writeLock.guard(m_redriver);
     m_index->setBroker(nullptr, indexedConnection());
     m_moves.setScheduler(m_scheduler);

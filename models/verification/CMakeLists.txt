@@ -23,6 +23,8 @@ dlo_add_library(NAME verification ROOT ${PROJECT_SOURCE_DIR}/models
         progressbaselines.h
         redriveloader.cpp
         redriveloader.h
+        originalsightings.cpp
+        originalsightings.h
         trackedprogress.cpp
         trackedprogress.h
         trackedredrive.cpp

@@ -108,6 +108,8 @@ Verification DlqCheck::resultFor(const TrackedRedrive &redrive) const
         if (!unread.isEmpty())
             result.combine({.reason = PossibleErrorQueue, .queue = unread});
     }
+    if (const QString dlq = m_search->originals().queueOf(redrive.record.redrive); !dlq.isEmpty())
+        result.combine({.reason = OriginalsReturned, .queue = dlq});
     for (const auto &[queue, target] : targetsOf(redrive)) {
         if (m_search->hasDoubt(queue, redrive.record.redrive))
             result.combine({.reason = doubtIn(target.place), .queue = queue});

@@ -74,6 +74,7 @@ void DlqSearch::restart()
     m_visited.clear();
     m_seenInDestination.clear();
     m_doubts.clear();
+    m_originals.restart();
 }
 
 bool DlqSearch::takeMatch(CopyMatcher &matcher, const CopyMatcher::Match &match, const DeadLetter &letter)
@@ -98,6 +99,7 @@ void DlqSearch::visit(const DeadLetter &letter, Place place)
             m_seenInDestination.insert(letter.transactionId);
         return noteEmbeddedCopies(letter);
     }
+    m_originals.visit(letter);
     auto arrival = Arrival::ByItsTime;
     bool wasThere = false;
     if (m_completeBaselines.contains(queue)) {

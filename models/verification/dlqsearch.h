@@ -6,6 +6,7 @@
 #include "brokers/progress/failurefinder.h"
 #include "verification/copycontents.h"
 #include "verification/verification.h"
+#include "verification/originalsightings.h"
 
 #include <map>
 #include <set>
@@ -54,6 +55,7 @@ public:
     {
         return m_doubts.contains({queue, redrive});
     }
+    [[nodiscard]] OriginalSightings &originals() { return m_originals; }
     //! Forgets the visits, so that the queues can be read again.
     void restart();
 
@@ -74,6 +76,7 @@ private:
     CopyMatcher m_beforeBaseline;
     QHash<qint64, RedriveId> m_redriveOf; //!< by entry
     std::map<RedriveId, Redrive> m_redrives;
+    OriginalSightings m_originals;
     Counts m_baseline;
     Counts m_visited; //!< of those in the baseline
     QSet<QString> m_completeBaselines;

@@ -61,6 +61,7 @@ QCoro::Task<Result<TrackedRedrives>> RedriveLoader::load(QPointer<Broker> broker
     auto rules = CopyMatcher::Rules::of(broker, m_journal->idKey());
     rules.isWhileSending = scope.isWhileSending;
     m_search->setRules(rules);
+    const bool mayForgetDeletes = broker->failureFinder()->isVolatile();
     auto adding = QtConcurrent::run([&, identity = broker->info().identity, clock = broker->clock()] {
         for (const JournalEntry &entry : std::exchange(*entries, {})) {
             if ((scope.includes && !scope.includes(entry)) || identity.contradicts(entry.account))
@@ -69,6 +70,8 @@ QCoro::Task<Result<TrackedRedrives>> RedriveLoader::load(QPointer<Broker> broker
             if (const auto previous = failures->constFind(copy.transactionId); previous != failures->cend())
                 copy.previousFailureAt = *previous;
             addEntry(entry, copy, isNew && isNew(entry));
+            if (mayForgetDeletes)
+                m_search->originals().watch(m_search->redriveOf(entry.id), entry, clock);
         }
     });
     co_await qCoro(adding).waitForFinished();

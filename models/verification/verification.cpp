@@ -34,6 +34,7 @@ constexpr std::array verificationReasonNames{""_L1,
                                              "not-attributed"_L1,
                                              "not-seen"_L1,
                                              "read-failed"_L1,
+                                             "originals-returned"_L1,
                                              "unknown-outcome"_L1,
                                              "no-ids"_L1,
                                              "broker-restarted"_L1,
@@ -181,6 +182,8 @@ QString Verification::reasonText() const
         return tr("some messages in “%1” are hidden or unreadable").arg(queue);
     case Reason::ReadFailed:
         return tr("“%1” could not be read").arg(queue);
+    case Reason::OriginalsReturned:
+        return tr("deleted originals are in “%1” again").arg(queue);
     case Reason::UnknownOutcome:
         return tr("it is unknown whether some messages were sent");
     case Reason::NoIds:
@@ -233,6 +236,8 @@ QString Verification::advice() const
         return tr("Check again when no other client or open transaction holds them.");
     case Reason::ReadFailed:
         return tr("Check the connection and this user's permissions.");
+    case Reason::OriginalsReturned:
+        return tr("Do not redrive them. Resolve deletes those that are certain to be the same messages.");
     case Reason::UnknownOutcome:
         return tr("Resolve the unfinished actions.");
     case Reason::NoConsumptionCounts:

@@ -63,6 +63,7 @@ public:
         NotAttributed,
         DlqHidden,
         ReadFailed,
+        OriginalsReturned, //!< deleted originals are in their DLQ again
         UnknownOutcome,
         NoIds,
         Restarted,

@@ -186,6 +186,7 @@ QCoro::Task<> Verifier::search(EntryList letters)
 void Verifier::noteRead(const QString &dlq, EpochMs beganAt, bool hasHidden)
 {
     const Error hidden{.kind = ErrorKind::Conflict, .code = ErrorCode::NotSeen};
+    m_search->originals().noteListedAt(beganAt);
     m_listed.insert(dlq, {beganAt, hasHidden ? fail(hidden) : Result<void>()});
 }
 
@@ -264,7 +265,8 @@ QCoro::Task<Result<Verification>> Verifier::lostFailures(const Redrive *redrive)
 void Verifier::confirmHeld(Redrive &redrive, const Verification &searched) const
 {
     Verification &stored = redrive.record.result;
-    const bool isWithdrawn = searched.reason == Why::DlqHidden && redrive.hasJustLeft(m_beganAt);
+    const bool isWithdrawn = searched.reason == Why::OriginalsReturned
+        || (searched.reason == Why::DlqHidden && redrive.hasJustLeft(m_beganAt));
     if (isWithdrawn) {
         stored = searched;
         redrive.wasHeld = false;

@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Redrives while RabbitMQ has a memory alarm, or crashes."""
 
+import time
 import unittest
 from concurrent.futures import ThreadPoolExecutor
 
@@ -63,6 +64,39 @@ class FaultTest(RabbitCase):
         self.assertEqual(verify("transient", 13)["reason"], "broker-restarted")
         self.assertEqual(verify("persistent", 0)["state"], "held")
 
+    def test_originals_that_return_after_a_crash_are_deleted(self):
+        self.fail_in_orders([message(body, delivery_mode=2) for body in bodies(20)])
+        failed = time.time()
+        self.rabbit.flush("orders.dlq")
+        wait_for(lambda: time.time() > failed + 1, "a later second than the failures'")
+        files = self.rabbit.files_of("orders.dlq")
+        run = str(self.redrive()["sum"]["run"])
+        self.rabbit.server.stop(kill=True)
+        # As if the queue had not yet written its acknowledgements.
+        for path, content in files.items():
+            path.write_bytes(content)
+        self.rabbit.restart()
+        self.assertEqual(self.remaining(), bodies(20))
+        found = self.program.run("find", '"n":19', "--yes").stdout
+        self.assertIn("Redriven, but in the DLQ again", found)
+        words = ("verify", run, "--json", "--wait", "0")
+        verified = records(self.program.run(*words, exit_codes=(13,)).stdout)[-1]
+        self.assertEqual(verified["verification"]["reason"], "originals-returned")
+
+        user = {"password": self.rabbit.password, "tags": "monitoring"}
+        self.rabbit.server.api("PUT", f"users/{self.rabbit.user}", user)
+        wait_for(
+            lambda: "uptime" in self.rabbit.server.api("GET", "nodes")[0], "the uptime"
+        )
+        resolved = self.program.run("resolve", "--all")
+        self.assertIn("20 originals returned", resolved.stderr)
+        self.assertEqual(self.remaining(), [])
+        self.assertCountEqual(self.rabbit.bodies("orders"), bodies(20))
+        listed = records(self.program.run("runs", "--json").stdout)[0]
+        self.assertEqual(listed["originalsReturned"], 20)
+        entries = records(self.program.run("journal", "--json").stdout)
+        self.assertEqual(sum(entry["originalReturned"] for entry in entries), 20)
+
     def test_crash_during_a_run(self):
         count = 100
         self.fail_in_orders(numbered(count), "quorum")
@@ -100,7 +134,7 @@ class FaultTest(RabbitCase):
             self.execute(exit_codes=(0, 6))
         arrived = self.rabbit.bodies("orders")
         self.assertEqual(set(arrived), set(bodies(count)))
-        # A crash can undo the last acknowledgements. The journal then refuses to send those messages again.
+        # A crash can undo the last acknowledgements, and the originals of transient copies are not deleted again.
         self.assertLessEqual(set(self.remaining()), set(before))
         self.assertLessEqual(len(arrived) - count, len(unknown))
 

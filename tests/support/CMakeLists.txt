@@ -35,7 +35,7 @@ target_compile_definitions(dlo_queentenant PRIVATE DLO_TEST_SUPPORT="${CMAKE_CUR
 target_link_libraries(dlo_queentenant PUBLIC dlo_brokers dlo_testsupport PRIVATE dlo_options)
 
 # A broker without a network, for tests of what stands on brokers.
-add_library(dlo_fakebroker STATIC fakebroker.h fakebroker.cpp fakeprogress.h gate.h gate.cpp script.h)
+add_library(dlo_fakebroker STATIC fakebroker.h fakebroker.cpp fakeprogress.h forgetfulbroker.h gate.h gate.cpp script.h)
 dlo_run_moc(dlo_fakebroker fakebroker.h)
 target_include_directories(dlo_fakebroker PUBLIC ${PROJECT_SOURCE_DIR}/tests)
 target_link_libraries(dlo_fakebroker PUBLIC dlo_brokers PRIVATE dlo_options)

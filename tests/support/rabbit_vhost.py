@@ -250,6 +250,15 @@ class Vhost:
         """Makes a classic queue write its dead letters to disk, which it otherwise does once it is idle."""
         self._ask(queue, FLUSH)
 
+    def files_of(self, queue):
+        """The contents of a classic queue's files, by path."""
+        (folder,) = (
+            path.parent
+            for path in self.server.folder.rglob(".queue_name")
+            if path.read_text().split()[1:4:2] == [self.name, queue]
+        )
+        return {path: path.read_bytes() for path in folder.iterdir()}
+
     def ready(self, queue):
         return self.counts(queue)[0]
 

@@ -36,6 +36,23 @@ qint64 recordedRun(const ProgressPane *pane)
     return own && own->run() ? own->run()->run() : 0;
 }
 
+QCoro::Task<QStringList> namesOfFirst(QPointer<JournalArchive> archive, QList<qint64> entries)
+{
+    constexpr qsizetype mostNames = 5;
+    if (entries.isEmpty() || !archive)
+        co_return {};
+    const auto messages
+        = co_await actionhistory::messages(archive->journal(), entries.mid(0, mostNames), MessageLabel::largestPayload);
+    if (!messages || !archive)
+        co_return {};
+    std::vector<TrashedLetter> stored(messages->size());
+    std::ranges::transform(*messages, stored.begin(), &actionhistory::Message::stored);
+    const auto labels = co_await labelMessages(archive, std::move(stored));
+    QStringList names;
+    std::ranges::transform(labels, std::back_inserter(names), &MessageLabel::name);
+    co_return names;
+}
+
 } // namespace
 
 ActionModel::ActionModel(JournalArchive &archive, BulkRedriveController &redrives, QObject *parent)
@@ -120,6 +137,7 @@ QCoro::Task<std::vector<ActionRow>> ActionModel::read(QList<qint64> keys)
         co_return {};
     std::vector<TrashedLetter> stored(messages->size());
     std::ranges::transform(*messages, stored.begin(), &actionhistory::Message::stored);
+    const QPointer archive = m_archive;
     const QPointer journal(m_archive->journal());
     const auto labels = co_await labelMessages(m_archive, std::move(stored));
     size_t at = 0;
@@ -136,6 +154,8 @@ QCoro::Task<std::vector<ActionRow>> ActionModel::read(QList<qint64> keys)
         if (hasRecovered)
             row.isRecovered = co_await actionhistory::areAllRecovered(journal, row.action.summary.id());
     }
+    for (ActionRow &row : rows)
+        row.duplicateNames = co_await namesOfFirst(archive, row.action.summary.possibleDuplicates);
     co_return rows;
 }
 

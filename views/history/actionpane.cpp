@@ -268,6 +268,7 @@ void ActionPane::updateHeading()
         if (const RunStatus status = runstatus::of(summary, QDateTime::currentMSecsSinceEpoch());
             !m_progress && (run.id != 0 || summary.verdict()))
             details += {u"%1. %2"_s.arg(status.text, status.hint).trimmed(), whyNotResume()};
+        details += actiontexts::possibleDuplicates(*m_action);
     } else {
         m_title->setText(m_progress                 ? m_progress->windowTitle()
                              : m_actions.size() > 1 ? tr("%Ln action(s)", nullptr, int(m_actions.size()))

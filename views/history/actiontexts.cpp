@@ -137,6 +137,8 @@ ResultLabel result(const ActionRow &row)
         return {Tr::tr("%Ln to resolve", nullptr, int(summary.unresolved)), tone};
     if (status.kind == RunStatus::Kind::FailedAgain && !row.isInterrupted())
         return {Tr::tr("%Ln failed again", nullptr, int(run.diedAgain)), tone};
+    if (!summary.possibleDuplicates.isEmpty() && !row.isInterrupted())
+        return {runstatus::possibleDuplicates(summary), tone};
     const bool isDone = run.state == RunRecord::State::Ended && run.counts.of(RowState::Done) == run.counts.matched();
     if (row.isRecovered && !row.isInterrupted())
         return {Tr::tr("Recovered")};
@@ -148,6 +150,19 @@ ResultLabel result(const ActionRow &row)
     if (isDone)
         return {run.action == RedriveAction::MoveAll ? Tr::tr("Started") : Tr::tr("Done")};
     return {status.text, tone};
+}
+
+QString possibleDuplicates(const ActionRow &row)
+{
+    if (row.duplicateNames.isEmpty())
+        return {};
+    QStringList quoted;
+    for (const QString &name : row.duplicateNames)
+        quoted += Tr::tr("“%1”").arg(visible(name));
+    const QString names = quoted.join(", "_L1);
+    const qsizetype more = row.action.summary.possibleDuplicates.size() - row.duplicateNames.size();
+    return Tr::tr("May have arrived twice because of a concurrent redrive by someone else: %1.")
+        .arg(more > 0 ? Tr::tr("%1 and %2 more").arg(names, QLocale().toString(more)) : names);
 }
 
 } // namespace dlo::actiontexts

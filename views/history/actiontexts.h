@@ -18,6 +18,7 @@ struct ActionRow
     TrashKept kept = TrashKept::NoPayload; //!< of that message
     bool isRecovered = false; //!< see actionhistory::areAllRecovered()
     std::vector<MessageLabel> labels = {}; //!< of the samples
+    QStringList duplicateNames = {}; //!< of the first few RedriveSummary::possibleDuplicates
 
     [[nodiscard]] const RunRecord &run() const { return action.summary.run; }
     [[nodiscard]] bool isInterrupted() const { return run().state == RunRecord::State::Open && !run().isWorkedOn; }
@@ -40,6 +41,8 @@ struct ResultLabel
 };
 [[nodiscard]] ResultLabel result(const ActionRow &row);
 [[nodiscard]] pill::Tone toneOf(RunStatus::Kind kind);
+//! Names the messages that may have arrived twice. Empty if there are none.
+[[nodiscard]] QString possibleDuplicates(const ActionRow &row);
 
 } // namespace actiontexts
 

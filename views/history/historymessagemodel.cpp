@@ -18,6 +18,7 @@
 #include "views/text/trashtexts.h"
 #include "views/text/visibletext.h"
 #include "journal/entries/restores.h"
+#include "journal/entries/possibleduplicates.h"
 
 #include <QElapsedTimer>
 
@@ -46,14 +47,23 @@ QString outcomeText(const QString &outcome, const JournalEntry &entry)
                              : outcome;
 }
 
-HistoryMessage recordedMessage(TrashedLetter stored)
+QString recordedDetails(const JournalEntry &entry, bool hasReturned)
+{
+    if (!hasReturned)
+        return entrytexts::known(entry);
+    return isOpen(entry.step)
+        ? HistoryMessageModel::tr("The original has returned to the DLQ after its delete. Resolve deletes it again.")
+        : HistoryMessageModel::tr("The original returned to the DLQ after its delete, and was deleted again.");
+}
+
+HistoryMessage recordedMessage(TrashedLetter stored, bool hasReturned)
 {
     const JournalEntry &entry = stored.entry;
     const RowState state = isKnownSent(entry) ? RowState::SentNotRemoved : statesOf(entry.step).row;
     HistoryMessage message{.outcome
                            = outcomeText(runtexts::outcome(state, settlementOf(entry.broker, entry.letter)), entry),
-                           .details = entrytexts::known(entry),
-                           .isRoutine = state == RowState::Done};
+                           .details = recordedDetails(entry, hasReturned),
+                           .isRoutine = state == RowState::Done && !hasReturned && !mayHaveArrivedTwice(entry)};
     message.stored = std::move(stored);
     return message;
 }
@@ -196,7 +206,7 @@ QCoro::Task<Result<QList<qint64>>> HistoryMessageModel::listLiveRun()
     for (qsizetype index = 0; run && index < std::ssize(run->plan().letters); ++index) {
         const RedriveRow &row = run->row(index);
         if (which == Outcomes::All || (which == Outcomes::Unfinished && isUnfinishedState(row.state))
-            || (which == Outcomes::Problems && isProblemState(row.state))
+            || (which == Outcomes::Problems && (isProblemState(row.state) || row.code == VerdictCode::GoneMeanwhile))
             || (!failedAgain.isEmpty() && row.verdict && failedAgain.contains(row.verdict->letter)))
             indexes += index;
     }
@@ -300,9 +310,10 @@ QCoro::Task<HistoryMessageModel::Messages> HistoryMessageModel::readWithPayloads
     if (!stored || (isLive && !run))
         co_return fail(stored.error_or(closedError()));
     std::vector<HistoryMessage> messages;
-    for (auto &[each, isRecovered, since] : *stored) {
+    for (auto &[each, isRecovered, since, hasReturned] : *stored) {
         const qint64 key = keys.at(std::ssize(messages));
-        messages.push_back(isLive ? liveMessage(std::move(each), *run, key) : recordedMessage(std::move(each)));
+        messages.push_back(isLive ? liveMessage(std::move(each), *run, key)
+                                  : recordedMessage(std::move(each), hasReturned));
         messages.back().isRecovered = isRecovered;
         if (isRecovered)
             messages.back().outcome = since.isBackInDlq ? tr("Deleted, restored") : tr("Deleted, redriven");

@@ -83,7 +83,9 @@ void UnfinishedBatchPane::ask(const std::vector<JournalEntry> &entries, Unfinish
     asked.whyNot = [this, mode] { return whyNot(mode); };
     auto *dialog = new QuestionDialog(asked, m_session, this); // deletes itself when closed
     connect(dialog, &ConfirmationDialog::confirmed, this, [this, entries, mode] {
-        run(std::ssize(entries), mode, [entries, mode](UnfinishedBatch &batch) { return batch.run(entries, mode); });
+        run(std::ssize(entries), mode, [entries, mode](UnfinishedBatch &batch) {
+            return mode == UnfinishedBatch::Mode::FindOut ? batch.resolve(entries) : batch.run(entries, mode);
+        });
     });
     dialog->open();
 }
@@ -116,6 +118,8 @@ sentences::Message UnfinishedBatchPane::summaryText(const UnfinishedBatch::Summa
 {
     const auto all = summary.closed + summary.stillOpen + summary.knownSent + summary.notStarted;
     QStringList what{tr("Closed: %1 of %2.").arg(summary.closed).arg(all)};
+    if (summary.returned > 0)
+        what.append(tr("Originals that had returned to the DLQ and were deleted again: %1.").arg(summary.returned));
     if (summary.stillOpen > 0)
         what.append(tr("Still open: %1.").arg(summary.stillOpen));
     if (summary.knownSent > 0)
@@ -145,6 +149,8 @@ QCoro::Task<void> UnfinishedBatchPane::run(qsizetype count, UnfinishedBatch::Mod
         if (report.status != UnfinishedBatch::Status::KnownSent)
             Q_EMIT entryEnded(report.verdict);
     });
+    connect(m_batch, &UnfinishedBatch::searched, this,
+            [this](const ReturnedOriginals &, qsizetype entries) { m_progress->setMaximum(int(entries)); });
     m_progress->setRange(0, int(count));
     m_progress->setValue(0);
     m_stop->setEnabled(true);
@@ -155,7 +161,8 @@ QCoro::Task<void> UnfinishedBatchPane::run(qsizetype count, UnfinishedBatch::Mod
         co_return;
     delete std::exchange(m_batch, nullptr);
     hide();
-    Q_EMIT finished(summary.closed == count ? Banner::Kind::Success : Banner::Kind::Warning,
+    Q_EMIT finished(summary.stillOpen + summary.knownSent + summary.notStarted == 0 ? Banner::Kind::Success
+                                                                                    : Banner::Kind::Warning,
                     summaryText(summary, mode));
 }
 

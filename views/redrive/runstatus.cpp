@@ -65,7 +65,8 @@ Kind kindOf(const RedriveSummary &summary)
         return Kind::Running;
     if (run.counts.of(RowState::Failed) > 0)
         return Kind::Failed;
-    if (run.state == RunRecord::State::Open || run.counts.of(RowState::Done) < run.counts.matched())
+    if (run.state == RunRecord::State::Open || run.counts.of(RowState::Done) < run.counts.matched()
+        || !summary.possibleDuplicates.isEmpty())
         return Kind::Incomplete;
     return summary.verification.state() == Verification::State::Held || run.action == RedriveAction::Remove
             || run.isRestore
@@ -146,9 +147,18 @@ QString outcome(const RedriveSummary &summary)
         counts.set(state, left);
     }
     const bool hasUncounted = open > 0 && !isInProgress(run);
-    return dotted({runtexts::results(counts, run.action, settlementOf(run.broker, run.firstLetter), run.isRestore),
-                   resolved > 0 ? Tr::tr("%Ln resolved later", nullptr, int(resolved)) : QString(),
-                   hasUncounted ? Tr::tr("%Ln unresolved", nullptr, int(summary.unresolved)) : QString()});
+    return dotted(
+        {runtexts::results(counts, run.action, settlementOf(run.broker, run.firstLetter), run.isRestore),
+         resolved > 0 ? Tr::tr("%Ln resolved later", nullptr, int(resolved)) : QString(),
+         hasUncounted ? Tr::tr("%Ln unresolved", nullptr, int(summary.unresolved)) : QString(),
+         summary.returned > 0 ? Tr::tr("%Ln returned after the delete", nullptr, int(summary.returned)) : QString(),
+         possibleDuplicates(summary)});
+}
+
+QString possibleDuplicates(const RedriveSummary &summary)
+{
+    const auto count = int(summary.possibleDuplicates.size());
+    return count > 0 ? Tr::tr("%Ln may have arrived twice", nullptr, count) : QString();
 }
 
 QString verification(const RedriveSummary &summary, qint64 now)

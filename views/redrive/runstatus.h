@@ -49,6 +49,7 @@ namespace runstatus {
 [[nodiscard]] RunStatus of(const RedriveSummary &summary, qint64 now, std::span<const RedriveSummary> unsettled = {});
 //! The first part of that: "65 republished · 2 refused".
 [[nodiscard]] QString outcome(const RedriveSummary &summary);
+[[nodiscard]] QString possibleDuplicates(const RedriveSummary &summary); //!< a part of outcome(); may be empty
 //! The rest: "Held (observed) · checked 10 s ago". Empty if nothing was sent.
 [[nodiscard]] QString verification(const RedriveSummary &summary, qint64 now);
 

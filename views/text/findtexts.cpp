@@ -83,7 +83,10 @@ QStringList actionParts(const FindHit &hit)
     const FindAction &action = *hit.action;
     const QString fix = oneLine(action.fix);
     QStringList parts;
-    if (action.fate && !action.isOutcomeUnknown)
+    if (action.isUndone)
+        parts += action.fate == LetterFate::Deleted ? Tr::tr("Deleted, but in the DLQ again")
+                                                    : Tr::tr("Redriven, but in the DLQ again");
+    else if (action.fate && !action.isOutcomeUnknown)
         parts += fatetexts::note(*action.fate);
     if (!action.reason.isEmpty())
         parts += Tr::tr("“%1”").arg(oneLine(action.reason));

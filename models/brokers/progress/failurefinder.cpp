@@ -148,4 +148,9 @@ QCoro::Task<FailureFinder::Restart> FailureFinder::restartSince(const Destinatio
     co_return Restart::NothingLost;
 }
 
+QCoro::Task<std::optional<EpochMs>> FailureFinder::startedAt()
+{
+    co_return std::nullopt;
+}
+
 } // namespace dlo

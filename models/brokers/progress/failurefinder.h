@@ -64,7 +64,7 @@ public:
     explicit FailureFinder(Broker &broker);
     virtual ~FailureFinder() = default;
 
-    //! Looks up the queues. Only isVolatile() works without it.
+    //! Looks up the queues. Only isVolatile() and what follows it work without it.
     virtual QCoro::Task<Result<void>> load(QSet<failurequeues::Route> routes);
     [[nodiscard]] const failurequeues::Listing &listing() const { return m_listing; }
 
@@ -92,9 +92,15 @@ public:
     //! The caller has listed the open dead letters of \a queue, with the result \a listed. Reads what that has missed.
     virtual QCoro::Task<Result<void>> completeRead(QString queue, Target target, Visit visit, Result<void> listed);
 
-    //! A restart of the broker can lose messages.
+    //! A restart of the broker can lose messages, and bring back deleted ones.
     [[nodiscard]] virtual bool isVolatile() const { return false; }
     virtual QCoro::Task<Restart> restartSince(const DestinationCopies *copies);
+    //! The latest time, by this computer's clock, at which one of its servers can have started. Empty: not known.
+    virtual QCoro::Task<std::optional<EpochMs>> startedAt();
+    //! Whether a confirmed copy of \a letter outlasts a restart.
+    [[nodiscard]] virtual bool isPersistent(const DeadLetter & /*letter*/) const { return true; }
+    //! Messages for which this is true are listed in the order of their arrival.
+    [[nodiscard]] virtual bool keepsItsPlace(const DeadLetter & /*letter*/) const { return false; }
 
 protected:
     [[nodiscard]] QPointer<Broker> broker() const { return m_broker; }

@@ -60,6 +60,7 @@ public:
         return mayBeSameVhost(one, other);
     }
 
+    bool mayForgetDeletes() const override { return true; }
     RestoreMethod restoreMethod(const LetterKey &letter) const override
     {
         return isSettledByMark(letter) ? RestoreMethod::None : RestoreMethod::Publish;

@@ -4,6 +4,8 @@
 #include "brokers/rabbitmq/rabbitfailurefinder.h"
 
 #include "brokers/rabbitmq/progresssample.h"
+#include "brokers/rabbitmq/rabbitcopy.h"
+#include "brokers/rabbitmq/rabbitheaders.h"
 
 #include <QDateTime>
 
@@ -33,19 +35,36 @@ QCoro::Task<FailureFinder::Restart> RabbitFailureFinder::restartSince(const Dest
 {
     if (!copies->hasTransient)
         co_return Restart::NothingLost;
-    if (!m_api)
+    const auto start = co_await startedAt();
+    if (!start)
         co_return Restart::Unknown;
+    co_return *start > copies->firstSentAt ? Restart::MayHaveLostCopies : Restart::NothingLost;
+}
+
+QCoro::Task<std::optional<EpochMs>> RabbitFailureFinder::startedAt()
+{
+    if (!m_api)
+        co_return std::nullopt;
     // Asking without the tag would put a refusal into the server's log.
     const QStringList tags = (co_await m_api->whoami()).value_or(UserFacts()).tags;
     if (!tags.contains(u"monitoring") && !tags.contains(u"administrator"))
-        co_return Restart::Unknown;
+        co_return std::nullopt;
     const auto uptime = (co_await m_api->uptime()).value_or(std::nullopt);
-    if (!uptime)
-        co_return Restart::Unknown;
     // The uptime is as old as the statistics, so this is the latest time at which the node can have started. An earlier
     // one would hide a restart that closely follows a redrive.
-    const EpochMs startedAt = QDateTime::currentMSecsSinceEpoch() - *uptime;
-    co_return startedAt > copies->firstSentAt ? Restart::MayHaveLostCopies : Restart::NothingLost;
+    co_return uptime.transform([](qint64 age) { return QDateTime::currentMSecsSinceEpoch() - age; });
+}
+
+bool RabbitFailureFinder::isPersistent(const DeadLetter &letter) const
+{
+    const Header *mode = findProperty(letter.headers, QLatin1StringView("delivery_mode"));
+    return mode && mode->value == "2";
+}
+
+bool RabbitFailureFinder::keepsItsPlace(const DeadLetter &letter) const
+{
+    const Header *priority = findProperty(letter.headers, QLatin1StringView("priority"));
+    return (!priority || priority->value == "0") && !wasMoved(letter.headers);
 }
 
 } // namespace dlo::rabbitmq

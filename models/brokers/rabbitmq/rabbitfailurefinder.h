@@ -19,8 +19,12 @@ public:
     //! From the queue itself, because the statistics are late.
     QCoro::Task<Result<Level>> levelOf(QString dlq) override;
     [[nodiscard]] bool isVolatile() const override { return true; }
-    //! Unknown without the monitoring tag.
     QCoro::Task<Restart> restartSince(const DestinationCopies *copies) override;
+    //! Unknown without the monitoring tag.
+    QCoro::Task<std::optional<EpochMs>> startedAt() override;
+    [[nodiscard]] bool isPersistent(const DeadLetter &letter) const override;
+    //! Not with a priority, or after a renewal or restore.
+    [[nodiscard]] bool keepsItsPlace(const DeadLetter &letter) const override;
 
 private:
     std::shared_ptr<RabbitConnection> m_rabbit;

@@ -65,7 +65,8 @@ Result<std::optional<BrokerTransaction>> selectTransaction(JournalFile &file, qi
     if (!*hasTable)
         return std::nullopt;
     auto row = file.query(u"SELECT id, at, copies, witnesses, control, previous_witness, routes, state "
-                          "FROM broker_transactions WHERE ? IN (SELECT control UNION ALL SELECT value FROM "
+                          "FROM broker_transactions WHERE ? IN (SELECT control UNION ALL SELECT previous_witness "
+                          "UNION ALL SELECT value FROM "
                           "json_each(copies) UNION ALL SELECT value FROM json_each(witnesses)) AND %1 "
                           "ORDER BY id DESC"_s.arg(hasCopyInDoubt),
                           {entry});

@@ -34,7 +34,7 @@ namespace brokertransactions {
 
 //! Returns its ID, and forgets the transactions that have no copy in doubt.
 QCoro::Task<Result<qint64>> add(Journal *journal, const BrokerTransaction &transaction);
-//! The latest one with a copy in doubt that has \a entry as a copy, a witness or its control.
+//! The latest one with a copy in doubt that has \a entry as a copy, a witness, its previous witness or its control.
 QCoro::Task<Result<std::optional<BrokerTransaction>>> involving(Journal *journal, qint64 entry);
 //! The first decision stays, and is returned.
 QCoro::Task<Result<BrokerTransaction::State>> decide(Journal *journal, qint64 id, BrokerTransaction::State state);

@@ -40,6 +40,9 @@ inline constexpr QLatin1StringView isKept{"payload_kept<>3"};
 //! them that would have to be escaped in JSON.
 inline constexpr QLatin1StringView letterTransaction{
     R"(json_extract('["'||replace(letter_key,'/','","')||'"]','$[3]'))"};
+//! The queue of a row's letter, percent-encoded: the second part of its key.
+inline constexpr QLatin1StringView letterQueue{
+    "substr(letter_key, instr(letter_key, '/') + 1, instr(substr(letter_key, instr(letter_key, '/') + 1), '/') - 1)"};
 //! Bytes that are gone once a row is emptied.
 inline constexpr QLatin1StringView keptBytes{"(ifnull(length(payload),0)+ifnull(length(sent_payload),0)"
                                              "+ifnull(length(sent_headers),0)+ifnull(length(encrypted_payload),0)"

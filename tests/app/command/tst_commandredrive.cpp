@@ -369,6 +369,22 @@ private Q_SLOTS:
         QCOMPARE(sumOf(ended)["done"_L1].toInt(), 3);
     }
 
+    void possibleDuplicateIsStoredAndNamed()
+    {
+        bury(1);
+        QCOMPARE(plan(u"republish"_s).code, 0);
+        m_broker->arm(Fault::Gone);
+        QCOMPARE(redrive().code, 6);
+        const QJsonObject entry = object(m_program->run({u"journal"_s, u"--json"_s}).lines().front());
+        QVERIFY(entry["mayHaveArrivedTwice"_L1].toBool());
+        QVERIFY(m_program->run({u"journal"_s}).out.contains("may have arrived twice"));
+        const QJsonObject listed = object(m_program->run({u"runs"_s, u"--json"_s}).lines().front());
+        QCOMPARE(listed["possibleDuplicates"_L1].toInt(), 1);
+        QCOMPARE(listed["possibleDuplicateMessages"_L1][0]["letter"_L1], entry["letter"_L1]);
+        const QString name = entry["name"_L1].toString(entry["letter"_L1]["rowId"_L1].toString());
+        QVERIFY(m_program->run({u"runs"_s}).out.contains(u"1 may have arrived twice (%1)"_s.arg(name).toUtf8()));
+    }
+
     void oneIsInDoubt_data()
     {
         QTest::addColumn<QString>("action");

@@ -61,6 +61,20 @@ private Q_SLOTS:
         QCOMPARE(onlyRow().hit()->action->run, 31);
     }
 
+    void originalThatReturnedShowsItsRedrive()
+    {
+        redrive(1, {.run = 31, .at = readAt - 60'000, .fate = LetterFate::Redriven});
+        FindHit listed = message(1);
+        listed.failedAt = readAt - 90'000;
+        list(listed);
+        QCOMPARE(onlyRow().state(), FindState::Open);
+        QCOMPARE(onlyRow().hit()->action.value_or(FindAction()).run, 31);
+        QVERIFY(onlyRow().hit()->action->isUndone);
+        listed.failedAt = readAt - 30'000; // the same job, later
+        list(listed);
+        QVERIFY(!buildResults(m_input).rows.front().hit()->action);
+    }
+
     void laterOfMarkAndEntryCounts()
     {
         FindHit discarded = message(1);

@@ -96,6 +96,30 @@ private Q_SLOTS:
         QVERIFY2(state.contains(u"Waiting: ") && state.contains(u"“orders”"), qPrintable(state));
     }
 
+    void possibleDuplicateIsNamedAfterARestart()
+    {
+        begin(3);
+        m_broker->replays.always([this](const DeadLetter &letter, const std::optional<Destination> &to) {
+            ReplayReceipt receipt = m_broker->putBack(letter, to);
+            receipt.rowRemoved = m_broker->replays.count() < 3;
+            return receipt;
+        });
+        m_flow->ask(RedriveAction::Replay, entries());
+        find<QSpinBox>("paceAtOnce")->setValue(1);
+        click("planConfirm");
+        QTRY_VERIFY(!await(m_journal->runs())->empty()
+                    && await(m_journal->runs())->front().state == RunRecord::State::Ended);
+        openWindow();
+        m_history->show();
+        QTRY_COMPARE(action(0, ActionModel::Result), u"1 may have arrived twice"_s);
+        choose("historyOutcomes", Outcomes::Problems);
+        QTRY_COMPARE(messageCount(), 1);
+        QTRY_VERIFY(cells(messages(), Column::Details).front().contains(u"duplicate"));
+        const QString name = cells(messages(), Column::Message).front();
+        QTRY_VERIFY2(text("historyDetails").endsWith(u"by someone else: “%1”."_s.arg(name)),
+                     qPrintable(text("historyDetails")));
+    }
+
     void runsAndSingleActionsAreOneList()
     {
         begin(5);
