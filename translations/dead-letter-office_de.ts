@@ -11524,6 +11524,32 @@
         <source>Someone else has redriven it, and it failed again. It stays in the DLQ, because its payload is not the reviewed one.</source>
         <translation>Jemand anderes hat einen Redrive ausgeführt, und sie ist erneut fehlgeschlagen. Sie bleibt in der DLQ, weil ihre Payload nicht die geprüfte ist.</translation>
     </message>
+    <message numerus="yes">
+        <source>%Ln returned after the delete</source>
+        <translation>
+            <numerusform>%Ln nach dem Löschen zurückgekehrt</numerusform>
+            <numerusform>%Ln nach dem Löschen zurückgekehrt</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln may have arrived twice</source>
+        <translation>
+            <numerusform>%Ln vielleicht doppelt angekommen</numerusform>
+            <numerusform>%Ln vielleicht doppelt angekommen</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>May have arrived twice because of a concurrent redrive by someone else: %1.</source>
+        <translation>Wegen eines gleichzeitigen Redrives einer anderen Person vielleicht doppelt angekommen: %1.</translation>
+    </message>
+    <message>
+        <source>Deleted, but in the DLQ again</source>
+        <translation>Gelöscht, aber wieder in der DLQ</translation>
+    </message>
+    <message>
+        <source>Redriven, but in the DLQ again</source>
+        <translation>Zurückgeführt, aber wieder in der DLQ</translation>
+    </message>
 </context>
 <context>
     <name>UrlTr</name>
@@ -11791,6 +11817,14 @@
     <message>
         <source>If its consumer gives up sooner, set the queue&apos;s retry time.</source>
         <translation>Wenn ihr Consumer früher aufgibt, legen Sie die Wiederholungszeit der Queue fest.</translation>
+    </message>
+    <message>
+        <source>deleted originals are in “%1” again</source>
+        <translation>gelöschte Originale sind wieder in „%1“</translation>
+    </message>
+    <message>
+        <source>Do not redrive them. Resolve deletes those that are certain to be the same messages.</source>
+        <translation>Führen Sie für sie keinen Redrive aus. Das Klären löscht diejenigen, die sicher dieselben Nachrichten sind.</translation>
     </message>
 </context>
 <context>
@@ -18221,6 +18255,14 @@ queue:  group:  partition:  error:  header:  payload:  id:  trace:  size:&gt;1MB
         <source>Reopened by %1: %2</source>
         <translation>Wieder geöffnet von %1: %2</translation>
     </message>
+    <message>
+        <source>The original has returned to the DLQ after its delete. Resolve deletes it again.</source>
+        <translation>Das Original ist nach dem Löschen in die DLQ zurückgekehrt. Das Klären löscht es erneut.</translation>
+    </message>
+    <message>
+        <source>The original returned to the DLQ after its delete, and was deleted again.</source>
+        <translation>Das Original kehrte nach dem Löschen in die DLQ zurück und wurde erneut gelöscht.</translation>
+    </message>
 </context>
 <context>
     <name>dlo::HistoryPage</name>
@@ -24250,6 +24292,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Stop</source>
         <translation>Stoppen</translation>
+    </message>
+    <message>
+        <source>Originals that had returned to the DLQ and were deleted again: %1.</source>
+        <translation>In die DLQ zurückgekehrte und erneut gelöschte Originale: %1.</translation>
     </message>
 </context>
 <context>

@@ -1458,6 +1458,20 @@
             <numerusform>%1 of %Ln messages</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>%Ln returned after the delete</source>
+        <translation>
+            <numerusform>%Ln returned after the delete</numerusform>
+            <numerusform>%Ln returned after the delete</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln may have arrived twice</source>
+        <translation>
+            <numerusform>%Ln may have arrived twice</numerusform>
+            <numerusform>%Ln may have arrived twice</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>Verification</name>
