@@ -364,9 +364,8 @@ QCoro::Task<bool> Stations::routine()
     const auto isCleared = [&] { return broker.deadLetters() == left && arrived() == practice::routine::redriven; };
     if (!co_await m_driver.until(isCleared, u"the routine has left the DLQs, and all but the junk has arrived"_s))
         co_return false;
-    const auto isHeld = [this] { // the fix runs last; the card says "checked" once the earlier runs have held too
-        return m_driver.text("runCardText")
-            .startsWith(u"%1 republished · Held (observed) · checked"_s.arg(practice::routine::currencies));
+    const auto isHeld = [this] { // the last run's card says "checked" once the earlier runs have held too
+        return m_driver.text("runCardText").contains(u" · Held (observed) · checked"_s);
     };
     if (!co_await m_driver.until(isHeld, u"the card says “Held”"_s))
         co_return false;

@@ -6,6 +6,7 @@
 #include "views/common/plainlabel.h"
 #include "views/text/decisiontexts.h"
 #include "views/text/plantexts.h"
+#include "views/common/style.h"
 
 using namespace Qt::StringLiterals;
 
@@ -29,6 +30,7 @@ DecisionList::DecisionList(const FoundLetters &found, const QSet<int> &unticked,
                                 decisiontexts::line(messages.share.decision.value_or(Decision())),
                                 found.causeTitles.value(messages.cause)};
         auto *item = new QListWidgetItem(parts.join(u" · "_s), this);
+        item->setSizeHint({0, style::rowHeight(font())});
         item->setToolTip(PlainLabel::literalToolTip(item->text()));
         if (decided.size() > 1)
             item->setCheckState(isTicked ? Qt::Checked : Qt::Unchecked);

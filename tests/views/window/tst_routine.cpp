@@ -124,13 +124,17 @@ class TestRoutine : public QObject
             return label->isVisible() && label->text().contains(text);
         });
     }
-    //! A redrive and a delete in "stock", and another redrive in the same partition. Opens Review all.
+    //! A redrive and a delete in "stock", and a fix, all in one partition. Opens Review all.
     void reviewOnePartition()
     {
         decide();
-        fail(u"stock"_s, 1, R"("type":"order.paid")", u"Zone is closed"_s);
+        fail(u"stock"_s, 2, R"("type":"order.paid")", u"Zone is closed"_s);
+        const Change change = Change::of({.steps = {step::Merge{R"({"zone":1})"}}}).value();
+        QVERIFY(SavedFixesFile(m_fixture->dir.filePath(u"fixes.json"_s))
+                    .save({u"Add zone"_s, u"stock"_s, u"v2|Zone is closed"_s, change}));
         start();
-        choose(u"Zone is closed"_s, "causeListRedrive");
+        QTRY_VERIFY(column(Column::Step).contains(u"Review fix…"_s));
+        step(u"Zone is closed"_s);
         click("planRemember");
         click("planConfirm");
         QTRY_VERIFY(m_broker->deadLetters() == 0 && !m_session->isBusy() && m_session->runs().open().empty());
@@ -240,9 +244,13 @@ private Q_SLOTS:
         click("combinedConfirm");
         QTRY_COMPARE(m_broker->deadLetters(), 0);
         QList<int> sent;
-        for (const auto &message : m_broker->messages(u"stock"_s))
+        QList<int> zones;
+        for (const auto &message : m_broker->messages(u"stock"_s)) {
             sent += QJsonDocument::fromJson(message.payload)["n"_L1].toInt();
-        QCOMPARE(sent.mid(3), (QList{m_number - 2, m_number - 1, m_number}));
+            zones += QJsonDocument::fromJson(message.payload)["zone"_L1].toInt();
+        }
+        QCOMPARE(sent.mid(4), (QList{m_number - 2, m_number - 1, m_number}));
+        QCOMPARE(zones.mid(4), (QList{1, 0, 1}));
     }
 
     void whatIsUntickedIsNotOvertaken()
