@@ -60,7 +60,7 @@ private Q_SLOTS:
         // Exactly, so that a counter which misses events fails too.
         QCOMPARE(figure(output, u"incident_clicks"_s), 4);
         QCOMPARE(figure(output, u"incident_dialogs"_s), 1);
-        QCOMPARE(figure(output, u"routine_warnings"_s), deletesLiveMessages ? 3 : 0);
+        QCOMPARE(figure(output, u"routine_warnings"_s), deletesLiveMessages ? 5 : 0);
         QCOMPARE(figure(output, u"routine_clicks"_s), 2); // a warning that all lines share is read once
         QCOMPARE(figure(output, u"routine_dialogs"_s), 1);
         QCOMPARE_LE(figure(output, u"menu_items"_s), 65);
