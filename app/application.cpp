@@ -12,7 +12,7 @@
 #include "practice/practicebroker.h"
 #include "practice/routine.h"
 #include "journal/journal.h"
-#include "session/groupnotes.h"
+#include "session/decisionstore.h"
 #include "session/profilestore.h"
 #include "session/secretstore.h"
 #include "session/workspace.h"
@@ -25,6 +25,7 @@
 #include "core/errorcode.h"
 #include "platform/user.h"
 #include "decisions/conditions/conditionkey.h"
+#include "diagnosis/cause/causekey.h"
 
 #include <QDir>
 #include <QEvent>
@@ -48,23 +49,22 @@ constexpr auto practicePace = 1s;
 
 //! What an earlier shift has decided about the practice broker's routine. Its words are sample data, and stay in
 //! English.
-void decideRoutine(const Session &session, GroupNotes &notes)
+void decideRoutine(const Session &session, DecisionStore &notes)
 {
     namespace routine = practice::routine;
-    const auto store = [&notes](const ReviewedCause &cause, const CauseNote &note) {
-        notes.set({practiceId, GroupBy().id(), cause.noteKey(), cause.queue}, note, false);
-    };
+    const DecisionScope scope = session.decisionScope();
     const auto decide = [&](const char *queue, const QString &key, PlanHead head, const Conditions &conditions = {},
                             const QString &eventType = {}) {
         ReviewedCause cause{QString::fromLatin1(queue), {.cause = key, .eventTypes = {eventType}}};
         cause.decision.setConditions(conditions);
-        head.broker = session.broker();
-        store(cause, cause.addTo({}, head, 0));
+        head.broker = scope.broker;
+        remember(notes, scope, {cause}, head, 0);
     };
     const auto wait = [&](const QString &queue, const QString &key, const QString &until, const QString &ticket) {
         const Decision decision{
-            .cause = key, .broker = session.broker(), .label = until, .decidedAt = QDateTime::currentMSecsSinceEpoch()};
-        store({queue, decision}, {.ticket = ticket, .decisions = {decision}});
+            .cause = key, .broker = scope.broker, .label = until, .decidedAt = QDateTime::currentMSecsSinceEpoch()};
+        notes.changeDecisions(scope, queue, [decision](DecisionsByCause &all) { all[decision.cause] = {decision}; });
+        notes.setNotes(scope, {{{GroupBy().id(), causeNoteKey(CauseKey::versioned(key)), queue}, {.ticket = ticket}}});
     };
     for (const char *queue : routine::timeoutQueues)
         decide(queue, u"timeout after <*> ms calling accounts.example"_s,
@@ -160,7 +160,7 @@ Application::Application(const Folders &folders, std::unique_ptr<SecretStore> se
         // Only a connected session knows whether the broker can replay.
         connect(session, &Session::stateChanged, this, [this, session] {
             if (session->isReady() && !std::exchange(m_hasDecidedRoutine, true))
-                decideRoutine(*session, *m_window->findChild<GroupNotes *>());
+                decideRoutine(*session, *session->decisionStore());
         });
     });
 }

@@ -6,8 +6,8 @@ dlo_add_library(NAME command ROOT ${PROJECT_SOURCE_DIR}/app
         conditionsjson.h
         rememberoption.cpp
         rememberoption.h
-        storeddecisions.cpp
-        storeddecisions.h
+        decidedreading.cpp
+        decidedreading.h
         command.h
         commandarguments.h
         commandcontext.cpp

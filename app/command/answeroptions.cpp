@@ -6,6 +6,7 @@
 #include "command/jsonrecord.h"
 #include "command/queuecheck.h"
 #include "platform/shell.h"
+#include "session/decisionstore.h"
 
 #include <algorithm>
 
@@ -17,12 +18,12 @@ namespace {
 
 using Answer = QueueAnswers::Answer;
 
-std::vector<Answer> answersIn(const CommandArguments &arguments, const QString &queue)
+QueueAnswers answersIn(const CommandArguments &arguments, const QString &queue)
 {
-    std::vector<Answer> given;
+    QueueAnswers given;
     for (const Question question : QueueAnswers::questions) {
         for (const QString &subject : arguments.values(QueueAnswers::nameOf(question)))
-            given.push_back({queue, question, subject});
+            given.add({queue, question, subject});
     }
     return given;
 }
@@ -69,7 +70,11 @@ bool areGiven(const CommandArguments &arguments)
 QCoro::Task<ExitCode> mark(CommandContext *context, ConnectionProfile profile)
 {
     const CommandArguments &arguments = context->arguments();
-    QueueAnswers answers = QueueAnswers::of(profile.options);
+    if (const ExitCode loaded = co_await context->syncDecisions(); loaded != ExitCode::Done)
+        co_return loaded;
+    DecisionStore &store = context->decisions();
+    const DecisionScope scope{.connections = {profile.id}};
+    const QueueAnswers answers = store.answers(scope);
     QString queue = arguments.words.value(0);
     // A stored name needs no connection: its queue may no longer exist.
     if (!std::ranges::contains(answers.all(), queue, &Answer::queue)) {
@@ -81,23 +86,15 @@ QCoro::Task<ExitCode> mark(CommandContext *context, ConnectionProfile profile)
             co_return known;
         queue = broker->canonicalName(queue).value_or(queue);
     }
-    const std::vector<Answer> given = answersIn(arguments, queue);
-    const bool forgets = arguments.has(u"forget-answers"_s);
-    const auto edit = [&](QMap<QString, QString> &options) {
-        const QueueAnswers stored = answers = QueueAnswers::of(options);
-        for (const Answer &answer : stored.all()) {
-            if (forgets && answer.queue == queue)
-                answers.remove(answer);
-        }
-        for (const Answer &answer : given)
-            answers.add(answer);
-        answers.writeTo(options);
-    };
-    if (forgets || !given.empty()) {
-        if (const auto saved = context->changeOptions(profile.id, edit); !saved)
-            co_return context->out().fail(saved.error());
+    QueueAnswers forgotten;
+    for (const Answer &answer : answers.all()) {
+        if (arguments.has(u"forget-answers"_s) && answer.queue == queue)
+            forgotten.add(answer);
     }
-    printAnswers(context->out(), queue, answers);
+    store.setAnswers(scope, answersIn(arguments, queue), forgotten);
+    if (const ExitCode saved = co_await context->syncDecisions(); saved != ExitCode::Done)
+        co_return saved;
+    printAnswers(context->out(), queue, store.answers(scope));
     co_return ExitCode::Done;
 }
 
@@ -112,19 +109,12 @@ QString commandFor(const Finding &finding)
     return options.isEmpty() ? QString() : u"mark "_s + platform::shellWord(finding.queue()) + options;
 }
 
-ExitCode save(CommandContext &context, CommandConnection &connection, const std::vector<Finding> &findings)
+void save(CommandContext &context, const CommandConnection &connection, const std::vector<Finding> &findings)
 {
-    const auto edit = [&findings](QMap<QString, QString> &options) {
-        QueueAnswers answers = QueueAnswers::of(options);
-        for (const Finding &finding : findings)
-            answers.addFor(finding);
-        answers.writeTo(options);
-    };
-    edit(connection.profile.options);
-    if (findings.empty() || connection.profile.temporary)
-        return ExitCode::Done;
-    const auto saved = context.changeOptions(connection.profile.id, edit);
-    return saved ? ExitCode::Done : context.out().fail(saved.error());
+    QueueAnswers answers;
+    for (const Finding &finding : findings)
+        answers.addFor(finding);
+    context.decisions().setAnswers(context.decisionScope(connection), answers);
 }
 
 } // namespace dlo::answeroptions

@@ -16,7 +16,6 @@ QCoro::Task<ExitCode> mark(CommandContext *context, ConnectionProfile profile);
 //! The `mark` command that makes \a finding harmless for good; empty if there is none.
 [[nodiscard]] QString commandFor(const Finding &finding);
 //! Saves the answers that \a findings need. A connection that is not saved keeps them until the command ends.
-[[nodiscard]] ExitCode save(CommandContext &context, CommandConnection &connection,
-                            const std::vector<Finding> &findings);
+void save(CommandContext &context, const CommandConnection &connection, const std::vector<Finding> &findings);
 
 } // namespace dlo::answeroptions

@@ -5,6 +5,7 @@
 
 #include "command/jsonrecord.h"
 #include "brokers/failures/failurecause.h"
+#include "session/decision.h"
 
 namespace dlo {
 
@@ -28,5 +29,7 @@ inline void describeCause(JsonRecord &json, const QString &title, FailureClass f
     };
     json.text("title", title).textOrNull("nextStep", nextStep());
 }
+
+[[nodiscard]] QByteArray decisionJson(const Decision &decision);
 
 } // namespace dlo

@@ -17,8 +17,9 @@
 #include "views/text/causetexts.h"
 #include "views/text/sentences.h"
 #include "platform/interruption.h"
-#include "command/storeddecisions.h"
+#include "session/decisionstore.h"
 #include "views/text/decisiontexts.h"
+#include "command/decidedreading.h"
 
 #include <QCoroFuture>
 #include <QtConcurrentRun>
@@ -67,16 +68,6 @@ LetterGroups causesOf(const EntryList &failures)
         .value_or(LetterGroups());
 }
 
-//! What the window has stored for the connection. Notes that cannot be read do not fail the command.
-std::pair<ConnectionNotes, DecisionsByQueue> notesOf(CommandContext &context, CommandConnection &connection)
-{
-    const auto stored = StoredDecisions::tryToLoad(context, connection);
-    if (stored)
-        return {stored->notes(), stored->decisions()};
-    context.out().warn(u"notes-unreadable"_s, u"Could not load the notes. %1"_s.arg(stored.error().serverText));
-    return {};
-}
-
 void printCause(CommandOutput &out, const LetterGroups &causes, const LetterGroup &cause, const QString &given,
                 const CauseNote &note, const DecisionsByQueue &stored, const QHash<QString, FailureClass> &classes)
 {
@@ -90,14 +81,14 @@ void printCause(CommandOutput &out, const LetterGroups &causes, const LetterGrou
         std::ranges::copy(stored.value(queue).value(CauseKey::untyped(key)), std::back_inserter(decisions));
     if (out.isJson()) {
         QByteArrayList decided;
-        std::ranges::transform(decisions, std::back_inserter(decided), &StoredDecisions::toJson);
+        std::ranges::transform(decisions, std::back_inserter(decided), &decisionJson);
         JsonRecord json;
         json.text("cause", text)
             .number("letters", cause.count)
             .number("firstFailedAtMs", cause.first)
             .number("lastFailedAtMs", cause.last)
             .text("filter", filter)
-            .text("status", QString(storedName(note.status)))
+            .text("status", note.tag.isEmpty() ? u"none"_s : note.tag)
             .textOrNull("owner", note.owner)
             .textOrNull("ticket", note.ticket)
             .textOrNull("note", note.text)
@@ -180,7 +171,9 @@ QCoro::Task<ExitCode> runCauses(CommandContext *context)
     Broker *broker = (*opened)->broker.get();
     LetterStream stream(*context, *broker, queryOf(context->arguments(), broker->clock()), ReadAhead::Allowed);
     filter.needCauses();
-    const auto [stored, decisions] = notesOf(*context, **opened);
+    co_await context->loadDecisions();
+    const ConnectionNotes stored = context->decisions().causeNotes(context->decisionScope(**opened));
+    const DecisionsByQueue decisions = context->decisions().decisions(context->decisionScope(**opened));
     ReducedFailures failures;
     ExpiryWarning expiry(*broker);
     while (true) {

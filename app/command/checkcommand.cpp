@@ -6,7 +6,8 @@
 #include "command/pluginoutput.h"
 #include "command/queuesoutput.h"
 #include "core/typedtime.h"
-#include "command/storeddecisions.h"
+#include "session/decisionstore.h"
+#include "command/decidedreading.h"
 
 #include <QPointer>
 #include <QTimer>
@@ -31,14 +32,14 @@ std::optional<std::chrono::milliseconds> checkTimeoutOf(const QString &text)
 QCoro::Task<ExitCode> subtractDecided(CommandContext *context, CommandConnection *connection, DepthCheck check,
                                       std::vector<SurveyedDepth> *depths)
 {
-    auto stored = StoredDecisions::load(*context, *connection);
-    if (!stored)
-        co_return stored.error();
+    if (const ExitCode loaded = co_await context->syncDecisions(); loaded != ExitCode::Done)
+        co_return loaded;
+    const DecisionsByQueue decisions = context->decisions().decisions(context->decisionScope(*connection));
     const bool mayRead = connection->broker->info().capabilities.reading != ReadEffect::Received
         || hasReadConsent(connection->profile);
     for (SurveyedDepth &each : *depths) {
         if (!each.depth || each.depth == 0 || check.statusOf(each) == CheckStatus::Ok
-            || !stored->decisions().contains(each.queue))
+            || !decisions.contains(each.queue))
             continue;
         if (!mayRead)
             co_return context->out().fail(
@@ -48,7 +49,7 @@ QCoro::Task<ExitCode> subtractDecided(CommandContext *context, CommandConnection
                 {.code = u"needs-consent"_s});
         const LetterQuery query{.queue = each.queue,
                                 .group = each.group.isEmpty() ? std::nullopt : std::optional(each.group)};
-        const auto reading = co_await stored->read(query);
+        const auto reading = co_await readDecided(context, connection, query, Returned::AreUndecided);
         if (!reading)
             co_return reading.error();
         qint64 undecided = 0;

@@ -37,6 +37,7 @@
 #include "session/schemastore.h"
 #include "core/errorcode.h"
 #include "decisions/conditions/conditionkey.h"
+#include "session/decisionstore.h"
 
 #include <QCoroFuture>
 #include <QDir>
@@ -282,6 +283,43 @@ QStringList CommandContext::savedIdsOf(const ConnectionProfile &profile)
             ids += saved.id;
     }
     return ids;
+}
+
+DecisionStore &CommandContext::decisions()
+{
+    if (!m_decisions)
+        m_decisions = std::make_unique<DecisionStore>(m_folders.data);
+    return *m_decisions;
+}
+
+QCoro::Task<ExitCode> CommandContext::syncDecisions()
+{
+    m_hasLoadedDecisions = true;
+    const auto synced = co_await decisions().sync();
+    if (synced)
+        co_return ExitCode::Done;
+    const Error &error = synced.error();
+    const auto verb = error.code == ErrorCode::NotesUnreadable ? "load"_L1 : "save"_L1;
+    co_return m_out.fail(ExitCode::File, u"Could not %1 the decisions. %2"_s.arg(verb, error.serverText), error);
+}
+
+QCoro::Task<> CommandContext::loadDecisions()
+{
+    if (std::exchange(m_hasLoadedDecisions, true))
+        co_return;
+    if (const auto synced = co_await decisions().sync(); !synced)
+        m_out.warn(u"notes-unreadable"_s,
+                   u"Could not load the decisions and notes. %1"_s.arg(synced.error().serverText));
+}
+
+DecisionScope CommandContext::decisionScope(const CommandConnection &connection)
+{
+    QStringList saved = savedIdsOf(connection.profile);
+    if (connection.profile.temporary)
+        saved.removeFirst();
+    return {.connections = saved,
+            .broker = connection.key ? *connection.key : QString(),
+            .identity = connection.broker->info().identity};
 }
 
 const Result<void> &CommandContext::loadProfiles()

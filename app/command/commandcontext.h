@@ -26,12 +26,14 @@ class QTemporaryDir;
 
 namespace dlo {
 
+class DecisionStore;
 class DecryptionKeys;
 class Journal;
 class KeyRing;
 class ProfileStore;
 class SecretStore;
 class Verifier;
+struct DecisionScope;
 struct LoadedList;
 
 //! Where a command finds what the window keeps; each folder is made when it is needed.
@@ -84,6 +86,13 @@ public:
     QCoro::Task<QString> journalKey(BrokerMatcher matcher);
     //! The ID of \a profile. For one that is not saved, those of the saved connections to its broker.
     [[nodiscard]] QStringList savedIdsOf(const ConnectionProfile &profile);
+    //! Made at the first call, and empty until it is synchronised.
+    [[nodiscard]] DecisionStore &decisions();
+    //! Brings decisions() and the disk up to date with each other, or reports why that failed.
+    QCoro::Task<ExitCode> syncDecisions();
+    //! The same for a command that goes on without them: it warns, once.
+    QCoro::Task<> loadDecisions();
+    [[nodiscard]] DecisionScope decisionScope(const CommandConnection &connection);
     //! \a plan with the decryption keys that were entered in the window.
     [[nodiscard]] RedrivePlan withKeys(RedrivePlan plan);
     //! Those keys, or the ones in the environment. The keychain is asked when a payload needs them.
@@ -166,6 +175,7 @@ private:
     std::unique_ptr<Journal> m_journal;
     std::unique_ptr<QTemporaryDir> m_scratchFolder;
     std::unique_ptr<Journal> m_scratchJournal;
+    std::unique_ptr<DecisionStore> m_decisions;
     std::unique_ptr<QSettings> m_settings;
     std::unique_ptr<DecryptionKeys> m_keys;
     std::unique_ptr<ProfileStore> m_profiles;
@@ -174,6 +184,7 @@ private:
     std::vector<std::unique_ptr<CommandConnection>> m_connections;
     std::vector<std::unique_ptr<QObject>> m_jobs;
     bool m_leavesFilesAlone = false;
+    bool m_hasLoadedDecisions = false;
     bool m_claimedCaFile = false;
     bool m_sending = false;
     bool m_interrupted = false;

@@ -6,7 +6,6 @@
 #include "brokers/descriptor.h"
 #include "brokers/endpointoptions.h"
 #include "brokers/failures/failurerules.h"
-#include "brokers/queueanswers.h"
 #include "brokers/signin/signinoptions.h"
 #include "core/addressmap.h"
 #include "core/typedvalue.h"
@@ -56,8 +55,8 @@ QString optionProblem(const BrokerDescriptor &broker, const QString &key, const 
         return u"It needs one line for each queue: the name, a tab and a duration of up to 14 days."_s;
     if (key == encryptTrashOption)
         return value == "yes"_L1 || value == "no"_L1 ? QString() : u"It must be yes or no."_s;
-    QStringList keys{deadLetterQueuesOption, liveQueuesOption, retryTimesOption,  failureMappingOption,
-                     keepFailureDataOption,  addressMapOption, queueAnswersOption};
+    QStringList keys{deadLetterQueuesOption, liveQueuesOption,      retryTimesOption,
+                     failureMappingOption,   keepFailureDataOption, addressMapOption};
     for (const BrokerOption &option : broker.options()) {
         if (option.type == BrokerOption::Type::Settings && option.validate
             && option.validate(key + u'=' + value).isEmpty())

@@ -7,12 +7,14 @@
 #include "command/draft/draftcompletion.h"
 #include "command/jsonrecord.h"
 #include "command/queuecheck.h"
-#include "command/storeddecisions.h"
+#include "session/decisionstore.h"
 #include "redrive/preflight/plancheck.h"
 #include "views/text/causetexts.h"
 #include "views/text/decisiontexts.h"
 #include "decisions/decidedplan.h"
 #include "command/resolvejob.h"
+#include "command/decidedreading.h"
+#include "decisions/reviewedcauses.h"
 
 #include <ranges>
 
@@ -26,11 +28,9 @@ namespace {
 class DecidedRedrive
 {
 public:
-    DecidedRedrive(CommandContext &context, CommandConnection &connection, StoredDecisions stored,
-                   PlanExecution::Mode mode)
+    DecidedRedrive(CommandContext &context, CommandConnection &connection, PlanExecution::Mode mode)
         : m_context(context)
         , m_connection(connection)
-        , m_stored(std::move(stored))
         , m_mode(mode)
     { }
 
@@ -43,11 +43,12 @@ public:
                 continue;
             }
             const LetterQuery query{.queue = queue, .whateverItDoes = m_context.arguments().has(u"read-anyway"_s)};
-            auto reading = co_await m_stored.read(query);
+            auto reading = co_await readDecided(&m_context, &m_connection, query, Returned::AreTriedAgain);
             note(reading ? reading->isComplete ? ExitCode::Done : ExitCode::Incomplete : reading.error());
             if (reading)
                 co_await runQueue(queue, *std::move(reading));
         }
+        note(co_await m_context.syncDecisions());
         JsonRecord json;
         json.number("decided", m_decided)
             .number("leftOut", m_leftOut)
@@ -78,12 +79,13 @@ private:
         return m_context.isInterrupted() || m_code == ExitCode::Unknown || m_context.out().isBroken();
     }
 
-    QCoro::Task<> runQueue(QString queue, StoredDecisions::Reading reading)
+    QCoro::Task<> runQueue(QString queue, DecidedReading reading)
     {
         for (const SortedMessages &messages : reading.sorted)
             count(queue, messages);
         m_list = reading.list;
         m_deleted.clear();
+        m_handled.clear();
         for (const DecidedPlan &plan : DecidedPlan::ofQueue(reading.sorted)) {
             const bool starts = !mustStop();
             for (const SortedMessages &messages : plan.decided()) {
@@ -95,6 +97,8 @@ private:
             if (starts)
                 note(co_await carryOut(queue, &plan));
         }
+        if (m_mode != PlanExecution::Mode::DryRun)
+            recordLeftBehind(queue, reading.sorted);
     }
 
     void count(const QString &queue, const SortedMessages &messages)
@@ -132,7 +136,7 @@ private:
         json.text("queue", queue)
             .text("cause", messages.cause)
             .number("letters", messages.share.count)
-            .raw("decision", StoredDecisions::toJson(decision));
+            .raw("decision", decisionJson(decision));
         out.record(JsonRecord().raw("decided", json.take()).take());
     }
 
@@ -148,8 +152,12 @@ private:
         if (const ExitCode may = co_await execution.checkAllowed(plan.head); may != ExitCode::Done)
             co_return may;
         m_connection.listed = std::make_shared<const LoadedList>(m_list);
-        execution.setRecorder([&](qint64 run) { record(queue, *decided, run); });
+        execution.setRecorder([&](qint64 run) {
+            m_context.decisions().changeDecisions(m_context.decisionScope(m_connection), queue,
+                                                  std::bind_front(addRun, decided->continued(), run));
+        });
         const ExitCode code = co_await execution.execute(plan);
+        m_handled += execution.handled();
         const PlanCheck *check = execution.check();
         if (!check || check->state() != PlanCheck::State::Finished)
             co_return code;
@@ -162,15 +170,19 @@ private:
                                                                                               : code;
     }
 
-    //! \a run is about to carry out the decisions of \a plan.
-    void record(const QString &queue, const DecidedPlan &plan, qint64 run)
+    //! Stores which decided messages are still in the DLQ, so that they count as undecided until the next run.
+    void recordLeftBehind(const QString &queue, const std::vector<SortedMessages> &sorted)
     {
-        for (const SortedMessages &messages : plan.decided()) {
-            const Decision decision = messages.share.decision.value_or(Decision());
-            note(m_stored.change(queue, decision.cause, [&](CauseNote stored) {
-                return withRun(std::move(stored), decision, messages.share.perDay, run);
-            }));
+        QSet<quint64> left;
+        for (const SortedMessages &messages : sorted) {
+            for (const LetterEntry &entry : messages.letters) {
+                if (messages.share.state == CauseShare::State::Decided && !m_handled.contains(entry.key()))
+                    left += FailureRecord::idOf(entry);
+            }
         }
+        m_context.decisions().setLeftBehind(m_context.decisionScope(m_connection), queue, left);
+        if (!left.isEmpty())
+            note(ExitCode::Incomplete);
     }
 
     //! Also in a dry run, so that no redrive counts as overtaking them.
@@ -188,10 +200,10 @@ private:
 
     CommandContext &m_context;
     CommandConnection &m_connection;
-    StoredDecisions m_stored;
     PlanExecution::Mode m_mode;
     LoadedList m_list; //!< of the current queue, without m_deleted
     QSet<LetterKey> m_deleted;
+    QSet<LetterKey> m_handled; //!< by the runs of the current queue
     ExitCode m_code = ExitCode::Done;
     qint64 m_decided = 0;
     qint64 m_leftOut = 0;
@@ -207,9 +219,9 @@ QCoro::Task<ExitCode> redriveDecided(CommandContext *context, PlanExecution::Mod
     if (!opened)
         co_return opened.error();
     CommandConnection &connection = **opened;
-    auto stored = StoredDecisions::load(*context, connection);
-    if (!stored)
-        co_return stored.error();
+    if (const ExitCode loaded = co_await context->syncDecisions(); loaded != ExitCode::Done)
+        co_return loaded;
+    const DecisionsByQueue decisions = context->decisions().decisions(context->decisionScope(connection));
     // Before a DLQ is read, which may count as a delivery.
     if (connection.lock && mode != PlanExecution::Mode::DryRun)
         co_return context->out().fail(ExitCode::Refused, *connection.lock, {.code = u"read-only"_s});
@@ -217,8 +229,10 @@ QCoro::Task<ExitCode> redriveDecided(CommandContext *context, PlanExecution::Mod
         co_await ResolveJob::finishReturned(context, &connection);
 
     QStringList queues;
-    for (const auto &[queue, causes] : stored->decisions().asKeyValueRange()) {
-        const auto acts = [](const Decision &decision) { return decision.kind != Decision::Kind::Wait; };
+    for (const auto &[queue, causes] : decisions.asKeyValueRange()) {
+        const auto acts = [](const Decision &decision) {
+            return decision.kind != Decision::Kind::Wait || !decision.unreadable.isEmpty();
+        };
         if (std::ranges::any_of(causes | std::views::join, acts))
             queues += queue;
     }
@@ -235,7 +249,7 @@ QCoro::Task<ExitCode> redriveDecided(CommandContext *context, PlanExecution::Mod
             u"Nothing is decided here. Use `redrive --queue QUEUE --remember`, or a review in the window."_s);
     else if (const ExitCode may = mayList(*context, connection); may != ExitCode::Done)
         co_return may;
-    DecidedRedrive redrive(*context, connection, *std::move(stored), mode);
+    DecidedRedrive redrive(*context, connection, mode);
     co_return co_await redrive.run(queues);
 }
 

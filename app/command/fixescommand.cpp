@@ -8,11 +8,9 @@
 #include "core/nearestname.h"
 #include "core/typedvalue.h"
 #include "diagnosis/cause/causekey.h"
-#include "views/text/changesentences.h"
 #include "views/text/steptexts.h"
 #include "core/errorcode.h"
-#include "command/storeddecisions.h"
-#include "decisions/decisionwatch.h"
+#include "session/decisionstore.h"
 
 using namespace Qt::StringLiterals;
 
@@ -21,32 +19,28 @@ namespace dlo {
 namespace {
 
 //! Those of decisions follow the saved ones, and get a number if their name is taken.
-std::expected<SavedFixesFile::Fixes, ExitCode> readSavedFixes(CommandContext &context)
+std::expected<std::vector<SavedFix>, ExitCode> readSavedFixes(CommandContext &context)
 {
-    auto fixes = SavedFixesFile(context.folders().data + u"/fixes.json"_s).read();
-    if (!fixes)
+    const DecisionStore &store = context.decisions();
+    if (const auto error = store.fixesError())
         return std::unexpected(
-            context.out().fail(ExitCode::File, changesentences::ofSavedFixesError(fixes.error()), fixes.error()));
-    const auto notes = GroupNotesFile(StoredDecisions::fileOf(context)).read();
-    if (!notes)
-        context.out().warn(u"notes-unreadable"_s, u"Could not load the decisions. %1"_s.arg(notes.error().serverText));
-    std::vector<SavedFix> decided;
-    for (const auto &[id, note] : notes.value_or(GroupNotesFile::Notes()).asKeyValueRange())
-        std::ranges::copy(fixesOf({{id.queue, {{QString(), note.decisions}}}}), std::back_inserter(decided));
+            context.out().fail(ExitCode::File, u"Could not load the saved fixes. %1"_s.arg(error->serverText), *error));
+    std::vector<SavedFix> fixes = store.fixes();
+    std::vector<SavedFix> decided = store.decidedFixes(nullptr);
     std::ranges::sort(decided, {}, [](const SavedFix &fix) {
         return std::tuple(fix.queue, fix.name, fix.cause, fix.change.toJson());
     });
     decided.erase(std::ranges::unique(decided).begin(), decided.end());
     for (SavedFix &fix : decided) {
-        if (std::ranges::contains(*fixes, fix))
+        if (std::ranges::contains(fixes, fix))
             continue;
         const QString name = fix.name;
-        for (int number = 1; std::ranges::contains(*fixes, fix.name, &SavedFix::name); ++number)
+        for (int number = 1; std::ranges::contains(fixes, fix.name, &SavedFix::name); ++number)
             fix.name = number == 1 ? u"%1 (%2)"_s.arg(name, fix.queue)
                                    : u"%1 (%2, %3)"_s.arg(name, fix.queue, QString::number(number));
-        fixes->push_back(fix);
+        fixes.push_back(fix);
     }
-    return *std::move(fixes);
+    return fixes;
 }
 
 QStringList stepsOfFix(const Change &change, bool withDecrypted)
@@ -91,6 +85,7 @@ CommandPage fixesPage()
 QCoro::Task<ExitCode> runFixes(CommandContext *context)
 {
     CommandOutput &out = context->out();
+    co_await context->loadDecisions();
     const auto fixes = readSavedFixes(*context);
     if (!fixes)
         co_return fixes.error();

@@ -4,7 +4,7 @@
 #pragma once
 
 #include "command/commandcontext.h"
-#include "session/savedfixesfile.h"
+#include "session/savedfix.h"
 
 namespace dlo {
 

@@ -85,6 +85,7 @@ CommandPage planPage()
 QCoro::Task<ExitCode> runPlan(CommandContext *context)
 {
     const CommandArguments &arguments = context->arguments();
+    co_await context->loadDecisions();
     PlanSelection selection(*context);
     if (const ExitCode read = selection.readArguments(); read != ExitCode::Done)
         co_return read;

@@ -80,6 +80,7 @@ QCoro::Task<ExitCode> PlanExecution::checkAllowed(PlanHead head)
 
 QCoro::Task<ExitCode> PlanExecution::execute(SavedPlan plan)
 {
+    co_await m_context.loadDecisions();
     if (m_context.arguments().has(u"whole-groups"_s)) {
         if (const auto may = GroupContinuation::check(m_context, m_connection.broker->info().capabilities, plan);
             may != ExitCode::Done)
@@ -137,9 +138,10 @@ QCoro::Task<bool> PlanExecution::askOverrides(SavedPlan *plan, QSet<QString> *as
         plan->head.overrides.allowed += code;
         hasChanged = true;
         const QString answers = answersText(harms);
-        if (!answers.isEmpty() && !m_connection.profile.temporary
-            && co_await out.confirm(answers + u". Save that, and do not ask again?"_s))
-            std::ignore = answeroptions::save(m_context, m_connection, harms); // it reports an error itself
+        if (!answers.isEmpty() && co_await out.confirm(answers + u". Save that, and do not ask again?"_s)) {
+            answeroptions::save(m_context, m_connection, harms);
+            co_await m_context.syncDecisions(); // it reports an error itself
+        }
     }
     co_return hasChanged;
 }
@@ -174,6 +176,8 @@ QCoro::Task<ExitCode> PlanExecution::run(SavedPlan plan)
             run.setAttended();
         run.setRecorder(m_record);
         code = co_await run.run();
+        if (plan.head.followsDecisions)
+            m_handled += run.handled();
         if (m_mode == Mode::Ask && run.hasSent() && !run.hasRest())
             awaited += run.id();
         if (!groups)

@@ -34,6 +34,7 @@ public:
     QCoro::Task<ExitCode> execute(SavedPlan plan);
     //! After execute(): the check that the plan was carried out by. Null if it was not checked.
     [[nodiscard]] const PlanCheck *check() const { return m_check; }
+    [[nodiscard]] const QSet<LetterKey> &handled() const { return m_handled; } //!< of a plan that follows decisions
 
 private:
     QCoro::Task<ExitCode> review(SavedPlan *plan, bool asks);
@@ -46,6 +47,7 @@ private:
     CommandConnection &m_connection;
     Mode m_mode;
     const PlanCheck *m_check = nullptr; //!< the context keeps it
+    QSet<LetterKey> m_handled;
     std::function<void(qint64)> m_record;
 };
 

@@ -179,6 +179,18 @@ bool PlanRun::hasSent() const
     return counts().of(RowState::Done) > 0 && m_runner->plan().action != RedriveAction::Remove;
 }
 
+QSet<LetterKey> PlanRun::handled() const
+{
+    QSet<LetterKey> keys;
+    const PlannedLetters &letters = m_runner->plan().letters;
+    for (size_t row = 0; row < letters.size(); ++row) {
+        if (const RowState state = m_runner->row(qsizetype(row)).state;
+            state == RowState::Done || state == RowState::Gone)
+            keys += letters.key(row);
+    }
+    return keys;
+}
+
 QSet<QString> PlanRun::copyIds() const
 {
     QSet<QString> ids;

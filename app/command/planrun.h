@@ -36,6 +36,7 @@ public:
     [[nodiscard]] qint64 id() const { return m_runner->run(); }
     [[nodiscard]] bool hasSent() const;
     [[nodiscard]] bool hasRest() const { return m_launcher->keeper().hasRest(); }
+    [[nodiscard]] QSet<LetterKey> handled() const; //!< after run(): the messages that have left the DLQ
     [[nodiscard]] QSet<QString> copyIds() const; //!< after run(): the message IDs of the copies
 
 private:

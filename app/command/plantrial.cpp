@@ -14,6 +14,7 @@
 #include "content/decodedmessage.h"
 #include "payload/decode/recordenvelope.h"
 #include "session/schemastore.h"
+#include "decisions/waitingmessages.h"
 
 #include <utility>
 
@@ -44,6 +45,8 @@ Preflight *preflightOn(CommandContext &context, CommandConnection &connection, R
     auto *pass = new Preflight(std::move(plan), originOf(connection), context.journalForReading(), parent);
     pass->setBroker(connection.broker.get());
     pass->setSchemaFiles(SchemaStore::filesOf(context.journalFile(), context.savedIdsOf(connection.profile)));
+    pass->setWaits(
+        waitsIn(context.decisions(), context.decisionScope(connection), RepublishRules::of(connection.broker.get())));
     if (const auto &list = connection.listed) {
         pass->setListed(*list);
         if (!connection.broker->info().capabilities.deadLetterQueues)
@@ -59,7 +62,7 @@ PlanTrial::PlanTrial(CommandContext &context, CommandConnection &connection, con
     , m_connection(connection)
     , m_broker(connection.broker.get())
     , m_change(plan.head.change)
-    , m_check(context.withKeys(plan.redrivePlan()), QueueAnswers::of(connection.profile.options),
+    , m_check(context.withKeys(plan.redrivePlan()), context.decisions().answers(context.decisionScope(connection)),
               std::bind_front(&PlanTrial::makePreflight, this))
 {
     connect(&context, &CommandContext::interrupted, &m_check, &PlanCheck::cancel);
@@ -70,7 +73,7 @@ PlanTrial::~PlanTrial() = default;
 PlanCheck *PlanTrial::makeCheck(CommandContext &context, CommandConnection &connection, RedrivePlan plan,
                                 QObject *parent)
 {
-    return new PlanCheck(std::move(plan), QueueAnswers::of(connection.profile.options),
+    return new PlanCheck(std::move(plan), context.decisions().answers(context.decisionScope(connection)),
                          std::bind_front(preflightOn, std::ref(context), std::ref(connection)), parent);
 }
 

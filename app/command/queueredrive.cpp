@@ -91,6 +91,7 @@ QCoro::Task<ExitCode> redriveQueue(CommandContext *context, PlanExecution::Mode 
     RememberOption remember(*context);
     if (const ExitCode usage = remember.checkUsage(); usage != ExitCode::Done)
         co_return usage;
+    co_await context->loadDecisions();
     PlanSelection selection(*context);
     if (const ExitCode read = selection.readArguments(); read != ExitCode::Done)
         co_return read;
@@ -145,7 +146,8 @@ QCoro::Task<ExitCode> redriveQueue(CommandContext *context, PlanExecution::Mode 
         execution.setRecorder([&](qint64 run) { remember.record(run, *execution.check()); });
         (*opened)->listed = std::make_shared<const LoadedList>(selection.list());
         code = co_await execution.execute(draft->plan());
-        code = code == ExitCode::Done ? remember.result() : code;
+        const ExitCode remembered = co_await remember.result();
+        code = code == ExitCode::Done ? remembered : code;
     }
     const bool isIncomplete = code == ExitCode::Done && selection.lacksSome();
     co_return isIncomplete ? ExitCode::Incomplete : code;

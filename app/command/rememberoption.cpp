@@ -9,6 +9,8 @@
 #include "views/text/causetexts.h"
 #include "views/text/decisiontexts.h"
 #include "masking/maskstore.h"
+#include "command/decidedreading.h"
+#include "session/decisionstore.h"
 
 #include <QCoroFuture>
 #include <QtConcurrentRun>
@@ -60,9 +62,8 @@ QCoro::Task<ExitCode> RememberOption::prepare(CommandConnection *connection, Pla
     if (!m_context.arguments().has(u"remember"_s))
         co_return ExitCode::Done;
     CommandOutput &out = m_context.out();
-    auto stored = StoredDecisions::load(m_context, *connection);
-    if (!stored)
-        co_return stored.error();
+    if (const ExitCode loaded = co_await m_context.syncDecisions(); loaded != ExitCode::Done)
+        co_return loaded;
     m_head = decisiontexts::named(draft.plan().head);
     m_head.broker = connection->key ? *connection->key : QString();
     messages.letters = draft.scope()->letters;
@@ -72,7 +73,9 @@ QCoro::Task<ExitCode> RememberOption::prepare(CommandConnection *connection, Pla
     const QHash<QString, MaskRules> masks = maskstore::load(settings);
     for (const QString &id : m_context.savedIdsOf(connection->profile))
         messages.masks = messages.masks + masks.value(id);
-    auto finding = QtConcurrent::run(reviewedCauses, messages, m_head, stored->decisions(), draft.rules());
+    auto finding
+        = QtConcurrent::run(reviewedCauses, messages, m_head,
+                            m_context.decisions().decisions(m_context.decisionScope(*connection)), draft.rules());
     auto causes = co_await qCoro(finding).takeResult();
     if (!causes || m_head.change.specification().decrypted)
         co_return out.fail(
@@ -88,7 +91,7 @@ QCoro::Task<ExitCode> RememberOption::prepare(CommandConnection *connection, Pla
         JsonRecord json;
         json.text("queue", cause.queue)
             .text("cause", cause.decision.cause)
-            .raw("decision", StoredDecisions::toJson(cause.decision));
+            .raw("decision", decisionJson(cause.decision));
         QStringList parts{decisiontexts::line(cause.decision), decisiontexts::scope(cause.decision)};
         parts.removeAll(QString());
         out.note(u"The run records a decision for \"%1\": %2"_s.arg(causetexts::title(cause.decision.cause),
@@ -97,7 +100,6 @@ QCoro::Task<ExitCode> RememberOption::prepare(CommandConnection *connection, Pla
     }
     m_connection = connection;
     m_causes = *std::move(causes);
-    m_stored = *std::move(stored);
     co_return ExitCode::Done;
 }
 
@@ -108,13 +110,17 @@ void RememberOption::record(qint64 run, const PlanCheck &check)
     std::ranges::copy_if(check.report().findings, std::back_inserter(allowed), [&check](const Finding &each) {
         return each.isHarm() && !check.isLeftOut(each) && each.type().question != Question::IndependentEvents;
     });
-    if (CommandConnection *connection = std::exchange(m_connection, nullptr))
-        m_result = answeroptions::save(m_context, *connection, allowed);
-    for (const ReviewedCause &cause : std::exchange(m_causes, {})) {
-        if (m_stored && m_result == ExitCode::Done)
-            m_result = m_stored->change(cause.queue, cause.decision.cause,
-                                        [&](CauseNote note) { return cause.addTo(std::move(note), m_head, run); });
-    }
+    const CommandConnection *connection = std::exchange(m_connection, nullptr);
+    if (!connection)
+        return;
+    answeroptions::save(m_context, *connection, allowed);
+    remember(m_context.decisions(), m_context.decisionScope(*connection), withoutKeptWaits(m_causes, check), m_head,
+             run);
+}
+
+QCoro::Task<ExitCode> RememberOption::result()
+{
+    co_return m_causes.empty() ? ExitCode::Done : co_await m_context.syncDecisions();
 }
 
 } // namespace dlo

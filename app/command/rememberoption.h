@@ -5,7 +5,7 @@
 
 #include "command/command.h"
 #include "command/planexecution.h"
-#include "command/storeddecisions.h"
+#include "decisions/reviewedcauses.h"
 #include "plan/plandraft.h"
 
 namespace dlo {
@@ -25,15 +25,13 @@ public:
     //! Before the run: refuses a plan that cannot be remembered, and says what the decision covers.
     QCoro::Task<ExitCode> prepare(CommandConnection *connection, PlanDraft draft, ReviewedMessages messages);
     void record(qint64 run, const PlanCheck &check);
-    [[nodiscard]] ExitCode result() const { return m_result; } //!< of record()
+    QCoro::Task<ExitCode> result(); //!< of record(), once that is on disk
 
 private:
     CommandContext &m_context;
     CommandConnection *m_connection = nullptr; //!< null unless something is to be recorded
-    std::optional<StoredDecisions> m_stored;
     ReviewedCauses m_causes;
     PlanHead m_head;
-    ExitCode m_result = ExitCode::Done;
 };
 
 } // namespace dlo

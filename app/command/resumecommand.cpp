@@ -129,6 +129,7 @@ QCoro::Task<ExitCode> resumeRun(CommandContext *context, qint64 id)
                             u"Out of order: this may overtake messages whose outcome is still unknown."_s);
     if (rest->plan.head.startsAt > QDateTime::currentMSecsSinceEpoch())
         context->out().note(u"This run was scheduled for later. It starts now."_s);
+    co_await context->loadDecisions();
     PlanTrial &trial = context->keep(std::make_unique<PlanTrial>(*context, **opened, rest->plan));
     co_await trial.check();
     co_await trial.showFindings();

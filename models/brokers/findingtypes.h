@@ -471,6 +471,12 @@ inline constexpr FindingType changedPaths{.code = "changed-paths",
                                           .isAlwaysShown = true,
                                           .text = QT_TRANSLATE_NOOP("Finding", "Changed: %1.")};
 
+inline constexpr FindingType waiting{
+    .code = "waiting",
+    .level = FindingLevel::Harm,
+    .text = QT_TRANSLATE_N_NOOP("Finding", "It was decided that %Ln message(s) wait until %1."),
+    .remedy = QT_TRANSLATE_NOOP("Finding", "If the wait is over, forget that decision.")};
+
 // Consumer groups
 inline constexpr FindingType blockedPartition{
     .code = "blocked-partition",
@@ -597,6 +603,7 @@ inline constexpr std::array all{&liveQueue,
                                 &changesEnvelope,
                                 &damagedEdit,
                                 &changedPaths,
+                                &waiting,
                                 &blockedPartition,
                                 &conflatingGroup,
                                 &groupMissing,

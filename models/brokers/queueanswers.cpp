@@ -51,33 +51,6 @@ std::vector<QueueAnswers::Answer> QueueAnswers::neededFor(const Finding &finding
     return needed;
 }
 
-// One answer a line: question, queue and subject, separated by tabs. The names are percent-encoded.
-QueueAnswers QueueAnswers::of(const QMap<QString, QString> &options)
-{
-    QueueAnswers answers;
-    for (const QString &line : options.value(queueAnswersOption).split(u'\n')) {
-        const QStringList fields = line.split(u'\t');
-        const auto name = [&fields](qsizetype at) { return QUrl::fromPercentEncoding(fields.value(at).toUtf8()); };
-        for (const Question question : questions) {
-            if (fields.constFirst() == nameOf(question) && !name(1).isEmpty())
-                answers.add({name(1), question, name(2)});
-        }
-    }
-    return answers;
-}
-
-void QueueAnswers::writeTo(QMap<QString, QString> &options) const
-{
-    const auto field = [](const QString &name) { return u'\t' + QString::fromLatin1(QUrl::toPercentEncoding(name)); };
-    QStringList lines;
-    for (const Answer &answer : m_all)
-        lines += nameOf(answer.question) + field(answer.queue) + field(answer.subject);
-    if (lines.isEmpty())
-        options.remove(queueAnswersOption);
-    else
-        options.insert(queueAnswersOption, lines.join(u'\n'));
-}
-
 void QueueAnswers::addFor(const Finding &finding)
 {
     for (Answer &answer : neededFor(finding))

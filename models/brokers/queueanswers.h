@@ -10,9 +10,6 @@
 
 namespace dlo {
 
-//! The connection option that stores QueueAnswers.
-inline constexpr QLatin1StringView queueAnswersOption("queueAnswers");
-
 //! The questions about a connection's queues that their owners have answered with yes. A value; any thread.
 class QueueAnswers
 {
@@ -33,9 +30,6 @@ public:
     [[nodiscard]] static QLatin1StringView nameOf(Question question);
     //! The answers that make \a finding harmless; none if it has no question.
     [[nodiscard]] static std::vector<Answer> neededFor(const Finding &finding);
-
-    [[nodiscard]] static QueueAnswers of(const QMap<QString, QString> &options);
-    void writeTo(QMap<QString, QString> &options) const;
 
     void add(Answer answer) { m_all.insert(std::move(answer)); }
     void addFor(const Finding &finding);

@@ -28,4 +28,6 @@ dlo_add_library(NAME decisions ROOT ${PROJECT_SOURCE_DIR}/models
         queuereading.h
         reviewedcauses.cpp
         reviewedcauses.h
+        waitingmessages.cpp
+        waitingmessages.h
     LINK dlo_repair dlo_repeats)

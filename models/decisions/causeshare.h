@@ -5,8 +5,8 @@
 
 #include "dlq/failurerecords.h"
 #include "redrive/republishrules.h"
-#include "session/connectionnotes.h"
 #include "verification/verification.h"
+#include "session/decision.h"
 
 #include <map>
 
@@ -32,19 +32,19 @@ struct CauseShare
         NotChecked, //!< the index has not tested them yet
         FixDoesNotFit,
         // With these, \c decision covers the messages, and has returned to the user.
+        Unreadable,
         FailedAgain,
+        LeftBehind, //!< the last run of the decisions could not handle them
         Surge,
         Expiring,
         WaitIsOver,
         Recovered,
-        CameBack,
     };
     static constexpr qint64 surgeFactor = 10;
 
     State state = State::Undecided;
     Reason reason = Reason::None;
     std::optional<Decision> decision = std::nullopt; //!< that covers them
-    CauseStatus status = CauseStatus::None; //!< that \c decision stands for
     QStringList eventTypes = {}; //!< none if any is unknown
     qint64 count = 0;
     qint64 perDay = 0;
@@ -53,6 +53,8 @@ struct CauseShare
     int heldRuns = 0;
     int judgedRuns = 0; //!< the decision's runs that have held or failed
 
+    //! \c decision says that the messages are not to be handled yet, whatever \c state is.
+    [[nodiscard]] bool waitsAt(EpochMs now) const;
     //! Tells the shares of a cause apart, and is the same in other queues and after the next read.
     [[nodiscard]] QString id() const;
     bool operator==(const CauseShare &) const = default;
@@ -60,13 +62,23 @@ struct CauseShare
 
 using RunVerdicts = std::map<qint64, Verification>; //!< by RunRecord::id
 
+//! The messages of one DLQ that its decisions cover but cannot handle.
+struct ReturnedMessages
+{
+    QSet<quint64> leftBehind = {}; //!< FailureRecord::id
+    QSet<quint32> failedCopies = {}; //!< LetterBlock::hashOf()
+
+    [[nodiscard]] CauseShare::Reason reasonFor(quint64 message) const; //!< a FailureRecord::id
+};
+
 //! What is known about one cause in one DLQ, apart from its messages.
 struct DecisionEvidence
 {
     QString queue = {};
-    Decisions decisions = {};
-    CauseNote note = {}; //!< for its status
-    bool hasComeBack = false; //!< since it was marked as resolved
+    DecisionsByCause decisions = {}; //!< of the DLQ
+    QString cause = {};
+    QStringList otherNames = {};
+    ReturnedMessages returned = {};
     const RunVerdicts *verdicts = nullptr;
     EpochMs now = 0;
 };
@@ -88,8 +100,8 @@ struct SortedMessages
 struct DecisionSources
 {
     DecisionsByQueue decisions = {};
-    ConnectionNotes notes = {};
-    RunVerdicts verdicts = {};
+    QHash<QString, QSet<quint64>> leftBehind = {}; //!< by queue; see ReturnedMessages, as for the next
+    QSet<quint32> failedCopies = {};
     RepublishRules rules = {};
     EpochMs now = 0;
 };

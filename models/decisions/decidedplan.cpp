@@ -91,6 +91,13 @@ DecidedPlan::DecidedPlan(std::vector<SortedMessages> decided)
     m_letters = std::move(letters);
 }
 
+std::vector<CauseShare> DecidedPlan::continued() const
+{
+    std::vector<CauseShare> shares;
+    std::ranges::transform(m_decided, std::back_inserter(shares), &SortedMessages::share);
+    return shares;
+}
+
 //! Decisions that do the same share a part.
 void DecidedPlan::addPart(const PlanChoices &own, const SortedMessages &messages, QHash<QByteArray, quint32> &known)
 {

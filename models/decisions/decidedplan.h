@@ -24,6 +24,7 @@ public:
     explicit DecidedPlan(std::vector<SortedMessages> decided);
 
     [[nodiscard]] const std::vector<SortedMessages> &decided() const { return m_decided; }
+    [[nodiscard]] std::vector<CauseShare> continued() const; //!< of decided(), for addRun()
     [[nodiscard]] const LetterList &letters() const { return m_letters; } //!< in the order of the DLQ
     [[nodiscard]] const PlanChoices &choices() const { return m_choices; } //!< for a PlanDraft of letters()
     [[nodiscard]] bool deletes() const { return m_choices.action == RedriveAction::Remove; }

@@ -3,19 +3,22 @@
 
 #include "decisions/decisionwatch.h"
 
-#include "diagnosis/cause/causekey.h"
 #include "dlq/dlqindex.h"
 #include "journal/journal.h"
-#include "letters/groups/groupby.h"
 #include "repeats/redrivesummary.h"
-#include "session/groupnotes.h"
+#include "session/decisionstore.h"
 #include "session/session.h"
 #include "decisions/coverage.h"
+#include "decisions/waitingmessages.h"
+#include "journal/entries/letterrecord.h"
+#include "journal/journalworker.h"
 
 #include <set>
 #include <ranges>
 
 namespace dlo {
+
+namespace {
 
 QCoro::Task<RunVerdicts> readVerdicts(QPointer<Journal> journal, DecisionsByQueue decisions)
 {
@@ -33,19 +36,23 @@ QCoro::Task<RunVerdicts> readVerdicts(QPointer<Journal> journal, DecisionsByQueu
     co_return verdicts;
 }
 
-std::vector<SavedFix> fixesOf(const DecisionsByQueue &decisions)
+} // namespace
+
+QCoro::Task<QSet<quint32>> readFailedCopies(Journal *journal, QString broker)
 {
-    std::vector<SavedFix> fixes;
-    for (const auto &[queue, causes] : decisions.asKeyValueRange()) {
-        for (const Decision &decision : causes | std::views::join) {
-            if (decision.kind == Decision::Kind::Fix)
-                fixes.push_back({decision.label, queue, CauseKey::versioned(decision.cause), decision.head().change});
-        }
-    }
-    return fixes;
+    auto reading = callJournal(journal, [broker](JournalFile &file) {
+        auto rows = file.query(
+            QStringLiteral("SELECT died_as FROM entries INDEXED BY died_as WHERE broker=? AND died_at IS NOT NULL"),
+            {broker});
+        QSet<quint32> hashes;
+        while (rows.next())
+            hashes += LetterBlock::hashOf(readLetterKey(rows.value(0).toString()).value_or(LetterKey()));
+        return rows.result(std::move(hashes));
+    });
+    co_return (co_await reading).value_or(QSet<quint32>());
 }
 
-DecisionWatch::DecisionWatch(Session &session, GroupNotes &notes)
+DecisionWatch::DecisionWatch(Session &session, DecisionStore &notes)
     : m_session(session)
     , m_store(notes)
 {
@@ -53,27 +60,29 @@ DecisionWatch::DecisionWatch(Session &session, GroupNotes &notes)
     m_readSoon.setInterval(std::chrono::milliseconds(250));
     connect(&m_readSoon, &QTimer::timeout, this, [this] { read(); });
     const auto readSoon = [this] {
-        if (!m_readSoon.isActive() && !m_decisions.isEmpty())
+        if (!m_readSoon.isActive())
             m_readSoon.start();
     };
     connect(&session.journal(), &Journal::changed, this, readSoon);
-    connect(&notes, &GroupNotes::changed, this, &DecisionWatch::takeNotes);
+    connect(&notes, &DecisionStore::changed, this, &DecisionWatch::takeNotes);
     connect(&session, &Session::stateChanged, this, &DecisionWatch::takeNotes);
     connect(&session, &Session::brokerChanged, this, &DecisionWatch::takeNotes);
-    connect(&session.index(), &DlqIndex::changed, this, readSoon); // a command may have verified a run
+    connect(&session.index(), &DlqIndex::changed, this, readSoon); // a command may have decided or verified something
     connect(&session.index(), &DlqIndex::changed, this, &DecisionWatch::retestIfNeeded, Qt::QueuedConnection);
-    connect(&session.index(), &DlqIndex::changed, &notes, &GroupNotes::reloadIfModified); // by a command
     session.index().setKindTests([self = QPointer(this)] {
         return self ? testsOf(self->m_decisions, RepublishRules::of(self->m_session.client())) : KindTests();
     });
+    session.runs().setWaits(
+        [&session, &notes] { return waitsIn(notes, session.decisionScope(), RepublishRules::of(session.client())); });
     takeNotes();
 }
 
 void DecisionWatch::takeNotes()
 {
-    m_store.adopt(m_session);
-    m_notes = m_store.notes(m_session.profile().id, GroupBy().id());
-    if (const auto decisions = m_store.decisions(m_session); std::exchange(m_decisions, decisions) != decisions) {
+    const DecisionScope scope = m_session.decisionScope();
+    m_notes = m_store.causeNotes(scope);
+    m_leftBehind = m_store.leftBehind(scope);
+    if (const auto decisions = m_store.decisions(scope); std::exchange(m_decisions, decisions) != decisions) {
         m_retested.clear();
         for (const QString &queue : decisions.keys())
             retestIfNeeded(queue);
@@ -88,8 +97,7 @@ void DecisionWatch::retestIfNeeded(const QString &queue)
     if (!history || m_retested.contains(queue) || !m_decisions.contains(queue))
         return;
     for (const CauseHistory &cause : history->causes) {
-        const auto shares
-            = sharesOf(cause.kinds, {.decisions = m_decisions.value(queue).value(CauseKey::untyped(cause.text))});
+        const auto shares = sharesOf(cause.kinds, {.decisions = m_decisions.value(queue), .cause = cause.text});
         if (std::ranges::contains(shares, CauseShare::Reason::NotChecked, &CauseShare::reason)) {
             m_retested += queue;
             return m_session.index().retest(queue);
@@ -102,17 +110,23 @@ QCoro::Task<> DecisionWatch::read()
     if (m_session.isBusy()) // a run needs the journal
         co_return m_readSoon.start();
     const QPointer self(this);
+    m_store.sync();
     const DecisionsByQueue decisions = m_decisions;
+    if (!self || decisions.isEmpty())
+        co_return;
+    auto reading = readFailedCopies(&m_session.journal(), m_session.broker());
     auto verdicts = co_await readVerdicts(&m_session.journal(), decisions);
+    auto failedCopies = co_await reading;
     if (!self || decisions != m_decisions)
         co_return;
     const auto isSame = [](const auto &one, const auto &other) {
         return one.first == other.first && one.second.reason == other.second.reason
             && one.second.failedByRoute == other.second.failedByRoute;
     };
-    if (std::ranges::equal(verdicts, m_verdicts, isSame))
+    if (std::ranges::equal(verdicts, m_verdicts, isSame) && failedCopies == m_failedCopies)
         co_return;
     m_verdicts = std::move(verdicts);
+    m_failedCopies = std::move(failedCopies);
     Q_EMIT changed();
 }
 

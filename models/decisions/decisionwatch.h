@@ -4,7 +4,7 @@
 #pragma once
 
 #include "decisions/causeshare.h"
-#include "session/savedfixesfile.h"
+#include "session/connectionnotes.h"
 
 #include <QCoroTask>
 #include <QObject>
@@ -13,25 +13,27 @@
 
 namespace dlo {
 
-class GroupNotes;
+class DecisionStore;
 class Journal;
 class Session;
 
-//! What the journal says of the runs of \a decisions. Nothing if \a journal is null.
-QCoro::Task<RunVerdicts> readVerdicts(QPointer<Journal> journal, DecisionsByQueue decisions);
-//! The fixes among \a decisions, named as they were remembered.
-[[nodiscard]] std::vector<SavedFix> fixesOf(const DecisionsByQueue &decisions);
+//! For ReturnedMessages::failedCopies. None if \a journal is null or unusable.
+QCoro::Task<QSet<quint32>> readFailedCopies(Journal *journal, QString broker);
 
 //! The decisions of one connection and the results of their runs. Has the index test messages for them. GUI thread.
 class DecisionWatch final : public QObject
 {
     Q_OBJECT
 public:
-    DecisionWatch(Session &session, GroupNotes &notes);
+    DecisionWatch(Session &session, DecisionStore &notes);
 
     [[nodiscard]] const ConnectionNotes &notes() const { return m_notes; }
     [[nodiscard]] const DecisionsByQueue &decisions() const { return m_decisions; }
     [[nodiscard]] const RunVerdicts &verdicts() const { return m_verdicts; }
+    [[nodiscard]] ReturnedMessages returned(const QString &queue) const
+    {
+        return {m_leftBehind.value(queue), m_failedCopies};
+    }
 
 Q_SIGNALS:
     void changed();
@@ -42,10 +44,12 @@ private:
     QCoro::Task<> read();
 
     Session &m_session;
-    GroupNotes &m_store;
+    DecisionStore &m_store;
     ConnectionNotes m_notes;
     DecisionsByQueue m_decisions;
     RunVerdicts m_verdicts;
+    QHash<QString, QSet<quint64>> m_leftBehind;
+    QSet<quint32> m_failedCopies;
     QSet<QString> m_retested; //!< queues, since the decisions last changed
     QTimer m_readSoon;
 };

@@ -6,8 +6,7 @@
 #include "brokers/dlqscan.h"
 #include "decisions/decisionwatch.h"
 #include "dlq/dlqindex.h"
-#include "letters/groups/groupby.h"
-#include "session/groupnotes.h"
+#include "session/decisionstore.h"
 #include "session/session.h"
 
 #include <QCoroFuture>
@@ -44,7 +43,7 @@ QCoro::Task<> readOneQueue(QPointer<Session> session, QString queue, std::vector
 
 } // namespace
 
-QCoro::Task<QueueReading> readQueues(QPointer<Session> session, QPointer<GroupNotes> notes, QStringList queues)
+QCoro::Task<QueueReading> readQueues(QPointer<Session> session, QPointer<DecisionStore> notes, QStringList queues)
 {
     QueueReading reading{.startedAt = QDateTime::currentMSecsSinceEpoch()};
     const size_t atOnce = session && session->policy().mayReadUnasked() ? 4 : 1;
@@ -59,11 +58,14 @@ QCoro::Task<QueueReading> readQueues(QPointer<Session> session, QPointer<GroupNo
         co_await read;
     if (!session || !notes)
         co_return reading;
-    DecisionSources sources{.decisions = notes->decisions(*session),
-                            .notes = notes->notes(session->profile().id, GroupBy().id()),
+    co_await notes->sync(); // a command may have decided something
+    if (!session || !notes)
+        co_return reading;
+    DecisionSources sources{.decisions = notes->decisions(session->decisionScope()),
+                            .leftBehind = notes->leftBehind(session->decisionScope()),
                             .rules = RepublishRules::of(session->client()),
                             .now = QDateTime::currentMSecsSinceEpoch()};
-    sources.verdicts = co_await readVerdicts(&session->journal(), sources.decisions);
+    sources.failedCopies = co_await readFailedCopies(&session->journal(), session->broker());
     auto sorting = QtConcurrent::run([reading, letters = std::move(letters), sources] mutable {
         EntryList all;
         for (const auto &[queue, ofQueue] : letters) {

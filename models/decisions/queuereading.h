@@ -11,7 +11,7 @@
 
 namespace dlo {
 
-class GroupNotes;
+class DecisionStore;
 class Session;
 
 //! The messages of some DLQs of a connection, as they are now.
@@ -28,6 +28,6 @@ struct QueueReading
 };
 
 //! Also brings the index up to date. The caller answers for the side effects of reading. GUI thread.
-QCoro::Task<QueueReading> readQueues(QPointer<Session> session, QPointer<GroupNotes> notes, QStringList queues);
+QCoro::Task<QueueReading> readQueues(QPointer<Session> session, QPointer<DecisionStore> notes, QStringList queues);
 
 } // namespace dlo

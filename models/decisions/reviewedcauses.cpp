@@ -6,9 +6,10 @@
 #include "decisions/conditions/conditionreview.h"
 #include "decisions/coverage.h"
 #include "diagnosis/cause.h"
-#include "letters/groups/groupreader.h"
 #include "letters/groups/searchline.h"
 #include "letters/search/lettersearch.h"
+#include "redrive/preflight/plancheck.h"
+#include "brokers/findingtypes.h"
 
 #include <algorithm>
 #include <ranges>
@@ -134,44 +135,67 @@ bool coversOthers(const ReviewedMessages &messages, const ReviewedCauses &causes
 
 } // namespace
 
-QByteArray ReviewedCause::noteKey() const
-{
-    return GroupReader::valueOfCause(decision.cause).key;
-}
-
-CauseNote ReviewedCause::addTo(CauseNote note, const PlanHead &head, qint64 run) const
+void ReviewedCause::addTo(DecisionsByCause &decisions, const PlanHead &head, qint64 run) const
 {
     Decision made = decision;
     made.setPlan(head, defaultPace);
     made.until = head.startsAt;
-    made.decidedAt = QDateTime::currentMSecsSinceEpoch();
     if (run != 0 && made.kind != Decision::Kind::Delete)
         made.runs += run;
-    addDecision(note.decisions, std::move(made), replaces);
-    note.status = CauseStatus::None;
-    note.resolvedAt.reset();
-    return note;
+    addDecision(decisions[decision.cause], std::move(made), replaces);
 }
 
-CauseNote ReviewedCause::endWaitIn(CauseNote note) const
+void ReviewedCause::endWaitIn(DecisionsByCause &decisions) const
 {
     for (const Decision &earlier : replaces) {
         if (earlier.kind == Decision::Kind::Wait)
-            removeDecision(note.decisions, earlier);
+            removeDecision(decisions[earlier.cause], earlier);
     }
-    return note;
 }
 
-CauseNote withRun(CauseNote note, const Decision &decision, qint64 perDay, qint64 run)
+void addRun(const std::vector<CauseShare> &shares, qint64 run, DecisionsByCause &decisions)
 {
-    const auto stored = std::ranges::find_if(note.decisions, std::bind_front(&Decision::doesTheSameAs, &decision));
-    if (stored == note.decisions.end())
-        return note;
-    Decision next = *stored;
-    next.dailyCounts = {perDay};
-    next.runs = next.kind == Decision::Kind::Delete ? QList<qint64>() : QList{run};
-    addDecision(note.decisions, std::move(next));
-    return note;
+    for (const CauseShare &share : shares) {
+        if (!share.decision)
+            continue;
+        Decisions &ofCause = decisions[share.decision->cause];
+        const auto stored = std::ranges::find_if(ofCause, std::bind_front(&Decision::doesTheSameAs, &*share.decision));
+        if (stored == ofCause.end())
+            continue;
+        stored->runs.removeIf([run](qint64 earlier) { return earlier >= run; }); // they were in another journal
+        if (stored->kind != Decision::Kind::Delete)
+            stored->runs += run;
+        stored->dailyCounts += share.perDay;
+        for (QList<qint64> *history : {&stored->dailyCounts, &stored->runs})
+            *history = history->last(std::min(history->size(), Decision::historyLength));
+    }
+}
+
+ReviewedCauses withoutKeptWaits(ReviewedCauses causes, const PlanCheck &check)
+{
+    QSet<quint32> waiting;
+    for (const Finding &harm : check.leftOut()) {
+        for (const quint32 row : &harm.type() == &finding::waiting ? harm.rows() : Finding::Rows())
+            waiting += check.plan().letters.entry(row).keyHash();
+    }
+    std::erase_if(causes, [&waiting](const ReviewedCause &cause) { return cause.messages.intersects(waiting); });
+    return causes;
+}
+
+void remember(DecisionStore &store, const DecisionScope &scope, const ReviewedCauses &causes, const PlanHead &head,
+              qint64 run)
+{
+    std::map<QString, ReviewedCauses> byQueue;
+    for (ReviewedCause cause : causes) {
+        cause.decision.decidedAt = QDateTime::currentMSecsSinceEpoch();
+        byQueue[cause.queue].push_back(cause);
+    }
+    for (const auto &[queue, ofQueue] : byQueue) {
+        store.changeDecisions(scope, queue, [ofQueue, head, run](DecisionsByCause &decisions) {
+            for (const ReviewedCause &cause : ofQueue)
+                cause.addTo(decisions, head, run);
+        });
+    }
 }
 
 std::optional<RememberObstacle> obstacleIn(const PlanHead &head)
@@ -222,6 +246,7 @@ std::expected<ReviewedCauses, RememberObstacle> reviewedCauses(const ReviewedMes
         }
         auto &[cause, conditions, tally] = found.at(place);
         widen(cause.decision, kind.eventType(), letter.failedGroup());
+        cause.messages += letter.keyHash();
         conditions.add(letter, kind);
         tally.add(letter.failureTime() ? letter.failureTime() : letter.enqueuedAt(), std::nullopt);
         addReplaced(cause, kind, earlier);

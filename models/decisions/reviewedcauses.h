@@ -5,6 +5,7 @@
 
 #include "decisions/causeshare.h"
 #include "masking/maskrules.h"
+#include "session/decisionstore.h"
 
 #include <QTimeZone>
 
@@ -12,6 +13,8 @@
 
 // Turns a reviewed plan into decisions that cover no more than was reviewed.
 namespace dlo {
+
+class PlanCheck;
 
 enum class RememberObstacle : std::uint8_t
 {
@@ -42,17 +45,24 @@ struct ReviewedCause
     Decision decision = {};
     Decisions replaces = {}; //!< those that covered some of its messages
     RunOptions defaultPace = {};
+    QSet<quint32> messages = {}; //!< LetterEntry::keyHash()
 
-    [[nodiscard]] QByteArray noteKey() const;
-    //! \a note with this decision, to do as \a head says, which \a run has just begun. 0: there is no run.
-    [[nodiscard]] CauseNote addTo(CauseNote note, const PlanHead &head, qint64 run) const;
-    //! \a note once the messages have been acted on without a new decision, which ends a wait for them.
-    [[nodiscard]] CauseNote endWaitIn(CauseNote note) const;
+    //! Adds this decision, to do as \a head says, which \a run has just begun. 0: there is no run.
+    void addTo(DecisionsByCause &decisions, const PlanHead &head, qint64 run) const;
+    //! The messages have been acted on without a new decision, which ends a wait for them.
+    void endWaitIn(DecisionsByCause &decisions) const;
 };
-//! \a note after \a run has carried out its \a decision once more, unless that has been changed or forgotten.
-[[nodiscard]] CauseNote withRun(CauseNote note, const Decision &decision, qint64 perDay, qint64 run);
+
+//! \a run carries out the decisions of \a shares once more. It skips those that have been changed or forgotten.
+void addRun(const std::vector<CauseShare> &shares, qint64 run, DecisionsByCause &decisions);
 
 using ReviewedCauses = std::vector<ReviewedCause>;
+
+//! \a causes without those whose waiting messages the finished \a check has left out, so that they go on waiting.
+[[nodiscard]] ReviewedCauses withoutKeptWaits(ReviewedCauses causes, const PlanCheck &check);
+//! Stores \a causes with ReviewedCause::addTo(), in one change for each queue. GUI thread.
+void remember(DecisionStore &store, const DecisionScope &scope, const ReviewedCauses &causes, const PlanHead &head,
+              qint64 run);
 
 //! What the plan alone shows.
 [[nodiscard]] std::optional<RememberObstacle> obstacleIn(const PlanHead &head);

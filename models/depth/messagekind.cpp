@@ -25,6 +25,17 @@ void MessageKind::addResult(const QString &test, bool hasPassed)
     m_text += QChar(hasPassed ? u'+' : u'-') + test + u'\n';
 }
 
+void MessageKind::setUndiagnosedCause(const QString &cause)
+{
+    m_text += u'=' + cause + u'\n';
+}
+
+QString MessageKind::undiagnosedCause() const
+{
+    const qsizetype at = m_text.indexOf(u"\n=");
+    return at < 0 ? QString() : m_text.mid(at + 2).section(u'\n', 0, 0);
+}
+
 QString MessageKind::eventType() const
 {
     return m_text.left(m_text.indexOf(u'\n'));
@@ -36,8 +47,9 @@ std::optional<bool> MessageKind::resultOf(const QString &test) const
     return at > 0 ? std::optional(m_text[at - 1] == u'+') : std::nullopt;
 }
 
-void KindTally::add(std::optional<EpochMs> failedAt, std::optional<EpochMs> expiresAt)
+void KindTally::add(std::optional<EpochMs> failedAt, std::optional<EpochMs> expiresAt, quint64 message)
 {
+    m_count.messages += message;
     ++m_count.count;
     if (failedAt)
         m_times.push_back(*failedAt);

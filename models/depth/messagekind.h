@@ -22,8 +22,11 @@ public:
     [[nodiscard]] static MessageKind fromText(const QString &text);
 
     void addResult(const QString &test, bool hasPassed);
+    void setUndiagnosedCause(const QString &cause);
     [[nodiscard]] bool isKnown() const { return !m_text.isEmpty(); }
     [[nodiscard]] QString eventType() const; //!< empty: it has none
+    //! Of a message without an error text, its cause before its payload explained it. Otherwise empty.
+    [[nodiscard]] QString undiagnosedCause() const;
     [[nodiscard]] std::optional<bool> resultOf(const QString &test) const; //!< nothing: it was not tested
     [[nodiscard]] const QString &text() const { return m_text; }
 
@@ -39,12 +42,13 @@ struct KindCount
     qint64 perDay = 0; //!< the most that failed within 24 hours, and all without a time
     std::optional<EpochMs> last = std::nullopt;
     std::optional<EpochMs> firstExpiry = std::nullopt;
+    QList<quint64> messages = {}; //!< FailureRecord::id
 };
 
 class KindTally
 {
 public:
-    void add(std::optional<EpochMs> failedAt, std::optional<EpochMs> expiresAt);
+    void add(std::optional<EpochMs> failedAt, std::optional<EpochMs> expiresAt, quint64 message = 0);
     [[nodiscard]] KindCount finish(const MessageKind &kind);
 
 private:

@@ -68,8 +68,14 @@ bool mayQuotePayload(const LetterEntry &letter, const QString &cause, const Mess
 MessageKind kindOf(const LetterEntry &letter, const MessageDecoder &decoder, const KindTests &tests)
 {
     MessageKind kind = MessageKind::ofType(eventTypeOf(letter, decoder));
+    const FailureCause &failure = failureCauseOf(letter, decoder);
+    const QString cause = tests.empty() ? QString() : CauseKey::untyped(failure.key);
+    const bool isDiagnosed = failure.kind == ErrorReading::Kind::Silent && !failure.aliases.isEmpty();
+    const QString undiagnosed = isDiagnosed ? CauseKey::untyped(failure.aliases.front()) : cause;
+    if (isDiagnosed)
+        kind.setUndiagnosedCause(undiagnosed);
     for (const KindTest &test : tests) {
-        if (test.queue == letter.queue() && test.cause == CauseKey::untyped(failureCauseOf(letter, decoder).key))
+        if ((test.cause == cause || test.cause == undiagnosed) && test.queue == letter.queue())
             kind.addResult(test.id, test.passes(letter));
     }
     return kind;

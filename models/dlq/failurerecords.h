@@ -44,6 +44,7 @@ struct FailureRecord
     quint8 padding = 0; //!< it is stored as bytes
 
     [[nodiscard]] static quint64 idOf(const LetterEntry &letter); //!< it may differ with another version of Qt
+    [[nodiscard]] static quint32 keyHashIn(quint64 id) { return quint32(id >> 32U); } //!< LetterBlock::hashOf()
     [[nodiscard]] static quint64 addressOf(const QString &partitionId, const QString &transactionId);
     [[nodiscard]] bool isPresent() const { return leftAt == 0; }
     [[nodiscard]] bool hasFailureTime() const { return timeKind >= Time::Stated; }

@@ -28,6 +28,7 @@ dlo_add_library(NAME redrive ROOT ${PROJECT_SOURCE_DIR}/models
         preflight/pacingcheck.h preflight/brokercheck.h
         preflight/checkedmessage.cpp preflight/checkedmessage.h
         preflight/blockagecheck.cpp preflight/blockagecheck.h
+        preflight/waitcheck.cpp preflight/waitcheck.h
         preflight/consumergroupcheck.cpp preflight/consumergroupcheck.h
         preflight/contentcheck.cpp preflight/contentcheck.h
         preflight/editcheck.cpp preflight/editcheck.h

@@ -7,7 +7,7 @@
 #include "redrive/republishrules.h"
 #include "repair/evidence.h"
 #include "repair/messageedit.h"
-#include "session/savedfixesfile.h"
+#include "session/savedfix.h"
 
 #include <atomic>
 #include <optional>

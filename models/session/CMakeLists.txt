@@ -4,6 +4,15 @@ dlo_add_library(NAME session ROOT ${PROJECT_SOURCE_DIR}/models
         conditions.h
         decision.cpp
         decision.h
+        decisionmigration.cpp
+        decisionmigration.h
+        decisionrow.cpp
+        decisionrow.h
+        decisionstore.cpp
+        decisionstore.h
+        decisiontable.cpp
+        decisiontable.h
+        savedfix.h
         historydecoder.cpp
         historydecoder.h
         activitymodel.cpp
@@ -28,10 +37,6 @@ dlo_add_library(NAME session ROOT ${PROJECT_SOURCE_DIR}/models
         connectionnotes.cpp
         connectionnotes.h
         fileconnection.h
-        groupnotes.cpp
-        groupnotes.h
-        groupnotesfile.cpp
-        groupnotesfile.h
         movewatch.cpp
         movewatch.h
         profilestore.cpp
@@ -50,10 +55,6 @@ dlo_add_library(NAME session ROOT ${PROJECT_SOURCE_DIR}/models
         workspace.h
         consumergroupmodel.cpp
         consumergroupmodel.h
-        savedfixes.cpp
-        savedfixes.h
-        savedfixesfile.cpp
-        savedfixesfile.h
         actionpolicy.cpp
         actionpolicy.h
         connectionhealth.cpp
@@ -94,8 +95,6 @@ dlo_add_library(NAME session ROOT ${PROJECT_SOURCE_DIR}/models
         profileentry.h
         queueselection.cpp
         queueselection.h
-        notelookup.cpp
-        notelookup.h
         healthysamples.cpp
         healthysamples.h
         heldfixes.cpp

@@ -3,38 +3,15 @@
 
 #include "session/causenote.h"
 
-#include <QJsonObject>
-#include <QJsonArray>
+#include "content/maskmarker.h"
+#include "letters/groups/maskedgroups.h"
 
-#include <algorithm>
+#include <QJsonObject>
+#include <QRegularExpression>
 
 using namespace Qt::StringLiterals;
 
 namespace dlo {
-
-QLatin1StringView storedName(CauseStatus status)
-{
-    switch (status) {
-    case CauseStatus::Investigating:
-        return "investigating"_L1;
-    case CauseStatus::FixReady:
-        return "fix-ready"_L1;
-    case CauseStatus::Resolved:
-        return "resolved"_L1;
-    case CauseStatus::WontFix:
-        return "wont-fix"_L1;
-    case CauseStatus::None:
-        break;
-    }
-    return "none"_L1;
-}
-
-std::optional<CauseStatus> causeStatusNamed(QStringView name)
-{
-    const auto found
-        = std::ranges::find_if(causeStatuses, [name](CauseStatus each) { return name == storedName(each); });
-    return found == causeStatuses.end() ? std::nullopt : std::optional(*found);
-}
 
 std::optional<QUrl> CauseNote::ticketUrl() const
 {
@@ -45,63 +22,44 @@ std::optional<QUrl> CauseNote::ticketUrl() const
                                                                                        : std::nullopt;
 }
 
-CauseNote CauseNote::withoutDecisions() const
+CauseNote CauseNote::mergedWith(CauseNote theirs) const
 {
-    CauseNote note = *this;
-    note.decisions.clear();
-    return note;
+    for (const auto part : {&CauseNote::text, &CauseNote::owner, &CauseNote::ticket, &CauseNote::tag}) {
+        const bool isOursMasked = (theirs.*part).contains(maskmarker::text)
+            && (this->*part).contains(QRegularExpression(maskedCausePattern(theirs.*part)));
+        if (isOursMasked)
+            theirs.*part = this->*part;
+    }
+    const CauseNote given = theirs;
+    if (text.contains(theirs.text))
+        theirs.text = text;
+    else if (!theirs.text.contains(text))
+        theirs.text = QString(text + u" · "_s + theirs.text).left(longestText);
+    for (const auto part : {&CauseNote::owner, &CauseNote::ticket, &CauseNote::tag}) {
+        if ((theirs.*part).isEmpty())
+            theirs.*part = this->*part;
+    }
+    const bool hasUntiedPart = std::exchange(theirs.isUntied, false) || isUntied;
+    theirs.isUntied = hasUntiedPart && theirs != *this && theirs != given; // unless a tied note says it all
+    return theirs;
 }
 
 CauseNote CauseNote::fromJson(const QJsonObject &object)
 {
-    CauseNote note{.text = object["note"_L1].toString().left(longestText),
-                   .status = causeStatusNamed(object["status"_L1].toString()).value_or(CauseStatus::None),
-                   .owner = object["owner"_L1].toString().left(longestOwner),
-                   .ticket = object["ticket"_L1].toString().left(longestTicket),
-                   .isUntied = object["untied"_L1].toBool()};
-    if (const qint64 time = object["resolvedAtMs"_L1].toInteger(); time > 0 && note.status == CauseStatus::Resolved)
-        note.resolvedAt = time;
-    for (const auto &decision : object["decisions"_L1].toArray())
-        note.decisions.push_back(Decision::fromJson(decision.toObject()));
-    return note;
-}
-
-void CauseNote::writeTo(QJsonObject &object) const
-{
-    const auto put = [&object](QLatin1StringView name, const QString &value) {
-        if (value.isEmpty())
-            object.remove(name);
-        else
-            object.insert(name, value);
-    };
-    put("note"_L1, text.left(longestText));
-    put("owner"_L1, owner.left(longestOwner));
-    put("ticket"_L1, ticket.left(longestTicket));
-    if (isUntied)
-        object.insert("untied"_L1, true);
-    else
-        object.remove("untied"_L1);
-    if (resolvedAt)
-        object.insert("resolvedAtMs"_L1, *resolvedAt);
-    else
-        object.remove("resolvedAtMs"_L1);
-    QJsonArray decided;
-    std::ranges::transform(decisions, std::back_inserter(decided), &Decision::toJson);
-    if (decided.isEmpty())
-        object.remove("decisions"_L1);
-    else
-        object.insert("decisions"_L1, decided);
-    if (status != CauseStatus::None)
-        object.insert("status"_L1, storedName(status));
-    else if (causeStatusNamed(object.value("status"_L1).toString()))
-        object.remove("status"_L1);
+    return {.text = object["note"_L1].toString().left(longestText),
+            .owner = object["owner"_L1].toString().left(longestOwner),
+            .ticket = object["ticket"_L1].toString().left(longestTicket),
+            .isUntied = object["untied"_L1].toBool(),
+            .tag = object["tag"_L1].toString().left(longestOwner)};
 }
 
 QJsonObject CauseNote::toJson() const
 {
-    QJsonObject object;
-    writeTo(object);
-    return object;
+    return {{"note"_L1, text.left(longestText)},
+            {"owner"_L1, owner.left(longestOwner)},
+            {"ticket"_L1, ticket.left(longestTicket)},
+            {"untied"_L1, isUntied},
+            {"tag"_L1, tag}};
 }
 
 } // namespace dlo

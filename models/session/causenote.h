@@ -3,35 +3,16 @@
 
 #pragma once
 
+#include <QHash>
 #include <QMap>
-#include "session/decision.h"
 #include <QString>
 #include <QUrl>
 
-#include <array>
-#include <cstdint>
 #include <optional>
 
 class QJsonObject;
 
 namespace dlo {
-
-//! What releases up to 0.3.0 and their incident files say of a cause. It counts as a decision to wait.
-enum class CauseStatus : std::uint8_t
-{
-    None,
-    Investigating,
-    FixReady,
-    Resolved,
-    WontFix
-};
-inline constexpr std::array causeStatuses{CauseStatus::None, CauseStatus::Investigating, CauseStatus::FixReady,
-                                          CauseStatus::Resolved, CauseStatus::WontFix};
-
-//! The name in files and JSON output, which never changes: "none", "investigating", "fix-ready", "resolved",
-//! "wont-fix".
-[[nodiscard]] QLatin1StringView storedName(CauseStatus status);
-[[nodiscard]] std::optional<CauseStatus> causeStatusNamed(QStringView name);
 
 //! What a team records about a failure cause. All of it is plain text from outside. A value; any thread.
 struct CauseNote
@@ -42,30 +23,37 @@ struct CauseNote
     static constexpr qsizetype longestTicket = 2000;
 
     QString text = {};
-    CauseStatus status = CauseStatus::None;
     QString owner = {};
     QString ticket = {}; //!< a link, or any other reference, such as "PAY-123"
     //! From a release that kept notes per connection, so it may have been written about another queue.
     bool isUntied = false;
-    std::optional<qint64> resolvedAt = std::nullopt; //!< when it was last saved as Resolved, in ms since the epoch
-    Decisions decisions = {};
+    QString tag = {}; //!< a word from an old file, such as "wont-fix", that is shown until the note is edited
 
-    [[nodiscard]] CauseNote withoutDecisions() const;
     [[nodiscard]] bool isEmpty() const { return *this == CauseNote{.isUntied = isUntied}; }
     //! The ticket, if it is an http or https address with a host and no user name. Open nothing else.
     [[nodiscard]] std::optional<QUrl> ticketUrl() const;
+    //! \a theirs, with what only this note has. A text that is ours with masked parts adds nothing.
+    [[nodiscard]] CauseNote mergedWith(CauseNote theirs) const;
 
-    //! From the members "note", "status", "owner", "ticket", "untied", "resolvedAtMs" and "decisions". A missing or
-    //! invalid one reads as empty.
+    //! From the members "note", "owner", "ticket", "untied" and "tag". A missing or invalid one reads as empty.
     [[nodiscard]] static CauseNote fromJson(const QJsonObject &object);
-    //! Sets those members and removes the empty ones. Other members of \a object stay, and so does a status from a
-    //! newer release unless this note has one.
-    void writeTo(QJsonObject &object) const;
     [[nodiscard]] QJsonObject toJson() const;
 
     bool operator==(const CauseNote &) const = default;
 };
 
+//! What a note is about, within one connection.
+struct NoteId
+{
+    QString by = {}; //!< GroupBy::id()
+    QByteArray key = {}; //!< GroupValue::key
+    QString queue = {}; //!< empty in the notes of earlier releases, which appear on every queue
+
+    bool operator==(const NoteId &) const = default;
+    friend size_t qHash(const NoteId &id, size_t seed = 0) { return qHashMulti(seed, id.by, id.key, id.queue); }
+};
+
+using CauseNotes = QHash<QByteArray, CauseNote>; //!< of one queue, by GroupValue::key
 using NotesByQueue = QMap<QString, CauseNote>; //!< of one failure cause
 
 //! What the user changed in the notes of one failure cause.

@@ -13,24 +13,31 @@ namespace dlo {
 
 namespace {
 
-//! Of the note that has the decisions for the cause with this \a key and \a text.
-QByteArray decisionKeyOf(const QByteArray &key, const QString &text)
+CauseNotes withLegacyNotes(const CauseNotes &stored, const LegacyCauses &legacy)
 {
-    const QString untyped = CauseKey::untyped(text);
-    return untyped == text ? key : causeNoteKey(CauseKey::versioned(untyped));
+    CauseNotes notes = stored;
+    for (const auto &[key, legacyKeys] : legacy.asKeyValueRange()) {
+        CauseNote &note = notes[key];
+        QStringList texts{note.text};
+        for (const QByteArray &legacyKey : legacyKeys) {
+            texts.append(stored.value(legacyKey).text);
+            note = stored.value(legacyKey).mergedWith(note);
+        }
+        texts.removeAll(QString());
+        texts.removeDuplicates();
+        note.text = texts.join(u" · ");
+    }
+    return notes;
 }
 
 } // namespace
 
-ConnectionNotes ConnectionNotes::select(const GroupNotesFile::Notes &stored, const QStringList &connections,
-                                        const QString &by)
+ConnectionNotes ConnectionNotes::select(const Stored &stored, const QString &by)
 {
     QHash<QString, CauseNotes> own;
-    for (const QString &connection : connections | std::views::reverse) {
-        for (const auto &[id, note] : stored.asKeyValueRange()) {
-            if (id.connection == connection && id.by == by)
-                own[id.queue].insert(id.key, note);
-        }
+    for (const auto &[id, note] : stored.asKeyValueRange()) {
+        if (id.by == by)
+            own[id.queue].insert(id.key, note);
     }
     const auto isCleared = [](CauseNotes::iterator note) { return note->isEmpty(); };
     const bool keyNamesQueue = by == GroupBy{.kind = GroupBy::Kind::Queue}.id();
@@ -49,13 +56,20 @@ ConnectionNotes ConnectionNotes::select(const GroupNotesFile::Notes &stored, con
     return result;
 }
 
-NotesByQueue ConnectionNotes::ofCause(const QByteArray &key, const QSet<QString> &queues, const QString &text) const
+NotesByQueue ConnectionNotes::ofCause(const QByteArray &key, const QSet<QString> &queues) const
 {
-    const QByteArray decisionKey = decisionKeyOf(key, text);
     NotesByQueue notes;
     for (const QString &queue : queues)
-        notes.insert(queue, ofQueue(queue).value(key))->decisions = ofQueue(queue).value(decisionKey).decisions;
+        notes.insert(queue, ofQueue(queue).value(key));
     return notes;
+}
+
+CauseNote ConnectionNotes::find(const QString &queue, const QString &cause, const QStringList &otherNames) const
+{
+    if (isEmpty())
+        return {};
+    const QByteArray key = causeNoteKey(CauseKey::versioned(cause));
+    return withLegacyNotes(ofQueue(queue), aliasesOf(queue, key, otherNames)).value(key);
 }
 
 QSet<QByteArray> ConnectionNotes::keys() const
@@ -66,18 +80,15 @@ QSet<QByteArray> ConnectionNotes::keys() const
     return all;
 }
 
-DecisionsByQueue ConnectionNotes::decisions(const BrokerTest &isOwn) const
+LegacyCauses ConnectionNotes::aliasesOf(const QString &queue, const QByteArray &key,
+                                        const QStringList &otherNames) const
 {
-    DecisionsByQueue found;
-    for (const auto &[queue, notes] : m_byQueue.asKeyValueRange()) {
-        for (const CauseNote &note : notes) {
-            for (const Decision &decision : note.decisions) {
-                if (decision.unreadable.isEmpty() && isOwn(decision.broker, decision.account))
-                    found[queue][decision.cause].push_back(decision);
-            }
-        }
+    LegacyCauses legacy;
+    for (const QString &alias : otherNames) {
+        if (ofQueue(queue).contains(causeNoteKey(alias)))
+            legacy[key].insert(causeNoteKey(alias));
     }
-    return found;
+    return legacy;
 }
 
 ConnectionNotes ConnectionNotes::withAliases(const LegacyCauses &legacy) const
@@ -89,21 +100,16 @@ ConnectionNotes ConnectionNotes::withAliases(const LegacyCauses &legacy) const
     return result;
 }
 
-QList<std::pair<GroupNoteId, CauseNote>> ConnectionNotes::changesFor(const GroupNoteId &cause, const NoteEdit &edit,
-                                                                     const LegacyCauses &legacy,
-                                                                     const QString &text) const
+ConnectionNotes::Changes ConnectionNotes::changesFor(const NoteId &cause, const NoteEdit &edit,
+                                                     const LegacyCauses &legacy) const
 {
-    const QByteArray decisionKey = decisionKeyOf(cause.key, text);
-    QList<std::pair<GroupNoteId, CauseNote>> changes;
+    Changes changes;
     const auto replace = [&](const QString &queue, const CauseNote &note) {
         const auto put = [&](const QByteArray &key, const CauseNote &content) {
-            changes.append({{cause.connection, cause.by, key, queue}, content});
+            changes.append({{cause.by, key, queue}, content});
         };
         const CauseNotes stored = ofQueue(queue);
-        put(cause.key, decisionKey == cause.key ? note : note.withoutDecisions());
-        if (CauseNote shared = stored.value(decisionKey);
-            decisionKey != cause.key && std::exchange(shared.decisions, note.decisions) != note.decisions)
-            put(decisionKey, shared);
+        put(cause.key, note);
         const CauseNotes shown = withLegacyNotes(stored, legacy);
         std::set<QByteArray> replaced = legacy.value(cause.key);
         std::erase_if(replaced, [&stored](const QByteArray &alias) { return !stored.contains(alias); });

@@ -3,8 +3,10 @@
 
 #pragma once
 
-#include "session/groupnotesfile.h"
-#include "session/notelookup.h"
+#include "letters/groups/legacycauses.h"
+#include "session/causenote.h"
+
+#include <QSet>
 
 namespace dlo {
 
@@ -13,26 +15,26 @@ namespace dlo {
 class ConnectionNotes
 {
 public:
-    //! \a connections: profile IDs, of which the first with a note wins. \a by: a GroupBy::id().
-    [[nodiscard]] static ConnectionNotes select(const GroupNotesFile::Notes &stored, const QStringList &connections,
-                                                const QString &by);
+    using Stored = QHash<NoteId, CauseNote>;
+    using Changes = QList<std::pair<NoteId, CauseNote>>; //!< in order; an empty note removes
+
+    [[nodiscard]] static ConnectionNotes select(const Stored &stored, const QString &by); //!< a GroupBy::id()
 
     [[nodiscard]] bool isEmpty() const { return m_untied.isEmpty() && m_byQueue.isEmpty(); }
     [[nodiscard]] CauseNotes ofQueue(const QString &queue) const { return m_byQueue.value(queue, m_untied); }
-    //! Has an entry for each of \a queues. With the \a text of a failure cause, they have all of its decisions.
-    [[nodiscard]] NotesByQueue ofCause(const QByteArray &key, const QSet<QString> &queues,
-                                       const QString &text = {}) const;
+    //! Has an entry for each of \a queues.
+    [[nodiscard]] NotesByQueue ofCause(const QByteArray &key, const QSet<QString> &queues) const;
+    //! The note of a failure cause, with those that were stored under its \a otherNames.
+    [[nodiscard]] CauseNote find(const QString &queue, const QString &cause, const QStringList &otherNames) const;
     [[nodiscard]] QSet<QByteArray> keys() const;
-    //! Those of the broker that \a isOwn accepts, by queue and Decision::cause.
-    using BrokerTest = std::function<bool(const QString &key, const QString &identity)>;
-    [[nodiscard]] DecisionsByQueue decisions(const BrokerTest &isOwn) const;
-    [[nodiscard]] ConnectionNotes withAliases(const LegacyCauses &legacy) const; //!< see withLegacyNotes()
-
-    /*! What to store, in order, for an \a edit of \a cause, whose queue is ignored. It replaces the notes that were
-        shown under an alias. Other causes that showed those keep their text. \a text: as for ofCause(). */
-    [[nodiscard]] QList<std::pair<GroupNoteId, CauseNote>> changesFor(const GroupNoteId &cause, const NoteEdit &edit,
-                                                                      const LegacyCauses &legacy,
-                                                                      const QString &text = {}) const;
+    //! Those of \a otherNames of the cause with this \a key that have a note.
+    [[nodiscard]] LegacyCauses aliasesOf(const QString &queue, const QByteArray &key,
+                                         const QStringList &otherNames) const;
+    //! With the notes of \a legacy names added to their current causes.
+    [[nodiscard]] ConnectionNotes withAliases(const LegacyCauses &legacy) const;
+    /*! What to store for an \a edit of \a cause, whose queue is ignored. It replaces the notes that were shown under an
+        alias. Other causes that showed those keep their text. */
+    [[nodiscard]] Changes changesFor(const NoteId &cause, const NoteEdit &edit, const LegacyCauses &legacy) const;
 
     bool operator==(const ConnectionNotes &) const = default;
 

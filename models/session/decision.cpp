@@ -190,7 +190,7 @@ Decision Decision::fromJson(const QJsonObject &object)
     read.setConditions(Conditions::fromJson(object["conditions"_L1].toObject()));
     if (const qint64 time = object["untilMs"_L1].toInteger(); time > 0)
         read.until = time;
-    bool isValid = !read.cause.isEmpty() && !read.broker.isEmpty();
+    bool isValid = !read.cause.isEmpty() && (!read.broker.isEmpty() || read.plan.isEmpty());
     if (!read.plan.isEmpty()) {
         const auto head = planhead::read(read.plan);
         isValid = isValid && head && !read.eventTypes.isEmpty() && head->action != RedriveAction::Push;
@@ -262,7 +262,7 @@ void removeDecision(Decisions &decisions, const Decision &decision)
 {
     bool isLater = false;
     std::erase_if(decisions, [&](const Decision &other) {
-        const bool isIt = other.doesTheSameAs(decision);
+        const bool isIt = other.doesTheSameAs(decision) || other == decision;
         isLater = isLater || isIt;
         return isIt || (isLater && other.kind != Decision::Kind::Wait && sharesEventType(decision, other));
     });

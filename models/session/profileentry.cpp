@@ -3,7 +3,6 @@
 
 #include "session/profileentry.h"
 
-#include "brokers/queueanswers.h"
 #include "session/trashchoice.h"
 #include "brokers/descriptor.h"
 #include "brokers/endpointoptions.h"
@@ -96,7 +95,7 @@ QStringList knownOptions(const QJsonObject &entry)
     QStringList keys{
         accountOption,         queuesOption, deadLetterQueuesOption, liveQueuesOption, failureMappingOption,
         keepFailureDataOption, linksOption,  addressMapOption,       retryTimesOption, readConsentOption};
-    keys << namedsecrets::tlsOption << encryptTrashOption << queueAnswersOption;
+    keys << namedsecrets::tlsOption << encryptTrashOption;
     const QJsonObject given = entry["options"_L1].toObject();
     for (const BrokerOption &option : descriptorFor(entry["kind"_L1].toString(ConnectionProfile().kind)).options()) {
         keys += option.key;

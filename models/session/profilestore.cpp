@@ -4,7 +4,6 @@
 #include "session/profilestore.h"
 
 #include "brokers/endpointoptions.h"
-#include "brokers/queueanswers.h"
 #include "session/profileentry.h"
 #include "storage/lockedfile.h"
 #include "core/errorcode.h"
@@ -131,8 +130,6 @@ Result<void> ProfileStore::put(const ConnectionProfile &profile)
             setLiveQueues(clean.options, liveQueues(found->options));
         if (found != m_profiles.end() && found->kind == clean.kind && !clean.options.contains(retryTimesOption))
             setRetryTimes(clean.options, retryTimes(found->options));
-        if (found != m_profiles.end() && found->kind == clean.kind && !clean.options.contains(queueAnswersOption))
-            QueueAnswers::of(found->options).writeTo(clean.options);
         if (found == m_profiles.end())
             m_profiles.push_back(clean);
         else

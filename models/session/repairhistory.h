@@ -6,7 +6,7 @@
 #include "brokers/brokerclock.h"
 #include "brokers/values.h"
 #include "journal/journalfile.h"
-#include "session/savedfixesfile.h"
+#include "session/savedfix.h"
 
 //! What the journal knows about earlier repairs on a broker (JournalEntry::broker). For the journal's worker.
 namespace dlo::repairhistory {

@@ -12,6 +12,7 @@
 #include "session/session.h"
 #include "session/schemastore.h"
 #include "journal/journal.h"
+#include "session/decisionstore.h"
 
 #include <algorithm>
 #include <utility>
@@ -108,6 +109,8 @@ Preflight *RunRegistry::makePreflight(RedrivePlan plan, QObject *parent) const
         preflight->setListed({m_session.letters().store().snapshot(), listCoverage(m_session, preflight->plan())});
     preflight->setUnlistedSiblings(m_session.index().unlistedSiblings());
     preflight->setNamer(m_session.names().namer());
+    if (m_waits)
+        preflight->setWaits(m_waits());
     preflight->setBlockages(m_session.blockages().blockages());
     preflight->setSchemaFiles(SchemaStore::filesOf(m_session.journal().file(), {m_session.profile().id}));
     return preflight;
@@ -115,7 +118,8 @@ Preflight *RunRegistry::makePreflight(RedrivePlan plan, QObject *parent) const
 
 PlanCheck *RunRegistry::makeCheck(RedrivePlan plan, QObject *parent, const QueueAnswers &given) const
 {
-    QueueAnswers answers = QueueAnswers::of(m_session.profile().options);
+    const DecisionStore *store = m_session.decisionStore();
+    QueueAnswers answers = store ? store->answers(m_session.decisionScope()) : QueueAnswers();
     for (const QueueAnswers::Answer &answer : given.all())
         answers.add(answer);
     // A later pass that finds the session closed has no broker, and stops.

@@ -6,6 +6,7 @@
 #include "brokers/queueanswers.h"
 #include "journal/verdict.h"
 #include "redrive/redriveplan.h"
+#include "redrive/preflight/preflightcheck.h"
 
 #include <QObject>
 #include <QPointer>
@@ -32,6 +33,10 @@ public:
     [[nodiscard]] Preflight *makePreflight(RedrivePlan plan, QObject *parent) const;
     //! The same with the rule, and the connection's answers as well as those \a given in a review.
     [[nodiscard]] PlanCheck *makeCheck(RedrivePlan plan, QObject *parent, const QueueAnswers &given = {}) const;
+    void setWaits(std::function<PreflightContext::WaitSource()> waits)
+    {
+        m_waits = std::move(waits);
+    } //!< for each check
     void setKeySource(RedrivePlan::KeySource keys) { m_keys = std::move(keys); } //!< for the envelopes of both
     [[nodiscard]] const RedrivePlan::KeySource &keySource() const { return m_keys; }
 
@@ -50,6 +55,7 @@ private:
     void onState(RedriveRunner &run);
 
     Session &m_session;
+    std::function<PreflightContext::WaitSource()> m_waits;
     RedrivePlan::KeySource m_keys;
     std::vector<QPointer<RedriveRunner>> m_runs;
 };

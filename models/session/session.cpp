@@ -25,6 +25,7 @@
 #include "session/profilestore.h"
 #include "session/schemastore.h"
 #include "session/returnwatch.h"
+#include "session/decisionstore.h"
 
 #include <QTimer>
 
@@ -160,15 +161,10 @@ Result<void> Session::rememberReadConsent()
     });
 }
 
-Result<void> Session::addAnswers(const QueueAnswers &given)
+DecisionScope Session::decisionScope() const
 {
-    QueueAnswers all = QueueAnswers::of(m_profile.options);
-    for (const QueueAnswers::Answer &answer : given.all())
-        all.add(answer);
-    all.writeTo(m_profile.options);
-    if (!m_writeOption || given.all().empty())
-        return {};
-    return m_writeOption(queueAnswersOption, m_profile.options.value(queueAnswersOption));
+    return {
+        .connections = {m_profile.id}, .broker = broker(), .identity = m_info.identity, .isKept = !m_profile.temporary};
 }
 
 void Session::select(const LetterQuery &query)
@@ -227,7 +223,6 @@ void Session::setQueueOptions(const QMap<QString, QString> &options)
     setEnteredQueues(m_profile.options, added);
     setLiveQueues(m_profile.options, liveQueues(options));
     setRetryTimes(m_profile.options, retryTimes(options));
-    QueueAnswers::of(options).writeTo(m_profile.options);
     for (Broker *broker : {m_broker.get(), m_waiting && *m_waiting ? (*m_waiting)->get() : nullptr}) {
         if (broker) {
             broker->setDeadLetterMarks(marks);

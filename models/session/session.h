@@ -28,12 +28,14 @@ namespace dlo {
 
 class BlockageWatch;
 class BrokerMatcher;
+class DecisionStore;
 class DlqIndex;
 class HealthySamples;
 class HeldFixes;
 class KeyRing;
 class NameCache;
 class ProfileStore;
+struct DecisionScope;
 struct IndexedConnection;
 
 //! The broker of \a profile, with its handled marks in \a journal.
@@ -68,7 +70,9 @@ public:
     using OptionWriter = std::function<Result<void>(const QString &key, const QString &value)>;
     void setOptionWriter(OptionWriter writer) { m_writeOption = std::move(writer); }
     [[nodiscard]] Result<void> rememberReadConsent(); //!< saves readConsentOption with the connection
-    [[nodiscard]] Result<void> addAnswers(const QueueAnswers &given); //!< saves them with the connection
+    void setDecisionStore(DecisionStore *store) { m_decisionStore = store; } //!< must outlive it
+    [[nodiscard]] DecisionStore *decisionStore() const { return m_decisionStore; } //!< null: none
+    [[nodiscard]] DecisionScope decisionScope() const;
     //! Saves \a mapping with the connection, and reads the list again with it. Refused during an action.
     [[nodiscard]] Result<void> setFailureMapping(const QString &mapping);
     //! Takes the DLQ marks and added queues of \a options, without reconnecting or locking.
@@ -178,6 +182,7 @@ private:
     ConnectionProfile m_profile;
     std::shared_ptr<QString> m_brokerKey; //!< shared with the handled marks
     QPointer<const ProfileStore> m_saved;
+    DecisionStore *m_decisionStore = nullptr;
     OptionWriter m_writeOption;
     Journal &m_journal;
     State m_state = State::Closed;

@@ -3,7 +3,6 @@
 
 #include "session/workspace.h"
 
-#include "brokers/queueanswers.h"
 #include "brokers/signin/signinoptions.h"
 #include "session/namedsecretstore.h"
 #include "session/spellingwatch.h"
@@ -18,6 +17,7 @@
 #include "session/trashchoice.h"
 #include "core/errorcode.h"
 #include "depth/depthkeeper.h"
+#include "session/decisionstore.h"
 
 #include <QDir>
 #include <QFileInfo>
@@ -37,7 +37,6 @@ QMap<QString, QString> connectOptions(const ConnectionProfile &profile)
     options.remove(deadLetterQueuesOption);
     options.remove(liveQueuesOption);
     options.remove(retryTimesOption);
-    options.remove(queueAnswersOption);
     options.remove(queuesOption);
     options.remove(linksOption);
     options.remove(readConsentOption);
@@ -68,7 +67,9 @@ Workspace::Workspace(ProfileStore &profiles, SecretStore &secrets, Journal &jour
     , m_secrets(secrets)
     , m_journal(journal)
     , m_pool(pool)
+    , m_decisions(std::make_unique<DecisionStore>(QFileInfo(journal.file()).absolutePath()))
 {
+    m_decisions->sync();
     setUpTrashEncryption(journal, profiles, secrets);
     connect(&profiles, &ProfileStore::changed, this, &Workspace::applyQueueOptions);
     for (const ProxyPasswords *passwords : {&m_proxyPasswords, &m_registryPasswords})
@@ -81,6 +82,14 @@ DepthKeeper &Workspace::depths()
         m_depths
             = std::make_unique<DepthKeeper>(QFileInfo(m_journal.file()).dir().filePath(QStringLiteral("depth.sqlite")));
     return *m_depths;
+}
+
+DecisionScope Workspace::decisionScope(const QString &profileId) const
+{
+    if (const Session *open = session(profileId))
+        return open->decisionScope();
+    const ConnectionProfile *profile = m_profiles.find(profileId);
+    return {.connections = {profileId}, .isKept = profile && !profile->temporary};
 }
 
 Workspace::~Workspace()
@@ -114,9 +123,9 @@ Session *Workspace::sessionFor(const ConnectionProfile &profile)
             [this, opened] { Q_EMIT secretNeeded(opened->profile().id, opened->error()); });
     connect(opened, &Session::stateChanged, this, [this, opened] { bind(opened); });
     opened->setSavedConnections(m_profiles);
+    opened->setDecisionStore(m_decisions.get());
     opened->setOptionWriter([this, id = profile.id](const QString &key, const QString &value) {
-        const bool affectsNoRun = key == readConsentOption || key == queueAnswersOption;
-        return (affectsNoRun ? Result<void>() : refuseWhileBusy(id)).and_then([&] {
+        return (key == readConsentOption ? Result<void>() : refuseWhileBusy(id)).and_then([&] {
             return m_profiles.changeOptions(id, [&](auto &options) { options.insert(key, value); });
         });
     });
@@ -155,7 +164,6 @@ void Workspace::applyQueueOptions()
             || (deadLetterMarks(stored->options) == deadLetterMarks(current)
                 && liveQueues(stored->options) == liveQueues(current)
                 && retryTimes(stored->options) == retryTimes(current)
-                && QueueAnswers::of(stored->options) == QueueAnswers::of(current)
                 && enteredQueues(stored->options) == enteredQueues(current)))
             continue;
         const auto options = stored->options;

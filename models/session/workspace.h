@@ -29,6 +29,8 @@ public:
     [[nodiscard]] ProxyPasswords &proxyPasswords() { return m_proxyPasswords; }
     [[nodiscard]] ProxyPasswords &registryPasswords() { return m_registryPasswords; }
     [[nodiscard]] Journal &journal() { return m_journal; }
+    [[nodiscard]] DecisionStore &decisions() { return *m_decisions; }
+    [[nodiscard]] DecisionScope decisionScope(const QString &profileId) const; //!< also of a closed connection
     [[nodiscard]] DepthKeeper &depths(); //!< its file lies beside the journal, and is opened at the first call
     [[nodiscard]] Session *session(const QString &profileId) const; //!< null: not open
     [[nodiscard]] std::vector<Session *> sessions() const;
@@ -106,6 +108,7 @@ private:
     ProxyPasswords m_registryPasswords{m_secrets, ProxyPasswords::Service::Registry};
     Journal &m_journal;
     QThreadPool *m_pool;
+    std::unique_ptr<DecisionStore> m_decisions;
     std::unique_ptr<DepthKeeper> m_depths;
     std::map<QString, std::unique_ptr<Session>> m_sessions;
     Session *m_current = nullptr;

@@ -72,7 +72,7 @@ void appendCause(QByteArray &out, const IncidentCause &cause)
     appendText(out, "cause", cause.cause);
     appendText(out, "sourceCause", cause.sourceCause);
     appendNumber(out, "messages", cause.messages);
-    appendText(out, "status", QString(storedName(cause.note.status)));
+    appendText(out, "status", cause.note.tag.isEmpty() ? QStringLiteral("none") : cause.note.tag);
     appendText(out, "owner", cause.note.owner);
     appendText(out, "ticket", cause.note.ticket);
     appendText(out, "note", cause.note.text);
@@ -136,9 +136,10 @@ CauseAction readRun(JsonObject &object)
 CauseNote readCauseNote(JsonObject &object)
 {
     CauseNote note{.text = object.text("note").left(CauseNote::longestText),
-                   .status = causeStatusNamed(object.text("status")).value_or(CauseStatus::None),
                    .owner = object.text("owner").left(CauseNote::longestOwner),
                    .ticket = object.text("ticket").left(CauseNote::longestTicket)};
+    if (const QString status = object.text("status"); status != u"none")
+        note.tag = status.left(CauseNote::longestOwner);
     // Releases that lack the flag wrote a note beside every queue with its cause.
     note.isUntied = object.flag("noteUntied").value_or(true) && !note.isEmpty();
     return note;

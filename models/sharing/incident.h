@@ -8,7 +8,7 @@
 #include "journal/entries/causeactions.h"
 #include "masking/maskrules.h"
 #include "session/causenote.h"
-#include "session/notelookup.h"
+#include "session/connectionnotes.h"
 #include "sharing/deeplink.h"
 
 #include <expected>

@@ -93,7 +93,7 @@ public:
     //! The owner's own address stays.
     [[nodiscard]] CauseNote note(const CauseNote &note) const
     {
-        return {text(note.text), note.status, m_values.removedFrom(note.owner), text(note.ticket), note.isUntied};
+        return {text(note.text), m_values.removedFrom(note.owner), text(note.ticket), note.isUntied, note.tag};
     }
 
     [[nodiscard]] bool isRevealedBy(const Change &fix) const
@@ -134,9 +134,9 @@ public:
             .queue = entry.queue(), .cause = m_masking.causeInFile(entry), .sourceCause = m_masking.sourceCause(entry)};
         IncidentCause &cause = m_causes.try_emplace({names.queue, names.cause, names.sourceCause}, names).first->second;
         ++cause.messages;
-        if (const CauseNote note = noteOf(m_sources.notes.ofQueue(names.queue), own.key, otherNames);
+        if (const CauseNote note = m_sources.notes.find(names.queue, own.key, otherNames);
             !note.isEmpty() && note != cause.note)
-            cause.note = mergeNotes(cause.note, note);
+            cause.note = cause.note.mergedWith(note);
         const QString stored = CauseKey::versioned(own.key);
         for (const QString &name : QStringList(stored) + otherNames) {
             if (!m_described.insert({names.queue, names.cause, name}).second) // masking may join several causes

@@ -6,7 +6,7 @@
 #include "exchange/letterexport.h"
 #include "masking/maskrules.h"
 #include "session/connectionnotes.h"
-#include "session/savedfixesfile.h"
+#include "session/savedfix.h"
 #include "sharing/incident.h"
 
 namespace dlo {

@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "session/savedfixesfile.h"
+#include "session/savedfix.h"
 #include "watch/overview.h"
 
 namespace dlo {

@@ -6,7 +6,7 @@
 #include "depth/depthkeeper.h"
 #include "letters/groups/groupby.h"
 #include "dlq/dlqindex.h"
-#include "session/groupnotes.h"
+#include "session/decisionstore.h"
 #include "session/heldfixes.h"
 #include "session/workspace.h"
 #include "watch/visitstore.h"
@@ -266,12 +266,11 @@ QueueChange ChangeTracker::Connection::compare(const DepthKey &key, const DepthS
                                 && (state == DlqIndex::State::Current || state == DlqIndex::State::Pending)};
     if (!evidence.depth && m_latest && m_session.isUnreachable())
         evidence.depth = depthIn(m_latest->depths);
-    evidence.notes = m_decisions.notes().ofQueue(key.first);
+    evidence.notes = m_decisions.notes();
     evidence.queue = key.first;
     evidence.decisions = m_decisions.decisions().value(key.first);
     evidence.verdicts = &m_decisions.verdicts();
-    if (m_visit.baseline)
-        evidence.lastVisit = m_visit.baseline->at;
+    evidence.returned = m_decisions.returned(key.first);
     for (const SavedFix &fix : m_session.heldFixes().fixes()) {
         if (fix.queue == key.first && fix.heldAt)
             evidence.fixesHeldAt.insert(fix.cause, *fix.heldAt);
@@ -327,7 +326,7 @@ bool ChangeTracker::Connection::hasCausesFromDowntime() const
            });
 }
 
-ChangeTracker::ChangeTracker(Workspace &workspace, GroupNotes &notes, const QString &file, QObject *parent)
+ChangeTracker::ChangeTracker(Workspace &workspace, DecisionStore &notes, const QString &file, QObject *parent)
     : QObject(parent)
     , m_workspace(workspace)
     , m_notes(notes)
@@ -348,7 +347,6 @@ ChangeTracker::~ChangeTracker() = default;
 
 void ChangeTracker::add(Session *session)
 {
-    m_notes.load();
     m_connections.insert_or_assign(session, std::make_unique<Connection>(*this, *session));
 }
 

@@ -15,7 +15,7 @@
 
 namespace dlo {
 
-class GroupNotes;
+class DecisionStore;
 class Session;
 class VisitStore;
 class Workspace;
@@ -34,7 +34,7 @@ public:
     };
 
     //! \a file keeps that state between runs of the program.
-    ChangeTracker(Workspace &workspace, GroupNotes &notes, const QString &file, QObject *parent = nullptr);
+    ChangeTracker(Workspace &workspace, DecisionStore &notes, const QString &file, QObject *parent = nullptr);
     ~ChangeTracker() override;
 
     //! Cached. An empty queue name stands for the whole connection.
@@ -59,7 +59,7 @@ public:
     void setClock(std::function<EpochMs()> clock) { m_clock = std::move(clock); }
     [[nodiscard]] EpochMs now() const { return m_clock(); }
     [[nodiscard]] Workspace &workspace() const { return m_workspace; }
-    [[nodiscard]] GroupNotes &noteStore() const { return m_notes; }
+    [[nodiscard]] DecisionStore &noteStore() const { return m_notes; }
 
 Q_SIGNALS:
     void changed();
@@ -72,7 +72,7 @@ private:
     [[nodiscard]] bool isUserLooking() const;
 
     Workspace &m_workspace;
-    GroupNotes &m_notes;
+    DecisionStore &m_notes;
     std::function<EpochMs()> m_clock;
     std::unique_ptr<VisitStore> m_visits;
     std::map<const Session *, std::unique_ptr<Connection>> m_connections;

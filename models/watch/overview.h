@@ -37,7 +37,7 @@ struct OverviewRow
     QStringList alerts = {}; //!< the names of the rules that fire and are not acknowledged
     qint64 expiring = 0; //!< messages that the broker drops within a day
     EpochMs firstExpiry = 0;
-    std::vector<CauseNote> notes = {}; //!< with a status or a ticket
+    std::vector<CauseNote> notes = {}; //!< with a ticket
     Forecast forecast = {};
     QString broker = {}; //!< Session::broker()
     DecisionsByCause decisions = {};

@@ -68,6 +68,7 @@ OverviewSource::OverviewSource(ChangeTracker &changes, QObject *parent)
         Q_EMIT changed();
     });
     connect(&changes, &ChangeTracker::changed, this, &OverviewSource::scheduleChange);
+    connect(&changes.noteStore(), &DecisionStore::changed, this, &OverviewSource::scheduleChange);
     connect(&m_workspace.profiles(), &ProfileStore::changed, this, &OverviewSource::scheduleChange);
     connect(&m_workspace, &Workspace::sessionClosing, this, [this](Session *session) {
         session->disconnectFrom(this);
@@ -244,28 +245,17 @@ void OverviewSource::describeDeadLetters(OverviewRow &row, Session &session)
         const auto first = std::ranges::upper_bound(history->expiries, now);
         row.expiring = std::ranges::upper_bound(history->expiries, now + ExpiryWatch::soon) - first;
         row.firstExpiry = row.expiring > 0 ? *first : 0;
-        for (const CauseChange &cause : row.change.causes) {
-            if (cause.kind != CauseChange::Kind::CameBack || cause.note.status != CauseStatus::Resolved)
-                row.notes.push_back(cause.note);
-        }
-    } else { // Without the messages, there is no evidence that a cause is still resolved.
-        std::ranges::copy_if(
-            m_changes.notes(session, row.queue), std::back_inserter(row.notes),
-            [](const CauseNote &note) { return !note.isUntied && note.status != CauseStatus::Resolved; });
+        std::ranges::transform(row.change.causes, std::back_inserter(row.notes), &CauseChange::note);
+    } else {
+        std::ranges::copy_if(m_changes.notes(session, row.queue), std::back_inserter(row.notes),
+                             std::not_fn(&CauseNote::isUntied));
     }
-    std::erase_if(row.notes,
-                  [](const CauseNote &note) { return note.status == CauseStatus::None && note.ticket.isEmpty(); });
-}
-
-void OverviewSource::setSavedFixes(SavedFixes &fixes)
-{
-    m_savedFixes = &fixes;
-    connect(&fixes, &SavedFixes::changed, this, &OverviewSource::scheduleChange);
+    std::erase_if(row.notes, [](const CauseNote &note) { return note.ticket.isEmpty(); });
 }
 
 std::vector<OverviewCause> OverviewSource::causes(const std::vector<OverviewRow> &rows) const
 {
-    const std::vector<SavedFix> saved = m_savedFixes ? m_savedFixes->fixes() : std::vector<SavedFix>();
+    const std::vector<SavedFix> saved = m_changes.noteStore().fixes();
     auto found = causesOf(rows, [&](const QString &profileId) {
         const Session *session = m_workspace.session(profileId);
         std::vector<SavedFix> fixes = session ? session->heldFixes().fixes() : std::vector<SavedFix>();

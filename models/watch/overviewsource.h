@@ -6,7 +6,7 @@
 #include "watch/overview.h"
 #include "watch/visit.h"
 #include "watch/causeoverview.h"
-#include "session/savedfixes.h"
+#include "session/decisionstore.h"
 
 #include <QCoroTask>
 #include <QPointer>
@@ -28,7 +28,6 @@ public:
     void setAlerts(AlertWatch &alerts);
     [[nodiscard]] ChangeTracker &changes() const { return m_changes; }
     [[nodiscard]] Overview overview();
-    void setSavedFixes(SavedFixes &fixes);
     //! causesOf() some \a rows of an overview, and then the saved fixes that none of them uses.
     [[nodiscard]] std::vector<OverviewCause> causes(const std::vector<OverviewRow> &rows) const;
     //! The cached depths of the last week. Loads them if they are missing or old, and then emits curvesChanged().
@@ -56,7 +55,6 @@ private:
     ChangeTracker &m_changes;
     Workspace &m_workspace;
     QPointer<AlertWatch> m_alerts;
-    QPointer<SavedFixes> m_savedFixes;
     ForecastCache *m_forecasts = nullptr; //!< created with the first session
     QHash<QString, Curves> m_curves; //!< by broker
     QHash<QString, DepthSnapshot> m_lastKnown; //!< by profile ID

@@ -4,7 +4,7 @@
 #include "watch/queuechange.h"
 
 #include "diagnosis/cause/causekey.h"
-#include "session/notelookup.h"
+#include "session/connectionnotes.h"
 
 #include <algorithm>
 #include <limits>
@@ -61,8 +61,7 @@ CauseChange causeChange(const CauseHistory &cause, const ChangeEvidence &evidenc
     change.hasEnded = evidence.history->isComplete && undatedGrowth == 0
         && hasCauseEnded(cause.arrivals, evidence.isHistoryCurrent ? evidence.now : evidence.history->readAt);
 
-    if (!evidence.notes.isEmpty())
-        change.note = noteOf(evidence.notes, cause.text, cause.aliases);
+    change.note = evidence.notes.find(evidence.queue, cause.text, cause.aliases);
 
     std::optional<EpochMs> fixHeldAt;
     for (const auto &[name, at] : evidence.fixesHeldAt.asKeyValueRange()) {
@@ -70,12 +69,9 @@ CauseChange causeChange(const CauseHistory &cause, const ChangeEvidence &evidenc
             fixHeldAt = at;
     }
 
-    // A fix counts only while the cause fails in this period. A note counts until somebody corrects it.
-    const auto resolvedAt = change.note.resolvedAt ? change.note.resolvedAt : evidence.lastVisit;
-    std::optional<EpochMs> settledAt
+    // A fix counts only while the cause fails in this period.
+    const std::optional<EpochMs> settledAt
         = change.arrived > 0 ? std::max(fixHeldAt, clearedAt(cause, evidence)) : std::nullopt;
-    if (change.note.status == CauseStatus::Resolved)
-        settledAt = std::max(resolvedAt, fixHeldAt);
     if (const auto next = std::ranges::upper_bound(cause.arrivals, settledAt.value_or(anyLaterTime));
         next != cause.arrivals.end()) {
         change.kind = CauseChange::Kind::CameBack;
@@ -85,8 +81,8 @@ CauseChange causeChange(const CauseHistory &cause, const ChangeEvidence &evidenc
         change.kind = CauseChange::Kind::New;
     }
     change.shares = sharesOf(cause.kinds,
-                             {evidence.queue, evidence.decisions.value(CauseKey::untyped(cause.text)), change.note,
-                              change.kind == CauseChange::Kind::CameBack, evidence.verdicts, evidence.now});
+                             {evidence.queue, evidence.decisions, cause.text, cause.aliases, evidence.returned,
+                              evidence.verdicts, evidence.now});
     if (change.isRoutine())
         change.kind = CauseChange::Kind::Known;
     return change;

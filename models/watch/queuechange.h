@@ -4,7 +4,7 @@
 #pragma once
 
 #include "depth/failurehistory.h"
-#include "session/causenote.h"
+#include "session/connectionnotes.h"
 #include "decisions/causeshare.h"
 
 #include <QHash>
@@ -17,7 +17,7 @@ struct CauseChange
     {
         Known,
         New, //!< it first occurred after QueueChange::since
-        CameBack, //!< it occurs again after it was resolved or cleared, or after a fix held
+        CameBack, //!< it occurs again after it was cleared, or after a fix held
     };
 
     QByteArray key = {}; //!< CauseHistory::key
@@ -64,15 +64,15 @@ struct ChangeEvidence
     std::optional<qint64> depth = std::nullopt;
     SharedFailureHistory history = nullptr;
     bool isHistoryCurrent = true;
-    QHash<QByteArray, CauseNote> notes = {}; //!< of the queue
+    ConnectionNotes notes = {};
     QHash<QString, EpochMs> fixesHeldAt = {}; //!< by cause
-    std::optional<EpochMs> lastVisit = std::nullopt; //!< stands in for a missing CauseNote::resolvedAt
     QString queue = {};
     DecisionsByCause decisions = {};
     const RunVerdicts *verdicts = nullptr;
+    ReturnedMessages returned = {};
 };
 
-//! Pure. Its cost depends on the number of causes, not of messages.
+//! Pure. Its cost depends on the number of causes, and on that of messages only if some have returned.
 [[nodiscard]] QueueChange queueChange(const ChangeEvidence &evidence);
 
 } // namespace dlo

@@ -7,7 +7,7 @@
 #include "command/environmentcredential.h"
 #include "practice/practicebroker.h"
 #include "letters/groups/groupby.h"
-#include "session/groupnotes.h"
+#include "session/decisionstore.h"
 #include "session/profilestore.h"
 #include "session/secretstore.h"
 #include "session/workspace.h"
@@ -68,15 +68,14 @@ private Q_SLOTS:
         QTRY_COMPARE(counts(Waiting), (QList<qint64>{77, 1}));
         QTRY_COMPARE(counts(Undecided), (QList<qint64>{73, 18, 14, 9, 6}));
 
-        auto *notes = office.window().findChild<GroupNotes *>();
-        const auto waiting = notes->notes(u"practice"_s, GroupBy().id()).ofQueue(u"orders"_s);
-        QCOMPARE(waiting.size(), 1);
-        notes->set({u"practice"_s, GroupBy().id(), waiting.begin().key(), u"orders"_s}, {}, false);
+        office.workspace().decisions().changeDecisions(
+            office.workspace().decisionScope(u"practice"_s), u"orders"_s,
+            [](DecisionsByCause &all) { all.remove(u"unknown payload version <*>"_s); });
         QVERIFY(office.workspace().close(u"practice"_s));
         office.openPractice();
         QTRY_COMPARE(counts(Undecided).size(), 6);
         QTRY_COMPARE(counts(Waiting), QList<qint64>{1});
-        QVERIFY(!QFile::exists(dir.filePath(u"group-notes.json"_s)));
+        QVERIFY(!QFile::exists(dir.filePath(u"decisions.sqlite"_s)));
     }
 
     void savedConnectionOpensWithTheCredentialOfTheEnvironment()

@@ -178,27 +178,16 @@ private Q_SLOTS:
         QCOMPARE(settings.value("window/layout").toByteArray().first(8), layout.first(8));
     }
 
-    void groupNote()
-    {
-        const auto read = GroupNotesFile(data(u"group-notes.json"_s)).read();
-        QVERIFY(read);
-        QCOMPARE(read->size(), 1);
-        QCOMPARE(read->value({.connection = shop, .by = u"signature"_s, .key = "tunknown payload version <n>"}),
-                 CauseNote{.text = u"fixture-note"_s});
-    }
-
     void groupNoteStaysOnTheQueuesThatDoNotChangeIt()
     {
-        const QString copy = data(u"edited-notes.json"_s);
-        QVERIFY(QFile::copy(data(u"group-notes.json"_s), copy));
-        const GroupNotesFile file(copy);
         const QByteArray key = "tunknown payload version <n>";
-        QVERIFY(file.put({shop, u"signature"_s, key, u"edited"_s}, {.text = u"new"_s}));
-        QVERIFY(file.put({shop, u"signature"_s, key, u"cleared"_s}, {}));
+        test::loadedStore(data({}))->setNotes(
+            {{shop}},
+            {{{u"signature"_s, key, u"edited"_s}, {.text = u"new"_s}}, {{u"signature"_s, key, u"cleared"_s}, {}}});
         const NotesByQueue expected{{u"cleared"_s, {}},
                                     {u"edited"_s, {.text = u"new"_s}},
                                     {u"orders"_s, {.text = u"fixture-note"_s, .isUntied = true}}};
-        const auto notes = ConnectionNotes::select(file.read().value(), {shop}, u"signature"_s);
+        const auto notes = test::loadedStore(data({}))->causeNotes({{shop}});
         QCOMPARE(notes.ofCause(key, {expected.keyBegin(), expected.keyEnd()}), expected);
     }
 
@@ -460,3 +449,4 @@ private Q_SLOTS:
 
 QTEST_MAIN(TestStoredRelease)
 #include "tst_storedrelease.moc"
+#include "support/loadedstore.h"

@@ -7,7 +7,7 @@
 #include "plan/planreader.h"
 #include "session/brokerkey.h"
 #include "session/profilestore.h"
-#include "session/savedfixesfile.h"
+#include "session/savedfix.h"
 #include "session/secretstore.h"
 #include "support/await.h"
 #include "views/letter/historytexts.h"
@@ -81,12 +81,10 @@ private Q_SLOTS:
 
     void savedFix()
     {
-        const auto fixes = SavedFixesFile(data(u"fixes.json"_s)).read();
-        QVERIFY(fixes);
-        QCOMPARE(fixes->size(), size_t(1));
-        QCOMPARE(fixes->front().name, u"fixture-fix"_s);
-        QCOMPARE(fixes->front().change.apply(R"({"version":7,"p":1.10})"_ba).value().bytes,
-                 R"({"version":3,"p":1.10})");
+        const auto fixes = test::loadedStore(data({}))->fixes();
+        QCOMPARE(fixes.size(), size_t(1));
+        QCOMPARE(fixes.front().name, u"fixture-fix"_s);
+        QCOMPARE(fixes.front().change.apply(R"({"version":7,"p":1.10})"_ba).value().bytes, R"({"version":3,"p":1.10})");
     }
 
     void runs()
@@ -231,3 +229,4 @@ private Q_SLOTS:
 QTEST_MAIN(TestStoredSecondRelease)
 #include "tst_storedsecondrelease.moc"
 #include "journal/marks/journalmarks.h"
+#include "support/loadedstore.h"

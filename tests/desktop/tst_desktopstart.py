@@ -18,7 +18,7 @@ from waiting import wait_for
 
 CONFIG_FILES = ("window.ini", "connections.json", "alerts.json")
 DATA_FILES = (
-    *("journal.sqlite", "depth.sqlite", "drafts.sqlite"),
+    *("journal.sqlite", "depth.sqlite", "drafts.sqlite", "decisions.sqlite"),
     *("fixes.json", "group-notes.json", "visits.json", "schemas"),
 )
 

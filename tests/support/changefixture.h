@@ -6,7 +6,7 @@
 #include "depth/depthkeeper.h"
 #include "letters/groups/groupby.h"
 #include "dlq/dlqindex.h"
-#include "session/groupnotes.h"
+#include "session/decisionstore.h"
 #include "session/profilestore.h"
 #include "session/secretstore.h"
 #include "session/workspace.h"
@@ -100,7 +100,7 @@ public:
 
     void setNote(const QString &queue, const QString &cause, const CauseNote &note, const QString &id = u"Shop"_s)
     {
-        notes.set({id, GroupBy().id(), GroupValue::ofText(cause).key, queue}, note, true);
+        notes.setNotes({{id}}, {{{GroupBy().id(), GroupValue::ofText(cause).key, queue}, note}});
     }
 
     [[nodiscard]] Session &session(const QString &id = u"Shop"_s) const { return *workspace->session(id); }
@@ -122,7 +122,7 @@ public:
     ProfileStore profiles{dir.filePath(u"connections.json"_s)};
     MemorySecretStore secrets;
     Journal journal{dir.filePath(u"journal.sqlite"_s)};
-    GroupNotes notes{dir.filePath(u"group-notes.json"_s)};
+    DecisionStore notes{dir.path()};
     QThreadPool pool;
     std::unique_ptr<Workspace> workspace;
     std::unique_ptr<DepthRecorder> recorder;

@@ -10,10 +10,10 @@ namespace dlo::test {
 //! An empty \a queue gives the notes of an earlier release.
 inline ConnectionNotes notesOn(const QString &queue, const CauseNotes &notes)
 {
-    GroupNotesFile::Notes stored;
+    ConnectionNotes::Stored stored;
     for (const auto &[key, note] : notes.asKeyValueRange())
         stored.insert({.key = key, .queue = queue}, note);
-    return ConnectionNotes::select(stored, {QString()}, {});
+    return ConnectionNotes::select(stored, {});
 }
 
 } // namespace dlo::test

@@ -97,9 +97,7 @@ void CauseNoteDialog::listQueues()
     m_queue->setObjectName(u"causeQueue"_s);
     m_queue->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
     std::optional<int> first;
-    const auto isLikeFirst = [this](const CauseNote &other) {
-        return !other.isUntied && other.withoutDecisions() == m_stored.first().withoutDecisions();
-    };
+    const auto isLikeFirst = [this](const CauseNote &other) { return !other.isUntied && other == m_stored.first(); };
     if (m_stored.size() > 1 && std::ranges::all_of(m_stored, isLikeFirst)) {
         m_queue->addItem(tr("All %Ln queue(s)", nullptr, int(m_stored.size())), QString());
         first = 0;
@@ -112,8 +110,7 @@ void CauseNoteDialog::listQueues()
     m_queue->setCurrentIndex(first.value_or(0));
     showQueue();
     connect(m_queue, &QComboBox::currentIndexChanged, this, [this] {
-        if (isChanged())
-            m_changed.insert(shownNotes());
+        addShown(m_changed, false);
         showQueue();
         growToFit(*this);
     });
@@ -124,11 +121,11 @@ void CauseNoteDialog::showQueue()
     m_shownQueue = m_queue->currentData().toString();
     const QString first = shownQueues().value(0);
     const CauseNote stored = m_stored.value(first);
-    const CauseNote shown = m_changed.value(first, stored);
+    const CauseNote shown = m_changed.notes.notes.value(first, stored);
     QList<DecisionSubject> subjects;
     for (const QString &queue : shownQueues())
         subjects += m_subjects.value(queue);
-    m_decision->show(subjects, shown.status);
+    m_decision->show(subjects);
     m_owner->setText(shown.owner);
     m_ticket->setText(shown.ticket);
     m_ticket->setCursorPosition(0);
@@ -138,12 +135,12 @@ void CauseNoteDialog::showQueue()
     m_removesUntied->setVisible(stored.isUntied || m_removesUntied->isChecked());
 }
 
-NoteEdit CauseNoteDialog::edit() const
+CauseEdit CauseNoteDialog::edit() const
 {
-    NoteEdit result{.notes = m_changed, .removesUntied = m_removesUntied->isChecked()};
+    CauseEdit result = m_changed;
+    result.notes.removesUntied = m_removesUntied->isChecked();
     // A queue that the user only looked at after changing another keeps its note as it is.
-    if (m_changed.isEmpty() || result.removesUntied || isChanged())
-        result.notes.insert(shownNotes());
+    addShown(result, m_changed.notes.notes.isEmpty() || result.notes.removesUntied);
     return result;
 }
 
@@ -157,27 +154,17 @@ QStringList CauseNoteDialog::shownQueues() const
     return m_shownQueue.isEmpty() ? m_stored.keys() : QStringList{m_shownQueue};
 }
 
-NotesByQueue CauseNoteDialog::shownNotes() const
+void CauseNoteDialog::addShown(CauseEdit &edit, bool tiesNotes) const
 {
-    NotesByQueue notes;
-    const CauseNote typed = note();
     for (const QString &queue : shownQueues()) {
-        CauseNote edited = m_changed.value(queue, m_stored.value(queue));
-        if (typed != m_shownNote)
-            std::tie(edited.text, edited.owner, edited.ticket) = std::tie(typed.text, typed.owner, typed.ticket);
-        edited.isUntied = false;
-        notes.insert(queue, m_decision->applied(edited, m_subjects.value(queue)));
+        CauseNote shown = edit.notes.notes.value(queue, m_stored.value(queue));
+        if (note() != m_shownNote)
+            edit.notes.notes.insert(queue, note());
+        else if (std::exchange(shown.isUntied, false) && tiesNotes)
+            edit.notes.notes.insert(queue, shown);
+        if (const auto change = m_decision->change(m_subjects.value(queue)))
+            edit.decisions.emplace_back(queue, change);
     }
-    return notes;
-}
-
-bool CauseNoteDialog::isChanged() const
-{
-    return std::ranges::any_of(shownNotes().asKeyValueRange(), [this](const auto &each) {
-        CauseNote before = m_changed.value(each.first, m_stored.value(each.first));
-        before.isUntied = false;
-        return each.second != before;
-    });
 }
 
 void CauseNoteDialog::explainTicket()

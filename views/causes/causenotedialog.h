@@ -16,6 +16,13 @@ namespace dlo {
 
 class PlainLabel;
 
+//! What a CauseNoteDialog has changed.
+struct CauseEdit
+{
+    NoteEdit notes = {};
+    QList<std::pair<QString, DecisionStore::DecisionChange>> decisions = {}; //!< with their queues, in order
+};
+
 //! The form for a failure cause's decision, owner, ticket and note. Deletes itself when closed. objectName
 //! "causeNoteDialog".
 class CauseNoteDialog final : public QDialog
@@ -28,19 +35,18 @@ public:
 
     [[nodiscard]] DecisionForm &decision() const { return *m_decision; }
 
-    [[nodiscard]] NoteEdit edit() const; //!< the changed notes, or else the one that is shown
+    [[nodiscard]] CauseEdit edit() const;
 
 private:
     [[nodiscard]] CauseNote note() const; //!< the text fields
     [[nodiscard]] QStringList shownQueues() const;
-    [[nodiscard]] NotesByQueue shownNotes() const; //!< as the form is now
-    [[nodiscard]] bool isChanged() const;
+    void addShown(CauseEdit &edit, bool tiesNotes) const; //!< as the form is now
     void listQueues();
     void showQueue();
     void explainTicket();
 
     NotesByQueue m_stored;
-    NotesByQueue m_changed;
+    CauseEdit m_changed; //!< of the queues that were shown earlier
     QMap<QString, DecisionSubject> m_subjects; //!< by queue
     QString m_shownQueue; //!< empty: all
     CauseNote m_shownNote; //!< before the user typed

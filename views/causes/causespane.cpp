@@ -511,8 +511,7 @@ void CausesPane::editNote()
         subjects.insert(queue, subject);
     delete m_noteDialog;
     m_noteDialog = new CauseNoteDialog(cause.data().toString(), notes, subjects, this);
-    connect(m_noteDialog, &QDialog::accepted, this,
-            [this, key, text] { Q_EMIT noteEdited(key, text, m_noteDialog->edit()); });
+    connect(m_noteDialog, &QDialog::accepted, this, [this, key] { Q_EMIT noteEdited(key, m_noteDialog->edit()); });
     m_noteDialog->open();
 }
 
@@ -521,15 +520,6 @@ void CausesPane::openTicket(int row)
     const auto url = m_rows->noteAt(row).ticketUrl();
     if (url && !QDesktopServices::openUrl(*url))
         notify(Banner::Kind::Warning, {tr("Could not open a browser."), tr("Press F2 to copy the address.")});
-}
-
-void CausesPane::showNotesError(const Error &error)
-{
-    const QString what
-        = error.code == ErrorCode::NotesUnreadable ? tr("Could not load the notes.") : tr("Could not save the note.");
-    notify(Banner::Kind::Error,
-           {error.serverText.isEmpty() ? what : what + u' ' + visible(error.serverText),
-            tr("Your text is kept until you quit. Saving is retried with the next note.")});
 }
 
 void CausesPane::showEvent(QShowEvent *event)

@@ -9,6 +9,7 @@
 #include "session/causenote.h"
 #include "views/common/banner.h"
 #include "views/causes/decisionform.h"
+#include "views/causes/causenotedialog.h"
 
 #include <QPointer>
 #include <QTimer>
@@ -29,7 +30,6 @@ namespace dlo {
 class Session;
 
 class CauseChoice;
-class CauseNoteDialog;
 class GroupByChoice;
 class GroupRows;
 class GroupsTable;
@@ -84,7 +84,6 @@ public:
     void setRestrictions(const std::function<QString(RedriveAction)> &whyNot);
     void setBroker(const Session &session); //!< call it before setRestrictions()
     void addCauseAction(QAction *action); //!< to the menu, after the redrive actions
-    void showNotesError(const Error &error);
 
     [[nodiscard]] const QByteArray &requestedKey() const { return m_requested.key; } //!< during filterRequested()
 
@@ -98,7 +97,7 @@ Q_SIGNALS:
     void stepRequested(const QByteArray &key); //!< one that leads to a review
     void visibleRowsChanged();
     void notified(dlo::Banner::Kind kind, const dlo::sentences::Message &message); //!< while the pane is hidden
-    void noteEdited(const QByteArray &key, const QString &cause, const dlo::NoteEdit &edit);
+    void noteEdited(const QByteArray &key, const dlo::CauseEdit &edit);
 
 protected:
     void showEvent(QShowEvent *event) override;

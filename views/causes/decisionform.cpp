@@ -8,7 +8,6 @@
 #include "views/common/style.h"
 #include "views/common/timefield.h"
 #include "views/common/dialogparts.h"
-#include "views/text/causetexts.h"
 #include "views/text/decisiontexts.h"
 #include "diagnosis/cause/causekey.h"
 
@@ -60,22 +59,20 @@ DecisionForm::DecisionForm(QWidget *parent)
     connect(m_choice, &QComboBox::currentIndexChanged, this, &DecisionForm::updateUi);
 }
 
-void DecisionForm::show(const QList<DecisionSubject> &subjects, CauseStatus status)
+void DecisionForm::show(const QList<DecisionSubject> &subjects)
 {
     QStringList decided;
     QStringList scopes;
     m_shownFixName.clear();
     for (const DecisionSubject &subject : subjects) {
         for (const CauseShare &share : subject.shares) {
-            if (!share.decision || share.status != CauseStatus::None)
+            if (!share.decision)
                 continue;
             decided += decisiontexts::line(*share.decision);
             scopes += decisiontexts::scope(*share.decision);
             m_shownFixName = share.decision->kind == Decision::Kind::Fix ? share.decision->label : QString();
         }
     }
-    if (status != CauseStatus::None)
-        decided += causetexts::status(status);
     decided.removeDuplicates();
     scopes.removeDuplicates();
     m_scope = scopes.mid(0, 3).join(u'\n');
@@ -126,50 +123,59 @@ bool DecisionForm::isComplete() const
     return choice() != Choice::WaitForEvent || !m_awaited->text().trimmed().isEmpty();
 }
 
-CauseNote DecisionForm::forgotten(CauseNote note, const std::vector<CauseShare> &shares)
+DecisionStore::DecisionChange DecisionForm::forgetting(const std::vector<CauseShare> &shares)
 {
-    note.status = CauseStatus::None;
-    note.resolvedAt.reset();
-    for (const CauseShare &share : shares) {
-        if (share.decision)
-            removeDecision(note.decisions, *share.decision);
-    }
-    return note;
+    return [shares](DecisionsByCause &decisions) {
+        for (const CauseShare &share : shares) {
+            if (share.decision)
+                removeDecision(decisions[share.decision->cause], *share.decision);
+        }
+    };
 }
 
-CauseNote DecisionForm::applied(CauseNote note, const DecisionSubject &subject) const
+DecisionStore::DecisionChange DecisionForm::change(const DecisionSubject &subject) const
 {
     if (choice() == Choice::Forget)
-        return forgotten(std::move(note), subject.shares);
-    if (choice() != Choice::Keep) {
-        note = forgotten(std::move(note), {});
-        // Without shares, the index does not know the cause yet.
-        for (const CauseShare &share : subject.shares.empty() ? std::vector<CauseShare>(1) : subject.shares)
-            wait(note.decisions, subject, share);
-    } else if (const QString name = m_fixName->text().trimmed(); !name.isEmpty()) {
-        for (Decision &decision : note.decisions) {
-            if (decision.kind == Decision::Kind::Fix && decision.label == m_shownFixName)
-                decision.label = name;
-        }
+        return forgetting(subject.shares);
+    if (choice() == Choice::Keep) {
+        const QString name = m_fixName->text().trimmed();
+        if (name.isEmpty() || name == m_shownFixName)
+            return {};
+        return [name, shares = subject.shares](DecisionsByCause &decisions) {
+            for (Decision &decision : decisions | std::views::join) {
+                const auto isIt = [&decision](const CauseShare &share) {
+                    return share.decision && share.decision->cause == decision.cause
+                        && share.decision->doesTheSameAs(decision);
+                };
+                if (decision.kind == Decision::Kind::Fix && std::ranges::any_of(shares, isIt))
+                    decision.label = name;
+            }
+        };
     }
-    return note;
+    std::vector<std::pair<Decision, Decisions>> waits; // with what they replace
+    // Without shares, the index does not know the cause yet.
+    for (const CauseShare &share : subject.shares.empty() ? std::vector<CauseShare>(1) : subject.shares)
+        waits.emplace_back(waitFor(subject, share), share.decision ? Decisions{*share.decision} : Decisions());
+    return [waits](DecisionsByCause &decisions) {
+        for (const auto &[wait, replaced] : waits)
+            addDecision(decisions[wait.cause], wait, replaced);
+    };
 }
 
 //! An action is kept for afterwards, unless only the user can tell when that is.
-void DecisionForm::wait(Decisions &decisions, const DecisionSubject &subject, const CauseShare &share) const
+Decision DecisionForm::waitFor(const DecisionSubject &subject, const CauseShare &share) const
 {
-    const bool hasDecision = share.decision && share.status == CauseStatus::None;
     Decision next{.cause = CauseKey::untyped(subject.cause),
                   .broker = subject.broker,
                   .account = subject.account,
                   .eventTypes = share.eventTypes};
     if (const QString type = CauseKey::parse(subject.cause).eventType; next.eventTypes.isEmpty() && !type.isEmpty())
         next.eventTypes += type;
-    if (hasDecision && share.decision->kind != Decision::Kind::Wait && choice() != Choice::WaitForEvent
+    if (share.decision && share.decision->kind != Decision::Kind::Wait && choice() != Choice::WaitForEvent
         && share.reason != CauseShare::Reason::FailedAgain) {
         next = *share.decision;
         next.runs.clear(); // addDecision() appends
-    } else if (hasDecision) {
+    } else if (share.decision) {
         next.filter = share.decision->filter;
         next.filterZone = share.decision->filterZone;
     }
@@ -179,7 +185,7 @@ void DecisionForm::wait(Decisions &decisions, const DecisionSubject &subject, co
     next.awaitsRecovery = choice() == Choice::WaitForRecovery;
     next.decidedAt = QDateTime::currentMSecsSinceEpoch();
     next.dailyCounts = share.perDay > 0 ? QList{share.perDay} : QList<qint64>();
-    addDecision(decisions, std::move(next), hasDecision ? Decisions{*share.decision} : Decisions());
+    return next;
 }
 
 } // namespace dlo

@@ -4,6 +4,7 @@
 #pragma once
 
 #include "decisions/causeshare.h"
+#include "session/decisionstore.h"
 
 #include <QWidget>
 
@@ -18,7 +19,7 @@ class PlainLabel;
 //! The messages of a cause in one queue, that a DecisionForm is about.
 struct DecisionSubject
 {
-    QString cause = {}; //!< empty for another kind of group, which can only lose its status
+    QString cause = {}; //!< empty for another kind of group, which has only a note
     QString broker = {}; //!< as in Decision, like the next
     QString account = {};
     std::vector<CauseShare> shares = {};
@@ -41,21 +42,22 @@ public:
 
     explicit DecisionForm(QWidget *parent);
 
-    void show(const QList<DecisionSubject> &subjects, CauseStatus status);
+    void show(const QList<DecisionSubject> &subjects);
     using QWidget::show;
     void choose(Choice choice);
     [[nodiscard]] Choice choice() const;
     [[nodiscard]] bool isComplete() const;
-    [[nodiscard]] CauseNote applied(CauseNote note, const DecisionSubject &subject) const;
-    //! \a note without its status, and without the decisions that cover \a shares.
-    [[nodiscard]] static CauseNote forgotten(CauseNote note, const std::vector<CauseShare> &shares);
+    //! Null if the form changes nothing.
+    [[nodiscard]] DecisionStore::DecisionChange change(const DecisionSubject &subject) const;
+    //! Removes the decisions that cover \a shares.
+    [[nodiscard]] static DecisionStore::DecisionChange forgetting(const std::vector<CauseShare> &shares);
 
 Q_SIGNALS:
     void changed();
 
 private:
     void updateUi();
-    void wait(Decisions &decisions, const DecisionSubject &subject, const CauseShare &share) const;
+    [[nodiscard]] Decision waitFor(const DecisionSubject &subject, const CauseShare &share) const;
 
     QComboBox *m_choice;
     QLineEdit *m_awaited;

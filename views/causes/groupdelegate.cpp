@@ -153,7 +153,8 @@ void GroupDelegate::paintCause(QPainter &painter, const QStyleOptionViewItem &op
         content.setLeft(content.left() + side + style::gap);
     }
     const CauseNote note = m_rows.noteAt(index.row());
-    const QString remark = causetexts::line({.text = note.text, .owner = note.owner, .isUntied = note.isUntied});
+    const QString remark
+        = causetexts::line({.text = note.text, .owner = note.owner, .isUntied = note.isUntied, .tag = note.tag});
     const int remarkLines = remark.isEmpty() ? 0 : 1;
     const QStringList lines = causetext::wrap(index.data().toString(), option.font, content.width(), 2 - remarkLines);
     const QColor muted = unlessSelected(option, colours::muted(option.palette));

@@ -45,7 +45,7 @@ void GroupRows::updateColumns(Column first, Column last)
 
 NotesByQueue GroupRows::notesOf(const LetterGroup &group) const
 {
-    return m_notes.ofCause(group.value.key, group.queues, hasCauses() ? group.value.text : QString());
+    return m_notes.ofCause(group.value.key, group.queues);
 }
 
 CauseNote GroupRows::noteAt(int row) const
@@ -81,23 +81,14 @@ QList<GroupRows::Pill> GroupRows::pillsAt(int row) const
         if (!text.isEmpty() && !std::ranges::contains(pills, text, &Pill::text))
             pills.append({text, tone});
     };
+    for (const CauseShare &share : change.shares)
+        add(decisiontexts::label(share.reason), pill::Tone::Problem);
     for (const CauseShare &share : change.shares) {
-        if (share.status == CauseStatus::None)
-            add(decisiontexts::label(share.reason), pill::Tone::Problem);
-    }
-    for (const CauseShare &share : change.shares) {
-        if (share.state != CauseShare::State::Undecided && share.status == CauseStatus::None)
+        if (share.state != CauseShare::State::Undecided)
             add(share.state == CauseShare::State::Decided ? tr("Decided") : tr("Waiting"), pill::Tone::Neutral);
     }
-    if (!pills.isEmpty())
-        return pills;
-    const CauseStatus status = noteAt(row).status;
-    if (change.kind == CauseChange::Kind::CameBack
-        || (change.kind == CauseChange::Kind::New && status == CauseStatus::None))
+    if (pills.isEmpty() && change.kind != CauseChange::Kind::Known)
         pills.append({changetexts::label(change), change.hasEnded ? pill::Tone::Neutral : pill::Tone::Problem});
-    // A status is never green: it is what a user stated, and the row still has dead letters.
-    if (status != CauseStatus::None && (status != CauseStatus::Resolved || change.kind != CauseChange::Kind::CameBack))
-        pills.append({causetexts::status(status), pill::Tone::Neutral});
     return pills;
 }
 
@@ -233,8 +224,7 @@ QString GroupRows::details(int row, int column) const
         QStringList lines{text(row, Status)};
         for (const CauseShare &share : changeAt(row).shares)
             lines << decisiontexts::explanation(share)
-                  << (share.decision && share.status == CauseStatus::None ? decisiontexts::line(*share.decision)
-                                                                          : QString());
+                  << (share.decision ? decisiontexts::line(*share.decision) : QString());
         lines.removeAll(QString());
         lines.removeDuplicates();
         return lines.join(u'\n');

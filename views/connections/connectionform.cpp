@@ -5,7 +5,6 @@
 
 #include "brokers/descriptor.h"
 #include "brokers/endpointoptions.h"
-#include "brokers/queueanswers.h"
 #include "brokers/signin/signinoptions.h"
 #include "brokers/tlssettings.h"
 #include "brokers/typedcredential.h"
@@ -256,7 +255,6 @@ void ConnectionForm::setProfile(const ConnectionProfile &profile)
     brokerOptions.remove(deadLetterQueuesOption); // ProfileStore::put() keeps the current marks
     brokerOptions.remove(liveQueuesOption);
     brokerOptions.remove(retryTimesOption);
-    brokerOptions.remove(queueAnswersOption);
     brokerOptions.remove(readConsentOption);
     m_readConsent->setChecked(hasReadConsent(profile));
     brokerOptions.remove(encryptTrashOption);

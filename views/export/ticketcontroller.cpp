@@ -9,7 +9,7 @@
 #include "masking/displaymask.h"
 #include "masking/maskstore.h"
 #include "repeats/redrivesummary.h"
-#include "session/groupnotes.h"
+#include "session/decisionstore.h"
 #include "session/workspace.h"
 #include "sharing/filebroker.h"
 #include "views/letter/letterpane.h"
@@ -31,7 +31,7 @@ using namespace Qt::StringLiterals;
 namespace dlo {
 
 TicketController::TicketController(const WindowActions &actions, Workspace &workspace, LettersPane &letters,
-                                   const LetterPane &letter, const GroupNotes &notes, const QSettings &settings,
+                                   const LetterPane &letter, const DecisionStore &notes, const QSettings &settings,
                                    QWidget *window)
     : QObject(window)
     , m_workspace(workspace)
@@ -149,14 +149,13 @@ QCoro::Task<void> TicketController::copy(Ticket ticket)
     const QPointer self(this);
     const QPointer journal(&m_workspace.journal());
     const auto generation = ++m_generation;
-    const CauseNotes notes
-        = m_notes.notes(m_workspace.current()->profile().id, GroupBy().id()).ofQueue(ticket.sample.address.queue);
+    const ConnectionNotes notes = m_notes.causeNotes(m_workspace.current()->decisionScope());
     const auto actions = co_await readCauseActions(journal, m_workspace.current()->broker(),
                                                    ticket.sample.address.queue, std::nullopt, ticket.decoder);
     auto finding = QtConcurrent::run([ticket, notes] {
         const LetterEntry sample = LetterEntry::of(ticket.sample);
         const FailureCause &found = failureCauseOf(sample, ticket.decoder);
-        return std::pair(found, noteOf(notes, found.key, otherNamesOf(sample, ticket.decoder)));
+        return std::pair(found, notes.find(sample.queue(), found.key, otherNamesOf(sample, ticket.decoder)));
     });
     const auto described = co_await finding;
     const FailureCause &cause = described.first;

@@ -12,7 +12,7 @@ class QSettings;
 
 namespace dlo {
 
-class GroupNotes;
+class DecisionStore;
 class LetterPane;
 class LettersPane;
 class WindowActions;
@@ -25,7 +25,7 @@ class TicketController final : public QObject
     Q_OBJECT
 public:
     TicketController(const WindowActions &actions, Workspace &workspace, LettersPane &letters, const LetterPane &letter,
-                     const GroupNotes &notes, const QSettings &settings, QWidget *window);
+                     const DecisionStore &notes, const QSettings &settings, QWidget *window);
 
 Q_SIGNALS:
     void told(const QString &sentence); //!< the outcome, as plain text
@@ -42,7 +42,7 @@ private:
     Workspace &m_workspace;
     LettersPane &m_letters;
     const LetterPane &m_letter;
-    const GroupNotes &m_notes;
+    const DecisionStore &m_notes;
     const QSettings &m_settings;
     QWidget *m_window;
     QAction *m_action;

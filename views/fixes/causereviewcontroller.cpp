@@ -3,11 +3,9 @@
 
 #include "views/fixes/causereviewcontroller.h"
 
-#include "decisions/decisionwatch.h"
 #include "repair/causestep.h"
-#include "session/groupnotes.h"
+#include "session/decisionstore.h"
 #include "session/heldfixes.h"
-#include "session/savedfixes.h"
 #include "session/session.h"
 #include "session/workspace.h"
 #include "views/causes/overviewcausetexts.h"
@@ -163,12 +161,11 @@ void nameLines(std::vector<FoundLetters> &lines, const CauseRequest &request, bo
 
 } // namespace
 
-CauseReviewController::CauseReviewController(Workspace &workspace, GroupNotes &notes, SavedFixes &fixes,
+CauseReviewController::CauseReviewController(Workspace &workspace, DecisionStore &notes,
                                              CombinedRedriveController &reviews, QWidget *window)
     : QObject(window)
     , m_workspace(workspace)
     , m_notes(notes)
-    , m_fixes(fixes)
     , m_reviews(reviews)
     , m_window(window)
 { }
@@ -205,10 +202,9 @@ bool CauseReviewController::askForConsent(const CauseRequest &request, const QMa
 
 FixSources CauseReviewController::fixSourcesOf(Session &session) const
 {
-    FixSources sources{
-        .saved = m_fixes.fixes(), .rules = RepublishRules::of(session.client()), .held = session.heldFixes().fixes()};
-    std::ranges::copy(fixesOf(m_notes.decisions(session)), std::back_inserter(sources.saved));
-    return sources;
+    return {.saved = m_notes.offeredFixes(session.decisionScope()),
+            .rules = RepublishRules::of(session.client()),
+            .held = session.heldFixes().fixes()};
 }
 
 QStringList CauseReviewController::problemsIn(const QueueReading &reading) const
@@ -235,7 +231,6 @@ QCoro::Task<> CauseReviewController::review(CauseRequest request)
     const QPointer self(this);
     m_isReading = true;
     Q_EMIT progressed(tr("Reading the messages for the review…"));
-    m_notes.load();
     std::vector<std::pair<QPointer<Session>, QCoro::Task<QueueReading>>> reads;
     for (const auto &[profileId, names] : std::as_const(queues).asKeyValueRange()) {
         if (Session *session = m_workspace.session(profileId); session && session->isReady())

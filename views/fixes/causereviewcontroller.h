@@ -12,8 +12,7 @@
 namespace dlo {
 
 class CombinedRedriveController;
-class GroupNotes;
-class SavedFixes;
+class DecisionStore;
 class Workspace;
 
 //! Reads the messages of the overview's causes, and opens one review for all of them. It starts nothing. GUI thread.
@@ -21,8 +20,8 @@ class CauseReviewController final : public QObject
 {
     Q_OBJECT
 public:
-    CauseReviewController(Workspace &workspace, GroupNotes &notes, SavedFixes &fixes,
-                          CombinedRedriveController &reviews, QWidget *window);
+    CauseReviewController(Workspace &workspace, DecisionStore &notes, CombinedRedriveController &reviews,
+                          QWidget *window);
 
     //! For Review, Fix, Redrive and Delete.
     QCoro::Task<> review(CauseRequest request);
@@ -38,8 +37,7 @@ private:
     [[nodiscard]] FixSources fixSourcesOf(Session &session) const;
 
     Workspace &m_workspace;
-    GroupNotes &m_notes;
-    SavedFixes &m_fixes;
+    DecisionStore &m_notes;
     CombinedRedriveController &m_reviews;
     QWidget *m_window;
     bool m_isReading = false;

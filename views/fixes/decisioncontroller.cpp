@@ -3,64 +3,54 @@
 
 #include "views/fixes/decisioncontroller.h"
 
-#include "session/groupnotes.h"
-#include "session/savedfixes.h"
+#include "session/decisionstore.h"
 #include "session/session.h"
 #include "session/workspace.h"
 #include "views/causes/causenotedialog.h"
 #include "views/causes/overviewcausetexts.h"
 #include "views/send/questiondialog.h"
-#include "views/text/changesentences.h"
 #include "views/text/decisiontexts.h"
 #include "views/text/steptexts.h"
 #include "views/text/visibletext.h"
 #include "letters/groups/groupby.h"
+#include "core/errorcode.h"
 
 using namespace Qt::StringLiterals;
 
 namespace dlo {
 
-namespace {
-
-LegacyCauses aliasesOf(const CausePart &part, const ConnectionNotes &notes)
-{
-    LegacyCauses legacy;
-    for (const QString &alias : part.cause.aliases) {
-        if (notes.ofQueue(part.queue).contains(causeNoteKey(alias)))
-            legacy[part.cause.key].insert(causeNoteKey(alias));
-    }
-    return legacy;
-}
-
-} // namespace
-
-DecisionController::DecisionController(Workspace &workspace, GroupNotes &notes, SavedFixes &fixes, QWidget *window)
+DecisionController::DecisionController(Workspace &workspace, DecisionStore &notes, QWidget *window)
     : QObject(window)
     , m_workspace(workspace)
     , m_notes(notes)
-    , m_fixes(fixes)
     , m_window(window)
-{ }
-
-CauseNote DecisionController::storedNote(const CausePart &part) const
 {
-    const ConnectionNotes notes = m_notes.notes(part.profileId, GroupBy().id());
-    return notes.withAliases(aliasesOf(part, notes))
-        .ofCause(part.cause.key, {part.queue}, part.cause.text)
-        .value(part.queue);
+    connect(&notes, &DecisionStore::failed, this, [this](const Error &error) {
+        const bool isReading = error.code == ErrorCode::NotesUnreadable;
+        const QString what
+            = isReading ? tr("Could not load the decisions and notes.") : tr("Could not save the decision or note.");
+        Q_EMIT notified(Banner::Kind::Error,
+                        {what + u' ' + visible(error.serverText),
+                         isReading ? tr("Repair or remove that file.")
+                                   : tr("It is kept until you quit, and saving is tried again.")});
+    });
 }
 
-void DecisionController::store(const CausePart &part, const CauseNote &note, bool removesUntied)
+void DecisionController::store(const CausePart &part, const CauseEdit &edit)
 {
-    const Session *session = m_workspace.session(part.profileId);
-    if (!session)
-        return;
-    const ConnectionNotes notes = m_notes.notes(part.profileId, GroupBy().id());
-    const auto changes
-        = notes.changesFor({part.profileId, GroupBy().id(), part.cause.key}, {{{part.queue, note}}, removesUntied},
-                           aliasesOf(part, notes), part.cause.text);
-    for (const auto &[id, changed] : changes)
-        m_notes.set(id, changed, !session->profile().temporary);
+    const DecisionScope scope = m_workspace.decisionScope(part.profileId);
+    const QString place = overviewcausetexts::place(part);
+    if (edit.notes.notes.contains(place)) {
+        const ConnectionNotes notes = m_notes.causeNotes(scope);
+        m_notes.setNotes(scope,
+                         notes.changesFor({GroupBy().id(), part.cause.key},
+                                          {{{part.queue, edit.notes.notes[place]}}, edit.notes.removesUntied},
+                                          notes.aliasesOf(part.queue, part.cause.key, part.cause.aliases)));
+    }
+    for (const auto &[changed, change] : edit.decisions) {
+        if (changed == place && !scope.broker.isEmpty())
+            m_notes.changeDecisions(scope, part.queue, change);
+    }
 }
 
 void DecisionController::edit(const OverviewCause &cause, bool waits)
@@ -70,7 +60,9 @@ void DecisionController::edit(const OverviewCause &cause, bool waits)
     for (const CausePart &part : cause.parts) {
         if (const Session *session = m_workspace.session(part.profileId)) {
             const QString place = overviewcausetexts::place(part);
-            notes.insert(place, storedNote(part));
+            notes.insert(
+                place,
+                m_notes.causeNotes(session->decisionScope()).find(part.queue, part.cause.text, part.cause.aliases));
             auto shares = subjects.value(place).shares;
             shares.push_back(part.share);
             subjects.insert(place, {part.cause.text, session->broker(), session->info().identity.toString(), shares});
@@ -80,11 +72,8 @@ void DecisionController::edit(const OverviewCause &cause, bool waits)
         return;
     auto *dialog = new CauseNoteDialog(overviewcausetexts::title(cause), notes, subjects, m_window);
     connect(dialog, &QDialog::accepted, this, [this, dialog, cause] {
-        const NoteEdit edit = dialog->edit();
-        for (const CausePart &part : cause.parts) {
-            if (const QString place = overviewcausetexts::place(part); edit.notes.contains(place))
-                store(part, edit.notes[place], edit.removesUntied);
-        }
+        for (const CausePart &part : cause.parts)
+            store(part, dialog->edit());
     });
     dialog->open();
     if (waits)
@@ -101,7 +90,7 @@ void DecisionController::askToForget(const OverviewCause &cause)
          .title = share.decision ? tr("Forget decision") : tr("Forget saved fix"),
          .subject = overviewcausetexts::title(cause),
          .lines = share.decision
-             ? QStringList{decisiontexts::summary(*share.decision, share.status),
+             ? QStringList{decisiontexts::summary(*share.decision),
                            tr("The cause will need a decision again. Its owner, ticket and note stay.")}
              : QStringList{visible(fix.name),
                            showsSteps ? describeChange(fix.change) : tr("Contains decrypted values.")},
@@ -110,20 +99,14 @@ void DecisionController::askToForget(const OverviewCause &cause)
     connect(question, &ConfirmationDialog::confirmed, this,
             [this, cause, hasDecision = share.decision.has_value(), name = fix.name] {
                 if (!hasDecision)
-                    removeFix(name);
+                    m_notes.removeFix(name);
                 for (const CausePart &part : cause.parts) {
                     if (hasDecision)
-                        store(part, DecisionForm::forgotten(storedNote(part), {part.share}), false);
+                        m_notes.changeDecisions(m_workspace.decisionScope(part.profileId), part.queue,
+                                                DecisionForm::forgetting({part.share}));
                 }
             });
     question->open();
-}
-
-QCoro::Task<> DecisionController::removeFix(QString name)
-{
-    const QPointer self(this);
-    if (const auto removed = co_await m_fixes.remove(name); self && !removed)
-        Q_EMIT notified(Banner::Kind::Error, {changesentences::ofSavedFixesError(removed.error()), {}});
 }
 
 } // namespace dlo

@@ -10,16 +10,16 @@
 
 namespace dlo {
 
-class GroupNotes;
-class SavedFixes;
+class DecisionStore;
 class Workspace;
+struct CauseEdit;
 
 //! Edits and forgets what is stored about the overview's causes. GUI thread.
 class DecisionController final : public QObject
 {
     Q_OBJECT
 public:
-    DecisionController(Workspace &workspace, GroupNotes &notes, SavedFixes &fixes, QWidget *window);
+    DecisionController(Workspace &workspace, DecisionStore &notes, QWidget *window);
 
     void edit(const OverviewCause &cause, bool waits);
     void askToForget(const OverviewCause &cause); //!< its decision, or else its saved fix
@@ -28,13 +28,10 @@ Q_SIGNALS:
     void notified(dlo::Banner::Kind kind, const dlo::sentences::Message &message);
 
 private:
-    [[nodiscard]] CauseNote storedNote(const CausePart &part) const;
-    void store(const CausePart &part, const CauseNote &note, bool removesUntied);
-    QCoro::Task<> removeFix(QString name);
+    void store(const CausePart &part, const CauseEdit &edit);
 
     Workspace &m_workspace;
-    GroupNotes &m_notes;
-    SavedFixes &m_fixes;
+    DecisionStore &m_notes;
     QWidget *m_window;
 };
 

@@ -20,8 +20,7 @@
 #include "views/send/reviewdialog.h"
 #include "views/send/unlockdialog.h"
 #include "views/text/sentences.h"
-#include "decisions/decisionwatch.h"
-#include "session/groupnotes.h"
+#include "session/decisionstore.h"
 
 #include <QAction>
 #include <QCoroFuture>
@@ -64,7 +63,7 @@ bool isListComplete(const LetterLoader &loader)
 } // namespace
 
 FixController::FixController(const FixActions &actions, Workspace &workspace, LetterPane &pane,
-                             BulkRedriveController &many, SavedFixes &saved, QWidget *window)
+                             BulkRedriveController &many, DecisionStore &saved, QWidget *window)
     : SessionController(window)
     , m_pane(&pane)
     , m_many(many)
@@ -91,7 +90,7 @@ FixController::FixController(const FixActions &actions, Workspace &workspace, Le
     connect(&pane, &LetterPane::editSent, this, &FixController::onEditSent);
     connect(&many, &BulkRedriveController::runStarted, this,
             [this] { m_editInRun.reset(); }); // a later run sends something else
-    connect(&m_saved, &SavedFixes::changed, this, &FixController::search);
+    connect(&m_saved, &DecisionStore::changed, this, &FixController::search);
     follow(workspace);
     showOffer();
 }
@@ -233,9 +232,7 @@ FixSources FixController::sources() const
 FixSources FixController::storedSources(Session &session) const
 {
     FixSources sources{.rules = RepublishRules::of(session.client())};
-    sources.saved = m_saved.fixes();
-    if (const GroupNotes *notes = m_many.notes())
-        std::ranges::copy(fixesOf(notes->decisions(session)), std::back_inserter(sources.saved));
+    sources.saved = m_saved.offeredFixes(session.decisionScope());
     std::ranges::copy(fixesIn(FileBroker::of(&session)), std::back_inserter(sources.saved));
     std::erase_if(sources.saved, [this](const SavedFix &fix) { return m_dismissedNames.contains(fix.name); });
     std::ranges::copy_if(session.heldFixes().fixes(), std::back_inserter(sources.held),

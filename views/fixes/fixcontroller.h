@@ -4,7 +4,7 @@
 #pragma once
 
 #include "core/latestjob.h"
-#include "session/savedfixes.h"
+#include "session/decisionstore.h"
 #include "repair/fixoffer.h"
 #include "views/common/sessioncontroller.h"
 #include "views/fixes/fixactions.h"
@@ -31,10 +31,10 @@ class FixController : public SessionController
     Q_OBJECT
 public:
     FixController(const FixActions &actions, Workspace &workspace, LetterPane &pane, BulkRedriveController &many,
-                  SavedFixes &saved, QWidget *window);
+                  DecisionStore &saved, QWidget *window);
 
     [[nodiscard]] QAction *applyAction() const { return m_actions.review; }
-    [[nodiscard]] SavedFixes &saved() { return m_saved; }
+    [[nodiscard]] DecisionStore &saved() { return m_saved; }
     //! The rules, and the saved, remembered and held fixes that were not dismissed.
     [[nodiscard]] FixSources storedSources(Session &session) const;
     [[nodiscard]] bool isDismissed(const SavedFix &fix) const;
@@ -79,7 +79,7 @@ private:
     QWidget *m_window;
     FixActions m_actions;
     QPointer<FixCard> m_card;
-    SavedFixes &m_saved;
+    DecisionStore &m_saved;
     std::optional<QString> m_queue; //!< of the list
 
     std::optional<MessageEdit> m_sent;

@@ -30,7 +30,7 @@ NextStepController::NextStepController(Workspace &workspace, CausesPane &pane, F
     connect(&pane, &CausesPane::visibleRowsChanged, this, &NextStepController::updateUi);
     connect(&pane, &CausesPane::stepRequested, this, &NextStepController::take);
     connect(pane.rows(), &GroupRows::computed, this, &NextStepController::invalidate);
-    connect(&fixes.saved(), &SavedFixes::changed, this, &NextStepController::invalidate);
+    connect(&fixes.saved(), &DecisionStore::changed, this, &NextStepController::invalidate);
     connect(&fixes, &FixController::dismissed, this, &NextStepController::invalidate);
     follow(workspace);
 }

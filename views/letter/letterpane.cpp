@@ -253,7 +253,7 @@ void LetterPane::setSettings(QSettings *settings)
     m_flow->setSettings(settings);
 }
 
-void LetterPane::setNotes(GroupNotes *notes)
+void LetterPane::setNotes(DecisionStore *notes)
 {
     m_flow->setNotes(notes);
 }

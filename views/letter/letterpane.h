@@ -45,7 +45,7 @@ class MaskedTabs;
 class NameController;
 class PayloadPanel;
 class PlainLabel;
-class GroupNotes;
+class DecisionStore;
 class RedriveController;
 class SchemaStore;
 class SchemaView;
@@ -70,7 +70,7 @@ public:
 
     void setSession(Session *session);
     void setSettings(QSettings *settings); //!< remembers the diff layout; must outlive the pane
-    void setNotes(GroupNotes *notes); //!< on failure causes, for the review
+    void setNotes(DecisionStore *notes); //!< on failure causes, for the review
     void setDecryptionKeys(DecryptionKeys *keys);
     void openKeys(); //!< their dialog
     void setSchemaStore(SchemaStore *schemas);

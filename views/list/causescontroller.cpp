@@ -10,7 +10,7 @@
 #include "letters/groups/searchline.h"
 #include "letters/manyletters.h"
 #include "masking/displaymask.h"
-#include "session/groupnotes.h"
+#include "session/decisionstore.h"
 #include "session/workspace.h"
 #include "views/causes/indexedcauses.h"
 #include "views/text/runtexts.h"
@@ -49,7 +49,7 @@ QString faultFieldOf(const LetterEntry &letter, const MessageDecoder &decoder)
 
 } // namespace
 
-CausesController::CausesController(Workspace &workspace, CausesPane &pane, LettersPane &letters, GroupNotes &notes,
+CausesController::CausesController(Workspace &workspace, CausesPane &pane, LettersPane &letters, DecisionStore &notes,
                                    QObject *parent)
     : SessionController(parent)
     , m_pane(pane)
@@ -80,9 +80,8 @@ CausesController::CausesController(Workspace &workspace, CausesPane &pane, Lette
     connect(letters.status(), &ListStatus::updated, this, &CausesController::updateListState);
     connect(&letters, &LettersPane::shownChanged, this, &CausesController::followCause);
     connect(&pane, &CausesPane::notified, this, &CausesController::notified);
-    connect(m_notes, &GroupNotes::changed, this, &CausesController::updateNotes);
-    connect(m_notes, &GroupNotes::changed, this, &CausesController::findLegacyNotes);
-    connect(m_notes, &GroupNotes::failed, &pane, &CausesPane::showNotesError);
+    connect(m_notes, &DecisionStore::changed, this, &CausesController::updateNotes);
+    connect(m_notes, &DecisionStore::changed, this, &CausesController::findLegacyNotes);
     connect(&pane, &CausesPane::groupByChanged, this, &CausesController::updateNotes);
     connect(&pane, &CausesPane::filterRequested, this, &CausesController::filter);
     connect(&pane, &CausesPane::redriveRequested, this, &CausesController::collect);
@@ -112,7 +111,7 @@ void CausesController::sessionChanged()
         connect(&m_session->letters(), &LetterTableModel::orderChanged, this, &CausesController::showFaultField);
         connect(&m_session->letters(), &QAbstractItemModel::modelReset, this, [this] { m_collecting.cancel(); });
         connect(&m_session->loader(), &LetterLoader::changed, this, &CausesController::dropEmptiedCause);
-        m_notes->load(); // others may have written meanwhile
+        m_notes->sync(); // others may have written meanwhile
     }
     updateNotes();
 }
@@ -341,7 +340,7 @@ void CausesController::collect(RedriveAction action, const QByteArray &key)
 
 ConnectionNotes CausesController::storedNotes() const
 {
-    return m_session ? m_notes->notes(m_session->profile().id, m_pane.rows()->groupBy().id()) : ConnectionNotes();
+    return m_session ? m_notes->notes(m_session->decisionScope(), m_pane.rows()->groupBy().id()) : ConnectionNotes();
 }
 
 //! A note that belongs to no row may have been stored under an alias of messages that are in the list.
@@ -370,15 +369,14 @@ void CausesController::updateNotes()
     m_pane.rows()->setNotes(storedNotes().withAliases(m_legacy));
 }
 
-void CausesController::keepNote(const QByteArray &key, const QString &cause, const NoteEdit &edit)
+void CausesController::keepNote(const QByteArray &key, const CauseEdit &edit)
 {
     if (!m_session)
         return;
-    const ConnectionProfile &profile = m_session->profile();
-    const auto changes
-        = storedNotes().changesFor({profile.id, m_pane.rows()->groupBy().id(), key}, edit, m_legacy, cause);
-    for (const auto &[id, note] : changes)
-        m_notes->set(id, note, !profile.temporary);
+    const DecisionScope scope = m_session->decisionScope();
+    m_notes->setNotes(scope, storedNotes().changesFor({m_pane.rows()->groupBy().id(), key}, edit.notes, m_legacy));
+    for (const auto &[queue, change] : edit.decisions)
+        m_notes->changeDecisions(scope, queue, change);
 }
 
 } // namespace dlo

@@ -16,7 +16,8 @@
 namespace dlo {
 
 class ChangeTracker;
-class GroupNotes;
+class DecisionStore;
+struct CauseEdit;
 class LettersPane;
 class Workspace;
 
@@ -27,7 +28,8 @@ class CausesController final : public SessionController
     Q_OBJECT
 public:
     //! All outlive this.
-    CausesController(Workspace &workspace, CausesPane &pane, LettersPane &letters, GroupNotes &notes, QObject *parent);
+    CausesController(Workspace &workspace, CausesPane &pane, LettersPane &letters, DecisionStore &notes,
+                     QObject *parent);
 
     void setChangeTracker(ChangeTracker &tracker); //!< for "New" and "Came back"
 
@@ -55,11 +57,11 @@ private:
     [[nodiscard]] ConnectionNotes storedNotes() const;
     void findLegacyNotes();
     void updateNotes();
-    void keepNote(const QByteArray &key, const QString &cause, const NoteEdit &edit);
+    void keepNote(const QByteArray &key, const CauseEdit &edit);
 
     CausesPane &m_pane;
     LettersPane &m_letters;
-    GroupNotes *m_notes;
+    DecisionStore *m_notes;
     QAction *m_refresh;
     QAction *m_resume;
     QAction *m_load;

@@ -5,7 +5,7 @@
 
 #include "core/displaytime.h"
 #include "masking/displaymask.h"
-#include "session/groupnotes.h"
+#include "session/decisionstore.h"
 #include "views/causes/causetable.h"
 #include "views/common/dialogparts.h"
 #include "views/common/plainlabel.h"
@@ -111,7 +111,7 @@ void CauseList::updateColours()
 void CauseList::showEvent(QShowEvent *event)
 {
     QWidget::showEvent(event);
-    m_source.changes().noteStore().load(); // a command may have decided something
+    m_source.changes().noteStore().sync(); // a command may have decided something
     refresh();
 }
 

@@ -165,13 +165,15 @@ CauseRequest::Kind CauseListModel::nextStep(const OverviewCause &cause)
         return cause.parts.empty() ? Forget : EditNote;
     const CausePart &part = cause.parts.front();
     const auto &decision = part.share.decision;
+    if (part.share.reason == CauseShare::Reason::Unreadable)
+        return Forget;
     if (cause.state() == CauseShare::State::Waiting)
         return EditNote;
     if (decision && decision->kind != Decision::Kind::Wait)
         return Review;
     if (cause.knownFix || part.cause.failureClass == FailureClass::BadData)
         return Fix;
-    if (part.cause.failureClass == FailureClass::Outage || (decision && part.share.status == CauseStatus::None))
+    if (part.cause.failureClass == FailureClass::Outage || decision)
         return Redrive;
     return part.cause.failureClass == FailureClass::Bug ? Wait : ShowMessages;
 }
@@ -187,10 +189,12 @@ QString CauseListModel::stepText(const OverviewCause &cause)
             return std::pair(part.share.judgedRuns - part.share.heldRuns, part.share.judgedRuns);
         };
         const CauseShare &worst = std::ranges::max_element(cause.parts, {}, misses)->share;
-        return dottedText({decisiontexts::summary(*share.decision, share.status),
+        return dottedText({decisiontexts::summary(*share.decision),
                            decisiontexts::detail(*share.decision, worst.heldRuns, worst.judgedRuns)});
     }
     switch (nextStep(cause)) {
+    case CauseRequest::Kind::Forget:
+        return tr("Forget decision…");
     case CauseRequest::Kind::Review:
         return tr("Review decision…");
     case CauseRequest::Kind::Fix:
@@ -232,12 +236,8 @@ QColor CauseListModel::colourAt(int row) const
 CauseNote CauseListModel::noteAt(int row) const
 {
     NotesByQueue notes;
-    for (const CausePart &part : at(row).cause.parts) {
-        CauseNote note = part.cause.note;
-        if (part.share.status != CauseStatus::None) // it stands in the last column
-            note.status = CauseStatus::None;
-        notes.insert(part.queue, note);
-    }
+    for (const CausePart &part : at(row).cause.parts)
+        notes.insert(part.queue, part.cause.note);
     return notes.isEmpty() ? CauseNote() : causetexts::combined(notes);
 }
 
@@ -300,8 +300,7 @@ QString CauseListModel::details(int row, int column) const
         else if (column == CauseColumn::Status)
             lines += decisiontexts::explanation(part.share);
         else if (column == CauseColumn::Step && part.share.decision)
-            lines << decisiontexts::summary(*part.share.decision, part.share.status)
-                  << decisiontexts::scope(*part.share.decision);
+            lines << decisiontexts::summary(*part.share.decision) << decisiontexts::scope(*part.share.decision);
     }
     const auto isMasked = [](const CausePart &part) { return !DisplayMask::activeFor(part.profileId).isEmpty(); };
     if (const auto decision = cause.parts.empty() ? std::nullopt : cause.parts.front().share.decision;

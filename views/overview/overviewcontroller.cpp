@@ -21,15 +21,12 @@ namespace {
 constexpr auto geometryKey = "overview/geometry"_L1;
 }
 
-OverviewController::OverviewController(ChangeTracker &changes, SavedFixes &fixes, QSettings &settings,
-                                       QWidget *mainWindow)
+OverviewController::OverviewController(ChangeTracker &changes, QSettings &settings, QWidget *mainWindow)
     : QObject(mainWindow)
     , m_settings(settings)
     , m_mainWindow(mainWindow)
     , m_source(new OverviewSource(changes, this))
-{
-    m_source->setSavedFixes(fixes);
-}
+{ }
 
 OverviewController::~OverviewController()
 {

@@ -21,7 +21,6 @@ class ChangeTracker;
 class OverviewPage;
 class OverviewSource;
 class OverviewWindow;
-class SavedFixes;
 class Session;
 
 //! Provides the overview as a page of the main window and as a separate window. Each is built when first needed.
@@ -29,7 +28,7 @@ class OverviewController final : public QObject
 {
     Q_OBJECT
 public:
-    OverviewController(ChangeTracker &changes, SavedFixes &fixes, QSettings &settings, QWidget *mainWindow);
+    OverviewController(ChangeTracker &changes, QSettings &settings, QWidget *mainWindow);
     ~OverviewController() override;
 
     void setAlerts(AlertWatch &alerts);

@@ -219,12 +219,8 @@ QList<AttentionItem> attention(const OverviewRow &row, EpochMs now)
         items.append({.text = Tr::tr("Open it to see all causes: only a part was read"), .isMinor = true});
     if (row.causes == DlqIndex::State::Unreadable)
         items.append({.text = Tr::tr("The causes could not be read"), .isMinor = true});
-    for (const CauseNote &note : row.notes) {
-        items.append({.label = note.status == CauseStatus::None ? QString() : causetexts::status(note.status),
-                      .tone = pill::Tone::Neutral,
-                      .text = visible(note.ticket),
-                      .isMinor = true});
-    }
+    for (const CauseNote &note : row.notes)
+        items.append({.text = visible(note.ticket), .isMinor = true});
     if (row.forecast.kind == Forecast::Kind::Growing || row.forecast.kind == Forecast::Kind::Shrinking)
         items.append({.text = forecasttexts::sentence(row.forecast), .isMinor = true});
     return items;

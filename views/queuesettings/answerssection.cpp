@@ -7,6 +7,7 @@
 #include "session/session.h"
 #include "views/common/style.h"
 #include "views/text/visibletext.h"
+#include "session/decisionstore.h"
 
 #include <QFormLayout>
 #include <QListWidget>
@@ -15,23 +16,23 @@ using namespace Qt::StringLiterals;
 
 namespace dlo {
 
-AnswersSection *AnswersSection::create(const QString &selected, Session &session, ProfileStore &profiles)
+AnswersSection *AnswersSection::create(const QString &selected, Session &session, DecisionStore &store)
 {
     const Options &options = session.profile().options;
     const QStringList meant = retrytime::queuesMeantBy(selected, session.queues(), liveQueues(options));
-    const QueueAnswers saved = QueueAnswers::of(options);
+    const QueueAnswers saved = store.answers(session.decisionScope());
     Answers answers;
     // A DLQ whose sources are not known can concern any queue.
     std::ranges::copy_if(saved.all(), std::back_inserter(answers), [&](const QueueAnswers::Answer &answer) {
         return meant.isEmpty() || answer.queue == selected || meant.contains(answer.queue);
     });
-    return answers.empty() ? nullptr : new AnswersSection(std::move(answers), session, profiles);
+    return answers.empty() ? nullptr : new AnswersSection(std::move(answers), session, store);
 }
 
-AnswersSection::AnswersSection(Answers answers, Session &session, ProfileStore &profiles)
+AnswersSection::AnswersSection(Answers answers, Session &session, DecisionStore &store)
     : QueueSection(session, tr("Answers"),
                    tr("Reviews and commands rely on these answers. Clear one to be asked again."))
-    , m_profiles(profiles)
+    , m_store(store)
     , m_answers(std::move(answers))
     , m_list(new QListWidget(this))
 {
@@ -57,12 +58,12 @@ AnswersSection::Answers AnswersSection::cleared() const
 
 QCoro::Task<QString> AnswersSection::save()
 {
-    co_return saveOptions(m_profiles, [this](Options &options) {
-        QueueAnswers saved = QueueAnswers::of(options);
-        for (const QueueAnswers::Answer &answer : cleared())
-            saved.remove(answer);
-        saved.writeTo(options);
-    });
+    QueueAnswers removed;
+    for (const QueueAnswers::Answer &answer : cleared())
+        removed.add(answer);
+    m_store.setAnswers(m_session->decisionScope(), {}, removed);
+    const auto saved = co_await m_store.sync();
+    co_return saved ? QString() : visible(saved.error().serverText);
 }
 
 } // namespace dlo

@@ -10,13 +10,15 @@ class QListWidget;
 
 namespace dlo {
 
+class DecisionStore;
+
 //! The answers that were saved for a queue, or for a DLQ's sources. Clearing one removes it.
 class AnswersSection final : public QueueSection
 {
     Q_OBJECT
 public:
     //! Null if there are none.
-    [[nodiscard]] static AnswersSection *create(const QString &selected, Session &session, ProfileStore &profiles);
+    [[nodiscard]] static AnswersSection *create(const QString &selected, Session &session, DecisionStore &store);
 
     [[nodiscard]] bool isChanged() const override { return !cleared().empty(); }
     QCoro::Task<QString> save() override;
@@ -24,10 +26,10 @@ public:
 private:
     using Answers = std::vector<QueueAnswers::Answer>;
 
-    AnswersSection(Answers answers, Session &session, ProfileStore &profiles);
+    AnswersSection(Answers answers, Session &session, DecisionStore &store);
     [[nodiscard]] Answers cleared() const;
 
-    ProfileStore &m_profiles;
+    DecisionStore &m_store;
     Answers m_answers;
     QListWidget *m_list;
 };

@@ -132,7 +132,7 @@ void QueueSettingsController::openSettings(Session *session, const QString &queu
             sections.append(mark);
         }
         sections.append(new RetryTimeSection(queue, *session, m_workspace.profiles()));
-        if (auto *answers = AnswersSection::create(queue, *session, m_workspace.profiles()))
+        if (auto *answers = AnswersSection::create(queue, *session, m_workspace.decisions()))
             sections.append(answers);
     }
     if (session->policy().exists(Ability::SetPolicy))

@@ -19,7 +19,7 @@ class QWidget;
 namespace dlo {
 
 class ConfirmationDialog;
-class GroupNotes;
+class DecisionStore;
 class Journal;
 class PlanReview;
 class ProgressList;
@@ -41,8 +41,8 @@ public:
     //! That the next one is asked for; runs of others go on. Closes an open question.
     void setSession(Session *session);
     [[nodiscard]] Session *session() const;
-    void setNotes(GroupNotes *notes) { m_notes = notes; } //!< on failure causes, for the review; must outlive it
-    [[nodiscard]] GroupNotes *notes() const { return m_notes; }
+    void setNotes(DecisionStore *notes) { m_notes = notes; } //!< on failure causes, for the review; must outlive it
+    [[nodiscard]] DecisionStore *notes() const { return m_notes; }
     //! The filter of the list apart from its cause, which a remembered decision is limited to.
     void setListFilter(std::function<QString()> filter) { m_listFilter = std::move(filter); }
 
@@ -103,7 +103,7 @@ private:
 
     Journal &m_journal;
     QWidget *m_window;
-    GroupNotes *m_notes = nullptr;
+    DecisionStore *m_notes = nullptr;
     std::function<QString()> m_listFilter;
     QPointer<Session> m_session;
     QPointer<ConfirmationDialog> m_question;

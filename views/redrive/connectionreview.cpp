@@ -148,13 +148,11 @@ void ConnectionReview::showDecisions(PlanReview &review)
 {
     if (!m_decided)
         return;
-    std::vector<RememberForm::Continued> continued;
-    for (const SortedMessages &messages : m_decided->decided())
-        continued.push_back(
-            {messages.letters.front().queue(), messages.share.decision.value_or(Decision()), messages.share.perDay});
+    const std::vector<CauseShare> continued = m_decided->continued();
     if (continued.size() == 1)
-        review.rememberForm()->offer(m_redrives->notes(), continued.front().decision.filter);
-    review.rememberForm()->setContinued(std::move(continued));
+        review.rememberForm()->offer(m_redrives->notes(), continued.front().decision.value_or(Decision()).filter);
+    if (!continued.empty())
+        review.rememberForm()->setContinued(m_decided->decided().front().letters.front().queue(), continued);
 
     auto *list = new DecisionList(m_found, m_unticked, review.dialog());
     review.dialog()->fields().insertWidget(0, list);

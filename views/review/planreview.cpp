@@ -30,7 +30,8 @@
 #include "views/text/plantexts.h"
 #include "views/text/sentences.h"
 #include "views/text/visibletext.h"
-#include "session/savedfixesfile.h"
+#include "session/savedfix.h"
+#include "session/decisionstore.h"
 
 #include <QCheckBox>
 #include <QLineEdit>
@@ -649,8 +650,8 @@ SavedPlan PlanReview::planToSave() const
 
 void PlanReview::saveAnswers() const
 {
-    if (m_session) // If that fails, a later review asks again.
-        std::ignore = m_session->addAnswers(m_preflight->consent().shownAnswers());
+    if (DecisionStore *store = m_session ? m_session->decisionStore() : nullptr)
+        store->setAnswers(m_session->decisionScope(), m_preflight->consent().shownAnswers());
 }
 
 SavedPlan PlanReview::confirmedPlan() const
@@ -663,11 +664,11 @@ SavedPlan PlanReview::confirmedPlan() const
 
 std::function<void(qint64)> PlanReview::recorder() const
 {
-    if (!m_remember)
+    if (!m_remember || !m_preflight->report())
         return {};
     PlanHead head = plan().head;
     head.startsAt = startsAt();
-    return m_remember->recorder(head);
+    return m_remember->recorder(head, *m_preflight->planCheck());
 }
 
 RedriveRequest PlanReview::confirmedRequest() const

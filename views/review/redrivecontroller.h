@@ -19,7 +19,7 @@ namespace dlo {
 
 struct CarefulQuestion;
 class ConfirmationDialog;
-class GroupNotes;
+class DecisionStore;
 class Session;
 
 /*! From "do it" to the verdict: asks in a dialog (one at a time), lets the redriver work, hands the verdict back. The
@@ -34,7 +34,7 @@ public:
     void setSession(Session *session); //!< closes an open dialog
     //! Remembers how comparisons are shown; must outlive this. Without it nothing is remembered.
     void setSettings(QSettings *settings) { m_settings = settings; }
-    void setNotes(GroupNotes *notes) { m_notes = notes; } //!< on failure causes, for the review; must outlive it
+    void setNotes(DecisionStore *notes) { m_notes = notes; } //!< on failure causes, for the review; must outlive it
 
     void askToSend(const SendPlan &plan, const DeadLetter &row);
     void askToDelete(const DeadLetter &shown, const DeadLetter &row);
@@ -65,7 +65,7 @@ private:
     QWidget *m_window;
     QPointer<Session> m_session;
     QSettings *m_settings = nullptr;
-    GroupNotes *m_notes = nullptr;
+    DecisionStore *m_notes = nullptr;
     QPointer<QDialog> m_dialog;
 };
 

@@ -5,8 +5,7 @@
 
 #include "core/displaytime.h"
 #include "core/workerresult.h"
-#include "letters/groups/groupreader.h"
-#include "session/groupnotes.h"
+#include "session/decisionstore.h"
 #include "session/session.h"
 #include "views/common/plainlabel.h"
 #include "views/common/style.h"
@@ -14,6 +13,8 @@
 #include "views/text/decisiontexts.h"
 #include "masking/displaymask.h"
 #include "views/review/conditionchips.h"
+#include "redrive/preflight/plancheck.h"
+#include "brokers/findingtypes.h"
 
 #include <QCheckBox>
 #include <QVBoxLayout>
@@ -23,28 +24,6 @@
 using namespace Qt::StringLiterals;
 
 namespace dlo {
-
-namespace {
-
-struct NoteEditor
-{
-    QPointer<GroupNotes> notes;
-    QString profileId;
-    bool isStored = false;
-
-    void change(const QString &queue, const QString &cause,
-                const std::function<CauseNote(const CauseNote &)> &edit) const
-    {
-        if (!notes)
-            return;
-        const GroupNoteId id{profileId, GroupBy().id(), GroupReader::valueOfCause(cause).key, queue};
-        const CauseNote before = notes->notes(id.connection, id.by).ofQueue(queue).value(id.key);
-        if (const CauseNote after = edit(before); after != before)
-            notes->set(id, after, isStored);
-    }
-};
-
-} // namespace
 
 RememberForm::RememberForm(Session *session, QWidget *parent)
     : QWidget(parent)
@@ -72,16 +51,17 @@ RememberForm::RememberForm(Session *session, QWidget *parent)
     });
 }
 
-void RememberForm::offer(GroupNotes *notes, const QString &filter)
+void RememberForm::offer(DecisionStore *notes, const QString &filter)
 {
     m_notes = notes;
     m_filter = filter;
     updateVisibility();
 }
 
-void RememberForm::setContinued(std::vector<Continued> decisions)
+void RememberForm::setContinued(const QString &queue, std::vector<CauseShare> shares)
 {
-    m_continued = std::move(decisions);
+    m_continuedQueue = queue;
+    m_continued = std::move(shares);
     updateVisibility();
 }
 
@@ -147,7 +127,8 @@ void RememberForm::check()
         const auto messages = reviewed();
         if (!messages)
             return take(std::unexpected(RememberObstacle::PartOfCause));
-        onWorker(reviewedCauses, *messages, m_draft->plan().head, m_notes->decisions(*m_session), m_draft->rules())
+        onWorker(reviewedCauses, *messages, m_draft->plan().head, m_notes->decisions(m_session->decisionScope()),
+                 m_draft->rules())
             .then(this, [this, request](const std::expected<ReviewedCauses, RememberObstacle> &result) {
                 if (request == m_request)
                     take(result);
@@ -193,35 +174,52 @@ QString RememberForm::scopeText() const
     return parts.join(u" · "_s);
 }
 
-RememberForm::Recorder RememberForm::recorder(const PlanHead &head) const
+//! Notes the run in the decisions that it carries out, and the messages that it leaves behind.
+RememberForm::Recorder RememberForm::continuation(const PlanHead &head, const PlanCheck &check) const
 {
-    if (!m_notes || !m_session)
-        return {};
-    const ReviewedCauses causes = m_causes;
-    std::vector<Continued> continued = causes.empty() ? m_continued : std::vector<Continued>();
-    std::erase_if(continued, [&head](const Continued &each) {
-        const PlanHead decided = each.decision.head();
+    std::vector<CauseShare> continued = m_causes.empty() ? m_continued : std::vector<CauseShare>();
+    std::erase_if(continued, [&head](const CauseShare &each) {
+        const PlanHead decided = each.decision.value_or(Decision()).head();
         return (head.parts.isEmpty() && decided.change.specification().steps != head.change.specification().steps)
             || (decided.action == RedriveAction::Remove) != (head.action == RedriveAction::Remove);
     });
-    const NoteEditor editor{m_notes, m_session->profile().id, !m_session->profile().temporary};
-    const DecisionsByQueue stored = m_notes->decisions(*m_session);
-    const bool hasWaits
-        = std::ranges::contains(stored | std::views::join | std::views::join, Decision::Kind::Wait, &Decision::kind);
-    const auto waiting = hasWaits && causes.empty() ? reviewed() : std::nullopt;
-    return [=, head = decisiontexts::named(head), rules = RepublishRules::of(m_session->client())](qint64 run) {
-        for (const ReviewedCause &each : causes)
-            editor.change(each.queue, each.decision.cause,
-                          [&](const CauseNote &note) { return each.addTo(note, head, run); });
-        for (const Continued &each : continued)
-            editor.change(each.queue, each.decision.cause,
-                          [&](const CauseNote &note) { return withRun(note, each.decision, each.perDay, run); });
-        if (!waiting || !editor.notes)
+    if (continued.empty())
+        return {};
+    QSet<quint64> left;
+    for (const Finding &harm : check.leftOut()) {
+        for (const quint32 row : harm.rows())
+            left += FailureRecord::idOf(check.plan().letters.entry(row));
+    }
+    return
+        [continued, left, store = m_notes, scope = m_session->decisionScope(), queue = m_continuedQueue](qint64 run) {
+            store->changeDecisions(scope, queue, std::bind_front(addRun, continued, run));
+            store->setLeftBehind(scope, queue, store->leftBehind(scope).value(queue) + left);
+        };
+}
+
+RememberForm::Recorder RememberForm::recorder(const PlanHead &head, const PlanCheck &check) const
+{
+    if (!m_notes || !m_session)
+        return {};
+    const DecisionsByQueue stored = m_notes->decisions(m_session->decisionScope());
+    const bool endsWaits
+        = std::ranges::contains(stored | std::views::join | std::views::join, Decision::Kind::Wait, &Decision::kind)
+        && !std::ranges::contains(check.leftOut(), QLatin1StringView(finding::waiting.code), &Finding::code);
+    return [stored, store = m_notes, scope = m_session->decisionScope(), head = decisiontexts::named(head),
+            causes = withoutKeptWaits(m_causes, check), continues = continuation(head, check),
+            waiting = endsWaits && m_causes.empty() ? reviewed() : std::nullopt,
+            rules = RepublishRules::of(m_session->client())](qint64 run) {
+        if (!store)
+            return;
+        remember(*store, scope, causes, head, run);
+        if (continues)
+            continues(run);
+        if (!waiting)
             return;
         onWorker(reviewedCauses, *waiting, head, stored, rules)
-            .then(editor.notes, [editor](const std::expected<ReviewedCauses, RememberObstacle> &done) {
+            .then(store, [store, scope](const std::expected<ReviewedCauses, RememberObstacle> &done) {
                 for (const ReviewedCause &each : done.value_or(ReviewedCauses()))
-                    editor.change(each.queue, each.decision.cause, std::bind_front(&ReviewedCause::endWaitIn, &each));
+                    store->changeDecisions(scope, each.queue, std::bind_front(&ReviewedCause::endWaitIn, each));
             });
     };
 }

@@ -14,7 +14,7 @@ class QCheckBox;
 namespace dlo {
 
 class ConditionChips;
-class GroupNotes;
+class DecisionStore;
 class PlainLabel;
 class Session;
 
@@ -23,25 +23,19 @@ class RememberForm final : public QWidget
 {
     Q_OBJECT
 public:
-    //! A stored decision that the review carries out.
-    struct Continued
-    {
-        QString queue = {};
-        Decision decision = {};
-        qint64 perDay = 0;
-    };
     using Recorder = std::function<void(qint64 run)>;
 
     RememberForm(Session *session, QWidget *parent);
 
     //! Shows the form, unless its messages are not from a DLQ's list. \a filter: that they were chosen with.
-    void offer(GroupNotes *notes, const QString &filter);
-    void setContinued(std::vector<Continued> decisions);
+    void offer(DecisionStore *notes, const QString &filter);
+    //! The review carries out the stored decisions of \a shares, which are of \a queue.
+    void setContinued(const QString &queue, std::vector<CauseShare> shares);
     void setDraft(const PlanDraft &draft);
     [[nodiscard]] QCheckBox &box() const { return *m_box; }
     [[nodiscard]] bool isChecking() const { return m_isChecking; } //!< what the decision would cover
-    //! To be called when the run of \a head has begun. It outlives the form.
-    [[nodiscard]] Recorder recorder(const PlanHead &head) const;
+    //! To be called when the run of \a head has begun, after \a check. It outlives the form.
+    [[nodiscard]] Recorder recorder(const PlanHead &head, const PlanCheck &check) const;
 
 Q_SIGNALS:
     void changed(); //!< isChecking()
@@ -52,12 +46,14 @@ private:
     void check();
     void take(const std::expected<ReviewedCauses, RememberObstacle> &result);
     [[nodiscard]] QString scopeText() const;
+    [[nodiscard]] Recorder continuation(const PlanHead &head, const PlanCheck &check) const;
 
     QPointer<Session> m_session;
-    QPointer<GroupNotes> m_notes;
+    QPointer<DecisionStore> m_notes;
     QString m_filter;
     std::optional<PlanDraft> m_draft; //!< with its scope
-    std::vector<Continued> m_continued;
+    QString m_continuedQueue;
+    std::vector<CauseShare> m_continued;
     ReviewedCauses m_causes;
     QStringList m_removedConditions; //!< since the box was selected
     quint64 m_request = 0; //!< number of the latest

@@ -5,10 +5,8 @@
 
 #include "diagnosis/cause.h"
 #include "core/workerresult.h"
-#include "letters/groups/groupby.h"
 #include "masking/displaymask.h"
-#include "session/groupnotes.h"
-#include "session/notelookup.h"
+#include "session/decisionstore.h"
 #include "views/common/dialogparts.h"
 #include "views/common/style.h"
 #include "views/text/causetexts.h"
@@ -43,7 +41,7 @@ std::vector<CauseNotesView::Cause> causesWithNotes(const PlannedLetters &message
         if (causes.empty() || causes.back().signature != signature || causes.back().queue != shownQueue)
             causes.push_back({.signature = signature, .queue = shownQueue});
         causes.back().messages += count;
-        causes.back().note = mergeNotes(causes.back().note, noteOf(notes.ofQueue(queue), signature, aliases));
+        causes.back().note = causes.back().note.mergedWith(notes.find(queue, signature, aliases));
     }
     std::erase_if(causes, [](const CauseNotesView::Cause &cause) { return cause.note.isEmpty(); });
     std::ranges::stable_sort(causes, std::greater(), &CauseNotesView::Cause::messages);
@@ -52,9 +50,10 @@ std::vector<CauseNotesView::Cause> causesWithNotes(const PlannedLetters &message
 
 } // namespace
 
-CauseNotesView::CauseNotesView(QString connection, QWidget *parent)
+CauseNotesView::CauseNotesView(const DecisionScope &scope, QWidget *parent)
     : QWidget(parent)
-    , m_connection(std::move(connection))
+    , m_scope(scope)
+    , m_connection(scope.connections.value(0))
 {
     innerColumn(this, style::smallGap / 2)->setContentsMargins(style::barMargins);
     setBackgroundRole(QPalette::Base);
@@ -63,11 +62,11 @@ CauseNotesView::CauseNotesView(QString connection, QWidget *parent)
     connect(&DisplayMask::instance(), &DisplayMask::changed, this, &CauseNotesView::showCauses);
 }
 
-void CauseNotesView::setNotes(GroupNotes *notes)
+void CauseNotesView::setNotes(DecisionStore *notes)
 {
     m_notes = notes;
     if (notes)
-        connect(notes, &GroupNotes::changed, this, &CauseNotesView::findCauses);
+        connect(notes, &DecisionStore::changed, this, &CauseNotesView::findCauses);
     findCauses();
 }
 
@@ -80,7 +79,7 @@ void CauseNotesView::setMessages(const PlannedLetters &messages)
 void CauseNotesView::findCauses()
 {
     const auto search = ++m_search;
-    const auto notes = m_notes ? m_notes->notes(m_connection, GroupBy().id()) : ConnectionNotes();
+    const auto notes = m_notes ? m_notes->causeNotes(m_scope) : ConnectionNotes();
     const auto take = [this, search](std::vector<Cause> causes) {
         if (search != m_search)
             return;

@@ -5,6 +5,7 @@
 
 #include "redrive/plannedletters.h"
 #include "session/causenote.h"
+#include "session/decisionstore.h"
 
 #include <QPointer>
 #include <QWidget>
@@ -12,8 +13,6 @@
 #include <vector>
 
 namespace dlo {
-
-class GroupNotes;
 
 /*! The status, owner, ticket and note of the failure causes of some messages: a line for each queue and cause that
    has any, the most frequent first. Hidden while there is none. Each line has the object name causeNote. */
@@ -29,9 +28,9 @@ public:
         CauseNote note = {};
     };
 
-    CauseNotesView(QString connection, QWidget *parent); //!< \a connection: a profile's id
+    CauseNotesView(const DecisionScope &scope, QWidget *parent);
 
-    void setNotes(GroupNotes *notes); //!< once; null: there are none
+    void setNotes(DecisionStore *notes); //!< once; null: there are none
     void setMessages(const PlannedLetters &messages);
 
 Q_SIGNALS:
@@ -41,8 +40,9 @@ private:
     void findCauses();
     void showCauses();
 
-    QString m_connection;
-    QPointer<GroupNotes> m_notes;
+    DecisionScope m_scope;
+    QString m_connection; //!< a profile's id
+    QPointer<DecisionStore> m_notes;
     PlannedLetters m_messages;
     std::vector<Cause> m_causes;
     quint64 m_search = 0; //!< number of the latest

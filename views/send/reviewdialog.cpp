@@ -143,7 +143,7 @@ void ReviewDialog::buildHead(QVBoxLayout *column)
     head->addWidget(m_switch);
     column->addLayout(head);
 
-    column->addWidget(m_causes = new CauseNotesView(m_session->profile().id, this));
+    column->addWidget(m_causes = new CauseNotesView(m_session->decisionScope(), this));
     column->addWidget(m_dryRun = new DryRunView(this));
     m_dryRun->setNames(m_session->names());
     m_lost = addHiddenLine(column, m_name + u"Lost"_s);

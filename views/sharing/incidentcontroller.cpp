@@ -7,7 +7,7 @@
 #include "diagnosis/cause/causekey.h"
 #include "letters/groups/groupby.h"
 #include "repeats/redrivesummary.h"
-#include "session/groupnotes.h"
+#include "session/decisionstore.h"
 #include "session/heldfixes.h"
 #include "session/profilestore.h"
 #include "session/workspace.h"
@@ -19,9 +19,7 @@
 #include "views/sharing/incidentdialog.h"
 #include "views/sharing/incidentsourcedialog.h"
 #include "views/sharing/linkcontroller.h"
-#include "views/text/changesentences.h"
 #include "platform/user.h"
-#include "decisions/decisionwatch.h"
 
 #include <QAction>
 #include <QScopedValueRollback>
@@ -68,7 +66,7 @@ void IncidentController::updateUi()
 
 ConnectionNotes IncidentController::notesOf(const QString &profileId) const
 {
-    return m_parts.notes.notes(profileId, GroupBy().id());
+    return m_parts.notes.causeNotes(m_workspace.decisionScope(profileId));
 }
 
 void IncidentController::showNotesOf(Session *file)
@@ -77,23 +75,16 @@ void IncidentController::showNotesOf(Session *file)
     if (!broker)
         return;
     const QString id = file->profile().id;
-    GroupNotesFile::Notes notes;
+    ConnectionNotes::Stored notes;
     for (const IncidentCause &cause : broker->summary().incident.causes) {
         if (!cause.note.isEmpty()) {
-            CauseNote &note = notes[{id, GroupBy().id(), causeNoteKey(cause.cause), cause.queue}];
-            note = mergeNotes(note, cause.note);
+            CauseNote &note = notes[{GroupBy().id(), causeNoteKey(cause.cause), cause.queue}];
+            note = note.mergedWith(cause.note);
         }
     }
-    for (const auto &[noteId, note] : std::as_const(notes).asKeyValueRange())
-        m_parts.notes.set(noteId, note, false);
-    m_work.insert(id, {.savedNotes = ConnectionNotes::select(notes, {id}, GroupBy().id())});
-}
-
-void IncidentController::addNote(const GroupNoteId &id, const CauseNote &note, bool isStored)
-{
-    const CauseNote ours = notesOf(id.connection).ofQueue(id.queue).value(id.key);
-    if (const CauseNote merged = mergeNotes(ours, note); merged != ours)
-        m_parts.notes.set(id, merged, isStored);
+    m_parts.notes.setNotes({.connections = {id}, .isKept = false},
+                           {notes.constKeyValueBegin(), notes.constKeyValueEnd()});
+    m_work.insert(id, {.savedNotes = ConnectionNotes::select(notes, GroupBy().id())});
 }
 
 bool IncidentController::hasUnsavedWork() const
@@ -129,7 +120,7 @@ QCoro::Task<void> IncidentController::supply(QPointer<ExportDialog> dialog)
     const QString id = m_session->profile().id;
     IncidentSources sources{.base = file ? file->summary().incident : Incident(),
                             .notes = notesOf(id),
-                            .fixes = m_parts.fixes.saved().fixes()};
+                            .fixes = m_parts.notes.offeredFixes(m_session->decisionScope())};
     sources.base.head.source = ExportController::headOf(*m_session).source;
     sources.base.link = linkToList(*m_session);
     for (const QString option : {failureMappingOption, keepFailureDataOption}) {
@@ -137,7 +128,6 @@ QCoro::Task<void> IncidentController::supply(QPointer<ExportDialog> dialog)
             sources.base.failureOptions.insert(option, m_session->profile().options.value(option));
     }
     sources.base.author = platform::userName();
-    std::ranges::copy(fixesOf(m_parts.notes.decisions(*m_session)), std::back_inserter(sources.fixes));
     std::ranges::copy(m_session->heldFixes().fixes(), std::back_inserter(sources.fixes));
     std::ranges::copy(m_work.value(id).fixes, std::back_inserter(sources.fixes));
     const QPointer self(this);
@@ -212,46 +202,22 @@ void IncidentController::askForSource(const Incident &incident)
     dialog->open();
 }
 
-QCoro::Task<void> IncidentController::continueOn(QString profileId, Incident incident)
+void IncidentController::continueOn(const QString &profileId, const Incident &incident)
 {
-    const QPointer self(this);
-    const ConnectionProfile *profile = m_workspace.profiles().find(profileId);
-    const bool isStored = profile && !profile->temporary;
     DeepLink link = incident.link;
     for (const IncidentCause &cause : incident.causes) {
-        if (!cause.note.isEmpty())
-            addNote({profileId, GroupBy().id(), causeNoteKey(cause.sourceCause), cause.queue}, cause.note, isStored);
-        for (const IncidentFix &fix : cause.fixes) {
-            const auto kept = co_await keepFix({fix.name, cause.queue, cause.sourceCause, fix.change});
-            if (!self)
-                co_return;
-            if (!kept) {
-                Q_EMIT notified(Banner::Kind::Error, {changesentences::ofSavedFixesError(kept.error()), {}});
-                co_return;
-            }
-        }
+        const NoteId id{GroupBy().id(), causeNoteKey(cause.sourceCause), cause.queue};
+        const CauseNote ours = notesOf(profileId).ofQueue(id.queue).value(id.key);
+        if (const CauseNote merged = ours.mergedWith(cause.note); !cause.note.isEmpty() && merged != ours)
+            m_parts.notes.setNotes(m_workspace.decisionScope(profileId), {{id, merged}});
+        for (const IncidentFix &fix : cause.fixes) // any decrypted values are already on disk, in the file
+            m_parts.notes.addFix({fix.name, cause.queue, cause.sourceCause, fix.change});
         if (link.cause.isEmpty() && !cause.fixes.empty()) {
             link.queue = cause.queue;
             link.cause = cause.sourceCause;
         }
     }
     m_parts.links.open(link, profileId);
-}
-
-//! Never replaces a saved fix.
-QCoro::Task<Result<void>> IncidentController::keepFix(SavedFix fix)
-{
-    SavedFixes &saved = m_parts.fixes.saved();
-    if (std::ranges::any_of(saved.fixes(), [&fix](const SavedFix &own) {
-            return own.queue == fix.queue && own.cause == fix.cause && own.change == fix.change;
-        }))
-        co_return Result<void>();
-    const QString name = fix.name.trimmed().left(SavedFix::longestName - 10);
-    fix.name = name;
-    for (int number = 2; fix.name.isEmpty() || std::ranges::contains(saved.fixes(), fix.name, &SavedFix::name);
-         ++number)
-        fix.name = u"%1 (%2)"_s.arg(name, QString::number(number)).trimmed();
-    co_return co_await saved.save(fix, {.decrypted = true}); // its values are already on disk, in the file
 }
 
 } // namespace dlo

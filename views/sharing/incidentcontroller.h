@@ -16,7 +16,7 @@ namespace dlo {
 class ExportController;
 class ExportDialog;
 class FixController;
-class GroupNotes;
+class DecisionStore;
 class LinkController;
 class Workspace;
 
@@ -28,7 +28,7 @@ class IncidentController final : public SessionController
 public:
     struct Parts
     {
-        GroupNotes &notes;
+        DecisionStore &notes;
         FixController &fixes;
         LinkController &links;
         ExportController &exports;
@@ -57,9 +57,7 @@ private:
     QCoro::Task<void> supply(QPointer<ExportDialog> dialog);
     void showIncident();
     void askForSource(const Incident &incident);
-    QCoro::Task<void> continueOn(QString profileId, Incident incident);
-    QCoro::Task<Result<void>> keepFix(SavedFix fix);
-    void addNote(const GroupNoteId &id, const CauseNote &note, bool isStored);
+    void continueOn(const QString &profileId, const Incident &incident);
     [[nodiscard]] ConnectionNotes notesOf(const QString &profileId) const;
 
     Workspace &m_workspace;

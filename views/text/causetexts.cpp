@@ -46,27 +46,9 @@ QString advice(FailureClass failureClass, const QString &function)
     return {};
 }
 
-QString status(CauseStatus status)
-{
-    switch (status) {
-    case CauseStatus::Investigating:
-        return CauseTexts::tr("Investigating");
-    case CauseStatus::FixReady:
-        return CauseTexts::tr("Fix ready");
-    case CauseStatus::Resolved:
-        return CauseTexts::tr("Resolved");
-    case CauseStatus::WontFix:
-        return CauseTexts::tr("Won’t fix");
-    case CauseStatus::None:
-        break;
-    }
-    return CauseTexts::tr("No status");
-}
-
 QString line(const CauseNote &note)
 {
-    QStringList parts{note.isUntied ? untied() : QString(),
-                      note.status == CauseStatus::None ? QString() : status(note.status),
+    QStringList parts{note.isUntied ? untied() : QString(), visible(note.tag),
                       note.owner.isEmpty() ? QString() : CauseTexts::tr("Owner: %1").arg(visible(note.owner)),
                       visible(note.ticket), visible(note.text.simplified())};
     parts.removeAll(QString());
@@ -78,15 +60,9 @@ QString untied()
     return CauseTexts::tr("Not tied to a queue");
 }
 
-CauseNote combined(NotesByQueue notes)
+CauseNote combined(const NotesByQueue &notes)
 {
-    for (CauseNote &note : notes)
-        note.decisions.clear();
-    const auto isLikeFirst = [&notes](CauseNote note) {
-        note.resolvedAt = notes.first().resolvedAt;
-        return note == notes.first();
-    };
-    if (!notes.isEmpty() && std::ranges::all_of(notes, isLikeFirst))
+    if (!notes.isEmpty() && std::ranges::count(notes, notes.first()) == notes.size())
         return notes.first();
     QStringList tied;
     QStringList others;

@@ -17,11 +17,10 @@ namespace dlo::causetexts {
 [[nodiscard]] QString advice(FailureClass failureClass, const QString &function = {});
 
 //! "Investigating", "Fix ready"; "No status" for None.
-[[nodiscard]] QString status(CauseStatus status);
 //! "Fix ready · Owner: Ana · https://jira.example.com/PAY-7 · Deploys at noon", without the empty parts.
 [[nodiscard]] QString line(const CauseNote &note);
 [[nodiscard]] QString untied(); //!< marks CauseNote::isUntied; line() starts with it
 //! The note that all the queues share, or else only a text that names the queue of each: "orders: Resolved; mail: …".
-[[nodiscard]] CauseNote combined(NotesByQueue notes);
+[[nodiscard]] CauseNote combined(const NotesByQueue &notes);
 
 } // namespace dlo::causetexts

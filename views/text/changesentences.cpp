@@ -12,10 +12,8 @@
 #include "payload/decode/protobufschema.h"
 #include "payload/schema/jsonschemacheck.h"
 #include "payload/schema/schemaguard.h"
-#include "session/savedfixesfile.h"
 #include "views/text/sentences.h"
 #include "views/text/visibletext.h"
-#include "core/errorcode.h"
 
 #include <QCoreApplication>
 
@@ -338,35 +336,6 @@ QString ofLimit(DecodeLimit limit)
         return payloadDepth(decoder::maxNesting);
     }
     return {};
-}
-
-QString ofSavedFixesError(const Error &error)
-{
-    const QString text = visible(error.serverText);
-    switch (error.code.value()) {
-    case ErrorCode::FixesDamaged:
-        return Tr::tr("The saved fixes are damaged. %1 Repair or remove the file; it has not been changed.").arg(text);
-    case ErrorCode::FixesNewer:
-        return Tr::tr("The saved fixes in %1 need a newer version of Dead Letter Office.").arg(text);
-    case ErrorCode::FixesUnreadable:
-        return Tr::tr("The saved fixes could not be read: %1").arg(text);
-    case ErrorCode::FixesLocked:
-        return Tr::tr("Another process is writing the saved fixes. Try again.");
-    case ErrorCode::FixesTooLarge:
-        return text.isEmpty()
-            ? Tr::tr("The saved fixes would exceed the limit of %1.").arg(sentences::size(SavedFixesFile::largest))
-            : text;
-    case ErrorCode::FixNameInvalid:
-        return Tr::tr("Enter a name of at most %1 characters.").arg(SavedFix::longestName);
-    case ErrorCode::FixNameTaken:
-        return Tr::tr("A fix with this name already exists.");
-    case ErrorCode::FixNotFound:
-        return Tr::tr("The fix no longer exists.");
-    case ErrorCode::FixDecrypted:
-        return Tr::tr("The fix contains decrypted values, which would be saved unencrypted.");
-    default:
-        return Tr::tr("The saved fixes could not be written: %1").arg(text);
-    }
 }
 
 } // namespace dlo::changesentences

@@ -21,7 +21,5 @@ namespace dlo::changesentences {
 [[nodiscard]] QString ofSchemaRefusal(const Refusal &refusal);
 //! Names the limit with its figure. Empty for None.
 [[nodiscard]] QString ofLimit(DecodeLimit limit);
-//! An error from SavedFixes.
-[[nodiscard]] QString ofSavedFixesError(const Error &error);
 
 } // namespace dlo::changesentences

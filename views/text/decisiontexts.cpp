@@ -4,7 +4,6 @@
 #include "views/text/decisiontexts.h"
 
 #include "core/displaytime.h"
-#include "views/text/causetexts.h"
 #include "views/text/steptexts.h"
 #include "views/text/visibletext.h"
 #include "change/stepvalues.h"
@@ -47,10 +46,10 @@ QString typeName(const QString &type)
 }
 } // namespace
 
-QString summary(const Decision &decision, CauseStatus status)
+QString summary(const Decision &decision)
 {
-    if (status != CauseStatus::None)
-        return causetexts::status(status);
+    if (!decision.unreadable.isEmpty())
+        return DecisionTexts::tr("A decision that cannot be read");
     const QString action = actionOf(decision);
     if (decision.until && (action.isEmpty() || decision.until > QDateTime::currentMSecsSinceEpoch())) {
         const QString time = DisplayTime::dateAndMinute(*decision.until);
@@ -124,8 +123,10 @@ QString label(CauseShare::Reason reason)
         return DecisionTexts::tr("Wait is over");
     case CauseShare::Reason::Recovered:
         return DecisionTexts::tr("Has stopped");
-    case CauseShare::Reason::CameBack:
-        return DecisionTexts::tr("Came back");
+    case CauseShare::Reason::LeftBehind:
+        return DecisionTexts::tr("Left behind");
+    case CauseShare::Reason::Unreadable:
+        return DecisionTexts::tr("Decision unreadable");
     case CauseShare::Reason::None:
         break;
     }
@@ -147,7 +148,7 @@ QString explanation(const CauseShare &share)
     case CauseShare::Reason::FixDoesNotFit:
         return DecisionTexts::tr("The remembered fix does not repair these messages.");
     case CauseShare::Reason::FailedAgain:
-        return DecisionTexts::tr("Messages of the last redrive have failed again.");
+        return DecisionTexts::tr("These messages have been redriven, and have failed again.");
     case CauseShare::Reason::Surge:
         return DecisionTexts::tr("%1 failed within a day. The usual number is %2.")
             .arg(QLocale().toString(share.perDay),
@@ -158,8 +159,11 @@ QString explanation(const CauseShare &share)
         return DecisionTexts::tr("The time that it waited for has passed.");
     case CauseShare::Reason::Recovered:
         return DecisionTexts::tr("No message has failed with this cause for an hour.");
-    case CauseShare::Reason::CameBack:
-        return DecisionTexts::tr("It has occurred again since it was marked as resolved.");
+    case CauseShare::Reason::LeftBehind:
+        return DecisionTexts::tr("The last run of the decision left these messages in the DLQ. Its review says why.");
+    case CauseShare::Reason::Unreadable:
+        return DecisionTexts::tr("A decision for this cause is damaged or from a newer version, so none is carried "
+                                 "out. Upgrade, or forget it in the overview.");
     case CauseShare::Reason::None:
         break;
     }

@@ -9,7 +9,7 @@
 namespace dlo::decisiontexts {
 
 //! "Redrive", "Delete", the name of a fix, "Until release 4.2".
-[[nodiscard]] QString summary(const Decision &decision, CauseStatus status = CauseStatus::None);
+[[nodiscard]] QString summary(const Decision &decision);
 //! "held 6 of 6 times", or the reason for a delete. May be empty.
 [[nodiscard]] QString detail(const Decision &decision, int heldRuns = 0, int judgedRuns = 0);
 [[nodiscard]] QString line(const Decision &decision); //!< both

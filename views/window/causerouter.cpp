@@ -25,9 +25,8 @@ CauseRouter::CauseRouter(const WindowServices &services, LinkController &links)
     , m_services(services)
     , m_links(links)
     , m_combined(new CombinedRedriveController(services.workspace, *services.redrives, &services.window))
-    , m_reviews(new CauseReviewController(services.workspace, *services.notes, *services.savedFixes, *m_combined,
-                                          &services.window))
-    , m_decisions(new DecisionController(services.workspace, *services.notes, *services.savedFixes, &services.window))
+    , m_reviews(new CauseReviewController(services.workspace, *services.notes, *m_combined, &services.window))
+    , m_decisions(new DecisionController(services.workspace, *services.notes, &services.window))
 {
     WindowNotice *notice = services.notice;
     connect(m_decisions, &DecisionController::notified, notice, &WindowNotice::showOutcome);

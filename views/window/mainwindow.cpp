@@ -96,7 +96,7 @@ MainWindow::MainWindow(Workspace &workspace, QSettings &settings, QWidget *paren
     , m_edit(new EditCommands(this))
     , m_navigator(new PaneNavigator(*m_layout, *this))
     , m_zoom(new TextZoom(*m_actions, settings, *this))
-    , m_overview(new OverviewController(*m_services.changes, *m_services.savedFixes, settings, this))
+    , m_overview(new OverviewController(*m_services.changes, settings, this))
     , m_presence(new PresenceMonitor(*m_services.changes, this))
     , m_lastPlace(
           new LastPlace(workspace, *m_services.changes, settings, *m_services.tree, *m_services.connections, this))

@@ -72,7 +72,7 @@ QueuePanes::QueuePanes(const WindowServices &services, LinkController &links, Co
     , m_depth(new DepthController(
           services.workspace, *m_chart, [this]() -> LettersPane & { return *m_list; }, this))
     , m_fixes(new FixController(m_services.fixActions, services.workspace, *m_message, *services.redrives,
-                                *services.savedFixes, &services.window))
+                                *services.notes, &services.window))
     , m_copy(new LetterCopy(services.actions->copyAsLetters, services.actions->copyAsTable, *m_list, this))
 {
     connectList();

@@ -4,7 +4,7 @@
 #include "views/window/windowservices.h"
 
 #include "session/decryptionkeys.h"
-#include "session/groupnotes.h"
+#include "session/decisionstore.h"
 #include "session/workspace.h"
 #include "views/common/windowactions.h"
 #include "views/connections/connectionband.h"
@@ -29,7 +29,6 @@
 #include "views/window/windowlayout.h"
 #include "views/window/windownotice.h"
 #include "watch/changetracker.h"
-#include "session/savedfixes.h"
 
 #include <QFileInfo>
 #include <QMainWindow>
@@ -44,8 +43,7 @@ WindowServices::WindowServices(QMainWindow &owner, Workspace &openWorkspace, QSe
     , settings(windowSettings)
     , layout(new WindowLayout(window, settings))
     , keys(new DecryptionKeys(settings, workspace.secrets(), &window))
-    , notes(new GroupNotes(dataFile(u"group-notes.json"_s), &window))
-    , savedFixes(new SavedFixes(dataFile(u"fixes.json"_s), &window))
+    , notes(&workspace.decisions())
     , changes(new ChangeTracker(workspace, *notes, dataFile(u"visits.json"_s), &window))
     , actions(new WindowActions(&window))
     , letterActions(new LetterActions(&window))
@@ -68,7 +66,6 @@ WindowServices::WindowServices(QMainWindow &owner, Workspace &openWorkspace, QSe
     , history(new HistoryController(workspace, settings, *redrives, *runs, &window))
 {
     history->setKeyRing(keys->ring());
-    savedFixes->load(); // an error is shown by every attempt to change them
     shareKeys();
     connectTree();
     connectRuns();

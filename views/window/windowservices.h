@@ -21,7 +21,7 @@ class ConnectionController;
 class ConnectionTreePane;
 class DecryptionKeys;
 class ExportController;
-class GroupNotes;
+class DecisionStore;
 class HistoryController;
 class LetterActions;
 class MaskingController;
@@ -30,7 +30,6 @@ class PurgeController;
 class RestoreController;
 class RunCard;
 class RunsController;
-class SavedFixes;
 class Session;
 class StatusLine;
 class WindowActions;
@@ -51,8 +50,7 @@ struct WindowServices
     QSettings &settings;
     WindowLayout *layout; //!< first, so that the pages are destroyed before what they use
     DecryptionKeys *keys;
-    GroupNotes *notes;
-    SavedFixes *savedFixes;
+    DecisionStore *notes;
     ChangeTracker *changes;
     WindowActions *actions;
     LetterActions *letterActions;

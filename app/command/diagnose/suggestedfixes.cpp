@@ -8,8 +8,7 @@
 #include "sharing/filebroker.h"
 #include "sharing/filefixes.h"
 #include "views/text/changesentences.h"
-#include "command/storeddecisions.h"
-#include "decisions/decisionwatch.h"
+#include "session/decisionstore.h"
 
 using namespace Qt::StringLiterals;
 
@@ -39,18 +38,13 @@ bool addFixed(step::Payloads &payloads, const LetterEntry &entry, const QList<co
 QCoro::Task<FixSources> knownFixes(CommandContext *context, Broker *broker)
 {
     FixSources sources{.rules = RepublishRules::of(broker)};
-    if (const auto saved = SavedFixesFile(context->folders().data + u"/fixes.json"_s).read())
-        sources.saved = *saved;
-    else
-        context->out().warn(saved.error().code, changesentences::ofSavedFixesError(saved.error()));
-    std::ranges::copy(fixesIn(qobject_cast<const FileBroker *>(broker)), std::back_inserter(sources.saved));
+    co_await context->loadDecisions();
+    const DecisionStore &store = context->decisions();
+    if (const auto error = store.fixesError())
+        context->out().warn(error->code, u"Could not load the saved fixes. %1"_s.arg(error->serverText));
     const auto [journal, key] = context->historyOf(*broker);
-    for (const auto &[id, note] :
-         GroupNotesFile(StoredDecisions::fileOf(*context)).read().value_or(GroupNotesFile::Notes()).asKeyValueRange()) {
-        Decisions own = note.decisions;
-        std::erase_if(own, [&key](const Decision &decision) { return decision.broker != key; });
-        std::ranges::copy(fixesOf({{id.queue, {{QString(), own}}}}), std::back_inserter(sources.saved));
-    }
+    sources.saved = store.offeredFixes({.broker = key});
+    std::ranges::copy(fixesIn(qobject_cast<const FileBroker *>(broker)), std::back_inserter(sources.saved));
     sources.held = co_await readHeldFixes(journal, key);
     co_return sources;
 }

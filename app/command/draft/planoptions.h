@@ -7,7 +7,7 @@
 #include "command/commandpage.h"
 #include "plan/editedexport.h"
 #include "plan/planchoices.h"
-#include "session/savedfixesfile.h"
+#include "session/savedfix.h"
 
 // The options that fill a PlanDraft. What is wrong with them has been reported when an ExitCode is returned.
 namespace dlo::planoptions {

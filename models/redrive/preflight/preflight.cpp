@@ -31,6 +31,7 @@
 #include "redrive/preflight/sideeffectcheck.h"
 #include "redrive/serverredrivecheck.h"
 #include "redrive/preflight/restorecheck.h"
+#include "redrive/preflight/waitcheck.h"
 
 #include <QCoroFuture>
 #include <QCoroTimer>
@@ -349,7 +350,8 @@ QCoro::Task<bool> Preflight::prepare()
     });
     m_checks = makeChecks<OrderCheck, DestinationCheck, ConsumerGroupCheck, BlockageCheck, ContentCheck, EditCheck,
                           RoundingCheck, FrameworkCheck, DuplicateCheck, EventCheck, RepeatedChangeCheck, RemovalCheck,
-                          RestoreCheck, SideEffectCheck, RepeatFailureCheck, PacingCheck, BrokerCheck>(*m_context);
+                          RestoreCheck, SideEffectCheck, RepeatFailureCheck, PacingCheck, WaitCheck, BrokerCheck>(
+        *m_context);
     m_foreignCopies = std::make_shared<ForeignCopyCheck>(*m_context);
     m_checks.push_back(m_foreignCopies);
     if (!presence->hasSelection()) {

@@ -56,6 +56,7 @@ public:
     {
         m_context->unlistedSiblings = std::move(siblings);
     }
+    void setWaits(PreflightContext::WaitSource waits) { m_context->waits = std::move(waits); }
     void setBlockages(std::vector<Blockage> blockages) { m_context->blockages = std::move(blockages); }
     void setSchemaFiles(AttachedSchemas::Files files)
     {

@@ -69,6 +69,8 @@ struct PreflightContext
 
     //! The other consumer groups in which a message has failed. For a worker.
     using SiblingSource = std::function<QStringList(const LetterKey &)>;
+    //! The harm of acting on those of these rows that a decision keeps waiting. For a worker.
+    using WaitSource = std::function<std::vector<Finding>(const RedrivePlan &, const Finding::Rows &)>;
 
     std::shared_ptr<const RedrivePlan> plan;
     Redriver::Origin origin;
@@ -79,6 +81,7 @@ struct PreflightContext
     std::shared_ptr<PreflightReadings> readings = std::make_shared<PreflightReadings>();
     LoadedList listed = {};
     SiblingSource unlistedSiblings = {}; //!< beside those in \c listed; may be null
+    WaitSource waits = {}; //!< may be null
     std::vector<Blockage> blockages = {};
     OriginalPlaces places = {};
     std::optional<MessageNamer> namer = std::nullopt; //!< for findings; by default without decrypted values

@@ -89,6 +89,16 @@ class TestCommandDecisions : public QObject, test::CommandRedriveFixture
     {
         return object(ended.lines().constLast())["decisions"_L1].toObject();
     }
+    [[nodiscard]] int checked() const
+    {
+        return run({u"check"_s, u"refunds"_s, u"--critical=0"_s, u"--ignore-decided"_s}).code;
+    }
+    [[nodiscard]] QString dataFolder() const { return QFileInfo(m_program->journalFile()).path(); }
+    //! The one that has all decisions.
+    [[nodiscard]] DecisionScope scope() const
+    {
+        return {.broker = DecisionTable(dataFolder()).read().value().rows.at(0).scope};
+    }
     [[nodiscard]] int left() const { return m_broker->deadLetters(u"refunds"_s); }
 
 private Q_SLOTS:
@@ -231,6 +241,60 @@ private Q_SLOTS:
         QCOMPARE(left(), 2);
     }
 
+    void whatANightLeavesBehindNeedsADecision()
+    {
+        decide();
+        fail(1, R"("type":"order.paid")", u"gateway timed out"_s);
+        m_broker->addFault({.kind = practice::Fault::Kind::ErrorInside200, .times = 0, .verb = "POST"});
+        QCOMPARE(checked(), 0);
+        QCOMPARE(decided().code, 6);
+        QCOMPARE(left(), 1);
+        QCOMPARE(checked(), 2);
+        m_broker->clearFaults();
+        QCOMPARE(decided().code, 0); // the next night tries again
+        night();
+        QCOMPARE(checked(), 0);
+    }
+
+    void anUnreadableDecisionBlocksItsCause()
+    {
+        decide();
+        QVERIFY(DecisionTable(dataFolder()).update({[](DecisionRows &rows) {
+            for (DecisionRow &row : rows)
+                row.body.replace(R"("kind":"delete")", R"("kind":"delete","onlyOnSundays":true)");
+        }}));
+        night();
+        const Ended ended = decided();
+        QCOMPARE(ended.code, 6);
+        QVERIFY2(ended.error.contains("damaged or from a newer version"), ended.error.constData());
+        QCOMPARE(left(), 3);
+        QCOMPARE(checked(), 2);
+    }
+
+    void actingAgainstAWaitIsAHarm()
+    {
+        decide();
+        const DecisionScope stored = scope();
+        const Decision wait{.cause = u"out of stock"_s, .broker = stored.broker, .label = u"release 4.2"_s};
+        const auto store = test::loadedStore(dataFolder());
+        store->changeDecisions(stored, u"refunds"_s, [wait](DecisionsByCause &all) { all[wait.cause] = {wait}; });
+        store->setNotes(stored, {{{u"signature"_s, "tv2|out of stock", u"refunds"_s}, {.text = u"Do NOT delete"_s}}});
+        QVERIFY(test::await(store->sync()));
+        fail(2, R"("type":"order.placed")", wait.cause);
+        fail(1, R"("type":"ping")", u"not supported"_s);
+
+        const QStringList deleteAll{u"--action=delete"_s, u"--reason=junk"_s};
+        const Ended ended = remember(deleteAll);
+        QCOMPARE(ended.code, 6);
+        const QByteArray said = ended.out + ended.error;
+        QVERIFY2(said.contains("wait until release 4.2") && said.contains("Do NOT delete"), said.constData());
+        QCOMPARE(left(), 2);
+        QCOMPARE(totals(decided())["waiting"_L1].toInt(), 2); // the delete has not replaced the wait
+        QCOMPARE(left(), 2);
+        QCOMPARE(remember(deleteAll + QStringList{u"--allow=waiting"_s}).code, 0);
+        QCOMPARE(left(), 0);
+    }
+
     void anotherBrokerHasNoDecisions()
     {
         decide();
@@ -285,3 +349,4 @@ private Q_SLOTS:
 
 QTEST_GUILESS_MAIN(TestCommandDecisions)
 #include "tst_commanddecisions.moc"
+#include "support/loadedstore.h"

@@ -5,8 +5,8 @@
 #include "redrivefixture.h"
 
 #include "letters/search/searchmemory.h"
-#include "session/groupnotesfile.h"
-#include "session/savedfixesfile.h"
+#include "session/decisionstore.h"
+#include "session/savedfix.h"
 
 #include <QFileInfo>
 #include <QScopeGuard>
@@ -145,18 +145,20 @@ private Q_SLOTS:
     void causesHaveTheNotesOfTheWindow()
     {
         m_program->save({{.id = u"id"_s, .name = u"shop"_s, .url = m_broker->url()}});
-        const GroupNotesFile notes(QFileInfo(m_program->journalFile()).path() + u"/group-notes.json"_s);
-        QVERIFY(notes.put({.connection = u"id"_s, .by = u"signature"_s, .key = "tunknown version <n>"},
-                          {.text = u"deploy"_s, .status = CauseStatus::FixReady, .owner = u"Ana"_s}));
+        const QString folder = QFileInfo(m_program->journalFile()).path();
+        test::loadedStore(folder)->setNotes({{u"id"_s}},
+                                            {{{u"signature"_s, "tunknown version <n>"},
+                                              {.text = u"deploy"_s, .owner = u"Ana"_s, .tag = u"fix-ready"_s}}});
         const QJsonObject cause = object(run({u"causes"_s, u"refunds"_s, u"--json"_s}).lines().value(0));
         QCOMPARE(cause["status"_L1].toString(), u"fix-ready"_s);
         QCOMPARE(cause["owner"_L1].toString(), u"Ana"_s);
         QCOMPARE(cause["note"_L1].toString(), u"deploy"_s);
-        QVERIFY(run({u"causes"_s, u"refunds"_s}).out.contains("Not tied to a queue · Fix ready · Owner: Ana · deploy"));
+        QVERIFY(run({u"causes"_s, u"refunds"_s}).out.contains("Not tied to a queue · fix-ready · Owner: Ana · deploy"));
         QVERIFY(cause["noteUntied"_L1].toBool());
 
         for (const QString &queue : {u"refunds"_s, u"orders"_s})
-            QVERIFY(notes.put({u"id"_s, u"signature"_s, "tunknown version <n>", queue}, {.text = queue}));
+            test::loadedStore(folder)->setNotes({{u"id"_s}},
+                                                {{{u"signature"_s, "tunknown version <n>", queue}, {.text = queue}}});
         const QJsonObject tied = object(run({u"causes"_s, u"refunds"_s, u"--json"_s}).lines().value(0));
         QCOMPARE(tied["note"_L1].toString(), u"refunds"_s);
         QCOMPARE(tied["noteUntied"_L1], QJsonValue(false));
@@ -191,8 +193,7 @@ private Q_SLOTS:
                                                               "{\"op\":\"replace\",\"path\":\"/v\",\"value\":3}]"}}});
         const QString folder = QFileInfo(m_program->journalFile()).path();
         QVERIFY(change && QDir().mkpath(folder));
-        QVERIFY(
-            SavedFixesFile(folder + u"/fixes.json"_s).save({u"v7"_s, u"refunds"_s, u"unknown version <n>"_s, *change}));
+        test::loadedStore(folder)->addFix({u"v7"_s, u"refunds"_s, u"unknown version <n>"_s, *change});
         const QByteArray listed = m_program->run({u"fixes"_s}).out;
         QVERIFY2(listed.startsWith("v7\n  Queue: refunds\n") && listed.contains("/v: 7 → 3"), listed.constData());
         QCOMPARE(run({u"plan"_s, u"orders"_s, u"-"_s, u"--fix=v7"_s}).code, 2);
@@ -225,3 +226,4 @@ private Q_SLOTS:
 
 QTEST_GUILESS_MAIN(CommandFilterTest)
 #include "tst_commandfilter.moc"
+#include "support/loadedstore.h"

@@ -7,7 +7,7 @@
 
 #include "command/connectionchoice.h"
 #include "letters/search/searchmemory.h"
-#include "session/savedfixesfile.h"
+#include "session/savedfix.h"
 
 #include <QSettings>
 
@@ -91,7 +91,7 @@ private Q_SLOTS:
         const auto change = Change::of({.steps = {step::Patch{"[{\"op\":\"replace\",\"path\":\"/v\",\"value\":3}]"}}});
         const QString folder = QFileInfo(m_program->journalFile()).path();
         QVERIFY(change && QDir().mkpath(folder));
-        QVERIFY(SavedFixesFile(folder + u"/fixes.json"_s).save({u"v3"_s, u"refunds"_s, u"broken"_s, *change}));
+        test::loadedStore(folder)->addFix({u"v3"_s, u"refunds"_s, u"broken"_s, *change});
         const QByteArray said = finish({u"plan"_s, u"refunds"_s, m_plan, u"--fix=v3"_s}).error;
         QVERIFY2(said.contains("consumer groups audit, billing; use --group")
                      || said.contains("consumer groups billing, audit; use --group"),
@@ -150,3 +150,4 @@ private Q_SLOTS:
 
 QTEST_GUILESS_MAIN(TestCommandInput)
 #include "tst_commandinput.moc"
+#include "support/loadedstore.h"

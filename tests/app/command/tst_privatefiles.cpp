@@ -4,7 +4,7 @@
 #include "redrivefixture.h"
 
 #include "alerts/alertrulestore.h"
-#include "session/groupnotesfile.h"
+#include "session/decisionstore.h"
 #include "session/profilestore.h"
 #include "watch/commandrunner.h"
 #include "platform/privatefiles.h"
@@ -133,8 +133,8 @@ private Q_SLOTS:
         QVERIFY(ProfileStore(own(u"config"_s, u"connections.json"_s))
                     .put({.id = u"id"_s, .name = u"shop"_s, .url = m_broker->url()}));
         QVERIFY(AlertRuleStore(own(u"config"_s, u"alerts.json"_s)).put({.id = u"id"_s, .name = u"rule"_s}));
-        QVERIFY(
-            GroupNotesFile(own(u"data"_s, u"group-notes.json"_s)).put({.connection = u"id"_s}, {.text = u"note"_s}));
+        test::loadedStore(QFileInfo(own(u"data"_s, u"decisions.sqlite"_s)).path())
+            ->setNotes({{u"id"_s}}, {{{}, {.text = u"note"_s}}});
         QSettings(own(u"config"_s, u"window.ini"_s), QSettings::IniFormat).setValue("window/zoom", 100);
         QLockFile lock(own(u"config"_s, u"connections.json.lock"_s));
         QVERIFY(lock.tryLock());
@@ -156,3 +156,4 @@ private Q_SLOTS:
 
 QTEST_GUILESS_MAIN(TestPrivateFiles)
 #include "tst_privatefiles.moc"
+#include "support/loadedstore.h"

@@ -60,12 +60,8 @@ private Q_SLOTS:
     void anAnswerCoversOnlyItsQueueAndGroups()
     {
         const QString odd = u"mail\t50%\nü"_s;
-        QueueAnswers given;
-        given.addFor(repeatsFor({odd, u"search"_s}));
-        QMap<QString, QString> options;
-        given.writeTo(options);
-        const QueueAnswers answers = QueueAnswers::of(options);
-        QCOMPARE(answers, given);
+        QueueAnswers answers;
+        answers.addFor(repeatsFor({odd, u"search"_s}));
         QVERIFY(!leavesOut(repeatsFor({odd}), {}, answers));
         QVERIFY(leavesOut(repeatsFor({odd, u"audit"_s}), {}, answers));
         QVERIFY(leavesOut(repeatsFor({odd}).concerning(u"refunds"_s, {odd}), {}, answers));

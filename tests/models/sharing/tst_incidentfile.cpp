@@ -22,7 +22,7 @@ class TestIncidentFile : public QObject
 
     QTemporaryDir m_dir;
     const QString m_cause = u"no user <*>"_s;
-    const CauseNote m_note{u"Ask the shop"_s, CauseStatus::Investigating, u"Ana"_s, u"https://t.example/7"_s};
+    const CauseNote m_note{u"Ask the shop"_s, u"Ana"_s, u"https://t.example/7"_s};
 
     [[nodiscard]] QString path() const { return m_dir.filePath(u"incident.jsonl"_s); }
     [[nodiscard]] QByteArray content() const
@@ -213,11 +213,11 @@ private Q_SLOTS:
 
     void mergingNotesLosesNoText()
     {
-        const CauseNote merged = mergeNotes(m_note, {u"Fixed"_s, CauseStatus::FixReady});
-        QCOMPARE(merged, CauseNote(u"Ask the shop · Fixed"_s, CauseStatus::FixReady, m_note.owner, m_note.ticket));
-        QCOMPARE(mergeNotes(merged, {u"Fixed"_s}), merged);
-        QCOMPARE(mergeNotes(merged, {.text = u"Fixed"_s, .isUntied = true}), merged);
-        QVERIFY(mergeNotes(merged, {.text = u"Safe to delete"_s, .isUntied = true}).isUntied);
+        const CauseNote merged = m_note.mergedWith({u"Fixed"_s});
+        QCOMPARE(merged, CauseNote(u"Ask the shop · Fixed"_s, m_note.owner, m_note.ticket));
+        QCOMPARE(merged.mergedWith({u"Fixed"_s}), merged);
+        QCOMPARE(merged.mergedWith({.text = u"Fixed"_s, .isUntied = true}), merged);
+        QVERIFY(merged.mergedWith({.text = u"Safe to delete"_s, .isUntied = true}).isUntied);
     }
 };
 

@@ -235,7 +235,7 @@ private Q_SLOTS:
         const IncidentCause cause = FileSummary::read(path(), false)->incident.causes.at(0);
         QCOMPARE(cause.fixes.size(), 1);
         QCOMPARE(cause.fixes.front().name, u"For ***MASKED***"_s);
-        QCOMPARE(mergeNotes({u"Call Zoltan Quill"_s}, cause.note).text, u"Call Zoltan Quill"_s);
+        QCOMPARE(CauseNote{u"Call Zoltan Quill"_s}.mergedWith(cause.note).text, u"Call Zoltan Quill"_s);
     }
 
     void anOrdinaryMessageKeepsItsBytes()
@@ -363,7 +363,7 @@ private Q_SLOTS:
     {
         const DeadLetter letter
             = message("{}", "Traceback (most recent call last):\n  File \"app.py\", line 3, in run\nKeyError: 'sku'");
-        const CauseNote note{u"Do not redrive"_s, CauseStatus::WontFix};
+        const CauseNote note{u"Do not redrive"_s};
         QVERIFY(
             !written({letter},
                      {.notes = test::notesOn(

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 
 #include "plan/planreader.h"
-#include "session/savedfixesfile.h"
+#include "session/savedfix.h"
 #include "sharing/filebroker.h"
 #include "support/await.h"
 
@@ -66,10 +66,9 @@ private Q_SLOTS:
         const QTemporaryDir folder;
         const QString copy = folder.filePath(u"fixes.json"_s);
         QVERIFY(QFile::copy(stored(u"fixes.json"_s), copy));
-        const auto fixes = SavedFixesFile(copy).read();
-        QVERIFY(fixes);
+        const auto fixes = test::loadedStore(folder.path())->fixes();
         QHash<QString, Change> changes;
-        for (const SavedFix &fix : *fixes)
+        for (const SavedFix &fix : fixes)
             changes.insert(fix.name, fix.change);
         QCOMPARE(changes.size(), 54);
 
@@ -96,8 +95,8 @@ private Q_SLOTS:
         QCOMPARE(cause.cause, u"unknown payload version <n>"_s);
         QCOMPARE(cause.messages, 3);
         QCOMPARE(cause.note,
-                 (CauseNote{u"Since the deploy: “v7” & Köln"_s, CauseStatus::FixReady, u"Billing team"_s,
-                            u"https://tickets.example/SHOP-7"_s, true}));
+                 (CauseNote{u"Since the deploy: “v7” & Köln"_s, u"Billing team"_s, u"https://tickets.example/SHOP-7"_s,
+                            true, u"fix-ready"_s}));
         QCOMPARE(cause.fixes.size(), 1U);
         QCOMPARE(cause.fixes.front().change.apply(R"({"email":"a","version":7})").value_or(Changed()).bytes,
                  R"({"mail":"a","version":3})");
@@ -127,3 +126,4 @@ private Q_SLOTS:
 
 QTEST_GUILESS_MAIN(TestStoredFormats)
 #include "tst_storedformats.moc"
+#include "support/loadedstore.h"

@@ -206,22 +206,6 @@ private Q_SLOTS:
         QVERIFY(f->change().isPartial);
     }
 
-    void aResolvedCauseComesBack()
-    {
-        firstVisit();
-        f->setNote(u"orders"_s, u"old"_s, {.status = CauseStatus::Resolved, .resolvedAt = f->now});
-        QCOMPARE(f->change().count(Kind::CameBack), 0);
-        f->fail(u"orders"_s, 1, u"old"_s, hour);
-        restartAfter(20 * hour);
-        QTRY_COMPARE(f->change().count(Kind::CameBack), 1);
-        QCOMPARE(f->change().causes[0].began, m_friday + hour);
-        QVERIFY(f->tracker->hasCausesFromDowntime());
-        f->setNote(u"orders"_s, u"old"_s, {.status = CauseStatus::Resolved}); // as an earlier release stored it
-        QCOMPARE(f->change().count(Kind::CameBack), 1);
-        f->setNote(u"orders"_s, u"old"_s, {.status = CauseStatus::Investigating});
-        QCOMPARE(f->change().count(Kind::CameBack), 0);
-    }
-
     void aCauseComesBackAfterAFixHeld()
     {
         QCOMPARE(judge({.text = u"old"_s, .arrivals = {10, 150}}, true, {.fixesHeldAt = {{u"v2|old"_s, 50}}}).kind,

@@ -3,16 +3,15 @@
 
 #include "decisions/reviewedcauses.h"
 #include "diagnosis/cause.h"
-#include "letters/groups/groupby.h"
-#include "session/groupnotesfile.h"
+#include "session/decisionstore.h"
 #include "support/fakebroker.h"
 #include "watch/causeoverview.h"
-#include "session/notelookup.h"
 
 #include <QJsonArray>
 #include <QJsonObject>
 #include <QTemporaryDir>
 #include <QTest>
+#include <QJsonDocument>
 
 using namespace Qt::StringLiterals;
 using namespace dlo;
@@ -27,8 +26,8 @@ class TestDecisions : public QObject
     static constexpr EpochMs now = 1'800'000'000'000;
 
     std::vector<LetterEntry> m_letters;
-    CauseNote m_note;
-    RunVerdicts m_verdicts;
+    Decisions m_decisions;
+    ReturnedMessages m_returned;
     int m_number = 0;
 
     //! Adds messages that failed two hours ago.
@@ -50,9 +49,13 @@ class TestDecisions : public QObject
     [[nodiscard]] DecisionsByQueue stored() const
     {
         DecisionsByQueue all;
-        for (const Decision &decision : m_note.decisions)
+        for (const Decision &decision : m_decisions)
             all[u"orders"_s][decision.cause].push_back(decision);
         return all;
+    }
+    [[nodiscard]] DecisionEvidence evidence(const ReturnedMessages &returned = {}) const
+    {
+        return {u"orders"_s, stored().value(u"orders"_s), m_decisions.front().cause, {}, returned, nullptr, now};
     }
     static PlanHead deleting() { return {.broker = u"b"_s, .action = RedriveAction::Remove, .reason = u"junk"_s}; }
     static PlanHead replaying() { return {.broker = u"b"_s}; }
@@ -69,15 +72,22 @@ class TestDecisions : public QObject
     {
         const auto causes = reviewedCauses(
             {PlannedLetters::of(letters), std::make_shared<const EntryList>(m_letters), filter}, head, stored(), {});
+        DecisionsByCause all = stored().value(u"orders"_s);
         for (const ReviewedCause &cause : causes.value_or(ReviewedCauses()))
-            m_note = CauseNote::fromJson(cause.addTo(m_note, head, run).toJson());
+            cause.addTo(all, head, run);
+        m_decisions.clear();
+        for (const Decision &decision : all | std::views::join)
+            m_decisions.push_back(Decision::fromJson(decision.toJson()));
         return causes ? std::nullopt : std::optional(causes.error());
     }
     //! The share of \a letter now.
     [[nodiscard]] CauseShare shareOf(const LetterEntry &letter) const
     {
-        for (const SortedMessages &each :
-             sortMessages(u"orders"_s, m_letters, {.decisions = stored(), .verdicts = m_verdicts, .now = now})) {
+        for (const SortedMessages &each : sortMessages(u"orders"_s, m_letters,
+                                                       {.decisions = stored(),
+                                                        .leftBehind = {{u"orders"_s, m_returned.leftBehind}},
+                                                        .failedCopies = m_returned.failedCopies,
+                                                        .now = now})) {
             if (std::ranges::contains(each.letters, letter.key(), &LetterEntry::key))
                 return each.share;
         }
@@ -93,8 +103,8 @@ private Q_SLOTS:
     void init()
     {
         m_letters.clear();
-        m_verdicts.clear();
-        m_note = {};
+        m_returned = {};
+        m_decisions.clear();
     }
 
     void aRefundWithTheWordingOfJunkIsNotCovered()
@@ -153,7 +163,7 @@ private Q_SLOTS:
         QCOMPARE(shareOf(refund).reason, Reason::NotReviewed);
 
         QVERIFY(!decide({refund}, deleting()));
-        QCOMPARE(m_note.decisions.size(), 1U);
+        QCOMPARE(m_decisions.size(), 1U);
         QCOMPARE(kindFor(refund), u"delete"_s);
         QCOMPARE(kindFor(later), u"delete"_s);
     }
@@ -205,18 +215,9 @@ private Q_SLOTS:
         const QString untyped = causeOf(fail(1, "{}", {}).front(), {});
         QCOMPARE(CauseKey::parse(typed).eventType, u"order.packed"_s);
         QVERIFY(!decide(silent, replaying()));
-        QCOMPARE(m_note.decisions.front().cause, untyped);
+        QCOMPARE(m_decisions.front().cause, untyped);
         QCOMPARE(kindFor(silent.front()), u"redrive"_s);
         QCOMPARE(shareOf(fail(1, R"({"type":"order.paid"})", {}).front()).reason, Reason::OtherType);
-
-        // The row of either key shows the decision, and can forget it.
-        const auto idOf = [](const QString &cause) {
-            return GroupNoteId{u"c"_s, GroupBy().id(), causeNoteKey(CauseKey::versioned(cause)), u"orders"_s};
-        };
-        const auto notes = ConnectionNotes::select({{idOf(untyped), m_note}}, {u"c"_s}, GroupBy().id());
-        QCOMPARE(notes.ofCause(idOf(typed).key, {u"orders"_s}, typed).value(u"orders"_s).decisions, m_note.decisions);
-        const auto changes = notes.changesFor(idOf(typed), {{{u"orders"_s, CauseNote()}}}, {}, typed);
-        QVERIFY(changes.contains(std::pair(idOf(untyped), CauseNote())));
     }
 
     void aNewDecisionReplacesTheOldOneForItsTypesOnly()
@@ -228,8 +229,8 @@ private Q_SLOTS:
         QCOMPARE(kindFor(pings.front()), u"delete"_s);
         QCOMPARE(kindFor(pongs.front()), u"redrive"_s);
         QVERIFY(!decide(pings, replaying(), {}, 2));
-        QCOMPARE(m_note.decisions.size(), 1U);
-        QCOMPARE(m_note.decisions.front().runs, (QList<qint64>{1, 2}));
+        QCOMPARE(m_decisions.size(), 1U);
+        QCOMPARE(m_decisions.front().runs, (QList<qint64>{1, 2}));
     }
 
     void itCoversOnlyTheReviewedFilter()
@@ -246,7 +247,7 @@ private Q_SLOTS:
         QCOMPARE(kindFor(tests.front()), u"delete"_s);
         QCOMPARE(kindFor(real.front()), u"redrive"_s);
         // The redrive was never reviewed for the messages of the filter.
-        removeDecision(m_note.decisions, m_note.decisions.front());
+        removeDecision(m_decisions, m_decisions.front());
         QCOMPARE(kindFor(tests.front()), QString());
     }
 
@@ -280,7 +281,7 @@ private Q_SLOTS:
         const auto others = fail(1, R"({"v":8})");
         QVERIFY(!decide(fitting, fixing("7", "3.10")));
         QCOMPARE(kindFor(fitting.front()), u"fix"_s);
-        QCOMPARE(m_note.decisions.front().head().change, fixing("7", "3.10").change);
+        QCOMPARE(m_decisions.front().head().change, fixing("7", "3.10").change);
         QCOMPARE(shareOf(others.front()).reason, Reason::FixDoesNotFit);
 
         // A delete for the rest never gets the messages of the fix, also when that is changed.
@@ -299,36 +300,68 @@ private Q_SLOTS:
     void confirmationsAreNotRemembered()
     {
         QVERIFY(!decide(fail(1, "{}"), {.broker = u"b"_s, .overrides = Overrides::sendingAgain()}));
-        const PlanChoices choices = m_note.decisions.front().choices();
+        const PlanChoices choices = m_decisions.front().choices();
         QVERIFY(choices.overrides == Overrides() && !choices.pace);
     }
 
     void warningsThatWereAcceptedAllowNothing() // as release 0.4.0 stored them
     {
         QVERIFY(!decide(fail(1, "{}"), replaying()));
-        QJsonObject stored = m_note.decisions.front().toJson();
+        QJsonObject stored = m_decisions.front().toJson();
         stored["acceptedWarnings"_L1] = QJsonArray{u"all-groups"_s};
         const Decision read = Decision::fromJson(stored);
-        QCOMPARE(read, m_note.decisions.front());
+        QCOMPARE(read, m_decisions.front());
         QCOMPARE(read.choices().overrides, Overrides());
     }
 
-    void itReturnsWhereItsLastRedriveFailedAgain()
+    void aDecisionSurvivesABetterDiagnosis()
+    {
+        QVERIFY(!decide(fail(2, "{}", {}), replaying()));
+        const LetterEntry broken = fail(1, R"({"n":)", {}).front();
+        QCOMPARE_NE(causeOf(broken, {}), m_decisions.front().cause);
+        QCOMPARE(kindFor(broken), u"redrive"_s);
+        QCOMPARE(kindFor(fail(1, R"({"n":)", u"Unexpected end of JSON input"_s).front()), QString());
+    }
+
+    void whatARunLeavesBehindReturnsAlone()
+    {
+        const auto letters = fail(5, "{}");
+        QVERIFY(!decide(letters, replaying()));
+        m_returned = {{FailureRecord::idOf(letters[0])}, {letters[1].keyHash()}};
+        QCOMPARE(shareOf(letters[0]).reason, Reason::LeftBehind);
+        QCOMPARE(shareOf(letters[1]).reason, Reason::FailedAgain);
+        for (const LetterEntry &returned : {letters[0], letters[1]})
+            QCOMPARE(std::pair(shareOf(returned).state, shareOf(returned).count),
+                     std::pair(State::Undecided, qint64(1)));
+        QCOMPARE(std::pair(shareOf(letters[2]).state, shareOf(letters[2]).count), std::pair(State::Decided, qint64(3)));
+
+        // The index has all of them as one kind.
+        KindTally tally;
+        for (const LetterEntry &letter : letters)
+            tally.add(now, std::nullopt, FailureRecord::idOf(letter));
+        const MessageKind kind = kindOf(letters[0], {}, testsOf(stored(), {}));
+        std::map<Reason, qint64> counts;
+        for (const CauseShare &share : sharesOf({tally.finish(kind)}, evidence(m_returned)))
+            counts[share.reason] += share.count;
+        QVERIFY(counts
+                == (std::map<Reason, qint64>{{Reason::None, 3}, {Reason::FailedAgain, 1}, {Reason::LeftBehind, 1}}));
+    }
+
+    void itCountsTheRunsThatHaveHeld()
     {
         const LetterEntry letter = fail(2, "{}").front();
         QVERIFY(!decide(m_letters, replaying()));
-        m_verdicts[1]
-            = {.reason = Verification::Reason::None, .failedAgain = 9, .failedByRoute = {{{u"shipments"_s, {}}, 9}}};
-        QCOMPARE(shareOf(letter).state, State::Decided);
-        QCOMPARE(shareOf(letter).heldRuns, 1);
-        m_verdicts[1].failedByRoute[{u"orders"_s, {}}] = 1;
-        QCOMPARE(shareOf(letter).reason, Reason::FailedAgain);
-        QCOMPARE(shareOf(letter).state, State::Undecided);
-
-        m_note = withRun(m_note, m_note.decisions.front(), 2, 2);
-        m_verdicts[2] = {.reason = Verification::Reason::None};
-        QCOMPARE(shareOf(letter).state, State::Decided);
-        QCOMPARE(std::pair(shareOf(letter).heldRuns, shareOf(letter).judgedRuns), std::pair(1, 2));
+        DecisionEvidence known = evidence();
+        addRun({{.decision = m_decisions.front()}}, 2, known.decisions);
+        const RunVerdicts verdicts{
+            {1, {.reason = Verification::Reason::None, .failedAgain = 9, .failedByRoute = {{{u"shipments"_s, {}}, 9}}}},
+            {2, {.reason = Verification::Reason::None, .failedAgain = 1, .failedByRoute = {{{u"orders"_s, {}}, 1}}}}};
+        known.verdicts = &verdicts;
+        const CauseShare share = sharesOf({{kindOf(letter, {}, testsOf(stored(), {})), 1, 1}}, known).front();
+        QCOMPARE(share.state, State::Decided);
+        QCOMPARE(std::pair(share.heldRuns, share.judgedRuns), std::pair(1, 2));
+        addRun({{.decision = m_decisions.front()}}, 1, known.decisions); // a new journal
+        QCOMPARE(known.decisions.first().front().runs, QList<qint64>{1});
     }
 
     void itReturnsAtTenTimesTheUsualNumberPerDay()
@@ -367,7 +400,7 @@ private Q_SLOTS:
         QFETCH(int, reason);
         const Decision wait{.until = until > 0 ? std::optional(until) : std::nullopt, .awaitsRecovery = awaitsRecovery};
         const auto shares = sharesOf({{MessageKind::ofType({}), 1, 1, now - failedAgo, now + expiresIn}},
-                                     {.decisions = {wait}, .now = now});
+                                     {.decisions = {{u"c"_s, {wait}}}, .cause = u"c"_s, .now = now});
         QCOMPARE(shares.front().reason, Reason(reason));
         QCOMPARE(shares.front().state, Reason(reason) == Reason::None ? State::Waiting : State::Undecided);
     }
@@ -379,35 +412,22 @@ private Q_SLOTS:
         const LetterEntry letter = fail(1, "{}").front();
         QVERIFY(!decide(m_letters, head));
         QCOMPARE(shareOf(letter).state, State::Waiting);
-        m_note.decisions.front().until = now;
+        m_decisions.front().until = now;
         QCOMPARE(shareOf(letter).state, State::Decided);
-    }
-
-    void everyStoredStatusWaits()
-    {
-        for (const CauseStatus status : causeStatuses | std::views::drop(1)) {
-            const CauseShare share = sharesOf({{{}, 1, 1}}, {.note = {.status = status}, .now = now}).front();
-            QCOMPARE(share.state, State::Waiting);
-            QCOMPARE(share.decision.value_or(Decision{.kind = Decision::Kind::Delete}).kind, Decision::Kind::Wait);
-        }
-        QCOMPARE(
-            sharesOf({{{}, 1, 1}}, {.note = {.status = CauseStatus::Resolved}, .hasComeBack = true}).front().reason,
-            Reason::CameBack);
-        QCOMPARE(sharesOf({{{}, 1, 1}}, {.note = {.status = CauseStatus::WontFix, .isUntied = true}}).front().state,
-                 State::Undecided);
     }
 
     void messagesThatWereNotTestedAreNotCovered()
     {
         QVERIFY(!decide(fail(1, R"({"v":7})"), fixing("7", "3")));
         for (const MessageKind &kind : {MessageKind(), MessageKind::ofType({})})
-            QCOMPARE(sharesOf({{kind, 1, 1}}, {.decisions = m_note.decisions}).front().reason, Reason::NotChecked);
+            QCOMPARE(sharesOf({{kind, 1, 1}}, evidence()).front().reason, Reason::NotChecked);
     }
 
-    void aDamagedOrNewerDecisionCoversNothingAndIsKept()
+    void aDamagedOrNewerDecisionBlocksItsCause()
     {
         QVERIFY(!decide(fail(1, "{}"), deleting(), u"supported"_s));
-        const QJsonObject whole = m_note.decisions.front().toJson();
+        const QJsonObject whole = m_decisions.front().toJson();
+        const Decision deleteAll = m_decisions.front();
         std::vector<QJsonObject> variants{whole};
         variants.front().insert("onlyOnSundays"_L1, true);
         for (const QString &name : whole.keys()) {
@@ -415,11 +435,11 @@ private Q_SLOTS:
             variants.emplace_back(whole).insert(name, QJsonObject());
         }
         for (const QJsonObject &variant : variants) {
-            const CauseNote note = CauseNote::fromJson({{"decisions"_L1, QJsonArray{variant}}});
-            const auto notes = ConnectionNotes::select({{{u"c"_s, GroupBy().id(), "key", u"orders"_s}, note}}, {u"c"_s},
-                                                       GroupBy().id());
-            QVERIFY(notes.decisions([](const QString &, const QString &) { return true; }).isEmpty());
-            QCOMPARE(note.toJson()["decisions"_L1].toArray().first().toObject(), variant);
+            const DecisionRow row{.subject = deleteAll.cause, .body = QJsonDocument(variant).toJson()};
+            m_decisions = {row.decision(), deleteAll};
+            QCOMPARE(shareOf(m_letters.front()).reason, Reason::Unreadable);
+            QCOMPARE(shareOf(m_letters.front()).state, State::Undecided);
+            QCOMPARE(DecisionRow::of({}, {}, row.decision()).body, row.body);
         }
     }
 
@@ -449,3 +469,4 @@ private Q_SLOTS:
 
 QTEST_GUILESS_MAIN(TestDecisions)
 #include "tst_decisions.moc"
+#include "decisions/coverage.h"

@@ -251,14 +251,13 @@ private Q_SLOTS:
         QTRY_COMPARE(choice->itemText(1), u"a new one (100)"_s);
     }
 
-    void cameBackReplacesResolved()
+    void aChangeIsShownBesideTheTicket()
     {
         addLetters();
         GroupRows &rows = *m_pane->rows();
         const QByteArray key = rows.group(0)->value.key;
-        rows.setNotes(test::notesOn(u"orders"_s, {{key, {.status = CauseStatus::Resolved, .ticket = u"OPS-7"_s}}}));
-        QCOMPARE(cell(0, GroupRows::Status), u"Resolved · OPS-7"_s);
-        QCOMPARE(rows.pillsAt(0).constFirst().tone, pill::Tone::Neutral);
+        rows.setNotes(test::notesOn(u"orders"_s, {{key, {.ticket = u"OPS-7"_s}}}));
+        QCOMPARE(cell(0, GroupRows::Status), u"OPS-7"_s);
         rows.setChanges({{.key = key, .kind = CauseChange::Kind::CameBack},
                          {.key = rows.group(1)->value.key, .kind = CauseChange::Kind::New, .hasEnded = true}});
         QCOMPARE(cell(0, GroupRows::Status), u"Came back · OPS-7"_s);
@@ -291,16 +290,14 @@ private Q_SLOTS:
         addLetters();
         const int plain = table()->rowHeight(1);
         const QImage before = table()->grab().toImage();
-        m_pane->rows()->setNotes(
-            test::notesOn(u"orders"_s,
-                          {{m_pane->rows()->group(1)->value.key,
-                            {.text = u"<b>slow</b>"_s, .status = CauseStatus::FixReady, .owner = u"Ana"_s}}}));
+        m_pane->rows()->setNotes(test::notesOn(
+            u"orders"_s, {{m_pane->rows()->group(1)->value.key, {.text = u"<b>slow</b>"_s, .owner = u"Ana"_s}}}));
         QCOMPARE(table()->rowHeight(1), plain);
         QCOMPARE(table()->rowHeight(0), plain);
         QVERIFY(table()->grab().toImage() != before);
         const QModelIndex cause = table()->model()->index(1, GroupRows::Value);
         QCOMPARE(cause.data(Qt::AccessibleTextRole).toString(),
-                 u"Failure cause: time-out (note: Fix ready · Owner: Ana · <b>slow</b>)"_s);
+                 u"Failure cause: time-out (note: Owner: Ana · <b>slow</b>)"_s);
         QVERIFY(!cause.data(Qt::ToolTipRole).toString().contains(u"<b>"));
         m_pane->rows()->setNotes({});
         QCOMPARE(table()->rowHeight(1), plain);
@@ -311,22 +308,20 @@ private Q_SLOTS:
         addLetters();
         QSignalSpy edited(m_pane.get(), &CausesPane::noteEdited);
         const QByteArray key = m_pane->rows()->group(1)->value.key;
-        m_pane->rows()->setNotes(
-            test::notesOn(u"orders"_s, {{key, {.status = CauseStatus::Investigating, .owner = u"Ana"_s}}}));
+        m_pane->rows()->setNotes(test::notesOn(u"orders"_s, {{key, {.owner = u"Ana"_s}}}));
         click(1);
         QTest::keyClick(table(), Qt::Key_F2);
-        QCOMPARE(find<QComboBox>("causeDecision")->currentText(), u"Investigating"_s);
+        QCOMPARE(find<QComboBox>("causeDecision")->currentText(), u"None"_s);
         QTest::keyClicks(find<QLineEdit>("causeNote"), u" half"_s);
         appendHundred(u"time-out"_s);
         QTRY_COMPARE(cell(0, GroupRows::Value), u"time-out"_s);
-        QTest::keyClick(find<QComboBox>("causeDecision"), Qt::Key_Down);
         QTest::keyClicks(find<QLineEdit>("causeTicket"), u"PAY-7"_s);
         QTest::keyClicks(find<QLineEdit>("causeNote"), u" typed"_s);
         QTest::keyClick(find<QLineEdit>("causeNote"), Qt::Key_Return);
         QCOMPARE(edited.size(), 1);
         QCOMPARE(edited.first().at(0).toByteArray(), key);
         const CauseNote expected{.text = u"half typed"_s, .owner = u"Ana"_s, .ticket = u"PAY-7"_s};
-        QCOMPARE(edited.first().at(2).value<NoteEdit>().notes.value(u"orders"_s), expected);
+        QCOMPARE(edited.first().at(1).value<CauseEdit>().notes.notes.value(u"orders"_s), expected);
 
         QTest::keyClick(table(), Qt::Key_F2);
         QTest::keyClick(find<QLineEdit>("causeNote"), Qt::Key_Escape);

@@ -12,7 +12,6 @@
 #include "exchange/letterswriter.h"
 #include "letters/search/lettersearch.h"
 #include "plan/savedplan.h"
-#include "session/savedfixesfile.h"
 #include "storage/lockedfile.h"
 #include "support/await.h"
 #include "support/rawserver.h"
@@ -131,7 +130,6 @@ private Q_SLOTS:
     void files()
     {
         const QString huge = hugeFile();
-        VERIFY_NAMES(changesentences::ofSavedFixesError(SavedFixesFile(huge).read().error_or(Error())), "32 MiB");
         VERIFY_NAMES(LockedFile(huge, "profiles"_L1).readObject().error_or(Error()).serverText, "32 MiB");
         VERIFY_NAMES(sentences::ofError(AlertRuleStore(huge).load().error_or(Error())).what, "4 MiB");
         VERIFY_NAMES(sentences::ofError({.kind = ErrorKind::Rejected, .code = u"too-many-rules"_s}).what, "500");

@@ -14,7 +14,7 @@
 #include "views/text/changetexts.h"
 #include "watch/alertwatch.h"
 #include "watch/overviewsource.h"
-#include "session/savedfixes.h"
+#include "session/decisionstore.h"
 #include "views/overview/overviewpage.h"
 
 #include <QAbstractItemModelTester>
@@ -48,9 +48,7 @@ class TestOverview : public QObject
     void showWindow()
     {
         m_window = std::make_unique<QWidget>();
-        m_controller
-            = new OverviewController(*f->tracker, *new SavedFixes(m_settings->fileName() + u".fixes"_s, m_window.get()),
-                                     *m_settings, m_window.get());
+        m_controller = new OverviewController(*f->tracker, *m_settings, m_window.get());
         m_presence = new PresenceMonitor(*f->tracker, m_window.get());
         (new QVBoxLayout(m_window.get()))->addWidget(m_controller->page());
         m_window->findChild<QTabWidget *>("overviewTabs")->setCurrentIndex(1);
@@ -145,8 +143,7 @@ private Q_SLOTS:
         f->fail(u"shipping.dlq"_s, 2, u"old"_s, 1, warehouse);
         openQuietQueues();
         f->open(warehouse, &test::ChangeFixture::readingDelivers);
-        f->setNote(u"mail"_s, u"old"_s, {.status = CauseStatus::Resolved, .resolvedAt = f->now});
-        f->setNote(u"search"_s, u"old"_s, {.status = CauseStatus::Investigating, .ticket = u"OPS-412"_s});
+        f->setNote(u"search"_s, u"old"_s, {.ticket = u"OPS-412"_s});
         f->now += 16 * hour;
         f->fail(u"orders"_s, 26, u"Carrier API timed out"_s, 15 * minute);
         f->fail(u"orders"_s, 20, u"The date is not valid"_s, 2 * hour);
@@ -160,7 +157,7 @@ private Q_SLOTS:
         const Blockage blockage{u"invoices"_s, u"ledger"_s, u"berlin"_s, f->now - 14 * minute};
         test::showBlockages(f->session(), {blockage});
 
-        QTRY_COMPARE(details(), u"2 new causes · 1 came back · 1 blocked consumer group"_s);
+        QTRY_COMPARE(details(), u"2 new causes · 1 blocked consumer group"_s);
         QCOMPARE(headline(), u"58 new dead letters since Friday 17:40"_s);
         QCOMPARE(column(), u"invoices|orders|shipping.dlq|mail|returns|search|▸ 2 empty queues"_s);
         QCOMPARE(column(OverviewModel::DepthColumn), u"0|50|9|7|3|52|"_s);
@@ -171,7 +168,6 @@ private Q_SLOTS:
             u"New, ended: Carrier API timed out, since Saturday 09:55\nNew: The date is not valid, since Saturday 18:10\ngrowing by about 1/h"_s);
         QVERIFY(m_table->rowHeight(1) > m_table->rowHeight(0));
         QCOMPARE(attention(2), u"Not read: reading counts as a delivery"_s);
-        QCOMPARE(attention(3), u"Came back: old, since 08:10"_s);
         QCOMPARE(attention(4), u"3 expire within a day, the first in 20 h"_s);
         QCOMPARE(attention(5), u"Investigating: OPS-412"_s);
         auto *source = m_controller->findChild<OverviewSource *>();

@@ -12,6 +12,7 @@
 #include "views/redrive/runpane.h"
 #include "views/send/reviewdialog.h"
 #include "support/preflightwait.h"
+#include "session/decisionstore.h"
 
 #include <QCheckBox>
 #include <QLabel>
@@ -39,6 +40,8 @@ protected:
         own.id = u"one"_s;
         own.name = u"payments"_s;
         m_session = std::make_unique<Session>(own, *m_journal, QThreadPool::globalInstance());
+        m_store = std::make_unique<DecisionStore>(m_dir->path());
+        m_session->setDecisionStore(m_store.get());
         m_letters.clear();
         for (int number = 1; number <= letters; ++number)
             m_letters.push_back(sampleLetter(number));
@@ -64,6 +67,7 @@ protected:
     {
         m_window.reset();
         m_session.reset();
+        m_store.reset();
         m_journal.reset();
         m_dir.reset();
         m_broker = nullptr;
@@ -114,6 +118,7 @@ protected:
     std::vector<DeadLetter> m_letters;
     std::unique_ptr<QTemporaryDir> m_dir;
     std::unique_ptr<Journal> m_journal;
+    std::unique_ptr<DecisionStore> m_store;
     std::unique_ptr<Session> m_session;
     std::unique_ptr<QWidget> m_window;
     BulkRedriveController *m_flow = nullptr;

@@ -11,7 +11,7 @@
 #include "views/review/startform.h"
 #include "letters/manyletters.h"
 #include "core/displaytime.h"
-#include "session/savedfixes.h"
+#include "session/decisionstore.h"
 #include "views/send/leftoutmodel.h"
 #include "models/redrive/queenworld.h"
 
@@ -544,7 +544,7 @@ private Q_SLOTS:
         m_broker->setGroups({{.name = u"billing"_s, .queue = u"orders"_s}, {.name = u"audit"_s, .queue = u"orders"_s}});
         QueueAnswers answers;
         answers.add({u"orders"_s, Question::ToleratesRepeats, u"audit"_s});
-        QVERIFY(m_session->addAnswers(answers));
+        m_store->setAnswers(m_session->decisionScope(), answers);
         auto info = m_broker->info();
         info.capabilities.replay = ReplayKind::AtomicMove;
         info.capabilities.removal = RemovalReach::AllGroupsRows;

@@ -136,7 +136,7 @@ private Q_SLOTS:
         const ConsumerGroup billing{.name = u"billing"_s, .queue = u"orders"_s};
         const ConsumerGroup mail{.name = u"mail"_s, .queue = u"orders"_s};
         m_broker->setGroups({billing, mail});
-        const auto saved = [this] { return QueueAnswers::of(m_session->profile().options).all().size(); };
+        const auto saved = [this] { return m_store->answers(m_session->decisionScope()).all().size(); };
         m_flow->ask(RedriveAction::Replay, {entries()[2]});
         QVERIFY(!mayConfirm());
         QVERIFY(text("planWhyNot").contains(u"left out"_s));

@@ -7,7 +7,7 @@
 #include "diagnosis/signature/errorsignature.h"
 #include "letters/groups/groupby.h"
 #include "masking/displaymask.h"
-#include "session/groupnotes.h"
+#include "session/decisionstore.h"
 #include "views/common/colours.h"
 #include "views/common/plainlabel.h"
 #include "views/review/redrivecontroller.h"
@@ -28,18 +28,16 @@ class TestReviewDialog : public test::ManyFixture
     Q_OBJECT
 
     RedriveController *m_single = nullptr;
-    std::unique_ptr<GroupNotes> m_notes;
 
     void start(Environment environment = Environment::Development)
     {
         ConnectionProfile profile;
         profile.environment = environment;
         begin(6, profile);
-        m_notes = std::make_unique<GroupNotes>(m_dir->filePath(u"notes.json"_s));
         m_single = new RedriveController(m_window.get());
         m_single->setSession(m_session.get());
-        m_single->setNotes(m_notes.get());
-        m_flow->setNotes(m_notes.get());
+        m_single->setNotes(m_store.get());
+        m_flow->setNotes(m_store.get());
     }
     void askForOne(RedriveAction action)
     {
@@ -52,11 +50,11 @@ class TestReviewDialog : public test::ManyFixture
     QString fullText(const char *name) { return find<PlainLabel>(name)->fullText(); }
     void note(const QString &error, const CauseNote &note)
     {
-        m_notes->set({.connection = u"one"_s,
-                      .by = GroupBy().id(),
-                      .key = GroupValue::ofText(errorSignatures(error).current).key,
-                      .queue = m_letters.front().address.queue},
-                     note, false);
+        m_store->setNotes({{u"one"_s}},
+                          {{{.by = GroupBy().id(),
+                             .key = GroupValue::ofText(errorSignatures(error).current).key,
+                             .queue = m_letters.front().address.queue},
+                            note}});
     }
     [[nodiscard]] QStringList noteLines() const
     {
@@ -71,7 +69,6 @@ private Q_SLOTS:
     void cleanup()
     {
         m_window.reset();
-        m_notes.reset();
         end();
     }
 
@@ -246,13 +243,12 @@ private Q_SLOTS:
             m_letters[row].error = errors[qsizetype(row)];
         note(u"elsewhere"_s, {.text = u"not among them"_s});
         note(u"no stock"_s, {.text = u"<b>ask</b>"_s});
-        note(errors[0],
-             {.text = u"At noon"_s, .status = CauseStatus::FixReady, .owner = u"Ana"_s, .ticket = u"PAY-7"_s});
+        note(errors[0], {.text = u"At noon"_s, .owner = u"Ana"_s, .ticket = u"PAY-7"_s});
         m_flow->ask(RedriveAction::Replay, LetterEntry::ofAll(m_letters));
-        const QString late = u"order <*> is late (%1): Fix ready · Owner: Ana · PAY-7 · At noon"_s;
+        const QString late = u"order <*> is late (%1): Owner: Ana · PAY-7 · At noon"_s;
         QTRY_COMPARE(noteLines(), (QStringList{late.arg(2), u"no stock (1): <b>ask</b>"_s}));
-        note(u"no price"_s, {.status = CauseStatus::Resolved});
-        note(u"no name"_s, {.status = CauseStatus::Resolved});
+        note(u"no price"_s, {.text = u"done"_s});
+        note(u"no name"_s, {.text = u"done"_s});
         QTRY_COMPARE(noteLines().value(2), u"2 more causes with a note"_s);
         question()->reject();
         QTRY_VERIFY(!question());
@@ -262,7 +258,7 @@ private Q_SLOTS:
         const auto restore = qScopeGuard([] { DisplayMask::instance().setRules({}); });
         DisplayMask::instance().setConnection(u"one"_s);
         DisplayMask::instance().setRules({{u"one"_s, MaskRules({u"/name"_s}, {})}});
-        QTRY_COMPARE(noteLines(), QStringList(u"Failure cause (1): Fix ready · Owner: Ana · PAY-7 · At noon"_s));
+        QTRY_COMPARE(noteLines(), QStringList(u"Failure cause (1): Owner: Ana · PAY-7 · At noon"_s));
     }
 };
 

@@ -3,7 +3,7 @@
 
 #include "manyfixture.h"
 
-#include "session/savedfixes.h"
+#include "session/decisionstore.h"
 #include "views/review/lookupform.h"
 #include "views/review/stepform.h"
 #include "views/send/preflightpanel.h"

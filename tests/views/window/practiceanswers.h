@@ -3,19 +3,18 @@
 
 #pragma once
 
-#include "brokers/queueanswers.h"
+#include "session/decisionstore.h"
+#include "session/workspace.h"
 
 namespace dlo::test {
 
-//! The options of a connection whose owner has said that both groups of the practice queue "orders" tolerate repeats.
-inline QMap<QString, QString> practiceAnswers()
+//! Saves that both groups of the practice queue "orders" tolerate repeats.
+inline void savePracticeAnswers(Workspace &workspace, const QString &profileId)
 {
     QueueAnswers answers;
     for (const char *group : {"audit", "billing"})
         answers.add({QStringLiteral("orders"), Question::ToleratesRepeats, QString::fromLatin1(group)});
-    QMap<QString, QString> options;
-    answers.writeTo(options);
-    return options;
+    workspace.decisions().setAnswers(workspace.decisionScope(profileId), answers);
 }
 
 } // namespace dlo::test

@@ -31,7 +31,7 @@ private Q_SLOTS:
         answers.add(mail);
         answers.add({u"orders"_s, Question::IndependentEvents});
         answers.add({u"emails"_s, Question::AcceptsPlainText});
-        QVERIFY(session->addAnswers(answers));
+        fixture.workspace.decisions().setAnswers(session->decisionScope(), answers);
 
         fixture.find<QAction>("actionQueueSettings")->trigger();
         auto *tabs = fixture.find<QTabWidget>("queueTabs");
@@ -46,12 +46,10 @@ private Q_SLOTS:
         fixture.find<QPushButton>("queueConfirm")->click();
 
         answers.remove(mail);
-        QTRY_VERIFY(QueueAnswers::of(session->profile().options) == answers);
-        ProfileStore stored(fixture.dir.filePath(u"connections.json"_s));
-        QVERIFY(stored.load());
-        QVERIFY(QueueAnswers::of(stored.find(id)->options) == answers);
+        QTRY_VERIFY(test::loadedStore(fixture.dir.path())->answers({{id}}) == answers);
     }
 };
 
 QTEST_MAIN(TestAnswersTab)
 #include "tst_answerstab.moc"
+#include "support/loadedstore.h"

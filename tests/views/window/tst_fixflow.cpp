@@ -18,7 +18,7 @@
 #include "views/send/readingtime.h"
 #include "views/fixes/fixcard.h"
 #include "views/fixes/fixcontroller.h"
-#include "session/groupnotes.h"
+#include "session/decisionstore.h"
 
 #include <QAction>
 #include <QCheckBox>
@@ -62,8 +62,6 @@ class TestFixFlow : public QObject
     FixController *m_flow = nullptr;
 
     practice::PracticeBroker &broker() { return m_world->broker; }
-    QString notesFile() const { return m_world->dir.filePath(u"group-notes.json"_s); }
-    QString fixesFile() const { return m_world->dir.filePath(u"fixes.json"_s); }
 
     void start(const practice::Options &options = {.consumers = false},
                Environment environment = Environment::Development)
@@ -74,8 +72,8 @@ class TestFixFlow : public QObject
         profile.id = profile.name = u"practice"_s;
         profile.url = broker().url();
         profile.environment = environment;
-        profile.options = test::practiceAnswers();
         QVERIFY(m_world->profiles.put(profile));
+        test::savePracticeAnswers(m_world->workspace, profile.id);
         m_world->workspace.open(profile.id, Credential{}, false);
         m_session = m_world->workspace.session(profile.id);
         m_world->workspace.setCurrent(m_session);
@@ -93,11 +91,9 @@ class TestFixFlow : public QObject
         auto *many = new BulkRedriveController(m_world->journal, window);
         m_pane->setSession(m_session);
         many->setSession(m_session);
-        auto *notes = new GroupNotes(notesFile(), window);
-        notes->load();
+        auto *notes = &m_world->workspace.decisions();
         many->setNotes(notes);
-        m_flow = new FixController(FixActions(window), m_world->workspace, *m_pane, *many,
-                                   *new SavedFixes(fixesFile(), window), window);
+        m_flow = new FixController(FixActions(window), m_world->workspace, *m_pane, *many, *notes, window);
         window->addAction(m_flow->applyAction());
         window->resize(520, 620);
         window->show();

@@ -1,9 +1,8 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-#include "session/groupnotesfile.h"
+#include "session/decisionstore.h"
 #include "masking/displaymask.h"
-#include "session/groupnotes.h"
 #include "views/common/plainlabel.h"
 #include "views/causes/grouprows.h"
 #include "views/causes/causespane.h"
@@ -100,9 +99,9 @@ private Q_SLOTS:
     void theReviewShowsTheNoteOfTheCause()
     {
         openWith(8);
-        m_fixture->window->findChild<GroupNotes *>()->set(
-            {.connection = m_session->profile().id, .by = GroupBy().id(), .key = GroupValue::ofText(u"time-out"_s).key},
-            {.owner = u"Ana"_s}, false);
+        m_fixture->workspace.decisions().setNotes(
+            m_session->decisionScope(),
+            {{{GroupBy().id(), GroupValue::ofText(u"time-out"_s).key}, {.owner = u"Ana"_s}}});
         click(1);
         QTRY_COMPARE(letters()->model()->rowCount(), 2);
         for (const int count : {1, 2}) {
@@ -383,12 +382,11 @@ private Q_SLOTS:
     void notesOfTheFirstReleaseStay()
     {
         const QString id = m_fixture->addProfile(u"payments"_s);
-        const GroupNotesFile file(m_fixture->dir.filePath(u"group-notes.json"_s));
-        const auto noteId
-            = [&](const QByteArray &key) { return GroupNoteId{.connection = id, .by = u"signature"_s, .key = key}; };
-        QVERIFY(file.put(noteId("tHTTP <n>"), {.text = u"gateway"_s}));
-        QVERIFY(file.put(noteId("tno user a@example.org"), {.text = u"first"_s}));
-        QVERIFY(file.put(noteId("tno user b@example.org"), {.text = u"second"_s}));
+        m_fixture->workspace.decisions().setNotes(
+            {{id}},
+            {{{u"signature"_s, "tHTTP <n>"}, {.text = u"gateway"_s}},
+             {{u"signature"_s, "tno user a@example.org"}, {.text = u"first"_s}},
+             {{u"signature"_s, "tno user b@example.org"}, {.text = u"second"_s}}});
         auto all = test::sampleLetters(6);
         const QStringList errors{u"no user a@example.org"_s,
                                  u"no user b@example.org"_s,
@@ -405,7 +403,7 @@ private Q_SLOTS:
         setNote(1, {});
         setNote(0, u"both"_s);
         const auto stored = [&](const QString &queue) {
-            return ConnectionNotes::select(file.read().value(), {id}, u"signature"_s).ofQueue(queue);
+            return test::loadedStore(m_fixture->dir.path())->causeNotes({{id}}).ofQueue(queue);
         };
         const CauseNotes expected{{"tv2|no user <*>", {.text = u"both"_s}},
                                   {"tv2|HTTP 404", {.text = u"gateway"_s, .isUntied = true}}};
@@ -505,8 +503,7 @@ private Q_SLOTS:
     {
         openWith(40);
         setNote(0, u"see JIRA-7"_s);
-        const QString file = m_fixture->dir.filePath(u"group-notes.json"_s);
-        QTRY_VERIFY(QFile::exists(file));
+        QTRY_VERIFY(!test::loadedStore(m_fixture->dir.path())->causeNotes(m_session->decisionScope()).isEmpty());
         m_fixture->makeWindow();
         showSummary();
         m_fixture->window->show();
@@ -529,3 +526,4 @@ private Q_SLOTS:
 
 QTEST_MAIN(TestGroupsFlow)
 #include "tst_groupsflow.moc"
+#include "support/loadedstore.h"

@@ -4,7 +4,7 @@
 #include "fullwindow.h"
 #include "letters/groups/groupby.h"
 #include "masking/displaymask.h"
-#include "session/groupnotes.h"
+#include "session/decisionstore.h"
 #include "sharing/filebroker.h"
 #include "support/await.h"
 #include "views/common/banner.h"
@@ -61,10 +61,15 @@ class TestHandOver : public QObject
     {
         return window.window->letterPane()->letter().value_or(DeadLetter()).rowId;
     }
-    static GroupNotes &notes(const FullWindow &window) { return *window.window->findChild<GroupNotes *>(); }
-    [[nodiscard]] GroupNoteId noteId(const Session &session) const
+    void setNote(FullWindow &window, const CauseNote &note) const
     {
-        return {session.profile().id, GroupBy().id(), causeNoteKey(m_cause), u"orders"_s};
+        window.workspace.decisions().setNotes(window.workspace.current()->decisionScope(),
+                                              {{{GroupBy().id(), causeNoteKey(m_cause), u"orders"_s}, note}});
+    }
+    [[nodiscard]] CauseNote noteIn(FullWindow &window) const
+    {
+        const auto notes = window.workspace.decisions().causeNotes(window.workspace.current()->decisionScope());
+        return notes.ofQueue(u"orders"_s).value(causeNoteKey(m_cause));
     }
     static void finishSaving(const FullWindow &window, const QString &file)
     {
@@ -219,7 +224,8 @@ private Q_SLOTS:
         const QString sent = m_ours->dir.filePath(u"sent.jsonl"_s);
         const QString reply = m_ours->dir.filePath(u"reply.jsonl"_s);
         DisplayMask::instance().setRules({{m_ours->session->profile().id, MaskRules({u"/email"_s}, {})}});
-        notes(*m_ours).set(noteId(*m_ours->session), {u"Since the deploy"_s, CauseStatus::Investigating}, true);
+        m_ours->workspace.setCurrent(m_ours->session);
+        setNote(*m_ours, {u"Since the deploy"_s});
         m_ours->window->openLinkOrFile(link().toString());
         QTRY_COMPARE(m_ours->session->letters().total(), 6);
         QTRY_VERIFY(m_ours->find<QAction>("actionSaveIncident")->isEnabled());
@@ -230,15 +236,14 @@ private Q_SLOTS:
             FullWindow theirs;
             theirs.show();
             openFile(theirs, sent, 6);
-            const GroupNoteId id = noteId(*theirs.workspace.current());
-            QCOMPARE(notes(theirs).notes(id.connection, id.by).ofQueue(id.queue).value(id.key).text,
-                     u"Since the deploy"_s);
+            const QString id = theirs.workspace.current()->profile().id;
+            QCOMPARE(noteIn(theirs).text, u"Since the deploy"_s);
             theirs.table()->selectRow(0);
             QTRY_VERIFY(theirs.editor()->toPlainText().contains(u"***MASKED***"_s) && !theirs.editor()->isReadOnly());
             for (const char *action : {"actionRedrive", "actionDelete", "actionImportLetters", "actionOpenPlan"})
                 QVERIFY2(!theirs.find<QAction>(action)->isEnabled(), action);
 
-            notes(theirs).set(id, {u"Send version 3"_s, CauseStatus::FixReady, u"Ben"_s}, false);
+            setNote(theirs, {u"Send version 3"_s, u"Ben"_s});
             QVERIFY(!theirs.window->close());
             delete theirs.find<QMessageBox>("closeQuestion");
             QTextCursor seven = theirs.editor()->document()->find(u"7"_s);
@@ -249,7 +254,7 @@ private Q_SLOTS:
             QTRY_VERIFY(!theirs.window->letterPane()->hasUnsavedEdits());
             QVERIFY(!QFile::exists(theirs.dir.filePath(u"connections.json"_s)));
             QVERIFY(!QFile::exists(theirs.dir.filePath(u"decoders"_s)));
-            QVERIFY(theirs.workspace.close(id.connection));
+            QVERIFY(theirs.workspace.close(id));
             QTRY_VERIFY(theirs.profiles.profiles().empty());
         }
         openFile(*m_ours, reply, 6);
@@ -260,9 +265,7 @@ private Q_SLOTS:
         QVERIFY(m_ours->window->findChild<FixController *>()->saved().fixes().empty());
         m_ours->find<QPushButton>("incidentContinue")->click();
         QTRY_COMPARE(m_ours->workspace.current(), m_ours->session);
-        const GroupNoteId id = noteId(*m_ours->session);
-        QCOMPARE(notes(*m_ours).notes(id.connection, id.by).ofQueue(id.queue).value(id.key),
-                 CauseNote(u"Since the deploy · Send version 3"_s, CauseStatus::FixReady, u"Ben"_s));
+        QCOMPARE(noteIn(*m_ours), CauseNote(u"Since the deploy · Send version 3"_s, u"Ben"_s));
         const auto *offer = m_ours->find<QPushButton>("fixReviewAll");
         QTRY_VERIFY(offer->isVisible() && offer->text().endsWith(u"all 5…"_s));
     }

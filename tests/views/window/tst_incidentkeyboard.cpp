@@ -109,8 +109,8 @@ private Q_SLOTS:
         ConnectionProfile profile;
         profile.id = profile.name = u"practice"_s;
         profile.url = m_broker->url();
-        profile.options = test::practiceAnswers();
         QVERIFY(m_world->profiles.put(profile));
+        test::savePracticeAnswers(m_world->workspace, profile.id);
         m_world->window->resize(1366, 768);
         m_world->window->show();
         activate(m_world->window.get());

@@ -201,8 +201,8 @@ class TestLegibility : public QObject
         ConnectionProfile profile;
         profile.id = profile.name = u"practice"_s;
         profile.url = m_broker->url();
-        profile.options = test::practiceAnswers();
         QVERIFY(m_fixture->profiles.put(profile));
+        test::savePracticeAnswers(m_fixture->workspace, profile.id);
         m_fixture->workspace.open(profile.id, Credential{}, false);
         m_session = m_fixture->workspace.session(profile.id);
         m_fixture->workspace.setCurrent(m_session);

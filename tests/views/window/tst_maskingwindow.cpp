@@ -159,8 +159,8 @@ class TestMaskingWindow : public QObject
         ConnectionProfile profile;
         profile.id = profile.name = u"practice"_s;
         profile.url = m_broker->url();
-        profile.options = test::practiceAnswers();
         QVERIFY(m_fixture->profiles.put(profile));
+        test::savePracticeAnswers(m_fixture->workspace, profile.id);
         m_fixture->window->resize(1366, 740);
         m_fixture->window->show();
         QVERIFY(QTest::qWaitForWindowActive(m_fixture->window.get()));

@@ -3,7 +3,7 @@
 
 #include "journal/journalworker.h"
 #include "masking/displaymask.h"
-#include "session/groupnotesfile.h"
+#include "session/decisionstore.h"
 #include "session/heldfixes.h"
 #include "support/await.h"
 #include "support/journalsteps.h"
@@ -14,7 +14,6 @@
 #include "views/common/plainlabel.h"
 #include "views/fixes/fixcontroller.h"
 #include "windowfixture.h"
-#include "session/groupnotes.h"
 
 #include <QAbstractButton>
 #include <QAction>
@@ -191,8 +190,7 @@ private Q_SLOTS:
         DisplayMask::instance().setRules({{m_session->profile().id, MaskRules({u"/qty"_s}, {})}});
         QTRY_COMPARE(cell(Unexplained), u"Review fix: set /qty to ***MASKED***"_s);
 
-        QVERIFY(
-            test::await(m_fixture->window->findChild<FixController *>()->saved().save(warehouseFix(u"Restock"_s), {})));
+        m_fixture->workspace.decisions().addFix(warehouseFix(u"Restock"_s));
         QTRY_COMPARE(cell(Unexplained), u"Review fix: Restock"_s);
     }
 
@@ -230,26 +228,6 @@ private Q_SLOTS:
         QCOMPARE(cell(39), QString());
         table()->scrollToBottom();
         QTRY_COMPARE(cell(39), u"Show messages"_s);
-    }
-
-    void aResolvedCauseComesBack()
-    {
-        open();
-        const GroupNotesFile file(m_fixture->dir.filePath(u"group-notes.json"_s));
-        const QByteArray key = qobject_cast<const GroupRows *>(table()->model())->group(WrongType)->value.key;
-        QVERIFY(file.put({m_session->profile().id, GroupBy().id(), key, u"orders"_s},
-                         {.status = CauseStatus::Resolved, .resolvedAt = QDateTime::currentMSecsSinceEpoch()}));
-        m_fixture->window->findChild<GroupNotes *>()->load();
-        QTRY_COMPARE(cell(WrongType, GroupRows::Status), u"Resolved"_s);
-
-        auto letters = fourCauses();
-        letters.insert(letters.begin(), test::sampleLetter(11));
-        letters[0].error = letters[1].error;
-        letters[0].payload = letters[1].payload;
-        letters[0].failedAt = file.read().value().cbegin()->resolvedAt.value() + 1;
-        m_fixture->broker->setLetters(letters);
-        m_session->refresh();
-        QTRY_COMPARE(cell(WrongType, GroupRows::Status), u"Came back"_s);
     }
 
     void aReadThatCountsAsADeliveryWaitsForConsent()

@@ -1,14 +1,14 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-#include "session/groupnotes.h"
+#include "session/decisionstore.h"
 #include "windowfixture.h"
 
 #include "dlq/dlqindex.h"
 #include "letters/groups/groupreader.h"
 #include "practice/practicebroker.h"
 #include "repeats/redrivesummary.h"
-#include "session/savedfixesfile.h"
+#include "session/savedfix.h"
 #include "views/causes/causetable.h"
 #include "views/common/plainlabel.h"
 #include "watch/changetracker.h"
@@ -316,30 +316,31 @@ private Q_SLOTS:
         choose(u"Connection timed out"_s, "causeListRedrive");
         click("planConfirm");
         QTRY_COMPARE(m_broker->deadLetters(), 3);
-        QTRY_VERIFY(m_fixture->window->findChild<GroupNotes *>()->decisions(*m_session).isEmpty());
+        QTRY_VERIFY(m_fixture->workspace.decisions().decisions(m_session->decisionScope()).isEmpty());
     }
 
     void storedStatusesAndFixesAreKeptAndDeleteNothing()
     {
         night();
-        const QByteArray key = GroupReader::valueOfCause(u"not supported"_s).key;
-        QVERIFY(GroupNotesFile(m_fixture->dir.filePath(u"group-notes.json"_s))
-                    .put({u"shop"_s, GroupBy().id(), key, u"stock"_s},
-                         {.text = u"safe to delete"_s, .status = CauseStatus::WontFix}));
-        const SavedFixesFile fixes(m_fixture->dir.filePath(u"fixes.json"_s));
+        QFile notes(m_fixture->dir.filePath(u"group-notes.json"_s));
+        const QByteArray stored = R"({"notes":[],"queueNotes":[{"connection":"shop","by":"signature","queue":"stock",
+                                      "key":"tv2|not supported","note":"safe to delete","status":"wont-fix"}]})";
+        QVERIFY(notes.open(QIODevice::WriteOnly) && notes.write(stored) > 0 && notes.flush());
+        DecisionStore &store = m_fixture->workspace.decisions();
         const Change change = Change::of({.steps = {step::Set{u"/qty"_s, "1"}}}).value();
-        QVERIFY(fixes.save({u"Retry"_s, u"mail"_s, u"v2|Connection timed out"_s, change})
-                && fixes.save({u"Old"_s, u"gone"_s, u"v2|old"_s, change}));
+        store.addFix({u"Retry"_s, u"mail"_s, u"v2|Connection timed out"_s, change});
+        store.addFix({u"Old"_s, u"gone"_s, u"v2|old"_s, change});
         start();
         QTRY_COMPARE(column(Column::Count), u"4||3|"_s);
-        QTRY_COMPARE(column(Column::Step), u"Review fix…||Won’t fix|Show"_s);
+        QTRY_COMPARE(column(Column::Step), u"Review fix…||Until further notice|Show"_s);
 
         step(u"1 decision without messages"_s);
         step(u"old"_s);
         click("forgetConfirm");
-        QTRY_COMPARE(fixes.read().value().size(), 1U);
+        QTRY_COMPARE(test::loadedStore(m_fixture->dir.path())->fixes().size(), 1U);
     }
 };
 
 QTEST_MAIN(TestRoutine)
 #include "tst_routine.moc"
+#include "support/loadedstore.h"

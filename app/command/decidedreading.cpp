@@ -1,0 +1,71 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#include "command/decidedreading.h"
+
+#include "command/commandsamples.h"
+#include "command/letterstream.h"
+#include "command/readwarnings.h"
+#include "decisions/decisionwatch.h"
+#include "session/decisionstore.h"
+#include "command/jsonrecord.h"
+#include "command/conditionsjson.h"
+
+#include <QCoroFuture>
+#include <QDateTime>
+#include <QtConcurrentRun>
+
+namespace dlo {
+
+QCoro::Task<std::expected<DecidedReading, ExitCode>> readDecided(CommandContext *context, CommandConnection *connection,
+                                                                 LetterQuery query, Returned returned)
+{
+    Broker *broker = connection->broker.get();
+    LetterStream stream(*context, *broker, query, ReadAhead::Allowed);
+    CommandSamples samples(*context);
+    std::vector<LetterEntry> letters;
+    while (true) {
+        auto page = co_await stream.next();
+        if (!page)
+            co_return std::unexpected(context->out().fail(page.error()));
+        if (page->empty())
+            break;
+        if (const ExitCode loaded = co_await samples.load(broker, &*page); loaded != ExitCode::Done)
+            co_return std::unexpected(loaded);
+        for (const LetterEntry &entry : LetterEntry::ofAll(*std::move(page)))
+            letters.push_back(entry.withListPosition(quint32(letters.size() + 1)));
+    }
+    DecidedReading reading{.isComplete = !warnOfRead(*context, stream)};
+    if (!letters.empty()) {
+        const DecisionScope scope = context->decisionScope(*connection);
+        DecisionSources sources{.decisions = context->decisions().decisions(scope),
+                                .rules = RepublishRules::of(broker),
+                                .now = QDateTime::currentMSecsSinceEpoch()};
+        if (returned == Returned::AreUndecided) {
+            sources.leftBehind = context->decisions().leftBehind(scope);
+            sources.failedCopies = co_await readFailedCopies(context->historyOf(*broker).first, scope.broker);
+        }
+        auto sorting = QtConcurrent::run(
+            [&] { return sortMessages(stream.query().queue.value_or(QString()), letters, sources); });
+        reading.sorted = co_await qCoro(sorting).takeResult();
+    }
+    reading.list = {.entries = std::make_shared<const EntryList>(std::move(letters)),
+                    .coverage = stream.hasReadWholeList() ? LoadedList::Coverage::Queues : LoadedList::Coverage::None,
+                    .isCurrent = true};
+    co_return reading;
+}
+
+QByteArray decisionJson(const Decision &decision)
+{
+    JsonRecord json;
+    json.text("kind", decision.unreadable.isEmpty() ? QString(storedName(decision.kind)) : QStringLiteral("unreadable"))
+        .textOrNull("label", decision.label)
+        .texts("eventTypes", decision.eventTypes)
+        .textOrNull("filter", decision.filter)
+        .number("untilMs", decision.until)
+        .flag("awaitsRecovery", decision.awaitsRecovery)
+        .raw("conditions", conditionsJson(decision));
+    return json.take();
+}
+
+} // namespace dlo

@@ -1,0 +1,32 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#pragma once
+
+#include "command/commandcontext.h"
+#include "decisions/causeshare.h"
+#include "redrive/preflight/preflightcheck.h"
+
+namespace dlo {
+
+//! The messages of a DLQ, by what was decided about them.
+struct DecidedReading
+{
+    std::vector<SortedMessages> sorted = {};
+    LoadedList list = {};
+    bool isComplete = false;
+};
+
+enum class Returned : std::uint8_t
+{
+    AreUndecided,
+    AreTriedAgain, //!< the preflight finds out what has become of their harm
+};
+
+//! Errors have been reported when they are returned.
+QCoro::Task<std::expected<DecidedReading, ExitCode>> readDecided(CommandContext *context, CommandConnection *connection,
+                                                                 LetterQuery query, Returned returned);
+
+[[nodiscard]] QByteArray decisionJson(const Decision &decision);
+
+} // namespace dlo

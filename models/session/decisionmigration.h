@@ -1,0 +1,20 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#pragma once
+
+#include "core/result.h"
+#include "session/decisionrow.h"
+
+//! Reads the files in which releases up to 0.4.0 kept notes, decisions and fixes. They are never changed. Blocks.
+namespace dlo::decisionmigration {
+
+inline constexpr QLatin1StringView notesFile("group-notes.json");
+inline constexpr QLatin1StringView fixesFile("fixes.json");
+
+//! Errors have the code "notes-unreadable".
+[[nodiscard]] Result<DecisionRows> readNotes(const QString &path);
+//! All or nothing. Errors have the code "fixes-unreadable", "fixes-damaged" or "fixes-newer".
+[[nodiscard]] Result<DecisionRows> readFixes(const QString &path);
+
+} // namespace dlo::decisionmigration
