@@ -245,7 +245,7 @@ private Q_SLOTS:
     {
         decide();
         fail(1, R"("type":"order.paid")", u"gateway timed out"_s);
-        m_broker->addFault({.kind = practice::Fault::Kind::ErrorInside200, .times = 0, .verb = "POST"});
+        m_broker->arm(practice::Fault::ErrorInside200, 100);
         QCOMPARE(checked(), 0);
         QCOMPARE(decided().code, 6);
         QCOMPARE(left(), 1);
