@@ -59,7 +59,7 @@ CauseShare coverageOf(const MessageKind &kind, const DecisionEvidence &evidence)
 std::map<ShareReason, qint64> countReturned(const CauseShare &share, const KindCount &kind,
                                             const DecisionEvidence &evidence)
 {
-    const ReturnedMessages &returned = evidence.returned;
+    const UnhandledMessages &returned = evidence.returned;
     const auto &decision = share.decision;
     if (!decision || decision->kind == Decision::Kind::Wait || decision->until > evidence.now
         || (returned.leftBehind.isEmpty() && returned.failedCopies.isEmpty()))
@@ -127,7 +127,7 @@ struct ListedCause
 
 } // namespace
 
-CauseShare::Reason ReturnedMessages::reasonFor(quint64 message) const
+CauseShare::Reason UnhandledMessages::reasonFor(quint64 message) const
 {
     if (failedCopies.contains(FailureRecord::keyHashIn(message)))
         return ShareReason::FailedAgain;
@@ -192,7 +192,7 @@ std::vector<SortedMessages> sortMessages(const QString &queue, const std::vector
     const MessageDecoder &decoder = sources.rules.decoder();
     const KindTests tests = testsOf({{queue, sources.decisions.value(queue)}}, sources.rules);
     const auto toLocal = [&decoder](EpochMs time) { return decoder.clock().toLocal(time); };
-    const ReturnedMessages returned{sources.leftBehind.value(queue), sources.failedCopies};
+    const UnhandledMessages returned{sources.leftBehind.value(queue), sources.failedCopies};
     std::map<QString, ListedCause> causes;
     for (const LetterEntry &letter : letters) {
         if (!letter.handling().isOpen())

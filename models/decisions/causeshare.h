@@ -63,7 +63,7 @@ struct CauseShare
 using RunVerdicts = std::map<qint64, Verification>; //!< by RunRecord::id
 
 //! The messages of one DLQ that its decisions cover but cannot handle.
-struct ReturnedMessages
+struct UnhandledMessages
 {
     QSet<quint64> leftBehind = {}; //!< FailureRecord::id
     QSet<quint32> failedCopies = {}; //!< LetterBlock::hashOf()
@@ -78,7 +78,7 @@ struct DecisionEvidence
     DecisionsByCause decisions = {}; //!< of the DLQ
     QString cause = {};
     QStringList otherNames = {};
-    ReturnedMessages returned = {};
+    UnhandledMessages returned = {};
     const RunVerdicts *verdicts = nullptr;
     EpochMs now = 0;
 };
@@ -100,7 +100,7 @@ struct SortedMessages
 struct DecisionSources
 {
     DecisionsByQueue decisions = {};
-    QHash<QString, QSet<quint64>> leftBehind = {}; //!< by queue; see ReturnedMessages, as for the next
+    QHash<QString, QSet<quint64>> leftBehind = {}; //!< by queue; see UnhandledMessages, as for the next
     QSet<quint32> failedCopies = {};
     RepublishRules rules = {};
     EpochMs now = 0;

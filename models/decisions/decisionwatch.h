@@ -17,7 +17,7 @@ class DecisionStore;
 class Journal;
 class Session;
 
-//! For ReturnedMessages::failedCopies. None if \a journal is null or unusable.
+//! For UnhandledMessages::failedCopies. None if \a journal is null or unusable.
 QCoro::Task<QSet<quint32>> readFailedCopies(Journal *journal, QString broker);
 
 //! The decisions of one connection and the results of their runs. Has the index test messages for them. GUI thread.
@@ -30,7 +30,7 @@ public:
     [[nodiscard]] const ConnectionNotes &notes() const { return m_notes; }
     [[nodiscard]] const DecisionsByQueue &decisions() const { return m_decisions; }
     [[nodiscard]] const RunVerdicts &verdicts() const { return m_verdicts; }
-    [[nodiscard]] ReturnedMessages returned(const QString &queue) const
+    [[nodiscard]] UnhandledMessages returned(const QString &queue) const
     {
         return {m_leftBehind.value(queue), m_failedCopies};
     }

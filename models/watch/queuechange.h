@@ -69,7 +69,7 @@ struct ChangeEvidence
     QString queue = {};
     DecisionsByCause decisions = {};
     const RunVerdicts *verdicts = nullptr;
-    ReturnedMessages returned = {};
+    UnhandledMessages returned = {};
 };
 
 //! Pure. Its cost depends on the number of causes, and on that of messages only if some have returned.

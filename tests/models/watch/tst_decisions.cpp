@@ -27,7 +27,7 @@ class TestDecisions : public QObject
 
     std::vector<LetterEntry> m_letters;
     Decisions m_decisions;
-    ReturnedMessages m_returned;
+    UnhandledMessages m_returned;
     int m_number = 0;
 
     //! Adds messages that failed two hours ago.
@@ -53,7 +53,7 @@ class TestDecisions : public QObject
             all[u"orders"_s][decision.cause].push_back(decision);
         return all;
     }
-    [[nodiscard]] DecisionEvidence evidence(const ReturnedMessages &returned = {}) const
+    [[nodiscard]] DecisionEvidence evidence(const UnhandledMessages &returned = {}) const
     {
         return {u"orders"_s, stored().value(u"orders"_s), m_decisions.front().cause, {}, returned, nullptr, now};
     }

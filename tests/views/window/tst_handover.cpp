@@ -135,7 +135,8 @@ private Q_SLOTS:
 
     void theTicketLinksToTheCause()
     {
-        notes(*m_ours).set(noteId(*m_ours->session), {.owner = u"Ana"_s, .ticket = u"https://t.example/7"_s}, true);
+        m_ours->workspace.setCurrent(m_ours->session);
+        setNote(*m_ours, {.owner = u"Ana"_s, .ticket = u"https://t.example/7"_s});
         m_ours->window->findChild<LettersPane *>()->showLetter(letters().front().key());
         m_ours->trigger("actionCopyForTicket");
         QTRY_VERIFY(QGuiApplication::clipboard()->text().contains(u"Owner: Ana"_s));

@@ -130,8 +130,7 @@ class TestRoutine : public QObject
         decide();
         fail(u"stock"_s, 2, R"("type":"order.paid")", u"Zone is closed"_s);
         const Change change = Change::of({.steps = {step::Merge{R"({"zone":1})"}}}).value();
-        QVERIFY(SavedFixesFile(m_fixture->dir.filePath(u"fixes.json"_s))
-                    .save({u"Add zone"_s, u"stock"_s, u"v2|Zone is closed"_s, change}));
+        m_fixture->workspace.decisions().addFix({u"Add zone"_s, u"stock"_s, u"v2|Zone is closed"_s, change});
         start();
         QTRY_VERIFY(column(Column::Step).contains(u"Review fix…"_s));
         step(u"Zone is closed"_s);

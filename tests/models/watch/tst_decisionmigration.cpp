@@ -36,9 +36,10 @@ class TestDecisionMigration : public QObject
     //! One entry of the queue "q", with further \a members.
     [[nodiscard]] bool putEntry(const QByteArray &key, const QByteArray &members) const
     {
+        const QByteArray entry = R"({"connection":"c","by":"signature","queue":"q","key":"KEY",MEMBERS})";
+        const QByteArray file = R"({"version":1,"notes":[],"queueNotes":[ENTRY]})";
         return put(u"group-notes.json"_s,
-                   R"({"version":1,"notes":[],"queueNotes":[{"connection":"c","by":"signature","queue":"q","key":")"
-                       + key + "\"," + members + "}]}");
+                   QByteArray(file).replace("ENTRY", entry).replace("KEY", key).replace("MEMBERS", members));
     }
     [[nodiscard]] std::unique_ptr<DecisionStore> loaded() const { return test::loadedStore(m_dir->path()); }
     [[nodiscard]] CauseShare shareOf(const QString &cause, const QStringList &otherNames = {}) const
@@ -81,7 +82,7 @@ private Q_SLOTS:
     {
         for (const QByteArray status : {"investigating", "fix-ready", "wont-fix"}) {
             init();
-            QVERIFY(putEntry("tv2|boom", R"("status":")" + status + '"'));
+            QVERIFY(putEntry("tv2|boom", QByteArray(R"("status":"STATUS")").replace("STATUS", status)));
             QCOMPARE(shareOf(u"boom"_s).state, CauseShare::State::Waiting);
             QCOMPARE(shareOf(u"other"_s).state, CauseShare::State::Undecided);
         }
@@ -111,7 +112,7 @@ private Q_SLOTS:
     void damagedNotesAreReportedUntilTheyAreRepaired()
     {
         for (const QByteArray bytes :
-             {R"({"version":1,"notes":[{"key")", "[1,2]", "", R"({"notes":7})", R"({"notes":[],"queueNotes":7})"}) {
+             {R"({"version":1,"notes":[{"key":1)", "[1,2]", "", R"({"notes":7})", R"({"notes":[],"queueNotes":7})"}) {
             QVERIFY(put(u"group-notes.json"_s, bytes));
             const Error error = loaded()->error().value_or(Error());
             QCOMPARE(error.code, u"notes-unreadable"_s);
