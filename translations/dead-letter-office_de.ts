@@ -278,26 +278,6 @@
 <context>
     <name>CauseTexts</name>
     <message>
-        <source>Investigating</source>
-        <translation>In Untersuchung</translation>
-    </message>
-    <message>
-        <source>Fix ready</source>
-        <translation>Korrektur bereit</translation>
-    </message>
-    <message>
-        <source>Resolved</source>
-        <translation>Gelöst</translation>
-    </message>
-    <message>
-        <source>Won’t fix</source>
-        <translation>Wird nicht behoben</translation>
-    </message>
-    <message>
-        <source>No status</source>
-        <translation>Kein Status</translation>
-    </message>
-    <message>
         <source>Owner: %1</source>
         <translation>Zuständig: %1</translation>
     </message>
@@ -589,10 +569,6 @@
         <translation>Abgeklungen</translation>
     </message>
     <message>
-        <source>Came back</source>
-        <translation>Wieder da</translation>
-    </message>
-    <message>
         <source>The decision for this cause does not cover this event type.</source>
         <translation>Die Entscheidung zu dieser Ursache gilt nicht für diesen Ereignistyp.</translation>
     </message>
@@ -609,10 +585,6 @@
         <translation>Die gemerkte Korrektur repariert diese Nachrichten nicht.</translation>
     </message>
     <message>
-        <source>Messages of the last redrive have failed again.</source>
-        <translation>Nachrichten des letzten Redrives sind erneut fehlgeschlagen.</translation>
-    </message>
-    <message>
         <source>%1 failed within a day. The usual number is %2.</source>
         <translation>%1 sind innerhalb eines Tages fehlgeschlagen. Üblich sind %2.</translation>
     </message>
@@ -627,10 +599,6 @@
     <message>
         <source>No message has failed with this cause for an hour.</source>
         <translation>Seit einer Stunde ist keine Nachricht mit dieser Ursache fehlgeschlagen.</translation>
-    </message>
-    <message>
-        <source>It has occurred again since it was marked as resolved.</source>
-        <translation>Sie ist wieder aufgetreten, seit sie als behoben markiert wurde.</translation>
     </message>
     <message>
         <source>The decision would cover messages that are not in this review. Select all messages of the cause, or all that match a filter.</source>
@@ -680,6 +648,30 @@
     <message>
         <source>Conditions: %1</source>
         <translation>Bedingungen: %1</translation>
+    </message>
+    <message>
+        <source>A decision that cannot be read</source>
+        <translation>Eine unlesbare Entscheidung</translation>
+    </message>
+    <message>
+        <source>Left behind</source>
+        <translation>Liegen geblieben</translation>
+    </message>
+    <message>
+        <source>Decision unreadable</source>
+        <translation>Entscheidung unlesbar</translation>
+    </message>
+    <message>
+        <source>These messages have been redriven, and have failed again.</source>
+        <translation>Diese Nachrichten sind nach einem Redrive erneut fehlgeschlagen.</translation>
+    </message>
+    <message>
+        <source>The last run of the decision left these messages in the DLQ. Its review says why.</source>
+        <translation>Der letzte Lauf der Entscheidung hat diese Nachrichten in der DLQ gelassen. Ihre Prüfung nennt den Grund.</translation>
+    </message>
+    <message>
+        <source>A decision for this cause is damaged or from a newer version, so none is carried out. Upgrade, or forget it in the overview.</source>
+        <translation>Eine Entscheidung zu dieser Ursache ist beschädigt oder stammt aus einer neueren Version, daher wird keine ausgeführt. Aktualisieren Sie das Programm, oder vergessen Sie sie in der Übersicht.</translation>
     </message>
 </context>
 <context>
@@ -2030,28 +2022,16 @@
         <source>Redrive them once the consumer has recovered.</source>
         <translation>Führen Sie den Redrive aus, sobald sich der Consumer erholt hat.</translation>
     </message>
-</context>
-<context>
-    <name>FixesReader</name>
-    <message>
-        <source>Expected an object with only “format”, “version” and an array “fixes”.</source>
-        <translation>Erwartet wird ein Objekt, das nur „format“, „version“ und ein Array „fixes“ enthält.</translation>
+    <message numerus="yes">
+        <source>It was decided that %Ln message(s) wait until %1.</source>
+        <translation>
+            <numerusform>Laut Entscheidung wartet %Ln Nachricht bis: %1.</numerusform>
+            <numerusform>Laut Entscheidung warten %Ln Nachrichten bis: %1.</numerusform>
+        </translation>
     </message>
     <message>
-        <source>Expected a “version” number.</source>
-        <translation>Erwartet wird eine Zahl als „version“.</translation>
-    </message>
-    <message>
-        <source>An earlier fix has the same name.</source>
-        <translation>Eine frühere Korrektur hat denselben Namen.</translation>
-    </message>
-    <message>
-        <source>A fix must have only “name”, “queue” and “cause” as strings, and “change”.</source>
-        <translation>Eine Korrektur besteht nur aus den Zeichenketten „name“, „queue“ und „cause“ sowie „change“.</translation>
-    </message>
-    <message>
-        <source>The change of fix “%1” is invalid.</source>
-        <translation>Die Änderung der Korrektur „%1“ ist ungültig.</translation>
+        <source>If the wait is over, forget that decision.</source>
+        <translation>Wenn das Warten beendet ist, vergessen Sie diese Entscheidung.</translation>
     </message>
 </context>
 <context>
@@ -3122,6 +3102,40 @@
     <message>
         <source>Names, addresses and IDs</source>
         <translation>Namen, Adressen und Kennungen</translation>
+    </message>
+</context>
+<context>
+    <name>MigrationTexts</name>
+    <message>
+        <source>the investigation ends</source>
+        <comment>follows Until</comment>
+        <translation>Ende der Untersuchung</translation>
+    </message>
+    <message>
+        <source>the fix is released</source>
+        <comment>follows Until</comment>
+        <translation>Auslieferung der Korrektur</translation>
+    </message>
+    <message>
+        <source>further notice</source>
+        <comment>follows Until</comment>
+        <translation>auf Weiteres</translation>
+    </message>
+    <message>
+        <source>Expected an object with “format”, “version” and an array “fixes”.</source>
+        <translation>Erwartet wird ein Objekt mit „format“, „version“ und einem Array „fixes“.</translation>
+    </message>
+    <message>
+        <source>%1 needs a newer version of Dead Letter Office.</source>
+        <translation>%1 erfordert eine neuere Version von Dead Letter Office.</translation>
+    </message>
+    <message>
+        <source>A fix must have “name”, “queue” and “cause” as strings, and “change”.</source>
+        <translation>Eine Korrektur braucht die Zeichenketten „name“, „queue“ und „cause“ sowie „change“.</translation>
+    </message>
+    <message>
+        <source>The change of fix “%1” is invalid.</source>
+        <translation>Die Änderung der Korrektur „%1“ ist ungültig.</translation>
     </message>
 </context>
 <context>
@@ -5832,38 +5846,6 @@
     <message>
         <source>The edit is too large for a fix.</source>
         <translation>Die Bearbeitung ist zu umfangreich für eine Korrektur.</translation>
-    </message>
-    <message>
-        <source>The saved fixes in %1 need a newer version of Dead Letter Office.</source>
-        <translation>Die gespeicherten Korrekturen in %1 erfordern eine neuere Version von Dead Letter Office.</translation>
-    </message>
-    <message>
-        <source>The saved fixes could not be read: %1</source>
-        <translation>Die gespeicherten Korrekturen konnten nicht gelesen werden: %1</translation>
-    </message>
-    <message>
-        <source>Another process is writing the saved fixes. Try again.</source>
-        <translation>Ein anderer Prozess schreibt gerade die gespeicherten Korrekturen. Versuchen Sie es erneut.</translation>
-    </message>
-    <message>
-        <source>Enter a name of at most %1 characters.</source>
-        <translation>Geben Sie einen Namen mit höchstens %1 Zeichen ein.</translation>
-    </message>
-    <message>
-        <source>A fix with this name already exists.</source>
-        <translation>Eine Korrektur mit diesem Namen ist bereits vorhanden.</translation>
-    </message>
-    <message>
-        <source>The fix no longer exists.</source>
-        <translation>Die Korrektur ist nicht mehr vorhanden.</translation>
-    </message>
-    <message>
-        <source>The fix contains decrypted values, which would be saved unencrypted.</source>
-        <translation>Die Korrektur enthält entschlüsselte Werte, die unverschlüsselt gespeichert würden.</translation>
-    </message>
-    <message>
-        <source>The saved fixes could not be written: %1</source>
-        <translation>Die gespeicherten Korrekturen konnten nicht geschrieben werden: %1</translation>
     </message>
     <message>
         <source>The input exceeds the %1-character limit and is ignored.</source>
@@ -9063,10 +9045,6 @@
         <translation>Das Ergebnis ist zu groß (Limit: %1).</translation>
     </message>
     <message>
-        <source>The saved fixes are damaged. %1 Repair or remove the file; it has not been changed.</source>
-        <translation>Die gespeicherten Korrekturen sind beschädigt. %1 Reparieren oder entfernen Sie die Datei; sie wurde nicht verändert.</translation>
-    </message>
-    <message>
         <source>This Schema Registry response holds an Avro or Protobuf schema, not a JSON Schema.</source>
         <translation>Diese Antwort der Schema Registry enthält ein Avro- oder Protobuf-Schema, kein JSON Schema.</translation>
     </message>
@@ -9281,10 +9259,6 @@
     <message>
         <source>The schema has more than the limit of %L1 message types.</source>
         <translation>Das Schema überschreitet das Limit von %L1 Nachrichtentypen.</translation>
-    </message>
-    <message>
-        <source>The saved fixes would exceed the limit of %1.</source>
-        <translation>Die gespeicherten Korrekturen würden das Limit von %1 überschreiten.</translation>
     </message>
     <message>
         <source>Schema validation skipped: the payload has a number outside the range of a 64-bit float.</source>
@@ -13200,6 +13174,10 @@ Wenn Sie trotzdem schließen, bleibt das Ergebnis unbekannt. Sie können es spä
         <source>Next step</source>
         <translation>Nächster Schritt</translation>
     </message>
+    <message>
+        <source>Forget decision…</source>
+        <translation>Entscheidung vergessen…</translation>
+    </message>
 </context>
 <context>
     <name>dlo::CauseNoteDialog</name>
@@ -13461,18 +13439,6 @@ Wenn Sie trotzdem schließen, bleibt das Ergebnis unbekannt. Sie können es spä
     <message>
         <source>The list also includes messages in which this is one of multiple values.</source>
         <translation>Die Liste enthält auch Nachrichten, in denen dies einer von mehreren Werten ist.</translation>
-    </message>
-    <message>
-        <source>Could not load the notes.</source>
-        <translation>Die Notizen konnten nicht geladen werden.</translation>
-    </message>
-    <message>
-        <source>Could not save the note.</source>
-        <translation>Die Notiz konnte nicht gespeichert werden.</translation>
-    </message>
-    <message>
-        <source>Your text is kept until you quit. Saving is retried with the next note.</source>
-        <translation>Ihr Text bleibt bis zum Beenden erhalten. Das Speichern wird mit der nächsten Notiz erneut versucht.</translation>
     </message>
     <message>
         <source>&amp;Group only filtered messages</source>
@@ -14790,6 +14756,22 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>&amp;Forget</source>
         <translation>&amp;Vergessen</translation>
+    </message>
+    <message>
+        <source>Could not load the decisions and notes.</source>
+        <translation>Die Entscheidungen und Notizen konnten nicht geladen werden.</translation>
+    </message>
+    <message>
+        <source>Could not save the decision or note.</source>
+        <translation>Die Entscheidung oder Notiz konnte nicht gespeichert werden.</translation>
+    </message>
+    <message>
+        <source>Repair or remove that file.</source>
+        <translation>Reparieren oder entfernen Sie diese Datei.</translation>
+    </message>
+    <message>
+        <source>It is kept until you quit, and saving is tried again.</source>
+        <translation>Sie bleibt bis zum Beenden erhalten, und das Speichern wird erneut versucht.</translation>
     </message>
 </context>
 <context>

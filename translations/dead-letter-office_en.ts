@@ -446,6 +446,13 @@
             <numerusform>%Ln messages failed again. Other consumers would get yet another copy.</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>It was decided that %Ln message(s) wait until %1.</source>
+        <translation>
+            <numerusform>It was decided that %Ln message waits until %1.</numerusform>
+            <numerusform>It was decided that %Ln messages wait until %1.</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>KafkaPreview</name>

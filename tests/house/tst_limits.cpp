@@ -19,7 +19,6 @@ const QList<std::pair<QString, QString>> limitRows{
     {u"Find and replace"_s, u"change/textreplacement.h:maxExpression,maxWith"_s},
     {u"Payload in a bulk change"_s, u"change/change.h:maxPayload json/jsontext.h:maxDepth"_s},
     {u"Payload that replaces others"_s, u"change/change.h:maxEditedPayload"_s},
-    {u"Saved fixes"_s, u"session/savedfixesfile.h:largest"_s},
     {u"Payload in the"_s, u"../views/payload/payloadviews.h:maxInEditor,maxLineInEditor"_s},
     {u"Draft on disk"_s, u"drafts/draftrecord.h:maxBytes"_s},
     {u"JSON Schema"_s,

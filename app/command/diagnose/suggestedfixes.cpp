@@ -43,7 +43,7 @@ QCoro::Task<FixSources> knownFixes(CommandContext *context, Broker *broker)
     if (const auto error = store.fixesError())
         context->out().warn(error->code, u"Could not load the saved fixes. %1"_s.arg(error->serverText));
     const auto [journal, key] = context->historyOf(*broker);
-    sources.saved = store.offeredFixes({.broker = key});
+    sources.saved = store.offeredFixes({.broker = key, .identity = broker->info().identity});
     std::ranges::copy(fixesIn(qobject_cast<const FileBroker *>(broker)), std::back_inserter(sources.saved));
     sources.held = co_await readHeldFixes(journal, key);
     co_return sources;

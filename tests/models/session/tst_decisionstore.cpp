@@ -119,7 +119,7 @@ private Q_SLOTS:
         const DecisionScope theirs{.broker = u"b"_s, .identity = {.id = u"222"_s}};
         QVERIFY(loaded()->decisions(theirs).isEmpty());
         loaded()->changeDecisions(theirs, u"q"_s, [](DecisionsByCause &all) { all.clear(); });
-        QCOMPARE(labelsIn(*loaded(), m_scope), QStringList{u"ours"_s});
+        QCOMPARE(labelsIn(*loaded(), {.broker = u"b"_s, .identity = {.id = u"111"_s}}), QStringList{u"ours"_s});
     }
 
     void aTemporaryConnectionStoresNothing()

@@ -169,7 +169,7 @@ private Q_SLOTS:
         QVERIFY(m_table->rowHeight(1) > m_table->rowHeight(0));
         QCOMPARE(attention(2), u"Not read: reading counts as a delivery"_s);
         QCOMPARE(attention(4), u"3 expire within a day, the first in 20 h"_s);
-        QCOMPARE(attention(5), u"Investigating: OPS-412"_s);
+        QCOMPARE(attention(5), u"OPS-412"_s);
         auto *source = m_controller->findChild<OverviewSource *>();
         QTRY_VERIFY(
             std::ranges::contains(source->curve({.profileId = u"Shop"_s, .queue = u"orders"_s}).runs | std::views::join,
