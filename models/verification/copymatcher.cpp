@@ -15,6 +15,19 @@
 
 namespace dlo {
 
+namespace {
+
+QString taskIn(std::span<const BodyLayer> layers)
+{
+    for (const BodyLayer &layer : layers) {
+        if (QString task = FailureRules().read(layer.headers, layer.text).task; !task.isEmpty())
+            return task;
+    }
+    return {};
+}
+
+} // namespace
+
 CopyMatcher::Rules CopyMatcher::Rules::of(const Broker *broker, const Secret &key)
 {
     return broker ? Rules{broker->info().capabilities, broker->failureRules(), key} : Rules{.key = key};
@@ -45,13 +58,24 @@ CopyMatcher::ProducerIds CopyMatcher::identityOf(const DeadLetter &letter, const
     identity.key.detach(); // it may point into a block of letters
     if (identity.task.isEmpty() && letter.payload.isPresent()) {
         const DeadLetter original = withOriginal(letter, failure.wrapped);
-        identity.event = eventIdOf(original.headers, original.payload.view());
+        const auto layers = layersOf(original.payload.view());
+        const bool isOutermostRead = !failure.wrapped && !layers.front().isEnvelope;
+        identity.task = taskIn(std::span(layers).subspan(isOutermostRead ? 1 : 0));
+        if (identity.task.isEmpty())
+            identity.event = eventIdOf(original.headers, layers);
     }
     return identity;
 }
 
 bool CopyMatcher::wouldKeepMarks(const DeadLetter &letter, const Capabilities &can)
 {
+    const auto layers = layersOf(letter.payload.view());
+    const auto isRepublished = [](const BodyLayer &layer) { return !failures::keepsHeaders({}, layer.text, true); };
+    if (std::ranges::any_of(layers, isRepublished))
+        return false;
+    // The writer of an envelope takes the headers in it for all that there are, whoever moves it at last.
+    if (std::ranges::any_of(layers, &BodyLayer::isEnvelope))
+        return failures::keepsHeaders(letter.headers, {}, false);
     return failures::keepsHeaders(letter.headers, letter.payload.view(),
                                   !can.deadLetterQueues || failurequeues::wasMovedByPolicy(letter));
 }

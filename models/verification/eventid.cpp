@@ -4,6 +4,7 @@
 #include "verification/eventid.h"
 
 #include <algorithm>
+#include <ranges>
 
 namespace dlo {
 
@@ -18,7 +19,8 @@ bool isNamedOneOf(QByteArrayView name, QLatin1StringView names)
     return std::ranges::contains(names.tokenize(QLatin1Char(' ')), QLatin1StringView(plain));
 }
 
-constexpr QLatin1StringView eventIdNames("eventid eventuuid messageid msgid idempotencykey deduplicationid ceid");
+constexpr QLatin1StringView eventIdNames("eventid eventuuid messageid msgid idempotencykey deduplicationid ceid "
+                                         "nservicebusmessageid rbsmsgid");
 
 QByteArray eventIdIn(const JsonIndex &json, JsonIndex::Token object, EventIdFields fields, bool isOutermost)
 {
@@ -42,6 +44,13 @@ QByteArray eventIdIn(const JsonIndex &json, JsonIndex::Token object, EventIdFiel
     return found;
 }
 
+QByteArray eventIdIn(const std::vector<Header> &headers)
+{
+    const auto header = std::ranges::find_if(
+        headers, [](const Header &each) { return isNamedOneOf(each.name.toUtf8(), eventIdNames); });
+    return header == headers.end() ? QByteArray() : header->value.value_or(QByteArray());
+}
+
 } // namespace
 
 QByteArray eventIdOf(FieldReader &message, EventIdFields fields)
@@ -50,19 +59,20 @@ QByteArray eventIdOf(FieldReader &message, EventIdFields fields)
         if (QByteArray id = eventIdIn(*json, 0, fields, true); !id.isEmpty())
             return id;
     }
-    const auto headers = message.letter().headers();
-    const auto header = std::ranges::find_if(
-        headers, [](const Header &each) { return isNamedOneOf(each.name.toUtf8(), eventIdNames); });
-    return header == headers.end() ? QByteArray() : header->value.value_or(QByteArray());
+    return eventIdIn(message.letter().headers());
 }
 
-QByteArray eventIdOf(const std::vector<Header> &headers, QByteArrayView payload)
+QByteArray eventIdOf(const std::vector<Header> &headers, const std::vector<BodyLayer> &layers)
 {
-    const LetterEntry entry = LetterEntry::of({.headers = headers, .payload = Slice::of(payload.toByteArray())});
-    const MessageDecoder decoder;
-    FieldReader reader(entry, decoder);
-    QByteArray id = eventIdOf(reader, EventIdFields::Explicit);
-    id.detach(); // it may point into the entry
+    for (const BodyLayer &layer : layers | std::views::reverse) {
+        const auto json = JsonIndex::of(layer.text.size() <= JsonIndex::maxText ? layer.text : QByteArray());
+        if (!json || !json->isObject(0))
+            continue;
+        if (QByteArray id = eventIdIn(*json, 0, EventIdFields::Explicit, true); !id.isEmpty())
+            return id;
+    }
+    QByteArray id = eventIdIn(headers);
+    id.detach(); // it may point into a block of messages
     return id;
 }
 

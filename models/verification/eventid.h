@@ -4,6 +4,7 @@
 #pragma once
 
 #include "content/fieldreader.h"
+#include "verification/bodylayers.h"
 
 namespace dlo {
 
@@ -16,7 +17,7 @@ enum class EventIdFields : std::uint8_t
 /*! The ID that the producer gave the event in \a message: a payload field such as eventId, or else a header such as
     message_id. Empty if it has none. For a worker. */
 [[nodiscard]] QByteArray eventIdOf(FieldReader &message, EventIdFields fields = EventIdFields::Any);
-//! The explicit one of a message that is decoded without keys, codecs or schemas.
-[[nodiscard]] QByteArray eventIdOf(const std::vector<Header> &headers, QByteArrayView payload);
+//! The explicit one in the innermost of \a layers that has one, or else in \a headers.
+[[nodiscard]] QByteArray eventIdOf(const std::vector<Header> &headers, const std::vector<BodyLayer> &layers);
 
 } // namespace dlo

@@ -195,6 +195,12 @@ std::vector<Format> amqpFormats()
          .resets = {{inHeader("retries")}},
          .retriesByReceivedRoute = true,
          .keepsHeaders = true},
+        // Version 1 of its protocol.
+        {.name = u"Celery"_s,
+         .marker = "\"kwargs\"",
+         .required = {inBody("/task"), inBody("/id"), inBody("/retries")},
+         .task = {inBody("/task")},
+         .taskId = {inBody("/id")}},
         {.name = u"Dramatiq"_s,
          .marker = "\"actor_name\"",
          .required = {inBody("/actor_name"), inBody("/queue_name"), inBody("/message_timestamp")},

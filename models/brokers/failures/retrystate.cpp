@@ -145,7 +145,7 @@ bool keepsHeaders(const std::vector<Header> &headers, QByteArrayView payload, bo
         fields.unpack(packing);
     bool keeps = wasMovedByBroker;
     for (const Format &format : builtInFormats()) {
-        const bool republishes = !format.resets.empty() || format.resetBody != nullptr;
+        const bool republishes = !format.resets.empty() || format.resetBody != nullptr || !format.taskId.empty();
         if ((!format.keepsHeaders && !republishes) || !fields.matches(format))
             continue;
         if (!format.keepsHeaders)

@@ -43,6 +43,18 @@ bool lacksFormOfResult(const RedriveRequest &request, const PreparedMessage &mes
         && result == withoutDigits(request.changedTwice.value_or(QByteArray()));
 }
 
+//! What wrote the message may show only behind the queue's decoders.
+bool wouldKeepMarks(DeadLetter letter, const Capabilities &can, const MessageDecoder &decoder)
+{
+    if (!CopyMatcher::wouldKeepMarks(letter, can))
+        return false;
+    const auto decoded = DecodedMessage::configured(letter.payload.bytes(), decoder.contextOf(letter));
+    if (!decoded || decoded->outer().layers().empty())
+        return true;
+    letter.payload = Slice::of(decoded->text());
+    return CopyMatcher::wouldKeepMarks(letter, can);
+}
+
 } // namespace
 
 bool touchesPath(const QByteArrayList &paths, const QByteArray &path)
@@ -69,7 +81,7 @@ ChangeTraces ChangeTraces::of(const RedriveRequest &request, const PreparedMessa
     const bool isRecorded = !can.deadLetterQueues || !recordedChanges(message.content.headers).isEmpty();
     return {.traits = Traits::of(request.letter, message.content.unedited, rules.reading()),
             .recordsChange = std::ranges::any_of(message.alteredAgain, std::bind_front(touchesPath, recorded)),
-            .isUntouched = (isRecorded && CopyMatcher::wouldKeepMarks(request.letter, can))
+            .isUntouched = (isRecorded && wouldKeepMarks(request.letter, can, rules.decoder()))
                 || lacksFormOfResult(request, message, changed)};
 }
 

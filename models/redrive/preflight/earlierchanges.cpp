@@ -14,6 +14,17 @@ using namespace Qt::StringLiterals;
 
 namespace dlo {
 
+namespace {
+
+//! None between two encodings of the same message, which changedPaths() takes for a change of the whole.
+QByteArrayList differences(const QByteArray &one, const QByteArray &other, const SchemaContext &context)
+{
+    const bool isSame = decodedText(one, context).value_or(one) == decodedText(other, context).value_or(other);
+    return isSame ? QByteArrayList() : changedPaths(one, other, context);
+}
+
+} // namespace
+
 struct EarlierChanges::Redrive
 {
     qint64 entry = 0;
@@ -130,7 +141,7 @@ EarlierChanges::Change EarlierChanges::changeBy(const DeadLetter &original, cons
     const QByteArrayList changedThen = changedPaths(before, sent, context);
     const QByteArrayList changedSince = changedPaths(before, decoder.unwrapped(now).payload.bytes(), context);
     const auto request = m_plan->requestFor(earlier, m_rules);
-    const QByteArrayList unlike = request ? changedPaths(request->payload, sent, context) : changedThen;
+    const QByteArrayList unlike = request ? differences(request->payload, sent, context) : changedThen;
     Change change = Change::None;
     for (const QByteArray &path : message.paths) {
         if (touchesPath(changedThen, path) && touchesPath(changedSince, path))

@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "brokers/findingtypes.h"
+#include "content/decodedmessage.h"
 #include "journal/journalworker.h"
 #include "models/brokers/sqs/stubbedsqs.h"
 #include "models/redrive/queenworld.h"
@@ -72,6 +73,44 @@ class UnattendedChecksTest : public QObject
         return uR"({"queue_name":"orders","actor_name":"charge","message_id":"%1","message_timestamp":1,)"
                R"("kwargs":{"amount":%2},"options":{"retries":1}})"_s.arg(id, amount);
     }
+    static QString base64(const QString &text) { return QString::fromLatin1(text.toUtf8().toBase64()); }
+    //! The body of the task or event \a id, in the envelopes of \a form.
+    static QString enveloped(const QString &form, const QString &id, int amount, int retries)
+    {
+        const auto envelope = [](const QString &headers, const QString &body) {
+            return uR"({"body":"%1","headers":{%2},"properties":{"body_encoding":"base64"}})"_s.arg(base64(body),
+                                                                                                    headers);
+        };
+        const QString arguments = uR"({"amount":%1})"_s.arg(amount);
+        const QString task = uR"("task":"charge","id":"%1","retries":%2)"_s.arg(id).arg(retries);
+        const QString celery = envelope(uR"("lang":"py",)"_s + task, u"[[],%1,{}]"_s.arg(arguments));
+        const QString oldCelery = uR"({%1,"args":[],"kwargs":%2})"_s.arg(task, arguments);
+        const QString dramatiq = job(id, QString::number(amount)).replace(u":1}"_s, u":%1}"_s.arg(retries));
+        return QHash<QString, QString>{
+            {u"Celery"_s, base64(celery)},
+            {u"Celery without Base64"_s, celery},
+            {u"Celery 1"_s, base64(envelope({}, oldCelery))},
+            {u"Celery 1 without an envelope"_s, oldCelery},
+            {u"Dramatiq in Base64"_s, base64(dramatiq)},
+            {u"Dramatiq in SNS"_s,
+             uR"({"Type":"Notification","TopicArn":"t","MessageId":"m%1","Message":"%2"})"_s.arg(retries).arg(
+                 base64(dramatiq))},
+            {u"Rebus"_s, envelope(uR"("rbs2-msg-id":"%1","try":"%2")"_s.arg(id).arg(retries), arguments)},
+            {u"event"_s, base64(envelope(uR"("eventId":"%1","try":%2)"_s.arg(id).arg(retries), arguments))}}
+            .value(form);
+    }
+    //! raise() within the encodings and envelopes.
+    [[nodiscard]] RedrivePlan raiseDecoded() const
+    {
+        RedrivePlan plan = unchanged();
+        plan.payload = [](const DeadLetter &letter) {
+            const auto decoded = DecodedMessage::of(letter.payload.bytes()).value();
+            return decoded.encode(QByteArray(decoded.text()).replace(R"("amount":)", R"("amount":1)")).value();
+        };
+        plan.payloadBySchema
+            = [change = plan.payload](const DeadLetter &letter, const SchemaContext &) { return change(letter); };
+        return plan;
+    }
     void changeJournal(const QString &assignments)
     {
         const auto update
@@ -136,6 +175,37 @@ private Q_SLOTS:
         waiting.pace.retryFor = std::chrono::minutes(1);
         QCOMPARE(harms(waiting), u""_s);
         QCOMPARE(harms(unchanged()), u""_s);
+    }
+
+    void aCopyInAnEnvelopeIsNotChangedTwice_data()
+    {
+        QTest::addColumn<QString>("form");
+        for (const char *form : {"Celery", "Celery without Base64", "Celery 1", "Celery 1 without an envelope",
+                                 "Dramatiq in Base64", "Dramatiq in SNS", "Rebus", "event"})
+            QTest::newRow(form) << QString::fromLatin1(form);
+    }
+    void aCopyInAnEnvelopeIsNotChangedTwice()
+    {
+        QFETCH(const QString, form);
+        fail(enveloped(form, u"a"_s, 5, 0));
+        send(raiseDecoded());
+        QCOMPARE(decodedText(takeCopy().body.toUtf8()), decodedText(enveloped(form, u"a"_s, 15, 0).toUtf8()));
+        fail(enveloped(form, u"b"_s, 15, 1));
+        QCOMPARE(harms(raiseDecoded()), u""_s);
+        QCOMPARE(harms(atNight(unchanged())), u""_s);
+
+        m_sqs->stub.queue(m_dlq).messages.clear();
+        fail(enveloped(form, u"a"_s, 15, 1));
+        QCOMPARE(harms(raiseDecoded()), u"changed-twice"_s);
+        QCOMPARE(harms(atNight(unchanged())), u"repeat-failure"_s);
+        m_who = std::make_unique<Operator>();
+        QCOMPARE(harms(atNight(raiseDecoded())), u"may-change-twice"_s);
+    }
+
+    void anEncodingAloneKeepsTheEvidence()
+    {
+        fail(base64(uR"({"eventId":"e-1","amount":5})"_s));
+        QCOMPARE(harms(atNight(raiseDecoded())), u""_s);
     }
 
     void theJournalIsSearchedWithoutALimitOfTime()
