@@ -11802,6 +11802,18 @@
     </message>
 </context>
 <context>
+    <name>WaitTexts</name>
+    <message>
+        <source>their cause has stopped</source>
+        <comment>follows: wait until</comment>
+        <translation>Ende der Ursache</translation>
+    </message>
+    <message>
+        <source>Note: %1</source>
+        <translation>Notiz: %1</translation>
+    </message>
+</context>
+<context>
     <name>decoders</name>
     <message>
         <source>Type: %1.</source>

@@ -22,14 +22,14 @@ namespace {
 class ConditionTester
 {
 public:
-    explicit ConditionTester(MessageDecoder decoder)
-        : m_decoder(std::move(decoder))
+    explicit ConditionTester(RepublishRules rules)
+        : m_rules(std::move(rules))
     { }
 
-    bool passes(const LetterEntry &letter, const Conditions &conditions)
+    bool passes(const LetterEntry &letter, const Conditions &conditions, const Change &fix)
     {
         std::call_once(m_hasKey, [this] { m_key = ConditionKey::load(); });
-        return meetsConditions(valuesOf(letter), conditions, m_key);
+        return meetsConditions(valuesOf(letter).withRemoved(letter, fix, m_rules), conditions, m_key);
     }
 
 private:
@@ -39,14 +39,14 @@ private:
         if (m_last && &m_last.block() == &letter.block() && m_last.at() == letter.at())
             return m_values;
         locker.unlock();
-        MessageValues values = MessageValues::of(letter, m_decoder);
+        MessageValues values = MessageValues::of(letter, m_rules.decoder());
         locker.relock();
         m_last = letter;
         m_values = values;
         return values;
     }
 
-    MessageDecoder m_decoder;
+    RepublishRules m_rules;
     std::once_flag m_hasKey;
     ConditionKey m_key;
     QMutex m_mutex; //!< for the next two
@@ -66,9 +66,9 @@ auto filterTestOf(const Decision &decision, const MessageDecoder &decoder)
 
 auto likenessTestOf(const Decision &decision, const std::shared_ptr<ConditionTester> &tester)
 {
-    return [decision, tester](const LetterEntry &letter) {
+    return [decision, tester, fix = decision.head().change](const LetterEntry &letter) {
         return (decision.groups.isEmpty() || decision.groups.contains(letter.failedGroup()))
-            && (!decision.hasConditions() || tester->passes(letter, decision.conditions()));
+            && (!decision.hasConditions() || tester->passes(letter, decision.conditions(), fix));
     };
 }
 
@@ -110,7 +110,7 @@ const Decision *decisionFor(const MessageKind &kind, const Decisions &decisions)
 
 KindTests testsOf(const DecisionsByQueue &decisions, const RepublishRules &rules)
 {
-    const auto tester = std::make_shared<ConditionTester>(rules.decoder());
+    const auto tester = std::make_shared<ConditionTester>(rules);
     KindTests tests;
     for (const auto &[queue, causes] : decisions.asKeyValueRange()) {
         for (const Decision &decision : causes | std::views::join) {

@@ -145,6 +145,8 @@ class QuestionTest(unittest.TestCase):
             self.assertIn("all-groups: Send 3 messages", terminal.expect(QUESTION))
             terminal.type(answer + "\n")
             if sent:
+                self.assertIn("do not ask again", terminal.expect(QUESTION))
+                terminal.type("n\n")
                 self.assertIn("Replay 3 messages", terminal.expect(QUESTION))
                 terminal.type("y\n")
                 terminal.expect("ends only the waiting")

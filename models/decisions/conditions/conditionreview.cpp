@@ -30,10 +30,11 @@ Conditions continuedConditions(const Decision &decision, const Decisions &earlie
 ConditionReview::ConditionReview(const Decision &decision, Decisions earlier, const RepublishRules &rules,
                                  const MaskRules &masks)
     : m_earlier(std::move(earlier))
-    , m_decoder(rules.decoder())
+    , m_rules(rules)
+    , m_fix(decision.head().change)
     , m_key(ConditionKey::load())
     , m_conditions(continuedConditions(decision, m_earlier))
-    , m_tally(decision.head().change, rules, masks)
+    , m_tally(m_fix, rules, masks)
     , m_isNeeded(decision.hasConditions())
     , m_isDelete(decision.kind == Decision::Kind::Delete)
 {
@@ -51,7 +52,7 @@ void ConditionReview::add(const LetterEntry &letter, const MessageKind &kind)
     if (!m_isNeeded)
         return;
     // Among those that are covered already, the new ones would seem to share nothing.
-    if (const MessageValues values = MessageValues::of(letter, m_decoder);
+    if (const MessageValues values = MessageValues::of(letter, m_rules.decoder()).withRemoved(letter, m_fix, m_rules);
         !meetsConditions(values, m_conditions, m_key))
         m_tally.add(letter, values);
     for (const Decision &other : m_earlier) {
@@ -65,7 +66,7 @@ Conditions ConditionReview::finish(const QStringList &removed)
 {
     if (!m_isNeeded)
         return {};
-    if (Likeness added = m_tally.finish(); added.messages > 0)
+    for (Likeness &added : m_tally.finish())
         widenConditions(m_conditions, std::move(added));
     m_conditions.keyCheck = ConditionKey::load().check();
     QStringList own = m_conditions.names();

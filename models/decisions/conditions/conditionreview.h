@@ -22,7 +22,8 @@ public:
 
 private:
     Decisions m_earlier;
-    MessageDecoder m_decoder;
+    RepublishRules m_rules;
+    Change m_fix;
     ConditionKey m_key;
     Conditions m_conditions;
     LikenessTally m_tally;

@@ -5,7 +5,6 @@
 
 #include "content/plainwords.h"
 #include "decisions/conditions/valuerole.h"
-#include "redrive/redriveplan.h"
 
 #include <algorithm>
 #include <ranges>
@@ -56,7 +55,7 @@ Condition::Role LikenessTally::Field::role() const
 }
 
 //! Whether later messages are likely to have further values. A few that recur are rather all there are.
-bool LikenessTally::Field::varies() const
+bool LikenessTally::Field::varies(const QString &name) const
 {
     constexpr size_t mostKinds = 10;
     const auto has = [this](Condition::Role role) {
@@ -69,6 +68,8 @@ bool LikenessTally::Field::varies() const
         return true;
     const auto unshared = size_t(std::ranges::count_if(values | std::views::values,
                                                        [this](const Value &each) { return each.messages < messages; }));
+    if (isOfKind) // an error that quotes a tenant may be about that one
+        return valuerole::namesTenant(name) && !name.startsWith(MessageValues::error) && unshared > mostKinds;
     const bool areMostlyDifferent = qint64(unshared) * 2 > messages;
     return isKind ? unshared > mostKinds || (unshared > 2 && areMostlyDifferent) : unshared > 2 || areMostlyDifferent;
 }
@@ -76,10 +77,16 @@ bool LikenessTally::Field::varies() const
 void LikenessTally::add(const LetterEntry &letter, const MessageValues &message)
 {
     ++m_messages;
+    QList<std::pair<QString, QString>> combination;
     for (const auto &[name, values] : message.fields.asKeyValueRange()) {
-        if (m_fields.size() < mostTalliedFields || m_fields.contains(name))
-            addField(name, values, letter, message);
+        if (m_fields.size() >= mostTalliedFields && !m_fields.contains(name))
+            continue;
+        addField(name, values, letter, message);
+        if (values.size() == 1 && m_fields[name].isOfKind)
+            combination.emplace_back(name, textOfValue(values.front()));
     }
+    if (m_combinations.size() <= mostTalliedFields)
+        m_combinations.insert(combination);
     if (!m_fix.isNone())
         addEffectOfFix(letter, message);
 }
@@ -88,7 +95,8 @@ void LikenessTally::addField(const QString &name, const QByteArrayList &values, 
                              const MessageValues &message)
 {
     Field &field = m_fields[name];
-    ++field.messages;
+    if (field.messages++ == 0)
+        field.isOfKind = valuerole::namesKind(name);
     QSet<QString> seen;
     for (const QByteArray &json : values) {
         field.forms += valuerole::formOf(json);
@@ -97,7 +105,10 @@ void LikenessTally::addField(const QString &name, const QByteArrayList &values, 
         const QString text = textOfValue(json);
         auto value = field.values.find(text);
         if (value == field.values.end() && field.values.size() < mostTalliedValues)
-            value = field.values.emplace(text, Value{letter, roleInMessage(name, json, message)}).first;
+            value = field.values
+                        .emplace(text,
+                                 Value{letter, roleInMessage(name, json, message), valuerole::isLasting(name, json)})
+                        .first;
         if (value != field.values.end() && !seen.contains(text)) {
             seen += text;
             ++value->second.messages;
@@ -107,13 +118,7 @@ void LikenessTally::addField(const QString &name, const QByteArrayList &values, 
 
 void LikenessTally::addEffectOfFix(const LetterEntry &letter, const MessageValues &message)
 {
-    DeadLetter fixed = m_rules.decoder().unwrapped(letter.letter());
-    const auto changed
-        = m_fix.apply(RedrivePlan::ownPayload(fixed).value_or(QByteArray()), m_rules.changeContextOf(fixed));
-    if (!changed)
-        return;
-    fixed.payload = Slice::of(changed->bytes);
-    const MessageValues result = MessageValues::ofPayload(fixed, m_rules.decoder());
+    const MessageValues result = MessageValues::afterFix(letter, m_fix, m_rules).value_or(message);
     for (const auto &[name, after] : result.fields.asKeyValueRange()) {
         const QByteArrayList before = message.fields.value(name);
         // A payload that was no JSON has none of these fields to lose.
@@ -154,7 +159,7 @@ QStringList LikenessTally::formList(const Field &field, const QSet<QString> &for
 Condition LikenessTally::conditionOf(const QString &name, const Field &field)
 {
     Condition condition{.role = field.role(), .forms = formList(field, field.forms)};
-    const bool varies = field.varies();
+    const bool varies = field.varies(name);
     for (const auto &[text, value] : field.values) {
         const bool isRequired = value.role == Condition::Role::Kind && value.messages == field.messages;
         if (!varies)
@@ -167,15 +172,42 @@ Condition LikenessTally::conditionOf(const QString &name, const Field &field)
     return condition;
 }
 
-Likeness LikenessTally::finish()
+//! Tenant A in version 1 and tenant B in version 2 say nothing about tenant A in version 2.
+std::vector<Likeness> LikenessTally::byCombination(const Likeness &all)
+{
+    constexpr size_t mostCombinations = 50;
+    std::vector<Likeness> found;
+    for (const auto &combination : std::as_const(m_combinations)) {
+        Likeness narrowed = all;
+        for (const auto &[name, text] : combination) {
+            Condition &condition = narrowed.fields[name];
+            const auto value = m_fields[name].values.find(text);
+            if (condition.values.size() > 1 && value != m_fields[name].values.end())
+                condition.values = {stored(name, text, value->second.letter)};
+        }
+        if (!std::ranges::contains(found, narrowed))
+            found.push_back(std::move(narrowed));
+        if (found.size() > mostCombinations)
+            return {all};
+    }
+    return found;
+}
+
+std::vector<Likeness> LikenessTally::finish()
 {
     Likeness likeness{.messages = m_messages};
-    for (const auto &[name, field] : m_fields) {
+    for (auto &[name, field] : m_fields) {
+        // An ID that several messages share is that of an account or the like, which may be why they failed.
+        for (Value &value : field.values | std::views::values) {
+            if (value.role == Condition::Role::Unique && value.isLasting && value.messages == m_messages
+                && m_messages > 1)
+                value.role = Condition::Role::Incidental;
+        }
         likeness.fields.insert(name, conditionOf(name, field));
         if (field.isConverted)
             likeness.fields.insert(Conditions::formPrefix + name, {.forms = formList(field, field.exactForms)});
     }
-    return likeness;
+    return m_combinations.size() > mostTalliedFields ? std::vector{likeness} : byCombination(likeness);
 }
 
 } // namespace dlo

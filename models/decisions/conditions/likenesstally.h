@@ -11,6 +11,7 @@
 #include "session/conditions.h"
 
 #include <map>
+#include <set>
 
 namespace dlo {
 
@@ -22,13 +23,15 @@ public:
     LikenessTally(Change fix, RepublishRules rules, MaskRules masks);
 
     void add(const LetterEntry &letter, const MessageValues &message);
-    [[nodiscard]] Likeness finish(); //!< of no messages if none were added
+    //! One for each combination of their valuerole::namesKind() values.
+    [[nodiscard]] std::vector<Likeness> finish();
 
 private:
     struct Value
     {
         LetterEntry letter = {}; //!< the first that has it
         Condition::Role role = Condition::Role::Unique;
+        bool isLasting = false; //!< valuerole::isLasting()
         qint64 messages = 0;
     };
     struct Field
@@ -37,13 +40,15 @@ private:
         QSet<QString> forms = {};
         QSet<QString> exactForms = {};
         qint64 messages = 0;
+        bool isOfKind = false; //!< valuerole::namesKind()
         bool isOverwritten = false;
         bool isConverted = false;
 
         [[nodiscard]] Condition::Role role() const;
-        [[nodiscard]] bool varies() const;
+        [[nodiscard]] bool varies(const QString &name) const;
     };
 
+    [[nodiscard]] std::vector<Likeness> byCombination(const Likeness &all);
     void addField(const QString &name, const QByteArrayList &values, const LetterEntry &letter,
                   const MessageValues &message);
     void addEffectOfFix(const LetterEntry &letter, const MessageValues &message);
@@ -55,6 +60,7 @@ private:
     RepublishRules m_rules;
     MaskRules m_masks;
     std::map<QString, Field> m_fields;
+    std::set<QList<std::pair<QString, QString>>> m_combinations; //!< of values, with their fields
     qint64 m_messages = 0;
     QHash<LetterKey, PrivateValues> m_private;
     std::optional<ConditionKey> m_key;

@@ -14,6 +14,8 @@
 #include "diagnosis/readablepayload.h"
 #include "json/jsonpointer.h"
 #include "masking/privatedata.h"
+#include "decisions/conditions/valuerole.h"
+#include "redrive/redriveplan.h"
 
 #include <QRegularExpression>
 
@@ -106,6 +108,22 @@ void addPayloadValues(ValuesByField &fields, const QByteArray &payload)
         values += textAsJson(payload);
 }
 
+void addEnvelopeValues(ValuesByField &fields, const QByteArray &stored, const QByteArray &payload)
+{
+    MessagePart outer = stored == payload ? MessagePart() : MessagePart::of(stored);
+    if (!outer.json || outer.json->text() == payload)
+        return;
+    ValuesByField all;
+    for (MessagePart &inner : outer.nested) // the payload
+        inner.json.reset();
+    addJsonValues(all, {}, outer, 0);
+    for (const auto &[field, values] : std::as_const(all).asKeyValueRange()) {
+        const QByteArray &json = values.front();
+        if (valuerole::formOf(json) == u"text" && valuerole::of(field, json) == Condition::Role::Kind)
+            fields[MessageValues::envelope + field] = values;
+    }
+}
+
 void addHeaderValues(ValuesByField &fields, const DeadLetter &letter, const MessageDecoder &decoder)
 {
     const FailureRules rules = decoder.settings().failures.value_or(FailureRules());
@@ -155,7 +173,38 @@ MessageValues MessageValues::ofPayload(const DeadLetter &letter, const MessageDe
     MessageValues values{.isDecrypted = payload ? payload->isDecrypted : letter.protection != Protection::Plain};
     if (letter.payload.isPresent())
         addPayloadValues(values.fields, payload ? payload->text : letter.payload.bytes());
+    if (payload && !payload->isDecrypted)
+        addEnvelopeValues(values.fields, letter.payload.bytes(), payload->text);
     return values;
+}
+
+std::optional<MessageValues> MessageValues::afterFix(const LetterEntry &letter, const Change &fix,
+                                                     const RepublishRules &rules)
+{
+    DeadLetter fixed = rules.decoder().unwrapped(letter.letter());
+    const auto changed = fix.apply(RedrivePlan::ownPayload(fixed).value_or(QByteArray()), rules.changeContextOf(fixed));
+    if (!changed)
+        return std::nullopt;
+    fixed.payload = Slice::of(changed->bytes);
+    return ofPayload(fixed, rules.decoder());
+}
+
+MessageValues MessageValues::withRemoved(const LetterEntry &letter, const Change &fix,
+                                         const RepublishRules &rules) const
+{
+    MessageValues all = *this;
+    const bool hasArray = std::ranges::any_of(fields, [](const QByteArrayList &values) { return values.size() > 1; });
+    const auto result = hasArray && !fix.isNone() ? afterFix(letter, fix, rules) : std::nullopt;
+    if (!result)
+        return all;
+    for (const auto &[field, after] : result->fields.asKeyValueRange()) {
+        QByteArrayList lost = fields.value(field);
+        const bool isPart = after.size() < lost.size()
+            && std::ranges::all_of(after, [&lost](const QByteArray &kept) { return lost.removeOne(kept); });
+        if (isPart)
+            all.fields.insert(removed + field, lost);
+    }
+    return all;
 }
 
 MessageValues MessageValues::of(const LetterEntry &letter, const MessageDecoder &decoder)

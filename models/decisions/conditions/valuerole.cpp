@@ -30,11 +30,16 @@ QString pointerOf(const QString &field)
     return field.startsWith(u'/') ? field : QString(u'/' + field.section(u':', 1));
 }
 
-//! A tenant, even by its ID, is shared by many messages, and often is what makes them junk.
-bool namesKindOfMessage(const QString &pointer)
+bool hasOneOf(const QString &field, std::initializer_list<QLatin1StringView> words)
 {
-    return fieldrole::isVersion(pointer) || fieldrole::isEventType(pointer)
-        || fieldrole::wordsOf(pointerpattern::nameOf(pointer)).contains("tenant"_L1);
+    const QStringList own = fieldrole::wordsOf(pointerpattern::nameOf(pointerOf(field)));
+    return std::ranges::any_of(words, [&own](QLatin1StringView word) { return own.contains(word); });
+}
+
+bool hasDate(const QString &text)
+{
+    static const QRegularExpression date(uR"((?<!\d)20\d\d-?(?:0[1-9]|1[0-2])-?[0-3]\d(?!\d))"_s);
+    return text.contains(date);
 }
 
 bool isIdOrTime(const QString &pointer, QByteArrayView json, const QString &text)
@@ -44,6 +49,8 @@ bool isIdOrTime(const QString &pointer, QByteArrayView json, const QString &text
         return !fieldrole::isMoney(pointer);
     if (format != ValueFormat::Any)
         return format != ValueFormat::Email && format != ValueFormat::Uri;
+    if (json.startsWith('"') && hasDate(text)) // as in the name of a daily file
+        return true;
     static const QRegularExpression random(uR"((?=\d*[a-f])[\da-f]{16})"_s);
     constexpr qsizetype fewestOfTime = 6;
     const qsizetype digits = std::ranges::count_if(text, [](QChar c) { return c.isDigit(); });
@@ -54,11 +61,35 @@ bool isIdOrTime(const QString &pointer, QByteArrayView json, const QString &text
 
 } // namespace
 
+// A tenant, even by its ID, is shared by many messages, and often is what makes them junk.
+bool namesTenant(const QString &field)
+{
+    return hasOneOf(field, {"tenant"_L1, "org"_L1, "organisation"_L1, "organization"_L1, "workspace"_L1});
+}
+
+bool namesKind(const QString &field)
+{
+    const QString pointer = pointerOf(field);
+    return fieldrole::isVersion(pointer) || fieldrole::isEventType(pointer) || namesTenant(field)
+        || hasOneOf(field, {"currency"_L1});
+}
+
+bool isLasting(const QString &field, QByteArrayView json)
+{
+    const ValueFormat format = valueform::formatOf(json);
+    const bool isTime = format == ValueFormat::EpochSeconds || format == ValueFormat::EpochMilliseconds
+        || hasDate(textOfValue(json)) || fieldrole::isTime(pointerOf(field));
+    return !isTime
+        && !hasOneOf(field,
+                     {"trace"_L1, "traceparent"_L1, "span"_L1, "correlation"_L1, "causation"_L1, "request"_L1,
+                      "session"_L1, "batch"_L1, "run"_L1, "import"_L1, "root"_L1, "parent"_L1, "reply"_L1});
+}
+
 Condition::Role of(const QString &field, QByteArrayView json)
 {
     using enum Condition::Role;
     const QString pointer = pointerOf(field);
-    if (valueform::isPlaceholder(json) || namesKindOfMessage(pointer))
+    if (valueform::isPlaceholder(json) || namesKind(field))
         return Kind;
     constexpr qsizetype examined = 200;
     const QString text = textOfValue(json).left(examined);

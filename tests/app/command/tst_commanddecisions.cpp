@@ -245,12 +245,14 @@ private Q_SLOTS:
     {
         decide();
         fail(1, R"("type":"order.paid")", u"gateway timed out"_s);
-        m_broker->arm(practice::Fault::ErrorInside200, 100);
         QCOMPARE(checked(), 0);
-        QCOMPARE(decided().code, 6);
+        QCOMPARE(decided().code, 0);
+        fail(1, R"("type":"order.created")", u"out of stock"_s, u"customer-7"_s);
+        fail(1, R"("type":"order.paid")", u"gateway timed out"_s, u"customer-7"_s);
+        QCOMPARE(decided().code, 6); // the payment would overtake its order
+        QCOMPARE(run({u"redrive"_s, u"--queue=refunds"_s, u"--filter=error:stock"_s, u"--run"_s}).code, 0);
         QCOMPARE(left(), 1);
         QCOMPARE(checked(), 2);
-        m_broker->clearFaults();
         QCOMPARE(decided().code, 0); // the next night tries again
         night();
         QCOMPARE(checked(), 0);

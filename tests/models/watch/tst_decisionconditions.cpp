@@ -134,6 +134,49 @@ private Q_SLOTS:
         QVERIFY(covers(junk));
     }
 
+    void anIdThatAllShareIsACondition()
+    {
+        const QByteArray junk = R"({"id":$,"accountId":"ACCOUNT","batchId":"BATCH","file":"DAY.csv"})";
+        const auto of = [&junk](const char *account, const char *batch, const char *day) {
+            return QByteArray(junk).replace("ACCOUNT", account).replace("BATCH", batch).replace("DAY", day);
+        };
+        review(messages(3, of("acct_1001", "B-17", "export_2027-01-04")));
+        QVERIFY(covers(of("acct_1001", "B-18", "export_2027-01-05")));
+        QVERIFY(!covers(of("acct_2002", "B-17", "export_2027-01-04")));
+    }
+
+    void onlyReviewedCombinationsOfKindsAreCovered()
+    {
+        const auto of = [](const char *tenant, const char *version) {
+            return QByteArray(R"({"id":$,"tenant":"T","version":V})").replace('T', tenant).replace('V', version);
+        };
+        review({message(of("qa", "1")), message(of("demo", "2")), message(of("test", "3"))});
+        QVERIFY(covers(of("qa", "1")) && covers(of("test", "3")));
+        for (const QByteArray &other : {of("north", "1"), of("qa", "9"), of("qa", "2")})
+            QVERIFY2(!covers(other), other.constData());
+    }
+
+    void theTaskInAnEnvelopeIsACondition()
+    {
+        const auto task = [this](const char *name) {
+            const QByteArray envelope = R"({"body":"BODY","content-encoding":"utf-8","content-type":"application/json",
+                      "headers":{"lang":"py","task":"NAME"},"properties":{"body_encoding":"base64"}})";
+            const QByteArray body = QByteArray(R"([[],{"qty":5},{"chain":null}])").toBase64();
+            return message(QByteArray(envelope).replace("NAME", name).replace("BODY", body).toBase64());
+        };
+        review({task("billing.charge"), task("billing.charge")});
+        QCOMPARE(fate(task("billing.charge")), u"delete"_s);
+        QCOMPARE(fate(task("stock.reserve")), QString());
+    }
+
+    void aFixRemovesOnlyReviewedElements()
+    {
+        review(messages(3, R"({"items":["wrap","tv"]})"),
+               fixing(step::Patch{R"([{"op":"remove","path":"/items/0"}])"}));
+        QVERIFY(covers(R"({"items":["wrap","tv"]})"));
+        QVERIFY(!covers(R"({"items":["tv","wrap"]})"));
+    }
+
     void laterReviewsKeepWhatMadeTheMessagesJunk()
     {
         const auto order = [](const QByteArray &tenant, const QByteArray &version, const QByteArray &amount = "$") {

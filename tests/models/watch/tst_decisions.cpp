@@ -155,7 +155,7 @@ private Q_SLOTS:
     {
         QFETCH(QByteArray, junk);
         QFETCH(QByteArray, other);
-        QVERIFY(!decide(fail(3, QByteArray(junk).replace("ID", "1")), deleting()));
+        QVERIFY(!decide(fail(1, QByteArray(junk).replace("ID", "1")), deleting()));
         const LetterEntry later = fail(1, junk.replace("ID", "2")).front();
         const LetterEntry refund = fail(1, other.replace("ID", "3")).front();
         QCOMPARE(kindFor(later), u"delete"_s);
@@ -203,7 +203,7 @@ private Q_SLOTS:
             .action = RedriveAction::Republish,
             .change
             = Change::of({.steps = {step::Patch{R"([{"op":"replace","path":"/currency","value":"EUR"}])"}}}).value()};
-        QVERIFY(!decide(fail(2, R"({"id":1,"currency":"eur"})"), setsEuro));
+        QVERIFY(!decide(fail(1, R"({"id":1,"currency":"eur"})"), setsEuro));
         QCOMPARE(kindFor(fail(1, R"({"id":2,"currency":"eur"})").front()), u"fix"_s);
         QCOMPARE(shareOf(fail(1, R"({"id":3,"currency":"usd"})").front()).reason, Reason::NotReviewed);
     }

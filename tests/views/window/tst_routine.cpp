@@ -313,6 +313,7 @@ private Q_SLOTS:
         QTest::keyClick(m_fixture->find<QLineEdit>("causeAwaited"), Qt::Key_Return);
         QTRY_COMPARE(column(Column::Count), u"3||4"_s);
         choose(u"Connection timed out"_s, "causeListRedrive");
+        click("allow:waiting");
         click("planConfirm");
         QTRY_COMPARE(m_broker->deadLetters(), 3);
         QTRY_VERIFY(m_fixture->workspace.decisions().decisions(m_session->decisionScope()).isEmpty());
