@@ -10906,7 +10906,7 @@
         <translation>&amp;Originale behalten</translation>
     </message>
     <message>
-        <source>On this broker, deleting a dead letter also deletes the stored message for every consumer group, whether it has read it or not.</source>
+        <source>Deleting a dead letter here also deletes its message for every consumer group, even if unread.</source>
         <translation>Auf diesem Broker löscht das Löschen eines Dead Letters auch die gespeicherte Nachricht für jede Consumer-Gruppe, ob sie diese gelesen hat oder nicht.</translation>
     </message>
     <message>

@@ -80,7 +80,7 @@ QCoro::Task<> RecoveryPass::count(QPointer<Broker> broker, QString queue, std::c
     m_lease.reset();
     Listing listing;
     const auto census = co_await takeCensus(broker, queue, QDeadlineTimer(limit), &listing);
-    m_listings.insert(queue, std::move(listing));
+    m_listings.emplace(queue, std::move(listing));
     m_queues.insert(queue, census);
 }
 

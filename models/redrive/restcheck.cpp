@@ -85,12 +85,12 @@ QCoro::Task<QPointer<PlanCheck>> RestCheck::run(const RedrivePlan &plan, const R
     m_isDue = !rows.empty();
     if (rows.empty())
         co_return nullptr;
-    const RedrivePlan whole = plan;
+    const auto whole = std::make_unique<const RedrivePlan>(plan); // the caller's may not outlive the first check
     const QPointer<QObject> owner(parent);
-    QPointer<PlanCheck> ended = co_await check(whole, rows, sent, owner);
+    QPointer<PlanCheck> ended = co_await check(*whole, rows, sent, owner);
     const auto hasFinished = [&ended] { return ended && ended->state() == PlanCheck::State::Finished; };
     if (hasFinished() && !ended->leftOut().empty() && !std::exchange(m_checksOrder, true))
-        ended = co_await check(whole, rows, sent, owner);
+        ended = co_await check(*whole, rows, sent, owner);
     if (hasFinished()) {
         m_isDue = false;
         m_harms.clear();

@@ -80,7 +80,7 @@ DecisionRow DecisionRow::of(const QString &scope, const QString &queue, const QS
 
 Decision DecisionRow::decision() const
 {
-    const Decision read = Decision::fromJson(QJsonDocument::fromJson(body).object());
+    Decision read = Decision::fromJson(QJsonDocument::fromJson(body).object());
     if (read.unreadable.isEmpty() && read.cause == subject)
         return read;
     return {.cause = subject, .unreadable = body.isEmpty() ? QByteArray("{}") : body};

@@ -73,8 +73,7 @@ QString keepOriginals(const PlanDraft &draft)
 
 QString liveMessages()
 {
-    return Tr::tr("On this broker, deleting a dead letter also deletes the stored message for every consumer group, "
-                  "whether it has read it or not.");
+    return Tr::tr("Deleting a dead letter here also deletes its message for every consumer group, even if unread.");
 }
 
 QString size(const PlanDraft &draft, const PreparedMessage *prepared)

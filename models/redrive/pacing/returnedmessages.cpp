@@ -202,7 +202,7 @@ QCoro::Task<Result<ReturnedMessages>> findReturnedMessages(QPointer<Broker> brok
     co_return co_await qCoro(matching).takeResult();
 }
 
-QCoro::Task<Result<void>> noteFailuresMoved(QPointer<Journal> journal, qint64 run, QHash<LetterKey, LetterKey> moved)
+QCoro::Task<Result<void>> noteFailuresMoved(Journal *journal, qint64 run, QHash<LetterKey, LetterKey> moved)
 {
     return callJournal<JournalAccess::Write>(journal, [run, all = std::move(moved)](JournalFile &file) {
         Result<void> written;

@@ -31,6 +31,6 @@ QCoro::Task<Result<ReturnedMessages>> findReturnedMessages(QPointer<Broker> brok
                                                            EpochMs since);
 
 //! Records that the failed copies of \a run, the keys of \a moved, have become its values. GUI thread.
-QCoro::Task<Result<void>> noteFailuresMoved(QPointer<Journal> journal, qint64 run, QHash<LetterKey, LetterKey> moved);
+QCoro::Task<Result<void>> noteFailuresMoved(Journal *journal, qint64 run, QHash<LetterKey, LetterKey> moved);
 
 } // namespace dlo

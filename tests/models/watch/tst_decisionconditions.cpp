@@ -90,9 +90,8 @@ private Q_SLOTS:
         QTest::addColumn<QByteArray>("pattern");
         QTest::addColumn<QByteArray>("junk");
         QTest::addColumn<QByteArray>("valuable");
-        const auto add = [](const char *name, QByteArray pattern, QByteArray junk, QByteArray valuable) {
-            QTest::newRow(name) << pattern << junk << valuable;
-        };
+        const auto add = [](const char *name, const QByteArray &pattern, const QByteArray &junk,
+                            const QByteArray &valuable) { QTest::newRow(name) << pattern << junk << valuable; };
         add("version in the error", R"({"orderId":"A-$"}|Unsupported schema version VALUE)", "1", "3");
         add("tenant", R"({"orderId":"A-$","tenant":"VALUE"}|Order A-$ has no account in VALUE)", "sandbox", "north");
         add("tenant ID", R"({"id":$,"tenantId":VALUE})", "4711", "4712");
