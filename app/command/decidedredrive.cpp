@@ -110,7 +110,8 @@ private:
             m_waiting += share.count;
         } else {
             m_undecided += share.count;
-            note(ExitCode::Incomplete);
+            if (share.reason != CauseShare::Reason::None) // a cause without a decision is not this command's job
+                note(ExitCode::Incomplete);
             warn(u"needs-decision"_s, queue, messages,
                  share.reason == CauseShare::Reason::None ? u"Nothing is decided for this cause."_s
                                                           : decisiontexts::explanation(share));

@@ -112,7 +112,7 @@ private Q_SLOTS:
         QCOMPARE(command(u"redrive --queue refunds --group g --run"_s).code, 5);
         QCOMPARE(command(u"redrive --queue refunds --group g --allow all-groups --remember --run"_s).code, 0);
         add(u"third"_s, u"ORD-3"_s, u"timeout"_s);
-        QCOMPARE(command(u"redrive --decided --run"_s).code, 6); // the message of "mail" is undecided
+        QCOMPARE(command(u"redrive --decided --run"_s).code, 0);
         QCOMPARE(messages().size(), 3U);
     }
 
