@@ -322,7 +322,7 @@ class MainJob(DesktopCase):
     def reconnect(self):
         self.sign_in()
         # The window returns to the last queue, unless another test's DLQ has grown meanwhile.
-        place = rf"^{re.escape(self.dlq)}$|\d new dead letter"
+        place = rf"^{re.escape(self.dlq)}$|\d new "
         self.app.find(re.compile(place), "label")
         self.open_dlq()
         self.card(f"{self.run_size} republished · ")

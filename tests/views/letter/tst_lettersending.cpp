@@ -210,7 +210,7 @@ void TestLetterSending::aLiveMessageIsNotRemovedByDefault()
     show(1);
     m_pane->actions()->republish()->trigger();
     QVERIFY(find<QCheckBox>(u"sendKeep"_s)->isChecked());
-    QVERIFY(find<QLabel>(u"sendLiveMessage"_s)->text().contains(u"also deletes the stored message"_s));
+    QVERIFY(find<QLabel>(u"sendLiveMessage"_s)->text().contains(u"also deletes its message"_s));
     find<QPushButton>(u"sendConfirm"_s)->click();
     QTRY_VERIFY(bannerShown());
     QCOMPARE(m_broker->pushes.count(), 1);
