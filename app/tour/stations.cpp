@@ -361,6 +361,14 @@ QCoro::Task<bool> Stations::routine()
     const EffortCounter effort;
     if (!co_await reviewAll())
         co_return false;
+    // This broker deletes the stored message with its dead letter, which other groups may not have read.
+    if (m_office.workspace().current()->info().capabilities.removal == RemovalReach::LiveMessage) {
+        if (!m_driver.check(m_driver.text("combinedCounts").startsWith("0 of "_L1), u"it leaves all of them out"_s))
+            co_return false;
+        co_return co_await closeWindow("combinedDialog");
+    }
+    if (!co_await confirmAll())
+        co_return false;
     const auto isCleared = [&] { return broker.deadLetters() == left && arrived() == practice::routine::redriven; };
     if (!co_await m_driver.until(isCleared, u"the routine has left the DLQs, and all but the junk has arrived"_s))
         co_return false;
@@ -386,18 +394,23 @@ QCoro::Task<bool> Stations::reviewAll()
     Driver::click(*table->viewport(), table->controlRect(heading().siblingAtColumn(LetterGroupsModel::Step)).center());
     const auto isChecked = [this] {
         const QString counts = m_driver.text("combinedCounts");
-        return !counts.isEmpty() && !counts.contains(u'·');
+        return !counts.isEmpty() && !counts.contains("being checked"_L1);
     };
-    if (!co_await m_driver.until(isChecked, u"Review all has all their messages ready"_s))
+    if (!co_await m_driver.until(isChecked, u"Review all has checked their messages"_s))
         co_return false;
     co_await m_driver.screenshot(u"review-all"_s);
+    co_return true;
+}
+
+QCoro::Task<bool> Stations::confirmAll()
+{
+    if (!m_driver.check(!m_driver.text("combinedCounts").contains("left out"_L1), u"all of them are ready"_s))
+        co_return false;
     qsizetype warnings = 0;
     for (const auto *preflight : m_driver.shown("combinedDialog")->findChildren<PreflightPanel *>())
         warnings += preflight->report()->findings.warnings();
     Driver::say(u"routine_warnings: %1"_s.arg(warnings));
-    // This broker deletes the stored message with its dead letter, and the review warns of that.
-    if (m_office.workspace().current()->info().capabilities.removal != RemovalReach::LiveMessage
-        && !m_driver.check(warnings == 0, u"it has no warning"_s))
+    if (!m_driver.check(warnings == 0, u"it has no warning"_s))
         co_return false;
     co_return co_await m_driver.confirm("combinedConfirm");
 }

@@ -39,6 +39,7 @@ private:
 
     QCoro::Task<bool> showTimeout();
     QCoro::Task<bool> reviewAll();
+    QCoro::Task<bool> confirmAll();
     QCoro::Task<bool> closeWindow(const char *name);
     [[nodiscard]] bool matchesBroker(const QAbstractItemModel &overview) const;
     QCoro::Task<void> overviewPictures(QWidget *window);

@@ -27,7 +27,7 @@ private Q_SLOTS:
     void performs_data()
     {
         QTest::addColumn<QStringList>("arguments");
-        QTest::addColumn<bool>("deletesLiveMessages"); // which each line of Review all warns of
+        QTest::addColumn<bool>("deletesLiveMessages"); // so Review all leaves the routine out
         if (qEnvironmentVariable("DLO_TEST_SLOW") != u"1") {
             QTest::newRow("light") << QStringList{} << false;
             return;
@@ -60,15 +60,18 @@ private Q_SLOTS:
         // Exactly, so that a counter which misses events fails too.
         QCOMPARE(figure(output, u"incident_clicks"_s), 4);
         QCOMPARE(figure(output, u"incident_dialogs"_s), 1);
-        QCOMPARE(figure(output, u"routine_warnings"_s), deletesLiveMessages ? 5 : 0);
-        QCOMPARE(figure(output, u"routine_clicks"_s), 2); // a warning that all lines share is read once
-        QCOMPARE(figure(output, u"routine_dialogs"_s), 1);
+        QCOMPARE(output.contains("ok: it leaves all of them out"), deletesLiveMessages);
+        if (!deletesLiveMessages) {
+            QCOMPARE(figure(output, u"routine_warnings"_s), 0);
+            QCOMPARE(figure(output, u"routine_clicks"_s), 2);
+            QCOMPARE(figure(output, u"routine_dialogs"_s), 1);
+        }
         QCOMPARE_LE(figure(output, u"menu_items"_s), 65);
         QCOMPARE_GE(figure(output, u"visible_rows"_s), 15);
         QCOMPARE_GE(figure(output, u"editor_lines"_s), 25);
 
         const auto pictures = QDir(folder.path()).entryList({u"*.png"_s}, QDir::Files);
-        QCOMPARE(pictures.size(), 24);
+        QCOMPARE(pictures.size(), deletesLiveMessages ? 23 : 24);
         for (const auto &name : pictures) {
             const QImage picture(folder.filePath(name));
             if (name.contains("overview-"_L1))
