@@ -564,6 +564,8 @@ QCoro::Task<> RedriveRunner::launch(Batch batch)
     } else {
         makeRequests();
     }
+    if (!self)
+        co_return;
     // Only the payload shows whether a replay that reprints it would round a number.
     const bool reprints = m_plan->action == RedriveAction::Replay && from.broker
         && from.broker->info().capabilities.replayed.of(Trait::Payload).why == FateReason::BrokerReprints;

@@ -116,6 +116,17 @@ private Q_SLOTS:
         QVERIFY(m_broker->removes.calls().empty());
     }
 
+    void runnerDeletedWhileItPreparesRequests()
+    {
+        QVERIFY(fromFile({.action = RedriveAction::Remove, .reason = u"x"_s}));
+        connect(&make(), &RedriveRunner::progressed, this, [this] { m_runner.reset(); });
+        m_runner->start();
+        QTRY_VERIFY(!m_runner);
+        QThreadPool::globalInstance()->waitForDone();
+        QTest::qWait(0);
+        QVERIFY(m_broker->removes.calls().empty());
+    }
+
 private:
     //! Writes the letters of the plan to a file and reads it as one that is too large to be held.
     bool fromFile(const PlanHead &head)
