@@ -153,7 +153,13 @@ private Q_SLOTS:
         run->resume();
         QTRY_COMPARE(run->state(), RedriveRunner::State::Paused);
         m_forward->leadTo(m_staging->url().port());
-        run->resume();
+        // A request may still meet a connection that the forwarder has just closed, which pauses the run again.
+        const auto resumeWhileLost = [run] {
+            if (run->link() == RedriveRunner::Link::Lost)
+                run->resume();
+            return run->state();
+        };
+        QTRY_COMPARE(resumeWhileLost(), RedriveRunner::State::Finished);
         verifyAllArrivedOnceInOrder();
     }
 
