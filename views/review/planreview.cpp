@@ -164,7 +164,7 @@ void PlanReview::buildRun(bool offersOtherAction)
         fields.addWidget(button, 0, Qt::AlignLeading);
     }
     fields.addWidget(m_remember = new RememberForm(m_session, m_dialog));
-    connect(m_remember, &RememberForm::changed, this, &PlanReview::updateButtons, Qt::QueuedConnection);
+    connect(m_remember, &RememberForm::changed, this, &PlanReview::updateButtons);
     m_samples = new SamplesView(
         m_draft.pushes() && !restores, [this](const DeadLetter &letter) { return sentences::whyNot(forbids(letter)); },
         m_session, m_dialog);

@@ -191,6 +191,20 @@ private Q_SLOTS:
         QTRY_COMPARE(column(Column::Count), u"1||2"_s);
     }
 
+    void confirmWaitsForTheConditions()
+    {
+        night();
+        start();
+        QTRY_COMPARE(column(Column::Count), u"4|3"_s);
+        step(u"Connection timed out"_s);
+        QTRY_VERIFY(shown<QAbstractButton>("planConfirm") && shown<QAbstractButton>("planConfirm")->isEnabled());
+        click("planRemember");
+        // Unless the check has already finished.
+        QCOMPARE(shown<QAbstractButton>("planConfirm")->isEnabled(), shown<QLabel>("planRememberScope") != nullptr);
+        click("planConfirm");
+        QTRY_COMPARE(m_broker->deadLetters(), 3);
+    }
+
     void tomorrowIsOneReview()
     {
         decide();
