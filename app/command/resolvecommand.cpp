@@ -15,6 +15,7 @@
 #include "command/planopening.h"
 #include "redrive/unfinishedbatch.h"
 #include "brokers/brokerregistry.h"
+#include "brokers/descriptor.h"
 #include "journal/entries/removalchecks.h"
 #include "journal/journalworker.h"
 
