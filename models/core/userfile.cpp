@@ -13,7 +13,6 @@
 #include <QRegularExpression>
 #include <QFileInfo>
 #include <QProcess>
-#include <QtEndian>
 
 #include <algorithm>
 #include <cerrno>
@@ -70,10 +69,8 @@ public:
             return tr("The line is longer than the limit of %1.").arg(size(fault.limit));
         case Cause::NotUtf8:
             return tr("The text is not valid UTF-8. If its encoding is Windows-1252 or similar, save it as UTF-8.");
-        case Cause::BrokenUtf16:
-        case Cause::BrokenUtf32:
-            return tr("The file begins as %1, but is truncated or invalid here. Save it as UTF-8.")
-                .arg(fault.cause == Cause::BrokenUtf16 ? "UTF-16"_L1 : "UTF-32"_L1);
+        case Cause::BrokenEncoding:
+            return tr("The file begins as %1, but is truncated or invalid here. Save it as UTF-8.").arg(fault.detail);
         case Cause::Content:
             break;
         }
@@ -137,8 +134,7 @@ QString FileFault::code() const
     case Cause::LineTooLong:
         return u"file-too-large"_s;
     case Cause::NotUtf8:
-    case Cause::BrokenUtf16:
-    case Cause::BrokenUtf32:
+    case Cause::BrokenEncoding:
         return u"file-encoding"_s;
     case Cause::Content:
         break;
@@ -175,51 +171,20 @@ private:
     bool m_atEnd = false;
 };
 
-qsizetype unitSize(Encoding encoding)
+//! A byte order mark is converted like any other character.
+QByteArray recoded(QByteArrayView bytes, Encoding from, Encoding to)
 {
-    if (encoding == Encoding::Utf8)
-        return 1;
-    return encoding == Encoding::Utf16Le || encoding == Encoding::Utf16Be ? 2 : 4;
+    const QString text = QStringDecoder(from, QStringDecoder::Flag::ConvertInitialBom)(bytes);
+    return QStringEncoder(to)(text);
 }
 
-char32_t unitAt(const char *bytes, Encoding encoding)
+//! The bytes of the whole, valid characters at the start. Qt's UTF-16 and UTF-32 decoders report no errors, so these
+//! are the bytes that convert back.
+qsizetype validSize(QByteArrayView bytes, QByteArrayView utf8, Encoding encoding)
 {
-    if (unitSize(encoding) == 2)
-        return encoding == Encoding::Utf16Le ? qFromLittleEndian<quint16>(bytes) : qFromBigEndian<quint16>(bytes);
-    return encoding == Encoding::Utf32Le ? qFromLittleEndian<quint32>(bytes) : qFromBigEndian<quint32>(bytes);
-}
-
-struct Transcoded
-{
-    QByteArray text = {};
-    qsizetype used = 0; //!< bytes of whole, valid characters
-    bool invalid = false; //!< what follows them is no character, however it goes on
-};
-
-Transcoded transcode(QByteArrayView bytes, Encoding encoding)
-{
-    const qsizetype unit = unitSize(encoding);
-    Transcoded result;
-    QString text;
-    text.reserve(bytes.size() / unit);
-    for (qsizetype end = unit; end <= bytes.size(); end += unit) {
-        char32_t code = unitAt(bytes.data() + result.used, encoding);
-        if (unit == 2 && QChar::isHighSurrogate(code)) {
-            end += unit;
-            if (end > bytes.size())
-                break;
-            if (const char32_t low = unitAt(bytes.data() + end - unit, encoding); QChar::isLowSurrogate(low))
-                code = QChar::surrogateToUcs4(char16_t(code), char16_t(low));
-        }
-        result.invalid = QChar::isSurrogate(code) || code > QChar::LastValidCodePoint;
-        if (result.invalid)
-            break;
-        for (const char16_t each : QChar::fromUcs4(code))
-            text += QChar(each);
-        result.used = end;
-    }
-    result.text = text.toUtf8();
-    return result;
+    const qsizetype unit = recoded(" ", Encoding::Utf8, encoding).size();
+    const QByteArray again = recoded(utf8, Encoding::Utf8, encoding);
+    return (std::ranges::mismatch(bytes, again).in1 - bytes.begin()) / unit * unit;
 }
 
 std::unexpected<FileFault> faultOf(Cause cause, const QString &file, qint64 limit = 0, const QString &detail = {})
@@ -243,14 +208,12 @@ bool isWorkbook(const QByteArray &start)
 //! symbol inside.
 std::optional<QByteArray> fromWindows1252(const QByteArray &bytes)
 {
-    // 0x80 to 0x9F; the others are as in Latin-1.
-    constexpr QStringView upper = u"€\ufffd‚ƒ„…†‡ˆ‰Š‹Œ\ufffdŽ\ufffd\ufffd‘’“”•–—˜™š›œ\ufffdžŸ";
-    QString text = QString::fromLatin1(bytes);
-    for (QChar &c : text) {
-        if (const qsizetype index = c.unicode() - 0x80; index >= 0 && index < upper.size())
-            c = upper[index];
-    }
-    static const QRegularExpression foreign(uR"(\x{fffd}|\x00|[À-ÿ]{4}|[ÂÃ][¡-¿]|\p{L}[¡-¬®-³¶¸¹¼-¿]\p{Ll})"_s);
+    QStringDecoder decoder("windows-1252");
+    if (!decoder.isValid())
+        return std::nullopt;
+    const QString text = decoder(bytes);
+    static const QRegularExpression foreign(
+        uR"([\x00\x{80}-\x{9f}\x{fffd}]|[À-ÿ]{4}|[ÂÃ][¡-¿]|\p{L}[¡-¬®-³¶¸¹¼-¿]\p{Ll})"_s);
     return text.contains(foreign) ? std::nullopt : std::optional(text.toUtf8());
 }
 
@@ -364,23 +327,18 @@ std::optional<FileFault> checkUtf8(QByteArrayView text, const QString &file, qin
 
 Encoding encodingOf(QByteArrayView start)
 {
-    for (const auto encoding : {Encoding::Utf32Le, Encoding::Utf32Be, Encoding::Utf16Le, Encoding::Utf16Be}) {
-        if (start.size() < unitSize(encoding))
-            continue;
-        // No UTF-8 text has a NUL among its first two bytes.
-        const char32_t first = unitAt(start.data(), encoding);
-        if (first == QChar::ByteOrderMark || (first >= ' ' && first <= '~') || (first >= '\t' && first <= '\r'))
-            return encoding;
-    }
-    return Encoding::Utf8;
+    const auto *first
+        = std::ranges::find_if(start, [](char c) { return (c >= ' ' && c <= '~') || (c >= '\t' && c <= '\r'); });
+    return QStringConverter::encodingForData(start, first == start.end() ? u'\0' : char16_t(*first))
+        .value_or(Encoding::Utf8);
 }
 
 std::optional<QByteArray> toUtf8(const QByteArray &bytes, Encoding encoding)
 {
     if (encoding == Encoding::Utf8)
         return bytes;
-    auto result = transcode(bytes, encoding);
-    return result.used == bytes.size() ? std::optional(std::move(result.text)) : std::nullopt;
+    QByteArray text = recoded(bytes, encoding, Encoding::Utf8);
+    return validSize(bytes, text, encoding) == bytes.size() ? std::optional(std::move(text)) : std::nullopt;
 }
 
 TextReader::TextReader(QIODevice &device, QString file, LineEnds lineEnds)
@@ -404,12 +362,11 @@ void TextReader::begin()
 {
     while (!m_ended && m_bytes.size() < 8)
         fill();
-    const Encoding encoding = encodingOf(m_bytes);
-    const qsizetype markSize = encoding == Encoding::Utf8 ? 3 : unitSize(encoding);
+    const Encoding encoding = encodingOf(m_bytes.left(4));
+    const QByteArray mark = QStringEncoder(encoding)(u"\ufeff"_s);
     // Converting a file that has a mark can give it a second one.
-    while (m_start + markSize <= m_bytes.size()
-           && toUtf8(m_bytes.sliced(m_start, markSize), encoding) == "\xEF\xBB\xBF"_ba)
-        m_start += markSize;
+    while (QByteArrayView(m_bytes).sliced(m_start).startsWith(mark))
+        m_start += mark.size();
     m_bytes.remove(0, m_start);
     m_encoding = encoding;
 }
@@ -419,15 +376,20 @@ QByteArray TextReader::takeText()
     const Encoding encoding = m_encoding.value_or(Encoding::Utf8);
     if (encoding == Encoding::Utf8)
         return std::exchange(m_bytes, {});
-    Transcoded result = transcode(m_bytes, encoding);
-    m_bytes.remove(0, result.used);
-    movePast(m_position, result.text);
-    if (!m_fault && (result.invalid || (m_ended && !m_bytes.isEmpty()))) {
-        m_position.cause = unitSize(encoding) == 2 ? Cause::BrokenUtf16 : Cause::BrokenUtf32;
+    QByteArray text = recoded(m_bytes, encoding, Encoding::Utf8);
+    const qsizetype valid = validSize(m_bytes, text, encoding);
+    if (valid < m_bytes.size())
+        text = recoded(m_bytes.first(valid), encoding, Encoding::Utf8);
+    m_bytes.remove(0, valid);
+    movePast(m_position, text);
+    constexpr qsizetype longestCharacter = 4;
+    if (!m_fault && m_bytes.size() >= (m_ended ? 1 : longestCharacter)) {
+        m_position.cause = Cause::BrokenEncoding;
+        m_position.detail = QString::fromLatin1(QStringConverter::nameForEncoding(encoding));
         m_fault = m_position;
         m_ended = true;
     }
-    return std::move(result.text);
+    return text;
 }
 
 QByteArray TextReader::next()
@@ -452,11 +414,8 @@ QByteArray TextReader::next()
 
 qint64 TextReader::sizeInDevice(QByteArrayView text) const
 {
-    const qsizetype unit = unitSize(m_encoding.value_or(Encoding::Utf8));
-    if (unit == 1)
-        return text.size();
-    const auto pairs = unit == 2 ? std::ranges::count_if(text, [](char byte) { return uchar(byte) >= 0xf0; }) : 0;
-    return unit * (std::ranges::count_if(text, beginsCharacter) + pairs);
+    const Encoding encoding = m_encoding.value_or(Encoding::Utf8);
+    return encoding == Encoding::Utf8 ? text.size() : recoded(text, Encoding::Utf8, encoding).size();
 }
 
 } // namespace userfile

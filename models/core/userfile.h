@@ -5,6 +5,7 @@
 
 #include <QByteArray>
 #include <QString>
+#include <QStringConverter>
 
 #include <cstdint>
 #include <expected>
@@ -29,8 +30,7 @@ struct FileFault
         TooLarge, //!< see limit
         LineTooLong, //!< see limit
         NotUtf8,
-        BrokenUtf16,
-        BrokenUtf32,
+        BrokenEncoding, //!< of UTF-16 or UTF-32; detail has its name
         Content, //!< found by whoever parses the text; detail is a whole sentence
     };
     Cause cause = Cause::Content;
@@ -92,14 +92,7 @@ struct Options
 //! NotUtf8 with its position, if \a text is not valid UTF-8. \a firstLine is the number of the line it starts with.
 [[nodiscard]] std::optional<FileFault> checkUtf8(QByteArrayView text, const QString &file = {}, qint64 firstLine = 1);
 
-enum class Encoding : std::uint8_t
-{
-    Utf8,
-    Utf16Le,
-    Utf16Be,
-    Utf32Le,
-    Utf32Be
-};
+using Encoding = QStringConverter::Encoding;
 
 //! Of a file that begins with \a start, four bytes or all: by its byte order mark, or else by its first ASCII
 //! character.
@@ -122,11 +115,11 @@ public:
 
     //! The next piece, which may end anywhere. Empty at the end, and once all text before a fault() was given.
     [[nodiscard]] QByteArray next();
-    //! Why the text ended early: Unreadable, BrokenUtf16 or BrokenUtf32.
+    //! Why the text ended early: Unreadable or BrokenEncoding.
     [[nodiscard]] const std::optional<FileFault> &fault() const { return m_fault; }
     //! Bytes of the device before the text: its byte order mark. Valid after the first next().
     [[nodiscard]] qint64 start() const { return m_start; }
-    //! Bytes that \a text, a part of what next() gave with LineEnds::Kept, takes in the device.
+    //! Bytes that \a text, whole characters of what next() gave with LineEnds::Kept, takes in the device.
     [[nodiscard]] qint64 sizeInDevice(QByteArrayView text) const;
 
 private:

@@ -3,8 +3,6 @@
 
 #include "payload/textcharset.h"
 
-#include "json/utf8.h"
-
 #include <QStringConverter>
 
 using namespace Qt::StringLiterals;
@@ -15,51 +13,15 @@ namespace {
 
 constexpr auto keepMark = QStringConverter::Flag::Stateless | QStringConverter::Flag::ConvertInitialBom;
 
-QStringDecoder decoderOf(TextCharset charset)
-{
-    switch (charset) {
-    case TextCharset::Utf8:
-        return QStringDecoder(QStringConverter::Utf8, keepMark);
-    case TextCharset::Latin1:
-        return QStringDecoder(QStringConverter::Latin1, keepMark);
-    case TextCharset::Utf16Le:
-        return QStringDecoder(QStringConverter::Utf16LE, keepMark);
-    case TextCharset::Utf16Be:
-        return QStringDecoder(QStringConverter::Utf16BE, keepMark);
-    case TextCharset::Windows1252:
-    case TextCharset::ShiftJis:
-        break;
-    }
-    return QStringDecoder(name(charset), keepMark);
-}
-
-QStringEncoder encoderOf(TextCharset charset)
-{
-    switch (charset) {
-    case TextCharset::Utf8:
-        return QStringEncoder(QStringConverter::Utf8);
-    case TextCharset::Latin1:
-        return QStringEncoder(QStringConverter::Latin1);
-    case TextCharset::Utf16Le:
-        return QStringEncoder(QStringConverter::Utf16LE);
-    case TextCharset::Utf16Be:
-        return QStringEncoder(QStringConverter::Utf16BE);
-    case TextCharset::Windows1252:
-    case TextCharset::ShiftJis:
-        break;
-    }
-    return QStringEncoder(name(charset));
-}
-
 QString textOf(QByteArrayView bytes, TextCharset charset)
 {
-    auto decoder = decoderOf(charset);
+    QStringDecoder decoder(name(charset), keepMark);
     return decoder.isValid() ? QString(decoder(bytes)) : QString();
 }
 
 QByteArray bytesOf(QStringView text, TextCharset charset)
 {
-    auto encoder = encoderOf(charset);
+    QStringEncoder encoder(name(charset));
     return encoder.isValid() ? QByteArray(encoder(text)) : QByteArray();
 }
 
@@ -77,7 +39,7 @@ const std::vector<TextCharset> &available()
         std::vector<TextCharset> found;
         for (const auto charset : {TextCharset::Utf8, TextCharset::Latin1, TextCharset::Windows1252,
                                    TextCharset::Utf16Le, TextCharset::Utf16Be, TextCharset::ShiftJis}) {
-            if (decoderOf(charset).isValid() && encoderOf(charset).isValid()) {
+            if (QStringDecoder(name(charset)).isValid()) {
                 found.push_back(charset);
             }
         }
@@ -133,15 +95,11 @@ std::expected<QByteArray, qsizetype> encode(const QString &text, TextCharset cha
 
 std::optional<TextCharset> guess(QByteArrayView bytes)
 {
-    if (bytes.size() % 2 == 0 && bytes.startsWith(QByteArrayView("\xff\xfe", 2))
-        && decode(bytes, TextCharset::Utf16Le).isExact) {
-        return TextCharset::Utf16Le;
+    if (const auto marked = QStringConverter::encodingForData(bytes.left(2))) {
+        const auto charset = marked == QStringConverter::Utf16LE ? TextCharset::Utf16Le : TextCharset::Utf16Be;
+        return decode(bytes, charset).isExact ? std::optional(charset) : std::nullopt;
     }
-    if (bytes.size() % 2 == 0 && bytes.startsWith(QByteArrayView("\xfe\xff", 2))
-        && decode(bytes, TextCharset::Utf16Be).isExact) {
-        return TextCharset::Utf16Be;
-    }
-    return utf8::firstInvalid(bytes) < 0 ? std::optional(TextCharset::Utf8) : std::nullopt;
+    return bytes.isValidUtf8() ? std::optional(TextCharset::Utf8) : std::nullopt;
 }
 
 } // namespace dlo::charset

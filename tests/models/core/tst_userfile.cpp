@@ -92,6 +92,18 @@ private Q_SLOTS:
         QCOMPARE(outcomeOf(userfile::decode(bytes, {.limit = 1024}, u"f"_s)).left(said.size()), said);
     }
 
+    //! Qt's decoder takes any bytes for Windows-1252.
+    void onlyWesternTextIsWindows1252()
+    {
+        const auto read = [](const QByteArray &bytes) {
+            return userfile::decode(bytes, {.limit = 99, .isFromSpreadsheet = true}).value_or("refused");
+        };
+        QCOMPARE(read("M\xFCller;5 \x80;\x84\x8Akoda\x93"), u"Müller;5 €;„Škoda“"_s.toUtf8());
+        QCOMPARE(read("\xCF\xF0\xE8\xE2\xE5\xF2"), "refused"); // Windows-1251
+        QCOMPARE(read("M\x81ller"), "refused"); // Excel's "CSV (MS-DOS)"
+        QCOMPARE(read("M\xC3\xBCller \xE4"), "refused"); // UTF-8 with one other byte
+    }
+
     void kindsOfFiles()
     {
         const QTemporaryDir folder;
