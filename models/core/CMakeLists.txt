@@ -5,8 +5,6 @@ dlo_add_library(NAME core ROOT ${PROJECT_SOURCE_DIR}/models
         displaytime.cpp
         displaytime.h
         error.h
-        gzipinflater.cpp
-        gzipinflater.h
         httpclient.cpp
         httpclient.h
         httpmessage.cpp
@@ -15,6 +13,8 @@ dlo_add_library(NAME core ROOT ${PROJECT_SOURCE_DIR}/models
         httpstatus.h
         httptransfer.cpp
         httptransfer.h
+        inflate.cpp
+        inflate.h
         keystore/jks.cpp
         keystore/jks.h
         keystore/keypair.cpp

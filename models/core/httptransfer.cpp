@@ -5,9 +5,9 @@
 
 #include "core/accessmanager.h"
 #include "core/addressmap.h"
-#include "core/gzipinflater.h"
 #include "core/logging.h"
 #include "core/networkerror.h"
+#include "core/offload.h"
 #include "core/tlsfiles.h"
 #include "core/uploaddevice.h"
 #include "core/errorcode.h"
@@ -32,8 +32,8 @@ constexpr qint64 replyBuffer = qint64(4) * 1024 * 1024;
 // Room behind the body, so that the read that finds its end does not move it.
 constexpr qint64 spare = 64;
 constexpr qint64 readStep = qint64(64) * 1024;
-// A little that is packed may become a lot: so much of it in one turn of the event loop, which then goes on.
-constexpr qint64 unpackedPerTurn = qint64(8) * 1024 * 1024;
+// A packed body can grow a thousandfold, so a larger one is unpacked on a worker.
+constexpr qsizetype largestPackedOnThisThread = qsizetype(8) * 1024;
 
 int statusOf(const QNetworkReply &reply)
 {
@@ -214,14 +214,14 @@ void HttpTransfer::readHeaders()
 
 void HttpTransfer::readCoding()
 {
-    if (!m_reply || m_stopReason || m_inflater || m_request.verb == "HEAD")
+    if (!m_reply || m_stopReason || isBodyless())
         return;
     const QByteArray coding
         = m_reply->headers().combinedValue(QHttpHeaders::WellKnownHeader::ContentEncoding).trimmed().toLower();
     if (coding == "gzip" || coding == "x-gzip") {
-        m_inflater = std::make_unique<GzipInflater>(GzipInflater::Format::Gzip);
+        m_packing = ZlibForm::Gzip;
     } else if (coding == "deflate") { // not asked for, but it can be read
-        m_inflater = std::make_unique<GzipInflater>(GzipInflater::Format::Zlib);
+        m_packing = ZlibForm::Zlib;
     } else if (!coding.isEmpty() && coding != "identity") {
         m_stopWords = u"Content-Encoding: "_s + QString::fromLatin1(coding.left(100));
         stop(ErrorKind::Malformed);
@@ -231,79 +231,44 @@ void HttpTransfer::readCoding()
 void HttpTransfer::readBody()
 {
     const auto keep = shared_from_this();
-    if (m_inflater)
-        readPacked();
-    else
-        readPlain();
-}
-
-template <typename Fill>
-qint64 HttpTransfer::fillBody(qint64 step, Fill fill)
-{
-    // One byte more than allowed is enough to know; and what was reserved is used up before anything is moved.
-    const qsizetype before = m_body.size();
-    step = std::min(step, m_request.maxBody + 1 - before);
-    if (m_body.capacity() > before)
-        step = std::min<qint64>(step, m_body.capacity() - before);
-    m_body.resizeForOverwrite(before + step);
-    const qint64 got = fill(m_body.data() + before, step);
-    m_body.truncate(before + std::max<qint64>(got, 0));
-    if (got > 0) // only bytes that count against maxBody, so that a response cannot trickle in for ever
-        restartTimeout();
-    if (m_body.size() > m_request.maxBody)
-        stop(ErrorKind::TooLarge);
-    return got;
-}
-
-void HttpTransfer::readPlain()
-{
     while (m_reply && !m_stopReason) {
-        const qint64 got = fillBody(std::max(readStep, m_reply->bytesAvailable()),
-                                    [this](char *to, qint64 most) { return m_reply->read(to, most); });
+        // One byte more than allowed is enough to know; and what was reserved is used up before anything is moved.
+        const qsizetype before = m_body.size();
+        qint64 step = std::min(std::max(readStep, m_reply->bytesAvailable()), m_request.maxBody + 1 - before);
+        if (m_body.capacity() > before)
+            step = std::min<qint64>(step, m_body.capacity() - before);
+        m_body.resizeForOverwrite(before + step);
+        const qint64 got = m_reply->read(m_body.data() + before, step);
+        m_body.truncate(before + std::max<qint64>(got, 0));
         if (got <= 0)
             return;
         m_received += got;
+        restartTimeout();
+        if (m_body.size() > m_request.maxBody)
+            stop(ErrorKind::TooLarge);
     }
 }
 
-bool HttpTransfer::takePacked()
+QCoro::Task<> HttpTransfer::unpack(ZlibForm form)
 {
-    m_packed.resizeForOverwrite(readStep);
-    const qint64 got = m_reply->read(m_packed.data(), readStep);
-    if (got <= 0)
-        return false;
-    m_received += got;
-    m_inflater->setInput(QByteArrayView(m_packed).first(got));
-    return true;
-}
-
-void HttpTransfer::readPacked()
-{
-    const qint64 before = m_body.size();
-    while (m_reply && !m_stopReason && !m_readsOnSoon) {
-        if (m_inflater->needsInput() && !takePacked())
-            return;
-        fillBody(readStep, [this](char *to, qint64 most) { return m_inflater->inflate(to, most); });
-        if (m_inflater->state() == GzipInflater::State::Damaged)
-            stop(ErrorKind::Malformed);
-        else if (m_inflater->state() == GzipInflater::State::Trailing)
-            stop(ErrorKind::Network);
-        else if (m_body.size() - before > unpackedPerTurn)
-            readOnSoon();
-    }
-}
-
-void HttpTransfer::readOnSoon()
-{
-    m_readsOnSoon = true;
-    const auto readOn = [this] {
-        m_readsOnSoon = false;
-        if (m_reply && m_reply->isFinished())
-            finish();
-        else
-            readBody();
-    };
-    QMetaObject::invokeMethod(this, readOn, Qt::QueuedConnection);
+    m_limit.stop();
+    const std::weak_ptr<HttpTransfer> weak = weak_from_this();
+    const auto read
+        = [form, limit = m_request.maxBody](const QByteArray &packed) { return inflated(packed, form, limit); };
+    Inflated plain = co_await offload(std::exchange(m_body, {}), read, largestPackedOnThisThread);
+    const auto keep = weak.lock();
+    if (!keep || m_finished)
+        co_return;
+    m_body = std::move(plain.bytes);
+    m_packing.reset();
+    if (plain.end == Inflated::End::Whole)
+        conclude();
+    else if (plain.end == Inflated::End::OverLimit)
+        stop(ErrorKind::TooLarge);
+    else if (plain.end == Inflated::End::Truncated || plain.end == Inflated::End::TrailingBytes)
+        stop(ErrorKind::Network);
+    else
+        stop(ErrorKind::Malformed);
 }
 
 void HttpTransfer::refuseCertificate(const QList<QSslError> &errors)
@@ -332,13 +297,21 @@ void HttpTransfer::finish()
     if (m_finished)
         return;
     const auto keep = shared_from_this();
-    if (m_reply && !m_stopReason) {
-        readBody(); // what came together with the end; may stop(), which comes back here and finishes
-        if (m_finished || m_readsOnSoon)
-            return;
-    }
+    readBody(); // what came together with the end; may stop(), which comes back here and finishes
+    if (m_finished)
+        return;
+    if (m_packing && m_reply && !m_stopReason && isWholeAnswer(statusOf(*m_reply), m_reply->error()))
+        unpack(*m_packing);
+    else
+        conclude();
+}
+
+void HttpTransfer::conclude()
+{
     m_finished = true;
     m_limit.stop();
+    if (m_packing) // secrets in packed bytes cannot be redacted from the preview
+        m_body.clear();
     m_loginRejected = m_loginRejected || (m_reply && !m_stopReason && proxyWantsLogin(statusOf(*m_reply)));
     m_result = evaluate();
     if (!m_result)
@@ -377,15 +350,18 @@ Result<HttpResponse> HttpTransfer::evaluate()
     HttpResponse response{
         .status = status, .headers = headersOf(*m_reply), .body = std::move(m_body), .finalUrl = m_request.url};
     // QNetworkReply takes an early end for the end in some timings.
-    const QByteArray length = response.header("content-length");
-    const bool bodyless = m_request.verb == "HEAD" || status == 204 || status == 304;
-    const bool lessThanAnnounced = !length.isEmpty() && m_received < length.toLongLong();
-    const bool endsEarly = m_inflater && !m_inflater->isWhole() && (m_received > 0 || length != "0");
-    if (!bodyless && (lessThanAnnounced || endsEarly)) {
+    if (!isBodyless() && m_received < response.header("content-length").toLongLong()) {
         m_body = std::move(response.body);
         return fail(stopped(ErrorKind::Network, status));
     }
     return response;
+}
+
+bool HttpTransfer::isBodyless() const
+{
+    const int status = statusOf(*m_reply);
+    return m_request.verb == "HEAD" || status == 204 || status == 304
+        || m_reply->headers().combinedValue(QHttpHeaders::WellKnownHeader::ContentLength) == "0";
 }
 
 bool HttpTransfer::proxyWantsLogin(int status) const

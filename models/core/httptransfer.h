@@ -4,11 +4,13 @@
 #pragma once
 
 #include "core/httpmessage.h"
+#include "core/inflate.h"
 #include "core/networkerror.h"
 #include "core/redactor.h"
 #include "core/result.h"
 #include "core/wakeup.h"
 
+#include <QCoroTask>
 #include <QElapsedTimer>
 #include <QNetworkRequest>
 #include <QObject>
@@ -26,7 +28,6 @@ class QNetworkReply;
 namespace dlo {
 
 class AddressMap;
-class GzipInflater;
 class UploadDevice;
 
 /*! One request on the wire and its answer (a redirect is the next transfer's business). It ends exactly once: by the
@@ -75,23 +76,18 @@ private:
     QNetworkRequest networkRequest(const std::optional<QSslConfiguration> &tls) const;
     void sendThrough(QNetworkAccessManager &manager, const QNetworkRequest &request);
     void readHeaders();
-    //! Sets up what unpacks the body, when it is packed.
     void readCoding();
     void readBody();
-    void readPlain();
-    void readPacked();
-    //! False when nothing is there to unpack at the moment.
-    bool takePacked();
-    //! Room for \a step more bytes at the end of the body, for read() and the like, and what is left of it afterwards.
-    template <typename Fill>
-    qint64 fillBody(qint64 step, Fill fill);
-    void readOnSoon();
+    //! Ends the transfer when the whole body is unpacked.
+    QCoro::Task<> unpack(ZlibForm form);
     void refuseCertificate(const QList<QSslError> &errors);
     void stop(ErrorKind reason);
     void finish();
+    void conclude();
     void release();
 
     [[nodiscard]] Result<HttpResponse> evaluate();
+    [[nodiscard]] bool isBodyless() const;
     [[nodiscard]] bool proxyWantsLogin(int status) const;
     [[nodiscard]] bool mayBeSent() const;
     [[nodiscard]] Error failed(int status) const;
@@ -117,9 +113,7 @@ private:
     QByteArray m_body;
     //! Body bytes that came in, before anything was unpacked.
     qint64 m_received = 0;
-    std::unique_ptr<GzipInflater> m_inflater;
-    QByteArray m_packed;
-    bool m_readsOnSoon = false;
+    std::optional<ZlibForm> m_packing; //!< while m_body is packed
     std::optional<ErrorKind> m_stopReason;
     QString m_stopWords;
     QString m_tlsRefusal;

@@ -16,11 +16,6 @@ namespace {
 
 constexpr qsizetype zlibStep = 64 * qsizetype(1024);
 
-int windowBits(ZlibForm form)
-{
-    return form == ZlibForm::Gzip ? MAX_WBITS + 16 : form == ZlibForm::Zlib ? MAX_WBITS : -MAX_WBITS;
-}
-
 Bytef *in(QByteArrayView bytes)
 {
     // zlib takes a pointer to what it only reads.
@@ -94,115 +89,23 @@ std::vector<DecodedFact> gzipFacts(const GzipHeader &header)
     return facts;
 }
 
-class Inflater
+Code codeOfZlibFault(Inflated::End fault)
 {
-public:
-    Inflater(QByteArrayView bytes, ZlibForm form, qsizetype limit)
-        : m_bytes(bytes)
-        , m_form(form)
-        , m_limit(limit)
-    {
-        m_ready = inflateInit2(&m_stream, windowBits(form)) == Z_OK;
+    switch (fault) {
+    case Inflated::End::Truncated:
+        return Code::Truncated;
+    case Inflated::End::TrailingBytes:
+        return Code::TrailingBytes;
+    case Inflated::End::NeedsDictionary:
+        return Code::NeedsDictionary;
+    case Inflated::End::OtherFormat:
+        return Code::NotThis;
+    case Inflated::End::BadChecksum:
+        return Code::BadChecksum;
+    default:
+        return Code::Malformed;
     }
-    ~Inflater() { inflateEnd(&m_stream); }
-    Q_DISABLE_COPY_MOVE(Inflater)
-
-    DecodeResult run()
-    {
-        while (m_ready) {
-            const int state = step();
-            if (m_decoded.bytes.size() > m_limit) {
-                return cut();
-            }
-            if (state == Z_STREAM_END) {
-                if (!nextMember()) {
-                    return atEnd();
-                }
-            } else if (state == Z_NEED_DICT) {
-                return fault(Code::NeedsDictionary);
-            } else if (state != Z_OK) {
-                return fault(state == Z_BUF_ERROR ? Code::Truncated : faultCode());
-            }
-        }
-        return fault(Code::Malformed);
-    }
-
-private:
-    //! One call of inflate; the sizes of zlib are 32 bits wide, ours are not.
-    int step()
-    {
-        const auto piece = m_bytes.sliced(m_at, std::min(m_bytes.size() - m_at, zlibStep * 16));
-        m_stream.next_in = in(piece);
-        m_stream.avail_in = uInt(piece.size());
-        m_stream.next_out = reinterpret_cast<Bytef *>(m_out.data());
-        m_stream.avail_out = uInt(m_out.size());
-        const int state = inflate(&m_stream, Z_NO_FLUSH);
-        m_at += piece.size() - qsizetype(m_stream.avail_in);
-        m_decoded.bytes.append(m_out.data(), qsizetype(m_out.size() - m_stream.avail_out));
-        return state;
-    }
-
-    bool nextMember()
-    {
-        if (m_form != ZlibForm::Gzip || !m_bytes.sliced(m_at).startsWith(QByteArrayView("\x1f\x8b"))) {
-            return false;
-        }
-        ++m_members;
-        return inflateReset(&m_stream) == Z_OK;
-    }
-
-    DecodeResult atEnd()
-    {
-        if (m_at < m_bytes.size()) {
-            return fault(Code::TrailingBytes);
-        }
-        finish();
-        m_decoded.reversal = Reversal::SameContent;
-        return std::move(m_decoded);
-    }
-
-    DecodeResult cut()
-    {
-        finish();
-        m_decoded.bytes.truncate(m_limit);
-        m_decoded.cutAtLimit = true;
-        m_decoded.reversal = Reversal::None;
-        return std::move(m_decoded);
-    }
-
-    void finish()
-    {
-        if (m_form == ZlibForm::Gzip) {
-            m_decoded.facts = gzipFacts(gzipHeader(m_bytes));
-            if (m_members > 1) {
-                m_decoded.facts.push_back({Fact::Members, QByteArray::number(m_members)});
-            }
-        }
-    }
-
-    [[nodiscard]] Code faultCode() const
-    {
-        const QByteArrayView message(m_stream.msg == nullptr ? "" : m_stream.msg);
-        if (message.endsWith(QByteArrayView("check"))) {
-            return message.contains(QByteArrayView("header")) && m_decoded.bytes.isEmpty() && m_members == 1
-                ? Code::NotThis
-                : Code::BadChecksum;
-        }
-        return m_decoded.bytes.isEmpty() && m_at <= 2 ? Code::NotThis : Code::Malformed;
-    }
-
-    DecodeResult fault(Code code) { return problem(code, m_at, std::move(m_decoded.bytes)); }
-
-    QByteArrayView m_bytes;
-    ZlibForm m_form;
-    qsizetype m_limit;
-    z_stream m_stream{};
-    bool m_ready = false;
-    qsizetype m_at = 0;
-    int m_members = 1;
-    Decoded m_decoded;
-    std::array<char, zlibStep> m_out;
-};
+}
 
 int levelOf(QByteArrayView original, ZlibForm form)
 {
@@ -221,7 +124,7 @@ int windowOf(QByteArrayView original, ZlibForm form)
     if (form == ZlibForm::Zlib && !original.isEmpty()) {
         return std::clamp((quint8(original[0]) >> 4U) + 8, 9, MAX_WBITS);
     }
-    return windowBits(form);
+    return int(form);
 }
 
 gz_header headerFor(GzipHeader &from)
@@ -244,8 +147,22 @@ gz_header headerFor(GzipHeader &from)
 
 DecodeResult decodeZlib(QByteArrayView bytes, ZlibForm form, qsizetype limit)
 {
-    // On the heap: the output buffer is large for a stack.
-    return std::make_unique<Inflater>(bytes, form, limit)->run();
+    Inflated plain = inflated(bytes, form, limit);
+    const bool isCut = plain.end == Inflated::End::OverLimit;
+    if (!isCut && plain.end != Inflated::End::Whole) {
+        return problem(codeOfZlibFault(plain.end), plain.used, std::move(plain.bytes));
+    }
+    plain.bytes.truncate(limit);
+    Decoded decoded{.bytes = std::move(plain.bytes),
+                    .reversal = isCut ? Reversal::None : Reversal::SameContent,
+                    .cutAtLimit = isCut};
+    if (form == ZlibForm::Gzip) {
+        decoded.facts = gzipFacts(gzipHeader(bytes));
+    }
+    if (plain.members > 1) {
+        decoded.facts.push_back({Fact::Members, QByteArray::number(plain.members)});
+    }
+    return decoded;
 }
 
 EncodeResult encodeZlib(QByteArrayView bytes, ZlibForm form, QByteArrayView original)

@@ -3,17 +3,10 @@
 
 #pragma once
 
+#include "core/inflate.h"
 #include "payload/decode/decoder.h"
 
 namespace dlo::codec {
-
-//! RFC 1952, RFC 1950 and RFC 1951.
-enum class ZlibForm : std::uint8_t
-{
-    Gzip,
-    Zlib,
-    Raw
-};
 
 //! Several gzip members are read as one. What was inflated before a fault is in the problem's partial.
 [[nodiscard]] DecodeResult decodeZlib(QByteArrayView bytes, ZlibForm form, qsizetype limit);

@@ -6,6 +6,9 @@
 
 #include "support/loopwatch.h"
 
+#include <QNetworkAccessManager>
+#include <QNetworkProxy>
+#include <QNetworkReply>
 #include <QTest>
 #include <QTimer>
 
@@ -59,6 +62,7 @@ private Q_SLOTS:
     void whole();
     void cutAtEveryByte_data();
     void cutAtEveryByte();
+    void qtAloneAcceptsACutBody();
     void behindTheEnd_data();
     void behindTheEnd();
     void changeMayHaveHappened();
@@ -153,6 +157,21 @@ void TestHttpGzip::cutAtEveryByte()
     }
 }
 
+//! Why HttpTransfer unpacks a body itself.
+void TestHttpGzip::qtAloneAcceptsACutBody()
+{
+    const QByteArray text = R"({"messages":[1,2,3]})";
+    RawServer server;
+    server.always(answeringAndClosing(head({}) + gzipped(text).chopped(14)));
+    QNetworkAccessManager manager;
+    manager.setProxy(QNetworkProxy::NoProxy);
+    QNetworkReply *reply = manager.get(QNetworkRequest(server.url()));
+    QTRY_VERIFY(reply->isFinished());
+    const QByteArray body = reply->readAll();
+    QCOMPARE(reply->error(), QNetworkReply::NoError);
+    QVERIFY(text.startsWith(body) && body.size() < text.size());
+}
+
 void TestHttpGzip::behindTheEnd_data()
 {
     QTest::addColumn<QByteArray>("answer");
@@ -239,7 +258,7 @@ void TestHttpGzip::bomb()
     QVERIFY(!response);
     QCOMPARE(response.error().kind, ErrorKind::TooLarge);
     QCOMPARE(response.error().code, u"too-large"_s);
-    QCOMPARE(received, 1'000'001); // not a byte more was unpacked
+    QCOMPARE(received, 1'000'001); // not a byte more was kept
 }
 
 void TestHttpGzip::asMuchAsAllowed()
