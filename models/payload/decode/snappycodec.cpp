@@ -6,6 +6,7 @@
 #include "payload/decode/bytereader.h"
 #include "payload/decode/codec.h"
 
+#include <snappy-sinksource.h>
 #include <snappy.h>
 
 #include <array>
@@ -24,99 +25,48 @@ struct Block
     bool full = false;
 };
 
-//! A copy element with its offset and length; the tag's low bits tell the kind.
-std::optional<std::pair<quint32, quint32>> copyElement(ByteReader &reader, quint8 tag)
+//! The first \a size bytes that \a elements unpack to, or fewer: libsnappy stops at a fault, and before the element
+//! that passes the size in a block's header.
+QByteArray unpackedStart(QByteArrayView elements, quint64 size)
 {
-    switch (tag & 3U) {
-    case 1:
-        if (const auto low = reader.byte()) {
-            return std::pair((quint32(tag & 0xe0U) << 3U) | *low, ((tag >> 2U) & 7U) + 4);
-        }
-        return std::nullopt;
-    case 2:
-        if (const auto offset = reader.little<quint16>()) {
-            return std::pair(quint32(*offset), (tag >> 2U) + 1U);
-        }
-        return std::nullopt;
-    default:
-        if (const auto offset = reader.little<quint32>()) {
-            return std::pair(*offset, (tag >> 2U) + 1U);
-        }
-        return std::nullopt;
+    QByteArray packed;
+    for (quint64 rest = size; packed.isEmpty() || rest > 0; rest >>= 7U) {
+        packed += char((rest & 0x7fU) | (rest > 0x7fU ? 0x80U : 0U));
     }
+    packed += elements;
+    QByteArray plain(qsizetype(size), Qt::Uninitialized);
+    snappy::ByteArraySource source(packed.constData(), std::size_t(packed.size()));
+    snappy::UncheckedByteArraySink sink(plain.data());
+    snappy::UncompressAsMuchAsPossible(&source, &sink);
+    plain.truncate(sink.CurrentDestination() - plain.constData());
+    return plain;
 }
 
-std::optional<quint64> literalSize(ByteReader &reader, quint8 tag)
+Block block(QByteArrayView bytes, QByteArray &out, qsizetype limit)
 {
-    const unsigned size = tag >> 2U;
-    if (size < 60) {
-        return size + 1;
-    }
-    const auto bytes = reader.take(size - 59);
-    if (!bytes) {
-        return std::nullopt;
-    }
-    quint64 value = 0;
-    for (qsizetype i = bytes->size() - 1; i >= 0; --i) {
-        value = value << 8U | quint8((*bytes)[i]);
-    }
-    return value + 1;
-}
-
-//! Reads elements until \a out has \a size bytes more, all is read, or \a limit is passed.
-Block elements(ByteReader &reader, quint64 size, QByteArray &out, qsizetype limit)
-{
-    const auto begin = out.size();
-    while (!reader.atEnd()) {
-        const auto tag = *reader.byte();
-        if ((tag & 3U) == 0) {
-            const auto wanted = literalSize(reader, tag);
-            const auto literal = reader.take(wanted ? std::min<quint64>(*wanted, quint64(reader.left())) : 0);
-            out += literal->first(std::min(literal->size(), limit + 1 - out.size()));
-            if (!wanted || quint64(literal->size()) < *wanted) {
-                return {.fault = Code::Truncated};
-            }
-        } else {
-            const auto copy = copyElement(reader, tag);
-            if (!copy) {
-                return {.fault = Code::Truncated};
-            }
-            const auto [offset, length] = *copy;
-            if (offset == 0 || qsizetype(offset) > out.size() - begin) {
-                return {.fault = Code::Malformed};
-            }
-            // The copy may read what it writes.
-            for (quint32 i = 0; i < length; ++i) {
-                out += out[out.size() - qsizetype(offset)];
-            }
-        }
-        if (quint64(out.size() - begin) > size) {
-            return {.fault = Code::BadChecksum};
-        }
-        if (out.size() > limit) {
-            out.truncate(limit);
-            return {.full = true};
-        }
-    }
-    return quint64(out.size() - begin) == size ? Block{} : Block{.fault = Code::Truncated};
-}
-
-Block block(ByteReader &reader, QByteArray &out, qsizetype limit)
-{
+    constexpr quint64 mostGrowth = 22; // three bytes copy up to 64
+    ByteReader reader(bytes);
     const auto size = reader.varint();
     if (!size || *size > 0xffffffffU) {
         return {.fault = size || !reader.endsInVarint() ? Code::NotThis : Code::Truncated};
     }
-    return elements(reader, *size, out, limit);
+    const qsizetype room = limit - out.size();
+    out += unpackedStart(bytes.last(reader.left()),
+                         std::min({*size, quint64(room) + mostInChunk, quint64(reader.left()) * mostGrowth}));
+    const bool isValid = snappy::IsValidCompressedBuffer(bytes.data(), std::size_t(bytes.size()));
+    if (out.size() > limit || (isValid && *size > quint64(room))) {
+        out.truncate(limit);
+        return {.full = true};
+    }
+    return isValid ? Block{} : Block{.fault = Code::Malformed};
 }
 
 DecodeResult decodeRaw(QByteArrayView bytes, qsizetype limit)
 {
-    ByteReader reader(bytes);
     Decoded decoded{.reversal = Reversal::SameContent};
-    const auto done = block(reader, decoded.bytes, limit);
+    const auto done = block(bytes, decoded.bytes, limit);
     if (done.fault) {
-        return problem(*done.fault, reader.offset(), std::move(decoded.bytes));
+        return problem(*done.fault, 0, std::move(decoded.bytes));
     }
     if (done.full) {
         decoded.cutAtLimit = true;
@@ -158,7 +108,7 @@ Block chunk(quint8 type, QByteArrayView data, QByteArray &out, qsizetype limit)
     const auto begin = out.size();
     Block done;
     if (type == 0) {
-        done = block(reader, out, limit);
+        done = block(data.last(reader.left()), out, limit);
     } else {
         const auto plain = *reader.take(quint64(reader.left()));
         done.full = plain.size() > limit - out.size();
@@ -176,13 +126,12 @@ DecodeResult decodeFramed(QByteArrayView bytes, qsizetype limit)
     Decoded decoded{.reversal = Reversal::SameContent, .facts = {{Fact::FramedStream}}};
     while (!reader.atEnd()) {
         const auto at = reader.offset();
-        const auto type = *reader.byte();
-        const auto sizeBytes = reader.take(3);
-        if (!sizeBytes) {
+        const auto head = reader.little<quint32>();
+        if (!head) {
             return problem(Code::Truncated, bytes.size(), std::move(decoded.bytes));
         }
-        const auto size = quint32(quint8((*sizeBytes)[0])) | quint32(quint8((*sizeBytes)[1])) << 8U
-            | quint32(quint8((*sizeBytes)[2])) << 16U;
+        const auto type = quint8(*head);
+        const quint32 size = *head >> 8U;
         const auto data = reader.take(std::min<quint64>(size, quint64(reader.left())));
         const bool cut = quint64(data->size()) < size;
         if (type >= 2 && type < 0x80) {
@@ -208,15 +157,8 @@ DecodeResult decodeFramed(QByteArrayView bytes, qsizetype limit)
 
 void appendChunk(QByteArray &out, quint8 type, QByteArrayView data, QByteArrayView plain)
 {
-    const auto size = quint32(data.size() + 4);
-    const auto checksum = maskedChecksum(plain);
-    out += char(type);
-    for (unsigned shift = 0; shift < 24; shift += 8) {
-        out += char(quint8(size >> shift));
-    }
-    for (unsigned shift = 0; shift < 32; shift += 8) {
-        out += char(quint8(checksum >> shift));
-    }
+    const std::array head{quint32_le(quint32(data.size() + 4) << 8U | type), quint32_le(maskedChecksum(plain))};
+    out.append(reinterpret_cast<const char *>(head.data()), sizeof head);
     out += data;
 }
 

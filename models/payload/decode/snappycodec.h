@@ -8,8 +8,7 @@
 namespace dlo::codec {
 
 /*! Snappy, raw blocks (format_description.txt) and the framing format (framing_format.txt), told apart by the stream
-   identifier. Blocks are read by our own loop: the library gives nothing at all of a block that is damaged or larger
-   than the limit, and makes room for what the header claims. */
+   identifier. libsnappy reads the blocks. It has no framing, and does not tell where or why a block is damaged. */
 [[nodiscard]] DecodeResult decodeSnappy(QByteArrayView bytes, qsizetype limit);
 //! Raw or framed as \a original is.
 [[nodiscard]] EncodeResult encodeSnappy(QByteArrayView bytes, QByteArrayView original);

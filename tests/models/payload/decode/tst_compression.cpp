@@ -132,7 +132,7 @@ void CompressionTest::cut()
     QFETCH(DecoderId, id);
     const auto plain = QByteArray("{\"order\":8812,\"text\":\"abcabcabcabcabcabcabcabc\"}").repeated(3);
     QVERIFY(failsWhereverCut(id, packed(id, plain)));
-    QCOMPARE(fault(id, packed(id, plain).chopped(1)), Code::Truncated);
+    QCOMPARE(fault(id, packed(id, plain).chopped(1)), id == DecoderId::Snappy ? Code::Malformed : Code::Truncated);
 }
 
 void CompressionTest::bombs()
@@ -317,7 +317,7 @@ void CompressionTest::snappyVectors()
 //! Headers that claim 4 GB and more without having it.
 void CompressionTest::claims()
 {
-    QCOMPARE(fault(DecoderId::Snappy, QByteArray::fromHex("ffffffff0f0061")), Code::Truncated);
+    QCOMPARE(fault(DecoderId::Snappy, QByteArray::fromHex("ffffffff0f0061")), Code::Malformed);
     QCOMPARE(fault(DecoderId::Snappy, QByteArray::fromHex("ffffffffffffffffff0161")), Code::NotThis);
     QVERIFY(fault(DecoderId::Snappy, QByteArray::fromHex("ffffffff0ffcffffffff61")).has_value());
     QVERIFY(fault(DecoderId::Zstd, QByteArray::fromHex("28b52ffde000000000ffffffff")).has_value());
