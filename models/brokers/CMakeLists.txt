@@ -258,8 +258,6 @@ dlo_add_library(NAME brokers ROOT ${PROJECT_SOURCE_DIR}/models
         sqs/awssettings.h
         sqs/awssource.cpp
         sqs/awssource.h
-        sqs/awsssocache.cpp
-        sqs/awsssocache.h
         sqs/cloudwatcharchive.cpp
         sqs/cloudwatcharchive.h
         sqs/cloudwatchwire.cpp

@@ -227,13 +227,6 @@ class AwsSignInTest(unittest.TestCase):
                 self.assertEqual(signers, [key] if key else [], theirs.stderr)
                 self.assertEqual(ours.returncode, 0 if key else 4, ours.stderr)
 
-    def test_botocore_accepts_our_refreshed_token(self):
-        self.reset_sso_cache()
-        self.queues("sso-refresh", {})
-        self.aws.take_signers()
-        self.botocore("sso-refresh", {})
-        self.assertEqual(self.aws.take_signers(), {("read.via-refresh", "sso-token")})
-
     def test_mfa_prompt_is_explained(self):
         self.assertIn("needs a terminal", self.queues("mfa", {}).stderr)
 

@@ -59,7 +59,7 @@ const QList<std::pair<QString, QString>> limitRows{
      u"core/httpmessage.h:maxBody brokers/sqs/sqslink.cpp:longestAnswer brokers/ezgh/ezghlink.cpp:longestPage"_s},
     {u"Response to a write on Queen"_s, u"brokers/queen/queenlink.cpp:longestResponse"_s},
     {u"Response with credentials"_s,
-     u"brokers/sqs/awstokens.cpp:longestAnswer brokers/kafka/oauthtokens.cpp:maxBody"_s},
+     u"brokers/sqs/awscredentials.cpp:longestCredentials brokers/kafka/oauthtokens.cpp:maxBody"_s},
     {u"RabbitMQ message"_s,
      u"brokers/rabbitmq/amqpconnection.cpp:largestBody brokers/rabbitmq/amqperrors.h:maxIncomingFrameBytes"_s},
 };

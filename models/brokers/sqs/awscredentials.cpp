@@ -3,8 +3,6 @@
 
 #include "brokers/sqs/awscredentials.h"
 
-#include "brokers/sqs/awsssocache.h"
-
 #include <QPointer>
 #include <QTimeZone>
 
@@ -173,7 +171,7 @@ QCoro::Task<Result<ExpiringKeys>> AwsCredentials::fetch()
     const auto from = source(current);
     if (!from)
         co_return fail(from.error());
-    auto got = co_await firstKeys(*from, current);
+    auto got = co_await firstKeys(*from, current.profile());
     if (!from->needsCli()) { // the CLI has assumed the roles itself
         QByteArray stsRegion = from->region.isEmpty() ? current.region().toLatin1() : from->region;
         if (stsRegion.isEmpty())
@@ -193,58 +191,23 @@ QCoro::Task<Result<ExpiringKeys>> AwsCredentials::fetch()
 
 QCoro::Task<Result<ExpiringKeys>> AwsCredentials::assume(AwsRole role, AwsKeys keys, QByteArray region)
 {
+    if (!m_http)
+        co_return fail(closedError());
     m_hidden->addSession(keys.sessionToken);
-    const auto response = co_await send(stsRequest(stsUrl(region), tokens::writeAssumeRole(role), keys, region));
+    auto response = co_await m_http->send(stsRequest(stsUrl(region), tokens::writeAssumeRole(role), keys, region));
+    if (!response)
+        response.error().mayHaveHappened = false; // no queue was touched
     co_return response.and_then(tokens::readAssumeRole);
 }
 
-QCoro::Task<Result<ExpiringKeys>> AwsCredentials::firstKeys(AwsSource source, AwsSettings settings)
+QCoro::Task<Result<ExpiringKeys>> AwsCredentials::firstKeys(AwsSource source, QString profile)
 {
-    if (source.method == AwsMethod::Sso) {
-        const auto ssoRegion = QString::fromLatin1(source.sso.region);
-        const auto token = co_await ssoToken(source.sso, settings.endpoint(AwsService::SsoOidc, ssoRegion));
-        if (!token)
-            co_return fail(token.error());
-        const auto response = co_await send(
-            tokens::roleCredentialsRequest(settings.endpoint(AwsService::Sso, ssoRegion), source.sso, *token));
-        co_return response.and_then(tokens::readRoleCredentials);
-    }
     if (source.method != AwsMethod::Process && !source.needsCli())
         co_return ExpiringKeys{.keys = source.keys};
-    auto printed = co_await m_process.keys(source, settings.profile(), !m_profile.isEmpty());
+    auto printed = co_await m_process.keys(source, profile, !m_profile.isEmpty());
     if (printed && printed->expiresAt && *printed->expiresAt <= m_clock->now())
         co_return fail(signInError(u"credential-process-expired"_s, source.setting()));
     co_return printed;
-}
-
-QCoro::Task<Result<Secret>> AwsCredentials::ssoToken(AwsSso sso, QUrl oidc)
-{
-    const QString path = m_environment.ssoCachePath(sso.cacheName);
-    AwsSsoCache cache(path);
-    Result<void> refreshed;
-    if (sso.refreshable && cache.wantsRefresh(m_clock->now())) {
-        const auto response = co_await send(cache.refreshRequest(oidc));
-        refreshed = response.and_then(
-            [&](const HttpResponse &answer) { return cache.acceptRefresh(answer, m_clock->now()); });
-        if (!refreshed)
-            cache = AwsSsoCache(path); // another connection or tool may have used the refresh token first
-    }
-    Secret token = cache.token(m_clock->now());
-    if (token.isEmpty())
-        co_return fail(refreshed.error_or(signInError(u"sso-login-needed"_s)));
-    m_hidden->addSession(token);
-    co_return token;
-}
-
-QCoro::Task<Result<HttpResponse>> AwsCredentials::send(HttpRequest request)
-{
-    if (!m_http)
-        co_return fail(closedError());
-    request.component = Component::AwsSignIn;
-    auto response = co_await m_http->send(std::move(request));
-    if (!response)
-        response.error().mayHaveHappened = false; // no queue was touched
-    co_return response;
 }
 
 } // namespace dlo::sqs

@@ -24,8 +24,8 @@ namespace dlo::sqs {
     Credential::AccessKey is an ID (user) and its secret key. Credential::Ambient is AwsSettings::source(); the files
    are read again for every renewal, and a failure is never cached. Credential::None signs nothing.
 
-    Errors of keys(): Auth "credential-kind", "credential-process-expired", those of AwsSettings, AwsProcess,
-   AwsSsoCache and tokens::, and those of HttpClient with mayHaveHappened false. No error text contains a secret.
+    Errors of keys(): Auth "credential-kind", "credential-process-expired", those of AwsSettings, AwsProcess
+   and tokens::, and those of HttpClient with mayHaveHappened false. No error text contains a secret.
 
     GUI thread; made by std::make_shared, so that what runs can outlive its owner. */
 class AwsCredentials : public std::enable_shared_from_this<AwsCredentials>
@@ -72,10 +72,8 @@ private:
     // run() keeps this object alive for the coroutines below it.
     [[nodiscard]] static QCoro::Task<> run(std::shared_ptr<AwsCredentials> self, std::shared_ptr<Renewal> renewal);
     [[nodiscard]] QCoro::Task<Result<ExpiringKeys>> fetch();
-    [[nodiscard]] QCoro::Task<Result<ExpiringKeys>> firstKeys(AwsSource source, AwsSettings settings);
+    [[nodiscard]] QCoro::Task<Result<ExpiringKeys>> firstKeys(AwsSource source, QString profile);
     [[nodiscard]] QCoro::Task<Result<ExpiringKeys>> assume(AwsRole role, AwsKeys keys, QByteArray region);
-    [[nodiscard]] QCoro::Task<Result<Secret>> ssoToken(AwsSso sso, QUrl oidc);
-    [[nodiscard]] QCoro::Task<Result<HttpResponse>> send(HttpRequest request);
 
     QPointer<HttpClient> m_http;
     std::shared_ptr<AwsClock> m_clock;

@@ -39,11 +39,6 @@ public:
         if (code == "environment-incomplete"_L1)
             return Explanation{tr("AWS_ACCESS_KEY_ID is set, but AWS_SECRET_ACCESS_KEY is not."),
                                tr("Set both variables or neither.")};
-        if (code == "sso-login-needed"_L1)
-            return Explanation{tr("The AWS SSO session has expired."), tr("Run “aws sso login”, then reconnect.")};
-        if (code == "sso-refresh"_L1)
-            return Explanation{tr("The AWS SSO token could not be refreshed: the service is unavailable."),
-                               tr("Try again later.")};
         if (code == "role-refused"_L1)
             return Explanation{tr("The profile's role could not be assumed. %1").arg(said).trimmed(),
                                tr("Request permission to assume the role.")};

@@ -41,8 +41,7 @@ QString sectionName(const QByteArray &header, AwsFile::Kind kind)
         return {};
     if (words.first() == "profile")
         return QString::fromUtf8(words.last());
-    const bool known = words.first() == "sso-session" || words.first() == "services";
-    return known ? QString::fromUtf8(words.join(' ')) : QString();
+    return words.first() == "services" ? QString::fromUtf8(words.join(' ')) : QString();
 }
 
 //! The INI dialect of Python's configparser, which botocore uses.

@@ -15,7 +15,7 @@ namespace dlo::sqs {
 using AwsSection = QMap<QString, QByteArray>;
 
 /*! The shared files of AWS tools (brokers-http.md section 2.9). Sections are named as in the config file: "default",
-   "profile NAME" is NAME, "sso-session NAME" and "services NAME" stay whole. Nested blocks are "outer.inner".
+   "profile NAME" is NAME, and "services NAME" stays whole. Nested blocks are "outer.inner".
 
     Read as botocore reads them, except that a byte order mark, UTF-16 and a comment after a value are accepted. */
 struct AwsFile

@@ -58,7 +58,7 @@ QUrl serviceUrl(AwsService service, const QString &region, EndpointVariant varia
 {
     if (!isRegionName(region))
         return {};
-    constexpr std::array prefixes{"sqs"_L1, "sts"_L1, "portal.sso"_L1, "oidc"_L1, "monitoring"_L1};
+    constexpr std::array prefixes{"sqs"_L1, "sts"_L1, "monitoring"_L1};
     const AwsPartition &partition = partitionFor(region);
     // GovCloud's ordinary endpoints are its FIPS endpoints.
     const bool fipsHost = variant.fips && (variant.dualStack || partition.id != "aws-us-gov"_L1);

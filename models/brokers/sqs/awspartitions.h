@@ -15,8 +15,6 @@ enum class AwsService : std::uint8_t
 {
     Sqs,
     Sts,
-    Sso,
-    SsoOidc,
     CloudWatch
 };
 

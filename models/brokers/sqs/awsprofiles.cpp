@@ -3,7 +3,6 @@
 
 #include "brokers/sqs/awsprofiles.h"
 
-#include <QCryptographicHash>
 #include <QDir>
 #include <QProcessEnvironment>
 #include <QRegularExpression>
@@ -99,12 +98,6 @@ QString AwsEnvironment::credentialsPath() const
     return path.isEmpty() ? home + u"/.aws/credentials"_s : withHome(path);
 }
 
-QString AwsEnvironment::ssoCachePath(const QByteArray &session) const
-{
-    const auto name = QCryptographicHash::hash(session, QCryptographicHash::Sha1).toHex();
-    return home + u"/.aws/sso/cache/"_s + QString::fromLatin1(name) + u".json"_s;
-}
-
 QString AwsEnvironment::withHome(const QString &path) const
 {
     return path == u"~" || QDir::fromNativeSeparators(path).startsWith("~/"_L1) ? home + path.mid(1) : path;
@@ -129,12 +122,9 @@ Result<AwsProfiles> AwsProfiles::read(const AwsEnvironment &environment)
     if (!credentials)
         return fail(credentials.error());
     AwsProfiles profiles;
-    constexpr auto session = "sso-session "_L1;
     constexpr auto services = "services "_L1;
     for (auto it = config->sections.cbegin(); it != config->sections.cend(); ++it) {
-        if (it.key().startsWith(session))
-            profiles.m_sessions.insert(it.key().mid(session.size()), it.value());
-        else if (it.key().startsWith(services))
+        if (it.key().startsWith(services))
             profiles.m_services.insert(it.key().mid(services.size()), it.value());
         else
             profiles.m_profiles.insert(it.key(), it.value());
@@ -181,7 +171,7 @@ Result<std::optional<AwsSource>> AwsProfiles::ownSource(const QString &profile) 
     if (!settings.value(u"web_identity_token_file"_s).isEmpty())
         return AwsSource{.method = AwsMethod::WebIdentity};
     if (settings.contains(u"sso_account_id"_s) || settings.contains(u"sso_role_name"_s))
-        return ssoSource(profile);
+        return AwsSource{.method = AwsMethod::Sso};
     // Keys and session token come from one file, never from both.
     if (const AwsSection shared = m_credentials.value(profile); shared.contains(u"aws_access_key_id"_s))
         return withKeys(AwsMethod::CredentialsFile, shared);
@@ -237,29 +227,6 @@ Result<AwsSource> AwsProfiles::roleSource(const QString &profile, const AwsEnvir
     if (const auto region = value(profile, u"region"_s); !region.isEmpty())
         source->region = region;
     return source;
-}
-
-Result<AwsSource> AwsProfiles::ssoSource(const QString &profile) const
-{
-    const auto session = value(profile, u"sso_session"_s);
-    const auto incomplete = fail(signInError(u"profile-incomplete"_s, profile));
-    if (!session.isEmpty() && !m_sessions.contains(QString::fromUtf8(session)))
-        return incomplete;
-    AwsSection settings = m_profiles.value(profile);
-    const AwsSection shared = m_sessions.value(QString::fromUtf8(session));
-    for (const auto &[key, text] : shared.asKeyValueRange()) {
-        if (settings.value(key, text) != text)
-            return incomplete;
-        settings.insert(key, text);
-    }
-    AwsSso sso{.cacheName = session.isEmpty() ? settings.value(u"sso_start_url"_s) : session,
-               .region = settings.value(u"sso_region"_s),
-               .accountId = settings.value(u"sso_account_id"_s),
-               .roleName = settings.value(u"sso_role_name"_s),
-               .refreshable = !session.isEmpty()};
-    if (sso.cacheName.isEmpty() || sso.region.isEmpty() || sso.accountId.isEmpty() || sso.roleName.isEmpty())
-        return incomplete;
-    return AwsSource{.method = AwsMethod::Sso, .sso = std::move(sso)};
 }
 
 } // namespace dlo::sqs

@@ -28,8 +28,6 @@ struct AwsEnvironment
     //! AWS_CONFIG_FILE, AWS_SHARED_CREDENTIALS_FILE, or their places in ~/.aws.
     [[nodiscard]] QString configPath() const;
     [[nodiscard]] QString credentialsPath() const;
-    //! The cached token of an SSO session: ~/.aws/sso/cache/<SHA-1 of its name or start address>.json.
-    [[nodiscard]] QString ssoCachePath(const QByteArray &session) const;
     //! Expands a leading "~".
     [[nodiscard]] QString withHome(const QString &path) const;
 };
@@ -61,11 +59,9 @@ private:
                                                QStringList visited) const;
     [[nodiscard]] Result<AwsSource> sourceProfile(const QString &profile, const AwsEnvironment &environment,
                                                   const QStringList &visited) const;
-    [[nodiscard]] Result<AwsSource> ssoSource(const QString &profile) const;
 
     QMap<QString, AwsSection> m_profiles;
     QMap<QString, AwsSection> m_credentials; //!< of the credentials file alone
-    QMap<QString, AwsSection> m_sessions; //!< by name
     QMap<QString, AwsSection> m_services; //!< by name
 };
 

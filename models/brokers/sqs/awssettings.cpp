@@ -55,7 +55,7 @@ QString AwsSettings::caBundle() const
 QUrl AwsSettings::endpoint(AwsService service, const QString &region, EndpointVariant variant) const
 {
     if (!flag(u"AWS_IGNORE_CONFIGURED_ENDPOINT_URLS"_s, u"ignore_configured_endpoint_urls"_s)) {
-        constexpr std::array ids{"sqs"_L1, "sts"_L1, "sso"_L1, "sso_oidc"_L1, "cloudwatch"_L1};
+        constexpr std::array ids{"sqs"_L1, "sts"_L1, "cloudwatch"_L1};
         const QString id = ids.at(std::size_t(service));
         QStringList urls{m_environment.variable(u"AWS_ENDPOINT_URL_"_s + id.toUpper()),
                          m_environment.variable(u"AWS_ENDPOINT_URL"_s)};

@@ -18,9 +18,9 @@ enum class AwsMethod : std::uint8_t
     Environment,
     CredentialsFile,
     ConfigFile,
-    Sso,
     Process,
     // The AWS CLI resolves the rest.
+    Sso,
     Mfa,
     WebIdentity,
     Login,
@@ -37,28 +37,17 @@ struct AwsRole
     int seconds = 3600; //!< 900 to 43,200
 };
 
-//! One account and role of an SSO session, whose token "aws sso login" has cached.
-struct AwsSso
-{
-    QByteArray cacheName = {}; //!< the session's name, or the start URL in the legacy form
-    QByteArray region = {};
-    QByteArray accountId = {};
-    QByteArray roleName = {};
-    bool refreshable = false; //!< botocore refreshes only the tokens of an sso-session
-};
-
 //! Where credentials come from, and the roles to assume with them, in order.
 struct AwsSource
 {
     AwsMethod method = AwsMethod::Entered;
     QString profile = {}; //!< the selected one; empty if the source is not in a profile
     AwsKeys keys = {};
-    AwsSso sso = {};
     QByteArray command = {}; //!< credential_process
     std::vector<AwsRole> roles = {};
     QByteArray region = {}; //!< of the profile, for STS
 
-    [[nodiscard]] bool needsCli() const { return method >= AwsMethod::Mfa; }
+    [[nodiscard]] bool needsCli() const { return method > AwsMethod::Process; }
     //! botocore's name for it, as "aws configure list" shows it, and the profile: "sso (work)". Empty for Entered.
     [[nodiscard]] QString name() const;
     //! The setting or feature that \c method stands for: "mfa_serial".

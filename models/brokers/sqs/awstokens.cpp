@@ -7,7 +7,6 @@
 #include "brokers/sqs/sqsnames.h"
 #include "core/httpstatus.h"
 
-#include <QUrlQuery>
 #include <QXmlStreamReader>
 
 using namespace Qt::StringLiterals;
@@ -15,19 +14,6 @@ using namespace Qt::StringLiterals;
 namespace dlo::sqs::tokens {
 
 namespace {
-
-constexpr std::chrono::seconds timeout{20};
-constexpr qint64 longestAnswer = qint64(64) * 1024;
-
-Error roleAnswer()
-{
-    return {.kind = ErrorKind::Malformed, .code = u"role-answer"_s};
-}
-
-Error loginNeeded(const QString &words = {})
-{
-    return {.kind = ErrorKind::Auth, .code = u"sso-login-needed"_s, .serverText = words};
-}
 
 //! Text of the elements that are wanted, wherever they stand.
 QMap<QString, QByteArray> textsIn(const QByteArray &xml, const QStringList &names)
@@ -86,7 +72,7 @@ Result<ExpiringKeys> readAssumeRole(const HttpResponse &response)
                               .sessionToken = Secret(texts.value(u"SessionToken"_s))},
                      .expiresAt = jsonread::parseTime(texts.value(u"Expiration"_s))};
     if (out.keys.isEmpty() || out.keys.sessionToken.isEmpty())
-        return fail(roleAnswer());
+        return fail({.kind = ErrorKind::Malformed, .code = u"role-answer"_s});
     return out;
 }
 
@@ -111,48 +97,6 @@ std::optional<ExpiringKeys> readProcessOutput(const Secret &output)
     if (members.integer("Version") != 1 || out.keys.isEmpty() || !members.wrong().isEmpty()
         || (!expiration.isEmpty() && !out.expiresAt))
         return std::nullopt;
-    return out;
-}
-
-HttpRequest roleCredentialsRequest(const QUrl &portal, const AwsSso &sso, const Secret &token)
-{
-    const QByteArray query
-        = "role_name=" + sso.roleName.toPercentEncoding() + "&account_id=" + sso.accountId.toPercentEncoding();
-    QUrl url = portal;
-    url.setPath(u"/federation/credentials"_s);
-    url.setQuery(QString::fromLatin1(query), QUrl::StrictMode);
-    return {.verb = "GET",
-            .url = url,
-            .secretHeaders = {{"x-amz-sso_bearer_token", token}},
-            .timeout = timeout,
-            .maxBody = longestAnswer,
-            .secretAnswer = true};
-}
-
-Result<ExpiringKeys> readRoleCredentials(const HttpResponse &response)
-{
-    const auto answer = jsonread::JsonAnswer::read(response.body);
-    if (response.status != 200) {
-        jsonread::JsonMembers members(answer ? answer->root() : jsonread::JsonValue());
-        const auto words = members.text("message").value_or(QString());
-        if (response.status == 401)
-            return fail(loginNeeded(words));
-        return fail(refusal(response, {}, words));
-    }
-    if (!answer)
-        return fail(roleAnswer());
-    jsonread::JsonMembers members(answer->root());
-    auto given = members.object("roleCredentials");
-    const auto bytes = [&given](QByteArrayView name) {
-        const auto *value = given.find(name);
-        return value ? value->toBytes().value_or(QByteArray()) : QByteArray();
-    };
-    ExpiringKeys out{.keys = {.accessKeyId = bytes("accessKeyId"),
-                              .secretKey = Secret(bytes("secretAccessKey")),
-                              .sessionToken = Secret(bytes("sessionToken"))},
-                     .expiresAt = given.integer("expiration")};
-    if (out.keys.isEmpty() || out.keys.sessionToken.isEmpty())
-        return fail(roleAnswer());
     return out;
 }
 

@@ -19,7 +19,7 @@ struct ExpiringKeys
     std::optional<EpochMs> expiresAt = std::nullopt;
 };
 
-//! Pure functions about the two services that hand out keys for a while. Nothing of an answer of theirs gets into an
+//! Pure functions about STS and credential processes. Nothing of their answers gets into an
 //! error but the code and the words of a refusal. Any thread.
 namespace tokens {
 
@@ -35,11 +35,6 @@ inline constexpr auto getCallerIdentity = "Action=GetCallerIdentity&Version=2011
 
 //! The JSON of a credential_process. Empty: it is not valid.
 [[nodiscard]] std::optional<ExpiringKeys> readProcessOutput(const Secret &output);
-
-//! GET /federation/credentials (IAM Identity Center portal API, "GetRoleCredentials").
-[[nodiscard]] HttpRequest roleCredentialsRequest(const QUrl &portal, const AwsSso &sso, const Secret &token);
-//! Error Auth "sso-login-needed" (401), "role-refused"; Unavailable; Malformed "role-answer".
-[[nodiscard]] Result<ExpiringKeys> readRoleCredentials(const HttpResponse &response);
 
 } // namespace tokens
 

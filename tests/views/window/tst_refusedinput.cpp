@@ -5,7 +5,6 @@
 #include "brokers/clientconfig.h"
 #include "brokers/descriptor.h"
 #include "brokers/sqs/awsfile.h"
-#include "brokers/sqs/awsssocache.h"
 #include "core/tlsfiles.h"
 #include "storage/lockedfile.h"
 #include "views/text/sentences.h"
@@ -58,7 +57,6 @@ private Q_SLOTS:
         using sqs::AwsFile;
         QVERIFY(AwsFile::read(pipe(), AwsFile::Kind::Config).error().serverText.contains("not a regular file"_L1));
         QVERIFY(AwsFile::read(u"/dev/null"_s, AwsFile::Kind::Config));
-        QVERIFY(sqs::AwsSsoCache(pipe()).token(0).isEmpty());
         QCOMPARE(LockedFile(pipe(), "notes"_L1).read().error().code, u"notes-unreadable"_s);
     }
 

@@ -6,7 +6,6 @@
 #include "brokers/sqs/awscredentials.h"
 #include "support/rawserver.h"
 
-#include <QCryptographicHash>
 #include <QDir>
 #include <QFile>
 #include <QFileInfo>
@@ -21,7 +20,7 @@ using namespace Qt::StringLiterals;
 constexpr EpochMs start = 1'790'000'000'000; // 2026-09-21T14:13:20Z
 constexpr EpochMs minute = 60'000;
 
-//! A machine with the files and variables that a test gives it, and a server for STS and SSO. Its PATH has
+//! A machine with the files and variables that a test gives it, and a server for STS. Its PATH has
 //! only the scripts that the test writes.
 struct Machine
 {
@@ -68,17 +67,5 @@ struct Machine
                      RawStep::close()});
     }
 };
-
-inline const QByteArray ssoConfig
-    = "[profile work]\nsso_session = corp\nsso_account_id = 111122223333\nsso_role_name = Read\n"
-      "[sso-session corp]\nsso_region = eu-central-1\nsso_start_url = https://corp.example/start\n"
-      "[profile old]\nsso_start_url = https://old.example/start\nsso_region = us-east-1\n"
-      "sso_account_id = 1\nsso_role_name = R\n";
-
-inline QString cacheFile(const QByteArray &name)
-{
-    return u"sso/cache/"_s + QString::fromLatin1(QCryptographicHash::hash(name, QCryptographicHash::Sha1).toHex())
-        + u".json"_s;
-}
 
 } // namespace dlo::test::aws

@@ -58,9 +58,6 @@ private Q_SLOTS:
     void chainOfRolesIsTakenOn();
     void roleRefusals_data();
     void roleRefusals();
-    void ssoSession();
-    void ssoNeedsLogin_data();
-    void ssoNeedsLogin();
     void renewedBeforeTheyEnd();
     void keptWhileTheyLast();
     void renewedWhenRefused();
@@ -97,7 +94,8 @@ void TestAwsCredentials::files_data()
     row("nested", "[a]\ns3 =\n  addressing = path\nk=v", true, "a", "k", {});
     row("nested, in a profile", "[profile a]\nsqs =\n  endpoint_url = x\nk=v", true, "a", "sqs.endpoint_url", "x");
     row("after nested", "[profile a]\nsqs =\n  endpoint_url = x\nk=v", true, "a", "k", "v");
-    row("session", "[sso-session s]\nk=v", true, "sso-session s", "k", "v");
+    row("services", "[services s]\nk=v", true, "services s", "k", "v");
+    row("other kind of section", "[sso-session s]\nk=v", true, "sso-session s", "k", {});
     row("no section", "k=v\n", false, "", "k", {});
     row("no end of section", "[a\nk=v\n", false, "a", "k", {});
     row("no equals sign", "[a]\nk\n", false, "a", "k", {});
@@ -155,7 +153,6 @@ void TestAwsCredentials::sources_data()
     QTest::newRow("AWS_DEFAULT_PROFILE before AWS_PROFILE")
         << Variables{{u"AWS_DEFAULT_PROFILE"_s, u"config"_s}, {u"AWS_PROFILE"_s, u"session"_s}} << QString()
         << QByteArray("CONFIG") << QByteArray();
-    QTest::newRow("SSO before old keys") << Variables() << u"sso"_s << QByteArray("SSO") << QByteArray("sso-token");
     QTest::newRow("tilde") << Variables{{u"AWS_SHARED_CREDENTIALS_FILE"_s, u"~/.aws/credentials"_s}} << QString()
                            << QByteArray("DEFAULT") << QByteArray();
     QTest::newRow("chosen profile before AWS_PROFILE")
@@ -175,24 +172,20 @@ void TestAwsCredentials::sources()
     using Variables = QMap<QString, QString>;
     QFETCH(const Variables, variables);
     machine.environment.variables.insert(variables);
-    machine.write(cacheFile("https://sso.example"), R"({"accessToken":"login"})");
-    machine.answer(R"({"roleCredentials":{"accessKeyId":"SSO","secretAccessKey":"s","sessionToken":"sso-token"}})");
     machine.write(u"credentials"_s,
                   "[default]\naws_access_key_id=DEFAULT\naws_secret_access_key=d\n"
-                  "[sso]\naws_access_key_id=OLD\naws_secret_access_key=o\n"
                   "[both]\naws_access_key_id=CREDENTIALS\naws_secret_access_key=c\n"
                   "[session]\naws_access_key_id=S\naws_secret_access_key=s\naws_session_token=s-token\n");
     machine.write(u"config"_s,
                   "[profile both]\naws_access_key_id=NOT\naws_secret_access_key=not\nregion=eu-west-3\n"
                   "aws_session_token=of-other-keys\n[profile region]\nregion=eu-west-3\n"
-                  "[profile sso]\nsso_start_url=https://sso.example\nsso_region=r\nsso_account_id=1\nsso_role_name=R\n"
                   "[profile config]\naws_access_key_id=CONFIG\naws_secret_access_key=x\n");
     const auto keys = await(machine.credentials(profile)->keys());
     QVERIFY(keys.has_value());
     QCOMPARE(keys->accessKeyId, id);
     QCOMPARE(text(keys->sessionToken), token);
     QVERIFY(!keys->secretKey.isEmpty());
-    QCOMPARE(machine.server.requests().size(), id == "SSO" ? 1U : 0U);
+    QCOMPARE(machine.server.requests().size(), 0U);
 }
 
 void TestAwsCredentials::keyIdWithoutSecretIsRefused()
@@ -239,16 +232,10 @@ void TestAwsCredentials::refusals_data()
         "profile-incomplete");
     row("unknown credential_source", "[profile x]\nrole_arn=a\ncredential_source=Moon", "x", "profile-incomplete");
     row("unclosed quote in a command", "[profile x]\ncredential_process=p \"hush", "x", "profile-incomplete");
-    row("sso contradicts its session",
-        "[profile x]\nsso_session=s\nsso_account_id=1\nsso_role_name=n\nsso_region=a\n[sso-session s]\nsso_region=b",
-        "x", "profile-incomplete");
     row("loop", "[profile x]\nrole_arn=a\nsource_profile=y\n[profile y]\nrole_arn=b\nsource_profile=x", "x",
         "profile-loop");
     row("source missing", "[profile x]\nrole_arn=a\nsource_profile=y", "x", "no-such-profile");
-    row("sso without account", "[profile x]\nsso_start_url=u\nsso_region=r\nsso_role_name=n", "x",
-        "profile-incomplete");
-    row("sso of an unknown session", "[profile x]\nsso_session=s\nsso_account_id=1\nsso_role_name=n", "x",
-        "profile-incomplete");
+    row("sso", "[profile x]\nsso_session=s\nsso_account_id=1\nsso_role_name=n", "x", "aws-cli-missing");
 }
 
 void TestAwsCredentials::refusals()
@@ -286,8 +273,6 @@ void TestAwsCredentials::paths()
     AwsEnvironment environment{.home = u"/home/x"_s};
     QCOMPARE(environment.configPath(), u"/home/x/.aws/config"_s);
     QCOMPARE(environment.credentialsPath(), u"/home/x/.aws/credentials"_s);
-    // SHA-1 of "corp"
-    QCOMPARE(environment.ssoCachePath("corp"), u"/home/x/.aws/"_s + cacheFile("corp"));
     environment.variables = {{u"AWS_CONFIG_FILE"_s, u"~/c"_s}, {u"AWS_SHARED_CREDENTIALS_FILE"_s, u"/s"_s}};
     QCOMPARE(environment.configPath(), u"/home/x/c"_s);
     QCOMPARE(environment.credentialsPath(), u"/s"_s);
@@ -383,54 +368,6 @@ void TestAwsCredentials::roleRefusals()
     QCOMPARE(keys.error().code, code);
     QCOMPARE(keys.error().component, Component::AwsSignIn);
     QVERIFY(!keys.error().mayHaveHappened);
-}
-
-void TestAwsCredentials::ssoSession()
-{
-    for (const auto &[profile, name] :
-         {std::pair(u"work"_s, "corp"), std::pair(u"old"_s, "https://old.example/start")}) {
-        Machine machine;
-        machine.write(u"config"_s, ssoConfig);
-        machine.write(cacheFile(name), R"({"accessToken":"to\u006ben","expiresAt":"2026-09-21T15:00:00Z"})");
-        machine.answer(R"({"roleCredentials":{"accessKeyId":"SSO","secretAccessKey":"s","sessionToken":"t",)"
-                       R"("expiration":1790003600000}})");
-        const auto keys = await(machine.credentials(profile)->keys());
-        QVERIFY(keys.has_value());
-        QCOMPARE(keys->accessKeyId, "SSO");
-        const auto &request = machine.server.requests().at(0);
-        QCOMPARE(request.target,
-                 profile == u"work" ? "/federation/credentials?role_name=Read&account_id=111122223333"
-                                    : "/federation/credentials?role_name=R&account_id=1");
-        QCOMPARE(request.header("x-amz-sso_bearer_token"), "token");
-    }
-}
-
-void TestAwsCredentials::ssoNeedsLogin_data()
-{
-    QTest::addColumn<QByteArray>("cache");
-    QTest::addColumn<QByteArray>("status");
-    QTest::newRow("no file") << QByteArray() << QByteArray();
-    QTest::newRow("ended") << QByteArray(R"({"accessToken":"a","expiresAt":"2026-09-21T14:13:20Z"})") << QByteArray();
-    QTest::newRow("no token") << QByteArray(R"({"expiresAt":"2026-09-21T15:13:20Z"})") << QByteArray();
-    QTest::newRow("token of another type") << QByteArray(R"({"accessToken":7})") << QByteArray();
-    QTest::newRow("cut") << QByteArray(R"({"accessToken":"a)") << QByteArray();
-    QTest::newRow("refused") << QByteArray(R"({"accessToken":"a","expiresAt":"2026-09-21T15:13:20Z"})")
-                             << QByteArray("401 X");
-}
-
-void TestAwsCredentials::ssoNeedsLogin()
-{
-    QFETCH(const QByteArray, cache);
-    QFETCH(const QByteArray, status);
-    Machine machine;
-    machine.write(u"config"_s, ssoConfig);
-    if (!cache.isEmpty())
-        machine.write(cacheFile("corp"), cache);
-    machine.answer(R"({"message":"Session token not found or invalid: a"})", status);
-    const auto keys = await(machine.credentials(u"work"_s)->keys());
-    QCOMPARE(keys.error().kind, ErrorKind::Auth);
-    QCOMPARE(keys.error().code, u"sso-login-needed"_s);
-    QCOMPARE(machine.server.requests().size(), status.isEmpty() ? 0U : 1U);
 }
 
 void TestAwsCredentials::renewedBeforeTheyEnd()

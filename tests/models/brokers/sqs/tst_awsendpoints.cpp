@@ -53,9 +53,7 @@ void TestAwsEndpoints::otherServices()
     QCOMPARE(serviceUrl(AwsService::Sts, u"us-east-2"_s, {.fips = true}).host(), u"sts-fips.us-east-2.amazonaws.com"_s);
     QCOMPARE(serviceUrl(AwsService::Sqs, u"us-gov-east-1"_s, {.fips = true}).host(),
              u"sqs.us-gov-east-1.amazonaws.com"_s);
-    QCOMPARE(serviceUrl(AwsService::Sso, u"eu-west-1"_s).host(), u"portal.sso.eu-west-1.amazonaws.com"_s);
-    QCOMPARE(serviceUrl(AwsService::SsoOidc, u"eu-west-1"_s).host(), u"oidc.eu-west-1.amazonaws.com"_s);
-    QVERIFY(serviceUrl(AwsService::Sso, u"a.example/"_s).isEmpty());
+    QVERIFY(serviceUrl(AwsService::Sts, u"a.example/"_s).isEmpty());
 }
 
 void TestAwsEndpoints::configuredUrlsInBotocoresOrder()

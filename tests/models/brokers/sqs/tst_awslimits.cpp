@@ -37,12 +37,9 @@ private Q_SLOTS:
         Machine machine;
         announceTooMuch(machine.server);
         machine.write(u"config"_s,
-                      ssoConfig
-                          + "[profile role]\nrole_arn=arn:aws:iam::1:role/r\nsource_profile=keys\n"
-                            "[profile keys]\naws_access_key_id=A\naws_secret_access_key=hush\n");
-        machine.write(cacheFile("corp"), "{\"accessToken\":\"t\",\"expiresAt\":\"2026-09-21T15:00:00Z\"}");
-        for (const QString &profile : {u"role"_s, u"work"_s})
-            QCOMPARE(await(machine.credentials(profile)->keys()).error_or(Error()).serverText, u"> 64 KiB"_s);
+                      "[profile role]\nrole_arn=arn:aws:iam::1:role/r\nsource_profile=keys\n"
+                      "[profile keys]\naws_access_key_id=A\naws_secret_access_key=hush\n");
+        QCOMPARE(await(machine.credentials(u"role"_s)->keys()).error_or(Error()).serverText, u"> 64 KiB"_s);
     }
 };
 

@@ -7,9 +7,6 @@
 #include "support/await.h"
 #include "support/system.h"
 
-#include <QJsonDocument>
-#include <QJsonObject>
-
 using namespace dlo;
 using namespace dlo::test;
 using namespace dlo::test::aws;
@@ -28,35 +25,13 @@ QByteArray idOf(const Result<AwsKeys> &keys)
     return keys ? keys->accessKeyId : keys.error().code.text().toUtf8();
 }
 
-QByteArray ssoEntry(const QJsonObject &changes = {})
-{
-    QJsonObject entry{{u"accessToken"_s, u"old"_s},
-                      {u"expiresAt"_s, u"2026-09-21T14:00:00Z"_s},
-                      {u"clientId"_s, u"id"_s},
-                      {u"clientSecret"_s, u"hush"_s},
-                      {u"refreshToken"_s, u"first"_s},
-                      {u"registrationExpiresAt"_s, u"2026-12-01T00:00:00Z"_s},
-                      {u"unknown"_s, 7}};
-    for (auto it = changes.begin(); it != changes.end(); ++it)
-        entry.insert(it.key(), it.value());
-    return QJsonDocument(entry).toJson(QJsonDocument::Compact);
-}
-
-const QByteArray newToken = "{\"accessToken\":\"new\",\"expiresIn\":3600,\"refreshToken\":\"second\"}";
-const QByteArray ssoKeys
-    = "{\"roleCredentials\":{\"accessKeyId\":\"SSO\",\"secretAccessKey\":\"s\",\"sessionToken\":\"t\"}}";
-
 } // namespace
 
-//! SSO refresh, credential_process and the AWS CLI, which is a script here.
+//! credential_process and the AWS CLI, which is a script here.
 class TestAwsSignIn : public QObject
 {
     Q_OBJECT
 private Q_SLOTS:
-    void ssoTokenIsRefreshedAndStored();
-    void failedRefresh_data();
-    void failedRefresh();
-    void newerLoginIsNotOverwritten();
     void commandIsSplitWithoutAShell();
     void processFailures_data();
     void processFailures();
@@ -71,79 +46,6 @@ private Q_SLOTS:
     void cliFailures();
     void rotatedKeysAreUsedAtOnce();
 };
-
-void TestAwsSignIn::ssoTokenIsRefreshedAndStored()
-{
-    Machine machine;
-    machine.write(u"config"_s, ssoConfig);
-    machine.write(cacheFile("corp"), ssoEntry());
-    const QString path = machine.environment.ssoCachePath("corp");
-    QVERIFY(QFile::setPermissions(path, QFile::ReadOwner | QFile::WriteOwner | QFile::ReadOther));
-    machine.answer(newToken);
-    machine.answer(ssoKeys);
-    QByteArray shown;
-    connect(&machine.http, &HttpClient::exchanged, this,
-            [&shown](const HttpExchange &exchange) { shown += exchange.sentPreview + exchange.receivedPreview; });
-    const auto credentials = machine.credentials(u"work"_s);
-    QCOMPARE(idOf(await(credentials->keys())), "SSO");
-    QCOMPARE(credentials->sourceName(), u"sso (work)"_s);
-    const auto &requests = machine.server.requests();
-    QCOMPARE(requests.at(0).target, "/token");
-    QCOMPARE(
-        requests.at(0).body,
-        "{\"clientId\":\"id\",\"clientSecret\":\"hush\",\"grantType\":\"refresh_token\",\"refreshToken\":\"first\"}");
-    QCOMPARE(requests.at(1).header("x-amz-sso_bearer_token"), "new");
-    QCOMPARE(machine.read(cacheFile("corp")),
-             ssoEntry({{u"accessToken"_s, u"new"_s},
-                       {u"refreshToken"_s, u"second"_s},
-                       {u"expiresAt"_s, u"2026-09-21T15:13:20Z"_s}}));
-    QVERIFY(test::isPrivate(path));
-    QVERIFY(!shown.contains("hush") && !shown.contains("second"));
-}
-
-void TestAwsSignIn::failedRefresh_data()
-{
-    QTest::addColumn<QByteArray>("entry");
-    QTest::addColumn<QByteArray>("status");
-    QTest::addColumn<QByteArray>("result");
-    QTest::addColumn<int>("requests");
-    QTest::newRow("refused") << ssoEntry() << "400 X"_ba << "sso-login-needed"_ba << 1;
-    QTest::newRow("no token in the response") << ssoEntry() << "200 OK"_ba << "sso-login-needed"_ba << 1;
-    QTest::newRow("outage") << ssoEntry() << "503 X"_ba << "sso-refresh"_ba << 1;
-    QTest::newRow("old token still valid")
-        << ssoEntry({{u"expiresAt"_s, u"2026-09-21T14:20:00UTC"_s}}) << "400 X"_ba << "SSO"_ba << 2;
-    QTest::newRow("registration expired") << ssoEntry({{u"registrationExpiresAt"_s, u"2026-09-01T00:00:00Z"_s}})
-                                          << "200 OK"_ba << "sso-login-needed"_ba << 0;
-}
-
-void TestAwsSignIn::failedRefresh()
-{
-    QFETCH(const QByteArray, entry);
-    QFETCH(const QByteArray, status);
-    Machine machine;
-    machine.write(u"config"_s, ssoConfig);
-    machine.write(cacheFile("corp"), entry);
-    machine.answer("{\"error\":\"invalid_grant\"}", status);
-    machine.answer(ssoKeys);
-    QTEST(idOf(await(machine.credentials(u"work"_s)->keys())), "result");
-    QTEST(int(machine.server.requests().size()), "requests");
-    QCOMPARE(machine.read(cacheFile("corp")), entry);
-}
-
-void TestAwsSignIn::newerLoginIsNotOverwritten()
-{
-    Machine machine;
-    machine.write(u"config"_s, ssoConfig);
-    machine.write(cacheFile("corp"), ssoEntry());
-    machine.answer(newToken);
-    machine.answer(ssoKeys);
-    const auto credentials = machine.credentials(u"work"_s);
-    auto keys = credentials->keys();
-    const QByteArray login = ssoEntry({{u"accessToken"_s, u"login"_s}});
-    machine.write(cacheFile("corp"), login);
-    QCOMPARE(idOf(await(std::move(keys))), "SSO");
-    QCOMPARE(machine.read(cacheFile("corp")), login);
-}
 
 void TestAwsSignIn::commandIsSplitWithoutAShell()
 {
@@ -213,12 +115,20 @@ void TestAwsSignIn::processIsRunAgainBeforeExpiry()
 
 void TestAwsSignIn::failureIsNotCached()
 {
+    DLO_SKIP_ON_WINDOWS("Needs a POSIX shell");
     Machine machine;
-    machine.write(u"config"_s, ssoConfig);
+    machine.write(u"config"_s, "[profile work]\nsso_session = corp\nsso_account_id = 1\nsso_role_name = Read\n");
     const auto credentials = machine.credentials(u"work"_s);
-    QCOMPARE(idOf(await(credentials->keys())), "sso-login-needed");
-    machine.write(cacheFile("corp"), ssoEntry({{u"expiresAt"_s, u"2026-09-21T15:00:00Z"_s}}));
-    machine.answer(ssoKeys);
+    const auto said = [&credentials] {
+        const Error error = await(credentials->keys()).error_or(Error());
+        return explainSignIn(error, [](const QString &text) { return text; })
+            .value_or(BrokerDescriptor::Explanation())
+            .what;
+    };
+    QCOMPARE(said(), u"Signing in with SSO requires the AWS CLI, which was not found."_s);
+    machine.script(u"aws"_s, "echo 'Token has expired and refresh failed' >&2; exit 255");
+    QCOMPARE(said(), u"The AWS CLI could not sign in with SSO. Token has expired and refresh failed"_s);
+    machine.script(u"aws"_s, printsKeys("SSO"));
     QCOMPARE(idOf(await(credentials->keys())), "SSO");
 }
 
@@ -268,6 +178,8 @@ void TestAwsSignIn::precedence_data()
     QTest::addColumn<QString>("source");
     const Variables none;
     const Variables web{{u"AWS_WEB_IDENTITY_TOKEN_FILE"_s, u"/t"_s}, {u"AWS_PROFILE"_s, u"keys"_s}};
+    QTest::newRow("SSO before old keys") << none << "sso" << "CLI"_ba << "sso (sso)";
+    QTest::newRow("role from SSO") << none << "from-sso" << "CLI"_ba << "assume-role (from-sso)";
     QTest::newRow("MFA") << none << "mfa" << "CLI"_ba << "assume-role (mfa)";
     QTest::newRow("role from an MFA role") << none << "chain" << "CLI"_ba << "assume-role (chain)";
     QTest::newRow("web identity") << none << "web" << "CLI"_ba << "assume-role-with-web-identity (web)";
@@ -294,9 +206,13 @@ void TestAwsSignIn::precedence()
     machine.environment.variables.insert(variables);
     machine.script(u"aws"_s, "printf %s \"$*\" > arguments\n" + printsKeys("CLI"));
     machine.script(u"tool"_s, printsKeys("PROCESS"));
-    machine.write(u"credentials"_s, "[keys]\naws_access_key_id=FILE\naws_secret_access_key=s");
+    machine.write(u"credentials"_s,
+                  "[keys]\naws_access_key_id=FILE\naws_secret_access_key=s\n"
+                  "[sso]\naws_access_key_id=OLD\naws_secret_access_key=s");
     machine.write(u"config"_s,
                   "[profile keys]\ncredential_process=tool\nlogin_session=l\n"
+                  "[profile sso]\nsso_session=s\nsso_account_id=1\nsso_role_name=R\n"
+                  "[profile from-sso]\nrole_arn=a\nsource_profile=sso\n"
                   "[profile mfa]\nrole_arn=a\nsource_profile=keys\nmfa_serial=m\n"
                   "[profile chain]\nrole_arn=a\nsource_profile=mfa\n"
                   "[profile web]\nrole_arn=a\nweb_identity_token_file=/t\n"

@@ -42,7 +42,6 @@ int readByAll(const QByteArray &body, std::optional<qsizetype> turn = std::nullo
     taken += asks() && readStartMove(body) ? 1 : 0;
     taken += asks() && readCancelMove(body) ? 1 : 0;
     taken += asks() && tokens::readProcessOutput(Secret(body)) ? 1 : 0;
-    taken += asks() && tokens::readRoleCredentials({.status = 200, .body = body}) ? 1 : 0;
     taken += asks() && tokens::readAssumeRole({.status = 200, .body = body}) ? 1 : 0;
     return taken;
 }
