@@ -5,6 +5,8 @@
 
 #include "core/keystore/opensslobjects.h"
 
+#include <QDataStream>
+#include <QIODevice>
 #include <QStringEncoder>
 
 namespace dlo::keystore {
@@ -16,41 +18,14 @@ constexpr quint32 jksKeyEntry = 1;
 constexpr quint32 jksCertificateEntry = 2;
 constexpr quint32 jceksSecretEntry = 3; //!< a serialised Java object, without a length
 
-//! Big-endian fields. Past the end, they are empty or zero.
-class JksCursor
+//! The next big-endian number, or block with its length. Past the end, it is zero or empty.
+template <typename T>
+T jksField(QDataStream &in)
 {
-public:
-    explicit JksCursor(QByteArrayView bytes)
-        : m_bytes(bytes)
-    { }
-
-    QByteArrayView take(qint64 size)
-    {
-        m_overrun = m_overrun || size > m_bytes.size() - m_at;
-        if (m_overrun)
-            return {};
-        m_at += size;
-        return m_bytes.sliced(m_at - size, size);
-    }
-
-    quint32 number(int size)
-    {
-        quint32 value = 0;
-        for (const char byte : take(size))
-            value = value << 8 | quint8(byte);
-        return value;
-    }
-
-    void skipText() { take(number(2)); }
-    QByteArray block() { return take(number(4)).toByteArray(); }
-    QByteArrayView consumed() const { return m_bytes.first(m_at); }
-    bool overrun() const { return m_overrun; }
-
-private:
-    QByteArrayView m_bytes;
-    qsizetype m_at = 0;
-    bool m_overrun = false;
-};
+    T value{};
+    in >> value;
+    return value;
+}
 
 //! SHA-1 of the password in UTF-16BE, followed by \a parts. Empty if OpenSSL offers no SHA-1.
 QByteArray jksDigest(const Secret &password, std::initializer_list<QByteArrayView> parts)
@@ -72,37 +47,37 @@ bool isJks(const QByteArray &bytes)
     return bytes.startsWith("\xFE\xED\xFE\xED") || bytes.startsWith("\xCE\xCE\xCE\xCE");
 }
 
-Outcome<Store> readJks(QByteArrayView bytes, const Secret &password)
+Outcome<Store> readJks(const QByteArray &bytes, const Secret &password)
 {
-    JksCursor in(bytes);
-    in.take(4); // magic number
-    const quint32 version = in.number(4);
+    QDataStream in(bytes);
+    in.skipRawData(4); // magic number
+    const quint32 version = jksField<quint32>(in);
     if (version != 1 && version != 2)
         return std::unexpected(Fault::Damaged);
     Store store;
     const auto readCertificate = [&](Certificate::Role role) {
         if (version == 2)
-            in.skipText(); // "X.509"
-        store.certificates.push_back({in.block(), role});
+            in.skipRawData(jksField<quint16>(in)); // "X.509"
+        store.certificates.push_back({jksField<QByteArray>(in), role});
     };
-    for (quint32 left = in.number(4); left > 0; --left) {
-        const quint32 tag = in.number(4);
-        in.skipText(); // alias
-        in.take(8); // creation time
+    for (quint32 left = jksField<quint32>(in); left > 0; --left) {
+        const quint32 tag = jksField<quint32>(in);
+        in.skipRawData(jksField<quint16>(in)); // alias
+        in.skipRawData(8); // creation time
         if (tag == jksCertificateEntry) {
             readCertificate(Certificate::Role::Trusted);
         } else if (tag == jksKeyEntry) {
-            store.keys.push_back({.der = Secret(in.block())});
-            const quint32 chainLength = in.number(4);
-            for (quint32 at = 0; at < chainLength && !in.overrun(); ++at)
+            store.keys.push_back({.der = Secret(jksField<QByteArray>(in))});
+            const quint32 chainLength = jksField<quint32>(in);
+            for (quint32 at = 0; at < chainLength && !in.atEnd(); ++at)
                 readCertificate(at == 0 ? Certificate::Role::OfKey : Certificate::Role::Other);
         } else {
             return std::unexpected(tag == jceksSecretEntry ? Fault::Unsupported : Fault::Damaged);
         }
     }
-    const QByteArrayView content = in.consumed();
-    const QByteArrayView checksum = in.take(sha1Size);
-    if (in.overrun())
+    const QByteArrayView content = QByteArrayView(bytes).first(in.device()->pos());
+    const QByteArray checksum = in.device()->read(sha1Size);
+    if (in.status() != QDataStream::Ok || checksum.size() < sha1Size)
         return std::unexpected(Fault::Damaged);
     constexpr QByteArrayView fixedSalt = "Mighty Aphrodite";
     if (!password.isEmpty() && jksDigest(password, {fixedSalt, content}) != checksum)

@@ -25,15 +25,6 @@ Key keyOfPemBody(const QByteArray &body)
     return {.der = Secret(QByteArray::fromBase64(rest.mid(end))), .dekInfo = rest.left(end)};
 }
 
-int copyPemPassword(char *buffer, int size, int /*isWriting*/, void *password)
-{
-    const QByteArrayView text = *static_cast<const QByteArrayView *>(password);
-    if (text.size() > size)
-        return -1;
-    std::ranges::copy(text, buffer);
-    return int(text.size());
-}
-
 } // namespace
 
 Store readPem(const QByteArray &text)
@@ -82,8 +73,10 @@ Outcome<Secret> decryptPemKey(const Key &key, const Secret &password)
         return std::unexpected(Fault::Unsupported);
     QByteArray bytes = key.der.reveal().toByteArray();
     auto size = long(bytes.size());
-    QByteArrayView text = password.reveal();
-    if (PEM_do_header(&info, writableOctets(bytes), &size, copyPemPassword, &text) != 1)
+    QByteArray text = password.reveal().toByteArray();
+    const int isDecrypted = PEM_do_header(&info, writableOctets(bytes), &size, PEM_def_callback, text.data());
+    OPENSSL_cleanse(text.data(), size_t(text.size()));
+    if (isDecrypted != 1)
         return std::unexpected(Fault::KeyPassword);
     bytes.truncate(size);
     return Secret(std::move(bytes));

@@ -96,6 +96,29 @@ private Q_SLOTS:
         QCOMPARE(chain("key-password.jks", "store-secret", "kéy-secret"), u"rsa issuer root");
     }
 
+    //! Why the stores have readers of their own.
+    void qtAloneFailsDocumentedStores()
+    {
+        const auto imported = [](const char *name) {
+            QFile file(storePath(name));
+            QSslKey key;
+            QSslCertificate certificate;
+            QList<QSslCertificate> others;
+            const bool isRead = file.open(QIODevice::ReadOnly)
+                && QSslCertificate::importPkcs12(&file, &key, &certificate, &others, "store-secret");
+            return isRead ? certificate.subjectDisplayName() : QString();
+        };
+        QCOMPARE(imported("ec.p12"), u"ec");
+        QTest::ignoreMessage(QtWarningMsg, "Unable to convert private key");
+        QCOMPARE(imported("trust.p12"), QString());
+        QCOMPARE(imported("several.p12"), u"expired");
+
+        const auto keyOf
+            = [](const QByteArray &pem) { return QSslKey(pem, QSsl::Ec, QSsl::Pem, QSsl::PrivateKey, "key-secret"); };
+        QVERIFY(!keyOf(storeBytes("traditional.key")).isNull());
+        QVERIFY(keyOf(storeBytes("traditional.key").replace('\n', ' ')).isNull()); // as in a properties file
+    }
+
     void encryptedKeys()
     {
         for (const char *name : {"pkcs8.key", "pkcs8.der", "traditional.key"}) {
