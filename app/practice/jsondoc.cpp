@@ -3,6 +3,7 @@
 
 #include "practice/jsondoc.h"
 
+#include "json/jsonstring.h"
 #include "practice/jsonlexer.h"
 
 #include <charconv>
@@ -199,7 +200,8 @@ JsonDoc::Value JsonDoc::Value::operator[](QByteArrayView key) const
         const Node &name = m_doc->m_nodes[i];
         const QByteArrayView token = QByteArrayView(m_doc->m_text).sliced(name.begin, name.end - name.begin);
         const bool plain = !token.contains('\\');
-        if (plain ? token.sliced(1, token.size() - 2) == key : QByteArrayView(decodeJsonString(token)) == key)
+        if (plain ? token.sliced(1, token.size() - 2) == key
+                  : QByteArrayView(jsonstring::unescape(token, jsonstring::LoneSurrogate::Replace)) == key)
             found = Value(m_doc, valueIndex);
         i = m_doc->m_nodes[valueIndex].next;
     }
@@ -240,7 +242,8 @@ QByteArray JsonDoc::Value::text() const
 {
     if (!isString())
         return {};
-    return decodeJsonString(QByteArrayView(m_doc->m_text).sliced(node().begin, node().end - node().begin));
+    return jsonstring::unescape(QByteArrayView(m_doc->m_text).sliced(node().begin, node().end - node().begin),
+                                jsonstring::LoneSurrogate::Replace);
 }
 
 std::optional<qint64> JsonDoc::Value::integer() const
@@ -262,91 +265,6 @@ std::optional<bool> JsonDoc::Value::boolean() const
     if (is(Kind::False))
         return false;
     return std::nullopt;
-}
-
-namespace {
-
-int hexAt(QByteArrayView token, qsizetype at)
-{
-    int code = 0;
-    const auto [end, problem] = std::from_chars(token.data() + at, token.data() + at + 4, code, 16);
-    return problem == std::errc() && end == token.data() + at + 4 ? code : -1;
-}
-
-void appendUtf8(QByteArray &out, char32_t code)
-{
-    if (code < 0x80) {
-        out += char(code);
-    } else if (code < 0x800) {
-        out += char(0xC0 | (code >> 6));
-        out += char(0x80 | (code & 0x3F));
-    } else if (code < 0x10000) {
-        out += char(0xE0 | (code >> 12));
-        out += char(0x80 | ((code >> 6) & 0x3F));
-        out += char(0x80 | (code & 0x3F));
-    } else {
-        out += char(0xF0 | (code >> 18));
-        out += char(0x80 | ((code >> 12) & 0x3F));
-        out += char(0x80 | ((code >> 6) & 0x3F));
-        out += char(0x80 | (code & 0x3F));
-    }
-}
-
-//! Reads the escape at \a i (a backslash), appends its character, and gives the index of the last byte taken.
-qsizetype appendEscape(QByteArray &out, QByteArrayView token, qsizetype i)
-{
-    switch (const char kind = token[++i]) {
-    case 'b':
-        out += '\b';
-        return i;
-    case 'f':
-        out += '\f';
-        return i;
-    case 'n':
-        out += '\n';
-        return i;
-    case 'r':
-        out += '\r';
-        return i;
-    case 't':
-        out += '\t';
-        return i;
-    case 'u':
-        break;
-    default:
-        out += kind;
-        return i;
-    }
-    auto code = char32_t(hexAt(token, i + 1));
-    i += 4;
-    const bool isHigh = code >= 0xD800 && code < 0xDC00;
-    if (isHigh && i + 6 < token.size() && token[i + 1] == '\\' && token[i + 2] == 'u') {
-        const auto low = char32_t(hexAt(token, i + 3));
-        if (low >= 0xDC00 && low < 0xE000) {
-            code = 0x10000 + ((code - 0xD800) << 10) + (low - 0xDC00);
-            i += 6;
-        }
-    }
-    appendUtf8(out, code >= 0xD800 && code < 0xE000 ? 0xFFFD : code);
-    return i;
-}
-
-} // namespace
-
-QByteArray decodeJsonString(QByteArrayView token)
-{
-    const QByteArrayView inner = token.sliced(1, token.size() - 2);
-    if (!inner.contains('\\'))
-        return inner.toByteArray();
-    QByteArray out;
-    out.reserve(inner.size());
-    for (qsizetype i = 0; i < inner.size(); ++i) {
-        if (inner[i] == '\\')
-            i = appendEscape(out, inner, i);
-        else
-            out += inner[i];
-    }
-    return out;
 }
 
 } // namespace dlo::practice

@@ -97,7 +97,4 @@ private:
     std::vector<Node> m_nodes;
 };
 
-//! The characters of a JSON string token (with its quotes) as UTF-8.
-[[nodiscard]] QByteArray decodeJsonString(QByteArrayView token);
-
 } // namespace dlo::practice

@@ -3,52 +3,14 @@
 
 #include "practice/jsonout.h"
 
+#include "json/jsonwrite.h"
+
 namespace dlo::practice {
-
-namespace {
-
-void appendControl(QByteArray &out, unsigned char c)
-{
-    switch (c) {
-    case '\b':
-        out += "\\b";
-        return;
-    case '\f':
-        out += "\\f";
-        return;
-    case '\n':
-        out += "\\n";
-        return;
-    case '\r':
-        out += "\\r";
-        return;
-    case '\t':
-        out += "\\t";
-        return;
-    default:
-        out += "\\u00";
-        out += "0123456789abcdef"[c >> 4];
-        out += "0123456789abcdef"[c & 15];
-    }
-}
-
-} // namespace
 
 QByteArray quoted(QByteArrayView utf8)
 {
     QByteArray out;
-    out.reserve(utf8.size() + 2);
-    out += '"';
-    for (const char c : utf8) {
-        if (static_cast<unsigned char>(c) < 0x20) {
-            appendControl(out, static_cast<unsigned char>(c));
-        } else {
-            if (c == '"' || c == '\\')
-                out += '\\';
-            out += c;
-        }
-    }
-    out += '"';
+    jsonwrite::appendString(out, utf8, jsonwrite::ShortEscapes::All);
     return out;
 }
 
