@@ -3,9 +3,13 @@
 
 #include "practice/ids.h"
 
+#include <QDateTime>
+#include <QTimeZone>
+#include <QUuid>
+#include <QtEndian>
+
 #include <array>
 #include <chrono>
-#include <cstdio>
 
 namespace dlo::practice {
 
@@ -13,25 +17,8 @@ namespace {
 
 QByteArray formatted(quint64 high, quint64 low)
 {
-    std::array<char, 40> text{};
-    std::snprintf(text.data(), text.size(), "%08x-%04x-%04x-%04x-%012llx", unsigned(high >> 32),
-                  unsigned((high >> 16) & 0xFFFF), unsigned(high & 0xFFFF), unsigned(low >> 48),
-                  static_cast<unsigned long long>(low & 0xFFFF'FFFF'FFFFULL));
-    return QByteArray(text.data(), 36);
-}
-
-//! "2026-11-29T20:34:34" and the microseconds behind it.
-std::pair<QByteArray, int> secondsAndMicros(qint64 us)
-{
-    const auto time = std::chrono::sys_seconds(std::chrono::seconds(us / 1'000'000));
-    const auto midnight = std::chrono::floor<std::chrono::days>(time);
-    const std::chrono::year_month_day date(midnight);
-    const std::chrono::hh_mm_ss clock(time - midnight);
-    std::array<char, 64> text{};
-    const int size = std::snprintf(text.data(), text.size(), "%04d-%02u-%02uT%02d:%02d:%02d", int(date.year()),
-                                   unsigned(date.month()), unsigned(date.day()), int(clock.hours().count()),
-                                   int(clock.minutes().count()), int(clock.seconds().count()));
-    return {QByteArray(text.data(), size), int(us % 1'000'000)};
+    const std::array halves{quint64_be(high), quint64_be(low)};
+    return QUuid::fromBytes(halves.data()).toByteArray(QUuid::WithoutBraces);
 }
 
 } // namespace
@@ -64,14 +51,10 @@ QByteArray IdSource::bytes(qsizetype count)
 
 bool isUuid(QByteArrayView text)
 {
-    if (text.size() != 36)
-        return false;
-    for (qsizetype i = 0; i < text.size(); ++i) {
-        const bool isDash = i == 8 || i == 13 || i == 18 || i == 23;
-        if (isDash ? text[i] != '-' : std::isxdigit(static_cast<unsigned char>(text[i])) == 0)
-            return false;
-    }
-    return true;
+    return QUuid::fromString(QLatin1StringView(text))
+               .toByteArray(QUuid::WithoutBraces)
+               .compare(text, Qt::CaseInsensitive)
+        == 0;
 }
 
 qint64 nowUs()
@@ -82,14 +65,12 @@ qint64 nowUs()
 
 QByteArray isoMillis(qint64 us)
 {
-    const auto [text, micros] = secondsAndMicros(us);
-    return text + '.' + QByteArray::number(micros / 1000).rightJustified(3, '0') + 'Z';
+    return QDateTime::fromMSecsSinceEpoch(us / 1000, QTimeZone::UTC).toString(Qt::ISODateWithMs).toLatin1();
 }
 
 QByteArray isoMicros(qint64 us)
 {
-    const auto [text, micros] = secondsAndMicros(us);
-    return text + '.' + QByteArray::number(micros).rightJustified(6, '0') + 'Z';
+    return isoMillis(us).chopped(1) + QByteArray::number(us % 1000).rightJustified(3, '0') + 'Z';
 }
 
 } // namespace dlo::practice

@@ -80,18 +80,13 @@ QByteArray rowsOf(const Context &context, const std::vector<DeadLetter *> &lette
     return rows.take();
 }
 
-bool isUtf8(const QByteArray &text)
-{
-    return QString::fromUtf8(text).toUtf8() == text;
-}
-
 //! Paging of the C++ broker does not work (observed, section E).
 Reply listOfCpp(Context &context)
 {
     const qint64 limit = context.query.number("limit", 100);
     const qint64 offset = context.query.number("offset", 0);
     const LetterIndex::Filter filter{context.query.nonEmpty("queue"), context.query.nonEmpty("consumerGroup")};
-    if (filter.queue && !isUtf8(*filter.queue)) {
+    if (filter.queue && !filter.queue->isValidUtf8()) {
         return context.directError(500,
                                    "[json.exception.type_error.316] invalid UTF-8 byte at index 0: 0x"
                                        + filter.queue->left(1).toHex().toUpper());

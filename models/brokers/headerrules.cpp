@@ -7,7 +7,6 @@
 #include "core/errorcode.h"
 
 #include <QSet>
-#include <QStringDecoder>
 
 #include <algorithm>
 
@@ -66,13 +65,6 @@ bool isNumber(QByteArrayView value)
     return at == value.size();
 }
 
-bool isUtf8(const QByteArray &value)
-{
-    QStringDecoder decoder(QStringDecoder::Utf8, QStringDecoder::Flag::Stateless);
-    [[maybe_unused]] const QString text = decoder(value);
-    return !decoder.hasError();
-}
-
 //! Empty: it is of that form.
 QString misformed(HeaderForm form, const QByteArray &value)
 {
@@ -80,7 +72,7 @@ QString misformed(HeaderForm form, const QByteArray &value)
     case HeaderForm::Bytes:
         break;
     case HeaderForm::Text:
-        return isUtf8(value) ? QString() : codeName(ErrorCode::HeaderValueNotText);
+        return value.isValidUtf8() ? QString() : codeName(ErrorCode::HeaderValueNotText);
     case HeaderForm::Integer:
         return isInteger(value) ? QString() : codeName(ErrorCode::HeaderValueNotInteger);
     case HeaderForm::Number:

@@ -6,10 +6,10 @@
 #include "json/jsoncheck.h"
 #include "json/jsonindex.h"
 #include "json/jsonstring.h"
+#include "json/utf8.h"
 #include "core/errorcode.h"
 
 #include <QCryptographicHash>
-#include <QStringDecoder>
 
 #include <chrono>
 #include <functional>
@@ -23,27 +23,13 @@ namespace {
 //! An answer, its list and the list's rows. Anything deeper, such as a payload, is validated and stepped over.
 constexpr int indexedLevels = 3;
 
-//! QString::fromUtf8() drops a leading U+FEFF, which in a name or an id is data.
-QString exactText(QByteArrayView utf8)
-{
-    if (!utf8.startsWith("\xef\xbb\xbf"))
-        return QString::fromUtf8(utf8);
-    return QStringDecoder(QStringDecoder::Utf8, QStringDecoder::Flag::ConvertInitialBom).decode(utf8);
-}
-
 //! \a text is the content of a valid JSON string.
 QString unescaped(QByteArrayView text)
 {
+    // Not QString::fromUtf8(), which drops a leading U+FEFF. In a name or an ID, that is data.
     if (!text.contains('\\'))
-        return exactText(text);
-    QString out;
-    out.reserve(text.size());
-    jsonstring::forEachPart(
-        text, [&](QByteArrayView plain) { out += exactText(plain); },
-        [&](jsonstring::Escape escape) {
-            out += QChar::fromUcs4(escape.character(jsonstring::LoneSurrogate::Replace));
-        });
-    return out;
+        return utf8::toString(text);
+    return utf8::toString(jsonstring::resolveEscapes(text, jsonstring::LoneSurrogate::Replace));
 }
 
 } // namespace

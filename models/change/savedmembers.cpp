@@ -7,7 +7,6 @@
 #include "json/formatversion.h"
 #include "json/jsoncheck.h"
 #include "json/jsonwrite.h"
-#include "json/utf8.h"
 
 namespace dlo::savedmembers {
 
@@ -51,7 +50,7 @@ void Writer::payloads(const step::Payloads &step)
 
 void Writer::bytes(const QByteArray &value)
 {
-    const bool isText = utf8::firstInvalid(value) < 0;
+    const bool isText = value.isValidUtf8();
     if (const QByteArray text = isText ? tokenOf(value) : QByteArray();
         isText && text.size() <= value.size() / 3 * 4 + 6)
         add("text", text);

@@ -3,7 +3,8 @@
 
 #include "brokers/blocks/packedtext.h"
 
-#include <array>
+#include <QUuid>
+
 #include <cstring>
 
 namespace dlo::packedtext {
@@ -14,57 +15,17 @@ constexpr qsizetype uuidLetters = 36;
 constexpr qsizetype uuidBytes = 16;
 constexpr quint8 isUuid = 254; //!< in the place of a length: 16 bytes follow
 constexpr quint8 isLong = 255; //!< four bytes of length follow
-constexpr std::array<char16_t, 16> digits{u'0', u'1', u'2', u'3', u'4', u'5', u'6', u'7',
-                                          u'8', u'9', u'a', u'b', u'c', u'd', u'e', u'f'};
 
-bool isDash(qsizetype at)
-{
-    return at == 8 || at == 13 || at == 18 || at == 23;
-}
-
-//! -1: not a digit, or one that would come back in lower case.
-int valueOf(char16_t digit)
-{
-    if (digit >= u'0' && digit <= u'9')
-        return digit - u'0';
-    return digit >= u'a' && digit <= u'f' ? digit - u'a' + 10 : -1;
-}
-
+//! Only a UUID that comes back as it is written: in lower case, with dashes.
 bool appendUuid(QByteArray &to, QStringView text)
 {
     if (text.size() != uuidLetters)
         return false;
-    std::array<char, uuidBytes> bytes{};
-    size_t count = 0;
-    for (qsizetype i = 0; i < uuidLetters; ++i) {
-        const char16_t unit = text[i].unicode();
-        if (isDash(i)) {
-            if (unit != u'-')
-                return false;
-            continue;
-        }
-        const int value = valueOf(unit);
-        if (value < 0)
-            return false;
-        bytes[count / 2] = char(bytes[count / 2] << 4 | value);
-        ++count;
-    }
-    to.append(char(isUuid)).append(bytes.data(), uuidBytes);
+    const QUuid uuid = QUuid::fromString(text);
+    if (uuid.toString(QUuid::WithoutBraces) != text)
+        return false;
+    to.append(char(isUuid)).append(uuid.toRfc4122());
     return true;
-}
-
-QString uuidAt(const char *bytes)
-{
-    QString text(uuidLetters, Qt::Uninitialized);
-    QChar *out = text.data();
-    for (qsizetype i = 0; i < uuidBytes; ++i) {
-        if (isDash(out - text.constData()))
-            *out++ = u'-';
-        const auto byte = quint8(bytes[i]);
-        *out++ = digits[byte >> 4];
-        *out++ = digits[byte & 0xf];
-    }
-    return text;
 }
 
 //! Of the UTF-8 behind it; \a at goes to where that begins.
@@ -109,7 +70,7 @@ QString take(const QByteArray &from, qsizetype &at)
 {
     if (quint8(from[at]) == isUuid) {
         at += 1 + uuidBytes;
-        return uuidAt(from.constData() + at - uuidBytes);
+        return QUuid::fromBytes(from.constData() + at - uuidBytes).toString(QUuid::WithoutBraces);
     }
     const qsizetype length = takeLength(from, at);
     at += length;

@@ -4,7 +4,6 @@
 #include "payload/decode/binaryreader.h"
 #include "payload/decode/bsonsink.h"
 #include "payload/decode/bsonvalues.h"
-#include "json/utf8.h"
 
 namespace dlo::codec {
 
@@ -60,7 +59,7 @@ private:
         }
         if (!inArray) {
             m_dollar = m_dollar || name->startsWith('$');
-            if (utf8::firstInvalid(*name) < 0) {
+            if (name->isValidUtf8()) {
                 m_out.key(*name);
             } else {
                 JsonWriter inner(m_out.limit());

@@ -4,7 +4,6 @@
 #include "payload/decode/jsonwriter.h"
 
 #include "json/jsonwrite.h"
-#include "json/utf8.h"
 
 #include <array>
 #include <charconv>
@@ -101,7 +100,7 @@ void JsonWriter::raw(QByteArrayView json)
 
 void JsonWriter::text(QByteArrayView text)
 {
-    if (utf8::firstInvalid(text) >= 0) {
+    if (!text.isValidUtf8()) {
         binary(text, "$textBase64");
         return;
     }

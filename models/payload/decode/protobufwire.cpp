@@ -6,7 +6,6 @@
 #include "payload/decode/bytereader.h"
 #include "payload/decode/codec.h"
 #include "payload/decode/jsonwriter.h"
-#include "json/utf8.h"
 
 #include <bit>
 
@@ -21,9 +20,9 @@ constexpr quint64 mostFields = (quint64(1) << 29U) - 1;
 //! in field 1 begins.
 bool looksLikeText(QByteArrayView bytes)
 {
-    return utf8::firstInvalid(bytes) < 0 && !bytes.startsWith('\n')
-        && std::ranges::all_of(
-               bytes, [](char c) { return quint8(c) >= 0x20 ? c != '\x7f' : c == '\n' || c == '\r' || c == '\t'; });
+    return bytes.isValidUtf8() && !bytes.startsWith('\n') && std::ranges::all_of(bytes, [](char c) {
+               return quint8(c) >= 0x20 ? c != '\x7f' : c == '\n' || c == '\r' || c == '\t';
+           });
 }
 
 class ProtobufReader

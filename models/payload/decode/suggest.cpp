@@ -5,7 +5,6 @@
 
 #include "json/jsonmend.h"
 #include "json/jsontext.h"
-#include "json/utf8.h"
 #include "payload/decode/avrocontainer.h"
 
 #include <algorithm>
@@ -33,9 +32,9 @@ bool isJsonContainer(QByteArrayView bytes)
 
 bool isText(QByteArrayView bytes)
 {
-    return utf8::firstInvalid(bytes) < 0
-        && std::ranges::all_of(
-               bytes, [](char c) { return quint8(c) >= 0x20 ? c != '\x7f' : c == '\n' || c == '\r' || c == '\t'; });
+    return bytes.isValidUtf8() && std::ranges::all_of(bytes, [](char c) {
+               return quint8(c) >= 0x20 ? c != '\x7f' : c == '\n' || c == '\r' || c == '\t';
+           });
 }
 
 bool hasMagic(DecoderId id, QByteArrayView bytes)

@@ -4,7 +4,6 @@
 #include "payload/decode/typedjson.h"
 
 #include "json/jsonpointer.h"
-#include "json/utf8.h"
 #include "payload/decode/binaryjson.h"
 
 #include <algorithm>
@@ -122,7 +121,7 @@ std::optional<bool> readBoolean(const JsonValues &json, Index at)
 
 void writeKey(JsonWriter &out, QByteArrayView key)
 {
-    if (utf8::firstInvalid(key) < 0 && !key.startsWith(keyPrefix)) {
+    if (key.isValidUtf8() && !key.startsWith(keyPrefix)) {
         out.key(key);
     } else {
         out.key(key.toByteArray().toBase64().prepend(keyPrefix));

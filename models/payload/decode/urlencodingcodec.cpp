@@ -7,20 +7,12 @@
 #include "payload/decode/respell.h"
 
 #include <array>
+#include <cctype>
 #include <cstring>
 
 namespace dlo::codec {
 
 namespace {
-
-int hexValue(char c)
-{
-    if (c >= '0' && c <= '9') {
-        return c - '0';
-    }
-    const char lower = char(c | 0x20);
-    return lower >= 'a' && lower <= 'f' ? lower - 'a' + 10 : -1;
-}
 
 bool plusIsSpace(QByteArrayView text)
 {
@@ -29,7 +21,7 @@ bool plusIsSpace(QByteArrayView text)
 
 bool isEscape(QByteArrayView text, qsizetype at)
 {
-    return text.size() - at >= 3 && hexValue(text[at + 1]) >= 0 && hexValue(text[at + 2]) >= 0;
+    return text.size() - at >= 3 && std::isxdigit(uchar(text[at + 1])) != 0 && std::isxdigit(uchar(text[at + 2])) != 0;
 }
 
 bool isUnreserved(char c)
@@ -41,7 +33,7 @@ bool isUnreserved(char c)
 char meaning(QByteArrayView text, qsizetype at, bool plus)
 {
     if (text[at] == '%') {
-        return char(hexValue(text[at + 1]) * 16 + hexValue(text[at + 2]));
+        return char(text.mid(at + 1, 2).toInt(nullptr, 16));
     }
     return plus && text[at] == '+' ? ' ' : text[at];
 }
