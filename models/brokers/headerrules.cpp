@@ -6,6 +6,7 @@
 #include "json/jsoncheck.h"
 #include "core/errorcode.h"
 
+#include <QRegularExpression>
 #include <QSet>
 
 #include <algorithm>
@@ -16,53 +17,18 @@ namespace dlo {
 
 namespace {
 
-bool isDigit(char c)
-{
-    return c >= '0' && c <= '9';
-}
-
-qsizetype digitsAt(QByteArrayView text, qsizetype from)
-{
-    qsizetype end = from;
-    while (end < text.size() && isDigit(text[end]))
-        ++end;
-    return end - from;
-}
-
 bool isInteger(const QByteArray &value)
 {
-    const qsizetype sign = value.startsWith('-') ? 1 : 0;
-    const qsizetype digits = digitsAt(value, sign);
+    static const QRegularExpression form(uR"(\A-?\d+\z)"_s);
     bool fits = false;
-    if (digits > 0 && sign + digits == value.size())
-        value.toLongLong(&fits);
-    return fits;
+    value.toLongLong(&fits);
+    return fits && QString::fromLatin1(value).contains(form);
 }
 
 bool isNumber(QByteArrayView value)
 {
-    qsizetype at = value.startsWith('-') || value.startsWith('+') ? 1 : 0;
-    const qsizetype whole = digitsAt(value, at);
-    at += whole;
-    qsizetype fraction = 0;
-    if (at < value.size() && value[at] == '.') {
-        fraction = digitsAt(value, at + 1);
-        at += 1 + fraction;
-        if (fraction == 0)
-            return false;
-    }
-    if (whole + fraction == 0)
-        return false;
-    if (at < value.size() && (value[at] == 'e' || value[at] == 'E')) {
-        ++at;
-        if (at < value.size() && (value[at] == '-' || value[at] == '+'))
-            ++at;
-        const qsizetype exponent = digitsAt(value, at);
-        if (exponent == 0)
-            return false;
-        at += exponent;
-    }
-    return at == value.size();
+    static const QRegularExpression form(uR"(\A[-+]?(?:\d++(?:\.\d++)?|\.\d++)(?:[eE][-+]?\d++)?\z)"_s);
+    return QString::fromLatin1(value).contains(form);
 }
 
 //! Empty: it is of that form.

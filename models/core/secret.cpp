@@ -3,6 +3,8 @@
 
 #include "core/secret.h"
 
+#include <openssl/crypto.h>
+
 #include <algorithm>
 #include <utility>
 #include <vector>
@@ -57,13 +59,7 @@ struct Secret::Bytes
     {
         bytes.detach(); // ours alone, so that overwriting it reaches the only copy we made
     }
-    ~Bytes()
-    {
-        // volatile: a plain fill of memory that nobody reads again may be left out by the compiler.
-        volatile char *p = bytes.data();
-        for (qsizetype i = 0; i < bytes.size(); ++i)
-            p[i] = 0;
-    }
+    ~Bytes() { OPENSSL_cleanse(bytes.data(), std::size_t(bytes.size())); }
     Q_DISABLE_COPY_MOVE(Bytes)
 
     QByteArray bytes;

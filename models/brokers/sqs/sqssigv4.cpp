@@ -28,18 +28,6 @@ QByteArray hmac(QByteArrayView key, QByteArrayView message)
     return QMessageAuthenticationCode::hash(message, key, QCryptographicHash::Sha256);
 }
 
-//! Without white space at the ends, and a single blank for each run of it.
-QByteArray plainValue(const QByteArray &value)
-{
-    return value.simplified();
-}
-
-void appendDigits(QByteArray &out, int number, int digits)
-{
-    const auto text = QByteArray::number(number);
-    out.append(std::max<qsizetype>(0, digits - text.size()), '0').append(text);
-}
-
 using Fields = std::vector<std::pair<QByteArray, QByteArray>>;
 
 Fields sortedFields(const SignedParts &parts)
@@ -47,7 +35,7 @@ Fields sortedFields(const SignedParts &parts)
     Fields fields;
     fields.reserve(parts.headers.size());
     for (const auto &[name, value] : parts.headers)
-        fields.emplace_back(name.toLower(), plainValue(value));
+        fields.emplace_back(name.toLower(), value.simplified());
     std::ranges::stable_sort(fields, {}, &Fields::value_type::first);
     return fields;
 }
@@ -150,19 +138,7 @@ QByteArray SigV4::authorization(const SignedParts &parts, const AwsKeys &keys, Q
 
 QByteArray SigV4::amzDate(const QDateTime &time)
 {
-    const auto utc = time.toUTC();
-    const auto date = utc.date();
-    const auto clock = utc.time();
-    // QDateTime::toString() takes as long as the signature.
-    QByteArray text;
-    appendDigits(text, date.year(), 4);
-    appendDigits(text, date.month(), 2);
-    appendDigits(text, date.day(), 2);
-    text += 'T';
-    appendDigits(text, clock.hour(), 2);
-    appendDigits(text, clock.minute(), 2);
-    appendDigits(text, clock.second(), 2);
-    return text + 'Z';
+    return time.toUTC().toString(u"yyyyMMdd'T'HHmmss'Z'").toLatin1();
 }
 
 QByteArray SigV4::hostOf(const QUrl &url)
