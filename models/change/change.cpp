@@ -365,8 +365,7 @@ Change Change::marked(bool isDecrypted, bool needsQueueDecoders, const Spelling 
 
 QByteArray Change::toJson() const
 {
-    const JsonPatch *patch = isNone() ? nullptr : m_made->steps->patchAt(0);
-    return changejson::write(specification(), patch && patch->usesExtensions());
+    return changejson::write(specification());
 }
 
 std::expected<Change, ChangeError> Change::fromJson(QByteArrayView saved)

@@ -97,7 +97,7 @@ public:
     [[nodiscard]] DecodedMessage::Outcome decoded(const QByteArray &payload, std::span<const DecoderId> decoders,
                                                   const SchemaContext &schemas) const;
 
-    //! One line of JSON, in the oldest version that can express it; see models/plan/FORMAT.md.
+    //! One line of JSON, in the newest version; see models/plan/FORMAT.md.
     [[nodiscard]] QByteArray toJson() const;
     //! Refuses what it does not know whole: another version, another member. A change that of() rejects only
     //! because it discards payloads is read, since release 0.1.0 saved such plans, and refuses every payload.

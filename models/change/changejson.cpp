@@ -3,7 +3,6 @@
 
 #include "change/changejson.h"
 
-#include "change/headerstep.h"
 #include "change/savedmembers.h"
 
 namespace dlo::changejson {
@@ -15,8 +14,7 @@ using savedmembers::Reader;
 using savedmembers::Writer;
 
 constexpr int stepsVersion = 5;
-constexpr int payloadsVersion = 6;
-constexpr int headersVersion = 7;
+constexpr int newestVersion = 7;
 
 //! The alternatives of FixStep in their order, then the kinds of change that are not one step.
 constexpr std::array kindNames{"payload", "jsonPatch", "mergePatch", "replace", "lookup",   "convert", "mend",
@@ -46,12 +44,11 @@ struct StepMembers
     void operator()(step::Mend &step) const { io.word("defect", defectNames, step.defect); }
     void operator()(step::Replace &step) const
     {
-        const Need need = version < stepsVersion ? Need::Required : Need::Optional;
-        io.word("where", whereNames, step.where, need);
+        io.word("where", whereNames, step.where, Need::Optional);
         io.member("place", step.place);
         io.word("find", findNames, step.find);
-        io.member("what", step.what, need);
-        io.member("ignoreCase", step.ignoreCase, need);
+        io.member("what", step.what, Need::Optional);
+        io.member("ignoreCase", step.ignoreCase, Need::Optional);
         io.member("with", step.with);
     }
     void operator()(step::Lookup &step) const
@@ -105,56 +102,13 @@ struct StepMembers
     }
 };
 
-void sharedMembers(auto &io, auto &change, int version)
+void sharedMembers(auto &io, auto &change)
 {
-    if (version >= 2) {
-        io.member("decoders", change.decoders, Need::Optional);
-        io.member("decrypted", change.decrypted, Need::Optional);
-    }
-    if (version >= 3)
-        io.member("queueDecoders", change.needsQueueDecoders, Need::Optional);
-    if (version >= 4) {
-        io.member("base64", change.spelling.payload, Need::Optional);
-        io.member("cipherTextBase64", change.spelling.cipherText, Need::Optional);
-    }
-}
-
-//! Whether a step was a kind of change before there were lists. On its own it still is, for scripts that read "kind".
-bool isOlderKind(size_t kind)
-{
-    return kind <= FixStep(step::Convert()).index();
-}
-
-size_t savedKindOf(const FixSteps &steps)
-{
-    if (steps.empty())
-        return noneKind;
-    const bool standsAlone
-        = isOlderKind(steps.front().index()) || std::holds_alternative<step::Payloads>(steps.front());
-    return steps.size() == 1 && standsAlone ? steps.front().index() : stepsKind;
-}
-
-int oldestVersionOf(const ChangeSpecification &change, bool extendedPatch)
-{
-    const auto isOld = [](const step::Convert &convert) {
-        step::Convert old{.place = convert.place, .to = convert.to, .isVersion4 = true};
-        if (convert.to == step::Convert::To::Date)
-            std::tie(old.fromFormat, old.toFormat) = std::tie(convert.fromFormat, convert.toFormat);
-        return convert == old && convert.to <= step::Convert::To::Date;
-    };
-    const auto *payloads = change.only<step::Payloads>();
-    if (std::ranges::any_of(change.steps, isHeaderStep) || (payloads && !payloads->headersByMessage.isEmpty()))
-        return headersVersion;
-    if (change.has<step::Payloads>())
-        return payloadsVersion;
-    const auto *convert = change.only<step::Convert>();
-    if (savedKindOf(change.steps) == stepsKind || (convert && !isOld(*convert)))
-        return stepsVersion;
-    if (change.spelling != Spelling())
-        return 4;
-    if (convert || change.has<step::Lookup>() || change.needsQueueDecoders)
-        return 3;
-    return extendedPatch || !change.decoders.empty() || change.decrypted ? 2 : 1;
+    io.member("decoders", change.decoders, Need::Optional);
+    io.member("decrypted", change.decrypted, Need::Optional);
+    io.member("queueDecoders", change.needsQueueDecoders, Need::Optional);
+    io.member("base64", change.spelling.payload, Need::Optional);
+    io.member("cipherTextBase64", change.spelling.cipherText, Need::Optional);
 }
 
 FixStep readSavedStep(Reader &in, size_t kind, int version)
@@ -162,8 +116,6 @@ FixStep readSavedStep(Reader &in, size_t kind, int version)
     FixStep step = [kind]<size_t... index>(std::index_sequence<index...>) {
         return std::array{FixStep(std::in_place_index<index>)...}[kind];
     }(std::make_index_sequence<noneKind>());
-    if (version < payloadsVersion && std::holds_alternative<step::Payloads>(step))
-        in.fail(ChangeError::Code::UnknownKind, 0, kindNames[kind]);
     std::visit(StepMembers{in, version}, step);
     return step;
 }
@@ -171,10 +123,10 @@ FixStep readSavedStep(Reader &in, size_t kind, int version)
 std::expected<ChangeSpecification, ChangeError> readSavedChange(const JsonIndex &json)
 {
     Reader in(json, 0);
-    const int version = in.version(headersVersion);
+    const int version = in.version(newestVersion);
     size_t kind = stepsKind;
     in.word("kind", kindNames, kind, version < stepsVersion ? Need::Required : Need::Optional);
-    if (version < stepsVersion && kind != noneKind && !isOlderKind(kind))
+    if (version < stepsVersion && kind == stepsKind) // its conversions would get the rules of version 4
         in.fail(ChangeError::Code::UnknownKind, 0, kindNames[kind]);
     ChangeSpecification change;
     if (kind < noneKind)
@@ -187,7 +139,7 @@ std::expected<ChangeSpecification, ChangeError> readSavedChange(const JsonIndex 
         if (const auto error = step.finish())
             return std::unexpected(*error);
     }
-    sharedMembers(in, change, version);
+    sharedMembers(in, change);
     if (const auto error = in.finish())
         return std::unexpected(*error);
     return change;
@@ -195,25 +147,17 @@ std::expected<ChangeSpecification, ChangeError> readSavedChange(const JsonIndex 
 
 } // namespace
 
-QByteArray write(const ChangeSpecification &specification, bool extendedPatch)
+QByteArray write(const ChangeSpecification &specification)
 {
-    const int version = oldestVersionOf(specification, extendedPatch);
-    const size_t kind = savedKindOf(specification.steps);
-    FixSteps steps = specification.steps;
-    Writer out;
-    out.member("version", version);
-    out.word("kind", kindNames, kind);
-    if (kind == stepsKind) {
-        std::vector<Writer> objects;
-        for (FixStep &step : steps) {
-            objects.emplace_back().word("kind", kindNames, step.index());
-            std::visit(StepMembers{objects.back(), version}, step);
-        }
-        out.array("steps", objects);
-    } else if (kind != noneKind) {
-        std::visit(StepMembers{out, version}, steps.front());
+    std::vector<Writer> objects;
+    for (FixStep step : specification.steps) {
+        objects.emplace_back().word("kind", kindNames, step.index());
+        std::visit(StepMembers{objects.back(), newestVersion}, step);
     }
-    sharedMembers(out, specification, version);
+    Writer out;
+    out.member("version", newestVersion);
+    out.array("steps", objects);
+    sharedMembers(out, specification);
     return out.text();
 }
 

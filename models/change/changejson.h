@@ -10,8 +10,7 @@
 /*! How a change is saved; Change::toJson says what it looks like. Part of Change. */
 namespace dlo::changejson {
 
-//! In the oldest version that can express it. \a extendedPatch: see JsonPatch::usesExtensions().
-[[nodiscard]] QByteArray write(const ChangeSpecification &specification, bool extendedPatch);
+[[nodiscard]] QByteArray write(const ChangeSpecification &specification);
 [[nodiscard]] std::expected<ChangeSpecification, ChangeError> read(QByteArrayView saved);
 
 } // namespace dlo::changejson

@@ -455,13 +455,6 @@ std::optional<ChangeError> JsonPatch::discardsPayloads() const
     return std::nullopt;
 }
 
-bool JsonPatch::usesExtensions() const
-{
-    return std::ranges::any_of(m_operations, [](const Operation &operation) {
-        return operation.kind == Kind::Create || operation.kind == Kind::Rename;
-    });
-}
-
 std::expected<int, Refusal> JsonPatch::apply(JsonEdit &document) const
 {
     Runner runner(document);

@@ -51,9 +51,6 @@ public:
     //! Set for a patch that puts a constant in place of a whole payload that it has not tested.
     [[nodiscard]] std::optional<ChangeError> discardsPayloads() const;
 
-    //! True when there is an operation that RFC 6902 does not have.
-    [[nodiscard]] bool usesExtensions() const;
-
     //! Number of operations that changed something. After a refusal \a document is of no use.
     [[nodiscard]] std::expected<int, Refusal> apply(JsonEdit &document) const;
 

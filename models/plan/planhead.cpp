@@ -23,9 +23,6 @@ namespace {
 
 using Code = LineProblem::Code;
 
-constexpr int firstWithOverrides = 7;
-constexpr int firstWithParts = 8;
-constexpr int firstWithHeaderSteps = 9;
 constexpr int mostAttempts = 1'000;
 constexpr double fastest = 1'000'000; //!< a second
 constexpr qint64 mostOfCanary = planfile::mostLetters;
@@ -65,8 +62,6 @@ constexpr std::array<QByteArrayView, 34> headNames{"format",
                                                    "followsDecisions",
                                                    "parts",
                                                    "partOfMessages"};
-//! How many of headNames each version knows.
-constexpr std::array<std::size_t, planfile::newestVersion> namesOfVersion{15, 18, 19, 24, 25, 29, 31, 34, 34};
 //! In the order of RedriveAction and IdScheme.
 constexpr std::array<QByteArrayView, 4> actionWords{"replay", "republish", "remove", "push"};
 constexpr std::array<QByteArrayView, 2> idWords{"shared", "journal"};
@@ -241,14 +236,13 @@ QSet<QString> readCodes(JsonObject &of, QByteArrayView name)
     return codes;
 }
 
-Overrides readOverrides(JsonObject &of, qint64 version)
+//! Before version 7, two members stood for the codes.
+Overrides readOverrides(JsonObject &of)
 {
     Overrides overrides;
-    if (version < firstWithOverrides)
-        of.require("knowsSentBefore");
     if (of.flag("knowsSentBefore").value_or(false))
         overrides = Overrides::sendingAgain();
-    if (version > 1 && (version < firstWithOverrides || of.given("sideEffects"))) {
+    if (of.given("sideEffects")) {
         const QString word = of.text("sideEffects");
         const auto sideEffects = Overrides::ofSideEffects(word);
         if (!sideEffects)
@@ -367,7 +361,7 @@ void readHead(Reading &reading, JsonObject &of, qint64 version, PlanHead &head)
     head.who = of.text("who");
     head.broker = of.text("brokerKey");
     head.reason = of.text("reason");
-    head.overrides = readOverrides(of, version);
+    head.overrides = readOverrides(of);
     head.removeOriginal = of.flag("removeOriginal").value_or(true);
     head.action = readWord<RedriveAction>(of, "action", actionWords);
     head.payloadsAtBroker = of.flag("payloadsAtBroker").value_or(false);
@@ -404,23 +398,6 @@ void readHead(Reading &reading, JsonObject &of, qint64 version, PlanHead &head)
     head.parts = readParts(reading, of);
 }
 
-int versionOf(const PlanHead &head)
-{
-    if (head.change.changesHeaders() || std::ranges::any_of(head.parts.all, &Change::changesHeaders, &PlanPart::change))
-        return firstWithHeaderSteps;
-    if (head.followsDecisions || !head.parts.isEmpty())
-        return firstWithParts;
-    if (head.overrides != Overrides())
-        return firstWithOverrides;
-    if (head.pace.isPaced || head.pace.retryFor || head.startsAt || head.copy.restores)
-        return 6;
-    if (head.pace.isAutomatic)
-        return 5;
-    if (head.copy != CopyOptions())
-        return 4;
-    return head.payloadsAtBroker ? 3 : planfile::version;
-}
-
 bool isLettersFile(QByteArrayView line)
 {
     const auto head = letterline::readHead(line);
@@ -433,7 +410,7 @@ QByteArray write(const PlanHead &head)
 {
     QByteArray out("{");
     appendBytes(out, "format", planfile::format);
-    appendNumber(out, "version", versionOf(head));
+    appendNumber(out, "version", planfile::newestVersion);
     appendText(out, "program", head.program);
     appendText(out, "name", head.name);
     appendNumber(out, "madeAtMs", head.madeAt);
@@ -447,13 +424,8 @@ QByteArray write(const PlanHead &head)
     appendName(out, "change");
     out += head.change.toJson();
     appendText(out, "reason", head.reason);
-    if (head.overrides == Overrides()) {
-        appendFlag(out, "knowsSentBefore", false);
-        appendBytes(out, "sideEffects", "allow");
-    } else {
-        appendCodes(out, "allow", head.overrides.allowed);
-        appendCodes(out, "skip", head.overrides.skipped);
-    }
+    appendCodes(out, "allow", head.overrides.allowed);
+    appendCodes(out, "skip", head.overrides.skipped);
     appendBytes(out, "ids", idWords[std::size_t(head.ids)]);
     if (head.payloadsAtBroker)
         appendFlag(out, "payloadsAtBroker", true);
@@ -494,8 +466,7 @@ std::expected<PlanHead, PlanFault> read(QByteArrayView line)
         return std::unexpected(malformed(ErrorCode::PlanNewer));
     PlanHead head{.statesPace = true};
     Reading reading;
-    const auto names = std::span<const QByteArrayView>(headNames).first(namesOfVersion[std::size_t(*version) - 1]);
-    reading.members(*object, names, [&](JsonObject &of) { readHead(reading, of, *version, head); });
+    reading.members(*object, headNames, [&](JsonObject &of) { readHead(reading, of, *version, head); });
     if (reading.fault)
         return std::unexpected(std::move(*reading.fault));
     return head;

@@ -20,9 +20,7 @@ namespace dlo {
 namespace planfile {
 
 inline constexpr QByteArrayView format("dead-letter-office/plan");
-inline constexpr int version = 2;
-//! A plan is written in the oldest version that has all of its members, so that older programs can read it.
-inline constexpr int newestVersion = 9;
+inline constexpr int newestVersion = 9; //!< every plan is written in it
 //! Bytes: a change may hold an edited payload (Change::maxEditedPayload).
 inline constexpr qsizetype longestHead = qsizetype(64) * 1024 * 1024;
 inline constexpr qint64 mostLetters = 1'000'000;

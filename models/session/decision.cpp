@@ -191,16 +191,19 @@ Decision Decision::fromJson(const QJsonObject &object)
     if (const qint64 time = object["untilMs"_L1].toInteger(); time > 0)
         read.until = time;
     bool isValid = !read.cause.isEmpty() && (!read.broker.isEmpty() || read.plan.isEmpty());
+    QByteArray newestPlan; // plans are compared as text, so all must be in one version
     if (!read.plan.isEmpty()) {
         const auto head = planhead::read(read.plan);
+        newestPlan = head.transform(planhead::write).value_or(QByteArray());
         isValid = isValid && head && !read.eventTypes.isEmpty() && head->action != RedriveAction::Push;
         read.kind = kindOfPlan(head.value_or(PlanHead()));
         read.fixTest = fixTestOf(head.value_or(PlanHead()));
     }
     // A member that is missing, unknown or of another type might have narrowed what it covers.
-    if (isValid && read.toJson() == inCurrentForm(object))
-        return read;
-    return {.unreadable = QJsonDocument(object).toJson(QJsonDocument::Compact)};
+    if (!isValid || read.toJson() != inCurrentForm(object))
+        return {.unreadable = QJsonDocument(object).toJson(QJsonDocument::Compact)};
+    read.plan = newestPlan;
+    return read;
 }
 
 QJsonObject Decision::toJson() const

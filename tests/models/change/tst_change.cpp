@@ -128,27 +128,24 @@ void TestChange::tooLarge()
 void TestChange::saved_data()
 {
     QTest::addColumn<ChangeSpecification>("specification");
-    QTest::addColumn<QByteArray>("json");
-    QTest::newRow("none") << ChangeSpecification{} << QByteArray(R"({"version":1,"kind":"none"})");
+    QTest::addColumn<QByteArray>("step");
+    QTest::newRow("none") << ChangeSpecification{} << QByteArray();
     QTest::newRow("payload") << ChangeSpecification{.steps = {step::Payload{"{\"a\": 1.10}\n"}}}
-                             << QByteArray(R"({"version":1,"kind":"payload","text":"{\"a\": 1.10}\n"})");
+                             << QByteArray(R"({"kind":"payload","text":"{\"a\": 1.10}\n"})");
     QTest::newRow("patch")
         << ChangeSpecification{.steps = {step::Patch{" [{\"op\":\"add\",\"path\":\"/a\",\"value\":1.10}]"}}}
-        << QByteArray(
-               R"({"version":1,"kind":"jsonPatch","text":" [{\"op\":\"add\",\"path\":\"/a\",\"value\":1.10}]"})");
+        << QByteArray(R"({"kind":"jsonPatch","text":" [{\"op\":\"add\",\"path\":\"/a\",\"value\":1.10}]"})");
     QTest::newRow("merge") << ChangeSpecification{.steps = {step::Merge{"{\"\\u0041\xc3\xa9\":1}"}}}
-                           << QByteArray(
-                                  "{\"version\":1,\"kind\":\"mergePatch\",\"text\":\"{\\\"\\\\u0041\xc3\xa9\\\":1}\"}");
+                           << QByteArray("{\"kind\":\"mergePatch\",\"text\":\"{\\\"\\\\u0041\xc3\xa9\\\":1}\"}");
     QTest::newRow("replace") << ChangeSpecification{.steps = {step::Replace{.where = step::Replace::Where::Path,
                                                                             .place = u"$.é"_s,
                                                                             .find = step::Replace::Find::Expression,
                                                                             .what = u"\ufeff(a)"_s,
                                                                             .ignoreCase = true,
                                                                             .with = u"\\1\u0001"_s}}}
-                             << QByteArray(
-                                    "{\"version\":1,\"kind\":\"replace\",\"where\":\"path\",\"place\":\"$.\xc3\xa9\","
-                                    "\"find\":\"expression\",\"what\":\"\xef\xbb\xbf(a)\",\"ignoreCase\":true,"
-                                    "\"with\":\"\\\\1\\u0001\"}");
+                             << QByteArray("{\"kind\":\"replace\",\"where\":\"path\",\"place\":\"$.\xc3\xa9\","
+                                           "\"find\":\"expression\",\"what\":\"\xef\xbb\xbf(a)\",\"ignoreCase\":true,"
+                                           "\"with\":\"\\\\1\\u0001\"}");
 }
 
 void TestChange::saved()
@@ -156,7 +153,8 @@ void TestChange::saved()
     QFETCH(ChangeSpecification, specification);
     const auto change = Change::of(specification);
     QVERIFY(change);
-    QTEST(change->toJson(), "json");
+    QFETCH(const QByteArray, step);
+    QCOMPARE(change->toJson(), R"({"version":7,"steps":[)" + step + "]}");
     const auto back = Change::fromJson(change->toJson());
     QVERIFY(back);
     QCOMPARE(back->specification(), specification);

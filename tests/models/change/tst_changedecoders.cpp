@@ -64,10 +64,10 @@ private Q_SLOTS:
     void unchangedPayloadIsNotCompressedAgain();
     void limitsApplyToTheDecodedText();
     void editsThatGiveNoFix();
-    void version1IsReadAndStillWritten();
-    void version2IsReadAndWritten();
-    void version5IsReadAndWritten();
-    void eachFeatureNeedsVersion2();
+    void version1IsRead();
+    void version2IsRead();
+    void version5IsRead();
+    void eachFeatureIsSaved();
     void invalidChanges_data();
     void invalidChanges();
 };
@@ -167,20 +167,19 @@ void ChangeDecodersTest::editsThatGiveNoFix()
              int(NoFix::NotReproducible));
 }
 
-void ChangeDecodersTest::version1IsReadAndStillWritten()
+void ChangeDecodersTest::version1IsRead()
 {
     const QByteArray stored = storedChange(u"change-1.json"_s);
     const PayloadEdit edit{.original = requoted("{'version':7}"), .edited = requoted("{'version':3}")};
     QCOMPARE(test::outcome(Change::fromJson(stored).value().apply(edit.original)), edit.edited);
-    QCOMPARE(Change::fromJson(stored).value().toJson(), stored);
 }
 
-void ChangeDecodersTest::version2IsReadAndWritten()
+void ChangeDecodersTest::version2IsRead()
 {
     const QByteArray stored = storedChange(u"change-2.json"_s);
     const Change change = Change::fromJson(stored).value();
     QVERIFY(change.specification().decrypted);
-    QCOMPARE(change.toJson(), stored);
+    QCOMPARE(Change::fromJson(change.toJson()), change);
     // From Python's gzip module: {"version":7,"user_id":5}
     const auto changed = change.apply("H4sIAAAAAAACA6tWKkstKs7Mz1OyMtdRKi1OLYrPTFGyMq0FAGlyOScZAAAA");
     QCOMPARE(documentThrough({DecoderId::Base64, DecoderId::Gzip}, changed.value().bytes).present(),
@@ -188,15 +187,15 @@ void ChangeDecodersTest::version2IsReadAndWritten()
 }
 
 //! As commit 8e6993a1 stored it in its journal.
-void ChangeDecodersTest::version5IsReadAndWritten()
+void ChangeDecodersTest::version5IsRead()
 {
     const QByteArray stored = storedChange(u"change-5.json"_s);
     const Change change = Change::fromJson(stored).value();
-    QCOMPARE(change.toJson(), stored);
+    QCOMPARE(Change::fromJson(change.toJson()), change);
     QCOMPARE(test::outcome(change.apply(requoted("{'qty':'2'}"))), requoted("{'qty':2}"));
 }
 
-void ChangeDecodersTest::eachFeatureNeedsVersion2()
+void ChangeDecodersTest::eachFeatureIsSaved()
 {
     const std::array<ChangeSpecification, 4> changes{{
         {.steps = {step::Patch{requoted("[{'op':'create','path':'/b','value':2}]")}}},
@@ -206,7 +205,6 @@ void ChangeDecodersTest::eachFeatureNeedsVersion2()
     }};
     for (const ChangeSpecification &change : changes) {
         const Change fix = Change::of(change).value();
-        QVERIFY2(fix.toJson().startsWith(requoted("{'version':2,")), fix.toJson().constData());
         QCOMPARE(Change::fromJson(fix.toJson()).value().specification(), change);
     }
 }
@@ -224,7 +222,6 @@ void ChangeDecodersTest::invalidChanges_data()
     const auto operation = [&](QByteArray text, Code code) {
         row("{'version':2,'kind':'jsonPatch','text':'[" + text.replace("'", "\\'") + "]'}", code);
     };
-    row("{'version':1,'kind':'mergePatch','text':'{}','decoders':['gzip']}", Code::UnknownMember);
     row("{'version':2,'kind':'none','decoders':['gzip']}", Code::BadDecoders);
     row("{'version':2,'kind':'payload','text':'','decoders':['gzip']}", Code::BadDecoders);
     members("'decoders':'gzip'", Code::WrongType);

@@ -48,7 +48,7 @@ private Q_SLOTS:
         QVERIFY(!fresh);
         QTEST(fresh.error().code, "code");
 
-        const QByteArray json = changejson::write(specification, false);
+        const QByteArray json = changejson::write(specification);
         const auto saved = Change::fromJson(json);
         QVERIFY(saved);
         QCOMPARE(saved->toJson(), json);

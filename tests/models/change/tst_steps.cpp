@@ -134,7 +134,7 @@ private Q_SLOTS:
         QVERIFY(!Change::of({.steps = FixSteps(Change::maxSteps + 1, step::Mend())}));
     }
 
-    void readsAndWritesVersion5()
+    void readsAndWritesSteps()
     {
         const auto change = Change::fromJson(test::requoted(
             "{'version': 5, 'steps': [{'kind': 'set', 'place': '/a', 'value': [\n1.10], 'only': '\\ud800'},"
@@ -142,11 +142,11 @@ private Q_SLOTS:
         QVERIFY(change);
         QCOMPARE(
             change->toJson(),
-            test::requoted("{'version':5,'kind':'steps','steps':[{'kind':'set','place':'/a','value':[1.10],"
+            test::requoted("{'version':7,'steps':[{'kind':'set','place':'/a','value':[1.10],"
                            "'onlyJson':'\\'\\\\ud800\\''},{'kind':'convert','place':'/b','to':'scale','amount':2}]}"));
         QVERIFY(Change::fromJson(change->toJson()) == *change);
         QCOMPARE(Change::of({.steps = {step::Convert{u"/a"_s}}})->toJson(),
-                 test::requoted("{'version':5,'kind':'convert','place':'/a','to':'number'}"));
+                 test::requoted("{'version':7,'steps':[{'kind':'convert','place':'/a','to':'number'}]}"));
     }
 
     void storedChangesGiveTheRecordedBytes()
@@ -159,7 +159,7 @@ private Q_SLOTS:
         QVERIFY(!payloads.isEmpty() && !results.isEmpty());
         for (const QString &saved : results.keys()) {
             const Change change = Change::fromJson(saved.toUtf8()).value();
-            QCOMPARE(change.toJson(), saved.toUtf8());
+            QCOMPARE(Change::fromJson(change.toJson()), change);
             for (qsizetype i = 0; i < payloads.size(); ++i)
                 QCOMPARE(change.apply(payloads[i].toString().toUtf8()).value_or(Changed()).bytes,
                          results[saved][i].toString().toUtf8());

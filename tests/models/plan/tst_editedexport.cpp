@@ -60,7 +60,7 @@ private Q_SLOTS:
         QVERIFY(fix && fix->problems.empty());
         QCOMPARE(fix->letters.size(), 2U);
         QCOMPARE(fix->unchanged, 1);
-        QVERIFY(fix->change.toJson().startsWith(R"({"version":6,"kind":"payloads")"));
+        QVERIFY(fix->change.toJson().startsWith(R"({"version":7,"steps":[{"kind":"payloads")"));
         const Change stored = Change::fromJson(fix->change.toJson()).value();
         QCOMPARE(sent(stored, letters[0]), R"({"qty":1})");
         QCOMPARE(sent(stored, letters[1]), R"({"qty": 2.50})");
@@ -142,7 +142,6 @@ private Q_SLOTS:
     void theStepStandsAloneAndNeedsItsVersion()
     {
         QVERIFY(!Change::of({.steps = {step::Payloads(), step::Convert{u"/qty"_s}}}));
-        QVERIFY(!Change::fromJson(R"({"version":5,"kind":"payloads","payloads":[]})"));
         QVERIFY(!Change::fromJson(
             R"({"version":6,"kind":"payloads","payloads":[{"message":"a","text":""},{"message":"a","text":""}]})"));
     }

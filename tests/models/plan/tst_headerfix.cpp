@@ -257,15 +257,12 @@ private Q_SLOTS:
         QCOMPARE((QSet{idOf({}), idOf(setting("2")), idOf(setting("3"))}).size(), 3);
     }
 
-    void onlyHeaderStepsRaiseTheVersions()
+    void aPlanKeepsItsHeaderSteps()
     {
         const Change header = fix(R"({"kind":"remove","place":"header:a"})");
-        const Change payload = fix(R"({"kind":"remove","place":"/header:a"})");
-        QVERIFY(header.toJson().startsWith(R"({"version":7,)") && payload.toJson().startsWith(R"({"version":5,)"));
+        QVERIFY(header.changesHeaders() && !fix(R"({"kind":"remove","place":"/header:a"})").changesHeaders());
         const QByteArray head = planhead::write({.action = RedriveAction::Republish, .change = header});
-        QVERIFY(head.contains(R"("version":9,"program")") && planhead::read(head).value().change == header);
-        QVERIFY(planhead::write({.parts = {.all = {{.change = header}}}}).contains(R"("version":9,"program")"));
-        QVERIFY(planhead::write({.change = payload}).contains(R"("version":2,"program")"));
+        QCOMPARE(planhead::read(head).value().change, header);
     }
 
     void editedExport_data()

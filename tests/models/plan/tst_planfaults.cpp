@@ -175,7 +175,7 @@ private Q_SLOTS:
         QTest::newRow("brackets") << QByteArray(100'000, '[') << u"plan-foreign"_s;
         QTest::newRow("picture") << QByteArray("\x89PNG\r\n\x1a\n\0\0", 10) << u"plan-foreign"_s;
         auto newer = planhead::write({});
-        newer.replace("\"version\":2,\"program\"", "\"version\":99,\"program\"");
+        newer.replace("\"version\":9,\"program\"", "\"version\":99,\"program\"");
         QTest::newRow("newer") << newer + "\nwhatever\n" << u"plan-newer"_s;
         QTest::newRow("end only") << QByteArray("{\"end\":{\"letters\":0,\"sha256\":\"\"}}\n") << u"plan-foreign"_s;
         QTest::newRow("head only") << planhead::write({}) + '\n' << u"plan-incomplete"_s;

@@ -34,8 +34,20 @@ private Q_SLOTS:
     void changeKeepsItsBytes()
     {
         const auto line = planhead::write(test::fullHead());
-        QVERIFY(
-            line.contains("\"change\":{\"version\":1,\"kind\":\"mergePatch\",\"text\":\"{ \\\"version\\\": 8.0 }\"}"));
+        QVERIFY(line.contains(
+            "\"change\":{\"version\":7,\"steps\":[{\"kind\":\"mergePatch\",\"text\":\"{ \\\"version\\\": 8.0 }\"}]}"));
+    }
+
+    void eachVersionIsWrittenAsTheNewest()
+    {
+        for (int version = 2; version <= 8; ++version) {
+            const auto plan
+                = openPlan({.file = QStringLiteral(DLO_TEST_DATA "/plans/version-%1.plan.jsonl").arg(version)});
+            QVERIFY(plan);
+            const QByteArray line = planhead::write(plan->head);
+            QVERIFY(line.contains(R"("version":9,"program")") && line.contains(R"("change":{"version":7,)"));
+            QCOMPARE(test::difference(planhead::read(line).value(), plan->head), QString());
+        }
     }
 
     void planOfVersion4KeepsItsConcurrency()
@@ -46,7 +58,6 @@ private Q_SLOTS:
         QVERIFY(plan->head.copy.keepsRetryState);
         QCOMPARE(plan->head.pace.concurrency, 8);
         QVERIFY(!plan->head.pace.isAutomatic);
-        QVERIFY(planhead::write(plan->head).contains("\"version\":4,"));
     }
 
     void planOfVersion7HasNoParts()
@@ -55,7 +66,6 @@ private Q_SLOTS:
         QVERIFY(plan);
         QVERIFY(plan->head.overrides.allows(u"all-groups"_s));
         QVERIFY(plan->head.parts.isEmpty() && !plan->head.followsDecisions);
-        QVERIFY(planhead::write(plan->head).contains("\"version\":7,"));
     }
 
     void eachMessageOfVersion8KeepsItsPart()
@@ -93,11 +103,11 @@ private Q_SLOTS:
         QVERIFY(plan);
         QCOMPARE(plan->letters.size(), 2U);
         QCOMPARE(plan->head.overrides, Overrides());
-        const auto overridesWith = [line = planhead::write(plan->head)](const char *from, const char *to) {
-            const PlanHead head = planhead::read(QByteArray(line).replace(from, to)).value_or(PlanHead());
-            const QByteArray written = planhead::write(head);
-            return written.contains(R"("version":7,)") ? planhead::read(written).value_or(PlanHead()).overrides
-                                                       : Overrides();
+        QFile file(QStringLiteral(DLO_TEST_DATA "/plans/version-6.plan.jsonl"));
+        QVERIFY(file.open(QFile::ReadOnly));
+        const auto overridesWith = [line = file.readLine().trimmed()](const char *from, const char *to) {
+            const PlanHead head = planhead::read(QByteArray(line).replace(from, to)).value();
+            return planhead::read(planhead::write(head)).value().overrides;
         };
         const char *usual = R"("sideEffects":"allow")";
         QVERIFY(overridesWith(usual, R"("sideEffects":"force")").allows(u"other-messages"_s));
@@ -107,14 +117,11 @@ private Q_SLOTS:
 
     void planOfVersion5StaysUnpaced() // saved by commit 8e6993a1
     {
-        auto plan = openPlan({.file = QStringLiteral(DLO_TEST_DATA "/plans/version-5.plan.jsonl")});
+        const auto plan = openPlan({.file = QStringLiteral(DLO_TEST_DATA "/plans/version-5.plan.jsonl")});
         QVERIFY(plan);
         QCOMPARE(plan->letters.size(), 1U);
-        PlanHead &head = plan->head;
+        const PlanHead &head = plan->head;
         QVERIFY(head.pace.isAutomatic && !head.pace.isPaced && !head.pace.retryFor && !head.startsAt);
-        QVERIFY(planhead::write(head).contains(R"("version":5,"program")"));
-        head.pace.isPaced = true;
-        QVERIFY(planhead::write(head).contains(R"("version":6,"program")"));
     }
 
     void changeOfVersion3IsReadWhole() // saved by commit ce986b31
@@ -123,7 +130,7 @@ private Q_SLOTS:
         QVERIFY(file.open(QFile::ReadOnly));
         const QByteArray saved = file.readAll().trimmed();
         const Change change = Change::fromJson(saved).value_or(Change());
-        QCOMPARE(change.toJson(), saved);
+        QCOMPARE(Change::fromJson(change.toJson()), change);
         QCOMPARE(change.apply("{\"version\":7}").value_or(Changed()).bytes, "{\"version\":\"7\"}");
     }
 
@@ -133,7 +140,6 @@ private Q_SLOTS:
         head.pace.concurrency = 8;
         head.pace.isAutomatic = true;
         QByteArray line = planhead::write(head);
-        QVERIFY(line.contains("\"version\":5,"));
         QVERIFY(planhead::read(line).value().pace.isAutomatic);
         const PlanHead edited = planhead::read(line.replace("\"atOnce\":8", "\"atOnce\":2")).value();
         QCOMPARE(edited.pace.concurrency, 2);
@@ -166,22 +172,15 @@ private Q_SLOTS:
             = [](const char *name, const char *from, const char *to, const QString &code, const QString &member = {}) {
                   QTest::newRow(name) << QByteArray(from) << QByteArray(to) << code << member;
               };
-        row("newer", "\"version\":2,\"program\"", "\"version\":99,\"program\"", u"plan-newer"_s);
-        row("much newer", "\"version\":2,\"program\"", "\"version\":99,\"x\":[],\"program\"", u"plan-newer"_s);
-        row("version 1 with members of 2", "\"version\":2,\"program\"", "\"version\":1,\"program\"",
-            u"plan-unknown-member"_s, u"account"_s);
-        row("other side effects", "\"sideEffects\":\"allow\"", "\"sideEffects\":\"all\"", u"plan-wrong-member"_s,
-            u"sideEffects"_s);
-        row("version 2 with a member of 3", "\"pace\"", "\"payloadsAtBroker\":false,\"pace\"", u"plan-unknown-member"_s,
+        row("newer", "\"version\":9,\"program\"", "\"version\":99,\"program\"", u"plan-newer"_s);
+        row("much newer", "\"version\":9,\"program\"", "\"version\":99,\"x\":[],\"program\"", u"plan-newer"_s);
+        row("other side effects", "\"pace\"", R"("sideEffects":"all","pace")", wrong, u"sideEffects"_s);
+        row("republish without payloads", "\"pace\"", R"("payloadsAtBroker":true,"pace")", wrong,
             u"payloadsAtBroker"_s);
-        row("republish without payloads", "\"version\":2,\"program\"",
-            "\"version\":3,\"payloadsAtBroker\":true,\"program\"", u"plan-wrong-member"_s, u"payloadsAtBroker"_s);
-        row("version 2 with a member of 7", "\"pace\"", R"("allow":[],"pace")", unknown, u"allow"_s);
-        row("a code as a number", R"("version":2,"program")", R"("version":7,"allow":[1],"program")", wrong,
-            u"allow"_s);
-        row("one code as text", R"("version":2,"program")", R"("version":7,"skip":"a","program")", wrong, u"skip"_s);
-        row("no version", "\"version\":2,\"program\"", "\"program\"", u"plan-foreign"_s);
-        row("version 0", "\"version\":2,\"program\"", "\"version\":0,\"program\"", u"plan-foreign"_s);
+        row("a code as a number", R"("allow":[])", R"("allow":[1])", wrong, u"allow"_s);
+        row("one code as text", R"("skip":[])", R"("skip":"a")", wrong, u"skip"_s);
+        row("no version", "\"version\":9,\"program\"", "\"program\"", u"plan-foreign"_s);
+        row("version 0", "\"version\":9,\"program\"", "\"version\":0,\"program\"", u"plan-foreign"_s);
         row("other format", "office/plan", "office/plans", u"plan-foreign"_s);
         row("not json", "{", "[", u"plan-foreign"_s);
         row("in the head", "\"reason\"", "\"startAt\":1,\"reason\"", unknown, u"startAt"_s);
@@ -205,7 +204,7 @@ private Q_SLOTS:
         row("canary", "\"letters\":5", "\"letters\":0", wrong, u"letters"_s);
         row("wait", "\"waitMs\":30000", "\"waitMs\":-1", wrong, u"waitMs"_s);
         row("no attempt", "\"attempts\":2", "\"attempts\":0", wrong, u"attempts"_s);
-        row("change of later", "\"change\":{\"version\":1", "\"change\":{\"version\":8", u"plan-change"_s, u"change"_s);
+        row("change of later", "\"change\":{\"version\":7", "\"change\":{\"version\":8", u"plan-change"_s, u"change"_s);
         row("change with more", "\"kind\":\"mergePatch\"", "\"kind\":\"mergePatch\",\"x\":1", u"plan-change"_s,
             u"change"_s);
         row("change as text", "\"change\":{", "\"change\":\"\",\"other\":{", u"plan-change"_s, u"change"_s);

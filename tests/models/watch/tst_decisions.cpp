@@ -314,6 +314,22 @@ private Q_SLOTS:
         QCOMPARE(read.choices().overrides, Overrides());
     }
 
+    void aPlanOfAnOlderVersionIsTheSameDecision()
+    {
+        QVERIFY(!decide(fail(1, "{}"), replaying()));
+        QJsonObject stored = m_decisions.front().toJson();
+        QString plan = stored["plan"_L1].toString();
+        for (const auto &[newest, older] :
+             {std::pair(uR"("version":9)"_s, uR"("version":2)"_s),
+              std::pair(uR"("version":7,"steps":[])"_s, uR"("version":1,"kind":"none")"_s),
+              std::pair(uR"("allow":[],"skip":[])"_s, uR"("knowsSentBefore":false,"sideEffects":"allow")"_s)}) {
+            QVERIFY(plan.contains(newest));
+            plan.replace(newest, older);
+        }
+        stored["plan"_L1] = plan;
+        QCOMPARE(Decision::fromJson(stored), m_decisions.front());
+    }
+
     void aDecisionSurvivesABetterDiagnosis()
     {
         QVERIFY(!decide(fail(2, "{}", {}), replaying()));
