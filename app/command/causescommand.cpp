@@ -94,11 +94,9 @@ void printCause(CommandOutput &out, const LetterGroups &causes, const LetterGrou
             .number("firstFailedAtMs", cause.first)
             .number("lastFailedAtMs", cause.last)
             .text("filter", filter)
-            .text("status", note.tag.isEmpty() ? u"none"_s : note.tag)
             .textOrNull("owner", note.owner)
             .textOrNull("ticket", note.ticket)
             .textOrNull("note", note.text)
-            .flag("noteUntied", note.isUntied)
             .raw("decisions", QByteArray('[' + decided.join(',') + ']'));
         describeCause(json, causetexts::title(key), failureClass, verdicts.areAllValid());
         json.number("looksValid", verdicts.valid);
@@ -154,15 +152,10 @@ CommandPage causesPage()
         = u"A failure cause is a field and the rule that it breaks, or else the root exception with placeholders for "
           "its values. The most frequent comes first. Each has the --filter that selects its messages in `list`, "
           "`export` and `plan`; repeat any --group, --state, --since and --until there.\n\n"
-          "JSON: {cause, letters, firstFailedAtMs, lastFailedAtMs, filter, status, owner, ticket, note, noteUntied, "
-          "decisions, "
-          "title, nextStep, looksValid} "
-          "per cause; see `diagnose --help` for nextStep. looksValid counts the payloads that keep the rule of their "
-          "error. "
-          "Notes are entered in the window; an untied one is from an "
-          "earlier release and may be about "
-          "another queue. cause is null for messages "
-          "without an error text or a known fault, and filter is null for a cause that is too long to search for.\n\n"
+          "JSON: {cause, letters, firstFailedAtMs, lastFailedAtMs, filter, owner, ticket, note, decisions, title, "
+          "nextStep, looksValid} per cause; see `diagnose --help` for nextStep. looksValid counts the payloads that "
+          "keep the rule of their error. Notes are entered in the window. cause is null for messages without an error "
+          "text or a known fault, and filter is null for a cause that is too long to search for.\n\n"
           "Exit code 6 means that some messages are missing from the counts."_s,
         .options = LetterFilter::options() + stateOptions() + queryOptions() + connectionOptions()};
 }

@@ -201,14 +201,8 @@ QByteArray json(const PreflightReport &report)
     }
     QStringList payloads;
     std::ranges::transform(report.pushed, std::back_inserter(payloads), sentences::payloadExcerpt);
-    QStringList effects;
-    QByteArrayList notes;
     QByteArrayList findings;
     for (const Finding &finding : report.findings) {
-        if (finding.array() == FindingArray::Effects)
-            effects.append(finding.code());
-        else
-            notes.append(noteJson(finding));
         findings.append(
             JsonRecord()
                 .text("code", finding.code())
@@ -218,7 +212,6 @@ QByteArray json(const PreflightReport &report)
                 .textOrNull("remedy", finding.remedy())
                 .take());
     }
-    effects.removeDuplicates();
     JsonRecord record;
     record.raw("destinations", arrayOf(destinations))
         .number("changed", report.changed)
@@ -230,8 +223,6 @@ QByteArray json(const PreflightReport &report)
         .number("irreversible", report.irreversible)
         .number("mayBeRounded", report.findings.countOf(finding::numbersMayBeRounded))
         .texts("unknownFields", report.unknownFields)
-        .texts("effects", effects)
-        .raw("notes", arrayOf(notes))
         .raw("findings", arrayOf(findings));
     addRepublishCounts(record, report.republished);
     return record.take();

@@ -17,7 +17,7 @@ namespace dlo::preflightoutput {
 
 //! The text of \a finding and its remedy, with the option for that.
 [[nodiscard]] QString textOf(const Finding &finding);
-//! {"code":…,"level":…,"text":…}, as in the array "notes".
+//! {"code":…,"level":…,"text":…}, for the preview of a server-side redrive.
 [[nodiscard]] QByteArray noteJson(const Finding &finding);
 //! A warning or a remark on standard error.
 void show(CommandOutput &out, const Finding &finding);

@@ -42,7 +42,7 @@ bool isCommandOutput(const jsonread::JsonMembers &members)
     };
     return contains("plan", R"("payloadsLeftOut")") || contains("exported", R"("payloadsLeftOut")")
         || contains("check", R"("exitCode")") || contains("sum", R"("matched")")
-        || contains("preflight", R"("effects")") || std::ranges::any_of(reports, [&members](const auto &names) {
+        || contains("preflight", R"("destinations")") || std::ranges::any_of(reports, [&members](const auto &names) {
                return std::ranges::all_of(names, std::bind_front(&jsonread::JsonMembers::has, &members));
            });
 }

@@ -165,7 +165,9 @@ class RabbitCase(unittest.TestCase):
     def notes(self, *options):
         """What the dry run says about the plan."""
         report = self.execute(*options, mode="--dry-run")["preflight"]
-        return " ".join(note["text"] for note in report["notes"])
+        return " ".join(
+            f"{each['text']} {each['remedy'] or ''}" for each in report["findings"]
+        )
 
     def remaining(self, queue="orders.dlq"):
         return self.rabbit.bodies(queue)

@@ -80,7 +80,8 @@ class Queen(EvidenceChecks, unittest.TestCase):
             "fix",
         )
         preview = self.dlo("redrive", "p", "--dry-run", "--json", codes=(code,))
-        return json.loads(preview.stdout.splitlines()[-1])["preflight"]["effects"]
+        report = json.loads(preview.stdout.splitlines()[-1])["preflight"]
+        return [each["code"] for each in report["findings"]]
 
     def test_filter_decodes_and_counts_what_it_cannot(self):
         packed = gzip.compress(b'{"qty":1}')

@@ -65,6 +65,9 @@ class QueenCase(unittest.TestCase):
         dry_run = ("redrive", "plan.jsonl", "--dry-run", *options)
         return self.rows(*dry_run, code=code)[-1]["preflight"]
 
+    def finding_codes(self):
+        return [each["code"] for each in self.preflight()["findings"]]
+
     def redrive(self, *options, code=0):
         return self.dlo("redrive", "plan.jsonl", "--run", *options, code=code)
 
@@ -149,7 +152,8 @@ class SharedServerTest(QueenCase):
             outcomes = [row["outcome"] for row in rows[:-1]]
             self.assertEqual(outcomes, ["refused", "sent-not-removed"])
             if mode == "--dry-run":
-                self.assertIn("removal-deferred", rows[-1]["preflight"]["effects"])
+                found = [each["code"] for each in rows[-1]["preflight"]["findings"]]
+                self.assertIn("removal-deferred", found)
         self.assertEqual(len(self.queen.dead_ids("orders")), 2)
         self.plan("republish")
         self.redrive(code=6)
@@ -165,9 +169,9 @@ class SharedServerTest(QueenCase):
             "orders", "p", [("u", "{}")], groups=("audit", "billing")
         )
         self.plan("republish", "--keep-original", "--all-copies")
-        self.assertIn("original-and-copy", str(self.preflight()["notes"]))
+        self.assertIn("original-and-copy", self.finding_codes())
         self.plan("republish", "--keep-original")
-        self.assertNotIn("original-and-copy", str(self.preflight()["notes"]))
+        self.assertNotIn("original-and-copy", self.finding_codes())
         self.redrive()
         self.assertEqual(self.arrived(), ['{"n":0}', '{"n":1}', "{}"])
 
@@ -229,12 +233,12 @@ class SharedServerTest(QueenCase):
     def test_order_against_another_group_is_reported_as_unchecked(self):
         self.queen.dead_letter("orders", "p", numbered(2), groups=("audit", "billing"))
         self.plan("republish", "--group", "billing")
-        self.assertNotIn("order-unchecked", self.preflight()["effects"])
+        self.assertNotIn("order-unchecked", self.finding_codes())
         self.queen.dead_letter("orders", "p", numbered(1, 2), groups=("audit",))
         self.queen.dead_letter("orders", "p", numbered(1, 3), groups=("billing",))
         for action in ("republish", "replay", "push"):
             self.plan(action, "--group", "billing", "--allow", "all-groups")
-            self.assertIn("order-unchecked", self.preflight()["effects"])
+            self.assertIn("order-unchecked", self.finding_codes())
 
     def test_unlistable_letters_cost_only_themselves(self):
         bad = [(f"bad{n}", text) for n, text in enumerate(UNLISTABLE * 2)]
@@ -294,10 +298,10 @@ class SharedServerTest(QueenCase):
     def test_order_across_groups_is_reported_as_unchecked(self):
         self.queen.dead_letter("orders", "p", numbered(2))
         self.plan("replay")
-        self.assertNotIn("order-unchecked", self.preflight()["effects"])
+        self.assertNotIn("order-unchecked", self.finding_codes())
         self.queen.dead_letter("orders", "p", numbered(1, 2), ["audit"])
         self.plan("replay", "--allow", "all-groups")
-        self.assertIn("order-unchecked", self.preflight()["effects"])
+        self.assertIn("order-unchecked", self.finding_codes())
 
     def test_tenants_are_separate_brokers(self):
         first = self.queen

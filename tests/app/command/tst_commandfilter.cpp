@@ -150,18 +150,15 @@ private Q_SLOTS:
                                             {{{u"signature"_s, "tunknown version <n>"},
                                               {.text = u"deploy"_s, .owner = u"Ana"_s, .tag = u"fix-ready"_s}}});
         const QJsonObject cause = object(run({u"causes"_s, u"refunds"_s, u"--json"_s}).lines().value(0));
-        QCOMPARE(cause["status"_L1].toString(), u"fix-ready"_s);
         QCOMPARE(cause["owner"_L1].toString(), u"Ana"_s);
         QCOMPARE(cause["note"_L1].toString(), u"deploy"_s);
         QVERIFY(run({u"causes"_s, u"refunds"_s}).out.contains("Not tied to a queue · fix-ready · Owner: Ana · deploy"));
-        QVERIFY(cause["noteUntied"_L1].toBool());
 
         for (const QString &queue : {u"refunds"_s, u"orders"_s})
             test::loadedStore(folder)->setNotes({{u"id"_s}},
                                                 {{{u"signature"_s, "tunknown version <n>", queue}, {.text = queue}}});
         const QJsonObject tied = object(run({u"causes"_s, u"refunds"_s, u"--json"_s}).lines().value(0));
         QCOMPARE(tied["note"_L1].toString(), u"refunds"_s);
-        QCOMPARE(tied["noteUntied"_L1], QJsonValue(false));
     }
 
     void aCausesFilterSelectsItsMessages()
@@ -171,7 +168,6 @@ private Q_SLOTS:
         const QJsonObject first = object(causes.constFirst());
         QCOMPARE(first["cause"_L1].toString(), u"unknown version <*>"_s);
         QCOMPARE(first["letters"_L1].toInt(), 2);
-        QCOMPARE(first["status"_L1].toString(), u"none"_s);
         QVERIFY(first["owner"_L1].isNull() && first["ticket"_L1].isNull() && first["note"_L1].isNull());
         {
             QSettings settings(m_program->path(u"config/dead-letter-office/dead-letter-office/window.ini"_s),
