@@ -27,14 +27,6 @@ QString text(const char *source)
     return QCoreApplication::translate("CommandLine", source);
 }
 
-void declareOptions(QCommandLineParser &parser)
-{
-    for (const CommandOption &option : programPage().options)
-        parser.addOption({option.letter.isEmpty() ? QStringList{option.name} : QStringList{option.letter, option.name},
-                          {},
-                          option.value});
-}
-
 QString valueOr(const QCommandLineParser &parser, const QString &option, const QString &otherwise)
 {
     return parser.isSet(option) ? parser.value(option) : otherwise;
@@ -113,7 +105,7 @@ std::expected<CommandLine, QString> parseCommandLine(const QStringList &argument
         return command;
     }
     QCommandLineParser parser;
-    declareOptions(parser);
+    programPage().declareIn(parser);
     const bool isParsed = parser.parse(QStringList{u"dead-letter-office"_s} + arguments);
     const QStringList words = parser.positionalArguments();
     const auto target = words.isEmpty() ? QString() : linkOrFile(words.constFirst());

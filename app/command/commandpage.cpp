@@ -8,6 +8,8 @@
 #include "core/nearestname.h"
 #include "platform/processes.h"
 
+#include <QCommandLineParser>
+
 #include <algorithm>
 #include <array>
 
@@ -56,6 +58,19 @@ QString kindsByScheme()
             kinds << u"%1 for %2(s)://"_s.arg(broker->id(), broker->addressFormat().schemes.constFirst().name);
     }
     return kinds.join(u", "_s);
+}
+
+QString unknownOptionText(const CommandPage &page, const QString &given)
+{
+    if (isOfSecret(given))
+        return secretsElsewhere();
+    QStringList names;
+    for (const CommandOption &each : page.options) {
+        if (!isOverride(each))
+            names << each.name;
+    }
+    return u"Unknown option \"%1%2\".%3 See dead-letter-office %4 --help."_s.arg(
+        given.size() == 1 ? u"-"_s : u"--"_s, given, didYouMean(given, names, u"--"_s), page.name);
 }
 
 std::vector<CommandOption> asGeneral(std::vector<CommandOption> options)
@@ -114,61 +129,39 @@ std::vector<CommandOption> connectionOptions()
         + commonOptions();
 }
 
-std::expected<void, QString> CommandPage::readOption(const QString &word, QStringList &rest,
-                                                     CommandArguments &result) const
+void CommandPage::declareIn(QCommandLineParser &parser) const
 {
-    const bool isLong = word.startsWith("--"_L1);
-    const QString given = word.section(u'=', 0, 0);
-    const QString wanted = word == "-h"_L1 ? u"help"_s : given.mid(isLong ? 2 : 1);
-    const auto option = std::ranges::find(options, wanted, &CommandOption::name);
-    if (option == options.end() || (!isLong && word != "-h"_L1)) {
-        if (isOfSecret(wanted))
-            return std::unexpected(secretsElsewhere());
-        QStringList names;
-        for (const CommandOption &each : options) {
-            if (!isOverride(each))
-                names << each.name;
-        }
-        return std::unexpected(u"Unknown option \"%1\".%2 See dead-letter-office %3 --help."_s.arg(
-            given, didYouMean(wanted, names, u"--"_s), name));
+    for (const CommandOption &option : options) {
+        const QStringList names
+            = option.letter.isEmpty() ? QStringList{option.name} : QStringList{option.letter, option.name};
+        parser.addOption({names, {}, option.value});
     }
-    const bool attached = word.contains(u'=');
-    if (attached && option->value.isEmpty())
-        return std::unexpected(u"--%1 takes no value."_s.arg(wanted));
-    if (!option->value.isEmpty() && !attached && rest.isEmpty())
-        return std::unexpected(u"--%1 requires a value: %2."_s.arg(wanted, option->value));
-    if (result.has(wanted) && !option->repeats)
-        return std::unexpected(u"--%1 was given twice."_s.arg(wanted));
-    QString value;
-    if (!option->value.isEmpty())
-        value = attached ? word.section(u'=', 1) : rest.takeFirst();
-    if (option->mayStartWithSlash && shelldamage::hasRewrittenSlash(value))
-        return std::unexpected(shelldamage::rewrittenSlashText(wanted, value));
-    result.options[wanted] << value;
-    return {};
 }
 
 std::expected<CommandArguments, QString> CommandPage::read(const QStringList &words) const
 {
     if (platform::unsplitCommandLine().transform(shelldamage::losesFilterQuotes).value_or(false))
         return std::unexpected(shelldamage::lostQuotesText());
-    CommandArguments result;
-    QStringList rest = words;
-    bool onlyWords = false;
-    while (!rest.isEmpty()) {
-        const QString word = rest.takeFirst();
-        if (onlyWords || word == "-"_L1 || !word.startsWith(u'-'))
-            result.words << word;
-        else if (word == "--"_L1)
-            onlyWords = true;
-        else if (const auto taken = readOption(word, rest, result); !taken)
-            return std::unexpected(taken.error());
+    QCommandLineParser parser;
+    declareIn(parser);
+    if (!parser.parse(QStringList{name} + words)) {
+        const QStringList unknown = parser.unknownOptionNames();
+        return std::unexpected(unknown.isEmpty() ? parser.errorText() : unknownOptionText(*this, unknown.constFirst()));
     }
+    CommandArguments result{.words = parser.positionalArguments()};
     for (const CommandOption &option : options) {
-        for (const QString &value : option.validate ? result.values(option.name) : QStringList()) {
-            if (const QString expected = option.validate(value); !expected.isEmpty())
+        if (!parser.isSet(option.name))
+            continue;
+        if (!option.repeats && parser.optionNames().count(option.name) > 1)
+            return std::unexpected(u"--%1 was given twice."_s.arg(option.name));
+        const QStringList values = option.value.isEmpty() ? QStringList{QString()} : parser.values(option.name);
+        for (const QString &value : values) {
+            if (option.mayStartWithSlash && shelldamage::hasRewrittenSlash(value))
+                return std::unexpected(shelldamage::rewrittenSlashText(option.name, value));
+            if (const QString expected = option.validate ? option.validate(value) : QString(); !expected.isEmpty())
                 return std::unexpected(u"--%1 must be %2."_s.arg(option.name, expected));
         }
+        result.options.insert(option.name, values);
     }
     if (result.has(u"help"_s) || result.has(u"help-all"_s))
         return result;

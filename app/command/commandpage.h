@@ -11,6 +11,8 @@
 #include <expected>
 #include <vector>
 
+class QCommandLineParser;
+
 namespace dlo {
 
 struct CommandOption
@@ -45,10 +47,7 @@ struct CommandPage
     //! Reads what follows the command's name. The error is a sentence. Options and arguments may stand in any order;
     //! "--" ends the options. Words that look like a secret are refused without being repeated.
     [[nodiscard]] std::expected<CommandArguments, QString> read(const QStringList &words) const;
-
-private:
-    [[nodiscard]] std::expected<void, QString> readOption(const QString &word, QStringList &rest,
-                                                          CommandArguments &result) const;
+    void declareIn(QCommandLineParser &parser) const; //!< adds the options
 };
 
 //! Options that every command has.

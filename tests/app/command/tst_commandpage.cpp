@@ -65,6 +65,15 @@ private Q_SLOTS:
         QVERIFY(!read->has(u"json"_s));
     }
 
+    void aValueMayLookLikeAnOptionOrBeEmpty()
+    {
+        const auto read = page().read({u"-"_s, u"--name"_s, u"--flag"_s, u"--also="_s, u"-h"_s});
+        QVERIFY(read && read->has(u"help"_s) && !read->has(u"flag"_s));
+        QCOMPARE(read->words, QStringList{u"-"_s});
+        QCOMPARE(read->value(u"name"_s), u"--flag"_s);
+        QCOMPARE(read->values(u"also"_s), QStringList{QString()});
+    }
+
     void refuses_data()
     {
         QTest::addColumn<QStringList>("words");
@@ -74,9 +83,10 @@ private Q_SLOTS:
         QTest::newRow("unknown") << QStringList{u"a"_s, u"--nonsense"_s} << u"--nonsense"_s;
         QTest::newRow("mistyped") << QStringList{u"a"_s, u"--nmae=x"_s} << u"Did you mean \"--name\"? See "_s;
         QTest::newRow("short") << QStringList{u"a"_s, u"-n"_s} << u"\"-n\""_s;
-        QTest::newRow("one dash") << QStringList{u"a"_s, u"-name"_s} << u"\"-name\""_s;
-        QTest::newRow("no value") << QStringList{u"a"_s, u"--name"_s} << u"--name requires"_s;
-        QTest::newRow("a value") << QStringList{u"a"_s, u"--flag=1"_s} << u"--flag takes"_s;
+        QTest::newRow("one dash") << QStringList{u"a"_s, u"-name"_s} << u"Unknown option"_s;
+        QTest::newRow("no value") << QStringList{u"a"_s, u"--name"_s} << u"Missing value after '--name'"_s;
+        QTest::newRow("a value") << QStringList{u"a"_s, u"--flag=1"_s} << u"Unexpected value after '--flag'."_s;
+        QTest::newRow("a flag twice") << QStringList{u"a"_s, u"--flag"_s, u"--flag"_s} << u"twice"_s;
         QTest::newRow("twice") << QStringList{u"a"_s, u"--name=1"_s, u"--name=2"_s} << u"twice"_s;
     }
     void refuses()
