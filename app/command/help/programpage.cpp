@@ -3,6 +3,13 @@
 
 #include "command/help/programpage.h"
 
+#include "brokers/descriptor.h"
+#include "brokers/findingtypes.h"
+#include "core/enumcodes.h"
+#include "views/text/preflightsentences.h"
+
+#include <algorithm>
+
 using namespace Qt::StringLiterals;
 
 namespace dlo {
@@ -35,6 +42,43 @@ HelpTopic filterTopic()
          {u"(a or b) and not c"_s, u"Terms combine with and (the default), or, not and parentheses."_s}},
         u"A message that cannot be tested, such as an encrypted one, matches neither a condition nor its negation. See "
         "\"Searching\" in the manual."_s};
+}
+
+//! \a broker is empty for a finding that any broker can have.
+std::pair<QString, QString> findingRow(const FindingType &type, const QString &broker)
+{
+    const auto harm = type.mayBeNote ? "Harm or note"_L1 : "Harm"_L1;
+    QString text = u"%1%2: %3 %4"_s.arg(type.level == FindingLevel::Note ? "Note"_L1 : harm,
+                                        broker.isEmpty() ? QString() : u" (%1)"_s.arg(broker),
+                                        QString::fromUtf8(type.text), QString::fromUtf8(type.remedy));
+    if (type.option)
+        text += u" Use %1."_s.arg(QLatin1StringView(type.option));
+    text.replace("%Ln"_L1, "N"_L1).replace("%1"_L1, u"…"_s).replace("%2"_L1, u"…"_s);
+    return {QString::fromLatin1(type.code), text};
+}
+
+HelpTopic findingTopic()
+{
+    HelpTopic topic{u"findings"_s,
+                    u"The harms, notes and refusals of a redrive's checks."_s,
+                    u"N stands for a count, and … for a name or a list."_s,
+                    {},
+                    u"The messages of a harm are left out, unless you pass --allow CODE. A note leaves nothing out. "
+                    "Brokers have further refusals, such as rabbitmq-destination-missing."_s};
+    for (const FindingType *type : finding::all)
+        topic.rows += findingRow(*type, {});
+    for (const BrokerDescriptor *broker : brokerDescriptors()) {
+        for (const FindingType *type : broker->findingTypes())
+            topic.rows += findingRow(*type, broker->name());
+    }
+    for (qsizetype at = 0; at < enumCodes<VerdictCode>().size(); ++at) {
+        const LetterRefusal refusal{VerdictCode(at)};
+        const QString text = refusal.code == VerdictCode::BrokerRule ? QString() : sentences::ofRefusal(refusal, {});
+        if (!text.isEmpty() && text != codeName(refusal)) // the others have no sentence of their own
+            topic.rows.emplace_back(codeName(refusal), u"Refusal: "_s + text);
+    }
+    std::ranges::sort(topic.rows);
+    return topic;
 }
 
 HelpTopic exitCodeTopic()
@@ -108,7 +152,7 @@ const CommandPage &programPage()
 
 const std::vector<HelpTopic> &helpTopics()
 {
-    static const std::vector<HelpTopic> topics{filterTopic(), exitCodeTopic()};
+    static const std::vector<HelpTopic> topics{filterTopic(), findingTopic(), exitCodeTopic()};
     return topics;
 }
 
