@@ -32,8 +32,6 @@ dlo_add_library(NAME command ROOT ${PROJECT_SOURCE_DIR}/app
         journalcommand.cpp
         jsonrecord.cpp
         jsonrecord.h
-        lettersink.cpp
-        lettersink.h
         letterstream.cpp
         letterstream.h
         lettertext.cpp

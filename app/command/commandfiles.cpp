@@ -4,6 +4,7 @@
 #include "command/commandfiles.h"
 
 #include "command/commandcontext.h"
+#include "exchange/letterswriter.h"
 
 #include <utility>
 
@@ -31,6 +32,17 @@ std::expected<QByteArray, ExitCode> read(CommandContext &context, const QString 
     return userfile::read(file, options).transform_error([&context](const FileFault &fault) {
         return fail(context, fault);
     });
+}
+
+ExitCode checkWritable(CommandContext &context, const QString &file)
+{
+    const auto error = whyNotWritable(file, context.arguments().has(u"overwrite"_s));
+    if (!error)
+        return ExitCode::Done;
+    const QString text = error->code == ErrorCode::FileIsFolder
+        ? u"\"%1\" is a folder."_s
+        : u"\"%1\" already exists. Use --overwrite to replace it."_s;
+    return context.out().fail(ExitCode::Output, text.arg(file), *error);
 }
 
 ExitCode fail(CommandContext &context, const FileFault &fault, const QString &code)

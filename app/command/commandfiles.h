@@ -10,7 +10,7 @@ namespace dlo {
 
 class CommandContext;
 
-//! Files that a command line names as input. "-" is standard input, and pipes are accepted.
+//! Files that a command line names. As input, "-" is standard input, and pipes are accepted.
 namespace commandfiles {
 
 /*! Call it before \a file is read by other means than read(), with userfile::Source::Any. Standard input can be read
@@ -21,6 +21,9 @@ namespace commandfiles {
 [[nodiscard]] std::expected<QByteArray, ExitCode> read(CommandContext &context, const QString &file, qint64 limit);
 [[nodiscard]] std::expected<QByteArray, ExitCode> read(CommandContext &context, const QString &file,
                                                        const userfile::Options &options);
+
+//! Refuses an output \a file that is a folder, or exists without --overwrite.
+[[nodiscard]] ExitCode checkWritable(CommandContext &context, const QString &file);
 
 //! Reports \a fault and returns ExitCode::File. \a code replaces FileFault::code() in the JSON error.
 ExitCode fail(CommandContext &context, const FileFault &fault, const QString &code = {});

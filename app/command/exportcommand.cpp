@@ -3,11 +3,13 @@
 
 #include "command/command.h"
 
+#include "command/commandfiles.h"
 #include "command/counted.h"
 #include "command/jsonrecord.h"
-#include "command/lettersink.h"
+#include "exchange/letterexport.h"
 #include "exchange/handledcolumns.h"
 #include "command/letterfilter.h"
+#include "command/lettertext.h"
 #include "command/queuecheck.h"
 #include "command/readwarnings.h"
 #include "core/errorcode.h"
@@ -18,7 +20,6 @@
 #include <QCoreApplication>
 #include <QCoroFuture>
 #include <QDateTime>
-#include <QFileInfo>
 #include <QtConcurrentRun>
 
 #include <cerrno>
@@ -60,7 +61,7 @@ QCoro::Task<ExitCode> exportAll(CommandContext *context, CommandConnection *conn
                                 LetterFilter *filter, LetterSink *sink)
 {
     const QString file = context->arguments().words.at(1);
-    if (const auto begun = sink->begin(headOf(*connection, stream->query(), filter->line())); !begun)
+    if (const auto begun = sink->begin(); !begun)
         co_return exportFailed(context, file, begun.error().serverText);
     while (true) {
         auto letters = co_await filter->next(stream);
@@ -92,30 +93,31 @@ QCoro::Task<ExitCode> exportAll(CommandContext *context, CommandConnection *conn
     co_return ExitCode::Done;
 }
 
-ExitCode tellWritten(CommandContext *context, const QString &file, const LetterSink &sink, const LetterStream &stream)
+ExitCode tellWritten(CommandContext *context, const QString &file, const ExportOutcome &outcome,
+                     const LetterStream &stream)
 {
     const qint64 unreadable = stream.unreadable();
-    context->out().note(u"Exported %1 to %2."_s.arg(counted(sink.letters(), u"dead letter", u"dead letters"),
+    context->out().note(u"Exported %1 to %2."_s.arg(counted(outcome.written.letters, u"dead letter", u"dead letters"),
                                                     isStandardOutput(file) ? u"standard output"_s : file),
                         JsonRecord()
                             .raw("exported",
                                  JsonRecord()
                                      .text("file", file)
-                                     .number("letters", sink.letters())
-                                     .number("payloadsLeftOut", sink.leftOut())
-                                     .number("tooLarge", sink.tooLarge())
+                                     .number("letters", outcome.written.letters)
+                                     .number("payloadsLeftOut", outcome.leftOut)
+                                     .number("tooLarge", outcome.tooLarge)
                                      .number("unreadable", unreadable)
                                      .take())
                             .take());
-    if (sink.leftOut() > 0)
+    if (outcome.leftOut > 0)
         context->out().note(u"Omitted %1. Use --decrypted to include decrypted payloads."_s.arg(
-            counted(sink.leftOut(), u"payload", u"payloads")));
-    if (sink.tooLarge() > 0)
+            counted(outcome.leftOut, u"payload", u"payloads")));
+    if (outcome.tooLarge > 0)
         context->out().warn(codeName(ErrorCode::LetterTooLarge),
                             u"%1 the line size limit of %2 MiB and could not be exported."_s.arg(
-                                counted(sink.tooLarge(), u"message exceeds", u"messages exceed"),
+                                counted(outcome.tooLarge, u"message exceeds", u"messages exceed"),
                                 QString::number(lettersfile::longestLine >> 20)));
-    return warnOfRead(*context, stream) || sink.tooLarge() > 0 ? ExitCode::Incomplete : ExitCode::Done;
+    return warnOfRead(*context, stream) || outcome.tooLarge > 0 ? ExitCode::Incomplete : ExitCode::Done;
 }
 
 } // namespace
@@ -157,14 +159,9 @@ QCoro::Task<ExitCode> runExport(CommandContext *context)
     LetterFilter filter(*context);
     if (const auto read = filter.readArguments(); read != ExitCode::Done)
         co_return read;
-    const QFileInfo there(file);
-    if (!isStandardOutput(file) && there.isDir())
-        co_return context->out().fail(ExitCode::Output, u"\"%1\" is a folder."_s.arg(file),
-                                      {.code = codeName(ErrorCode::FileIsFolder)});
-    if (!isStandardOutput(file) && !context->arguments().has(u"overwrite"_s) && (there.exists() || there.isSymLink()))
-        co_return context->out().fail(ExitCode::Output,
-                                      u"\"%1\" already exists. Use --overwrite to replace it."_s.arg(file),
-                                      {.code = codeName(ErrorCode::FileExists)});
+    if (const ExitCode may = isStandardOutput(file) ? ExitCode::Done : commandfiles::checkWritable(*context, file);
+        may != ExitCode::Done)
+        co_return may;
     const auto opened = co_await context->open();
     if (!opened)
         co_return opened.error();
@@ -172,28 +169,30 @@ QCoro::Task<ExitCode> runExport(CommandContext *context)
         co_return may;
     LetterStream stream(*context, *(*opened)->broker, queryOf(context->arguments(), (*opened)->broker->clock()),
                         ReadAhead::Allowed);
-    const auto as = format == "csv"_L1 ? ExportFormat::Csv : ExportFormat::Letters;
-    const bool decrypted = context->arguments().has(u"decrypted"_s);
-    const auto columns = withHandledColumns((*opened)->broker->info().capabilities);
+    const LettersExport what{.format = format == "csv"_L1 ? ExportFormat::Csv : ExportFormat::Letters,
+                             .decrypted = context->arguments().has(u"decrypted"_s),
+                             .head = headOf(**opened, stream.query(), filter.line()),
+                             .columns = withHandledColumns((*opened)->broker->info().capabilities)};
     if (isStandardOutput(file)) {
         context->out().handOverOutput();
         StandardOutput device;
-        LetterSink sink(device, as, decrypted, columns);
-        sink.setForTerminal(platform::isTerminal(platform::standardOutput));
+        LetterSink sink(device, what);
+        if (platform::isTerminal(platform::standardOutput))
+            sink.setRowFilter(lettertext::csvRowForTerminal);
         const auto written = co_await exportAll(context, *opened, &stream, &filter, &sink);
-        co_return written == ExitCode::Done ? tellWritten(context, file, sink, stream) : written;
+        co_return written == ExitCode::Done ? tellWritten(context, file, sink.outcome(), stream) : written;
     }
-    SaveFile device(file, exportAccess(decrypted)); // without commit() nothing of it stays
+    SaveFile device(file, exportAccess(what.decrypted)); // without commit() nothing of it stays
     if (!device.open(QIODevice::WriteOnly))
         co_return exportFailed(context, file, device.errorString());
-    LetterSink sink(device, as, decrypted, columns);
+    LetterSink sink(device, what);
     if (const auto written = co_await exportAll(context, *opened, &stream, &filter, &sink); written != ExitCode::Done)
         co_return written;
     if (context->isInterrupted())
         co_return ExitCode::Failed;
     if (!device.commit())
         co_return exportFailed(context, file, writeTrouble(device));
-    co_return tellWritten(context, file, sink, stream);
+    co_return tellWritten(context, file, sink.outcome(), stream);
 }
 
 } // namespace dlo

@@ -7,6 +7,7 @@
 #include "command/counted.h"
 #include "command/jsonrecord.h"
 #include "views/text/sentences.h"
+#include "views/text/visibletext.h"
 
 using namespace Qt::StringLiterals;
 
@@ -163,6 +164,16 @@ void show(CommandOutput &out, const DeadLetter &letter, const Failure &failure)
             counted(payload.size(), u"byte", u"bytes")));
     else
         text(out, u"Payload (%1):"_s.arg(counted(payload.size(), u"byte", u"bytes")), QString::fromUtf8(payload));
+}
+
+QByteArray csvRowForTerminal(const QByteArray &cells)
+{
+    QByteArrayList lines = cells.split('\n'); // a cell may have several
+    for (QByteArray &line : lines) {
+        const bool ends = line.endsWith('\r');
+        line = visible(QString::fromUtf8(ends ? line.chopped(1) : line)).toUtf8() + (ends ? "\r" : "");
+    }
+    return lines.join('\n');
 }
 
 QByteArray json(const DeadLetter &letter, const FailureRules &rules, letterline::PayloadUse use)

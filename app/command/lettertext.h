@@ -21,6 +21,8 @@ namespace lettertext {
 void show(CommandOutput &out, const DeadLetter &letter, const Failure &failure);
 //! The line of an export file, plus "failure" if the message states one.
 [[nodiscard]] QByteArray json(const DeadLetter &letter, const FailureRules &rules, letterline::PayloadUse use);
+//! With what could steer a terminal escaped.
+[[nodiscard]] QByteArray csvRowForTerminal(const QByteArray &cells);
 
 } // namespace lettertext
 

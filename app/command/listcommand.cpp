@@ -9,7 +9,7 @@
 #include "command/lettertext.h"
 #include "command/nameoutput.h"
 #include "command/queuecheck.h"
-#include "command/lettersink.h"
+#include "exchange/letterexport.h"
 #include "command/readwarnings.h"
 #include "core/typedvalue.h"
 #include "diagnosis/cause/causekey.h"

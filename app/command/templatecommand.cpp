@@ -3,6 +3,7 @@
 
 #include "app/command/command.h"
 #include "app/command/commandcontext.h"
+#include "app/command/commandfiles.h"
 #include "app/command/counted.h"
 #include "app/command/jsonrecord.h"
 #include "app/command/letterfilter.h"
@@ -79,9 +80,8 @@ QCoro::Task<ExitCode> runTemplate(CommandContext *context)
     const QString file = context->arguments().words.at(1);
     if (file == "-"_L1)
         co_return context->out().failUsage(u"A template needs a file name."_s);
-    if (const auto error = whyNotWritable(file, context->arguments().has(u"overwrite"_s)))
-        co_return context->out().fail(ExitCode::Output,
-                                      u"\"%1\" already exists. Use --overwrite to replace a file."_s.arg(file), *error);
+    if (const ExitCode may = commandfiles::checkWritable(*context, file); may != ExitCode::Done)
+        co_return may;
     const auto opened = co_await context->open();
     if (!opened)
         co_return opened.error();

@@ -4,7 +4,6 @@
 #include "exchange/letterexport.h"
 
 #include "exchange/lettercsv.h"
-#include "exchange/letterswriter.h"
 #include "core/errorcode.h"
 #include "core/savefile.h"
 #include "masking/omittedpayload.h"
@@ -19,11 +18,6 @@ namespace dlo {
 
 namespace {
 
-std::optional<QByteArrayView> payloadOf(const DeadLetter &letter)
-{
-    return letter.payload.isPresent() ? std::optional(letter.payload.view()) : std::nullopt;
-}
-
 void count(ExportSurvey &survey, std::optional<QByteArrayView> payload, Protection protection)
 {
     ++survey.letters;
@@ -31,40 +25,6 @@ void count(ExportSurvey &survey, std::optional<QByteArrayView> payload, Protecti
     survey.decrypted += payload && isDecrypted(protection) ? 1 : 0;
     survey.withoutPayload += payload ? 0 : 1;
     survey.envelopes += payload && protection == Protection::Envelope ? 1 : 0;
-}
-
-Result<void> putCsv(QIODevice &device, const QByteArray &bytes, ExportOutcome &outcome)
-{
-    outcome.bytes += bytes.size();
-    return writeAll(device, bytes);
-}
-
-Result<void> exportRow(QIODevice &device, const DeadLetter &letter, const LettersExport &what, ExportOutcome &outcome)
-{
-    const auto row = lettercsv::row(letter, what.columns.get());
-    outcome.shortened += row.shortened ? 1 : 0;
-    auto done = putCsv(device, row.bytes, outcome);
-    if (done)
-        count(outcome.written, payloadOf(letter), letter.protection);
-    return done;
-}
-
-Result<void> exportLine(LettersWriter &writer, const DeadLetter &letter, const LettersExport &what,
-                        ExportOutcome &outcome)
-{
-    const bool leaveOut = letter.payload.isPresent() && isDecrypted(letter.protection) && !what.decrypted;
-    auto done = writer.add(letter, leaveOut ? letterline::PayloadUse::LeftOut : letterline::PayloadUse::Written,
-                           what.decoder.forExport(letter, what.decrypted));
-    if (done) {
-        count(outcome.written, payloadOf(letter), letter.protection);
-        outcome.leftOut += leaveOut ? 1 : 0;
-    } else if (done.error().code == ErrorCode::LetterTooLarge) {
-        ++outcome.tooLarge;
-        if (outcome.tooLargeIds.size() < ExportOutcome::mostIds)
-            outcome.tooLargeIds.append(letter.rowId);
-        return {};
-    }
-    return done;
 }
 
 //! Takes no more than it may.
@@ -94,31 +54,82 @@ std::optional<Error> writeTo(QIODevice &file, const LettersExport &what, ExportO
 {
     Error stopped{.kind = ErrorKind::Cancelled, .code = u"stopped"_s};
     const bool isTable = what.format == ExportFormat::Csv;
-    LettersWriter writer(file, what.longestLine);
-    auto done = isTable                         ? putCsv(file, lettercsv::header(what.columns.get()), outcome)
-        : what.format == ExportFormat::Incident ? writer.addLines(QByteArray(what.incidentHead + '\n'), 0)
-                                                : writer.begin(what.head);
+    LetterSink sink(file, what);
+    auto done = sink.begin();
     const LetterList letters = isTable ? what.letters : what.letters.inBrokerOrder();
-    for (auto it = letters.begin(); done && it != letters.end(); ++it) {
-        if (stop.stop_requested())
-            return stopped;
+    for (auto it = letters.begin(); done && it != letters.end() && !stop.stop_requested(); ++it) {
         DeadLetter letter = what.convert(*it);
         if (!what.decrypted)
             letter = withoutOmittedValues(std::move(letter), what.format, what.decoder);
-        done = isTable ? exportRow(file, letter, what, outcome) : exportLine(writer, letter, what, outcome);
+        done = sink.add(letter, isTable ? std::nullopt : what.decoder.forExport(letter, what.decrypted));
         if (counter)
             ++*counter;
     }
-    if (done && !isTable) {
-        done = writer.end();
-        outcome.bytes = writer.bytes();
-    }
+    if (done && !stop.stop_requested())
+        done = sink.end();
+    outcome = sink.outcome();
     if (!done)
         return done.error();
     return stop.stop_requested() ? std::optional(std::move(stopped)) : std::nullopt;
 }
 
 } // namespace
+
+letterline::PayloadUse payloadUse(const DeadLetter &letter, bool decrypted)
+{
+    const bool isLeftOut = letter.payload.isPresent() && isDecrypted(letter.protection) && !decrypted;
+    return isLeftOut ? letterline::PayloadUse::LeftOut : letterline::PayloadUse::Written;
+}
+
+LetterSink::LetterSink(QIODevice &device, LettersExport what)
+    : m_device(device)
+    , m_what(std::move(what))
+    , m_writer(device, m_what.longestLine)
+{ }
+
+Result<void> LetterSink::addRow(const QByteArray &row)
+{
+    m_outcome.bytes += row.size();
+    return writeAll(m_device, row);
+}
+
+Result<void> LetterSink::begin()
+{
+    if (format() == ExportFormat::Csv)
+        return addRow(lettercsv::header(m_what.columns.get()));
+    return format() == ExportFormat::Incident ? m_writer.addLines(QByteArray(m_what.incidentHead + '\n'), 0)
+                                              : m_writer.begin(m_what.head);
+}
+
+Result<void> LetterSink::add(const DeadLetter &letter, const std::optional<QByteArray> &decoded)
+{
+    Result<void> done;
+    if (format() == ExportFormat::Csv) {
+        const auto row = lettercsv::row(letter, m_what.columns.get());
+        m_outcome.shortened += row.shortened ? 1 : 0;
+        done = addRow(m_rowFilter(row.bytes));
+    } else {
+        const auto use = payloadUse(letter, m_what.decrypted);
+        done = m_writer.add(letter, use, decoded);
+        m_outcome.leftOut += done && use == letterline::PayloadUse::LeftOut ? 1 : 0;
+    }
+    if (done) {
+        count(m_outcome.written, letter.payload.isPresent() ? std::optional(letter.payload.view()) : std::nullopt,
+              letter.protection);
+    } else if (done.error().code == ErrorCode::LetterTooLarge) {
+        if (m_outcome.tooLarge++ < ExportOutcome::mostIds)
+            m_outcome.tooLargeIds.append(letter.rowId);
+        return {};
+    }
+    return done;
+}
+
+Result<void> LetterSink::end()
+{
+    if (format() == ExportFormat::Csv)
+        return {};
+    return m_writer.end().transform([this] { m_outcome.bytes = m_writer.bytes(); });
+}
 
 DeadLetter withoutOmittedValues(DeadLetter letter, ExportFormat format, const MessageDecoder &decoder)
 {

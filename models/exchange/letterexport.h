@@ -6,7 +6,7 @@
 #include "core/error.h"
 #include "core/result.h"
 #include "exchange/lettercsv.h"
-#include "exchange/lettersfile.h"
+#include "exchange/letterswriter.h"
 #include "brokers/blocks/letterentry.h"
 #include "letters/letterlist.h"
 #include "content/messagedecoder.h"
@@ -74,6 +74,37 @@ struct ExportOutcome
 
     static constexpr qsizetype mostIds = 10;
 };
+
+//! Writes the messages of an export to a device, one after the other. Errors are those of LettersWriter.
+class LetterSink
+{
+public:
+    //! The messages come through add(), not from \a what.
+    LetterSink(QIODevice &device, LettersExport what);
+
+    //! Each row of a table passes through \a filter.
+    void setRowFilter(std::function<QByteArray(const QByteArray &)> filter) { m_rowFilter = std::move(filter); }
+
+    [[nodiscard]] Result<void> begin();
+    //! One that is too large for a line is counted and left out.
+    [[nodiscard]] Result<void> add(const DeadLetter &letter, const std::optional<QByteArray> &decoded = std::nullopt);
+    [[nodiscard]] Result<void> end();
+
+    [[nodiscard]] ExportFormat format() const { return m_what.format; }
+    [[nodiscard]] const ExportOutcome &outcome() const { return m_outcome; }
+
+private:
+    Result<void> addRow(const QByteArray &row);
+
+    QIODevice &m_device;
+    LettersExport m_what;
+    LettersWriter m_writer;
+    std::function<QByteArray(const QByteArray &)> m_rowFilter = std::identity();
+    ExportOutcome m_outcome;
+};
+
+//! A decrypted payload is written only if \a decrypted says so.
+[[nodiscard]] letterline::PayloadUse payloadUse(const DeadLetter &letter, bool decrypted);
 
 /*! Writes \a what; blocks, so on a worker. Counts the letters done in \a done. A stop is looked for before each letter
    and before the file takes its place: then the outcome's error is Cancelled, and no file is left. The file is written

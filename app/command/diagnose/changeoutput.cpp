@@ -3,6 +3,7 @@
 
 #include "command/diagnose/changeoutput.h"
 
+#include "command/commandfiles.h"
 #include "command/jsonrecord.h"
 #include "command/filterargument.h"
 #include "command/letterfilter.h"
@@ -72,10 +73,7 @@ ExitCode checkFile(CommandContext &context)
     const QString file = context.arguments().value(changeFileOption);
     if (file.isEmpty() || file == "-"_L1)
         return context.out().failUsage(u"--write-change needs a file name."_s);
-    if (const auto error = whyNotWritable(file, context.arguments().has(u"overwrite"_s)))
-        return context.out().fail(ExitCode::Output,
-                                  u"\"%1\" already exists. Use --overwrite to replace a file."_s.arg(file), *error);
-    return ExitCode::Done;
+    return commandfiles::checkWritable(context, file);
 }
 
 ExitCode write(CommandContext &context, const DiagnosisReport &report, const QString &filter)

@@ -3,7 +3,8 @@
 
 #include "app/command/nastytext.h"
 #include "app/command/program.h"
-#include "command/lettersink.h"
+#include "command/lettertext.h"
+#include "exchange/letterexport.h"
 #include "exchange/lettersreader.h"
 #include "practice/practicebroker.h"
 
@@ -136,9 +137,10 @@ private Q_SLOTS:
             QBuffer buffer;
             if (!buffer.open(QIODevice::WriteOnly))
                 return QByteArray();
-            LetterSink sink(buffer, ExportFormat::Csv, false);
-            sink.setForTerminal(terminal);
-            const bool whole = sink.begin({}) && sink.add(letter) && sink.end();
+            LetterSink sink(buffer, {.format = ExportFormat::Csv});
+            if (terminal)
+                sink.setRowFilter(lettertext::csvRowForTerminal);
+            const bool whole = sink.begin() && sink.add(letter) && sink.end();
             return whole ? buffer.data().mid(3) : QByteArray(); // the mark of UTF-8
         };
         QVERIFY(written(false).contains("\x1b[31mred"));
