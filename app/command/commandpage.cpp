@@ -6,6 +6,7 @@
 #include "brokers/descriptor.h"
 #include "command/shelldamage.h"
 #include "core/nearestname.h"
+#include "core/typedvalue.h"
 #include "platform/processes.h"
 
 #include <QCommandLineParser>
@@ -95,6 +96,11 @@ std::vector<CommandOption> commonOptions()
                       {u"verbose"_s, {}, u"Also show notes: routine effects, and what could not be checked."_s},
                       {.name = u"help"_s, .meaning = u"Show the short help."_s, .letter = u"h"_s},
                       {u"help-all"_s, {}, u"Show the whole help, with every option."_s}});
+}
+
+QString checkCount(const QString &value)
+{
+    return typedvalue::count(value) > 0 ? QString() : u"a number, 1 or greater"_s;
 }
 
 CommandOption unlockOption()

@@ -57,5 +57,7 @@ struct CommandPage
 [[nodiscard]] std::vector<CommandOption> operator+(std::vector<CommandOption> some,
                                                    const std::vector<CommandOption> &others);
 [[nodiscard]] CommandOption unlockOption();
+//! For CommandOption::validate: 1 or greater.
+[[nodiscard]] QString checkCount(const QString &value);
 
 } // namespace dlo

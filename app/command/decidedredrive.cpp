@@ -66,13 +66,7 @@ public:
     }
 
 private:
-    //! An unknown outcome outranks everything, and any failure outranks messages that were left.
-    void note(ExitCode code)
-    {
-        if (code == ExitCode::Unknown || m_code == ExitCode::Done
-            || (m_code == ExitCode::Incomplete && code != ExitCode::Done))
-            m_code = code;
-    }
+    void note(ExitCode code) { m_code = worse(m_code, code); }
 
     [[nodiscard]] bool mustStop() const
     {

@@ -6,6 +6,8 @@
 #include "journal/journal.h"
 #include "core/errorcode.h"
 
+#include <array>
+
 using namespace Qt::StringLiterals;
 
 namespace dlo {
@@ -43,39 +45,24 @@ ExitCode exitCodeOf(const Error &error)
     return ExitCode::Broker;
 }
 
+ExitCode worse(ExitCode one, ExitCode other)
+{
+    const auto weight = [](ExitCode code) {
+        if (code == ExitCode::Unknown)
+            return 3;
+        if (code == ExitCode::Incomplete)
+            return 1;
+        return code == ExitCode::Done ? 0 : 2;
+    };
+    return weight(other) > weight(one) ? other : one;
+}
+
 QByteArray nameOf(ExitCode code)
 {
-    switch (code) {
-    case ExitCode::Done:
-        return "done";
-    case ExitCode::Failed:
-        return "failed";
-    case ExitCode::Usage:
-        return "usage";
-    case ExitCode::Broker:
-        return "broker";
-    case ExitCode::Credential:
-        return "credential";
-    case ExitCode::Refused:
-        return "refused";
-    case ExitCode::Incomplete:
-        return "incomplete";
-    case ExitCode::Unknown:
-        return "unknown";
-    case ExitCode::File:
-        return "file";
-    case ExitCode::Journal:
-        return "journal";
-    case ExitCode::NotFound:
-        return "not-found";
-    case ExitCode::Output:
-        return "output";
-    case ExitCode::Waiting:
-        return "waiting";
-    case ExitCode::CannotTell:
-        return "cannot-tell";
-    }
-    return "signal";
+    constexpr std::array names{"done",    "failed", "usage",   "broker",    "credential", "refused", "incomplete",
+                               "unknown", "file",   "journal", "not-found", "output",     "waiting", "cannot-tell"};
+    static_assert(names.size() == std::size_t(ExitCode::CannotTell) + 1);
+    return code <= ExitCode::CannotTell ? names.at(std::size_t(code)) : "signal";
 }
 
 } // namespace dlo

@@ -34,6 +34,8 @@ enum class ExitCode : std::uint8_t
 
 //! For an error that ends a command.
 [[nodiscard]] ExitCode exitCodeOf(const Error &error);
+//! An unknown outcome outranks everything, and any failure outranks messages that were left.
+[[nodiscard]] ExitCode worse(ExitCode one, ExitCode other);
 //! One word, the same for ever: "usage", "broker". Of "signal" for what is above 128.
 [[nodiscard]] QByteArray nameOf(ExitCode code);
 [[nodiscard]] constexpr ExitCode exitCodeOfSignal(int signal)

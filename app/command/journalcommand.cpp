@@ -61,19 +61,16 @@ CommandPage journalPage()
               "reported), diedAs (the same fields as letter) and diedBy (how it was matched: transaction-id, "
               "message-id, or content if no ID was usable and the bytes are identical)."_s,
             .options = std::vector<CommandOption>{{u"unfinished"_s, {}, u"List only open entries."_s},
-                                                  {u"limit"_s, u"N"_s, u"List at most N entries (default: 500)."_s}}
+                                                  {u"limit"_s, u"N"_s, u"List at most N entries (default: 500)."_s,
+                                                   false, checkCount}}
                 + commonOptions()};
 }
 
 QCoro::Task<ExitCode> runJournal(CommandContext *context)
 {
     const bool unfinished = context->arguments().has(u"unfinished"_s);
-    const qint64 wanted = context->arguments().has(u"limit"_s)
-        ? typedvalue::count(context->arguments().value(u"limit"_s)).value_or(0)
-        : 500;
-    if (wanted < 1 || !std::in_range<int>(wanted))
-        co_return context->out().failUsage(u"--limit must be a number, 1 or greater."_s);
-    const int limit = int(wanted);
+    const qint64 wanted = typedvalue::count(context->arguments().value(u"limit"_s)).value_or(500);
+    const int limit = int(std::min<qint64>(wanted, std::numeric_limits<int>::max()));
     Journal &journal = context->journalForReading();
     const auto entries = unfinished ? co_await journal.unfinished() : co_await journal.entries(limit);
     if (!entries)

@@ -4,6 +4,7 @@
 #include "command/redriverecord.h"
 
 #include "command/jsonrecord.h"
+#include "journal/outcometable.h"
 #include "journal/entries/journalrow.h"
 #include "views/text/changesentences.h"
 #include "redrive/changerefusal.h"
@@ -79,23 +80,7 @@ QString nameOf(RowState state)
 
 QString nameOf(Outcome outcome)
 {
-    switch (outcome) {
-    case Outcome::Done:
-        return nameOf(RowState::Done);
-    case Outcome::Refused:
-        return nameOf(RowState::Refused);
-    case Outcome::Failed:
-        return nameOf(RowState::Failed);
-    case Outcome::Gone:
-        return nameOf(RowState::Gone);
-    case Outcome::Duplicate:
-        return nameOf(RowState::Duplicate);
-    case Outcome::SentNotRemoved:
-        return nameOf(RowState::SentNotRemoved);
-    case Outcome::Unknown:
-        break;
-    }
-    return nameOf(RowState::Unknown);
+    return nameOf(statesOf(outcome).row);
 }
 
 QByteArray ofKey(const LetterKey &letter)

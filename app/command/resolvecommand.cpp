@@ -33,19 +33,6 @@ namespace {
 //! By the key of their broker. With a named connection there is one list, of all that may be its entries.
 using EntriesByBroker = std::map<QString, std::vector<JournalEntry>>;
 
-//! What needs a person most.
-ExitCode worse(ExitCode one, ExitCode other)
-{
-    const auto weight = [](ExitCode code) {
-        if (code == ExitCode::Unknown)
-            return 3;
-        if (code == ExitCode::Incomplete)
-            return 1;
-        return code == ExitCode::Done ? 0 : 2;
-    };
-    return weight(other) > weight(one) ? other : one;
-}
-
 ExitCode codeFor(const Verdict &verdict)
 {
     switch (verdict.outcome) {

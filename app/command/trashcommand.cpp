@@ -70,10 +70,7 @@ QCoro::Task<ExitCode> listTrash(CommandContext *context)
 {
     const CommandArguments &arguments = context->arguments();
     CommandOutput &out = context->out();
-    const qsizetype limit
-        = arguments.has(u"limit"_s) ? typedvalue::count(arguments.value(u"limit"_s)).value_or(0) : 500;
-    if (limit < 1)
-        co_return out.failUsage(u"--limit must be a number, 1 or greater."_s);
+    const qsizetype limit = typedvalue::count(arguments.value(u"limit"_s)).value_or(500);
     const auto filter = trashFilterOf(arguments.value(u"search"_s), out);
     if (!filter)
         co_return filter.error();
@@ -232,7 +229,7 @@ CommandPage trashPage()
                               .meaning
                               = u"List only entries that match this filter or list of values. Plain words also find the reason, user and connection. Text that is not a filter is searched as words."_s,
                               .mayStartWithSlash = true},
-                             {u"limit"_s, u"N"_s, u"List at most N entries (default: 500)."_s},
+                             {u"limit"_s, u"N"_s, u"List at most N entries (default: 500)."_s, false, checkCount},
                              {u"plan"_s, u"FILE"_s, u"Write a plan that restores the given entries."_s},
                              {u"decrypted"_s, {}, u"Write payloads that the trash keeps encrypted to the plan."_s}}
             + pushPlanOptions() + connectionOptions()};

@@ -24,11 +24,6 @@ namespace dlo {
 
 namespace {
 
-QString checkAnswerNumber(const QString &value)
-{
-    return typedvalue::count(value) > 0 ? QString() : u"a number, 1 or greater"_s;
-}
-
 ExitCode checkDiagnoseArguments(CommandContext &context)
 {
     const CommandArguments &arguments = context.arguments();
@@ -141,7 +136,7 @@ CommandPage diagnosePage()
         {u"from-file"_s, u"FILE"_s, u"Read an incident file, an export or a dump instead of a broker."_s},
         {u"before"_s, u"FILE"_s, u"The payload of one message, or its decoded text."_s},
         {u"after"_s, u"FILE"_s, u"The same after your repair. The fix then comes from this edit."_s},
-        {u"answer"_s, u"N"_s, u"Where several fixes fit, take the one with this number."_s, false, checkAnswerNumber},
+        {u"answer"_s, u"N"_s, u"Where several fixes fit, take the one with this number."_s, false, checkCount},
         {u"write-change"_s, u"FILE"_s, u"Write the fix for `plan --change`, and print that command."_s},
         {u"overwrite"_s, {}, u"Replace an existing file."_s},
         {u"decrypted"_s, {}, u"Print and write values from decrypted payloads."_s}};

@@ -37,11 +37,6 @@ constexpr std::array actionNames{ActionName{"redrive"_L1, std::nullopt},
 constexpr std::array changeOptions{"change"_L1, "json-patch"_L1,    "merge-patch"_L1,  "fix"_L1,
                                    "lookup"_L1, "edited-export"_L1, "suggested-fix"_L1};
 
-QString checkLimit(const QString &value)
-{
-    return typedvalue::count(value) > 0 ? QString() : u"a number, 1 or greater"_s;
-}
-
 std::expected<Change, ExitCode> readChange(CommandContext &context, Request &request)
 {
     QString given;
@@ -110,7 +105,7 @@ std::vector<CommandOption> ofNewPlan()
         {u"id"_s, u"ID"_s, u"Only messages with this ID, transaction ID, message ID or unique name (see `show`)."_s,
          true},
         {u"limit"_s, u"N"_s, u"Only N of the selected messages: the oldest, or on SQS the first to be received."_s,
-         false, checkLimit}};
+         false, checkCount}};
     const std::vector<CommandOption> others{
         {u"fix"_s, u"NAME"_s, u"Apply the saved fix with this name."_s},
         {u"json-patch"_s, u"FILE"_s, u"Apply a JSON Patch to each payload."_s},
