@@ -105,7 +105,10 @@ QString checkCount(const QString &value)
 
 CommandOption unlockOption()
 {
-    return {u"unlock"_s, u"CONNECTION"_s, u"Allow writes on the production connection with this exact name."_s, true};
+    return {u"unlock"_s, u"CONNECTION"_s,
+            u"Allow writes, and RabbitMQ renewals, on the production connection with this exact "
+            "name."_s,
+            true};
 }
 
 std::vector<CommandOption> connectionOptions()
@@ -115,13 +118,15 @@ std::vector<CommandOption> connectionOptions()
         kinds += broker->id();
     return asGeneral(
                {{u"connection"_s, u"CONNECTION"_s,
-                 u"Use the saved connection with this name or ID. Optional if there is only one."_s},
+                 u"Use the saved connection with this name or ID. The default is the only one, or that of "
+                 "the plan or run."_s},
                 {u"url"_s, u"URL"_s, u"Use the broker at this address. Credentials come from the environment."_s},
                 {.name = u"kind"_s,
                  .value = u"KIND"_s,
-                 .meaning = u"Broker type, instead of a saved connection. With --url alone: %1."_s.arg(kindsByScheme()),
+                 .meaning = u"Broker type, instead of a saved connection: %1. With --url alone: %2."_s.arg(
+                     kinds.join(u", "_s), kindsByScheme()),
                  .choices = kinds},
-                {u"option"_s, u"KEY=VALUE"_s, u"With --url or --kind, set a connection option. Repeatable."_s, true},
+                {u"option"_s, u"KEY=VALUE"_s, u"With --url or --kind, set a connection option."_s, true},
                 {u"client-config"_s, u"FILE"_s,
                  u"Connect with the settings in a Kafka client.properties file. --url, --option and the environment "
                  "override it."_s},

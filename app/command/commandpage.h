@@ -27,6 +27,8 @@ struct CommandOption
     QStringList choices = {}; //!< values for the shells to offer
     bool isGeneral = false; //!< many commands have it, so their short help only names it
     QString letter = {}; //!< its short form, without the dash
+
+    [[nodiscard]] QString help() const { return repeats ? meaning + QLatin1StringView(" Repeatable.") : meaning; }
 };
 
 /*! What a command takes, and its page of help. English, as everything the command line says: scripts and logs read

@@ -284,7 +284,8 @@ std::vector<CommandOption> addOptions()
 {
     return {{.name = u"environment"_s,
              .value = u"NAME"_s,
-             .meaning = u"add: development (default), staging or production. Writes to production need --unlock."_s,
+             .meaning = u"add: development (default), staging or production. Writes to production need --unlock; "
+                        "it does not imply --read-only."_s,
              .validate =
                  [](const QString &value) {
                      return profileentry::environmentNamed(value) ? QString() : u"development, staging or production"_s;
@@ -299,14 +300,17 @@ std::vector<CommandOption> addOptions()
              .choices = {u"none"_s, u"token"_s, u"api-key"_s, u"user-login"_s, u"access-key"_s, u"ambient"_s}},
             {.name = u"user"_s,
              .value = u"NAME"_s,
-             .meaning = u"add: the username or access key ID. Default: DLO_USER."_s,
+             .meaning = u"add: the username or access key ID. Default: DLO_USER, which a name with a colon "
+                        "needs."_s,
              .validate =
                  [](const QString &value) {
                      return value.contains(u':')
                          ? u"a name without a password. Put a name that has a colon in DLO_USER"_s
                          : QString();
                  }},
-            {u"cert-file"_s, u"FILE"_s, u"add: the client certificate, or a JKS or PKCS #12 key store."_s},
+            {u"cert-file"_s, u"FILE"_s,
+             u"add: the client certificate, or a JKS or PKCS #12 key store. Files are saved as "
+             "absolute paths."_s},
             {u"key-file"_s, u"FILE"_s, u"add: the client certificate's private key."_s},
             {.name = u"poll"_s,
              .value = u"DURATION"_s,

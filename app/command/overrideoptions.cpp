@@ -87,7 +87,7 @@ CommandOption allow()
 {
     return {.name = u"allow"_s,
             .value = u"CODE"_s,
-            .meaning = u"Go ahead despite the harm with this code."_s,
+            .meaning = u"Go ahead despite the harm with this code; see `help findings`. A plan stores it."_s,
             .repeats = true,
             .validate = checkCode,
             .choices = codesUpTo(FindingLevel::Harm) << Overrides::sentBefore};
@@ -99,7 +99,8 @@ std::vector<CommandOption> ofRun()
         allow(),
         {.name = u"skip"_s,
          .value = u"CODE"_s,
-         .meaning = u"Take the messages of the warning with this code out of the selection. They stay in the DLQ."_s,
+         .meaning = u"Take the messages of the warning with this code out of the selection. They stay in the "
+                    "DLQ, and do not affect the exit code."_s,
          .repeats = true,
          .validate = checkCode,
          .choices = codesUpTo(FindingLevel::Note)},

@@ -53,22 +53,28 @@ std::expected<void, QString> applyPacing(const CommandArguments &arguments, RunO
 std::vector<CommandOption> options()
 {
     return {
-        {u"rate"_s, u"N"_s, u"Rate limit in messages per second; 0 for no limit."_s},
+        {u"rate"_s, u"N"_s, u"Rate limit in messages per second; 0 for no limit, the default."_s},
         {u"at-once"_s, u"N"_s, u"Concurrency: requests in flight, 1 to 64. By default it follows the response time."_s},
         {u"attempts"_s, u"N"_s,
-         u"Maximum attempts per message. Only failures known to have had no effect are retried."_s},
+         u"Maximum attempts per message (default: 3). Only failures known to have had no effect "
+         "are retried."_s},
         {u"keep-order"_s,
          {},
          u"Send each partition's messages in order, oldest first. The default "
          "wherever the destination keeps an order."_s},
         {u"any-order"_s, {}, u"Send a partition's messages concurrently. FIFO groups stay in order."_s},
-        {u"stop-partition"_s, {}, u"Stop a partition at its first unsent message."_s},
+        {u"stop-partition"_s, {}, u"Stop a partition at its first unsent message. The default for FIFO groups."_s},
         {u"failure-limit"_s, u"PERCENT"_s,
-         u"Stop if more than this share of the last 20 sends fail or, with pacing, of a step come back; 0 for no limit."_s},
-        {u"paced"_s, {}, u"Send growing steps, and slow down or stop if too many messages fail again."_s},
+         u"Stop if more than this share (default: 20) of the last 20 sends fail or, with pacing, "
+         "of a step come back; 0 for no limit and no pacing."_s},
+        {u"paced"_s,
+         {},
+         u"Send growing steps, and slow down or stop if too many messages fail again. The default "
+         "above 20 messages, except for deletes."_s},
         {u"unpaced"_s, {}, u"Send everything without waiting for the consumer."_s},
         {u"retry-for"_s, u"DURATION"_s,
-         u"If a paced run stops, try one message at growing intervals for so long, and continue when it succeeds."_s},
+         u"If a paced run stops, try one message at growing intervals for so long (up to 7 days), "
+         "and continue when it succeeds."_s},
         {u"canary"_s, u"N"_s, u"Send N messages first, wait, and stop if any of them fails again; 0 for no canary."_s},
         {u"canary-wait"_s, u"DURATION"_s,
          u"Time to wait after the canary: seconds, or with units such as 5m or 1h30m (default: 60)."_s}};

@@ -151,7 +151,10 @@ std::vector<CommandOption> timeOptions()
         {u"since"_s, u"TIME"_s,
          u"Only messages that failed at or after TIME. TIME is a date or time as the program prints it, in UTC unless it has a zone or an offset, epoch milliseconds, or a duration before now: 90s, 1h30m, 2 days."_s,
          false, validate},
-        {u"until"_s, u"TIME"_s, u"Only messages that failed before TIME."_s, false, validate}};
+        {u"until"_s, u"TIME"_s,
+         u"Only messages that failed before TIME. Both leave out messages without a known failure "
+         "time, as on SQS."_s,
+         false, validate}};
 }
 
 std::vector<CommandOption> queryOptions()
@@ -161,9 +164,10 @@ std::vector<CommandOption> queryOptions()
             {u"group"_s, u"GROUP"_s, u"Only this consumer group."_s},
             {u"read-anyway"_s,
              {},
-             u"Read the queue even if it is not known to be a DLQ, if it has other consumers, or if its own "
-             "redrive policy or delivery limit counts each read. Reads stop before that limit. A plan for such a "
-             "queue may delete live messages. To read a DLQ without this option, see the mark command."_s},
+             u"Read the queue even if it is not known to be a DLQ, if it has other consumers, or if "
+             "its own redrive policy or delivery limit counts each read. Reads stop before that "
+             "limit. It allows live-queue, so a plan may delete live messages. To read a DLQ without "
+             "this option, see the mark command."_s},
             unlockOption()};
 }
 

@@ -34,13 +34,15 @@ QString unknownCondition(QStringList names, const ReviewedCauses &causes)
 
 std::vector<CommandOption> RememberOption::options()
 {
-    return {
-        {u"remember"_s, {}, u"Record this as the decision for the selected causes, for --decided and the window."_s},
-        {.name = u"without-condition"_s,
-         .value = u"NAME"_s,
-         .meaning = u"With --remember: remove a condition of a delete or fix, such as /tenant or fields."_s,
-         .repeats = true,
-         .mayStartWithSlash = true}};
+    return {{u"remember"_s,
+             {},
+             u"Record this as the decision for the selected causes, for --decided and the window. Not "
+             "with --id, --limit, --since, --until or --passed-by."_s},
+            {.name = u"without-condition"_s,
+             .value = u"NAME"_s,
+             .meaning = u"With --remember: remove a condition of a delete or fix, such as /tenant or fields."_s,
+             .repeats = true,
+             .mayStartWithSlash = true}};
 }
 
 ExitCode RememberOption::checkUsage() const

@@ -109,8 +109,8 @@ CommandPage reopenPage()
           "Exit code 6 means that some messages were not reopened, and 7 that an outcome is unknown. The command "
           "is safe to repeat."_s,
         .options
-        = std::vector<CommandOption>{{u"id"_s, u"ID"_s,
-                                      u"The message with this ID, message ID or unique name. Repeatable."_s, true},
+        = std::vector<CommandOption>{{u"id"_s, u"ID"_s, u"The message with this ID, message ID or unique name."_s,
+                                      true},
                                      {u"all"_s, {}, u"All handled messages, within --since and --until if given."_s},
                                      unlockOption()}
             + timeOptions() + connectionOptions()};

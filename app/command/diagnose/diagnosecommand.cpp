@@ -137,7 +137,9 @@ CommandPage diagnosePage()
         {u"before"_s, u"FILE"_s, u"The payload of one message, or its decoded text."_s},
         {u"after"_s, u"FILE"_s, u"The same after your repair. The fix then comes from this edit."_s},
         {u"answer"_s, u"N"_s, u"Where several fixes fit, take the one with this number."_s, false, checkCount},
-        {u"write-change"_s, u"FILE"_s, u"Write the fix for `plan --change`, and print that command."_s},
+        {u"write-change"_s, u"FILE"_s,
+         u"Write the fix for `plan --change`, and print that command. Exits with 10 if there is "
+         "no fix, or several."_s},
         {u"overwrite"_s, {}, u"Replace an existing file."_s},
         {u"decrypted"_s, {}, u"Print and write values from decrypted payloads."_s}};
     return {

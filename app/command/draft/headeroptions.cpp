@@ -35,8 +35,12 @@ std::optional<FixStep> stepOfHeaderOption(const CommandOption &option, const QSt
 //! In the order of their steps.
 std::vector<CommandOption> options()
 {
-    return {{u"remove-header"_s, u"NAME"_s, u"Remove this header."_s, true},
-            {u"replace-header"_s, u"NAME=OLD=NEW"_s, u"Replace the text OLD with NEW in this header."_s, true},
+    return {{u"remove-header"_s, u"NAME"_s,
+             u"Remove this header. Headers change after the payload: removals, replacements, then "
+             "values."_s,
+             true},
+            {u"replace-header"_s, u"NAME=OLD=NEW"_s,
+             u"Replace the text OLD with NEW in this header. OLD cannot contain =."_s, true},
             {u"set-header"_s, u"NAME=VALUE"_s, u"Set or add this header. An existing one keeps its type."_s, true}};
 }
 

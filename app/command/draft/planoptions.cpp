@@ -99,32 +99,38 @@ std::vector<CommandOption> ofNewPlan()
     const std::vector<CommandOption> first{
         {.name = u"action"_s,
          .value = u"ACTION"_s,
-         .meaning
-         = u"replay, republish, delete (or discard, remove) or push. redrive chooses between the first two as the window does."_s,
+         .meaning = u"replay, republish, delete (or discard, remove) or push. redrive, the default, replays "
+                    "if the broker can and nothing is changed, unless a message has a retry count to reset "
+                    "or an envelope that your key opens."_s,
          .choices = actions},
         {u"id"_s, u"ID"_s, u"Only messages with this ID, transaction ID, message ID or unique name (see `show`)."_s,
          true},
         {u"limit"_s, u"N"_s, u"Only N of the selected messages: the oldest, or on SQS the first to be received."_s,
          false, checkCount}};
     const std::vector<CommandOption> others{
-        {u"fix"_s, u"NAME"_s, u"Apply the saved fix with this name."_s},
+        {u"fix"_s, u"NAME"_s, u"Apply the remembered or saved fix with this name to the messages that it fits."_s},
         {u"json-patch"_s, u"FILE"_s, u"Apply a JSON Patch to each payload."_s},
         {u"merge-patch"_s, u"FILE"_s, u"Apply a JSON Merge Patch to each payload."_s},
         {u"to-queue"_s, u"QUEUE"_s, u"Send to this queue."_s},
-        {u"reason"_s, u"TEXT"_s, u"Reason for the journal. Required for delete."_s},
+        {u"reason"_s, u"TEXT"_s, u"Reason for the journal and the handled mark. Required for delete."_s},
         {u"change"_s, u"FILE"_s, u"Apply a change in the plan file's format."_s},
         {u"edited-export"_s, u"FILE"_s, u"Take the payloads and headers from an export that you have edited."_s},
         {u"only-repaired"_s,
          {},
-         u"Leave out messages that the change does not fit, or that would still break the rule."_s},
+         u"Leave out messages that the change does not fit, or that would still break the rule. "
+         "The valid rest of a failed batch is sent unchanged."_s},
         {u"passed-by"_s, u"GROUP"_s,
          u"Only records that this consumer group of the dead-letter topic has passed. It may only have logged them."_s},
         {u"to-partition"_s, u"NAME"_s,
          u"With --to-queue, send to this partition. Where partitions are numbered, \"key\" lets each key choose."_s},
-        {u"keep-original"_s, {}, u"With republish, keep the dead letter."_s},
+        {u"keep-original"_s,
+         {},
+         u"With republish, keep the dead letter. The default on Queen 0.15, and without the "
+         "permission to delete."_s},
         {u"delete-original"_s,
          {},
-         u"With republish, delete the dead letter even where that deletes the stored message too."_s},
+         u"With republish, delete the dead letter even where that deletes the stored message too. "
+         "It allows live-message."_s},
         {u"name"_s, u"TEXT"_s, u"Name of the plan."_s},
         {u"decrypted"_s, {}, u"Include decrypted payloads, and values from them."_s}};
     const std::vector<CommandOption> filters = LetterFilter::options();
@@ -138,7 +144,8 @@ std::vector<CommandOption> ofRun()
         + std::vector<CommandOption>{
             {u"all-copies"_s,
              {},
-             u"Send a message once for each consumer group in which it failed. Every consumer group receives every copy."_s},
+             u"Send a message once for each consumer group in which it failed. Every consumer group "
+             "receives every copy. It allows original-and-copy."_s},
             {u"to-exchange"_s, u"NAME"_s,
              u"Publish through this exchange, with the original routing key. With amq.default, the destination queue gets the copy whatever the key."_s},
             {.name = u"routing-key"_s,

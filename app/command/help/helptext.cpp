@@ -26,7 +26,7 @@ QString row(const QString &term, const QString &meaning, qsizetype column)
 QString optionRow(const CommandOption &option)
 {
     const QString shortForm = option.letter.isEmpty() ? QString() : u"-%1, "_s.arg(option.letter);
-    return row(u"%1--%2 %3"_s.arg(shortForm, option.name, option.value).trimmed(), option.meaning, optionColumn);
+    return row(u"%1--%2 %3"_s.arg(shortForm, option.name, option.value).trimmed(), option.help(), optionColumn);
 }
 
 QString optionNames(const QString &heading, std::span<const CommandOption> options)

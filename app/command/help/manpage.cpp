@@ -34,7 +34,7 @@ void addManPage(QStringList &lines, const CommandPage &page)
     for (const CommandOption &option : page.options) {
         if (!option.isGeneral)
             addManItem(lines, (option.letter.isEmpty() ? u"--"_s : u"-%1, --"_s.arg(option.letter)) + option.name,
-                       option.value, option.meaning);
+                       option.value, option.help());
     }
 }
 
@@ -59,7 +59,7 @@ QString manPage(const QString &version, const QString &date)
     }
     lines << u".SH \"COMMON OPTIONS\""_s << roff(u"Those that choose a broker apply to the commands that use one."_s);
     for (const CommandOption &option : connectionOptions())
-        addManItem(lines, u"--"_s + option.name, option.value, option.meaning);
+        addManItem(lines, u"--"_s + option.name, option.value, option.help());
     for (const HelpTopic &topic : helpTopics()) {
         lines << u".SH \"%1\""_s.arg(topic.name.toUpper().replace(u'-', u' '))
               << roff(QString(topic.summary + u' ' + topic.introduction).trimmed());

@@ -123,7 +123,9 @@ const CommandPage &programPage()
         = {{.name = u"help"_s, .meaning = u"Show the short help."_s, .letter = u"h"_s},
            {u"help-all"_s, {}, u"Show the whole help, with every option."_s},
            {.name = u"version"_s, .meaning = u"Show the version."_s, .letter = u"v"_s},
-           {u"open"_s, u"CONNECTION"_s, u"Open the saved connection with this name or ID."_s},
+           {u"open"_s, u"CONNECTION"_s,
+            u"Open the saved connection with this name or ID. Credentials in the environment "
+            "override the keychain."_s},
            {u"tray"_s, {}, u"Start in the system tray and monitor the connections that have alert rules."_s},
            {u"practice"_s, {}, u"Start in practice mode, with a simulated broker and sample dead letters."_s},
            {u"serve-practice"_s, u"PORT"_s,
@@ -135,11 +137,14 @@ const CommandPage &programPage()
                        "--serve-practice, EZGH Cloud Queues (ezgh, or "
                        "ezgh-documented for the documented routes only)."_s,
             .choices = u"cpp-0.15 pg-1.3 pg-1.4 pg-1.6 raft-2 raft-2.7 raft-2.10 ezgh ezgh-documented"_s.split(u' ')},
-           {u"letters"_s, u"N"_s, u"The practice broker's initial number of dead letters."_s},
+           {u"letters"_s, u"N"_s, u"The practice broker's initial number of dead letters (default: 300)."_s},
            {u"payload-bytes"_s, u"N"_s, u"Pad the practice broker's payloads to N bytes."_s},
            {u"seed"_s, u"N"_s, u"Random seed. The same seed produces the same dead letters."_s},
            {u"proxy"_s, {}, u"Simulate the Queen proxy, with its keys and roles."_s},
-           {u"auth"_s, {}, u"Make the practice broker require a token."_s},
+           {u"auth"_s,
+            {},
+            u"Make the practice broker require a token: practice-admin, practice-read-write, "
+            "practice-read-only or practice-write-only."_s},
            {u"no-consumers"_s, {}, u"Disable the practice broker's consumers."_s},
            {u"tour"_s, u"DIR"_s,
             u"Run an automated tour on the practice broker and save a screenshot of each step in this folder."_s},

@@ -166,7 +166,7 @@ private Q_SLOTS:
                 QVERIFY2(std::ranges::count(entry.page.options, option.name, &CommandOption::name) == 1,
                          qPrintable(name));
                 QVERIFY2(brief.contains(name) && whole.contains(name) && man.contains(name), qPrintable(name));
-                QVERIFY2(whole.simplified().contains(option.meaning.simplified()), qPrintable(name));
+                QVERIFY2(whole.simplified().contains(option.help().simplified()), qPrintable(name));
             }
             for (const auto source : {"models/"_L1, "docs/"_L1, "FORMAT.md"_L1})
                 QVERIFY2(!whole.contains(source), qPrintable(entry.page.name));
