@@ -71,7 +71,7 @@ struct PlanHead
     QString reason = {};
     Overrides overrides = {};
     IdScheme ids = IdScheme::Shared;
-    RunOptions pace = {}; //!< Canary::look is not kept
+    RunOptions pace = {};
     bool payloadsAtBroker = false; //!< as in RedrivePlan; writePlan() then leaves the plain payloads out
     CopyOptions copy = {};
     std::optional<EpochMs> startsAt = std::nullopt; //!< only in the working copy of a scheduled run

@@ -28,10 +28,6 @@ struct Canary
 {
     int letters = 1; //!< that must have been sent, 1 or more
     std::chrono::milliseconds wait{std::chrono::minutes(1)};
-    //! How many of those that were sent have died again, by whatever it can find out. Called once after the wait.
-    //! Empty: CanaryTrial::check() searches the DLQs.
-    using Look = std::function<QCoro::Task<Result<int>>(std::vector<Verdict> sent)>;
-    Look look = {};
 };
 
 //! Stops when more than this share of the last letters that ended was not sent as asked. In a paced run, it also

@@ -20,7 +20,6 @@ public:
     //! \a triesFirst: offers to send a few first and to look whether those die again.
     PaceForm(bool triesFirst, QWidget *parent);
 
-    //! Without Canary::look.
     [[nodiscard]] RunOptions pace() const;
     //! Fills in the fields. What they cannot show exactly stays as it is given until its field is touched.
     void setPace(const RunOptions &pace);

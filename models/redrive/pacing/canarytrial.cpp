@@ -10,7 +10,7 @@
 namespace dlo {
 
 CanaryTrial::CanaryTrial(Canary canary, CanaryWatch watch)
-    : m_canary(std::move(canary))
+    : m_canary(canary)
     , m_watch(std::move(watch))
 { }
 
@@ -40,7 +40,7 @@ CanaryTrial::Time CanaryTrial::nextCheck(Time now) const
     // A broker that loses messages in a restart is polled often, so that one is noticed.
     const Time usual = m_isVolatile ? Time(2s) : std::clamp<Time>((now - m_sentAt) / 10, 1s, 30s);
     const Time next = now + std::max(usual, now - m_checkedAt);
-    return m_canary.look ? waitEnd : std::min(next, m_nextSearch ? limit() : waitEnd);
+    return std::min(next, m_nextSearch ? limit() : waitEnd);
 }
 
 CanaryTrial::Time CanaryTrial::limit() const
@@ -61,17 +61,8 @@ void CanaryTrial::extendLimit(const Verification &status, Time now)
         m_estimatedEnd = std::max<Time>(m_estimatedEnd, end + 15s + (end - m_sentAt) / 10);
 }
 
-QCoro::Task<Result<std::optional<int>>> CanaryTrial::check(QPointer<Broker> broker, Time now)
-{
-    if (!m_canary.look)
-        co_return co_await verify(broker, now);
-    std::vector<Verdict> verdicts;
-    std::ranges::transform(m_sent, std::back_inserter(verdicts), &CanaryWatch::Sent::verdict);
-    co_return (co_await m_canary.look(verdicts)).transform([](int failed) { return std::optional(failed); });
-}
-
 //! Searches the DLQs at the end of the wait, at intervals, when the consumers have passed, and at the limit.
-QCoro::Task<Result<std::optional<int>>> CanaryTrial::verify(QPointer<Broker> broker, Time now)
+QCoro::Task<Result<std::optional<int>>> CanaryTrial::check(QPointer<Broker> broker, Time now)
 {
     using State = Verification::State;
     m_checkedAt = now;

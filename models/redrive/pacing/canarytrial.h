@@ -30,13 +30,12 @@ public:
     void beginWait(Time now) { m_sentAt = m_checkedAt = now; }
 
     [[nodiscard]] Time nextCheck(Time now) const;
-    //! How many have failed again, by Canary::look or else by CanaryWatch. Empty: it is too early to tell.
+    //! How many have failed again. Empty: it is too early to tell.
     QCoro::Task<Result<std::optional<int>>> check(QPointer<Broker> broker, Time now);
-    //! Of the latest check. Empty before the first, after an error and with Canary::look.
+    //! Of the latest check. Empty before the first, and after an error.
     [[nodiscard]] const std::optional<Verification> &status() const { return m_status; }
 
 private:
-    QCoro::Task<Result<std::optional<int>>> verify(QPointer<Broker> broker, Time now);
     [[nodiscard]] Time limit() const;
     void extendLimit(const Verification &status, Time now);
 

@@ -28,10 +28,8 @@ RunPacer::RunPacer(const RedrivePlan &plan, Journal &journal, const QString &bro
 {
     if (m_isPaced) // it may be the rest of a run
         m_takeBack = FailedCopies::Occasion::Resume;
-    if (const auto &canary = plan.pace.canary) {
+    if (const auto &canary = plan.pace.canary)
         m_canary.emplace(*canary, CanaryWatch(journal, brokerKey));
-        m_needsCanaryBaseline = !canary->look;
-    }
     beginStep(m_canary ? Step::Canary : Step::Growing);
 }
 
@@ -58,7 +56,7 @@ void RunPacer::setPaced(bool isPaced)
 
 bool RunPacer::needsPreparing() const
 {
-    return m_step == Step::Canary ? m_needsCanaryBaseline : m_step != Step::Rest && !m_isWatching;
+    return m_step == Step::Canary || (m_step != Step::Rest && !m_isWatching);
 }
 
 QCoro::Task<> RunPacer::prepare(QPointer<Broker> broker, std::shared_ptr<const RedrivePlan> plan, qint64 run)

@@ -96,7 +96,6 @@ private:
     Halt concludeStep(const Result<StepWait::State> &state, Time now);
 
     std::optional<CanaryTrial> m_canary;
-    bool m_needsCanaryBaseline = false;
     PaceRule m_rule;
     StepWatch m_watch;
     StepWait m_wait;

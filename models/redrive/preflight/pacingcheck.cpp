@@ -33,7 +33,7 @@ QCoro::Task<> PacingCheck::finish()
     if (plan().pace.isPaced && (m_sent > PaceRule::firstSize || (m_sent > 0 && plan().pace.retryFor)))
         co_await checkConsumers();
     const auto canary = plan().pace.canary;
-    if (!canary || canary->look || m_sent <= canary->letters || !broker())
+    if (!canary || m_sent <= canary->letters || !broker())
         co_return;
     if (!co_await checkDestinations(canary->wait))
         addObstacle({.reason = Verification::Reason::ReadFailed, .queue = m_destinations.begin()->first});

@@ -344,29 +344,22 @@ void RedriveRunnerTest::retryAfterHoldsAll()
 
 void RedriveRunnerTest::canaryLives()
 {
-    std::vector<Verdict> asked;
-    m_plan.pace.canary = Canary{.letters = 3,
-                                .wait = std::chrono::minutes(10),
-                                .look = [&](std::vector<Verdict> sent) -> QCoro::Task<Result<int>> {
-                                    asked = std::move(sent);
-                                    co_return 0;
-                                }};
+    m_broker->setGroups({{.name = u"billing"_s, .queue = u"orders"_s, .lag = 0}});
+    m_plan.pace.canary = Canary{.letters = 3, .wait = std::chrono::minutes(10)};
     makeManual().start();
     QVERIFY(reaches(State::Watching));
     QCOMPARE(m_broker->replays.count(), 3);
     m_clock->advance(std::chrono::minutes(9));
-    QTest::qWait(1);
+    QTRY_VERIFY(m_runner->pacer().canaryStatus());
     QCOMPARE(m_runner->state(), State::Watching);
     // Waiting goes on meanwhile.
     m_runner->pause();
     QCOMPARE(m_runner->state(), State::Paused);
     m_runner->resume();
     QCOMPARE(m_runner->state(), State::Watching);
-    QVERIFY(asked.empty());
+    QCOMPARE(m_broker->replays.count(), 3);
     m_clock->advance(std::chrono::minutes(1));
     QVERIFY(reaches(State::Finished));
-    QCOMPARE(asked.size(), size_t(3));
-    QCOMPARE(asked.front().newTransactionId, u"dlq:row-1"_s);
     QCOMPARE(count(RowState::Done), 100);
 }
 

@@ -331,16 +331,20 @@ void RedriveRunnerStatesTest::canary_data()
 void RedriveRunnerStatesTest::canary()
 {
     QFETCH(const int, died);
-    m_plan.pace.canary = Canary{.letters = 3, .wait = std::chrono::minutes(1), .look = [died](auto) {
-                                    return [](int count) -> QCoro::Task<Result<int>> {
-                                        if (count < 0)
-                                            co_return fail({.kind = ErrorKind::Forbidden});
-                                        co_return count;
-                                    }(died);
-                                }};
+    m_plan.pace.canary = Canary{.letters = 3, .wait = std::chrono::minutes(1)};
+    if (died > 0) // without a group, nobody is seen to consume
+        m_broker->setGroups({{.name = u"billing"_s, .queue = u"orders"_s, .lag = 0}});
     if (died == -2)
         m_broker->replays.alwaysAnswer(fail(refusal));
+    m_broker->replays.hold();
     make().start();
+    QTRY_VERIFY(m_broker->replays.waiting() > 0);
+    if (died > 0) {
+        auto letters = m_broker->lettersThere();
+        letters.emplace_back(test::sampleLetter(99)).transactionId = u"dlq:row-1"_s;
+        m_broker->setLetters(letters);
+    }
+    m_broker->openAll();
     QVERIFY(reaches(State::Paused));
     QTEST(codeName(m_runner->haltReason()), "code");
     QCOMPARE(sent(), 3);

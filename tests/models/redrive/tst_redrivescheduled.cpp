@@ -223,18 +223,14 @@ void RedriveScheduledTest::loginExpiredWhileAsleep()
 
 void RedriveScheduledTest::canaryIsLookedAtAfterSleep()
 {
-    int looked = 0;
-    m_plan.pace.canary
-        = Canary{.letters = 2, .wait = 60s, .look = [&looked](std::vector<Verdict>) -> QCoro::Task<Result<int>> {
-                     ++looked;
-                     co_return 0;
-                 }};
+    m_broker->setGroups({{.name = u"billing"_s, .queue = u"orders"_s, .lag = 0}});
+    m_plan.pace.canary = Canary{.letters = 2, .wait = 60s};
     makeManual().start();
     QVERIFY(reaches(State::Watching));
     QCOMPARE(sent(), 2);
     m_clock->advance(std::chrono::hours(5));
     QVERIFY(reaches(State::Finished));
-    QCOMPARE(looked, 1);
+    QCOMPARE(m_runner->pacer().canaryStatus().value_or(Verification()).state(), Verification::State::Held);
     QCOMPARE(count(RowState::Done), 40);
 }
 

@@ -232,8 +232,13 @@ private Q_SLOTS:
 
     void aFailedCanaryIsUrgent()
     {
-        const auto failsAgain = [](const std::vector<Verdict> &) { return one(); };
-        start({.pace = {.canary = Canary{.wait = std::chrono::milliseconds(1), .look = failsAgain}}});
+        m_broker->replays.hold();
+        start({.pace = {.canary = Canary{.wait = std::chrono::milliseconds(1)}}});
+        QTRY_COMPARE(m_broker->replays.waiting(), 1);
+        auto letters = m_broker->lettersThere();
+        letters.push_back(dead(9, u"dlq:row-1"_s));
+        m_broker->setLetters(letters);
+        m_broker->openAll();
         QTRY_COMPARE(m_card->status().kind, Kind::Halted);
         QCOMPARE(text(), u"Paused: 1 canary message failed again."_s);
         QVERIFY(m_card->toolTip().contains(u"Fix the cause before you send more."_s));
@@ -345,9 +350,6 @@ private Q_SLOTS:
             seen.append(icon);
         }
     }
-
-private:
-    static QCoro::Task<Result<int>> one() { co_return 1; }
 };
 
 QTEST_MAIN(RunCardTest)
