@@ -27,7 +27,6 @@ Finding::Finding(const FindingType &type, qsizetype count, QStringList arguments
     : m_type(&type)
     , m_level(type.level)
     , m_hasRemedy(type.remedy != nullptr)
-    , m_array(type.array)
     , m_count(count)
     , m_arguments(std::move(arguments))
 { }

@@ -29,14 +29,7 @@ enum class Question : std::uint8_t
     AcceptsPlainText,
 };
 
-//! The JSON array of a dry run that lists a finding.
-enum class FindingArray : std::uint8_t
-{
-    Notes,
-    Effects, //!< but what a broker's ActionPreview reports is always among the notes
-};
-
-//! The declaration of one code. docs/reference/findings.md is generated from these.
+//! The declaration of one code. `help findings` lists them all.
 struct FindingType
 {
     const char *code = nullptr;
@@ -46,7 +39,6 @@ struct FindingType
     bool needsList = false; //!< only a reader of the whole DLQ finds it
     bool isUnchecked = false; //!< it says that a check was not possible
     bool isAlwaysShown = false; //!< also without a remedy, because the user must know it before the run
-    FindingArray array = FindingArray::Notes;
     const char *text = nullptr; //!< %Ln is the count, and %1 and %2 are the arguments
     const char *remedy = nullptr; //!< required for a harm
     const char *option = nullptr; //!< the remedy on the command line
@@ -81,8 +73,6 @@ public:
     [[nodiscard]] bool isHarm() const { return m_level == FindingLevel::Harm; }
     [[nodiscard]] bool hasRemedy() const { return m_hasRemedy; } //!< true of every harm
     [[nodiscard]] bool isFolded() const { return !m_hasRemedy && !m_type->isAlwaysShown; }
-    [[nodiscard]] FindingArray array() const { return m_array; }
-    void setArray(FindingArray array) { m_array = array; }
     [[nodiscard]] qsizetype count() const { return m_count; } //!< 0: it is not about single messages
     [[nodiscard]] const Rows &rows() const { return m_rows; } //!< in ascending order; may be empty
     [[nodiscard]] const QString &queue() const { return m_queue; } //!< see concerning()
@@ -96,7 +86,6 @@ private:
     const FindingType *m_type;
     FindingLevel m_level;
     bool m_hasRemedy;
-    FindingArray m_array;
     qsizetype m_count;
     QStringList m_arguments;
     QString m_detail;

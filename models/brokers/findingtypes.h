@@ -7,7 +7,7 @@
 
 #include <array>
 
-//! The findings that do not belong to one broker. Scripts depend on their codes and arrays.
+//! The findings that do not belong to one broker. Scripts depend on their codes.
 namespace dlo::finding {
 
 // Removal
@@ -15,14 +15,12 @@ inline constexpr FindingType liveQueue{
     .code = "live-queue",
     .level = FindingLevel::Harm,
     .mayBeNote = true,
-    .array = FindingArray::Effects,
     .text = QT_TRANSLATE_NOOP("Finding", "No queue is known to use this one as its DLQ. These may be live messages."),
     .remedy = QT_TRANSLATE_NOOP("Finding", "If it is a DLQ, mark it as one."),
     .option = "`mark QUEUE`"};
 inline constexpr FindingType irreversible{.code = "irreversible",
                                           .level = FindingLevel::Harm,
                                           .mayBeNote = true,
-                                          .array = FindingArray::Effects,
                                           .text = QT_TRANSLATE_NOOP("Finding", "This cannot be undone."),
                                           .remedy = QT_TRANSLATE_NOOP("Finding", "Export the messages first."),
                                           .option = "`export --decrypted`"};
@@ -31,27 +29,23 @@ inline constexpr FindingType sideEffects{
     .level = FindingLevel::Harm,
     .mayBeNote = true,
     .isAlwaysShown = true,
-    .array = FindingArray::Effects,
     .text = QT_TRANSLATE_NOOP("Finding", "Also deletes unselected dead letters of the same messages: %1."),
     .remedy = QT_TRANSLATE_NOOP("Finding", "Select those too.")};
 inline constexpr FindingType otherMessages{
     .code = "other-messages",
     .level = FindingLevel::Harm,
-    .array = FindingArray::Effects,
     .text = QT_TRANSLATE_N_NOOP(
         "Finding", "Deleting %Ln message(s) also deletes different messages that only share the transaction ID."),
     .remedy = QT_TRANSLATE_NOOP("Finding", "Select those too.")};
 inline constexpr FindingType sideEffectsUnchecked{
     .code = "side-effects-unchecked",
     .level = FindingLevel::Harm,
-    .array = FindingArray::Effects,
     .text = QT_TRANSLATE_NOOP(
         "Finding", "The queue has unreadable entries. Any of them may also be deleted, with no copy in the trash."),
     .remedy = QT_TRANSLATE_NOOP("Finding", "Remove the unreadable entries first.")};
 inline constexpr FindingType removalDeferred{
     .code = "removal-deferred",
     .level = FindingLevel::Note,
-    .array = FindingArray::Effects,
     .text = QT_TRANSLATE_NOOP(
         "Finding",
         "A sent message stays in the DLQ until you republish or delete the other message with its transaction ID."),
@@ -59,7 +53,6 @@ inline constexpr FindingType removalDeferred{
 inline constexpr FindingType liveMessage{
     .code = "live-message",
     .level = FindingLevel::Harm,
-    .array = FindingArray::Effects,
     .text = QT_TRANSLATE_NOOP(
         "Finding",
         "Also deletes the stored message itself. Consumer groups that have not read it yet will never receive it."),
@@ -69,7 +62,6 @@ inline constexpr FindingType presenceUnchecked{
     .code = "presence-unchecked",
     .level = FindingLevel::Note,
     .isUnchecked = true,
-    .array = FindingArray::Effects,
     .text = QT_TRANSLATE_NOOP("Finding", "Not checked: whether the DLQ has changed since it was read.")};
 
 // Order
@@ -79,7 +71,6 @@ inline constexpr FindingType overtakes{
     .mayBeNote = true,
     .question = Question::IndependentEvents,
     .needsList = true,
-    .array = FindingArray::Effects,
     .text
     = QT_TRANSLATE_N_NOOP("Finding", "Out of order: %Ln message(s) would overtake an older one that stays in the DLQ."),
     .remedy = QT_TRANSLATE_NOOP("Finding", "Select the older messages too, or discard them.")};
@@ -89,7 +80,6 @@ inline constexpr FindingType orderAfterRedrive{
     .mayBeNote = true,
     .question = Question::IndependentEvents,
     .needsList = true,
-    .array = FindingArray::Effects,
     .text = QT_TRANSLATE_N_NOOP("Finding",
                                 "The original order of %Ln message(s) is unknown: messages that failed again after a "
                                 "redrive have lost their place in the DLQ."),
@@ -97,13 +87,11 @@ inline constexpr FindingType orderAfterRedrive{
 inline constexpr FindingType orderUnchecked{
     .code = "order-unchecked",
     .level = FindingLevel::Note,
-    .array = FindingArray::Effects,
     .text = QT_TRANSLATE_NOOP("Finding", "The original order is not certain."),
     .remedy = QT_TRANSLATE_NOOP("Finding", "Redrive the messages of one key separately, in the right order.")};
 inline constexpr FindingType unordered{
     .code = "unordered",
     .level = FindingLevel::Note,
-    .array = FindingArray::Effects,
     .text = QT_TRANSLATE_NOOP("Finding", "Order is not preserved: an older message may arrive after a newer one."),
     .remedy = QT_TRANSLATE_NOOP("Finding", "Send them in order."),
     .option = "--keep-order"};
@@ -111,7 +99,6 @@ inline constexpr FindingType mayOvertake{
     .code = "may-overtake",
     .level = FindingLevel::Note,
     .isUnchecked = true,
-    .array = FindingArray::Effects,
     .text = QT_TRANSLATE_NOOP(
         "Finding", "Not checked: whether this overtakes an older message. The list is incomplete or out of date.")};
 
@@ -119,7 +106,6 @@ inline constexpr FindingType mayOvertake{
 inline constexpr FindingType newQueue{
     .code = "new-queue",
     .level = FindingLevel::Harm,
-    .array = FindingArray::Effects,
     .text = QT_TRANSLATE_NOOP("Finding",
                               "The broker has no queue %1. Sending would create it, and it may have no consumers."),
     .remedy = QT_TRANSLATE_NOOP("Finding", "Check the name of the destination."),
@@ -127,14 +113,12 @@ inline constexpr FindingType newQueue{
 inline constexpr FindingType destinationIsOtherDlq{
     .code = "destination-is-other-dlq",
     .level = FindingLevel::Note,
-    .array = FindingArray::Effects,
     .text = QT_TRANSLATE_NOOP("Finding", "The destination is a DLQ, so the messages may never reach a consumer."),
     .remedy = QT_TRANSLATE_NOOP("Finding", "Choose the queue that the consumer reads."),
     .option = "`plan --to-queue QUEUE`"};
 inline constexpr FindingType sourceNotKept{
     .code = "source-not-kept",
     .level = FindingLevel::Note,
-    .array = FindingArray::Effects,
     .text = QT_TRANSLATE_N_NOOP("Finding",
                                 "%Ln message(s) have no room for a header that keeps their source queue or error."),
     .remedy = QT_TRANSLATE_NOOP("Finding", "Check the destination when you redrive them later.")};
@@ -143,7 +127,6 @@ inline constexpr FindingType allGroups{
     .level = FindingLevel::Harm,
     .mayBeNote = true,
     .question = Question::ToleratesRepeats,
-    .array = FindingArray::Effects,
     .text = QT_TRANSLATE_NOOP("Finding", "Every consumer group of “%1” gets the copy."),
     .remedy = QT_TRANSLATE_NOOP("Finding",
                                 "If they cannot handle a duplicate, choose a queue that only the failed group reads."),
@@ -151,32 +134,27 @@ inline constexpr FindingType allGroups{
 inline constexpr FindingType defaultDestination{
     .code = "default-destination",
     .level = FindingLevel::Note,
-    .array = FindingArray::Effects,
     .text = QT_TRANSLATE_NOOP("Finding", "Messages without a source queue go to the DLQ's default destination: %1.")};
 inline constexpr FindingType destinationUnchecked{.code = "destination-unchecked",
                                                   .level = FindingLevel::Note,
                                                   .isUnchecked = true,
-                                                  .array = FindingArray::Effects,
                                                   .text
                                                   = QT_TRANSLATE_NOOP("Finding", "Not checked: whether “%1” exists.")};
 inline constexpr FindingType accountUnchecked{
     .code = "account-unchecked",
     .level = FindingLevel::Note,
     .isUnchecked = true,
-    .array = FindingArray::Effects,
     .text = QT_TRANSLATE_NOOP("Finding", "Not checked: the plan does not specify which cluster or account it is for.")};
 inline constexpr FindingType serverRedriveUnchecked{
     .code = "server-redrive-unchecked",
     .level = FindingLevel::Note,
     .isUnchecked = true,
-    .array = FindingArray::Effects,
     .text = QT_TRANSLATE_NOOP("Finding", "Not checked: whether a server-side redrive of this DLQ is running.")};
 
 // Content
 inline constexpr FindingType violatesSchema{
     .code = "violates-schema",
     .level = FindingLevel::Harm,
-    .array = FindingArray::Effects,
     .text = QT_TRANSLATE_N_NOOP("Finding", "The queue's JSON Schema rejects %Ln payload(s)."),
     .remedy = QT_TRANSLATE_NOOP("Finding", "Repair them, or correct the schema.")};
 inline constexpr FindingType stillInvalid{
@@ -188,21 +166,18 @@ inline constexpr FindingType schemaUnchecked{
     .code = "schema-unchecked",
     .level = FindingLevel::Note,
     .isUnchecked = true,
-    .array = FindingArray::Effects,
     .text = QT_TRANSLATE_N_NOOP("Finding",
                                 "Not checked: %Ln payload(s) against the queue's JSON Schema. The payload or the "
                                 "schema cannot be read as JSON.")};
 inline constexpr FindingType fillsOneValue{
     .code = "fills-one-value",
     .level = FindingLevel::Harm,
-    .array = FindingArray::Effects,
     .text = QT_TRANSLATE_NOOP("Finding", "Several messages would get the same value for %1."),
     .remedy = QT_TRANSLATE_NOOP("Finding", "If each needs its own, look the values up in a CSV file."),
     .option = "`plan --lookup FILE`"};
 inline constexpr FindingType unknownFields{
     .code = "unknown-fields",
     .level = FindingLevel::Harm,
-    .array = FindingArray::Effects,
     .text = QT_TRANSLATE_N_NOOP(
         "Finding", "Republishing drops fields of %Ln message(s) that this version does not recognise: %1."),
     .remedy = QT_TRANSLATE_NOOP("Finding", "A replay keeps these fields."),
@@ -210,7 +185,6 @@ inline constexpr FindingType unknownFields{
 inline constexpr FindingType numbersMayBeRounded{
     .code = "numbers-may-be-rounded",
     .level = FindingLevel::Harm,
-    .array = FindingArray::Effects,
     .text = QT_TRANSLATE_N_NOOP(
         "Finding",
         "The broker may have rounded long numbers in %Ln message(s), and their exact values cannot be read."),
@@ -220,7 +194,6 @@ inline constexpr FindingType numbersMayBeRounded{
 inline constexpr FindingType mappingFindsNothing{
     .code = "mapping-finds-nothing",
     .level = FindingLevel::Harm,
-    .array = FindingArray::Effects,
     .text
     = QT_TRANSLATE_NOOP("Finding", "The failure mapping finds no %1 in any message, so the copies would have none."),
     .remedy = QT_TRANSLATE_NOOP("Finding", "Correct the connection's failure mapping.")};
@@ -264,7 +237,6 @@ inline constexpr FindingType base64Guessed{
 inline constexpr FindingType keepsRetryState{
     .code = "keeps-retry-state",
     .level = FindingLevel::Note,
-    .array = FindingArray::Effects,
     .text = QT_TRANSLATE_NOOP("Finding", "Keeps this retry state, which may stop retries or hide the next error: %1."),
     .remedy = QT_TRANSLATE_NOOP("Finding",
                                 "Add the line “reset = NAME” or “strip = NAME” to the connection's failure mapping.")};
@@ -276,17 +248,14 @@ inline constexpr FindingType replaysRetryState{
     .option = "`plan --action republish`"};
 inline constexpr FindingType resetsRetryState{.code = "resets-retry-state",
                                               .level = FindingLevel::Note,
-                                              .array = FindingArray::Effects,
                                               .text = QT_TRANSLATE_NOOP("Finding", "Resets this retry state: %1.")};
 inline constexpr FindingType unwrapped{
     .code = "unwrapped",
     .level = FindingLevel::Note,
-    .array = FindingArray::Effects,
     .text = QT_TRANSLATE_N_NOOP("Finding", "Unwraps %Ln failure record(s): only the original message is sent.")};
 inline constexpr FindingType stripsHeaders{
     .code = "strips-headers",
     .level = FindingLevel::Note,
-    .array = FindingArray::Effects,
     .text = QT_TRANSLATE_NOOP("Finding", "Removes these error and retry headers: %1.")};
 
 // Encryption
@@ -295,14 +264,12 @@ inline constexpr FindingType plainText{
     .level = FindingLevel::Harm,
     .mayBeNote = true,
     .question = Question::AcceptsPlainText,
-    .array = FindingArray::Effects,
     .text = QT_TRANSLATE_N_NOOP(
         "Finding", "The payloads of %Ln message(s) were encrypted at rest and would be sent as plaintext."),
     .remedy = QT_TRANSLATE_NOOP("Finding", "Choose a destination that encrypts, or turn its encryption on.")};
 inline constexpr FindingType sentDecrypted{
     .code = "sent-decrypted",
     .level = FindingLevel::Note,
-    .array = FindingArray::Effects,
     .text = QT_TRANSLATE_NOOP(
         "Finding", "Encrypted payloads are sent as plain text. Anyone who can read the destination can read them."),
     .remedy = QT_TRANSLATE_NOOP("Finding", "Turn plain text off to encrypt them again.")};
@@ -310,7 +277,6 @@ inline constexpr FindingType mixedEncryption{
     .code = "mixed-encryption",
     .level = FindingLevel::Harm,
     .question = Question::AcceptsPlainText,
-    .array = FindingArray::Effects,
     .text = QT_TRANSLATE_NOOP("Finding",
                               "These messages differ in what is encrypted. A value for a field that is missing or not "
                               "encrypted would be sent as plain text."),
@@ -318,7 +284,6 @@ inline constexpr FindingType mixedEncryption{
 inline constexpr FindingType movesEnvelope{
     .code = "moves-envelope",
     .level = FindingLevel::Harm,
-    .array = FindingArray::Effects,
     .text = QT_TRANSLATE_NOOP(
         "Finding",
         "The broker has not decrypted the payload and sends the encrypted envelope unchanged. If the broker's key does "
@@ -332,7 +297,6 @@ inline constexpr FindingType alreadyConsumed{
     .level = FindingLevel::Harm,
     .mayBeNote = true,
     .question = Question::ToleratesRepeats,
-    .array = FindingArray::Effects,
     .text = QT_TRANSLATE_N_NOOP("Finding",
                                 "The DLQ's consumer group %1 has read %Ln of these record(s). It may only have "
                                 "logged them, or may have processed them."),

@@ -61,10 +61,8 @@ QCoro::Task<> BrokerCheck::finish()
         co_return;
     const ActionPreview::Pace pace{plan().pace.perSecond, plan().pace.canary.has_value()};
     const Findings found = co_await preview->finish(pace);
-    for (Finding each : found) {
-        each.setArray(FindingArray::Notes);
-        findings().add(std::move(each));
-    }
+    for (const Finding &each : found)
+        findings().add(each);
     report().differences = preview->differences();
     co_await findConsumed();
 }

@@ -51,9 +51,13 @@ Effects effectsOf(const RedriveRequest &request, Generation generation)
     broker.setQueues({{.name = u"orders"_s}, {.name = u"typo"_s}});
     test::Operator who;
     const PreflightReport report = who.preflight(RedrivePlan::of(request), broker)->report();
+    const Effects ofActions
+        = u"all-groups default-destination live-message live-queue mixed-encryption moves-envelope "
+          "new-queue other-messages overtakes plain-text removal-deferred sent-decrypted side-effects "
+          "source-not-kept strips-headers unwrapped"_s.split(u' ');
     Effects effects;
     for (const Finding &found : report.findings) {
-        if (found.array() == FindingArray::Effects && &found.type() != &finding::irreversible)
+        if (ofActions.contains(found.code()))
             effects.append(found.code());
     }
     effects.sort();

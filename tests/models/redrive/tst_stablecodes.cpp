@@ -49,16 +49,12 @@ private Q_SLOTS:
             "second-operator server-redrive-running tls unavailable");
     }
 
-    void effects()
+    void findingCodes()
     {
-        QStringList codes;
-        for (const FindingType *type : finding::all) {
-            if (type->array == FindingArray::Effects)
-                codes += QString::fromLatin1(type->code);
-        }
-        codes.sort();
-        QCOMPARE(
-            codes.join(u' ').toLatin1(),
+        QByteArrayList codes;
+        for (const FindingType *type : finding::all)
+            codes += type->code;
+        const QByteArray released(
             "account-unchecked all-groups already-consumed default-destination destination-is-other-dlq "
             "destination-unchecked "
             "fills-one-value irreversible keeps-retry-state live-message live-queue "
@@ -68,6 +64,8 @@ private Q_SLOTS:
             "removal-deferred resets-retry-state schema-unchecked sent-decrypted server-redrive-unchecked side-effects "
             "side-effects-unchecked source-not-kept strips-headers unknown-fields unordered unwrapped "
             "violates-schema");
+        for (const QByteArray &code : released.split(' '))
+            QVERIFY2(codes.contains(code), code.constData());
     }
 };
 

@@ -817,7 +817,7 @@ private:
         QStringList codes;
         const PreflightReport report = preview(wanted);
         for (const Finding &note : report.findings) {
-            if (note.array() == FindingArray::Notes)
+            if (!std::ranges::contains(finding::all, &note.type())) // Kafka's own
                 codes.append(note.code());
         }
         return codes;
