@@ -34,7 +34,7 @@ struct DraftRecord
     quint8 view = 0; //!< as the views count them
     TextCharset charset = TextCharset::Utf8;
     std::optional<Text> text = std::nullopt;
-    std::optional<QByteArray> bytes = std::nullopt; //!< edited as bytes, later than the document
+    std::optional<QByteArray> bytes = std::nullopt; //!< on top of the document, and later; up to 0.4
     std::optional<std::vector<Header>> headers = std::nullopt;
     qint64 cursor = 0;
 

@@ -55,8 +55,6 @@ dlo_add_library(NAME payload ROOT ${PROJECT_SOURCE_DIR}/models
         difftext.h
         difftokens.cpp
         difftokens.h
-        bytebuffer.cpp
-        bytebuffer.h
         bytesearch.cpp
         bytesearch.h
         editabletext.cpp

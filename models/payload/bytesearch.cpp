@@ -13,7 +13,7 @@ namespace dlo::bytesearch {
 
 namespace {
 
-constexpr qsizetype window = qsizetype(1024) * 1024;
+constexpr qsizetype window = qsizetype(1024) * 1024; // bytes between two looks at the stop token
 
 //! What is looked for: for each character the ways to write it.
 class Pattern
@@ -34,7 +34,6 @@ public:
                 add(QChar::toLower(char32_t(point)));
                 add(QChar::toUpper(char32_t(point)));
             }
-            m_longest += std::ranges::max(ways, {}, &QByteArray::size).size();
             m_characters.push_back(std::move(ways));
         }
         for (const auto &way : m_characters.front()) {
@@ -43,7 +42,6 @@ public:
             m_starts = std::max(m_starts, int(std::ranges::count(m_first, true)));
         }
     }
-    [[nodiscard]] qsizetype longest() const { return m_longest; }
 
     //! The next place where it may begin.
     [[nodiscard]] const char *candidate(const char *at, const char *end) const
@@ -78,29 +76,24 @@ private:
     std::array<bool, 256> m_first = {};
     char m_only = 0;
     int m_starts = 0;
-    qsizetype m_longest = 0;
 };
 
 } // namespace
 
-Found find(const ByteBuffer &buffer, const QString &text, bool matchCase, const std::stop_token &cancel)
+textsearch::Found find(QByteArrayView bytes, const QString &text, bool matchCase, const std::stop_token &cancel)
 {
-    Found found;
+    textsearch::Found found;
     if (text.isEmpty() || !text.isValidUtf16()) {
         return found;
     }
     const Pattern pattern(text, matchCase);
-    for (qsizetype start = 0; start < buffer.size();) {
+    for (const char *at = bytes.cbegin(); at < bytes.cend();) {
         if (cancel.stop_requested()) {
-            found.all = false;
+            found.stop = textsearch::Stop::Cancelled;
             break;
         }
-        // Matches that begin in the window may end behind it.
-        const auto bytes = buffer.read(start, window + pattern.longest());
-        const char *const begin = bytes.cbegin();
-        const char *const last = begin + std::min(window, bytes.size());
-        const char *at = begin;
-        // A match may have ended behind the window.
+        // A match that begins in the window may end behind it.
+        const char *const last = at + std::min<qsizetype>(window, bytes.cend() - at);
         while (at < last && (at = pattern.candidate(at, last)) < last) {
             const auto size = pattern.matchAt(at, bytes.cend());
             if (size == 0) {
@@ -108,32 +101,21 @@ Found find(const ByteBuffer &buffer, const QString &text, bool matchCase, const 
                 continue;
             }
             if (found.matches.size() == maxMatches) {
-                found.all = false;
+                found.stop = textsearch::Stop::TooMany;
                 return found;
             }
-            found.matches.push_back({.from = start + (at - begin), .size = size});
+            found.matches.push_back({.from = at - bytes.cbegin(), .size = size});
             at += size;
         }
-        start += std::max<qsizetype>(last - begin, at - begin);
     }
     return found;
 }
 
-qsizetype lineFeeds(const ByteBuffer &buffer, qsizetype from, qsizetype count)
-{
-    qsizetype feeds = 0;
-    buffer.visit(from, count, [&feeds](QByteArrayView part) {
-        feeds += std::ranges::count(part, '\n');
-        return true;
-    });
-    return feeds;
-}
-
-std::optional<qsizetype> startOfLine(const ByteBuffer &buffer, qsizetype line)
+std::optional<qsizetype> startOfLine(QByteArrayView bytes, qsizetype line)
 {
     qsizetype start = 0;
     for (; line > 1; --line) {
-        const auto feed = buffer.indexOf('\n', start, buffer.size());
+        const auto feed = bytes.indexOf('\n', start);
         if (feed < 0) {
             return std::nullopt;
         }

@@ -3,14 +3,13 @@
 
 #pragma once
 
-#include "payload/bytebuffer.h"
 #include "payload/textsearch.h"
 
+#include <QByteArrayView>
 #include <QString>
 
 #include <optional>
 #include <stop_token>
-#include <vector>
 
 namespace dlo {
 
@@ -19,21 +18,12 @@ namespace bytesearch {
 
 inline constexpr std::size_t maxMatches = 100'000;
 
-using Match = TextMatch; //!< in bytes
+//! The matches count bytes. Without \a matchCase a letter is also found in its other case.
+[[nodiscard]] textsearch::Found find(QByteArrayView bytes, const QString &text, bool matchCase,
+                                     const std::stop_token &cancel = {});
 
-struct Found
-{
-    std::vector<Match> matches = {}; //!< in order, none over another
-    bool all = true; //!< false: there may be more
-};
-//! Without \a matchCase a letter is also found in its other case.
-[[nodiscard]] Found find(const ByteBuffer &buffer, const QString &text, bool matchCase,
-                         const std::stop_token &cancel = {});
-
-//! Line feeds in a stretch.
-[[nodiscard]] qsizetype lineFeeds(const ByteBuffer &buffer, qsizetype from, qsizetype count);
 //! Where line \a line starts, from 1; none: there are not so many.
-[[nodiscard]] std::optional<qsizetype> startOfLine(const ByteBuffer &buffer, qsizetype line);
+[[nodiscard]] std::optional<qsizetype> startOfLine(QByteArrayView bytes, qsizetype line);
 
 } // namespace bytesearch
 

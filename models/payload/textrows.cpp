@@ -33,8 +33,8 @@ char32_t codePoint(const char *at, int length)
 
 } // namespace
 
-TextRows::TextRows(const ByteBuffer &buffer, qsizetype width)
-    : m_buffer(buffer)
+TextRows::TextRows(QByteArrayView text, qsizetype width)
+    : m_text(text)
     , m_width(std::max(width, minWidth))
     , m_reach(std::max<qsizetype>(1, reach / m_width) * m_width)
 { }
@@ -42,9 +42,10 @@ TextRows::TextRows(const ByteBuffer &buffer, qsizetype width)
 std::optional<qsizetype> TextRows::lineStart(qsizetype offset) const
 {
     const auto from = std::max<qsizetype>(0, offset - m_reach - m_width - 1);
-    const auto found = m_buffer.lastIndexOf('\n', from, offset);
+    // Qt 6.8's lastIndexOf() reads the byte behind an empty view.
+    const auto found = offset > 0 ? m_text.sliced(from, offset - from).lastIndexOf('\n') : -1;
     if (found >= 0) {
-        return found + 1;
+        return from + found + 1;
     }
     return from == 0 ? std::optional<qsizetype>(0) : std::nullopt;
 }
@@ -74,11 +75,11 @@ qsizetype TextRows::brokenAfter(qsizetype broken, std::optional<qsizetype> line)
 
 qsizetype TextRows::characterAt(qsizetype offset) const
 {
-    if (offset >= m_buffer.size()) {
-        return m_buffer.size();
+    if (offset >= m_text.size()) {
+        return m_text.size();
     }
     const auto from = std::max<qsizetype>(0, offset - longestCharacter + 1);
-    const auto bytes = m_buffer.read(from, longestCharacter + mostMarks + longestCharacter);
+    const auto bytes = m_text.mid(from, longestCharacter + mostMarks + longestCharacter);
     const char *const end = bytes.cend();
     auto at = offset - from;
     for (qsizetype i = 0; i < at; ++i) {
@@ -101,12 +102,12 @@ qsizetype TextRows::characterAt(qsizetype offset) const
 
 TextRow TextRows::at(qsizetype offset) const
 {
-    const auto size = m_buffer.size();
+    const auto size = m_text.size();
     offset = std::clamp<qsizetype>(offset, 0, size);
     const auto line = lineStart(offset);
     const auto startOf = [&](qsizetype broken) { return line == broken ? broken : characterAt(broken); };
     // What ends a line stands in the row it ends, also when that is full.
-    const bool ends = offset == size || m_buffer.read(offset, 1) == "\n";
+    const bool ends = offset == size || m_text[offset] == '\n';
     const auto inside = ends && line != offset ? offset - 1 : offset;
     auto broken = brokenBefore(inside, line);
     if (startOf(broken) > inside) {
@@ -114,8 +115,8 @@ TextRow TextRows::at(qsizetype offset) const
     }
     TextRow row{.from = startOf(broken)};
     row.to = std::max(row.from, characterAt(brokenAfter(broken, line)));
-    if (const auto feed = m_buffer.indexOf('\n', row.from, row.to + 1); feed >= 0) {
-        row.to = feed;
+    if (const auto feed = m_text.mid(row.from, row.to + 1 - row.from).indexOf('\n'); feed >= 0) {
+        row.to = row.from + feed;
         row.endsLine = true;
     }
     return row;
@@ -123,7 +124,7 @@ TextRow TextRows::at(qsizetype offset) const
 
 std::optional<TextRow> TextRows::after(const TextRow &row) const
 {
-    if (row.next() >= m_buffer.size() && !row.endsLine) {
+    if (row.next() >= m_text.size() && !row.endsLine) {
         return std::nullopt;
     }
     return at(row.next());

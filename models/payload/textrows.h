@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "payload/bytebuffer.h"
+#include <QByteArrayView>
 
 #include <optional>
 
@@ -25,7 +25,7 @@ struct TextRow
 
     A line is broken each \c width bytes from its start. More than \c reach bytes behind that, where nobody has looked
    for the start, it is broken at the multiples of \c width from the start of the text. A break moves behind the
-   character it would cut, and behind marks that belong to that. A value that refers to a buffer; any thread. */
+   character it would cut, and behind marks that belong to that. A value that refers to the text; any thread. */
 class TextRows
 {
 public:
@@ -33,7 +33,7 @@ public:
     static constexpr qsizetype minWidth = 32;
 
     //! \a width: bytes, at least minWidth.
-    TextRows(const ByteBuffer &buffer, qsizetype width);
+    TextRows(QByteArrayView text, qsizetype width);
 
     //! The row that \a offset is in; of the end of the text the last one.
     [[nodiscard]] TextRow at(qsizetype offset) const;
@@ -50,7 +50,7 @@ private:
     [[nodiscard]] qsizetype brokenBefore(qsizetype offset, std::optional<qsizetype> line) const;
     [[nodiscard]] qsizetype brokenAfter(qsizetype broken, std::optional<qsizetype> line) const;
 
-    const ByteBuffer &m_buffer;
+    QByteArrayView m_text;
     qsizetype m_width;
     qsizetype m_reach; //!< a multiple of the width
 };

@@ -1,22 +1,20 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-// Of the payload panel as it is in the window. open_5mb_line_ms, key_5mb_line_ms: from the wish to show a JSON text of
-// 5 MB in a single line until it is painted, and from a key until that is painted. open_100mb_ratio: the same of 100 MB
-// divided by the time to read the file. rss_per_payload_byte: resident memory while that is open, the answer of the
-// broker that it is a part of included; rss_edited_per_payload_byte: after a key was typed into it. Medians.
+// Of the payload panel as it is in the window. open_5mb_line_ms: from the wish to show a JSON text of 5 MB in a single
+// line until it is painted. open_100mb_ratio: the same of 100 MB divided by the time to read the file.
+// rss_per_payload_byte: resident memory while that is open, the answer of the broker that it is a part of included.
+// Medians.
 
 #include "views/editor/largetextview.h"
 #include "views/payload/payloadeditor.h"
 #include "views/payload/payloadpanel.h"
 #include "views/payload/payloadviews.h"
 
-#include <QAbstractScrollArea>
 #include <QApplication>
 #include <QElapsedTimer>
 #include <QEventLoop>
 #include <QFile>
-#include <QKeyEvent>
 #include <QTemporaryDir>
 #include <QThreadPool>
 #include <QTimer>
@@ -91,26 +89,6 @@ public:
         m_panel.showPayload(letter, false);
         return painted(timer);
     }
-    //! One key after the other in the middle of the text, as fast as somebody types.
-    [[nodiscard]] std::vector<double> keysMs(qsizetype at, int count)
-    {
-        auto *view = shown();
-        if (auto *large = qobject_cast<dlo::LargeTextView *>(view))
-            large->goTo(at);
-        else if (auto *editor = qobject_cast<dlo::PayloadEditor *>(view))
-            editor->goTo(std::min<qsizetype>(at, editor->document()->characterCount() - 1));
-        turn(300);
-        std::vector<double> result;
-        for (int i = 0; i < count; ++i) {
-            QKeyEvent press(QEvent::KeyPress, Qt::Key_X, Qt::NoModifier, u"x"_s);
-            QElapsedTimer timer;
-            timer.start();
-            QCoreApplication::sendEvent(view, &press);
-            result.push_back(painted(timer));
-            turn(i % 4 == 3 ? 600 : 80); // also after pauses, in which the text is worked on
-        }
-        return result;
-    }
     void settle()
     {
         do {
@@ -134,18 +112,10 @@ private:
     [[nodiscard]] static bool hasText(QObject *view)
     {
         if (const auto *large = qobject_cast<dlo::LargeTextView *>(view))
-            return large->buffer().size() > 0;
+            return large->bytes().size() > 0;
         if (const auto *editor = qobject_cast<dlo::PayloadEditor *>(view))
             return editor->document()->characterCount() > 1;
         return false;
-    }
-    [[nodiscard]] QAbstractScrollArea *shown() const
-    {
-        for (auto *view : m_panel.findChildren<QAbstractScrollArea *>()) {
-            if (view->isVisible() && hasText(view))
-                return view;
-        }
-        return nullptr;
     }
     [[nodiscard]] double painted(const QElapsedTimer &timer)
     {
@@ -172,13 +142,7 @@ void measureLine(Screen &screen)
     std::vector<double> opened;
     for (int i = 0; i < rounds; ++i)
         opened.push_back(screen.openMs(letter));
-    QElapsedTimer loading;
-    loading.start();
-    screen.settle();
-    const auto keys = screen.keysMs(2'500'000, 24);
     std::printf("open_5mb_line_ms: %.1f\n", median(opened));
-    std::printf("key_5mb_line_ms: %.1f\n", median(keys));
-    std::printf("key_5mb_line_max_ms: %.1f\n", std::ranges::max(keys));
     screen.settle();
 }
 
@@ -212,14 +176,9 @@ bool measureLarge(Screen &screen)
     screen.settle();
     const auto size = double(letter.payload.size());
     const auto open = residentBytes() - before;
-    const auto keys = screen.keysMs(letter.payload.size() / 2, 8);
-    screen.settle();
-    const auto edited = residentBytes() - before;
     std::printf("open_100mb_ms: %.0f\nread_100mb_ms: %.0f\n", median(opened), median(read));
     std::printf("open_100mb_ratio: %.2f\n", median(opened) / median(read));
-    std::printf("key_100mb_ms: %.1f\n", median(keys));
     std::printf("rss_per_payload_byte: %.2f\n", open / size);
-    std::printf("rss_edited_per_payload_byte: %.2f\n", edited / size);
     return true;
 }
 

@@ -22,35 +22,21 @@ ByteView::ByteView(QWidget *parent)
     viewport()->setAutoFillBackground(true);
 }
 
-bytesearch::Match ByteView::selection() const
+TextMatch ByteView::selection() const
 {
     return {.from = std::min(m_cursor, m_anchor), .size = std::abs(m_cursor - m_anchor)};
 }
 
 void ByteView::select(qsizetype from, qsizetype size)
 {
-    m_anchor = std::clamp<qsizetype>(from, 0, m_buffer.size());
+    m_anchor = std::clamp<qsizetype>(from, 0, m_bytes.size());
     moveTo(from + size, true);
 }
 
-void ByteView::step(const std::optional<ByteBuffer::Stepped> &stepped)
+QByteArray ByteView::selectedBytes() const
 {
-    if (!stepped)
-        return;
-    layOut();
-    m_cursor = m_anchor = stepped->offset;
-    Q_EMIT edited(stepped->offset, stepped->removed, stepped->added); // first: line numbers are cached
-    showStep(*stepped);
-}
-
-void ByteView::revert()
-{
-    if (!m_editable || m_buffer.isOriginal())
-        return;
-    const auto before = m_buffer.size();
-    m_buffer.revert();
-    step(ByteBuffer::Stepped{.offset = 0, .removed = before, .added = m_buffer.size()});
-    moveTo(0, false);
+    const auto selected = selection();
+    return selected.size <= maxCopied ? m_bytes.sliced(selected.from, selected.size) : QByteArray();
 }
 
 bool ByteView::mayCopy()
@@ -65,14 +51,11 @@ bool ByteView::event(QEvent *event)
 {
     if (event->type() == QEvent::FocusIn || event->type() == QEvent::FocusOut)
         viewport()->update();
-    // Undo, copy and the like are this view's while it has the keyboard.
+    // Copy and select all are this view's while it has the keyboard.
     if (event->type() == QEvent::ShortcutOverride) {
         const auto *key = static_cast<QKeyEvent *>(event);
-        for (const auto shortcut : {QKeySequence::Undo, QKeySequence::Redo, QKeySequence::Copy, QKeySequence::Cut,
-                                    QKeySequence::Paste, QKeySequence::SelectAll, QKeySequence::Delete}) {
-            if (key->matches(shortcut))
-                event->accept();
-        }
+        if (key->matches(QKeySequence::Copy) || key->matches(QKeySequence::SelectAll))
+            event->accept();
         const auto modifiers = key->modifiers() & ~(Qt::ShiftModifier | Qt::KeypadModifier);
         if (modifiers == Qt::NoModifier && !key->text().isEmpty() && key->text().at(0).isPrint())
             event->accept(); // single letters are shortcuts of the list
@@ -85,19 +68,11 @@ void ByteView::keyPressEvent(QKeyEvent *event)
 {
     if (event->key() == Qt::Key_Escape)
         Q_EMIT leaveRequested();
-    else if (event->matches(QKeySequence::Undo))
-        step(m_editable ? m_buffer.undo() : std::nullopt);
-    else if (event->matches(QKeySequence::Redo))
-        step(m_editable ? m_buffer.redo() : std::nullopt);
     else if (event->matches(QKeySequence::Copy))
         copy();
-    else if (event->matches(QKeySequence::Cut))
-        cut();
-    else if (event->matches(QKeySequence::Paste))
-        paste();
     else if (event->matches(QKeySequence::SelectAll))
         selectAll();
-    else if (!moveByKey(*event) && !editByKey(*event))
+    else if (!moveByKey(*event))
         QAbstractScrollArea::keyPressEvent(event);
 }
 
@@ -117,16 +92,10 @@ void ByteView::addItem(QMenu *menu, const QString &text, const QKeySequence &key
 
 void ByteView::fillMenu(QMenu *menu)
 {
-    addItem(menu, tr("&Undo"), QKeySequence::Undo, m_editable && m_buffer.canUndo(), [this] { step(m_buffer.undo()); });
-    addItem(menu, tr("&Redo"), QKeySequence::Redo, m_editable && m_buffer.canRedo(), [this] { step(m_buffer.redo()); });
-    menu->addSeparator();
     addCopyItems(menu);
-    addItem(menu, tr("&Paste"), QKeySequence::Paste, m_editable, [this] { paste(); });
-    addItem(menu, tr("&Delete"), QKeySequence::Delete, m_editable && selection().size > 0,
-            [this] { removeSelection(); });
     menu->addSeparator();
-    addItem(menu, tr("Select &all"), QKeySequence::SelectAll, m_buffer.size() > 0,
-            [this] { select(0, m_buffer.size()); });
+    addItem(menu, tr("Select &all"), QKeySequence::SelectAll, m_bytes.size() > 0,
+            [this] { select(0, m_bytes.size()); });
 }
 
 } // namespace dlo

@@ -4,6 +4,7 @@
 #include "views/editor/gotobar.h"
 
 #include "core/workerresult.h"
+#include "payload/bytesearch.h"
 #include "views/common/plainlabel.h"
 #include "views/editor/texteditor.h"
 #include "views/editor/largetextview.h"
@@ -98,8 +99,8 @@ void GoToBar::goInLarge()
         return;
     }
     showLine(m_message, tr("Searching…"));
-    onWorker([buffer = m_large->buffer().withoutHistory(), number] {
-        return bytesearch::startOfLine(buffer, number);
+    onWorker([bytes = m_large->bytes(), number] {
+        return bytesearch::startOfLine(bytes, number);
     }).then(this, [this, generation = ++m_generation](std::optional<qsizetype> start) {
         if (generation != m_generation || !isVisible())
             return;

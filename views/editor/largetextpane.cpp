@@ -4,6 +4,7 @@
 #include "views/editor/largetextpane.h"
 
 #include "core/workerresult.h"
+#include "payload/bytesearch.h"
 #include "views/editor/editoractions.h"
 #include "views/editor/largetextview.h"
 #include "views/editor/lineplace.h"
@@ -25,7 +26,6 @@ public:
         : MatchFinder(view)
         , m_view(view)
     {
-        connect(view, &LargeTextView::edited, this, &LargeFinder::onTextChanged);
         connect(view, &LargeTextView::replaced, this, &LargeFinder::onTextChanged);
         connect(view, &LargeTextView::moved, this, &MatchFinder::changed);
     }
@@ -37,10 +37,8 @@ private:
     void start() override
     {
         Q_EMIT changed();
-        onWorker([buffer = m_view->buffer().withoutHistory(), query = m_query, stop = m_stop.get_token()] {
-            auto [matches, all] = bytesearch::find(buffer, query.text, query.matchCase, stop);
-            return textsearch::Found{.matches = std::move(matches),
-                                     .stop = all ? textsearch::Stop::AtTheEnd : textsearch::Stop::TooMany};
+        onWorker([bytes = m_view->bytes(), query = m_query, stop = m_stop.get_token()] {
+            return bytesearch::find(bytes, query.text, query.matchCase, stop);
         }).then(this, [this, generation = m_generation](const textsearch::Found &found) { take(generation, found); });
     }
 

@@ -13,7 +13,6 @@
 #include <QWheelEvent>
 #include <QClipboard>
 #include <QKeyEvent>
-#include <QInputMethodEvent>
 #include <QPainter>
 #include <QPaintEvent>
 
@@ -67,49 +66,30 @@ LargeTextView::LargeTextView(QWidget *parent)
 {
     setAccessibleName(tr("Payload"));
     setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
-    setAttribute(Qt::WA_InputMethodEnabled);
-    setAttribute(Qt::WA_KeyCompression);
     connect(verticalScrollBar(), &QScrollBar::actionTriggered, this, &LargeTextView::onBarAction);
     m_plainFont = font();
     measure();
 }
 
-void LargeTextView::setBuffer(const ByteBuffer &buffer, bool editable)
+void LargeTextView::setBytes(const QByteArray &bytes)
 {
-    m_buffer = buffer;
-    m_editable = editable;
+    m_bytes = bytes;
     m_cursor = m_anchor = m_top = 0;
-    m_change = Change::None;
     m_goalX.reset();
     m_matches.reset();
     m_problem.reset();
-    m_preedit.clear();
     layOut();
     Q_EMIT replaced();
     tellPosition();
 }
 
-void LargeTextView::setEditable(bool editable)
-{
-    if (std::exchange(m_editable, editable) == editable)
-        return;
-    setAttribute(Qt::WA_InputMethodEnabled, editable);
-    viewport()->update();
-}
-
-QByteArray LargeTextView::selectedBytes() const
-{
-    const auto selected = selection();
-    return selected.size <= maxCopied ? m_buffer.read(selected.from, selected.size) : QByteArray();
-}
-
 void LargeTextView::goTo(qsizetype offset)
 {
-    moveTo(rows().characterAt(std::clamp<qsizetype>(offset, 0, m_buffer.size())), false);
+    moveTo(rows().characterAt(std::clamp<qsizetype>(offset, 0, m_bytes.size())), false);
     setFocus(Qt::OtherFocusReason);
 }
 
-void LargeTextView::setMatches(std::shared_ptr<const std::vector<bytesearch::Match>> matches)
+void LargeTextView::setMatches(std::shared_ptr<const std::vector<TextMatch>> matches)
 {
     m_matches = std::move(matches);
     viewport()->update();
@@ -155,7 +135,7 @@ int LargeTextView::rowsShown() const
 qsizetype LargeTextView::lastTop() const
 {
     const auto all = rows();
-    return all.moved(all.at(m_buffer.size()), 1 - rowsShown()).from;
+    return all.moved(all.at(m_bytes.size()), 1 - rowsShown()).from;
 }
 
 //! For another size of the window, of the font, or of the text.
@@ -195,7 +175,7 @@ void LargeTextView::scrollTo(qsizetype top)
     m_top = top;
     readRows();
     auto *bar = verticalScrollBar();
-    const bool atEnd = m_rows.back().next() >= m_buffer.size() && qsizetype(m_rows.size()) <= rowsShown();
+    const bool atEnd = m_rows.back().next() >= m_bytes.size() && qsizetype(m_rows.size()) <= rowsShown();
     m_scrolling = true;
     bar->setValue(atEnd ? bar->maximum() : int(m_top / m_bytesPerStep));
     m_scrolling = false;
@@ -255,49 +235,31 @@ void LargeTextView::ensureVisible()
 
 void LargeTextView::moveTo(qsizetype offset, bool selecting)
 {
-    m_cursor = std::clamp<qsizetype>(offset, 0, m_buffer.size());
+    m_cursor = std::clamp<qsizetype>(offset, 0, m_bytes.size());
     if (!selecting)
         m_anchor = m_cursor;
-    m_change = Change::None;
     m_goalX.reset();
     ensureVisible();
     viewport()->update();
-    showCursor();
     tellPosition();
 }
 
-//! For screen readers and input methods, and for who shows the position.
+//! For screen readers, and for who shows the position.
 void LargeTextView::tellPosition()
 {
     constexpr qsizetype read = 200;
     const auto row = rows().at(m_cursor);
-    const ShownRow text(m_buffer.read(row.from, std::min(read, row.to - row.from)), m_standIns);
+    const ShownRow text(m_bytes.mid(row.from, std::min(read, row.to - row.from)), m_standIns);
     setAccessibleDescription(tr("Offset %1: %2").arg(QLocale().toString(m_cursor), text.text()));
-    updateMicroFocus();
     Q_EMIT moved();
-}
-
-//! Blinking begins anew with each move.
-void LargeTextView::showCursor()
-{
-    m_cursorShown = true;
-    const auto time = QGuiApplication::styleHints()->cursorFlashTime();
-    if (hasFocus() && time > 0)
-        m_blink.start(std::chrono::milliseconds(time / 2), this);
-    else
-        m_blink.stop();
 }
 
 void LargeTextView::timerEvent(QTimerEvent *event)
 {
-    if (event->timerId() == m_blink.timerId()) {
-        m_cursorShown = !m_cursorShown;
-        viewport()->update(cursorRect().adjusted(-2, 0, 2, 0));
-    } else if (event->timerId() == m_dragScroll.timerId()) {
+    if (event->timerId() == m_dragScroll.timerId())
         dragTo(viewport()->mapFromGlobal(QCursor::pos()));
-    } else {
+    else
         ByteView::timerEvent(event);
-    }
 }
 
 void LargeTextView::mousePressEvent(QMouseEvent *event)
@@ -368,23 +330,6 @@ void LargeTextView::changeEvent(QEvent *event)
     measure();
 }
 
-void LargeTextView::focusInEvent(QFocusEvent *event)
-{
-    ByteView::focusInEvent(event);
-    showCursor();
-}
-
-void LargeTextView::focusOutEvent(QFocusEvent *event)
-{
-    ByteView::focusOutEvent(event);
-    showCursor();
-}
-
-bool LargeTextView::focusNextPrevChild(bool next)
-{
-    return next && m_editable ? false : ByteView::focusNextPrevChild(next); // Tab is typed
-}
-
 void LargeTextView::selectAll()
 {
     const auto top = m_top;
@@ -392,138 +337,19 @@ void LargeTextView::selectAll()
     scrollTo(top); // what is looked at stays
 }
 
-bool LargeTextView::editByKey(const QKeyEvent &event)
-{
-    const bool far = event.modifiers().testFlag(Qt::ControlModifier);
-    const auto modifiers = event.modifiers() & ~(Qt::ShiftModifier | Qt::KeypadModifier | Qt::GroupSwitchModifier);
-    switch (event.key()) {
-    case Qt::Key_Backspace:
-        removeBack(far);
-        return true;
-    case Qt::Key_Delete:
-        removeForward(far);
-        return true;
-    case Qt::Key_Return:
-    case Qt::Key_Enter:
-        if (!m_editable || modifiers != Qt::NoModifier)
-            return false;
-        newLine();
-        return true;
-    case Qt::Key_Tab:
-        if (event.modifiers() == Qt::ControlModifier) {
-            ByteView::focusNextPrevChild(true);
-            return true;
-        }
-        if (!m_editable || modifiers != Qt::NoModifier)
-            return false;
-        typeText(u"  "_s);
-        return true;
-    default:
-        break;
-    }
-    // AltGr is Ctrl+Alt on some systems.
-    const bool plain = modifiers == Qt::NoModifier || modifiers == (Qt::ControlModifier | Qt::AltModifier);
-    if (!plain || event.text().isEmpty() || !(event.text().at(0).isPrint() || event.text().at(0).isSurrogate()))
-        return false;
-    typeText(event.text(), Change::Typing);
-    return true;
-}
-
-//! As the line above ends.
-void LargeTextView::newLine()
-{
-    auto feed = m_buffer.lastIndexOf('\n', std::max<qsizetype>(0, m_cursor - TextRows::reach), m_cursor);
-    if (feed < 0)
-        feed = m_buffer.indexOf('\n', m_cursor, std::min(m_buffer.size(), m_cursor + TextRows::reach));
-    typeText(feed > 0 && m_buffer.read(feed - 1, 1) == "\r" ? u"\r\n"_s : u"\n"_s);
-}
-
-void LargeTextView::removeBack(bool word)
-{
-    auto where = selection();
-    const bool one = where.size == 0;
-    if (one) {
-        where.from = word ? previousWord(m_cursor) : previousCharacter(m_cursor);
-        where.size = m_cursor - where.from;
-    }
-    put(where, {}, one ? Change::Backspace : Change::None);
-}
-
-void LargeTextView::removeForward(bool word)
-{
-    auto where = selection();
-    const bool one = where.size == 0;
-    if (one)
-        where.size = (word ? nextWord(m_cursor) : nextCharacter(m_cursor)) - m_cursor;
-    put(where, {}, one ? Change::Delete : Change::None);
-}
-
-void LargeTextView::put(const bytesearch::Match &where, QByteArrayView with, Change change)
-{
-    if (!m_editable || (where.size == 0 && with.isEmpty()))
-        return;
-    m_buffer.replace(where.from, where.size, with, change != Change::None && change == m_change);
-    m_cursor = m_anchor = where.from + with.size();
-    m_goalX.reset();
-    m_matches.reset(); // they are of the text before
-    m_problem.reset();
-    layOut();
-    ensureVisible();
-    showCursor();
-    m_change = change;
-    Q_EMIT edited(where.from, where.size, with.size());
-    tellPosition();
-}
-
-void LargeTextView::typeText(const QString &text, Change change)
-{
-    if (!m_editable || text.isEmpty())
-        return;
-    if (!text.isValidUtf16()) {
-        Q_EMIT refused(tr("Not inserted: the text contains an unpaired surrogate, which cannot be encoded in UTF-8."));
-        return;
-    }
-    // A word at a time can be undone.
-    const bool newWord = text.at(0).isSpace() && m_cursor > 0 && uchar(m_buffer.read(m_cursor - 1, 1)[0]) > 0x20;
-    if (newWord)
-        m_change = Change::None;
-    put(selection(), text.toUtf8(), change);
-}
-
-void LargeTextView::showStep(const ByteBuffer::Stepped &stepped)
-{
-    m_matches.reset();
-    m_problem.reset();
-    moveTo(stepped.offset + stepped.added, false);
-}
-
-bool LargeTextView::copy()
+void LargeTextView::copy()
 {
     if (!mayCopy())
-        return false;
+        return;
     const auto bytes = selectedBytes();
     QGuiApplication::clipboard()->setText(textOf(bytes));
     if (utf8::firstInvalid(bytes) >= 0)
         Q_EMIT refused(tr("Bytes that are not valid UTF-8 were not copied. Use the Hex view to copy all bytes."));
-    return true;
-}
-
-void LargeTextView::cut()
-{
-    if (m_editable && copy())
-        removeSelection();
-}
-
-void LargeTextView::paste()
-{
-    typeText(QGuiApplication::clipboard()->text());
 }
 
 void LargeTextView::addCopyItems(QMenu *menu)
 {
-    const bool any = selection().size > 0;
-    addItem(menu, tr("Cu&t"), QKeySequence::Cut, m_editable && any, [this] { cut(); });
-    addItem(menu, tr("&Copy"), QKeySequence::Copy, any, [this] { copy(); });
+    addItem(menu, tr("&Copy"), QKeySequence::Copy, selection().size > 0, [this] { copy(); });
 }
 
 bool LargeTextView::moveByKey(const QKeyEvent &event)
@@ -557,7 +383,7 @@ bool LargeTextView::moveByKey(const QKeyEvent &event)
         far ? moveTo(0, selecting) : goHome(selecting);
         return true;
     case Qt::Key_End:
-        far ? moveTo(m_buffer.size(), selecting) : goToEnd(selecting);
+        far ? moveTo(m_bytes.size(), selecting) : goToEnd(selecting);
         return true;
     default:
         return false;
@@ -571,7 +397,7 @@ void LargeTextView::moveByRows(qsizetype count, bool selecting)
     const auto row = all.at(m_cursor);
     const auto other = all.moved(row, count);
     if (other == row)
-        moveTo(count < 0 ? 0 : m_buffer.size(), selecting);
+        moveTo(count < 0 ? 0 : m_bytes.size(), selecting);
     else
         moveTo(placeInRow(other, x), selecting);
     m_goalX = x;
@@ -581,25 +407,25 @@ void LargeTextView::moveByRows(qsizetype count, bool selecting)
 void LargeTextView::goHome(bool selecting)
 {
     auto start = rows().at(m_cursor).from;
-    if (start == m_cursor)
-        start = m_buffer.lastIndexOf('\n', 0, m_cursor) + 1;
+    if (start == m_cursor && start > 0)
+        start = m_bytes.lastIndexOf('\n', start - 1) + 1;
     moveTo(start, selecting);
 }
 
 void LargeTextView::goToEnd(bool selecting)
 {
     const auto row = rows().at(m_cursor);
-    auto end = row.endsLine || row.to == m_buffer.size() ? row.to : previousCharacter(row.to);
+    auto end = row.endsLine || row.to == m_bytes.size() ? row.to : previousCharacter(row.to);
     if (end == m_cursor && end != row.to) {
-        const auto feed = m_buffer.indexOf('\n', m_cursor, m_buffer.size());
-        end = feed < 0 ? m_buffer.size() : feed;
+        const auto feed = m_bytes.indexOf('\n', m_cursor);
+        end = feed < 0 ? m_bytes.size() : feed;
     }
-    moveTo(end > 0 && m_buffer.read(end - 1, 2) == "\r\n" ? end - 1 : end, selecting);
+    moveTo(end > 0 && m_bytes.mid(end - 1, 2) == "\r\n" ? end - 1 : end, selecting);
 }
 
 qsizetype LargeTextView::nextCharacter(qsizetype offset) const
 {
-    auto bytes = m_buffer.read(offset, oneCharacter);
+    auto bytes = m_bytes.mid(offset, oneCharacter);
     if (bytes.isEmpty() || bytes.front() == '\n')
         return offset + bytes.first(std::min<qsizetype>(1, bytes.size())).size();
     if (const auto feed = bytes.indexOf('\n'); feed > 0)
@@ -610,7 +436,7 @@ qsizetype LargeTextView::nextCharacter(qsizetype offset) const
 qsizetype LargeTextView::previousCharacter(qsizetype offset) const
 {
     auto from = std::max<qsizetype>(0, offset - oneCharacter);
-    auto bytes = m_buffer.read(from, offset - from);
+    auto bytes = m_bytes.mid(from, offset - from);
     if (bytes.isEmpty() || bytes.back() == '\n')
         return std::max<qsizetype>(0, offset - 1);
     if (const auto feed = bytes.lastIndexOf('\n'); feed >= 0) {
@@ -626,7 +452,7 @@ qsizetype LargeTextView::previousCharacter(qsizetype offset) const
 
 qsizetype LargeTextView::nextWord(qsizetype offset) const
 {
-    const auto bytes = m_buffer.read(offset, longestWord);
+    const auto bytes = m_bytes.mid(offset, longestWord);
     qsizetype i = 0;
     const auto skip = [&](Kind kind) {
         while (i < bytes.size() && kindOf(bytes[i]) == kind)
@@ -642,7 +468,7 @@ qsizetype LargeTextView::nextWord(qsizetype offset) const
 qsizetype LargeTextView::previousWord(qsizetype offset) const
 {
     const auto from = std::max<qsizetype>(0, offset - longestWord);
-    const auto bytes = m_buffer.read(from, offset - from);
+    const auto bytes = m_bytes.mid(from, offset - from);
     auto i = bytes.size();
     const auto skip = [&](Kind kind) {
         while (i > 0 && kindOf(bytes[i - 1]) == kind)
@@ -656,12 +482,11 @@ qsizetype LargeTextView::previousWord(qsizetype offset) const
 
 ShownRow LargeTextView::shown(const TextRow &row) const
 {
-    return {m_buffer.read(row.from, row.to - row.from), m_standIns};
+    return {m_bytes.mid(row.from, row.to - row.from), m_standIns};
 }
 
 //! One line, from left to right, whatever is written in it.
-void LargeTextView::lay(QTextLayout &layout, const TextRow &row, const ShownRow &text,
-                        const QList<QTextLayout::FormatRange> &formats) const
+void LargeTextView::lay(QTextLayout &layout, const ShownRow &text, const QList<QTextLayout::FormatRange> &formats) const
 {
     QTextOption option(Qt::AlignLeft);
     option.setWrapMode(QTextOption::NoWrap);
@@ -669,8 +494,6 @@ void LargeTextView::lay(QTextLayout &layout, const TextRow &row, const ShownRow 
     layout.setTextOption(option);
     layout.setFont(font());
     layout.setText(text.text());
-    if (!m_preedit.isEmpty() && row == rows().at(m_cursor))
-        layout.setPreeditArea(text.indexOf(m_cursor - row.from), m_preedit);
     layout.setFormats(formats); // after the layout they would undo it
     layout.beginLayout();
     auto line = layout.createLine();
@@ -705,7 +528,7 @@ void LargeTextView::addMarks(const TextRow &row, const ShownRow &text, QList<QTe
         QTextCharFormat format;
         format.setBackground(pair.background);
         format.setForeground(pair.text);
-        auto match = std::ranges::upper_bound(*m_matches, row.from, {}, &bytesearch::Match::from);
+        auto match = std::ranges::upper_bound(*m_matches, row.from, {}, &TextMatch::from);
         if (match != m_matches->begin())
             --match; // it may reach into this row
         for (; match != m_matches->end() && match->from < row.to; ++match)
@@ -737,28 +560,19 @@ QList<QTextLayout::FormatRange> LargeTextView::selectedIn(const TextRow &row, co
 void LargeTextView::paintRow(QPainter &painter, const TextRow &row, int top)
 {
     const auto text = shown(row);
-    const bool hasCursor = m_cursor >= row.from && row == rows().at(m_cursor);
-    const auto cursor = hasCursor ? text.indexOf(m_cursor - row.from) : 0;
     auto formats = text.formats(palette());
     addMarks(row, text, formats);
-    const bool composing = hasCursor && !m_preedit.isEmpty();
-    if (composing) {
-        for (auto range : m_preeditFormats) {
-            range.start += cursor;
-            formats.append(range);
-        }
-    }
     QTextLayout layout;
-    lay(layout, row, text, formats);
+    lay(layout, text, formats);
     const auto selected = selection();
     if (row.endsLine && selected.from <= row.to && row.to < selected.from + selected.size) {
         const auto end = layout.lineAt(0).cursorToX(int(text.text().size()));
         painter.fillRect(QRectF(margin + end, top, m_cell / 2, m_rowHeight), palette().color(QPalette::Highlight));
     }
     const QPointF place(margin, top + 1);
-    layout.draw(&painter, place, composing ? QList<QTextLayout::FormatRange>() : selectedIn(row, text));
-    if (hasCursor && hasFocus() && m_cursorShown)
-        layout.drawCursor(&painter, place, cursor + m_preeditCursor, 2);
+    layout.draw(&painter, place, selectedIn(row, text));
+    if (hasFocus() && m_cursor >= row.from && row == rows().at(m_cursor))
+        layout.drawCursor(&painter, place, text.indexOf(m_cursor - row.from), 2);
 }
 
 //! From the left edge of the text, of a place in its row.
@@ -767,18 +581,17 @@ qreal LargeTextView::xOf(qsizetype offset) const
     const auto row = rows().at(offset);
     const auto text = shown(row);
     QTextLayout layout;
-    lay(layout, row, text);
-    const int preedit = offset == m_cursor ? m_preeditCursor : 0;
-    return layout.lineAt(0).cursorToX(text.indexOf(offset - row.from) + preedit);
+    lay(layout, text);
+    return layout.lineAt(0).cursorToX(text.indexOf(offset - row.from));
 }
 
 qsizetype LargeTextView::placeInRow(const TextRow &row, qreal x) const
 {
     const auto text = shown(row);
     QTextLayout layout;
-    lay(layout, row, text);
+    lay(layout, text);
     const auto byte = row.from + text.byteOf(layout.lineAt(0).xToCursor(x));
-    const bool isNext = byte == row.to && !row.endsLine && row.to < m_buffer.size();
+    const bool isNext = byte == row.to && !row.endsLine && row.to < m_bytes.size();
     return isNext ? row.from + text.previous(byte - row.from) : byte; // there the row below begins
 }
 
@@ -786,70 +599,6 @@ qsizetype LargeTextView::offsetAt(const QPoint &place) const
 {
     const auto index = std::clamp(place.y() / m_rowHeight, 0, int(m_rows.size()) - 1);
     return placeInRow(m_rows[size_t(index)], place.x() - margin);
-}
-
-//! In the viewport; empty when it cannot be seen.
-QRect LargeTextView::cursorRect() const
-{
-    const auto row = std::ranges::find(m_rows, rows().at(m_cursor));
-    if (row == m_rows.end())
-        return {};
-    return {margin + int(xOf(m_cursor)), int(row - m_rows.begin()) * m_rowHeight, 2, m_rowHeight};
-}
-
-QVariant LargeTextView::inputMethodQuery(Qt::InputMethodQuery query) const
-{
-    const auto row = rows().at(m_cursor);
-    switch (query) {
-    case Qt::ImEnabled:
-        return m_editable;
-    case Qt::ImCursorRectangle:
-        return cursorRect();
-    case Qt::ImFont:
-        return font();
-    case Qt::ImSurroundingText:
-        return shown(row).text();
-    case Qt::ImCursorPosition:
-        return shown(row).indexOf(m_cursor - row.from);
-    case Qt::ImAnchorPosition:
-        return shown(row).indexOf(std::clamp(m_anchor, row.from, row.to) - row.from);
-    case Qt::ImCurrentSelection:
-        return QString::fromUtf8(selection().size <= row.to - row.from ? selectedBytes() : QByteArray());
-    default:
-        return ByteView::inputMethodQuery(query);
-    }
-}
-
-void LargeTextView::inputMethodEvent(QInputMethodEvent *event)
-{
-    if (!m_editable)
-        return event->ignore();
-    if (!event->commitString().isEmpty() || event->replacementLength() > 0) {
-        m_preedit.clear();
-        m_preeditCursor = 0;
-        if (event->replacementLength() > 0) { // in characters of the row, from the cursor
-            const auto row = rows().at(m_cursor);
-            const auto text = shown(row);
-            const auto start = text.indexOf(m_cursor - row.from) + event->replacementStart();
-            const auto from = row.from + text.byteOf(std::max(start, 0));
-            select(from, row.from + text.byteOf(std::max(start + event->replacementLength(), 0)) - from);
-        }
-        typeText(event->commitString());
-    }
-    m_preedit = event->preeditString();
-    m_preeditCursor = int(m_preedit.size());
-    m_preeditFormats.clear();
-    for (const auto &attribute : event->attributes()) {
-        if (attribute.type == QInputMethodEvent::Cursor)
-            m_preeditCursor = attribute.start;
-        else if (attribute.type == QInputMethodEvent::TextFormat)
-            m_preeditFormats.append(
-                {attribute.start, attribute.length, attribute.value.value<QTextFormat>().toCharFormat()});
-    }
-    ensureVisible();
-    viewport()->update();
-    showCursor();
-    event->accept();
 }
 
 } // namespace dlo

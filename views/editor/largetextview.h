@@ -3,7 +3,6 @@
 
 #pragma once
 
-#include "payload/bytesearch.h"
 #include "payload/textrows.h"
 #include "views/editor/byteview.h"
 #include "views/editor/shownrow.h"
@@ -15,7 +14,7 @@
 
 namespace dlo {
 
-/*! Text of any size, with lines of any length, to be read and edited: only what is on the screen is read and laid out.
+/*! Text of any size, with lines of any length, to be read: only what is on the screen is read and laid out.
    The bytes are taken for UTF-8 and stay as they are; those that are not are cells of their own. Lines are broken where
    the window ends (TextRows). No colours of a language, no folding: for those there is TextEditor.
 
@@ -26,27 +25,22 @@ class LargeTextView final : public ByteView
 public:
     explicit LargeTextView(QWidget *parent = nullptr);
 
-    void setBuffer(const ByteBuffer &buffer, bool editable) override;
-    void setEditable(bool editable) override;
-    [[nodiscard]] QByteArray selectedBytes() const; //!< none of more than maxCopied
+    void setBytes(const QByteArray &bytes) override;
     void goTo(qsizetype offset) override;
 
     //! Marks all of them that can be seen; null: none.
-    void setMatches(std::shared_ptr<const std::vector<bytesearch::Match>> matches);
+    void setMatches(std::shared_ptr<const std::vector<TextMatch>> matches);
     //! Underlines what is wrong there.
     void setProblem(std::optional<qsizetype> offset);
     void zoomBy(int steps);
     void resetZoom();
 
-    [[nodiscard]] QVariant inputMethodQuery(Qt::InputMethodQuery query) const override;
-
 Q_SIGNALS:
-    void replaced(); //!< by setBuffer()
+    void replaced(); //!< by setBytes()
 
 protected:
     void paintEvent(QPaintEvent *event) override;
     void changeEvent(QEvent *event) override;
-    void inputMethodEvent(QInputMethodEvent *event) override;
     void mousePressEvent(QMouseEvent *event) override;
     void mouseMoveEvent(QMouseEvent *event) override;
     void mouseReleaseEvent(QMouseEvent *event) override;
@@ -54,22 +48,12 @@ protected:
     void wheelEvent(QWheelEvent *event) override;
     void timerEvent(QTimerEvent *event) override;
     void scrollContentsBy(int dx, int dy) override;
-    void focusInEvent(QFocusEvent *event) override;
-    void focusOutEvent(QFocusEvent *event) override;
-    bool focusNextPrevChild(bool next) override;
 
 private:
     static constexpr int margin = 4; //!< pixels left of the text
 
-    enum class Change : std::uint8_t
-    {
-        None,
-        Typing,
-        Backspace,
-        Delete
-    };
     // Rows on the screen
-    [[nodiscard]] TextRows rows() const { return {m_buffer, m_width}; }
+    [[nodiscard]] TextRows rows() const { return {m_bytes, m_width}; }
     [[nodiscard]] int rowsShown() const;
     [[nodiscard]] qsizetype lastTop() const;
     void measure();
@@ -81,22 +65,18 @@ private:
     void ensureVisible();
     void moveTo(qsizetype offset, bool selecting) override;
     void tellPosition();
-    void showCursor();
     // Painting and places
     [[nodiscard]] ShownRow shown(const TextRow &row) const;
-    void lay(QTextLayout &layout, const TextRow &row, const ShownRow &text,
-             const QList<QTextLayout::FormatRange> &formats = {}) const;
+    void lay(QTextLayout &layout, const ShownRow &text, const QList<QTextLayout::FormatRange> &formats = {}) const;
     [[nodiscard]] QList<QTextLayout::FormatRange> selectedIn(const TextRow &row, const ShownRow &text) const;
     void paintRow(QPainter &painter, const TextRow &row, int top);
     void addMarks(const TextRow &row, const ShownRow &text, QList<QTextLayout::FormatRange> &formats) const;
     [[nodiscard]] qreal xOf(qsizetype offset) const;
     [[nodiscard]] qsizetype placeInRow(const TextRow &row, qreal x) const;
     [[nodiscard]] qsizetype offsetAt(const QPoint &place) const;
-    [[nodiscard]] QRect cursorRect() const;
     void dragTo(const QPoint &place);
     // Keys
     bool moveByKey(const QKeyEvent &event) override;
-    bool editByKey(const QKeyEvent &event) override;
     [[nodiscard]] qsizetype nextCharacter(qsizetype offset) const;
     [[nodiscard]] qsizetype previousCharacter(qsizetype offset) const;
     [[nodiscard]] qsizetype nextWord(qsizetype offset) const;
@@ -104,30 +84,17 @@ private:
     void moveByRows(qsizetype count, bool selecting);
     void goHome(bool selecting);
     void goToEnd(bool selecting);
-    void put(const bytesearch::Match &where, QByteArrayView with, Change change = Change::None);
-    void typeText(const QString &text, Change change = Change::None);
-    void newLine();
-    void removeBack(bool word);
-    void removeForward(bool word);
-    void showStep(const ByteBuffer::Stepped &stepped) override;
     void addCopyItems(QMenu *menu) override;
     void selectAll() override;
-    void removeSelection() override { put(selection(), {}); }
-    bool copy() override;
-    void cut() override;
-    void paste() override;
+    void copy() override;
 
     std::vector<TextRow> m_rows; //!< on the screen, from m_top
     StandIns m_standIns;
     QFont m_plainFont; //!< without the zoom
-    QBasicTimer m_blink;
     QBasicTimer m_dragScroll;
-    std::shared_ptr<const std::vector<bytesearch::Match>> m_matches;
+    std::shared_ptr<const std::vector<TextMatch>> m_matches;
     std::optional<qsizetype> m_problem;
     std::optional<qreal> m_goalX; //!< of Up and Down
-    QString m_preedit;
-    QList<QTextLayout::FormatRange> m_preeditFormats;
-    int m_preeditCursor = 0;
     qreal m_cell = 8; //!< width of a character
     int m_rowHeight = 16;
     int m_wheel = 0; //!< eighths of a degree that are less than a row
@@ -135,8 +102,6 @@ private:
     qsizetype m_width = 80; //!< bytes in a row
     qsizetype m_top = 0; //!< start of the first row on the screen
     qsizetype m_bytesPerStep = 1; //!< of the scroll bar, which counts in int
-    Change m_change = Change::None;
-    bool m_cursorShown = true; //!< it blinks
     bool m_scrolling = false;
     bool m_zooming = false;
 };

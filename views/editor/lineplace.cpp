@@ -24,19 +24,11 @@ LinePlace::LinePlace(LargeTextView *view)
     , m_view(view)
 {
     setUpDelay(m_timer, 100ms, this, &LinePlace::count);
-    connect(view, &LargeTextView::edited, this, &LinePlace::onEdited);
-    connect(view, &LargeTextView::replaced, this, [this] { onEdited(0); });
+    connect(view, &LargeTextView::replaced, this, [this] {
+        m_known = 0;
+        m_line = 1;
+    });
     connect(view, &LargeTextView::moved, this, &LinePlace::onMoved);
-}
-
-//! What is before the change stays; what is known of a place behind it does not.
-void LinePlace::onEdited(qsizetype offset)
-{
-    ++m_generation;
-    if (m_known <= offset)
-        return;
-    m_known = 0;
-    m_line = 1;
 }
 
 void LinePlace::onMoved()
@@ -48,7 +40,8 @@ void LinePlace::onMoved()
         return;
     }
     m_timer.stop();
-    const auto feeds = bytesearch::lineFeeds(m_view->buffer(), std::min(cursor, m_known), std::abs(cursor - m_known));
+    const auto feeds
+        = QByteArrayView(m_view->bytes()).sliced(std::min(cursor, m_known), std::abs(cursor - m_known)).count('\n');
     m_line += cursor < m_known ? -feeds : feeds;
     m_known = cursor;
 }
@@ -56,8 +49,8 @@ void LinePlace::onMoved()
 void LinePlace::count()
 {
     const auto cursor = m_view->cursor();
-    onWorker([buffer = m_view->buffer().withoutHistory(), cursor] {
-        return bytesearch::lineFeeds(buffer, 0, cursor) + 1;
+    onWorker([bytes = m_view->bytes(), cursor] {
+        return QByteArrayView(bytes).first(cursor).count('\n') + 1;
     }).then(this, [this, cursor, generation = m_generation](qsizetype line) {
         if (generation != m_generation)
             return;
@@ -75,10 +68,10 @@ std::optional<qsizetype> LinePlace::line() const
 std::optional<qsizetype> LinePlace::column() const
 {
     const auto cursor = m_view->cursor();
-    const auto start = TextRows(m_view->buffer(), TextRows::minWidth).lineStart(cursor);
+    const auto start = TextRows(m_view->bytes(), TextRows::minWidth).lineStart(cursor);
     if (!start)
         return std::nullopt;
-    return utf8::characters(m_view->buffer().read(*start, cursor - *start)) + 1;
+    return utf8::characters(m_view->bytes().sliced(*start, cursor - *start)) + 1;
 }
 
 } // namespace dlo

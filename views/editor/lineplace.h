@@ -28,7 +28,6 @@ Q_SIGNALS:
     void changed();
 
 private:
-    void onEdited(qsizetype offset);
     void onMoved();
     void count();
 

@@ -21,8 +21,6 @@ DraftRecord recordOf(const Draft &draft, const QString &connection, const Letter
         if (base.original() != draft.document.before())
             record.text->base = base.original();
     }
-    if (draft.bytes)
-        record.bytes = draft.bytes->bytes();
     return record;
 }
 
@@ -31,6 +29,8 @@ std::expected<Draft, DecodeProblem> draftOf(const DraftRecord &record)
     auto document = PayloadDocument::of(record.document);
     if (!document)
         return std::unexpected(std::move(document.error()));
+    if (record.bytes)
+        document->setPresent(*record.bytes);
     const auto before = document->before();
     Draft draft{.document = *std::move(document),
                 .view = record.view <= quint8(PayloadView::Fields) ? PayloadView(record.view) : PayloadView::Text,
@@ -43,8 +43,6 @@ std::expected<Draft, DecodeProblem> draftOf(const DraftRecord &record)
         draft.text = {.base = record.text->isJson ? EditableText(base) : EditableText::asPlainText(base),
                       .typed = record.text->typed};
     }
-    if (record.bytes)
-        draft.bytes = ByteBuffer(before, *record.bytes);
     return draft;
 }
 

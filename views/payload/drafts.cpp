@@ -8,9 +8,7 @@ namespace dlo {
 std::optional<PayloadDocument> Draft::edited() const
 {
     auto edited = document;
-    if (bytes) {
-        edited.setPresent(bytes->bytes());
-    } else if (text) {
+    if (text) {
         const auto utf8 = text->base.compose(text->typed).bytes;
         const bool plain = view == PayloadView::Text && charset != TextCharset::Utf8;
         auto written = plain ? charset::encode(charset::decode(utf8, TextCharset::Utf8).text, charset) : utf8;

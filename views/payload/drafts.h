@@ -4,7 +4,6 @@
 #pragma once
 
 #include "brokers/values.h"
-#include "payload/bytebuffer.h"
 #include "payload/payloaddocument.h"
 #include "views/payload/payloadtext.h"
 
@@ -30,13 +29,12 @@ struct Draft
     PayloadView view = PayloadView::Json;
     TextCharset charset = TextCharset::Utf8;
     std::optional<Text> text = std::nullopt; //!< edited as text, later than the document
-    std::optional<ByteBuffer> bytes = std::nullopt; //!< edited as bytes, later than the document
     std::optional<std::vector<Header>> headers = std::nullopt; //!< edited; in their order
     qsizetype cursor = 0;
     EpochMs at = 0; //!< when it was taken; 0: not yet
 
     //! False: only the headers were edited, and the rest says nothing.
-    [[nodiscard]] bool editsPayload() const { return text || bytes || document.isEdited(); }
+    [[nodiscard]] bool editsPayload() const { return text || document.isEdited(); }
     //! The same edits on another payload, through the same decoders as far as they can read it. None when they cannot
     //! be written as a payload at the moment. Any thread.
     [[nodiscard]] std::optional<Draft> on(const QByteArray &payload) const;

@@ -31,6 +31,11 @@ void PayloadController::run(bool atOnce, const Work &work)
         Done done = work(limit);
         done.looks = payloadtext::looksOf(done.document.before());
         done.composed = composedOf(done.document);
+        // No editor validates a draft that is shown in hex, or that is too large for it.
+        if (done.looks.isJson && done.document.isEdited()) {
+            if (const auto valid = jsontext::validate(done.document.present()); !valid)
+                done.composed.error = valid.error();
+        }
         return done;
     };
     if (atOnce) {
@@ -242,12 +247,10 @@ void PayloadController::revert()
     setDocument(document);
 }
 
-PayloadController::Edited PayloadController::composed(PayloadDocument document, const ViewEdit &edit, bool mustBeJson)
+PayloadController::Edited PayloadController::composed(PayloadDocument document, const ViewEdit &edit)
 {
     std::optional<qsizetype> unwritable;
-    if (edit.bytes) {
-        document.setPresent(edit.bytes->bytes());
-    } else if (edit.charset == TextCharset::Utf8) {
+    if (edit.charset == TextCharset::Utf8) {
         document.setPresent(edit.text);
     } else if (auto written = charset::encode(charset::decode(edit.text, TextCharset::Utf8).text, edit.charset)) {
         document.setPresent(std::move(*written));
@@ -266,12 +269,7 @@ PayloadController::Edited PayloadController::composed(PayloadDocument document, 
         result.composed = composedOf(document);
     }
     result.composed.unwritable = unwritable.value_or(-1);
-    if (!edit.bytes) {
-        result.composed.error = edit.error;
-    } else if (mustBeJson) {
-        if (const auto valid = jsontext::validate(document.present()); !valid)
-            result.composed.error = valid.error();
-    }
+    result.composed.error = edit.error;
     result.document = std::move(document);
     return result;
 }
@@ -282,9 +280,8 @@ void PayloadController::edit(const ViewEdit &edit)
         return;
     ++m_edition;
     ++m_revision;
-    const auto size = edit.bytes ? edit.bytes->size() : edit.text.size();
-    if (isShort() && size <= syncLimit) {
-        tookEdit(composed(m_document, edit, m_looks.isJson));
+    if (isShort() && edit.text.size() <= syncLimit) {
+        tookEdit(composed(m_document, edit));
         return;
     }
     m_composing = true;
@@ -298,8 +295,8 @@ void PayloadController::compose(const ViewEdit &edit)
 {
     m_workerComposes = true;
     const bool guessed = !m_looks.isSure;
-    onWorker([document = m_document, edit, mustBeJson = m_looks.isJson || guessed] {
-        return composed(document, edit, mustBeJson);
+    onWorker([document = m_document, edit] {
+        return composed(document, edit);
     }).then(this, [this, edition = m_edition, guessed](Edited edited) {
         m_workerComposes = false;
         const auto next = std::exchange(m_next, std::nullopt);

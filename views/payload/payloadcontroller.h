@@ -4,7 +4,6 @@
 #pragma once
 
 #include "content/encodingdetection.h"
-#include "payload/bytebuffer.h"
 #include "payload/payloaddocument.h"
 #include "views/payload/payloadtext.h"
 
@@ -24,12 +23,11 @@ struct ComposedPayload
     qsizetype unwritable = -1; //!< the UTF-16 unit that the character set does not have
 };
 
-//! What a person changed in a view.
+//! What a person changed in the editor.
 struct ViewEdit
 {
     QByteArray text = {}; //!< UTF-8, to be written in charset
     TextCharset charset = TextCharset::Utf8;
-    std::optional<ByteBuffer> bytes = std::nullopt; //!< instead of text
     std::optional<JsonError> error = std::nullopt; //!< of text
     //! Bytes of text that are not those of the payload, and those that are, when the editor counted them.
     std::optional<std::pair<qsizetype, qsizetype>> counted = std::nullopt;
@@ -125,7 +123,7 @@ private:
     [[nodiscard]] bool isShort() const;
     [[nodiscard]] static Done pushed(PayloadDocument document, const std::vector<DecoderLayer> &layers,
                                      qsizetype limit);
-    [[nodiscard]] static Edited composed(PayloadDocument document, const ViewEdit &edit, bool mustBeJson);
+    [[nodiscard]] static Edited composed(PayloadDocument document, const ViewEdit &edit);
     [[nodiscard]] static ComposedPayload composedOf(const PayloadDocument &document);
 
     PayloadDocument m_document;
@@ -142,7 +140,7 @@ private:
     bool m_fresh = false; //!< a document that nobody has seen
     bool m_working = false;
     bool m_composing = false;
-    bool m_workerComposes = false; //!< one at a time: 100 MB for each pause in typing would pile up
+    bool m_workerComposes = false; //!< one at a time: megabytes for each pause in typing would pile up
     bool m_lookingAtPart = false;
 };
 

@@ -243,7 +243,7 @@ void PayloadPanel::updateNote()
         notes.append(tr("Read-only: some bytes are not valid in this character set. The Hex view shows all bytes."));
     else if (known && !base.isEditable() && isUtf8(base.original()))
         notes.append(tr("Read-only: the text contains NUL characters, mixed line endings or other characters that a "
-                        "text editor would change. Edit it in the Hex view."));
+                        "text editor would change. To change it, apply an edited export."));
     else if (known && !base.isEditable())
         notes.append(tr("Read-only in this view: the payload is not valid UTF-8."));
     else if (known && looks.isSure && !looks.isJson && view != PayloadView::Fields && !isEdited() && m_shape.isEmpty())

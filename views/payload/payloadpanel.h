@@ -60,7 +60,7 @@ Q_SIGNALS:
     void stateChanged();
     void editedChanged(bool edited);
     void composedChanged(); //!< lastComposed() is new
-    void typed(); //!< something was changed in a view
+    void typed(); //!< something was changed in the editor
 
 private:
     void describe(const DeadLetter &letter, bool decrypting);

@@ -22,13 +22,20 @@
 #include <QVBoxLayout>
 #include <QTextCursor>
 
-#include <chrono>
 #include <algorithm>
 
 using namespace Qt::StringLiterals;
-using namespace std::chrono_literals;
 
 namespace dlo {
+
+namespace {
+constexpr qsizetype copiedAtOnce = qsizetype(8) * 1024 * 1024; // bytes that are copied in a millisecond or two
+
+QString editedExportHint()
+{
+    return PayloadViews::tr("To change the bytes, use Redrive → Fix → Apply edited export.");
+}
+} // namespace
 
 PayloadViews::PayloadViews(PayloadEditor *editor, QWidget *editorPage, QWidget *parent)
     : QWidget(parent)
@@ -55,7 +62,6 @@ PayloadViews::PayloadViews(PayloadEditor *editor, QWidget *editorPage, QWidget *
     column->addWidget(m_bar);
     column->addWidget(m_hint);
     column->addWidget(m_stack, 1);
-    setUpDelay(m_bytesTimer, 200ms, this, &PayloadViews::composeBytes);
     connect(m_stack, &QStackedWidget::currentChanged, this, &PayloadViews::positionChanged);
     connectBar();
     connectViews();
@@ -113,12 +119,6 @@ void PayloadViews::connectViews()
     connect(m_editor, &PayloadEditor::leaveRequested, this, &PayloadViews::leaveRequested);
     connect(m_editor, &QPlainTextEdit::cursorPositionChanged, this, &PayloadViews::positionChanged);
     for (const ByteView *view : QList<ByteView *>{m_hex, m_large->view()}) {
-        connect(view, &ByteView::edited, this, [this] {
-            m_bytesPending = true;
-            m_bytesTimer.start();
-            Q_EMIT typed();
-            updateEdited();
-        });
         connect(view, &ByteView::refused, this, &PayloadViews::say);
         connect(view, &ByteView::leaveRequested, this, &PayloadViews::leaveRequested);
     }
@@ -206,13 +206,11 @@ void PayloadViews::composeSoon()
 {
     if (usesEditor())
         m_editor->composeSoon();
-    else if (m_bytesPending)
-        composeBytes();
 }
 
 bool PayloadViews::isComposedCurrent() const
 {
-    const bool view = usesEditor() ? m_editor->isComposedCurrent() : !m_bytesPending;
+    const bool view = !usesEditor() || m_editor->isComposedCurrent();
     // Whether an edited text must be JSON has to be known before it is sent.
     return view && m_controller.isComposedCurrent() && (m_controller.looks().isSure || !m_edited);
 }
@@ -231,8 +229,6 @@ void PayloadViews::revert()
     if (sameBase && usesEditor() && m_editor->base().original() == document.before() && m_exact
         && (!m_editorIsPlain || m_charset == TextCharset::Utf8))
         return m_editor->revert(); // can be undone
-    if (sameBase && !usesEditor())
-        return byteView()->revert();
     m_controller.revert();
 }
 
@@ -270,10 +266,7 @@ QString PayloadViews::position() const
         return m_large->position();
     if (usesEditor())
         return tr("Ln %1, Col %2").arg(m_editor->line()).arg(m_editor->column());
-    auto place = tr("Offset %1").arg(m_hex->cursor());
-    if (!m_hex->isEditable())
-        return place;
-    return m_hex->isInserting() ? tr("%1, insert mode").arg(place) : tr("%1, overwrite mode").arg(place);
+    return tr("Offset %1").arg(m_hex->cursor());
 }
 
 QString PayloadViews::whyNotSendable() const
@@ -311,6 +304,8 @@ QStringList PayloadViews::notes() const
         notes.append(tr("Read-only: only this part could be decoded."));
     if (const auto differ = sentences::rewriting(lastComposed().rewriting); !differ.isEmpty())
         notes.append(differ);
+    if (m_view == PayloadView::Hex && mayEdit())
+        notes.append(tr("The Hex view is read-only.") + u' ' + editedExportHint());
     return notes + largeNotes();
 }
 
@@ -330,21 +325,25 @@ bool PayloadViews::isTooLarge() const
         && payloadtext::longestLine(QByteArrayView(shown)) > maxLineInEditor;
 }
 
-void PayloadViews::showLarge()
+//! In a read-only view: hex, or text that is too large for the editor.
+void PayloadViews::showBytes()
 {
-    m_isLarge = true;
-    m_exact = true;
-    m_editorOf = 0;
-    if (!m_editor->isSteppedBack())
-        m_editor->stepBack();
+    m_isLarge = m_view != PayloadView::Hex;
+    if (m_isLarge) {
+        m_exact = true;
+        m_editorOf = 0;
+        if (!m_editor->isSteppedBack())
+            m_editor->stepBack();
+    }
     if (m_view == PayloadView::Fields) {
         m_stack->setCurrentWidget(m_fields);
         m_fields->refresh();
         return;
     }
-    m_stack->setCurrentWidget(m_large);
-    if (m_largeOf != m_controller.revision())
-        loadBytes();
+    m_stack->setCurrentWidget(m_isLarge ? static_cast<QWidget *>(m_large) : m_hex);
+    if (std::exchange(m_isLarge ? m_largeOf : m_hexOf, m_controller.revision()) != m_controller.revision())
+        byteView()->setBytes(m_controller.shown());
+    showProblem();
 }
 
 //! What all of it looks like is known now. What somebody reads or edits already stays as it is shown.
@@ -366,7 +365,7 @@ void PayloadViews::onLooksChanged()
 //! Where the large text is not JSON: as it came, or as it is edited.
 void PayloadViews::showProblem()
 {
-    if (!usesLarge() || m_bytesPending)
+    if (!usesLarge())
         return;
     const auto &composed = lastComposed();
     const auto &error = m_edited ? composed.error : m_controller.looks().error;
@@ -376,19 +375,14 @@ void PayloadViews::showProblem()
 QStringList PayloadViews::largeNotes() const
 {
     QStringList notes;
-    if (!usesLarge())
+    if (!usesLarge() || m_view == PayloadView::Fields)
         return notes;
     const auto &document = m_controller.document();
     const bool all = std::max(document.before().size(), m_controller.shown().size()) > maxInEditor;
-    const auto limit = sentences::size(all ? maxInEditor : maxLineInEditor);
-    if (m_view == PayloadView::Json && all)
-        notes.append(tr("Formatting and syntax highlighting are off: the payload exceeds %1.").arg(limit));
-    else if (m_view == PayloadView::Json)
-        notes.append(tr("Formatting and syntax highlighting are off: a line would exceed %1.").arg(limit));
-    else if (m_view == PayloadView::Text && all)
-        notes.append(tr("Syntax highlighting is off: the payload exceeds %1.").arg(limit));
-    else if (m_view == PayloadView::Text)
-        notes.append(tr("Syntax highlighting is off: a line exceeds %1.").arg(limit));
+    notes.append(all ? tr("Read-only and unformatted: the payload exceeds %1.").arg(sentences::size(maxInEditor))
+                     : tr("Read-only and unformatted: a line exceeds %1.").arg(sentences::size(maxLineInEditor)));
+    if (mayEdit())
+        notes.last() += u' ' + editedExportHint();
     if (m_view == PayloadView::Text && m_charset != TextCharset::Utf8)
         notes.append(tr("Text of this size is always shown as UTF-8, regardless of its character set."));
     const auto &looks = m_controller.looks();
@@ -399,27 +393,21 @@ QStringList PayloadViews::largeNotes() const
     return notes;
 }
 
-namespace {
-constexpr qsizetype copiedAtOnce = qsizetype(8) * 1024 * 1024; // bytes that are copied in a millisecond or two
-} // namespace
-
 void PayloadViews::showPayload(const Slice &payload, bool editable)
 {
     m_restoring.reset();
     m_then = {};
     m_editable = editable;
     m_chosenByHand = false;
-    m_bytesTimer.stop();
-    m_bytesPending = false;
     m_goTo.reset();
     m_hint->dismiss();
     ++m_loading;
     m_preparing = false;
     m_editorOf = m_hexOf = m_largeOf = m_longLineOf = 0;
-    m_large->view()->setBuffer({}, false);
+    m_large->view()->setBytes({});
     if (payload.size() > PayloadController::syncLimit || m_editor->isSteppedBack()) {
         m_editor->clearContent();
-        m_hex->setBuffer({}, false);
+        m_hex->setBytes({});
         m_fields->clear();
     }
     if (payload.size() <= copiedAtOnce)
@@ -471,8 +459,6 @@ void PayloadViews::showDraft(const Draft &draft)
 
 void PayloadViews::onShownChanged()
 {
-    m_bytesTimer.stop();
-    m_bytesPending = false;
     if (m_restoring) {
         m_chosenByHand = true;
         m_view = m_restoring->view;
@@ -498,17 +484,13 @@ void PayloadViews::load()
     updateBar();
     updateHint();
     applyEditable();
-    if (m_restoring && (m_restoring->text || m_restoring->bytes)) {
+    if (m_restoring && m_restoring->text) {
         restore();
-    } else if (m_view == PayloadView::Hex) {
-        m_isLarge = false;
-        m_stack->setCurrentWidget(m_hex);
-        if (m_hexOf != revision)
-            loadBytes();
-        m_restoring.reset();
-    } else if (isTooLarge()) {
-        showLarge();
-        m_restoring.reset();
+    } else if (m_view == PayloadView::Hex || isTooLarge()) {
+        const auto restored = std::exchange(m_restoring, std::nullopt);
+        showBytes();
+        if (restored)
+            byteView()->select(restored->cursor, 0);
     } else {
         m_isLarge = false;
         m_stack->setCurrentWidget(m_view == PayloadView::Fields ? static_cast<QWidget *>(m_fields) : m_editorPage);
@@ -521,33 +503,6 @@ void PayloadViews::load()
     updateEdited();
     Q_EMIT positionChanged();
     Q_EMIT stateChanged();
-}
-
-//! Into the view that edits bytes: hex, or text that is too large for the editor.
-void PayloadViews::loadBytes()
-{
-    const auto &before = m_controller.isLookingAtPart() ? m_controller.shown() : m_controller.document().before();
-    const auto &shown = m_controller.shown();
-    (m_isLarge ? m_largeOf : m_hexOf) = m_controller.revision();
-    if (before.constData() == shown.constData() || shown.size() <= PayloadController::syncLimit)
-        return setBytes(before.constData() == shown.constData() ? ByteBuffer(shown) : ByteBuffer(before, shown));
-    m_preparing = true;
-    setBytes({});
-    onWorker([before, shown] {
-        return ByteBuffer(before, shown);
-    }).then(this, [this, loading = m_loading](const ByteBuffer &buffer) {
-        if (loading != m_loading)
-            return;
-        m_preparing = false;
-        setBytes(buffer);
-        Q_EMIT stateChanged();
-    });
-}
-
-void PayloadViews::setBytes(const ByteBuffer &bytes)
-{
-    byteView()->setBuffer(bytes, mayEdit() && !m_preparing);
-    showProblem();
 }
 
 void PayloadViews::loadEditor()
@@ -589,8 +544,6 @@ void PayloadViews::setEditorText(const payloadtext::EditorText &text)
 void PayloadViews::applyEditable()
 {
     const bool editable = mayEdit() && !m_preparing; // what is typed into the empty view would be lost
-    m_hex->setEditable(editable);
-    m_large->view()->setEditable(editable);
     if (!m_editor->isLoading())
         m_editor->setReadOnly(!editable || !m_exact || !m_editor->base().isEditable());
 }
@@ -599,22 +552,6 @@ void PayloadViews::applyEditable()
 void PayloadViews::restore()
 {
     const auto draft = *m_restoring;
-    if (draft.bytes) {
-        m_restoring.reset();
-        m_isLarge = m_view != PayloadView::Hex;
-        if (m_isLarge) {
-            m_longLineOf = m_controller.revision(); // it was too long for the editor, whatever it is now
-            showLarge();
-        } else {
-            m_stack->setCurrentWidget(m_hex);
-        }
-        (m_isLarge ? m_largeOf : m_hexOf) = m_controller.revision();
-        setBytes(*draft.bytes);
-        byteView()->select(draft.cursor, 0);
-        m_bytesPending = true;
-        composeBytes();
-        return;
-    }
     m_isLarge = false;
     m_stack->setCurrentWidget(m_view == PayloadView::Fields ? static_cast<QWidget *>(m_fields) : m_editorPage);
     m_editorIsPlain = m_view == PayloadView::Text;
@@ -660,23 +597,12 @@ void PayloadViews::onEditorComposed()
     m_editorOf = m_controller.revision();
 }
 
-void PayloadViews::composeBytes()
-{
-    m_bytesTimer.stop();
-    if (!std::exchange(m_bytesPending, false))
-        return;
-    m_controller.edit({.bytes = byteView()->buffer().withoutHistory()});
-    (m_isLarge ? m_largeOf : m_hexOf) = m_controller.revision();
-}
-
 void PayloadViews::updateEdited()
 {
-    bool edited = m_controller.document().isEdited() || lastComposed().unwritable >= 0
-        || (m_restoring && (m_restoring->text || m_restoring->bytes));
+    bool edited
+        = m_controller.document().isEdited() || lastComposed().unwritable >= 0 || (m_restoring && m_restoring->text);
     if (usesEditor() && !m_editor->isComposedCurrent())
         edited = m_editor->isEdited() || (edited && m_editor->base().original() != m_controller.document().before());
-    else if (!usesEditor() && (m_bytesPending || !m_controller.isComposedCurrent()))
-        edited = !byteView()->buffer().isOriginal();
     if (edited == m_edited)
         return;
     m_edited = edited;
@@ -698,14 +624,13 @@ std::optional<Draft> PayloadViews::draft() const
     if (m_restoring)
         return std::nullopt;
     Draft draft{.document = m_controller.document(), .view = m_view, .charset = m_charset};
-    if (isLoading() || m_controller.isLookingAtPart() || (usesLarge() && m_largeOf != m_controller.revision()))
+    if (isLoading() || m_controller.isLookingAtPart())
         return draft; // there is nothing newer
     if (usesEditor()) {
         const bool current = m_editor->isComposedCurrent();
         draft.text = {.base = m_editor->base(), .typed = current ? m_editor->lastTyped() : m_editor->typedText()};
         draft.cursor = m_editor->textCursor().position();
     } else {
-        draft.bytes = byteView()->buffer();
         draft.cursor = byteView()->cursor();
     }
     return draft;

@@ -6,7 +6,6 @@
 #include "views/payload/drafts.h"
 #include "views/payload/payloadcontroller.h"
 
-#include <QTimer>
 #include <QWidget>
 
 #include <functional>
@@ -24,8 +23,8 @@ class LargeTextPane;
 class PayloadBar;
 class PayloadEditor;
 
-/*! One payload in several views, through decoders, none of which alters what nobody touched. What was edited in a view
-   is there in every other one, and goes along when a decoder is put on or taken off. */
+/*! One payload in several views, through decoders, none of which alters what nobody touched. What was edited in the
+   editor is there in every view, and goes along when a decoder is put on or taken off. */
 class PayloadViews : public QWidget
 {
     Q_OBJECT
@@ -33,7 +32,7 @@ public:
     //! \a editorPage: the widget that \a editor is in, or \a editor itself.
     PayloadViews(PayloadEditor *editor, QWidget *editorPage, QWidget *parent);
 
-    //! What the editor for JSON and text takes. More is shown by LargeTextView, as it came. Measured with orders in
+    //! What the editor for JSON and text takes. More is shown by LargeTextView, read-only. Measured with orders in
     //! JSON: the editor needs 100 bytes of memory for each byte of them and 0.8 s for each MB to be put in; a key in a
     //! line of 128 Ki characters takes 19 ms to be seen, as all of the line is laid out anew.
     static constexpr qsizetype maxInEditor = qsizetype(4) * 1024 * 1024; //!< bytes
@@ -97,7 +96,7 @@ public:
 Q_SIGNALS:
     void composedChanged(); //!< lastComposed() is new
     void editedChanged(bool edited);
-    void typed(); //!< something was changed in a view
+    void typed(); //!< something was changed in the editor
     void stateChanged(); //!< what the notes say, and whether it is loading
     void positionChanged();
     void leaveRequested();
@@ -113,20 +112,17 @@ private:
     void goOn();
     void onShownChanged();
     void load();
-    void loadBytes();
-    void setBytes(const ByteBuffer &bytes);
     void loadEditor();
     void setEditorText(const payloadtext::EditorText &text);
     void takeDocument(const QByteArray &payload);
     void onLooksChanged();
     [[nodiscard]] bool isTooLarge() const;
-    void showLarge();
+    void showBytes();
     void showProblem();
     [[nodiscard]] QStringList largeNotes() const;
     void restore();
     void onEditorComposed();
     void onEditorLoaded();
-    void composeBytes();
     void updateEdited();
     void applyEditable();
     void updateBar();
@@ -149,7 +145,6 @@ private:
     QAction *m_decodeSuggested;
     QAction *m_decodeMore;
     QAction *m_lookAtPart;
-    QTimer m_bytesTimer;
     PayloadView m_view = PayloadView::Json;
     TextCharset m_charset = TextCharset::Utf8;
     QString m_decodingProblem;
@@ -167,7 +162,6 @@ private:
     bool m_preparing = false; //!< a worker makes what a view is to show
     bool m_editorIsPlain = false; //!< it shows text, not JSON indented
     bool m_exact = true; //!< of the character set
-    bool m_bytesPending = false; //!< typed in hex, not composed yet
     bool m_edited = false;
 };
 

@@ -95,7 +95,7 @@ bool widgetCan(QWidget &widget, StandardKey key)
     }
     if (const auto *label = qobject_cast<QLabel *>(&widget))
         return EditAbilities{.copy = label->hasSelectedText(), .selectAll = true}.allows(key);
-    return sendStandardKey(widget, QEvent::ShortcutOverride, key); // our hex and large-text editors claim their keys
+    return sendStandardKey(widget, QEvent::ShortcutOverride, key); // our hex and large-text views claim their keys
 }
 
 } // namespace

@@ -15,7 +15,7 @@ class TestByteSearch : public QObject
 private Q_SLOTS:
     void finds_data();
     void finds();
-    void overPiecesAndWindows();
+    void overWindows();
     void tooMany();
     void cancelled();
     void lines();
@@ -45,36 +45,32 @@ void TestByteSearch::finds()
     QFETCH(QString, wanted);
     QFETCH(bool, matchCase);
     QFETCH(QList<int>, places);
-    const auto found = bytesearch::find(ByteBuffer(text), wanted, matchCase);
-    QVERIFY(found.all);
+    const auto found = bytesearch::find(text, wanted, matchCase);
+    QCOMPARE(found.stop, textsearch::Stop::AtTheEnd);
     QCOMPARE(found.matches.size(), size_t(places.size()));
     for (size_t i = 0; i < found.matches.size(); ++i)
         QCOMPARE(found.matches[i].from, places[qsizetype(i)]);
 }
 
-void TestByteSearch::overPiecesAndWindows()
+void TestByteSearch::overWindows()
 {
     QByteArray plain(5 * qsizetype(1024) * 1024, '.');
-    ByteBuffer buffer(plain);
     QRandomGenerator random(3);
     for (int i = 0; i < 500; ++i) {
         const auto at = random.bounded(int(plain.size()));
         plain.insert(at, "Needle");
-        for (int k = 0; k < 6; ++k) // in pieces
-            buffer.replace(at + k, 0, QByteArrayView("Needle").sliced(k, 1));
     }
     for (const auto edge : {1024 * 1024 - 3, 2 * 1024 * 1024 - 1, 3 * 1024 * 1024}) {
         plain.replace(edge, 6, "neeDle");
-        buffer.replace(edge, 6, "neeDle");
     }
     for (const bool matchCase : {true, false}) {
-        const auto found = bytesearch::find(buffer, u"Needle"_s, matchCase);
+        const auto found = bytesearch::find(plain, u"Needle"_s, matchCase);
         const auto lower = matchCase ? plain : plain.toLower();
         const QByteArray wanted = matchCase ? "Needle" : "needle";
         size_t count = 0;
         for (auto at = lower.indexOf(wanted); at >= 0; at = lower.indexOf(wanted, at + 6)) {
             QVERIFY(count < found.matches.size());
-            QCOMPARE(found.matches[count], (bytesearch::Match{.from = at, .size = 6}));
+            QCOMPARE(found.matches[count], (TextMatch{.from = at, .size = 6}));
             ++count;
         }
         QCOMPARE(found.matches.size(), count);
@@ -83,8 +79,8 @@ void TestByteSearch::overPiecesAndWindows()
 
 void TestByteSearch::tooMany()
 {
-    const auto found = bytesearch::find(ByteBuffer(QByteArray(bytesearch::maxMatches + 5, 'a')), u"a"_s, true);
-    QVERIFY(!found.all);
+    const auto found = bytesearch::find(QByteArray(bytesearch::maxMatches + 5, 'a'), u"a"_s, true);
+    QCOMPARE(found.stop, textsearch::Stop::TooMany);
     QCOMPARE(found.matches.size(), bytesearch::maxMatches);
 }
 
@@ -92,18 +88,16 @@ void TestByteSearch::cancelled()
 {
     std::stop_source stop;
     stop.request_stop();
-    QVERIFY(!bytesearch::find(ByteBuffer("aaa"), u"a"_s, true, stop.get_token()).all);
+    QCOMPARE(bytesearch::find("aaa", u"a"_s, true, stop.get_token()).stop, textsearch::Stop::Cancelled);
 }
 
 void TestByteSearch::lines()
 {
-    ByteBuffer buffer("a\nb\n\nc");
-    QCOMPARE(bytesearch::lineFeeds(buffer, 0, 100), 3);
-    QCOMPARE(bytesearch::lineFeeds(buffer, 2, 2), 1);
-    QCOMPARE(bytesearch::startOfLine(buffer, 1), 0);
-    QCOMPARE(bytesearch::startOfLine(buffer, 3), 4);
-    QCOMPARE(bytesearch::startOfLine(buffer, 4), 5);
-    QVERIFY(!bytesearch::startOfLine(buffer, 5));
+    const QByteArray text("a\nb\n\nc");
+    QCOMPARE(bytesearch::startOfLine(text, 1), 0);
+    QCOMPARE(bytesearch::startOfLine(text, 3), 4);
+    QCOMPARE(bytesearch::startOfLine(text, 4), 5);
+    QVERIFY(!bytesearch::startOfLine(text, 5));
 }
 
 QTEST_GUILESS_MAIN(TestByteSearch)

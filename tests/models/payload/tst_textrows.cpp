@@ -28,8 +28,7 @@ private Q_SLOTS:
 namespace {
 QList<QByteArray> rowsOf(const QByteArray &text, qsizetype width)
 {
-    const ByteBuffer buffer(text);
-    const TextRows rows(buffer, width);
+    const TextRows rows(text, width);
     QList<QByteArray> result;
     for (std::optional<TextRow> row = rows.at(0); row; row = rows.after(*row))
         result.append(text.sliced(row->from, row->next() - row->from));
@@ -97,8 +96,7 @@ void TestTextRows::anyTextIsCovered()
         QByteArray text;
         for (int i = 0; i < characters; ++i)
             text += alphabet[random.bounded(alphabet.size())];
-        const ByteBuffer buffer(text);
-        const TextRows rows(buffer, width);
+        const TextRows rows(text, width);
         std::vector<TextRow> all{rows.at(0)};
         QCOMPARE(all.front().from, 0);
         while (const auto next = rows.after(all.back())) {
@@ -126,9 +124,9 @@ void TestTextRows::anyTextIsCovered()
 
 void TestTextRows::aHugeLineHasRows()
 {
-    const ByteBuffer buffer(QByteArray(100 * qsizetype(1024) * 1024, 'x'));
-    const TextRows rows(buffer, 100);
-    const auto row = rows.moved(rows.at(buffer.size() / 2), 50);
+    const QByteArray text(100 * qsizetype(1024) * 1024, 'x');
+    const TextRows rows(text, 100);
+    const auto row = rows.moved(rows.at(text.size() / 2), 50);
     QCOMPARE(row.to - row.from, 100);
 }
 

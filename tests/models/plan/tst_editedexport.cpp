@@ -106,6 +106,24 @@ private Q_SLOTS:
         QVERIFY2(fix->problems.front().detail.contains(reason), qPrintable(fix->problems.front().detail));
     }
 
+    void whatTheEditorCannotChange_data()
+    {
+        QTest::addColumn<QByteArray>("payload");
+        QTest::addColumn<QByteArray>("inserted");
+        QTest::newRow("binary") << "\xff\0\1\2"_ba << "\xfe\0"_ba;
+        QTest::newRow("large") << QByteArray("[\"" + QByteArray(4'200'000, 'x') + "\"]") << "y"_ba;
+    }
+
+    void whatTheEditorCannotChange()
+    {
+        QFETCH(QByteArray, payload);
+        QFETCH(QByteArray, inserted);
+        const DeadLetter message = with(listed(1), payload);
+        const QByteArray edited = payload.insert(3, inserted);
+        const Change stored = Change::fromJson(fixOf({row(1, edited)}, {message}).value().change.toJson()).value();
+        QVERIFY(sent(stored, message) == edited);
+    }
+
     void decodedTextIsEncodedAgain()
     {
         const DeadLetter letter = with(listed(1), R"({"qty":"1","note":"enough to be recognised"})"_ba.toBase64());

@@ -4,7 +4,6 @@
 #include "support/loopwatch.h"
 #include "views/editor/largetextview.h"
 
-#include <QInputMethodEvent>
 #include <QScrollBar>
 #include <QTest>
 #include <QWheelEvent>
@@ -13,7 +12,7 @@ using namespace dlo;
 using namespace dlo::test;
 using namespace Qt::StringLiterals;
 
-//! What is shown of large text and where, by mouse and input methods, and how fast.
+//! What is shown of large text and where, by mouse, and how fast.
 class TestLargeTextLooks : public QObject
 {
     Q_OBJECT
@@ -30,34 +29,35 @@ private Q_SLOTS:
     }
     void cleanup() { m_view.reset(); }
 
-    void invalidBytesStay();
+    void invalidBytesArePassedOneByOne();
     void oddCharactersHaveACell();
     void everyRowIsPainted();
     void theMouse();
     void theWheelAndTheBar();
-    void inputMethods();
     void aLineOfFiveMegabytes();
     void aHundredMegabytes();
 
 private:
-    void show(const QByteArray &bytes, bool editable = true) { m_view->setBuffer(ByteBuffer(bytes), editable); }
+    void show(const QByteArray &bytes) { m_view->setBytes(bytes); }
     void press(Qt::Key key, Qt::KeyboardModifiers modifiers = Qt::NoModifier)
     {
         QTest::keyClick(m_view.get(), key, modifiers);
     }
-    void type(const QString &text) { QTest::keyClicks(m_view.get(), text); }
-    QByteArray bytes() { return m_view->buffer().bytes(); }
-    bytesearch::Match selected() { return m_view->selection(); }
+    TextMatch selected() { return m_view->selection(); }
+    //! Left of a character, in ASCII text.
     QPoint placeOf(qsizetype offset)
     {
-        m_view->select(offset, 0);
-        return m_view->inputMethodQuery(Qt::ImCursorRectangle).toRect().center();
+        const auto before = m_view->bytes().first(offset);
+        const auto column = offset - before.lastIndexOf('\n') - 1;
+        const auto metrics = m_view->fontMetrics();
+        return {5 + metrics.horizontalAdvance(QString(column, u'0')),
+                int(before.count('\n')) * (metrics.height() + 2) + 5};
     }
 
     std::unique_ptr<LargeTextView> m_view;
 };
 
-void TestLargeTextLooks::invalidBytesStay()
+void TestLargeTextLooks::invalidBytesArePassedOneByOne()
 {
     const QByteArray odd("\xff\xc3(\xe2\x82\0\x80\xed\xa0\x80", 10);
     show(odd);
@@ -65,11 +65,6 @@ void TestLargeTextLooks::invalidBytesStay()
         press(Qt::Key_Right);
         QCOMPARE(m_view->cursor(), i); // each is one of its own
     }
-    type(u"!"_s);
-    QCOMPARE(bytes(), odd + '!');
-    press(Qt::Key_Left);
-    press(Qt::Key_Backspace);
-    QCOMPARE(bytes(), odd.chopped(1) + '!');
 }
 
 void TestLargeTextLooks::oddCharactersHaveACell()
@@ -108,8 +103,7 @@ void TestLargeTextLooks::everyRowIsPainted()
         return false;
     };
     show("plain\n\todd \xff\nfound\nselected\nwrong\n\n");
-    m_view->setMatches(
-        std::make_shared<const std::vector<bytesearch::Match>>(1, bytesearch::Match{.from = 13, .size = 5}));
+    m_view->setMatches(std::make_shared<const std::vector<TextMatch>>(1, TextMatch{.from = 13, .size = 5}));
     m_view->select(19, 8);
     m_view->setProblem(29);
     for (int row = 0; row < 5; ++row)
@@ -117,8 +111,7 @@ void TestLargeTextLooks::everyRowIsPainted()
     QVERIFY(!isPainted(5));
     show(QByteArray(5000, 'x'));
     press(Qt::Key_End);
-    const auto end
-        = m_view->inputMethodQuery(Qt::ImCursorRectangle).toRect().right() + m_view->fontMetrics().averageCharWidth();
+    const auto end = placeOf(m_view->cursor() + 1).x();
     QVERIFY(end <= m_view->viewport()->width() && end > m_view->viewport()->width() - 40);
 }
 
@@ -131,13 +124,13 @@ void TestLargeTextLooks::theMouse()
     QTest::mouseClick(area, Qt::LeftButton, Qt::NoModifier, from);
     QCOMPARE(m_view->cursor(), 4);
     QTest::mouseClick(area, Qt::LeftButton, Qt::ShiftModifier, to);
-    QCOMPARE(selected(), (bytesearch::Match{.from = 4, .size = 9}));
+    QCOMPARE(selected(), (TextMatch{.from = 4, .size = 9}));
     QTest::mousePress(area, Qt::LeftButton, Qt::NoModifier, to);
     QTest::mouseMove(area, from);
     QTest::mouseRelease(area, Qt::LeftButton, Qt::NoModifier, from);
     QCOMPARE(selected().from, 4);
     QTest::mouseDClick(area, Qt::LeftButton, Qt::NoModifier, placeOf(10));
-    QCOMPARE(selected(), (bytesearch::Match{.from = 8, .size = 5}));
+    QCOMPARE(selected(), (TextMatch{.from = 8, .size = 5}));
     // Below the text: its end.
     QTest::mouseClick(area, Qt::LeftButton, Qt::NoModifier, QPoint(500, 250));
     QCOMPARE(m_view->cursor(), 18);
@@ -163,28 +156,6 @@ void TestLargeTextLooks::theWheelAndTheBar()
     QVERIFY(bar->value() < 25100); // back to the cursor
 }
 
-void TestLargeTextLooks::inputMethods()
-{
-    show("ab");
-    press(Qt::Key_Right);
-    const auto before = m_view->inputMethodQuery(Qt::ImCursorRectangle).toRect();
-    QInputMethodEvent composing(u"にほ"_s, {{QInputMethodEvent::Cursor, 2, 1, {}}});
-    QCoreApplication::sendEvent(m_view.get(), &composing);
-    QCOMPARE(bytes(), QByteArray("ab")); // not yet
-    QVERIFY(m_view->inputMethodQuery(Qt::ImCursorRectangle).toRect().x() > before.x());
-    m_view->grab(); // with what is being composed in it
-    QInputMethodEvent commit;
-    commit.setCommitString(u"日本"_s);
-    QCoreApplication::sendEvent(m_view.get(), &commit);
-    QCOMPARE(bytes(), u"a日本b"_s.toUtf8());
-    QCOMPARE(m_view->inputMethodQuery(Qt::ImCursorPosition).toInt(), 3);
-    QCOMPARE(m_view->inputMethodQuery(Qt::ImSurroundingText).toString(), u"a日本b"_s);
-    QInputMethodEvent replacing;
-    replacing.setCommitString(u"x"_s, -1, 1);
-    QCoreApplication::sendEvent(m_view.get(), &replacing);
-    QCOMPARE(bytes(), u"a日xb"_s.toUtf8());
-}
-
 void TestLargeTextLooks::aLineOfFiveMegabytes()
 {
     const QByteArray item(R"({"orderId":8812,"customer":"a name of some length","amount":1.10},)");
@@ -194,23 +165,15 @@ void TestLargeTextLooks::aLineOfFiveMegabytes()
     for (const auto place : {line.size() / 2, line.size(), qsizetype(100)}) {
         m_view->goTo(place);
         for (int i = 0; i < 5; ++i) {
-            type(u"x"_s);
             press(Qt::Key_Left);
             press(Qt::Key_Down);
             QCoreApplication::processEvents();
             press(Qt::Key_Up);
-            press(Qt::Key_Delete);
             QCoreApplication::processEvents();
         }
     }
     watch.report();
-    m_view->goTo(line.size() / 2);
-    type(u"here"_s);
-    auto expected = line;
-    expected.insert(line.size() / 2, "here");
-    while (m_view->buffer().size() > expected.size())
-        press(Qt::Key_Z, Qt::ControlModifier);
-    QVERIFY(m_view->buffer().read(line.size() / 2, 4) == "here");
+    QCOMPARE(m_view->cursor(), 95);
 }
 
 void TestLargeTextLooks::aHundredMegabytes()
@@ -230,12 +193,9 @@ void TestLargeTextLooks::aHundredMegabytes()
     m_view->verticalScrollBar()->setValue(m_view->verticalScrollBar()->maximum() / 2);
     QCoreApplication::processEvents();
     m_view->goTo(text.size() / 2);
-    type(u"y"_s);
-    QCoreApplication::processEvents();
-    press(Qt::Key_Backspace);
     QCoreApplication::processEvents();
     watch.report();
-    QVERIFY(bytes() == text);
+    QCOMPARE(m_view->cursor(), text.size() / 2);
 }
 
 QTEST_MAIN(TestLargeTextLooks)

@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
+#include "payload/bytesearch.h"
 #include "support/loopwatch.h"
 #include "views/common/plainlabel.h"
 #include "views/editor/largetextpane.h"
@@ -38,7 +39,7 @@ private Q_SLOTS:
     }
 
     void finds();
-    void findsAgainAfterAnEdit();
+    void findsAgainInAnotherText();
     void manyMatches();
     void goesToALine();
     void knowsItsLine();
@@ -66,12 +67,12 @@ private:
 
 void TestLargeTextPane::finds()
 {
-    view()->setBuffer(ByteBuffer("one two\nONE two one"), true);
+    view()->setBytes("one two\nONE two one");
     press(Qt::Key_F, Qt::ControlModifier);
     QVERIFY(find(u"largeFindBar"_s)->isVisible());
     type(u"one"_s);
     QTRY_COMPARE(count(), u"1 of 3"_s);
-    QCOMPARE(view()->selection(), (bytesearch::Match{.from = 0, .size = 3}));
+    QCOMPARE(view()->selection(), (TextMatch{.from = 0, .size = 3}));
     press(Qt::Key_Return);
     QCOMPARE(count(), u"2 of 3"_s);
     press(Qt::Key_F3);
@@ -90,15 +91,13 @@ void TestLargeTextPane::finds()
     QVERIFY(view()->hasFocus());
 }
 
-void TestLargeTextPane::findsAgainAfterAnEdit()
+void TestLargeTextPane::findsAgainInAnotherText()
 {
-    view()->setBuffer(ByteBuffer("aXaXa"), true);
+    view()->setBytes("aXaXa");
     press(Qt::Key_F, Qt::ControlModifier);
     type(u"X"_s);
     QTRY_COMPARE(count(), u"1 of 2"_s);
-    view()->setFocus();
-    QTest::keyClick(view(), Qt::Key_Delete); // the match that is selected
-    QCOMPARE(view()->buffer().bytes(), QByteArray("aaXa"));
+    view()->setBytes("aaXa");
     press(Qt::Key_F3);
     QTRY_COMPARE(count(), u"1 of 1"_s);
     QCOMPARE(view()->selection().from, 2);
@@ -106,7 +105,7 @@ void TestLargeTextPane::findsAgainAfterAnEdit()
 
 void TestLargeTextPane::manyMatches()
 {
-    view()->setBuffer(ByteBuffer(QByteArray(bytesearch::maxMatches + 10, 'a')), true);
+    view()->setBytes(QByteArray(bytesearch::maxMatches + 10, 'a'));
     press(Qt::Key_F, Qt::ControlModifier);
     type(u"a"_s);
     QTRY_COMPARE(count(), u"1 of 100,000+"_s);
@@ -116,7 +115,7 @@ void TestLargeTextPane::manyMatches()
 
 void TestLargeTextPane::goesToALine()
 {
-    view()->setBuffer(ByteBuffer("one\ntwo\nthree"), true);
+    view()->setBytes("one\ntwo\nthree");
     press(Qt::Key_G, Qt::ControlModifier);
     type(u"3"_s);
     press(Qt::Key_Return);
@@ -140,41 +139,35 @@ void TestLargeTextPane::goesToALine()
 void TestLargeTextPane::knowsItsLine()
 {
     const auto text = QByteArray("0123456ë\n").repeated(100'000);
-    view()->setBuffer(ByteBuffer(text), true);
+    view()->setBytes(text);
     QCOMPARE(m_pane->position(), u"Ln 1, Col 1"_s);
     view()->goTo(10 * 10 + 9); // behind the ë
     QCOMPARE(m_pane->position(), u"Ln 11, Col 9"_s);
-    press(Qt::Key_Return);
+    press(Qt::Key_Right);
     QCOMPARE(m_pane->position(), u"Ln 12, Col 1"_s);
-    view()->goTo(0);
-    press(Qt::Key_Return);
-    view()->goTo(900'009); // far away: a worker counts
-    QTRY_COMPARE(m_pane->position(), u"Ln 90003, Col 8"_s);
-    view()->goTo(900'010); // in the middle of a character
-    QCOMPARE(m_pane->position(), u"Ln 90003, Col 9"_s);
-    press(Qt::Key_Z, Qt::ControlModifier);
-    press(Qt::Key_Z, Qt::ControlModifier);
-    view()->goTo(900'005);
-    QTRY_COMPARE(m_pane->position(), u"Ln 90001, Col 6"_s);
-    view()->setBuffer(ByteBuffer(QByteArray(500'000, 'x')), true);
+    view()->goTo(900'007); // far away: a worker counts
+    QTRY_COMPARE(m_pane->position(), u"Ln 90001, Col 8"_s);
+    view()->goTo(900'008); // in the middle of a character
+    QCOMPARE(m_pane->position(), u"Ln 90001, Col 9"_s);
+    view()->setBytes(QByteArray(500'000, 'x'));
     view()->goTo(200'000);
     QCOMPARE(m_pane->position(), u"Ln 1, byte 200,000"_s);
 }
 
 void TestLargeTextPane::aLargeSearchDoesNotStopTheLoop()
 {
-    view()->setBuffer(ByteBuffer(QByteArray("some text to be searched, ").repeated(1'500'000) + "Needle"), true);
+    view()->setBytes(QByteArray("some text to be searched, ").repeated(1'500'000) + "Needle");
     press(Qt::Key_F, Qt::ControlModifier);
     LoopWatch watch;
     type(u"needle"_s);
     QTRY_COMPARE(count(), u"1 of 1"_s);
     watch.report();
-    QCOMPARE(view()->cursor(), view()->buffer().size());
+    QCOMPARE(view()->cursor(), view()->bytes().size());
 }
 
 void TestLargeTextPane::theMenu()
 {
-    view()->setBuffer(ByteBuffer("abc"), true);
+    view()->setBytes("abc");
     QTest::mouseClick(view()->viewport(), Qt::LeftButton);
     Q_EMIT view()->customContextMenuRequested(QPoint(10, 10));
     auto *menu = m_pane->findChild<QMenu *>();
@@ -182,13 +175,13 @@ void TestLargeTextPane::theMenu()
     QStringList texts;
     for (const auto *action : menu->actions())
         texts.append(action->text());
-    QVERIFY(texts.contains(u"&Paste"_s) && texts.contains(u"&Find…"_s));
+    QVERIFY(texts.contains(u"&Copy"_s) && !texts.contains(u"&Paste"_s) && texts.contains(u"&Find…"_s));
     menu->close();
 }
 
 void TestLargeTextPane::zooms()
 {
-    view()->setBuffer(ByteBuffer("abc"), true);
+    view()->setBytes("abc");
     const auto size = view()->font().pointSizeF();
     press(Qt::Key_Plus, Qt::ControlModifier);
     QVERIFY(view()->font().pointSizeF() > size);

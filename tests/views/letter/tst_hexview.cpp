@@ -14,7 +14,7 @@ using namespace dlo;
 using namespace dlo::test;
 using namespace Qt::StringLiterals;
 
-//! Bytes edited by keys and mouse.
+//! Bytes read and selected by keys and mouse.
 class TestHexView : public QObject
 {
     Q_OBJECT
@@ -29,14 +29,8 @@ private Q_SLOTS:
     }
     void cleanup() { m_view.reset(); }
 
-    void overwriting();
-    void inserting();
-    void deleting();
-    void undoing();
-    void charactersAreTyped();
     void selectingAndCopying();
-    void cutting();
-    void pasting();
+    void binaryIsCopiedOnlyAsHex();
     void theMouseSelects();
     void readOnly();
     void tabGoesOn();
@@ -45,89 +39,16 @@ private Q_SLOTS:
     void theLayoutFits();
 
 private:
-    void show(const QByteArray &bytes, bool editable = true) { m_view->setBuffer(ByteBuffer(bytes), editable); }
+    void show(const QByteArray &bytes) { m_view->setBytes(bytes); }
     void press(Qt::Key key, Qt::KeyboardModifiers modifiers = Qt::NoModifier)
     {
         QTest::keyClick(m_view.get(), key, modifiers);
     }
     void type(const QString &text) { QTest::keyClicks(m_view.get(), text); }
-    QByteArray bytes() { return m_view->buffer().bytes(); }
+    QByteArray bytes() { return m_view->bytes(); }
 
     std::unique_ptr<HexView> m_view;
 };
-
-void TestHexView::overwriting()
-{
-    show("abc");
-    QSignalSpy edited(m_view.get(), &HexView::edited);
-    type(u"4"_s);
-    QCOMPARE(bytes(), QByteArray("Abc"));
-    type(u"f"_s);
-    QCOMPARE(bytes(), QByteArray("Obc"));
-    QCOMPARE(m_view->cursor(), 1);
-    type(u"g "_s); // no digits
-    QCOMPARE(bytes(), QByteArray("Obc"));
-    QCOMPARE(edited.count(), 2);
-    press(Qt::Key_End, Qt::ControlModifier);
-    type(u"44"_s);
-    QCOMPARE(bytes(), QByteArray("ObcD"));
-}
-
-void TestHexView::inserting()
-{
-    show("abc");
-    press(Qt::Key_Insert);
-    QVERIFY(m_view->isInserting());
-    press(Qt::Key_Right);
-    type(u"4142"_s);
-    QCOMPARE(bytes(), QByteArray("aABbc"));
-    QCOMPARE(m_view->cursor(), 3);
-}
-
-void TestHexView::deleting()
-{
-    show("abcdef");
-    press(Qt::Key_Delete);
-    QCOMPARE(bytes(), QByteArray("bcdef"));
-    press(Qt::Key_Backspace);
-    QCOMPARE(bytes(), QByteArray("bcdef"));
-    press(Qt::Key_End);
-    press(Qt::Key_Backspace);
-    QCOMPARE(bytes(), QByteArray("bcde"));
-    press(Qt::Key_Home);
-    press(Qt::Key_Right, Qt::ShiftModifier);
-    press(Qt::Key_Right, Qt::ShiftModifier);
-    press(Qt::Key_Delete);
-    QCOMPARE(bytes(), QByteArray("de"));
-}
-
-void TestHexView::undoing()
-{
-    show("abc");
-    type(u"4142"_s);
-    press(Qt::Key_Delete);
-    QCOMPARE(bytes(), QByteArray("AB"));
-    press(Qt::Key_Z, Qt::ControlModifier);
-    QCOMPARE(bytes(), QByteArray("ABc"));
-    press(Qt::Key_Z, Qt::ControlModifier);
-    QCOMPARE(bytes(), QByteArray("Abc"));
-    press(Qt::Key_Z, Qt::ControlModifier);
-    QCOMPARE(bytes(), QByteArray("abc"));
-    QVERIFY(m_view->buffer().isOriginal());
-    press(Qt::Key_Z, Qt::ControlModifier | Qt::ShiftModifier);
-    QCOMPARE(bytes(), QByteArray("Abc"));
-    QCOMPARE(m_view->buffer().changed(0, 3), (std::vector<bool>{true, false, false}));
-}
-
-void TestHexView::charactersAreTyped()
-{
-    show("abc");
-    press(Qt::Key_Tab);
-    QTest::sendKeyEvent(QTest::Click, m_view.get(), Qt::Key_unknown, u"ë"_s, Qt::NoModifier);
-    QCOMPARE(bytes(), QByteArray("ëc"));
-    type(u"4"_s);
-    QCOMPARE(bytes(), QByteArray("ë4"));
-}
 
 void TestHexView::selectingAndCopying()
 {
@@ -146,45 +67,16 @@ void TestHexView::selectingAndCopying()
     QCOMPARE(QGuiApplication::clipboard()->text(), u"abc"_s);
 }
 
-//! What is not on the clipboard stays.
-void TestHexView::cutting()
+void TestHexView::binaryIsCopiedOnlyAsHex()
 {
     show("abc\xff");
     press(Qt::Key_A, Qt::ControlModifier);
-    press(Qt::Key_X, Qt::ControlModifier);
+    press(Qt::Key_C, Qt::ControlModifier);
+    QSignalSpy refused(m_view.get(), &HexView::refused);
+    press(Qt::Key_Tab);
+    press(Qt::Key_C, Qt::ControlModifier); // as text a byte would be lost
+    QCOMPARE(refused.count(), 1);
     QCOMPARE(QGuiApplication::clipboard()->text(), u"61 62 63 ff"_s);
-    QCOMPARE(bytes(), QByteArray());
-    press(Qt::Key_Z, Qt::ControlModifier);
-    QCOMPARE(bytes(), QByteArray("abc\xff"));
-    QSignalSpy refused(m_view.get(), &HexView::refused);
-    press(Qt::Key_Tab);
-    press(Qt::Key_A, Qt::ControlModifier);
-    press(Qt::Key_X, Qt::ControlModifier); // as text half of it would be lost
-    QCOMPARE(refused.count(), 1);
-    QCOMPARE(bytes(), QByteArray("abc\xff"));
-    show(QByteArray(HexView::maxCopied + 1, 'x'));
-    press(Qt::Key_A, Qt::ControlModifier);
-    press(Qt::Key_X, Qt::ControlModifier);
-    QCOMPARE(refused.count(), 2);
-    QCOMPARE(bytes().size(), HexView::maxCopied + 1);
-}
-
-void TestHexView::pasting()
-{
-    show("abcdef");
-    QGuiApplication::clipboard()->setText(u"0x41, 42\n43"_s);
-    press(Qt::Key_V, Qt::ControlModifier);
-    QCOMPARE(bytes(), QByteArray("ABCdef"));
-    press(Qt::Key_Insert);
-    press(Qt::Key_V, Qt::ControlModifier);
-    QCOMPARE(bytes(), QByteArray("ABCABCdef"));
-    QGuiApplication::clipboard()->setText(u"hello"_s);
-    QSignalSpy refused(m_view.get(), &HexView::refused);
-    press(Qt::Key_V, Qt::ControlModifier);
-    QCOMPARE(refused.count(), 1);
-    press(Qt::Key_Tab);
-    press(Qt::Key_V, Qt::ControlModifier);
-    QCOMPARE(bytes(), QByteArray("ABCABChellodef"));
 }
 
 void TestHexView::theMouseSelects()
@@ -205,7 +97,7 @@ void TestHexView::theMouseSelects()
 
 void TestHexView::readOnly()
 {
-    show("abc", false);
+    show("abc");
     type(u"41"_s);
     press(Qt::Key_Delete);
     press(Qt::Key_Tab);
@@ -242,16 +134,14 @@ void TestHexView::huge()
     m_view->repaint();
     press(Qt::Key_End, Qt::ControlModifier);
     QCOMPARE(m_view->cursor(), bytes.size());
-    press(Qt::Key_Insert);
     press(Qt::Key_Home, Qt::ControlModifier);
     for (int i = 0; i < 50; ++i) {
-        type(u"4"_s);
+        press(Qt::Key_Right);
         m_view->repaint();
         QCoreApplication::processEvents();
     }
-    QCOMPARE(m_view->buffer().size(), bytes.size() + 25);
     watch.report();
-    QCOMPARE(m_view->accessibleDescription(), u"Offset 25, byte 78"_s);
+    QCOMPARE(m_view->accessibleDescription(), u"Offset 50, byte 78"_s);
 }
 
 void TestHexView::theLayoutFits_data()

@@ -6,7 +6,7 @@
 #include "support/loopwatch.h"
 #include "support/scale.h"
 #include "views/common/banner.h"
-#include "views/editor/largetextview.h"
+#include "views/editor/byteview.h"
 #include "views/letter/letterheading.h"
 #include "views/payload/payloadpanel.h"
 #include "views/review/planreview.h"
@@ -96,31 +96,61 @@ private Q_SLOTS:
         QVERIFY(!m_store->find(id(1)));
     }
 
-    void ofWhatIsTooLargeForTheEditor()
+    void editedAsBytesByAnEarlierRelease_data()
     {
+        QTest::addColumn<QByteArray>("payload");
+        QTest::addColumn<PayloadView>("view");
+        QTest::addColumn<QByteArray>("inserted");
+        QTest::addColumn<bool>("isSendable");
         const QByteArray item = '"' + QByteArray(1000, 'x') + "\",";
-        m_letters[0].payload = Slice::of('[' + item.repeated(4'200) + "0]");
+        const QByteArray large = '[' + item.repeated(4'200) + "0]";
+        QTest::newRow("hex") << "\xff\0\1\2\3"_ba << PayloadView::Hex << "\xfe\0"_ba << true;
+        QTest::newRow("hex, broken JSON") << R"(["abc"])"_ba << PayloadView::Hex << "\""_ba << false;
+        QTest::newRow("large") << large << PayloadView::Json << "abc"_ba << true;
+        QTest::newRow("large, broken JSON") << large << PayloadView::Json << "\""_ba << false;
+    }
+
+    void editedAsBytesByAnEarlierRelease()
+    {
+        QFETCH(QByteArray, payload);
+        QFETCH(PayloadView, view);
+        QFETCH(QByteArray, inserted);
+        QFETCH(bool, isSendable);
+        m_letters[0].payload = Slice::of(payload);
+        const auto edited = QByteArray(payload).insert(3, inserted);
         start();
-        show(1);
-        auto *large = find<LargeTextView>(u"payloadLarge"_s);
-        QTRY_VERIFY(large->isVisible() && large->isEditable());
-        large->goTo(2'000'000);
-        QTest::keyClicks(large, u"abc"_s);
-        const auto typed = large->buffer().bytes();
-        QVERIFY(typed != m_letters[0].payload.bytes());
-        QTRY_VERIFY(m_store->find(id(1)));
-        kill();
-        start();
-        show(1);
-        QTRY_VERIFY(hasDraftNotice());
-        large = find<LargeTextView>(u"payloadLarge"_s);
-        QTRY_VERIFY(large->isVisible() && large->buffer().size() == typed.size());
-        QVERIFY(large->buffer().bytes() == typed);
-        QCOMPARE(large->cursor(), 2'000'003);
-        QVERIFY(m_pane->hasUnsentEdits());
+        m_store->save(id(1), [=, id = id(1)] {
+            return DraftRecord{.connection = id.first,
+                               .letter = id.second,
+                               .savedAt = QDateTime::currentMSecsSinceEpoch(),
+                               .document = {.payload = payload},
+                               .view = quint8(view),
+                               .bytes = edited,
+                               .cursor = 3};
+        });
+        for (int starts = 0; starts < 2; ++starts) { // the second reads what the first has stored
+            kill();
+            start();
+            show(1);
+            auto *shown = find<ByteView>(view == PayloadView::Hex ? u"payloadHex"_s : u"payloadLarge"_s);
+            QTRY_VERIFY(hasDraftNotice() && shown->isVisible() && shown->bytes() == edited);
+            QCOMPARE(shown->cursor(), 3);
+            QVERIFY(m_pane->hasUnsentEdits());
+            m_pane->keepDrafts();
+        }
         QTRY_VERIFY(m_pane->actions()->republish()->isEnabled());
-        m_pane->actions()->revert()->trigger();
-        QTRY_VERIFY(large->buffer().bytes() == m_letters[0].payload.bytes());
+        m_pane->actions()->republish()->trigger();
+        if (!isSendable) {
+            QTRY_VERIFY(find<QWidget>(u"letterNotice"_s)->isVisible());
+            QVERIFY(!dialog(u"sendDialog"_s));
+            m_pane->actions()->revert()->trigger();
+            QTRY_VERIFY(!m_pane->hasUnsentEdits());
+            return;
+        }
+        QTRY_VERIFY(dialog(u"sendDialog"_s));
+        find<QPushButton>(u"sendConfirm"_s)->click();
+        QTRY_COMPARE(m_broker->stored().size(), size_t(1));
+        QVERIFY(m_broker->stored()[0].payload == edited);
     }
 
     //! Nor is it decided by the other broker's rules whether it may lie on disk.

@@ -5,7 +5,6 @@
 
 #include "support/loopwatch.h"
 #include "support/scale.h"
-#include "views/editor/largetextview.h"
 #include "views/payload/payloadviews.h"
 
 #include <QLabel>
@@ -29,7 +28,6 @@ private Q_SLOTS:
     void brokenJsonIsNotSent();
     void refusalsGoWithTheirReason();
     void aLargePayloadDoesNotStopTheLoop();
-    void sendingALargePayloadDoesNotStopTheLoop_data();
     void sendingALargePayloadDoesNotStopTheLoop();
     void typingTakesTheWishBack();
 
@@ -146,31 +144,17 @@ void TestLetterEditing::refusalsGoWithTheirReason()
     QTRY_VERIFY(notice->isHidden());
 }
 
-void TestLetterEditing::sendingALargePayloadDoesNotStopTheLoop_data()
-{
-    QTest::addColumn<qsizetype>("size");
-    QTest::newRow("in the editor") << scaled(qsizetype(300'000), PayloadViews::maxInEditor - 1000);
-    QTest::newRow("too large for the editor") << scaled(PayloadViews::maxInEditor + 1000, qsizetype(16) * 1024 * 1024);
-}
-
 //! What is sent is what the editor showed, the window answers all the while.
 void TestLetterEditing::sendingALargePayloadDoesNotStopTheLoop()
 {
-    QFETCH(qsizetype, size);
-    const auto large = largeJson(size);
+    const auto large = largeJson(scaled(qsizetype(300'000), PayloadViews::maxInEditor - 1000));
     m_letters[0].payload = Slice::of(large);
     open();
     show(1);
     QTRY_VERIFY(m_pane->actions()->republish()->isEnabled());
     auto expected = large;
     expected.replace(large.indexOf("8812"), 4, "7812");
-    if (size < PayloadViews::maxInEditor) {
-        editor()->document()->find(u"8812"_s).insertText(u"7812"_s);
-    } else {
-        auto *view = find<LargeTextView>(u"payloadLarge"_s);
-        view->select(large.indexOf("8812"), 1);
-        QTest::keyClick(view, Qt::Key_7);
-    }
+    editor()->document()->find(u"8812"_s).insertText(u"7812"_s);
     LoopWatch watch;
     m_pane->actions()->republish()->trigger();
     QVERIFY(!dialog(u"sendDialog"_s)); // it is being worked out

@@ -162,7 +162,7 @@ void TestLetterSchema::isMarkedInTheEditor()
     QTRY_VERIFY(editor()->problems()->isEmpty());
 }
 
-//! What the editor shows is not what is edited in hex.
+//! The editor is not kept up to date behind the Hex view.
 void TestLetterSchema::bytesAreNotChecked()
 {
     m_letters[0].payload = Slice::of(R"({"b":"two"})");

@@ -11,17 +11,15 @@
 #include "views/payload/payloadviews.h"
 
 #include <QComboBox>
-#include <QInputMethodEvent>
 #include <QLabel>
 #include <QLineEdit>
 #include <QSignalSpy>
-#include <QToolButton>
 
 using namespace dlo;
 using namespace dlo::test;
 using namespace Qt::StringLiterals;
 
-//! Payloads that are too large for the editor: shown at once, edited, and sent with nothing else changed.
+//! Payloads that are too large for the editor: shown at once, read-only, and sent as they came.
 class TestPayloadLarge : public LetterFixture
 {
     Q_OBJECT
@@ -32,12 +30,8 @@ private Q_SLOTS:
 
     void whichViewIsUsed_data();
     void whichViewIsUsed();
-    void whatIsEditedIsSent();
-    void switchingKeepsTheEdit();
-    void draftsAreKept();
-    void revertAndUndo();
+    void isReadOnly();
     void whatIsNotJsonIsTold();
-    void brokenByAnEdit();
     void invalidBytesAreSentAsTheyCame();
     void fieldsStepBack();
     void findingAndPosition();
@@ -72,11 +66,6 @@ private:
         combo->setCurrentIndex(row);
         Q_EMIT combo->activated(row);
         QTRY_COMPARE(combo->currentText(), view);
-    }
-    void typeAt(qsizetype offset, const QString &text)
-    {
-        large()->goTo(offset);
-        QTest::keyClicks(large(), text);
     }
     void republish()
     {
@@ -121,7 +110,7 @@ void TestPayloadLarge::whichViewIsUsed()
     QCOMPARE(hex()->isVisible(), view == u"Hex"_s);
     QCOMPARE(note().contains(u"exceed"_s), isLarge);
     if (isLarge)
-        QVERIFY(large()->buffer().bytes() == payload);
+        QVERIFY(large()->bytes() == payload);
     showAs(view == u"JSON"_s ? u"Text"_s : u"JSON"_s);
     showAs(view);
     QTRY_VERIFY(m_pane->actions()->republish()->isEnabled());
@@ -130,75 +119,16 @@ void TestPayloadLarge::whichViewIsUsed()
     QVERIFY(sent() == payload);
 }
 
-void TestPayloadLarge::whatIsEditedIsSent()
+void TestPayloadLarge::isReadOnly()
 {
     const auto payload = json(test::scaled(4'200'000, 5'000'000));
     openWith(payload);
-    const auto place = payload.indexOf("8812", payload.size() / 2);
-    typeAt(place, u"9"_s);
-    QVERIFY(m_pane->hasUnsentEdits());
-    QTRY_VERIFY(status().startsWith(u"1 byte changed"_s));
-    republish();
-    auto expected = payload;
-    expected.insert(place, '9');
-    QVERIFY(sent() == expected);
-    QTRY_VERIFY(!m_pane->hasUnsentEdits());
-}
-
-void TestPayloadLarge::switchingKeepsTheEdit()
-{
-    const auto payload = json(test::scaled(4'200'000, 5'000'000));
-    openWith(payload);
-    auto expected = payload;
-    typeAt(3'000'000, u"x"_s);
-    expected.insert(3'000'000, 'x');
-    showAs(u"Hex"_s);
-    QTRY_VERIFY(hex()->isVisible() && hex()->buffer().size() == expected.size());
-    QVERIFY(hex()->buffer().bytes() == expected);
-    hex()->goTo(10);
-    QTest::keyClick(hex(), Qt::Key_Delete);
-    expected.remove(10, 1);
-    showAs(u"Text"_s);
-    QTRY_VERIFY(large()->isVisible() && large()->buffer().bytes() == expected);
-    showAs(u"Fields"_s);
-    showAs(u"JSON"_s);
-    QTRY_VERIFY(large()->isVisible() && large()->buffer().bytes() == expected);
-    QVERIFY(m_pane->hasUnsentEdits());
-    typeAt(0, u"y"_s);
-    expected.prepend('y');
-    QCOMPARE(large()->buffer().size(), expected.size());
-    QVERIFY(large()->buffer().bytes() == expected);
-}
-
-void TestPayloadLarge::draftsAreKept()
-{
-    const auto payload = json(test::scaled(4'200'000, 5'000'000));
-    openWith(payload);
-    typeAt(2'000'000, u"abc"_s);
-    show(2); // before it is composed
-    QVERIFY(editor()->isVisible());
-    show(1);
-    QTRY_VERIFY(large()->isVisible() && large()->buffer().size() == payload.size() + 3);
-    QCOMPARE(large()->cursor(), 2'000'003);
-    QVERIFY(m_pane->hasUnsentEdits());
-    QTRY_VERIFY(m_pane->actions()->republish()->isEnabled());
-    large()->setFocus();
-    QTest::keyClick(large(), Qt::Key_Z, Qt::ControlModifier); // undo is kept as well
-    QVERIFY(large()->buffer().isOriginal());
-    QTRY_VERIFY(!m_pane->hasUnsentEdits());
-}
-
-void TestPayloadLarge::revertAndUndo()
-{
-    const auto payload = json(test::scaled(4'200'000, 5'000'000));
-    openWith(payload);
-    typeAt(100, u"abc"_s);
-    QTRY_VERIFY(status().startsWith(u"3 bytes changed"_s));
-    m_pane->actions()->revert()->trigger();
-    QVERIFY(large()->buffer().isOriginal());
-    QTRY_VERIFY(!m_pane->hasUnsentEdits());
-    QTest::keyClick(large(), Qt::Key_Z, Qt::ControlModifier);
-    QTRY_VERIFY(m_pane->hasUnsentEdits());
+    QVERIFY2(note().startsWith(u"Read-only"_s) && note().contains(u"Apply edited export"_s), qPrintable(note()));
+    large()->goTo(100);
+    QTest::keyClicks(large(), u"9"_s);
+    QTest::keyClick(large(), Qt::Key_Delete);
+    QVERIFY(!m_pane->hasUnsentEdits());
+    QVERIFY(large()->bytes() == payload);
 }
 
 //! Where, when a worker has read all of it.
@@ -209,27 +139,8 @@ void TestPayloadLarge::whatIsNotJsonIsTold()
     openWith(payload);
     QVERIFY(large()->isVisible());
     QTRY_VERIFY(note().contains(u"Line 1, column "_s));
-    typeAt(100, u"x"_s); // nobody said that it is JSON
-    QTRY_VERIFY(status().startsWith(u"1 byte changed"_s));
-    republish();
-    payload.insert(100, 'x');
+    republish(); // nobody said that it is JSON
     QVERIFY(sent() == payload);
-}
-
-void TestPayloadLarge::brokenByAnEdit()
-{
-    const auto payload = json(test::scaled(4'200'000, 5'000'000));
-    openWith(payload);
-    typeAt(0, u"{"_s);
-    QTRY_VERIFY(find<QLabel>(u"payloadError"_s)->isVisible());
-    large()->goTo(4'000'000);
-    find<QToolButton>(u"payloadGoToError"_s)->click();
-    QCOMPARE(large()->cursor(), 1);
-    m_pane->actions()->republish()->trigger();
-    QTRY_VERIFY(find<QWidget>(u"letterNotice"_s)->isVisible());
-    QVERIFY(!dialog(u"sendDialog"_s));
-    QTest::keyClick(large(), Qt::Key_Z, Qt::ControlModifier);
-    QTRY_VERIFY(!find<QLabel>(u"payloadError"_s)->isVisible());
 }
 
 void TestPayloadLarge::invalidBytesAreSentAsTheyCame()
@@ -239,16 +150,6 @@ void TestPayloadLarge::invalidBytesAreSentAsTheyCame()
     payload.replace(4'000'000, odd.size(), odd);
     openWith(payload);
     QVERIFY(large()->isVisible());
-    large()->goTo(4'000'003);
-    QInputMethodEvent commit;
-    commit.setCommitString(u"ë"_s); // as a keyboard with dead keys sends it
-    QCoreApplication::sendEvent(large(), &commit);
-    payload.insert(4'000'003, "ë");
-    QTRY_VERIFY(status().startsWith(u"2 bytes changed"_s));
-    large()->goTo(0);
-    QTest::keyClicks(large(), u"x"_s);
-    payload.prepend('x');
-    QTRY_VERIFY(status().startsWith(u"at most "_s));
     republish();
     QVERIFY(sent() == payload);
 }
@@ -315,18 +216,18 @@ void TestPayloadLarge::onlyTheLastEditIsComposed()
     QVERIFY(looked.wait(dlo::test::tryTimeout()));
     QVERIFY(controller.looks().isSure && controller.looks().isJson);
     QSignalSpy composed(&controller, &PayloadController::composedChanged);
-    ByteBuffer buffer(payload);
+    auto text = payload;
     for (int i = 0; i < 20; ++i) {
-        buffer.replace(10, 0, "1");
-        controller.edit({.bytes = buffer});
+        text.insert(10, '1');
+        controller.edit({.text = text});
     }
     QVERIFY(!controller.isComposedCurrent());
     QTRY_VERIFY(controller.isComposedCurrent());
     QCOMPARE(composed.count(), 1);
     QCOMPARE(controller.lastComposed().changedBytes, 20);
     // Another payload: what was being composed is forgotten.
-    controller.edit({.bytes = buffer});
-    controller.edit({.bytes = buffer});
+    controller.edit({.text = text});
+    controller.edit({.text = text});
     controller.setDocument(PayloadDocument("{}"));
     QThreadPool::globalInstance()->waitForDone();
     QTest::qWait(0);
@@ -341,22 +242,11 @@ void TestPayloadLarge::fortyMegabytesDoNotStopTheLoop()
     show(2);
     LoopWatch watch;
     show(1);
-    QTRY_VERIFY(large()->isVisible() && large()->buffer().size() == payload.size());
-    for (int i = 0; i < 3; ++i) {
-        typeAt(payload.size() / 2, u"7"_s);
-        QTRY_VERIFY(m_pane->hasUnsentEdits());
-        QTest::keyClick(large(), Qt::Key_Backspace);
-    }
-    QTRY_VERIFY(!m_pane->hasUnsentEdits());
+    QTRY_VERIFY(large()->isVisible() && large()->bytes().size() == payload.size());
+    large()->goTo(payload.size() / 2);
+    QTRY_VERIFY(m_pane->actions()->republish()->isEnabled());
+    republish();
     watch.report();
-    typeAt(payload.size() / 2, u"7"_s);
-    auto expected = payload;
-    expected.insert(payload.size() / 2, '7');
-    if (!large()->buffer().read(payload.size() / 2, 1).startsWith('7'))
-        QFAIL("not typed");
-    m_pane->actions()->republish()->trigger();
-    QTRY_VERIFY(dialog(u"sendDialog"_s) || find<QWidget>(u"letterNotice"_s)->isVisible());
-    QVERIFY(large()->buffer().bytes() == expected);
 }
 
 QTEST_MAIN(TestPayloadLarge)

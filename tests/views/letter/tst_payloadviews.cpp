@@ -49,7 +49,8 @@ private Q_SLOTS:
     void anAvroContainerIsDecoded();
     void anAvroSchemaFileIsChosen();
     void switchingKeepsTheEdit();
-    void bytesAreSent();
+    void hexIsReadOnly();
+    void brokenJsonIsNotSentFromHex();
     void fieldsAreSent();
     void charsets();
     void whatTextsAreIsSaid();
@@ -192,7 +193,7 @@ void TestPayloadViews::brokenDataAreExplained()
     QTRY_VERIFY(hintShown());
     QVERIFY2(hint().contains(u"truncated at byte 30"_s), qPrintable(hint()));
     QVERIFY(hex()->isVisible());
-    QCOMPARE(hex()->buffer().bytes(), zipped.first(30));
+    QCOMPARE(hex()->bytes(), zipped.first(30));
     find<QAction>(u"payloadLookAtPart"_s)->trigger();
     QVERIFY(editor()->isVisible() && editor()->isReadOnly());
     QVERIFY(editor()->typedText().startsWith(u"{\"orderId\""_s));
@@ -228,7 +229,7 @@ void TestPayloadViews::onlyForLooking()
     QVERIFY2(note().contains(u"The signature was not verified"_s), qPrintable(note()));
     QVERIFY(note().contains(u"Declared signature algorithm: HS256"_s));
     showAs(u"Hex"_s);
-    QVERIFY(!hex()->isEditable());
+    QVERIFY(!note().contains(u"edited export"_s));
 }
 
 void TestPayloadViews::anAvroContainerIsDecoded()
@@ -266,32 +267,42 @@ void TestPayloadViews::switchingKeepsTheEdit()
     type(u"7"_s, Qt::Key_9);
     const auto typed = editor()->typedText();
     showAs(u"Hex"_s);
-    QCOMPARE(hex()->buffer().bytes(), QByteArray(R"({"orderId":8812,"version":9})"));
-    QVERIFY(!hex()->buffer().isOriginal());
+    QCOMPARE(hex()->bytes(), QByteArray(R"({"orderId":8812,"version":9})"));
     showAs(u"JSON"_s);
     QCOMPARE(editor()->typedText(), typed);
     QVERIFY(editor()->document()->isUndoAvailable());
-    showAs(u"Hex"_s);
-    hex()->goTo(11); // the first 8 of 8812
-    hex()->setFocus();
-    QTest::keyClicks(hex(), u"39"_s);
-    showAs(u"JSON"_s);
-    QVERIFY(editor()->typedText().contains(u"\"orderId\": 9812"_s));
-    QTRY_COMPARE(find<QLabel>(u"payloadStatus"_s)->text().section(u" · "_s, 0, 0), u"2 bytes changed, 26 identical"_s);
+    editor()->document()->find(u"8812"_s).insertText(u"9812"_s);
+    QTRY_VERIFY(find<QLabel>(u"payloadStatus"_s)->text().contains(u" bytes changed"_s));
     showAs(u"Text"_s);
     QCOMPARE(editor()->typedText(), uR"({"orderId":9812,"version":9})"_s);
     QCOMPARE(sent(), QByteArray(R"({"orderId":9812,"version":9})"));
 }
 
-void TestPayloadViews::bytesAreSent()
+void TestPayloadViews::hexIsReadOnly()
 {
     openWith(zipped);
+    QVERIFY2(note().contains(u"read-only"_s) && note().contains(u"Apply edited export"_s), qPrintable(note()));
     hex()->setFocus();
     QTest::keyClicks(hex(), u"2f"_s);
-    auto expected = zipped;
-    expected[0] = '\x2f';
-    QVERIFY(m_pane->hasUnsentEdits());
-    QCOMPARE(sent(), expected);
+    QVERIFY(!m_pane->hasUnsentEdits());
+    QCOMPARE(sent(), zipped);
+}
+
+void TestPayloadViews::brokenJsonIsNotSentFromHex()
+{
+    openWith(order);
+    type(u"7"_s, Qt::Key_X);
+    showAs(u"Hex"_s);
+    show(2);
+    show(1);
+    QVERIFY(hex()->isVisible());
+    QVERIFY(find<QLabel>(u"payloadError"_s)->isVisible());
+    m_pane->actions()->republish()->trigger();
+    QTRY_VERIFY(find<QWidget>(u"letterNotice"_s)->isVisible());
+    QVERIFY(!dialog(u"sendDialog"_s));
+    showAs(u"JSON"_s);
+    m_pane->actions()->revert()->trigger();
+    QTRY_VERIFY(!m_pane->hasUnsentEdits());
 }
 
 void TestPayloadViews::fieldsAreSent()
@@ -391,13 +402,10 @@ void TestPayloadViews::draftsKeepLayersAndView()
     QCOMPARE(editor()->textCursor().position(), cursor);
     QCOMPARE(find<QToolButton>(u"payloadLayer1"_s)->text(), u"base64"_s);
     showAs(u"Hex"_s);
-    hex()->goTo(11);
-    QTest::keyClicks(hex(), u"39"_s);
     show(2);
     show(1);
     QVERIFY(hex()->isVisible());
-    QVERIFY(hex()->buffer().canUndo());
-    QCOMPARE(sent(), QByteArray(R"({"orderId":9812,"version":9})").toBase64());
+    QCOMPARE(sent(), QByteArray(R"({"orderId":8812,"version":9})").toBase64());
     QTRY_VERIFY(!m_pane->hasUnsentEdits());
 }
 
@@ -405,24 +413,15 @@ void TestPayloadViews::revertInEveryView()
 {
     openWith(order);
     for (const auto &view : {u"JSON"_s, u"Text"_s, u"Hex"_s}) {
+        showAs(view == u"Hex"_s ? u"JSON"_s : view);
+        type(u"7"_s, Qt::Key_9);
         showAs(view);
-        if (view == u"Hex"_s) {
-            hex()->goTo(2);
-            QTest::keyClicks(hex(), u"41"_s);
-        } else {
-            type(u"7"_s, Qt::Key_9);
-        }
         QVERIFY(m_pane->hasUnsentEdits());
         m_pane->actions()->revert()->trigger();
         QTRY_VERIFY(!m_pane->hasUnsentEdits());
     }
-    // Bytes of one view, reverted in another.
-    hex()->goTo(2);
-    QTest::keyClicks(hex(), u"41"_s);
+    QCOMPARE(hex()->bytes(), order);
     showAs(u"JSON"_s);
-    QVERIFY(m_pane->hasUnsentEdits());
-    m_pane->actions()->revert()->trigger();
-    QTRY_VERIFY(!m_pane->hasUnsentEdits());
     QVERIFY(editor()->typedText().contains(u"\"orderId\""_s));
     QCOMPARE(sent(), order);
 }
@@ -435,17 +434,15 @@ void TestPayloadViews::aLargePayloadInHex()
     show(2);
     LoopWatch watch;
     show(1);
-    QTRY_VERIFY(hex()->isVisible() && hex()->isEditable());
+    QTRY_VERIFY(hex()->isVisible() && hex()->bytes().size() == large.size());
     QTest::keyClick(hex(), Qt::Key_End, Qt::ControlModifier);
     QTest::keyClick(hex(), Qt::Key_Left);
-    QTest::keyClicks(hex(), u"41"_s);
     showAs(u"Text"_s);
     QTRY_VERIFY(m_pane->actions()->republish()->isEnabled());
     showAs(u"Hex"_s);
-    QTRY_VERIFY(hex()->isVisible() && hex()->isEditable());
+    QTRY_VERIFY(hex()->isVisible() && hex()->bytes().size() == large.size());
     watch.report();
-    m_pane->actions()->revert()->trigger();
-    QTRY_VERIFY(!m_pane->hasUnsentEdits());
+    QVERIFY(!m_pane->hasUnsentEdits());
 }
 
 QTEST_MAIN(TestPayloadViews)
