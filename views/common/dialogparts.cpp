@@ -130,4 +130,23 @@ QFileDialog *saveFileDialog(QAnyStringView name, const QString &title, QWidget *
     return dialog;
 }
 
+QMessageBox *questionBox(QAnyStringView name, QMessageBox::Icon icon, const QString &title, const QString &text,
+                         QWidget *parent)
+{
+    auto *box = new QMessageBox(icon, title, {}, QMessageBox::Cancel, parent);
+    box->setObjectName(name);
+    box->setAttribute(Qt::WA_DeleteOnClose);
+    box->setTextFormat(Qt::PlainText);
+    box->setText(text);
+    box->setDefaultButton(QMessageBox::Cancel);
+    return box;
+}
+
+QPushButton *addAnswer(QMessageBox *box, QAnyStringView name, const QString &text, QMessageBox::ButtonRole role)
+{
+    QPushButton *button = box->addButton(text, role);
+    button->setObjectName(name);
+    return button;
+}
+
 } // namespace dlo

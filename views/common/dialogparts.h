@@ -6,6 +6,7 @@
 #include "views/common/plainlabel.h"
 
 #include <QAnyStringView>
+#include <QMessageBox>
 #include <QTimer>
 
 class QCheckBox;
@@ -44,6 +45,11 @@ void setFontWeight(QWidget *widget, QFont::Weight weight);
 void setTextColour(QWidget *widget, const QColor &colour);
 //! Not open yet. It asks before it takes the name of an existing file, and deletes itself when closed.
 [[nodiscard]] QFileDialog *saveFileDialog(QAnyStringView name, const QString &title, QWidget *parent);
+//! Not open yet. It shows plain text, defaults to Cancel, and deletes itself when closed.
+[[nodiscard]] QMessageBox *questionBox(QAnyStringView name, QMessageBox::Icon icon, const QString &title,
+                                       const QString &text, QWidget *parent);
+[[nodiscard]] QPushButton *addAnswer(QMessageBox *box, QAnyStringView name, const QString &text,
+                                     QMessageBox::ButtonRole role = QMessageBox::DestructiveRole);
 
 //! Makes \a timer call \a slot once, \a delay after it was last started.
 template <typename Receiver, typename Slot>

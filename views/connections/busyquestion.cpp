@@ -5,6 +5,7 @@
 
 #include "session/profilestore.h"
 #include "session/workspace.h"
+#include "views/common/dialogparts.h"
 
 #include <QMessageBox>
 #include <QPushButton>
@@ -43,11 +44,8 @@ void BusyQuestion::watch(Session *session)
 
 void BusyQuestion::ask(QWidget *window, const QStringList &also)
 {
-    m_box = new QMessageBox(QMessageBox::Warning, tr("Action in progress"), tr("Action in progress"),
-                            QMessageBox::Cancel, window);
-    m_box->setObjectName(u"busyQuestion"_s);
-    m_box->setAttribute(Qt::WA_DeleteOnClose);
-    m_box->setTextFormat(Qt::PlainText);
+    m_box
+        = questionBox("busyQuestion", QMessageBox::Warning, tr("Action in progress"), tr("Action in progress"), window);
     const auto what = m_profileId.isEmpty()
         ? tr("The broker has not responded yet. If you wait, the window closes once the action succeeds.")
         : tr("The broker has not responded yet. If you wait, the connection closes once the action succeeds.");
@@ -55,11 +53,8 @@ void BusyQuestion::ask(QWidget *window, const QStringList &also)
                             "“History”.")
                              .arg(what);
     m_box->setInformativeText((QStringList{anyways} + also).join(u"\n\n"_s));
-    auto *wait = m_box->addButton(tr("&Wait"), QMessageBox::AcceptRole);
-    wait->setObjectName(u"busyWait"_s);
-    auto *anyway = m_box->addButton(tr("Close &anyway"), QMessageBox::DestructiveRole);
-    anyway->setObjectName(u"busyAnyway"_s);
-    m_box->setDefaultButton(QMessageBox::Cancel);
+    auto *wait = addAnswer(m_box, "busyWait", tr("&Wait"), QMessageBox::AcceptRole);
+    auto *anyway = addAnswer(m_box, "busyAnyway", tr("Close &anyway"));
     connect(m_box, &QDialog::finished, this, [this, wait, anyway] {
         const auto *clicked = m_box ? m_box->clickedButton() : nullptr;
         if (m_settled || clicked != wait) {

@@ -7,6 +7,7 @@
 #include "session/namedsecretstore.h"
 #include "session/profilestore.h"
 #include "session/workspace.h"
+#include "views/common/dialogparts.h"
 #include "views/text/visibletext.h"
 #include "views/send/unlockdialog.h"
 #include "views/connections/busyquestion.h"
@@ -156,18 +157,12 @@ void ConnectionController::askRebind()
     const Session *session = m_workspace.current();
     if (!session)
         return;
-    auto *box = new QMessageBox(
-        QMessageBox::Question, tr("Rebind connection"),
-        tr("Use “%1” for the broker that its address leads to now?").arg(visible(session->profile().name)),
-        QMessageBox::Cancel, m_window);
-    box->setObjectName(u"rebindQuestion"_s);
-    box->setAttribute(Qt::WA_DeleteOnClose);
-    box->setTextFormat(Qt::PlainText);
+    auto *box = questionBox(
+        "rebindQuestion", QMessageBox::Question, tr("Rebind connection"),
+        tr("Use “%1” for the broker that its address leads to now?").arg(visible(session->profile().name)), m_window);
     box->setInformativeText(tr("Do this only if the broker was rebuilt or renamed. If a tunnel leads to the wrong "
                                "place, correct the tunnel."));
-    QPushButton *rebind = box->addButton(tr("&Rebind"), QMessageBox::DestructiveRole);
-    rebind->setObjectName(u"rebindConfirm"_s);
-    box->setDefaultButton(QMessageBox::Cancel);
+    QPushButton *rebind = addAnswer(box, "rebindConfirm", tr("&Rebind"));
     connect(rebind, &QPushButton::clicked, this, [this, id = session->profile().id] {
         Q_EMIT attempted();
         if (const Result<void> result = m_workspace.rebind(id); !result)
@@ -203,15 +198,10 @@ void ConnectionController::askToLeaveRun(const QString &profileId, const Redrive
         ? tr("A run of %Ln message(s) is scheduled on this connection.", nullptr, int(counts.matched()))
         : tr("A run on this connection is paused at %1 of %2.")
               .arg(locale.toString(counts.ended()), locale.toString(counts.matched()));
-    auto *box = new QMessageBox(QMessageBox::Question, tr("Disconnect"), what, QMessageBox::Cancel, m_window);
-    box->setObjectName(u"openRunQuestion"_s);
-    box->setAttribute(Qt::WA_DeleteOnClose);
-    box->setTextFormat(Qt::PlainText);
+    auto *box = questionBox("openRunQuestion", QMessageBox::Question, tr("Disconnect"), what, m_window);
     box->setInformativeText(
         tr("If you disconnect, no more messages are sent. You can resume the run later under “History”."));
-    auto *close = box->addButton(tr("&Disconnect"), QMessageBox::DestructiveRole);
-    close->setObjectName(u"openRunClose"_s);
-    box->setDefaultButton(QMessageBox::Cancel);
+    auto *close = addAnswer(box, "openRunClose", tr("&Disconnect"));
     connect(close, &QPushButton::clicked, this, [this, profileId] { this->close(profileId); });
     box->open();
 }
@@ -261,16 +251,10 @@ QCoro::Task<void> ConnectionController::askRemoval()
 
 void ConnectionController::askRemoval(const ConnectionProfile &profile, const Result<int> &unfinished)
 {
-    auto *box
-        = new QMessageBox(QMessageBox::Question, tr("Remove connection"),
-                          tr("Remove the connection “%1”?").arg(visible(profile.name)), QMessageBox::Cancel, m_window);
-    box->setObjectName(u"removeConnectionQuestion"_s);
-    box->setAttribute(Qt::WA_DeleteOnClose);
-    box->setTextFormat(Qt::PlainText);
+    auto *box = questionBox("removeConnectionQuestion", QMessageBox::Question, tr("Remove connection"),
+                            tr("Remove the connection “%1”?").arg(visible(profile.name)), m_window);
     box->setInformativeText(removalTexts(unfinished).join(u"\n\n"_s));
-    QPushButton *remove = box->addButton(tr("&Remove"), QMessageBox::DestructiveRole);
-    remove->setObjectName(u"removeConnectionConfirm"_s);
-    box->setDefaultButton(QMessageBox::Cancel);
+    QPushButton *remove = addAnswer(box, "removeConnectionConfirm", tr("&Remove"));
     connect(remove, &QPushButton::clicked, this, [this, id = profile.id] {
         Q_EMIT attempted();
         if (const Result<void> result = m_workspace.remove(id); !result)

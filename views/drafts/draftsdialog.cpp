@@ -10,6 +10,7 @@
 #include "session/profilestore.h"
 #include "session/workspace.h"
 #include "views/common/banner.h"
+#include "views/common/dialogparts.h"
 #include "views/common/pageparts.h"
 #include "views/common/plaintextdelegate.h"
 #include "views/common/theme.h"
@@ -323,15 +324,10 @@ void DraftsDialog::askToDelete()
     if (!row)
         return;
     auto *box
-        = new QMessageBox(QMessageBox::Warning, tr("Delete draft?"), tr("Delete draft?"), QMessageBox::Cancel, this);
-    box->setObjectName("draftsDeleteQuestion"_L1);
-    box->setAttribute(Qt::WA_DeleteOnClose);
-    box->setTextFormat(Qt::PlainText);
+        = questionBox("draftsDeleteQuestion", QMessageBox::Warning, tr("Delete draft?"), tr("Delete draft?"), this);
     box->setInformativeText(tr("The draft from %1 cannot be restored. The message in the DLQ is not affected.")
                                 .arg(DisplayTime::dateAndMinute(row->at)));
-    auto *remove = box->addButton(tr("&Delete draft"), QMessageBox::DestructiveRole);
-    remove->setObjectName("draftsDeleteConfirm"_L1);
-    box->setDefaultButton(QMessageBox::Cancel);
+    auto *remove = addAnswer(box, "draftsDeleteConfirm", tr("&Delete draft"));
     connect(remove, &QPushButton::clicked, this, [this, row = *row] {
         if (m_letter)
             m_letter->deleteDraft(row.connection, row.letter);

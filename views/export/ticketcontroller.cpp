@@ -12,6 +12,7 @@
 #include "session/decisionstore.h"
 #include "session/workspace.h"
 #include "sharing/filebroker.h"
+#include "views/common/dialogparts.h"
 #include "views/letter/letterpane.h"
 #include "views/list/letterspane.h"
 #include "views/list/lettertableview.h"
@@ -124,16 +125,12 @@ void TicketController::copyCauseLink()
 
 void TicketController::askAboutDecrypted(const Ticket &ticket)
 {
-    auto *box = new QMessageBox(QMessageBox::Question, tr("Copy for ticket"),
-                                tr("The sample message was decrypted. Include its payload and headers in the ticket?"),
-                                QMessageBox::Cancel, m_window);
-    box->setObjectName("ticketDecrypted"_L1);
-    box->setAttribute(Qt::WA_DeleteOnClose);
+    auto *box
+        = questionBox("ticketDecrypted", QMessageBox::Question, tr("Copy for ticket"),
+                      tr("The sample message was decrypted. Include its payload and headers in the ticket?"), m_window);
     box->setInformativeText(tr("The masking rules apply either way."));
-    QPushButton *omit = box->addButton(tr("&Omit"), QMessageBox::AcceptRole);
-    omit->setObjectName("ticketOmit"_L1);
-    QPushButton *include = box->addButton(tr("&Include"), QMessageBox::AcceptRole);
-    include->setObjectName("ticketInclude"_L1);
+    QPushButton *omit = addAnswer(box, "ticketOmit", tr("&Omit"), QMessageBox::AcceptRole);
+    QPushButton *include = addAnswer(box, "ticketInclude", tr("&Include"), QMessageBox::AcceptRole);
     box->setDefaultButton(omit);
     connect(box, &QMessageBox::buttonClicked, this,
             [this, chosen = ticket, omit, include, generation = m_generation](const QAbstractButton *button) mutable {

@@ -100,11 +100,8 @@ void MaintenanceBar::askToEmpty()
     if (!m_survey)
         return;
     const QList<qint64> selected = m_selection();
-    auto *box = new QMessageBox(QMessageBox::Warning, tr("Empty the trash?"), tr("Empty the trash?"),
-                                QMessageBox::Cancel, this);
-    box->setObjectName("trashEmptyQuestion"_L1);
-    box->setAttribute(Qt::WA_DeleteOnClose);
-    box->setTextFormat(Qt::PlainText);
+    auto *box
+        = questionBox("trashEmptyQuestion", QMessageBox::Warning, tr("Empty the trash?"), tr("Empty the trash?"), this);
     QStringList lines{tr("In the trash: %1.").arg(trashtexts::amount(*m_survey))};
     if (!selected.isEmpty())
         lines << tr("%Ln message(s) selected.", nullptr, int(selected.size()));
@@ -114,14 +111,11 @@ void MaintenanceBar::askToEmpty()
                 "This cannot be undone. The journal still records who sent or deleted them and when.");
     box->setInformativeText(lines.join("\n\n"_L1));
     if (!selected.isEmpty()) {
-        auto *some = box->addButton(tr("Delete &selected"), QMessageBox::DestructiveRole);
-        some->setObjectName("trashEmptySelected"_L1);
+        auto *some = addAnswer(box, "trashEmptySelected", tr("Delete &selected"));
         connect(some, &QPushButton::clicked, this, [this, selected] { empty(selected); });
     }
-    auto *all = box->addButton(tr("Delete &all"), QMessageBox::DestructiveRole);
-    all->setObjectName("trashEmptyAll"_L1);
+    auto *all = addAnswer(box, "trashEmptyAll", tr("Delete &all"));
     connect(all, &QPushButton::clicked, this, [this] { empty(std::nullopt); });
-    box->setDefaultButton(QMessageBox::Cancel);
     box->open();
 }
 

@@ -3,6 +3,7 @@
 
 #include "views/list/filtermenu.h"
 
+#include "views/common/dialogparts.h"
 #include "views/text/visibletext.h"
 #include "views/list/filternamedialog.h"
 #include "views/common/icons.h"
@@ -119,13 +120,9 @@ void FilterMenu::askToRename(const QString &name)
 
 void FilterMenu::askToRemove(const QString &name)
 {
-    auto *box = new QMessageBox(QMessageBox::Question, tr("Remove filter"), {}, QMessageBox::Cancel, window());
-    box->setObjectName(u"filterDeleteQuestion"_s);
-    box->setAttribute(Qt::WA_DeleteOnClose);
-    box->setTextFormat(Qt::PlainText);
-    box->setText(tr("Remove the saved filter “%1”?").arg(visible(name)));
+    auto *box = questionBox("filterDeleteQuestion", QMessageBox::Question, tr("Remove filter"),
+                            tr("Remove the saved filter “%1”?").arg(visible(name)), window());
     const QPushButton *remove = box->addButton(tr("&Remove"), QMessageBox::DestructiveRole);
-    box->setDefaultButton(QMessageBox::Cancel);
     connect(remove, &QPushButton::clicked, this, [this, name] { m_memory.remove(name); });
     box->open();
 }

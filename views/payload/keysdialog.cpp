@@ -313,16 +313,11 @@ void KeysDialog::askRemoval()
     const auto *key = current();
     if (!key)
         return;
-    auto *box = new QMessageBox(QMessageBox::Warning, tr("Remove key"), tr("Remove key “%1”?").arg(visible(key->name)),
-                                QMessageBox::Cancel, this);
-    box->setObjectName("keysRemoval"_L1);
-    box->setAttribute(Qt::WA_DeleteOnClose);
-    box->setTextFormat(Qt::PlainText);
+    auto *box = questionBox("keysRemoval", QMessageBox::Warning, tr("Remove key"),
+                            tr("Remove key “%1”?").arg(visible(key->name)), this);
     box->setInformativeText(tr("The key is also removed from the keychain. This cannot be undone. Payloads encrypted "
                                "with it cannot be decrypted until it is added again."));
-    auto *remove = box->addButton(tr("&Remove"), QMessageBox::DestructiveRole);
-    remove->setObjectName("keysRemoveNow"_L1);
-    box->setDefaultButton(QMessageBox::Cancel);
+    auto *remove = addAnswer(box, "keysRemoveNow", tr("&Remove"));
     connect(remove, &QPushButton::clicked, this, [this, id = key->id] { m_keys.remove(id); });
     box->open();
 }

@@ -4,6 +4,7 @@
 #include "views/tray/closeguard.h"
 
 #include "session/workspace.h"
+#include "views/common/dialogparts.h"
 #include "views/letter/letterpane.h"
 #include "views/connections/busyquestion.h"
 #include "views/tray/closingcontroller.h"
@@ -80,15 +81,10 @@ void CloseGuard::askAboutEdits()
         m_question->activateWindow();
         return;
     }
-    auto *box = new QMessageBox(QMessageBox::Warning, tr("Close the window?"), tr("Close the window?"),
-                                QMessageBox::Cancel, m_window);
-    box->setObjectName(u"closeQuestion"_s);
-    box->setAttribute(Qt::WA_DeleteOnClose);
-    box->setTextFormat(Qt::PlainText);
+    auto *box = questionBox("closeQuestion", QMessageBox::Warning, tr("Close the window?"), tr("Close the window?"),
+                            m_window);
     box->setInformativeText(losses().join(u'\n'));
-    QPushButton *close = box->addButton(tr("C&lose anyway"), QMessageBox::DestructiveRole);
-    close->setObjectName(u"closeAnyway"_s);
-    box->setDefaultButton(QMessageBox::Cancel);
+    QPushButton *close = addAnswer(box, "closeAnyway", tr("C&lose anyway"));
     connect(close, &QPushButton::clicked, this, [this] {
         m_mayClose = true;
         // After the question itself has closed.
