@@ -149,4 +149,14 @@ QPushButton *addAnswer(QMessageBox *box, QAnyStringView name, const QString &tex
     return button;
 }
 
+QFileDialog *openFileDialog(QAnyStringView name, QWidget *parent, const QString &title, const QString &folder,
+                            const QString &filter)
+{
+    auto *dialog = new QFileDialog(parent, title, folder, filter);
+    dialog->setObjectName(name);
+    dialog->setAttribute(Qt::WA_DeleteOnClose);
+    dialog->setFileMode(QFileDialog::ExistingFile);
+    return dialog;
+}
+
 } // namespace dlo

@@ -45,6 +45,9 @@ void setFontWeight(QWidget *widget, QFont::Weight weight);
 void setTextColour(QWidget *widget, const QColor &colour);
 //! Not open yet. It asks before it takes the name of an existing file, and deletes itself when closed.
 [[nodiscard]] QFileDialog *saveFileDialog(QAnyStringView name, const QString &title, QWidget *parent);
+//! Not open yet. It takes one existing file, and deletes itself when closed.
+[[nodiscard]] QFileDialog *openFileDialog(QAnyStringView name, QWidget *parent, const QString &title,
+                                          const QString &folder = {}, const QString &filter = {});
 //! Not open yet. It shows plain text, defaults to Cancel, and deletes itself when closed.
 [[nodiscard]] QMessageBox *questionBox(QAnyStringView name, QMessageBox::Icon icon, const QString &title,
                                        const QString &text, QWidget *parent);

@@ -3,6 +3,7 @@
 
 #include "views/common/filefield.h"
 
+#include "views/common/dialogparts.h"
 #include "views/common/fieldlimit.h"
 #include "core/typedvalue.h"
 
@@ -51,9 +52,7 @@ void FileField::setFile(const QString &file)
 
 void FileField::browse()
 {
-    auto *dialog = new QFileDialog(this, tr("Choose a file"), QFileInfo(file()).path(), m_filter);
-    dialog->setAttribute(Qt::WA_DeleteOnClose);
-    dialog->setFileMode(QFileDialog::ExistingFile);
+    auto *dialog = openFileDialog({}, this, tr("Choose a file"), QFileInfo(file()).path(), m_filter);
     connect(dialog, &QFileDialog::fileSelected, this,
             [this](const QString &name) { setFile(QDir::toNativeSeparators(name)); });
     dialog->open();

@@ -290,9 +290,7 @@ void ConnectionForm::addMapping(const QString &entries)
 
 void ConnectionForm::chooseClientConfig()
 {
-    auto *dialog = new QFileDialog(this, tr("Import %1").arg(broker().clientConfigName()));
-    dialog->setAttribute(Qt::WA_DeleteOnClose);
-    dialog->setFileMode(QFileDialog::ExistingFile);
+    auto *dialog = openFileDialog({}, this, tr("Import %1").arg(broker().clientConfigName()));
     connect(dialog, &QFileDialog::fileSelected, this, &ConnectionForm::importClientConfig);
     dialog->open();
 }

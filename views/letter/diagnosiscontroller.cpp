@@ -8,6 +8,7 @@
 #include "masking/maskedmessage.h"
 #include "session/healthysamples.h"
 #include "session/session.h"
+#include "views/common/dialogparts.h"
 #include "views/letter/currentletter.h"
 #include "views/letter/letterheading.h"
 #include "views/letter/letternotice.h"
@@ -117,11 +118,8 @@ void DiagnosisController::chooseHealthyFile()
 {
     if (!m_current.shown())
         return;
-    auto *dialog = new QFileDialog(&m_heading, tr("Open healthy messages"), {},
-                                   tr("Messages (*.json *.jsonl *.ndjson);;All files (*)"));
-    dialog->setObjectName("healthyFileDialog"_L1);
-    dialog->setAttribute(Qt::WA_DeleteOnClose);
-    dialog->setFileMode(QFileDialog::ExistingFile);
+    auto *dialog = openFileDialog("healthyFileDialog", &m_heading, tr("Open healthy messages"), {},
+                                  tr("Messages (*.json *.jsonl *.ndjson);;All files (*)"));
     connect(dialog, &QFileDialog::fileSelected, this,
             [this, session = QPointer(m_current.session()), queue = m_current.shown()->address.queue,
              source = m_current.shown()->sourceQueue](const QString &path) {

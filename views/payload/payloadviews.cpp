@@ -176,11 +176,8 @@ void PayloadViews::chooseCharset(TextCharset charset)
 
 void PayloadViews::chooseSchema(DecoderId id)
 {
-    auto *dialog
-        = new QFileDialog(this, tr("Select Avro schema"), {}, tr("Avro schemas (*.avsc *.avro *.json);;All files (*)"));
-    dialog->setObjectName("payloadSchemaDialog"_L1);
-    dialog->setAttribute(Qt::WA_DeleteOnClose);
-    dialog->setFileMode(QFileDialog::ExistingFile);
+    auto *dialog = openFileDialog("payloadSchemaDialog", this, tr("Select Avro schema"), {},
+                                  tr("Avro schemas (*.avsc *.avro *.json);;All files (*)"));
     connect(dialog, &QFileDialog::fileSelected, this, [this, id](const QString &name) {
         onWorker([name] { return schemafile::readAvroSchema(name); })
             .then(this,

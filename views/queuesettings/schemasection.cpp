@@ -83,10 +83,8 @@ bool SchemaSection::isAttached() const
 
 void SchemaSection::chooseFile(const QString &title, void (SchemaSection::*use)(const QString &))
 {
-    auto *dialog = new QFileDialog(this, title, {}, tr("JSON (*.json *.jsonl *.ndjson);;All files (*)"));
-    dialog->setObjectName("schemaFileDialog"_L1);
-    dialog->setAttribute(Qt::WA_DeleteOnClose);
-    dialog->setFileMode(QFileDialog::ExistingFile);
+    auto *dialog
+        = openFileDialog("schemaFileDialog", this, title, {}, tr("JSON (*.json *.jsonl *.ndjson);;All files (*)"));
     connect(dialog, &QFileDialog::fileSelected, this, use);
     dialog->open();
 }

@@ -6,6 +6,7 @@
 #include "core/workerresult.h"
 #include "plan/planreader.h"
 #include "session/session.h"
+#include "views/common/dialogparts.h"
 #include "views/text/visibletext.h"
 #include "views/redrive/importdialog.h"
 #include "views/redrive/bulkredrivecontroller.h"
@@ -62,11 +63,8 @@ void PlanController::chooseFile(const QString &title, void (PlanController::*the
 {
     if (!m_session)
         return;
-    auto *dialog
-        = new QFileDialog(m_window, title, folder(), tr("Plans and messages (*.jsonl *.json *.ndjson);;All files (*)"));
-    dialog->setObjectName("planChooseFile"_L1);
-    dialog->setAttribute(Qt::WA_DeleteOnClose);
-    dialog->setFileMode(QFileDialog::ExistingFile);
+    auto *dialog = openFileDialog("planChooseFile", m_window, title, folder(),
+                                  tr("Plans and messages (*.jsonl *.json *.ndjson);;All files (*)"));
     connect(dialog, &QFileDialog::fileSelected, this, [this, then](const QString &file) { (this->*then)(file); });
     dialog->open();
 }

@@ -6,6 +6,7 @@
 #include "session/fileconnection.h"
 #include "session/profilestore.h"
 #include "session/workspace.h"
+#include "views/common/dialogparts.h"
 #include "views/common/icons.h"
 #include "views/common/windowactions.h"
 #include "views/text/visibletext.h"
@@ -38,11 +39,8 @@ FileController::FileController(Workspace &workspace, QWidget *window)
 
 void FileController::choose()
 {
-    auto *dialog = new QFileDialog(m_window, tr("Open incident or export"), m_folder,
-                                   tr("Incidents and messages (*.jsonl *.json *.ndjson);;All files (*)"));
-    dialog->setObjectName("openFileDialog"_L1);
-    dialog->setAttribute(Qt::WA_DeleteOnClose);
-    dialog->setFileMode(QFileDialog::ExistingFile);
+    auto *dialog = openFileDialog("openFileDialog", m_window, tr("Open incident or export"), m_folder,
+                                  tr("Incidents and messages (*.jsonl *.json *.ndjson);;All files (*)"));
     connect(dialog, &QFileDialog::fileSelected, this, &FileController::open);
     dialog->open();
 }
