@@ -4,6 +4,7 @@
 #include "views/common/banner.h"
 
 #include "views/common/colours.h"
+#include "views/common/dialogparts.h"
 #include "views/common/plainlabel.h"
 #include "views/common/style.h"
 
@@ -44,7 +45,7 @@ Banner::Banner(QWidget *parent)
     , m_next(new PlainLabel(PlainLabel::Fit::Wrap, this))
     , m_action(new QToolButton(this))
     , m_other(new QToolButton(this))
-    , m_close(new QToolButton(this))
+    , m_close(symbolButton("bannerClose"_L1, u"✕"_s, tr("Dismiss"), this))
 {
     m_text->setObjectName("bannerText"_L1);
     style::setFont(m_text, style::Text::PaneTitle);
@@ -53,11 +54,6 @@ Banner::Banner(QWidget *parent)
     m_other->setObjectName("bannerOther"_L1);
     for (auto *button : {m_action, m_other})
         button->setToolButtonStyle(Qt::ToolButtonTextOnly);
-    m_close->setObjectName("bannerClose"_L1);
-    m_close->setText(u"✕"_s);
-    m_close->setAutoRaise(true);
-    m_close->setToolTip(tr("Dismiss"));
-    m_close->setAccessibleName(tr("Dismiss"));
     connect(m_close, &QToolButton::clicked, this, &Banner::dismiss);
 
     auto *words = new QVBoxLayout;

@@ -3,17 +3,19 @@
 
 #include "views/common/dialogparts.h"
 
+#include "views/common/icons.h"
 #include "views/common/style.h"
 #include "views/text/sentences.h"
 #include "views/common/banner.h"
 
+#include <QCheckBox>
 #include <QDialog>
 #include <QDialogButtonBox>
+#include <QFileDialog>
 #include <QProgressBar>
 #include <QPushButton>
+#include <QToolButton>
 #include <QVBoxLayout>
-#include <QCheckBox>
-#include <QFileDialog>
 
 namespace dlo {
 
@@ -157,6 +159,30 @@ QFileDialog *openFileDialog(QAnyStringView name, QWidget *parent, const QString 
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     dialog->setFileMode(QFileDialog::ExistingFile);
     return dialog;
+}
+
+QToolButton *toolButton(QAnyStringView name, const QString &text, QWidget *parent)
+{
+    auto *button = new QToolButton(parent);
+    button->setObjectName(name);
+    button->setText(text);
+    return button;
+}
+
+QToolButton *symbolButton(QAnyStringView name, const QString &symbol, const QString &meaning, QWidget *parent)
+{
+    QToolButton *button = toolButton(name, symbol, parent);
+    button->setToolTip(meaning);
+    button->setAccessibleName(meaning);
+    button->setAutoRaise(true);
+    return button;
+}
+
+QToolButton *iconButton(QAnyStringView name, const QString &icon, const QString &meaning, QWidget *parent)
+{
+    QToolButton *button = symbolButton(name, {}, meaning, parent);
+    button->setIcon(lineIcon(icon));
+    return button;
 }
 
 } // namespace dlo

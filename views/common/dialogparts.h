@@ -14,6 +14,7 @@ class QDialog;
 class QFileDialog;
 class QProgressBar;
 class QPushButton;
+class QToolButton;
 class QVBoxLayout;
 
 // What dialogs and panes are built from. A name is an objectName.
@@ -31,6 +32,12 @@ struct ConnectionProfile;
 [[nodiscard]] PlainLabel *connectionLabel(QAnyStringView name, const ConnectionProfile &profile, QWidget *parent);
 //! A button that Enter does not press from elsewhere in the dialog.
 [[nodiscard]] QPushButton *plainButton(QAnyStringView name, const QString &text, QWidget *parent);
+[[nodiscard]] QToolButton *toolButton(QAnyStringView name, const QString &text, QWidget *parent);
+//! A flat button with a symbol or an icon. \a meaning is its tooltip and its accessible name.
+[[nodiscard]] QToolButton *symbolButton(QAnyStringView name, const QString &symbol, const QString &meaning,
+                                        QWidget *parent);
+[[nodiscard]] QToolButton *iconButton(QAnyStringView name, const QString &icon, const QString &meaning,
+                                      QWidget *parent);
 [[nodiscard]] QCheckBox *checkBox(QAnyStringView name, const QString &text, QWidget *parent);
 [[nodiscard]] QProgressBar *progressBar(QAnyStringView name, const QString &accessibleName, QWidget *parent);
 //! The layout of a part of a dialog: without margins.

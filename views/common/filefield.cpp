@@ -26,9 +26,7 @@ FileField::FileField(const QString &objectName, const QString &accessibleName, c
     m_line->setAccessibleName(accessibleName);
     m_line->setPlaceholderText(tr("No file"));
     fieldlimit::guard(m_line); // a path that long names no file: it cannot be read, which is said
-    auto *button = new QToolButton(this);
-    button->setObjectName(objectName + u"Browse"_s);
-    button->setText(tr("…"));
+    auto *button = toolButton(objectName + u"Browse"_s, tr("…"), this);
     button->setToolTip(tr("Choose a file"));
     button->setAccessibleName(tr("Choose a file: %1").arg(accessibleName));
     auto *row = new QHBoxLayout(this);

@@ -7,7 +7,6 @@
 #include "session/profilestore.h"
 #include "session/workspace.h"
 #include "views/common/fieldlimit.h"
-#include "views/common/icons.h"
 #include "views/common/pointerhold.h"
 #include "views/common/style.h"
 #include "views/connections/sidebarwidgets.h"
@@ -90,7 +89,7 @@ ConnectionTreePane::ConnectionTreePane(Workspace &workspace, QWidget *parent)
     , m_unlisted(new QWidget(this))
     , m_find(new QLineEdit(this))
     , m_newConnection(new SidebarButton(this))
-    , m_showFind(new QToolButton(this))
+    , m_showFind(iconButton(u"sidebarFilter"_s, u"find"_s, tr("Filter the sidebar by name"), this))
 {
     setBackgroundRole(QPalette::Window);
     setAutoFillBackground(true);
@@ -148,11 +147,6 @@ void ConnectionTreePane::buildFooter()
     connect(m_find, &QLineEdit::textChanged, this, &ConnectionTreePane::filter);
     m_newConnection->setObjectName(u"sidebarNewConnection"_s);
     m_newConnection->hide();
-    m_showFind->setObjectName(u"sidebarFilter"_s);
-    m_showFind->setIcon(lineIcon(u"find"_s));
-    m_showFind->setAutoRaise(true);
-    m_showFind->setToolTip(tr("Filter the sidebar by name"));
-    m_showFind->setAccessibleName(m_showFind->toolTip());
     connect(m_showFind, &QToolButton::clicked, this, &ConnectionTreePane::focusFind);
 
     auto *buttons = new QHBoxLayout;

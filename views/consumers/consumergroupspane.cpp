@@ -33,7 +33,7 @@ ConsumerGroupsPane::ConsumerGroupsPane(QWidget *parent)
     , m_empty(wrappedLabel("consumerGroupsEmpty"_L1, this))
     , m_stack(new QStackedLayout)
     , m_note(wrappedLabel("consumerGroupsNote"_L1, this))
-    , m_cancel(new QToolButton(this))
+    , m_cancel(toolButton(u"consumerGroupsCancel"_s, tr("Cancel"), this))
 {
     setObjectName(u"consumerGroupsPane"_s);
     buildTable();
@@ -42,8 +42,6 @@ ConsumerGroupsPane::ConsumerGroupsPane(QWidget *parent)
     m_empty->setMargin(16);
     m_stack->addWidget(m_table);
     m_stack->addWidget(m_empty);
-    m_cancel->setObjectName(u"consumerGroupsCancel"_s);
-    m_cancel->setText(tr("Cancel"));
     m_cancel->setAccessibleName(tr("Cancel"));
     connect(m_cancel, &QToolButton::clicked, this, &ConsumerGroupsPane::cancelRequested);
 

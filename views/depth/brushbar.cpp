@@ -22,9 +22,7 @@ BrushBar::BrushBar(QWidget *parent)
     row->setContentsMargins({});
     row->addWidget(m_range, 1);
     const auto add = [&](const QString &name, const QString &text, const QString &tip, auto signal) {
-        auto *button = new QToolButton(this);
-        button->setObjectName(name);
-        button->setText(text);
+        auto *button = toolButton(name, text, this);
         button->setToolTip(tip);
         button->setAccessibleName(text);
         button->setAccessibleDescription(tip);

@@ -27,14 +27,14 @@ FindBar::FindBar(MatchFinder *finder, QWidget *parent)
     , m_replacer(qobject_cast<Finder *>(finder))
     , m_find(new QLineEdit(this))
     , m_replace(new QLineEdit(this))
-    , m_case(addButton(u"Aa"_s, u"findCase"_s, tr("Case sensitive")))
-    , m_word(addButton(u"W"_s, u"findWord"_s, tr("Whole words only")))
-    , m_expression(addButton(u".*"_s, u"findExpression"_s,
-                             tr("Regular expression (use \\1 to \\9 for capture groups in the replacement)")))
+    , m_case(symbolButton("findCase", u"Aa"_s, tr("Case sensitive"), this))
+    , m_word(symbolButton("findWord", u"W"_s, tr("Whole words only"), this))
+    , m_expression(symbolButton("findExpression", u".*"_s,
+                                tr("Regular expression (use \\1 to \\9 for capture groups in the replacement)"), this))
     , m_count(elidedLabel("findCount", this))
-    , m_previous(addButton(u"↑"_s, u"findPrevious"_s, tr("Previous match (Shift+F3)")))
-    , m_next(addButton(u"↓"_s, u"findNext"_s, tr("Next match (F3)")))
-    , m_close(addButton(u"✕"_s, u"findClose"_s, tr("Close (Esc)")))
+    , m_previous(symbolButton("findPrevious", u"↑"_s, tr("Previous match (Shift+F3)"), this))
+    , m_next(symbolButton("findNext", u"↓"_s, tr("Next match (F3)"), this))
+    , m_close(symbolButton("findClose", u"✕"_s, tr("Close (Esc)"), this))
     , m_replaceRow(new QWidget(this))
     , m_replaceOne(new QPushButton(tr("Replace"), m_replaceRow))
     , m_replaceAll(new QPushButton(tr("Replace all"), m_replaceRow))
@@ -58,17 +58,6 @@ FindBar::FindBar(MatchFinder *finder, QWidget *parent)
     for (auto *button : {m_word, m_expression})
         button->setVisible(m_replacer);
     showState();
-}
-
-QToolButton *FindBar::addButton(const QString &text, const QString &name, const QString &says)
-{
-    auto *button = new QToolButton(this);
-    button->setObjectName(name);
-    button->setText(text);
-    button->setToolTip(says);
-    button->setAccessibleName(says);
-    button->setAutoRaise(true);
-    return button;
 }
 
 void FindBar::build()

@@ -36,7 +36,6 @@ protected:
     void changeEvent(QEvent *event) override;
 
 private:
-    QToolButton *addButton(const QString &text, const QString &name, const QString &says);
     void build();
     void search();
     void showState();

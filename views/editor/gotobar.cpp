@@ -28,18 +28,13 @@ GoToBar::GoToBar(QWidget *view, QWidget *parent)
     , m_editor(qobject_cast<TextEditor *>(view))
     , m_large(qobject_cast<LargeTextView *>(view))
     , m_where(new QLineEdit(this))
-    , m_close(new QToolButton(this))
+    , m_close(symbolButton("goToClose"_L1, u"✕"_s, tr("Close (Esc)"), this))
     , m_message(wrappedLabel("goToMessage", this))
 {
     setObjectName("goToBar"_L1);
     m_where->setObjectName("goToText"_L1);
     m_where->setAccessibleName(m_large ? tr("Go to line or byte") : tr("Go to line or JSON Pointer"));
     m_where->setPlaceholderText(m_large ? tr("Go to: 12 (line) or @4096 (byte)") : tr("Go to: 12, 12:5 or /items/0"));
-    m_close->setObjectName("goToClose"_L1);
-    m_close->setText(u"✕"_s);
-    m_close->setAutoRaise(true);
-    m_close->setToolTip(tr("Close (Esc)"));
-    m_close->setAccessibleName(m_close->toolTip());
     auto *row = new QHBoxLayout;
     row->setSpacing(4);
     row->addWidget(m_where, 1);

@@ -3,7 +3,6 @@
 
 #include "views/editor/pointerline.h"
 
-#include "views/common/icons.h"
 #include "views/common/plainlabel.h"
 #include "views/text/visibletext.h"
 #include "views/editor/cursorplace.h"
@@ -23,14 +22,9 @@ PointerLine::PointerLine(TextEditor *editor, QWidget *parent)
     : QWidget(parent)
     , m_editor(editor)
     , m_pointer(elidedLabel("payloadPointer", this))
-    , m_copy(new QToolButton(this))
+    , m_copy(iconButton("payloadCopyPointer"_L1, u"copy"_s, tr("Copy pointer"), this))
 {
-    m_copy->setObjectName("payloadCopyPointer"_L1);
-    m_copy->setText(tr("Copy pointer"));
-    m_copy->setAccessibleName(m_copy->text());
-    m_copy->setIcon(lineIcon(u"copy"_s));
     m_copy->setToolTip(tr("Copy the JSON Pointer at the cursor"));
-    m_copy->setAutoRaise(true);
     auto *row = new QHBoxLayout(this);
     row->setContentsMargins(0, 0, 0, 0);
     row->setSpacing(2);

@@ -221,9 +221,7 @@ void ExportDialog::addFile(QVBoxLayout *column)
     m_replace->hide();
     auto *label = new QLabel(tr("&File:"), m_form);
     label->setBuddy(m_file);
-    auto *browseButton = new QToolButton(m_form);
-    browseButton->setObjectName(u"exportBrowse"_s);
-    browseButton->setText(tr("…"));
+    auto *browseButton = toolButton(u"exportBrowse"_s, tr("…"), m_form);
     browseButton->setToolTip(tr("Choose where to save the file"));
     browseButton->setAccessibleName(tr("Choose a file"));
     connect(browseButton, &QToolButton::clicked, this, &ExportDialog::browse);

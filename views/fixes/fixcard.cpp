@@ -78,7 +78,7 @@ FixCard::FixCard(const FixActions &actions, QWidget *parent)
     , m_applyHere(cardButton("fixApplyHere", tr("Apply here"), actions.applyHere, this))
     , m_template(cardButton("fixTemplate", tr("CSV template…"), actions.lookUp, this))
     , m_review(cardButton("fixReviewAll", tr("Review for all…"), actions.review, this))
-    , m_dismiss(new QToolButton(this))
+    , m_dismiss(iconButton("fixDismiss", u"clear"_s, actions.dismiss->statusTip(), this))
     , m_answerGrid(new QGridLayout)
 {
     setObjectName("fixCard"_L1);
@@ -89,11 +89,6 @@ FixCard::FixCard(const FixActions &actions, QWidget *parent)
     m_example->setFont(fixed);
     style::setMuted(m_evidence);
     m_review->setProperty(theme::primary, true);
-    m_dismiss->setObjectName("fixDismiss"_L1);
-    m_dismiss->setIcon(actions.dismiss->icon());
-    m_dismiss->setAutoRaise(true);
-    m_dismiss->setAccessibleName(actions.dismiss->statusTip());
-    m_dismiss->setToolTip(actions.dismiss->statusTip());
     connect(m_dismiss, &QToolButton::clicked, actions.dismiss, &QAction::trigger);
 
     m_leftover->setToolTip(tr("Show the first message that the fix does not repair"));

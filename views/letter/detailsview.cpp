@@ -9,7 +9,7 @@
 #include "letters/lettercell.h"
 #include "letters/traceid.h"
 #include "masking/displaymask.h"
-#include "views/common/icons.h"
+#include "views/common/dialogparts.h"
 #include "views/common/plainlabel.h"
 #include "views/text/sentences.h"
 #include "views/text/visibletext.h"
@@ -92,10 +92,7 @@ void DetailsView::addRow(QGridLayout *grid, const QString &id, const QString &ti
     auto *value = new PlainLabel(PlainLabel::Fit::Wrap);
     value->setObjectName("details_"_L1 + id);
     value->setFont(QFontDatabase::systemFont(QFontDatabase::FixedFont));
-    auto *copy = new QToolButton;
-    copy->setObjectName("detailsCopy_"_L1 + id);
-    copy->setIcon(lineIcon(u"copy"_s));
-    copy->setAutoRaise(true);
+    auto *copy = iconButton("detailsCopy_"_L1 + id, u"copy"_s, {}, nullptr);
     connect(copy, &QToolButton::clicked, this,
             [this, row] { QGuiApplication::clipboard()->setText(m_rows[size_t(row)].copied); });
     name->setBuddy(value);

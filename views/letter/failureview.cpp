@@ -7,7 +7,6 @@
 #include "core/displaytime.h"
 #include "masking/displaymask.h"
 #include "masking/maskedmessage.h"
-#include "views/common/icons.h"
 #include "views/common/plainlabel.h"
 #include "views/text/sentences.h"
 #include "views/common/visiblelines.h"
@@ -73,12 +72,7 @@ FailureView::FailureView(QWidget *parent)
     m_trace->setLineWrapMode(QPlainTextEdit::NoWrap);
     m_trace->setFont(QFontDatabase::systemFont(QFontDatabase::FixedFont));
     m_trace->setMinimumHeight(120);
-    auto *copy = new QToolButton(m_traceArea);
-    copy->setObjectName("failureCopyTrace"_L1);
-    copy->setIcon(lineIcon(u"copy"_s));
-    copy->setAutoRaise(true);
-    copy->setAccessibleName(tr("Copy the whole stack trace"));
-    copy->setToolTip(copy->accessibleName());
+    auto *copy = iconButton("failureCopyTrace"_L1, u"copy"_s, tr("Copy the whole stack trace"), m_traceArea);
     connect(copy, &QToolButton::clicked, this,
             [this] { QGuiApplication::clipboard()->setText(m_texts.failure.stackTrace); });
 

@@ -361,9 +361,7 @@ void HistoryView::addFact(QVBoxLayout *column, int number, const Fact &fact)
     column->addWidget(text);
     auto *links = new QHBoxLayout;
     const auto addLink = [&](const QString &title, const QString &name, const auto &what) {
-        auto *button = new QToolButton;
-        button->setObjectName(name + QString::number(number));
-        button->setText(title);
+        auto *button = toolButton(name + QString::number(number), title, nullptr);
         button->setAccessibleDescription(fact.text);
         button->setFocusPolicy(Qt::StrongFocus);
         connect(button, &QToolButton::clicked, this, what);

@@ -64,7 +64,8 @@ LetterHeading::LetterHeading(QWidget *parent)
     , m_error(wrappedLabel("letterError", this))
     , m_whole(new QPlainTextEdit(this))
     , m_more(new QToolButton(this))
-    , m_healthyFile(new QToolButton(this))
+    , m_healthyFile(symbolButton("letterHealthyFile"_L1, tr("Compare…"),
+                                 tr("Compare with healthy messages from a file to find the faulty field"), this))
     , m_hint(elidedLabel("letterHint", this))
     , m_facts(wrappedLabel("letterFacts", this))
     , m_siblings(new Badge(this))
@@ -87,11 +88,6 @@ LetterHeading::LetterHeading(QWidget *parent)
     m_more->setObjectName("letterErrorMore"_L1);
     m_more->setCheckable(true);
     m_more->setAutoRaise(true);
-    m_healthyFile->setObjectName("letterHealthyFile"_L1);
-    m_healthyFile->setText(tr("Compare…"));
-    m_healthyFile->setAccessibleName(tr("Compare with healthy messages from a file to find the faulty field"));
-    m_healthyFile->setToolTip(m_healthyFile->accessibleName());
-    m_healthyFile->setAutoRaise(true);
     m_healthyFile->hide();
     m_hint->hide();
     m_facts->setAccessibleDescription(tr("Failure time, retries, queue, partition and consumer group"));

@@ -25,7 +25,7 @@ VerdictBanner::VerdictBanner(QWidget *parent)
     , m_line(new QWidget(this))
     , m_summary(wrappedLabel("verdictSummary", m_line))
     , m_action(new QToolButton(m_line))
-    , m_details(new QToolButton(m_line))
+    , m_details(toolButton("verdictDetails"_L1, tr("Details"), m_line))
     , m_full(new Banner(this))
     , m_verification(wrappedLabel("verdictVerification"_L1, this))
 {
@@ -33,15 +33,9 @@ VerdictBanner::VerdictBanner(QWidget *parent)
     setBackgroundRole(QPalette::Window); // A page would pass on its own role.
     m_action->setObjectName("verdictAction"_L1);
     m_action->setToolButtonStyle(Qt::ToolButtonTextOnly);
-    m_details->setObjectName("verdictDetails"_L1);
-    m_details->setText(tr("Details"));
     m_details->setAccessibleName(tr("Details of the result"));
     m_details->setCheckable(true);
-    auto *close = new QToolButton(m_line);
-    close->setObjectName("verdictClose"_L1);
-    close->setText(u"✕"_s);
-    close->setToolTip(tr("Dismiss"));
-    close->setAccessibleName(close->toolTip());
+    auto *close = symbolButton("verdictClose"_L1, u"✕"_s, tr("Dismiss"), m_line);
 
     auto *row = new QHBoxLayout(m_line);
     row->setContentsMargins(8, 1, 4, 1);

@@ -65,8 +65,8 @@ ListStatus::ListStatus(QWidget *parent)
     , m_summary(elidedLabel("lettersSummary"_L1, this))
     , m_news(new QToolButton(this))
     , m_progress(new QProgressBar(this))
-    , m_stop(new QToolButton(this))
-    , m_resume(new QToolButton(this))
+    , m_stop(toolButton(u"lettersStop"_s, tr("Stop"), this))
+    , m_resume(toolButton(u"lettersGoOn"_s, tr("Resume loading"), this))
 {
     setObjectName(u"lettersStatus"_s);
     build();
@@ -99,15 +99,11 @@ void ListStatus::build()
     m_progress->setTextVisible(false);
     m_progress->setMaximumWidth(120);
     m_progress->setMaximumHeight(fontMetrics().height());
-    m_stop->setObjectName(u"lettersStop"_s);
-    m_stop->setText(tr("Stop"));
     m_stop->setIcon(lineIcon(u"stop"_s));
     m_stop->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
     m_stop->setAutoRaise(true);
     m_stop->setToolTip(tr("Stop loading and keep the messages loaded so far"));
     m_stop->setAccessibleName(tr("Stop loading"));
-    m_resume->setObjectName(u"lettersGoOn"_s);
-    m_resume->setText(tr("Resume loading"));
     m_resume->setIcon(lineIcon(u"run"_s));
     m_resume->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
     m_resume->setAutoRaise(true);

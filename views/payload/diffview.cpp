@@ -40,9 +40,7 @@ constexpr auto inlineKey = "diff/inline"_L1;
 
 QToolButton *diffButton(const QString &name, const QString &text, QWidget *parent)
 {
-    auto *result = new QToolButton(parent);
-    result->setObjectName(name);
-    result->setText(text);
+    auto *result = toolButton(name, text, parent);
     result->setAutoRaise(true);
     result->setFocusPolicy(Qt::TabFocus);
     return result;

@@ -3,6 +3,7 @@
 
 #include "views/payload/payloadbar.h"
 
+#include "views/common/dialogparts.h"
 #include "views/text/decodersentences.h"
 
 #include <QComboBox>
@@ -30,7 +31,7 @@ PayloadBar::PayloadBar(QWidget *parent)
     , m_charset(new QComboBox(this))
     , m_crumbs(new QWidget(this))
     , m_crumbRow(new QHBoxLayout(m_crumbs))
-    , m_decode(new QToolButton(this))
+    , m_decode(toolButton("payloadDecode"_L1, tr("Decode"), this))
     , m_menu(new QMenu(this))
 {
     m_view->setObjectName("payloadView"_L1);
@@ -49,8 +50,6 @@ PayloadBar::PayloadBar(QWidget *parent)
     m_crumbs->setObjectName("payloadLayers"_L1);
     m_crumbRow->setContentsMargins(0, 0, 0, 0);
     m_crumbRow->setSpacing(0);
-    m_decode->setObjectName("payloadDecode"_L1);
-    m_decode->setText(tr("Decode"));
     m_decode->setToolTip(tr("View the payload through a decoder without changing it"));
     m_decode->setPopupMode(QToolButton::InstantPopup);
     m_decode->setAutoRaise(true);
@@ -93,11 +92,7 @@ void PayloadBar::setCharset(TextCharset charset)
 
 QToolButton *PayloadBar::addCrumb(const QString &text, const QString &tip, int layers)
 {
-    auto *button = new QToolButton(m_crumbs);
-    button->setText(text);
-    button->setToolTip(tip);
-    button->setAccessibleName(tip);
-    button->setAutoRaise(true);
+    auto *button = symbolButton({}, text, tip, m_crumbs);
     button->setFocusPolicy(Qt::TabFocus);
     m_crumbRow->addWidget(button);
     connect(button, &QToolButton::clicked, this, [this, layers] { Q_EMIT layersChosen(layers); });

@@ -67,7 +67,7 @@ PayloadPanel::PayloadPanel(QWidget *parent)
     , m_views(new PayloadViews(m_editor, m_editorPane, this))
     , m_note(wrappedLabel("payloadNote", this))
     , m_error(wrappedLabel("payloadError", this))
-    , m_goToError(new QToolButton(this))
+    , m_goToError(toolButton("payloadGoToError"_L1, tr("Go to error"), this))
     , m_badge(new Badge(this))
     , m_pointerArea(new QWidget(this))
     , m_revert(new QToolButton(this))
@@ -75,8 +75,6 @@ PayloadPanel::PayloadPanel(QWidget *parent)
 {
     m_badge->setObjectName("payloadProtection"_L1);
     m_revert->setObjectName("payloadRevert"_L1);
-    m_goToError->setObjectName("payloadGoToError"_L1);
-    m_goToError->setText(tr("Go to error"));
     m_goToError->setToolTip(tr("Move the cursor to the JSON syntax error"));
     m_revert->setAutoRaise(true);
     m_revert->setIcon(lineIcon(u"revert"_s));

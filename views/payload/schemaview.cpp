@@ -30,14 +30,12 @@ SchemaView::SchemaView(PayloadEditor *editor, QWidget *parent)
     : QWidget(parent)
     , m_editor(editor)
     , m_state(wrappedLabel("schemaState", this))
-    , m_showList(new QToolButton(this))
+    , m_showList(toolButton("schemaShowList"_L1, tr("Vi&olations"), this))
     , m_list(new QListWidget(this))
 {
     setObjectName("schemaView"_L1);
-    m_showList->setObjectName("schemaShowList"_L1);
     m_showList->setCheckable(true);
     m_showList->setChecked(true);
-    m_showList->setText(tr("Vi&olations"));
     m_showList->setToolTip(tr("Show schema violations"));
     m_list->setObjectName("schemaPlaces"_L1);
     m_list->setAccessibleName(tr("Schema violations"));

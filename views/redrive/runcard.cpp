@@ -143,9 +143,7 @@ void RunCard::buildLayout()
 
 QToolButton *RunCard::addButton(const char *name, const QString &text)
 {
-    auto *button = new QToolButton(this);
-    button->setObjectName(QLatin1StringView(name));
-    button->setText(text);
+    auto *button = toolButton(QLatin1StringView(name), text, this);
     button->setFocusPolicy(Qt::TabFocus);
     layout()->addWidget(button);
     return button;

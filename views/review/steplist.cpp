@@ -8,7 +8,6 @@
 #include "core/workerresult.h"
 #include "masking/displaymask.h"
 #include "views/common/dialogparts.h"
-#include "views/common/icons.h"
 #include "views/common/masknotice.h"
 #include "views/common/style.h"
 #include "views/review/stepform.h"
@@ -63,17 +62,6 @@ bool formShowsValues(const FixStep &step)
         && !std::holds_alternative<step::Lookup>(step);
 }
 
-QToolButton *stepButton(QLatin1StringView name, const QString &icon, const QString &text, QWidget *parent)
-{
-    auto *button = new QToolButton(parent);
-    button->setObjectName(name);
-    button->setIcon(lineIcon(icon));
-    button->setAccessibleName(text);
-    button->setToolTip(text);
-    button->setAutoRaise(true);
-    return button;
-}
-
 } // namespace
 
 StepList::StepList(QWidget *parent)
@@ -120,10 +108,10 @@ StepList::Row &StepList::insertRow(size_t position, const FixStep &step, bool is
     auto *words = wrappedLabel("fixSummary"_L1, widget);
     words->setAlignment(Qt::AlignLeading | Qt::AlignVCenter);
     setFontWeight(words, QFont::DemiBold);
-    auto *edit = stepButton("fixEdit"_L1, u"edit"_s, tr("Change step"), widget);
+    auto *edit = iconButton("fixEdit"_L1, u"edit"_s, tr("Change step"), widget);
     edit->setCheckable(true);
     edit->setEnabled(!std::holds_alternative<step::Payload>(step) && !std::holds_alternative<step::Payloads>(step));
-    auto *removal = stepButton("stepRemove"_L1, u"delete"_s, tr("Remove step"), widget);
+    auto *removal = iconButton("stepRemove"_L1, u"delete"_s, tr("Remove step"), widget);
     auto *line = new QHBoxLayout;
     line->addWidget(words, 1);
     line->addWidget(edit, 0, Qt::AlignTop);

@@ -76,12 +76,10 @@ HarmCard::Row HarmCard::addRow(const QString &code)
     const Row row{.widget = widget,
                   .text = wrappedLabel(u"harm:"_s + code, widget),
                   .answer = checkBox(u"answer:"_s + code, {}, widget),
-                  .show = new QToolButton(widget),
+                  .show = toolButton(u"show:"_s + code, tr("Show"), widget),
                   .allow
                   = checkBox(u"allow:"_s + code,
                              m_action == RedriveAction::Remove ? tr("Delete anyway") : tr("Send anyway"), widget)};
-    row.show->setObjectName(u"show:"_s + code);
-    row.show->setText(tr("Show"));
     row.show->setCheckable(true);
     auto *words = new QVBoxLayout;
     words->setSpacing(style::smallGap);

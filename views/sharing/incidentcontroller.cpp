@@ -12,6 +12,7 @@
 #include "session/profilestore.h"
 #include "session/workspace.h"
 #include "sharing/filebroker.h"
+#include "views/common/dialogparts.h"
 #include "views/common/windowactions.h"
 #include "views/export/exportcontroller.h"
 #include "views/export/exportdialog.h"
@@ -36,10 +37,8 @@ IncidentController::IncidentController(Workspace &workspace, const Parts &parts,
     , m_workspace(workspace)
     , m_parts(parts)
     , m_window(window)
-    , m_indicator(new QToolButton(window))
+    , m_indicator(toolButton("bandIncident"_L1, tr("Notes, fixes and runs…"), window))
 {
-    m_indicator->setObjectName("bandIncident"_L1);
-    m_indicator->setText(tr("Notes, fixes and runs…"));
     m_indicator->setAccessibleName(m_indicator->text());
     connect(&parts.saveAction, &QAction::triggered, this, &IncidentController::save);
     connect(m_indicator, &QToolButton::clicked, this, &IncidentController::showIncident);
