@@ -47,9 +47,7 @@ constexpr int leastShown = 14; //!< characters of a choice, where there is no ro
 QWidget *inARow(std::initializer_list<QWidget *> widgets, QWidget *parent)
 {
     auto *row = new QWidget(parent);
-    auto *layout = new QHBoxLayout(row);
-    layout->setContentsMargins(0, 0, 0, 0);
-    layout->setSpacing(4);
+    auto *layout = innerRow(row, 4);
     for (auto *widget : widgets)
         layout->addWidget(widget);
     layout->addStretch(1);

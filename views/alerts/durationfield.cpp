@@ -33,9 +33,7 @@ DurationField::DurationField(const QString &objectName, const QString &name, QWi
     m_unit->setAccessibleName(tr("%1, unit", "name of a field").arg(name));
     m_unit->addItems({tr("seconds"), tr("minutes"), tr("hours"), tr("days")});
     setFocusProxy(m_number);
-    auto *row = new QHBoxLayout(this);
-    row->setContentsMargins(0, 0, 0, 0);
-    row->setSpacing(4);
+    auto *row = innerRow(this, 4);
     row->addWidget(m_number);
     row->addWidget(m_unit);
     row->addStretch(1);

@@ -12,6 +12,8 @@
 #include <QDialog>
 #include <QDialogButtonBox>
 #include <QFileDialog>
+#include <QHBoxLayout>
+#include <QPlainTextEdit>
 #include <QProgressBar>
 #include <QPushButton>
 #include <QToolButton>
@@ -183,6 +185,30 @@ QToolButton *iconButton(QAnyStringView name, const QString &icon, const QString 
     QToolButton *button = symbolButton(name, {}, meaning, parent);
     button->setIcon(lineIcon(icon));
     return button;
+}
+
+QPlainTextEdit *textBox(QAnyStringView name, const QString &accessibleName, QWidget *parent)
+{
+    auto *box = new QPlainTextEdit(parent);
+    box->setObjectName(name);
+    box->setAccessibleName(accessibleName);
+    box->setTabChangesFocus(true);
+    return box;
+}
+
+QPlainTextEdit *readOnlyTextBox(QAnyStringView name, const QString &accessibleName, QWidget *parent)
+{
+    QPlainTextEdit *box = textBox(name, accessibleName, parent);
+    box->setReadOnly(true);
+    return box;
+}
+
+QHBoxLayout *innerRow(QWidget *part, int spacing)
+{
+    auto *row = new QHBoxLayout(part);
+    row->setContentsMargins(0, 0, 0, 0);
+    row->setSpacing(spacing);
+    return row;
 }
 
 } // namespace dlo

@@ -12,6 +12,8 @@
 class QCheckBox;
 class QDialog;
 class QFileDialog;
+class QHBoxLayout;
+class QPlainTextEdit;
 class QProgressBar;
 class QPushButton;
 class QToolButton;
@@ -39,9 +41,13 @@ struct ConnectionProfile;
 [[nodiscard]] QToolButton *iconButton(QAnyStringView name, const QString &icon, const QString &meaning,
                                       QWidget *parent);
 [[nodiscard]] QCheckBox *checkBox(QAnyStringView name, const QString &text, QWidget *parent);
+//! A box for several lines of text, which Tab leaves.
+[[nodiscard]] QPlainTextEdit *textBox(QAnyStringView name, const QString &accessibleName, QWidget *parent);
+[[nodiscard]] QPlainTextEdit *readOnlyTextBox(QAnyStringView name, const QString &accessibleName, QWidget *parent);
 [[nodiscard]] QProgressBar *progressBar(QAnyStringView name, const QString &accessibleName, QWidget *parent);
-//! The layout of a part of a dialog: without margins.
-[[nodiscard]] QVBoxLayout *innerColumn(QWidget *part, int spacing);
+//! The layout of a part of a dialog: without margins. A \a spacing of -1 is the style's.
+[[nodiscard]] QVBoxLayout *innerColumn(QWidget *part, int spacing = -1);
+[[nodiscard]] QHBoxLayout *innerRow(QWidget *part, int spacing = -1);
 //! The outer layout of \a dialog.
 [[nodiscard]] QVBoxLayout *dialogColumn(QDialog *dialog);
 [[nodiscard]] QWidget *closeButtonRow(QAnyStringView name, QDialog *dialog);

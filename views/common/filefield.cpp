@@ -29,8 +29,7 @@ FileField::FileField(const QString &objectName, const QString &accessibleName, c
     auto *button = toolButton(objectName + u"Browse"_s, tr("…"), this);
     button->setToolTip(tr("Choose a file"));
     button->setAccessibleName(tr("Choose a file: %1").arg(accessibleName));
-    auto *row = new QHBoxLayout(this);
-    row->setContentsMargins(0, 0, 0, 0);
+    auto *row = innerRow(this);
     row->addWidget(m_line, 1);
     row->addWidget(button);
     setFocusProxy(m_line);

@@ -138,9 +138,7 @@ ConnectionBand::ConnectionBand(QAction *refresh, QAction *unlock, QAction *lock,
 
 void ConnectionBand::buildLayout()
 {
-    auto *identity = new QHBoxLayout(m_identity);
-    identity->setContentsMargins({});
-    identity->setSpacing(style::smallGap);
+    auto *identity = innerRow(m_identity, style::smallGap);
     identity->addWidget(m_name, 1);
     identity->addWidget(m_environment);
     identity->addStretch();

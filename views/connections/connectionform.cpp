@@ -132,8 +132,7 @@ ConnectionForm::ConnectionForm(QWidget *parent, BrokerDescriptors brokers)
 
 void ConnectionForm::build()
 {
-    auto *column = new QVBoxLayout(this);
-    column->setContentsMargins(0, 0, 0, 0);
+    auto *column = innerColumn(this);
     auto *tabs = m_tabs = new QTabWidget(this);
     m_advanced = new QFormLayout(new QWidget(this));
     tabs->setObjectName(u"connectionTabs"_s);

@@ -19,14 +19,11 @@ namespace dlo {
 
 FailureOptionsForm::FailureOptionsForm(QWidget *parent)
     : QWidget(parent)
-    , m_mapping(new QPlainTextEdit(this))
+    , m_mapping(textBox(u"connectionFailureMapping"_s, tr("Custom failure mapping"), this))
     , m_keep(checkBox("connectionKeepFailureData", tr("&Keep failure headers and wrappers when redriving"), this))
 {
-    m_mapping->setObjectName(u"connectionFailureMapping"_s);
-    m_mapping->setAccessibleName(tr("Custom failure mapping"));
     m_mapping->setPlaceholderText(u"error = x-error\ntime = /failedAt"_s);
     m_mapping->setFont(QFontDatabase::systemFont(QFontDatabase::FixedFont));
-    m_mapping->setTabChangesFocus(true);
     m_mapping->setFixedHeight(m_mapping->fontMetrics().lineSpacing() * 9);
     m_keep->setToolTip(tr("By default, a redrive strips failure headers and unwraps the original message."));
     auto *label = new QLabel(tr("Custom &mapping:"), this);

@@ -18,14 +18,11 @@ namespace dlo {
 
 LinkTemplatesForm::LinkTemplatesForm(QWidget *parent)
     : QWidget(parent)
-    , m_text(new QPlainTextEdit(this))
+    , m_text(textBox(u"connectionLinks"_s, tr("Link templates"), this))
 {
     const QFont fixed = QFontDatabase::systemFont(QFontDatabase::FixedFont);
-    m_text->setObjectName(u"connectionLinks"_s);
-    m_text->setAccessibleName(tr("Link templates"));
     m_text->setPlaceholderText(u"Trace = https://jaeger.example.com/trace/{trace}"_s);
     m_text->setFont(fixed);
-    m_text->setTabChangesFocus(true);
     m_text->setWordWrapMode(QTextOption::WrapAnywhere);
     m_text->setFixedHeight(m_text->fontMetrics().lineSpacing() * 8);
 

@@ -23,8 +23,7 @@ BlockedCell::BlockedCell(QWidget *parent)
     , m_button(plainButton("showBlockingMessage", blockagetexts::showMessage(), this))
 {
     setObjectName("blockedCell");
-    auto *row = new QHBoxLayout(this);
-    row->setContentsMargins(0, 0, 0, 0);
+    auto *row = innerRow(this);
     row->addStretch(1);
     row->addWidget(m_button);
     connect(m_button, &QPushButton::clicked, this, [this] { Q_EMIT messageRequested(m_longest); });

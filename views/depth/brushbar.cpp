@@ -18,8 +18,7 @@ BrushBar::BrushBar(QWidget *parent)
 {
     setObjectName(u"depthBrush"_s);
     m_range->setAccessibleDescription(tr("Selected time range"));
-    auto *row = new QHBoxLayout(this);
-    row->setContentsMargins({});
+    auto *row = innerRow(this);
     row->addWidget(m_range, 1);
     const auto add = [&](const QString &name, const QString &text, const QString &tip, auto signal) {
         auto *button = toolButton(name, text, this);

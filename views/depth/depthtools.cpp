@@ -69,8 +69,7 @@ QWidget *DepthTools::buttons()
         return m_buttons;
     m_buttons = new QWidget(m_rangeMenu->parentWidget());
     m_buttons->setObjectName(u"depthTools"_s);
-    auto *row = new QHBoxLayout(m_buttons);
-    row->setContentsMargins({});
+    auto *row = innerRow(m_buttons);
     const auto add = [&](QLatin1StringView name, QMenu *menu, const QString &text, const QString &description) {
         QPushButton *button = plainButton(name, text, m_buttons);
         button->setMenu(menu);

@@ -82,9 +82,7 @@ void FindBar::build()
     findRow->addWidget(m_count);
     for (auto *button : {m_previous, m_next, m_close})
         findRow->addWidget(button);
-    auto *replaceRow = new QHBoxLayout(m_replaceRow);
-    replaceRow->setContentsMargins(0, 0, 0, 0);
-    replaceRow->setSpacing(4);
+    auto *replaceRow = innerRow(m_replaceRow, 4);
     replaceRow->addWidget(m_replace, 1);
     replaceRow->addWidget(m_replaceOne);
     replaceRow->addWidget(m_replaceAll);

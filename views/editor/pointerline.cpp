@@ -25,9 +25,7 @@ PointerLine::PointerLine(TextEditor *editor, QWidget *parent)
     , m_copy(iconButton("payloadCopyPointer"_L1, u"copy"_s, tr("Copy pointer"), this))
 {
     m_copy->setToolTip(tr("Copy the JSON Pointer at the cursor"));
-    auto *row = new QHBoxLayout(this);
-    row->setContentsMargins(0, 0, 0, 0);
-    row->setSpacing(2);
+    auto *row = innerRow(this, 2);
     row->addWidget(m_copy);
     row->addWidget(m_pointer, 1);
     connect(m_copy, &QToolButton::clicked, this, &PointerLine::copy);

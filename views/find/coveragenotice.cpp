@@ -44,8 +44,7 @@ CoverageNotice::CoverageNotice(const FindActions &actions, QWidget *parent)
     texts->setSpacing(0);
     texts->addWidget(m_text);
     texts->addWidget(m_note);
-    auto *row = new QHBoxLayout(m_summary);
-    row->setContentsMargins({});
+    auto *row = innerRow(m_summary);
     row->addLayout(texts, 1);
     row->addStrut(2 * fontMetrics().height() + style::smallGap);
     for (QPushButton *button : std::as_const(m_buttons))

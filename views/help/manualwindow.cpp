@@ -102,13 +102,11 @@ void ManualWindow::buildLayout()
     auto *top = new QHBoxLayout;
     top->addWidget(back);
     top->addWidget(m_search, 1);
-    auto *left = new QVBoxLayout(side);
-    left->setContentsMargins(0, 0, 0, 0);
+    auto *left = innerColumn(side);
     left->addLayout(top);
     left->addWidget(m_list, 1);
     auto *reading = new QWidget(this);
-    auto *right = new QVBoxLayout(reading);
-    right->setContentsMargins(0, 0, 0, 0);
+    auto *right = innerColumn(reading);
     right->addWidget(m_text, 1);
     right->addWidget(m_notice);
     auto *splitter = new QSplitter(this);

@@ -36,9 +36,7 @@ MaintenanceBar::MaintenanceBar(JournalArchive &archive, TrashKeeper &keeper, Sel
     style::setMuted(m_amount);
     m_progress->setTextVisible(false);
     m_progress->setFixedSize(12 * style::gap, style::gap);
-    auto *row = new QHBoxLayout(this);
-    row->setContentsMargins({});
-    row->setSpacing(style::gap);
+    auto *row = innerRow(this, style::gap);
     row->addWidget(m_amount, 3);
     row->addWidget(m_work, 1);
     for (QWidget *control : std::initializer_list<QWidget *>{m_progress, m_stopWork, m_rule, m_empty})

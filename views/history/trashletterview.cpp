@@ -42,8 +42,7 @@ TrashLetterView::TrashLetterView(JournalArchive &archive, QWidget *parent)
     auto *page = new QWidget(m_tabs);
     auto *editor = new PayloadEditor(page);
     m_payload = new PayloadViews(editor, new EditorPane(editor, page), page);
-    auto *column = new QVBoxLayout(page);
-    column->setContentsMargins(0, 0, 0, 0);
+    auto *column = innerColumn(page);
     column->addWidget(m_note);
     column->addWidget(m_payload, 1);
     m_tabs->addTab(page, tr("Payload"));

@@ -28,8 +28,7 @@ UnfinishedBatchPane::UnfinishedBatchPane(Session *session, QWidget *parent)
     m_progress->setObjectName("batchProgress"_L1);
     m_progress->setAccessibleName(tr("Progress"));
     m_progress->setFormat(u"%v / %m"_s);
-    auto *row = new QHBoxLayout(this);
-    row->setContentsMargins({});
+    auto *row = innerRow(this);
     row->addWidget(m_progress, 1);
     row->addWidget(m_stop);
     hide();

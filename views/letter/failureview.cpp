@@ -55,7 +55,7 @@ FailureView::FailureView(QWidget *parent)
     , m_wrapped(addRow("failureWrapped"_L1, tr("Original message")))
     , m_traceArea(new QWidget)
     , m_traceTitle(wrappedLabel("failureTraceTitle", m_traceArea))
-    , m_trace(new QPlainTextEdit(m_traceArea))
+    , m_trace(readOnlyTextBox("failureTrace"_L1, tr("Stack trace"), m_traceArea))
 {
     setObjectName("failureView"_L1);
     setAccessibleName(tr("Failure details"));
@@ -64,11 +64,7 @@ FailureView::FailureView(QWidget *parent)
     m_form->setHorizontalSpacing(8);
     m_form->setVerticalSpacing(4);
     m_form->setFieldGrowthPolicy(QFormLayout::AllNonFixedFieldsGrow);
-    m_trace->setObjectName("failureTrace"_L1);
-    m_trace->setAccessibleName(tr("Stack trace"));
-    m_trace->setReadOnly(true);
     m_trace->setTextInteractionFlags(Qt::TextSelectableByMouse | Qt::TextSelectableByKeyboard);
-    m_trace->setTabChangesFocus(true);
     m_trace->setLineWrapMode(QPlainTextEdit::NoWrap);
     m_trace->setFont(QFontDatabase::systemFont(QFontDatabase::FixedFont));
     m_trace->setMinimumHeight(120);

@@ -62,7 +62,7 @@ LetterHeading::LetterHeading(QWidget *parent)
     , m_top(new QWidget(this))
     , m_name(elidedLabel("letterName", this))
     , m_error(wrappedLabel("letterError", this))
-    , m_whole(new QPlainTextEdit(this))
+    , m_whole(readOnlyTextBox("letterErrorWhole"_L1, tr("Full error text"), this))
     , m_more(new QToolButton(this))
     , m_healthyFile(symbolButton("letterHealthyFile"_L1, tr("Compare…"),
                                  tr("Compare with healthy messages from a file to find the faulty field"), this))
@@ -80,10 +80,6 @@ LetterHeading::LetterHeading(QWidget *parent)
         label->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
         label->installEventFilter(this);
     }
-    m_whole->setObjectName("letterErrorWhole"_L1);
-    m_whole->setAccessibleName(tr("Full error text"));
-    m_whole->setReadOnly(true);
-    m_whole->setTabChangesFocus(true);
     m_whole->setMaximumHeight(160);
     m_more->setObjectName("letterErrorMore"_L1);
     m_more->setCheckable(true);

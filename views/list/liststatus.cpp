@@ -110,9 +110,7 @@ void ListStatus::build()
     m_resume->setToolTip(tr("Resume where loading stopped, without reading messages twice"));
     m_resume->setAccessibleName(tr("Resume loading"));
     m_resume->hide();
-    auto *row = new QHBoxLayout(this);
-    row->setContentsMargins({});
-    row->setSpacing(style::smallGap);
+    auto *row = innerRow(this, style::smallGap);
     row->addWidget(m_summary, 1);
     row->addWidget(m_news);
     row->addStretch();

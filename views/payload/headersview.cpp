@@ -41,7 +41,7 @@ HeadersView::HeadersView(QWidget *parent)
     , m_pages(new QStackedWidget(this))
     , m_table(new QTableView(this))
     , m_empty(wrappedLabel("headersEmpty", this))
-    , m_value(new QPlainTextEdit(this))
+    , m_value(readOnlyTextBox("headersValue"_L1, tr("Full value"), this))
     , m_edited(new Badge(this))
     , m_problem(wrappedLabel("headersProblem", this))
     , m_status(wrappedLabel("headersStatus", this))
@@ -74,9 +74,7 @@ HeadersView::HeadersView(QWidget *parent)
 void HeadersView::buildBar()
 {
     m_bar->setObjectName("headersBar"_L1);
-    auto *row = new QHBoxLayout(m_bar);
-    row->setContentsMargins(0, 0, 0, 0);
-    row->setSpacing(2);
+    auto *row = innerRow(m_bar, 2);
     const auto addButton = [&](QAction *action) {
         auto *button = new QToolButton(m_bar);
         button->setAutoRaise(true);
@@ -134,11 +132,7 @@ void HeadersView::buildLayout()
     buildTable();
     m_empty->setAlignment(Qt::AlignCenter);
     m_empty->setMargin(24);
-    m_value->setObjectName("headersValue"_L1);
-    m_value->setAccessibleName(tr("Full value"));
-    m_value->setReadOnly(true);
     m_value->setFont(QFontDatabase::systemFont(QFontDatabase::FixedFont));
-    m_value->setTabChangesFocus(true);
     m_value->setTabStopDistance(4 * m_value->fontMetrics().horizontalAdvance(u' '));
     m_value->setMaximumHeight(7 * m_value->fontMetrics().lineSpacing());
     m_edited->setObjectName("headersEdited"_L1);

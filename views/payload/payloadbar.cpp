@@ -58,9 +58,7 @@ PayloadBar::PayloadBar(QWidget *parent)
     m_decode->setMenu(m_menu);
     fillMenu();
 
-    auto *row = new QHBoxLayout(this);
-    row->setContentsMargins(0, 0, 0, 0);
-    row->setSpacing(6);
+    auto *row = innerRow(this, 6);
     row->addWidget(m_view);
     row->addWidget(m_charset);
     row->addWidget(m_crumbs);

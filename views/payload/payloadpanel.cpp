@@ -86,8 +86,7 @@ PayloadPanel::PayloadPanel(QWidget *parent)
     errorRow->setSpacing(8);
     errorRow->addWidget(m_error, 1);
     errorRow->addWidget(m_goToError, 0, Qt::AlignTop);
-    auto *pointerRow = new QHBoxLayout(m_pointerArea);
-    pointerRow->setContentsMargins(0, 0, 0, 0);
+    auto *pointerRow = innerRow(m_pointerArea);
     m_editorPane->layout()->removeWidget(m_editorPane->pointerLine());
     pointerRow->addWidget(m_editorPane->pointerLine());
     m_pointerArea->setMinimumWidth(80);

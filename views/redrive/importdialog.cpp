@@ -33,7 +33,7 @@ ImportDialog::ImportDialog(QString file, Session *session, QWidget *parent)
     , m_format(new QComboBox(this))
     , m_queue(new QComboBox(this))
     , m_queueNote(wrappedLabel("importQueueNote"_L1, this))
-    , m_lines(new QPlainTextEdit(this))
+    , m_lines(readOnlyTextBox("importLines"_L1, tr("Changed and rejected lines"), this))
     , m_acceptChanges(checkBox("importAcceptChanges"_L1, tr("Import the changed &payloads"), this))
     , m_acceptMasked(checkBox("importAcceptMasked"_L1, tr("Send &masked text in place of the real values"), this))
     , m_dropHeaders(checkBox("importDropHeaders"_L1, tr("Publish without &headers and keys"), this))
@@ -67,10 +67,6 @@ void ImportDialog::build()
             m_queue->addItem(queue.name);
     }
     m_queue->setCurrentIndex(-1);
-    m_lines->setObjectName("importLines"_L1);
-    m_lines->setAccessibleName(tr("Changed and rejected lines"));
-    m_lines->setReadOnly(true);
-    m_lines->setTabChangesFocus(true);
     m_review->setObjectName("importReview"_L1);
     m_review->setProperty(theme::primary, true);
     m_review->setDefault(true);

@@ -43,9 +43,7 @@ MovePane::MovePane(const QString &queue, Session *session, QWidget *parent)
 void MovePane::buildLayout()
 {
     m_banner->setClosable(false);
-    auto *column = new QVBoxLayout(this);
-    column->setContentsMargins({});
-    column->setSpacing(8);
+    auto *column = innerColumn(this, 8);
     column->addWidget(m_banner);
     column->addWidget(m_what);
     column->addWidget(m_bar);

@@ -112,8 +112,7 @@ void PurgeDialog::buildLayout()
     auto *line = new QHBoxLayout;
     line->addWidget(m_export);
     line->addWidget(m_ofExport, 1);
-    auto *noCopy = new QVBoxLayout(m_noCopyPart);
-    noCopy->setContentsMargins({});
+    auto *noCopy = innerColumn(m_noCopyPart);
     noCopy->addWidget(kept);
     noCopy->addLayout(line);
     noCopy->addWidget(labelFor(m_name, tr("&Type the queue name to confirm:")));

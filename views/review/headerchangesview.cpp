@@ -67,16 +67,12 @@ HeaderChangesView::HeaderChangesView(const std::vector<Header> &own, const std::
     column->setSpacing(4);
     column->addWidget(title);
     if (rules.carried && !lines.isEmpty()) {
-        auto *text = new QPlainTextEdit(this);
+        auto *text = readOnlyTextBox("sendHeaderChanges"_L1, tr("Header changes"), this);
         const auto fill = [text, lines, masked = sentences::maskedHeaderChanges(own, sent, changes)] {
             text->setPlainText((DisplayMask::active().isEmpty() ? lines : masked).join(u'\n'));
         };
         fill();
         connect(&DisplayMask::instance(), &DisplayMask::changed, this, fill);
-        text->setObjectName("sendHeaderChanges"_L1);
-        text->setAccessibleName(tr("Header changes"));
-        text->setReadOnly(true);
-        text->setTabChangesFocus(true);
         text->setFont(QFontDatabase::systemFont(QFontDatabase::FixedFont));
         const auto heightOf = [text](int count) {
             constexpr int margins = 14; // of the document, and a little of the next line

@@ -45,9 +45,7 @@ StartForm::StartForm(QWidget *parent)
     m_at->setCalendarPopup(true);
     m_at->setDisplayFormat(u"yyyy-MM-dd HH:mm"_s);
     m_zone->setWordWrap(false);
-    auto *line = new QHBoxLayout(this);
-    line->setContentsMargins(0, 0, 0, 0);
-    line->setSpacing(6);
+    auto *line = innerRow(this, 6);
     line->addWidget(m_later);
     line->addWidget(m_at);
     line->addWidget(m_zone);

@@ -67,9 +67,7 @@ FidelityView::FidelityView(QWidget *parent)
     , m_more(plainButton("fidelityMore"_L1, tr("Sho&w differences…"), this))
 {
     m_more->setToolTip(tr("Show how and why the delivered message differs from the original"));
-    auto *row = new QHBoxLayout(this);
-    row->setContentsMargins(0, 0, 0, 0);
-    row->setSpacing(8);
+    auto *row = innerRow(this, 8);
     row->addWidget(m_line, 1);
     row->addWidget(m_more, 0, Qt::AlignTop);
     hide();

@@ -85,8 +85,7 @@ HarmCard::Row HarmCard::addRow(const QString &code)
     words->setSpacing(style::smallGap);
     words->addWidget(row.text);
     words->addWidget(row.answer);
-    auto *line = new QHBoxLayout(widget);
-    line->setContentsMargins(0, 0, 0, 0);
+    auto *line = innerRow(widget);
     line->addLayout(words, 1);
     line->addWidget(row.show);
     line->addWidget(row.allow);

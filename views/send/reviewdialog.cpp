@@ -171,8 +171,7 @@ void ReviewDialog::buildBody()
     m_reason->setPlaceholderText(tr("For example: test data, handled manually, ticket 4711"));
     m_reason->setToolTip(tr("Saved in the journal"));
     fieldlimit::guard(m_reason, longestReason);
-    auto *line = new QHBoxLayout(reasonRow);
-    line->setContentsMargins(0, 0, 0, 0);
+    auto *line = innerRow(reasonRow);
     line->addWidget(labelFor(m_reason, tr("R&eason (required):")));
     line->addWidget(m_reason);
     m_fields->addWidget(reasonRow);

@@ -40,11 +40,7 @@ IncidentDialog::IncidentDialog(const Incident &incident, QWidget *parent)
         facts << tr("not masked");
     if (!incident.hasAllRuns)
         facts << tr("runs may be missing");
-    auto *causes = new QPlainTextEdit(this);
-    causes->setObjectName("incidentCauses"_L1);
-    causes->setAccessibleName(tr("Notes, fixes and runs"));
-    causes->setReadOnly(true);
-    causes->setTabChangesFocus(true);
+    auto *causes = readOnlyTextBox("incidentCauses"_L1, tr("Notes, fixes and runs"), this);
     causes->document()->setDocumentMargin(style::gap);
     auto *buttons = new QDialogButtonBox(QDialogButtonBox::Close, this);
     auto *column = dialogColumn(this);

@@ -37,7 +37,7 @@ constexpr int cellPadding = 14;
 ActivityPane::ActivityPane(QWidget *parent)
     : QWidget(parent)
     , m_table(new QTableView(this))
-    , m_detail(new QPlainTextEdit(this))
+    , m_detail(readOnlyTextBox(u"activityDetail"_s, tr("Request and response details"), this))
     , m_empty(wrappedLabel("activityEmpty"_L1, this))
     , m_clear(new QAction(lineIcon(u"clear"_s), tr("Clear"), this))
     , m_copy(new QAction(lineIcon(u"copy"_s), tr("Copy"), this))
@@ -76,10 +76,6 @@ void ActivityPane::build()
     m_table->horizontalHeader()->setDefaultAlignment(Qt::AlignLeading | Qt::AlignVCenter);
     connect(m_table->verticalScrollBar(), &QAbstractSlider::valueChanged, this,
             [this](int value) { m_following = value >= m_table->verticalScrollBar()->maximum(); });
-    m_detail->setObjectName(u"activityDetail"_s);
-    m_detail->setAccessibleName(tr("Request and response details"));
-    m_detail->setReadOnly(true);
-    m_detail->setTabChangesFocus(true);
     m_detail->setFont(QFontDatabase::systemFont(QFontDatabase::FixedFont));
     m_detail->setPlaceholderText(tr("Select a row to see its request and response."));
     m_detail->setFrameShape(QFrame::NoFrame);
@@ -93,9 +89,7 @@ void ActivityPane::build()
     splitter->addWidget(m_detail);
     splitter->setStretchFactor(0, 2);
     splitter->setStretchFactor(1, 1);
-    auto *row = new QHBoxLayout(this);
-    row->setContentsMargins(0, 0, 0, 0);
-    row->setSpacing(0);
+    auto *row = innerRow(this, 0);
     row->addWidget(splitter, 1);
     row->addWidget(buildButtons());
 }

@@ -33,9 +33,7 @@ QueueHeading::QueueHeading(const ChangeTracker &changes, QWidget *parent)
 {
     style::setFont(m_title, style::Text::PageTitle);
     style::setFont(m_change, style::Text::PaneTitle);
-    auto *row = new QHBoxLayout(this);
-    row->setContentsMargins(0, 0, 0, 0);
-    row->setSpacing(0);
+    auto *row = innerRow(this, 0);
     for (PlainLabel *label : {m_title, m_depth, m_change, m_since}) {
         label->setFocusPolicy(Qt::ClickFocus);
         row->addWidget(label, 1);
