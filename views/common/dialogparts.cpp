@@ -8,6 +8,7 @@
 #include "views/text/sentences.h"
 #include "views/common/banner.h"
 
+#include <QAction>
 #include <QCheckBox>
 #include <QDialog>
 #include <QDialogButtonBox>
@@ -209,6 +210,19 @@ QHBoxLayout *innerRow(QWidget *part, int spacing)
     row->setContentsMargins(0, 0, 0, 0);
     row->setSpacing(spacing);
     return row;
+}
+
+QPushButton *actionButton(QAnyStringView name, const QString &text, QAction *action, QWidget *parent)
+{
+    QPushButton *button = plainButton(name, text, parent);
+    const auto follow = [action, button] {
+        button->setEnabled(action->isEnabled());
+        button->setToolTip(action->toolTip());
+    };
+    QObject::connect(action, &QAction::changed, button, follow);
+    QObject::connect(button, &QPushButton::clicked, action, &QAction::trigger);
+    follow();
+    return button;
 }
 
 } // namespace dlo

@@ -9,6 +9,7 @@
 #include <QMessageBox>
 #include <QTimer>
 
+class QAction;
 class QCheckBox;
 class QDialog;
 class QFileDialog;
@@ -34,6 +35,8 @@ struct ConnectionProfile;
 [[nodiscard]] PlainLabel *connectionLabel(QAnyStringView name, const ConnectionProfile &profile, QWidget *parent);
 //! A button that Enter does not press from elsewhere in the dialog.
 [[nodiscard]] QPushButton *plainButton(QAnyStringView name, const QString &text, QWidget *parent);
+//! A plainButton() that triggers \a action, and follows its state and tooltip.
+[[nodiscard]] QPushButton *actionButton(QAnyStringView name, const QString &text, QAction *action, QWidget *parent);
 [[nodiscard]] QToolButton *toolButton(QAnyStringView name, const QString &text, QWidget *parent);
 //! A flat button with a symbol or an icon. \a meaning is its tooltip and its accessible name.
 [[nodiscard]] QToolButton *symbolButton(QAnyStringView name, const QString &symbol, const QString &meaning,

@@ -141,7 +141,7 @@ void WindowActions::permit(QAction *action, const QString &reason)
 
 QString WindowActions::whyDisabled(const QAction &action)
 {
-    const QString reason = action.toolTip().section(u'\n', 1); // as permit() and LetterActions write it
+    const QString reason = action.toolTip().section(u'\n', 1); // as permit() writes it
     return reason.isEmpty() ? tr("Unavailable at the moment.") : reason;
 }
 

@@ -27,19 +27,6 @@ namespace dlo {
 
 namespace {
 
-QPushButton *cardButton(const char *name, const QString &text, QAction *action, QWidget *card)
-{
-    auto *button = plainButton(name, text, card);
-    const auto follow = [action, button] {
-        button->setEnabled(action->isEnabled());
-        button->setToolTip(action->toolTip());
-    };
-    QObject::connect(action, &QAction::changed, button, follow);
-    QObject::connect(button, &QPushButton::clicked, action, &QAction::trigger);
-    follow();
-    return button;
-}
-
 QString cutForCard(const QString &text, qsizetype longest)
 {
     return text.size() > longest ? QString(text.left(longest) + u'…') : text;
@@ -73,11 +60,11 @@ FixCard::FixCard(const FixActions &actions, QWidget *parent)
     , m_title(wrappedLabel("fixTitle", this))
     , m_example(elidedLabel("fixExample", this))
     , m_evidence(wrappedLabel("fixEvidence", this))
-    , m_chooseAgain(cardButton("fixChooseAgain", tr("Back"), actions.choose, this))
+    , m_chooseAgain(actionButton("fixChooseAgain", tr("Back"), actions.choose, this))
     , m_leftover(plainButton("fixLeftover", tr("Edit the first"), this))
-    , m_applyHere(cardButton("fixApplyHere", tr("Apply here"), actions.applyHere, this))
-    , m_template(cardButton("fixTemplate", tr("CSV template…"), actions.lookUp, this))
-    , m_review(cardButton("fixReviewAll", tr("Review for all…"), actions.review, this))
+    , m_applyHere(actionButton("fixApplyHere", tr("Apply here"), actions.applyHere, this))
+    , m_template(actionButton("fixTemplate", tr("CSV template…"), actions.lookUp, this))
+    , m_review(actionButton("fixReviewAll", tr("Review for all…"), actions.review, this))
     , m_dismiss(iconButton("fixDismiss", u"clear"_s, actions.dismiss->statusTip(), this))
     , m_answerGrid(new QGridLayout)
 {

@@ -22,17 +22,9 @@ namespace {
 //! A button for an action: without its mnemonic, but with its text, state and tooltip.
 QPushButton *buttonFor(QAction *action, const QString &name, QWidget *parent)
 {
-    auto *button = new QPushButton(parent);
-    button->setObjectName(name);
-    button->setAutoRepeat(false);
-    const auto follow = [action, button] {
-        button->setText(action->text().remove(u'&'));
-        button->setEnabled(action->isEnabled());
-        button->setToolTip(action->toolTip());
-    };
-    QObject::connect(action, &QAction::changed, button, follow);
-    QObject::connect(button, &QPushButton::clicked, action, &QAction::trigger);
-    follow();
+    auto *button = actionButton(name, action->text().remove(u'&'), action, parent);
+    QObject::connect(action, &QAction::changed, button,
+                     [action, button] { button->setText(action->text().remove(u'&')); });
     return button;
 }
 } // namespace

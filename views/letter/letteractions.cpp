@@ -7,6 +7,7 @@
 #include "core/offload.h"
 #include "plan/methodchoice.h"
 #include "session/session.h"
+#include "views/common/windowactions.h"
 #include "views/text/masktexts.h"
 #include "views/text/runtexts.h"
 #include "views/text/sentences.h"
@@ -157,15 +158,8 @@ QString LetterActions::whyDisabled(const QAction *action) const
 
 void LetterActions::setReason(QAction *action, const QString &reason)
 {
-    action->setEnabled(reason.isEmpty());
     action->setProperty(reasonProperty, reason);
-    const auto keys = action->shortcut().toString(QKeySequence::NativeText);
-    auto tip = action->statusTip();
-    if (!reason.isEmpty())
-        tip = tr("%1\nUnavailable: %2").arg(tip, reason);
-    else if (!keys.isEmpty())
-        tip = tr("%1 (%2)").arg(tip, keys);
-    action->setToolTip(tip); // our own words only
+    WindowActions::permit(action, reason);
 }
 
 void LetterActions::update()
