@@ -80,7 +80,6 @@ RunPane::RunPane(RedriveRunner *run, QWidget *parent)
 void RunPane::buildLayout()
 {
     m_banner->setClosable(false);
-    m_bar->setTextVisible(false);
     m_bar->setFixedSize(12 * style::gap, style::gap);
     auto *row = new QHBoxLayout;
     row->setSpacing(style::gap);

@@ -67,7 +67,6 @@ bool formShowsValues(const FixStep &step)
 StepList::StepList(QWidget *parent)
     : QWidget(parent)
     , m_list(new QVBoxLayout)
-    , m_buttons(new QHBoxLayout(this))
     , m_note(wrappedLabel("stepNote"_L1, this))
     , m_add(plainButton("stepAdd"_L1, tr("Add ste&p"), this))
     , m_masked(new MaskNotice(tr("The step may contain masked values."), this))
@@ -80,17 +79,12 @@ StepList::StepList(QWidget *parent)
     m_list->setSpacing(0);
     m_list->addWidget(m_masked);
     m_list->addWidget(m_note);
-    m_buttons->setContentsMargins(0, 0, 0, 0);
-    m_buttons->addLayout(m_list, 1);
-    m_buttons->addWidget(m_add, 0, Qt::AlignTop);
+    auto *row = innerRow(this);
+    row->addLayout(m_list, 1);
+    row->addWidget(m_add, 0, Qt::AlignTop);
     setUpDelay(m_typing, std::chrono::milliseconds(300), this, &StepList::parse);
     connect(&DisplayMask::instance(), &DisplayMask::changed, this, &StepList::showRows);
     showRows();
-}
-
-void StepList::addButton(QPushButton *button)
-{
-    m_buttons->addWidget(button, 0, Qt::AlignTop);
 }
 
 void StepList::setChange(const Change &change)

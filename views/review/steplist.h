@@ -8,7 +8,6 @@
 #include <QTimer>
 #include <QWidget>
 
-class QHBoxLayout;
 class QPushButton;
 class QToolButton;
 class QVBoxLayout;
@@ -35,7 +34,6 @@ public:
 
     void addStep(const FixStep &step); //!< and opens its fields
     void askForZone(); //!< opens a date conversion that has none, once
-    void addButton(QPushButton *button);
 
 Q_SIGNALS:
     void edited();
@@ -67,7 +65,6 @@ private:
     void orderTabs();
 
     QVBoxLayout *m_list;
-    QHBoxLayout *m_buttons;
     PlainLabel *m_note;
     QPushButton *m_add;
     MaskNotice *m_masked;
