@@ -59,6 +59,10 @@ struct ConnectionProfile;
 void showLine(PlainLabel *label, const QString &text);
 void setFontWeight(QWidget *widget, QFont::Weight weight);
 void setTextColour(QWidget *widget, const QColor &colour);
+//! The rounded background of \a card, from its paintEvent().
+void paintCard(QWidget *card, const QRect &rect, const QBrush &fill);
+//! Where a file is saved unless the user has chosen a folder.
+[[nodiscard]] QString documentsFolder();
 //! Not open yet. It asks before it takes the name of an existing file, and deletes itself when closed.
 [[nodiscard]] QFileDialog *saveFileDialog(QAnyStringView name, const QString &title, QWidget *parent);
 //! Not open yet. It takes one existing file, and deletes itself when closed.

@@ -35,7 +35,6 @@
 #include <QScreen>
 #include <QScrollArea>
 #include <QSettings>
-#include <QStandardPaths>
 #include <QToolButton>
 #include <QVBoxLayout>
 
@@ -50,11 +49,8 @@ constexpr auto folderKey = "export/folder"_L1;
 
 QString defaultFolder(const QSettings &settings)
 {
-    auto kept = settings.value(folderKey).toString();
-    if (!kept.isEmpty())
-        return kept;
-    auto documents = QStandardPaths::writableLocation(QStandardPaths::DocumentsLocation);
-    return QFileInfo(documents).isDir() ? documents : QDir::homePath();
+    const QString kept = settings.value(folderKey).toString();
+    return kept.isEmpty() ? documentsFolder() : kept;
 }
 
 QString countText(size_t number)

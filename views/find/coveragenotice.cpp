@@ -3,13 +3,13 @@
 
 #include "views/find/coveragenotice.h"
 
+#include "views/common/dialogparts.h"
 #include "views/common/style.h"
 #include "views/find/actionbutton.h"
 #include "views/find/findactions.h"
 #include "views/text/findtexts.h"
 
 #include <QBoxLayout>
-#include <QPainter>
 #include <QScrollBar>
 #include <QTextEdit>
 
@@ -93,11 +93,7 @@ void CoverageNotice::setHeightHeld(bool held)
 
 void CoverageNotice::paintEvent(QPaintEvent * /*event*/)
 {
-    QPainter painter(this);
-    painter.setRenderHint(QPainter::Antialiasing);
-    painter.setPen(Qt::NoPen);
-    painter.setBrush(palette().window());
-    painter.drawRoundedRect(rect(), style::radius, style::radius);
+    paintCard(this, rect(), palette().window());
 }
 
 } // namespace dlo

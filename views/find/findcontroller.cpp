@@ -20,7 +20,6 @@
 #include <QFileDialog>
 #include <QMenu>
 #include <QSettings>
-#include <QStandardPaths>
 #include <QThreadPool>
 
 using namespace Qt::StringLiterals;
@@ -286,13 +285,11 @@ void FindController::chooseConnection()
 
 void FindController::askExportFile()
 {
-    QString folder = m_settings.value(exportFolderKey).toString();
-    if (!QFileInfo(folder).isDir())
-        folder = QStandardPaths::writableLocation(QStandardPaths::DocumentsLocation);
+    const QString folder = m_settings.value(exportFolderKey).toString();
     QFileDialog *dialog = saveFileDialog("findExportFile", tr("Export search results"), m_page.window());
     dialog->setNameFilter(tr("CSV files (*.csv)"));
     dialog->setDefaultSuffix(u"csv"_s);
-    dialog->setDirectory(QFileInfo(folder).isDir() ? folder : QDir::homePath());
+    dialog->setDirectory(QFileInfo(folder).isDir() ? folder : documentsFolder());
     dialog->selectFile(u"search-%1.csv"_s.arg(DisplayTime::at(m_startedAt).toString(u"yyyy-MM-dd-HHmmss")));
     connect(dialog, &QFileDialog::fileSelected, this, &FindController::exportTo);
     dialog->open();

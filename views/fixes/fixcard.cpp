@@ -17,7 +17,6 @@
 #include <QFontDatabase>
 #include <QGridLayout>
 #include <QHBoxLayout>
-#include <QPainter>
 #include <QPushButton>
 #include <QToolButton>
 
@@ -241,11 +240,8 @@ QString FixCard::text() const
 
 void FixCard::paintEvent(QPaintEvent *)
 {
-    QPainter painter(this);
-    painter.setRenderHint(QPainter::Antialiasing);
-    painter.setPen(Qt::NoPen);
-    painter.setBrush(colours::state(colours::State::Info, palette()).background);
-    painter.drawRoundedRect(rect().adjusted(0, 0, 0, -style::smallGap), style::radius, style::radius);
+    paintCard(this, rect().adjusted(0, 0, 0, -style::smallGap),
+              colours::state(colours::State::Info, palette()).background);
 }
 
 } // namespace dlo

@@ -12,7 +12,6 @@
 #include <QAction>
 #include <QEvent>
 #include <QHBoxLayout>
-#include <QPainter>
 #include <QToolButton>
 #include <QVBoxLayout>
 
@@ -108,11 +107,7 @@ void VerdictBanner::paintEvent(QPaintEvent * /*event*/)
 {
     if (m_line->isHidden() && m_verification->isHidden())
         return;
-    QPainter painter(this);
-    painter.setRenderHint(QPainter::Antialiasing);
-    painter.setPen(Qt::NoPen);
-    painter.setBrush(m_line->palette().window());
-    painter.drawRoundedRect(rect(), style::radius, style::radius);
+    paintCard(this, rect(), m_line->palette().window());
 }
 
 void VerdictBanner::applyColours()

@@ -15,10 +15,8 @@
 #include "views/redrive/saveplandialog.h"
 #include "views/send/reviewdialog.h"
 
-#include <QDir>
 #include <QFileDialog>
 #include <QFileInfo>
-#include <QStandardPaths>
 #include <ranges>
 
 using namespace Qt::StringLiterals;
@@ -43,10 +41,7 @@ void PlanController::setSession(Session *session)
 
 QString PlanController::folder() const
 {
-    if (!m_folder.isEmpty())
-        return m_folder;
-    const auto documents = QStandardPaths::writableLocation(QStandardPaths::DocumentsLocation);
-    return QFileInfo(documents).isDir() ? documents : QDir::homePath();
+    return m_folder.isEmpty() ? documentsFolder() : m_folder;
 }
 
 void PlanController::openPlan()

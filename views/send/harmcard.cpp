@@ -10,7 +10,6 @@
 #include "views/text/preflightsentences.h"
 
 #include <QCheckBox>
-#include <QPainter>
 #include <QToolButton>
 #include <QTreeView>
 #include <QVBoxLayout>
@@ -149,11 +148,7 @@ void HarmCard::showMessagesOf(const QString &code)
 
 void HarmCard::paintEvent(QPaintEvent * /*event*/)
 {
-    QPainter painter(this);
-    painter.setRenderHint(QPainter::Antialiasing);
-    painter.setPen(Qt::NoPen);
-    painter.setBrush(colours::state(colours::State::Warning, palette()).background);
-    painter.drawRoundedRect(rect(), style::radius, style::radius);
+    paintCard(this, rect(), colours::state(colours::State::Warning, palette()).background);
 }
 
 } // namespace dlo
