@@ -122,9 +122,8 @@ void LookupForm::read()
 
 void LookupForm::askForTemplate()
 {
-    auto *dialog = new QFileDialog(this, tr("Save template"), u"values.csv"_s);
-    dialog->setAttribute(Qt::WA_DeleteOnClose);
-    dialog->setAcceptMode(QFileDialog::AcceptSave);
+    auto *dialog = saveFileDialog({}, tr("Save template"), this);
+    dialog->selectFile(u"values.csv"_s);
     dialog->setDefaultSuffix(u"csv"_s);
     connect(dialog, &QFileDialog::fileSelected, this, &LookupForm::templateRequested);
     dialog->open();

@@ -53,11 +53,6 @@ PlanConnection planConnectionOf(const Session &session)
     return {session.broker(), session.profile().name, session.profile().url, session.info(), session.queues()};
 }
 
-PlanDraft newDraft(const Session &session, PlannedLetters letters, PlanChoices choices)
-{
-    return {planConnectionOf(session), session.client(), {.letters = std::move(letters)}, std::move(choices)};
-}
-
 PlanDraft reopenedDraft(const Session &session, const SavedPlan &plan)
 {
     return PlanDraft::reopened(planConnectionOf(session), session.client(), plan,
@@ -88,10 +83,8 @@ PlanReview::PlanReview(const QString &name, PlanDraft draft, Session *session, Q
 { }
 
 PlanReview::PlanReview(RedriveAction action, PlannedLetters letters, Session *session, QWidget *window)
-    : PlanReview(u"plan"_s, newDraft(*session, std::move(letters), {.action = action}), session, window)
-{
-    buildRun(true);
-}
+    : PlanReview(PlanChoices{.action = action}, std::move(letters), session, window)
+{ }
 
 PlanReview::PlanReview(const SavedPlan &plan, Session *session, QWidget *window)
     : PlanReview(u"plan"_s, reopenedDraft(*session, plan), session, window)
@@ -101,12 +94,8 @@ PlanReview::PlanReview(const SavedPlan &plan, Session *session, QWidget *window)
 }
 
 PlanReview::PlanReview(const Change &change, PlannedLetters letters, Session *session, QWidget *window)
-    : PlanReview(u"plan"_s,
-                 newDraft(*session, std::move(letters), {.action = RedriveAction::Republish, .change = change}),
-                 session, window)
-{
-    buildRun(true);
-}
+    : PlanReview(PlanChoices{.action = RedriveAction::Republish, .change = change}, std::move(letters), session, window)
+{ }
 
 PlanReview::PlanReview(const SavedFix &fix, PlannedLetters similar, Session *session, QWidget *window)
     : PlanReview(
@@ -115,7 +104,9 @@ PlanReview::PlanReview(const SavedFix &fix, PlannedLetters similar, Session *ses
 { }
 
 PlanReview::PlanReview(const PlanChoices &choices, PlannedLetters letters, Session *session, QWidget *window)
-    : PlanReview(u"plan"_s, newDraft(*session, std::move(letters), choices), session, window)
+    : PlanReview(u"plan"_s,
+                 PlanDraft(planConnectionOf(*session), session->client(), {.letters = std::move(letters)}, choices),
+                 session, window)
 {
     buildRun(!choices.onlyRepaired);
 }

@@ -10,6 +10,7 @@
 #include "views/common/theme.h"
 #include "views/send/causenotesview.h"
 #include "views/send/dryrunview.h"
+#include "views/send/effectsview.h"
 #include "views/send/fidelityview.h"
 #include "views/send/preflightpanel.h"
 #include "views/text/fidelitysentences.h"
@@ -263,10 +264,7 @@ QVBoxLayout &ReviewDialog::content() const
 
 void ReviewDialog::setOptions(QWidget *options)
 {
-    QWidget *previous = options->previousInFocusChain();
-    while (!(previous->focusPolicy() & Qt::TabFocus))
-        previous = previous->previousInFocusChain();
-    setTabOrder(previous, m_toggle); // Tab leads from it to what it opens
+    insertTabStop(m_toggle, options); // Tab leads from it to what it opens
     auto *divider = new QFrame(m_options);
     divider->setFrameStyle(int(QFrame::HLine) | int(QFrame::Sunken));
     QVBoxLayout *column = innerColumn(m_options, style::gap);
