@@ -13,8 +13,7 @@
 #include "session/workspace.h"
 #include "tour/driver.h"
 #include "tour/effortcounter.h"
-#include "views/causes/causerows.h"
-#include "views/causes/causetable.h"
+#include "views/causes/causelist.h"
 #include "views/common/theme.h"
 #include "views/depth/depthpane.h"
 #include "views/send/preflightpanel.h"
@@ -389,9 +388,9 @@ QCoro::Task<bool> Stations::reviewAll()
         = [this] { return Driver::rowWith(m_driver.shown<QTableView>("overviewCauses"), u"Decided"_s, {}); };
     if (!co_await m_driver.until([heading] { return heading().isValid(); }, u"the overview has decided causes"_s))
         co_return false;
-    auto *table = m_driver.shown<CauseTable>("overviewCauses");
+    auto *table = m_driver.shown<CauseList>("overviewCauses");
     table->scrollTo(heading());
-    Driver::click(*table->viewport(), table->controlRect(heading().siblingAtColumn(LetterGroupsModel::Step)).center());
+    Driver::click(*table->viewport(), table->controlRect(heading().siblingAtColumn(CauseListModel::Step)).center());
     const auto isChecked = [this] {
         const QString counts = m_driver.text("combinedCounts");
         return !counts.isEmpty() && !counts.contains("being checked"_L1);

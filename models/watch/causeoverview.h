@@ -6,6 +6,8 @@
 #include "session/savedfix.h"
 #include "watch/overview.h"
 
+#include <algorithm>
+
 namespace dlo {
 
 //! The messages of an OverviewCause in one DLQ.
@@ -31,6 +33,10 @@ struct OverviewCause
     [[nodiscard]] CauseShare::State state() const
     {
         return parts.empty() ? CauseShare::State::Decided : parts.front().share.state;
+    }
+    [[nodiscard]] bool has(CauseShare::State state) const
+    {
+        return std::ranges::contains(parts, state, [](const CausePart &part) { return part.share.state; });
     }
 };
 

@@ -5,9 +5,10 @@ dlo_add_library(NAME views_causes ROOT ${PROJECT_SOURCE_DIR}
         causerequest.h
         decisionform.cpp
         decisionform.h
-        causetable.cpp
-        causetable.h
-        causerows.h
+        causelist.cpp
+        causelist.h
+        causelistmodel.cpp
+        causelistmodel.h
         causechoice.cpp
         causechoice.h
         causenotedialog.cpp
@@ -20,12 +21,6 @@ dlo_add_library(NAME views_causes ROOT ${PROJECT_SOURCE_DIR}
         groupbychoice.h
         groupdelegate.cpp
         groupdelegate.h
-        grouprows.cpp
-        grouprows.h
-        groupstable.cpp
-        groupstable.h
         grouptexts.cpp
         grouptexts.h
-        indexedcauses.cpp
-        indexedcauses.h
     LINK dlo_views_common Qt6::Concurrent)

@@ -3,7 +3,7 @@
 
 #include "views/causes/causechoice.h"
 
-#include "views/causes/grouprows.h"
+#include "views/causes/causelistmodel.h"
 #include "views/common/plainlabel.h"
 #include "views/common/style.h"
 
@@ -19,7 +19,7 @@ namespace dlo {
 class CauseChoice::Entries final : public QAbstractListModel
 {
 public:
-    Entries(GroupRows &rows, QObject *parent)
+    Entries(const CauseListModel &rows, QObject *parent)
         : QAbstractListModel(parent)
         , m_rows(&rows)
     { }
@@ -30,7 +30,7 @@ public:
     {
         QByteArrayList keys{QByteArray()};
         for (int row = 0; m_rows && row < m_rows->rowCount(); ++row)
-            keys.append(m_rows->group(row)->value.key);
+            keys.append(m_rows->at(row).id);
         if (!keys.contains(chosen))
             keys.append(chosen);
         m_chosen = chosen;
@@ -59,24 +59,23 @@ private:
             return isCounted ? u"%1 (%2)"_s.arg(name, QLocale().toString(count)) : name;
         };
         if (entry == 0) {
-            const QString field = m_rows->headerData(GroupRows::Value, Qt::Horizontal, Qt::DisplayRole).toString();
+            const QString field = m_rows->headerData(CauseListModel::Value, Qt::Horizontal, Qt::DisplayRole).toString();
             return counted(m_rows->hasCauses() ? CauseChoice::tr("All causes") : CauseChoice::tr("%1: all").arg(field),
-                           m_rows->groups().letters);
+                           m_rows->messageCount());
         }
-        const LetterGroup *expected = m_rows->group(entry - 1);
-        const int row = expected && expected->value.key == m_keys[entry] ? entry - 1 : m_rows->rowOf(m_keys[entry]);
+        const int row = m_rows->rowOf(m_keys[entry]);
         if (row < 0)
             return counted(m_keys[entry] == m_chosen ? m_label : u"–"_s, 0);
-        return counted(m_rows->index(row, GroupRows::Value).data().toString(), m_rows->group(row)->count);
+        return counted(m_rows->index(row, CauseListModel::Value).data().toString(), m_rows->at(row).group.count);
     }
 
-    QPointer<GroupRows> m_rows;
+    QPointer<const CauseListModel> m_rows;
     QByteArrayList m_keys;
     QByteArray m_chosen;
     QString m_label;
 };
 
-CauseChoice::CauseChoice(GroupRows &rows, QWidget *parent)
+CauseChoice::CauseChoice(const CauseListModel &rows, QWidget *parent)
     : QComboBox(parent)
     , m_entries(new Entries(rows, this))
 {
@@ -85,7 +84,6 @@ CauseChoice::CauseChoice(GroupRows &rows, QWidget *parent)
     setSizeAdjustPolicy(AdjustToMinimumContentsLengthWithIcon);
     setMinimumContentsLength(6);
     setModel(m_entries);
-    connect(&rows, &GroupRows::computed, this, &CauseChoice::updateEntries);
     connect(this, &QComboBox::activated, this, [this](int entry) {
         Q_EMIT chosen(m_entries->keys().value(entry));
         updateEntries(); // The choice may have been refused.

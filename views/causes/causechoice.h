@@ -7,14 +7,14 @@
 
 namespace dlo {
 
-class GroupRows;
+class CauseListModel;
 
-//! The drop-down that filters the message list to one row of GroupRows. objectName "lettersCause".
+//! The drop-down that filters the message list to one of its groups. objectName "lettersCause".
 class CauseChoice final : public QComboBox
 {
     Q_OBJECT
 public:
-    CauseChoice(GroupRows &rows, QWidget *parent);
+    CauseChoice(const CauseListModel &rows, QWidget *parent);
 
     //! \a key is empty for all causes. \a label names the cause while it has no row.
     void setCause(const QByteArray &key, const QString &label);

@@ -7,7 +7,7 @@
 
 namespace dlo {
 
-//! What the user asks for on the overview's causes.
+//! What the user asks for on a list of causes.
 struct CauseRequest
 {
     enum class Kind : std::uint8_t

@@ -3,12 +3,10 @@
 
 #pragma once
 
-#include "core/error.h"
-#include "letters/lettertablemodel.h"
 #include "journal/verdict.h"
 #include "session/causenote.h"
 #include "views/common/banner.h"
-#include "views/causes/decisionform.h"
+#include "views/causes/causelist.h"
 #include "views/causes/causenotedialog.h"
 
 #include <QPointer>
@@ -17,10 +15,8 @@
 
 #include <cstdint>
 #include <functional>
-#include <vector>
 
 class QAction;
-class QMenu;
 class QSettings;
 class QToolButton;
 class QVBoxLayout;
@@ -31,13 +27,11 @@ class Session;
 
 class CauseChoice;
 class GroupByChoice;
-class GroupRows;
-class GroupsTable;
 class PlainLabel;
 
-/*! The table on a queue's Summary: the listed messages in groups, each with its status and next step. A row is
-   highlighted exactly while its clause is a term of the list's filter. The pane only asks for filters and actions;
-   CausesController carries them out. objectName "groupsPane". */
+/*! The CauseList on a queue's Summary, with the listed messages in groups. A row is highlighted exactly while its
+    clause is a term of the list's filter. The pane only asks for filters and actions; CausesController carries them
+    out. objectName "groupsPane". */
 class CausesPane final : public QWidget
 {
     Q_OBJECT
@@ -58,44 +52,41 @@ public:
         QString emptyText = {}; //!< why there are no messages
         QString remark = {}; //!< what the rows leave out
         QAction *remedy = nullptr;
+        bool isAllQueues = false;
+        QString indexedAmount = {}; //!< if the list has not been read, and the index has its causes
     };
 
     CausesPane(QSettings &settings, QWidget *parent = nullptr);
 
     void setLetters(LetterTableModel *letters); //!< null: none
-    [[nodiscard]] GroupRows *rows() { return m_rows; }
-    [[nodiscard]] QByteArrayList visibleKeys() const; //!< none while the pane is hidden
+    [[nodiscard]] LetterGroupsModel &groups() const { return *m_groups; }
+    [[nodiscard]] CauseList &list() const { return *m_table; }
+    [[nodiscard]] CauseListModel &rows() const { return m_table->rows(); }
     //! The drop-down of the same rows, and a button with the same menu, for the message list. Call it once.
     [[nodiscard]] QWidget *createChoice(QWidget *parent);
-    void setColours(std::function<QColor(const QByteArray &key)> colours);
-    void updateColours();
     void setListState(const ListState &state);
     void setListNotices(QWidget *notices) { m_notices = notices; } //!< they move here whenever the pane is shown
-    //! Takes the place of the table while all queues of a connection are shown by cause. Call it once.
-    void setOverviewTable(QWidget *table);
-    void setAllQueues(bool isAll);
+    //! Takes the place of the table while the causes of all queues, or of an unread list, are shown. Call it once.
+    void setOverviewTable(CauseList *table);
     void showCause(const QByteArray &key); //!< like a click on its row
     //! The term of the list's filter that stands for the chosen cause; empty: none.
     [[nodiscard]] QString causeClause() const { return m_cause.clause; }
-    //! If the chosen cause has no messages left, asks to clear its filter and shows the largest one. Not while the list
+    //! If the chosen cause has no messages left, asks to clear its filter and scrolls to the top. Not while the list
     //! is loading, when the cause may still appear.
     void dropEmptiedCause();
     //! \a whyNot gives the reason why the connection does not allow an action, or nothing.
     void setRestrictions(const std::function<QString(RedriveAction)> &whyNot);
     void setBroker(const Session &session); //!< call it before setRestrictions()
-    void addCauseAction(QAction *action); //!< to the menu, after the redrive actions
-
-    [[nodiscard]] const QByteArray &requestedKey() const { return m_requested.key; } //!< during filterRequested()
 
 Q_SIGNALS:
     //! \a clause is to replace causeClause() in the list's filter; empty: to remove it.
     void filterRequested(const QString &clause, dlo::CausesPane::Then then);
     //! For all messages of the row with this GroupValue::key.
     void redriveRequested(dlo::RedriveAction action, const QByteArray &key);
+    void requested(const dlo::CauseRequest &request); //!< to review or forget a decision
     void groupByChanged(); //!< notes are wanted
     void causeChanged(); //!< causeClause() may have changed
     void stepRequested(const QByteArray &key); //!< one that leads to a review
-    void visibleRowsChanged();
     void notified(dlo::Banner::Kind kind, const dlo::sentences::Message &message); //!< while the pane is hidden
     void noteEdited(const QByteArray &key, const dlo::CauseEdit &edit);
 
@@ -110,61 +101,45 @@ private:
         QString clause = {};
         QString label = {};
     };
-    struct Redrive
-    {
-        RedriveAction kind;
-        QAction *action;
-        QString tip;
-        QString whyNot = {};
-    };
 
     QAction *add(const char *name, const QString &text, const QString &tip);
-    void addRedrive(RedriveAction kind, const char *name, const QString &text, const QString &tip);
-    void buildMenu();
+    void extendMenu();
     void build();
-    [[nodiscard]] QToolButton *menuButton(const QString &name, QWidget *parent);
+    [[nodiscard]] static QToolButton *menuButton(const QString &name, QWidget *parent);
     void updateActivity();
     void chooseTable();
     void notify(Banner::Kind kind, const sentences::Message &message);
     void takeStep(int row);
+    void act(CauseRequest::Kind kind, int row);
     void applyChoice();
     void updateUi();
     void followFilter();
-    void updateActions();
     void narrowCauseClause();
     [[nodiscard]] QString emptyText() const;
     void choose(int row, Then then);
     void requestFilter(Cause cause, Then then);
     void clearCause();
-    void editNote();
-    void openTicket(int row);
+    void editNote(int row, bool waits);
 
     QSettings &m_settings;
     QPointer<LetterTableModel> m_letters;
-    GroupRows *m_rows;
+    LetterGroupsModel *m_groups;
     Banner *m_banner;
-    GroupsTable *m_table;
-    PlainLabel *m_empty;
+    CauseList *m_table;
     PlainLabel *m_amount;
     PlainLabel *m_remark;
     QToolButton *m_remedy;
     GroupByChoice *m_choice;
+    QToolButton *m_actions;
     QVBoxLayout *m_column;
-    QMenu *m_menu;
-    QAction *m_step;
-    QAction *m_filter;
-    QAction *m_select;
-    QAction *m_note;
-    QAction *m_ticket;
     QAction *m_onlyFiltered;
-    std::vector<Redrive> m_redrives;
     Cause m_cause; //!< in the list's filter; its row may be gone
     Cause m_requested; //!< while filterRequested() is being emitted
     QHash<const LetterTableModel *, Cause> m_formerCauses; //!< each connection keeps its filter
-    QString m_emptyListText;
+    ListState m_listState;
+    RedriveAction m_redrive = RedriveAction::Republish;
     DecisionSubject m_broker; //!< without a cause
-    QWidget *m_overviewTable = nullptr;
-    bool m_isAllQueues = false;
+    CauseList *m_overviewTable = nullptr;
     QPointer<CauseChoice> m_dropDown;
     QPointer<QWidget> m_notices;
     QTimer m_clock; //!< "3 min ago" grows older

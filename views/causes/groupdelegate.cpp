@@ -4,7 +4,7 @@
 #include "views/causes/groupdelegate.h"
 
 #include "views/causes/causetext.h"
-#include "views/causes/causerows.h"
+#include "views/causes/causelistmodel.h"
 #include "views/common/style.h"
 #include "views/text/causetexts.h"
 #include "views/text/visibletext.h"
@@ -69,7 +69,7 @@ void paintElided(QPainter &painter, const QRect &rect, const QString &text)
 
 } // namespace
 
-GroupDelegate::GroupDelegate(const CauseRows &rows, QObject *parent)
+GroupDelegate::GroupDelegate(const CauseListModel &rows, QObject *parent)
     : QStyledItemDelegate(parent)
     , m_rows(rows)
 { }
@@ -88,7 +88,7 @@ QRect GroupDelegate::ticketRect(int row, const QRect &cell, const QFont &font) c
         return {};
     const QRect content = causeCellContent(cell, font);
     int pills = 0;
-    for (const CauseRows::Pill &each : m_rows.pillsAt(row))
+    for (const CauseListModel::Pill &each : m_rows.pillsAt(row))
         pills += pill::size(each.text, font).width() + style::gap;
     const int needed = QFontMetrics(font).horizontalAdvance(ticketName(note)) + 1;
     const int width = std::min(needed, std::max(content.width() - pills, content.width() / 3));
@@ -97,9 +97,9 @@ QRect GroupDelegate::ticketRect(int row, const QRect &cell, const QFont &font) c
 
 QRect GroupDelegate::controlRect(const QModelIndex &index, const QRect &cell, const QFont &font) const
 {
-    if (index.column() == LetterGroupsModel::Status && m_rows.noteAt(index.row()).ticketUrl())
+    if (index.column() == CauseListModel::Status && m_rows.noteAt(index.row()).ticketUrl())
         return ticketRect(index.row(), cell, font);
-    if (index.column() != LetterGroupsModel::Step || m_rows.stepStyleAt(index.row()) == CauseRows::StepStyle::None)
+    if (index.column() != CauseListModel::Step || m_rows.stepStyleAt(index.row()) == CauseListModel::StepStyle::None)
         return {};
     const QRect content = causeCellContent(cell, font);
     const QSize size(QFontMetrics(font).horizontalAdvance(index.data().toString()) + 4 * style::cellPadding(font) + 1,
@@ -111,7 +111,7 @@ QRect GroupDelegate::controlRect(const QModelIndex &index, const QRect &cell, co
 void GroupDelegate::initStyleOption(QStyleOptionViewItem *option, const QModelIndex &index) const
 {
     QStyledItemDelegate::initStyleOption(option, index);
-    if (index.column() == LetterGroupsModel::Count) {
+    if (index.column() == CauseListModel::Count) {
         option->textElideMode = Qt::ElideNone; // A cut figure is another figure.
         option->text += QChar(0x2007); // This figure space keeps the count apart from the time beside it.
     }
@@ -120,7 +120,7 @@ void GroupDelegate::initStyleOption(QStyleOptionViewItem *option, const QModelIn
 void GroupDelegate::paint(QPainter *painter, const QStyleOptionViewItem &option, const QModelIndex &index) const
 {
     const int column = index.column();
-    if (column != LetterGroupsModel::Value && column != LetterGroupsModel::Status && column != LetterGroupsModel::Step)
+    if (column != CauseListModel::Value && column != CauseListModel::Status && column != CauseListModel::Step)
         return QStyledItemDelegate::paint(painter, option, index);
     QStyleOptionViewItem background(option);
     initStyleOption(&background, index);
@@ -130,9 +130,9 @@ void GroupDelegate::paint(QPainter *painter, const QStyleOptionViewItem &option,
     painter->setClipRect(option.rect, Qt::IntersectClip);
     painter->setFont(option.font);
     painter->setPen(textColour(option));
-    if (column == LetterGroupsModel::Value)
+    if (column == CauseListModel::Value)
         paintCause(*painter, option, index);
-    else if (column == LetterGroupsModel::Status)
+    else if (column == CauseListModel::Status)
         paintStatus(*painter, option, index.row());
     else
         paintButton(*painter, option, index);
@@ -142,7 +142,9 @@ void GroupDelegate::paint(QPainter *painter, const QStyleOptionViewItem &option,
 void GroupDelegate::paintCause(QPainter &painter, const QStyleOptionViewItem &option, const QModelIndex &index) const
 {
     QRect content = causeCellContent(option.rect, option.font);
-    if (m_rows.rowStyleAt(index.row()) == CauseRows::RowStyle::Heading) {
+    using enum CauseListModel::Row::Kind;
+    const auto kind = m_rows.at(index.row()).kind;
+    if (kind == DecidedHeading || kind == WaitingHeading) {
         painter.setFont(style::font(style::Text::PaneTitle, option.font));
         return paintElided(painter, content, index.data().toString());
     }
@@ -161,7 +163,7 @@ void GroupDelegate::paintCause(QPainter &painter, const QStyleOptionViewItem &op
     QPoint at(content.left(), content.top() + (content.height() - (int(lines.size()) + remarkLines) * lineHeight) / 2);
     for (const QString &line : lines) {
         causetext::paintLine(painter, at, line,
-                             m_rows.rowStyleAt(index.row()) == CauseRows::RowStyle::Cause ? muted : QColor());
+                             kind == Cause || (kind == Group && m_rows.hasCauses()) ? muted : QColor());
         at.ry() += lineHeight;
     }
     painter.setFont(style::font(style::Text::Caption, option.font));
@@ -175,7 +177,7 @@ void GroupDelegate::paintStatus(QPainter &painter, const QStyleOptionViewItem &o
     QRect room = causeCellContent(option.rect, option.font);
     if (!ticket.isEmpty())
         room.setRight(ticket.left() - style::smallGap);
-    for (const CauseRows::Pill &each : m_rows.pillsAt(row))
+    for (const CauseListModel::Pill &each : m_rows.pillsAt(row))
         room = pill::paint(painter, room, each.text, each.tone, option.palette);
     const CauseNote note = m_rows.noteAt(row);
     if (note.ticketUrl()) {
@@ -193,8 +195,8 @@ void GroupDelegate::paintButton(QPainter &painter, const QStyleOptionViewItem &o
     button.rect = controlRect(index, option.rect, option.font);
     if (button.rect.isEmpty())
         return;
-    const CauseRows::StepStyle look = m_rows.stepStyleAt(index.row());
-    if (look == CauseRows::StepStyle::Text) {
+    const CauseListModel::StepStyle look = m_rows.stepStyleAt(index.row());
+    if (look == CauseListModel::StepStyle::Text) {
         const QString text = index.data().toString();
         const QString lead = text.section(u" · "_s, 0, 0);
         const QRect area = causeCellContent(option.rect, option.font);
@@ -207,7 +209,7 @@ void GroupDelegate::paintButton(QPainter &painter, const QStyleOptionViewItem &o
     button.state = QStyle::State_Raised
         | (option.state & (QStyle::State_Enabled | QStyle::State_Active | QStyle::State_HasFocus));
     painter.setPen(option.palette.color(groupOf(option), QPalette::ButtonText));
-    if (look == CauseRows::StepStyle::PrimaryButton) {
+    if (look == CauseListModel::StepStyle::PrimaryButton) {
         painter.setRenderHint(QPainter::Antialiasing);
         painter.setPen(Qt::NoPen);
         painter.setBrush(colours::primary(option.palette));

@@ -7,14 +7,14 @@
 
 namespace dlo {
 
-class CauseRows;
+class CauseListModel;
 
-//! Draws the cells of CauseRows: the cause with its colour and note, the status with its ticket, and the button.
+//! Draws the cells of a CauseListModel: the cause with its colour and note, the status with its ticket, and the button.
 class GroupDelegate final : public QStyledItemDelegate
 {
     Q_OBJECT
 public:
-    GroupDelegate(const CauseRows &rows, QObject *parent);
+    GroupDelegate(const CauseListModel &rows, QObject *parent);
 
     [[nodiscard]] static int rowHeight(const QFont &font); //!< enough for two lines
     //! Where the button or the link to the ticket is drawn in \a cell; empty if there is none.
@@ -31,7 +31,7 @@ private:
     void paintStatus(QPainter &painter, const QStyleOptionViewItem &option, int row) const;
     void paintButton(QPainter &painter, const QStyleOptionViewItem &option, const QModelIndex &index) const;
 
-    const CauseRows &m_rows;
+    const CauseListModel &m_rows;
 };
 
 } // namespace dlo

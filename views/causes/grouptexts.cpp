@@ -3,7 +3,11 @@
 
 #include "views/causes/grouptexts.h"
 
+#include "views/text/causetexts.h"
+#include "views/text/diagnosistexts.h"
+#include "views/text/fixtexts.h"
 #include "views/text/sentences.h"
+#include "views/text/steptexts.h"
 #include "views/text/visibletext.h"
 
 #include <QCoreApplication>
@@ -103,6 +107,12 @@ QString value(const GroupBy &by, const GroupValue &value)
     return by.kind == GroupBy::Kind::Group ? sentences::groupName(value.text) : visible(value.text);
 }
 
+QString title(const GroupBy &by, const LetterGroup &group)
+{
+    const QString text = group.maskedText.isEmpty() ? value(by, group.value) : visible(group.maskedText);
+    return by.kind == GroupBy::Kind::Signature ? causetexts::title(text) : text;
+}
+
 QString share(double share)
 {
     const double percent = share * 100;
@@ -113,17 +123,80 @@ QString share(double share)
     return Groups::tr("%1%", "percent").arg(number(std::lround(percent)));
 }
 
+QString amount(const GroupBy &by, qint64 groups, qint64 messages)
+{
+    const QString counted = Groups::tr("%Ln message(s)", nullptr, int(messages));
+    return by.kind == GroupBy::Kind::Signature
+        ? Groups::tr("%Ln cause(s), %1", "%1 is a count of messages", int(groups)).arg(counted)
+        : Groups::tr("%Ln value(s), %1", "%1 is a count of messages", int(groups)).arg(counted);
+}
+
 QString amount(const LetterGroups &groups)
 {
-    const auto count = int(qint64(groups.groups.size()) + groups.untoldGroups);
-    const QString letters = Groups::tr("%Ln message(s)", nullptr, int(groups.letters));
-    QString all = groups.by.kind == GroupBy::Kind::Signature
-        ? Groups::tr("%Ln cause(s), %1", "%1 is a count of messages", count).arg(letters)
-        : Groups::tr("%Ln value(s), %1", "%1 is a count of messages", count).arg(letters);
+    QString all = amount(groups.by, qint64(groups.groups.size()) + groups.untoldGroups, groups.letters);
     if (groups.untoldGroups == 0)
         return all;
     return Groups::tr("%1 (top %2 shown; %Ln message(s) in the rest)", nullptr, int(groups.untoldLetters))
         .arg(all, number(qint64(groups.groups.size())));
+}
+
+QString stepText(const CauseStep &step)
+{
+    switch (step.kind) {
+    case CauseStep::Kind::ReviewFix: {
+        const QStringList lines = describeChange(step.fix.change).split(u'\n');
+        QString summary = lines.size() > 1 ? QString(lines.first() + u", …"_s) : lines.first();
+        const QString pattern = Groups::tr("Review fix: %1");
+        if (pattern == u"Review fix: %1") // A translated step may begin with a noun that keeps its capital.
+            summary.replace(0, 1, summary.left(1).toLower());
+        return pattern.arg(step.fix.name.isEmpty() ? summary : visible(step.fix.name));
+    }
+    case CauseStep::Kind::FillIn:
+        return Groups::tr("Fill in from CSV…");
+    case CauseStep::Kind::EditOne:
+        return Groups::tr("Edit one message");
+    case CauseStep::Kind::Redrive:
+        return Groups::tr("Redrive…");
+    case CauseStep::Kind::RedriveValid:
+        return Groups::tr("Redrive %Ln valid message(s)…", nullptr, int(step.valid));
+    case CauseStep::Kind::RedriveAfterDeploy:
+        return Groups::tr("Redrive after a deploy…");
+    case CauseStep::Kind::FailsAgain:
+        return Groups::tr("Will probably fail again");
+    case CauseStep::Kind::Decided:
+        return Groups::tr("Review decision…");
+    case CauseStep::Kind::ShowMessages:
+        break;
+    }
+    return Groups::tr("Show messages");
+}
+
+QString stepReason(const CauseStep &step)
+{
+    switch (step.kind) {
+    case CauseStep::Kind::ReviewFix: {
+        QString reason = step.evidence ? fixtexts::evidence(*step.evidence) : describeChange(step.fix.change);
+        if (step.source == FixOffer::Source::Held)
+            reason = Groups::tr("This fix has held for the same cause before.");
+        return step.valid > 0 ? QString(reason + u' ' + describeVerdicts(step.valid)) : reason;
+    }
+    case CauseStep::Kind::FillIn:
+        return Groups::tr("Each message needs its own value.");
+    case CauseStep::Kind::EditOne:
+        return Groups::tr("The payload is at fault. Your edit of one message becomes a fix for the others.");
+    case CauseStep::Kind::Redrive:
+        return causetexts::advice(FailureClass::Outage);
+    case CauseStep::Kind::RedriveValid:
+        return describeVerdicts(step.valid);
+    case CauseStep::Kind::RedriveAfterDeploy:
+        return causetexts::advice(FailureClass::Bug);
+    case CauseStep::Kind::FailsAgain:
+        return causetexts::advice(FailureClass::Permanent);
+    case CauseStep::Kind::Decided:
+    case CauseStep::Kind::ShowMessages:
+        break;
+    }
+    return {};
 }
 
 } // namespace dlo::grouptexts

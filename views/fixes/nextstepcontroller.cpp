@@ -7,7 +7,6 @@
 #include "session/healthysamples.h"
 #include "session/heldfixes.h"
 #include "views/causes/causespane.h"
-#include "views/causes/grouprows.h"
 #include "views/common/dialogparts.h"
 #include "views/fixes/fixcontroller.h"
 #include "views/redrive/bulkredrivecontroller.h"
@@ -27,9 +26,9 @@ NextStepController::NextStepController(Workspace &workspace, CausesPane &pane, F
     , m_window(window)
 {
     setUpDelay(m_searchSoon, std::chrono::milliseconds(20), this, &NextStepController::search);
-    connect(&pane, &CausesPane::visibleRowsChanged, this, &NextStepController::updateUi);
+    connect(&pane.list(), &CauseList::visibleRowsChanged, this, &NextStepController::updateUi);
     connect(&pane, &CausesPane::stepRequested, this, &NextStepController::take);
-    connect(pane.rows(), &GroupRows::computed, this, &NextStepController::invalidate);
+    connect(&pane.groups(), &LetterGroupsModel::computed, this, &NextStepController::invalidate);
     connect(&fixes.saved(), &DecisionStore::changed, this, &NextStepController::invalidate);
     connect(&fixes, &FixController::dismissed, this, &NextStepController::invalidate);
     follow(workspace);
@@ -56,13 +55,13 @@ void NextStepController::forget()
     m_search.cancel();
     m_taking.cancel();
     m_searched.clear();
-    m_pane.rows()->setSteps({});
+    m_pane.rows().setSteps({});
 }
 
 //! The buttons stay until their successors are known, unless the list was replaced.
 void NextStepController::invalidate()
 {
-    if (m_pane.rows()->rowCount() == 0)
+    if (m_pane.rows().rowCount() == 0)
         return forget();
     m_searched.clear();
     updateUi();
@@ -70,20 +69,20 @@ void NextStepController::invalidate()
 
 void NextStepController::search()
 {
-    if (!m_session || m_search.isRunning() || !m_pane.rows()->hasCauses() || m_pane.rows()->showsIndexed())
+    if (!m_session || m_search.isRunning() || !m_pane.rows().hasCauses())
         return;
     // While messages arrive or leave in bulk, each row is searched only once.
     const bool isChanging = m_session->isBusy() || m_session->loader().state() == LetterLoader::State::Loading;
-    QByteArrayList keys = m_pane.visibleKeys();
+    QByteArrayList keys = m_pane.list().visibleIds();
     keys.removeIf([&](const QByteArray &key) {
-        return m_searched.contains(key) || (isChanging && m_pane.rows()->steps().contains(key));
+        return m_searched.contains(key) || (isChanging && m_pane.rows().steps().contains(key));
     });
     if (keys.isEmpty())
         return;
     m_searched.unite({keys.cbegin(), keys.cend()});
     // Nothing can be sent from a file, so no message of one is examined.
     const LetterSnapshot snapshot
-        = isFileConnection(m_session->profile()) ? LetterSnapshot() : m_pane.rows()->snapshot();
+        = isFileConnection(m_session->profile()) ? LetterSnapshot() : m_pane.groups().snapshot();
     m_search.start(
         *QThreadPool::globalInstance(), this,
         [snapshot, keys, sources = m_fixes.storedSources(*m_session)](const std::atomic_bool &cancelled) {
@@ -97,13 +96,13 @@ void NextStepController::search()
 
 void NextStepController::showSteps(const CauseSteps &found)
 {
-    CauseSteps steps = m_pane.rows()->steps();
+    CauseSteps steps = m_pane.rows().steps();
     for (const auto &[key, step] : found.asKeyValueRange()) {
         const bool isDismissed = step.source == FixOffer::Source::Suggested && m_fixes.isDismissed(step.fix);
         steps[key] = isDismissed ? CauseStep() : step;
         steps[key].letters = {};
     }
-    m_pane.rows()->setSteps(steps);
+    m_pane.rows().setSteps(steps);
 }
 
 //! The step is found again, so that the review has the messages that are listed now.
@@ -111,8 +110,6 @@ void NextStepController::take(const QByteArray &key)
 {
     if (!m_session)
         return;
-    if (m_pane.rows()->stepAt(m_pane.rows()->rowOf(key)).value_or(CauseStep()).kind == CauseStep::Kind::Decided)
-        return Q_EMIT decisionRequested(m_session, key);
     if (m_session->writeLock().isLocked()) {
         auto *unlock = new UnlockDialog(m_session, m_window);
         connect(
@@ -126,7 +123,7 @@ void NextStepController::take(const QByteArray &key)
     }
     m_taking.start(
         *QThreadPool::globalInstance(), this,
-        [snapshot = m_pane.rows()->snapshot(), key,
+        [snapshot = m_pane.groups().snapshot(), key,
          sources = m_fixes.storedSources(*m_session)](const std::atomic_bool &cancelled) {
             return std::optional(findCauseSteps(snapshot, {key}, sources, cancelled).value(key));
         },
@@ -136,7 +133,7 @@ void NextStepController::take(const QByteArray &key)
 void NextStepController::review(const QByteArray &key, const CauseStep &step)
 {
     using enum CauseStep::Kind;
-    const CauseStep::Kind offered = m_pane.rows()->steps().value(key).kind;
+    const CauseStep::Kind offered = m_pane.rows().steps().value(key).kind;
     showSteps({{key, step}});
     if (!m_session || step.kind != offered || !step.opensReview())
         return m_pane.showCause(key);

@@ -24,9 +24,6 @@ public:
     NextStepController(Workspace &workspace, CausesPane &pane, FixController &fixes, BulkRedriveController &redrives,
                        QWidget *window);
 
-Q_SIGNALS:
-    void decisionRequested(dlo::Session *session, const QByteArray &key); //!< to be reviewed
-
 private:
     void sessionChanged() override;
     void updateUi() override;

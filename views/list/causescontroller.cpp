@@ -9,13 +9,11 @@
 #include "dlq/dlqindex.h"
 #include "letters/groups/searchline.h"
 #include "letters/manyletters.h"
-#include "masking/displaymask.h"
 #include "session/decisionstore.h"
 #include "session/workspace.h"
-#include "views/causes/indexedcauses.h"
+#include "views/causes/grouptexts.h"
 #include "views/text/runtexts.h"
 #include "views/text/sentences.h"
-#include "views/causes/grouprows.h"
 #include "views/list/letterspane.h"
 #include "views/list/lettertableview.h"
 #include "views/list/listnotices.h"
@@ -75,10 +73,6 @@ CausesController::CausesController(Workspace &workspace, CausesPane &pane, Lette
         if (m_session && m_session->loader().isDeferred())
             m_session->loader().readAllTheSame();
     });
-    connect(&DisplayMask::instance(), &DisplayMask::changed, this, [this] {
-        m_indexed.reset();
-        updateIndexed();
-    });
     connect(letters.status(), &ListStatus::updated, this, &CausesController::updateListState);
     connect(&letters, &LettersPane::shownChanged, this, &CausesController::followCause);
     connect(&pane, &CausesPane::notified, this, &CausesController::notified);
@@ -87,28 +81,28 @@ CausesController::CausesController(Workspace &workspace, CausesPane &pane, Lette
     connect(&pane, &CausesPane::groupByChanged, this, &CausesController::updateNotes);
     connect(&pane, &CausesPane::filterRequested, this, &CausesController::filter);
     connect(&pane, &CausesPane::redriveRequested, this, &CausesController::collect);
+    connect(&pane, &CausesPane::requested, this, &CausesController::forward);
     connect(&pane, &CausesPane::causeChanged, this, &CausesController::followCause);
     connect(&pane, &CausesPane::noteEdited, this, &CausesController::keepNote);
-    connect(pane.rows(), &LetterGroupsModel::computed, this, &CausesController::findLegacyNotes);
-    connect(pane.rows(), &LetterGroupsModel::computed, this, &CausesController::dropEmptiedCause);
-    connect(pane.rows(), &LetterGroupsModel::computed, this, &CausesController::updateChanges);
+    connect(&pane.groups(), &LetterGroupsModel::computed, this, &CausesController::findLegacyNotes);
+    connect(&pane.groups(), &LetterGroupsModel::computed, this, &CausesController::dropEmptiedCause);
+    connect(&pane.groups(), &LetterGroupsModel::computed, this, &CausesController::updateChanges);
     follow(workspace);
 }
 
 void CausesController::sessionChanged()
 {
     m_then = CausesPane::Then::Nothing;
-    m_afterLoad = nullptr;
     m_collecting.cancel();
     m_findingField.cancel();
     m_findingOldest.cancel();
     m_legacy.clear();
     m_pane.setLetters(m_session ? &m_session->letters() : nullptr);
-    updateIndexed();
+    updateListState();
     if (m_session) {
-        connect(&m_session->loader(), &LetterLoader::changed, this, &CausesController::updateIndexed);
-        connect(&m_session->loader(), &LetterLoader::changed, this, &CausesController::continueAfterLoad);
-        connect(&m_session->index(), &DlqIndex::changed, this, &CausesController::updateIndexed, Qt::UniqueConnection);
+        connect(&m_session->loader(), &LetterLoader::changed, this, &CausesController::updateListState);
+        connect(&m_session->index(), &DlqIndex::changed, this, &CausesController::updateListState,
+                Qt::UniqueConnection);
         connect(&m_session->letters(), &LetterTableModel::orderChanged, this, &CausesController::finishFilter);
         connect(&m_session->letters(), &LetterTableModel::orderChanged, this, &CausesController::showFaultField);
         connect(&m_session->letters(), &QAbstractItemModel::modelReset, this, [this] { m_collecting.cancel(); });
@@ -122,14 +116,6 @@ void CausesController::filter(const QString &clause, CausesPane::Then then)
 {
     if (!m_session)
         return;
-    const bool showsList = then == CausesPane::Then::FocusList || then == CausesPane::Then::SelectAll;
-    const bool isDeferred = m_session->loader().isDeferred();
-    if (const auto all = m_indexed; all && showsList && queue().isEmpty() && m_session->policy().hasRouting()) {
-        // This broker lists one queue at a time.
-        const auto cause = std::ranges::find(all->causes, m_pane.requestedKey(), &CauseHistory::key);
-        if (cause != all->causes.end() && !cause->queues.isEmpty())
-            Q_EMIT queueRequested(m_session->profile().id, cause->queues.first());
-    }
     QString line = m_letters.filterText();
     line = searchline::without(line, m_pane.causeClause()).value_or(line);
     if (!clause.isEmpty() && !searchline::without(line, clause))
@@ -137,44 +123,21 @@ void CausesController::filter(const QString &clause, CausesPane::Then then)
     m_then = CausesPane::Then::Nothing;
     m_findingOldest.cancel();
     m_letters.setFilterText(line);
-    if (showsList) {
+    if (then == CausesPane::Then::FocusList || then == CausesPane::Then::SelectAll) {
         Q_EMIT messagesRequested();
         m_letters.table()->setFocus(Qt::OtherFocusReason);
     }
     m_awaitedFilter = line;
-    const auto finish = [this, then] {
-        m_then = then;
-        if (!m_session->letters().isBusy())
-            finishFilter();
-    };
-    if (isDeferred && showsList)
-        loadAnd(finish);
-    else
-        finish();
-}
-
-//! For the list of all queues, whose causes have come from the index.
-void CausesController::loadAnd(std::function<void()> next)
-{
-    m_afterLoad = std::move(next);
-    m_load->trigger();
-}
-
-void CausesController::continueAfterLoad()
-{
-    const LetterLoader &loader = m_session->loader();
-    if (loader.state() == LetterLoader::State::Loading && !loader.query().queue)
-        return;
-    if (const auto next = std::exchange(m_afterLoad, nullptr);
-        next && loader.state() == LetterLoader::State::Complete && !loader.query().queue)
-        next();
+    m_then = then;
+    if (!m_session->letters().isBusy())
+        finishFilter();
 }
 
 void CausesController::followCause()
 {
     const QString clause = m_pane.causeClause();
     m_letters.hideFilterTerm(clause);
-    if (!clause.isEmpty() && m_pane.rows()->hasCauses() && std::exchange(m_causeClause, clause) != clause)
+    if (!clause.isEmpty() && m_pane.rows().hasCauses() && std::exchange(m_causeClause, clause) != clause)
         showFaultField();
 }
 
@@ -189,26 +152,26 @@ void CausesController::updateChanges()
 {
     if (!m_session || !m_tracker)
         return;
-    const DepthKey key{queue(), m_session->loader().query().group.value_or(QString())};
-    m_pane.rows()->setChanges(m_tracker->change(*m_session, key).causes);
+    QMap<QString, std::vector<CauseChange>> changes;
+    const QString group = m_session->loader().query().group.value_or(QString());
+    for (const LetterGroup &listed : m_pane.groups().groups().groups) {
+        for (const QString &queue : listed.queues) {
+            if (!changes.contains(queue))
+                changes.insert(queue, m_tracker->change(*m_session, {queue, group}).causes);
+        }
+    }
+    m_pane.rows().setChanges(changes);
 }
 
-void CausesController::updateIndexed()
+void CausesController::forward(CauseRequest request)
 {
-    m_pane.setAllQueues(m_session && queue().isEmpty() && m_session->loader().query().range.isDefault()
-                        && !isFileConnection(m_session->profile()));
-    SharedFailureHistory history;
-    if (m_session && m_session->loader().state() == LetterLoader::State::Held && m_session->letters().total() == 0
-        && m_session->loader().query().range.isDefault())
-        history = m_session->index().history({queue(), m_session->loader().query().group.value_or(QString())});
-    if (std::exchange(m_indexed, history) == history && history)
+    if (!m_session)
         return;
-    const bool wasShown = m_pane.rows()->showsIndexed();
-    m_pane.rows()->setIndexed(history ? std::optional(indexedCauses(*m_session, queue(), *history)) : std::nullopt);
-    if (history || wasShown) {
-        updateListState();
-        updateUi();
+    for (CausePart &part : request.causes.front().parts) {
+        part.profileId = m_session->profile().id;
+        part.connectionName = m_session->profile().name;
     }
+    Q_EMIT requested(request);
 }
 
 //! The list's notices offer the remedy for a list that is unread or has failed.
@@ -221,13 +184,23 @@ void CausesController::updateListState()
         const auto readAgo = [](EpochMs at) {
             return tr("Read %1.", "a time").arg(sentences::ago(at, QDateTime::currentMSecsSinceEpoch()));
         };
-        if (m_indexed || loader.isDeferred()) {
-            if (m_indexed && !m_indexed->isComplete)
+        const bool isWhole = loader.query().range.isDefault() && !loader.query().group;
+        state.isAllQueues = isWhole && queue().isEmpty() && !isFileConnection(m_session->profile());
+        const SharedFailureHistory indexed = isWhole && !hasRows && loader.state() == LetterLoader::State::Held
+            ? m_session->index().history({queue(), {}})
+            : nullptr;
+        if (indexed && indexed->count() > 0) {
+            const auto isPresent = [](const CauseHistory &cause) { return cause.count > 0 && !cause.key.isEmpty(); };
+            state.indexedAmount
+                = grouptexts::amount({}, std::ranges::count_if(indexed->causes, isPresent), indexed->count());
+        }
+        if (indexed || loader.isDeferred()) {
+            if (indexed && !indexed->isComplete)
                 state.remark = tr("Only the messages that were read are counted.");
-            else if (m_indexed && m_indexed->count() == 0)
+            else if (indexed && indexed->count() == 0)
                 state.emptyText = tr("No dead letters.");
-            else if (m_indexed && !loader.isDeferred())
-                state.remark = readAgo(m_indexed->readAt);
+            else if (indexed && !loader.isDeferred())
+                state.remark = readAgo(indexed->readAt);
             state.remedy = loader.isDeferred() ? m_load : nullptr;
         } else if (loader.state() == LetterLoader::State::Loading) {
             state.remark = hasRows ? tr("Loading messages…") : QString();
@@ -245,7 +218,7 @@ void CausesController::updateListState()
             state.remedy = m_refresh;
         }
     }
-    m_pane.rows()->setLoading(m_session && m_session->loader().state() == LetterLoader::State::Loading);
+    m_pane.groups().setLoading(m_session && m_session->loader().state() == LetterLoader::State::Loading);
     m_pane.setListState(state);
 }
 
@@ -311,21 +284,16 @@ void CausesController::updateUi()
 {
     if (m_session && m_session->isReady())
         m_pane.setBroker(*m_session);
-    m_pane.setRestrictions([this](RedriveAction action) {
-        return m_indexed && !m_session->loader().isDeferred() ? tr("Load the messages first.")
-                                                              : runtexts::whyNotRun(m_session, action);
-    });
+    m_pane.setRestrictions([this](RedriveAction action) { return runtexts::whyNotRun(m_session, action); });
 }
 
 //! By grouping, not by the filter: exactly the messages that the row counts.
 void CausesController::collect(RedriveAction action, const QByteArray &key)
 {
-    if (m_session && m_session->loader().isDeferred())
-        return loadAnd([this, action, key] { collect(action, key); });
     QThreadPool &pool = *QThreadPool::globalInstance();
     m_collecting.start(
         pool, this,
-        [snapshot = m_pane.rows()->snapshot(), by = m_pane.rows()->groupBy(), key,
+        [snapshot = m_pane.groups().snapshot(), by = m_pane.groups().groupBy(), key,
          &pool](const std::atomic_bool &cancelled) -> std::optional<LetterList> {
             const auto members = lettersOfGroup(snapshot, by, key, pool, cancelled);
             if (!members)
@@ -342,13 +310,13 @@ void CausesController::collect(RedriveAction action, const QByteArray &key)
 
 ConnectionNotes CausesController::storedNotes() const
 {
-    return m_session ? m_notes->notes(m_session->decisionScope(), m_pane.rows()->groupBy().id()) : ConnectionNotes();
+    return m_session ? m_notes->notes(m_session->decisionScope(), m_pane.groups().groupBy().id()) : ConnectionNotes();
 }
 
 //! A note that belongs to no row may have been stored under an alias of messages that are in the list.
 void CausesController::findLegacyNotes()
 {
-    const LetterGroups &groups = m_pane.rows()->groups();
+    const LetterGroups &groups = m_pane.groups().groups();
     QSet<QByteArray> keys = storedNotes().keys();
     for (const LetterGroup &group : groups.groups)
         keys.remove(group.value.key);
@@ -368,7 +336,7 @@ void CausesController::findLegacyNotes()
 
 void CausesController::updateNotes()
 {
-    m_pane.rows()->setNotes(storedNotes().withAliases(m_legacy));
+    m_pane.rows().setNotes(storedNotes().withAliases(m_legacy));
 }
 
 void CausesController::keepNote(const QByteArray &key, const CauseEdit &edit)
@@ -376,7 +344,7 @@ void CausesController::keepNote(const QByteArray &key, const CauseEdit &edit)
     if (!m_session)
         return;
     const DecisionScope scope = m_session->decisionScope();
-    m_notes->setNotes(scope, storedNotes().changesFor({m_pane.rows()->groupBy().id(), key}, edit.notes, m_legacy));
+    m_notes->setNotes(scope, storedNotes().changesFor({m_pane.groups().groupBy().id(), key}, edit.notes, m_legacy));
     for (const auto &[queue, change] : edit.decisions)
         m_notes->changeDecisions(scope, queue, change);
 }

@@ -4,7 +4,6 @@
 #pragma once
 
 #include "core/latestjob.h"
-#include "depth/failurehistory.h"
 #include "letters/groups/legacycauses.h"
 #include "letters/letterlist.h"
 #include "session/connectionnotes.h"
@@ -34,7 +33,7 @@ public:
     void setChangeTracker(ChangeTracker &tracker); //!< for "New" and "Came back"
 
 Q_SIGNALS:
-    void queueRequested(const QString &profileId, const QString &queue);
+    void requested(const dlo::CauseRequest &request); //!< for CauseRouter
     void messagesRequested(); //!< the list is about to take the focus
     //! The user chose \a action for \a letters, the messages of one failure cause. For BulkRedriveController::ask().
     void redriveRequested(dlo::RedriveAction action, const dlo::LetterList &letters);
@@ -47,9 +46,7 @@ private:
     void followCause();
     void updateChanges();
     void updateListState();
-    void updateIndexed();
-    void loadAnd(std::function<void()> next);
-    void continueAfterLoad();
+    void forward(CauseRequest request);
     void showFaultField();
     void dropEmptiedCause();
     void updateUi() override;
@@ -65,8 +62,6 @@ private:
     QAction *m_refresh;
     QAction *m_resume;
     QAction *m_load;
-    SharedFailureHistory m_indexed; //!< shown in place of a list that has not been read
-    std::function<void()> m_afterLoad;
     QPointer<ChangeTracker> m_tracker;
     QString m_awaitedFilter; //!< m_then follows once it is in force
     CausesPane::Then m_then = CausesPane::Then::Nothing;

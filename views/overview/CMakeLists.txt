@@ -1,9 +1,7 @@
 dlo_add_library(NAME views_overview ROOT ${PROJECT_SOURCE_DIR}
     SOURCES
-        causelist.cpp
-        causelist.h
-        causelistmodel.cpp
-        causelistmodel.h
+        overviewcauses.cpp
+        overviewcauses.h
         overviewcontroller.cpp
         overviewcontroller.h
         overviewmodel.cpp

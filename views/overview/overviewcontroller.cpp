@@ -9,7 +9,7 @@
 #include "views/overview/overviewwindow.h"
 #include "views/overview/readconsentdialog.h"
 #include "watch/overviewsource.h"
-#include "views/overview/causelist.h"
+#include "views/overview/overviewcauses.h"
 
 #include <QSettings>
 
@@ -96,23 +96,30 @@ OverviewPage *OverviewController::createPage()
     return page;
 }
 
-CauseList *OverviewController::createConnectionList()
+OverviewCauses *OverviewController::createConnectionList()
 {
-    auto *list = new CauseList(u"connectionCauses"_s, *m_source, nullptr);
+    auto *list = new OverviewCauses(u"connectionCauses"_s, *m_source, nullptr);
     follow(list);
-    const auto choose
-        = [list](const Session *session) { list->setConnection(session ? session->profile().id : QString()); };
-    connect(&m_source->changes().workspace(), &Workspace::currentChanged, list, choose);
-    choose(m_source->changes().workspace().current());
+    Workspace &workspace = m_source->changes().workspace();
+    const auto choose = [list, &workspace] {
+        if (Session *session = workspace.current())
+            list->setPlace(session->profile().id, session->loader().query().queue.value_or(QString()));
+    };
+    const auto followQuery
+        = [list, choose](Session *session) { connect(&session->loader(), &LetterLoader::changed, list, choose); };
+    std::ranges::for_each(workspace.sessions(), followQuery);
+    connect(&workspace, &Workspace::sessionOpened, list, followQuery);
+    connect(&workspace, &Workspace::currentChanged, list, choose);
+    choose();
     return list;
 }
 
-void OverviewController::follow(CauseList *list)
+void OverviewController::follow(OverviewCauses *list)
 {
     forwardRequests(list);
-    connect(list, &CauseList::readRequested, this,
+    connect(list, &OverviewCauses::readRequested, this,
             [this, list](const QString &profileId) { readChanged(profileId, list); });
-    connect(list, &CauseList::requested, this, [this](const CauseRequest &request) {
+    connect(list, &OverviewCauses::requested, this, [this](const CauseRequest &request) {
         raiseMainWindow();
         Q_EMIT causeRequested(request);
     });

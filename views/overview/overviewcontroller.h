@@ -16,7 +16,7 @@ class QWidget;
 namespace dlo {
 
 class AlertWatch;
-class CauseList;
+class OverviewCauses;
 class ChangeTracker;
 class OverviewPage;
 class OverviewSource;
@@ -33,8 +33,8 @@ public:
 
     void setAlerts(AlertWatch &alerts);
     [[nodiscard]] OverviewPage *page();
-    //! The causes of the current connection, for its Summary.
-    [[nodiscard]] CauseList *createConnectionList();
+    //! The causes of the place that the current connection lists, for its Summary.
+    [[nodiscard]] OverviewCauses *createConnectionList();
     void showWindow();
     [[nodiscard]] QWidget *window() const; //!< null before showWindow()
 
@@ -49,7 +49,7 @@ private:
     OverviewPage *createPage();
     template <typename Sender>
     void forwardRequests(Sender *sender);
-    void follow(CauseList *list);
+    void follow(OverviewCauses *list);
     void readChanged(const QString &profileId, QWidget *parent);
     void raiseMainWindow();
 

@@ -10,7 +10,7 @@
 #include "views/common/style.h"
 #include "views/overview/overviewtable.h"
 #include "watch/overviewsource.h"
-#include "views/overview/causelist.h"
+#include "views/overview/overviewcauses.h"
 #include "views/depth/depthpane.h"
 #include "session/workspace.h"
 #include "session/fileconnection.h"
@@ -35,7 +35,7 @@ OverviewPage::OverviewPage(OverviewSource &source, QSettings &settings, QWidget 
     , m_period(new QComboBox(this))
     , m_tabs(new QTabWidget(this))
     , m_chart(new DepthPane(source.changes().workspace().depths(), settings, this))
-    , m_causes(new CauseList(u"overviewCauses"_s, source, this))
+    , m_causes(new OverviewCauses(u"overviewCauses"_s, source, this))
     , m_model(new OverviewModel(this))
     , m_table(new OverviewTable(*m_model, source, this))
     , m_hold(new PointerHold(m_table))
@@ -94,8 +94,8 @@ QWidget *OverviewPage::buildCausesTab()
     m_chart->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
     m_chart->setMinimumHeight(m_chart->minimumSizeHint().height());
     m_causes->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
-    m_causes->setColours([this](const QByteArray &key) { return m_chart->causeColour(key); });
-    connect(m_chart, &DepthPane::causeColoursChanged, m_causes, &CauseList::updateColours);
+    m_causes->rows().setColours([this](const QByteArray &key) { return m_chart->causeColour(key); });
+    connect(m_chart, &DepthPane::causeColoursChanged, m_causes->viewport(), qOverload<>(&QWidget::update));
     auto *tab = new QWidget(this);
     QVBoxLayout *column = innerColumn(tab, style::smallGap);
     column->addSpacing(style::smallGap);

@@ -14,7 +14,7 @@ class QTabWidget;
 
 namespace dlo {
 
-class CauseList;
+class OverviewCauses;
 class DepthPane;
 class OverviewModel;
 class OverviewSource;
@@ -29,7 +29,7 @@ class OverviewPage final : public QWidget
 public:
     OverviewPage(OverviewSource &source, QSettings &settings, QWidget *parent = nullptr);
 
-    [[nodiscard]] CauseList &causes() const { return *m_causes; }
+    [[nodiscard]] OverviewCauses &causes() const { return *m_causes; }
     void addFooter(QWidget *footer);
 
 Q_SIGNALS:
@@ -55,7 +55,7 @@ private:
     QComboBox *m_period;
     QTabWidget *m_tabs;
     DepthPane *m_chart;
-    CauseList *m_causes;
+    OverviewCauses *m_causes;
     OverviewModel *m_model;
     OverviewTable *m_table;
     PointerHold *m_hold;

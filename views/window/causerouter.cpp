@@ -62,20 +62,6 @@ void CauseRouter::take(const CauseRequest &request)
         m_reviews->review(request);
 }
 
-void CauseRouter::reviewDecided(Session &session, const QByteArray &key)
-{
-    const QString queue = session.loader().query().queue.value_or(QString());
-    auto causes = causesOf({{.profileId = session.profile().id,
-                             .connectionName = session.profile().name,
-                             .queue = queue,
-                             .change = m_services.changes->change(session, {queue, {}})}});
-    std::erase_if(causes, [&key](const OverviewCause &cause) {
-        return cause.state() != CauseShare::State::Decided
-            || std::ranges::none_of(cause.parts, [&key](const CausePart &part) { return part.cause.key == key; });
-    });
-    take({CauseRequest::Kind::Review, std::move(causes)});
-}
-
 //! In all queues of its connection, or in the largest one where the broker lists one queue at a time.
 void CauseRouter::showMessages(const OverviewCause &cause)
 {

@@ -24,8 +24,6 @@ public:
     CauseRouter(const WindowServices &services, LinkController &links);
 
     void take(const CauseRequest &request);
-    //! The decided messages of the cause with \a key, in the queue that \a session lists.
-    void reviewDecided(Session &session, const QByteArray &key);
 
 Q_SIGNALS:
     void runStarted(dlo::Session *session);

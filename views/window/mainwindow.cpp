@@ -37,6 +37,7 @@
 #include "views/list/readnotice.h"
 #include "views/list/repeatbadges.h"
 #include "views/masking/maskingcontroller.h"
+#include "views/overview/overviewcauses.h"
 #include "views/overview/overviewcontroller.h"
 #include "views/overview/presencemonitor.h"
 #include "views/queuesettings/queuesettingscontroller.h"

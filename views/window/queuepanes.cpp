@@ -39,11 +39,11 @@
 #include "views/window/windowlayout.h"
 #include "views/window/windownotice.h"
 #include "views/window/causerouter.h"
-#include "views/overview/causelist.h"
 #include "letters/groups/searchline.h"
 
 #include <QLineEdit>
 #include <QMainWindow>
+#include <QMenu>
 
 using namespace Qt::StringLiterals;
 
@@ -158,31 +158,26 @@ void QueuePanes::connectSummary(CauseRouter &router, CauseList *allQueues)
     connect(m_services.tree, &ConnectionTreePane::depthOf, m_chart, &DepthPane::setKeys);
     connect(m_depth, &DepthController::messagesRequested, this, &QueuePanes::showMessages);
 
-    m_causes->setColours([chart = m_chart](const QByteArray &key) { return chart->causeColour(key); });
-    connect(m_chart, &DepthPane::causeColoursChanged, m_causes, &CausesPane::updateColours);
     m_causes->setOverviewTable(allQueues);
-    allQueues->setColours([chart = m_chart](const QByteArray &key) { return chart->causeColour(key); });
-    connect(m_chart, &DepthPane::causeColoursChanged, allQueues, &CauseList::updateColours);
+    for (const CauseList *list : {&m_causes->list(), allQueues}) {
+        list->rows().setColours([chart = m_chart](const QByteArray &key) { return chart->causeColour(key); });
+        connect(m_chart, &DepthPane::causeColoursChanged, list->viewport(), qOverload<>(&QWidget::update));
+    }
     m_services.redrives->setListFilter([this] {
         return searchline::without(m_list->filterText(), m_causes->causeClause()).value_or(m_list->filterText());
     });
-    m_causes->addCauseAction(m_services.actions->copyCauseLink);
-    m_causes->addCauseAction(m_services.actions->copyForTicket);
+    m_causes->list().menu()->addActions({m_services.actions->copyCauseLink, m_services.actions->copyForTicket});
     auto *causes = new CausesController(m_services.workspace, *m_causes, *m_list, *m_services.notes, this);
     causes->setChangeTracker(*m_services.changes);
     connect(causes, &CausesController::redriveRequested, m_services.redrives, &BulkRedriveController::ask);
     connect(causes, &CausesController::redriveRequested, m_services.redrives,
             &BulkRedriveController::avoidHarmfulReplay);
-    connect(causes, &CausesController::queueRequested, this, [this](const QString &profileId, const QString &queue) {
-        m_services.tree->selectPlace(profileId, queue, {});
-    });
+    connect(causes, &CausesController::requested, &router, &CauseRouter::take);
     connect(causes, &CausesController::messagesRequested, this, &QueuePanes::showMessages);
     connect(causes, &CausesController::notified, m_services.notice, &WindowNotice::showOutcome);
     auto *steps
         = new NextStepController(m_services.workspace, *m_causes, *m_fixes, *m_services.redrives, &m_services.window);
     connect(steps, &NextStepController::notified, m_services.notice, &WindowNotice::showOutcome);
-    connect(steps, &NextStepController::decisionRequested, &router,
-            [&router](Session *session, const QByteArray &key) { router.reviewDecided(*session, key); });
 }
 
 //! After connectList(), because the ticket reads the selected message from the message pane.

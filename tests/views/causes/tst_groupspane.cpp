@@ -6,8 +6,6 @@
 #include "views/common/banner.h"
 #include "views/common/plainlabel.h"
 #include "views/causes/causetext.h"
-#include "views/causes/groupstable.h"
-#include "views/causes/grouprows.h"
 #include "views/causes/causespane.h"
 #include "views/causes/grouptexts.h"
 #include "views/text/causetexts.h"
@@ -17,8 +15,11 @@
 #include <QAction>
 #include <QComboBox>
 #include <QDesktopServices>
+#include <QHeaderView>
 #include <QLineEdit>
+#include <QMenu>
 #include <QPushButton>
+#include <QRandomGenerator>
 #include <QScrollBar>
 #include <QScopeGuard>
 #include <QSettings>
@@ -47,7 +48,7 @@ class TestGroupsPane : public QObject
         [&] { QVERIFY2(found, name); }();
         return found;
     }
-    GroupsTable *table() const { return find<GroupsTable>("groupsTable"); }
+    CauseList *table() const { return find<CauseList>("groupsTable"); }
     QString cell(int row, int column) const { return table()->model()->index(row, column).data().toString(); }
     QString empty() const
     {
@@ -71,7 +72,7 @@ class TestGroupsPane : public QObject
     void makePane()
     {
         m_pane = std::make_unique<CausesPane>(*m_settings);
-        new QAbstractItemModelTester(m_pane->rows(), QAbstractItemModelTester::FailureReportingMode::QtTest,
+        new QAbstractItemModelTester(&m_pane->rows(), QAbstractItemModelTester::FailureReportingMode::QtTest,
                                      m_pane.get());
         // As the window does it, for a filter without other terms.
         connect(m_pane.get(), &CausesPane::filterRequested, m_letters.get(),
@@ -151,10 +152,10 @@ private Q_SLOTS:
     void showsTheGroups()
     {
         addLetters();
-        QCOMPARE(cell(0, GroupRows::Value), u"unknown currency <*>"_s);
-        QCOMPARE(cell(0, GroupRows::Count), u"40"_s);
-        QVERIFY(table()->model()->index(0, GroupRows::Count).data(Qt::ToolTipRole).toString().contains(u"67%"));
-        QCOMPARE(cell(1, GroupRows::Value), u"time-out"_s);
+        QCOMPARE(cell(0, CauseListModel::Value), u"unknown currency <*>"_s);
+        QCOMPARE(cell(0, CauseListModel::Count), u"40"_s);
+        QVERIFY(table()->model()->index(0, CauseListModel::Count).data(Qt::ToolTipRole).toString().contains(u"67%"));
+        QCOMPARE(cell(1, CauseListModel::Value), u"time-out"_s);
         QTRY_COMPARE(find<PlainLabel>("groupsAmount")->fullText(), u"2 causes, 60 messages"_s);
         QVERIFY(!m_pane->grab().isNull());
     }
@@ -172,11 +173,11 @@ private Q_SLOTS:
         QVERIFY2(empty().contains(u"Enter a payload field"_s), qPrintable(empty()));
         chooseField(u"country["_s);
         QVERIFY2(empty().contains(u"Invalid path"_s), qPrintable(empty()));
-        QVERIFY(!find<QAction>("groupsFilter")->isEnabled());
+        QVERIFY(!find<QAction>("groupsShow")->isEnabled());
         chooseField(u"/country"_s);
         QTRY_COMPARE(table()->model()->rowCount(), 3);
         QVERIFY(empty().isEmpty());
-        QVERIFY(find<QAction>("groupsFilter")->isEnabled());
+        QVERIFY(find<QAction>("groupsShow")->isEnabled());
         find<QAction>("groupsOf")->setChecked(true);
         m_letters->setFilter(u"nothing has this"_s);
         QTRY_VERIFY2(empty().contains(u"No messages match"_s), qPrintable(empty()));
@@ -211,11 +212,11 @@ private Q_SLOTS:
     {
         addLetters();
         m_pane->resize(1090, 330);
-        QTRY_VERIFY(!table()->isColumnHidden(GroupRows::FirstSeen));
+        QTRY_VERIFY(!table()->isColumnHidden(CauseListModel::FirstSeen));
         m_pane->resize(480, 330);
         QCOMPARE(m_pane->width(), 480);
-        QTRY_VERIFY(table()->isColumnHidden(GroupRows::FirstSeen));
-        QCOMPARE(table()->columnViewportPosition(GroupRows::Step) + table()->columnWidth(GroupRows::Step),
+        QTRY_VERIFY(table()->isColumnHidden(CauseListModel::FirstSeen));
+        QCOMPARE(table()->columnViewportPosition(CauseListModel::Step) + table()->columnWidth(CauseListModel::Step),
                  table()->viewport()->width());
         QTRY_VERIFY(!table()->horizontalScrollBar()->isVisible());
     }
@@ -226,10 +227,10 @@ private Q_SLOTS:
         QMouseEvent move(QEvent::MouseMove, QPointF(9, 9), QPointF(9, 9), Qt::NoButton, {}, {});
         QCoreApplication::sendEvent(table()->viewport(), &move);
         appendHundred(u"a new one"_s);
-        QTRY_COMPARE(cell(2, GroupRows::Value), u"a new one"_s);
+        QTRY_COMPARE(cell(2, CauseListModel::Value), u"a new one"_s);
         QEvent leave(QEvent::Leave);
         QCoreApplication::sendEvent(table()->viewport(), &leave);
-        QCOMPARE(cell(0, GroupRows::Value), u"a new one"_s);
+        QCOMPARE(cell(0, CauseListModel::Value), u"a new one"_s);
     }
 
     void anOpenDropDownKeepsItsEntries()
@@ -243,7 +244,7 @@ private Q_SLOTS:
         QCOMPARE(choice->currentText(), u"All causes (60)"_s);
         choice->showPopup();
         appendHundred(u"a new one"_s);
-        QTRY_COMPARE(cell(0, GroupRows::Value), u"a new one"_s);
+        QTRY_COMPARE(cell(0, CauseListModel::Value), u"a new one"_s);
         QTest::keyClick(choice->view(), Qt::Key_Down);
         QTest::keyClick(choice->view(), Qt::Key_Return);
         QTRY_COMPARE(choice->currentText(), u"unknown currency <*> (40)"_s);
@@ -254,33 +255,33 @@ private Q_SLOTS:
     void aChangeIsShownBesideTheTicket()
     {
         addLetters();
-        GroupRows &rows = *m_pane->rows();
-        const QByteArray key = rows.group(0)->value.key;
+        CauseListModel &rows = m_pane->rows();
+        const QByteArray key = rows.at(0).id;
         rows.setNotes(test::notesOn(u"orders"_s, {{key, {.ticket = u"OPS-7"_s}}}));
-        QCOMPARE(cell(0, GroupRows::Status), u"OPS-7"_s);
-        rows.setChanges({{.key = key, .kind = CauseChange::Kind::CameBack},
-                         {.key = rows.group(1)->value.key, .kind = CauseChange::Kind::New, .hasEnded = true}});
-        QCOMPARE(cell(0, GroupRows::Status), u"Came back · OPS-7"_s);
+        QCOMPARE(cell(0, CauseListModel::Status), u"OPS-7"_s);
+        rows.setChanges({{u"orders"_s,
+                          {{.key = key, .kind = CauseChange::Kind::CameBack},
+                           {.key = rows.at(1).id, .kind = CauseChange::Kind::New, .hasEnded = true}}}});
+        QCOMPARE(cell(0, CauseListModel::Status), u"Came back · OPS-7"_s);
         QCOMPARE(rows.pillsAt(0).constFirst().tone, pill::Tone::Problem);
-        QCOMPARE(cell(1, GroupRows::Status), u"New, ended"_s);
+        QCOMPARE(cell(1, CauseListModel::Status), u"New, ended"_s);
         QCOMPARE(rows.pillsAt(1).constFirst().tone, pill::Tone::Neutral);
     }
 
     void theStepButtonWorksWithMouseAndKeyboard()
     {
         addLetters();
-        const QByteArray key = m_pane->rows()->group(0)->value.key;
-        const QModelIndex step = m_pane->rows()->index(0, GroupRows::Step);
+        const QByteArray key = m_pane->rows().at(0).id;
+        const QModelIndex step = m_pane->rows().index(0, CauseListModel::Step);
         QVERIFY(table()->controlRect(step).isEmpty());
-        m_pane->rows()->setSteps({{key, {.kind = CauseStep::Kind::Redrive}}});
+        m_pane->rows().setSteps({{key, {.kind = CauseStep::Kind::Redrive}}});
         QVERIFY(step.data(Qt::AccessibleTextRole).toString().startsWith(u"Next step: Redrive…"));
         const QSignalSpy requested(m_pane.get(), &CausesPane::stepRequested);
         QTest::mouseClick(table()->viewport(), Qt::LeftButton, {}, table()->controlRect(step).center());
         QTest::keyClick(table(), Qt::Key_Space);
         QTest::keyClick(table(), Qt::Key_End);
         QTest::keyClick(table(), Qt::Key_Return);
-        find<QAction>("groupsNextStep")->trigger();
-        QCOMPARE(requested.size(), 4);
+        QCOMPARE(requested.size(), 3);
         QCOMPARE(requested.last().first().toByteArray(), key);
         QCOMPARE(m_letters->filter(), QString());
     }
@@ -290,16 +291,15 @@ private Q_SLOTS:
         addLetters();
         const int plain = table()->rowHeight(1);
         const QImage before = table()->grab().toImage();
-        m_pane->rows()->setNotes(test::notesOn(
-            u"orders"_s, {{m_pane->rows()->group(1)->value.key, {.text = u"<b>slow</b>"_s, .owner = u"Ana"_s}}}));
+        m_pane->rows().setNotes(
+            test::notesOn(u"orders"_s, {{m_pane->rows().at(1).id, {.text = u"<b>slow</b>"_s, .owner = u"Ana"_s}}}));
         QCOMPARE(table()->rowHeight(1), plain);
         QCOMPARE(table()->rowHeight(0), plain);
         QVERIFY(table()->grab().toImage() != before);
-        const QModelIndex cause = table()->model()->index(1, GroupRows::Value);
-        QCOMPARE(cause.data(Qt::AccessibleTextRole).toString(),
-                 u"Failure cause: time-out (note: Owner: Ana · <b>slow</b>)"_s);
+        const QModelIndex cause = table()->model()->index(1, CauseListModel::Value);
+        QCOMPARE(cause.data(Qt::AccessibleTextRole).toString(), u"Failure cause: time-out\nOwner: Ana · <b>slow</b>"_s);
         QVERIFY(!cause.data(Qt::ToolTipRole).toString().contains(u"<b>"));
-        m_pane->rows()->setNotes({});
+        m_pane->rows().setNotes({});
         QCOMPARE(table()->rowHeight(1), plain);
     }
 
@@ -307,14 +307,14 @@ private Q_SLOTS:
     {
         addLetters();
         QSignalSpy edited(m_pane.get(), &CausesPane::noteEdited);
-        const QByteArray key = m_pane->rows()->group(1)->value.key;
-        m_pane->rows()->setNotes(test::notesOn(u"orders"_s, {{key, {.owner = u"Ana"_s}}}));
+        const QByteArray key = m_pane->rows().at(1).id;
+        m_pane->rows().setNotes(test::notesOn(u"orders"_s, {{key, {.owner = u"Ana"_s}}}));
         click(1);
         QTest::keyClick(table(), Qt::Key_F2);
         QCOMPARE(find<QComboBox>("causeDecision")->currentText(), u"None"_s);
         QTest::keyClicks(find<QLineEdit>("causeNote"), u" half"_s);
         appendHundred(u"time-out"_s);
-        QTRY_COMPARE(cell(0, GroupRows::Value), u"time-out"_s);
+        QTRY_COMPARE(cell(0, CauseListModel::Value), u"time-out"_s);
         QTest::keyClicks(find<QLineEdit>("causeTicket"), u"PAY-7"_s);
         QTest::keyClicks(find<QLineEdit>("causeNote"), u" typed"_s);
         QTest::keyClick(find<QLineEdit>("causeNote"), Qt::Key_Return);
@@ -339,8 +339,8 @@ private Q_SLOTS:
             = qScopeGuard([&schemes] { std::ranges::for_each(schemes, QDesktopServices::unsetUrlHandler); });
         const auto clickTicket = [this](const QString &ticket) {
             const CauseNote note{.ticket = ticket};
-            m_pane->rows()->setNotes(test::notesOn(u"orders"_s, {{m_pane->rows()->group(0)->value.key, note}}));
-            const QModelIndex status = table()->model()->index(0, GroupRows::Status);
+            m_pane->rows().setNotes(test::notesOn(u"orders"_s, {{m_pane->rows().at(0).id, note}}));
+            const QModelIndex status = table()->model()->index(0, CauseListModel::Status);
             QTest::mouseClick(table()->viewport(), Qt::LeftButton, {},
                               table()->visualRect(status).topLeft() + QPoint(15, 20));
         };
@@ -373,9 +373,58 @@ private Q_SLOTS:
         click(1);
         appendHundred(u"a new one"_s);
         QTRY_COMPARE(table()->model()->rowCount(), 3);
-        QCOMPARE(cell(0, GroupRows::Value), u"a new one"_s);
+        QCOMPARE(cell(0, CauseListModel::Value), u"a new one"_s);
         QCOMPARE(table()->currentIndex().row(), 2);
         QCOMPARE(table()->selectionModel()->selectedRows().first().row(), 2);
+    }
+
+    void randomRefreshesKeepEveryRow()
+    {
+        QRandomGenerator random(31);
+        const CauseListModel &rows = m_pane->rows();
+        const QSignalSpy resets(&rows, &QAbstractItemModel::modelReset);
+        m_pane->setLetters(m_letters.get());
+        for (int round = 0; round < 30; ++round) {
+            QHash<QByteArray, QPersistentModelIndex> before;
+            for (int row = 0; row < rows.rowCount(); ++row)
+                before.insert(rows.at(row).id, rows.index(row, 1));
+            std::vector<DeadLetter> messages;
+            for (int i = 0; i < 20; ++i)
+                messages.emplace_back(test::sampleLetter(round * 1000 + i)).error
+                    = QString(QChar(u'a' + random.bounded(26))) + u"!"_s;
+            m_pane->rows().setOrderHeld(round % 2 == 0);
+            const QSignalSpy computed(&m_pane->groups(), &LetterGroupsModel::computed);
+            m_letters->update(messages);
+            QTRY_VERIFY(!computed.isEmpty());
+            QCOMPARE(size_t(rows.rowCount()), m_pane->groups().groups().groups.size());
+            QCOMPARE(table()->verticalHeader()->count(), rows.rowCount());
+            for (const auto &[key, index] : before.asKeyValueRange())
+                QCOMPARE(QModelIndex(index), rows.index(rows.rowOf(key), 1));
+        }
+        QVERIFY(resets.isEmpty());
+    }
+
+    void theHeaderSortsTheRows()
+    {
+        addLetters();
+        table()->sortByColumn(CauseListModel::Value, Qt::AscendingOrder);
+        QTRY_COMPARE(cell(0, CauseListModel::Value), u"time-out"_s);
+    }
+
+    void anOpenMenuStaysWithItsRow()
+    {
+        addLetters();
+        table()->menu()->popup({});
+        m_letters->update({test::sampleLetter(500)});
+        QTRY_COMPARE(table()->model()->rowCount(), 1);
+        QVERIFY(!find<QAction>("groupsShow")->isEnabled() && !find<QAction>("groupsNote")->isEnabled());
+    }
+
+    void theMenuOpensTheFormToWait()
+    {
+        addLetters();
+        find<QAction>("groupsWait")->trigger();
+        QCOMPARE(find<PlainLabel>("causeNoteTitle")->fullText(), cell(0, CauseListModel::Value));
     }
 
     void saysWhatTheFilterLineCannotSay()
@@ -384,12 +433,12 @@ private Q_SLOTS:
         chooseField(u"/country"_s);
         QTRY_COMPARE(table()->model()->rowCount(), 3);
         QSignalSpy filter(m_pane.get(), &CausesPane::filterRequested);
-        const int array = m_pane->rows()->rowOf(GroupValue::ofKind(GroupValue::Kind::Array).key);
-        QCOMPARE(cell(array, GroupRows::Value), u"(array)"_s);
+        const int array = m_pane->rows().rowOf(GroupValue::ofKind(GroupValue::Kind::Array).key);
+        QCOMPARE(cell(array, CauseListModel::Value), u"(array)"_s);
         click(array);
         QVERIFY(filter.isEmpty());
         QVERIFY(bannerSays(u"cannot be expressed"_s));
-        click(m_pane->rows()->rowOf(GroupValue::ofText(u"FR"_s).key));
+        click(m_pane->rows().rowOf(GroupValue::ofText(u"FR"_s).key));
         QCOMPARE(filter.last().first().toString(), u"/country = \"FR\""_s);
         QVERIFY(!bannerSays(u"cannot be expressed"_s));
         // The actions must not stay with the row that was chosen before.
@@ -409,12 +458,12 @@ private Q_SLOTS:
         m_pane->setLetters(m_letters.get());
         chooseField(u"$.i[*]"_s);
         QTRY_COMPARE(table()->model()->rowCount(), 2);
-        table()->setCurrentIndex(m_pane->rows()->index(m_pane->rows()->rowOf(GroupValue::ofText(u"A"_s).key), 0));
+        table()->setCurrentIndex(m_pane->rows().index(m_pane->rows().rowOf(GroupValue::ofText(u"A"_s).key), 0));
         QSignalSpy filter(m_pane.get(), &CausesPane::filterRequested);
         find<QAction>("groupsSelect")->trigger();
         QVERIFY(filter.isEmpty());
         QVERIFY(bannerSays(u"Nothing was selected"_s));
-        find<QAction>("groupsFilter")->trigger();
+        find<QAction>("groupsShow")->trigger();
         QCOMPARE(filter.size(), 1);
         QVERIFY(bannerSays(u"one of multiple values"_s));
     }
@@ -438,11 +487,11 @@ private Q_SLOTS:
     {
         addLetters();
         m_pane->hide();
-        QSignalSpy computed(m_pane->rows(), &LetterGroupsModel::computed);
+        QSignalSpy computed(&m_pane->groups(), &LetterGroupsModel::computed);
         DeadLetter letter = test::sampleLetter(500);
         letter.error = u"another"_s;
         m_letters->append({letter});
-        QVERIFY(m_pane->rows()->isBusy());
+        QVERIFY(m_pane->groups().isBusy());
         m_pane->show();
         QTRY_COMPARE(table()->model()->rowCount(), 3);
         QCOMPARE(computed.size(), 1);

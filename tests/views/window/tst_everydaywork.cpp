@@ -3,7 +3,6 @@
 
 #include "letters/groups/searchline.h"
 #include "views/causes/causespane.h"
-#include "views/causes/grouprows.h"
 #include "views/common/plainlabel.h"
 #include "views/depth/depthchartview.h"
 #include "views/editor/texteditor.h"
@@ -34,7 +33,7 @@ class TestEverydayWork : public QObject
     void trigger(const char *name) { m_fixture->find<QAction>(name)->trigger(); }
     LetterTableView *table() { return m_fixture->find<LetterTableView>("letterTable"); }
     TextEditor *editor() { return m_fixture->find<TextEditor>("payloadEditor"); }
-    const LetterGroups &causes() { return m_fixture->find<CausesPane>("groupsPane")->rows()->groups(); }
+    const LetterGroups &causes() { return m_fixture->find<CausesPane>("groupsPane")->groups().groups(); }
     void edit(const char *typed)
     {
         table()->selectRow(0);

@@ -4,7 +4,6 @@
 #include "session/decisionstore.h"
 #include "masking/displaymask.h"
 #include "views/common/plainlabel.h"
-#include "views/causes/grouprows.h"
 #include "views/causes/causespane.h"
 #include "views/list/lettertableview.h"
 #include "views/list/causescontroller.h"
@@ -75,7 +74,7 @@ class TestGroupsFlow : public QObject
         m_fixture->find<QLineEdit>("letterFilter")->setText(text);
         QTRY_VERIFY(m_session->letters().filter() == line() && line().contains(text));
     }
-    QString note(int row) const { return m_fixture->find<CausesPane>("groupsPane")->rows()->noteAt(row).text; }
+    QString note(int row) const { return m_fixture->find<CausesPane>("groupsPane")->rows().noteAt(row).text; }
     void setNote(int row, const QString &text)
     {
         select(row);
@@ -316,7 +315,7 @@ private Q_SLOTS:
         QTRY_COMPARE(line(), u"queue:orders"_s);
         QCOMPARE(letters()->model()->rowCount(), 40);
         QCOMPARE(highlighted(), -1);
-        const QModelIndex largest = groups()->model()->index(0, GroupRows::Value);
+        const QModelIndex largest = groups()->model()->index(0, CauseListModel::Value);
         QCOMPARE(largest.data().toString(), u"time-out"_s);
         QVERIFY(groups()->viewport()->rect().contains(groups()->visualRect(largest)));
     }

@@ -7,7 +7,6 @@
 #include "content/maskmarker.h"
 #include "support/await.h"
 #include "views/causes/causespane.h"
-#include "views/causes/grouprows.h"
 #include "views/common/colours.h"
 #include "views/common/plainlabel.h"
 #include "views/list/lettercelldelegate.h"
@@ -213,7 +212,7 @@ private Q_SLOTS:
         offer->click();
         QTRY_COMPARE(m_session->letters().rowCount(), 32);
         QCOMPARE(m_session->letters().entry(0).transactionId(), u"tx-19"_s);
-        QTRY_COMPARE(m_fixture->find<CausesPane>("groupsPane")->rows()->groups().letters, 32);
+        QTRY_COMPARE(m_fixture->find<CausesPane>("groupsPane")->groups().groups().letters, 32);
 
         // They stay the same messages when others leave and arrive.
         letters = untimed(60);
@@ -244,8 +243,8 @@ private Q_SLOTS:
     void aCauseWithoutFailureTimesShowsNone()
     {
         open(untimed(4));
-        const GroupRows *causes = m_fixture->find<CausesPane>("groupsPane")->rows();
-        for (const int column : {GroupRows::FirstSeen, GroupRows::LastSeen}) {
+        const CauseListModel *causes = &m_fixture->find<CausesPane>("groupsPane")->rows();
+        for (const int column : {CauseListModel::FirstSeen, CauseListModel::LastSeen}) {
             QTRY_COMPARE(causes->index(0, column).data(), u"–"_s);
             QVERIFY(causes->index(0, column).data(Qt::AccessibleTextRole).toString().endsWith(u"not reported"));
         }

@@ -9,8 +9,6 @@
 #include "support/journalsteps.h"
 #include "verification/verificationstore.h"
 #include "views/causes/causespane.h"
-#include "views/causes/grouprows.h"
-#include "views/causes/groupstable.h"
 #include "views/common/plainlabel.h"
 #include "views/fixes/fixcontroller.h"
 #include "windowfixture.h"
@@ -68,15 +66,15 @@ class TestNextSteps : public QObject
         m_fixture->window->showPane(Pane::Causes);
         QTRY_VERIFY(!cell(0).isEmpty());
     }
-    GroupsTable *table() const { return m_fixture->find<GroupsTable>("groupsTable"); }
-    QString cell(int row, int column = GroupRows::Step) const
+    CauseList *table() const { return m_fixture->find<CauseList>("groupsTable"); }
+    QString cell(int row, int column = CauseListModel::Step) const
     {
         return table()->model()->index(row, column).data().toString();
     }
     void press(int row) const
     {
         QTest::mouseClick(table()->viewport(), Qt::LeftButton, {},
-                          table()->controlRect(table()->model()->index(row, GroupRows::Step)).center());
+                          table()->controlRect(table()->model()->index(row, CauseListModel::Step)).center());
     }
     bool isShown(const char *name) const
     {
@@ -94,7 +92,7 @@ class TestNextSteps : public QObject
     }
     void clickNotice(const char *name) const
     {
-        QTRY_VERIFY(isShown(name) && table()->isVisible());
+        QTRY_VERIFY(isShown(name) && isShown("groupsPane"));
         m_fixture->find<QWidget>(name)->findChild<QAbstractButton *>(u"bannerAction"_s)->click();
     }
 
@@ -129,6 +127,17 @@ private Q_SLOTS:
         QCOMPARE(cell(Missing), u"Fill in from CSV…"_s);
         press(Missing);
         QTRY_VERIFY(isShown("lookupTemplate"));
+    }
+
+    void theMenuOpensTheFixOrElseTheMessages()
+    {
+        open();
+        m_fixture->find<QAction>("groupsFix")->trigger();
+        QTRY_VERIFY(text("dryRunResult").contains(u": 4 ready"));
+        m_fixture->find<QWidget>("planDialog")->close();
+        table()->setCurrentIndex(table()->model()->index(Timeout, 0));
+        m_fixture->find<QAction>("groupsFix")->trigger();
+        QTRY_VERIFY(isShown("letterTable") && m_session->letters().rowCount() == 2);
     }
 
     void productionIsUnlockedBeforeTheReview()
@@ -237,10 +246,12 @@ private Q_SLOTS:
         info.capabilities.reading = ReadEffect::Received;
         m_fixture->broker->setInfo(info);
         m_session->loader().load({.queue = u"orders"_s});
-        QTRY_VERIFY(text("groupsEmpty").contains(u"not been read"));
+        QTRY_VERIFY(isShown("connectionCauses")); // what the index knows of the last read
+        QTRY_COMPARE(m_fixture->find<CauseList>("connectionCauses")->rows().rowCount(), 4);
+        QCOMPARE(text("groupsAmount"), u"4 causes, 10 messages"_s);
         QCOMPARE(m_session->loader().state(), LetterLoader::State::Held);
         clickNotice("lettersReading");
-        QTRY_COMPARE(table()->model()->rowCount(), 4);
+        QTRY_VERIFY(table()->isVisible() && table()->model()->rowCount() == 4);
     }
 
     void anErrorMovesNoRowAndShowsOnBothTabs()

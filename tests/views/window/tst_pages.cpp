@@ -5,7 +5,7 @@
 #include "fullwindow.h"
 #include "legibility.h"
 #include "dlq/dlqindex.h"
-#include "letters/groups/lettergroupsmodel.h"
+#include "views/causes/causelist.h"
 #include "views/common/plainlabel.h"
 #include "views/common/windowactions.h"
 #include "views/connections/connectionband.h"
@@ -20,6 +20,7 @@
 #include <QMenuBar>
 #include <QTabBar>
 #include <QTreeWidget>
+#include <QToolButton>
 
 using namespace Qt::StringLiterals;
 using namespace dlo;
@@ -165,22 +166,21 @@ private Q_SLOTS:
         QTRY_COMPARE(session->letters().total(), 3);
     }
 
-    void anActionOnAnIndexedCauseLoadsTheList()
+    void anActionOnAnIndexedCauseLoadsNoList()
     {
         m_fixture->show();
         Session *session = m_fixture->openInBackground(m_fixture->addProfile(u"shop"_s), test::sampleLetters(3));
         session->index().start();
-        auto *table = m_fixture->find<QAbstractItemView>("groupsTable");
-        QTRY_VERIFY(table->model()->rowCount() > 0);
+        auto *table = m_fixture->find<CauseList>("connectionCauses");
+        QTRY_VERIFY(table->isVisible() && table->rows().at(0).cause.count > 0);
         QTest::mouseClick(table->viewport(), Qt::RightButton, {},
                           table->visualRect(table->model()->index(0, 0)).center());
-        QVERIFY(session->loader().isDeferred());
-        QTRY_VERIFY(m_fixture->find<QAction>("groupsRedrive")->isEnabled());
-        m_fixture->trigger("groupsRedrive");
+        QCOMPARE(m_fixture->find<QToolButton>("groupsActions")->menu(), table->menu());
+        table->action(CauseRequest::Kind::Redrive)->trigger();
         QTRY_VERIFY(std::ranges::any_of(window().findChildren<QDialog *>(), [](const QDialog *dialog) {
             return dialog->inherits("dlo::ReviewDialog") && dialog->isVisible();
         }));
-        QCOMPARE(session->letters().total(), 3);
+        QVERIFY(session->loader().isDeferred());
     }
 
     void indexedCausesShowTheOldestReadAndOpenTheirDlq()
@@ -210,13 +210,18 @@ private Q_SLOTS:
         QTRY_COMPARE(m_fixture->find<PlainLabel>("groupsRemark")->fullText(), u"Read 3 h ago."_s);
 
         const auto rows = [&] {
-            return table->model()->match(table->model()->index(0, LetterGroupsModel::Value), Qt::DisplayRole,
-                                         mail.error, 1, Qt::MatchContains);
+            return table->model()->match(table->model()->index(0, CauseListModel::Value), Qt::DisplayRole, mail.error,
+                                         1, Qt::MatchContains);
         };
         QTRY_COMPARE(rows().size(), 1);
         table->setCurrentIndex(rows().first());
         QTest::keyClick(table, Qt::Key_Return);
         QTRY_COMPARE(session->loader().query().queue, u"mail"_s);
+        window().showPane(Pane::Causes); // The unread queue has only its own causes.
+        QTRY_COMPARE(text("groupsAmount"), u"1 cause, 1 message"_s);
+        QTRY_VERIFY(table->isVisible() && rows().size() == 1);
+        for (int row = 0; row < table->model()->rowCount(); ++row)
+            QCOMPARE(table->model()->index(row, CauseListModel::Where).data(), u"mail"_s);
         QCOMPARE(m_fixture->broker->pages.count(), 0); // reading still needs consent
     }
 

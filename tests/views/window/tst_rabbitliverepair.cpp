@@ -3,7 +3,7 @@
 
 #include "refreshchecks.h"
 #include "support/rabbitserver.h"
-#include "views/causes/grouprows.h"
+#include "views/causes/causelist.h"
 #include "views/letter/letterpane.h"
 #include "views/payload/payloadeditor.h"
 #include "windowfixture.h"
@@ -122,9 +122,9 @@ private Q_SLOTS:
     {
         openDlq(RabbitServer::QueueType::Classic, RabbitServer::withBodies({"{\"n\":1,}", "{\"n\":2}", "{\"n\":3,}"}));
         m_fixture->window->showPane(Pane::Causes);
-        QTRY_COMPARE(find<QTableView>("groupsTable")->model()->index(0, GroupRows::Step).data(),
+        QTRY_COMPARE(find<QTableView>("groupsTable")->model()->index(0, CauseListModel::Step).data(),
                      u"Review fix: remove trailing commas"_s);
-        confirm("groupsNextStep", "planConfirm");
+        confirm("groupsFix", "planConfirm");
         expectLeft(1);
         QCOMPARE(m_server->bodies(m_source), (QByteArrayList{"{\"n\":1}", "{\"n\":3}"}));
         QCOMPARE(m_server->bodies(m_dlq), QByteArrayList{"{\"n\":2}"});

@@ -9,7 +9,7 @@
 #include "practice/practicebroker.h"
 #include "repeats/redrivesummary.h"
 #include "session/savedfix.h"
-#include "views/causes/causetable.h"
+#include "views/causes/causelist.h"
 #include "views/common/plainlabel.h"
 #include "watch/changetracker.h"
 #include "support/await.h"
@@ -30,7 +30,7 @@ using namespace dlo;
 class TestRoutine : public QObject
 {
     Q_OBJECT
-    using Column = LetterGroupsModel::Column;
+    using Column = CauseListModel::Column;
 
     std::unique_ptr<practice::PracticeBroker> m_broker;
     std::unique_ptr<test::WindowFixture> m_fixture;
@@ -65,7 +65,7 @@ class TestRoutine : public QObject
         m_fixture->window->show();
         m_fixture->window->showPane(Pane::Overview);
     }
-    [[nodiscard]] CauseTable *table() const { return m_fixture->find<CauseTable>("overviewCauses"); }
+    [[nodiscard]] CauseList *table() const { return m_fixture->find<CauseList>("overviewCauses"); }
     [[nodiscard]] QString column(int number) const
     {
         QStringList texts;
@@ -86,7 +86,7 @@ class TestRoutine : public QObject
     void choose(const QString &title, const char *action)
     {
         select(title);
-        auto *menu = table()->parent()->findChild<QMenu *>("causeListMenu");
+        auto *menu = table()->menu();
         Q_EMIT menu->aboutToShow();
         menu->findChild<QAction *>(QLatin1StringView(action))->trigger();
     }
@@ -315,6 +315,29 @@ private Q_SLOTS:
         click("forgetConfirm");
         QTRY_COMPARE(headline(), u"2 causes need a decision"_s);
         QVERIFY(column(Column::Status).contains(u"OPS-412"));
+    }
+
+    void aSummaryReviewsTheDecisionOfItsQueue()
+    {
+        decide();
+        night();
+        start();
+        QTRY_COMPARE(column(Column::Count), u"|4|3"_s);
+        m_fixture->window->showPane(Pane::Causes);
+        m_fixture->workspace.setCurrent(m_session);
+        m_session->select({.queue = u"mail"_s});
+        const auto *summary = m_fixture->find<CauseList>("groupsTable");
+        const auto cell = [summary](int column) { return summary->model()->index(0, column).data().toString(); };
+        QTRY_COMPARE(cell(Column::Step), u"Review decision…"_s);
+        QCOMPARE(cell(Column::Status), u"Decided"_s);
+        m_fixture->find<QAction>("groupsForget")->trigger();
+        QTRY_VERIFY(shown<QAbstractButton>("forgetConfirm"));
+        shown<QAbstractButton>("forgetConfirm")->window()->close();
+
+        QTest::keyClick(m_fixture->find<CauseList>("groupsTable"), Qt::Key_Space);
+        click("planConfirm");
+        QTRY_COMPARE(m_broker->deadLetters(u"mail"_s), 0);
+        QCOMPARE(m_broker->deadLetters(), 5); // the other queue has the same cause
     }
 
     void aRedriveEndsTheWait()

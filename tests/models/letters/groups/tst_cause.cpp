@@ -237,7 +237,7 @@ private Q_SLOTS:
         causes.setLetters(&list);
         causes.setActive(true);
         list.setFilter(u"signature:\"/tags: expected array\""_s);
-        QTRY_COMPARE(causes.rowCount(), 2);
+        QTRY_COMPARE(causes.groups().groups.size(), 2U);
         QCOMPARE(list.rowCount(), 0);
 
         QByteArrayList healthy;
@@ -245,7 +245,7 @@ private Q_SLOTS:
             healthy.append(json("{`id`:" + QByteArray::number(id) + ",`tags`:[`a`]}"));
         expected->set(u"q"_s, Expectations::of(Expectations::Source::File, healthy));
         list.refreshCauses();
-        QTRY_COMPARE(causes.rowCount(), 3);
+        QTRY_COMPARE(causes.groups().groups.size(), 3U);
         QCOMPARE(list.rowCount(), 2);
         QCOMPARE(similarLetters(*list.store().snapshot(), faulty, list.decoder()).size(), 1U);
         for (const LetterGroup &group : causes.groups().groups) {

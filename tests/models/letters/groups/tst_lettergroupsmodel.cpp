@@ -2,15 +2,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 
 #include "groupfixture.h"
-#include "letters/groups/groupreader.h"
 #include "letters/groups/lettergroupsmodel.h"
 #include "letters/lettertablemodel.h"
 #include "support/fakebroker.h"
 
-#include <QAbstractItemModelTester>
-#include <QItemSelectionModel>
 #include <QSemaphore>
-#include <QSignalSpy>
 #include <QTemporaryDir>
 
 using namespace Qt::StringLiterals;
@@ -39,8 +35,8 @@ class TestLetterGroupsModel : public QObject
     QStringList rows() const
     {
         QStringList result;
-        for (int row = 0; row < m_model->rowCount(); ++row)
-            result << u"%1 %2"_s.arg(m_model->group(row)->value.text).arg(m_model->group(row)->count);
+        for (const LetterGroup &group : m_model->groups().groups)
+            result << u"%1 %2"_s.arg(group.value.text).arg(group.count);
         return result;
     }
 
@@ -50,8 +46,6 @@ private Q_SLOTS:
         m_pool = std::make_unique<QThreadPool>();
         m_letters = std::make_unique<LetterTableModel>(m_pool.get());
         m_model = std::make_unique<LetterGroupsModel>(m_pool.get());
-        new QAbstractItemModelTester(m_model.get(), QAbstractItemModelTester::FailureReportingMode::QtTest,
-                                     m_model.get());
     }
     void cleanup()
     {
@@ -66,7 +60,7 @@ private Q_SLOTS:
         m_letters->append(lettersOf({{u"a"_s, 3}, {u"b"_s, 5}}));
         m_model->setLetters(m_letters.get());
         QVERIFY(m_model->isBusy());
-        QCOMPARE(m_model->rowCount(), 0);
+        QCOMPARE(rows().size(), 0);
         m_model->setActive(true);
         QTRY_COMPARE(rows(), (QStringList{u"b 5"_s, u"a 3"_s}));
         QTRY_VERIFY(!m_model->isBusy());
@@ -76,61 +70,12 @@ private Q_SLOTS:
         QTRY_COMPARE(rows(), QStringList());
     }
 
-    void aRefreshKeepsSelectionAndPlaces()
-    {
-        m_letters->append(lettersOf({{u"a"_s, 1}, {u"b"_s, 2}, {u"c"_s, 3}, {u"d"_s, 4}, {u"e"_s, 5}}));
-        m_model->setLetters(m_letters.get());
-        m_model->setActive(true);
-        QTRY_COMPARE(m_model->rowCount(), 5);
-        QItemSelectionModel selection(m_model.get());
-        selection.select(m_model->index(m_model->rowOf(GroupReader::valueOfCause(u"b"_s).key), 0),
-                         QItemSelectionModel::Select | QItemSelectionModel::Rows);
-        const QPersistentModelIndex kept(m_model->index(m_model->rowOf(GroupReader::valueOfCause(u"d"_s).key), 2));
-        const QPersistentModelIndex gone(m_model->index(m_model->rowOf(GroupReader::valueOfCause(u"e"_s).key), 0));
-        QSignalSpy resets(m_model.get(), &QAbstractItemModel::modelReset);
-        m_letters->update(lettersOf({{u"b"_s, 9}, {u"f"_s, 8}, {u"a"_s, 7}, {u"d"_s, 6}}, 500));
-        QTRY_COMPARE(rows(), (QStringList{u"b 9"_s, u"f 8"_s, u"a 7"_s, u"d 6"_s}));
-        QCOMPARE(selection.selectedRows().size(), 1);
-        QCOMPARE(selection.selectedRows().first().row(), 0);
-        QVERIFY(kept.isValid());
-        QCOMPARE(kept.row(), 3);
-        QCOMPARE(kept.column(), 2);
-        QVERIFY(!gone.isValid());
-        QVERIFY(resets.isEmpty());
-    }
-
-    void randomRefreshesKeepEveryGroup()
-    {
-        QRandomGenerator random(31);
-        m_model->setLetters(m_letters.get());
-        m_model->setActive(true);
-        for (int round = 0; round < 30; ++round) {
-            QHash<QByteArray, QPersistentModelIndex> before;
-            for (int row = 0; row < m_model->rowCount(); ++row)
-                before.insert(m_model->group(row)->value.key, m_model->index(row, 1));
-            std::vector<DeadLetter> letters;
-            for (int i = 0; i < 200; ++i) {
-                letters.push_back(test::sampleLetter(round * 1000 + i));
-                letters.back().error = QString(QChar(u'a' + random.bounded(26))) + u"!"_s;
-            }
-            QSignalSpy computed(m_model.get(), &LetterGroupsModel::computed);
-            m_letters->update(letters);
-            QTRY_VERIFY(!computed.isEmpty());
-            for (const auto &[key, index] : before.asKeyValueRange()) {
-                const int row = m_model->rowOf(key);
-                QCOMPARE(index.isValid(), row >= 0);
-                if (row >= 0)
-                    QCOMPARE(index.row(), row);
-            }
-        }
-    }
-
     void groupsWhatIsShown()
     {
         m_letters->append(lettersOf({{u"a"_s, 3}, {u"b"_s, 5}}));
         m_model->setLetters(m_letters.get());
         m_model->setActive(true);
-        QTRY_COMPARE(m_model->rowCount(), 2);
+        QTRY_COMPARE(rows().size(), 2);
         m_letters->setFilter(u"error:a"_s);
         m_model->setOf(LetterSnapshot::Of::Shown);
         QTRY_COMPARE(rows(), QStringList{u"a 3"_s});
@@ -151,7 +96,7 @@ private Q_SLOTS:
         m_letters->append(lettersOf({{u"a"_s, 3}}));
         m_model->setLetters(m_letters.get());
         m_model->setActive(true);
-        QTRY_COMPARE(m_model->rowCount(), 1);
+        QTRY_COMPARE(rows().size(), 1);
         m_letters->sort(LetterTableModel::Queue, Qt::AscendingOrder);
         QVERIFY(!m_model->isBusy());
         m_letters->setFilter(u"x"_s);
@@ -163,12 +108,12 @@ private Q_SLOTS:
         m_letters->append(lettersOf({{u"a"_s, 3}, {u"b"_s, 5}}));
         m_model->setLetters(m_letters.get());
         m_model->setActive(true);
-        QTRY_COMPARE(m_model->rowCount(), 2);
+        QTRY_COMPARE(rows().size(), 2);
         QSemaphore held;
         m_pool->setMaxThreadCount(1);
         m_pool->start([&held] { held.acquire(); });
         m_model->setGroupBy({.kind = GroupBy::Kind::Partition});
-        QCOMPARE(m_model->rowCount(), 0);
+        QCOMPARE(rows().size(), 0);
         m_model->setGroupBy({.kind = GroupBy::Kind::Queue});
         held.release();
         QTRY_COMPARE(rows(), QStringList{u"orders 8"_s});
@@ -181,10 +126,10 @@ private Q_SLOTS:
         m_model->setLetters(m_letters.get());
         m_model->setActive(true);
         QTRY_COMPARE(rows(), (QStringList{u"b 3"_s, u"c 3"_s, u"a 1"_s}));
-        m_model->sort(LetterGroupsModel::Value, Qt::DescendingOrder);
-        QCOMPARE(rows(), (QStringList{u"c 3"_s, u"b 3"_s, u"a 1"_s}));
-        m_model->sort(LetterGroupsModel::FirstSeen, Qt::AscendingOrder);
-        QCOMPARE(rows(), (QStringList{u"a 1"_s, u"c 3"_s, u"b 3"_s}));
+        m_model->setOrder(LetterGroupsModel::SortKey::Value, Qt::DescendingOrder);
+        QTRY_COMPARE(rows(), (QStringList{u"c 3"_s, u"b 3"_s, u"a 1"_s}));
+        m_model->setOrder(LetterGroupsModel::SortKey::First, Qt::AscendingOrder);
+        QTRY_COMPARE(rows(), (QStringList{u"a 1"_s, u"c 3"_s, u"b 3"_s}));
         m_letters->append(lettersOf({{u"b"_s, 1}}, 90));
         QTRY_COMPARE(rows(), (QStringList{u"a 1"_s, u"c 3"_s, u"b 4"_s}));
     }
@@ -198,7 +143,7 @@ private Q_SLOTS:
         m_model->setLetters(m_letters.get());
         m_model->setGroupBy({.kind = GroupBy::Kind::Field});
         m_model->setActive(true);
-        QTRY_COMPARE(m_model->rowCount(), 1);
+        QTRY_COMPARE(rows().size(), 1);
         QVERIFY(m_model->acceptsNotes());
         QVERIFY(decoders->save(u"other"_s, {.steps = {DecoderId::Decrypt}}));
         QVERIFY(decoders->chainOf(u"other"_s));
@@ -210,10 +155,10 @@ private Q_SLOTS:
         m_letters->append(lettersOf({{u"a"_s, 3}, {u"b"_s, 5}}));
         m_model->setLetters(m_letters.get());
         m_model->setActive(true);
-        QTRY_COMPARE(m_model->rowCount(), 2);
+        QTRY_COMPARE(rows().size(), 2);
         m_model->setActive(false);
         m_letters->clear();
-        QCOMPARE(m_model->rowCount(), 0);
+        QCOMPARE(rows().size(), 0);
     }
 };
 
