@@ -20,8 +20,6 @@ dlo_add_library(NAME views_window ROOT ${PROJECT_SOURCE_DIR}
         flatscrollbar.h
         journalnotice.cpp
         journalnotice.h
-        keepasidedialog.cpp
-        keepasidedialog.h
         limitationnotice.cpp
         limitationnotice.h
         listdeferral.cpp

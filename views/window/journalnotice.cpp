@@ -4,7 +4,7 @@
 #include "views/window/journalnotice.h"
 
 #include "session/workspace.h"
-#include "views/window/keepasidedialog.h"
+#include "views/send/questiondialog.h"
 
 #include <QAction>
 #include <QDir>
@@ -49,9 +49,22 @@ void JournalNotice::reflect()
 
 void JournalNotice::ask()
 {
-    if (m_window->findChild<KeepAsideDialog *>())
+    if (m_window->findChild<QDialog *>("keepAsideDialog"_L1))
         return;
-    auto *dialog = new KeepAsideDialog(m_workspace.journal().file(), m_window); // deletes itself when closed
+    auto *dialog = new QuestionDialog(
+        {.name = u"keepAside"_s,
+         .title = tr("Start a new journal?"),
+         .subject = tr("Start a new journal?"),
+         .lines
+         = {tr("%1 and its related files get a dated name in the same folder. Their contents are not changed or "
+               "deleted. "
+               "An empty journal replaces them.")
+                .arg(QDir::toNativeSeparators(m_workspace.journal().file())),
+            tr("The new journal has no record of messages already sent. Actions that are incomplete or have an unknown "
+               "outcome are no longer listed, so their messages can be sent a second time without warning."),
+            tr("Deleted messages remain only in the old file.")},
+         .confirm = tr("&Start new journal")},
+        nullptr, m_window);
     connect(dialog, &ConfirmationDialog::confirmed, this, &JournalNotice::keepAside);
     dialog->open();
 }
