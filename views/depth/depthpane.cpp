@@ -161,9 +161,9 @@ void DepthPane::connectSaving()
         const QStringList title{m_session ? sentences::connection(m_session->profile()) : QString(),
                                 depthtexts::scope(m_keys.isEmpty() ? m_keys : drawing().keys),
                                 sentences::timeRange(m_span.from, m_span.to, 0) + u' ' + DisplayTime::zoneName()};
-        return DepthPicture(*m_view, depthtexts::legend(drawing(), causeNames(true)), title.join(u" · "_s));
+        return depthPicture(*m_view, depthtexts::legend(drawing(), causeNames(true)), title.join(u" · "_s));
     };
-    auto *saver = new DepthSaver(picture, this);
+    auto *saver = new DepthSaver(picture, tr("Save DLQ depth chart"), tr("depth", "the name of a file"), this);
     connect(m_tools, &DepthTools::saveRequested, this,
             [this, saver] { saver->ask({.keeper = m_keeper, .broker = m_broker, .span = m_span}); });
     connect(saver, &DepthSaver::saved, this,

@@ -10,54 +10,51 @@
 
 namespace dlo {
 
-DepthPicture::DepthPicture(DepthChartView &view, const QList<DepthTooltip::Row> &legend, const QString &title)
-    : m_view(view)
-    , m_legend(legend)
-    , m_title(title)
-    , m_row(view.fontMetrics().height() + 4)
-    , m_size(view.viewport()->size() + QSize(2, int(legend.size()) + 3) * m_row)
-{ }
-
-QImage DepthPicture::image(qreal scale) const
+QImage Picture::image(qreal scale) const
 {
-    QImage image((QSizeF(m_size) * scale).toSize(), QImage::Format_RGB32);
+    QImage image((QSizeF(size) * scale).toSize(), QImage::Format_RGB32);
     image.setDevicePixelRatio(scale);
     QPainter painter(&image);
     paint(painter);
     return image;
 }
 
-QByteArray DepthPicture::svg() const
+QByteArray Picture::svg() const
 {
     QByteArray bytes;
     QBuffer buffer(&bytes);
     QSvgGenerator generator(QSvgGenerator::SvgVersion::Svg11); // which has clipping
     generator.setOutputDevice(&buffer);
-    generator.setSize(m_size);
-    generator.setViewBox(QRect(QPoint(), m_size));
-    generator.setResolution(m_view.logicalDpiX());
-    generator.setTitle(m_title);
+    generator.setSize(size);
+    generator.setViewBox(QRect(QPoint(), size));
+    generator.setResolution(widget->logicalDpiX());
+    generator.setTitle(title);
     QPainter painter(&generator);
     paint(painter);
     painter.end();
     return bytes;
 }
 
-void DepthPicture::paint(QPainter &painter) const
+Picture depthPicture(DepthChartView &view, const QList<DepthTooltip::Row> &legend, const QString &title)
 {
-    const QPalette &palette = m_view.palette();
-    const QRectF chart = m_view.viewport()->rect();
-    painter.setRenderHint(QPainter::Antialiasing);
-    painter.fillRect(QRect(QPoint(), m_size), palette.base());
-    m_view.scene()->render(&painter, chart.translated(m_row, 2 * m_row), chart);
-    painter.setFont(m_view.font());
-    QRectF line(m_row, m_row / 2.0, chart.width(), m_row);
-    DepthTooltip::Row{m_title}.paint(painter, palette, line);
-    line.moveTop(2 * m_row + chart.height());
-    for (const DepthTooltip::Row &row : m_legend) {
-        row.paint(painter, palette, line);
-        line.translate(0, m_row);
-    }
+    const int row = view.fontMetrics().height() + 4; // the height of a line of text, and the margin
+    const QSize size = view.viewport()->size() + QSize(2, int(legend.size()) + 3) * row;
+    const auto paint = [&view, legend, title, row, size](QPainter &painter) {
+        const QPalette &palette = view.palette();
+        const QRectF chart = view.viewport()->rect();
+        painter.setRenderHint(QPainter::Antialiasing);
+        painter.fillRect(QRect(QPoint(), size), palette.base());
+        view.scene()->render(&painter, chart.translated(row, 2 * row), chart);
+        painter.setFont(view.font());
+        QRectF line(row, row / 2.0, chart.width(), row);
+        DepthTooltip::Row{title}.paint(painter, palette, line);
+        line.moveTop(2 * row + chart.height());
+        for (const DepthTooltip::Row &entry : legend) {
+            entry.paint(painter, palette, line);
+            line.translate(0, row);
+        }
+    };
+    return {&view, size, title, paint};
 }
 
 } // namespace dlo

@@ -7,27 +7,25 @@
 
 #include <QImage>
 
+#include <functional>
+
 namespace dlo {
 
 class DepthChartView;
 
-//! The chart as a picture, with a title and a legend. GUI thread.
-class DepthPicture
+//! Something to be saved as an image. GUI thread.
+struct Picture
 {
-public:
-    DepthPicture(DepthChartView &view, const QList<DepthTooltip::Row> &legend, const QString &title);
+    QWidget *widget = nullptr; //!< gives the resolution
+    QSize size = {};
+    QString title = {};
+    std::function<void(QPainter &)> paint = {};
 
     [[nodiscard]] QImage image(qreal scale) const;
     [[nodiscard]] QByteArray svg() const;
-
-private:
-    void paint(QPainter &painter) const;
-
-    DepthChartView &m_view;
-    QList<DepthTooltip::Row> m_legend;
-    QString m_title;
-    int m_row; //!< the height of a line of text, and the margin
-    QSize m_size;
 };
+
+//! The chart with a title and a legend.
+[[nodiscard]] Picture depthPicture(DepthChartView &view, const QList<DepthTooltip::Row> &legend, const QString &title);
 
 } // namespace dlo

@@ -43,9 +43,11 @@ QByteArray png(const QImage &image)
 
 } // namespace
 
-DepthSaver::DepthSaver(MakePicture picture, QWidget *parent)
+DepthSaver::DepthSaver(MakePicture picture, const QString &title, const QString &name, QWidget *parent)
     : QObject(parent)
     , m_picture(std::move(picture))
+    , m_title(title)
+    , m_name(name)
     , m_parent(parent)
 { }
 
@@ -60,12 +62,15 @@ void DepthSaver::ask(const Figures &figures)
         m_dialog->activateWindow();
         return;
     }
-    QFileDialog *dialog = saveFileDialog("depthFileDialog"_L1, tr("Save DLQ depth chart"), m_parent);
+    QFileDialog *dialog = saveFileDialog("depthFileDialog"_L1, m_title, m_parent);
     if (!m_folder.isEmpty())
         dialog->setDirectory(m_folder);
-    dialog->setNameFilters({tr("PNG image (*.png)"), tr("SVG image (*.svg)"), tr("CSV data (*.csv)")});
+    QStringList filters{tr("PNG image (*.png)"), tr("SVG image (*.svg)")};
+    if (figures.keeper)
+        filters += tr("CSV data (*.csv)");
+    dialog->setNameFilters(filters);
     dialog->setDefaultSuffix(u"png"_s);
-    dialog->selectFile(tr("depth", "the name of a file") + u".png"_s);
+    dialog->selectFile(m_name + u".png"_s);
     connect(dialog, &QFileDialog::filterSelected, dialog, [dialog](const QString &filter) {
         const QString suffix = filter.section(u"*."_s, -1).chopped(1);
         dialog->setDefaultSuffix(suffix);
@@ -89,8 +94,9 @@ void DepthSaver::save(const QString &file, const Figures &figures)
     else if (suffix == "png"_L1)
         write(file, [image = m_picture().image(pictureScale)] { return png(image); });
     else
-        Q_EMIT failed({tr("Could not save %1: unknown file format.").arg(visible(file)),
-                       tr("Use the extension .png, .svg or .csv.")});
+        Q_EMIT failed(
+            {tr("Could not save %1: unknown file format.").arg(visible(file)),
+             figures.keeper ? tr("Use the extension .png, .svg or .csv.") : tr("Use the extension .png or .svg.")});
 }
 
 void DepthSaver::write(const QString &file, std::function<QByteArray()> bytes)
@@ -99,10 +105,10 @@ void DepthSaver::write(const QString &file, std::function<QByteArray()> bytes)
         return written(file, make());
     }).then(this, [this, file](const QString &error) {
         if (error.isEmpty())
-            Q_EMIT saved({tr("Chart saved to %1.").arg(visible(QDir::toNativeSeparators(file))), {}});
+            Q_EMIT saved({tr("Image saved to %1.").arg(visible(QDir::toNativeSeparators(file))), {}});
         else
             Q_EMIT failed(
-                {tr("Could not save the chart to %1: %2").arg(visible(QDir::toNativeSeparators(file)), visible(error)),
+                {tr("Could not save the image to %1: %2").arg(visible(QDir::toNativeSeparators(file)), visible(error)),
                  tr("Fix the cause, or save elsewhere.")});
     });
 }

@@ -20,8 +20,8 @@ namespace dlo {
 
 class DepthKeeper;
 
-//! Asks where to save the depth chart, and saves it: as PNG with twice the pixels, as SVG, or, where there is a
-//! history, its figures as CSV. The kind is that of the file's suffix. Writes on a worker.
+//! Asks where to save the depth chart or another picture, and saves it: as PNG with twice the pixels, as SVG, or, where
+//! there is a history, its figures as CSV. The kind is that of the file's suffix. Writes on a worker.
 class DepthSaver : public QObject
 {
     Q_OBJECT
@@ -33,9 +33,10 @@ public:
         QString broker = {};
         DepthSpan span = {};
     };
-    using MakePicture = std::function<DepthPicture()>;
+    using MakePicture = std::function<Picture()>;
 
-    DepthSaver(MakePicture picture, QWidget *parent);
+    //! \a title is that of the dialog, which suggests the file \a name.
+    DepthSaver(MakePicture picture, const QString &title, const QString &name, QWidget *parent);
     ~DepthSaver() override; //!< stops what is being written
 
     void ask(const Figures &figures);
@@ -50,6 +51,8 @@ private:
     QCoro::Task<void> exportCsv(QString file, Figures figures);
 
     MakePicture m_picture;
+    QString m_title;
+    QString m_name;
     QWidget *m_parent;
     QPointer<QFileDialog> m_dialog;
     QString m_folder;

@@ -14,10 +14,8 @@ dlo_add_library(NAME views_overview ROOT ${PROJECT_SOURCE_DIR}
         overviewtexts.h
         overviewwindow.cpp
         overviewwindow.h
-        picturefile.cpp
-        picturefile.h
         presencemonitor.cpp
         presencemonitor.h
         readconsentdialog.cpp
         readconsentdialog.h
-    LINK dlo_views_causes dlo_views_depth Qt6::Svg)
+    LINK dlo_views_causes dlo_views_depth)

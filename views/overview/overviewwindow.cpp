@@ -5,10 +5,9 @@
 
 #include "views/common/banner.h"
 #include "views/common/dialogparts.h"
-#include "views/overview/picturefile.h"
+#include "views/depth/depthsaver.h"
 
 #include <QAction>
-#include <QFileDialog>
 #include <QKeyEvent>
 #include <QVBoxLayout>
 
@@ -18,7 +17,6 @@ namespace dlo {
 
 OverviewWindow::OverviewWindow(QWidget *page)
     : m_page(page)
-    , m_banner(hiddenBanner("overviewBanner"_L1, this))
 {
     setObjectName(u"overviewWindow"_s);
     setWindowTitle(tr("Overview – Dead Letter Office"));
@@ -28,41 +26,28 @@ OverviewWindow::OverviewWindow(QWidget *page)
     resize(1280, 720);
     QVBoxLayout *layout = innerColumn(this, 0);
     layout->addWidget(page, 1);
-    layout->addWidget(m_banner);
+    Banner *banner = hiddenBanner("overviewBanner"_L1, this);
+    layout->addWidget(banner);
     page->setFocus();
+
+    const auto picture = [this] {
+        return Picture{m_page, m_page->size(), windowTitle(), [this](QPainter &painter) { m_page->render(&painter); }};
+    };
+    auto *saver = new DepthSaver(picture, tr("Save overview as image"), tr("overview", "the name of a file"), this);
+    connect(saver, &DepthSaver::saved, banner, &Banner::dismiss);
+    connect(saver, &DepthSaver::failed, banner,
+            [banner](const sentences::Message &message) { banner->show(Banner::Kind::Error, message); });
     addAction(tr("&Full screen"), Qt::Key_F11, this, &OverviewWindow::toggleFullScreen)
         ->setObjectName(u"overviewFullScreen"_s);
-    addAction(tr("&Save as image…"), Qt::CTRL | Qt::Key_S, this, &OverviewWindow::choosePicture)
-        ->setObjectName(u"overviewSave"_s);
+    addAction(tr("&Save as image…"), Qt::CTRL | Qt::Key_S, saver, [saver] {
+        saver->ask({});
+    })->setObjectName(u"overviewSave"_s);
     addAction(tr("&Close overview"), Qt::CTRL | Qt::Key_W, this, &QWidget::close)->setObjectName(u"overviewClose"_s);
 }
 
 void OverviewWindow::toggleFullScreen()
 {
     setWindowState(windowState() ^ Qt::WindowFullScreen);
-}
-
-void OverviewWindow::choosePicture()
-{
-    auto *dialog = saveFileDialog(u"overviewPictureDialog"_s, tr("Save overview as image"), this);
-    dialog->setNameFilters(picturefile::nameFilters());
-    const auto suffix = [dialog] {
-        dialog->setDefaultSuffix(dialog->selectedNameFilter().contains("*.svg"_L1) ? u"svg"_s : u"png"_s);
-    };
-    suffix();
-    connect(dialog, &QFileDialog::filterSelected, dialog, suffix);
-    connect(dialog, &QFileDialog::fileSelected, this, &OverviewWindow::savePicture);
-    dialog->open();
-}
-
-void OverviewWindow::savePicture(const QString &file)
-{
-    m_banner->dismiss();
-    if (const auto saved = picturefile::save(*m_page, file); !saved) {
-        m_banner->show(Banner::Kind::Error,
-                       {.what = tr("Could not save the image: %1").arg(saved.error().serverText),
-                        .next = tr("Choose another folder or file name.")});
-    }
 }
 
 void OverviewWindow::keyPressEvent(QKeyEvent *event)

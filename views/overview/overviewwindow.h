@@ -7,8 +7,6 @@
 
 namespace dlo {
 
-class Banner;
-
 //! The overview on a second screen. Its text grows with the window.
 class OverviewWindow final : public QWidget
 {
@@ -16,18 +14,14 @@ class OverviewWindow final : public QWidget
 public:
     explicit OverviewWindow(QWidget *page); //!< takes ownership
 
-    void savePicture(const QString &file);
-
 protected:
     void keyPressEvent(QKeyEvent *event) override;
     void resizeEvent(QResizeEvent *event) override;
 
 private:
     void toggleFullScreen();
-    void choosePicture();
 
     QWidget *m_page;
-    Banner *m_banner;
 };
 
 } // namespace dlo

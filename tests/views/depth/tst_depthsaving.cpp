@@ -69,7 +69,7 @@ private Q_SLOTS:
 
     void whatCannotBeWritten()
     {
-        QVERIFY(m_chart->save(u"no/such/folder/chart.png"_s).contains(u"Could not save the chart"_s));
+        QVERIFY(m_chart->save(u"no/such/folder/chart.png"_s).contains(u"Could not save the image"_s));
         QVERIFY(m_chart->save(u"chart.txt"_s).contains(u"unknown file format"_s));
         QVERIFY(!QFile::exists(m_chart->dir.filePath(u"chart.txt"_s)));
     }

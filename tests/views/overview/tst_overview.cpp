@@ -388,20 +388,23 @@ private Q_SLOTS:
         auto *window = qobject_cast<OverviewWindow *>(m_controller->window());
         window->findChild<QTabWidget *>("overviewTabs")->setCurrentIndex(1);
         const QString png = f->dir.filePath(u"overview.png"_s);
-        window->savePicture(png);
-        QCOMPARE(QImage(png).size(), window->size() * window->devicePixelRatio());
+        window->findChild<QAction *>(u"overviewSave"_s)->trigger();
+        auto *dialog = window->findChild<QFileDialog *>();
+        QCOMPARE(dialog->defaultSuffix(), u"png"_s);
+        QCOMPARE(dialog->nameFilters().size(), 2);
+        Q_EMIT dialog->fileSelected(png);
+        QTRY_COMPARE(QImage(png).size(), window->size() * 2);
         QFile svg(f->dir.filePath(u"overview.SVG"_s));
-        window->savePicture(svg.fileName());
+        Q_EMIT dialog->fileSelected(svg.fileName());
+        QTRY_VERIFY(svg.exists());
         QVERIFY(svg.open(QIODevice::ReadOnly));
         QXmlStreamReader xml(&svg);
         QVERIFY(xml.readNextStartElement());
         QVERIFY(xml.readElementText(QXmlStreamReader::IncludeChildElements).contains(u"orders") && !xml.hasError());
         const auto *banner = window->findChild<QWidget *>(u"overviewBanner"_s);
         QVERIFY(banner->isHidden());
-        window->savePicture(f->dir.filePath(u"no such folder/overview.png"_s));
-        QVERIFY(banner->isVisible());
-        window->findChild<QAction *>(u"overviewSave"_s)->trigger();
-        QCOMPARE(window->findChild<QFileDialog *>()->defaultSuffix(), u"png"_s);
+        Q_EMIT dialog->fileSelected(f->dir.filePath(u"no such folder/overview.png"_s));
+        QTRY_VERIFY(banner->isVisible());
     }
 
     void isRequestedOnceInALongAbsence()
