@@ -32,7 +32,7 @@ QStringList depthSchema(int /*from*/)
     };
 }
 
-DatabaseFormat depthFormat(std::chrono::milliseconds busyTimeout = {})
+DatabaseFormat depthFormat(std::chrono::milliseconds busyTimeout)
 {
     return {.name = "depth-history"_L1,
             .component = Component::DepthHistory,
@@ -51,11 +51,6 @@ DepthFile::DepthFile(QString file, std::chrono::milliseconds busyTime)
     : Database(depthFormat(busyTime))
     , m_file(std::move(file))
 { }
-
-Error DepthFile::errorOf(const QSqlError &error)
-{
-    return depthFormat().error(error);
-}
 
 Result<qint64> DepthFile::number(const QString &sql)
 {

@@ -36,8 +36,6 @@ public:
     [[nodiscard]] const std::optional<DepthTrouble> &trouble() const { return m_trouble; }
 
     Result<qint64> number(const QString &sql); //!< the first one of its answer
-    //! Unavailable "depth-history", "-corrupt" or "-locked".
-    [[nodiscard]] static Error errorOf(const QSqlError &error);
 
 private:
     Result<void> openInMemory();

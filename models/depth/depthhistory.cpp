@@ -141,24 +141,18 @@ Result<void> DepthHistory::write()
     return transaction.commit();
 }
 
-Result<void> DepthHistory::exec(Statements::Use &statement)
-{
-    return statement->exec() ? Result<void>() : Result<void>(fail(DepthFile::errorOf(statement->lastError())));
-}
-
 Result<void> DepthHistory::writeOne(const DepthReadingOf &reading)
 {
     qint64 id = 0;
     Take take = Take::Yes;
     {
-        auto last = m_file.statements().use(u"SELECT id, last_at, writer FROM brokers WHERE name = ?"_s);
-        last->addBindValue(reading.broker);
-        if (auto done = exec(last); !done)
+        auto last = m_file.query(u"SELECT id, last_at, writer FROM brokers WHERE name = ?"_s, {reading.broker});
+        if (auto done = last.result(); !done)
             return done;
-        if (last->next()) {
-            id = last->value(0).toLongLong();
-            const qint64 writer = last->value(2).toLongLong();
-            take = isToBeTaken(reading, last->value(1).toLongLong(), writer == m_writer || writer == 0);
+        if (last.next()) {
+            id = last.value(0).toLongLong();
+            const qint64 writer = last.value(2).toLongLong();
+            take = isToBeTaken(reading, last.value(1).toLongLong(), writer == m_writer || writer == 0);
         }
     }
     if (take == Take::No)
@@ -167,9 +161,7 @@ Result<void> DepthHistory::writeOne(const DepthReadingOf &reading)
         return noted;
     if (take == Take::ClockWasSetBack) {
         // How long something is kept counts from these.
-        auto later = m_file.statements().use(u"DELETE FROM hours WHERE begin > ?"_s);
-        later->addBindValue(reading.at);
-        if (auto done = exec(later); !done)
+        if (auto done = m_file.run(u"DELETE FROM hours WHERE begin > ?"_s, {reading.at}); !done)
             return done;
     }
     Broker &broker = m_brokers[reading.broker];
@@ -180,6 +172,8 @@ Result<void> DepthHistory::writeOne(const DepthReadingOf &reading)
         if (auto loaded = loadSeries(broker, *added); !loaded)
             return loaded;
     }
+    if (reading.samples.empty())
+        return {};
     std::vector<depthpack::NumberedSample> numbered;
     numbered.reserve(reading.samples.size());
     for (const DepthSample &sample : reading.samples) {
@@ -190,38 +184,29 @@ Result<void> DepthHistory::writeOne(const DepthReadingOf &reading)
         next.sample.key = {};
     }
     std::ranges::sort(numbered, {}, &depthpack::NumberedSample::series);
-    auto insert = m_file.statements().use(u"INSERT OR IGNORE INTO readings(broker, at, samples) VALUES(?, ?, ?)"_s);
-    insert->addBindValue(broker.id);
-    insert->addBindValue(reading.at);
-    insert->addBindValue(depthpack::packReading(numbered, reading.at));
-    return exec(insert);
+    return m_file.run(u"INSERT OR IGNORE INTO readings(broker, at, samples) VALUES(?, ?, ?)"_s,
+                      {broker.id, reading.at, depthpack::packReading(numbered, reading.at)});
 }
 
 //! With the time of this reading.
 Result<void> DepthHistory::addBroker(const DepthReadingOf &reading)
 {
-    auto upsert = m_file.statements().use(
+    return m_file.run(
         u"INSERT INTO brokers(name, temporary, last_at, writer, gap_limit) VALUES(?, ?, ?, ?, ?) ON CONFLICT(name) "
         "DO UPDATE SET temporary = excluded.temporary, last_at = excluded.last_at, writer = excluded.writer, "
-        "gap_limit = excluded.gap_limit"_s);
-    upsert->addBindValue(reading.broker);
-    upsert->addBindValue(reading.temporary ? 1 : 0);
-    upsert->addBindValue(reading.at);
-    upsert->addBindValue(m_writer);
-    upsert->addBindValue(reading.gapLimit);
-    return exec(upsert);
+        "gap_limit = excluded.gap_limit"_s,
+        {reading.broker, reading.temporary ? 1 : 0, reading.at, m_writer, reading.gapLimit});
 }
 
 Result<void> DepthHistory::loadSeries(Broker &broker, qint64 id)
 {
     broker.id = id;
     broker.series.clear();
-    auto query = m_file.statements().use(u"SELECT id, queue, consumer_group FROM series WHERE broker = ?"_s);
-    query->addBindValue(id);
-    if (auto done = exec(query); !done)
+    auto query = m_file.query(u"SELECT id, queue, consumer_group FROM series WHERE broker = ?"_s, {id});
+    if (auto done = query.result(); !done)
         return done;
-    while (query->next())
-        broker.series.insert({query->value(1).toString(), query->value(2).toString()}, query->value(0).toLongLong());
+    while (query.next())
+        broker.series.insert({query.value(1).toString(), query.value(2).toString()}, query.value(0).toLongLong());
     return {};
 }
 
@@ -229,18 +214,12 @@ Result<qint64> DepthHistory::seriesOf(Broker &broker, const DepthKey &key)
 {
     if (const auto found = broker.series.constFind(key); found != broker.series.cend())
         return *found;
-    auto insert = m_file.statements().use(
-        u"INSERT INTO series(broker, queue, consumer_group, known) VALUES(?, ?, ?, 0) "
-        "ON CONFLICT(broker, queue, consumer_group) DO UPDATE SET known = known RETURNING id"_s);
-    insert->addBindValue(broker.id);
-    // A null text would be no text at all to SQLite.
-    insert->addBindValue(key.first.isNull() ? u""_s : key.first);
-    insert->addBindValue(key.second.isNull() ? u""_s : key.second);
-    if (auto done = exec(insert); !done)
-        return fail(done.error());
-    if (!insert->next())
-        return fail(DepthFile::errorOf(insert->lastError()));
-    return *broker.series.insert(key, insert->value(0).toLongLong());
+    auto insert = m_file.query(u"INSERT INTO series(broker, queue, consumer_group, known) VALUES(?, ?, ?, 0) "
+                               "ON CONFLICT(broker, queue, consumer_group) DO UPDATE SET known = known RETURNING id"_s,
+                               {broker.id, key.first, key.second});
+    if (const auto added = insert.expectRow(); !added)
+        return fail(added.error());
+    return *broker.series.insert(key, insert.value(0).toLongLong());
 }
 
 Result<std::vector<DepthCurve>> DepthHistory::curves(const QString &broker, const QList<DepthKey> &keys, EpochMs from,

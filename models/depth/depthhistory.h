@@ -84,7 +84,6 @@ private:
     Result<void> addBroker(const DepthReadingOf &reading);
     Result<void> loadSeries(Broker &broker, qint64 id);
     Result<qint64> seriesOf(Broker &broker, const DepthKey &key);
-    Result<void> exec(Statements::Use &statement);
 
     DepthFile m_file;
     Limits m_limits;

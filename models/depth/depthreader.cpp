@@ -34,23 +34,21 @@ DepthTier tierFor(EpochMs width)
 Result<std::vector<DepthReader::Series>> DepthReader::series(const QList<DepthKey> &keys)
 {
     std::vector<Series> found;
-    auto broker = m_file.statements().use(u"SELECT id, gap_limit FROM brokers WHERE name = ?"_s);
-    broker->addBindValue(m_broker);
-    if (!broker->exec())
-        return fail(DepthFile::errorOf(broker->lastError()));
-    if (!broker->next())
+    auto broker = m_file.query(u"SELECT id, gap_limit FROM brokers WHERE name = ?"_s, {m_broker});
+    if (const auto done = broker.result(); !done)
+        return fail(done.error());
+    if (!broker.next())
         return found;
-    m_id = broker->value(0).toLongLong();
-    m_gapLimit = broker->value(1).toLongLong();
+    m_id = broker.value(0).toLongLong();
+    m_gapLimit = broker.value(1).toLongLong();
     const QSet<DepthKey> wanted(keys.begin(), keys.end());
-    auto query = m_file.statements().use(u"SELECT id, queue, consumer_group FROM series WHERE broker = ?"_s);
-    query->addBindValue(m_id);
-    if (!query->exec())
-        return fail(DepthFile::errorOf(query->lastError()));
-    while (query->next()) {
-        DepthKey key(query->value(1).toString(), query->value(2).toString());
+    auto query = m_file.query(u"SELECT id, queue, consumer_group FROM series WHERE broker = ?"_s, {m_id});
+    if (const auto done = query.result(); !done)
+        return fail(done.error());
+    while (query.next()) {
+        DepthKey key(query.value(1).toString(), query.value(2).toString());
         if (wanted.isEmpty() || wanted.contains(key))
-            found.push_back({.id = query->value(0).toLongLong(), .key = std::move(key)});
+            found.push_back({.id = query.value(0).toLongLong(), .key = std::move(key)});
     }
     std::ranges::sort(found, {}, &Series::key);
     return found;
@@ -99,21 +97,18 @@ Result<void> DepthReader::readNewest()
 
 Result<KeptPoints> DepthReader::tierPoints(qint64 series, DepthTier tier, Range range, QSet<EpochMs> &covered)
 {
-    auto query = m_file.statements().use(u"SELECT begin, points FROM chunks "
-                                         "WHERE tier = ? AND series = ? AND begin > ? AND begin <= ? ORDER BY begin"_s);
-    query->addBindValue(int(tier));
-    query->addBindValue(series);
-    query->addBindValue(range.from - spanOf(tier));
-    query->addBindValue(range.to);
-    if (!query->exec())
-        return fail(DepthFile::errorOf(query->lastError()));
+    auto query = m_file.query(u"SELECT begin, points FROM chunks "
+                              "WHERE tier = ? AND series = ? AND begin > ? AND begin <= ? ORDER BY begin"_s,
+                              {int(tier), series, range.from - spanOf(tier), range.to});
+    if (const auto done = query.result(); !done)
+        return fail(done.error());
     const EpochMs unit = tier == DepthTier::Days ? depthDay : depthHour;
     KeptPoints found;
     QSet<EpochMs> here;
     bool missing = false;
-    while (query->next()) {
-        const EpochMs begin = query->value(0).toLongLong();
-        const auto points = depthpack::unpackPoints(query->value(1).toByteArray(), begin);
+    while (query.next()) {
+        const EpochMs begin = query.value(0).toLongLong();
+        const auto points = depthpack::unpackPoints(query.value(1).toByteArray(), begin);
         if (!points) {
             missing = true;
             continue;

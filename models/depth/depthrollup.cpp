@@ -11,7 +11,6 @@
 
 #include <algorithm>
 #include <array>
-#include <initializer_list>
 #include <utility>
 
 using namespace Qt::StringLiterals;
@@ -52,25 +51,17 @@ DepthTier finestOf(const Chunks &chunks, EpochMs hour)
 
 } // namespace
 
-Result<void> DepthRollUp::change(const QString &sql, std::initializer_list<qint64> values)
-{
-    auto statement = m_file.statements().use(sql);
-    for (const qint64 value : values)
-        statement->addBindValue(value);
-    return statement->exec() ? Result<void>() : Result<void>(fail(DepthFile::errorOf(statement->lastError())));
-}
-
 Result<void> DepthRollUp::run(EpochMs now)
 {
     std::vector<std::pair<qint64, EpochMs>> over;
     {
-        auto query = m_file.statements().use(
-            u"SELECT DISTINCT broker, at - at % 3600000 AS hour FROM readings WHERE at < ? ORDER BY hour, broker"_s);
-        query->addBindValue(stretchOf(now, depthHour));
-        if (!query->exec())
-            return fail(DepthFile::errorOf(query->lastError()));
-        while (query->next())
-            over.emplace_back(query->value(0).toLongLong(), query->value(1).toLongLong());
+        auto query = m_file.query(
+            u"SELECT DISTINCT broker, at - at % 3600000 AS hour FROM readings WHERE at < ? ORDER BY hour, broker"_s,
+            {stretchOf(now, depthHour)});
+        if (const auto done = query.result(); !done)
+            return fail(done.error());
+        while (query.next())
+            over.emplace_back(query.value(0).toLongLong(), query.value(1).toLongLong());
     }
     for (const auto &[broker, hour] : over) {
         if (auto rolled = rollHour(broker, hour); !rolled)
@@ -86,20 +77,18 @@ Result<void> DepthRollUp::run(EpochMs now)
 //! Where the series of \a broker stand, as far as they are rolled up.
 Result<DepthRuns> DepthRollUp::runsOf(DepthFile &file, qint64 broker)
 {
-    auto limit = file.statements().use(u"SELECT gap_limit FROM brokers WHERE id = ?"_s);
-    limit->addBindValue(broker);
-    if (!limit->exec() || !limit->next())
-        return fail(DepthFile::errorOf(limit->lastError()));
-    DepthRuns runs(limit->value(0).toLongLong());
-    auto states = file.statements().use(u"SELECT id, last_at, known FROM series WHERE broker = ?"_s);
-    states->addBindValue(broker);
-    if (!states->exec())
-        return fail(DepthFile::errorOf(states->lastError()));
-    while (states->next()) {
-        const QVariant last = states->value(1);
-        runs.set(states->value(0).toLongLong(),
+    auto limit = file.query(u"SELECT gap_limit FROM brokers WHERE id = ?"_s, {broker});
+    if (const auto found = limit.expectRow(); !found)
+        return fail(found.error());
+    DepthRuns runs(limit.value(0).toLongLong());
+    auto states = file.query(u"SELECT id, last_at, known FROM series WHERE broker = ?"_s, {broker});
+    if (const auto done = states.result(); !done)
+        return fail(done.error());
+    while (states.next()) {
+        const QVariant last = states.value(1);
+        runs.set(states.value(0).toLongLong(),
                  {.lastKnown = last.isNull() ? std::nullopt : std::optional(last.toLongLong()),
-                  .known = states->value(2).toBool()});
+                  .known = states.value(2).toBool()});
     }
     return runs;
 }
@@ -107,16 +96,13 @@ Result<DepthRuns> DepthRollUp::runsOf(DepthFile &file, qint64 broker)
 //! Readings of \a broker in [from, to) that are not rolled up.
 Result<void> DepthRollUp::take(DepthFile &file, qint64 broker, EpochMs from, EpochMs to, DepthRuns &runs)
 {
-    auto readings = file.statements().use(
-        u"SELECT at, samples FROM readings WHERE broker = ? AND at >= ? AND at < ? ORDER BY at"_s);
-    readings->addBindValue(broker);
-    readings->addBindValue(from);
-    readings->addBindValue(to);
-    if (!readings->exec())
-        return fail(DepthFile::errorOf(readings->lastError()));
-    while (readings->next()) {
-        const EpochMs at = readings->value(0).toLongLong();
-        if (const auto samples = depthpack::unpackReading(readings->value(1).toByteArray(), at))
+    auto readings = file.query(
+        u"SELECT at, samples FROM readings WHERE broker = ? AND at >= ? AND at < ? ORDER BY at"_s, {broker, from, to});
+    if (const auto done = readings.result(); !done)
+        return fail(done.error());
+    while (readings.next()) {
+        const EpochMs at = readings.value(0).toLongLong();
+        if (const auto samples = depthpack::unpackReading(readings.value(1).toByteArray(), at))
             runs.take(at, *samples);
     }
     return {};
@@ -139,16 +125,16 @@ Result<void> DepthRollUp::rollHour(qint64 broker, EpochMs hour)
         const auto &state = it->state;
         if (state == before.value(it.key()).state || !state.lastKnown)
             continue;
-        if (auto noted = change(u"UPDATE series SET last_at = ?, known = ? WHERE id = ?"_s,
-                                {*state.lastKnown, state.known ? 1 : 0, it.key()});
+        if (auto noted = m_file.run(u"UPDATE series SET last_at = ?, known = ? WHERE id = ?"_s,
+                                    {*state.lastKnown, state.known ? 1 : 0, it.key()});
             !noted)
             return noted;
     }
-    if (auto gone
-        = change(u"DELETE FROM readings WHERE broker = ? AND at >= ? AND at < ?"_s, {broker, hour, hour + depthHour});
+    if (auto gone = m_file.run(u"DELETE FROM readings WHERE broker = ? AND at >= ? AND at < ?"_s,
+                               {broker, hour, hour + depthHour});
         !gone)
         return gone;
-    if (auto noted = change(u"INSERT OR IGNORE INTO hours(begin) VALUES(?)"_s, {hour}); !noted)
+    if (auto noted = m_file.run(u"INSERT OR IGNORE INTO hours(begin) VALUES(?)"_s, {hour}); !noted)
         return noted;
     return transaction.commit();
 }
@@ -185,25 +171,19 @@ Result<void> DepthRollUp::rollSeries(qint64 series, EpochMs hour, const KeptPoin
 //! What cannot be read is as if it was not there.
 Result<KeptPoints> DepthRollUp::load(DepthTier tier, qint64 series, EpochMs begin)
 {
-    auto query = m_file.statements().use(u"SELECT points FROM chunks WHERE tier = ? AND series = ? AND begin = ?"_s);
-    query->addBindValue(int(tier));
-    query->addBindValue(series);
-    query->addBindValue(begin);
-    if (!query->exec())
-        return fail(DepthFile::errorOf(query->lastError()));
-    return query->next() ? depthpack::unpackPoints(query->value(0).toByteArray(), begin).value_or(KeptPoints())
-                         : KeptPoints();
+    auto query = m_file.query(u"SELECT points FROM chunks WHERE tier = ? AND series = ? AND begin = ?"_s,
+                              {int(tier), series, begin});
+    if (const auto done = query.result(); !done)
+        return fail(done.error());
+    return query.next() ? depthpack::unpackPoints(query.value(0).toByteArray(), begin).value_or(KeptPoints())
+                        : KeptPoints();
 }
 
 Result<void> DepthRollUp::store(DepthTier tier, qint64 series, EpochMs begin, const KeptPoints &points)
 {
-    auto query = m_file.statements().use(u"INSERT INTO chunks(tier, series, begin, points) VALUES(?, ?, ?, ?) "
-                                         "ON CONFLICT(tier, series, begin) DO UPDATE SET points = excluded.points"_s);
-    query->addBindValue(int(tier));
-    query->addBindValue(series);
-    query->addBindValue(begin);
-    query->addBindValue(depthpack::packPoints(points, begin));
-    return query->exec() ? Result<void>() : Result<void>(fail(DepthFile::errorOf(query->lastError())));
+    return m_file.run(u"INSERT INTO chunks(tier, series, begin, points) VALUES(?, ?, ?, ?) "
+                      "ON CONFLICT(tier, series, begin) DO UPDATE SET points = excluded.points"_s,
+                      {int(tier), series, begin, depthpack::packPoints(points, begin)});
 }
 
 Result<void> DepthRollUp::removeOld(EpochMs now)
@@ -222,11 +202,12 @@ Result<void> DepthRollUp::removeOld(EpochMs now)
         const std::array<EpochMs, 3> ends{*first, stretchOf(reference - minutesKept, depthHour),
                                           reference - hoursKept - spanOf(DepthTier::Hours) + 1};
         for (size_t tier = 0; tier < ends.size(); ++tier) {
-            if (auto gone = change(u"DELETE FROM chunks WHERE tier = ? AND begin < ?"_s, {qint64(tier), ends.at(tier)});
+            if (auto gone
+                = m_file.run(u"DELETE FROM chunks WHERE tier = ? AND begin < ?"_s, {qint64(tier), ends.at(tier)});
                 !gone)
                 return gone;
         }
-        if (auto gone = change(u"DELETE FROM hours WHERE begin < ?"_s, {*first}); !gone)
+        if (auto gone = m_file.run(u"DELETE FROM hours WHERE begin < ?"_s, {*first}); !gone)
             return gone;
     }
     if (auto fits = fitSize(); !fits)
@@ -238,19 +219,18 @@ Result<void> DepthRollUp::removeTemporary(EpochMs now)
 {
     std::vector<qint64> gone;
     {
-        auto query = m_file.statements().use(u"SELECT id FROM brokers WHERE temporary AND last_at < ?"_s);
-        query->addBindValue(now - temporaryKept);
-        if (!query->exec())
-            return fail(DepthFile::errorOf(query->lastError()));
-        while (query->next())
-            gone.push_back(query->value(0).toLongLong());
+        auto query = m_file.query(u"SELECT id FROM brokers WHERE temporary AND last_at < ?"_s, {now - temporaryKept});
+        if (const auto done = query.result(); !done)
+            return fail(done.error());
+        while (query.next())
+            gone.push_back(query.value(0).toLongLong());
     }
     for (const qint64 broker : gone) {
         for (const QString &sql :
              {u"DELETE FROM chunks WHERE tier IN (0, 1, 2, 3) AND series IN (SELECT id FROM series WHERE broker = ?)"_s,
               u"DELETE FROM readings WHERE broker = ?"_s, u"DELETE FROM series WHERE broker = ?"_s,
               u"DELETE FROM brokers WHERE id = ?"_s}) {
-            if (auto removed = change(sql, {broker}); !removed)
+            if (auto removed = m_file.run(sql, {broker}); !removed)
                 return removed;
         }
     }
@@ -288,17 +268,16 @@ Result<bool> DepthRollUp::removeOldest(DepthTier tier)
     EpochMs first = 0;
     EpochMs last = 0;
     {
-        auto query = m_file.statements().use(u"SELECT min(begin), max(begin) FROM chunks WHERE tier = ?"_s);
-        query->addBindValue(int(tier));
-        if (!query->exec() || !query->next())
-            return fail(DepthFile::errorOf(query->lastError()));
-        if (query->value(0).isNull())
+        auto query = m_file.query(u"SELECT min(begin), max(begin) FROM chunks WHERE tier = ?"_s, {int(tier)});
+        if (const auto found = query.expectRow(); !found)
+            return fail(found.error());
+        if (query.value(0).isNull())
             return false;
-        first = query->value(0).toLongLong();
-        last = query->value(1).toLongLong();
+        first = query.value(0).toLongLong();
+        last = query.value(1).toLongLong();
     }
     const EpochMs end = first + std::max(spanOf(tier), (last - first) / 8);
-    if (auto gone = change(u"DELETE FROM chunks WHERE tier = ? AND begin < ?"_s, {qint64(tier), end}); !gone)
+    if (auto gone = m_file.run(u"DELETE FROM chunks WHERE tier = ? AND begin < ?"_s, {qint64(tier), end}); !gone)
         return fail(gone.error());
     return true;
 }

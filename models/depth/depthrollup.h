@@ -48,7 +48,6 @@ private:
     Result<qint64> usedBytes();
     Result<KeptPoints> load(DepthTier tier, qint64 series, EpochMs begin);
     Result<void> store(DepthTier tier, qint64 series, EpochMs begin, const KeptPoints &points);
-    Result<void> change(const QString &sql, std::initializer_list<qint64> values);
 
     DepthFile &m_file;
     qint64 m_mostBytes;

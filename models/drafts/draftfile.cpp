@@ -23,17 +23,6 @@ namespace {
 const auto columns = u"connection, row_id, queue, partition_id, transaction_id, consumer_group, failed_at, saved_at, "
                      "length(record), stamp, owner"_s;
 
-//! Not null, which the database would refuse.
-QString text(const QString &value)
-{
-    return value.isNull() ? u""_s : value;
-}
-
-QByteArray blob(const QByteArray &value)
-{
-    return value.isNull() ? ""_ba : value;
-}
-
 DraftEntry entryOf(const QSqlQuery &query)
 {
     return {.connection = query.value(0).toString(),
@@ -123,19 +112,9 @@ void DraftFile::emptyLog()
 Result<qint64> DraftFile::payloadId(const QByteArray &payload)
 {
     const auto hash = QCryptographicHash::hash(payload, QCryptographicHash::Sha256);
-    QSqlQuery query(m_db.sql());
-    query.prepare(u"SELECT id FROM payloads WHERE hash=?"_s);
-    query.addBindValue(hash);
-    if (auto done = m_db.run(query); !done)
-        return fail(done.error());
-    if (query.next())
-        return query.value(0).toLongLong();
-    query.prepare(u"INSERT INTO payloads(hash, bytes) VALUES(?, ?)"_s);
-    query.addBindValue(hash);
-    query.addBindValue(blob(payload));
-    if (auto done = m_db.run(query); !done)
-        return fail(done.error());
-    return query.lastInsertId().toLongLong();
+    if (auto known = m_db.query(u"SELECT id FROM payloads WHERE hash=?"_s, {hash}).number(); !known || *known != 0)
+        return known;
+    return m_db.query(u"INSERT INTO payloads(hash, bytes) VALUES(?, ?)"_s, {hash, payload}).insertedId();
 }
 
 Result<void> DraftFile::put(const DraftRecord &draft, const QByteArray &record, const QString &stamp)
@@ -143,34 +122,25 @@ Result<void> DraftFile::put(const DraftRecord &draft, const QByteArray &record, 
     const auto payload = payloadId(draft.document.payload);
     if (!payload)
         return fail(payload.error());
-    QSqlQuery query(m_db.sql());
-    query.prepare(u"INSERT OR REPLACE INTO drafts(connection, letter_key, row_id, queue, partition_id, transaction_id, "
-                  "consumer_group, failed_at, saved_at, stamp, owner, payload, record) "
-                  "VALUES(?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)"_s);
     const auto &key = draft.letter;
-    for (const auto &value :
-         {draft.connection, key.toString(), key.rowId, key.queue, key.partitionId, key.transactionId, key.group})
-        query.addBindValue(text(value));
-    query.addBindValue(key.failedAt);
-    query.addBindValue(draft.savedAt);
-    query.addBindValue(stamp);
-    query.addBindValue(m_lock->id());
-    query.addBindValue(*payload);
-    query.addBindValue(record);
-    if (auto done = m_db.run(query); !done)
+    auto done = m_db.run(
+        u"INSERT OR REPLACE INTO drafts(connection, letter_key, row_id, queue, partition_id, transaction_id, "
+        "consumer_group, failed_at, saved_at, stamp, owner, payload, record) "
+        "VALUES(?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)"_s,
+        {draft.connection, key.toString(), key.rowId, key.queue, key.partitionId, key.transactionId, key.group,
+         key.failedAt, draft.savedAt, stamp, m_lock->id(), *payload, record});
+    if (!done)
         return done;
     return m_db.run(QString(dropUnused));
 }
 
 Result<bool> DraftFile::isOverLimit()
 {
-    QSqlQuery query(m_db.sql());
-    query.prepare(u"SELECT (SELECT count(*) FROM drafts), (SELECT coalesce(sum(length(record)), 0) FROM drafts) + "
-                  "(SELECT coalesce(sum(length(bytes)), 0) FROM payloads)"_s);
-    if (auto done = m_db.run(query); !done)
-        return fail(done.error());
-    if (!query.next())
-        return fail(m_db.format().error(query.lastError()));
+    auto query
+        = m_db.query(u"SELECT (SELECT count(*) FROM drafts), (SELECT coalesce(sum(length(record)), 0) FROM drafts) + "
+                     "(SELECT coalesce(sum(length(bytes)), 0) FROM payloads)"_s);
+    if (auto found = query.expectRow(); !found)
+        return fail(found.error());
     return query.value(0).toInt() > m_limits.count || query.value(1).toLongLong() > m_limits.bytes;
 }
 
@@ -184,27 +154,25 @@ Result<std::vector<DraftEntry>> DraftFile::makeRoom(const DraftRecord &kept)
             return fail(over.error());
         if (!*over)
             return dropped;
-        QSqlQuery query(m_db.sql());
-        query.prepare(
-            u"SELECT %1 FROM drafts WHERE NOT (connection=? AND letter_key=?) ORDER BY saved_at"_s.arg(columns));
-        query.addBindValue(text(kept.connection));
-        query.addBindValue(kept.letter.toString());
-        if (auto done = m_db.run(query); !done)
-            return fail(done.error());
         std::optional<DraftEntry> oldest;
-        while (!oldest && query.next()) {
-            const auto owner = query.value(10).toString();
-            if (owner == m_lock->id() || !m_lock->isAlive(owner))
-                oldest = entryOf(query);
+        {
+            auto query = m_db.query(
+                u"SELECT %1 FROM drafts WHERE NOT (connection=? AND letter_key=?) ORDER BY saved_at"_s.arg(columns),
+                {kept.connection, kept.letter.toString()});
+            if (auto done = query.result(); !done)
+                return fail(done.error());
+            while (!oldest && query.next()) {
+                const auto owner = query.value(10).toString();
+                if (owner == m_lock->id() || !m_lock->isAlive(owner))
+                    oldest = entryOf(query.row());
+            }
         }
-        query.finish();
         if (!oldest)
             return fail(
                 {.kind = ErrorKind::Unavailable, .code = ErrorCode::DraftsFull, .component = Component::Drafts});
-        query.prepare(u"DELETE FROM drafts WHERE connection=? AND letter_key=?"_s);
-        query.addBindValue(text(oldest->connection));
-        query.addBindValue(oldest->letter.toString());
-        if (auto done = m_db.run(query); !done)
+        if (auto done = m_db.run(u"DELETE FROM drafts WHERE connection=? AND letter_key=?"_s,
+                                 {oldest->connection, oldest->letter.toString()});
+            !done)
             return fail(done.error());
         if (auto done = m_db.run(QString(dropUnused)); !done)
             return fail(done.error());
@@ -247,18 +215,12 @@ Result<void> DraftFile::remove(const QString &connection, const LetterKey &lette
     Transaction transaction(m_db);
     if (auto done = transaction.begin(); !done)
         return fail(done.error());
-    {
-        QSqlQuery query(m_db.sql());
-        query.prepare(u"DELETE FROM drafts WHERE connection=? AND letter_key=? AND (stamp=? OR owner=?)"_s);
-        query.addBindValue(text(connection));
-        query.addBindValue(letter.toString());
-        query.addBindValue(text(stamp));
-        query.addBindValue(m_lock->id());
-        if (auto done = m_db.run(query); !done)
-            return done;
-        if (auto done = m_db.run(QString(dropUnused)); !done)
-            return done;
-    }
+    if (auto done = m_db.run(u"DELETE FROM drafts WHERE connection=? AND letter_key=? AND (stamp=? OR owner=?)"_s,
+                             {connection, letter.toString(), stamp, m_lock->id()});
+        !done)
+        return done;
+    if (auto done = m_db.run(QString(dropUnused)); !done)
+        return done;
     if (auto done = transaction.commit(); !done)
         return fail(done.error());
     emptyLog();
@@ -271,14 +233,12 @@ Result<std::vector<DraftEntry>> DraftFile::entries()
         return fail(opened.error());
     if (m_logIsToBeEmptied)
         emptyLog();
-    QSqlQuery query(m_db.sql());
-    query.setForwardOnly(true);
-    query.prepare(u"SELECT %1 FROM drafts ORDER BY saved_at DESC"_s.arg(columns));
-    if (auto done = m_db.run(query); !done)
+    auto query = m_db.query(u"SELECT %1 FROM drafts ORDER BY saved_at DESC"_s.arg(columns));
+    if (auto done = query.result(); !done)
         return fail(done.error());
     std::vector<DraftEntry> found;
     while (query.next())
-        found.push_back(entryOf(query));
+        found.push_back(entryOf(query.row()));
     return found;
 }
 
@@ -286,12 +246,10 @@ Result<DraftRecord> DraftFile::read(const QString &connection, const LetterKey &
 {
     if (auto opened = open(); !opened)
         return fail(opened.error());
-    QSqlQuery query(m_db.sql());
-    query.prepare(u"SELECT record, bytes FROM drafts LEFT JOIN payloads ON payloads.id=drafts.payload "
-                  "WHERE connection=? AND letter_key=?"_s);
-    query.addBindValue(text(connection));
-    query.addBindValue(letter.toString());
-    if (auto done = m_db.run(query); !done)
+    auto query = m_db.query(u"SELECT record, bytes FROM drafts LEFT JOIN payloads ON payloads.id=drafts.payload "
+                            "WHERE connection=? AND letter_key=?"_s,
+                            {connection, letter.toString()});
+    if (auto done = query.result(); !done)
         return fail(done.error());
     if (!query.next())
         return fail({.kind = ErrorKind::NotFound, .code = ErrorCode::NoDraft, .component = Component::Drafts});

@@ -38,7 +38,7 @@ public:
 
     // The rest needs an open file.
     [[nodiscard]] Database &database() { return m_database; }
-    [[nodiscard]] JournalQuery query(const QString &sql, const QVariantList &values = {})
+    [[nodiscard]] SqlQuery query(const QString &sql, const QVariantList &values = {})
     {
         return {m_database, sql, values};
     }

@@ -9,7 +9,6 @@
 
 #include <QDateTime>
 #include <QDir>
-#include <QSqlError>
 #include <QUuid>
 
 #include <algorithm>
@@ -37,12 +36,6 @@ DatabaseFormat decisionsFormat()
                     "body TEXT NOT NULL, changed_at BIGINT NOT NULL)"_s,
                     u"CREATE TABLE migrated(file TEXT PRIMARY KEY)"_s};
             }};
-}
-
-//! Qt binds a null string as NULL.
-QString columnText(const QString &text)
-{
-    return text.isNull() ? u""_s : text;
 }
 
 } // namespace
@@ -116,28 +109,15 @@ Result<DecisionTable::Content> DecisionTable::change(const std::vector<Edit> &ed
 
 Result<DecisionRows> DecisionTable::select()
 {
-    auto query
-        = m_database.statements().use(u"SELECT id, revision, kind, scope, queue, subject, position, body FROM records "
-                                      "ORDER BY position, changed_at, subject"_s);
-    if (const auto done = m_database.run(*query); !done)
-        return fail(done.error());
+    auto query = m_database.query(u"SELECT id, revision, kind, scope, queue, subject, position, body FROM records "
+                                  "ORDER BY position, changed_at, subject"_s);
     DecisionRows rows;
-    while (query->next()) {
-        const auto text = [&query](int column) { return query->value(column).toString(); };
-        rows.push_back({text(0), query->value(1).toLongLong(), text(2), text(3), text(4), text(5),
-                        query->value(6).toLongLong(), text(7).toUtf8()});
+    while (query.next()) {
+        const auto text = [&query](int column) { return query.value(column).toString(); };
+        rows.push_back({text(0), query.value(1).toLongLong(), text(2), text(3), text(4), text(5),
+                        query.value(6).toLongLong(), text(7).toUtf8()});
     }
-    if (query->lastError().isValid()) // a missing decision would hand its messages to the next one
-        return fail(m_database.format().error(query->lastError()));
-    return rows;
-}
-
-Result<void> DecisionTable::run(const QString &statement, const QVariantList &values)
-{
-    auto query = m_database.statements().use(statement);
-    for (const QVariant &value : values)
-        query->addBindValue(value);
-    return m_database.run(*query);
+    return query.result(std::move(rows)); // a missing decision would hand its messages to the next one
 }
 
 Result<void> DecisionTable::takeOldFiles(Content &content)
@@ -158,7 +138,7 @@ Result<void> DecisionTable::takeOldFiles(Content &content)
             continue;
         }
         content.rows.insert(content.rows.end(), rows->begin(), rows->end());
-        if (auto noted = run(u"INSERT INTO migrated VALUES (?)"_s, {QString(name)}); !noted)
+        if (auto noted = m_database.run(u"INSERT INTO migrated VALUES (?)"_s, {QString(name)}); !noted)
             return noted;
     }
     return {};
@@ -176,16 +156,16 @@ Result<void> DecisionTable::store(const DecisionRows &before, DecisionRows &afte
             continue;
         row.id = stored ? row.id : QUuid::createUuid().toString(QUuid::WithoutBraces);
         row.revision = stored ? stored->revision + 1 : 1;
-        auto written = run(u"INSERT INTO records VALUES (?,?,?,?,?,?,?,?,?) ON CONFLICT (id) DO UPDATE SET "
-                           "revision=excluded.revision, scope=excluded.scope, position=excluded.position, "
-                           "body=excluded.body, changed_at=excluded.changed_at"_s,
-                           {row.id, row.revision, row.kind, columnText(row.scope), columnText(row.queue),
-                            columnText(row.subject), row.position, columnText(QString::fromUtf8(row.body)), now});
+        auto written = m_database.run(u"INSERT INTO records VALUES (?,?,?,?,?,?,?,?,?) ON CONFLICT (id) DO UPDATE SET "
+                                      "revision=excluded.revision, scope=excluded.scope, position=excluded.position, "
+                                      "body=excluded.body, changed_at=excluded.changed_at"_s,
+                                      {row.id, row.revision, row.kind, row.scope, row.queue, row.subject, row.position,
+                                       QString::fromUtf8(row.body), now});
         if (!written)
             return written;
     }
     for (const DecisionRow *row : std::as_const(removed)) {
-        if (auto deleted = run(u"DELETE FROM records WHERE id=?"_s, {row->id}); !deleted)
+        if (auto deleted = m_database.run(u"DELETE FROM records WHERE id=?"_s, {row->id}); !deleted)
             return deleted;
     }
     return {};

@@ -38,7 +38,6 @@ private:
     [[nodiscard]] bool hasOldFiles() const;
     [[nodiscard]] Result<Content> change(const std::vector<Edit> &edits);
     [[nodiscard]] Result<DecisionRows> select();
-    [[nodiscard]] Result<void> run(const QString &statement, const QVariantList &values);
     [[nodiscard]] Result<void> takeOldFiles(Content &content);
     [[nodiscard]] Result<void> store(const DecisionRows &before, DecisionRows &after);
     [[nodiscard]] Error described(Error error, const QString &code) const;

@@ -99,6 +99,32 @@ bool DatabaseFormat::isUnusable(const Error &error) const
     return fault != StorageFault::Io && fault != StorageFault::Locked;
 }
 
+SqlQuery::SqlQuery(Database &database, const QString &sql, const QVariantList &values)
+    : m_format(database.format())
+    , m_query(database.statements().use(sql))
+{
+    for (int position = 0; const QVariant &value : values) {
+        if (const auto *text = get_if<QString>(&value); text != nullptr && text->isNull())
+            m_query->bindValue(position++, u""_s);
+        else if (const auto *bytes = get_if<QByteArray>(&value); bytes != nullptr && bytes->isNull())
+            m_query->bindValue(position++, ""_ba);
+        else
+            m_query->bindValue(position++, value);
+    }
+    m_query->exec();
+}
+
+Result<void> SqlQuery::result()
+{
+    const QSqlError error = m_query->lastError();
+    return error.isValid() ? fail(m_format.error(error)) : Result<void>();
+}
+
+Result<void> SqlQuery::expectRow()
+{
+    return next() ? Result<void>() : fail(m_format.error(m_query->lastError()));
+}
+
 Database::Database(DatabaseFormat format)
     : m_format(std::move(format))
 { }

@@ -9,11 +9,14 @@
 #include <QSqlDatabase>
 #include <QSqlError>
 #include <QStringList>
+#include <QVariantList>
 
 #include <chrono>
 #include <functional>
 #include <memory>
 #include <optional>
+#include <type_traits>
+#include <vector>
 
 namespace dlo {
 
@@ -64,6 +67,50 @@ struct DatabaseFormat
     [[nodiscard]] bool isUnusable(const Error &error) const;
 };
 
+class Database;
+
+/*! One execution of a cached prepared statement. After an error it has no rows, and each function that returns a Result
+    reports the error. Null strings and byte arrays are bound as empty ones; QVariant() is NULL. The same statement must
+    not be in use twice at a time. */
+class SqlQuery
+{
+public:
+    SqlQuery(Database &database, const QString &sql, const QVariantList &values);
+
+    [[nodiscard]] bool next() { return m_query->next(); }
+    [[nodiscard]] const QSqlQuery &row() { return *m_query; }
+    [[nodiscard]] QVariant value(int column) { return m_query->value(column); }
+    [[nodiscard]] QVariant value(QAnyStringView column) { return m_query->value(column); }
+
+    [[nodiscard]] Result<void> result();
+    //! \a value, unless the statement has failed.
+    template <typename T>
+    [[nodiscard]] Result<T> result(T value)
+    {
+        return result().transform([&value] { return std::move(value); });
+    }
+    //! next(), for a statement that must have a row.
+    [[nodiscard]] Result<void> expectRow();
+    [[nodiscard]] Result<bool> hasRow() { return result(next()); }
+    //! The first column of the first row; 0 without a row.
+    [[nodiscard]] Result<qint64> number() { return result(next() ? value(0).toLongLong() : 0); }
+    [[nodiscard]] Result<bool> changedRows() { return result(m_query->numRowsAffected() > 0); }
+    [[nodiscard]] Result<qint64> insertedId() { return result(m_query->lastInsertId().toLongLong()); }
+    //! What \a read makes of each row.
+    template <typename Read>
+    [[nodiscard]] auto list(Read read)
+    {
+        std::vector<std::invoke_result_t<Read, const QSqlQuery &>> rows;
+        while (next())
+            rows.push_back(read(row()));
+        return result(std::move(rows));
+    }
+
+private:
+    const DatabaseFormat &m_format;
+    Statements::Use m_query;
+};
+
 /*! A connection to an SQLite file of this program: mode 0600, checked and migrated when it is
     opened. Several processes may share the file. What to do with an unusable file is the store's decision. Use it on
    one thread (serialworker.h). */
@@ -90,6 +137,12 @@ public:
     [[nodiscard]] const DatabaseFormat &format() const { return m_format; }
     [[nodiscard]] const QSqlDatabase &sql() const { return m_db; }
     [[nodiscard]] Statements &statements() { return *m_statements; }
+    [[nodiscard]] SqlQuery query(const QString &sql, const QVariantList &values = {}) { return {*this, sql, values}; }
+    //! For a statement without rows.
+    [[nodiscard]] Result<void> run(const QString &sql, const QVariantList &values)
+    {
+        return query(sql, values).result();
+    }
     //! Runs \a statement to its end.
     Result<void> run(const QString &statement);
     //! Executes a prepared query.

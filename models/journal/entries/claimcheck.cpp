@@ -62,7 +62,7 @@ enum Column : std::uint8_t
 
 /*! The open or sent entries that can matter: those with the letter's queue, partition and transaction id, which are one
     range of the index. A purge concerns every open entry; "+broker" makes SQLite read only those. */
-JournalQuery related(JournalFile &file, const JournalEntry &entry, const QString &key)
+SqlQuery related(JournalFile &file, const JournalEntry &entry, const QString &key)
 {
     static const QString select = u"SELECT id, letter_key, step, owner, may_have_been_sent, "
                                   "new_transaction_id, NOT removes_original OR step='duplicate', run, "
@@ -84,7 +84,7 @@ JournalQuery related(JournalFile &file, const JournalEntry &entry, const QString
 }
 
 //! Only two comparable payloads prove it. That of a push may come from an edited file.
-bool isOtherMessage(JournalFile &file, JournalQuery &row, const JournalEntry &entry)
+bool isOtherMessage(JournalFile &file, SqlQuery &row, const JournalEntry &entry)
 {
     const QByteArray hash = row.value(ListedHash).toByteArray();
     if (hash.isEmpty() || !entry.listedPayload.isPresent() || entry.listedProtection == Protection::Envelope)
@@ -95,7 +95,7 @@ bool isOtherMessage(JournalFile &file, JournalQuery &row, const JournalEntry &en
 }
 
 //! Would \a entry repeat what the sent entry in \a row did?
-bool repeats(JournalQuery &row, const JournalEntry &entry, QStringView key, QStringView rowKey)
+bool repeats(SqlQuery &row, const JournalEntry &entry, QStringView key, QStringView rowKey)
 {
     if (rowKey != key) {
         // Every consumer group got the copy that was sent for another group (queen-http.md 3.2). Within one run, the
@@ -117,7 +117,7 @@ bool repeats(JournalQuery &row, const JournalEntry &entry, QStringView key, QStr
 }
 
 //! The open entry in \a row is in the way, unless a dead process had only planned it.
-void noteOpen(Findings &found, JournalFile &file, JournalQuery &row)
+void noteOpen(Findings &found, JournalFile &file, SqlQuery &row)
 {
     const QString owner = row.value(Owner).toString();
     if (found.openEntry != VerdictCode::None)
@@ -129,7 +129,7 @@ void noteOpen(Findings &found, JournalFile &file, JournalQuery &row)
 }
 
 //! \a row sends the same message. Until its outcome is known, it counts neither as sent nor as unsent.
-void noteSend(Findings &found, JournalFile &file, JournalQuery &row)
+void noteSend(Findings &found, JournalFile &file, SqlQuery &row)
 {
     const Step step = journalrow::stepOf(row.value(StepName).toString());
     if (step == Step::Planned || step == Step::Sending || step == Step::Unknown)

@@ -26,7 +26,7 @@ Result<std::vector<KnownBroker>> selectKnownBrokers(Database &database)
                      "FROM entries e WHERE id IN (SELECT id FROM entries WHERE run=0 UNION ALL "
                      "SELECT (SELECT max(id) FROM entries WHERE run=runs.id AND run<>0) FROM runs) "
                      "GROUP BY +broker, account, connection ORDER BY max(id) DESC"_s.arg(journalrow::openSteps);
-    return JournalQuery(database, sql, {}).list([](const QSqlQuery &row) {
+    return database.query(sql).list([](const QSqlQuery &row) {
         return KnownBroker{row.value(0).toString(), row.value(1).toString(), row.value(2).toString(),
                            row.value(3).toBool()};
     });

@@ -102,10 +102,10 @@ Result<LogMarks::Changes> readLogChanges(const QString &cluster, qint64 cursor, 
     constexpr int atOnce = 5000; // writes get their turn in between
     LogMarks::Changes changes{.cursor = cursor};
     // Rows of other clusters move the cursor too, so that they are read only once.
-    JournalQuery rows(database,
-                      u"SELECT seq, cluster=?, log, part, position, state, who, at, reason, shared FROM log_marks "
-                      "WHERE seq>? ORDER BY seq LIMIT ?"_s,
-                      {cluster, cursor, atOnce});
+    SqlQuery rows(database,
+                  u"SELECT seq, cluster=?, log, part, position, state, who, at, reason, shared FROM log_marks "
+                  "WHERE seq>? ORDER BY seq LIMIT ?"_s,
+                  {cluster, cursor, atOnce});
     int count = 0;
     for (; rows.next(); ++count) {
         changes.cursor = rows.value(0).toLongLong();
@@ -138,10 +138,10 @@ Result<QSet<LetterKey>> readMarked(const QString &broker, std::span<const Letter
 {
     QSet<LetterKey> marked;
     for (const LetterKey &letter : letters) {
-        const auto found
-            = JournalQuery(database, u"SELECT 1 FROM handled_marks WHERE broker=? AND queue=? AND letter_key=?"_s,
-                           {broker, letter.queue, letter.toString()})
-                  .hasRow();
+        const auto found = database
+                               .query(u"SELECT 1 FROM handled_marks WHERE broker=? AND queue=? AND letter_key=?"_s,
+                                      {broker, letter.queue, letter.toString()})
+                               .hasRow();
         if (!found)
             return fail(found.error());
         if (*found)
@@ -181,7 +181,7 @@ private:
             return false;
         if (const auto opened = m_database.isOpen() ? Result<void>() : m_database.openForReading(m_path); !opened)
             return fail(opened.error());
-        return JournalQuery(m_database, u"SELECT 1 FROM sqlite_master WHERE name=?"_s, {table}).hasRow();
+        return m_database.query(u"SELECT 1 FROM sqlite_master WHERE name=?"_s, {table}).hasRow();
     }
 
     QString m_path;
@@ -246,8 +246,7 @@ public:
     QCoro::Task<Result<qint64>> count(QString queue) override
     {
         return read<qint64>(u"handled_marks"_s, [values = QVariantList{*m_scope, queue}](Database &database) {
-            return JournalQuery(database, u"SELECT count(*) FROM handled_marks WHERE broker=? AND queue=?"_s, values)
-                .number();
+            return database.query(u"SELECT count(*) FROM handled_marks WHERE broker=? AND queue=?"_s, values).number();
         });
     }
 
