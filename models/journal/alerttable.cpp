@@ -16,16 +16,6 @@ namespace {
 constexpr auto alertColumns = "at, broker, connection, connection_name, queue, consumer_group, rule, rule_name, kind, "
                               "value, bound, detail, ended_at, acknowledged_at, acknowledged_by, note"_L1;
 
-std::optional<EpochMs> timeOf(const QVariant &value)
-{
-    return value.isNull() ? std::nullopt : std::optional<EpochMs>(value.toLongLong());
-}
-
-QVariant valueOf(std::optional<EpochMs> time)
-{
-    return time ? QVariant(*time) : QVariant();
-}
-
 AlertRecord alertOf(const QSqlQuery &query)
 {
     return {.id = query.value(0).toLongLong(),
@@ -41,8 +31,8 @@ AlertRecord alertOf(const QSqlQuery &query)
             .value = query.value(10).toLongLong(),
             .limit = query.value(11).toLongLong(),
             .detail = query.value(12).toString(),
-            .endedAt = timeOf(query.value(13)),
-            .acknowledgedAt = timeOf(query.value(14)),
+            .endedAt = optionalNumber(query.value(13)),
+            .acknowledgedAt = optionalNumber(query.value(14)),
             .acknowledgedBy = query.value(15).toString(),
             .note = query.value(16).toString()};
 }
@@ -55,8 +45,9 @@ Result<qint64> add(JournalFile &file, const AlertRecord &alert)
         .query(u"INSERT INTO alerts (%1) VALUES (?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?)"_s.arg(alertColumns),
                {alert.at > 0 ? alert.at : QDateTime::currentMSecsSinceEpoch(), alert.broker, alert.connection,
                 alert.connectionName, alert.queue, alert.group, alert.rule, alert.ruleName,
-                journalrow::nameOf(alert.kind), alert.value, alert.limit, alert.detail, valueOf(alert.endedAt),
-                valueOf(alert.acknowledgedAt), alert.acknowledgedAt ? journalrow::userName() : QString(), alert.note})
+                journalrow::nameOf(alert.kind), alert.value, alert.limit, alert.detail, numberOrNull(alert.endedAt),
+                numberOrNull(alert.acknowledgedAt), alert.acknowledgedAt ? journalrow::userName() : QString(),
+                alert.note})
         .insertedId();
 }
 

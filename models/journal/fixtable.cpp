@@ -79,13 +79,10 @@ Result<void> eraseValues(JournalFile &file, const std::vector<qint64> &entries)
 {
     if (const auto exists = hasFixTable(file, onDisk); !exists || !*exists)
         return exists.transform([](bool) { });
-    QStringList ids;
-    for (const qint64 entry : entries)
-        ids += QString::number(entry);
     return file
         .query(u"DELETE FROM main.applied_fixes WHERE has_values AND (run, entry) IN "
                "(SELECT run, iif(run, 0, id) FROM entries WHERE id IN (SELECT value FROM json_each(?)))"_s,
-               {u"[%1]"_s.arg(ids.join(u','))})
+               {jsonOfIds(entries)})
         .result();
 }
 

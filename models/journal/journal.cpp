@@ -219,10 +219,8 @@ QCoro::Task<Result<std::optional<std::vector<Header>>>> Journal::sentHeaders(qin
 
 QCoro::Task<Result<std::vector<JournalEntry>>> Journal::entries(const QList<qint64> &ids)
 {
-    QStringList numbers;
-    std::ranges::transform(ids, std::back_inserter(numbers), [](qint64 id) { return QString::number(id); });
     return callJournal(this, entryreader::select, u"id IN (SELECT value FROM json_each(?)) ORDER BY changed_at, id"_s,
-                       QVariantList{u"[%1]"_s.arg(numbers.join(u','))});
+                       QVariantList{jsonOfIds(ids)});
 }
 
 QCoro::Task<Result<std::vector<JournalEntry>>> Journal::entries(int limit)

@@ -57,11 +57,6 @@ Result<QStringList> otherGroupsOf(JournalFile &file, const Original &original)
     return rows.result(std::move(groups));
 }
 
-std::optional<qint64> optionalNumber(const QVariant &value)
-{
-    return value.isNull() ? std::nullopt : std::optional(value.toLongLong());
-}
-
 Result<qint64> storedCheck(JournalFile &file, RedriveId redrive)
 {
     return file.query(u"SELECT at FROM repeat_checks WHERE run=? AND entry=?"_s, {redrive.run, redrive.entry}).number();
@@ -105,15 +100,14 @@ Result<void> write(JournalFile &file, const Record &record)
 {
     const auto [run, entry] = record.redrive;
     const Verification &result = record.result;
-    const auto orNull = [](std::optional<qint64> value) { return value ? QVariant(*value) : QVariant(); };
     const qint64 check = record.isInDoubt ? doubtfulCheck : result.reason == Verification::Reason::None ? result.at : 0;
     // Another process may have stored its result since this one was read.
     const auto isNew
         = file.query(u"INSERT OR REPLACE INTO verifications SELECT ?,?,?,?,?,?,?,?,?,?,? WHERE NOT EXISTS "
                      "(SELECT 1 FROM verifications WHERE run=? AND entry=? AND covers>=? AND reason='' AND ?)"_s,
                      {run, entry, result.at, record.covers, codeName(result.reason), result.queue, result.group,
-                      orNull(result.ahead), orNull(result.until), result.isEstimated, progressJson(record.progress),
-                      run, entry, record.covers,
+                      numberOrNull(result.ahead), numberOrNull(result.until), result.isEstimated,
+                      progressJson(record.progress), run, entry, record.covers,
                       !record.withdrawsEstimate && result.reason != Verification::Reason::None
                           && result.reason <= Verification::Reason::DlqNotRead})
               .changedRows();
@@ -139,13 +133,10 @@ Result<qint64> lastEmptied(JournalFile &file, const QString &broker, const QStri
 
 Result<std::vector<Original>> originals(JournalFile &file, const QList<qint64> &entries, bool withPayloads)
 {
-    QStringList ids;
-    for (const qint64 entry : entries)
-        ids += QString::number(entry);
     auto found
         = file.query(u"SELECT id, letter, to_partition, iif(?, payload, NULL), iif(?, sent_payload, NULL) FROM entries "
                      "WHERE id IN (SELECT value FROM json_each(?))"_s,
-                     {withPayloads, withPayloads, u"[%1]"_s.arg(ids.join(u','))})
+                     {withPayloads, withPayloads, jsonOfIds(entries)})
               .list([](const QSqlQuery &row) {
                   Original original{row.value(0).toLongLong(),
                                     readLetterRecord(row.value(1).toByteArray()).value_or(DeadLetter()),

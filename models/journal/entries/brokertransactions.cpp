@@ -17,14 +17,6 @@ namespace {
 constexpr auto hasCopyInDoubt = "EXISTS (SELECT 1 FROM json_each(copies) c CROSS JOIN entries e ON e.id=c.value "
                                 "WHERE e.step IN ('planned','sending','unknown'))"_L1;
 
-QString jsonOfIds(const QList<qint64> &ids)
-{
-    QJsonArray array;
-    for (const qint64 id : ids)
-        array.append(id);
-    return QString::fromUtf8(QJsonDocument(array).toJson(QJsonDocument::Compact));
-}
-
 QList<qint64> idsOfJson(const QVariant &json)
 {
     QList<qint64> ids;

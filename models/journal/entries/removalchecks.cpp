@@ -201,11 +201,8 @@ Result<std::vector<JournalEntry>> pending(JournalFile &file, const QString &brok
 
 Result<QSet<qint64>> returnedAmong(JournalFile &file, const QList<qint64> &entries)
 {
-    QStringList ids;
-    for (const qint64 id : entries)
-        ids += QString::number(id);
     auto rows = file.query(u"SELECT entry FROM returned_originals WHERE entry IN (SELECT value FROM json_each(?))"_s,
-                           {u"[%1]"_s.arg(ids.join(u','))});
+                           {jsonOfIds(entries)});
     QSet<qint64> found;
     while (rows.next())
         found.insert(rows.value(0).toLongLong());
