@@ -41,8 +41,6 @@ dlo_add_library(NAME depth ROOT ${PROJECT_SOURCE_DIR}/models
         depthtally.cpp
         depthtally.h
         depthtrouble.h
-        depthworker.cpp
-        depthworker.h
         forecast.cpp
         forecast.h
         forecastcache.cpp

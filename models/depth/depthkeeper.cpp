@@ -4,7 +4,7 @@
 #include "depth/depthkeeper.h"
 
 #include "depth/curveforecast.h"
-#include "depth/depthworker.h"
+#include "depth/depthhistory.h"
 
 #include <QCoroFuture>
 #include <QPointer>
@@ -18,7 +18,7 @@ namespace dlo {
 
 DepthKeeper::DepthKeeper(const QString &file, QObject *parent)
     : QObject(parent)
-    , m_worker(std::make_unique<DepthWorker>(file, DepthHistory::Limits()))
+    , m_history(std::make_unique<DepthHistory>(file))
 {
     m_changeTimer.setSingleShot(true);
     connect(&m_changeTimer, &QTimer::timeout, this, &DepthKeeper::emitPastChanged);
@@ -26,7 +26,10 @@ DepthKeeper::DepthKeeper(const QString &file, QObject *parent)
     QTimer::singleShot(500ms, this, [this] { ask([](DepthHistory &history) { return history.open(); }); });
 }
 
-DepthKeeper::~DepthKeeper() = default;
+DepthKeeper::~DepthKeeper()
+{
+    m_worker.post([this] { m_history->close(); });
+}
 
 void DepthKeeper::note(const std::optional<DepthTrouble> &trouble)
 {
@@ -40,11 +43,14 @@ template <typename Call>
 QCoro::Task<std::invoke_result_t<Call, DepthHistory &>> DepthKeeper::ask(Call call)
 {
     const QPointer<DepthKeeper> self(this);
-    auto future = m_worker->run(std::move(call));
+    auto future = m_worker.run([this, todo = std::move(call)] {
+        auto answer = todo(*m_history);
+        return std::pair(std::move(answer), m_history->trouble());
+    });
     auto told = co_await qCoro(future).takeResult();
     if (self)
-        note(told.trouble);
-    co_return std::move(told.answer);
+        note(told.second);
+    co_return std::move(told.first);
 }
 
 void DepthKeeper::keep(const QString &broker, EpochMs at, std::vector<DepthSample> samples, bool temporary,
@@ -54,33 +60,38 @@ void DepthKeeper::keep(const QString &broker, EpochMs at, std::vector<DepthSampl
     state.gapLimit = gapLimit;
     state.isUnreadable
         = std::ranges::none_of(samples, [](const DepthSample &sample) { return sample.depth.has_value(); });
-    write(broker, at, std::move(samples), temporary, gapLimit);
+    write({.broker = broker, .at = at, .samples = std::move(samples), .temporary = temporary, .gapLimit = gapLimit});
 }
 
-QCoro::Task<void> DepthKeeper::write(QString broker, EpochMs at, std::vector<DepthSample> samples, bool temporary,
-                                     EpochMs gapLimit)
+//! Readings that come while the worker is busy are written together.
+QCoro::Task<void> DepthKeeper::write(DepthReadingOf reading)
 {
     const QPointer<DepthKeeper> self(this);
-    auto future = m_worker->keep(
-        {.broker = broker, .at = at, .samples = std::move(samples), .temporary = temporary, .gapLimit = gapLimit});
-    const auto told = co_await qCoro(future).takeResult();
-    if (self)
-        note(told.trouble);
-    if (self && told.answer)
-        Q_EMIT kept(broker, at);
+    {
+        const QMutexLocker lock(&m_mutex);
+        m_waiting.push_back(reading);
+    }
+    auto writing = ask([this](DepthHistory &history) { return history.keep(takeWaiting()); });
+    if (const auto written = co_await writing; self && written)
+        Q_EMIT kept(reading.broker, reading.at);
+}
+
+std::vector<DepthReadingOf> DepthKeeper::takeWaiting()
+{
+    const QMutexLocker lock(&m_mutex);
+    return std::exchange(m_waiting, {});
 }
 
 void DepthKeeper::addArchive(const QString &broker, PastDepths depths)
 {
-    m_worker->post(
-        [broker, depths = std::move(depths)](DepthHistory &history) { history.backfill(broker).addArchive(depths); });
+    m_worker.post([this, broker, depths = std::move(depths)] { m_history->backfill(broker).addArchive(depths); });
     notePastChanged(broker);
 }
 
 void DepthKeeper::setFailures(const QString &broker, const QString &queue, QMap<QString, SharedFailureHistory> byGroup)
 {
-    m_worker->post([broker, queue, byGroup = std::move(byGroup)](DepthHistory &history) {
-        history.backfill(broker).setFailures(queue, byGroup);
+    m_worker.post([this, broker, queue, byGroup = std::move(byGroup)] {
+        m_history->backfill(broker).setFailures(queue, byGroup);
     });
     notePastChanged(broker);
 }

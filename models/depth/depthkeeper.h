@@ -9,11 +9,13 @@
 #include "depth/depthtrouble.h"
 #include "depth/failurehistory.h"
 #include "depth/forecast.h"
+#include "storage/serialworker.h"
 
 #include <QCoroTask>
 #include <QHash>
 #include <QList>
 #include <QMap>
+#include <QMutex>
 #include <QObject>
 #include <QSet>
 #include <QTimer>
@@ -27,7 +29,7 @@
 namespace dlo {
 
 class DepthHistory;
-class DepthWorker;
+struct DepthReadingOf;
 
 /*! The depths of all brokers over the last 90 days, in one file (DepthHistory) that a worker thread of its own writes
    and reads. Brokers are told apart by Session::addressKey(). A file that is damaged or of a newer version is put aside
@@ -92,16 +94,19 @@ private:
     void notePastChanged(const QString &broker);
     void emitPastChanged();
     void note(const std::optional<DepthTrouble> &trouble);
-    QCoro::Task<void> write(QString broker, EpochMs at, std::vector<DepthSample> samples, bool temporary,
-                            EpochMs gapLimit);
+    QCoro::Task<void> write(DepthReadingOf reading);
+    [[nodiscard]] std::vector<DepthReadingOf> takeWaiting();
     template <typename Call>
     QCoro::Task<std::invoke_result_t<Call, DepthHistory &>> ask(Call call);
 
-    std::unique_ptr<DepthWorker> m_worker;
+    std::unique_ptr<DepthHistory> m_history; //!< of m_worker
+    QMutex m_mutex;
+    std::vector<DepthReadingOf> m_waiting; //!< guarded by m_mutex
     QHash<QString, BrokerState> m_brokers;
     QSet<QString> m_changedBrokers;
     QTimer m_changeTimer;
     std::optional<Trouble> m_trouble;
+    SerialWorker m_worker{QStringLiteral("depth-history")};
 };
 
 } // namespace dlo

@@ -7,8 +7,6 @@
 #include "depth/depthruns.h"
 #include "depth/keptpoint.h"
 
-#include <initializer_list>
-
 namespace dlo {
 
 /*! Rolls readings up, an hour of a broker at a time and only when it is over, each in one transaction that takes the
