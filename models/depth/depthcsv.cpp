@@ -4,7 +4,7 @@
 #include "depth/depthcsv.h"
 
 #include "exchange/csvrow.h"
-#include "core/errorcode.h"
+#include "exchange/letterswriter.h"
 
 using namespace Qt::StringLiterals;
 
@@ -14,24 +14,16 @@ File::File(const QString &name)
     : m_file(name, FileAccess::Folder)
 { }
 
-Error File::error() const
-{
-    return {.kind = ErrorKind::Unavailable,
-            .code = ErrorCode::FileNotWritten,
-            .serverText = m_file.errorString().left(Error::maxServerText),
-            .component = Component::File};
-}
-
 Result<void> File::open()
 {
     if (!m_file.open(QIODevice::WriteOnly))
-        return fail(error());
+        return fail(notWritten(m_file.errorString()));
     CsvRow row;
     for (const auto &name :
          {u"queue"_s, u"consumer group"_s, u"from"_s, u"until"_s, u"least"_s, u"most"_s, u"last"_s, u"arrived"_s,
           u"departed"_s, u"redriven"_s, u"samples"_s, u"oldest failure"_s, u"after a gap"_s, u"source"_s})
         row.text(name);
-    return m_file.write(row.bytes()) < 0 ? Result<void>(fail(error())) : Result<void>();
+    return m_file.write(row.bytes()) < 0 ? fail(notWritten(m_file.errorString())) : Result<void>();
 }
 
 bool File::add(const DepthKey &key, const KeptPoint &kept)
@@ -56,7 +48,7 @@ bool File::add(const DepthKey &key, const KeptPoint &kept)
 Result<qint64> File::finish()
 {
     if (m_file.error() != QFileDevice::NoError || !m_file.commit())
-        return fail(error());
+        return fail(notWritten(m_file.errorString()));
     return m_rows;
 }
 

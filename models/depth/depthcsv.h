@@ -30,8 +30,6 @@ public:
     Result<qint64> finish(); //!< rows
 
 private:
-    [[nodiscard]] Error error() const;
-
     SaveFile m_file;
     qint64 m_rows = 0;
 };

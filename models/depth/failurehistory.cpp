@@ -12,11 +12,6 @@ namespace dlo {
 
 namespace {
 
-qint64 timesUpTo(const std::vector<EpochMs> &times, EpochMs until)
-{
-    return std::ranges::upper_bound(times, until) - times.begin();
-}
-
 void mergeSortedTimes(std::vector<EpochMs> &times, const std::vector<EpochMs> &more)
 {
     const auto middle = times.insert(times.end(), more.begin(), more.end());
@@ -24,6 +19,11 @@ void mergeSortedTimes(std::vector<EpochMs> &times, const std::vector<EpochMs> &m
 }
 
 } // namespace
+
+qint64 timesUpTo(const std::vector<EpochMs> &times, EpochMs until)
+{
+    return std::ranges::upper_bound(times, until) - times.begin();
+}
 
 qint64 CauseHistory::depthAt(EpochMs time) const
 {

@@ -64,6 +64,9 @@ struct FailureHistory
     void rankCauses();
 };
 
+//! How many of the sorted \a times are not later than \a until.
+[[nodiscard]] qint64 timesUpTo(const std::vector<EpochMs> &times, EpochMs until);
+
 using SharedFailureHistory = std::shared_ptr<const FailureHistory>;
 
 } // namespace dlo

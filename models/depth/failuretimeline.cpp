@@ -12,11 +12,6 @@ namespace {
 //! A read and a sample that are this close describe the same state of the queue.
 constexpr EpochMs readTolerance = 2 * depthMinute;
 
-qint64 eventsUpTo(const std::vector<EpochMs> &events, EpochMs time)
-{
-    return std::ranges::upper_bound(events, time) - events.begin();
-}
-
 } // namespace
 
 FailureTimeline::FailureTimeline(const FailureHistory &history)
@@ -38,7 +33,7 @@ FailureTimeline FailureTimeline::withoutEvents() const
 
 qint64 FailureTimeline::depthAt(EpochMs time) const
 {
-    return eventsUpTo(m_arrivals, time) - eventsUpTo(m_departures, time);
+    return timesUpTo(m_arrivals, time) - timesUpTo(m_departures, time);
 }
 
 EpochMs FailureTimeline::nextChange(EpochMs after) const
@@ -53,20 +48,20 @@ EpochMs FailureTimeline::nextChange(EpochMs after) const
 
 DepthPoint FailureTimeline::pointOf(EpochMs after, EpochMs until) const
 {
-    const qint64 arrived = eventsUpTo(m_arrivals, until);
-    const qint64 departed = eventsUpTo(m_departures, until);
+    const qint64 arrived = timesUpTo(m_arrivals, until);
+    const qint64 departed = timesUpTo(m_departures, until);
     const qint64 depth = arrived - departed;
     DepthPoint point{.at = until,
                      .until = until,
                      .least = depth,
                      .most = depth,
                      .last = depth,
-                     .arrived = arrived - eventsUpTo(m_arrivals, after),
-                     .departed = departed - eventsUpTo(m_departures, after),
+                     .arrived = arrived - timesUpTo(m_arrivals, after),
+                     .departed = departed - timesUpTo(m_departures, after),
                      .origin = DepthOrigin::Rebuilt};
     // A peak within the step lies just before one of its departures.
     for (qint64 i = departed - point.departed; point.arrived > 0 && i < departed; ++i)
-        point.most = std::max(point.most, eventsUpTo(m_arrivals, m_departures[size_t(i)]) - i);
+        point.most = std::max(point.most, timesUpTo(m_arrivals, m_departures[size_t(i)]) - i);
     return point;
 }
 
@@ -109,7 +104,7 @@ KeptPoints FailureTimeline::rebuild(const DepthPoint *before, const DepthPoint *
     for (EpochMs previous = first - 1, at = first; at <= last && previous < last;) {
         DepthPoint point = pointOf(previous, at);
         // A failure time can be earlier than the arrival in the DLQ, so the next sample limits the depth.
-        const qint64 departing = after ? eventsUpTo(m_departures, after->at) - eventsUpTo(m_departures, previous) : 0;
+        const qint64 departing = after ? timesUpTo(m_departures, after->at) - timesUpTo(m_departures, previous) : 0;
         for (qint64 *depth : {&point.least, &point.most, &point.last}) {
             *depth = std::max<qint64>(0, *depth + span->uncovered);
             if (after && *depth - departing > after->most)
