@@ -4,9 +4,6 @@
 #include "redrive/preflight/plancheck.h"
 
 #include "brokers/findingtypes.h"
-#include "core/wakeup.h"
-
-#include <QTimer>
 
 #include <algorithm>
 #include <numeric>
@@ -47,21 +44,6 @@ void PlanCheck::cancel()
     m_latest->disconnect(this);
     m_latest->cancel();
     end(State::Stopped);
-}
-
-QCoro::Task<> PlanCheck::runToEnd()
-{
-    const auto ended = std::make_shared<Wakeup>();
-    const auto wake = [ended] { QTimer::singleShot(0, [ended] { ended->open(); }); };
-    const auto wakeIfEnded = [this, wake] {
-        if (m_state == State::Finished || m_state == State::Stopped)
-            wake();
-    };
-    connect(this, &PlanCheck::stateChanged, this, wakeIfEnded);
-    connect(this, &QObject::destroyed, wake);
-    wakeIfEnded();
-    start();
-    co_await *ended;
 }
 
 bool PlanCheck::isLeftOut(const Finding &finding) const

@@ -30,8 +30,7 @@ public:
 
     void start();
     void cancel();
-    //! Starts it, and returns from the event loop once it has finished, has stopped or is destroyed.
-    QCoro::Task<> runToEnd();
+    QCoro::Task<> runToEnd() { return startAndAwaitEnd(this); }
 
     [[nodiscard]] State state() const { return m_state; }
     [[nodiscard]] const RedrivePlan &plan() const { return m_whole->plan(); } //!< with all messages

@@ -4,7 +4,6 @@
 #include "redrive/preflight/preflight.h"
 
 #include "brokers/messageidentity.h"
-#include "core/wakeup.h"
 #include "journal/entries/priorremoval.h"
 #include "journal/repeatfailures.h"
 #include "json/jsonprecision.h"
@@ -36,7 +35,6 @@
 #include <QCoroFuture>
 #include <QCoroTimer>
 #include <QDateTime>
-#include <QTimer>
 #include <QtConcurrentRun>
 
 #include <algorithm>
@@ -131,21 +129,6 @@ Preflight::Preflight(RedrivePlan plan, Redriver::Origin origin, Journal &journal
 Preflight::~Preflight()
 {
     m_context->stop.request_stop();
-}
-
-QCoro::Task<> Preflight::runToEnd()
-{
-    const auto ended = std::make_shared<Wakeup>();
-    const auto wake = [ended] { QTimer::singleShot(0, [ended] { ended->open(); }); };
-    const auto wakeIfEnded = [this, wake] {
-        if (m_state == State::Finished || m_state == State::Stopped)
-            wake();
-    };
-    connect(this, &Preflight::stateChanged, this, wakeIfEnded);
-    connect(this, &QObject::destroyed, wake);
-    wakeIfEnded();
-    start();
-    co_await *ended;
 }
 
 void Preflight::start()

@@ -3,15 +3,34 @@
 
 #pragma once
 
+#include "core/wakeup.h"
 #include "redrive/preflight/preflightcheck.h"
 #include "redrive/runtally.h"
 
 #include <QObject>
 #include <QSet>
+#include <QTimer>
 
 #include <memory>
 
 namespace dlo {
+
+//! Starts \a check, and returns from the event loop once it has finished, has stopped or is destroyed.
+template <typename Check>
+QCoro::Task<> startAndAwaitEnd(Check *check)
+{
+    const auto ended = std::make_shared<Wakeup>();
+    const auto wake = [ended] { QTimer::singleShot(0, [ended] { ended->open(); }); };
+    const auto wakeIfEnded = [check, wake] {
+        if (check->state() == Check::State::Finished || check->state() == Check::State::Stopped)
+            wake();
+    };
+    QObject::connect(check, &Check::stateChanged, check, wakeIfEnded);
+    QObject::connect(check, &QObject::destroyed, wake);
+    wakeIfEnded();
+    check->start();
+    co_await *ended;
+}
 
 class ForeignCopyCheck;
 
@@ -67,8 +86,7 @@ public:
 
     void start(); //!< when Ready
     void cancel();
-    //! Starts it, and returns from the event loop once it has finished, has stopped or is destroyed.
-    QCoro::Task<> runToEnd();
+    QCoro::Task<> runToEnd() { return startAndAwaitEnd(this); }
 
     [[nodiscard]] const RedrivePlan &plan() const { return *m_context->plan; }
     [[nodiscard]] State state() const { return m_state; }
