@@ -42,7 +42,6 @@ struct QueueTreeModel::Wanted
     std::optional<QString> mark = std::nullopt; //!< of a marked queue: its default destination
     QueueNotes notes = {};
     TreeLevel level = TreeLevel::Root;
-    QString broker = {}; //!< of a connection
     bool isOther = false; //!< a queue that belongs below "Other queues"
     bool isBlocked = false; //!< such a row comes first, and is never below "Other queues"
     int queues = 0; //!< below "Other queues"
@@ -137,8 +136,7 @@ void QueueTreeModel::updateConnections()
         Wanted row{.key = profile.id,
                    .name = profile.name,
                    .environment = int(profile.environment),
-                   .level = TreeLevel::Connection,
-                   .broker = profile.kind};
+                   .level = TreeLevel::Connection};
         const Session *session = m_open.contains(profile.id) ? m_workspace.session(profile.id) : nullptr;
         const Node *node = child(m_root.get(), profile.id);
         if (session != nullptr) {
@@ -487,8 +485,6 @@ QVariant QueueTreeModel::data(const QModelIndex &index, int role) const
         return {};
     case NotesRole:
         return node.shown.notes.text();
-    case BrokerRole:
-        return node.shown.broker;
     case BacklogRole:
         return node.shown.depth ? QVariant() : number(node.shown.notes.backlog());
     case BadgeRole:

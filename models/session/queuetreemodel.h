@@ -46,7 +46,6 @@ public:
         MarkRole, //!< a sentence for a queue that the user marked as a DLQ, otherwise empty
         NotesRole, //!< QueueNotes::text()
         BadgeRole, //!< int(QueueNotes::Badge)
-        BrokerRole, //!< ConnectionProfile::kind, for connections
         BacklogRole, //!< qint64 of a queue that is not a DLQ and shows its waiting messages instead, or invalid
     };
     enum class Kind : std::uint8_t

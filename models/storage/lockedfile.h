@@ -28,8 +28,6 @@ public:
     //! Creates the folder. The lock lasts until unlock() or the end of this object.
     [[nodiscard]] Result<void> lock(std::chrono::milliseconds timeout);
     void unlock() { m_lock.unlock(); }
-    //! The last lock() failed because another process has the lock.
-    [[nodiscard]] bool isLockedByOther() const { return m_lock.error() == QLockFile::LockFailedError; }
 
     //! Empty if there is no file. Reads one byte more than \a largest at most, so that the caller can refuse it.
     [[nodiscard]] Result<std::optional<QByteArray>> read(qint64 largest = std::numeric_limits<int>::max()) const;

@@ -77,8 +77,6 @@ QCoro::Task<void> TrashKeeper::carryOut()
     m_running = false;
     if (done && done->letters > 0)
         Q_EMIT emptied(*done);
-    else if (!done && done.error().kind != ErrorKind::Cancelled)
-        Q_EMIT failed(done.error());
     if (self && std::exchange(m_again, false))
         carryOut();
 }

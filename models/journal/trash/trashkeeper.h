@@ -44,7 +44,6 @@ public:
 Q_SIGNALS:
     void ruleChanged();
     void emptied(const dlo::EmptiedTrash &what); //!< by the rule; something was
-    void failed(const dlo::Error &error); //!< nothing more until the next time
 
 private:
     QCoro::Task<void> carryOut();
