@@ -193,23 +193,6 @@ Reply popQueue(Context &context)
     return popFrom(context, request);
 }
 
-Reply popDiscovering(Context &context)
-{
-    const auto wantedNamespace = context.query.nonEmpty("namespace");
-    const auto wantedTask = context.query.nonEmpty("task");
-    State::PopRequest request = requestOf(context);
-    for (const auto &queue : context.state.queues()) {
-        if ((wantedNamespace && queue->namespaceName != *wantedNamespace) || (wantedTask && queue->task != *wantedTask))
-            continue;
-        request.queue = queue->name;
-        const State::Popped popped = context.state.pop(request, context.us);
-        if (popped.outcome == State::Popped::Outcome::Messages)
-            return withMessages(context, popped, request.group.isEmpty() ? QByteArray(queueMode) : request.group);
-    }
-    request.queue = "";
-    return popFrom(context, request);
-}
-
 Reply ackOne(Context &context)
 {
     const auto doc = parsedBody(context);

@@ -23,21 +23,16 @@ namespace dlo::practice {
 [[nodiscard]] Reply runTransaction(Context &context);
 // consumeroutes.cpp
 [[nodiscard]] Reply popQueue(Context &context);
-[[nodiscard]] Reply popDiscovering(Context &context);
 [[nodiscard]] Reply ackOne(Context &context);
 [[nodiscard]] Reply ackBatch(Context &context);
 [[nodiscard]] Reply extendLease(Context &context);
 // messageroutes.cpp
 [[nodiscard]] Reply listMessages(Context &context);
 [[nodiscard]] Reply messageDetail(Context &context);
-[[nodiscard]] Reply queueMessages(Context &context);
 // resourceroutes.cpp
 [[nodiscard]] Reply resourceQueues(Context &context);
 [[nodiscard]] Reply resourceQueue(Context &context);
 [[nodiscard]] Reply queueDepth(Context &context);
-[[nodiscard]] Reply resourcePartitions(Context &context);
-[[nodiscard]] Reply resourceNamespaces(Context &context);
-[[nodiscard]] Reply resourceTasks(Context &context);
 [[nodiscard]] Reply deleteQueue(Context &context);
 // overviewroutes.cpp
 [[nodiscard]] Reply resourceOverview(Context &context);
@@ -45,7 +40,6 @@ namespace dlo::practice {
 [[nodiscard]] Reply systemStatus(Context &context);
 [[nodiscard]] Reply statusQueues(Context &context);
 [[nodiscard]] Reply statusQueue(Context &context);
-[[nodiscard]] Reply statusAnalytics(Context &context);
 [[nodiscard]] Reply statusBuffers(Context &context);
 [[nodiscard]] Reply refreshStatistics(Context &context);
 // grouproutes.cpp

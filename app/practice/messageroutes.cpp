@@ -261,25 +261,4 @@ Reply messageDetail(Context &context)
     return context.answer(200, body.raw("consumerGroups", groupsOf(context, *partition, *message)).take());
 }
 
-Reply queueMessages(Context &context)
-{
-    const Queue *queue = context.state.queue(context.path[0]);
-    if (queue == nullptr)
-        return context.answer(200, context.rust() ? QByteArray("[]") : QByteArray());
-    ArrayWriter out;
-    for (const auto &partition : queue->partitions) {
-        for (const Message &message : partition->log) {
-            if (message.deleted)
-                continue;
-            ObjectWriter item = context.object();
-            item.text("id", message.id)
-                .text("transactionId", message.transactionId)
-                .text("createdAt", context.time(message.createdUs));
-            item.text("partition", partition->name).text("partitionId", partition->id).text("queue", queue->name);
-            out.add(item.text("queuePath", pathOf(*partition)).text("status", statusOf(context, *partition, message)));
-        }
-    }
-    return context.answer(200, out.take());
-}
-
 } // namespace dlo::practice

@@ -4,8 +4,6 @@
 #include "practice/handlers.h"
 #include "practice/queuesummary.h"
 
-#include <map>
-
 namespace dlo::practice {
 
 namespace {
@@ -89,37 +87,6 @@ QByteArray queueJson(const Context &context, const Queue &queue)
     return out.take();
 }
 
-struct Group
-{
-    qint64 queues = 0;
-    qint64 partitions = 0;
-    qint64 total = 0;
-    qint64 pending = 0;
-};
-
-Reply grouped(const Context &context, const char *list, const char *key, QByteArray Queue::*member)
-{
-    std::map<QByteArray, Group> groups;
-    for (const auto &queue : context.state.queues()) {
-        if ((*queue.*member).isEmpty())
-            continue;
-        Group &group = groups[*queue.*member];
-        const QueueSummary summary = summaryOf(context, *queue);
-        ++group.queues;
-        group.partitions += std::ssize(queue->partitions);
-        group.total += summary.counts.total;
-        group.pending += summary.counts.pending;
-    }
-    ArrayWriter out;
-    for (const auto &[name, group] : groups) {
-        ObjectWriter item = context.object();
-        item.text(key, name).number("queues", group.queues).number("partitions", group.partitions);
-        out.add(item.raw("messages",
-                         context.object().number("total", group.total).number("pending", group.pending).take()));
-    }
-    return context.answer(200, context.object().raw(list, out.take()).take());
-}
-
 } // namespace
 
 Reply resourceQueues(Context &context)
@@ -197,34 +164,6 @@ Reply queueDepth(Context &context)
         .number("partitionsPending", partitionsPending);
     body.number("partitionsReady", partitionsPending).flag("conflation", false).number("effectivePending", sum.pending);
     return context.answer(200, body.number("effectiveReady", sum.pending).raw("partitions", partitions.take()).take());
-}
-
-Reply resourcePartitions(Context &context)
-{
-    const auto wanted = context.query.nonEmpty("queue");
-    ArrayWriter out;
-    for (const auto &queue : context.state.queues()) {
-        if (wanted && queue->name != *wanted)
-            continue;
-        for (const auto &partition : queue->partitions) {
-            const State::Counts counts = State::counts(*partition, context.us);
-            ObjectWriter item = context.object();
-            item.text("queue", queue->name).text("partition", partition->name).text("partitionId", partition->id);
-            out.add(
-                item.number("pending", counts.pending).number("processing", counts.processing).number("lagSeconds", 0));
-        }
-    }
-    return context.answer(200, context.object().raw("partitions", out.take()).take());
-}
-
-Reply resourceNamespaces(Context &context)
-{
-    return grouped(context, "namespaces", "namespace", &Queue::namespaceName);
-}
-
-Reply resourceTasks(Context &context)
-{
-    return grouped(context, "tasks", "task", &Queue::task);
 }
 
 Reply deleteQueue(Context &context)

@@ -262,29 +262,6 @@ Reply statusQueue(Context &context)
     return context.answer(200, body.raw("totals", totals.take()).take());
 }
 
-Reply statusAnalytics(Context &context)
-{
-    const qint64 hour = qint64(3600) * 1'000'000;
-    const qint64 end = context.us / hour * hour;
-    std::map<qint64, qint64> byHour;
-    for (const auto &queue : context.state.queues()) {
-        for (const auto &partition : queue->partitions) {
-            for (const Message &message : partition->log)
-                ++byHour[message.createdUs / hour * hour];
-        }
-    }
-    ArrayWriter points;
-    for (qint64 at = end - 23 * hour; at <= end; at += hour) {
-        const auto found = byHour.find(at);
-        ObjectWriter point = context.object();
-        point.text("timestamp", isoMillis(at)).number("messages", found == byHour.end() ? 0 : found->second);
-        points.add(point);
-    }
-    ObjectWriter body = context.object();
-    body.raw("dataPoints", points.take()).text("interval", "hour");
-    return context.answer(200, body.text("from", isoMillis(end - 23 * hour)).text("to", isoMillis(context.us)).take());
-}
-
 Reply statusBuffers(Context &context)
 {
     const bool healthy = context.state.refused == 0;
