@@ -1,7 +1,5 @@
 dlo_add_library(NAME practice ROOT ${PROJECT_SOURCE_DIR}/app
     SOURCES
-        activity.cpp
-        activity.h
         consumeroutes.cpp
         consumers.cpp
         consumers.h
@@ -57,7 +55,6 @@ dlo_add_library(NAME practice ROOT ${PROJECT_SOURCE_DIR}/app
         messageroutes.cpp
         normalise.cpp
         normalise.h
-        overviewroutes.cpp
         params.cpp
         params.h
         practicebroker.cpp
@@ -89,8 +86,6 @@ dlo_add_library(NAME practice ROOT ${PROJECT_SOURCE_DIR}/app
         serve.h
         server.cpp
         server.h
-        signatures.cpp
-        signatures.h
         state.cpp
         state.h
         stateconsume.cpp

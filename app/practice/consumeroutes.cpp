@@ -48,7 +48,6 @@ Reply withMessages(const Context &context, const State::Popped &popped, const QB
     ArrayWriter messages;
     for (const State::Popped::Taken &taken : popped.messages)
         messages.add(poppedMessage(context, taken, popped.leaseId, group));
-    ++context.state.activity.requests.pop;
     ObjectWriter body = context.object();
     body.flag("success", true)
         .text("queue", popped.partition->queue->shownName())
@@ -156,7 +155,6 @@ Reply acknowledged(Context &context, std::vector<State::Ack> acks)
                 + "\"\nCONTEXT:  PL/pgSQL function queen.ack_messages_v2(jsonb) line 14 at FOR over SELECT rows\n");
         }
     }
-    ++context.state.activity.requests.ack;
     // The acknowledgements of one request stand under the lease it came with: a dead letter that releases it does not
     // cut off the others of its partition.
     QSet<std::pair<QByteArray, const Partition *>> releasedHere;

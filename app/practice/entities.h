@@ -48,8 +48,6 @@ struct Lease
     QByteArray id = {}; //!< empty: none
     qint64 expiresUs = 0;
     qint64 end = 0; //!< offset behind the last message of the batch
-    qint64 size = 0; //!< messages of the batch
-    qint64 acked = 0; //!< of them, completed or dead
     [[nodiscard]] bool isActive(qint64 us) const { return !id.isEmpty() && us < expiresUs; }
 };
 
@@ -123,7 +121,6 @@ struct Queue
     QHash<QByteArray, Partition *> byName;
     std::map<QByteArray, Subscription> subscriptions; //!< by group
     std::map<QByteArray, int> deadByGroup;
-    qint64 pushed = 0;
 
     //! By group: the hidden queue of each filtered group, which receives the messages that pass its filter.
     std::map<QByteArray, std::unique_ptr<Queue>> readers;

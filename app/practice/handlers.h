@@ -11,7 +11,6 @@ namespace dlo::practice {
 // lettersroutes.cpp
 [[nodiscard]] Reply listLetters(Context &context);
 [[nodiscard]] Reply purgeLetters(Context &context);
-[[nodiscard]] Reply letterSignatures(Context &context);
 // replayroutes.cpp
 [[nodiscard]] Reply replayLetter(Context &context);
 [[nodiscard]] Reply retryMessage(Context &context);
@@ -34,13 +33,9 @@ namespace dlo::practice {
 [[nodiscard]] Reply resourceQueue(Context &context);
 [[nodiscard]] Reply queueDepth(Context &context);
 [[nodiscard]] Reply deleteQueue(Context &context);
-// overviewroutes.cpp
-[[nodiscard]] Reply resourceOverview(Context &context);
 // statusroutes.cpp
-[[nodiscard]] Reply systemStatus(Context &context);
 [[nodiscard]] Reply statusQueues(Context &context);
 [[nodiscard]] Reply statusQueue(Context &context);
-[[nodiscard]] Reply statusBuffers(Context &context);
 [[nodiscard]] Reply refreshStatistics(Context &context);
 // grouproutes.cpp
 [[nodiscard]] Reply consumerGroups(Context &context);
@@ -56,7 +51,6 @@ namespace dlo::practice {
 // systemroutes.cpp
 [[nodiscard]] Reply health(Context &context);
 [[nodiscard]] Reply shortStatus(Context &context);
-[[nodiscard]] Reply metrics(Context &context);
 [[nodiscard]] Reply prometheus(Context &context);
 [[nodiscard]] Reply maintenanceState(Context &context);
 [[nodiscard]] Reply setMaintenance(Context &context);

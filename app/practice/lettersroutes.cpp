@@ -5,14 +5,11 @@
 
 #include "practice/practicekey.h"
 #include "practice/reprint.h"
-#include "practice/signatures.h"
 
 #include "core/secret.h"
 #include "payload/envelope.h"
 
 #include <algorithm>
-#include <map>
-#include <set>
 
 namespace dlo::practice {
 
@@ -161,58 +158,6 @@ Reply purgeLetters(Context &context)
     ObjectWriter body = context.object();
     body.flag("success", true).number("deleted", std::ssize(letters)).text("queue", *queue);
     body.textOrNull("consumerGroup", group.value_or(QByteArray()));
-    return context.answer(200, body.take());
-}
-
-Reply letterSignatures(Context &context)
-{
-    const auto queue = context.query.nonEmpty("queue");
-    if (!queue)
-        return context.directError(400, "queue required");
-    const qint64 limit = std::clamp<qint64>(context.query.number("limit", 200), 1, 1000);
-    const auto sample = context.state.letters().list({.queue = queue}, 0, limit);
-    std::map<QByteArray, qint64> folded;
-    std::map<QByteArray, qint64> days;
-    std::set<int> retries;
-    std::set<QByteArray> groups;
-    qint64 bytes = 0;
-    for (const DeadLetter *letter : sample) {
-        ++folded[foldedSignature(letter->error)];
-        ++days[isoMillis(letter->failedUs).left(10)];
-        retries.insert(letter->retries);
-        groups.insert(letter->group);
-        bytes += letter->payload.size();
-    }
-    std::vector<std::pair<QByteArray, qint64>> top(folded.begin(), folded.end());
-    std::ranges::stable_sort(top, std::ranges::greater(), &std::pair<QByteArray, qint64>::second);
-    if (top.size() > 8)
-        top.resize(8);
-    ArrayWriter signatures;
-    for (const auto &[text, count] : top) {
-        const QByteArray share = QByteArray::number(double(count) / double(sample.size()), 'f', 3);
-        ObjectWriter entry = context.object();
-        signatures.add(entry.text("text", text).number("n", count).raw("share", share));
-    }
-    ArrayWriter byDay;
-    for (const auto &[day, count] : days) {
-        ObjectWriter entry = context.object();
-        byDay.add(entry.text("day", day).number("n", count));
-    }
-    ArrayWriter counts;
-    for (const int count : retries)
-        counts.add(QByteArray::number(count));
-    ArrayWriter names;
-    for (const QByteArray &group : groups)
-        names.add(quoted(group));
-    ObjectWriter body = context.object();
-    body.text("queue", *queue)
-        .number("rowsNow", context.state.letters().count({.queue = queue}))
-        .number("sample", std::ssize(sample));
-    body.raw("retryCounts", counts.take()).raw("groups", names.take());
-    body.textOrNull("oldest", sample.empty() ? QByteArray() : context.time(sample.back()->failedUs));
-    body.textOrNull("newest", sample.empty() ? QByteArray() : context.time(sample.front()->failedUs));
-    body.number("avgBytes", sample.empty() ? 0 : bytes / std::ssize(sample));
-    body.raw("signatures", signatures.take()).raw("byDay", byDay.take());
     return context.answer(200, body.take());
 }
 

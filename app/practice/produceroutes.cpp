@@ -203,11 +203,8 @@ Reply pushMessages(Context &context)
         return allBuffered(context, items, true);
     }
     // One such item takes all items of its request with it (observed, Push).
-    if (refused || (buffers && context.take(Fault::Buffered))) {
-        context.state.refused += std::ssize(items);
+    if (refused || (buffers && context.take(Fault::Buffered)))
         return allBuffered(context, items, false);
-    }
-    ++context.state.activity.requests.push;
     return stored(context, items);
 }
 

@@ -211,8 +211,6 @@ State::Pushed State::push(const Push &item, qint64 us)
     partition.log.push_back(std::move(message));
     for (const auto &[group, reader] : queue.readers)
         link(*reader, partition, partition.log.back());
-    ++queue.pushed;
-    activity.add({.pushed = 1}, us);
     return result;
 }
 

@@ -3,7 +3,6 @@
 
 #pragma once
 
-#include "practice/activity.h"
 #include "practice/ids.h"
 #include "practice/letterindex.h"
 
@@ -184,7 +183,6 @@ public:
     // Maintenance: pushes wait outside of the log (queen-http.md sections 3.2 and 4; observed, section Z).
     bool maintenance = false;
     std::vector<Push> buffered; //!< to be pushed when it ends
-    qint64 refused = 0; //!< pushes the C++ broker's database never takes
     qint64 drain(qint64 us);
 
     struct Trace
@@ -195,7 +193,6 @@ public:
     std::vector<Trace> traces;
 
     std::vector<QByteArray> takenRows; //!< payloads of the rows that somebody else removed, see takeAway()
-    Activity activity; //!< kept by push(), pop(), ack() and bury(); the requests by who answers them
 
 private:
     void link(Queue &reader, const Partition &from, const Message &message);
@@ -205,7 +202,6 @@ private:
     [[nodiscard]] static bool claimable(const Partition &partition, const Cursor &cursor);
     //! Of one partition. \a leaseId: that of the partitions claimed already, empty for the first.
     Popped claim(Partition &partition, Cursor &cursor, const PopRequest &request, const QByteArray &leaseId, qint64 us);
-    Acked judge(const Ack &ack, qint64 us);
     static void consume(Cursor &cursor, qint64 offset, const Partition &partition, qint64 us);
     void fail(Acked &result, Partition &partition, Cursor &cursor, const Ack &ack, qint64 offset, qint64 us);
 

@@ -141,7 +141,6 @@ State::Popped State::claim(Partition &partition, Cursor &cursor, const PopReques
         return result;
     }
     ++cursor.batches;
-    activity.add({.popped = std::ssize(result.messages)}, us);
     if (request.autoAck) {
         result.leaseId = "";
         for (const Popped::Taken &taken : result.messages)
@@ -149,10 +148,8 @@ State::Popped State::claim(Partition &partition, Cursor &cursor, const PopReques
         return result;
     }
     result.leaseId = leaseId.isEmpty() ? m_ids.timed(us) : leaseId;
-    cursor.lease = {.id = result.leaseId,
-                    .expiresUs = us + qint64(partition.queue->options.leaseTime) * 1'000'000,
-                    .end = end,
-                    .size = std::ssize(result.messages)};
+    cursor.lease
+        = {.id = result.leaseId, .expiresUs = us + qint64(partition.queue->options.leaseTime) * 1'000'000, .end = end};
     return result;
 }
 
@@ -162,8 +159,6 @@ void State::consume(Cursor &cursor, qint64 offset, const Partition &partition, q
     ++cursor.totalConsumed;
     if (offset < cursor.next)
         return;
-    if (offset < cursor.lease.end)
-        ++cursor.lease.acked;
     cursor.done.insert(offset);
     while (cursor.next < std::ssize(partition.log)
            && (cursor.done.remove(cursor.next) || partition.log[std::size_t(cursor.next)].deleted))
@@ -188,13 +183,6 @@ QByteArray State::refusalOf(const Ack &ack, const QList<QByteArray> &leases, qin
 }
 
 State::Acked State::ack(const Ack &ack, qint64 us)
-{
-    const Acked result = judge(ack, us);
-    activity.add({.acked = 1, .ackFailed = result.success ? 0 : 1}, us);
-    return result;
-}
-
-State::Acked State::judge(const Ack &ack, qint64 us)
 {
     Acked result;
     Partition *at = partition(ack.partitionId);

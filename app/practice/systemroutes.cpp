@@ -16,11 +16,6 @@ constexpr auto healthOfCpp
       R"j("servers_dead":0,"servers_tracked":0},"server_id":"practice:6632"},"status":"healthy",)j"
       R"j("version":"1.0.0","worker_id":1})j";
 
-constexpr auto metricsOfCpp
-    = R"j({"cpu":{"system":0,"user":0},"database":{"idleConnections":7,"poolSize":9,"waitingRequests":0},)j"
-      R"j("memory":{"arrayBuffers":0,"external":0,"heapTotal":0,"heapUsed":0,"rss":0},)j"
-      R"j("messages":{"rate":0,"total":0},"requests":{"rate":0,"total":0},"uptime":0})j";
-
 Reply healthOfPg(const Context &context, QByteArrayView version)
 {
     ObjectWriter body = context.object();
@@ -66,13 +61,6 @@ Reply shortStatus(Context &context)
     const bool raft = isRaft(context.profile());
     return context.direct(200,
                           context.object().text("status", "ok").text("engine", raft ? "raft" : "segments-rust").take());
-}
-
-Reply metrics(Context &context)
-{
-    if (!context.rust())
-        return context.direct(200, metricsOfCpp);
-    return context.direct(200, context.object().number("deadLetters", context.state.letters().size()).take());
 }
 
 Reply prometheus(Context &context)

@@ -40,11 +40,6 @@ void TestPracticeCpp::emptyBroker_data()
     QTest::addColumn<QByteArray>("target");
     QTest::addColumn<QByteArray>("statusLine");
     QTest::addColumn<QByteArray>("body");
-    QTest::newRow("metrics")
-        << QByteArray("/metrics") << QByteArray("HTTP/1.1 200 OK")
-        << QByteArray(R"({"cpu":{"system":0,"user":0},"database":{"idleConnections":7,"poolSize":9,)"
-                      R"("waitingRequests":0},"memory":{"arrayBuffers":0,"external":0,"heapTotal":0,"heapUsed":0,)"
-                      R"("rss":0},"messages":{"rate":0,"total":0},"requests":{"rate":0,"total":0},"uptime":0})");
     QTest::newRow("queues") << QByteArray("/api/v1/resources/queues") << QByteArray("HTTP/1.1 200 OK")
                             << QByteArray(R"({"queues":[]})");
     QTest::newRow("dlq") << QByteArray("/api/v1/dlq") << QByteArray("HTTP/1.1 200 OK")
@@ -64,8 +59,6 @@ void TestPracticeCpp::emptyBroker_data()
     QTest::newRow("no UTF-8 in the query")
         << QByteArray("/api/v1/dlq?queue=%FF") << QByteArray("HTTP/1.1 500 Internal Server Error")
         << QByteArray(R"({"error":"[json.exception.type_error.316] invalid UTF-8 byte at index 0: 0xFF"})");
-    QTest::newRow("buffers") << QByteArray("/api/v1/status/buffers") << QByteArray("HTTP/1.1 200 OK")
-                             << QByteArray(R"({"dbHealthy":true,"failed":0,"pending":0,"worker":0})");
     QTest::newRow("pop of nothing") << QByteArray("/api/v1/pop/queue/nope") << QByteArray("HTTP/1.1 200 OK")
                                     << QByteArray(
                                            R"({"error":"no_available_partition","messages":[],"success":false})");
@@ -226,7 +219,7 @@ void TestPracticeCpp::producesWithoutTheDatabase()
 void TestPracticeCpp::diesOfBytesThatAreNoUtf8()
 {
     RawClient other(port());
-    QCOMPARE(other.exchange("GET /metrics HTTP/1.1\r\nHost: x\r\n\r\n").status(), 200);
+    QCOMPARE(other.exchange("GET /health HTTP/1.1\r\nHost: x\r\n\r\n").status(), 200);
     const RawAnswer answer = post("/api/v1/push", "{\xe2\x80\x9citems\xe2\x80\x9d:[]}");
     QVERIFY(answer.closed);
     QVERIFY(answer.statusLine.isEmpty());
@@ -248,10 +241,10 @@ void TestPracticeCpp::speaksHttpAsSeen()
     const QByteArray twice = "GET /api/v1/dlq HTTP/1.1\r\nHost: x\r\n\r\n";
     QVERIFY(pipelined.exchange(twice + twice).statusLine.isEmpty());
     RawClient direct(port());
-    const QByteArray metrics = "GET /metrics HTTP/1.1\r\nHost: x\r\n\r\n";
-    QCOMPARE(direct.exchange(metrics + metrics).status(), 200);
+    const QByteArray health = "GET /health HTTP/1.1\r\nHost: x\r\n\r\n";
+    QCOMPARE(direct.exchange(health + health).status(), 200);
     QCOMPARE(direct.read().status(), 200);
-    QCOMPARE(direct.exchange("GET /metrics HTTP/1.1\r\nHost: x\r\nConnection: close\r\n\r\n").status(), 200);
+    QCOMPARE(direct.exchange("GET /health HTTP/1.1\r\nHost: x\r\nConnection: close\r\n\r\n").status(), 200);
     QVERIFY(direct.isClosed());
     RawClient chunked(port());
     const QByteArray push = R"({"items":[]})";

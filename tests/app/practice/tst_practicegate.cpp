@@ -149,8 +149,8 @@ void TestPracticeGate::rustProxy_data()
     QTest::newRow("produce may not list")
         << Profile::Raft2 << QByteArray("GET") << QByteArray("/api/v1/dlq") << bearer("qk_practice_produce")
         << QByteArray() << 403 << QByteArray("forbidden");
-    QTest::newRow("status is the operator's")
-        << Profile::Pg16 << QByteArray("GET") << QByteArray("/api/v1/status") << bearer("qk_practice_admin")
+    QTest::newRow("maintenance is the operator's")
+        << Profile::Pg16 << QByteArray("GET") << QByteArray("/api/v1/system/maintenance") << bearer("qk_practice_admin")
         << QByteArray() << 404 << QByteArray("route_blocked");
     QTest::newRow("unknown is blocked") << Profile::Pg16 << QByteArray("GET") << QByteArray("/api/v1/nothing")
                                         << bearer("qk_practice_admin") << QByteArray() << 404

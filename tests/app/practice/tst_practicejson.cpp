@@ -4,7 +4,6 @@
 #include "practice/jsondoc.h"
 #include "practice/jsonout.h"
 #include "practice/normalise.h"
-#include "practice/signatures.h"
 
 #include <QByteArrayList>
 #include <QFile>
@@ -29,8 +28,6 @@ private Q_SLOTS:
     void readsMembersAndStrings();
     void takesVerbatimWhatStrictRefuses();
     void writesKeysSortedOrInOrder();
-    void folds_data();
-    void folds();
 };
 
 void TestPracticeJson::refusesInTheWordsOfTheCppBroker_data()
@@ -180,25 +177,6 @@ void TestPracticeJson::writesKeysSortedOrInOrder()
     const QByteArray sorted = R"({"a":null,"b":"\u0001"})";
     QCOMPARE(ObjectWriter(false).text("b", "x\n\"").number("a", 1).take(), inOrder);
     QCOMPARE(ObjectWriter(true).text("b", "\x01").null("a").take(), sorted);
-}
-
-void TestPracticeJson::folds_data()
-{
-    QTest::addColumn<QByteArray>("error");
-    QTest::addColumn<QByteArray>("folded");
-    QTest::newRow("reference") << QByteArray(
-        "order 01a04431-1c8b-7f00-8000-000000000347 failed at 2026-09-24T09:57:29.004Z after 3 tries")
-                               << QByteArray("order <id> failed at <date> after <n> tries");
-    QTest::newRow("words") << QByteArray("v2 abc123 x1") << QByteArray("v2 abc123 x1");
-    QTest::newRow("empty") << QByteArray("  ") << QByteArray("(no message)");
-    QTest::newRow("hex") << QByteArray("a 0123456789abcdef0123 b") << QByteArray("a <id> b");
-}
-
-void TestPracticeJson::folds()
-{
-    QFETCH(QByteArray, error);
-    QFETCH(QByteArray, folded);
-    QCOMPARE(foldedSignature(error), folded);
 }
 
 QTEST_GUILESS_MAIN(TestPracticeJson)

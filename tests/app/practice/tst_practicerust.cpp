@@ -21,7 +21,6 @@ private Q_SLOTS:
     void listsLetters();
     void totalsAndPages();
     void decryptsOnTheList();
-    void signatures();
     void pushesVerbatim();
     void mergesConfiguration();
     void popAndAck();
@@ -71,8 +70,6 @@ void TestPracticeRust::hasTheRoutesOfItsGeneration_data()
     QTest::newRow("1.4 replay") << Profile::Pg14 << QByteArray("POST") << replay << false;
     QTest::newRow("1.6 replay") << Profile::Pg16 << QByteArray("POST") << replay << true;
     QTest::newRow("raft replay") << Profile::Raft2 << QByteArray("POST") << replay << true;
-    QTest::newRow("1.4 signatures") << Profile::Pg14 << QByteArray("GET")
-                                    << QByteArray("/api/v1/analytics/dlq-signatures") << false;
     QTest::newRow("1.4 purge") << Profile::Pg14 << QByteArray("DELETE") << QByteArray("/api/v1/dlq") << true;
     QTest::newRow("raft maintenance") << Profile::Raft2 << QByteArray("GET") << QByteArray("/api/v1/system/maintenance")
                                       << false;
@@ -167,17 +164,6 @@ void TestPracticeRust::decryptsOnTheList()
         QCOMPARE(messages.back().payload, QByteArray(R"({"pin":1234})"));
         QVERIFY(messages.back().stored.contains("authTag"));
     }
-}
-
-void TestPracticeRust::signatures()
-{
-    begin(Profile::Pg16, 300);
-    QCOMPARE(text(object(get("/api/v1/analytics/dlq-signatures")), "error"_L1), QByteArray("queue required"));
-    const QJsonObject found = object(get("/api/v1/analytics/dlq-signatures?queue=orders&limit=50"));
-    QCOMPARE(found.value("sample"_L1).toInt(), 50);
-    QCOMPARE(found.value("rowsNow"_L1).toInt(), m_broker->deadLetters(u"orders"_s));
-    QVERIFY(get("/api/v1/analytics/dlq-signatures?queue=orders").body.contains("order <n>: customer is missing"));
-    QVERIFY(object(get("/api/v1/analytics/dlq-signatures?queue=nope")).value("oldest"_L1).isNull());
 }
 
 void TestPracticeRust::pushesVerbatim()
