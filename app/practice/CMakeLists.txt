@@ -41,8 +41,6 @@ dlo_add_library(NAME practice ROOT ${PROJECT_SOURCE_DIR}/app
         ids.h
         jsondoc.cpp
         jsondoc.h
-        jsonlexer.cpp
-        jsonlexer.h
         jsonout.cpp
         jsonout.h
         letterindex.cpp
@@ -96,4 +94,4 @@ dlo_add_library(NAME practice ROOT ${PROJECT_SOURCE_DIR}/app
         transactionroutes.cpp
     OPTIMISE ids.cpp json*.cpp letterindex.cpp letterkinds.cpp lettersroutes.cpp normalise.cpp reprint.cpp seeding.cpp
         stateletters.cpp
-    LINK dlo_core dlo_payload Qt6::Network)
+    LINK dlo_core dlo_json dlo_payload Qt6::Network)

@@ -3,185 +3,88 @@
 
 #include "practice/jsondoc.h"
 
-#include "json/jsonstring.h"
-#include "practice/jsonlexer.h"
+#include "json/jsonscanner.h"
+
+#include <QLocale>
 
 #include <charconv>
 #include <cmath>
+#include <limits>
 
 namespace dlo::practice {
 
-//! Builds the node list; the control flow is that of a SAX parser with an explicit stack.
-class JsonReader
+namespace {
+
+JsonDoc::Kind kindOfValue(char first)
 {
-public:
-    using Token = JsonLexer::Token;
-
-    JsonReader(JsonDoc &doc, JsonDoc::Rules rules)
-        : m_doc(doc)
-        , m_rules(rules)
-        , m_lexer(doc.m_text, rules)
-    { }
-
-    std::expected<void, JsonDoc::Failure> read()
-    {
-        Token token = m_lexer.next();
-        for (;;) {
-            const Step step = value(token);
-            if (step == Step::Failed)
-                return std::unexpected(std::move(m_failure));
-            if (step == Step::Descended) {
-                token = m_lexer.last();
-                continue;
-            }
-            const Step after = afterValue();
-            if (after == Step::Failed)
-                return std::unexpected(std::move(m_failure));
-            if (after == Step::Done)
-                break;
-            token = m_lexer.last();
-        }
-        if (m_lexer.next() != Token::EndOfInput) {
-            refuse(Token::EndOfInput, "value");
-            return std::unexpected(std::move(m_failure));
-        }
-        return {};
+    switch (first) {
+    case '{':
+        return JsonDoc::Kind::Object;
+    case '[':
+        return JsonDoc::Kind::Array;
+    case '"':
+        return JsonDoc::Kind::String;
+    case 't':
+        return JsonDoc::Kind::True;
+    case 'f':
+        return JsonDoc::Kind::False;
+    case 'n':
+        return JsonDoc::Kind::Null;
+    default:
+        return JsonDoc::Kind::Number;
     }
+}
 
-private:
-    enum class Step
-    {
-        Failed,
-        Complete,
-        Descended,
-        Done
-    };
+//! The message quotes the byte at \a offset, even if that is only a part of a character.
+JsonDoc::Failure syntaxErrorAt(const QByteArray &text, qsizetype offset)
+{
+    const QByteArrayView before = QByteArrayView(text).first(offset);
+    const qsizetype line = before.count('\n') + 1;
+    const qsizetype column = offset - before.lastIndexOf('\n');
+    return {"[json.exception.parse_error.101] parse error at line " + QByteArray::number(line) + ", column "
+                + QByteArray::number(column) + ": syntax error; last read: '" + text.mid(offset, 1) + '\'',
+            line, column};
+}
 
-    Step refuse(Token expected, QByteArrayView context)
-    {
-        m_failure = m_lexer.failure(expected, context);
-        return Step::Failed;
-    }
+QByteArray decodeJsonString(QByteArrayView token)
+{
+    return jsonstring::unescape(token, jsonstring::LoneSurrogate::Replace);
+}
 
-    quint32 add(JsonDoc::Kind kind)
-    {
-        const auto index = quint32(m_doc.m_nodes.size());
-        m_doc.m_nodes.push_back({kind, m_lexer.begin(), m_lexer.end(), index + 1});
-        return index;
-    }
-
-    void close(quint32 index)
-    {
-        m_doc.m_nodes[index].end = m_lexer.end();
-        m_doc.m_nodes[index].next = quint32(m_doc.m_nodes.size());
-    }
-
-    //! After '{' or ',': a key and its colon; the value's first token is then the lexer's last one.
-    Step key()
-    {
-        if (m_lexer.last() != Token::String)
-            return refuse(Token::String, "object key");
-        add(JsonDoc::Kind::String);
-        if (m_lexer.next() != Token::NameSeparator)
-            return refuse(Token::NameSeparator, "object separator");
-        m_lexer.next();
-        return Step::Descended;
-    }
-
-    Step value(Token token)
-    {
-        switch (token) {
-        case Token::BeginObject: {
-            const quint32 index = add(JsonDoc::Kind::Object);
-            if (m_lexer.next() == Token::EndObject) {
-                close(index);
-                return Step::Complete;
-            }
-            m_open.push_back(index);
-            return key();
-        }
-        case Token::BeginArray: {
-            const quint32 index = add(JsonDoc::Kind::Array);
-            if (m_lexer.next() == Token::EndArray) {
-                close(index);
-                return Step::Complete;
-            }
-            m_open.push_back(index);
-            return Step::Descended;
-        }
-        case Token::Number:
-            return number();
-        case Token::String:
-            add(JsonDoc::Kind::String);
-            return Step::Complete;
-        case Token::True:
-            add(JsonDoc::Kind::True);
-            return Step::Complete;
-        case Token::False:
-            add(JsonDoc::Kind::False);
-            return Step::Complete;
-        case Token::Null:
-            add(JsonDoc::Kind::Null);
-            return Step::Complete;
-        case Token::Error:
-            return refuse(Token::None, "value");
-        case Token::EndOfInput:
-            if (m_lexer.nothingRead()) {
-                m_failure = m_lexer.emptyInput();
-                return Step::Failed;
-            }
-            return refuse(Token::LiteralOrValue, "value");
-        default:
-            return refuse(Token::LiteralOrValue, "value");
-        }
-    }
-
-    Step number()
-    {
-        if (m_rules == JsonDoc::Rules::Strict) {
-            const QByteArray lexeme = m_lexer.lexeme().toByteArray();
-            if (!std::isfinite(doubleOf(lexeme))) {
-                m_failure = m_lexer.failure(Token::None, "value");
-                m_failure.message = "[json.exception.out_of_range.406] number overflow parsing '" + lexeme + '\'';
-                return Step::Failed;
-            }
-        }
-        add(JsonDoc::Kind::Number);
-        return Step::Complete;
-    }
-
-    Step afterValue()
-    {
-        while (!m_open.empty()) {
-            const quint32 index = m_open.back();
-            const bool isArray = m_doc.m_nodes[index].kind == JsonDoc::Kind::Array;
-            const Token token = m_lexer.next();
-            if (token == Token::ValueSeparator) {
-                m_lexer.next();
-                return isArray ? Step::Descended : key();
-            }
-            if (token != (isArray ? Token::EndArray : Token::EndObject))
-                return refuse(isArray ? Token::EndArray : Token::EndObject, isArray ? "array" : "object");
-            close(index);
-            m_open.pop_back();
-        }
-        return Step::Done;
-    }
-
-    JsonDoc &m_doc;
-    JsonDoc::Rules m_rules;
-    JsonLexer m_lexer;
-    std::vector<quint32> m_open;
-    JsonDoc::Failure m_failure;
-};
+} // namespace
 
 std::expected<JsonDoc, JsonDoc::Failure> JsonDoc::parse(QByteArray text, Rules rules)
 {
     JsonDoc doc;
-    doc.m_text = std::move(text);
-    JsonReader reader(doc, rules);
-    if (auto read = reader.read(); !read)
-        return std::unexpected(std::move(read).error());
+    doc.m_text = text.startsWith("\xef\xbb\xbf") ? text.sliced(3) : std::move(text);
+    std::vector<Node> &nodes = doc.m_nodes;
+    std::vector<std::size_t> containers; // those that are open
+    auto sink = [&](JsonTokenKind token, qsizetype offset, qsizetype size) {
+        if (closesContainer(token)) {
+            nodes[containers.back()].end = quint32(offset + size);
+            nodes[containers.back()].next = quint32(nodes.size());
+            containers.pop_back();
+        } else if (token != JsonTokenKind::Colon && token != JsonTokenKind::Comma) {
+            if (opensContainer(token))
+                containers.push_back(nodes.size());
+            nodes.push_back({kindOfValue(doc.m_text.at(offset)), quint32(offset), quint32(offset + size),
+                             quint32(nodes.size() + 1)});
+        }
+    };
+    const JsonScan scan = JsonScanner(doc.m_text, sink, std::numeric_limits<int>::max()).run();
+    if (!scan.result)
+        return std::unexpected(syntaxErrorAt(doc.m_text, scan.stoppedAt));
+    doc.m_hasLoneSurrogate = scan.loneSurrogate >= 0;
+    doc.m_hasNulCharacter = scan.nulCharacter >= 0;
+    if (rules == Rules::Verbatim)
+        return doc;
+    if (doc.m_hasLoneSurrogate)
+        return std::unexpected(syntaxErrorAt(doc.m_text, scan.loneSurrogate));
+    for (quint32 index = 0; index < nodes.size(); ++index) {
+        if (const Value value(&doc, index); value.is(Kind::Number) && !std::isfinite(doubleOf(value.raw())))
+            return std::unexpected(
+                Failure{"[json.exception.out_of_range.406] number overflow parsing '" + value.raw() + '\''});
+    }
     return doc;
 }
 
@@ -200,8 +103,7 @@ JsonDoc::Value JsonDoc::Value::operator[](QByteArrayView key) const
         const Node &name = m_doc->m_nodes[i];
         const QByteArrayView token = QByteArrayView(m_doc->m_text).sliced(name.begin, name.end - name.begin);
         const bool plain = !token.contains('\\');
-        if (plain ? token.sliced(1, token.size() - 2) == key
-                  : QByteArrayView(jsonstring::unescape(token, jsonstring::LoneSurrogate::Replace)) == key)
+        if (plain ? token.sliced(1, token.size() - 2) == key : QByteArrayView(decodeJsonString(token)) == key)
             found = Value(m_doc, valueIndex);
         i = m_doc->m_nodes[valueIndex].next;
     }
@@ -242,8 +144,7 @@ QByteArray JsonDoc::Value::text() const
 {
     if (!isString())
         return {};
-    return jsonstring::unescape(QByteArrayView(m_doc->m_text).sliced(node().begin, node().end - node().begin),
-                                jsonstring::LoneSurrogate::Replace);
+    return decodeJsonString(QByteArrayView(m_doc->m_text).sliced(node().begin, node().end - node().begin));
 }
 
 std::optional<qint64> JsonDoc::Value::integer() const
@@ -265,6 +166,12 @@ std::optional<bool> JsonDoc::Value::boolean() const
     if (is(Kind::False))
         return false;
     return std::nullopt;
+}
+
+double doubleOf(const QByteArray &number)
+{
+    // Not from_chars: what it cannot hold it leaves alone, too large or too small.
+    return QLocale::c().toDouble(QString::fromLatin1(number));
 }
 
 } // namespace dlo::practice

@@ -15,9 +15,8 @@ namespace dlo::practice {
 
 /*! A JSON text, read once, as a flat list of nodes in document order; values keep their exact bytes.
 
-    Errors are worded as the C++ broker's JSON library words them (observed, sections C, F and W), because that broker
-   puts them into its answers; the Rust brokers' texts are made from line and column. Iterative, so nesting has no
-   limit. */
+    Errors begin as those of the C++ broker's JSON library (observed, sections C, F and W), because that broker puts
+   them into its answers; the Rust brokers' texts are made from line and column. Nesting has no limit. */
 class JsonDoc
 {
 public:
@@ -40,7 +39,7 @@ public:
     };
     struct Failure
     {
-        QByteArray message; //!< nlohmann's words
+        QByteArray message; //!< for the C++ broker
         qsizetype line = 1;
         qsizetype column = 1;
     };
@@ -89,12 +88,18 @@ public:
     };
 
     [[nodiscard]] Value root() const { return m_nodes.empty() ? Value() : Value(this, 0); }
-    [[nodiscard]] const QByteArray &source() const { return m_text; }
+    [[nodiscard]] bool hasLoneSurrogate() const { return m_hasLoneSurrogate; }
+    [[nodiscard]] bool hasNulCharacter() const { return m_hasNulCharacter; }
 
 private:
-    friend class JsonReader;
     QByteArray m_text;
     std::vector<Node> m_nodes;
+    bool m_hasLoneSurrogate = false;
+    bool m_hasNulCharacter = false;
 };
+
+//! What a JSON number is as a double, whatever the locale of the process: infinite beyond the largest, 0 below the
+//! smallest.
+[[nodiscard]] double doubleOf(const QByteArray &number);
 
 } // namespace dlo::practice

@@ -10,6 +10,7 @@ namespace dlo::practice {
 QByteArray quoted(QByteArrayView utf8)
 {
     QByteArray out;
+    out.reserve(utf8.size() + 2);
     jsonwrite::appendString(out, utf8, jsonwrite::ShortEscapes::All);
     return out;
 }

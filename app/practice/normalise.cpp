@@ -3,7 +3,6 @@
 
 #include "practice/normalise.h"
 
-#include "practice/jsonlexer.h"
 #include "practice/jsonout.h"
 
 #include <array>

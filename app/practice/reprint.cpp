@@ -4,12 +4,9 @@
 #include "practice/reprint.h"
 
 #include "practice/jsondoc.h"
-#include "practice/jsonlexer.h"
 #include "practice/jsonout.h"
 #include "practice/normalise.h"
 #include "practice/profiles.h"
-
-#include <QChar>
 
 #include <algorithm>
 #include <array>
@@ -131,22 +128,6 @@ std::optional<QByteArray> reprintedNumber(const QByteArray &token)
     return printedDouble(value).prepend(parts.negative ? "-" : "");
 }
 
-//! Whether a valid document has no unpaired surrogate and, for \a jsonb, no U+0000.
-bool hasAcceptedEscapes(QByteArrayView json, bool jsonb)
-{
-    const auto unitAt = [json](qsizetype at) {
-        return json.sliced(at).startsWith("\\u") ? json.sliced(at + 2, 4).toUInt(nullptr, 16) : uint(' ');
-    };
-    for (qsizetype at = json.indexOf('\\'); at >= 0; at = json.indexOf('\\', at + 2)) {
-        const uint unit = unitAt(at);
-        if (QChar::isHighSurrogate(unit) && QChar::isLowSurrogate(unitAt(at + 6)))
-            at += 6;
-        else if (QChar::isSurrogate(unit) || (jsonb && unit == 0))
-            return false;
-    }
-    return true;
-}
-
 //! Prints a document as it is after PostgreSQL, Queen, or both in that order have parsed it.
 struct Reprinter
 {
@@ -158,7 +139,7 @@ struct Reprinter
     {
         const auto doc = JsonDoc::parse(json, JsonDoc::Rules::Verbatim);
         out.reserve(json.size());
-        if (!doc || !hasAcceptedEscapes(json, jsonb) || !write(doc->root(), levels))
+        if (!doc || doc->hasLoneSurrogate() || (jsonb && doc->hasNulCharacter()) || !write(doc->root(), levels))
             return std::nullopt;
         return out == json ? json : out; // an unchanged payload shares its memory
     }

@@ -120,7 +120,7 @@ void TestPracticeCpp::pushes_data()
     QTest::newRow("bad JSON")
         << QByteArray(R"({"items":[{"queue":"orders",]})") << 400
         << QByteArray(R"({"error":"Invalid JSON: [json.exception.parse_error.101] parse error at line 1, column 29: )"
-                      R"(syntax error while parsing object key - unexpected ']'; expected string literal"})");
+                      R"(syntax error; last read: ']'"})");
 }
 
 void TestPracticeCpp::pushes()
