@@ -3,20 +3,15 @@
 
 #include "practice/normalise.h"
 
-#include "practice/jsonout.h"
+#include "practice/jsondoc.h"
 
 #include <array>
 #include <charconv>
 #include <cstdlib>
-#include <map>
 
 namespace dlo::practice {
 
 namespace {
-
-// PostgreSQL refuses deep jsonb by stack depth; 20,000 arrays were refused. The recursion here needs far less than a
-// thread's stack.
-constexpr int maxDepth = 6000;
 
 QByteArray exponent(int e)
 {
@@ -48,73 +43,6 @@ std::optional<QByteArray> asInteger(const QByteArray &digits)
     if (problem != std::errc() || end != digits.cend())
         return std::nullopt;
     return QByteArray::number(number);
-}
-
-bool append(QByteArray &out, JsonDoc::Value value, int depth);
-
-bool appendString(QByteArray &out, QByteArrayView text)
-{
-    if (text.contains('\0'))
-        return false;
-    out += quoted(text);
-    return true;
-}
-
-bool appendObject(QByteArray &out, JsonDoc::Value value, int depth)
-{
-    std::map<QByteArray, JsonDoc::Value> sorted;
-    for (auto &[key, member] : value.members())
-        sorted.insert_or_assign(std::move(key), member);
-    out += '{';
-    for (bool first = true; const auto &[key, member] : sorted) {
-        if (!first)
-            out += ',';
-        first = false;
-        if (!appendString(out, key))
-            return false;
-        out += ':';
-        if (!append(out, member, depth + 1))
-            return false;
-    }
-    out += '}';
-    return true;
-}
-
-bool appendArray(QByteArray &out, JsonDoc::Value value, int depth)
-{
-    out += '[';
-    for (bool first = true; const JsonDoc::Value element : value.children()) {
-        if (!first)
-            out += ',';
-        first = false;
-        if (!append(out, element, depth + 1))
-            return false;
-    }
-    out += ']';
-    return true;
-}
-
-bool append(QByteArray &out, JsonDoc::Value value, int depth)
-{
-    if (depth > maxDepth)
-        return false;
-    switch (value.kind()) {
-    case JsonDoc::Kind::Object:
-        return appendObject(out, value, depth);
-    case JsonDoc::Kind::Array:
-        return appendArray(out, value, depth);
-    case JsonDoc::Kind::String:
-        return appendString(out, value.text());
-    case JsonDoc::Kind::Number:
-        out += normalisedNumber(value.raw());
-        return true;
-    case JsonDoc::Kind::Null:
-    case JsonDoc::Kind::True:
-    case JsonDoc::Kind::False:
-        break;
-    }
-    out += value.raw();
-    return true;
 }
 
 } // namespace
@@ -156,14 +84,6 @@ QByteArray normalisedNumber(const QByteArray &token)
             return *exact;
     }
     return negative ? '-' + text : text;
-}
-
-std::optional<QByteArray> normalised(JsonDoc::Value value)
-{
-    QByteArray out;
-    if (!append(out, value, 0))
-        return std::nullopt;
-    return out;
 }
 
 } // namespace dlo::practice

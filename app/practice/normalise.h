@@ -3,11 +3,7 @@
 
 #pragma once
 
-#include "practice/jsondoc.h"
-
 #include <QByteArray>
-
-#include <optional>
 
 namespace dlo::practice {
 
@@ -21,12 +17,7 @@ struct Decimal
 //! \a value must be finite and not negative.
 [[nodiscard]] Decimal shortestDecimal(double value);
 
-/*! A payload as the C++ broker stores it (observed, section F): keys sorted by bytes, of duplicate keys the last, white
-   space gone, decimals through a double, integers of 64 bits exact. Nothing when its database refuses the value (a
-   U+0000 in a string, nesting too deep): such a push is "buffered" and never stored (section F2). */
-[[nodiscard]] std::optional<QByteArray> normalised(JsonDoc::Value value);
-
-//! A number token as that broker writes it after a round through its database.
+//! A number token as the C++ broker writes it after a round through its database.
 [[nodiscard]] QByteArray normalisedNumber(const QByteArray &token);
 
 } // namespace dlo::practice

@@ -3,7 +3,7 @@
 
 #include "practice/handlers.h"
 
-#include "practice/normalise.h"
+#include "practice/reprint.h"
 
 namespace dlo::practice {
 

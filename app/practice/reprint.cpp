@@ -8,6 +8,8 @@
 #include "practice/normalise.h"
 #include "practice/profiles.h"
 
+#include "json/jsoncheck.h"
+
 #include <algorithm>
 #include <array>
 #include <cmath>
@@ -133,6 +135,7 @@ struct Reprinter
 {
     bool jsonb = false;
     bool queen = false;
+    bool isCpp = false; //!< with \c queen: the C++ broker, which has its own way with numbers
     QByteArray out = {};
 
     std::optional<QByteArray> print(const QByteArray &json, int levels)
@@ -160,7 +163,9 @@ struct Reprinter
     bool writeNumber(const QByteArray &token)
     {
         auto number = jsonb ? jsonbNumber(token) : std::optional(token);
-        if (queen)
+        if (isCpp)
+            number = normalisedNumber(token);
+        else if (queen)
             number = number.and_then(reprintedNumber);
         out += number.value_or(QByteArray());
         return number.has_value();
@@ -224,6 +229,14 @@ std::optional<QByteArray> reprintedFromJsonb(const QByteArray &json, int enclosi
 std::optional<QByteArray> jsonbText(const QByteArray &json)
 {
     return Reprinter{.jsonb = true}.print(json, jsonbLevels);
+}
+
+std::optional<QByteArray> normalised(JsonDoc::Value value)
+{
+    Reprinter printer{.queen = true, .isCpp = true};
+    if (!printer.write(value, jsonbLevels) || jsoncheck::check(printer.out).nulCharacter >= 0)
+        return std::nullopt;
+    return printer.out;
 }
 
 QByteArray displayedPayload(Profile profile, const QByteArray &json)

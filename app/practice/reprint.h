@@ -3,6 +3,7 @@
 
 #pragma once
 
+#include "practice/jsondoc.h"
 #include "practice/practiceoptions.h"
 
 #include <QByteArray>
@@ -26,6 +27,11 @@ namespace dlo::practice {
 /*! \a json as PostgreSQL prints a jsonb value: shorter keys first, a space after each comma and colon, and exact
     numbers without an exponent. Returns nothing if PostgreSQL refuses it, as it does U+0000 and unpaired surrogates. */
 [[nodiscard]] std::optional<QByteArray> jsonbText(const QByteArray &json);
+
+/*! A payload as the C++ broker stores it (observed, section F): keys sorted by bytes, of duplicate keys the last, white
+   space gone, decimals through a double, integers of 64 bits exact. Nothing when its database refuses the value (a
+   U+0000 in a string, nesting too deep): such a push is "buffered" and never stored (section F2). */
+[[nodiscard]] std::optional<QByteArray> normalised(JsonDoc::Value value);
 
 /*! A stored payload as the routes that read messages show it. One that Queen cannot parse is null on 1.x, and a string
     of its text on 2.x. Queen 2.7 shows every other payload unchanged (phase2/reads.rs in Queen's source). */

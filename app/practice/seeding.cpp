@@ -5,8 +5,8 @@
 
 #include "practice/fulfilmentorders.h"
 #include "practice/letterkinds.h"
-#include "practice/normalise.h"
 #include "practice/profiles.h"
+#include "practice/reprint.h"
 #include "practice/routine.h"
 #include "practice/rules.h"
 #include "payload/envelope.h"

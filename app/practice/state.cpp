@@ -3,9 +3,9 @@
 
 #include "practice/state.h"
 
-#include "practice/normalise.h"
 #include "practice/practicekey.h"
 #include "practice/profiles.h"
+#include "practice/reprint.h"
 
 #include "core/secret.h"
 #include "payload/envelope.h"

@@ -1,7 +1,6 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-#include "practice/normalise.h"
 #include "practice/profiles.h"
 #include "practice/reprint.h"
 #include "practice/state.h"

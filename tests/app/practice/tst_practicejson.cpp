@@ -4,6 +4,7 @@
 #include "practice/jsondoc.h"
 #include "practice/jsonout.h"
 #include "practice/normalise.h"
+#include "practice/reprint.h"
 
 #include <QByteArrayList>
 #include <QFile>
