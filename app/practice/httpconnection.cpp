@@ -178,6 +178,16 @@ void HttpConnection::reply(const Reply &answer)
     m_socket.flush(); // or the response waits until the requests of all other connections are answered
 }
 
+void HttpConnection::replyAfter(int delayMs, const Reply &answer)
+{
+    if (delayMs <= 0)
+        return reply(answer);
+    QTimer::singleShot(delayMs, this, [this, exchange = m_exchange, answer] {
+        if (m_exchange == exchange)
+            reply(answer);
+    });
+}
+
 void HttpConnection::writeHead(const Reply &answer)
 {
     QByteArray head = "HTTP/1.1 " + QByteArray::number(answer.status);

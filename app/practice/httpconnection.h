@@ -50,11 +50,12 @@ public:
 
     //! Answers the request under way; a second reply to the same request is ignored.
     void reply(const Reply &reply);
+    //! The same after \a delayMs, if this request is still the one under way then.
+    void replyAfter(int delayMs, const Reply &answer);
     //! Closes at once, without an answer.
     void drop();
     //! Number of the request under way: a late reply for another one must not be sent.
     [[nodiscard]] quint64 exchange() const { return m_exchange; }
-    [[nodiscard]] bool isIdle() const { return !m_busy; }
 
 private:
     void readMore();

@@ -86,21 +86,8 @@ void Server::handle(const Request &request, HttpConnection *connection)
         m_waiting.push_back({request, connection, connection->exchange(), nowUs() + outcome.waitMs * 1000});
         return;
     }
-    deliver(connection, outcome);
+    connection->replyAfter(outcome.delayMs, outcome.reply);
     serveWaiting();
-}
-
-void Server::deliver(HttpConnection *connection, const Outcome &outcome)
-{
-    if (outcome.delayMs <= 0) {
-        connection->reply(outcome.reply);
-        return;
-    }
-    QTimer::singleShot(outcome.delayMs, connection,
-                       [connection, exchange = connection->exchange(), reply = outcome.reply] {
-                           if (connection->exchange() == exchange)
-                               connection->reply(reply);
-                       });
 }
 
 void Server::serveWaiting()
@@ -116,7 +103,7 @@ void Server::serveWaiting()
             ++waiting;
             continue;
         }
-        deliver(waiting->connection, outcome);
+        waiting->connection->replyAfter(outcome.delayMs, outcome.reply);
         waiting = m_waiting.erase(waiting);
     }
 }

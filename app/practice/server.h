@@ -67,7 +67,6 @@ private:
     [[nodiscard]] std::optional<Reply> faultBefore(const Request &request, const RouteMatch *match);
     void faultAfter(const Request &request, const RouteMatch &match, Reply &reply);
     Outcome control(const Request &request);
-    void deliver(HttpConnection *connection, const Outcome &outcome);
     void serveWaiting();
     void tick();
 

@@ -39,15 +39,7 @@ void EzghServer::tick()
 void EzghServer::handle(const Request &request, HttpConnection *connection)
 {
     const Outcome outcome = answer(request);
-    if (outcome.delayMs <= 0) {
-        connection->reply(outcome.reply);
-        return;
-    }
-    QTimer::singleShot(outcome.delayMs, connection,
-                       [connection, exchange = connection->exchange(), reply = outcome.reply] {
-                           if (connection->exchange() == exchange)
-                               connection->reply(reply);
-                       });
+    connection->replyAfter(outcome.delayMs, outcome.reply);
 }
 
 EzghServer::Outcome EzghServer::answer(const Request &request)
