@@ -95,23 +95,14 @@ private:
         return found;
     }
 
-    Outcome<bool> equals(const Slot &slot, const JsonIndex &value)
-    {
-        using enum jsonequal::Answer;
-        return m_document.compare(slot, value, 0).and_then([](jsonequal::Answer answer) -> Outcome<bool> {
-            if (answer == Equal || answer == Different)
-                return answer == Equal;
-            return std::unexpected(answer == Ambiguous ? Code::Ambiguous : Code::TooExpensive);
-        });
-    }
-
     Done applyAt(const Slot &slot)
     {
-        const Outcome<bool> matches = m_step.m_only ? equals(slot, *m_step.m_only) : true;
+        const Outcome<bool> matches = m_step.m_only ? m_document.equals(slot, *m_step.m_only, 0) : true;
         if (!matches)
             return std::unexpected(matches.error());
         if (!*matches) {
-            m_hasNewValue = m_hasNewValue || (m_step.m_value && equals(slot, *m_step.m_value).value_or(false));
+            m_hasNewValue
+                = m_hasNewValue || (m_step.m_value && m_document.equals(slot, *m_step.m_value, 0).value_or(false));
             return skip(Code::TestFailed);
         }
         switch (m_step.m_kind) {

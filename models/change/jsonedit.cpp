@@ -499,7 +499,7 @@ JsonEdit::Outcome<JsonEdit::Content> JsonEdit::fit(const Content &moved, int fro
     return keep(std::move(*text)).and_then([&](const Content &kept) { return fit(*kept.source, kept.value, slot); });
 }
 
-JsonEdit::Outcome<jsonequal::Answer> JsonEdit::compare(const Slot &slot, const JsonIndex &source, Token value)
+JsonEdit::Outcome<bool> JsonEdit::equals(const Slot &slot, const JsonIndex &source, Token value)
 {
     auto content = child(slot).content;
     if (content.opened != none) {

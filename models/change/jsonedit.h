@@ -82,7 +82,7 @@ public:
     //! \a slot is a member, which stays where it is; \a name is a JSON string token.
     void rename(const Slot &slot, const QByteArray &name);
 
-    [[nodiscard]] Outcome<jsonequal::Answer> compare(const Slot &slot, const JsonIndex &source, Token value);
+    [[nodiscard]] Outcome<bool> equals(const Slot &slot, const JsonIndex &source, Token value);
     [[nodiscard]] Outcome<QByteArray> result();
 
 private:

@@ -390,22 +390,12 @@ private:
     JsonEdit::Outcome<bool> test(const Operation &operation)
     {
         const auto answer = m_document.find(operation.path).and_then([&](const Slot &slot) {
-            return m_document.compare(slot, operation.value, 0);
+            return m_document.equals(slot, operation.value, 0);
         });
-        if (!answer) {
-            return std::unexpected(answer.error());
+        if (!answer.value_or(false)) {
+            return std::unexpected(answer.error_or(Code::TestFailed));
         }
-        switch (*answer) {
-        case jsonequal::Answer::Equal:
-            return false;
-        case jsonequal::Answer::Different:
-            return std::unexpected(Code::TestFailed);
-        case jsonequal::Answer::Ambiguous:
-            return std::unexpected(Code::Ambiguous);
-        case jsonequal::Answer::TooExpensive:
-            break;
-        }
-        return std::unexpected(Code::TooExpensive);
+        return false;
     }
 
     JsonEdit &m_document;

@@ -179,15 +179,9 @@ private:
             return m_document.isString(place) ? replaceText(*text, place) : Outcome();
         }
         if (m_replacement.m_find == FindBy::Value) {
-            switch (jsonequal::compare(m_document, place, m_replacement.m_what, 0, m_work)) {
-            case jsonequal::Answer::Equal:
-                break;
-            case jsonequal::Answer::Different:
-                return {};
-            case jsonequal::Answer::Ambiguous:
-                return std::unexpected(Refusal::Code::Ambiguous);
-            case jsonequal::Answer::TooExpensive:
-                return std::unexpected(Refusal::Code::TooExpensive);
+            const auto equal = jsonequal::compare(m_document, place, m_replacement.m_what, 0, m_work);
+            if (!equal.value_or(false)) {
+                return equal ? Outcome() : std::unexpected(equal.error());
             }
         }
         m_found = true;

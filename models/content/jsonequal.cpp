@@ -51,13 +51,13 @@ public:
             const auto [left, right] = m_open.back();
             m_open.pop_back();
             if (!m_work.charge(1 + (m_a.end(left) - m_a.begin(left)) / 16)) {
-                return Answer::TooExpensive;
+                return std::unexpected(Refusal::Code::TooExpensive);
             }
-            if (const auto answer = step(left, right); answer != Answer::Equal) {
+            if (const auto answer = step(left, right); !answer.value_or(false)) {
                 return answer;
             }
         }
-        return Answer::Equal;
+        return true;
     }
 
 private:
@@ -70,9 +70,9 @@ private:
             return arrays(a, b);
         }
         if (m_a.isContainer(a) || m_b.isContainer(b)) {
-            return Answer::Different;
+            return false;
         }
-        return scalarsAreEqual(m_a.token(a), m_b.token(b)) ? Answer::Equal : Answer::Different;
+        return scalarsAreEqual(m_a.token(a), m_b.token(b));
     }
 
     Answer arrays(Token a, Token b)
@@ -91,7 +91,7 @@ private:
             }
             return fits;
         });
-        return fits && at == m_open.size() ? Answer::Equal : Answer::Different;
+        return fits && at == m_open.size();
     }
 
     Answer objects(Token a, Token b)
@@ -99,18 +99,18 @@ private:
         const auto left = members(m_a, a);
         const auto right = members(m_b, b);
         if (!left || !right) {
-            return Answer::Ambiguous;
+            return std::unexpected(Refusal::Code::Ambiguous);
         }
         if (!m_work.charge(qint64(left->size() + right->size()) * 8)) {
-            return Answer::TooExpensive;
+            return std::unexpected(Refusal::Code::TooExpensive);
         }
         if (!std::ranges::equal(*left, *right, {}, &Member::name, &Member::name)) {
-            return Answer::Different;
+            return false;
         }
         for (size_t i = 0; i < left->size(); ++i) {
             m_open.push_back({(*left)[i].value, (*right)[i].value});
         }
-        return Answer::Equal;
+        return true;
     }
 
     const JsonIndex &m_a;
@@ -159,7 +159,7 @@ bool haveSameContent(QByteArrayView a, QByteArrayView b)
     const auto left = JsonIndex::ofView(a);
     const auto right = JsonIndex::ofView(b);
     Work work;
-    return left && right && compare(*left, 0, *right, 0, work) == Answer::Equal;
+    return left && right && compare(*left, 0, *right, 0, work).value_or(false);
 }
 
 } // namespace dlo::jsonequal

@@ -4,19 +4,15 @@
 #pragma once
 
 #include "json/jsonindex.h"
+#include "content/refusal.h"
 #include "content/work.h"
 
-#include <cstdint>
+#include <expected>
 
 namespace dlo::jsonequal {
 
-enum class Answer : std::uint8_t
-{
-    Different,
-    Equal,
-    Ambiguous, //!< an object in one of them has a name twice
-    TooExpensive
-};
+//! Whether they are equal. Ambiguous: an object in one of them has a name twice. Or TooExpensive.
+using Answer = std::expected<bool, Refusal::Code>;
 
 /*! Equality as RFC 6902 section 4.6 and RFC 9535 section 2.3.5.2.2 mean it: numbers as decimals (jsondecimal), strings
    after their escapes, arrays in order, objects without order. Not by recursion. */
@@ -30,7 +26,7 @@ enum class Answer : std::uint8_t
 [[nodiscard]] bool tokensAreSame(const JsonIndex &a, JsonIndex::Token aValue, const JsonIndex &b,
                                  JsonIndex::Token bValue);
 
-//! The same bytes, or JSON texts that are Equal.
+//! The same bytes, or JSON texts that are equal.
 [[nodiscard]] bool haveSameContent(QByteArrayView a, QByteArrayView b);
 
 } // namespace dlo::jsonequal

@@ -56,17 +56,12 @@ std::optional<NoFix> faultOfFix(const Change &fix, const PayloadEdit &edit, cons
         return std::nullopt;
     }
     Work work;
-    switch (jsonequal::compare(*result, 0, wanted, 0, work)) {
-    case jsonequal::Answer::Equal: // the edit also reordered members, or respelled their names
-        return std::nullopt;
-    case jsonequal::Answer::Ambiguous:
-        return NoFix::DuplicateName;
-    case jsonequal::Answer::TooExpensive:
-        return NoFix::TooLarge;
-    case jsonequal::Answer::Different:
-        break;
+    // The edit may also have reordered members, or respelled their names.
+    const auto equal = jsonequal::compare(*result, 0, wanted, 0, work);
+    if (!equal) {
+        return noFixOf(equal.error());
     }
-    return NoFix::NotReproducible;
+    return *equal ? std::nullopt : std::optional(NoFix::NotReproducible);
 }
 
 //! \a edit without the layers that Change::apply() finds itself.

@@ -246,17 +246,8 @@ bool Evaluation::areEqual(const Value &a, const Value &b)
         return a.literal == b.literal
             || (isNumber(a.literal) && isNumber(b.literal) && jsondecimal::compare(a.literal, b.literal) == 0);
     }
-    switch (jsonequal::compare(m_document, a.node, m_document, b.node, m_work)) {
-    case jsonequal::Answer::Equal:
-        return true;
-    case jsonequal::Answer::Different:
-        return false;
-    case jsonequal::Answer::Ambiguous:
-        return stop(Refusal::Code::Ambiguous, a.node);
-    case jsonequal::Answer::TooExpensive:
-        break;
-    }
-    return stop(Refusal::Code::TooExpensive, a.node);
+    const auto equal = jsonequal::compare(m_document, a.node, m_document, b.node, m_work);
+    return equal ? *equal : stop(equal.error(), a.node);
 }
 
 bool Evaluation::isLess(const Value &a, const Value &b)
