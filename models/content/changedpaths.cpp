@@ -68,8 +68,8 @@ private:
 
     void compareElements(Token from, Token to)
     {
-        const std::vector<Token> left = elementsOf(m_before, from);
-        const std::vector<Token> right = elementsOf(m_after, to);
+        const std::vector<Token> left = m_before.values(from);
+        const std::vector<Token> right = m_after.values(to);
         if (left.size() != right.size()) {
             note();
             return;
@@ -78,16 +78,6 @@ private:
         for (size_t at = 0; at < left.size(); ++at)
             compare(left[at], right[at]);
         m_path.chop(2);
-    }
-
-    static std::vector<Token> elementsOf(const JsonIndex &json, Token array)
-    {
-        std::vector<Token> elements;
-        json.forEach(array, [&elements](Token, Token element) {
-            elements.push_back(element);
-            return true;
-        });
-        return elements;
     }
 
     template <typename Visit>

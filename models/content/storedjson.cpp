@@ -31,16 +31,6 @@ QHash<QByteArray, JsonIndex::Token> valuesByName(const JsonIndex &json, JsonInde
     return values;
 }
 
-std::vector<JsonIndex::Token> valuesInOrder(const JsonIndex &json, JsonIndex::Token array)
-{
-    std::vector<JsonIndex::Token> values;
-    json.forEach(array, [&values](auto /*name*/, auto value) {
-        values.push_back(value);
-        return true;
-    });
-    return values;
-}
-
 //! A parser that does not round correctly is off by a few units in the last place.
 bool isSameDouble(QByteArrayView one, QByteArrayView other)
 {
@@ -151,9 +141,9 @@ private:
     {
         m_isAmbiguous
             = m_isAmbiguous || (hasLookalikes(listed) && !jsonequal::tokensAreSame(m_edited, edited, m_listed, listed));
-        const auto now = valuesInOrder(m_edited, edited);
-        const auto before = valuesInOrder(m_listed, listed);
-        const auto exact = valuesInOrder(m_stored, stored);
+        const auto now = m_edited.values(edited);
+        const auto before = m_listed.values(listed);
+        const auto exact = m_stored.values(stored);
         const auto isSame = [this](Token a, Token b) { return jsonequal::tokensAreSame(m_edited, a, m_listed, b); };
         const auto head = now.size() == before.size()
             ? now.size()
@@ -230,7 +220,7 @@ bool StoredJson::match(Token listed, Token stored)
                });
     }
     if (m_listed.isArray(listed)) {
-        return std::ranges::equal(valuesInOrder(m_listed, listed), valuesInOrder(m_stored, stored),
+        return std::ranges::equal(m_listed.values(listed), m_stored.values(stored),
                                   [this](Token one, Token other) { return match(one, other); });
     }
     const QByteArrayView text = m_listed.token(listed);

@@ -100,16 +100,6 @@ private:
         return values;
     }
 
-    Tokens elementsOf(Token array) const
-    {
-        Tokens elements;
-        m_document.forEach(array, [&](Token, Token value) {
-            elements.push_back(value);
-            return true;
-        });
-        return elements;
-    }
-
     bool hasName(Token value, const QString &name) const
     {
         return value >= 2 && m_document.isName(value - 2) && textOf(value - 2) == name;
@@ -120,7 +110,7 @@ private:
     {
         if (!m_document.isObject(object))
             return std::nullopt;
-        Tokens members = elementsOf(object);
+        Tokens members = m_document.values(object);
         const auto exact = std::ranges::find_if(members, [&](Token value) { return hasName(value, name); });
         if (exact != members.end())
             return *exact;
@@ -134,7 +124,7 @@ private:
         if (path.empty())
             return {from};
         if (m_document.isArray(from)) {
-            const Tokens elements = elementsOf(from);
+            const Tokens elements = m_document.values(from);
             bool isIndex = false;
             const size_t index = path.front().toUInt(&isIndex);
             if (isIndex && m_indexes == Indexes::Any)
@@ -152,7 +142,7 @@ private:
         // Pydantic includes the tag of a union.
         const auto isTag = [&](Token value) { return m_document.isString(value) && textOf(value) == path.front(); };
         const bool isLast = &path.front() == &m_violation.path->back();
-        if (!isLast && m_document.isObject(from) && std::ranges::any_of(elementsOf(from), isTag))
+        if (!isLast && m_document.isObject(from) && std::ranges::any_of(m_document.values(from), isTag))
             return follow(from, path.subspan(1));
         return {};
     }
@@ -201,7 +191,8 @@ private:
             return name.size() > 2 && (name.endsWith(owner) || owner.endsWith(name) || (owner + u's').endsWith(name));
         };
         for (const Token value : owner.isEmpty() ? Tokens() : valuesWhere(isNamedAfterOwner))
-            std::ranges::copy(m_document.isArray(value) ? elementsOf(value) : Tokens{value}, std::back_inserter(found));
+            std::ranges::copy(m_document.isArray(value) ? m_document.values(value) : Tokens{value},
+                              std::back_inserter(found));
         return found;
     }
 
@@ -232,7 +223,7 @@ private:
         Tokens result;
         for (const Token value : values) {
             const bool isOuter = m_document.isContainer(value) && fitOf(value) == Fit::No;
-            std::ranges::copy(isOuter ? elementsOf(value) : Tokens{value}, std::back_inserter(result));
+            std::ranges::copy(isOuter ? m_document.values(value) : Tokens{value}, std::back_inserter(result));
         }
         return result;
     }
@@ -307,7 +298,7 @@ private:
     QStringList absentFrom(Tokens parents, const QString &name) const
     {
         if (parents.size() == 1 && m_document.isArray(parents.front()))
-            parents = elementsOf(parents.front());
+            parents = m_document.values(parents.front());
         std::erase_if(parents, [&](Token parent) {
             const auto member = memberOf(parent, name);
             return !m_document.isObject(parent) || (member && hasName(*member, name));

@@ -93,6 +93,16 @@ QByteArrayView JsonIndex::gap(Token token) const
     return QByteArrayView(m_text).sliced(from, to - from);
 }
 
+std::vector<JsonIndex::Token> JsonIndex::values(Token container) const
+{
+    std::vector<Token> result;
+    forEach(container, [&result](Token /*name*/, Token value) {
+        result.push_back(value);
+        return true;
+    });
+    return result;
+}
+
 QString JsonIndex::pointerOf(Token value) const
 {
     QString result;

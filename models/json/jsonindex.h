@@ -82,6 +82,9 @@ public:
         }
     }
 
+    //! The members' values or the elements of \a container.
+    [[nodiscard]] std::vector<Token> values(Token container) const;
+
     //! The pointer (RFC 6901) of the value that begins at \a value. Takes its time.
     [[nodiscard]] QString pointerOf(Token value) const;
 

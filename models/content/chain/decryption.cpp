@@ -80,10 +80,8 @@ EncodeResult encryptAgain(const EncryptedValue &value, const QByteArray &plain, 
 bool isShifted(const JsonIndex &before, const JsonIndex &after, std::span<const QByteArray> path)
 {
     const auto length = [&path](const JsonIndex &json) {
-        qsizetype count = 0;
-        if (const auto array = pointerpath::find(json, path); array && json.isArray(*array))
-            json.forEach(*array, [&count](JsonIndex::Token, JsonIndex::Token) { return ++count > 0; });
-        return count;
+        const auto array = pointerpath::find(json, path);
+        return array && json.isArray(*array) ? json.values(*array).size() : 0;
     };
     while (!path.empty()) {
         path = path.first(path.size() - 1);
