@@ -3,6 +3,7 @@
 
 #include "payload/linediff.h"
 
+#include "json/utf8.h"
 #include "payload/linereader.h"
 #include "payload/sequencediff.h"
 
@@ -67,20 +68,6 @@ qsizetype linesOf(QByteArrayView text)
     return text.isEmpty() ? 0 : lineEnds(text) + 1;
 }
 
-qsizetype commonStart(QByteArrayView a, QByteArrayView b)
-{
-    const auto most = std::min(a.size(), b.size());
-    constexpr qsizetype block = 256;
-    qsizetype at = 0;
-    while (most - at >= block && std::memcmp(a.data() + at, b.data() + at, block) == 0) {
-        at += block;
-    }
-    while (at < most && a[at] == b[at]) {
-        ++at;
-    }
-    return at;
-}
-
 qsizetype commonEnd(QByteArrayView a, QByteArrayView b)
 {
     const auto most = std::min(a.size(), b.size());
@@ -100,7 +87,7 @@ qsizetype commonEnd(QByteArrayView a, QByteArrayView b)
 Middle middleOf(QByteArrayView before, QByteArrayView after)
 {
     Middle middle;
-    middle.from = lineStart(before, commonStart(before, after));
+    middle.from = lineStart(before, utf8::commonPrefix(before, after));
     auto shared = commonEnd(before.sliced(middle.from), after.sliced(middle.from));
     const auto beginsLine = [&](QByteArrayView text) {
         const auto at = text.size() - shared;
