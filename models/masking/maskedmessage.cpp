@@ -55,14 +55,6 @@ ShownMessage::ShownMessage(const LetterEntry &letter, const MessageDecoder &deco
     , m_decoder(rules.isEmpty() ? decoder : decoder.forPortable())
 { }
 
-DeadLetter ShownMessage::decodedLetter()
-{
-    DeadLetter letter = m_letter.letter();
-    if (m_reader.decoded() && !m_reader.isPlain() && startsLikeJson(m_reader.text()))
-        letter.payload = Slice::of(m_reader.text().toByteArray());
-    return letter;
-}
-
 bool isQuickToMask(QByteArrayView payload)
 {
     constexpr qsizetype largest = qsizetype(16) * 1024;

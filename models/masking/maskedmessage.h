@@ -47,7 +47,6 @@ public:
     ShownMessage(const LetterEntry &letter, const MessageDecoder &decoder, const MaskRules &rules);
     FieldReader &operator*() { return m_reader; }
     FieldReader *operator->() { return &m_reader; }
-    [[nodiscard]] DeadLetter decodedLetter(); //!< with FieldReader::text() as its payload
 
 private:
     LetterEntry m_letter;
