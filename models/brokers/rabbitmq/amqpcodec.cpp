@@ -21,44 +21,7 @@ namespace {
 
 using BasicProperties = amqp_basic_properties_t;
 
-//! Exactly one of the members is set, except for the header table.
-struct PropertySlot
-{
-    QString name = {};
-    amqp_flags_t flag = 0;
-    amqp_bytes_t BasicProperties::*text = nullptr;
-    uint8_t BasicProperties::*octet = nullptr;
-    uint64_t BasicProperties::*time = nullptr;
-};
-
-const std::array<PropertySlot, 14> &propertySlots()
-{
-    using P = BasicProperties;
-    static const std::array<PropertySlot, 14> all{{
-        {.name = u"content_type"_s, .flag = AMQP_BASIC_CONTENT_TYPE_FLAG, .text = &P::content_type},
-        {.name = u"content_encoding"_s, .flag = AMQP_BASIC_CONTENT_ENCODING_FLAG, .text = &P::content_encoding},
-        {.name = u"delivery_mode"_s, .flag = AMQP_BASIC_DELIVERY_MODE_FLAG, .octet = &P::delivery_mode},
-        {.name = u"priority"_s, .flag = AMQP_BASIC_PRIORITY_FLAG, .octet = &P::priority},
-        {.name = u"correlation_id"_s, .flag = AMQP_BASIC_CORRELATION_ID_FLAG, .text = &P::correlation_id},
-        {.name = u"reply_to"_s, .flag = AMQP_BASIC_REPLY_TO_FLAG, .text = &P::reply_to},
-        {.name = u"expiration"_s, .flag = AMQP_BASIC_EXPIRATION_FLAG, .text = &P::expiration},
-        {.name = u"message_id"_s, .flag = AMQP_BASIC_MESSAGE_ID_FLAG, .text = &P::message_id},
-        {.name = u"timestamp"_s, .flag = AMQP_BASIC_TIMESTAMP_FLAG, .time = &P::timestamp},
-        {.name = u"type"_s, .flag = AMQP_BASIC_TYPE_FLAG, .text = &P::type},
-        {.name = u"user_id"_s, .flag = AMQP_BASIC_USER_ID_FLAG, .text = &P::user_id},
-        {.name = u"app_id"_s, .flag = AMQP_BASIC_APP_ID_FLAG, .text = &P::app_id},
-        {.name = u"cluster_id"_s, .flag = AMQP_BASIC_CLUSTER_ID_FLAG, .text = &P::cluster_id},
-        {.name = u"headers"_s, .flag = AMQP_BASIC_HEADERS_FLAG},
-    }};
-    return all;
-}
-
 constexpr QByteArrayView emptyTableValue("{}");
-
-amqp_table_t headerTableOf(const BasicProperties &properties)
-{
-    return (properties._flags & AMQP_BASIC_HEADERS_FLAG) != 0 ? properties.headers : amqp_empty_table;
-}
 
 std::optional<QByteArray> propertyText(const BasicProperties &properties, const PropertySlot &slot)
 {
@@ -177,13 +140,43 @@ QByteArrayView envelopeValue(const std::vector<Header> &rows, QLatin1StringView 
 
 } // namespace
 
+const std::array<PropertySlot, 14> &propertySlots()
+{
+    using P = BasicProperties;
+    static const std::array<PropertySlot, 14> all{{
+        {.name = u"content_type"_s, .flag = AMQP_BASIC_CONTENT_TYPE_FLAG, .text = &P::content_type},
+        {.name = u"content_encoding"_s, .flag = AMQP_BASIC_CONTENT_ENCODING_FLAG, .text = &P::content_encoding},
+        {.name = u"delivery_mode"_s, .flag = AMQP_BASIC_DELIVERY_MODE_FLAG, .octet = &P::delivery_mode},
+        {.name = u"priority"_s, .flag = AMQP_BASIC_PRIORITY_FLAG, .octet = &P::priority},
+        {.name = u"correlation_id"_s, .flag = AMQP_BASIC_CORRELATION_ID_FLAG, .text = &P::correlation_id},
+        {.name = u"reply_to"_s, .flag = AMQP_BASIC_REPLY_TO_FLAG, .text = &P::reply_to},
+        {.name = u"expiration"_s, .flag = AMQP_BASIC_EXPIRATION_FLAG, .text = &P::expiration},
+        {.name = u"message_id"_s, .flag = AMQP_BASIC_MESSAGE_ID_FLAG, .text = &P::message_id},
+        {.name = u"timestamp"_s, .flag = AMQP_BASIC_TIMESTAMP_FLAG, .time = &P::timestamp},
+        {.name = u"type"_s, .flag = AMQP_BASIC_TYPE_FLAG, .text = &P::type},
+        {.name = u"user_id"_s, .flag = AMQP_BASIC_USER_ID_FLAG, .text = &P::user_id},
+        {.name = u"app_id"_s, .flag = AMQP_BASIC_APP_ID_FLAG, .text = &P::app_id},
+        {.name = u"cluster_id"_s, .flag = AMQP_BASIC_CLUSTER_ID_FLAG, .text = &P::cluster_id},
+        {.name = u"headers"_s, .flag = AMQP_BASIC_HEADERS_FLAG},
+    }};
+    return all;
+}
+
+amqp_table_t headerTableOf(const amqp_basic_properties_t &properties)
+{
+    return (properties._flags & AMQP_BASIC_HEADERS_FLAG) != 0 ? properties.headers : amqp_empty_table;
+}
+
+QByteArrayView redriveIdOf(const amqp_basic_properties_t &properties)
+{
+    return fields::textIn(headerTableOf(properties), QByteArrayView(redriveIdHeader));
+}
+
 std::vector<Header> decodeProperties(const amqp_basic_properties_t &properties)
 {
     std::vector<Header> rows;
     appendPropertyRows(rows, properties);
-    const amqp_table_t table = headerTableOf(properties);
-    for (int at = 0; at < table.num_entries; ++at)
-        rows.push_back(fields::decode(table.entries[at]));
+    std::ranges::transform(fields::entriesOf(headerTableOf(properties)), std::back_inserter(rows), fields::decode);
     return rows;
 }
 

@@ -8,10 +8,25 @@
 
 #include <rabbitmq-c/amqp.h>
 
+#include <array>
 #include <memory>
 
 // librabbitmq's properties <-> the Header rows of amqpmessage.h, exact in both directions. Pure, any thread.
 namespace dlo::rabbitmq {
+
+//! Exactly one of the members is set, except for the header table.
+struct PropertySlot
+{
+    QString name = {};
+    amqp_flags_t flag = 0;
+    amqp_bytes_t amqp_basic_properties_t::*text = nullptr;
+    uint8_t amqp_basic_properties_t::*octet = nullptr;
+    uint64_t amqp_basic_properties_t::*time = nullptr;
+};
+[[nodiscard]] const std::array<PropertySlot, 14> &propertySlots();
+
+[[nodiscard]] amqp_table_t headerTableOf(const amqp_basic_properties_t &properties); //!< empty if it is absent
+[[nodiscard]] QByteArrayView redriveIdOf(const amqp_basic_properties_t &properties);
 
 //! The properties, then the header table in its order.
 [[nodiscard]] std::vector<Header> decodeProperties(const amqp_basic_properties_t &properties);

@@ -4,6 +4,7 @@
 #include "brokers/rabbitmq/amqpconnection.h"
 
 #include "brokers/rabbitmq/amqperrors.h"
+#include "brokers/rabbitmq/amqpfields.h"
 #include "brokers/signin/secretcommand.h"
 #include "platform/sockets.h"
 
@@ -30,28 +31,14 @@ amqp_table_entry_t clientCapability(QByteArrayView key)
 template <typename Close>
 Error errorOfClose(const Close &close)
 {
-    return errorOfReply(close.reply_code, viewOfBytes(close.reply_text));
+    return errorOfReply(close.reply_code, fields::viewOf(close.reply_text));
 }
 
 } // namespace
 
-QByteArrayView viewOfBytes(amqp_bytes_t bytes)
-{
-    return {static_cast<const char *>(bytes.bytes), qsizetype(bytes.len)};
-}
-
 amqp_bytes_t bytesOfView(QByteArrayView view)
 {
     return {.len = std::size_t(view.size()), .bytes = const_cast<char *>(view.data())};
-}
-
-QByteArrayView textInTable(const amqp_table_t &table, QByteArrayView key)
-{
-    for (const amqp_table_entry_t &entry : std::span(table.entries, std::size_t(table.num_entries))) {
-        if (entry.value.kind == AMQP_FIELD_KIND_UTF8 && viewOfBytes(entry.key) == key)
-            return viewOfBytes(entry.value.value.bytes);
-    }
-    return {};
 }
 
 AmqpConnection::AmqpConnection(AmqpSettings settings, AmqpControl &control, Listener &listener)
@@ -244,7 +231,7 @@ int AmqpConnection::freeChannels() const
 
 QString AmqpConnection::serverProperty(QByteArrayView name) const
 {
-    return QString::fromUtf8(textInTable(*amqp_get_server_properties(m_state), name));
+    return QString::fromUtf8(fields::textIn(*amqp_get_server_properties(m_state), name));
 }
 
 std::optional<Error> AmqpConnection::failureOf(quint16 channel) const
@@ -414,7 +401,7 @@ std::optional<AmqpEvent> AmqpConnection::assemble(const amqp_frame_t &frame)
         content->size = frame.payload.properties.body_size;
         content->event.body.reserve(qsizetype(content->size));
     } else if (hasHeader && frame.frame_type == AMQP_FRAME_BODY) {
-        content->event.body.append(viewOfBytes(frame.payload.body_fragment));
+        content->event.body.append(fields::viewOf(frame.payload.body_fragment));
     } else {
         endWith(errorOfStatus(AMQP_STATUS_BAD_AMQP_DATA));
         return std::nullopt;

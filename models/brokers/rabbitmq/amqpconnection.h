@@ -40,10 +40,7 @@ struct AmqpEvent
     }
 };
 
-[[nodiscard]] QByteArrayView viewOfBytes(amqp_bytes_t bytes);
 [[nodiscard]] amqp_bytes_t bytesOfView(QByteArrayView view);
-//! Empty unless \a table has a string under \a key.
-[[nodiscard]] QByteArrayView textInTable(const amqp_table_t &table, QByteArrayView key);
 
 //! A blocking librabbitmq connection, for one worker thread.
 class AmqpConnection

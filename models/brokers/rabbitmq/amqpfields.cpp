@@ -75,16 +75,6 @@ QStringView withoutLabel(QStringView type)
     return type.endsWith(escapedNameLabel) ? type.chopped(escapedNameLabel.size()) : type;
 }
 
-std::span<const amqp_table_entry_t> entriesOf(const amqp_table_t &table)
-{
-    return {table.entries, size_t(table.num_entries)};
-}
-
-std::span<const Field> elementsOf(const amqp_array_t &array)
-{
-    return {array.entries, size_t(array.num_entries)};
-}
-
 bool isContainer(quint8 kind)
 {
     return kind == AMQP_FIELD_KIND_TABLE || kind == AMQP_FIELD_KIND_ARRAY;
@@ -471,6 +461,25 @@ amqp_bytes_t Pool::copy(QByteArrayView bytes)
     char *const to = array<char>(size_t(bytes.size()));
     std::ranges::copy(bytes, to);
     return {.len = size_t(bytes.size()), .bytes = to};
+}
+
+std::span<const amqp_table_entry_t> entriesOf(const amqp_table_t &table)
+{
+    return {table.entries, size_t(table.num_entries)};
+}
+
+std::span<const amqp_field_value_t> elementsOf(const amqp_array_t &array)
+{
+    return {array.entries, size_t(array.num_entries)};
+}
+
+QByteArrayView textIn(const amqp_table_t &table, QByteArrayView key)
+{
+    for (const amqp_table_entry_t &entry : entriesOf(table)) {
+        if (entry.value.kind == AMQP_FIELD_KIND_UTF8 && viewOf(entry.key) == key)
+            return viewOf(entry.value.value.bytes);
+    }
+    return {};
 }
 
 Header decode(const amqp_table_entry_t &entry)

@@ -7,6 +7,8 @@
 
 #include <rabbitmq-c/amqp.h>
 
+#include <span>
+
 /*! One entry of a header table <-> one Header row. Pure, any thread.
 
     In the JSON of a table or array:
@@ -49,6 +51,11 @@ private:
 {
     return {static_cast<const char *>(bytes.bytes), qsizetype(bytes.len)};
 }
+
+[[nodiscard]] std::span<const amqp_table_entry_t> entriesOf(const amqp_table_t &table);
+[[nodiscard]] std::span<const amqp_field_value_t> elementsOf(const amqp_array_t &array);
+//! Empty unless \a table has a string under \a key.
+[[nodiscard]] QByteArrayView textIn(const amqp_table_t &table, QByteArrayView key);
 
 [[nodiscard]] Header decode(const amqp_table_entry_t &entry);
 //! Empty: the name is not one that the row's type allows, or is too long.

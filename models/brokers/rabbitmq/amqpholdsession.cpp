@@ -6,6 +6,7 @@
 #include "brokers/lease.h"
 #include "brokers/rabbitmq/amqpcodec.h"
 #include "brokers/rabbitmq/amqperrors.h"
+#include "brokers/rabbitmq/amqpfields.h"
 #include "brokers/rabbitmq/managementvalues.h"
 
 #include <QVersionNumber>
@@ -134,7 +135,7 @@ Result<QueueCounts> AmqpHoldSession::receiveDeclare()
     return m_connection.receive(m_declareChannel, AMQP_QUEUE_DECLARE_OK_METHOD)
         .transform([this](const AmqpEvent &event) {
             const auto &ok = event.as<amqp_queue_declare_ok_t>();
-            m_lastCount = {QString::fromUtf8(viewOfBytes(ok.queue)),
+            m_lastCount = {QString::fromUtf8(fields::viewOf(ok.queue)),
                            {.ready = ok.message_count, .consumers = ok.consumer_count},
                            QDeadlineTimer(countLifetime)};
             return m_lastCount.counts;
@@ -576,7 +577,7 @@ void AmqpHoldSession::lose(const Error &error)
 void AmqpHoldSession::onEvent(const AmqpEvent &event)
 {
     if (event.id == AMQP_CONNECTION_BLOCKED_METHOD)
-        m_alarm = QString::fromUtf8(viewOfBytes(event.as<amqp_connection_blocked_t>().reason));
+        m_alarm = QString::fromUtf8(fields::viewOf(event.as<amqp_connection_blocked_t>().reason));
     else if (event.id == AMQP_CONNECTION_UNBLOCKED_METHOD)
         m_alarm.reset();
     Channel *channel = findChannel(event.channel);
@@ -586,8 +587,8 @@ void AmqpHoldSession::onEvent(const AmqpEvent &event)
         const auto &deliver = event.as<amqp_basic_deliver_t>();
         const DeliveryInfo info{.tag = {.channel = event.channel, .number = channel->tagBase + deliver.delivery_tag},
                                 .redelivered = deliver.redelivered != 0,
-                                .exchange = viewOfBytes(deliver.exchange),
-                                .routingKey = viewOfBytes(deliver.routing_key)};
+                                .exchange = fields::viewOf(deliver.exchange),
+                                .routingKey = fields::viewOf(deliver.routing_key)};
         channel->arrived.push_back(decodeDelivery(info, *event.properties, event.body));
         if (!channel->isStream)
             channel->held.insert(channel->held.end(), info.tag.number);

@@ -4,6 +4,7 @@
 #include "brokers/rabbitmq/amqppublishsession.h"
 
 #include "brokers/rabbitmq/amqperrors.h"
+#include "brokers/rabbitmq/amqpfields.h"
 
 #include <algorithm>
 #include <bit>
@@ -13,27 +14,21 @@ namespace dlo::rabbitmq {
 
 namespace {
 
-amqp_table_t sentHeaderTable(const amqp_basic_properties_t &properties)
-{
-    return (properties._flags & AMQP_BASIC_HEADERS_FLAG) != 0 ? properties.headers : amqp_empty_table;
-}
-
 //! Equal for messages that pass or fail the broker's checks together, as far as a client can tell.
 QByteArray publishKindOf(const QByteArray &exchange, const amqp_basic_properties_t &properties, qsizetype bodySize)
 {
     QByteArray kind = exchange + '\0';
     if ((properties._flags & AMQP_BASIC_USER_ID_FLAG) != 0)
-        kind.append('u').append(viewOfBytes(properties.user_id)).append('\0');
+        kind.append('u').append(fields::viewOf(properties.user_id)).append('\0');
     if ((properties._flags & AMQP_BASIC_EXPIRATION_FLAG) != 0) {
-        const QByteArrayView expiration = viewOfBytes(properties.expiration);
+        const QByteArrayView expiration = fields::viewOf(properties.expiration);
         const bool isPlain = !expiration.isEmpty() && expiration.size() < 10
             && std::ranges::all_of(expiration, [](char digit) { return digit >= '0' && digit <= '9'; });
         if (!isPlain)
             kind.append('e').append(expiration).append('\0');
     }
-    const amqp_table_t table = sentHeaderTable(properties);
-    for (const amqp_table_entry_t &entry : std::span(table.entries, std::size_t(table.num_entries))) {
-        const QByteArrayView key = viewOfBytes(entry.key);
+    for (const amqp_table_entry_t &entry : fields::entriesOf(headerTableOf(properties))) {
+        const QByteArrayView key = fields::viewOf(entry.key);
         if (entry.value.kind != AMQP_FIELD_KIND_ARRAY && (key == "CC" || key == "BCC"))
             kind.append(key);
     }
@@ -201,13 +196,10 @@ void AmqpPublishSession::confirm(quint64 sequence, bool multiple, bool isAccepte
 void AmqpPublishSession::noteReturn(const AmqpEvent &event)
 {
     const auto &method = event.as<amqp_basic_return_t>();
-    const auto redriveIdOf = [](const amqp_basic_properties_t &properties) {
-        return textInTable(sentHeaderTable(properties), QByteArrayView(redriveIdHeader));
-    };
     std::vector<Outgoing *> candidates;
     for (auto &[sequence, message] : m_inFlight) {
-        if (!message.returned && message.exchange == viewOfBytes(method.exchange)
-            && message.routingKey == viewOfBytes(method.routing_key) && message.body == event.body
+        if (!message.returned && message.exchange == fields::viewOf(method.exchange)
+            && message.routingKey == fields::viewOf(method.routing_key) && message.body == event.body
             && redriveIdOf(*message.properties.get()) == redriveIdOf(*event.properties))
             candidates.push_back(&message);
     }
@@ -224,8 +216,8 @@ void AmqpPublishSession::noteReturn(const AmqpEvent &event)
         match = found == candidates.end() ? nullptr : *found;
     }
     if (match != nullptr) {
-        match->returned
-            = amqpError(ErrorKind::Rejected, amqperror::unroutable, QString::fromUtf8(viewOfBytes(method.reply_text)));
+        match->returned = amqpError(ErrorKind::Rejected, amqperror::unroutable,
+                                    QString::fromUtf8(fields::viewOf(method.reply_text)));
         return;
     }
     for (auto &[sequence, message] : m_inFlight)
@@ -258,7 +250,7 @@ void AmqpPublishSession::onEvent(const AmqpEvent &event)
         noteReturn(event);
         break;
     case AMQP_CONNECTION_BLOCKED_METHOD:
-        m_alarm = QString::fromUtf8(viewOfBytes(event.as<amqp_connection_blocked_t>().reason));
+        m_alarm = QString::fromUtf8(fields::viewOf(event.as<amqp_connection_blocked_t>().reason));
         break;
     case AMQP_CONNECTION_UNBLOCKED_METHOD:
         m_alarm.reset();

@@ -6,18 +6,9 @@
 #include "brokers/lease.h"
 #include "brokers/rabbitmq/amqpcodec.h"
 #include "brokers/rabbitmq/amqperrors.h"
+#include "brokers/rabbitmq/amqpfields.h"
 
 namespace dlo::rabbitmq {
-
-namespace {
-
-QByteArrayView redriveIdIn(const amqp_basic_properties_t &properties)
-{
-    const bool hasTable = (properties._flags & AMQP_BASIC_HEADERS_FLAG) != 0;
-    return hasTable ? textInTable(properties.headers, QByteArrayView(redriveIdHeader)) : QByteArrayView();
-}
-
-} // namespace
 
 AmqpTransaction::AmqpTransaction(quint16 channel, std::vector<Publication> copies,
                                  AmqpWorker::Reply<RefusedCopies> reply)
@@ -30,7 +21,7 @@ Result<void> AmqpTransaction::writeCopies(AmqpConnection &connection)
 {
     for (const Publication &copy : m_copies) {
         auto written = encodeProperties(copy.message.headers).and_then([&](const EncodedProperties &properties) {
-            m_redriveIds.push_back(redriveIdIn(*properties.get()).toByteArray());
+            m_redriveIds.push_back(redriveIdOf(*properties.get()).toByteArray());
             return connection.publish(m_channel, copy.exchange.toUtf8(), copy.routingKey.toUtf8(), properties.get(),
                                       copy.message.body);
         });
@@ -67,10 +58,10 @@ void AmqpTransaction::noteReturn(const AmqpEvent &event)
 {
     const auto &method = event.as<amqp_basic_return_t>();
     const Error error
-        = amqpError(ErrorKind::Rejected, amqperror::unroutable, QString::fromUtf8(viewOfBytes(method.reply_text)));
+        = amqpError(ErrorKind::Rejected, amqperror::unroutable, QString::fromUtf8(fields::viewOf(method.reply_text)));
     ++m_returns;
     for (std::size_t index = 0; index < m_copies.size(); ++index) {
-        if (m_redriveIds[index] == redriveIdIn(*event.properties) && m_copies[index].message.body == event.body
+        if (m_redriveIds[index] == redriveIdOf(*event.properties) && m_copies[index].message.body == event.body
             && m_returned.try_emplace(index, error).second)
             return;
     }

@@ -6,41 +6,20 @@
 #include "brokers/adaptererrors.h"
 #include "brokers/jsonread.h"
 #include "brokers/rabbitmq/amqpcodec.h"
+#include "brokers/rabbitmq/amqpfields.h"
 #include "brokers/rabbitmq/rabbitmanagement.h"
 #include "json/jsonwrite.h"
 
 #include <QLocale>
 
-#include <array>
 #include <cmath>
 #include <deque>
-#include <span>
 
 using namespace Qt::StringLiterals;
 
 namespace dlo::rabbitmq::management {
 
 namespace {
-
-struct JsonTextProperty
-{
-    const char *name;
-    amqp_flags_t flag;
-    amqp_bytes_t amqp_basic_properties_t::*member;
-};
-
-constexpr std::array<JsonTextProperty, 10> jsonTextProperties{{
-    {"content_type", AMQP_BASIC_CONTENT_TYPE_FLAG, &amqp_basic_properties_t::content_type},
-    {"content_encoding", AMQP_BASIC_CONTENT_ENCODING_FLAG, &amqp_basic_properties_t::content_encoding},
-    {"correlation_id", AMQP_BASIC_CORRELATION_ID_FLAG, &amqp_basic_properties_t::correlation_id},
-    {"reply_to", AMQP_BASIC_REPLY_TO_FLAG, &amqp_basic_properties_t::reply_to},
-    {"expiration", AMQP_BASIC_EXPIRATION_FLAG, &amqp_basic_properties_t::expiration},
-    {"message_id", AMQP_BASIC_MESSAGE_ID_FLAG, &amqp_basic_properties_t::message_id},
-    {"type", AMQP_BASIC_TYPE_FLAG, &amqp_basic_properties_t::type},
-    {"user_id", AMQP_BASIC_USER_ID_FLAG, &amqp_basic_properties_t::user_id},
-    {"app_id", AMQP_BASIC_APP_ID_FLAG, &amqp_basic_properties_t::app_id},
-    {"cluster_id", AMQP_BASIC_CLUSTER_ID_FLAG, &amqp_basic_properties_t::cluster_id},
-}};
 
 //! Rebuilds AMQP properties from JSON, so that the rows and fingerprints come from the same code as over AMQP.
 class JsonProperties
@@ -51,44 +30,36 @@ public:
     [[nodiscard]] const amqp_basic_properties_t &get() const { return m_properties; }
 
 private:
-    amqp_bytes_t store(QByteArray bytes);
     amqp_table_t tableOf(const jsonread::JsonValue &json, int depth, bool inDeath);
     amqp_field_value_t fieldOf(const jsonread::JsonValue &json, int depth, bool inDeath);
 
     amqp_basic_properties_t m_properties = {};
-    std::deque<QByteArray> m_bytes;
+    fields::Pool m_pool;
     std::deque<std::vector<amqp_table_entry_t>> m_tables;
     std::deque<std::vector<amqp_field_value_t>> m_arrays;
 };
 
 JsonProperties::JsonProperties(const jsonread::JsonValue &json)
 {
-    jsonread::JsonMembers members(json);
-    for (const JsonTextProperty &property : jsonTextProperties) {
-        if (const auto text = members.text(property.name)) {
-            m_properties._flags |= property.flag;
-            m_properties.*property.member = store(text->toUtf8());
-        }
+    const jsonread::JsonMembers members(json);
+    for (const PropertySlot &slot : propertySlots()) {
+        const jsonread::JsonValue value = members.value(slot.name.toLatin1());
+        const auto text = value.toText();
+        const auto number = value.toInteger();
+        if (slot.text && text)
+            m_properties.*slot.text = m_pool.copy(text->toUtf8());
+        else if (slot.octet && number)
+            m_properties.*slot.octet = uint8_t(*number);
+        else if (slot.time && number)
+            m_properties.*slot.time = uint64_t(*number);
+        else
+            continue;
+        m_properties._flags |= slot.flag;
     }
-    const auto number = [&]<typename T>(QByteArrayView name, amqp_flags_t flag, T &member) {
-        if (const auto value = members.integer(name)) {
-            m_properties._flags |= flag;
-            member = T(*value);
-        }
-    };
-    number("delivery_mode", AMQP_BASIC_DELIVERY_MODE_FLAG, m_properties.delivery_mode);
-    number("priority", AMQP_BASIC_PRIORITY_FLAG, m_properties.priority);
-    number("timestamp", AMQP_BASIC_TIMESTAMP_FLAG, m_properties.timestamp);
     if (const auto *headers = members.find("headers")) {
         m_properties._flags |= AMQP_BASIC_HEADERS_FLAG;
         m_properties.headers = tableOf(*headers, 0, false);
     }
-}
-
-amqp_bytes_t JsonProperties::store(QByteArray bytes)
-{
-    QByteArray &stored = m_bytes.emplace_back(std::move(bytes));
-    return {size_t(stored.size()), stored.data()};
 }
 
 amqp_table_t JsonProperties::tableOf(const jsonread::JsonValue &json, int depth, bool inDeath)
@@ -98,7 +69,7 @@ amqp_table_t JsonProperties::tableOf(const jsonread::JsonValue &json, int depth,
         amqp_field_value_t field = fieldOf(value, depth + 1, inDeath || (depth == 0 && name == "x-death"_L1));
         if (inDeath && name == "time"_L1 && field.kind == AMQP_FIELD_KIND_I64)
             field = {.kind = AMQP_FIELD_KIND_TIMESTAMP, .value = {.u64 = quint64(field.value.i64)}};
-        entries.push_back({store(name.toUtf8()), field});
+        entries.push_back({m_pool.copy(name.toUtf8()), field});
     }
     return {int(entries.size()), entries.data()};
 }
@@ -109,10 +80,10 @@ amqp_field_value_t JsonProperties::fieldOf(const jsonread::JsonValue &json, int 
     if (json.isObject() && depth < deepest)
         return {.kind = AMQP_FIELD_KIND_TABLE, .value = {.table = tableOf(json, depth, inDeath)}};
     if (json.isArray() && depth < deepest) {
-        auto &fields = m_arrays.emplace_back();
+        auto &values = m_arrays.emplace_back();
         for (const jsonread::JsonValue &element : json.elements())
-            fields.push_back(fieldOf(element, depth + 1, inDeath));
-        return {.kind = AMQP_FIELD_KIND_ARRAY, .value = {.array = {int(fields.size()), fields.data()}}};
+            values.push_back(fieldOf(element, depth + 1, inDeath));
+        return {.kind = AMQP_FIELD_KIND_ARRAY, .value = {.array = {int(values.size()), values.data()}}};
     }
     if (json.isNull())
         return {.kind = AMQP_FIELD_KIND_VOID, .value = {}};
@@ -123,7 +94,8 @@ amqp_field_value_t JsonProperties::fieldOf(const jsonread::JsonValue &json, int 
     bool isNumber = false;
     if (const double number = json.raw().toDouble(&isNumber); isNumber)
         return {.kind = AMQP_FIELD_KIND_F64, .value = {.f64 = number}};
-    return {.kind = AMQP_FIELD_KIND_UTF8, .value = {.bytes = store(json.toBytes().value_or(json.raw().toByteArray()))}};
+    return {.kind = AMQP_FIELD_KIND_UTF8,
+            .value = {.bytes = m_pool.copy(json.toBytes().value_or(json.raw().toByteArray()))}};
 }
 
 std::optional<PrintedDelivery> deliveryOfJson(const jsonread::JsonValue &json, bool mayBeText)
@@ -154,7 +126,7 @@ std::optional<PrintedDelivery> deliveryOfJson(const jsonread::JsonValue &json, b
 //! The append functions return false for what JSON cannot carry exactly.
 bool appendJsonText(QByteArray &out, amqp_bytes_t bytes)
 {
-    const QByteArrayView text(static_cast<const char *>(bytes.bytes), qsizetype(bytes.len));
+    const QByteArrayView text = fields::viewOf(bytes);
     if (!text.isValidUtf8())
         return false;
     jsonwrite::appendString(out, text);
@@ -187,13 +159,13 @@ bool appendJsonField(QByteArray &out, const amqp_field_value_t &field)
         return std::isfinite(field.value.f64);
     case AMQP_FIELD_KIND_TABLE:
         out += '{';
-        for (const auto &entry : std::span(field.value.table.entries, size_t(field.value.table.num_entries)))
+        for (const auto &entry : fields::entriesOf(field.value.table))
             exact &= appendJsonEntry(out, entry);
         out += '}';
         return exact;
     case AMQP_FIELD_KIND_ARRAY:
         out += '[';
-        for (const auto &element : std::span(field.value.array.entries, size_t(field.value.array.num_entries)))
+        for (const auto &element : fields::elementsOf(field.value.array))
             exact &= appendJsonField(out.endsWith('[') ? out : out += ',', element);
         out += ']';
         return exact;
@@ -233,12 +205,12 @@ Result<QByteArray> publishBody(const Publication &publication)
         return fail(encoded.error());
     const amqp_basic_properties_t &properties = *encoded->get();
     QByteArray out = R"({"properties":{)";
-    for (const JsonTextProperty &property : jsonTextProperties) {
-        if (!(properties._flags & property.flag))
+    for (const PropertySlot &slot : propertySlots()) {
+        if (!slot.text || !(properties._flags & slot.flag))
             continue;
-        jsonwrite::appendName(out, property.name);
-        if (!appendJsonText(out, properties.*property.member))
-            return fail(adapter::rejected(managementcode::inexactHeader, QString::fromLatin1(property.name)));
+        jsonwrite::appendName(out, slot.name.toLatin1());
+        if (!appendJsonText(out, properties.*slot.text))
+            return fail(adapter::rejected(managementcode::inexactHeader, slot.name));
     }
     const auto number = [&](QByteArrayView name, amqp_flags_t flag, quint64 value) {
         if (properties._flags & flag) {
@@ -252,11 +224,10 @@ Result<QByteArray> publishBody(const Publication &publication)
     if (properties._flags & AMQP_BASIC_HEADERS_FLAG) {
         jsonwrite::appendName(out, "headers");
         out += '{';
-        for (const auto &entry : std::span(properties.headers.entries, size_t(properties.headers.num_entries))) {
-            if (appendJsonEntry(out, entry))
-                continue;
-            const auto name = QString::fromUtf8(static_cast<const char *>(entry.key.bytes), qsizetype(entry.key.len));
-            return fail(adapter::rejected(managementcode::inexactHeader, name));
+        for (const auto &entry : fields::entriesOf(properties.headers)) {
+            if (!appendJsonEntry(out, entry))
+                return fail(
+                    adapter::rejected(managementcode::inexactHeader, QString::fromUtf8(fields::viewOf(entry.key))));
         }
         out += '}';
     }
