@@ -5,6 +5,7 @@
 
 #include "brokers/brokerclock.h"
 #include "brokers/kafka/kafkacopy.h"
+#include "brokers/kafka/topiccensus.h"
 
 #include <QDateTime>
 #include <QElapsedTimer>
@@ -18,14 +19,6 @@ namespace {
 qint64 offsetsIn(const OffsetRange &range)
 {
     return range.end - range.begin;
-}
-
-qint64 offsetsInAll(const std::vector<OffsetRange> &ranges)
-{
-    qint64 total = 0;
-    for (const OffsetRange &range : ranges)
-        total += offsetsIn(range);
-    return total;
 }
 
 //! Cuts the oldest offsets off the longest ranges, until they have about \a most together.
@@ -87,7 +80,7 @@ QCoro::Task<bool> KafkaRedriveSearch::search(QString topic, Searched *searched)
         co_return false;
 
     std::vector<OffsetRange> &ranges = stretch->ranges;
-    const qint64 wanted = offsetsInAll(ranges);
+    const qint64 wanted = offsetCount(ranges);
     if (wanted > quickToRead && !scope.partitions.contains(QString())) {
         std::erase_if(ranges, [&scope](const OffsetRange &range) {
             return !scope.partitions.contains(QString::number(range.partition));
@@ -95,7 +88,7 @@ QCoro::Task<bool> KafkaRedriveSearch::search(QString topic, Searched *searched)
     }
     keepNewest(ranges, most);
     const bool isRead = co_await readBackwards(topic, ranges, searched->log);
-    co_return isRead && stretch->isWhole &&offsetsInAll(ranges) == wanted
+    co_return isRead && stretch->isWhole &&offsetCount(ranges) == wanted
         && !(stretch->isCompacted && searched->log->hasHoles());
 }
 

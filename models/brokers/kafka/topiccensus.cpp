@@ -62,7 +62,7 @@ OffsetRanges rangesOfOffsets(int partition, const std::ranges::range auto &offse
 
 } // namespace
 
-qint64 offsetCount(const OffsetRanges &ranges)
+qint64 offsetCount(std::span<const OffsetRange> ranges)
 {
     qint64 count = 0;
     for (const OffsetRange &range : ranges)

@@ -16,7 +16,7 @@ namespace dlo::kafka {
 //! Of one partition: ascending, not empty and not overlapping.
 using OffsetRanges = QList<OffsetRange>;
 
-[[nodiscard]] qint64 offsetCount(const OffsetRanges &ranges);
+[[nodiscard]] qint64 offsetCount(std::span<const OffsetRange> ranges);
 [[nodiscard]] OffsetRanges handledRanges(const OffsetRange &range, const TopicMarks &marks);
 
 /*! Which offsets of a topic hold no record, as far as fetches have shown: transaction markers, aborted records and

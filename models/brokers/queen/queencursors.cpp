@@ -9,18 +9,6 @@
 
 namespace dlo::queen {
 
-namespace {
-
-//! Small enough for sums, for milliseconds and for a JSON number.
-std::optional<qint64> boundedCount(const JsonMembers &members, QByteArrayView key)
-{
-    constexpr qint64 largest = qint64(1) << 44;
-    const auto count = members.count(key);
-    return count < largest ? count : std::nullopt;
-}
-
-} // namespace
-
 Result<Cursors> readCursors(const QByteArray &body, const QString &queue, Generation generation)
 {
     if (body.isEmpty() && generation == Generation::Cpp015) // an unknown group

@@ -54,11 +54,8 @@ Result<HistoryPage> readHistoryPage(QByteArray body, Generation /*generation*/)
         DeadLetter message{.transactionId = textIn(members, "transactionId"),
                            .address = {.queue = textIn(members, "queue"), .partition = textIn(members, "partition")},
                            .enqueuedAt = createdAt,
-                           .payload = Slice::of(payload->raw().toByteArray())};
-        if (looksLikeEnvelope(payload->raw()))
-            message.protection = Protection::Envelope;
-        else if (members.flag("isEncrypted").value_or(false))
-            message.protection = Protection::DecryptedByBroker;
+                           .payload = Slice::of(payload->raw().toByteArray()),
+                           .protection = protectionOf(payload->raw(), members.flag("isEncrypted").value_or(false))};
         const bool isCopy = message.transactionId.startsWith("fix-"_L1) || message.transactionId.startsWith("dlq:"_L1);
         page.events.push_back({std::move(message), rank, textIn(members, "status") == "dead_letter"_L1, isCopy});
     }

@@ -20,6 +20,14 @@ using namespace jsonread;
     return found;
 }
 
+//! Small enough for sums, for milliseconds and for a JSON number.
+[[nodiscard]] inline std::optional<qint64> boundedCount(const JsonMembers &members, QByteArrayView key)
+{
+    constexpr qint64 largest = qint64(1) << 44;
+    const auto count = members.count(key);
+    return count < largest ? count : std::nullopt;
+}
+
 //! A queue's options, in a response of GET /api/v1/resources/queues/:queue or /api/v1/status/queues/:queue.
 [[nodiscard]] inline JsonMembers optionsIn(JsonMembers response)
 {

@@ -25,13 +25,6 @@ constexpr auto knownRowFields = std::to_array<QByteArrayView>(
     {"id", "queue", "partition", "partitionId", "createdAt", "consumerGroup", "offset", "messageId", "transactionId",
      "data", "payload", "errorMessage", "retryCount", "failedAt", "producerSub", "isEncrypted", "traceId", "headers"});
 
-Protection protectionOf(QByteArrayView payload, bool decrypted)
-{
-    if (looksLikeEnvelope(payload))
-        return Protection::Envelope;
-    return decrypted ? Protection::DecryptedByBroker : Protection::Plain;
-}
-
 //! The payload's value; "payload" repeats "data" in 2.x.
 const JsonValue *payloadOf(const JsonMembers &members)
 {
@@ -214,6 +207,13 @@ Result<DeadLetter> readDetails(QByteArray body, DeadLetter letter, Generation ge
 bool saysBodyNotKept(const QString &error)
 {
     return error.endsWith(u" (body not kept: the dead letters held QUEEN_DLQ_MAX_BYTES_TOTAL)");
+}
+
+Protection protectionOf(QByteArrayView payload, bool decrypted)
+{
+    if (looksLikeEnvelope(payload))
+        return Protection::Envelope;
+    return decrypted ? Protection::DecryptedByBroker : Protection::Plain;
 }
 
 bool looksLikeEnvelope(QByteArrayView payload)

@@ -62,5 +62,6 @@ inline constexpr qint64 offsetBeyondEnd = 2'000'000'000;
 
 //! Is \a payload an object whose "encrypted", "iv" and "authTag" are all texts? (queen-http.md section 9, "Sniff rule")
 [[nodiscard]] bool looksLikeEnvelope(QByteArrayView payload);
+[[nodiscard]] Protection protectionOf(QByteArrayView payload, bool decrypted);
 
 } // namespace dlo::queen

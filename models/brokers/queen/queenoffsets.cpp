@@ -12,17 +12,6 @@
 
 namespace dlo::queen {
 
-namespace {
-
-std::optional<qint64> offsetIn(const JsonMembers &members)
-{
-    constexpr qint64 largest = qint64(1) << 44; // small enough for sums and for a JSON number
-    const auto offset = members.count("offset");
-    return offset < largest ? offset : std::nullopt;
-}
-
-} // namespace
-
 QByteArray writePositions(const QString &queue, const QString &group, const QStringList &partitions)
 {
     QByteArray body = "{";
@@ -43,7 +32,7 @@ Result<Offsets> readPositions(const QByteArray &body, Generation /*generation*/)
         Offsets positions;
         for (const JsonValue &row : list.rows) {
             const JsonMembers members(row);
-            if (const auto offset = offsetIn(members))
+            if (const auto offset = boundedCount(members, "offset"))
                 positions.insert(textIn(members, "partition"), *offset);
         }
         return positions;
@@ -64,7 +53,7 @@ void ReceiptLog::note(const std::vector<Destination> &to, const QByteArray &resp
         const QString partition = to[at].partition.isEmpty() ? QString(unnamedPartition) : to[at].partition;
         const JsonMembers item(at < items.size() ? items[at] : JsonValue());
         const End last = ends.take(partition); // without a new offset, the last copy may be anywhere
-        const auto offset = textIn(item, "status") == u"queued" ? offsetIn(item) : std::nullopt;
+        const auto offset = textIn(item, "status") == u"queued" ? boundedCount(item, "offset") : std::nullopt;
         // Responses can overtake each other, but an old offset may be from before the queue was deleted.
         if (offset)
             ends.insert(partition, {std::max(*offset + 1, now - last.at < longestRequestMs ? last.offset : 0), now});

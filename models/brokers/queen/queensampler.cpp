@@ -60,9 +60,7 @@ Result<SampledPage> readSampledPage(QByteArray body, Generation /*generation*/)
                            = {.queue = textIn(members, "queue"), .partitionId = textIn(members, "partitionId")},
                            .enqueuedAt = members.time("createdAt"),
                            .payload = Slice::of(payload->raw().toByteArray()),
-                           .protection = looksLikeEnvelope(payload->raw()) ? Protection::Envelope
-                               : isDecrypted                               ? Protection::DecryptedByBroker
-                                                                           : Protection::Plain};
+                           .protection = protectionOf(payload->raw(), isDecrypted)};
         if (isPartly)
             page.partlyConsumed.push_back({std::move(message), partition, newer});
         else

@@ -65,16 +65,10 @@ auto listIn(const QByteArray &body, QByteArrayView required, Read read)
         [&](const JsonAnswer &json) { return readList(json.root(), required, read); });
 }
 
-//! A member that the server writes in several types: an empty table may be [], and an unknown count "".
-JsonValue loose(const JsonMembers &members, QByteArrayView key)
-{
-    const JsonValue *value = members.find(key);
-    return value ? *value : JsonValue();
-}
-
+//! The server writes an unknown count as "" and an empty table as [], so these are read with JsonMembers::value().
 std::optional<qint64> looseCount(const JsonMembers &members, QByteArrayView key)
 {
-    const auto count = loose(members, key).toInteger();
+    const auto count = members.value(key).toInteger();
     return count && *count >= 0 && *count < (qint64(1) << 60) ? count : std::nullopt;
 }
 
@@ -101,8 +95,8 @@ struct QueueSettings
     }
     [[nodiscard]] std::optional<QString> text(const QByteArray &key, bool policyWins = false) const
     {
-        const auto a = loose(arguments, QByteArray("x-" + key)).toText();
-        const auto b = loose(operatorPolicy.has(key) ? operatorPolicy : policy, key).toText();
+        const auto a = arguments.value(QByteArray("x-" + key)).toText();
+        const auto b = (operatorPolicy.has(key) ? operatorPolicy : policy).value(key).toText();
         return a && !(b && policyWins) ? a : b;
     }
 };
@@ -111,7 +105,7 @@ std::optional<qint64> deliveryLimitOf(const JsonMembers &queue, QueueType type)
 {
     if (type == QueueType::Classic || type == QueueType::Stream)
         return QueueFacts::unlimited;
-    const JsonValue limit = loose(queue, "delivery_limit");
+    const JsonValue limit = queue.value("delivery_limit");
     if (limit.toText() == "unlimited"_L1)
         return QueueFacts::unlimited;
     return limit.toInteger().transform([](qint64 number) { return std::max(number, QueueFacts::unlimited); });
@@ -137,8 +131,8 @@ void applySettings(QueueFacts &queue, const QueueSettings &settings)
     queue.overflow = overflows.value(settings.text("overflow", isQuorum).value_or(QString()), Overflow::DropHead);
     if (isQuorum && queue.overflow == Overflow::RejectPublishDlx)
         queue.overflow = Overflow::DropHead; // not supported there, and ignored
-    queue.deliveryLimitPolicy = lowerLimit(loose(settings.policy, "delivery-limit").toInteger(),
-                                           loose(settings.operatorPolicy, "delivery-limit").toInteger());
+    queue.deliveryLimitPolicy = lowerLimit(settings.policy.value("delivery-limit").toInteger(),
+                                           settings.operatorPolicy.value("delivery-limit").toInteger());
     queue.consumerTimeout = settings.shorter("consumer-timeout");
     queue.maxLength = settings.lower("max-length");
     queue.maxLengthBytes = settings.lower("max-length-bytes");
@@ -163,7 +157,7 @@ std::optional<MessageCounters> countersOf(const JsonMembers &statistics)
 bool hasOtherPriorities(const JsonMembers &queue)
 {
     constexpr QLatin1StringView defaultPriority("4");
-    return std::ranges::any_of(JsonMembers(loose(queue, "messages_by_priority")).inOrder(), [&](const auto &each) {
+    return std::ranges::any_of(JsonMembers(queue.value("messages_by_priority")).inOrder(), [&](const auto &each) {
         return each.first != defaultPriority && each.second.toInteger() > 0;
     });
 }
@@ -172,23 +166,23 @@ bool hasRecentGets(const JsonMembers &statistics)
 {
     return std::ranges::any_of(
         std::array{"get_details", "get_no_ack_details", "get_empty_details"},
-        [&](const char *name) { return loose(JsonMembers(loose(statistics, name)), "rate").raw().toDouble() > 0; });
+        [&](const char *name) { return JsonMembers(statistics.value(name)).value("rate").raw().toDouble() > 0; });
 }
 
 QueueFacts readQueue(JsonMembers &queue)
 {
     static const QHash<QString, QueueType> types{
         {u"classic"_s, QueueType::Classic}, {u"quorum"_s, QueueType::Quorum}, {u"stream"_s, QueueType::Stream}};
-    const JsonValue policy = loose(queue, "effective_policy_definition");
-    const QueueSettings settings{JsonMembers(loose(queue, "arguments")), JsonMembers(policy)};
+    const JsonValue policy = queue.value("effective_policy_definition");
+    const QueueSettings settings{JsonMembers(queue.value("arguments")), JsonMembers(policy)};
     const QString typeName = queue.text("type").value_or(QString());
     const QueueType type = types.value(typeName, QueueType::Unknown);
-    const JsonMembers statistics(loose(queue, "message_stats"));
+    const JsonMembers statistics(queue.value("message_stats"));
     QueueFacts facts{.name = queue.text("name").value_or(QString()),
                      .type = type,
                      .typeName = typeName,
                      .exclusive = queue.flag("exclusive").value_or(false),
-                     .autoDelete = loose(queue, "auto_delete").toBool().value_or(false),
+                     .autoDelete = queue.value("auto_delete").toBool().value_or(false),
                      .ready = looseCount(queue, "messages_ready"),
                      .unacknowledged = looseCount(queue, "messages_unacknowledged"),
                      .delayed = looseCount(queue, "messages_delayed").value_or(0),
@@ -202,14 +196,14 @@ QueueFacts readQueue(JsonMembers &queue)
                      .returned = looseCount(queue, "messages_ready_returned"),
                      .consumers = looseCount(queue, "consumers"),
                      .deliveryLimit = deliveryLimitOf(queue, type),
-                     .deliveryLimitArgument = loose(settings.arguments, "x-delivery-limit").toInteger(),
+                     .deliveryLimitArgument = settings.arguments.value("x-delivery-limit").toInteger(),
 
                      .singleActiveConsumer
-                     = loose(settings.arguments, "x-single-active-consumer").toBool().value_or(false),
+                     = settings.arguments.value("x-single-active-consumer").toBool().value_or(false),
                      .policyKnown = policy.isObject() || policy.isArray(),
-                     .policy = loose(queue, "policy").toText().value_or(QString())};
+                     .policy = queue.value("policy").toText().value_or(QString())};
     applySettings(facts, settings);
-    if (const JsonValue arguments = loose(queue, "arguments"); !facts.policyKnown)
+    if (const JsonValue arguments = queue.value("arguments"); !facts.policyKnown)
         facts.arguments = arguments.isObject() ? arguments.raw().toByteArray() : "{}"_ba;
     return facts;
 }
@@ -255,10 +249,10 @@ Result<Overview> parseOverview(const QByteArray &body)
         return fail({.kind = ErrorKind::Malformed, .code = managementcode::lavinMq});
     return objectIn(body, "rabbitmq_version", [](JsonMembers &m) {
         Overview overview{textOf(m, "product_name"), textOf(m, "rabbitmq_version"), textOf(m, "cluster_name")};
-        for (const JsonValue &listener : loose(m, "listeners").elements())
+        for (const JsonValue &listener : m.value("listeners").elements())
             overview.nodes += jsonread::textIn(JsonMembers(listener), "node");
         overview.countsMessages
-            = !loose(m, "disable_stats").toBool().value_or(false) && loose(m, "rates_mode").toText() != "none"_L1;
+            = !m.value("disable_stats").toBool().value_or(false) && m.value("rates_mode").toText() != "none"_L1;
         return overview;
     });
 }
@@ -267,7 +261,7 @@ Result<QStringList> parseVhostNodes(const QByteArray &body)
 {
     QStringList nodes;
     const auto collect = [&nodes](JsonMembers &m) {
-        for (const auto &[node, state] : JsonMembers(loose(m, "cluster_state")).inOrder())
+        for (const auto &[node, state] : JsonMembers(m.value("cluster_state")).inOrder())
             nodes += node;
         return true;
     };
@@ -297,7 +291,7 @@ Result<std::optional<qint64>> parseUptimeOfAll(const QByteArray &body)
 Result<UserFacts> parseUser(const QByteArray &body)
 {
     return objectIn(body, "name", [](JsonMembers &m) {
-        const JsonValue tags = loose(m, "tags"); // one comma-separated text before 3.9
+        const JsonValue tags = m.value("tags"); // one comma-separated text before 3.9
         UserFacts user{textOf(m, "name"), tags.toText().value_or(QString()).split(u',', Qt::SkipEmptyParts)};
         for (const JsonValue &tag : tags.elements())
             user.tags += tag.toText().value_or(QString());
@@ -326,9 +320,9 @@ Result<QStringList> parseReaders(const QByteArray &body)
 {
     return objectIn(body, "name", [](JsonMembers &queue) {
         QStringList readers;
-        for (const JsonValue &each : loose(queue, "consumer_details").elements()) {
+        for (const JsonValue &each : queue.value("consumer_details").elements()) {
             JsonMembers consumer(each);
-            JsonMembers channel(loose(consumer, "channel_details"));
+            JsonMembers channel(consumer.value("channel_details"));
             if (textOf(consumer, "consumer_tag").toUtf8() != readerConsumerTag)
                 return QStringList();
             readers += u"%1 (%2)"_s.arg(textOf(channel, "user"), textOf(channel, "peer_host"));
@@ -343,7 +337,7 @@ Result<std::optional<QString>> parseAlarm(const QByteArray &body)
         if (textOf(m, "status") == "ok"_L1)
             return std::nullopt;
         QStringList alarms;
-        for (const JsonValue &each : loose(m, "alarms").elements()) {
+        for (const JsonValue &each : m.value("alarms").elements()) {
             JsonMembers alarm(each);
             alarms += u"%1 (%2)"_s.arg(textOf(alarm, "resource"), textOf(alarm, "node"));
         }
@@ -360,7 +354,7 @@ Result<std::vector<Policy>> parsePolicies(const QByteArray &body)
 {
     auto policies = listIn(body, "pattern", [](JsonMembers &m) {
         return Policy{textOf(m, "name"), QRegularExpression(textOf(m, "pattern")), textOf(m, "apply-to"),
-                      m.integer("priority").value_or(0), loose(m, "definition").raw().toByteArray()};
+                      m.integer("priority").value_or(0), m.value("definition").raw().toByteArray()};
     });
     if (!policies)
         return policies;
@@ -394,7 +388,7 @@ Result<QueuePage> parseQueuePage(const QByteArray &body)
     const auto pageCount = looseCount(page, "page_count");
     if (!pageCount)
         return fail(wrongMember(u"page_count"_s));
-    return readList(loose(page, "items"), "name", readQueue).transform([&](std::vector<QueueFacts> &&queues) {
+    return readList(page.value("items"), "name", readQueue).transform([&](std::vector<QueueFacts> &&queues) {
         return QueuePage{std::move(queues), *pageCount};
     });
 }
@@ -405,8 +399,8 @@ Result<std::vector<ExchangeFacts>> parseExchanges(const QByteArray &body)
         ExchangeFacts exchange{.name = textOf(m, "name"),
                                .type = textOf(m, "type"),
                                .internal = m.flag("internal").value_or(false),
-                               .alternate = JsonMembers(loose(m, "arguments")).text("alternate-exchange"),
-                               .policy = loose(m, "policy").toText().value_or(QString())};
+                               .alternate = JsonMembers(m.value("arguments")).text("alternate-exchange"),
+                               .policy = m.value("policy").toText().value_or(QString())};
         exchange.alternateKnown = exchange.alternate || exchange.policy.isEmpty();
         return exchange;
     });
@@ -415,7 +409,7 @@ Result<std::vector<ExchangeFacts>> parseExchanges(const QByteArray &body)
 Result<QHash<QString, std::optional<QString>>> parseAlternates(const QByteArray &body)
 {
     const auto read = [](JsonMembers &m) {
-        return std::pair(textOf(m, "name"), JsonMembers(loose(m, "definition")).text("alternate-exchange"));
+        return std::pair(textOf(m, "name"), JsonMembers(m.value("definition")).text("alternate-exchange"));
     };
     return listIn(body, "name", read).transform([](const auto &policies) {
         return QHash<QString, std::optional<QString>>(policies.cbegin(), policies.cend());
@@ -429,7 +423,7 @@ Result<std::vector<Binding>> parseBindings(const QByteArray &body)
                         .destination = textOf(m, "destination"),
                         .toExchange = textOf(m, "destination_type") == "exchange"_L1,
                         .routingKey = textOf(m, "routing_key")};
-        for (const auto &[name, value] : JsonMembers(loose(m, "arguments")).inOrder())
+        for (const auto &[name, value] : JsonMembers(m.value("arguments")).inOrder())
             binding.arguments.insert(name, bindingArgumentOf(value));
         return binding;
     });
@@ -444,11 +438,11 @@ Result<PastDepths> parseSamples(const QByteArray &body, EpochMs step, EpochMs cl
     if (!json)
         return fail(json.error());
     PastDepths all;
-    for (const JsonValue &item : loose(JsonMembers(json->root()), "items").elements()) {
+    for (const JsonValue &item : JsonMembers(json->root()).value("items").elements()) {
         JsonMembers queue(item);
-        const JsonMembers details(loose(queue, "messages_details"));
+        const JsonMembers details(queue.value("messages_details"));
         std::vector<PastDepth> samples;
-        for (const JsonValue &element : loose(details, "samples").elements()) {
+        for (const JsonValue &element : details.value("samples").elements()) {
             const JsonMembers sample(element);
             const auto at = looseCount(sample, "timestamp");
             const auto depth = looseCount(sample, "sample");
@@ -466,9 +460,9 @@ Result<PastDepths> parseSamples(const QByteArray &body, EpochMs step, EpochMs cl
 Result<qint64> parseSampleRetention(const QByteArray &body)
 {
     return JsonAnswer::read(body).transform([](const JsonAnswer &json) {
-        const JsonMembers policies(loose(JsonMembers(json.root()), "sample_retention_policies"));
+        const JsonMembers policies(JsonMembers(json.root()).value("sample_retention_policies"));
         qint64 seconds = 0;
-        for (const JsonValue &age : loose(policies, "basic").elements())
+        for (const JsonValue &age : policies.value("basic").elements())
             seconds = std::max(seconds, age.toInteger().value_or(0));
         return seconds;
     });
@@ -490,7 +484,7 @@ QByteArray onlyOfVhost(const QByteArray &body, const QString &vhost)
         return body;
     const bool isPage = json->root().isObject();
     const JsonMembers page(isPage ? json->root() : JsonValue());
-    std::vector<JsonValue> entries = (isPage ? loose(page, "items") : json->root()).elements();
+    std::vector<JsonValue> entries = (isPage ? page.value("items") : json->root()).elements();
     const auto isForeign
         = [&vhost](const JsonValue &entry) { return JsonMembers(entry).text("vhost").value_or(vhost) != vhost; };
     if (std::erase_if(entries, isForeign) == 0)
@@ -501,7 +495,7 @@ QByteArray onlyOfVhost(const QByteArray &body, const QString &vhost)
     QByteArray list = '[' + texts.join(',') + ']';
     if (!isPage)
         return list;
-    return "{\"page_count\":" + loose(page, "page_count").raw().toByteArray() + ",\"items\":" + list + '}';
+    return "{\"page_count\":" + page.value("page_count").raw().toByteArray() + ",\"items\":" + list + '}';
 }
 
 Error refusalOf(const HttpResponse &response, bool idempotent, QLatin1StringView missing)

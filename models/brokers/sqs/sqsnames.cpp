@@ -6,6 +6,7 @@
 #include "brokers/sqs/awspartitions.h"
 #include "brokers/sqs/sqserrors.h"
 #include "core/errorcode.h"
+#include "core/redirectpolicy.h"
 
 #include <QStringList>
 
@@ -21,12 +22,6 @@ constexpr auto fifoEnding = ".fifo"_L1;
 constexpr qsizetype longestName = 80;
 constexpr qsizetype accountDigits = 12;
 
-bool isSameServer(const QUrl &one, const QUrl &other)
-{
-    const auto portOf = [](const QUrl &url) { return url.port(url.scheme() == u"https" ? 443 : 80); };
-    return one.scheme() == other.scheme() && one.host() == other.host() && portOf(one) == portOf(other);
-}
-
 Result<QString> nameOfQueueUrl(const QString &text, const QueueScope &scope)
 {
     const QUrl url(text, QUrl::StrictMode);
@@ -34,7 +29,7 @@ Result<QString> nameOfQueueUrl(const QString &text, const QueueScope &scope)
     const bool web = url.scheme() == u"http" || url.scheme() == u"https";
     if (!web || url.hasQuery() || url.hasFragment() || !isQueueName(name))
         return fail(rejected(ErrorCode::CannotBeAddressed));
-    if (!isSameServer(url, scope.endpoint) && !isSameServer(url, scope.sampleUrl)) {
+    if (!sameOrigin(url, scope.endpoint) && !sameOrigin(url, scope.sampleUrl)) {
         // AWS has several host names for each region.
         const auto region = QString::fromLatin1(regionOfHost(url.host()));
         if (region.isEmpty() || regionOfHost(scope.endpoint.host()).isEmpty())

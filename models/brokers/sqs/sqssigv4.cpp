@@ -3,8 +3,9 @@
 
 #include "brokers/sqs/sqssigv4.h"
 
-#include <QCryptographicHash>
-#include <QMessageAuthenticationCode>
+#include "brokers/sha256.h"
+
+#include <QByteArrayList>
 #include <QTimeZone>
 
 #include <algorithm>
@@ -18,16 +19,6 @@ namespace {
 constexpr QByteArrayView algorithm = "AWS4-HMAC-SHA256";
 constexpr qsizetype dayLength = 8; //!< of "20150830"
 
-QByteArray sha256(QByteArrayView bytes)
-{
-    return QCryptographicHash::hash(bytes, QCryptographicHash::Sha256);
-}
-
-QByteArray hmac(QByteArrayView key, QByteArrayView message)
-{
-    return QMessageAuthenticationCode::hash(message, key, QCryptographicHash::Sha256);
-}
-
 using Fields = std::vector<std::pair<QByteArray, QByteArray>>;
 
 Fields sortedFields(const SignedParts &parts)
@@ -35,20 +26,17 @@ Fields sortedFields(const SignedParts &parts)
     Fields fields;
     fields.reserve(parts.headers.size());
     for (const auto &[name, value] : parts.headers)
-        fields.emplace_back(name.toLower(), value.simplified());
+        fields.emplace_back(name.toLower(), value.simplified()); // one blank for each run of white space
     std::ranges::stable_sort(fields, {}, &Fields::value_type::first);
     return fields;
 }
 
 QByteArray namesOf(const Fields &fields)
 {
-    QByteArray names;
-    for (const auto &[name, value] : fields) {
-        if (!names.isEmpty())
-            names += ';';
+    QByteArrayList names;
+    for (const auto &[name, value] : fields)
         names += name;
-    }
-    return names;
+    return names.join(';');
 }
 
 QByteArray canonicalQuery(const QByteArray &query)
@@ -63,13 +51,10 @@ QByteArray canonicalQuery(const QByteArray &query)
         items.emplace_back(name.toPercentEncoding(), value.toPercentEncoding());
     }
     std::ranges::sort(items);
-    QByteArray out;
-    for (const auto &[name, value] : items) {
-        if (!out.isEmpty())
-            out += '&';
-        out += name + '=' + value;
-    }
-    return out;
+    QByteArrayList out;
+    for (const auto &[name, value] : items)
+        out.append(name + '=' + value);
+    return out.join('&');
 }
 
 //! The path is encoded already; the signature wants it encoded twice.
@@ -85,7 +70,7 @@ QByteArray canonical(const SignedParts &parts, const Fields &fields, const QByte
     text += parts.verb + '\n' + canonicalPath(parts.path) + '\n' + canonicalQuery(parts.query) + '\n';
     for (const auto &[name, value] : fields)
         text += name + ':' + value + '\n';
-    text += '\n' + names + '\n' + sha256(parts.body).toHex();
+    text += '\n' + names + '\n' + Sha256::hexOf(parts.body);
     return text;
 }
 
@@ -102,18 +87,13 @@ QByteArray SigV4::canonicalRequest(const SignedParts &parts)
     return canonical(parts, fields, namesOf(fields));
 }
 
-QByteArray SigV4::signedHeaders(const SignedParts &parts)
-{
-    return namesOf(sortedFields(parts));
-}
-
 QByteArray SigV4::signingKey(const AwsKeys &keys, QByteArrayView day)
 {
     if (m_day == day && m_signer.reveal() == keys.secretKey.reveal() && !m_key.isEmpty())
         return m_key.reveal().toByteArray();
     const Secret seed("AWS4" + keys.secretKey.reveal().toByteArray());
-    const auto ofDay = hmac(seed.reveal(), day);
-    const auto key = hmac(hmac(hmac(ofDay, m_region), m_service), "aws4_request");
+    const auto ofDay = Sha256::hmac(seed.reveal(), {day});
+    const auto key = Sha256::hmac(Sha256::hmac(Sha256::hmac(ofDay, {m_region}), {m_service}), {"aws4_request"});
     m_day = day.toByteArray();
     m_signer = keys.secretKey;
     m_key = Secret(key);
@@ -129,8 +109,8 @@ QByteArray SigV4::authorization(const SignedParts &parts, const AwsKeys &keys, Q
     scope.append(day).append('/').append(m_region).append('/').append(m_service).append("/aws4_request");
     QByteArray toSign;
     toSign.append(algorithm).append('\n').append(amzDate).append('\n').append(scope).append('\n');
-    toSign.append(sha256(canonical(parts, fields, names)).toHex());
-    const auto signature = hmac(signingKey(keys, day), toSign).toHex();
+    toSign.append(Sha256::hexOf(canonical(parts, fields, names)));
+    const auto signature = Sha256::hmac(signingKey(keys, day), {toSign}).toHex();
     QByteArray value;
     value.append(algorithm).append(" Credential=").append(keys.accessKeyId).append('/').append(scope);
     return value.append(", SignedHeaders=").append(names).append(", Signature=").append(signature);

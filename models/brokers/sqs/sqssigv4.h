@@ -53,7 +53,6 @@ public:
 
     //! The steps on the way, for tests against published vectors.
     [[nodiscard]] static QByteArray canonicalRequest(const SignedParts &parts);
-    [[nodiscard]] static QByteArray signedHeaders(const SignedParts &parts);
     [[nodiscard]] QByteArray signingKey(const AwsKeys &keys, QByteArrayView day);
 
     //! "20150830T123600Z".

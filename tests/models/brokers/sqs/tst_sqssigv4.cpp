@@ -150,7 +150,8 @@ void TestSqsSigV4::headerOrderAndSpaceDoNotMatter()
     const SignedParts plain{.headers = {{"a", "1 2"}, {"host", "h"}, {"x-amz-date", exampleDate}}};
     const SignedParts wild{.headers = {{"X-AMZ-DATE", exampleDate}, {"Host", " h "}, {"A", "  1   2 "}}};
     QCOMPARE(SigV4::canonicalRequest(wild), SigV4::canonicalRequest(plain));
-    QCOMPARE(SigV4::signedHeaders(wild), "a;host;x-amz-date");
+    SigV4 signer("us-east-1", "sqs");
+    QVERIFY(signer.authorization(wild, exampleKeys(), exampleDate).contains(" SignedHeaders=a;host;x-amz-date,"));
 }
 
 void TestSqsSigV4::pathsAndQueries_data()
