@@ -10,6 +10,7 @@
 #include <QSet>
 
 #include <algorithm>
+#include <charconv>
 
 using namespace Qt::StringLiterals;
 
@@ -17,18 +18,17 @@ namespace dlo {
 
 namespace {
 
-bool isInteger(const QByteArray &value)
+bool isInteger(QByteArrayView value)
 {
-    static const QRegularExpression form(uR"(\A-?\d+\z)"_s);
-    bool fits = false;
-    value.toLongLong(&fits);
-    return fits && QString::fromLatin1(value).contains(form);
+    qint64 number = 0;
+    const auto [end, error] = std::from_chars(value.begin(), value.end(), number);
+    return error == std::errc() && end == value.end();
 }
 
 bool isNumber(QByteArrayView value)
 {
-    static const QRegularExpression form(uR"(\A[-+]?(?:\d++(?:\.\d++)?|\.\d++)(?:[eE][-+]?\d++)?\z)"_s);
-    return QString::fromLatin1(value).contains(form);
+    static const QRegularExpression form(uR"(\A[-+]?(\d++(\.\d++)?|\.\d++)([eE][-+]?\d++)?\z)"_s);
+    return form.match(QString::fromLatin1(value)).hasMatch();
 }
 
 //! Empty: it is of that form.
