@@ -69,10 +69,8 @@ QCoro::Task<Result<BrokerIdentity>> QueenLink::fetchIdentity()
     if (std::exchange(m_isGuardingWithdrawable, false)) // so it waits for a rate limit no longer than that one would
         request.withdrawal = withdrawal.get_token();
     auto response = accepted(co_await sendUnguarded(request), Intent::Read);
-    if (!response) {
-        response.error().serverText = hidden->redact(response.error().serverText);
-        co_return fail(response.error());
-    }
+    if (!response)
+        co_return fail(hidden->redacted(response.error()));
     auto identity = co_await offload(std::move(response->body), &readIdentity);
     if (!isOpen(self))
         co_return fail(closedError());
@@ -152,8 +150,7 @@ QCoro::Task<Result<QByteArray>> QueenLink::fetch(std::optional<Ability> ability,
         learn(*ability, response ? nullptr : &response.error());
     if (response)
         co_return std::move(response->body);
-    response.error().serverText = hidden->redact(response.error().serverText);
-    co_return fail(response.error());
+    co_return fail(hidden->redacted(response.error()));
 }
 
 void QueenLink::learn(Ability ability, const Error *error)

@@ -69,44 +69,41 @@ std::optional<QByteArray> Paths::segment(const QString &text) const
     return raw;
 }
 
-std::optional<QUrl> Paths::checked(const QByteArray &path) const
+std::optional<QUrl> Paths::checked(QByteArray path, const QStringList &segments, QByteArrayView suffix,
+                                   const Query &query) const
 {
+    for (const QString &text : segments) {
+        const auto encoded = segment(text);
+        if (!encoded)
+            return std::nullopt;
+        path.append('/').append(*encoded);
+    }
+    path += suffix;
     const QByteArray meant = m_base.path(QUrl::FullyEncoded).toLatin1() + path;
-    QUrl url = QUrl::fromEncoded(m_base.toEncoded(QUrl::RemoveQuery | QUrl::RemoveFragment) + path, QUrl::StrictMode);
-    if (!url.isValid() || url.hasQuery() || url.hasFragment() || url.path(QUrl::FullyEncoded).toLatin1() != meant)
+    QUrl url = route(path, query);
+    if (!url.isValid() || url.hasFragment() || url.path(QUrl::FullyEncoded).toLatin1() != meant)
         return std::nullopt;
     return url;
 }
 
 std::optional<QUrl> Paths::message(const DeadLetter &letter, QByteArrayView suffix) const
 {
-    const auto partition = segment(letter.address.partitionId);
-    const auto transaction = segment(letter.transactionId);
-    if (!partition || !transaction)
-        return std::nullopt;
-    return checked("/api/v1/messages/" + *partition + '/' + *transaction + suffix.toByteArray());
+    return checked("/api/v1/messages", {letter.address.partitionId, letter.transactionId}, suffix);
 }
 
 std::optional<QUrl> Paths::replay(const QString &rowId) const
 {
-    const auto row = segment(rowId);
-    if (!row)
-        return std::nullopt;
-    return checked("/api/v1/dlq/" + *row + "/replay");
+    return checked("/api/v1/dlq", {rowId}, "/replay");
 }
 
 std::optional<QUrl> Paths::queue(const QString &name) const
 {
-    const auto queue = segment(name);
-    if (!queue)
-        return std::nullopt;
-    return checked("/api/v1/resources/queues/" + *queue);
+    return checked("/api/v1/resources/queues", {name});
 }
 
 std::optional<QUrl> Paths::queueStatus(const QString &name) const
 {
-    return segment(name).and_then(
-        [this](const QByteArray &queue) { return checked("/api/v1/status/queues/" + queue); });
+    return checked("/api/v1/status/queues", {name});
 }
 
 std::optional<QUrl> Paths::queueSummary(const QString &name) const
@@ -125,27 +122,17 @@ QUrl Paths::queueIds() const
 
 std::optional<QUrl> Paths::group(const QString &name) const
 {
-    return segment(name).and_then(
-        [this](const QByteArray &encoded) { return checked("/api/v1/consumer-groups/" + encoded); });
+    return checked("/api/v1/consumer-groups", {name});
 }
 
 std::optional<QUrl> Paths::pop(const Destination &from, const Query &query) const
 {
-    const auto queue = segment(from.queue);
-    const auto partition = segment(from.partition);
-    if (!queue || !partition)
-        return std::nullopt;
-    const QByteArray path = "/api/v1/pop/queue/" + *queue + "/partition/" + *partition;
-    return checked(path) ? std::optional(route(path, query)) : std::nullopt;
+    return checked("/api/v1/pop/queue", {from.queue, QStringLiteral("partition"), from.partition}, {}, query);
 }
 
 std::optional<QUrl> Paths::traces(const DeadLetter &letter) const
 {
-    const auto partition = segment(letter.address.partitionId);
-    const auto transaction = segment(letter.transactionId);
-    if (!partition || !transaction)
-        return std::nullopt;
-    return checked("/api/v1/traces/" + *partition + '/' + *transaction);
+    return checked("/api/v1/traces", {letter.address.partitionId, letter.transactionId});
 }
 
 } // namespace dlo::queen

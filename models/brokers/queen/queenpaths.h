@@ -49,7 +49,9 @@ public:
 
 private:
     [[nodiscard]] std::optional<QByteArray> segment(const QString &text) const;
-    [[nodiscard]] std::optional<QUrl> checked(const QByteArray &path) const;
+    //! \a path, then each of \a segments after a slash, then \a suffix.
+    [[nodiscard]] std::optional<QUrl> checked(QByteArray path, const QStringList &segments, QByteArrayView suffix = {},
+                                              const Query &query = {}) const;
 
     QUrl m_base;
     Generation m_generation = Generation::Rust16;

@@ -245,8 +245,7 @@ QCoro::Task<Result<void>> QueenPopper::deleteGroup(QString group)
     auto response = accepted(co_await m_link->send(request), Intent::Read);
     if (response || response.error().kind == ErrorKind::NotFound)
         co_return Result<void>();
-    response.error().serverText = hidden->redact(response.error().serverText);
-    co_return fail(response.error());
+    co_return fail(hidden->redacted(response.error()));
 }
 
 QCoro::Task<> QueenPopper::deleteLeftovers()
