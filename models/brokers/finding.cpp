@@ -127,11 +127,6 @@ void Findings::addRows(const FindingType &type, Finding::Rows rows, const QStrin
         add(Finding::about(type, std::move(rows), arguments));
 }
 
-void Findings::remove(const FindingType &type)
-{
-    std::erase_if(m_all, [&type](const Finding &each) { return &each.type() == &type; });
-}
-
 void Findings::sort(std::span<const FindingType *const> types)
 {
     std::ranges::stable_sort(m_all, {}, [types](const Finding &each) {

@@ -103,7 +103,6 @@ public:
     //! Both do nothing if there are no messages.
     void addCount(const FindingType &type, qsizetype count, const QStringList &arguments = {});
     void addRows(const FindingType &type, Finding::Rows rows, const QStringList &arguments = {});
-    void remove(const FindingType &type);
     //! Orders each level as \a types are. Other types, such as a broker's, keep their order and come first.
     void sort(std::span<const FindingType *const> types);
 

@@ -212,7 +212,7 @@ QList<Binding> Topology::candidates(const ExchangeFacts &from, const Probe &prob
 
 Route Topology::follow(const QString &start, const Probe &probe) const
 {
-    Route reached{.exchangeMissing = exchange(start) == nullptr};
+    Route reached;
     QStringList pending{start};
     QSet<QString> seen;
     while (!pending.isEmpty()) {

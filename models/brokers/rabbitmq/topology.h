@@ -13,7 +13,6 @@ namespace dlo::rabbitmq {
 struct Route
 {
     QStringList queues = {}; //!< sorted
-    bool exchangeMissing = false;
     //! The message may reach more queues: it passes an exchange of a plugin's type, or one with an unreadable policy.
     bool unknown = false;
 

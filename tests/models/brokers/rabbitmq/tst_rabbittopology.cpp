@@ -104,7 +104,7 @@ void RabbitTopologyTest::followsExchanges()
     QCOMPARE(topology.route(u"in"_s, u"two"_s), Route{{u"b"_s}});
     QCOMPARE(topology.route(u"in"_s, u"other"_s), Route{{u"c"_s}});
     QCOMPARE(topology.route(u"in"_s, u"h"_s), Route{.unknown = true});
-    QCOMPARE(topology.route(u"gone"_s, u"one"_s), Route{.exchangeMissing = true});
+    QCOMPARE(topology.route(u"gone"_s, u"one"_s), Route());
     QCOMPARE(topology.route({}, u"b"_s), Route{{u"b"_s}});
     QVERIFY(topology.route({}, u"one"_s).goesNowhere());
     const std::vector<Header> copies{{u"BCC"_s, u"array"_s, "[\"two\"]"}};
