@@ -5,7 +5,6 @@
 
 #include "core/userfile.h"
 #include "views/text/visibletext.h"
-#include "views/common/widgetstate.h"
 
 #include <QDir>
 #include <QEvent>
@@ -25,9 +24,7 @@ namespace dlo {
 namespace {
 
 //! The keys and groups that hold sizes and positions.
-constexpr std::array layoutSettings{
-    "window"_L1,        "overview/geometry"_L1, "letters/columns-2"_L1, "letters/columns-3"_L1, "letters/columns-4"_L1,
-    "groups/columns"_L1};
+constexpr std::array layoutSettings{"window"_L1, "overview/geometry"_L1, "letters/columns-4"_L1, "groups/columns"_L1};
 
 //! Other instances may be starting right now; their markers are locked.
 QStringList abandonedMarkers(const QDir &folder)
@@ -46,12 +43,6 @@ QStringList abandonedMarkers(const QDir &folder)
         QFile::copy(file.filePath(), abandoned.last()); // unlocking removes the marker
     }
     return abandoned;
-}
-
-bool hasDamagedLayout(const QString &settingsFile)
-{
-    const QByteArray state = QSettings(settingsFile, QSettings::IniFormat).value("window/layout").toByteArray();
-    return !state.isEmpty() && !isValidDockState(state);
 }
 
 QString unusedName(const QString &name)
@@ -84,14 +75,14 @@ StartGuard::Reset StartGuard::resetSettings() const
         !opened && (opened.error().cause == NotRegular || opened.error().cause == Folder))
         return QDir().rename(m_settingsFile, m_keptFile) ? Reset::NotAFile : Reset::Nothing;
     // Nothing is reset unless the old file is safe.
-    if ((m_failedStarts.isEmpty() && !hasDamagedLayout(m_settingsFile)) || !QFile::copy(m_settingsFile, m_keptFile))
+    if (m_failedStarts.isEmpty() || !QFile::copy(m_settingsFile, m_keptFile))
         return Reset::Nothing;
     if (m_failedStarts.size() > 1 && QFile::remove(m_settingsFile))
         return Reset::AllSettings;
     QSettings settings(m_settingsFile, QSettings::IniFormat);
     for (const QLatin1StringView key : layoutSettings)
         settings.remove(key);
-    return m_failedStarts.isEmpty() ? Reset::DamagedLayout : Reset::Layout;
+    return Reset::Layout;
 }
 
 std::optional<sentences::Message> StartGuard::warning() const
@@ -100,11 +91,8 @@ std::optional<sentences::Message> StartGuard::warning() const
     switch (m_reset) {
     case Reset::Nothing:
         break;
-    case Reset::DamagedLayout:
     case Reset::Layout:
-        return sentences::Message{m_reset == Reset::DamagedLayout
-                                      ? tr("The saved layout is damaged, so the window opened with the default layout.")
-                                      : tr("The last start failed, so the window opened with the default layout."),
+        return sentences::Message{tr("The last start failed, so the window opened with the default layout."),
                                   tr("Your other settings are unchanged. The previous file is kept as %1.").arg(kept)};
     case Reset::AllSettings:
         return sentences::Message{

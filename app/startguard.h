@@ -35,7 +35,6 @@ private:
     enum class Reset : std::uint8_t
     {
         Nothing,
-        DamagedLayout,
         Layout,
         AllSettings,
         NotAFile

@@ -2,10 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 
 #include "startguard.h"
-#include "views/common/widgetstate.h"
 
 #include <QDir>
-#include <QMainWindow>
 #include <QSettings>
 #include <QTemporaryDir>
 #include <QTest>
@@ -74,7 +72,6 @@ private Q_SLOTS:
         QSettings settings(file(), QSettings::IniFormat);
         for (const QString &key : m_all)
             settings.setValue(key, u"stored"_s);
-        settings.setValue("window/layout", QMainWindow().saveState());
     }
 
     void aNormalStartChangesNothing()
@@ -108,28 +105,6 @@ private Q_SLOTS:
         QCOMPARE(keys(), QStringList());
         QCOMPARE(keys(u".failed-start"_s), m_all);
         QCOMPARE(keys(u".failed-start-2"_s), m_others);
-    }
-
-    void aDamagedLayoutIsResetBeforeItIsUsed_data()
-    {
-        const QSettings stored(QStringLiteral(DLO_TEST_DATA "/stored-1b778c07/window-maximised.ini"),
-                               QSettings::IniFormat);
-        const QByteArray state = stored.value("window/layout").toByteArray();
-        QVERIFY(isValidDockState(state));
-        for (qsizetype size = 0; size < state.size(); ++size)
-            QVERIFY(!isValidDockState(state.first(size)));
-        QTest::addColumn<QByteArray>("state");
-        QTest::newRow("truncated") << state.chopped(9);
-        QTest::newRow("no such area") << QByteArray(state).replace(16, 1, "\x09");
-        QTest::newRow("too wide") << QByteArray(state).replace(17, 1, "\x7f");
-    }
-    void aDamagedLayoutIsResetBeforeItIsUsed()
-    {
-        QFETCH(const QByteArray, state);
-        QSettings(file(), QSettings::IniFormat).setValue("window/layout", state);
-        QVERIFY(start().contains("layout is damaged"_L1));
-        QCOMPARE(keys(), m_others);
-        QCOMPARE(keys(u".failed-start"_s), m_all);
     }
 
     void aPipeOrFolderIsMovedAside()

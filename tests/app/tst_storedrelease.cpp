@@ -162,20 +162,15 @@ private Q_SLOTS:
 
     void windowLayout()
     {
-        const QSettings settings(config(u"window.ini"_s), QSettings::IniFormat);
-        const QByteArray layout = settings.value("window/layout").toByteArray();
         Application office({.config = config({}), .data = data({})}, std::make_unique<MemorySecretStore>(), {});
         MainWindow &window = office.window();
 
         window.show();
         office.openPractice();
         QVERIFY(QTest::qWaitForWindowExposed(&window));
-        for (const QString &name : {u"sidebar"_s, u"summaryPage"_s, u"dockActivity"_s})
+        for (const QString &name : {u"sidebar"_s, u"summaryPage"_s})
             QTRY_VERIFY(window.findChild<QWidget *>(name)->isVisible());
-        QCOMPARE(window.dockWidgetArea(window.findChild<QDockWidget *>(u"dockActivity"_s)), Qt::BottomDockWidgetArea);
-        // What the window saves is of the same layout version.
-        window.close();
-        QCOMPARE(settings.value("window/layout").toByteArray().first(8), layout.first(8));
+        QVERIFY(window.findChild<QDockWidget *>(u"dockActivity"_s)->isHidden()); // the docks have no checksum
     }
 
     void groupNoteStaysOnTheQueuesThatDoNotChangeIt()

@@ -14,7 +14,6 @@
 #include "views/common/style.h"
 #include "views/common/visibledelegate.h"
 #include "views/text/visibletext.h"
-#include "views/common/widgetstate.h"
 #include "views/common/dialogparts.h"
 #include "core/typedvalue.h"
 #include "watch/alertwatch.h"

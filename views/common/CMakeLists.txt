@@ -38,8 +38,8 @@ dlo_add_library(NAME views_common ROOT ${PROJECT_SOURCE_DIR}
         traycolours.h
         visibledelegate.h
         visiblelines.h
-        widgetstate.cpp
-        widgetstate.h
+        savedstate.cpp
+        savedstate.h
         windowactions.cpp
         windowactions.h
         filefield.cpp

@@ -15,6 +15,7 @@
 #include <QDir>
 #include <QFileDialog>
 #include <QFileInfo>
+#include <QFormLayout>
 #include <QHBoxLayout>
 #include <QPainter>
 #include <QPlainTextEdit>
@@ -45,6 +46,14 @@ QLabel *labelFor(QWidget *field, const QString &text)
     auto *label = new QLabel(text, field->parentWidget());
     label->setBuddy(field);
     return label;
+}
+
+void setFormRowVisible(QWidget *field, bool visible)
+{
+    for (auto *form : field->parentWidget()->findChildren<QFormLayout *>()) {
+        if (form->indexOf(field) >= 0)
+            form->setRowVisible(field, visible);
+    }
 }
 
 Banner *hiddenBanner(QAnyStringView name, QWidget *parent)

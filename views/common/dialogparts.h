@@ -30,6 +30,8 @@ struct ConnectionProfile;
 [[nodiscard]] PlainLabel *elidedLabel(QAnyStringView name, QWidget *parent, const QString &text = {});
 //! The caption of \a field, with the same parent. Its mnemonic focuses the field.
 [[nodiscard]] QLabel *labelFor(QWidget *field, const QString &text);
+//! With its label. Does nothing if \a field is in no form of its parent.
+void setFormRowVisible(QWidget *field, bool visible);
 [[nodiscard]] Banner *hiddenBanner(QAnyStringView name, QWidget *parent);
 //! Says in bold on which connection an action takes place.
 [[nodiscard]] PlainLabel *connectionLabel(QAnyStringView name, const ConnectionProfile &profile, QWidget *parent);

@@ -6,7 +6,7 @@
 #include "letters/lettertablemodel.h"
 #include "views/list/namefieldmenu.h"
 #include "views/text/visibletext.h"
-#include "views/common/widgetstate.h"
+#include "views/common/savedstate.h"
 #include "views/common/style.h"
 #include "views/list/lettercelldelegate.h"
 #include "views/list/payloadcolumndialog.h"
@@ -22,7 +22,6 @@
 
 #include <algorithm>
 #include <array>
-#include <cstdlib>
 #include <utility>
 
 namespace dlo {
@@ -34,7 +33,8 @@ using namespace Qt::StringLiterals;
 constexpr int fewestMainCharacters = 20;
 constexpr int fewestSharedCharacters = 16; //!< each, where the error and the preview share the room
 constexpr int usefulPreviewCharacters = 32;
-constexpr quint32 stateMark = 0x444c4f02; // the last byte is the version
+constexpr quint32 stateMark = 0x444c4f03; // the last byte is the version; raise it when the columns change
+constexpr quint32 uncheckedStateMark = 0x444c4f02; // it has no checksum, so only its payload columns are kept
 constexpr qsizetype mostPaths = 50;
 constexpr int charactersOfPath = 16;
 
@@ -72,14 +72,6 @@ constexpr std::array<std::pair<Model::Column, int>, 7> fittedWidths{{
 }};
 
 static_assert(int(ListColumn::MessageId) == int(Model::MessageId), "fields are numbered like columns");
-
-//! Whether release 0.1.0 showed \a column by default.
-bool wasDefault(int column, bool ofQueues)
-{
-    constexpr std::array withGroups{Model::FailedAt, Model::Error, Model::Queue, Model::Group, Model::Retries};
-    constexpr std::array withQueues{Model::Queue, Model::EnqueuedAt, Model::Size, Model::MessageId};
-    return ofQueues ? std::ranges::contains(withQueues, column) : std::ranges::contains(withGroups, column);
-}
 
 bool isTime(int column)
 {
@@ -167,86 +159,9 @@ void LetterColumns::apply()
         m_choices.clear();
         m_resized.clear();
         setDefaults();
-    } else {
-        if (m_isLegacy)
-            adoptLegacyState();
-        if (m_savedColumns < Model::ColumnCount)
-            addNewerColumns();
-        if (m_savedColumns <= Model::Preview)
-            adoptLegacyWidths();
     }
-    m_isLegacy = false;
-    m_savedColumns = Model::ColumnCount;
     m_arranging = false;
     fitHeaders();
-}
-
-//! What differs from the defaults of release 0.1.0 was the user's choice; the rest follows today's defaults.
-void LetterColumns::adoptLegacyState()
-{
-    for (int column = 0; column < Model::ExpiresAt; ++column) {
-        if (const bool shown = !header()->isSectionHidden(column); shown != wasDefault(column, m_ofQueues))
-            m_choices.insert(column, shown);
-        if (column < m_otherWidths.size() && (m_otherWidths[column] > 0) != wasDefault(column, !m_ofQueues))
-            m_otherChoices.insert(column, m_otherWidths[column] > 0);
-    }
-    if (!header()->sectionsMoved())
-        header()->moveSection(Model::TransactionId, 1);
-}
-
-//! The saved sections of payload fields have the numbers of the columns that were added since: each moves up.
-void LetterColumns::addNewerColumns()
-{
-    QHeaderView *head = header();
-    const int added = Model::ColumnCount - m_savedColumns;
-    for (int column = head->count() - 1; column >= Model::ColumnCount; --column) {
-        const int saved = column - added;
-        const int width = widthOf(saved);
-        const bool hidden = head->isSectionHidden(saved);
-        head->swapSections(head->visualIndex(column), head->visualIndex(saved));
-        head->resizeSection(column, width);
-        head->setSectionHidden(column, hidden);
-    }
-    for (Choices *choices : {&m_choices, &m_otherChoices}) {
-        const Choices saved = std::exchange(*choices, {});
-        for (const auto &[column, shown] : saved.asKeyValueRange()) {
-            if (column < m_savedColumns + mostPaths)
-                choices->insert(column < m_savedColumns ? column : column + added, shown);
-        }
-    }
-    if (const int sorted = head->sortIndicatorSection(); sorted >= m_savedColumns)
-        head->setSortIndicator(sorted + added, head->sortIndicatorOrder());
-    for (int column = m_savedColumns; column < Model::ColumnCount; ++column)
-        head->resizeSection(column, defaultWidths.at(size_t(column)).second * m_view->fontMetrics().averageCharWidth());
-    const QSet<int> resized = std::exchange(m_resized, {});
-    for (const int column : resized) {
-        if (column < m_savedColumns + mostPaths)
-            m_resized.insert(column < m_savedColumns ? column : column + added);
-    }
-    if (m_savedColumns <= Model::Preview)
-        placeKey();
-    head->moveSection(head->visualIndex(Model::Name), 0);
-}
-
-//! Earlier releases did not record which widths the user had set: those that differ from their defaults.
-void LetterColumns::adoptLegacyWidths()
-{
-    const QFontMetrics metrics = m_view->fontMetrics();
-    constexpr int tolerance = 8;
-    for (const auto &[column, most] : fittedWidths) {
-        const int characters = m_ofQueues && column == Model::Queue ? 22 : defaultWidths.at(column).second;
-        const int former = isTime(column) ? metrics.horizontalAdvance(u"2026-12-31 23:59:59"_s) + 12
-                                          : characters * metrics.averageCharWidth() + 14;
-        if (column != Model::Key && std::abs(widthOf(column) - former) > tolerance)
-            m_resized.insert(column);
-    }
-}
-
-void LetterColumns::placeKey()
-{
-    const int key = header()->visualIndex(Model::Key);
-    const int error = header()->visualIndex(Model::Error);
-    header()->moveSection(key, key < error ? error - 1 : error);
 }
 
 QByteArray LetterColumns::state() const
@@ -254,56 +169,43 @@ QByteArray LetterColumns::state() const
     QStringList texts;
     for (const FieldPath &path : m_paths)
         texts.append(path.text());
+    QList<int> resized = m_resized.values();
+    std::ranges::sort(resized);
     QByteArray state;
     QDataStream out(&state, QIODevice::WriteOnly);
     out.setVersion(QDataStream::Qt_6_8);
     out << stateMark << (m_letters ? header()->saveState() : m_header) << texts << m_expiryTaken << m_ofQueues
-        << m_otherWidths;
-    if (!m_isLegacy)
-        out << m_choices << m_otherChoices;
-    if (!m_isLegacy) {
-        QList<int> resized = m_resized.values();
-        std::ranges::sort(resized);
-        out << qint32(m_savedColumns) << resized;
-    }
-    return state;
+        << m_otherWidths << m_choices << m_otherChoices << resized;
+    return withChecksum(state);
 }
 
 void LetterColumns::restore(const QByteArray &state)
 {
     quint32 mark = 0;
-    QByteArray head;
     QStringList texts;
-    bool expiryTaken = false;
+    QList<int> resized;
     QDataStream in(state);
     in.setVersion(QDataStream::Qt_6_8);
-    in >> mark >> head >> texts >> expiryTaken;
-    m_otherWidths.clear();
-    if (mark == stateMark && !in.atEnd()) // earlier states end here
-        in >> m_ofQueues >> m_otherWidths;
-    m_choices.clear();
-    m_otherChoices.clear();
-    m_isLegacy = in.atEnd();
-    if (mark == stateMark && !m_isLegacy)
-        in >> m_choices >> m_otherChoices;
-    qint32 savedColumns = Model::State;
-    QList<int> resized;
-    if (mark == stateMark && !in.atEnd())
-        in >> savedColumns;
-    if (mark == stateMark && !in.atEnd())
-        in >> resized;
-    const bool fine = in.status() == QDataStream::Ok && mark == stateMark && savedColumns >= Model::State
-        && savedColumns <= Model::ColumnCount;
-    m_savedColumns = fine ? savedColumns : int(Model::ColumnCount);
+    in >> mark;
+    const bool isWhole = mark == stateMark && !checkedState(state).isEmpty();
+    if (isWhole || mark == uncheckedStateMark)
+        in >> m_header >> texts;
+    if (isWhole) {
+        in >> m_expiryTaken >> m_ofQueues >> m_otherWidths >> m_choices >> m_otherChoices >> resized;
+    } else {
+        m_header.clear();
+        m_expiryTaken = false;
+        m_otherWidths.clear();
+        m_choices.clear();
+        m_otherChoices.clear();
+    }
     m_resized = {resized.cbegin(), resized.cend()};
     std::vector<FieldPath> paths;
-    for (const QString &text : fine ? texts.first(std::min(texts.size(), mostPaths)) : QStringList()) {
+    for (const QString &text : texts.first(std::min(texts.size(), mostPaths))) {
         if (auto path = FieldPath::parse(text); path && !std::ranges::contains(paths, *path))
             paths.push_back(*std::move(path));
     }
     usePaths(std::move(paths));
-    m_header = fine && isValidHeaderState(head) ? head : QByteArray();
-    m_expiryTaken = fine && expiryTaken;
     apply();
 }
 
@@ -504,7 +406,7 @@ void LetterColumns::placePreview()
 
 void LetterColumns::arrange()
 {
-    if (!m_letters || m_savedColumns < Model::ColumnCount || header()->count() < Model::ColumnCount)
+    if (!m_letters || header()->count() < Model::ColumnCount)
         return;
     const QScopedValueRollback arranging(m_arranging, true);
     fitToContent();

@@ -75,10 +75,6 @@ private:
     void setDefaults();
     void setDefaultWidths();
     void resetToDefaults();
-    void adoptLegacyState();
-    void addNewerColumns();
-    void adoptLegacyWidths();
-    void placeKey(); //!< before the error
     void fitToContent();
     void fitName();
     [[nodiscard]] bool showsName() const;
@@ -111,8 +107,6 @@ private:
     using Choices = QMap<int, bool>; //!< the columns that the user switched on or off
     Choices m_choices;
     Choices m_otherChoices; //!< like m_otherWidths
-    bool m_isLegacy = false; //!< m_header is of release 0.1.0, which did not record choices
-    int m_savedColumns = LetterTableModel::ColumnCount; //!< of the release that saved m_header, without payload fields
     QSet<int> m_resized; //!< by the user; these do not follow their content
     ColumnSurvey m_survey;
     NameSurvey m_names;

@@ -31,10 +31,7 @@ namespace {
 
 using namespace Qt::StringLiterals;
 
-constexpr auto columnsKey = "letters/columns-4"_L1; // raise the number when columns change their meaning
-// These are only read, so that earlier releases can still use them.
-constexpr auto formerColumnsKey = "letters/columns-3"_L1;
-constexpr auto oldestColumnsKey = "letters/columns-2"_L1;
+constexpr auto columnsKey = "letters/columns-4"_L1;
 
 } // namespace
 
@@ -89,8 +86,7 @@ LettersPane::LettersPane(QSettings &settings, QWidget *parent)
     });
     connect(m_notices, &ListNotices::rebindRequested, this, &LettersPane::rebindRequested);
     connect(m_notices, &ListNotices::retryRequested, this, &LettersPane::retryRequested);
-    const QVariant formerColumns = settings.value(formerColumnsKey, settings.value(oldestColumnsKey));
-    m_table->columns().restore(settings.value(columnsKey, formerColumns).toByteArray());
+    m_table->columns().restore(settings.value(columnsKey).toByteArray());
     setSession(nullptr);
 }
 

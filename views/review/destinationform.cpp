@@ -9,7 +9,6 @@
 #include "views/common/dialogparts.h"
 #include "views/common/fieldlimit.h"
 #include "views/common/visibledelegate.h"
-#include "views/common/widgetstate.h"
 #include "views/review/routeform.h"
 #include "views/text/visibletext.h"
 

@@ -18,9 +18,8 @@ struct PaneSizes
     bool isSidebarOpen = true;
     bool isMessageOpen = true;
 
-    /*! Releases in which the sidebar and the message pane were docks stored their widths only in \a dockState. A value
-        that is missing or damaged gives the default. */
-    [[nodiscard]] static PaneSizes load(const QSettings &settings, const QByteArray &dockState);
+    //! A value that is missing or damaged gives the default.
+    [[nodiscard]] static PaneSizes load(const QSettings &settings);
     void save(QSettings &settings) const;
 };
 

@@ -5,7 +5,7 @@
 
 #include "views/common/dialogparts.h"
 #include "views/common/icons.h"
-#include "views/common/widgetstate.h"
+#include "views/common/savedstate.h"
 #include "views/common/windowactions.h"
 #include "views/window/noticeoverlay.h"
 #include "views/window/queuepage.h"
@@ -279,7 +279,7 @@ void WindowLayout::applySizes()
 
 /* If a hidden, maximised window restores a state, Qt keeps a copy of it for later, with pointers that the next change
    of the docks leaves dangling. So docks are arranged only in a visible window. A maximised one has its size only once
-   it is exposed. Docks that the window no longer has take no space. */
+   it is exposed. */
 void WindowLayout::applyDeferred()
 {
     if (!m_deferred || !m_window.isVisible())
@@ -309,10 +309,8 @@ void WindowLayout::arrangeDocks()
 
 void WindowLayout::restore()
 {
-    m_deferred = m_settings.value(layoutKey).toByteArray();
-    if (!isValidDockState(*m_deferred))
-        m_deferred->clear();
-    m_sizes = PaneSizes::load(m_settings, *m_deferred);
+    m_deferred = checkedState(m_settings.value(layoutKey).toByteArray());
+    m_sizes = PaneSizes::load(m_settings);
     applySizes();
     if (m_window.restoreGeometry(m_settings.value(geometryKey).toByteArray()))
         return;
@@ -345,7 +343,7 @@ void WindowLayout::save()
     if (!m_deferred)
         arrangeDocks();
     m_settings.setValue(geometryKey, m_window.saveGeometry());
-    m_settings.setValue(layoutKey, m_deferred ? *m_deferred : m_window.saveState(layoutVersion));
+    m_settings.setValue(layoutKey, withChecksum(m_deferred ? *m_deferred : m_window.saveState(layoutVersion)));
     m_sizes.save(m_settings);
 }
 

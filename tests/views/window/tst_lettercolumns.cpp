@@ -22,7 +22,6 @@
 #include <QScrollBar>
 #include <QSettings>
 #include <QSignalSpy>
-#include <QStandardItemModel>
 #include <QStyleOption>
 #include <QTest>
 
@@ -69,22 +68,6 @@ class TestLetterColumns : public QObject
         }
         return columns;
     }
-    //! As release 0.1.0 wrote it, with these columns shown.
-    QByteArray legacyState(const QList<int> &shown) const
-    {
-        QTableView old;
-        old.setModel(m_letters.get());
-        old.horizontalHeader()->setSortIndicator(LetterTableModel::FailedAt, Qt::DescendingOrder);
-        old.setColumnWidth(LetterTableModel::Partition, 171);
-        for (int column = 0; column < first; ++column)
-            old.setColumnHidden(column, !shown.contains(column));
-        QByteArray state;
-        QDataStream out(&state, QIODevice::WriteOnly);
-        out.setVersion(QDataStream::Qt_6_8);
-        out << quint32(0x444c4f02) << old.horizontalHeader()->saveState() << QStringList() << false << false
-            << QList<int>();
-        return state;
-    }
     static FieldPath path(const QString &text) { return *FieldPath::parse(text); }
 
     void useBroker(bool ofQueues)
@@ -94,75 +77,14 @@ class TestLetterColumns : public QObject
     }
 
 private Q_SLOTS:
-    void payloadColumnsSavedBeforeTheStateColumnKeepTheirPlaces()
+    void aStateWithoutAChecksumKeepsItsPayloadColumns()
     {
-        const int saved = LetterTableModel::State; // the first payload column then
-        QStandardItemModel model(0, saved + 2);
-        QTableView old;
-        old.setModel(&model);
-        old.setColumnWidth(saved, 171);
-        old.setColumnWidth(saved + 1, 93);
-        old.horizontalHeader()->moveSection(saved + 1, 0);
-        old.horizontalHeader()->setSortIndicator(saved, Qt::AscendingOrder);
-        QByteArray state;
-        QDataStream out(&state, QIODevice::WriteOnly);
-        out.setVersion(QDataStream::Qt_6_8);
-        out << quint32(0x444c4f02) << old.horizontalHeader()->saveState() << QStringList{u"/a"_s, u"/b"_s} << false
-            << false << QList<int>() << QMap<int, bool>() << QMap<int, bool>();
-        for (int pass = 0; pass < 2; ++pass) { // and only once
-            m_view->columns().restore(state);
-            QCOMPARE(header()->sectionSize(first), 171);
-            QCOMPARE(header()->sectionSize(first + 1), 93);
-            QCOMPARE(shownColumns().first(), first + 1);
-            QCOMPARE(header()->sortIndicatorSection(), first);
-            QVERIFY(header()->isSectionHidden(LetterTableModel::State));
-            state = m_view->columns().state();
-        }
-    }
-
-    //! In that release, Retries was shown, Queue hidden and the payload column /total added.
-    void theStateThatCe986b31SavedOpens()
-    {
-        const QSettings saved(QStringLiteral(DLO_TEST_DATA "/columns-ce986b31.ini"), QSettings::IniFormat);
+        const QSettings saved(QStringLiteral(DLO_TEST_DATA "/columns-10a5cfd9.ini"), QSettings::IniFormat);
         m_view->resize(1400, 400);
-        m_view->columns().restore(saved.value("letters/columns-2").toByteArray());
+        m_view->columns().restore(saved.value("letters/columns-3").toByteArray());
         QCOMPARE(m_view->columns().paths().size(), 1);
         QCOMPARE(m_view->columns().paths().front().text(), u"/total"_s);
-        const QList<int> shown = shownColumns();
-        QVERIFY(shown.contains(first) && shown.contains(LetterTableModel::Retries));
-        QVERIFY(!shown.contains(LetterTableModel::Queue) && !shown.contains(LetterTableModel::Key));
-    }
-
-    void aStateFromBeforeTheKeyAndPreviewColumnsOpens()
-    {
-        using enum LetterTableModel::Column;
-        const int saved = Key; // the first payload column then
-        QStandardItemModel model(0, saved + 3);
-        QTableView old;
-        old.setModel(&model);
-        old.setColumnWidth(TransactionId, 211);
-        old.setColumnWidth(saved, 171);
-        old.setColumnWidth(saved + 2, 93);
-        old.hideColumn(saved + 1);
-        old.horizontalHeader()->setSortIndicator(saved + 2, Qt::AscendingOrder);
-        QByteArray state;
-        QDataStream out(&state, QIODevice::WriteOnly);
-        out.setVersion(QDataStream::Qt_6_8);
-        out << quint32(0x444c4f02) << old.horizontalHeader()->saveState()
-            << QStringList{u"/a"_s, u"header:b"_s, u"/c"_s} << false << false << QList<int>()
-            << QMap<int, bool>{{Queue, false}, {saved + 1, false}} << QMap<int, bool>() << qint32(saved);
-        m_view->resize(1400, 400);
-        m_view->columns().setSurvey({.longest = {{TransactionId, u"tx-1"_s}}});
-        for (int pass = 0; pass < 2; ++pass) { // and only once
-            m_view->columns().restore(state);
-            QCOMPARE(shownColumns(),
-                     (QList<int>{FailedAt, Error, Group, Retries, TransactionId, first, first + 2, Preview}));
-            QCOMPARE(header()->sectionSize(TransactionId), 211);
-            QCOMPARE(header()->sectionSize(first), 171);
-            QCOMPARE(header()->sectionSize(first + 2), 93);
-            QCOMPARE(header()->sortIndicatorSection(), first + 2);
-            state = m_view->columns().state();
-        }
+        QVERIFY(shownColumns().contains(first) && shownColumns().contains(LetterTableModel::Error));
     }
 
     void init()
@@ -229,18 +151,6 @@ private Q_SLOTS:
         m_view->columns().setScope({.oneQueue = true});
         QCOMPARE(shownColumns(), (QList<int>{FailedAt, TransactionId, Error, Group, Partition, Preview}));
         QCOMPARE(m_view->columnWidth(Group), 173);
-    }
-
-    void theStateOfTheFirstReleaseOpens()
-    {
-        using enum LetterTableModel::Column;
-        m_view->resize(700, 400);
-        m_view->columns().setScope({.oneQueue = true, .oneGroup = true});
-        m_view->columns().restore(legacyState({FailedAt, Error, Queue, Group, Retries}));
-        QCOMPARE(shownColumns(), (QList<int>{FailedAt, TransactionId, Error, Preview}));
-        m_view->columns().restore(legacyState({Error, Queue, Group, Retries, Partition}));
-        QCOMPARE(shownColumns(), (QList<int>{TransactionId, Error, Partition, Preview}));
-        QCOMPARE(m_view->columnWidth(Partition), 171);
     }
 
     void timesFollowTheDisplayZone()

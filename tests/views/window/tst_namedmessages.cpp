@@ -85,24 +85,6 @@ private Q_SLOTS:
         QTRY_COMPARE(title(), u"Message"_s);
     }
 
-    //! In that release, Retries was shown, and the list was sorted by the payload column /total.
-    void theLayoutThat10a5cfd9SavedGetsTheName()
-    {
-        const QSettings saved(QStringLiteral(DLO_TEST_DATA "/columns-10a5cfd9.ini"), QSettings::IniFormat);
-        m_app->window.reset();
-        m_app->settings.clear();
-        m_app->settings.setValue("letters/columns-3", saved.value("letters/columns-3"));
-        m_app->restart();
-        m_app->show();
-        m_app->window->showPane(Pane::Messages);
-        QTRY_VERIFY(shows(Model::Name) && !shows(Model::TransactionId));
-        const QHeaderView *header = m_app->table()->horizontalHeader();
-        QCOMPARE(header->logicalIndex(0), Model::Name);
-        QCOMPARE(header->sortIndicatorSection(), Model::ColumnCount);
-        QCOMPARE(m_session->letters().payloadPaths().at(0).text(), u"/total"_s);
-        QVERIFY(shows(Model::Retries) && shows(Model::ColumnCount));
-    }
-
     void theHeaderMenuChoosesAFieldOrTheId()
     {
         choose(u"/invoiceNo"_s);

@@ -6,7 +6,7 @@
 #include "views/common/plainlabel.h"
 #include "views/connections/connectionband.h"
 #include "views/common/style.h"
-#include "views/common/widgetstate.h"
+#include "views/common/savedstate.h"
 #include "views/alerts/alertscontroller.h"
 
 #include <QDockWidget>
@@ -56,7 +56,7 @@ class TestWindowLayout : public QObject
     void closeAndRestart()
     {
         QVERIFY(window().close());
-        QVERIFY(isValidDockState(m_fixture->settings.value("window/layout").toByteArray()));
+        QVERIFY(!checkedState(m_fixture->settings.value("window/layout").toByteArray()).isEmpty());
         m_fixture->restart();
     }
 
@@ -174,44 +174,40 @@ private Q_SLOTS:
         QCOMPARE(firstColumnAfterRestart(), LetterTableModel::Name);
     }
 
-    void theLayoutOfTheFirstReleaseOpens()
+    void aLayoutWithoutAChecksumGivesTheDefault_data()
     {
-        restartWith(u"stored-0.1.0/config/dead-letter-office/dead-letter-office/window.ini"_s);
-        m_fixture->showMessages();
-        for (const char *name : {"sidebar", "letterPane", "dockActivity", "dockAlerts"})
-            QVERIFY2(widget(name)->isVisible(), name);
-        QCOMPARE(window().centralWidget()->geometry().topLeft(),
-                 widget("bandBar")->geometry().bottomLeft() + QPoint(0, 1));
-        QVERIFY(window().tabifiedDockWidgets(dock("dockActivity")).contains(dock("dockAlerts")));
-        m_fixture->trigger("actionResetLayout");
-        verifyDefaultLayout();
+        QTest::addColumn<QString>("file");
+        QTest::newRow("0.1.0") << u"stored-0.1.0/config/dead-letter-office/dead-letter-office/window.ini"_s;
+        QTest::newRow("docked") << u"stored-46b18198/window-docked.ini"_s;
+        QTest::newRow("floating") << u"stored-46b18198/window-floating.ini"_s;
     }
-
-    void formerDocksKeepTheirWidths()
+    void aLayoutWithoutAChecksumGivesTheDefault()
     {
-        restartWith(u"stored-46b18198/window-docked.ini"_s);
+        QFETCH(const QString, file);
+        restartWith(file);
         for (int start = 0; start < 2; ++start) {
             m_fixture->showMessages();
-            QCOMPARE(window().centralWidget()->width(), window().width());
-            QCOMPARE(widget("bandBar")->y(), window().menuWidget()->height());
-            QTRY_COMPARE(widget("sidebar")->width(), 340);
-            QTRY_COMPARE(messagePercent(), 46);
-            QTRY_VERIFY(!dock("dockAlerts")->widget()->visibleRegion().isEmpty());
-            QVERIFY(dock("dockActivity")->isHidden());
+            verifyDefaultLayout();
             closeAndRestart();
         }
     }
 
-    void formerDocksThatFloatedOrWereClosedReturn()
+    void everyDamageOfALayoutIsNoticed()
     {
-        restartWith(u"stored-46b18198/window-floating.ini"_s);
-        window().resize(1366, 740);
-        window().show();
-        window().showPane(Pane::Causes);
-        QVERIFY(widget("depthPane")->isVisible());
-        QVERIFY(dock("dockActivity")->isFloating() && widget("activityTable")->isVisible());
-        dock("dockActivity")->close();
-        window().showPane(Pane::Messages);
+        m_fixture->showMessages();
+        m_fixture->trigger("toggledockAlerts");
+        QVERIFY(window().close());
+        const QByteArray saved = m_fixture->settings.value("window/layout").toByteArray();
+        QVERIFY(!checkedState(saved).isEmpty());
+        QByteArray damaged;
+        for (qsizetype at = 0; at < saved.size(); ++at) {
+            damaged = saved;
+            damaged[at] = char(saved[at] ^ 1);
+            QVERIFY(checkedState(damaged).isEmpty() && checkedState(saved.first(at)).isEmpty());
+        }
+        m_fixture->settings.setValue("window/layout", damaged);
+        m_fixture->restart();
+        m_fixture->showMessages();
         verifyDefaultLayout();
     }
 
