@@ -6,7 +6,7 @@
 #include "brokers/values.h"
 #include "journal/journalfile.h"
 
-//! The journal's table "applied_fixes", which is created on first use. For the journal's worker.
+//! The journal's table "applied_fixes". For the journal's worker.
 namespace dlo::fixtable {
 
 enum class Retention : std::uint8_t

@@ -26,16 +26,13 @@ QByteArray randomKey()
 
 } // namespace
 
-//! The table belongs to no schema version. The first process makes the key, and it is on disk before it is used.
+//! The first process makes the key, and it is on disk before it is used.
 Result<Secret> load(JournalFile &file)
 {
     Database &database = file.database();
     const auto added = file.transact([&] {
         const QByteArray key = file.idKey().isEmpty() ? randomKey() : file.idKey().reveal().toByteArray();
-        return database.run(u"CREATE TABLE IF NOT EXISTS keys (name TEXT PRIMARY KEY, value BLOB NOT NULL)"_s)
-            .and_then([&] {
-                return file.query(u"INSERT OR IGNORE INTO keys VALUES ('transaction-id', ?)"_s, {key}).changedRows();
-            });
+        return file.query(u"INSERT OR IGNORE INTO keys VALUES ('transaction-id', ?)"_s, {key}).changedRows();
     });
     if (!added)
         return fail(added.error());

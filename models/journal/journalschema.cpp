@@ -156,10 +156,28 @@ QStringList version13()
             u"CREATE INDEX possible_duplicates ON entries(run) WHERE note='gone-meanwhile'"_s};
 }
 
+//! Earlier versions created these tables on first use, and kept checked_at in a table of its own.
+QStringList version14()
+{
+    return {u"CREATE TABLE IF NOT EXISTS keys (name TEXT PRIMARY KEY, value BLOB NOT NULL)"_s,
+            u"CREATE TABLE IF NOT EXISTS applied_fixes (run INTEGER NOT NULL, entry INTEGER NOT NULL, "
+            "queue TEXT NOT NULL, cause TEXT NOT NULL, change BLOB NOT NULL, broker TEXT NOT NULL, "
+            "at INTEGER NOT NULL, has_values INTEGER NOT NULL, UNIQUE (run, entry, queue, cause))"_s,
+            u"CREATE TABLE IF NOT EXISTS progress_baselines (owner TEXT NOT NULL, queue TEXT NOT NULL, "
+            "at INTEGER NOT NULL, counters BLOB NOT NULL, PRIMARY KEY (owner, queue, at))"_s,
+            u"CREATE TABLE IF NOT EXISTS broker_transactions (id INTEGER PRIMARY KEY AUTOINCREMENT, "
+            "at INTEGER NOT NULL, copies TEXT NOT NULL, witnesses TEXT NOT NULL, control INTEGER NOT NULL, "
+            "previous_witness INTEGER NOT NULL, routes TEXT NOT NULL, state INTEGER NOT NULL)"_s,
+            u"ALTER TABLE verifications ADD COLUMN checked_at INTEGER NOT NULL DEFAULT 0"_s,
+            u"INSERT INTO verifications SELECT run, entry, 0, 0, 'not-checked', '', '', NULL, NULL, 0, '{}', at "
+            "FROM repeat_checks WHERE true ON CONFLICT DO UPDATE SET checked_at=excluded.checked_at"_s,
+            u"DROP TABLE repeat_checks"_s};
+}
+
 //! Version 1 was never released. Its entries do not name their broker, so they could not guard anything.
 constexpr int oldestVersion = 2;
-constexpr std::array versions = {version2, version3, version4,  version5,  version6,  version7,
-                                 version8, version9, version10, version11, version12, version13};
+constexpr std::array versions = {version2, version3,  version4,  version5,  version6,  version7, version8,
+                                 version9, version10, version11, version12, version13, version14};
 
 QStringList migrationFrom(int stored)
 {

@@ -209,7 +209,11 @@ QCoro::Task<Result<QHash<LetterKey, int>>> redriveCounts(Journal *journal, const
 
 Result<void> noteDoubt(JournalFile &file, qint64 run, qint64 entry)
 {
-    return file.query(u"INSERT OR REPLACE INTO repeat_checks VALUES (?,?,-1)"_s, {run, run == 0 ? entry : 0}).result();
+    return file
+        .query(u"INSERT INTO verifications VALUES (?,?,0,0,'not-checked','','',NULL,NULL,0,'{}',-1) "
+               "ON CONFLICT DO UPDATE SET checked_at=-1"_s,
+               {run, run == 0 ? entry : 0})
+        .result();
 }
 
 } // namespace dlo::repeatfailures

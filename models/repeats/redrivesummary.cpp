@@ -129,16 +129,15 @@ void readVerification(Sql &sql, RedriveSummary &summary, const std::function<boo
 {
     using Reason = Verification::Reason;
     const auto record = verificationstore::read(sql.file, summary.id());
-    const auto checkedAt = verificationstore::checkedAt(sql.file, summary.id());
-    if (!record || !checkedAt) {
-        sql.result = fail(record ? checkedAt.error() : record.error());
+    if (!record) {
+        sql.result = fail(record.error());
         return;
     }
-    const EpochMs covers = record->covers > 0 ? record->covers : checkedAt->value_or(0);
+    const EpochMs covers = record->covers > 0 ? record->covers : record->checkedAt.value_or(0);
     const bool isCurrent = covers > 0 && !hasSentAfter(covers);
     Verification &result = summary.verification;
     result = isCurrent || record->isInDoubt ? record->result : Verification();
-    summary.checkedAt = isCurrent && !hasUnknown ? *checkedAt : std::nullopt;
+    summary.checkedAt = isCurrent && !hasUnknown ? record->checkedAt : std::nullopt;
     const std::chrono::milliseconds age(QDateTime::currentMSecsSinceEpoch() - summary.run.changedAt);
     if (hasUnknown) // a copy whose outcome is unknown is not followed
         result.combine({.reason = Reason::UnknownOutcome});

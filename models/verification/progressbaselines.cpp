@@ -26,12 +26,8 @@ QString ownerKey(const Owner &owner)
 Result<void> writeBaselines(JournalFile &file, const QString &owner, EpochMs at,
                             const QMap<QString, QJsonObject> &counters)
 {
-    auto written = file.database().run(
-        u"CREATE TABLE IF NOT EXISTS progress_baselines (owner TEXT NOT NULL, "
-        "queue TEXT NOT NULL, at INTEGER NOT NULL, counters BLOB NOT NULL, PRIMARY KEY (owner, queue, at))"_s);
     const EpochMs oldest = at - std::chrono::milliseconds(trackingPeriod).count();
-    if (written)
-        written = file.query(u"DELETE FROM progress_baselines WHERE at<?"_s, {oldest}).result();
+    auto written = file.query(u"DELETE FROM progress_baselines WHERE at<?"_s, {oldest}).result();
     for (const auto &[queue, values] : counters.asKeyValueRange()) {
         const QByteArray json = QJsonDocument(values).toJson(QJsonDocument::Compact);
         if (written)
@@ -97,9 +93,6 @@ QCoro::Task<> recordReceipts(QPointer<Broker> broker, QPointer<Journal> journal,
 
 Result<QJsonObject> read(JournalFile &file, const Owner &owner, const DestinationCopies &copies)
 {
-    const auto exists = file.query(u"SELECT 1 FROM sqlite_master WHERE name='progress_baselines'"_s).hasRow();
-    if (!exists || !*exists)
-        return exists.transform([](bool) { return QJsonObject(); });
     auto row = file.query(
         u"SELECT counters FROM progress_baselines WHERE owner=? AND queue=? AND at<=? ORDER BY at DESC LIMIT 1"_s,
         {ownerKey(owner), copies.queue, copies.firstSentAt});

@@ -16,7 +16,7 @@ namespace dlo::verificationstore {
 
 namespace {
 
-constexpr qint64 doubtfulCheck = -1; // in repeat_checks.at
+constexpr qint64 doubtfulCheck = -1; // in checked_at
 
 QString progressJson(const std::map<QString, TrackedProgress> &progress)
 {
@@ -57,9 +57,6 @@ Result<QStringList> otherGroupsOf(JournalFile &file, const Original &original)
     return rows.result(std::move(groups));
 }
 
-Result<qint64> storedCheck(JournalFile &file, RedriveId redrive)
-{
-    return file.query(u"SELECT at FROM repeat_checks WHERE run=? AND entry=?"_s, {redrive.run, redrive.entry}).number();
 }
 
 } // namespace
@@ -67,12 +64,9 @@ Result<qint64> storedCheck(JournalFile &file, RedriveId redrive)
 Result<Record> read(JournalFile &file, RedriveId redrive)
 {
     using Reason = Verification::Reason;
-    const auto check = storedCheck(file, redrive);
-    if (!check)
-        return fail(check.error());
-    Record record{.redrive = redrive, .isInDoubt = *check == doubtfulCheck};
-    auto row = file.query(u"SELECT reason, queue, consumer_group, ahead, until, estimated, at, covers, progress "
-                          "FROM verifications WHERE run=? AND entry=?"_s,
+    Record record{.redrive = redrive};
+    auto row = file.query(u"SELECT reason, queue, consumer_group, ahead, until, estimated, at, covers, progress, "
+                          "checked_at FROM verifications WHERE run=? AND entry=?"_s,
                           {redrive.run, redrive.entry});
     if (row.next()) {
         record.result = {.reason = verificationReason(row.value(0).toString()).value_or(Reason::NotChecked),
@@ -84,16 +78,14 @@ Result<Record> read(JournalFile &file, RedriveId redrive)
                          .at = row.value(6).toLongLong()};
         record.covers = row.value(7).toLongLong();
         record.progress = parseProgress(row.value(8).toString());
+        const qint64 check = row.value(9).toLongLong();
+        record.isInDoubt = check == doubtfulCheck;
+        record.checkedAt = check > 0 ? std::optional(check) : std::nullopt;
     }
     const Reason reason = record.result.reason;
     if (record.isInDoubt && reason != Reason::NoDlq && reason != Reason::NotAttributed && reason != Reason::Republished)
         record.result = {.reason = Reason::MayBeLost, .at = record.result.at};
     return row.result(std::move(record));
-}
-
-Result<std::optional<EpochMs>> checkedAt(JournalFile &file, RedriveId redrive)
-{
-    return storedCheck(file, redrive).transform([](qint64 at) { return at > 0 ? std::optional(at) : std::nullopt; });
 }
 
 Result<void> write(JournalFile &file, const Record &record)
@@ -102,20 +94,16 @@ Result<void> write(JournalFile &file, const Record &record)
     const Verification &result = record.result;
     const qint64 check = record.isInDoubt ? doubtfulCheck : result.reason == Verification::Reason::None ? result.at : 0;
     // Another process may have stored its result since this one was read.
-    const auto isNew
-        = file.query(u"INSERT OR REPLACE INTO verifications SELECT ?,?,?,?,?,?,?,?,?,?,? WHERE NOT EXISTS "
-                     "(SELECT 1 FROM verifications WHERE run=? AND entry=? AND covers>=? AND reason='' AND ?)"_s,
-                     {run, entry, result.at, record.covers, codeName(result.reason), result.queue, result.group,
-                      numberOrNull(result.ahead), numberOrNull(result.until), result.isEstimated,
-                      progressJson(record.progress), run, entry, record.covers,
-                      !record.withdrawsEstimate && result.reason != Verification::Reason::None
-                          && result.reason <= Verification::Reason::DlqNotRead})
-              .changedRows();
-    if (!isNew || !*isNew)
-        return isNew.transform([](bool) { });
     return file
-        .query(u"INSERT INTO repeat_checks VALUES (?,?,?) ON CONFLICT DO UPDATE SET at=excluded.at WHERE at>=0"_s,
-               {run, entry, check})
+        .query(u"INSERT OR REPLACE INTO verifications SELECT ?,?,?,?,?,?,?,?,?,?,?, "
+               "ifnull((SELECT checked_at FROM verifications WHERE run=? AND entry=? AND checked_at<0), ?) WHERE NOT "
+               "EXISTS "
+               "(SELECT 1 FROM verifications WHERE run=? AND entry=? AND covers>=? AND reason='' AND ?)"_s,
+               {run, entry, result.at, record.covers, codeName(result.reason), result.queue, result.group,
+                numberOrNull(result.ahead), numberOrNull(result.until), result.isEstimated,
+                progressJson(record.progress), run, entry, check, run, entry, record.covers,
+                !record.withdrawsEstimate && result.reason != Verification::Reason::None
+                    && result.reason <= Verification::Reason::DlqNotRead})
         .result();
 }
 

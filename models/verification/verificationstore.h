@@ -9,7 +9,7 @@
 
 #include <map>
 
-//! The journal's tables "verifications" and "repeat_checks". For the journal's worker.
+//! The journal's table "verifications". For the journal's worker.
 namespace dlo::verificationstore {
 
 struct Record
@@ -21,12 +21,12 @@ struct Record
     bool isInDoubt = false;
     std::map<QString, TrackedProgress> progress = {}; //!< by destination
     bool withdrawsEstimate = false; //!< so it may replace a stored Held. Not stored.
+    //! When the DLQs were last found to hold every repeat failure. write() derives it from the result.
+    std::optional<EpochMs> checkedAt = std::nullopt;
 };
 
 //! Reason::NotChecked if there is none.
 [[nodiscard]] Result<Record> read(JournalFile &file, RedriveId redrive);
-//! When the DLQs were last found to hold every repeat failure. Earlier releases stored only this.
-[[nodiscard]] Result<std::optional<EpochMs>> checkedAt(JournalFile &file, RedriveId redrive);
 [[nodiscard]] Result<void> write(JournalFile &file, const Record &record);
 
 //! The latest entry that purged or moved all messages of one of \a dlqs, or 0.

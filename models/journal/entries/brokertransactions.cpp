@@ -32,16 +32,11 @@ BrokerTransaction::State storedState(qint64 number)
     return number >= 0 && number < qint64(Unprovable) ? BrokerTransaction::State(number) : Unprovable;
 }
 
-//! The table is created on first use and needs no new version: a release that ignores it leaves the copies unknown.
 Result<qint64> insertTransaction(JournalFile &file, const BrokerTransaction &made)
 {
-    const auto create = u"CREATE TABLE IF NOT EXISTS broker_transactions (id INTEGER PRIMARY KEY AUTOINCREMENT, "
-                        "at INTEGER NOT NULL, copies TEXT NOT NULL, witnesses TEXT NOT NULL, control INTEGER NOT NULL, "
-                        "previous_witness INTEGER NOT NULL, routes TEXT NOT NULL, state INTEGER NOT NULL)"_s;
-    for (const QString &sql : {create, u"DELETE FROM broker_transactions WHERE NOT %1"_s.arg(hasCopyInDoubt)}) {
-        if (const auto done = file.query(sql).result(); !done)
-            return fail(done.error());
-    }
+    if (const auto done = file.query(u"DELETE FROM broker_transactions WHERE NOT %1"_s.arg(hasCopyInDoubt)).result();
+        !done)
+        return fail(done.error());
     return file
         .query(u"INSERT INTO broker_transactions VALUES (NULL,?,?,?,?,?,?,0)"_s,
                {made.at, jsonOfIds(made.copies), jsonOfIds(made.witnesses), made.control, made.previousWitness,
@@ -51,11 +46,6 @@ Result<qint64> insertTransaction(JournalFile &file, const BrokerTransaction &mad
 
 Result<std::optional<BrokerTransaction>> selectTransaction(JournalFile &file, qint64 entry)
 {
-    const auto hasTable = file.query(u"SELECT 1 FROM sqlite_master WHERE name='broker_transactions'"_s).hasRow();
-    if (!hasTable)
-        return fail(hasTable.error());
-    if (!*hasTable)
-        return std::nullopt;
     auto row = file.query(u"SELECT id, at, copies, witnesses, control, previous_witness, routes, state "
                           "FROM broker_transactions WHERE ? IN (SELECT control UNION ALL SELECT previous_witness "
                           "UNION ALL SELECT value FROM "

@@ -70,7 +70,7 @@ void JournalFileTest::settingsOfTheFile()
     Journal journal(m_file);
     QVERIFY(await(journal.ready()));
     QCOMPARE(peek(m_file, u"PRAGMA journal_mode"_s), QStringList{u"wal"_s});
-    QCOMPARE(peek(m_file, u"PRAGMA user_version"_s), QStringList{u"13"_s});
+    QCOMPARE(peek(m_file, u"PRAGMA user_version"_s), QStringList{u"14"_s});
 }
 
 //! A file of an earlier version is brought up to date and keeps what it remembers.
@@ -106,7 +106,6 @@ void JournalFileTest::upgrades()
                               u"DROP TABLE reopens"_s,
                               u"DROP TABLE seen"_s,
                               u"DROP TABLE run_notes"_s,
-                              u"DROP TABLE repeat_checks"_s,
                               u"DROP TABLE verifications"_s,
                               u"DROP TABLE unmasked_errors"_s,
                               u"DROP TABLE returned_originals"_s,
@@ -142,7 +141,7 @@ void JournalFileTest::upgrades()
     QCOMPARE(await(journal.followed(entry().broker, 0))->size(), size_t(1));
     QCOMPARE(await(journal.noteDiedAgain(*next, sampleLetter(3).key(), 7)), true);
     QVERIFY(await(journal.addAlert({.queue = u"orders"_s})));
-    QCOMPARE(peek(m_file, u"PRAGMA user_version"_s), QStringList{u"13"_s});
+    QCOMPARE(peek(m_file, u"PRAGMA user_version"_s), QStringList{u"14"_s});
 }
 
 void JournalFileTest::upgradesAFileOfVersion10()
@@ -158,7 +157,7 @@ void JournalFileTest::upgradesAFileOfVersion10()
     QCOMPARE(await(journal.entry(3))->reason, u"test order"_s);
     const auto id = await(test::claimEntry(&journal, entry(), sampleLetter(1)));
     QVERIFY(id && await(journal.prepareRemoval(*id, {{.letter = sampleLetter(2)}})));
-    QCOMPARE(peek(m_file, u"PRAGMA user_version"_s), QStringList{u"13"_s});
+    QCOMPARE(peek(m_file, u"PRAGMA user_version"_s), QStringList{u"14"_s});
 }
 
 void JournalFileTest::survivesReopening()

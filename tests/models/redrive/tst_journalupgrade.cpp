@@ -106,7 +106,7 @@ void JournalUpgradeTest::verifyWhole()
     const auto entries = await(journal.entries());
     QVERIFY(entries);
     QCOMPARE(entries->size(), size_t(3));
-    QCOMPARE(peek(m_file, u"PRAGMA user_version"_s), QStringList{u"13"_s});
+    QCOMPARE(peek(m_file, u"PRAGMA user_version"_s), QStringList{u"14"_s});
     const JournalEntry &sent = entries->at(2);
     QCOMPARE(sent.id, 1);
     QCOMPARE(sent.letter, sampleLetter(1).key());
@@ -165,7 +165,7 @@ void JournalUpgradeTest::keepsTheTablesMadeOnFirstUse()
     QVERIFY(history);
     QCOMPARE(history->entries.back().entry.id, 1);
     QCOMPARE(history->seenAt.has_value(), hadThem);
-    for (const QString &table : {u"run_notes"_s, u"repeat_checks"_s})
+    for (const QString &table : {u"run_notes"_s, u"verifications WHERE checked_at=1795946500000"_s})
         QCOMPARE(peek(m_file, u"SELECT count(*) FROM "_s + table), QStringList(QString::number(hadThem ? 1 : 0)));
     const auto marks = handledMarks(journal, entry().broker);
     QCOMPARE(await(marks->mark(sampleLetter(1).key())), m_version.toInt() < 7); // later files have the mark already

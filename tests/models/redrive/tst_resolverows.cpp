@@ -136,7 +136,7 @@ void ResolveRowsTest::replayIsNeverRepeated()
     QTEST(verdict.outcome, "outcome");
     QTEST(codeName(verdict), "code");
     QCOMPARE(verdict.letterGone, !there && !buffered);
-    QCOMPARE(test::peek(m_file, u"SELECT entry FROM repeat_checks WHERE at=-1"_s).size(),
+    QCOMPARE(test::peek(m_file, u"SELECT entry FROM verifications WHERE checked_at=-1"_s).size(),
              verdict.outcome == Outcome::Gone ? 1 : 0);
     QCOMPARE(m_broker->replays.count(), 1);
     QCOMPARE(m_broker->pushes.count(), 0);
