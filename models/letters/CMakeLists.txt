@@ -97,8 +97,8 @@ dlo_add_library(NAME letters ROOT ${PROJECT_SOURCE_DIR}/models
         groups/maskedgroups.h
         search/jsonliteral.cpp
         search/jsonliteral.h
-        search/legacysearch.cpp
-        search/legacysearch.h
+        migration/filtermigration.cpp
+        migration/filtermigration.h
         search/searchphrase.cpp
         search/searchphrase.h
         statedredrive.cpp

@@ -254,20 +254,4 @@ std::vector<const SearchNode *> listsIn(const SearchNode *root)
     return lists;
 }
 
-QString withLiteralCommas(const QString &line)
-{
-    static const QRegularExpression word(uR"((?<!\S)([^\s"'()\\]+)(?!\S))"_s);
-    if (line.size() > LetterSearch::maxText)
-        return line;
-    const auto search = LetterSearch::read(line, QDateTime::currentDateTime());
-    const auto lists = listsIn(search ? search->root() : nullptr);
-    QString result = line;
-    for (const SearchNode *node : lists | std::views::reverse) {
-        const auto [offset, size] = node->valuesSpan;
-        if (offset + size == node->termSpan.offset + node->termSpan.size)
-            result.replace(offset, size, line.sliced(offset, size).replace(word, u"\"\\1\""_s));
-    }
-    return result;
-}
-
 } // namespace dlo

@@ -45,7 +45,5 @@ private:
 
 //! The lists under \a root, which may be null, from left to right.
 [[nodiscard]] std::vector<const SearchNode *> listsIn(const SearchNode *root);
-//! \a line with quotes around each word of a list without brackets, so that its commas are text.
-[[nodiscard]] QString withLiteralCommas(const QString &line);
 
 } // namespace dlo

@@ -3,9 +3,8 @@
 
 #include "letters/search/searchmemory.h"
 
-#include "letters/search/legacysearch.h"
+#include "letters/migration/filtermigration.h"
 #include "letters/search/lettersearch.h"
-#include "letters/search/listparser.h"
 #include "letters/textorder.h"
 
 #include <QSettings>
@@ -18,17 +17,11 @@ namespace dlo {
 
 namespace {
 
-// Release 0.1 drops the syntax mark when it rewrites the saved filters and does not know the new history key, so what
-// it writes is always recognised as old.
-constexpr auto legacyLinesKey = "search/lines"_L1;
 constexpr auto linesKey = "search/recent"_L1;
 constexpr auto syntaxKey = "syntax"_L1;
-constexpr int currentSyntax = 2;
 constexpr auto namedKey = "search/named"_L1;
 constexpr auto nameKey = "name"_L1;
 constexpr auto lineKey = "line"_L1;
-// A saved filter without this mark keeps the meaning that it had before "a,b" was a list.
-constexpr auto commaListsKey = "commaLists"_L1;
 
 bool isSame(const QString &a, const QString &b)
 {
@@ -41,24 +34,19 @@ SearchMemory::SearchMemory(QSettings &settings, QObject *parent)
     : QObject(parent)
     , m_settings(settings)
 {
+    migrateFilters(settings);
     read();
 }
 
 void SearchMemory::read()
 {
-    for (const QString &line : m_settings.value(legacyLinesKey).toStringList().mid(0, mostLines + 1))
-        m_lines.append(fromLegacySearch(line));
-    m_lines += m_settings.value(linesKey).toStringList();
+    m_lines = m_settings.value(linesKey).toStringList();
     m_lines.removeIf([](const QString &line) { return line.trimmed().isEmpty(); });
     m_lines.resize(std::min(m_lines.size(), mostLines));
     const int count = std::min(m_settings.beginReadArray(namedKey), int(mostNamed));
     for (int i = 0; i < count; ++i) {
         m_settings.setArrayIndex(i);
         Named named{m_settings.value(nameKey).toString(), m_settings.value(lineKey).toString()};
-        if (!m_settings.contains(syntaxKey))
-            named.line = fromLegacySearch(named.line);
-        else if (!m_settings.contains(commaListsKey))
-            named.line = withLiteralCommas(named.line);
         if (isName(named.name) && !find(named.name))
             m_named.push_back(std::move(named));
     }
@@ -69,15 +57,13 @@ void SearchMemory::read()
 void SearchMemory::write()
 {
     m_settings.setValue(linesKey, m_lines);
-    m_settings.remove(legacyLinesKey);
     m_settings.remove(namedKey);
     m_settings.beginWriteArray(namedKey, int(m_named.size()));
     for (size_t i = 0; i < m_named.size(); ++i) {
         m_settings.setArrayIndex(int(i));
         m_settings.setValue(nameKey, m_named[i].name);
         m_settings.setValue(lineKey, m_named[i].line);
-        m_settings.setValue(syntaxKey, currentSyntax);
-        m_settings.setValue(commaListsKey, true);
+        m_settings.setValue(syntaxKey, syntax);
     }
     m_settings.endArray();
     Q_EMIT changed();

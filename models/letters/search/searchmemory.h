@@ -14,12 +14,12 @@ class QSettings;
 namespace dlo {
 
 /*! Search lines that were used, the last one first, each once, and lines that a person saved under a name. Kept in the
-   settings, for all connections. A line may hold private data, so that the history can be forgotten. Lines in the
-   syntax of release 0.1 are converted when read and stored with the next change; reading never writes. GUI thread. */
+   settings, for all connections. A line may hold private data, so that the history can be forgotten. GUI thread. */
 class SearchMemory final : public QObject
 {
     Q_OBJECT
 public:
+    static constexpr int syntax = 3; //!< stored with each saved filter, for migrateFilters()
     static constexpr qsizetype mostLines = 50;
     static constexpr qsizetype mostNamed = 200;
     static constexpr qsizetype longestName = 100; //!< characters

@@ -1,17 +1,21 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-#include "letters/search/legacysearch.h"
+#include "letters/migration/filtermigration.h"
 
 #include "letters/groups/searchline.h"
 #include "letters/search/jsonliteral.h"
 #include "letters/search/lettersearch.h"
+#include "letters/search/listparser.h"
 #include "letters/search/searchlexer.h"
+#include "letters/search/searchmemory.h"
 #include "letters/search/textpattern.h"
 
 #include <QRegularExpression>
+#include <QSettings>
 
 #include <cmath>
+#include <ranges>
 
 using namespace Qt::StringLiterals;
 
@@ -100,6 +104,23 @@ QString legacyTextTerm(const QRegularExpressionMatch &token)
     return prefix + u'~' + SearchLexer::inQuotes(expression);
 }
 
+//! \a line with quotes around each word of a list without brackets, so that its commas are text.
+QString withLiteralCommas(const QString &line)
+{
+    static const QRegularExpression word(uR"((?<!\S)([^\s"'()\\]+)(?!\S))"_s);
+    if (line.size() > LetterSearch::maxText)
+        return line;
+    const auto search = LetterSearch::read(line, QDateTime::currentDateTime());
+    const auto lists = listsIn(search ? search->root() : nullptr);
+    QString result = line;
+    for (const SearchNode *node : lists | std::views::reverse) {
+        const auto [offset, size] = node->valuesSpan;
+        if (offset + size == node->termSpan.offset + node->termSpan.size)
+            result.replace(offset, size, line.sliced(offset, size).replace(word, u"\"\\1\""_s));
+    }
+    return result;
+}
+
 } // namespace
 
 QString fromLegacySearch(const QString &line)
@@ -127,6 +148,28 @@ QString fromLegacySearch(const QString &line)
     const auto before = LetterSearch::read(line, now);
     const auto after = LetterSearch::read(rewritten, now);
     return before && after && before->spelledOut() == after->spelledOut() ? line : rewritten;
+}
+
+void migrateFilters(QSettings &settings)
+{
+    if (settings.contains("search/lines")) {
+        QStringList lines = settings.value("search/lines").toStringList().mid(0, SearchMemory::mostLines + 1);
+        std::ranges::transform(lines, lines.begin(), fromLegacySearch);
+        settings.setValue("search/recent", lines + settings.value("search/recent").toStringList());
+        settings.remove("search/lines");
+    }
+    const int count = std::min(settings.value("search/named/size").toInt(), int(SearchMemory::mostNamed));
+    for (int number = 1; number <= count; ++number) {
+        settings.beginGroup(u"search/named/%1"_s.arg(number));
+        const int syntax = settings.value("syntax", 1).toInt();
+        const QString line = settings.value("line").toString();
+        // Within syntax 2, "commaLists" marks the filters in which "a,b" is a list already.
+        if (syntax < SearchMemory::syntax && !settings.contains("commaLists")) {
+            settings.setValue("line", syntax == 1 ? fromLegacySearch(line) : withLiteralCommas(line));
+            settings.setValue("syntax", SearchMemory::syntax);
+        }
+        settings.endGroup();
+    }
 }
 
 } // namespace dlo

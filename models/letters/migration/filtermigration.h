@@ -5,7 +5,12 @@
 
 #include <QString>
 
+class QSettings;
+
 namespace dlo {
+
+//! Rewrites the recent and saved filters of earlier releases in today's syntax. Writes nothing if there are none.
+void migrateFilters(QSettings &settings);
 
 /*! A filter written in the syntax of release 0.1, in today's syntax and with its meaning kept. There only straight
    double quotes were quotes, `-a`, `a,b`, `a=b` and `&&` were words, a space ended every value, `=` compared only

@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-#include "letters/search/legacysearch.h"
+#include "letters/migration/filtermigration.h"
 #include "letters/search/lettersearch.h"
 #include "letters/search/searchmemory.h"
 
@@ -12,7 +12,7 @@
 using namespace Qt::StringLiterals;
 using namespace dlo;
 
-class TestLegacySearch : public QObject
+class TestFilterMigration : public QObject
 {
     Q_OBJECT
 
@@ -102,7 +102,7 @@ private Q_SLOTS:
         for (int start = 0; start < 3; ++start) {
             QSettings settings(path, QSettings::IniFormat);
             SearchMemory memory(settings);
-            QCOMPARE(settings.contains("search/lines"), start == 0); // reading alone does not write
+            QVERIFY(!settings.contains("search/lines"));
             QCOMPARE(memory.named().size(), size_t(start == 0 ? 9 : 10));
             for (const auto &[name, line] : memory.named())
                 QCOMPARE(selected(line), name.section(u' ', 0, 0));
@@ -115,5 +115,5 @@ private Q_SLOTS:
     }
 };
 
-QTEST_GUILESS_MAIN(TestLegacySearch)
-#include "tst_legacysearch.moc"
+QTEST_GUILESS_MAIN(TestFilterMigration)
+#include "tst_filtermigration.moc"
