@@ -196,10 +196,7 @@ Result<void> AlertRuleStore::save() const
     QJsonArray rules;
     for (const auto &rule : m_rules)
         rules.append(alertrules::toJson(rule));
-    // Release 0.1.0 can go on reading the file until it refers to the keychain.
-    const bool usesKeychain
-        = std::ranges::any_of(m_rules, [](const AlertRule &rule) { return !rule.webhook.secretId.isEmpty(); });
-    QJsonObject object{{"version"_L1, usesKeychain ? formatVersion : 1}, {"rules"_L1, rules}};
+    QJsonObject object{{"version"_L1, formatVersion}, {"rules"_L1, rules}};
     if (!m_unusedSecrets.isEmpty())
         object["unusedSecrets"_L1] = QJsonArray::fromStringList(m_unusedSecrets);
     return LockedFile(m_file, rulesName).write(QJsonDocument(object).toJson(), FileAccess::Owner);

@@ -104,7 +104,7 @@ private Q_SLOTS:
         AlertRule renamed = *setup.rules.find(u"on"_s);
         renamed.name = u"Renamed"_s;
         QVERIFY(test::await(setup.secrets.put(renamed)));
-        QVERIFY(contentsOf(setup.path).contains("\"version\": 1") && contentsOf(setup.path).contains(firstUrl));
+        QVERIFY(contentsOf(setup.path).contains("\"version\": 2") && contentsOf(setup.path).contains(firstUrl));
 
         setup.keychain.isLocked = setup.keychain.truncates = false;
         QTRY_COMPARE(setup.problem(), QString());
