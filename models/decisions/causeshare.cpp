@@ -6,6 +6,7 @@
 #include "letters/expirywatch.h"
 #include "diagnosis/cause.h"
 #include "decisions/coverage.h"
+#include "letters/search/lettersearch.h"
 
 #include <algorithm>
 #include <ranges>
@@ -34,6 +35,14 @@ Decisions decisionsOf(const MessageKind &kind, const DecisionEvidence &evidence)
     return found;
 }
 
+bool cannotBeRead(const Decision &decision)
+{
+    if (!decision.filter.contains(u"signature", Qt::CaseInsensitive)) // others are too many to parse here
+        return !decision.unreadable.isEmpty();
+    const auto search = LetterSearch::read(decision.filter, QDateTime::currentDateTimeUtc());
+    return !search && search.error().code == SearchError::Code::SignatureTerm;
+}
+
 CauseShare coverageOf(const MessageKind &kind, const DecisionEvidence &evidence)
 {
     CauseShare share;
@@ -41,8 +50,7 @@ CauseShare coverageOf(const MessageKind &kind, const DecisionEvidence &evidence)
         share.eventTypes += kind.eventType();
     const Decisions decisions = evidence.decisions.isEmpty() ? Decisions() : decisionsOf(kind, evidence);
     // It may have been meant for any of the messages.
-    const auto unreadable
-        = std::ranges::find_if(decisions, [](const Decision &each) { return !each.unreadable.isEmpty(); });
+    const auto unreadable = std::ranges::find_if(decisions, cannotBeRead);
     if (unreadable != decisions.end()) {
         share.decision = *unreadable;
         share.reason = ShareReason::Unreadable;

@@ -121,8 +121,7 @@ void visitFieldTexts(FieldReader &message, SearchField term, const TextVisitor &
     const LetterEntry &letter = message.letter();
     if (readsPayload(term))
         visitPayloadFields(message, visitField);
-    if (term == SearchField::Anywhere || term == SearchField::Error || term == SearchField::Cause
-        || term == SearchField::Signature) {
+    if (term == SearchField::Anywhere || term == SearchField::Error || term == SearchField::Cause) {
         visit({.bytes = letter.error().toUtf8(), .part = u"error:"_s});
         visit({.bytes = letter.exceptionType().toUtf8(), .part = u"error:"_s});
     }

@@ -8,6 +8,7 @@
 #include "brokers/endpointoptions.h"
 #include "content/maskmarker.h"
 #include "diagnosis/cause/causekey.h"
+#include "diagnosis/signature/signatures.h"
 #include "letters/groups/maskedgroups.h"
 #include "letters/groups/searchline.h"
 
@@ -125,11 +126,10 @@ QString DeepLink::filterLine() const
 {
     if (cause.isEmpty())
         return filter;
-    const QString masked = searchline::quoted(maskedCausePattern(cause));
-    const QString clause = CauseKey::isVersioned(cause) ? searchline::ofCause(CauseKey::unversioned(cause))
-        : cause.contains(maskmarker::text)              ? u"(cause:~%1 or signature:~%1)"_s.arg(masked)
-                                                        : searchline::ofSignature(cause);
-
+    QString clause = CauseKey::isVersioned(cause) ? searchline::ofCause(CauseKey::unversioned(cause))
+                                                  : u"cause:="_s + searchline::quoted(linkedSignaturePrefix + cause);
+    if (!CauseKey::isVersioned(cause) && cause.contains(maskmarker::text))
+        clause = u"(cause:~%1 or %2)"_s.arg(searchline::quoted(maskedCausePattern(cause)), clause);
     return filter.isEmpty() ? clause : u"(%1) %2"_s.arg(filter, clause);
 }
 

@@ -334,8 +334,6 @@ void CausesPane::followFilter()
             const LetterGroup *typed = searchline::groupIn(line, m_groups->groups());
             const auto clause = typed ? searchline::ofGroup(m_groups->groups(), typed->value) : std::nullopt;
             m_cause = clause ? Cause{.key = typed->value.key, .clause = clause->line} : Cause();
-            if (clause && !searchline::without(line, clause->line)) // as an older link writes it
-                m_cause.clause = searchline::ofSignature(typed->value.text);
         }
     }
     m_table->setHighlighted(m_cause.clause.isEmpty() ? -1 : rows().rowOf(m_cause.key));

@@ -151,7 +151,7 @@ QString SearchLine::unfolded(const QString &shown) const
 
 bool SearchLine::insertList(const QString &pasted)
 {
-    static const QRegularExpression expectsText(uR"((?i)(?:error:|cause:=?|signature:|~|(?<!\S)')\s*\z)"_s);
+    static const QRegularExpression expectsText(uR"((?i)(?:error:|cause:=?|~|(?<!\S)')\s*\z)"_s);
     if (isReadOnly() || (pasted.size() <= maxUnfoldedList && !pasted.trimmed().contains(u'\n')))
         return false;
     selectWholeFolds(Qt::Key_Paste);

@@ -162,6 +162,9 @@ QString explanation(const CauseShare &share)
     case CauseShare::Reason::LeftBehind:
         return DecisionTexts::tr("The last run of the decision left these messages in the DLQ. Its review says why.");
     case CauseShare::Reason::Unreadable:
+        if (share.decision && !share.decision->filter.isEmpty())
+            return DecisionTexts::tr("A decision for this cause filters by \"signature:\", so none is carried out. "
+                                     "Forget it in the overview, and decide again with \"cause:\".");
         return DecisionTexts::tr("A decision for this cause is damaged or from a newer version, so none is carried "
                                  "out. Upgrade, or forget it in the overview.");
     case CauseShare::Reason::None:

@@ -51,6 +51,8 @@ QString ofSearchError(const SearchError &error)
         return Tr::tr("Write the time zone as an offset, such as +02:00.");
     case Code::UnknownField:
         return Tr::tr("Unknown field. A payload field starts with / or $.");
+    case Code::SignatureTerm:
+        return Tr::tr("\"signature:\" is not supported. Use \"cause:\", or put text in quotes to search for it.");
     case Code::TooManyValues:
         return Tr::tr("The list is too long (limit: %L1 values). Split it into shorter lists.")
             .arg(ValueList::maxValues);

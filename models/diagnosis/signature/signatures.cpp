@@ -8,8 +8,10 @@
 #include "content/maskmarker.h"
 #include "content/pointerpath.h"
 #include "diagnosis/brokenrule.h"
+#include "diagnosis/cause.h"
 #include "diagnosis/cause/cachecontext.h"
 #include "diagnosis/cause/failurereading.h"
+#include "diagnosis/cause/maskedkey.h"
 #include "diagnosis/fieldrole.h"
 #include "diagnosis/queueexpectations.h"
 #include "diagnosis/readablepayload.h"
@@ -183,6 +185,13 @@ const QStringList &signaturesOf(const LetterEntry &letter, const MessageDecoder 
             signatures = refinedSignatures(letter, std::move(signatures), decoder);
         return QStringList(signatures.current) + signatures.aliases;
     });
+}
+
+bool hasLinkedSignature(const LetterEntry &letter, const QString &linked, const MessageDecoder &decoder)
+{
+    const QString name = linked.mid(linkedSignaturePrefix.size());
+    return causeOf(letter, decoder) == name
+        || std::ranges::any_of(signaturesOf(letter, decoder), std::bind_front(matchesMaskedKey, name));
 }
 
 } // namespace dlo

@@ -35,7 +35,8 @@ bool isLonePath(const SearchNode &node)
 std::expected<TrashFilter, SearchError> TrashFilter::parse(const QString &text, const QDateTime &now)
 {
     const auto search = LetterSearch::read(text, now);
-    const auto usable = search ? search : LetterSearch::read(asWords(text), now);
+    const bool isDecided = search || search.error().code == SearchError::Code::SignatureTerm;
+    const auto usable = isDecided ? search : LetterSearch::read(asWords(text), now);
     if (!usable)
         return std::unexpected(search.error());
     TrashFilter filter;

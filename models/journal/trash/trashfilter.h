@@ -13,7 +13,7 @@ namespace dlo {
 class TrashFilter
 {
 public:
-    //! A \a text that is no valid filter is read as asWords(), if that is valid.
+    //! A \a text that is no valid filter is read as asWords(), if that is valid, unless it has "signature:".
     [[nodiscard]] static std::expected<TrashFilter, SearchError> parse(const QString &text, const QDateTime &now);
     //! The filter that requires each word and each quoted phrase of \a text literally.
     [[nodiscard]] static QString asWords(const QString &text);

@@ -224,11 +224,6 @@ QString ofCause(const QString &cause)
     return hasHidden(cause) ? u"cause:~"_s + exactly(cause) : u"cause:="_s + quoted(cause);
 }
 
-QString ofSignature(const QString &signature)
-{
-    return u"signature:~"_s + exactly(signature);
-}
-
 std::optional<Clause> ofGroup(const LetterGroups &groups, const GroupValue &value)
 {
     if (const QString &name = groups.by.field.header(); !name.isEmpty() && value.kind == GroupValue::Kind::Missing)
@@ -287,8 +282,6 @@ const LetterGroup *groupIn(const QString &line, const LetterGroups &groups)
         if (!unescaped.contains(QString(group.value.text).remove(u'\\')))
             continue;
         if (const auto clause = ofGroup(groups, group.value); clause && without(line, clause->line))
-            return &group;
-        if (groups.by.kind == GroupBy::Kind::Signature && without(line, ofSignature(group.value.text)))
             return &group;
     }
     return nullptr;

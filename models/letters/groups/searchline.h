@@ -36,8 +36,6 @@ struct Clause
 
 //! Finds the messages whose causeOf() is \a cause.
 [[nodiscard]] QString ofCause(const QString &cause);
-//! The same for a name from an earlier release or an incident file.
-[[nodiscard]] QString ofSignature(const QString &signature);
 
 //! \a line and besides \a clause, in place of \a previous where that was added so before. A line that cannot be read
 //! gives way.
@@ -47,7 +45,7 @@ struct Clause
 //! in brackets or one side of an "or".
 [[nodiscard]] std::optional<QString> without(const QString &line, const QString &clause);
 
-//! The group whose clause, or whose ofSignature(), is such a term of \a line; null if there is none.
+//! The group whose clause is such a term of \a line; null if there is none.
 [[nodiscard]] const LetterGroup *groupIn(const QString &line, const LetterGroups &groups);
 
 } // namespace dlo::searchline

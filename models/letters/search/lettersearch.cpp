@@ -64,14 +64,6 @@ bool hasError(const LetterEntry &letter, const TextPattern &pattern)
         || (!letter.exceptionType().isEmpty() && pattern.matches(letter.exceptionType()));
 }
 
-//! Scripts pass a cause that a command has printed. A part of one must select what it did in earlier releases.
-bool hasSignature(const LetterEntry &letter, const TextPattern &pattern, const MessageDecoder &decoder)
-{
-    const auto matches = [&pattern](const QString &name) { return pattern.matches(name); };
-    return std::ranges::any_of(signaturesOf(letter, decoder), matches)
-        || pattern.spells(failureCauseOf(letter, decoder).key);
-}
-
 bool hasOutsidePayload(const LetterEntry &letter, const TextPattern &pattern)
 {
     return hasError(letter, pattern) || hasId(letter, pattern) || pattern.matches(letter.traceId())
@@ -95,11 +87,11 @@ bool hasText(const LetterEntry &letter, SearchField field, const TextPattern &pa
     case SearchField::Header:
         return hasHeaderLine(letter.headers(), pattern);
     case SearchField::Cause:
+        if (pattern.kind() == TextPattern::Kind::Exact && pattern.text().startsWith(linkedSignaturePrefix))
+            return hasLinkedSignature(letter, pattern.text(), decoder);
         return pattern.matches(failureCauseOf(letter, decoder).key)
             || (pattern.kind() == TextPattern::Kind::Exact && pattern.text().contains(u" [type ")
                 && pattern.matches(typedCauseOf(letter, decoder)));
-    case SearchField::Signature:
-        return hasSignature(letter, pattern, decoder);
     case SearchField::Id:
         return hasId(letter, pattern);
     case SearchField::Trace:
@@ -321,12 +313,12 @@ bool LetterSearch::needsPayload() const
     return m_root
         && usesAny(*m_root,
                    {SearchField::Anywhere, SearchField::Payload, SearchField::Header, SearchField::Size,
-                    SearchField::Cause, SearchField::Signature});
+                    SearchField::Cause});
 }
 
 bool LetterSearch::needsCauses() const
 {
-    return m_root && usesAny(*m_root, {SearchField::Cause, SearchField::Signature});
+    return m_root && usesAny(*m_root, {SearchField::Cause});
 }
 
 QString LetterSearch::spelledOut(const QString &exists) const

@@ -32,6 +32,7 @@ struct SearchError
         AmbiguousDate, //!< "01/02/2026"
         UnknownZone,
         UnknownField, //!< a comparison with a name that is neither a field nor a JSON path
+        SignatureTerm, //!< "signature:", which stored filters and scripts may have
         TooManyValues, //!< a list of more than ValueList::maxValues values or ValueList::maxText characters
         NoValues, //!< a list that is empty, or has only a header
         RoundedValue, //!< a long number that a spreadsheet has turned into "1.23457E+17"; see reason

@@ -21,7 +21,7 @@ enum class SearchField : std::uint8_t
     Error, //!< and the exception type
     Header, //!< a name, a value or "name=value"
     Cause, //!< causeOf()
-    Signature, //!< signaturesOf(), or a whole cause
+    Signature, //!< only recognised, so that it is refused and not searched for as text
     Id, //!< any of its ids
     Trace,
     Payload,

@@ -297,6 +297,8 @@ bool SearchParser::findValue()
 SearchParser::Read SearchParser::fieldTerm(const Piece &name, bool hasColon)
 {
     const SearchField field = *searchFieldOf(name.text);
+    if (field == SearchField::Signature)
+        return fail(Code::SignatureTerm, name);
     const bool isMeasure = isNumberField(field) || isTimeField(field);
     const auto missing = [this] { return fail(Code::MissingValue, {.offset = m_lexer.offset()}); };
     if (!findValue())

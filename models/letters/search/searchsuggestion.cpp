@@ -16,8 +16,10 @@ using Kind = SearchContext::Kind;
 QStringList fieldNames()
 {
     QStringList names;
-    for (const SearchFieldName &field : searchFieldNames)
-        names.append(QStringView(field.name).toString() + u':');
+    for (const SearchFieldName &field : searchFieldNames) {
+        if (field.field != SearchField::Signature)
+            names.append(QStringView(field.name).toString() + u':');
+    }
     return names;
 }
 
@@ -41,8 +43,7 @@ QStringList values(SearchField field, const SearchVocabulary &vocabulary, const 
         return vocabulary.partitions;
     case SearchField::Error:
     case SearchField::Cause:
-    case SearchField::Signature:
-        return vocabulary.signatures;
+        return vocabulary.causes;
     case SearchField::Failed:
     case SearchField::Enqueued:
         return times(today, false);

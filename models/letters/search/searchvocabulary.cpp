@@ -129,7 +129,7 @@ SearchVocabulary SearchVocabulary::of(const std::vector<LetterStore::Entry> &let
     Tally queues;
     Tally groups;
     Tally partitions;
-    Tally signatures;
+    Tally causes;
     Places places(vocabulary.places);
     const size_t step = std::max<size_t>(1, letters.size() / size_t(mostPayloads));
     for (size_t i = 0; i < letters.size(); ++i) {
@@ -140,7 +140,7 @@ SearchVocabulary SearchVocabulary::of(const std::vector<LetterStore::Entry> &let
         const QString &cause = failureCauseOf(letter, decoder).key;
         ShownMessage shown(letter, decoder, masks);
         if (maskedCause(letter, masks, decoder) == cause)
-            signatures.add(cause);
+            causes.add(cause);
 
         if (i % step != 0 || places.isFull() || shown->stored().size() > largestPayload)
             continue;
@@ -150,7 +150,7 @@ SearchVocabulary SearchVocabulary::of(const std::vector<LetterStore::Entry> &let
     vocabulary.queues = queues.words();
     vocabulary.groups = groups.words();
     vocabulary.partitions = partitions.words();
-    vocabulary.signatures = signatures.words();
+    vocabulary.causes = causes.words();
     return vocabulary;
 }
 

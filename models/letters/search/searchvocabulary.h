@@ -36,7 +36,7 @@ struct SearchVocabulary
     QStringList queues = {};
     QStringList groups = {};
     QStringList partitions = {};
-    QStringList signatures = {};
+    QStringList causes = {};
     std::vector<Place> places = {}; //!< in the order of the payloads
 
     //! So many letters of \a store as of() takes, evenly spread. GUI thread; takes less than a millisecond.

@@ -91,32 +91,11 @@ QRegularExpression expressionOf(const QString &text, TextPattern::Kind kind)
                                   | QRegularExpression::MultilineOption);
 }
 
-std::optional<QString> literalOf(const QString &expression)
-{
-    static const QRegularExpression whole(
-        uR"(\A(?:\(\?-i\))?(?:\\A|\^)?((?:[^\\^$.|?*+()\[{]|\\[^[:alnum:]]|\\x\{[[:xdigit:]]{1,6}\})*+)(?:\\[zZ]|\$)?\z)"_s);
-    static const QRegularExpression escape(uR"((?s)\\(?:x\{(\w+)\}|(.)))"_s);
-    const auto match = whole.match(expression);
-    if (!match.hasMatch())
-        return std::nullopt;
-    const QString escaped = match.captured(1);
-    QString text;
-    qsizetype done = 0;
-    for (const auto &each : escape.globalMatch(escaped)) {
-        const char32_t code = each.capturedView(1).toUInt(nullptr, 16);
-        text += escaped.sliced(done, each.capturedStart() - done);
-        text += each.hasCaptured(2) ? each.captured(2) : QString::fromUcs4(&code, 1);
-        done = each.capturedEnd();
-    }
-    return text + escaped.sliced(done);
-}
-
 } // namespace
 
 TextPattern::TextPattern(const QString &text, Kind kind)
     : m_kind(kind)
     , m_text(text)
-    , m_literal(kind == Kind::Expression ? literalOf(text) : text)
     , m_ascii(isAscii(QStringView(text)))
     , m_plain(std::ranges::none_of(text, [](QChar c) { return c.unicode() < 0x20 || u"\"\\/"_s.contains(c); }))
     , m_needle(text.toUtf8(), m_ascii ? Needle::Case::Ascii : Needle::Case::Exact)

@@ -13,7 +13,6 @@
 #include <atomic>
 #include <cstdint>
 #include <memory>
-#include <optional>
 
 namespace dlo {
 
@@ -46,9 +45,6 @@ public:
     [[nodiscard]] QString reason() const { return m_expression.errorString(); }
     [[nodiscard]] qsizetype reasonOffset() const; //!< in the text
 
-    //! Whether it spells out all of \a text, also as an expression without any choice or repetition.
-    [[nodiscard]] bool spells(const QString &text) const { return m_literal == text; }
-
     [[nodiscard]] bool matches(const QString &text) const;
     //! In the bytes as they are, and in what they mean as JSON where that is otherwise: "caf\u00e9" has "café".
     [[nodiscard]] bool matches(QByteArrayView bytes) const;
@@ -60,7 +56,6 @@ private:
 
     Kind m_kind;
     QString m_text;
-    std::optional<QString> m_literal;
     bool m_ascii;
     bool m_plain; //!< nothing in it can be written as a short escape of JSON
     Needle m_needle; //!< UTF-8; in any case when it is ASCII

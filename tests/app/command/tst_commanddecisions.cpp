@@ -273,6 +273,35 @@ private Q_SLOTS:
         QCOMPARE(checked(), 2);
     }
 
+    void aDecisionWithASignatureTermHandsNothingToTheNextOne()
+    {
+        decide();
+        test::loadedStore(dataFolder())->changeDecisions(scope(), u"refunds"_s, [](DecisionsByCause &all) {
+            for (Decisions &decisions : all) {
+                if (decisions.front().kind != Decision::Kind::Delete)
+                    continue;
+                Decision filtered = decisions.front();
+                filtered.filter = u"signature:other"_s;
+                decisions.insert(decisions.begin(), filtered);
+            }
+        });
+        night();
+        const Ended ended = decided();
+        QCOMPARE(ended.code, 6);
+        QVERIFY2(ended.error.contains("decide again with"), ended.error.constData());
+        QCOMPARE(left(), 3);
+    }
+
+    void theSignatureTermIsRefusedByEverySearch()
+    {
+        for (const QStringList &words : {QStringList{u"list"_s, u"refunds"_s, u"--filter"_s},
+                                         QStringList{u"trash"_s, u"--search"_s}, QStringList{u"find"_s}}) {
+            const Ended ended = run(words + QStringList{u"signature:stock"_s});
+            QCOMPARE(ended.code, 2);
+            QVERIFY2(ended.error.contains("Use \"cause:\""), ended.error.constData());
+        }
+    }
+
     void actingAgainstAWaitIsAHarm()
     {
         decide();

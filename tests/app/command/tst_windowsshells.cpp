@@ -57,7 +57,7 @@ private Q_SLOTS:
     {
         QTest::addColumn<QString>("arguments");
         QTest::addColumn<bool>("areLost");
-        QTest::newRow("split") << u"--filter \"signature:\"a b\" and /v = 7\""_s << true;
+        QTest::newRow("split") << u"--filter \"cause:\"a b\" and /v = 7\""_s << true;
         QTest::newRow("string becomes number") << u"--filter \"/ref = \"8812\"\""_s << true;
         QTest::newRow("not wrapped") << u"--filter error:\"a b\" --json"_s << true;
         QTest::newRow("leading phrase") << u"--filter \"\"a b\" c\""_s << true;
@@ -81,9 +81,8 @@ private Q_SLOTS:
     {
         const QDateTime now = QDateTime::currentDateTimeUtc();
         for (const QString &line :
-             {u"signature:\"can't pay, user not found\""_s,
-              u"/ref = \"8812\" and not (error:\"a b\" or queue:orders)"_s,
-              u"signature:\"Unrecognized field \\\"x\\\"\""_s, u"signature:~\"(?-i)\\Aa\\.b \\\"c\\\"\\z\""_s,
+             {u"cause:\"can't pay, user not found\""_s, u"/ref = \"8812\" and not (error:\"a b\" or queue:orders)"_s,
+              u"cause:\"Unrecognized field \\\"x\\\"\""_s, u"cause:~\"(?-i)\\Aa\\.b \\\"c\\\"\\z\""_s,
               u"error:\"C:\\temp\\\\\" payload:\"\\x{22} ’ $1\""_s, u"can't $['a b'] = \"c\""_s}) {
             const QString printed = filterForShell(line, Shell::PowerShell);
             QVERIFY2(!printed.contains(u'"'), qPrintable(printed));

@@ -241,7 +241,7 @@ private Q_SLOTS:
         QTest::keyClicks(filter, u"queue:"_s);
         QTRY_VERIFY(showing("people"_L1).contains("searchSuggestionList"_L1));
         filter->clear();
-        QTest::keyClicks(filter, u"signature:"_s);
+        QTest::keyClicks(filter, u"cause:"_s);
         QCOMPARE(leaks(), QString());
         filter->clear();
         QTRY_COMPARE(table()->model()->rowCount(), 3);

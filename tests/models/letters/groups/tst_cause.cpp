@@ -132,7 +132,8 @@ private Q_SLOTS:
         QVERIFY(cause != stored);
         QVERIFY(hasCause(LetterEntry::of(letter), stored, {}));
         QVERIFY(hasCause(LetterEntry::of(letter), legacyErrorSignature(letter.error), {}));
-        QVERIFY(LetterSearch::read(searchline::ofSignature(stored), {})->matches(letter));
+        QVERIFY(
+            LetterSearch::read(u"cause:="_s + searchline::quoted(linkedSignaturePrefix + stored), {})->matches(letter));
         const auto noted = findLegacyCauses(LetterEntry::ofAll({letter}), {causeNoteKey(stored)}, {}, false);
         QVERIFY(noted->value(causeNoteKey(CauseKey::versioned(cause))).contains(causeNoteKey(stored)));
     }
@@ -176,11 +177,8 @@ private Q_SLOTS:
         row("cause:~`returned 4..`", true);
         row("cause:=`root cause: upstream returned 404 after <*>`", true);
         row("cause:=`upstream returned 404`", false);
-        row("signature:404", false);
-        row("signature:`returned <n>`", true);
-        row("signature:`root cause: upstream returned 404 after <*>`", true);
-        row("signature:~`^root cause: upstream returned 404 after <\\\\*>$`", true);
-        row("signature:~`.*404.*`", false);
+        row("cause:=`v1|root cause: upstream returned 404 after <*>`", true);
+        row("cause:=`v1|returned <n>`", false);
         row("root cause: upstream", true); // words, as in earlier releases
         row("cause=upstream", false);
     }
@@ -191,6 +189,16 @@ private Q_SLOTS:
         const auto search = LetterSearch::read(line, {});
         QVERIFY(search);
         QTEST(search->matches(message("root cause: upstream returned 404 after 31ms", "{}")), "matches");
+    }
+
+    void theSignatureTermIsRefusedAndNeverBecomesText()
+    {
+        for (const QString &line : {u"signature:missing"_s, u"not Signature:\"a b\""_s, u"x or (signature:~a)"_s,
+                                    u"signature: a"_s, u"signature=a"_s, u"signature:a,b"_s}) {
+            const auto search = LetterSearch::read(line, {});
+            QVERIFY2(!search && search.error().code == SearchError::Code::SignatureTerm, qPrintable(line));
+        }
+        QVERIFY(LetterSearch::read(u"\"signature: a\" signature"_s, {})->matches(message("bad signature: a", "{}")));
     }
 
     void aNoteStaysWithItsEventType()
@@ -236,7 +244,7 @@ private Q_SLOTS:
         LetterGroupsModel causes(nullptr);
         causes.setLetters(&list);
         causes.setActive(true);
-        list.setFilter(u"signature:\"/tags: expected array\""_s);
+        list.setFilter(u"cause:\"/tags: expected array\""_s);
         QTRY_COMPARE(causes.groups().groups.size(), 2U);
         QCOMPARE(list.rowCount(), 0);
 

@@ -54,8 +54,7 @@ private Q_SLOTS:
         }
     }
 
-    //! A signature term matches legacy signatures too, which must not widen the clause of a group.
-    void legacySignaturesDoNotWidenAClause()
+    void aClauseSelectsOnlyItsCause()
     {
         LetterSnapshot snapshot;
         for (const char *error : {"HTTP 7", "HTTP 503", "HTTP 404", "late: 5 times", "x late: HTTP 500 times", "root",
@@ -94,17 +93,6 @@ private Q_SLOTS:
                              qPrintable(line));
             }
         }
-    }
-
-    void legacyFiltersFindTheSameMessages()
-    {
-        DeadLetter letter;
-        letter.error = u"550 5.1.3 ana@localhost: bad"_s;
-        const auto entry = test::entryOf(letter);
-        QVERIFY(read(u"signature:\"<n> <n>.<n>.<n> ana@localhost: bad\""_s).matches(entry));
-        QVERIFY(read(u"signature:~"_s + searchline::exactly(u"<n> <n>.<n>.<n> ana@localhost: bad"_s)).matches(entry));
-        QVERIFY(!read(u"signature:\"<n> <n>.<n>.<n> bob@localhost: bad\""_s).matches(entry));
-        QVERIFY(read(u"signature:\"550 5.1.3 <email>\""_s).matches(entry));
     }
 
     void removesOnlyWholeTerms()

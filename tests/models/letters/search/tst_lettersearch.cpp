@@ -103,7 +103,7 @@ private Q_SLOTS:
         yes("WebShop");
         yes("x-origin");
         no("payload:webshop");
-        yes("signature:\"unknown payload version\"");
+        yes("cause:\"unknown payload version\"");
         yes("error:~\"^HTTP 5\\d\\d\"");
         no("error:~\"^\\d\"");
         yes("~\"version \\d$\"");

@@ -59,7 +59,7 @@ private Q_SLOTS:
         QCOMPARE(vocabulary.queues, QStringList({u"orders"_s, u"rare queue"_s}));
         QCOMPARE(vocabulary.groups, QStringList(u"billing"_s));
         QVERIFY(vocabulary.partitions.contains(*test::sampleLetter(1).address.partition));
-        QCOMPARE(vocabulary.signatures.size(), 2); // the two versions fold to one
+        QCOMPARE(vocabulary.causes.size(), 2); // the two versions fold to one
         QStringList pointers;
         QStringList paths;
         for (const auto &place : vocabulary.places) {
@@ -114,7 +114,7 @@ private Q_SLOTS:
     void fieldsCanBeAskedFor()
     {
         const auto texts = textsOf({}, true);
-        QCOMPARE(texts.size(), qsizetype(searchFieldNames.size()));
+        QCOMPARE(texts.size(), qsizetype(searchFieldNames.size()) - 1); // without "signature:"
         QVERIFY(texts.contains(u"expires:"_s));
     }
 

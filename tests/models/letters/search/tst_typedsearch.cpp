@@ -181,7 +181,7 @@ private Q_SLOTS:
         row("queue:a,orders retries:3", "(queue:\"a\" or queue:\"orders\") and retries:3", "");
         row("code=504", "\"code=504\"", "");
         for (const char *line : {"", "timeout order", "queue:orders timeout", "'a b' or 'c'", "/amount > 100", "can't",
-                                 "not queue:a", "$ and not /a", "timeout and signature:\"x\"", "http://host/a?b=c"})
+                                 "not queue:a", "$ and not /a", "timeout and cause:\"x\"", "http://host/a?b=c"})
             row(*line ? line : " ", "", "");
     }
     void explainsWhatIsNotObvious()
