@@ -25,7 +25,7 @@ public:
         File,
         HeldCopies, //!< redriven messages that did not fail again
         Schema,
-        DeadLetters //!< no evidence; only signatures use them
+        DeadLetters //!< no evidence; for generalising an edit, and for signatures
     };
     static constexpr qsizetype fewestSamples = 10; //!< with fewer, a comparison misses many faults
     static constexpr qsizetype mostSamples = 200; //!< of more, an even selection is used

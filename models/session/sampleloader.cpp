@@ -137,21 +137,6 @@ Expectations bestExpectations(const SampleSets &sets, QByteArray schema, const D
     return schema.isEmpty() ? Expectations() : Expectations::of(Schema, {}, schema);
 }
 
-//! As release 0.3.0 chose them for a whole DLQ. Signatures depend on them, so this must not change.
-Expectations expectationsForSignatures(SampleSets sets, const QByteArray &schema, SampleLoader::Messages letters,
-                                       const MessageDecoder &decoder)
-{
-    letters.resize(std::min(letters.size(), SampleLoader::surveyedLetters));
-    QStringList sources = namedSourcesOf(letters).values();
-    sources.sort();
-    sources = sources.mid(0, 3);
-    std::erase_if(sets.processed, [&sources](const DeadLetter &sample) {
-        return !sample.address.group.isEmpty() || (!sources.isEmpty() && !sources.contains(sample.address.queue));
-    });
-    const Expectations found = bestExpectations(sets, schema, letters.front(), decoder);
-    return found.isEmpty() ? expectationsOfDeadLetters(letters, decoder) : found;
-}
-
 Expectations chooseExpectations(const SampleLoader::Given &given, const SampleLoader::Messages &processed,
                                 const repairhistory::HeldCopies &copies, const SampleLoader::Messages &letters,
                                 const MessageDecoder &decoder)
@@ -176,8 +161,8 @@ Expectations chooseExpectations(const SampleLoader::Given &given, const SampleLo
         bySource.insert(source, bestExpectations(own, given.schema, model, decoder));
     }
     const DeadLetter unknown{.address = {.queue = letters.front().address.queue}};
-    const Expectations all
-        = expectationsForSignatures({given.file, processed, copies.repaired}, given.schema, letters, decoder);
+    const Expectations first = bySource.value(letters.front().sourceQueue);
+    const Expectations all = first.isEmpty() ? expectationsOfDeadLetters(letters, decoder) : first;
     const Expectations others = bestExpectations({.file = forAll}, given.schema, unknown, decoder);
     if (all.isEmpty() && std::ranges::all_of(bySource, &Expectations::isEmpty))
         return {};

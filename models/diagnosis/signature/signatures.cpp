@@ -95,7 +95,9 @@ QString diagnosedCause(const DeadLetter &letter, const QString &error, ErrorRead
     if (!payload)
         return {};
     const auto &queues = decoder.settings().expectations;
-    const Expectations expected = queues ? queues->of(letter.address.queue) : Expectations();
+    Expectations expected = expectationsFor(letter, decoder);
+    if (expected.isEmpty() && queues)
+        expected = queues->of(letter.address.queue);
     const bool isSilent = kind == ErrorReading::Kind::Silent;
     if (isSilent && expected.source() == Expectations::Source::DeadLetters
         && !payload->text.contains(maskmarker::bytes)) {

@@ -146,7 +146,6 @@ private Q_SLOTS:
         await(releaseEntry(m_journal.get(), id, Step::Done)).value();
         verify(id);
         QTRY_COMPARE(samples().of(orders).forSource({}).source(), Source::HeldCopies);
-        QVERIFY(samples().of(orders).source() != Source::HeldCopies); // signatures stay as they were
     }
 
     void eachSourceOfASharedDlqHasItsOwn()
