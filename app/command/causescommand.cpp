@@ -36,7 +36,7 @@ namespace {
 struct ReducedFailures
 {
     EntryList letters = {};
-    LegacyCauses legacy = {};
+    CauseAliases aliases = {};
     QHash<QString, FailureClass> classes = {}; //!< by cause
     QHash<QString, VerdictTally> verdicts = {};
 
@@ -58,9 +58,9 @@ struct ReducedFailures
             classes.insert(cause.key, isAlike ? cause.failureClass : FailureClass::Unclassified);
             verdicts[cause.key].add(whole[row], decoder);
         }
-        auto found = findLegacyCauses(whole, noted, decoder, false).value_or(LegacyCauses());
+        auto found = findCauseAliases(whole, noted, decoder, false).value_or(CauseAliases());
         for (auto &&[key, names] : found.asKeyValueRange())
-            legacy[key].merge(names);
+            aliases[key].merge(names);
     }
 };
 
@@ -192,7 +192,7 @@ QCoro::Task<ExitCode> runCauses(CommandContext *context)
     auto grouping = QtConcurrent::run(causesOf, failures.letters);
     const LetterGroups causes = co_await qCoro(grouping).takeResult();
     const ExitCode printed
-        = printCauses(context->out(), causes, filter.line(), stored.withAliases(failures.legacy), decisions, failures);
+        = printCauses(context->out(), causes, filter.line(), stored.withAliases(failures.aliases), decisions, failures);
 
     filter.report(stream);
     expiry.print(context->out());

@@ -28,6 +28,8 @@ dlo_add_library(NAME decisions ROOT ${PROJECT_SOURCE_DIR}/models
         queuereading.h
         reviewedcauses.cpp
         reviewedcauses.h
+        signaturemigration.cpp
+        signaturemigration.h
         waitingmessages.cpp
         waitingmessages.h
     LINK dlo_repair dlo_repeats)

@@ -9,6 +9,7 @@
 #include "session/decisionstore.h"
 #include "session/session.h"
 #include "decisions/coverage.h"
+#include "decisions/signaturemigration.h"
 #include "decisions/waitingmessages.h"
 #include "journal/entries/letterrecord.h"
 #include "journal/journalworker.h"
@@ -69,6 +70,12 @@ DecisionWatch::DecisionWatch(Session &session, DecisionStore &notes)
     connect(&session, &Session::brokerChanged, this, &DecisionWatch::takeNotes);
     connect(&session.index(), &DlqIndex::changed, this, readSoon); // a command may have decided or verified something
     connect(&session.index(), &DlqIndex::changed, this, &DecisionWatch::retestIfNeeded, Qt::QueuedConnection);
+    const auto migrate = [this](const QString &queue) {
+        const auto history = m_session.index().history({queue, {}});
+        if (history && m_session.index().state(queue) == DlqIndex::State::Current)
+            migrateSignatures(m_store, m_session.decisionScope(), queue, *history);
+    };
+    connect(&session.index(), &DlqIndex::changed, this, migrate, Qt::QueuedConnection);
     session.index().setKindTests([self = QPointer(this)] {
         return self ? testsOf(self->m_decisions, RepublishRules::of(self->m_session.client())) : KindTests();
     });

@@ -32,6 +32,7 @@ struct CauseHistory
     std::optional<EpochMs> discoveredAt = std::nullopt;
     FailureClass failureClass = FailureClass::Unclassified; //!< of one of its messages
     std::vector<KindCount> kinds = {}; //!< of those still in the DLQ; only in the history of one queue
+    bool hasDecryptedValues = false; //!< \c text may have some
     bool isJustDiscovered = false; //!< no earlier history had \c discoveredAt
 
     [[nodiscard]] qint64 depthAt(EpochMs time) const; //!< a lower bound

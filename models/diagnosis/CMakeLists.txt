@@ -43,14 +43,17 @@ dlo_add_library(NAME diagnosis ROOT ${PROJECT_SOURCE_DIR}/models
         cause/stackframe.h
         cause/statement.cpp
         cause/statement.h
-        signature/echoedvalues.cpp
-        signature/echoedvalues.h
-        signature/errorsignature.cpp
-        signature/errorsignature.h
-        signature/printedexception.cpp
-        signature/printedexception.h
-        signature/signatures.cpp
-        signature/signatures.h
+        cause/foldederror.cpp
+        cause/foldederror.h
+        migration/echoedvalues.cpp
+        migration/echoedvalues.h
+        migration/errorsignature.cpp
+        migration/errorsignature.h
+        migration/printedexception.cpp
+        migration/printedexception.h
+        migration/signatureneed.h
+        migration/signatures.cpp
+        migration/signatures.h
         diagnosis.h
         expectations.h
         fieldrole.h
@@ -83,5 +86,5 @@ dlo_add_library(NAME diagnosis ROOT ${PROJECT_SOURCE_DIR}/models
         valuedamage.h
         valueform.cpp
         valueform.h
-    OPTIMISE cause.cpp cause/errormask.cpp cause/errorword.cpp cause/payloadstrings.cpp signature/errorsignature.cpp
+    OPTIMISE cause.cpp cause/errormask.cpp cause/errorword.cpp cause/payloadstrings.cpp cause/foldederror.cpp
     LINK dlo_content dlo_masking)

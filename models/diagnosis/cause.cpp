@@ -14,7 +14,7 @@
 #include "diagnosis/cause/maskedkey.h"
 #include "diagnosis/cause/messagetype.h"
 #include "diagnosis/readablepayload.h"
-#include "diagnosis/signature/signatures.h"
+#include "diagnosis/migration/signatures.h"
 #include "diagnosis/violationplace.h"
 #include "masking/omittedpayload.h"
 
@@ -374,7 +374,7 @@ QString storedCauseOf(const DeadLetter &letter, const MessageDecoder &decoder)
 QStringList otherNamesOf(const LetterEntry &letter, const MessageDecoder &decoder)
 {
     const FailureCause &cause = failureCauseOf(letter, decoder);
-    QStringList names = signaturesOf(letter, decoder);
+    QStringList names = areSignaturesNeeded() ? signaturesOf(letter, decoder) : QStringList();
     if (!names.contains(cause.key)) // as an incident file has it
         names += cause.key;
     std::ranges::transform(cause.aliases, std::back_inserter(names), CauseKey::versioned);

@@ -33,9 +33,10 @@ namespace dlo {
 
 //! The versioned key, for what is stored about the cause.
 [[nodiscard]] QString storedCauseOf(const DeadLetter &letter, const MessageDecoder &decoder);
-//! The other names under which something about the cause may have been stored: its aliases, and its signatures.
+//! The other names under which something about the cause may have been stored: its aliases, and its signatures
+//! while there is a SignatureNeed.
 [[nodiscard]] QStringList otherNamesOf(const LetterEntry &letter, const MessageDecoder &decoder);
-//! Whether \a stored is the versioned key or one of those names.
+//! Whether \a stored is the versioned key, an alias or a signature.
 [[nodiscard]] bool hasCause(const LetterEntry &letter, const QString &stored, const MessageDecoder &decoder);
 
 } // namespace dlo

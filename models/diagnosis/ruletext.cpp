@@ -3,7 +3,7 @@
 
 #include "diagnosis/ruletext.h"
 
-#include "diagnosis/signature/errorsignature.h"
+#include "diagnosis/cause/foldederror.h"
 
 #include <QCoreApplication>
 #include <QCryptographicHash>

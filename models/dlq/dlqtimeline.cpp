@@ -60,6 +60,7 @@ public:
             for (auto &[kind, tally] : cause.kinds)
                 cause.history.kinds.push_back(tally.finish(MessageKind::fromText(records.kinds()[kind])));
             cause.history.aliases = name.otherNames;
+            cause.history.hasDecryptedValues = name.hasDecryptedValues;
             std::ranges::sort(cause.history.departures);
             traits.insert(name.key, {cause.lastBrokerTime, name.dependsOnSamples, name.signatures});
             m_history.causes.push_back(std::move(cause.history));

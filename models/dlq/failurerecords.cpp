@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 
 #include "diagnosis/cause.h"
-#include "diagnosis/signature/signatures.h"
+#include "diagnosis/migration/signatures.h"
 #include "dlq/failurerecords.h"
 #include "letters/groups/maskedgroups.h"
 
@@ -95,9 +95,9 @@ FailureRecord &FailureRecords::add(const LetterEntry &letter, const MessageDecod
     const quint32 index = indexOfCause(
         {.key = cause.key, .dependsOnSamples = dependsOnSamples(cause), .failureClass = cause.failureClass});
     if (const qint64 number = m_causes[index].added++; number < namedFirst || number % namedStride == 0) {
-        RecordedCause named{.key = cause.key,
-                            .otherNames = otherNamesOf(letter, decoder),
-                            .signatures = signaturesOf(letter, decoder).first(1)};
+        RecordedCause named{.key = cause.key, .otherNames = otherNamesOf(letter, decoder)};
+        if (areSignaturesNeeded())
+            named.signatures = signaturesOf(letter, decoder).first(1);
         named.isOfDecrypted = letter.protection() != Protection::Plain || decoder.hasDecrypted();
         named.hasDecryptedValues = number == 0 && named.isOfDecrypted && mayQuotePayload(letter, cause.key, decoder);
         std::ignore = indexOfCause(named);

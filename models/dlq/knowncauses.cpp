@@ -132,6 +132,8 @@ std::optional<KnownCauses::Scopes> KnownCauses::read(const LockedFile &file)
     };
     Scopes scopes;
     const QJsonObject queues = root["queues"_L1].toObject();
+    if (!queues.isEmpty() && root["hasSignatures"_L1].toBool(true))
+        m_need = needSignatures();
     for (const QString &name : queues.keys()) {
         const QJsonValue stored = queues[name];
         if (!stored["causes"_L1].isObject())
@@ -147,7 +149,7 @@ std::optional<KnownCauses::Scopes> KnownCauses::read(const LockedFile &file)
     return scopes;
 }
 
-QByteArray KnownCauses::toJson(const Scopes &scopes)
+QByteArray KnownCauses::toJson(const Scopes &scopes) const
 {
     const auto valueOf = [](std::optional<EpochMs> time) { return time ? QJsonValue(*time) : QJsonValue(); };
     QJsonObject queues;
@@ -159,7 +161,9 @@ QByteArray KnownCauses::toJson(const Scopes &scopes)
         queues[name] = QJsonObject{
             {u"baselineMs"_s, scope.baseline}, {u"lastFailureMs"_s, scope.lastFailure}, {u"causes"_s, causes}};
     }
-    return QJsonDocument(QJsonObject{{u"version"_s, knownCausesVersion}, {u"queues"_s, queues}})
+    return QJsonDocument(QJsonObject{{u"version"_s, knownCausesVersion},
+                                     {u"hasSignatures"_s, bool(m_need)},
+                                     {u"queues"_s, queues}})
         .toJson(QJsonDocument::Compact);
 }
 

@@ -4,6 +4,7 @@
 #pragma once
 
 #include "depth/failurehistory.h"
+#include "diagnosis/migration/signatureneed.h"
 
 #include <QHash>
 
@@ -54,11 +55,12 @@ private:
     };
     using Scopes = QHash<QString, Scope>;
 
-    [[nodiscard]] static std::optional<Scopes> read(const LockedFile &file); //!< empty: of a newer version
-    [[nodiscard]] static QByteArray toJson(const Scopes &scopes);
+    [[nodiscard]] std::optional<Scopes> read(const LockedFile &file); //!< empty: of a newer version
+    [[nodiscard]] QByteArray toJson(const Scopes &scopes) const;
 
     QString m_file;
     Scopes m_scopes;
+    SignatureNeed m_need; //!< an earlier release began the file, and a hash does not tell whether it is of a signature
     bool m_isModified = false;
 };
 

@@ -92,7 +92,7 @@ dlo_add_library(NAME letters ROOT ${PROJECT_SOURCE_DIR}/models
         textorder.h
         groups/similarletters.cpp
         groups/similarletters.h
-        groups/legacycauses.cpp groups/legacycauses.h
+        groups/causealiases.cpp groups/causealiases.h
         groups/maskedgroups.cpp
         groups/maskedgroups.h
         search/jsonliteral.cpp

@@ -7,7 +7,7 @@
 #include "diagnosis/cause.h"
 #include "diagnosis/queueexpectations.h"
 #include "diagnosis/readablepayload.h"
-#include "diagnosis/signature/signatures.h"
+#include "diagnosis/migration/signatures.h"
 #include "letters/groups/maskedgroups.h"
 #include "letters/groups/similarletters.h"
 #include "plan/changescope.h"
@@ -232,13 +232,16 @@ private:
         if (hasCause(shown, cause, m_decoder))
             return withShownFirst(similarLetters(m_all, shown.letter(), m_decoder));
         const QRegularExpression masked(maskedCausePattern(cause));
+        if (masked.pattern().isEmpty())
+            return {};
+        const SignatureNeed need = needSignatures(); // the file may be from an earlier release
         const auto matches = [&](const LetterEntry &entry) {
             if (entry.queue() != shown.queue() || entry.sourceQueue() != shown.sourceQueue()
                 || !entry.handling().isOpen())
                 return false;
             return otherNamesOf(entry, m_decoder).indexOf(masked) >= 0;
         };
-        if (masked.pattern().isEmpty() || !matches(shown))
+        if (!matches(shown))
             return {};
         std::vector<LetterEntry> entries{shown};
         std::ranges::copy_if(m_all, std::back_inserter(entries), [&](const LetterEntry &entry) {
@@ -251,7 +254,7 @@ private:
     [[nodiscard]] bool isOwnName(const QString &stored) const
     {
         return stored == CauseKey::versioned(causeOf(m_sources.shown, m_decoder))
-            || stored == signaturesOf(m_sources.shown, m_decoder).first();
+            || (!CauseKey::isVersioned(stored) && stored == signaturesOf(m_sources.shown, m_decoder).first());
     }
 
     //! Without an error text, one cause covers many faults. The fix must concern this one, and never scale blindly.

@@ -13,15 +13,15 @@ namespace dlo {
 
 namespace {
 
-CauseNotes withLegacyNotes(const CauseNotes &stored, const LegacyCauses &legacy)
+CauseNotes withAliasNotes(const CauseNotes &stored, const CauseAliases &aliases)
 {
     CauseNotes notes = stored;
-    for (const auto &[key, legacyKeys] : legacy.asKeyValueRange()) {
+    for (const auto &[key, aliasKeys] : aliases.asKeyValueRange()) {
         CauseNote &note = notes[key];
         QStringList texts{note.text};
-        for (const QByteArray &legacyKey : legacyKeys) {
-            texts.append(stored.value(legacyKey).text);
-            note = stored.value(legacyKey).mergedWith(note);
+        for (const QByteArray &aliasKey : aliasKeys) {
+            texts.append(stored.value(aliasKey).text);
+            note = stored.value(aliasKey).mergedWith(note);
         }
         texts.removeAll(QString());
         texts.removeDuplicates();
@@ -69,7 +69,7 @@ CauseNote ConnectionNotes::find(const QString &queue, const QString &cause, cons
     if (isEmpty())
         return {};
     const QByteArray key = causeNoteKey(CauseKey::versioned(cause));
-    return withLegacyNotes(ofQueue(queue), aliasesOf(queue, key, otherNames)).value(key);
+    return withAliasNotes(ofQueue(queue), aliasesOf(queue, key, otherNames)).value(key);
 }
 
 QSet<QByteArray> ConnectionNotes::keys() const
@@ -80,28 +80,28 @@ QSet<QByteArray> ConnectionNotes::keys() const
     return all;
 }
 
-LegacyCauses ConnectionNotes::aliasesOf(const QString &queue, const QByteArray &key,
+CauseAliases ConnectionNotes::aliasesOf(const QString &queue, const QByteArray &key,
                                         const QStringList &otherNames) const
 {
-    LegacyCauses legacy;
+    CauseAliases aliases;
     for (const QString &alias : otherNames) {
         if (ofQueue(queue).contains(causeNoteKey(alias)))
-            legacy[key].insert(causeNoteKey(alias));
+            aliases[key].insert(causeNoteKey(alias));
     }
-    return legacy;
+    return aliases;
 }
 
-ConnectionNotes ConnectionNotes::withAliases(const LegacyCauses &legacy) const
+ConnectionNotes ConnectionNotes::withAliases(const CauseAliases &aliases) const
 {
     ConnectionNotes result = *this;
-    result.m_untied = withLegacyNotes(m_untied, legacy);
+    result.m_untied = withAliasNotes(m_untied, aliases);
     for (CauseNotes &notes : result.m_byQueue)
-        notes = withLegacyNotes(notes, legacy);
+        notes = withAliasNotes(notes, aliases);
     return result;
 }
 
 ConnectionNotes::Changes ConnectionNotes::changesFor(const NoteId &cause, const NoteEdit &edit,
-                                                     const LegacyCauses &legacy) const
+                                                     const CauseAliases &aliases) const
 {
     Changes changes;
     const auto replace = [&](const QString &queue, const CauseNote &note) {
@@ -110,12 +110,12 @@ ConnectionNotes::Changes ConnectionNotes::changesFor(const NoteId &cause, const 
         };
         const CauseNotes stored = ofQueue(queue);
         put(cause.key, note);
-        const CauseNotes shown = withLegacyNotes(stored, legacy);
-        std::set<QByteArray> replaced = legacy.value(cause.key);
+        const CauseNotes shown = withAliasNotes(stored, aliases);
+        std::set<QByteArray> replaced = aliases.value(cause.key);
         std::erase_if(replaced, [&stored](const QByteArray &alias) { return !stored.contains(alias); });
         const auto isReplaced = [&replaced](const QByteArray &alias) { return replaced.contains(alias); };
-        for (const auto &[other, aliases] : legacy.asKeyValueRange()) {
-            if (other != cause.key && std::ranges::any_of(aliases, isReplaced))
+        for (const auto &[other, names] : aliases.asKeyValueRange()) {
+            if (other != cause.key && std::ranges::any_of(names, isReplaced))
                 put(other, shown.value(other));
         }
         for (const QByteArray &alias : replaced)

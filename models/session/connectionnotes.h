@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "letters/groups/legacycauses.h"
+#include "letters/groups/causealiases.h"
 #include "session/causenote.h"
 
 #include <QSet>
@@ -28,13 +28,13 @@ public:
     [[nodiscard]] CauseNote find(const QString &queue, const QString &cause, const QStringList &otherNames) const;
     [[nodiscard]] QSet<QByteArray> keys() const;
     //! Those of \a otherNames of the cause with this \a key that have a note.
-    [[nodiscard]] LegacyCauses aliasesOf(const QString &queue, const QByteArray &key,
+    [[nodiscard]] CauseAliases aliasesOf(const QString &queue, const QByteArray &key,
                                          const QStringList &otherNames) const;
-    //! With the notes of \a legacy names added to their current causes.
-    [[nodiscard]] ConnectionNotes withAliases(const LegacyCauses &legacy) const;
+    //! With the notes of \a aliases added to their current causes.
+    [[nodiscard]] ConnectionNotes withAliases(const CauseAliases &aliases) const;
     /*! What to store for an \a edit of \a cause, whose queue is ignored. It replaces the notes that were shown under an
         alias. Other causes that showed those keep their text. */
-    [[nodiscard]] Changes changesFor(const NoteId &cause, const NoteEdit &edit, const LegacyCauses &legacy) const;
+    [[nodiscard]] Changes changesFor(const NoteId &cause, const NoteEdit &edit, const CauseAliases &aliases) const;
 
     bool operator==(const ConnectionNotes &) const = default;
 

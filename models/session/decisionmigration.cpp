@@ -7,7 +7,7 @@
 #include "diagnosis/cause/causekey.h"
 #include "json/jsonindex.h"
 #include "letters/groups/groupby.h"
-#include "letters/groups/legacycauses.h"
+#include "letters/groups/causealiases.h"
 #include "storage/lockedfile.h"
 
 #include <QCoreApplication>
@@ -198,6 +198,19 @@ Result<DecisionRows> readFixes(const QString &path)
     if (failure.error().kind == ErrorKind::Malformed)
         failure.error().code = u"fixes-damaged"_s;
     return failure;
+}
+
+bool mayHaveSignature(const DecisionRow &row)
+{
+    if (row.kind == DecisionRow::noteKind) {
+        const NoteId id = row.noteId();
+        return id.by == GroupBy().id() && !id.key.startsWith(causeNoteKey(CauseKey::versionPrefix));
+    }
+    if (row.kind != DecisionRow::fixKind && row.kind != DecisionRow::decisionKind)
+        return false;
+    const QJsonObject body = QJsonDocument::fromJson(row.body).object();
+    return row.kind == DecisionRow::fixKind ? !CauseKey::isVersioned(body["cause"_L1].toString())
+                                            : body["broker"_L1].toString().isEmpty();
 }
 
 } // namespace dlo::decisionmigration

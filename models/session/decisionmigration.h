@@ -17,4 +17,7 @@ inline constexpr QLatin1StringView fixesFile("fixes.json");
 //! All or nothing. Errors have the code "fixes-unreadable", "fixes-damaged" or "fixes-newer".
 [[nodiscard]] Result<DecisionRows> readFixes(const QString &path);
 
+//! A note or fix without a versioned key, or a wait that was a status. Does not block.
+[[nodiscard]] bool mayHaveSignature(const DecisionRow &row);
+
 } // namespace dlo::decisionmigration

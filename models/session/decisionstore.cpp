@@ -5,6 +5,7 @@
 
 #include "diagnosis/cause/causekey.h"
 #include "letters/groups/groupby.h"
+#include "session/decisionmigration.h"
 
 #include <QCoroFuture>
 #include <QPointer>
@@ -148,6 +149,7 @@ void DecisionStore::showRows()
     std::ranges::stable_sort(rows, {}, &DecisionRow::position);
     if (std::exchange(m_rows, rows) == rows)
         return;
+    m_signatureNeed = std::ranges::any_of(m_rows, decisionmigration::mayHaveSignature) ? needSignatures() : nullptr;
     if (m_decoded.size() > 2 * std::ssize(m_rows))
         m_decoded.clear();
     Q_EMIT changed();
@@ -281,7 +283,8 @@ void DecisionStore::addFix(SavedFix fix)
 {
     const std::vector<SavedFix> saved = fixes();
     if (std::ranges::any_of(saved, [&fix](const SavedFix &own) {
-            return own.queue == fix.queue && own.cause == fix.cause && own.change == fix.change;
+            return own.queue == fix.queue && CauseKey::unversioned(own.cause) == CauseKey::unversioned(fix.cause)
+                && own.change == fix.change;
         }))
         return;
     const QString name = fix.name.trimmed().left(SavedFix::longestName - 10);
@@ -291,6 +294,19 @@ void DecisionStore::addFix(SavedFix fix)
     DecisionRow row = DecisionRow::of(fix);
     row.position = m_rows.empty() ? 0 : m_rows.back().position + 1;
     apply([row](DecisionRows &rows) { rows.push_back(row); }, true);
+}
+
+void DecisionStore::setCauseOfFix(const SavedFix &fix, const QString &cause)
+{
+    SavedFix changed = fix;
+    changed.cause = cause;
+    const auto edit = [fix, body = DecisionRow::of(changed).body](DecisionRows &rows) {
+        for (DecisionRow &row : rows) {
+            if (row.kind == DecisionRow::fixKind && row.subject == fix.name && row.fix() == fix)
+                row.body = body;
+        }
+    };
+    apply(edit, true);
 }
 
 void DecisionStore::removeFix(const QString &name)

@@ -4,6 +4,7 @@
 #pragma once
 
 #include "brokers/brokeridentity.h"
+#include "diagnosis/migration/signatureneed.h"
 #include "session/connectionnotes.h"
 #include "session/decisiontable.h"
 #include "storage/serialworker.h"
@@ -62,6 +63,7 @@ public:
     void setAnswers(const DecisionScope &scope, const QueueAnswers &added, const QueueAnswers &removed = {});
     void setLeftBehind(const DecisionScope &scope, const QString &queue, const QSet<quint64> &messages);
     void addFix(SavedFix fix); //!< it gets a number if its name is taken
+    void setCauseOfFix(const SavedFix &fix, const QString &cause); //!< unless it has changed meanwhile
     void removeFix(const QString &name);
 
 Q_SIGNALS:
@@ -93,6 +95,7 @@ private:
     std::vector<Edit> m_unkept;
     DecisionRows m_rows; //!< the stored ones, after both
     mutable QHash<std::pair<QString, QByteArray>, Decision> m_decoded; //!< by subject and body
+    SignatureNeed m_signatureNeed;
     std::optional<Error> m_error;
     quint64 m_edits = 0;
     quint64 m_syncs = 0;

@@ -8,7 +8,7 @@
 #include "brokers/endpointoptions.h"
 #include "content/maskmarker.h"
 #include "diagnosis/cause/causekey.h"
-#include "diagnosis/signature/signatures.h"
+#include "diagnosis/migration/signatures.h"
 #include "letters/groups/maskedgroups.h"
 #include "letters/groups/searchline.h"
 

@@ -4,6 +4,7 @@
 #include "sharing/incidentwriter.h"
 
 #include "diagnosis/cause.h"
+#include "diagnosis/migration/signatureneed.h"
 #include "letters/groups/maskedgroups.h"
 #include "masking/maskedmessage.h"
 #include "content/maskmarker.h"
@@ -124,6 +125,7 @@ public:
         : m_what(what)
         , m_sources(sources)
         , m_masking(masking)
+        , m_need(sources.base.causes.empty() ? nullptr : needSignatures())
     { }
 
     void add(const LetterEntry &entry)
@@ -192,6 +194,7 @@ private:
     const LettersExport &m_what;
     const IncidentSources &m_sources;
     const FileMasking &m_masking;
+    SignatureNeed m_need; //!< the file that is saved again may be from an earlier release
     std::map<std::tuple<QString, QString, QString>, IncidentCause> m_causes;
     std::set<std::tuple<QString, QString, QString>> m_described;
     std::set<QByteArray> m_leftOut;

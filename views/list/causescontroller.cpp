@@ -77,14 +77,14 @@ CausesController::CausesController(Workspace &workspace, CausesPane &pane, Lette
     connect(&letters, &LettersPane::shownChanged, this, &CausesController::followCause);
     connect(&pane, &CausesPane::notified, this, &CausesController::notified);
     connect(m_notes, &DecisionStore::changed, this, &CausesController::updateNotes);
-    connect(m_notes, &DecisionStore::changed, this, &CausesController::findLegacyNotes);
+    connect(m_notes, &DecisionStore::changed, this, &CausesController::findAliasNotes);
     connect(&pane, &CausesPane::groupByChanged, this, &CausesController::updateNotes);
     connect(&pane, &CausesPane::filterRequested, this, &CausesController::filter);
     connect(&pane, &CausesPane::redriveRequested, this, &CausesController::collect);
     connect(&pane, &CausesPane::requested, this, &CausesController::forward);
     connect(&pane, &CausesPane::causeChanged, this, &CausesController::followCause);
     connect(&pane, &CausesPane::noteEdited, this, &CausesController::keepNote);
-    connect(&pane.groups(), &LetterGroupsModel::computed, this, &CausesController::findLegacyNotes);
+    connect(&pane.groups(), &LetterGroupsModel::computed, this, &CausesController::findAliasNotes);
     connect(&pane.groups(), &LetterGroupsModel::computed, this, &CausesController::dropEmptiedCause);
     connect(&pane.groups(), &LetterGroupsModel::computed, this, &CausesController::updateChanges);
     follow(workspace);
@@ -96,7 +96,7 @@ void CausesController::sessionChanged()
     m_collecting.cancel();
     m_findingField.cancel();
     m_findingOldest.cancel();
-    m_legacy.clear();
+    m_aliases.clear();
     m_pane.setLetters(m_session ? &m_session->letters() : nullptr);
     updateListState();
     if (m_session) {
@@ -314,29 +314,29 @@ ConnectionNotes CausesController::storedNotes() const
 }
 
 //! A note that belongs to no row may have been stored under an alias of messages that are in the list.
-void CausesController::findLegacyNotes()
+void CausesController::findAliasNotes()
 {
     const LetterGroups &groups = m_pane.groups().groups();
     QSet<QByteArray> keys = storedNotes().keys();
     for (const LetterGroup &group : groups.groups)
         keys.remove(group.value.key);
-    const auto take = [this](LegacyCauses found) {
-        m_legacy = std::move(found);
+    const auto take = [this](CauseAliases found) {
+        m_aliases = std::move(found);
         updateNotes();
     };
-    m_findingLegacy.cancel();
+    m_findingAliases.cancel();
     if (keys.isEmpty() || groups.groups.empty() || groups.by.kind != GroupBy::Kind::Signature)
         return take({});
-    m_findingLegacy.start(
+    m_findingAliases.start(
         *QThreadPool::globalInstance(), this,
         [letters = m_session->letters().store().snapshot(), keys, decoder = m_session->letters().decoder()](
-            const std::atomic_bool &cancelled) { return findLegacyCauses(*letters, keys, decoder, cancelled); },
+            const std::atomic_bool &cancelled) { return findCauseAliases(*letters, keys, decoder, cancelled); },
         take);
 }
 
 void CausesController::updateNotes()
 {
-    m_pane.rows().setNotes(storedNotes().withAliases(m_legacy));
+    m_pane.rows().setNotes(storedNotes().withAliases(m_aliases));
 }
 
 void CausesController::keepNote(const QByteArray &key, const CauseEdit &edit)
@@ -344,7 +344,7 @@ void CausesController::keepNote(const QByteArray &key, const CauseEdit &edit)
     if (!m_session)
         return;
     const DecisionScope scope = m_session->decisionScope();
-    m_notes->setNotes(scope, storedNotes().changesFor({m_pane.groups().groupBy().id(), key}, edit.notes, m_legacy));
+    m_notes->setNotes(scope, storedNotes().changesFor({m_pane.groups().groupBy().id(), key}, edit.notes, m_aliases));
     for (const auto &[queue, change] : edit.decisions)
         m_notes->changeDecisions(scope, queue, change);
 }

@@ -4,7 +4,7 @@
 #pragma once
 
 #include "core/latestjob.h"
-#include "letters/groups/legacycauses.h"
+#include "letters/groups/causealiases.h"
 #include "letters/letterlist.h"
 #include "session/connectionnotes.h"
 #include "views/causes/causespane.h"
@@ -52,7 +52,7 @@ private:
     void updateUi() override;
     void collect(RedriveAction action, const QByteArray &key);
     [[nodiscard]] ConnectionNotes storedNotes() const;
-    void findLegacyNotes();
+    void findAliasNotes();
     void updateNotes();
     void keepNote(const QByteArray &key, const CauseEdit &edit);
 
@@ -69,8 +69,8 @@ private:
     LatestJob<LetterEntry> m_findingOldest;
     LatestJob<QString> m_findingField;
     LatestJob<LetterList> m_collecting;
-    LatestJob<LegacyCauses> m_findingLegacy;
-    LegacyCauses m_legacy; //!< causes that show notes which are stored under an alias
+    LatestJob<CauseAliases> m_findingAliases;
+    CauseAliases m_aliases; //!< causes that show notes which are stored under an alias
 };
 
 } // namespace dlo

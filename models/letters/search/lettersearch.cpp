@@ -5,7 +5,7 @@
 
 #include "brokers/failures/writerencoding.h"
 #include "diagnosis/cause.h"
-#include "diagnosis/signature/signatures.h"
+#include "diagnosis/migration/signatures.h"
 #include "letters/search/searchnode.h"
 #include "letters/search/searchparser.h"
 #include "payload/decode/recordenvelope.h"

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 
 #include "exchange/letterexport.h"
-#include "diagnosis/signature/signatures.h"
+#include "diagnosis/migration/signatures.h"
 #include "letters/letterloader.h"
 #include "letters/lettertablemodel.h"
 #include "plan/lettersimport.h"

@@ -93,12 +93,16 @@ private Q_SLOTS:
                    + R"(":{},")" + hashOf("/a: missing") + R"(":{}}}}})");
         file.close();
         KnownCauses known(path());
+        QVERIFY(areSignaturesNeeded());
         QCOMPARE(learn(known, {cause("upstream returned 404", {5000}, {u"upstream returned <n>"_s})}), "");
         QCOMPARE(learn(known, {cause("declined", {6000}, {u"declined"_s})}), "declined");
 
         FailureHistory history{.causes = {cause("/a: missing [type paid]", {9000}, {u"/a: missing"_s})}, .readAt = now};
         known.learn({u"orders"_s, {}}, history, {{history.causes[0].text, {9000, true, {u"/a: missing"_s}}}});
         QVERIFY(!history.causes[0].isJustDiscovered);
+        known = KnownCauses();
+        known = KnownCauses(path());
+        QVERIFY(areSignaturesNeeded()); // a cause that it knew may still return
     }
 
     void aTimeInTheFutureHidesNoCause()
@@ -121,6 +125,7 @@ private Q_SLOTS:
         QCOMPARE(history.causes[0].discoveredAt, std::nullopt);
         QCOMPARE(history.causes[1].firstFailure, 2000);
         QCOMPARE(history.causes[1].discoveredAt, now);
+        QVERIFY(!areSignaturesNeeded());
         QVERIFY(!stored().contains("timeout") && !stored().contains("orders"));
     }
 

@@ -5,7 +5,8 @@
 #include "content/exactstring.h"
 #include "content/maskmarker.h"
 #include "diagnosis/cause.h"
-#include "diagnosis/signature/errorsignature.h"
+#include "diagnosis/migration/errorsignature.h"
+#include "diagnosis/migration/signatureneed.h"
 #include "masking/masksurvey.h"
 #include "plan/lettersimport.h"
 #include "sharing/filebroker.h"
@@ -73,6 +74,7 @@ class TestPlantedValues : public QObject
 private Q_SLOTS:
     void aCauseKeepsTheNoteOfItsEarlierSignature()
     {
+        const SignatureNeed need = needSignatures(); // as the store does
         const DeadLetter letter = message("{'customer':'cus_A1b'}", "No such customer: 'cus_A1b'");
         QVERIFY(
             !written({letter},
@@ -361,6 +363,7 @@ private Q_SLOTS:
 
     void aNoteUnderAnOlderSignatureIsHandedOver()
     {
+        const SignatureNeed need = needSignatures(); // as the store does
         const DeadLetter letter
             = message("{}", "Traceback (most recent call last):\n  File \"app.py\", line 3, in run\nKeyError: 'sku'");
         const CauseNote note{u"Do not redrive"_s};

@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 
 #include "decisions/causeshare.h"
+#include "decisions/signaturemigration.h"
+#include "depth/failurehistory.h"
 #include "support/loadedstore.h"
 
 #include <QFile>
@@ -76,6 +78,32 @@ private Q_SLOTS:
         loaded()->removeFix(u"Größe"_s);
         QVERIFY(loaded()->causeNotes(m_scope).isEmpty());
         QCOMPARE(loaded()->fixes().size(), 1U);
+    }
+
+    void signaturesAreConvertedOnceTheirMessagesAreRead()
+    {
+        QVERIFY(putEntry("tHTTP %3Cn%3E", R"("note":"gateway")"));
+        loaded()->addFix({u"fix"_s, u"q"_s, u"no user <email>"_s, Change::of({.steps = {step::Merge{"{}"}}}).value()});
+        FailureHistory history{.causes = {{.text = u"HTTP 503"_s, .aliases = {u"HTTP <n>"_s}},
+                                          {.text = u"HTTP 404"_s, .aliases = {u"HTTP <n>"_s}},
+                                          {.text = u"no user <*>"_s, .aliases = {u"no user <email>"_s}}}};
+        const auto needsThemAfter = [&](const QString &queue) {
+            const auto store = loaded();
+            migrateSignatures(*store, m_scope, queue, history);
+            return areSignaturesNeeded();
+        };
+        QVERIFY(needsThemAfter(u"q"_s)); // other messages may have them too
+        history.isComplete = true;
+        QVERIFY(needsThemAfter(u"other"_s));
+        history.causes[0].hasDecryptedValues = true;
+        QVERIFY(needsThemAfter(u"q"_s));
+        history.causes[0].hasDecryptedValues = false;
+        for (int pass = 0; pass < 2; ++pass) {
+            QVERIFY(!needsThemAfter(u"q"_s));
+            const CauseNotes expected{{"tv2|HTTP 503", {u"gateway"_s}}, {"tv2|HTTP 404", {u"gateway"_s}}};
+            QVERIFY(loaded()->causeNotes(m_scope).ofQueue(u"q"_s) == expected);
+            QCOMPARE(loaded()->fixes().at(0).cause, u"v2|no user <*>"_s);
+        }
     }
 
     void anOpenStatusBecomesAWait()

@@ -3,6 +3,7 @@
 
 #include "alerts/knownerrors.h"
 #include "diagnosis/cause.h"
+#include "diagnosis/migration/signatureneed.h"
 #include "letters/entrylist.h"
 #include "dlq/failurerecords.h"
 #include "support/fakebroker.h"
@@ -15,6 +16,8 @@ using namespace dlo;
 class TestLegacySignatures : public QObject
 {
     Q_OBJECT
+
+    SignatureNeed m_need = needSignatures(); //!< as with the known causes of an earlier release
 
     static std::vector<SeenError> errorsOf(const EntryList &letters)
     {

@@ -4,7 +4,7 @@
 #include "../window/legibility.h"
 #include "manyfixture.h"
 
-#include "diagnosis/signature/errorsignature.h"
+#include "diagnosis/migration/errorsignature.h"
 #include "letters/groups/groupby.h"
 #include "masking/displaymask.h"
 #include "session/decisionstore.h"

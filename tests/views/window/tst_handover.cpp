@@ -69,7 +69,7 @@ class TestHandOver : public QObject
     [[nodiscard]] CauseNote noteIn(FullWindow &window) const
     {
         const auto notes = window.workspace.decisions().causeNotes(window.workspace.current()->decisionScope());
-        return notes.ofQueue(u"orders"_s).value(causeNoteKey(m_cause));
+        return notes.find(u"orders"_s, m_cause, {m_cause});
     }
     static void finishSaving(const FullWindow &window, const QString &file)
     {

@@ -3,9 +3,9 @@
 
 #include "diagnosis/cause.h"
 #include "diagnosis/queueexpectations.h"
-#include "diagnosis/signature/errorsignature.h"
-#include "diagnosis/signature/signatures.h"
-#include "letters/groups/legacycauses.h"
+#include "diagnosis/migration/errorsignature.h"
+#include "diagnosis/migration/signatures.h"
+#include "letters/groups/causealiases.h"
 #include "letters/groups/lettergroupsmodel.h"
 #include "letters/groups/maskedgroups.h"
 #include "letters/groups/searchline.h"
@@ -134,7 +134,9 @@ private Q_SLOTS:
         QVERIFY(hasCause(LetterEntry::of(letter), legacyErrorSignature(letter.error), {}));
         QVERIFY(
             LetterSearch::read(u"cause:="_s + searchline::quoted(linkedSignaturePrefix + stored), {})->matches(letter));
-        const auto noted = findLegacyCauses(LetterEntry::ofAll({letter}), {causeNoteKey(stored)}, {}, false);
+        QVERIFY(!otherNamesOf(LetterEntry::of(letter), {}).contains(stored)); // nothing stored asks for it
+        const SignatureNeed need = needSignatures();
+        const auto noted = findCauseAliases(LetterEntry::ofAll({letter}), {causeNoteKey(stored)}, {}, false);
         QVERIFY(noted->value(causeNoteKey(CauseKey::versioned(cause))).contains(causeNoteKey(stored)));
     }
 
@@ -208,7 +210,7 @@ private Q_SLOTS:
         QVERIFY(hasCause(LetterEntry::of(ping), storedCauseOf(ping, {}), {}));
         QVERIFY(!hasCause(LetterEntry::of(refund), storedCauseOf(ping, {}), {}));
         QVERIFY(!hasCause(LetterEntry::of(message("", "{`type`:`refund`}")), storedCauseOf(message("", "{}"), {}), {}));
-        QVERIFY(findLegacyCauses(LetterEntry::ofAll({refund}), {causeNoteKey(storedCauseOf(ping, {}))}, {}, false)
+        QVERIFY(findCauseAliases(LetterEntry::ofAll({refund}), {causeNoteKey(storedCauseOf(ping, {}))}, {}, false)
                     ->isEmpty());
     }
 

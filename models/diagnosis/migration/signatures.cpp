@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-#include "diagnosis/signature/signatures.h"
+#include "diagnosis/migration/signatures.h"
 
 #include "brokers/failures/stacktrace.h"
 #include "content/exactstring.h"
@@ -15,9 +15,9 @@
 #include "diagnosis/fieldrole.h"
 #include "diagnosis/queueexpectations.h"
 #include "diagnosis/readablepayload.h"
-#include "diagnosis/signature/echoedvalues.h"
-#include "diagnosis/signature/errorsignature.h"
-#include "diagnosis/signature/printedexception.h"
+#include "diagnosis/migration/echoedvalues.h"
+#include "diagnosis/migration/errorsignature.h"
+#include "diagnosis/migration/printedexception.h"
 
 #include <QCache>
 
@@ -177,7 +177,23 @@ ErrorSignatures signaturesOfError(const QString &error)
     return signatures;
 }
 
+const SignatureNeed &sharedSignatureNeed()
+{
+    static const SignatureNeed need = std::make_shared<const bool>();
+    return need;
+}
+
 } // namespace
+
+SignatureNeed needSignatures()
+{
+    return sharedSignatureNeed();
+}
+
+bool areSignaturesNeeded()
+{
+    return sharedSignatureNeed().use_count() > 1;
+}
 
 const QStringList &signaturesOf(const LetterEntry &letter, const MessageDecoder &decoder)
 {

@@ -1,9 +1,9 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-#include "diagnosis/signature/echoedvalues.h"
+#include "diagnosis/migration/echoedvalues.h"
 
-#include "diagnosis/signature/errorsignature.h"
+#include "diagnosis/migration/errorsignature.h"
 #include "diagnosis/ruletext.h"
 #include "content/exactstring.h"
 #include "content/maskmarker.h"

@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-#include "letters/groups/legacycauses.h"
+#include "letters/groups/causealiases.h"
 
 #include "diagnosis/cause.h"
 #include "letters/groups/groupby.h"
@@ -13,17 +13,17 @@ QByteArray causeNoteKey(const QString &stored)
     return GroupValue::ofText(stored == CauseKey::noError ? QString() : stored).key;
 }
 
-std::optional<LegacyCauses> findLegacyCauses(const EntryList &letters, const QSet<QByteArray> &legacyKeys,
+std::optional<CauseAliases> findCauseAliases(const EntryList &letters, const QSet<QByteArray> &aliasKeys,
                                              const MessageDecoder &decoder, const std::atomic_bool &cancelled)
 {
-    LegacyCauses causes;
-    if (legacyKeys.isEmpty())
+    CauseAliases causes;
+    if (aliasKeys.isEmpty())
         return causes;
     for (const LetterEntry &letter : letters) {
         if (cancelled)
             return std::nullopt;
         for (const QString &name : otherNamesOf(letter, decoder)) {
-            if (const QByteArray key = causeNoteKey(name); legacyKeys.contains(key))
+            if (const QByteArray key = causeNoteKey(name); aliasKeys.contains(key))
                 causes[causeNoteKey(CauseKey::versioned(causeOf(letter, decoder)))].insert(key);
         }
     }

@@ -4,6 +4,7 @@
 #pragma once
 
 #include "content/messagedecoder.h"
+#include "diagnosis/migration/signatureneed.h"
 
 /* The names that releases up to 0.3.0 gave to failure causes. Stored notes, fixes and links depend on their exact
    text, so nothing in this folder may change its results. */

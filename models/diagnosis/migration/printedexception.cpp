@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-#include "diagnosis/signature/printedexception.h"
+#include "diagnosis/migration/printedexception.h"
 
 #include "brokers/failures/stacktrace.h"
 

@@ -1,9 +1,7 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-#include "diagnosis/brokenrule.h"
-#include "diagnosis/signature/errorsignature.h"
-#include "diagnosis/signature/printedexception.h"
+#include "diagnosis/cause/foldederror.h"
 
 #include <QRegularExpression>
 
@@ -280,37 +278,6 @@ QString foldedError(QStringView error)
 QString legacyErrorSignature(QStringView error)
 {
     return legacySignatureOf(readPart(error));
-}
-
-void ErrorSignatures::rename(const QString &cause)
-{
-    if (cause == current)
-        return;
-    aliases.removeAll(cause);
-    aliases.append(std::exchange(current, cause));
-}
-
-ErrorSignatures errorSignatures(QStringView error)
-{
-    // The forms of all releases, oldest first.
-    const QString text = readPart(error);
-    const ErrorReading reading = readErrorCached(error);
-    ErrorSignatures signatures{.current = legacySignatureOf(text), .kind = reading.kind};
-    if (const SpecialStretches stretches = specialStretches(text); !stretches.empty())
-        signatures.rename(signatureWith(text, stretches));
-    if (const QString exception = printedException(error.trimmed()); !exception.isEmpty())
-        signatures.rename(foldedError(exception));
-    const auto rule = statedRule(reading, error);
-    if (!rule)
-        return signatures;
-    // It names the key and no value, and the dictionary need not be the payload.
-    signatures.isFinal = signatures.current.startsWith(u"KeyError: ");
-    if (signatures.isFinal)
-        return signatures;
-    signatures.rename(rule->text);
-    signatures.isRule = true;
-    signatures.isFinal = rule->isFinal;
-    return signatures;
 }
 
 } // namespace dlo

@@ -17,13 +17,13 @@
 namespace dlo {
 
 //! For the key of a failure cause (GroupValue::key), the keys of its otherNamesOf().
-using LegacyCauses = QHash<QByteArray, std::set<QByteArray>>;
+using CauseAliases = QHash<QByteArray, std::set<QByteArray>>;
 
 //! The key of the note about \a stored, which is a versioned key or a signature.
 [[nodiscard]] QByteArray causeNoteKey(const QString &stored);
 
-//! Finds the causes of \a letters that have another name among \a legacyKeys. Nothing if \a cancelled. For a worker.
-[[nodiscard]] std::optional<LegacyCauses> findLegacyCauses(const EntryList &letters, const QSet<QByteArray> &legacyKeys,
+//! Finds the causes of \a letters that have another name among \a aliasKeys. Nothing if \a cancelled. For a worker.
+[[nodiscard]] std::optional<CauseAliases> findCauseAliases(const EntryList &letters, const QSet<QByteArray> &aliasKeys,
                                                            const MessageDecoder &decoder,
                                                            const std::atomic_bool &cancelled);
 
