@@ -15,7 +15,7 @@ namespace dlo {
 namespace {
 
 constexpr auto composedIdentity = "cluster:"_L1;
-constexpr qsizetype storedMembers = 8;
+constexpr qsizetype storedMembers = 8; //!< nodes, one of which must still be in the cluster
 
 //! A member that is named by its address says nothing about its host's name.
 bool mayBeNode(const QString &member, const QString &node)

@@ -16,7 +16,7 @@ using Seconds = RequestRate::Time;
 
 //! Longer than the burst that a token bucket usually allows, which is five seconds' worth at Queen's proxy.
 constexpr Seconds rateMemory{10};
-constexpr double ownShare = 0.4;
+constexpr double ownShare = 0.4; //!< of the accepted rate; the application needs the rest
 constexpr double lowestRate = 1;
 constexpr double highestRate = 1000; //!< above it, the limit is forgotten
 //! After the first reduction, the second, and all later ones.

@@ -144,6 +144,7 @@ CauseShare::Reason UnhandledMessages::reasonFor(quint64 message) const
 
 bool CauseShare::waitsAt(EpochMs now) const
 {
+    // Without a failure for so long, a cause has recovered.
     constexpr EpochMs quietTime = std::chrono::milliseconds(std::chrono::hours(1)).count();
     if (!decision || !decision->unreadable.isEmpty())
         return false;

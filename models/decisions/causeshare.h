@@ -40,7 +40,7 @@ struct CauseShare
         WaitIsOver,
         Recovered,
     };
-    static constexpr qint64 surgeFactor = 10;
+    static constexpr qint64 surgeFactor = 10; //!< "Unusually many" is so many times the usual daily failures
 
     State state = State::Undecided;
     Reason reason = Reason::None;

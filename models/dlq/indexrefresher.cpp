@@ -335,6 +335,7 @@ void IndexRefresher::compare(const QString &queue, Dlq &dlq)
 void IndexRefresher::compareRemovals(const QString &queue, Dlq &dlq, const FailureHistory &history)
 {
     constexpr std::chrono::milliseconds longestDifference = 1h;
+    // A DLQ that has lost a tenth of its messages is read again.
     constexpr qint64 readsPerRemoval = 10;
     const qint64 count = history.count();
     const qint64 depth = *dlq.depth - dlq.unseen;

@@ -35,6 +35,7 @@ SourcePosition comparablePosition(const DeadLetter &letter, RedriveLanes::Order 
 QCoro::Task<OriginalPlaces> OriginalPlaces::read(QPointer<Journal> journal, QString broker, FailureRules rules)
 {
     const auto select = [broker, rules](JournalFile &file) {
+        // Copies that failed before the newest of these lose their original's place.
         constexpr int mostFailures = 50'000;
         auto rows = file.query(
             u"SELECT id, letter, died_as, (SELECT new_transaction_id FROM entries INDEXED BY by_message WHERE "

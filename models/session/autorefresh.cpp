@@ -34,6 +34,7 @@ void AutoRefresh::setOn(bool on)
 
 void AutoRefresh::timeReading()
 {
+    // Reloading takes at most a tenth of the time.
     constexpr int restsPerReading = 9;
     const bool reads = m_session.loader().state() == LetterLoader::State::Loading;
     if (reads && !m_reading.isValid()) {

@@ -35,6 +35,7 @@ bool TrackedRedrive::asksAboutAny() const
 
 void TrackedRedrive::updateNeedsProgress(EpochMs now)
 {
+    // An estimate is checked for so long, and can be withdrawn.
     constexpr EpochMs recheckPeriod = 600'000;
     needsProgress = !record.isInDoubt && asksAboutAny() && now - leftAt().value_or(now) < recheckPeriod;
 }

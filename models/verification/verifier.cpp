@@ -236,6 +236,7 @@ QCoro::Task<Result<void>> Verifier::checkRoutes(QPointer<Broker> broker)
 //! Whether a repeat failure can have left its DLQ before the search.
 QCoro::Task<Result<Verification>> Verifier::lostFailures(const Redrive *redrive)
 {
+    // Where restarts cannot be seen, a later check is only an estimate.
     constexpr EpochMs longestUnwatched = 60'000;
     Verification result{.reason = Why::None};
     for (const DestinationCopies &copies : redrive->destinations | std::views::values) {

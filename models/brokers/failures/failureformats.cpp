@@ -35,6 +35,7 @@ Format springKafka(const QString &prefix, Source::Pick origin)
                       last("exception-message"_L1)},
             .type = {last("exception-cause-fqcn"_L1), last("exception-fqcn"_L1), last("key-exception-fqcn"_L1)},
             .stackTrace = {last("exception-stacktrace"_L1), last("key-exception-stacktrace"_L1)},
+            // Spring counts the delivery to the dead-letter topic too.
             .attempts = {inHeader("retry_topic-attempts")},
             .topic = {original("original-topic"_L1)},
             .partition = {original("original-partition"_L1)},

@@ -10,7 +10,7 @@ namespace dlo::kafka {
 namespace {
 
 constexpr qint64 markerProbeOffsets = 32;
-constexpr qint64 compactionProbeOffsets = 500;
+constexpr qint64 compactionProbeOffsets = 500; //!< of each partition, in each check
 
 void addEveryOffset(DestinationLog::Offsets &offsets, const std::vector<OffsetRange> &ranges)
 {

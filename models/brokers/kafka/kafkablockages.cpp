@@ -192,7 +192,7 @@ private:
         qint64 end = 0;
     };
     static constexpr EpochMs oldLagMs = 60'000;
-    static constexpr qint64 logTailRecords = 20'000;
+    static constexpr qint64 logTailRecords = 20'000; //!< of a group's partition of the offsets topic
 
     QCoro::Task<Result<std::vector<WaitingPartition>>> read(EpochMs now, bool isFirst) override
     {

@@ -30,7 +30,7 @@ struct CountedLog
 namespace {
 
 constexpr std::chrono::minutes denialLifetime{5};
-constexpr std::chrono::hours compactionInterval{1};
+constexpr std::chrono::hours compactionInterval{1}; //!< a compacted DLQ is read again so often
 //! A poll stops at so many open records of a topic. Handled ones do not count, so that a depth near 0 is exact.
 constexpr qint64 enoughOpenRecords = 10'000;
 struct Tally

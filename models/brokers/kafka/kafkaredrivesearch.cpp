@@ -43,6 +43,7 @@ KafkaRedriveSearch::KafkaRedriveSearch(std::shared_ptr<KafkaConnection> kafka, s
 
 QCoro::Task<bool> KafkaRedriveSearch::read(QString queue, Scope scope)
 {
+    // For so few, only their own partitions are searched in depth.
     constexpr qsizetype fewMessages = 20;
     if (m_messages > fewMessages)
         scope.partitions = {QString()};

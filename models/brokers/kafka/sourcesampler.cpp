@@ -20,7 +20,7 @@ namespace {
 
 constexpr qint64 sampledRecords = 200; //!< at one place of a source topic
 constexpr int sampledTopics = 8;
-constexpr qint64 comparedDeadLetters = 5000;
+constexpr qint64 comparedDeadLetters = 5000; //!< read to recognise the failed records of a sample
 constexpr qsizetype sampledBytes = qsizetype(16) * 1024 * 1024; //!< of each read
 
 std::optional<std::pair<int, qint64>> sourcePositionOf(const DeadLetter &letter)

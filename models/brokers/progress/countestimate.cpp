@@ -41,6 +41,7 @@ EpochMs retryTime(const DestinationCopies &copies, const Queue &queue)
 //! What \a retryQueues add to the retry time. The user's time includes them.
 EpochMs retryDelays(const DestinationCopies &copies, const std::vector<Queue> &retryQueues)
 {
+    // SQS's maximum, assumed where the delay is unknown.
     constexpr EpochMs longestMessageDelay = 900'000;
     EpochMs delay = 0;
     for (const Queue &queue : retryQueues)

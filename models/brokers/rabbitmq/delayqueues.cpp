@@ -11,7 +11,7 @@ namespace {
 
 //! Shared queues with longer delays mostly hold scheduled messages, not retries.
 constexpr EpochMs longestSharedDelay = 300'000;
-constexpr int usualRounds = 3;
+constexpr int usualRounds = 3; //!< the fewest retries that are waited for
 constexpr int mostRounds = 10;
 
 bool isOpenEnded(const DelayQueueSample &queue)

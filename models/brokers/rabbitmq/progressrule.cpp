@@ -366,6 +366,7 @@ EpochMs retryTimeOf(const DestinationCopies &copies)
 
 EpochMs gracePeriodOf(const DestinationCopies &copies, bool isAutoAcknowledged)
 {
+    // A consumer may acknowledge before it processes, as Celery does.
     constexpr EpochMs assumedProcessingMs = 60'000;
     if (copies.wasMovedByPolicy && !isAutoAcknowledged) // this consumer rejects what fails
         return 0;

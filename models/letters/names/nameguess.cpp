@@ -156,6 +156,7 @@ NameGuess NameGuess::of(std::span<const LetterEntry> sample, const MessageDecode
 
 FieldPath NameGuess::best(const std::optional<FieldPath> &previous) const
 {
+    // A saved guess changes only if so many messages contradict it.
     constexpr qsizetype conclusiveSample = 8;
     constexpr int clearLead = 30;
     constexpr int convincing = 55;

@@ -50,6 +50,7 @@ QCoro::Task<Result<void>> DlqArrivals::findDlqs(QPointer<Broker> broker)
 
 QCoro::Task<Result<DlqArrivals::Growth>> DlqArrivals::growth(QPointer<Broker> broker)
 {
+    // With a deeper DLQ, waiting for its late counts is quicker than reading it.
     constexpr qint64 quickToRead = 2000;
     if (!m_broker || m_broker != broker) {
         if (const auto found = co_await findDlqs(broker); !found)

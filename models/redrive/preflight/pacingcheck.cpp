@@ -41,7 +41,7 @@ QCoro::Task<> PacingCheck::finish()
 
 QCoro::Task<> PacingCheck::checkConsumers()
 {
-    constexpr int mostChecked = 20;
+    constexpr int mostChecked = 20; // destinations
     const auto reader = broker() ? broker()->progressReader() : nullptr;
     for (const auto &[queue, copies] : m_destinations | std::views::take(mostChecked)) {
         ConsumerBacklog backlog{.status = ConsumerProgress::Status::NoCounts};
