@@ -34,7 +34,7 @@
         <p>Looking at a DLQ costs the broker less, and stops before a delivery limit removes a message.</p>
         <p>Incident files and ticket summaries hide all personal data that the program recognises.</p>
         <p>Before you upgrade, back up the data folder, because earlier releases refuse the new journal.</p>
-        <p>Afterwards, check your notes on causes, which are grouped anew. The manual's page on upgrading lists the changes for scripts.</p>
+        <p>Afterwards, check your notes on causes, which are grouped anew. The manual's changelog lists the changes for scripts.</p>
       </description>
     </release>
     <release version="0.3.0" date="2027-01-01">
@@ -44,7 +44,7 @@
         <p>One search covers every DLQ and the history, for one ID or a pasted list.</p>
         <p>Connections work through SSH tunnels, proxies and sign-in gateways.</p>
         <p>A dry run with --json prints its notes. Verification notices a RabbitMQ restart that closely follows a redrive.</p>
-        <p>Two releases were numbered 0.2.0. The manual's page on upgrading has the steps for each.</p>
+        <p>Two releases were numbered 0.2.0. The manual's changelog has the steps for each.</p>
       </description>
     </release>
     <release version="0.2.0" date="2026-12-27">

@@ -144,7 +144,7 @@ QStringList pages()
         u"docs/reference/README.md"_s,
         u"docs/reference/install.md"_s,
         u"docs/reference/connections.md"_s,
-        u"docs/reference/upgrading.md"_s,
+        u"CHANGELOG.md"_s,
         u"docs/reference/searching.md"_s,
         u"docs/reference/payloads.md"_s,
         u"docs/reference/redrive.md"_s,
