@@ -40,7 +40,7 @@ class SchemaRegistry;
 class SourceHistory;
 
 /*! One connection to one message broker. tests/contract checks this contract for every broker, and
-    CONTRIBUTING.md says how to add one.
+    docs/development/extending.md says how to add one.
 
     Thread: the GUI thread; nothing here blocks. What a broker cannot do is data (Capabilities), never a call that fails
    with "unsupported". Errors say with Error::mayHaveHappened whether a change may have been made. No call is repeated
