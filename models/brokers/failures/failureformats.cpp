@@ -7,7 +7,7 @@
 
 using namespace Qt::StringLiterals;
 
-// docs/reference/failure-reasons.md lists what each row was checked against.
+// docs/development/compatibility.md lists what each row was checked against.
 namespace dlo::failures {
 
 namespace {
