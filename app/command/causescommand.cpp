@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
+#include "core/job.h"
 #include "command/command.h"
 
 #include "command/causejson.h"
@@ -22,9 +23,6 @@
 #include "session/decisionstore.h"
 #include "views/text/decisiontexts.h"
 #include "command/decidedreading.h"
-
-#include <QCoroFuture>
-#include <QtConcurrentRun>
 
 using namespace Qt::StringLiterals;
 
@@ -185,12 +183,9 @@ QCoro::Task<ExitCode> runCauses(CommandContext *context)
         if (page->empty())
             break;
         expiry.add(*page);
-        auto reducing = QtConcurrent::run(
-            [&, decoder = MessageDecoder::of(broker)] { failures.add(*page, stored.keys(), decoder); });
-        co_await qCoro(reducing).waitForFinished();
+        co_await onWorker([&, decoder = MessageDecoder::of(broker)] { failures.add(*page, stored.keys(), decoder); });
     }
-    auto grouping = QtConcurrent::run(causesOf, failures.letters);
-    const LetterGroups causes = co_await qCoro(grouping).takeResult();
+    const LetterGroups causes = co_await onWorker(causesOf, failures.letters);
     const ExitCode printed
         = printCauses(context->out(), causes, filter.line(), stored.withAliases(failures.aliases), decisions, failures);
 

@@ -3,6 +3,7 @@
 
 #include "command/commandcontext.h"
 
+#include "core/job.h"
 #include "brokers/signin/signinoptions.h"
 #include "brokers/storedpayloads.h"
 #include "command/acceptedmapping.h"
@@ -39,11 +40,9 @@
 #include "decisions/conditions/conditionkey.h"
 #include "session/decisionstore.h"
 
-#include <QCoroFuture>
 #include <QDir>
 #include <QTemporaryDir>
 #include <QTimer>
-#include <QtConcurrentRun>
 
 #include <utility>
 #include <QSettings>
@@ -650,9 +649,8 @@ QCoro::Task<CommandContext::Opened> CommandContext::openFile(QString path)
 {
     if (const auto keys = loadKeys(); !keys)
         co_return std::unexpected(keys.error());
-    auto reading
-        = QtConcurrent::run([path, cancelled = flagOnInterrupt(this)] { return FileSummary::read(path, *cancelled); });
-    const auto summary = co_await qCoro(reading).takeResult();
+    const auto summary
+        = co_await onWorker([path, cancelled = flagOnInterrupt(this)] { return FileSummary::read(path, *cancelled); });
     if (!summary)
         co_return std::unexpected(commandfiles::fail(*this, summary.error()));
     auto broker = std::make_unique<FileBroker>(*summary);

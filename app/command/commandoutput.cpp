@@ -3,6 +3,7 @@
 
 #include "command/commandoutput.h"
 
+#include "core/job.h"
 #include "brokers/descriptor.h"
 #include "command/jsonrecord.h"
 #include "journal/journal.h"
@@ -14,9 +15,6 @@
 #include <algorithm>
 #include <array>
 #include <cerrno>
-
-#include <QCoroFuture>
-#include <QtConcurrentRun>
 
 using namespace Qt::StringLiterals;
 
@@ -171,7 +169,7 @@ QCoro::Task<bool> CommandOutput::confirm(QString question)
     platform::discardTypedInput(); // an answer counts only once the question can be read
     errorPipe().put(terminalSafe(redacted(visible(question).toUtf8())) + " [y/N] ");
     drain();
-    auto reading = QtConcurrent::run([]() -> std::optional<QByteArray> {
+    const auto answer = co_await onWorker([]() -> std::optional<QByteArray> {
         QByteArray line;
         for (char byte = 0; platform::readAll(platform::standardInput, &byte, 1) == 1; line += byte) {
             if (byte == '\n')
@@ -179,7 +177,6 @@ QCoro::Task<bool> CommandOutput::confirm(QString question)
         }
         return std::nullopt;
     });
-    const auto answer = co_await qCoro(reading).takeResult();
     if (!answer)
         errorPipe().put("\n");
     co_return answer == "y" || answer == "yes";

@@ -3,6 +3,7 @@
 
 #include "command/decidedreading.h"
 
+#include "core/job.h"
 #include "command/commandsamples.h"
 #include "command/letterstream.h"
 #include "command/readwarnings.h"
@@ -11,9 +12,7 @@
 #include "command/jsonrecord.h"
 #include "command/conditionsjson.h"
 
-#include <QCoroFuture>
 #include <QDateTime>
-#include <QtConcurrentRun>
 
 namespace dlo {
 
@@ -45,9 +44,8 @@ QCoro::Task<std::expected<DecidedReading, ExitCode>> readDecided(CommandContext 
             sources.leftBehind = context->decisions().leftBehind(scope);
             sources.failedCopies = co_await readFailedCopies(context->historyOf(*broker).first, scope.broker);
         }
-        auto sorting = QtConcurrent::run(
+        reading.sorted = co_await onWorker(
             [&] { return sortMessages(stream.query().queue.value_or(QString()), letters, sources); });
-        reading.sorted = co_await qCoro(sorting).takeResult();
     }
     reading.list = {.entries = std::make_shared<const EntryList>(std::move(letters)),
                     .coverage = stream.hasReadWholeList() ? LoadedList::Coverage::Queues : LoadedList::Coverage::None,

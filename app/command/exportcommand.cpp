@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
+#include "core/job.h"
 #include "command/command.h"
 
 #include "command/commandfiles.h"
@@ -18,9 +19,7 @@
 #include "core/savefile.h"
 
 #include <QCoreApplication>
-#include <QCoroFuture>
 #include <QDateTime>
-#include <QtConcurrentRun>
 
 #include <cerrno>
 #include <ranges>
@@ -71,11 +70,10 @@ QCoro::Task<ExitCode> exportAll(CommandContext *context, CommandConnection *conn
             break;
         const auto decoded = co_await filter->decoded(&*letters);
         if (!context->arguments().has(u"decrypted"_s)) {
-            auto omitting = QtConcurrent::run([&, decoder = MessageDecoder::of(connection->broker.get())] {
+            co_await onWorker([&, decoder = MessageDecoder::of(connection->broker.get())] {
                 for (DeadLetter &letter : *letters)
                     letter = withoutOmittedValues(std::move(letter), sink->format(), decoder);
             });
-            co_await qCoro(omitting).waitForFinished();
         }
         for (const auto &[letter, text] : std::views::zip(*letters, decoded)) {
             if (const auto added = sink->add(letter, text); !added)

@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
+#include "core/job.h"
 #include "command/command.h"
 
 #include "command/commandfiles.h"
@@ -13,9 +14,7 @@
 #include "views/text/preflightsentences.h"
 #include "command/stoponinterrupt.h"
 
-#include <QCoroFuture>
 #include <QLocale>
-#include <QtConcurrentRun>
 
 using namespace Qt::StringLiterals;
 
@@ -153,11 +152,11 @@ QCoro::Task<ExitCode> runImport(CommandContext *context)
     if (const auto claimed = commandfiles::claim(*context, request.file); !claimed)
         co_return claimed.error();
     const auto done = std::make_shared<std::atomic<qint64>>();
-    auto reading = QtConcurrent::run(
+    auto reading = onWorker(
         [request, done, token = stopOnInterrupt(context)] { return importLetters(request, token, done.get()); });
     std::optional<ProgressLine> progress(std::in_place, out);
     progress->follow([done] { return u"Reading: %1"_s.arg(QLocale::c().formattedDataSize(*done)); });
-    auto imported = co_await qCoro(reading).takeResult();
+    auto imported = co_await reading;
     progress.reset();
     if (!imported)
         co_return commandfiles::fail(*context, imported.error().where, imported.error().code);
@@ -169,8 +168,7 @@ QCoro::Task<ExitCode> runImport(CommandContext *context)
     if (!opened)
         co_return opened.error();
     const auto target = ImportTarget::of(*(*opened)->broker, arguments.has(u"no-headers"_s));
-    auto fitting = QtConcurrent::run([target, all = *std::move(imported)] { return target.fit(all); });
-    auto fitted = co_await qCoro(fitting).takeResult();
+    auto fitted = co_await onWorker([target, all = *std::move(imported)] { return target.fit(all); });
     if (fitted.withoutSource > 0 && arguments.value(u"to-queue"_s).isEmpty())
         co_return out.fail(ExitCode::Usage,
                            u"The file names no source queue for %1. Use --to-queue to name the destination."_s.arg(

@@ -3,6 +3,7 @@
 
 #include "command/letterfilter.h"
 
+#include "core/job.h"
 #include "content/chain/queuedecoders.h"
 #include "command/counted.h"
 #include "command/filterargument.h"
@@ -13,8 +14,6 @@
 #include "views/text/searchsentences.h"
 
 #include <QSettings>
-#include <QCoroFuture>
-#include <QtConcurrentRun>
 
 using namespace Qt::StringLiterals;
 
@@ -115,7 +114,7 @@ QCoro::Task<std::vector<DeadLetter>> LetterFilter::matchesOf(std::vector<DeadLet
 {
     std::vector results(page.size(), Observation<SearchGap>(true));
     if (!m_search.isEmpty()) { // on a worker, which can wait for a registry
-        auto testing = QtConcurrent::run([&] {
+        co_await onWorker([&] {
             std::ranges::transform(LetterEntry::ofAll(page), results.begin(), [this](const LetterEntry &letter) {
                 const auto match = m_search.test(letter);
                 if (m_commas)
@@ -123,7 +122,6 @@ QCoro::Task<std::vector<DeadLetter>> LetterFilter::matchesOf(std::vector<DeadLet
                 return match;
             });
         });
-        co_await qCoro(testing).waitForFinished();
     }
     std::vector<DeadLetter> matches;
     for (std::size_t row = 0; row < page.size() && m_matched < m_limit; ++row, ++m_tested) {
@@ -242,14 +240,13 @@ void LetterFilter::report(const LetterStream &stream)
 
 QCoro::Task<std::vector<std::optional<QByteArray>>> LetterFilter::decoded(const std::vector<DeadLetter> *page) const
 {
-    auto decoding = QtConcurrent::run([this, page, withDecrypted = m_context.arguments().has(u"decrypted"_s)] {
+    co_return co_await onWorker([this, page, withDecrypted = m_context.arguments().has(u"decrypted"_s)] {
         std::vector<std::optional<QByteArray>> texts(page->size());
         std::ranges::transform(*page, texts.begin(), [&](const DeadLetter &letter) {
             return m_search.decoder().forExport(letter, withDecrypted);
         });
         return texts;
     });
-    co_return co_await qCoro(decoding).takeResult();
 }
 
 } // namespace dlo

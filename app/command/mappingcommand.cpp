@@ -1,15 +1,13 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
+#include "core/job.h"
 #include "command/command.h"
 
 #include "command/acceptedmapping.h"
 #include "command/jsonrecord.h"
 #include "command/letterstream.h"
 #include "redrive/republishrules.h"
-
-#include <QCoroFuture>
-#include <QtConcurrentRun>
 
 using namespace Qt::StringLiterals;
 
@@ -99,9 +97,8 @@ QCoro::Task<ExitCode> runMapping(CommandContext *context)
     const auto sample = co_await readSample(context, &broker, MappingProposal::sampleSize);
     if (!sample)
         co_return context->out().fail(sample.error());
-    auto proposing
-        = QtConcurrent::run([&sample, rules = RepublishRules::of(&broker)] { return rules.proposeMapping(*sample); });
-    const MappingProposal proposal = co_await qCoro(proposing).takeResult();
+    const MappingProposal proposal
+        = co_await onWorker([&sample, rules = RepublishRules::of(&broker)] { return rules.proposeMapping(*sample); });
     const QString present = broker.failureRules().mappingText();
     const bool isAccepted = accepts && !proposal.lines.isEmpty();
     if (const ExitCode saved

@@ -3,11 +3,9 @@
 
 #include "command/namelookup.h"
 
+#include "core/job.h"
 #include "brokers/messageidentity.h"
 #include "command/nameoutput.h"
-
-#include <QCoroFuture>
-#include <QtConcurrentRun>
 
 #include <ranges>
 
@@ -36,7 +34,7 @@ QCoro::Task<> NameLookup::add(std::vector<LetterEntry> page)
 
 QCoro::Task<> NameLookup::nameWaiting()
 {
-    auto naming = QtConcurrent::run([this] {
+    co_await onWorker([this] {
         for (const auto &page : std::exchange(m_waiting, {})) {
             m_namer.learn(page);
             for (const LetterEntry &entry : page) {
@@ -46,7 +44,6 @@ QCoro::Task<> NameLookup::nameWaiting()
             }
         }
     });
-    co_await qCoro(naming).waitForFinished();
     m_waitingBytes = 0;
 }
 

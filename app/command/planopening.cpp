@@ -3,6 +3,7 @@
 
 #include "command/planopening.h"
 
+#include "core/job.h"
 #include "command/commandfiles.h"
 #include "command/connectionchoice.h"
 #include "command/queuecheck.h"
@@ -13,10 +14,8 @@
 #include "platform/shell.h"
 #include "sharing/deeplink.h"
 
-#include <QCoroFuture>
 #include <QDir>
 #include <QFileInfo>
-#include <QtConcurrentRun>
 
 using namespace Qt::StringLiterals;
 
@@ -42,9 +41,8 @@ QCoro::Task<std::expected<SavedPlan, ExitCode>> openPlanFile(CommandContext *con
 {
     if (const auto claimed = commandfiles::claim(*context, file); !claimed)
         co_return std::unexpected(claimed.error());
-    auto future = QtConcurrent::run(
+    auto plan = co_await onWorker(
         [file, token = stopOnInterrupt(context)] { return openPlan({.file = file, .acceptsPipe = true}, token); });
-    auto plan = co_await qCoro(future).takeResult();
     if (!plan) {
         const QString what = file == userfile::standardInput ? u"Standard input"_s : u"\"%1\""_s.arg(file);
         co_return std::unexpected(context->out().fail(

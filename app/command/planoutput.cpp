@@ -3,6 +3,7 @@
 
 #include "command/planoutput.h"
 
+#include "core/job.h"
 #include "command/counted.h"
 #include "command/draft/draftcompletion.h"
 #include "command/planopening.h"
@@ -14,9 +15,7 @@
 #include "command/standardoutput.h"
 #include "platform/console.h"
 
-#include <QCoroFuture>
 #include <QFile>
-#include <QtConcurrentRun>
 
 #include <cerrno>
 
@@ -75,10 +74,8 @@ QCoro::Task<std::expected<PlanWritten, ExitCode>> writePlanFile(CommandContext *
                         .decrypted = context->arguments().has(u"decrypted"_s),
                         .plan = std::move(plan),
                         .decoder = MessageDecoder::of(broker)};
-    auto future = QtConcurrent::run([writing = std::move(writing), stop = stopOnInterrupt(context), done] {
-        return writeAnywhere(writing, stop, done.get());
-    });
-    const PlanWritten written = co_await qCoro(future).takeResult();
+    const PlanWritten written = co_await onWorker([writing = std::move(writing), stop = stopOnInterrupt(context),
+                                                   done] { return writeAnywhere(writing, stop, done.get()); });
     if (written.error)
         co_return std::unexpected(failPlanWrite(out, file, written));
     co_return written;

@@ -3,6 +3,7 @@
 
 #include "command/queueredrive.h"
 
+#include "core/job.h"
 #include "command/counted.h"
 #include "command/diagnose/diagnosisoutput.h"
 #include "command/diagnose/suggestedfixes.h"
@@ -14,9 +15,6 @@
 #include "views/text/drafttexts.h"
 #include "command/rememberoption.h"
 #include "command/resolvejob.h"
-
-#include <QCoroFuture>
-#include <QtConcurrentRun>
 
 using namespace Qt::StringLiterals;
 
@@ -34,11 +32,10 @@ QCoro::Task<std::expected<SuggestedFix, ExitCode>> diagnoseSelected(CommandConte
     DiagnosisReport report(selected, sources, std::nullopt);
     ProgressLine line(out);
     line.show(u"Finding causes and fixes…"_s);
-    auto finding = QtConcurrent::run([&, cancelled = flagOnInterrupt(context)] {
+    auto fix = co_await onWorker([&, cancelled = flagOnInterrupt(context)] {
         report.findOffers(*cancelled);
         return isWanted && !*cancelled ? SuggestedFix::of(report, sources.rules) : SuggestedFix();
     });
-    auto fix = co_await qCoro(finding).takeResult();
     line.clear();
     if (context->isInterrupted())
         co_return std::unexpected(ExitCode::Failed);

@@ -3,6 +3,7 @@
 
 #include "command/rememberoption.h"
 
+#include "core/job.h"
 #include "command/answeroptions.h"
 #include "command/jsonrecord.h"
 #include "redrive/preflight/plancheck.h"
@@ -12,8 +13,6 @@
 #include "command/decidedreading.h"
 #include "session/decisionstore.h"
 
-#include <QCoroFuture>
-#include <QtConcurrentRun>
 #include <QSettings>
 
 using namespace Qt::StringLiterals;
@@ -75,10 +74,9 @@ QCoro::Task<ExitCode> RememberOption::prepare(CommandConnection *connection, Pla
     const QHash<QString, MaskRules> masks = maskstore::load(settings);
     for (const QString &id : m_context.savedIdsOf(connection->profile))
         messages.masks = messages.masks + masks.value(id);
-    auto finding
-        = QtConcurrent::run(reviewedCauses, messages, m_head,
+    auto causes
+        = co_await onWorker(reviewedCauses, messages, m_head,
                             m_context.decisions().decisions(m_context.decisionScope(*connection)), draft.rules());
-    auto causes = co_await qCoro(finding).takeResult();
     if (!causes || m_head.change.specification().decrypted)
         co_return out.fail(
             ExitCode::Refused,

@@ -3,12 +3,10 @@
 
 #include "command/rewritewarning.h"
 
+#include "core/job.h"
 #include "command/stoponinterrupt.h"
 #include "plan/changescope.h"
 #include "views/text/decodersentences.h"
-
-#include <QCoroFuture>
-#include <QtConcurrentRun>
 
 #include <array>
 
@@ -18,9 +16,9 @@ namespace dlo {
 
 QCoro::Task<void> warnOfRewriting(CommandContext *context, Broker *broker, RedrivePlan plan)
 {
-    auto future = QtConcurrent::run(rewritesUneditedFields, std::move(plan), RepublishRules::of(broker),
-                                    stopOnInterrupt(context));
-    if (co_await qCoro(future).takeResult())
+    auto future
+        = onWorker(rewritesUneditedFields, std::move(plan), RepublishRules::of(broker), stopOnInterrupt(context));
+    if (co_await future)
         context->out().warn(u"fields-rewritten"_s, sentences::rewriting(std::array{DecoderId::Registry}));
 }
 

@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
+#include "core/job.h"
 #include "command/command.h"
 
 #include "content/decodedmessage.h"
@@ -19,9 +20,6 @@
 #include "views/text/sentences.h"
 #include "payload/decode/recordenvelope.h"
 #include "platform/console.h"
-
-#include <QCoroFuture>
-#include <QtConcurrentRun>
 
 using namespace Qt::StringLiterals;
 
@@ -161,7 +159,7 @@ QCoro::Task<std::optional<DecodedMessage>> decodeShown(CommandContext *context, 
 {
     if (context->arguments().has(u"payload"_s))
         co_return std::nullopt;
-    auto decoding = QtConcurrent::run([decoder = MessageDecoder::of(broker), letter] {
+    auto decoded = co_await onWorker([decoder = MessageDecoder::of(broker), letter] {
         return decoder.decode(letter).or_else([&](const Refusal &refusal) -> DecodedMessage::Outcome {
             if (refusal.code != Refusal::Code::NotDecodable)
                 return std::unexpected(refusal);
@@ -169,7 +167,6 @@ QCoro::Task<std::optional<DecodedMessage>> decodeShown(CommandContext *context, 
             return DecodedMessage::configured(original.payload.bytes(), decoder.contextOf(original));
         });
     });
-    auto decoded = co_await qCoro(decoding).takeResult();
     if (decoded && !decoded->encryptedFields().isEmpty())
         context->out().warn(u"payload-not-decoded"_s,
                             u"No key decrypts %1."_s.arg(decoded->encryptedFields().join(u", ")));

@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
+#include "core/job.h"
 #include "app/command/command.h"
 #include "app/command/commandcontext.h"
 #include "app/command/commandfiles.h"
@@ -14,9 +15,6 @@
 #include "change/values/valuelookup.h"
 #include "exchange/letterswriter.h"
 #include "plan/lookuptemplate.h"
-
-#include <QCoroFuture>
-#include <QtConcurrentRun>
 
 using namespace Qt::StringLiterals;
 
@@ -104,11 +102,11 @@ QCoro::Task<ExitCode> runTemplate(CommandContext *context)
             co_return known;
     }
     const bool lacksSome = warnOfRead(*context, stream);
-    auto making = QtConcurrent::run(LookupTemplate::of, *ValueLookup::fieldsOf(*lookup),
-                                    RedrivePlan{.letters = std::move(letters)}, RepublishRules::of(broker),
-                                    context->arguments().has(u"decrypted"_s) ? LookupTemplate::Decrypted::Included
-                                                                             : LookupTemplate::Decrypted::KeysOnly);
-    const ExitCode written = writeTemplate(*context, co_await qCoro(making).takeResult());
+    auto making = onWorker(LookupTemplate::of, *ValueLookup::fieldsOf(*lookup),
+                           RedrivePlan{.letters = std::move(letters)}, RepublishRules::of(broker),
+                           context->arguments().has(u"decrypted"_s) ? LookupTemplate::Decrypted::Included
+                                                                    : LookupTemplate::Decrypted::KeysOnly);
+    const ExitCode written = writeTemplate(*context, co_await making);
     co_return written == ExitCode::Done &&lacksSome ? ExitCode::Incomplete : written;
 }
 

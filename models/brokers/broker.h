@@ -193,7 +193,7 @@ public:
     };
     //! Looks at a payload and tells. A value that needs no broker: any thread, also when the connection has gone.
     using PayloadCheck = std::function<std::optional<Refusal>(QByteArrayView payload)>;
-    //! The check for this broker as it is known now. A long payload takes its time: on a worker (offload()).
+    //! The check for this broker as it is known now. A long payload takes its time: on a worker (poolFor()).
     [[nodiscard]] virtual PayloadCheck payloadCheck() const = 0;
 
     //! A payload as the broker would store it and hand it out, and in what that differs from what was sent.

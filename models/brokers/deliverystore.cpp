@@ -3,13 +3,12 @@
 
 #include "brokers/deliverystore.h"
 
+#include "core/job.h"
 #include "brokers/jsonread.h"
 #include "core/savefile.h"
 
-#include <QCoroFuture>
 #include <QCryptographicHash>
 #include <QDir>
-#include <QtConcurrentRun>
 
 #include <algorithm>
 #include <limits>
@@ -85,7 +84,7 @@ QCoro::Task<Result<DeliveryRecord>> DeliveryStore::load(QString queue) const
     const QString path = pathOf(queue);
     const auto turns = m_turns;
     co_await Turns::enter(turns);
-    auto record = co_await QtConcurrent::run([path] { return readDeliveryFile(path); });
+    auto record = co_await onWorker([path] { return readDeliveryFile(path); });
     Turns::leave(turns);
     co_return record;
 }
@@ -95,7 +94,7 @@ QCoro::Task<Result<void>> DeliveryStore::save(QString queue, DeliveryRecord reco
     const QString path = pathOf(queue);
     const auto turns = m_turns;
     co_await Turns::enter(turns);
-    auto written = co_await QtConcurrent::run([path, record] { return writeDeliveryFile(path, record); });
+    auto written = co_await onWorker([path, record] { return writeDeliveryFile(path, record); });
     Turns::leave(turns);
     co_return written;
 }

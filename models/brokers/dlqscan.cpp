@@ -3,14 +3,13 @@
 
 #include "brokers/dlqscan.h"
 
+#include "core/job.h"
 #include "brokers/broker.h"
 #include "brokers/pageselector.h"
 #include "core/wakeup.h"
 
-#include <QCoroFuture>
 #include <QPointer>
 #include <QThreadPool>
-#include <QtConcurrentRun>
 
 namespace dlo {
 
@@ -98,7 +97,7 @@ private:
                     selected.pack();
             };
             if (usesWorker)
-                co_await QtConcurrent::run(select);
+                co_await onWorker(select);
             else
                 select();
             if (self->reader)

@@ -2,12 +2,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 
 #include "brokers/letterreader.h"
+#include "core/job.h"
 #include "brokers/blocks/letterentry.h"
 #include "brokers/blocks/blockbuilder.h"
 
 #include <QPointer>
-#include <QCoroFuture>
-#include <QtConcurrentRun>
 
 namespace dlo {
 
@@ -51,7 +50,7 @@ QCoro::Task<Result<LetterPage>> LetterReader::next()
 {
     auto page = co_await nextPacked();
     if (page && page->packed)
-        co_await QtConcurrent::run([&page] { unpack(*page); });
+        co_await onWorker([&page] { unpack(*page); });
     co_return page;
 }
 

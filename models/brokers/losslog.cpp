@@ -3,16 +3,15 @@
 
 #include "brokers/losslog.h"
 
+#include "core/job.h"
 #include "brokers/jsonread.h"
 #include "core/savefile.h"
 #include "json/jsonwrite.h"
 
-#include <QCoroFuture>
 #include <QCryptographicHash>
 #include <QDir>
 #include <QPointer>
 #include <QUuid>
-#include <QtConcurrentRun>
 
 using namespace Qt::StringLiterals;
 
@@ -101,7 +100,7 @@ QCoro::Task<> LossLog::synchronise(QStringList dismissed)
     const auto unwritten = m_unwritten;
     const auto turns = m_turns;
     co_await Turns::enter(turns);
-    Losses losses = co_await QtConcurrent::run(updateLossFiles, path, *unwritten, dismissed);
+    Losses losses = co_await onWorker(updateLossFiles, path, *unwritten, dismissed);
     for (const QString &file : losses.keys() + dismissed)
         unwritten->remove(file);
     losses.insert(*unwritten);

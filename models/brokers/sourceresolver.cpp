@@ -3,13 +3,12 @@
 
 #include "brokers/sourceresolver.h"
 
+#include "core/job.h"
 #include "brokers/broker.h"
 #include "brokers/failures/deathhistory.h"
 #include "brokers/blocks/letterentry.h"
 
 #include <QPointer>
-#include <QCoroFuture>
-#include <QtConcurrentRun>
 
 namespace dlo {
 
@@ -111,7 +110,7 @@ QCoro::Task<> LiveSources::resolve(LetterPage *page)
         co_return;
     if (!packed)
         co_return replaceIn(page->letters);
-    co_await QtConcurrent::run([&] {
+    co_await onWorker([&] {
         unpack(*page);
         replaceIn(page->letters);
         const auto entries = LetterEntry::ofAll(std::exchange(page->letters, {}));

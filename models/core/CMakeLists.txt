@@ -34,7 +34,6 @@ dlo_add_library(NAME core ROOT ${PROJECT_SOURCE_DIR}/models
         logging.h
         networkerror.cpp
         networkerror.h
-        offload.h
         overloaded.h
         redactor.cpp
         redactor.h
@@ -59,9 +58,9 @@ dlo_add_library(NAME core ROOT ${PROJECT_SOURCE_DIR}/models
         uploaddevice.cpp
         uploaddevice.h
         wakeup.h
-        latestjob.h
+        job.cpp
+        job.h
         lazyrowmodel.h
-        workerresult.h
         proxyresolver.cpp
         proxyresolver.h
         proxysettings.cpp

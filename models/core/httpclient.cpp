@@ -3,6 +3,7 @@
 
 #include "core/httpclient.h"
 
+#include "core/job.h"
 #include "core/accessmanager.h"
 #include "core/httptransfer.h"
 #include "core/proxyresolver.h"
@@ -17,7 +18,6 @@
 #include <QScopeGuard>
 #include <QSslConfiguration>
 #include <QTimer>
-#include <QtConcurrentRun>
 
 #include <algorithm>
 #include <optional>
@@ -119,7 +119,7 @@ public:
     std::shared_ptr<TlsSessions> sessions = std::make_shared<TlsSessions>();
     //! Unless it names files, made for the first HTTPS request: even an empty one makes Qt parse all system CAs.
     std::optional<QSslConfiguration> tls;
-    std::optional<QFuture<Result<QSslConfiguration>>> decryptedTls; //!< becomes tls
+    std::optional<Job<Result<QSslConfiguration>>> decryptedTls; //!< becomes tls
     std::vector<std::shared_ptr<HttpTransfer>> transfers;
     std::vector<std::shared_ptr<PendingWait>> waits;
     std::shared_ptr<RequestThrottle> throttle = std::make_shared<RequestThrottle>();
@@ -267,8 +267,8 @@ Result<void> HttpClient::setTls(const TlsOptions &options)
     d->decryptedTls.reset();
     if (isEncrypted) {
         // Deriving a key from a password is slow by design, so a worker does it, and send() reports its error.
-        d->decryptedTls = QtConcurrent::run(loadTls, options);
-        d->decryptedTls->then(this, [this](const Result<QSslConfiguration> &) {
+        d->decryptedTls = onWorker(loadTls, options);
+        d->decryptedTls->end().then(this, [this] {
             for (const auto &pending : d->waits) {
                 if (!pending->timer.isActive())
                     pending->timer.start(0);
@@ -295,7 +295,7 @@ QCoro::Task<Result<HttpResponse>> HttpClient::send(HttpRequest request)
         co_return fail(*std::move(error));
 
     while (d->decryptedTls) {
-        if (d->decryptedTls->isFinished()) {
+        if (d->decryptedTls->end().isFinished()) {
             const auto loaded = d->decryptedTls->result();
             if (!loaded)
                 co_return fail(loaded.error());

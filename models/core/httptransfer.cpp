@@ -7,7 +7,7 @@
 #include "core/addressmap.h"
 #include "core/logging.h"
 #include "core/networkerror.h"
-#include "core/offload.h"
+#include "core/job.h"
 #include "core/tlsfiles.h"
 #include "core/uploaddevice.h"
 #include "core/errorcode.h"
@@ -255,7 +255,8 @@ QCoro::Task<> HttpTransfer::unpack(ZlibForm form)
     const std::weak_ptr<HttpTransfer> weak = weak_from_this();
     const auto read
         = [form, limit = m_request.maxBody](const QByteArray &packed) { return inflated(packed, form, limit); };
-    Inflated plain = co_await offload(std::exchange(m_body, {}), read, largestPackedOnThisThread);
+    QThreadPool *const pool = poolFor(m_body.size(), largestPackedOnThisThread);
+    Inflated plain = co_await onWorker(pool, read, std::exchange(m_body, {}));
     const auto keep = weak.lock();
     if (!keep || m_finished)
         co_return;

@@ -4,7 +4,7 @@
 #include "core/proxyresolver.h"
 
 #include "core/accessmanager.h"
-#include "core/workerresult.h"
+#include "core/job.h"
 
 #include <QPointer>
 

@@ -3,14 +3,12 @@
 
 #include "decisions/queuereading.h"
 
+#include "core/job.h"
 #include "brokers/dlqscan.h"
 #include "decisions/decisionwatch.h"
 #include "dlq/dlqindex.h"
 #include "session/decisionstore.h"
 #include "session/session.h"
-
-#include <QCoroFuture>
-#include <QtConcurrentRun>
 
 #include <deque>
 
@@ -66,7 +64,7 @@ QCoro::Task<QueueReading> readQueues(QPointer<Session> session, QPointer<Decisio
                             .rules = RepublishRules::of(session->client()),
                             .now = QDateTime::currentMSecsSinceEpoch()};
     sources.failedCopies = co_await readFailedCopies(&session->journal(), session->broker());
-    auto sorting = QtConcurrent::run([reading, letters = std::move(letters), sources] mutable {
+    co_return co_await onWorker([reading, letters = std::move(letters), sources] mutable {
         EntryList all;
         for (const auto &[queue, ofQueue] : letters) {
             reading.sorted[queue] = sortMessages(queue, ofQueue, sources);
@@ -75,7 +73,6 @@ QCoro::Task<QueueReading> readQueues(QPointer<Session> session, QPointer<Decisio
         reading.all = std::make_shared<const EntryList>(std::move(all));
         return reading;
     });
-    co_return co_await qCoro(sorting).takeResult();
 }
 
 } // namespace dlo

@@ -6,7 +6,6 @@
 #include "depth/curveforecast.h"
 #include "depth/depthhistory.h"
 
-#include <QCoroFuture>
 #include <QPointer>
 
 #include <algorithm>
@@ -43,11 +42,10 @@ template <typename Call>
 QCoro::Task<std::invoke_result_t<Call, DepthHistory &>> DepthKeeper::ask(Call call)
 {
     const QPointer<DepthKeeper> self(this);
-    auto future = m_worker.run([this, todo = std::move(call)] {
+    auto told = co_await m_worker.run([this, todo = std::move(call)] {
         auto answer = todo(*m_history);
         return std::pair(std::move(answer), m_history->trouble());
     });
-    auto told = co_await qCoro(future).takeResult();
     if (self)
         note(told.second);
     co_return std::move(told.first);

@@ -3,14 +3,13 @@
 
 #include "dlq/dlqindex.h"
 
+#include "core/job.h"
 #include "brokers/queueroles.h"
 #include "dlq/historystore.h"
 #include "dlq/indexdepthreader.h"
 #include "dlq/indexrefresher.h"
 #include "dlq/listclassifier.h"
 #include "dlq/removallog.h"
-#include <QCoroFuture>
-#include <QtConcurrentRun>
 
 namespace dlo {
 
@@ -137,7 +136,7 @@ QCoro::Task<> DlqIndex::addMessages(QString queue, std::vector<LetterEntry> lett
                  .extent = isWhole ? DlqRead::Extent::Whole : DlqRead::Extent::Part,
                  .startedAt = startedAt,
                  .readAt = m_context.depth.now()};
-    auto choosing = QtConcurrent::run([&letters] {
+    co_await onWorker([&letters] {
         QSet<quint64> seen;
         std::erase_if(letters, [&seen](const LetterEntry &letter) {
             const qsizetype before = seen.size();
@@ -145,7 +144,6 @@ QCoro::Task<> DlqIndex::addMessages(QString queue, std::vector<LetterEntry> lett
             return seen.size() == before;
         });
     });
-    co_await choosing;
     co_await recordWithCauses(self ? &m_context : nullptr, true, std::move(letters), &read.records);
     if (self)
         addListed(std::move(read));

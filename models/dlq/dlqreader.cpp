@@ -3,14 +3,13 @@
 
 #include "dlq/dlqreader.h"
 
+#include "core/job.h"
 #include "diagnosis/cause.h"
 #include "dlq/indexcontext.h"
 #include "dlq/maskedcauses.h"
 #include "letters/groups/maskedgroups.h"
 
-#include <QCoroFuture>
 #include <QDateTime>
-#include <QtConcurrentRun>
 
 #include <algorithm>
 #include <ranges>
@@ -72,9 +71,8 @@ QCoro::Task<> recordWithCauses(QPointer<IndexContext> context, bool maySample, s
                                FailureRecords *records)
 {
     if (context && maySample && !letters.empty() && !records->needsSamples()) {
-        auto choosing = QtConcurrent::run(
+        auto first = co_await onWorker(
             [&letters, count = context->samples.surveySize()] { return lettersForSamples(letters, count); });
-        auto first = co_await qCoro(choosing).takeResult();
         if (context && !first.empty())
             co_await context->samples.prepare(letters.front().queue(), std::move(first));
     }
@@ -82,8 +80,8 @@ QCoro::Task<> recordWithCauses(QPointer<IndexContext> context, bool maySample, s
         co_return;
     if (context->readObserver && !context->canReadFreely())
         context->readObserver(letters);
-    auto classifying = QtConcurrent::run([&letters, records, decoder = context->letters.decoder(),
-                                          masks = context->masks(), tests = context->kindTests()] {
+    const auto masked = co_await onWorker([&letters, records, decoder = context->letters.decoder(),
+                                           masks = context->masks(), tests = context->kindTests()] {
         for (const LetterEntry &letter : letters)
             records->addWithKind(letter, decoder, tests);
         auto byQueue = maskCauses(std::exchange(letters, {}), masks, decoder);
@@ -91,7 +89,6 @@ QCoro::Task<> recordWithCauses(QPointer<IndexContext> context, bool maySample, s
             records->setMaskedTexts(causes.texts);
         return byQueue;
     });
-    const auto masked = co_await qCoro(classifying).takeResult();
     if (context)
         publishMaskedCauses(context->connection.id, masked);
 }

@@ -3,7 +3,7 @@
 
 #include "dlq/historystore.h"
 
-#include "core/workerresult.h"
+#include "core/job.h"
 #include "diagnosis/cause/causekey.h"
 #include "dlq/indexcontext.h"
 #include "dlq/indexfile.h"
@@ -255,7 +255,7 @@ void HistoryStore::build()
             m_state->apply(queue, update, info.capabilities.identity, clock);
         return std::pair(m_state->entries, m_state->total(dlqs));
     };
-    WorkerResult(m_worker.run(std::move(work))).then(this, [this, loads, masks](const auto &result) {
+    m_worker.run(std::move(work)).then(this, [this, loads, masks](const auto &result) {
         std::tie(m_entries, m_total) = result;
         m_worker.post([this] { m_state->save(false); }); // not earlier: a cause that was never reported must stay new
         m_soon.start(0);

@@ -90,7 +90,7 @@ void ListClassifier::cacheCauses()
             std::ignore = failureCauseOf((*letters)[row], decoder);
         return std::optional<size_t>(letters->size());
     };
-    m_caching.start(idlePool(), this, std::move(work), [this](size_t rows) { m_cachedRows = rows; });
+    m_caching.start(this, std::move(work), [this](size_t rows) { m_cachedRows = rows; }, &idlePool());
 }
 
 void ListClassifier::onListChanged()
@@ -133,7 +133,7 @@ void ListClassifier::classify()
             result.masked = maskCauses(*letters, masks, decoder);
         return std::optional(std::move(result));
     };
-    m_job.start(*QThreadPool::globalInstance(), this, std::move(work), [this, covered](Classified result) {
+    m_job.start(this, std::move(work), [this, covered](Classified result) {
         publishMaskedCauses(m_context.connection.id, result.masked);
         if (!covered.queue.isEmpty()) {
             result.queues.try_emplace(covered.queue);

@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "core/latestjob.h"
+#include "core/job.h"
 #include "masking/displaymask.h"
 #include "dlq/failurerecords.h"
 

@@ -3,6 +3,7 @@
 
 #include "dlq/removallog.h"
 
+#include "core/job.h"
 #include "dlq/indexcontext.h"
 #include "journal/entries/removalcursor.h"
 #include "journal/journalworker.h"
@@ -10,7 +11,6 @@
 #include "dlq/historystore.h"
 #include "dlq/maskedcauses.h"
 
-#include <QCoroFuture>
 #include <QDateTime>
 
 namespace dlo {
@@ -83,14 +83,13 @@ QCoro::Task<> RemovalLog::read()
             m_cursor = nullptr; // the history is a lower bound without the journal too
         if (!changes || changes->empty())
             continue;
-        auto classifying
-            = QtConcurrent::run([removals, changes = *std::move(changes), decoder = m_context.letters.decoder(),
+        const auto masked
+            = co_await onWorker([removals, changes = *std::move(changes), decoder = m_context.letters.decoder(),
                                  hasDlqs = m_context.can().deadLetterQueues, masks = m_context.masks()] mutable {
                   const FailureRules rules = decoder.settings().failures.value_or(FailureRules());
                   return maskCauses(recordRemovals(std::move(changes), rules, &decoder, hasDlqs, *removals), masks,
                                     decoder);
               });
-        const auto masked = co_await qCoro(classifying).takeResult();
         if (!self)
             co_return;
         publishMaskedCauses(m_context.connection.id, masked);

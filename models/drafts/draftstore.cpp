@@ -3,11 +3,10 @@
 
 #include "drafts/draftstore.h"
 
-#include "core/workerresult.h"
+#include "core/job.h"
 #include "storage/serialworker.h"
 #include "core/errorcode.h"
 
-#include <QCoroFuture>
 #include <QElapsedTimer>
 #include <QPointer>
 
@@ -91,11 +90,10 @@ void DraftStore::writeNext()
             return fail(saved.error());
         return Written{.saved = std::move(saved), .took = time.elapsed()};
     });
-    WorkerResult(std::move(future))
-        .then(this, [this, id = *m_writing](const std::pair<Result<Written>, std::optional<DraftFile::Aside>> &done) {
-            lookAside(done.second);
-            written(id, done.first ? *done.first : Written{.saved = fail(done.first.error())});
-        });
+    future.then(this, [this, id = *m_writing](const std::pair<Result<Written>, std::optional<DraftFile::Aside>> &done) {
+        lookAside(done.second);
+        written(id, done.first ? *done.first : Written{.saved = fail(done.first.error())});
+    });
 }
 
 void DraftStore::written(const Id &id, const Written &written)
@@ -137,16 +135,15 @@ void DraftStore::forget(const Id &id)
     ++m_changes;
     const auto stamp = m_entries.take(id).stamp;
     auto future = run([id, stamp](DraftFile &file) { return file.remove(id.first, id.second, stamp); });
-    WorkerResult(std::move(future))
-        .then(this, [this, id](const std::pair<Result<void>, std::optional<DraftFile::Aside>> &done) {
-            lookAside(done.second);
-            if (m_writing != id && m_entries.contains(id) && done.first && !m_waiting.contains(id)) {
-                m_entries.remove(id); // was being written when it was to be forgotten
-                ++m_changes;
-                Q_EMIT changed();
-            }
-            refresh();
-        });
+    future.then(this, [this, id](const std::pair<Result<void>, std::optional<DraftFile::Aside>> &done) {
+        lookAside(done.second);
+        if (m_writing != id && m_entries.contains(id) && done.first && !m_waiting.contains(id)) {
+            m_entries.remove(id); // was being written when it was to be forgotten
+            ++m_changes;
+            Q_EMIT changed();
+        }
+        refresh();
+    });
     Q_EMIT changed();
 }
 
@@ -162,7 +159,7 @@ QCoro::Task<Result<DraftRecord>> DraftStore::read(Id id)
 
 void DraftStore::refresh()
 {
-    WorkerResult(run([](DraftFile &file) { return file.entries(); }))
+    run([](DraftFile &file) { return file.entries(); })
         .then(this,
               [this, changes = m_changes](
                   const std::pair<Result<std::vector<DraftEntry>>, std::optional<DraftFile::Aside>> &done) {

@@ -3,14 +3,12 @@
 
 #include "find/dlqreading.h"
 
+#include "core/job.h"
 #include "find/foreignhits.h"
 #include "find/hitlimit.h"
 #include "find/hitmatcher.h"
 #include "find/hitmerge.h"
 #include "session/fileconnection.h"
-
-#include <QCoroFuture>
-#include <QtConcurrentRun>
 
 namespace dlo {
 
@@ -99,9 +97,8 @@ QCoro::Task<> DlqReading::read(std::stop_token stop)
         if (letters->empty())
             continue;
         const MaskRules masks = m_source.masks;
-        auto matching = QtConcurrent::run(
+        FindHits hits = co_await onWorker(
             [matcher = m_matcher, page = *std::move(letters), masks] { return matcher->hitsOf(page, masks); });
-        FindHits hits = co_await qCoro(matching).takeResult();
         if (stop.stop_requested())
             co_return;
         addPage(std::move(hits), masks);
@@ -131,7 +128,7 @@ QCoro::Task<> DlqReading::read(std::stop_token stop)
 QCoro::Task<> DlqReading::findRedrivesOfOthers(std::stop_token stop)
 {
     const MaskRules masks = m_pages.back().masks;
-    auto collecting = QtConcurrent::run([pages = m_pages] {
+    auto open = co_await onWorker([pages = m_pages] {
         std::vector<FindHit> open;
         for (const Page &page : pages) {
             for (const auto &hit : *page.hits) {
@@ -141,7 +138,6 @@ QCoro::Task<> DlqReading::findRedrivesOfOthers(std::stop_token stop)
         }
         return open;
     });
-    auto open = co_await qCoro(collecting).takeResult();
     if (stop.stop_requested() || open.empty())
         co_return;
     auto redriven = co_await hitsRedrivenByOthers(m_source.client, &m_journal, std::move(open), stop);
@@ -199,10 +195,9 @@ QCoro::Task<> DlqReading::applyMasks()
         if (stale == m_pages.end())
             break;
         const auto before = stale->hits;
-        auto masking = QtConcurrent::run([matcher = m_matcher, before, masks] {
+        const auto after = co_await onWorker([matcher = m_matcher, before, masks] {
             return std::make_shared<const FindHits>(matcher->withMasks(*before, masks));
         });
-        const auto after = co_await qCoro(masking).takeResult();
         if (!self)
             co_return;
         if (const auto page = std::ranges::find(m_pages, before, &Page::hits); page != m_pages.end())

@@ -3,11 +3,9 @@
 
 #include "find/foreignhits.h"
 
+#include "core/job.h"
 #include "journal/journal.h"
 #include "redrive/foreignredrives.h"
-
-#include <QCoroFuture>
-#include <QtConcurrentRun>
 
 #include <map>
 
@@ -22,7 +20,7 @@ QCoro::Task<std::vector<FindHit>> hitsRedrivenByOthers(QPointer<Broker> broker, 
     const QPointer guardedJournal(journal);
     // A destination takes several round trips, so the destinations are divided among concurrent searches.
     std::map<size_t, std::vector<LetterEntry>> shares;
-    co_await QtConcurrent::run([&] {
+    co_await onWorker([&] {
         std::map<QString, size_t> shareOfQueue;
         for (const FindHit &hit : hits) {
             if (hit.state != FindState::Open || !hit.letter)
@@ -39,7 +37,7 @@ QCoro::Task<std::vector<FindHit>> hitsRedrivenByOthers(QPointer<Broker> broker, 
     QHash<LetterKey, ForeignRedrive> found;
     for (auto &search : searches)
         found.insert(co_await search);
-    co_await QtConcurrent::run([&] {
+    co_await onWorker([&] {
         std::erase_if(hits, [&found](const FindHit &hit) { return !hit.letter || !found.contains(hit.key); });
         for (FindHit &hit : hits) {
             const ForeignRedrive redrive = found.value(hit.key);

@@ -3,15 +3,13 @@
 
 #include "find/historysearch.h"
 
+#include "core/job.h"
 #include "change/change.h"
 #include "find/historymatcher.h"
 #include "journal/entries/entryfate.h"
 #include "journal/fixtable.h"
 #include "journal/trash/trashencryption.h"
 #include "repeats/redrivesummary.h"
-
-#include <QCoroFuture>
-#include <QtConcurrentRun>
 
 #include <deque>
 
@@ -158,12 +156,11 @@ private:
                 addReading(message);
             const size_t first = m_matches.size();
             auto followed = std::exchange(m_toFollow, {});
-            auto matching = QtConcurrent::run([&] {
+            m_unread = co_await onWorker([&] {
                 for (auto &hits : followed)
                     m_matcher.follow(std::move(hits));
                 return matchPage(*page);
             });
-            m_unread = co_await matching;
             if (const auto reported = co_await reportChanges(first, m_matches.size()); !reported || isStopped())
                 co_return reported ? cancelled() : reported;
             const auto dropped = std::remove_if(m_matches.begin() + std::ptrdiff_t(first), m_matches.end(),
@@ -226,7 +223,7 @@ private:
             text = stored->summary;
         if (stored->change.isEmpty() || !m_options.describeFix)
             co_return;
-        auto parsing = QtConcurrent::run([&stored] { return Change::fromJson(stored->change); });
+        auto parsing = onWorker([&stored] { return Change::fromJson(stored->change); });
         if (const auto change = co_await parsing; change && !isStopped())
             text = m_options.describeFix(*change).replace(u'\n', "; "_L1);
     }

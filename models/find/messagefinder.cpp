@@ -3,7 +3,7 @@
 
 #include "find/messagefinder.h"
 
-#include "core/workerresult.h"
+#include "core/job.h"
 #include "find/dlqscheduler.h"
 #include "find/historyfollower.h"
 #include "find/hitlimit.h"

@@ -3,6 +3,7 @@
 
 #include "find/messagelabels.h"
 
+#include "core/job.h"
 #include "content/maskmarker.h"
 #include "diagnosis/cause.h"
 #include "journal/entries/storedmessage.h"
@@ -10,9 +11,6 @@
 #include "masking/displaymask.h"
 #include "masking/messagemasker.h"
 #include "find/hitmatcher.h"
-
-#include <QCoroFuture>
-#include <QtConcurrentRun>
 
 namespace dlo {
 
@@ -53,7 +51,7 @@ QCoro::Task<std::vector<MessageLabel>> labelMessages(const JournalArchive *archi
         sources.at(key).messages.push_back(at);
     }
     std::vector<MessageLabel> labels(messages.size());
-    auto labelling = QtConcurrent::run([&] {
+    co_await onWorker([&] {
         for (const auto &[key, source] : sources) {
             std::vector<LetterEntry> letters;
             for (const size_t at : source.messages) {
@@ -72,7 +70,6 @@ QCoro::Task<std::vector<MessageLabel>> labelMessages(const JournalArchive *archi
             }
         }
     });
-    co_await labelling;
     co_return labels;
 }
 

@@ -6,8 +6,6 @@
 #include "diagnosis/cause.h"
 #include "letters/lettercell.h"
 
-#include <QThreadPool>
-
 #include <algorithm>
 #include <functional>
 #include <tuple>
@@ -112,7 +110,7 @@ void ColumnSurveyor::start()
     if (!m_follower.letters() || m_follower.letters()->total() == 0)
         return m_follower.end();
     m_job.start(
-        *QThreadPool::globalInstance(), this,
+        this,
         [letters = m_follower.letters()->store().snapshot(), decoder = m_follower.letters()->decoder()](
             const std::atomic_bool &cancelled) { return ColumnSurvey::of(*letters, cancelled, decoder); },
         [this](const ColumnSurvey &survey) {

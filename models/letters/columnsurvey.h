@@ -4,7 +4,7 @@
 #pragma once
 
 #include "content/messagedecoder.h"
-#include "core/latestjob.h"
+#include "core/job.h"
 #include "letters/groups/letterfollower.h"
 #include "letters/payloadpreview.h"
 

@@ -3,12 +3,11 @@
 
 #include "letters/expirywatch.h"
 
-#include "core/workerresult.h"
+#include "core/job.h"
 #include "letters/lettertablemodel.h"
 
 #include <QDateTime>
 #include <QFuture>
-#include <QtConcurrent>
 
 #include <algorithm>
 #include <utility>

@@ -3,6 +3,7 @@
 
 #include "letters/lettertablemodel.h"
 
+#include "core/job.h"
 #include "content/headerfield.h"
 #include "core/displaytime.h"
 #include "diagnosis/cause/cachecontext.h"
@@ -13,8 +14,6 @@
 #include <QCoroFuture>
 #include <QFuture>
 #include <QPointer>
-#include <QThreadPool>
-#include <QtConcurrent>
 #include <QTimer>
 
 #include <algorithm>
@@ -67,11 +66,10 @@ QCoro::Task<void> LetterTableModel::update(std::vector<LetterEntry> letters)
         co_return;
     }
     const QPointer<LetterTableModel> self(this);
-    auto future = QtConcurrent::run(
+    auto difference = co_await onWorker(
         m_pool, [entries = m_store.snapshot(), serials = m_store.serials(), letters = std::move(letters)] {
             return compareLetters(*entries, serials, letters);
         });
-    auto difference = co_await qCoro(future).takeResult();
     if (!self || number != m_update) {
         co_return;
     }

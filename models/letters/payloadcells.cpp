@@ -6,7 +6,7 @@
 #include "letters/groups/maskedgroups.h"
 #include "diagnosis/diagnosis.h"
 #include "diagnosis/cause.h"
-#include "core/workerresult.h"
+#include "core/job.h"
 #include "letters/names/namevalue.h"
 #include "masking/maskedmessage.h"
 #include "content/maskmarker.h"
@@ -14,7 +14,6 @@
 
 #include <QFuture>
 #include <QThreadPool>
-#include <QtConcurrent>
 
 namespace dlo {
 

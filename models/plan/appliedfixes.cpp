@@ -3,6 +3,7 @@
 
 #include "plan/appliedfixes.h"
 
+#include "core/job.h"
 #include "brokers/failures/validation/errorreader.h"
 #include "change/stepvalues.h"
 #include "content/chain/decoderchain.h"
@@ -12,9 +13,6 @@
 #include "journal/fixtable.h"
 #include "journal/journalworker.h"
 #include "plan/changescope.h"
-
-#include <QCoroFuture>
-#include <QtConcurrentRun>
 
 using namespace Qt::StringLiterals;
 
@@ -130,8 +128,7 @@ QCoro::Task<> recordRun(QPointer<Journal> journal, QString broker, qint64 run, S
 {
     if (!isReusable(plan.head.change) && plan.head.parts.isEmpty())
         co_return;
-    auto finding = QtConcurrent::run(fixesOfParts, run, plan, rules);
-    const std::vector<FixesOfRun> parts = co_await qCoro(finding).takeResult();
+    const std::vector<FixesOfRun> parts = co_await onWorker(fixesOfParts, run, plan, rules);
     if (!parts.empty())
         std::ignore = co_await callJournal<JournalAccess::Write>(journal, storeRun, broker, parts);
 }

@@ -3,14 +3,12 @@
 
 #include "plan/brokerpayloads.h"
 
+#include "core/job.h"
 #include "brokers/dlqscan.h"
 #include "letters/manyletters.h"
 #include "brokers/blocks/spillfile.h"
 #include "redrive/plantotals.h"
 #include "redrive/selection.h"
-
-#include <QCoroFuture>
-#include <QtConcurrentRun>
 
 namespace dlo::brokerpayloads {
 
@@ -56,15 +54,14 @@ bool mayLeaveOut(const SavedPlan &plan, const Capabilities &can)
 QCoro::Task<Result<RedrivePlan::LetterFor>> read(QPointer<Broker> broker, RedrivePlan plan, QString folder,
                                                  std::function<bool()> isWanted)
 {
-    auto surveying = QtConcurrent::run([all = plan.letters] {
+    auto [listed, queues] = co_await onWorker([all = plan.letters] {
         return std::pair(Listed{Selection(all), std::vector<LetterEntry>(all.size())}, totalsOf(all).queues.keys());
     });
-    auto [listed, queues] = co_await qCoro(surveying).takeResult();
     SpillFile spill(folder);
     for (const QString &queue : queues) {
         DlqScan scan(broker, {.query = {.queue = queue}, .ahead = ReadAhead::Allowed, .isWanted = isWanted});
         while (auto letters = co_await scan.next())
-            co_await QtConcurrent::run([&] { listed.add(*std::move(letters), spill); });
+            co_await onWorker([&] { listed.add(*std::move(letters), spill); });
         if (const auto &error = scan.outcome().error)
             co_return fail(*error);
         listed.isComplete &= scan.outcome().isComplete();

@@ -3,12 +3,10 @@
 
 #include "plan/methodchoice.h"
 
+#include "core/job.h"
 #include "brokers/broker.h"
 #include "payload/envelope.h"
 #include "redrive/preconditions.h"
-
-#include <QCoroFuture>
-#include <QtConcurrentRun>
 
 #include <algorithm>
 #include <ranges>
@@ -41,7 +39,7 @@ QCoro::Task<RedriveAction> harmlessAction(PlanChoices choices, PlannedLetters le
         || !preconditions::ability(can, RedriveAction::Republish, false, true))
         co_return usual;
     bool hasEnvelopes = false;
-    auto scanning = QtConcurrent::run([&, rules = RepublishRules::of(broker)] {
+    auto scanning = onWorker([&, rules = RepublishRules::of(broker)] {
         return hasLetterThat(letters, [&](const DeadLetter &letter) {
             hasEnvelopes = hasEnvelopes || letter.protection == Protection::Envelope;
             return needsRepublish(letter, rules);
@@ -52,13 +50,12 @@ QCoro::Task<RedriveAction> harmlessAction(PlanChoices choices, PlannedLetters le
     if (!hasEnvelopes || !keys) // the keychain may prompt, so it is asked only now
         co_return usual;
     const std::vector<Secret> secrets = co_await keys();
-    auto opening = QtConcurrent::run([&] {
+    const bool opens = co_await onWorker([&] {
         return hasLetterThat(letters, [&secrets](const DeadLetter &letter) {
             return letter.protection == Protection::Envelope && letter.unknownFields.isEmpty()
                 && envelope::openWithAny(letter.payload.view(), secrets);
         });
     });
-    const bool opens = co_await opening;
     co_return opens ? RedriveAction::Republish : usual;
 }
 

@@ -3,14 +3,13 @@
 
 #include "plan/plandraft.h"
 
+#include "core/job.h"
 #include "brokers/headerrules.h"
 #include "brokers/queueroles.h"
 #include "exchange/letterline.h"
 
 #include <QCoreApplication>
-#include <QCoroFuture>
 #include <QDateTime>
-#include <QtConcurrentRun>
 
 #include <algorithm>
 #include <numeric>
@@ -92,8 +91,8 @@ void PlanDraft::setScope(PlanScope scope)
 
 QCoro::Task<> PlanDraft::complete(Broker *broker, std::stop_token stop)
 {
-    auto finding = QtConcurrent::run(&PlanDraft::findScope, *this, stop);
-    setScope(co_await qCoro(finding).takeResult());
+    auto finding = onWorker(&PlanDraft::findScope, *this, stop);
+    setScope(co_await finding);
     for (QStringList asked{QString()};;) { // the DLQ may name a destination, which then matters too
         QStringList names = decisiveQueues();
         names.removeIf([&asked](const QString &name) { return asked.contains(name); });

@@ -3,6 +3,7 @@
 
 #include "plan/planwriter.h"
 
+#include "core/job.h"
 #include "exchange/letterswriter.h"
 #include "journal/entries/journalrow.h"
 #include "journal/plannedmessage.h"
@@ -12,7 +13,6 @@
 #include "core/savefile.h"
 
 #include <QFileInfo>
-#include <QtConcurrentRun>
 
 #include <algorithm>
 #include <deque>
@@ -89,16 +89,16 @@ Result<void> writeLines(LettersWriter &writer, const PlanWriting &what, PlanWrit
     if (auto begun = writer.addLines(line.append('\n'), 0); !begun)
         return begun;
 
-    std::deque<QFuture<LineBlock>> ahead;
-    const auto wait = qScopeGuard([&ahead] { std::ranges::for_each(ahead, &QFuture<LineBlock>::waitForFinished); });
+    std::deque<Job<LineBlock>> ahead;
+    const auto wait = qScopeGuard([&ahead] { std::ranges::for_each(ahead, &Job<>::wait, &Job<LineBlock>::end); });
     const std::size_t count = what.plan.letters.size();
     const auto endOfBlock
         = [count](std::size_t row) { return std::min(count, (row / blockLetters + 1) * blockLetters); };
     for (std::size_t row = 0, started = 0; row < count; row = std::size_t(writer.letters())) {
         for (; started < count && ahead.size() < blocksAhead; started = endOfBlock(started))
-            ahead.push_back(QtConcurrent::run(encodeBlock, std::cref(what), started, endOfBlock(started), stop));
+            ahead.push_back(onWorker(encodeBlock, std::cref(what), started, endOfBlock(started), stop));
         const bool isRest = row % blockLetters != 0; // of a block that ended early
-        const LineBlock block = isRest ? encodeBlock(what, row, endOfBlock(row), stop) : ahead.front().takeResult();
+        const LineBlock block = isRest ? encodeBlock(what, row, endOfBlock(row), stop) : ahead.front().take();
         if (!isRest)
             ahead.pop_front();
         if (auto added = writer.addLines(block.lines, block.written.letters); !added)

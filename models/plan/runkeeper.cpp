@@ -3,6 +3,7 @@
 
 #include "plan/runkeeper.h"
 
+#include "core/job.h"
 #include "exchange/letterswriter.h"
 #include "journal/journalworker.h"
 #include "journal/repeatfailures.h"
@@ -18,12 +19,10 @@
 #include "brokers/messageidentity.h"
 #include "platform/privatefiles.h"
 
-#include <QCoroFuture>
 #include <QDir>
 #include <QFile>
 #include <QFileInfo>
 #include <QSet>
-#include <QtConcurrentRun>
 
 #include <algorithm>
 #include <limits>
@@ -151,8 +150,8 @@ QCoro::Task<Result<void>> RunKeeper::begin(SavedPlan plan)
     const QString folder = keptplan::folderOf(*m_journal);
     const QString file = plan.head.hasDecryptedValues() ? QString() : keptplan::newName(folder);
     const MessageDecoder decoder = MessageDecoder::of(m_run ? m_run->redriver().broker() : nullptr);
-    auto writing = QtConcurrent::run(writeKept, PlanWriting{.file = file, .plan = std::move(plan), .decoder = decoder});
-    const auto written = co_await qCoro(writing).takeResult();
+    const auto written
+        = co_await onWorker(writeKept, PlanWriting{.file = file, .plan = std::move(plan), .decoder = decoder});
     if (!written)
         co_return fail(written.error());
     if (self && journal && m_run) {
@@ -286,8 +285,7 @@ QCoro::Task<Result<void>> RunKeeper::close(QPointer<Journal> journal, RunRecord 
     const auto noted = co_await journal->noteRun(record.id, state, counts);
     // As long as the journal says that something waits, the plan is needed.
     if (noted) {
-        auto forgetting = QtConcurrent::run(keptplan::forget, record.planFile, folder);
-        co_await qCoro(forgetting).waitForFinished();
+        co_await onWorker(keptplan::forget, record.planFile, folder);
     }
     co_return noted;
 }
@@ -300,8 +298,7 @@ QCoro::Task<Result<RunKeeper::Rest>> RunKeeper::take(QPointer<Journal> journal, 
     Error error{.kind = ErrorKind::Conflict, .code = ErrorCode::RunNotKept, .component = Component::Program};
     if (journal && !taken->planFile.isEmpty()) {
         const PlanOpening what{.file = taken->planFile};
-        auto reading = QtConcurrent::run([what] { return openPlan(what); });
-        auto plan = co_await qCoro(reading).takeResult();
+        auto plan = co_await onWorker([what] { return openPlan(what); });
         if (!journal)
             co_return runStopped();
         const auto steps = co_await journal->stepsOfRun(id);
@@ -317,8 +314,7 @@ QCoro::Task<Result<RunKeeper::Rest>> RunKeeper::take(QPointer<Journal> journal, 
             rest.before.alsoRemoved = taken->counts.alsoRemoved;
             rest.before.possibleDuplicates = taken->counts.possibleDuplicates;
             rest.before.overtaken = taken->counts.overtaken;
-            auto sorting = QtConcurrent::run([&] { return takeOut(rest, *steps, *toResend, *unfinished); });
-            const bool keepsOrder = co_await qCoro(sorting).takeResult();
+            const bool keepsOrder = co_await onWorker([&] { return takeOut(rest, *steps, *toResend, *unfinished); });
             if (!journal)
                 co_return runStopped();
             if (!keepsOrder) {
@@ -360,7 +356,7 @@ QCoro::Task<Result<RunKeeper::Rest>> RunKeeper::withReturned(QPointer<Journal> j
     // After an error, the run tries it again and pauses.
     const auto copies = co_await failed.take(broker, plan, rest.run.id, FailedCopies::Occasion::Resume);
     if (copies && !copies->isEmpty())
-        co_await QtConcurrent::run([&] { putInPlace(rest.plan, *copies); });
+        co_await onWorker([&] { putInPlace(rest.plan, *copies); });
     co_return rest;
 }
 
@@ -385,8 +381,7 @@ QCoro::Task<void> RunKeeper::sweep(QPointer<Journal> journal)
         if (run.state == RunRecord::State::Open)
             needed << run.planFile;
     }
-    auto sweeping = QtConcurrent::run(keptplan::sweep, folder, needed);
-    co_await qCoro(sweeping).waitForFinished();
+    co_await onWorker(keptplan::sweep, folder, needed);
 }
 
 } // namespace dlo

@@ -3,11 +3,9 @@
 
 #include "redrive/foreignredrives.h"
 
+#include "core/job.h"
 #include "redrive/foreigncopies.h"
 #include "redrive/preparedmessage.h"
-
-#include <QCoroFuture>
-#include <QtConcurrentRun>
 
 #include <span>
 
@@ -54,8 +52,7 @@ QCoro::Task<QHash<LetterKey, ForeignRedrive>> findForeignRedrives(QPointer<Broke
     ForeignCopies copies(journal, std::move(brokerKey), std::ssize(letters));
     for (size_t first = 0; first < letters.size() && broker && !stop.stop_requested(); first += batchSize) {
         const auto batch = std::span(letters).subspan(first, std::min(batchSize, letters.size() - first));
-        auto preparing = QtConcurrent::run([&] { return uneditedRedrivesOf(batch, can, key, rules); });
-        const UneditedRedrives redrives = co_await qCoro(preparing).takeResult();
+        const UneditedRedrives redrives = co_await onWorker([&] { return uneditedRedrivesOf(batch, can, key, rules); });
         std::vector<ForeignCopies::Message> messages;
         messages.reserve(redrives.size());
         for (const auto &[request, item] : redrives)

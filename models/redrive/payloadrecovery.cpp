@@ -3,14 +3,12 @@
 
 #include "redrive/payloadrecovery.h"
 
+#include "core/job.h"
 #include "journal/plannedmessage.h"
 #include "payload/envelope.h"
 #include "redrive/outcomes.h"
 #include "redrive/redriver.h"
 #include "content/chain/decryption.h"
-
-#include <QCoroFuture>
-#include <QtConcurrentRun>
 
 namespace dlo {
 
@@ -61,7 +59,7 @@ QCoro::Task<Fetched> fetchReadable(PayloadRecovery from, DeadLetter letter)
     if (!fetched || !*fetched || (*fetched)->protection != Protection::Envelope || !from.plan->keys)
         co_return fetched;
     const auto keys = co_await from.plan->keys();
-    auto opening = QtConcurrent::run([closed = **fetched, keys]() mutable {
+    co_return co_await onWorker([closed = **fetched, keys]() mutable {
         if (auto opened = envelope::openWithAny(closed.payload.view(), keys)) {
             closed.payload = Slice::of(std::move(opened->plain));
             closed.protection = Protection::DecryptedHere;
@@ -70,7 +68,6 @@ QCoro::Task<Fetched> fetchReadable(PayloadRecovery from, DeadLetter letter)
         }
         return closed;
     });
-    co_return co_await qCoro(opening).takeResult();
 }
 } // namespace
 
@@ -105,8 +102,7 @@ QCoro::Task<std::expected<RedriveRequest, Verdict>> PayloadRecovery::request(Pay
     if (from.cache && from.cache->contains(verdict.letter)) {
         readable = from.cache->value(verdict.letter);
     } else {
-        auto reading = QtConcurrent::run([plan, held] { return plan->wholeOf(held); });
-        const auto whole = co_await qCoro(reading).takeResult();
+        const auto whole = co_await onWorker([plan, held] { return plan->wholeOf(held); });
         if (!whole)
             co_return refuse(whole.error());
         readable = co_await fetchReadable(from, *whole);
@@ -124,9 +120,8 @@ QCoro::Task<std::expected<RedriveRequest, Verdict>> PayloadRecovery::request(Pay
     }
     if (from.cache)
         from.cache->insert(verdict.letter, **readable);
-    auto making
-        = QtConcurrent::run([plan, held, rules, letter = *readable] { return plan->requestFor(held, rules, letter); });
-    auto made = co_await qCoro(making).takeResult();
+    auto made
+        = co_await onWorker([plan, held, rules, letter = *readable] { return plan->requestFor(held, rules, letter); });
     if (!made)
         co_return refuse(made.error());
     co_return *std::move(made);

@@ -3,8 +3,7 @@
 
 #include "redrive/planneddestinations.h"
 
-#include <QCoroFuture>
-#include <QtConcurrentRun>
+#include "core/job.h"
 
 #include <map>
 #include <ranges>
@@ -63,9 +62,8 @@ std::vector<DestinationCopies> copiesOfPlan(const RedrivePlan &plan, const Repub
 
 QCoro::Task<std::vector<DestinationCopies>> plannedDestinations(Broker *broker, std::shared_ptr<const RedrivePlan> plan)
 {
-    auto listing = QtConcurrent::run(
+    co_return co_await onWorker(
         [plan, rules = RepublishRules::of(broker, plan->ids)] { return copiesOfPlan(*plan, rules); });
-    co_return co_await qCoro(listing).takeResult();
 }
 
 } // namespace dlo

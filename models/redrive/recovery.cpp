@@ -4,7 +4,7 @@
 #include "redrive/recovery.h"
 
 #include "brokers/idempotentsender.h"
-#include "core/offload.h"
+#include "core/job.h"
 #include "journal/entries/journalrescues.h"
 #include "journal/entries/journalrow.h"
 #include "json/jsonprecision.h"
@@ -270,7 +270,8 @@ QCoro::Task<std::optional<PushItem>> Recovery::pushedMessage()
     if (!again || !again->payload.isPresent() || !journal)
         co_return std::nullopt;
     if (m_context.can.pushed.of(Trait::Payload).why == FateReason::BrokerReprints
-        && co_await offload(again->payload.bytes(), &hasInexactNumbers)) // the stored bytes were sent, not these
+        && co_await onWorker(poolFor(again->payload.size()), &hasInexactNumbers,
+                             again->payload.bytes())) // the stored bytes were sent, not these
         co_return std::nullopt;
     if (!journal || !m_context.broker())
         co_return std::nullopt;
@@ -283,7 +284,7 @@ QCoro::Task<std::optional<PushItem>> Recovery::pushedMessage()
               return derivedTransactionId(letter, bytes, key, changed) == entry.newTransactionId
                   || legacyTransactionId(letter, bytes) == entry.newTransactionId;
           };
-    const bool same = co_await offload(again->payload.bytes(), isSame);
+    const bool same = co_await onWorker(poolFor(again->payload.size()), isSame, again->payload.bytes());
     co_return same ? std::optional(pushItemOf(m_verdict, m_letter, again->payload.bytes(), *headers)) : std::nullopt;
 }
 

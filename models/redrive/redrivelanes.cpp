@@ -3,6 +3,7 @@
 
 #include "redrive/redrivelanes.h"
 
+#include "core/job.h"
 #include "redrive/originalplaces.h"
 #include "redrive/selection.h"
 #include "redrive/sourceorder.h"
@@ -15,7 +16,6 @@
 #include <utility>
 #include <algorithm>
 #include <tuple>
-#include <QtConcurrentRun>
 #include <atomic>
 #include <limits>
 #include <ranges>
@@ -183,9 +183,9 @@ void RedriveLanes::fill(const PlannedLetters &letters, bool apart, Order order)
             }
         };
         // Unlike blockingMap(), this wait runs the task itself if the pool is full.
-        auto helper = letters.size() > fewLetters ? QtConcurrent::run(sortLanes) : QFuture<void>();
+        const auto helper = onWorker(letters.size() > fewLetters ? QThreadPool::globalInstance() : nullptr, sortLanes);
         sortLanes();
-        helper.waitForFinished();
+        helper.wait();
     }
     for (std::uint32_t lane = 0; lane < m_lanes.size(); ++lane) {
         for (std::uint32_t place = 0; const Row row : m_lanes[lane].rows)

@@ -4,7 +4,7 @@
 #include "redrive/redriver.h"
 
 #include "brokers/storedpayloads.h"
-#include "core/offload.h"
+#include "core/job.h"
 #include "journal/entries/journalrescues.h"
 #include "masking/omittedpayload.h"
 #include "redrive/copysearch.h"
@@ -293,7 +293,7 @@ QCoro::Task<> Redriver::prepare(Batch batch, SendOptions options)
         return republish.decoder().chainOf(action->request.letter) != nullptr;
     });
     if (hasChain)
-        co_await QtConcurrent::run([&] { maskFailures(batch, republish.decoder()); });
+        co_await onWorker([&] { maskFailures(batch, republish.decoder()); });
     const auto attach = [&, key = self ? m_journal.idKey() : Secret()](Action &action) {
         attachMessage(action, prepareMessage(action.request, shared->can, check, key, republish), shared->can);
     };
@@ -303,7 +303,7 @@ QCoro::Task<> Redriver::prepare(Batch batch, SendOptions options)
                 attach(*action);
         };
         if (cost > largestOnThisThread || hasChain)
-            co_await QtConcurrent::run(work);
+            co_await onWorker(work);
         else
             work();
     }

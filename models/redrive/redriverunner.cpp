@@ -3,6 +3,7 @@
 
 #include "redrive/redriverunner.h"
 
+#include "core/job.h"
 #include "brokers/throttledbroker.h"
 #include "core/requestthrottle.h"
 #include "journal/trash/trashencryption.h"
@@ -27,10 +28,8 @@
 #include "redrive/outcomes.h"
 #include "verification/progressbaselines.h"
 
-#include <QCoroFuture>
 #include <QDateTime>
 #include <QPointer>
-#include <QtConcurrentRun>
 
 #include <algorithm>
 #include <cmath>
@@ -225,12 +224,11 @@ QCoro::Task<> RedriveRunner::prepare()
         places = co_await OriginalPlaces::read(&m_journal, m_redriver.origin().broker, rules);
     if (!self)
         co_return;
-    auto ordering = QtConcurrent::run([plan = m_plan, order, places] {
-        RedriveLanes lanes(*plan, order);
-        lanes.restorePlaces(plan->letters, places, order);
-        return std::pair(std::move(lanes), std::make_shared<const Selection>(plan->letters));
+    auto [lanes, selection] = co_await onWorker([plan = m_plan, order, places] {
+        RedriveLanes made(*plan, order);
+        made.restorePlaces(plan->letters, places, order);
+        return std::pair(std::move(made), std::make_shared<const Selection>(plan->letters));
     });
-    auto [lanes, selection] = co_await qCoro(ordering).takeResult();
     if (!self)
         co_return;
     m_redriver.presence()->setSelection(selection);
@@ -565,7 +563,7 @@ QCoro::Task<> RedriveRunner::launch(Batch batch)
             action->conclude(Outcome::Refused, VerdictCode::NotConnected);
     } else if (std::ranges::any_of(
                    batch, [this](const auto &action) { return m_plan->needsWorker(action->request.letter); })) {
-        co_await QtConcurrent::run(makeRequests);
+        co_await onWorker(makeRequests);
     } else {
         makeRequests();
     }
@@ -884,8 +882,8 @@ QCoro::Task<> RedriveRunner::replaceMessages(QHash<Row, DeadLetter> byRow)
         m_tally->edit(row) = {};
     }
     m_plan->replaceLetters(std::move(byRow));
-    auto indexing = QtConcurrent::run([all = m_plan->letters] { return std::make_shared<const Selection>(all); });
-    const auto selection = co_await qCoro(indexing).takeResult();
+    const auto selection
+        = co_await onWorker([all = m_plan->letters] { return std::make_shared<const Selection>(all); });
     if (!self)
         co_return;
     m_redriver.presence()->setSelection(selection);

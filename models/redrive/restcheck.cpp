@@ -3,11 +3,9 @@
 
 #include "redrive/restcheck.h"
 
+#include "core/job.h"
 #include "brokers/brokerregistry.h"
 #include "brokers/findingtypes.h"
-
-#include <QCoroFuture>
-#include <QtConcurrentRun>
 
 namespace dlo {
 
@@ -55,8 +53,7 @@ QCoro::Task<QPointer<PlanCheck>> RestCheck::check(RedrivePlan plan, Finding::Row
                                                   QPointer<QObject> parent)
 {
     if (m_checksOrder) {
-        auto copying = QtConcurrent::run([&] { return asResumed(plan.letters, rows, sent); });
-        plan.letters = co_await qCoro(copying).takeResult();
+        plan.letters = co_await onWorker([&] { return asResumed(plan.letters, rows, sent); });
     } else {
         plan.letters = plan.letters.only(rows);
     }

@@ -3,9 +3,9 @@
 
 #include "redrive/serverredrivecheck.h"
 
-#include <QCoroFuture>
+#include "core/job.h"
+
 #include <QSet>
-#include <QtConcurrentRun>
 
 namespace dlo {
 
@@ -14,13 +14,12 @@ QCoro::Task<Observation<>> isServerRedriveRunning(QPointer<Broker> broker, Plann
     Observation<> isRunning(false);
     if (!broker || !broker->mover())
         co_return isRunning;
-    auto listing = QtConcurrent::run([letters] {
+    const auto queues = co_await onWorker([letters] {
         QSet<QString> queues;
         for (size_t row = 0; row < letters.size(); ++row)
             queues.insert(letters.key(row).queue);
         return queues;
     });
-    const auto queues = co_await qCoro(listing).takeResult();
     for (const QString &queue : queues) {
         if (!broker)
             co_return Observation<>::unknown(closedError());

@@ -3,6 +3,7 @@
 
 #include "repeats/redrivesummary.h"
 
+#include "core/job.h"
 #include "plan/savedplan.h"
 #include "journal/entries/causeactions.h"
 #include "journal/entries/journalrow.h"
@@ -14,13 +15,11 @@
 #include "verification/verificationstore.h"
 #include "journal/entries/possibleduplicates.h"
 
-#include <QCoroFuture>
 #include <QDateTime>
 #include <QJsonArray>
 #include <QJsonDocument>
 #include <QSqlDatabase>
 #include <QSqlQuery>
-#include <QtConcurrentRun>
 #include <QSqlRecord>
 #include <QUrl>
 
@@ -457,8 +456,7 @@ QCoro::Task<Result<std::vector<RedriveSummary>>> runs(QPointer<Journal> journal)
 
 QCoro::Task<Result<void>> storeNote(QPointer<Journal> journal, qint64 run, SavedPlan plan)
 {
-    auto noting = QtConcurrent::run(&RunNote::of, std::move(plan));
-    const RunNote note = co_await qCoro(noting).takeResult();
+    const RunNote note = co_await onWorker(&RunNote::of, std::move(plan));
     if (!journal || !note.change)
         co_return fail(closedError());
     const QJsonDocument queues(QJsonArray::fromStringList(note.queues));

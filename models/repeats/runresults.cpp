@@ -3,14 +3,12 @@
 
 #include "repeats/runresults.h"
 
+#include "core/job.h"
 #include "core/savefile.h"
 #include "exchange/csvrow.h"
 #include "letters/names/messagenamer.h"
 #include "masking/displaymask.h"
 #include "masking/messagemasker.h"
-
-#include <QCoroFuture>
-#include <QtConcurrentRun>
 
 #include <ranges>
 
@@ -85,8 +83,7 @@ QCoro::Task<Result<void>> writeRunResults(RunResults results, QString path, std:
         if (!rows)
             co_return fail(rows.error());
         const bool isLast = first + RunResults::pageSize >= results.count;
-        auto writing = QtConcurrent::run([&] { return file.append(*rows, isLast); });
-        auto written = co_await qCoro(writing).takeResult();
+        auto written = co_await onWorker([&] { return file.append(*rows, isLast); });
         if (!written || isLast)
             co_return written;
     }

@@ -3,12 +3,11 @@
 
 #include "repeats/verificationwatch.h"
 
+#include "core/job.h"
 #include "repeats/redrivesummary.h"
 #include "session/session.h"
 
-#include <QCoroFuture>
 #include <QDateTime>
-#include <QtConcurrentRun>
 
 #include <ranges>
 
@@ -210,7 +209,7 @@ QCoro::Task<> VerificationWatch::searchListed()
 {
     const QPointer self(this);
     const quint64 sends = m_sends;
-    auto joining = QtConcurrent::run([lists = std::exchange(m_listed, {})] {
+    auto joining = onWorker([lists = std::exchange(m_listed, {})] {
         EntryList all;
         for (const LetterList &list : lists) {
             for (const LetterEntry &letter : list)
@@ -223,7 +222,7 @@ QCoro::Task<> VerificationWatch::searchListed()
     if (!verifier)
         co_return;
     m_forLists = sends == m_sends ? verifier : nullptr;
-    EntryList letters = co_await qCoro(joining).takeResult();
+    EntryList letters = co_await joining;
     const size_t known = verifier->failures().size();
     co_await verifier->search(std::move(letters));
     if (self && verifier->failures().size() > known)

@@ -7,7 +7,6 @@
 #include "letters/groups/groupby.h"
 #include "session/decisionmigration.h"
 
-#include <QCoroFuture>
 #include <QPointer>
 
 #include <algorithm>
@@ -93,7 +92,7 @@ QCoro::Task<Result<void>> DecisionStore::sync()
 {
     const QPointer self(this);
     const quint64 request = ++m_syncs;
-    auto working = m_worker.run([backend = m_backend, unwritten = m_unwritten] {
+    auto outcome = co_await m_worker.run([backend = m_backend, unwritten = m_unwritten] {
         std::vector<Edit> edits;
         for (const auto &[number, edit] : unwritten) {
             if (number > backend->written)
@@ -104,7 +103,6 @@ QCoro::Task<Result<void>> DecisionStore::sync()
             backend->written = unwritten.back().first;
         return std::pair(std::move(content), backend->written);
     });
-    auto outcome = co_await qCoro(working).takeResult();
     Result<DecisionTable::Content> &content = outcome.first;
     const std::optional<Error> error = content ? content->notesError : std::optional(content.error());
     // A request that finishes at once resumes before an earlier one whose result is still in the event queue.

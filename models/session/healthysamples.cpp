@@ -3,13 +3,11 @@
 
 #include "session/healthysamples.h"
 
+#include "core/job.h"
 #include "diagnosis/queueexpectations.h"
 #include "session/fileconnection.h"
 #include "session/heldfixes.h"
 #include "session/session.h"
-
-#include <QCoroFuture>
-#include <QtConcurrentRun>
 
 namespace dlo {
 
@@ -98,7 +96,7 @@ void HealthySamples::reload(const QString &queue)
 
 QCoro::Task<SampleLoader::Messages> HealthySamples::firstLetters(QString queue)
 {
-    auto finding = QtConcurrent::run([queue, all = m_session.letters().store().snapshot()] {
+    co_return co_await onWorker([queue, all = m_session.letters().store().snapshot()] {
         SampleLoader::Survey survey;
         for (const LetterEntry &letter : *all) {
             if (letter.queue() == queue && survey.wants(letter.sourceQueue()))
@@ -107,7 +105,6 @@ QCoro::Task<SampleLoader::Messages> HealthySamples::firstLetters(QString queue)
 
         return survey.letters;
     });
-    co_return co_await qCoro(finding).takeResult();
 }
 
 QCoro::Task<> HealthySamples::prepare(QString queue, SampleLoader::Messages letters)
@@ -154,8 +151,7 @@ QCoro::Task<std::expected<void, FileFault>> HealthySamples::takeFile(QString que
     auto letters = co_await firstLetters(queue);
     if (letters.empty())
         letters.push_back({.address = {.queue = queue}, .sourceQueue = sourceQueue});
-    auto reading = QtConcurrent::run(&SampleLoader::readFile, path, userfile::Source::RegularFile);
-    const auto messages = co_await qCoro(reading).takeResult();
+    const auto messages = co_await onWorker(&SampleLoader::readFile, path, userfile::Source::RegularFile);
     if (!messages)
         co_return std::unexpected(messages.error());
     if (!self)

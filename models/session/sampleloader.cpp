@@ -3,6 +3,7 @@
 
 #include "session/sampleloader.h"
 
+#include "core/job.h"
 #include "brokers/failures/validation/errorreader.h"
 #include "brokers/processedsampler.h"
 #include "content/chain/encryptedvalue.h"
@@ -14,9 +15,7 @@
 #include "payload/schema/schemafile.h"
 #include "session/repairhistory.h"
 
-#include <QCoroFuture>
 #include <QFile>
-#include <QtConcurrentRun>
 
 #include <random>
 
@@ -248,9 +247,7 @@ QCoro::Task<Expectations> SampleLoader::load(Connection connection, Messages let
                                                letters.front().address.queue);
         copies = held.value_or(repairhistory::HeldCopies());
     }
-    auto choosing
-        = QtConcurrent::run(chooseExpectations, given, m_processed.value_or(Messages()), copies, letters, decoder);
-    co_return co_await qCoro(choosing).takeResult();
+    co_return co_await onWorker(chooseExpectations, given, m_processed.value_or(Messages()), copies, letters, decoder);
 }
 
 } // namespace dlo

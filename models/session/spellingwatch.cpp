@@ -3,6 +3,7 @@
 
 #include "session/spellingwatch.h"
 
+#include "core/job.h"
 #include "redrive/republishrules.h"
 #include "session/session.h"
 
@@ -33,7 +34,7 @@ void SpellingWatch::survey()
     sample.reserve(SpellingSurvey::sampleSize);
     for (std::size_t at = 0; at < std::min(entries.size(), SpellingSurvey::sampleSize); ++at)
         sample.push_back(entries[at]);
-    QThreadPool::globalInstance()->start([sample, rules = RepublishRules::of(m_session.client())] {
+    std::ignore = onWorker([sample, rules = RepublishRules::of(m_session.client())] {
         for (const LetterEntry &entry : sample)
             rules.decoder().learnSpelling(entry.letter());
     });

@@ -3,14 +3,13 @@
 
 #include "sharing/filebroker.h"
 
+#include "core/job.h"
 #include "brokers/descriptor.h"
 #include "session/session.h"
 
-#include <QCoroFuture>
 #include <QFile>
 #include <QFileInfo>
 #include <QUuid>
-#include <QtConcurrentRun>
 
 #include <algorithm>
 
@@ -113,8 +112,7 @@ private:
 
 QCoro::Task<Result<LetterPage>> readFilePage(std::shared_ptr<FilePass> pass, LetterQuery query)
 {
-    auto reading = QtConcurrent::run([pass, query] { return pass->page(query); });
-    co_return co_await qCoro(reading).takeResult();
+    co_return co_await onWorker([pass, query] { return pass->page(query); });
 }
 
 QCoro::Task<Result<RemoveReceipt>> refuseToSettle(DeadLetter /*letter*/)

@@ -3,9 +3,10 @@
 
 #pragma once
 
+#include "core/job.h"
+
 #include <QThreadPool>
 #include <QDeadlineTimer>
-#include <QtConcurrentRun>
 
 namespace dlo {
 
@@ -21,16 +22,16 @@ public:
         m_pool.setObjectName(name);
     }
 
-    template <typename Job>
-    void post(Job job)
+    template <typename Work>
+    void post(Work work)
     {
-        m_pool.start(std::move(job));
+        m_pool.start(std::move(work));
     }
-    //! Do not block on the future: QFuture would then run a waiting job on the calling thread.
-    template <typename Job>
-    auto run(Job job)
+    //! Do not wait() for the job: it might then run on the calling thread.
+    template <typename Work>
+    auto run(Work work)
     {
-        return QtConcurrent::run(&m_pool, std::move(job));
+        return onWorker(&m_pool, std::move(work));
     }
     //! False if jobs remain after \a deadline.
     bool drain(QDeadlineTimer deadline = QDeadlineTimer::Forever) { return m_pool.waitForDone(deadline); }

@@ -3,13 +3,11 @@
 
 #include "verification/redriveloader.h"
 
+#include "core/job.h"
 #include "brokers/failures/retrystate.h"
 #include "journal/journalworker.h"
 #include "journal/repeatfailures.h"
 #include "verification/progressbaselines.h"
-
-#include <QCoroFuture>
-#include <QtConcurrentRun>
 
 #include <ranges>
 
@@ -62,7 +60,7 @@ QCoro::Task<Result<TrackedRedrives>> RedriveLoader::load(QPointer<Broker> broker
     rules.isWhileSending = scope.isWhileSending;
     m_search->setRules(rules);
     const bool mayForgetDeletes = broker->failureFinder()->isVolatile();
-    auto adding = QtConcurrent::run([&, identity = broker->info().identity, clock = broker->clock()] {
+    co_await onWorker([&, identity = broker->info().identity, clock = broker->clock()] {
         for (const JournalEntry &entry : std::exchange(*entries, {})) {
             if ((scope.includes && !scope.includes(entry)) || identity.contradicts(entry.account))
                 continue;
@@ -74,7 +72,6 @@ QCoro::Task<Result<TrackedRedrives>> RedriveLoader::load(QPointer<Broker> broker
                 m_search->originals().watch(m_search->redriveOf(entry.id), entry, clock);
         }
     });
-    co_await qCoro(adding).waitForFinished();
     auto read = co_await callJournal(m_journal, [&](JournalFile &file) { return readRecords(file, scope, now); });
     if (read)
         read = co_await loadOriginals(&scope);
@@ -141,11 +138,10 @@ QCoro::Task<Result<void>> RedriveLoader::loadPages(QList<qint64> entries, bool w
             = co_await callJournal(m_journal, verificationstore::originals, entries.mid(first, pageSize), withPayloads);
         if (!page)
             co_return fail(page.error());
-        auto adding = QtConcurrent::run([&] {
+        co_await onWorker([&] {
             for (verificationstore::Original &original : *page)
                 addOriginal(std::move(original));
         });
-        co_await qCoro(adding).waitForFinished();
     }
     co_return {};
 }

@@ -3,11 +3,9 @@
 
 #include "verification/verifier.h"
 
+#include "core/job.h"
 #include "core/errorcode.h"
 #include "journal/journalworker.h"
-
-#include <QCoroFuture>
-#include <QtConcurrentRun>
 
 #include <ranges>
 
@@ -16,13 +14,6 @@ namespace dlo {
 namespace {
 
 using Why = Verification::Reason;
-
-template <typename Work>
-QCoro::Task<> runOnWorker(Work work)
-{
-    auto running = QtConcurrent::run(std::move(work));
-    co_await qCoro(running).waitForFinished();
-}
 
 auto checkedOf(auto &redrives)
 {
@@ -167,7 +158,7 @@ QCoro::Task<> Verifier::search(const std::vector<DeadLetter> *page)
 {
     if (m_redrives.empty())
         co_return;
-    co_await runOnWorker([&] {
+    co_await onWorker([&] {
         for (const DeadLetter &letter : *page)
             m_search->visit(letter, DlqSearch::Place::OwnDlq);
     });
@@ -176,7 +167,7 @@ QCoro::Task<> Verifier::search(const std::vector<DeadLetter> *page)
 
 QCoro::Task<> Verifier::search(EntryList letters)
 {
-    co_await runOnWorker([&] {
+    co_await onWorker([&] {
         for (const LetterEntry &entry : letters)
             m_search->visit(entry.letter(), DlqSearch::Place::OwnDlq);
     });

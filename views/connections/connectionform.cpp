@@ -9,7 +9,7 @@
 #include "brokers/tlssettings.h"
 #include "brokers/typedcredential.h"
 #include "core/typedvalue.h"
-#include "core/workerresult.h"
+#include "core/job.h"
 #include "session/profilecheck.h"
 #include "session/trashchoice.h"
 #include "views/common/fieldlimit.h"

@@ -4,7 +4,7 @@
 #include "views/consumers/blockingmessagedialog.h"
 
 #include "core/displaytime.h"
-#include "core/workerresult.h"
+#include "core/job.h"
 #include "masking/displaymask.h"
 #include "session/blockagewatch.h"
 #include "session/session.h"

@@ -3,14 +3,12 @@
 
 #include "views/depth/depthloader.h"
 
+#include "core/job.h"
 #include "core/displaytime.h"
 #include "depth/depthkeeper.h"
 #include "dlq/dlqindex.h"
 #include "session/session.h"
 #include "sharing/filebroker.h"
-
-#include <QCoroFuture>
-#include <QtConcurrentRun>
 
 #include <algorithm>
 
@@ -37,8 +35,7 @@ QCoro::Task<Result<DepthCurve>> readTotal(QPointer<DepthKeeper> keeper, KeysByBr
             co_return fail(curves.error());
         std::ranges::move(*curves, std::back_inserter(all));
     }
-    auto summing = QtConcurrent::run(&depthsums::sum, std::move(all), span.length() / points);
-    co_return co_await qCoro(summing).takeResult();
+    co_return co_await onWorker(&depthsums::sum, std::move(all), span.length() / points);
 }
 
 //! Adds what follows from the total and the causes. The latest depth counts as current for \a validFor ms.
@@ -135,9 +132,8 @@ QCoro::Task<Result<DepthDrawing>> DepthLoader::read(QList<QPointer<Session>> ses
     if (drawing.keys.isEmpty())
         co_return drawing;
 
-    auto choosing
-        = QtConcurrent::run([histories, colours = m_colours, now] { return CauseStack(histories, colours, now); });
-    drawing.stack = co_await qCoro(choosing).takeResult();
+    drawing.stack
+        = co_await onWorker([histories, colours = m_colours, now] { return CauseStack(histories, colours, now); });
     if (isCancelled())
         co_return drawing;
 
@@ -159,8 +155,7 @@ QCoro::Task<Result<DepthDrawing>> DepthLoader::read(QList<QPointer<Session>> ses
     if (!total)
         co_return fail(total.error());
     drawing.total = std::move(*total);
-    auto completing = QtConcurrent::run(&completeDrawing, std::move(drawing), request.pixels, now, validFor);
-    co_return co_await qCoro(completing).takeResult();
+    co_return co_await onWorker(&completeDrawing, std::move(drawing), request.pixels, now, validFor);
 }
 
 } // namespace dlo

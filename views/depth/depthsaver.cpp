@@ -3,7 +3,7 @@
 
 #include "views/depth/depthsaver.h"
 
-#include "core/workerresult.h"
+#include "core/job.h"
 #include "depth/depthkeeper.h"
 #include "views/common/dialogparts.h"
 #include "views/text/visibletext.h"

@@ -3,6 +3,7 @@
 
 #include "views/drafts/draftsdialog.h"
 
+#include "core/job.h"
 #include "core/displaytime.h"
 #include "core/errorcode.h"
 #include "drafts/draftstore.h"
@@ -23,7 +24,6 @@
 #include "core/savefile.h"
 
 #include <QClipboard>
-#include <QCoroFuture>
 #include <QDialogButtonBox>
 #include <QFileDialog>
 #include <QGuiApplication>
@@ -33,7 +33,6 @@
 #include <QPushButton>
 #include <QTreeWidget>
 #include <QVBoxLayout>
-#include <QtConcurrentRun>
 
 #include <algorithm>
 
@@ -229,15 +228,14 @@ QCoro::Task<Result<QByteArray>> DraftsDialog::payload(Row row)
 {
     const QPointer self(this);
     if (const auto draft = m_letter ? m_letter->drafts().find(row.connection, row.letter) : std::nullopt) {
-        auto composing = QtConcurrent::run([draft = *draft] { return draft.composed(); });
-        co_return co_await composing;
+        co_return co_await onWorker([draft = *draft] { return draft.composed(); });
     }
     if (!m_store)
         co_return fail({.kind = ErrorKind::Cancelled});
     const auto record = co_await m_store->read({row.connection, row.letter});
     if (!self || !record)
         co_return fail(record ? Error{.kind = ErrorKind::Cancelled} : record.error());
-    auto composing = QtConcurrent::run([record = *record]() -> Result<QByteArray> {
+    co_return co_await onWorker([record = *record]() -> Result<QByteArray> {
         if (const auto draft = draftrecords::draftOf(record))
             return draft->composed();
         // Its decoders do not read it any more: better the text as it was typed than nothing.
@@ -245,7 +243,6 @@ QCoro::Task<Result<QByteArray>> DraftsDialog::payload(Row row)
             return record.text->typed.toUtf8();
         return record.bytes ? *record.bytes : record.document.present.value_or(record.document.payload);
     });
-    co_return co_await composing;
 }
 
 void DraftsDialog::copy()
@@ -291,12 +288,11 @@ QCoro::Task<void> DraftsDialog::save(Row row, QString name)
         co_return;
     if (!bytes)
         co_return say(bytes.error());
-    auto writing = QtConcurrent::run([name, bytes = *bytes] {
+    const auto trouble = co_await onWorker([name, bytes = *bytes] {
         SaveFile file(name);
         const bool written = file.open(QIODevice::WriteOnly) && file.write(bytes) == bytes.size() && file.commit();
         return written ? QString() : file.errorString();
     });
-    const auto trouble = co_await writing;
     if (!self)
         co_return;
     if (trouble.isEmpty())

@@ -3,7 +3,7 @@
 
 #include "views/editor/cursorplace.h"
 
-#include "core/workerresult.h"
+#include "core/job.h"
 #include "json/jsonpointer.h"
 #include "views/common/colours.h"
 #include "views/editor/texteditor.h"

@@ -3,7 +3,7 @@
 
 #include "views/editor/finder.h"
 
-#include "core/workerresult.h"
+#include "core/job.h"
 #include "views/common/colours.h"
 #include "views/editor/texteditor.h"
 

@@ -3,7 +3,7 @@
 
 #include "views/editor/gotobar.h"
 
-#include "core/workerresult.h"
+#include "core/job.h"
 #include "payload/bytesearch.h"
 #include "views/common/plainlabel.h"
 #include "views/editor/texteditor.h"

@@ -3,7 +3,7 @@
 
 #include "views/editor/jsontyping.h"
 
-#include "core/workerresult.h"
+#include "core/job.h"
 #include "json/jsontext.h"
 #include "views/editor/problems.h"
 #include "views/editor/texteditor.h"

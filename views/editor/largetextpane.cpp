@@ -3,7 +3,7 @@
 
 #include "views/editor/largetextpane.h"
 
-#include "core/workerresult.h"
+#include "core/job.h"
 #include "payload/bytesearch.h"
 #include "views/editor/editoractions.h"
 #include "views/editor/largetextview.h"

@@ -3,7 +3,7 @@
 
 #include "views/editor/lineplace.h"
 
-#include "core/workerresult.h"
+#include "core/job.h"
 #include "json/utf8.h"
 #include "views/editor/largetextview.h"
 #include "views/common/dialogparts.h"

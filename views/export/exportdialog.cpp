@@ -5,7 +5,7 @@
 
 #include "exchange/exportname.h"
 #include "masking/displaymask.h"
-#include "core/workerresult.h"
+#include "core/job.h"
 #include "masking/maskstore.h"
 #include "views/common/banner.h"
 #include "views/common/colours.h"

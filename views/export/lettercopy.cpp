@@ -3,7 +3,7 @@
 
 #include "views/export/lettercopy.h"
 
-#include "core/workerresult.h"
+#include "core/job.h"
 #include "masking/displaymask.h"
 #include "views/text/masktexts.h"
 #include "views/text/sentences.h"

@@ -90,7 +90,7 @@ void MaskReview::survey()
     m_model->setSurvey(std::nullopt);
     m_summary->setText(tr("Looking for private data…"));
     m_job.start(
-        *QThreadPool::globalInstance(), this,
+        this,
         [messages = m_messages, rules = m_model->rules(), decoder = m_decoder,
          withDecrypted = m_withDecrypted](const std::atomic_bool &cancelled) {
             MaskSurvey found;

@@ -4,7 +4,7 @@
 #include "views/export/ticketcontroller.h"
 
 #include "diagnosis/cause.h"
-#include "core/workerresult.h"
+#include "core/job.h"
 #include "letters/groups/groupby.h"
 #include "masking/displaymask.h"
 #include "masking/maskstore.h"
@@ -20,12 +20,10 @@
 
 #include <QAction>
 #include <QClipboard>
-#include <QCoroFuture>
 #include <QDateTime>
 #include <QGuiApplication>
 #include <QMessageBox>
 #include <QPushButton>
-#include <QtConcurrentRun>
 
 using namespace Qt::StringLiterals;
 
@@ -149,12 +147,11 @@ QCoro::Task<void> TicketController::copy(Ticket ticket)
     const ConnectionNotes notes = m_notes.causeNotes(m_workspace.current()->decisionScope());
     const auto actions = co_await readCauseActions(journal, m_workspace.current()->broker(),
                                                    ticket.sample.address.queue, std::nullopt, ticket.decoder);
-    auto finding = QtConcurrent::run([ticket, notes] {
+    const auto described = co_await onWorker([ticket, notes] {
         const LetterEntry sample = LetterEntry::of(ticket.sample);
         const FailureCause &found = failureCauseOf(sample, ticket.decoder);
         return std::pair(found, notes.find(sample.queue(), found.key, otherNamesOf(sample, ticket.decoder)));
     });
-    const auto described = co_await finding;
     const FailureCause &cause = described.first;
     ticket.note = described.second;
 
@@ -163,8 +160,7 @@ QCoro::Task<void> TicketController::copy(Ticket ticket)
         std::erase_if(ticket.actions->actions, [&cause](const CauseAction &action) { return !action.concerns(cause); });
         ticket.actions = co_await redrivesummary::withVerdicts(journal, *ticket.actions);
     }
-    auto writing = QtConcurrent::run(ticketText, ticket);
-    const QString text = co_await writing;
+    const QString text = co_await onWorker(ticketText, ticket);
     if (!self || generation != m_generation)
         co_return;
     QGuiApplication::clipboard()->setText(text);

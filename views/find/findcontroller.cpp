@@ -3,6 +3,7 @@
 
 #include "views/find/findcontroller.h"
 
+#include "core/job.h"
 #include "core/displaytime.h"
 #include "find/workspacesearch.h"
 #include "session/profilestore.h"
@@ -20,7 +21,6 @@
 #include <QFileDialog>
 #include <QMenu>
 #include <QSettings>
-#include <QThreadPool>
 
 using namespace Qt::StringLiterals;
 
@@ -120,7 +120,7 @@ QString FindController::filterText() const
 void FindController::parse(const Request &request)
 {
     m_parsing.start(
-        *QThreadPool::globalInstance(), this,
+        this,
         [text = request.text](const std::atomic_bool &) {
             return std::make_optional(FindQuery::parse(text, QDateTime::currentDateTime(DisplayTime::timeZone())));
         },
@@ -223,7 +223,7 @@ void FindController::collectOpenMessages()
 {
     const FindLines::Ranges selection = m_page.table().selectedLines();
     m_collecting.start(
-        *QThreadPool::globalInstance(), this,
+        this,
         [lines = m_page.model().lines(), selection](const std::atomic_bool &) {
             return lines->openMessages(selection);
         },

@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "core/latestjob.h"
+#include "core/job.h"
 #include "find/messagefinder.h"
 #include "views/common/banner.h"
 #include "views/find/findactions.h"

@@ -111,7 +111,7 @@ void FindModel::arrange()
     if (m_isOutdated)
         return;
     m_job.start(
-        *QThreadPool::globalInstance(), this,
+        this,
         [latest = m_latest, previous = m_lines, expanded = m_expanded, held = m_isOrderHeld](const std::atomic_bool &) {
             return std::make_shared<const FindLines>(FindLines::arrange(latest, *previous, expanded, held));
         },

@@ -14,7 +14,6 @@
 #include <QGuiApplication>
 #include <QKeyEvent>
 #include <QPainter>
-#include <QThreadPool>
 
 using namespace Qt::StringLiterals;
 
@@ -170,7 +169,7 @@ void FindTable::copySelection()
     if (selection.empty())
         selection.emplace_back(0, m_model.rowCount() - 1);
     m_copy.start(
-        *QThreadPool::globalInstance(), this,
+        this,
         [lines = m_model.lines(), selection](const std::atomic_bool &) { return FindModel::toText(*lines, selection); },
         [](const QString &text) {
             if (!text.isEmpty())

@@ -3,6 +3,7 @@
 
 #include "views/fixes/causereviewcontroller.h"
 
+#include "core/job.h"
 #include "repair/causestep.h"
 #include "session/decisionstore.h"
 #include "session/heldfixes.h"
@@ -12,9 +13,6 @@
 #include "views/redrive/combinedredrivecontroller.h"
 #include "views/send/questiondialog.h"
 #include "views/text/visibletext.h"
-
-#include <QCoroFuture>
-#include <QtConcurrentRun>
 
 using namespace Qt::StringLiterals;
 
@@ -252,7 +250,7 @@ QCoro::Task<> CauseReviewController::review(CauseRequest request)
                                std::move(reading),
                                fixSourcesOf(*session)});
     }
-    auto making = QtConcurrent::run([request, connections] {
+    std::vector<FoundLetters> found = co_await onWorker([request, connections] {
         std::vector<FoundLetters> lines;
         for (const ConnectionReading &connection : connections) {
             std::ranges::move(request.kind == CauseRequest::Kind::Review
@@ -262,7 +260,6 @@ QCoro::Task<> CauseReviewController::review(CauseRequest request)
         }
         return lines;
     });
-    std::vector<FoundLetters> found = co_await qCoro(making).takeResult();
     if (!self)
         co_return;
     m_isReading = false;

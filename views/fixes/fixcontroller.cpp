@@ -3,6 +3,7 @@
 
 #include "views/fixes/fixcontroller.h"
 
+#include "core/job.h"
 #include "exchange/letterline.h"
 #include "masking/displaymask.h"
 #include "session/fileconnection.h"
@@ -23,7 +24,6 @@
 #include "session/decisionstore.h"
 
 #include <QAction>
-#include <QCoroFuture>
 
 #include <algorithm>
 #include <utility>
@@ -260,7 +260,7 @@ void FixController::search()
         return take(std::nullopt, from);
     }
     m_search.start(
-        *QThreadPool::globalInstance(), this,
+        this,
         [from, all = m_session->letters().store().snapshot()](const std::atomic_bool &cancelled) {
             return std::make_optional(findFixOffer(from, *all, cancelled));
         },
@@ -294,7 +294,7 @@ void FixController::count()
     if (!m_offer || m_offer->matching || m_offer->fix.change.isNone())
         return m_count.cancel();
     m_count.start(
-        *QThreadPool::globalInstance(), this,
+        this,
         [offer = *m_offer, rules = m_offerSources.rules](const std::atomic_bool &cancelled) {
             return std::optional(countMatching(offer, rules, cancelled));
         },
@@ -321,8 +321,7 @@ QCoro::Task<std::optional<SavedFix>> FixController::currentFix()
                            .cause = offered.cause,
                            .change = offered.change.marked(edit->payload.decrypted, false)};
     }
-    auto deriving = QtConcurrent::run(fixOfEdit, *edit, MessageDecoder::of(m_session ? m_session->client() : nullptr));
-    const auto fix = co_await deriving;
+    const auto fix = co_await onWorker(fixOfEdit, *edit, MessageDecoder::of(m_session ? m_session->client() : nullptr));
     co_return fix ? std::optional(*fix) : std::nullopt;
 }
 

@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "core/latestjob.h"
+#include "core/job.h"
 #include "session/decisionstore.h"
 #include "repair/fixoffer.h"
 #include "views/common/sessioncontroller.h"

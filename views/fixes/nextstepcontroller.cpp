@@ -84,7 +84,7 @@ void NextStepController::search()
     const LetterSnapshot snapshot
         = isFileConnection(m_session->profile()) ? LetterSnapshot() : m_pane.groups().snapshot();
     m_search.start(
-        *QThreadPool::globalInstance(), this,
+        this,
         [snapshot, keys, sources = m_fixes.storedSources(*m_session)](const std::atomic_bool &cancelled) {
             return std::optional(findCauseSteps(snapshot, keys, sources, cancelled));
         },
@@ -122,7 +122,7 @@ void NextStepController::take(const QByteArray &key)
         return unlock->open();
     }
     m_taking.start(
-        *QThreadPool::globalInstance(), this,
+        this,
         [snapshot = m_pane.groups().snapshot(), key,
          sources = m_fixes.storedSources(*m_session)](const std::atomic_bool &cancelled) {
             return std::optional(findCauseSteps(snapshot, {key}, sources, cancelled).value(key));

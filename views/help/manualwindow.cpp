@@ -3,7 +3,7 @@
 
 #include "views/help/manualwindow.h"
 
-#include "core/workerresult.h"
+#include "core/job.h"
 #include "views/common/banner.h"
 #include "views/common/colours.h"
 #include "views/common/dialogparts.h"

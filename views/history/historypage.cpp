@@ -3,6 +3,7 @@
 
 #include "views/history/historypage.h"
 
+#include "core/job.h"
 #include "core/displaytime.h"
 #include "journal/trash/journalarchive.h"
 #include "letters/search/lettersearch.h"
@@ -24,10 +25,8 @@
 
 #include <QBoxLayout>
 #include <QComboBox>
-#include <QCoroFuture>
 #include <QPainter>
 #include <QSplitter>
-#include <QtConcurrentRun>
 #include <QShowEvent>
 
 using namespace Qt::StringLiterals;
@@ -261,11 +260,10 @@ QCoro::Task<> HistoryPage::applyFilters()
                      .scope = scope()};
     std::optional<SearchError> error = m_filter->listError();
     if (!error && !query.words.isEmpty()) {
-        auto checking = QtConcurrent::run([text = query.words, now = QDateTime::currentDateTime(query.zone)] {
+        error = co_await onWorker([text = query.words, now = QDateTime::currentDateTime(query.zone)] {
             const auto search = LetterSearch::read(text, now);
             return search ? std::nullopt : std::optional(search.error());
         });
-        error = co_await checking;
         if (!self || number != m_filterNumber || query.words != m_filter->fullText())
             co_return;
     }

@@ -3,7 +3,7 @@
 
 #include "views/letter/currentletter.h"
 
-#include "core/workerresult.h"
+#include "core/job.h"
 #include "redrive/republishrules.h"
 #include "session/session.h"
 #include "exchange/letterline.h"

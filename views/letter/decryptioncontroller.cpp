@@ -3,7 +3,7 @@
 
 #include "views/letter/decryptioncontroller.h"
 
-#include "core/workerresult.h"
+#include "core/job.h"
 #include "session/decryptionkeys.h"
 #include "views/common/banner.h"
 #include "views/text/visibletext.h"

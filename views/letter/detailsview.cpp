@@ -4,7 +4,7 @@
 #include "views/letter/detailsview.h"
 
 #include "core/displaytime.h"
-#include "core/workerresult.h"
+#include "core/job.h"
 #include "dlq/dlqindex.h"
 #include "letters/lettercell.h"
 #include "letters/traceid.h"

@@ -82,7 +82,7 @@ void DiagnosisController::update()
     if (!session || !m_current.shown() || m_current.isDecrypting())
         return m_job.cancel();
     m_job.start(
-        *QThreadPool::globalInstance(), this,
+        this,
         [letter = m_current.whole(), decoder = MessageDecoder::of(session->client()),
          masks = DisplayMask::activeFor(m_current.connection())](const std::atomic_bool &) {
             return std::optional(diagnoseMasked(letter, decoder, masks));

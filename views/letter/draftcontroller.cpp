@@ -4,7 +4,7 @@
 #include "views/letter/draftcontroller.h"
 
 #include "core/displaytime.h"
-#include "core/workerresult.h"
+#include "core/job.h"
 #include "drafts/draftstore.h"
 #include "session/fileconnection.h"
 #include "session/session.h"
@@ -16,8 +16,6 @@
 #include "core/errorcode.h"
 
 #include <QAction>
-#include <QCoroFuture>
-#include <QtConcurrentRun>
 
 #include <algorithm>
 #include <chrono>
@@ -398,8 +396,7 @@ QCoro::Task<void> DraftController::read(LetterId id)
         co_return;
     std::optional<Draft> draft;
     if (record) {
-        auto future = QtConcurrent::run([record = *record] { return draftrecords::draftOf(record); });
-        auto decoded = co_await future;
+        auto decoded = co_await onWorker([record = *record] { return draftrecords::draftOf(record); });
         if (!self || generation != m_current.generation())
             co_return;
         if (decoded)
@@ -554,9 +551,8 @@ QCoro::Task<void> DraftController::evict(std::vector<LetterId> ids)
             const auto record = co_await m_store->read(id);
             if (!self || !m_store)
                 co_return;
-            auto future = QtConcurrent::run(
+            const auto draft = co_await onWorker(
                 [record] { return record ? draftrecords::draftOf(*record) : std::unexpected(DecodeProblem()); });
-            const auto draft = co_await future;
             if (!self || !m_store)
                 co_return;
             if (draft && !m_drafts.find(id.first, id.second))

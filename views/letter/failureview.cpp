@@ -20,7 +20,6 @@
 #include <QLabel>
 #include <QLocale>
 #include <QPlainTextEdit>
-#include <QThreadPool>
 #include <QToolButton>
 #include <QVBoxLayout>
 
@@ -157,7 +156,7 @@ void FailureView::showLetter(const DeadLetter &letter, const FailureRules &rules
     m_key = letter.key();
     m_masks = masks;
     m_job.start(
-        *QThreadPool::globalInstance(), this,
+        this,
         [letter, rules, masks, decoder = DisplayMask::decoderFor()](const std::atomic_bool &) {
             return std::optional(textsOf(letter, rules, masks, decoder));
         },

@@ -5,7 +5,7 @@
 
 #include "brokers/failures/failurerules.h"
 #include "content/messagedecoder.h"
-#include "core/latestjob.h"
+#include "core/job.h"
 #include "masking/maskrules.h"
 
 #include <QScrollArea>

@@ -96,7 +96,7 @@ void FixApplier::apply(const Change &fix)
     if (!canApply())
         return;
     m_job.start(
-        *QThreadPool::globalInstance(), this,
+        this,
         [fix, letter = *m_current.shown(), rules = RepublishRules::of(m_current.session()->client())](
             const std::atomic_bool &) { return std::optional(draftWithFix(fix, letter, rules)); },
         [this, generation = m_current.generation()](const std::expected<Draft, Refusal> &draft) {

@@ -4,7 +4,7 @@
 #pragma once
 
 #include "change/change.h"
-#include "core/latestjob.h"
+#include "core/job.h"
 #include "views/payload/drafts.h"
 
 namespace dlo {

@@ -3,6 +3,7 @@
 
 #include "views/letter/historyview.h"
 
+#include "core/job.h"
 #include "core/displaytime.h"
 #include "journal/trash/journalarchive.h"
 #include "letters/lettertablemodel.h"
@@ -18,13 +19,11 @@
 #include "views/text/visibletext.h"
 #include "views/common/dialogparts.h"
 
-#include <QCoroFuture>
 #include <QDateTime>
 #include <QScrollBar>
 #include <QSet>
 #include <QToolButton>
 #include <QVBoxLayout>
-#include <QtConcurrentRun>
 
 #include <algorithm>
 #include <chrono>
@@ -236,7 +235,7 @@ QCoro::Task<void> HistoryView::lookForListed(quint64 generation)
     ids.remove(QString());
     if (ids.isEmpty() || !m_listed)
         co_return;
-    const auto found = co_await QtConcurrent::run([ids, own = m_letter->key(), letters = m_listed->store().snapshot()] {
+    const auto found = co_await onWorker([ids, own = m_letter->key(), letters = m_listed->store().snapshot()] {
         constexpr size_t most = 20;
         std::vector<LetterStore::Entry> again;
         for (const auto &letter : *letters) {

@@ -4,7 +4,7 @@
 #include "views/letter/letteractions.h"
 
 #include "masking/displaymask.h"
-#include "core/offload.h"
+#include "core/job.h"
 #include "plan/methodchoice.h"
 #include "session/session.h"
 #include "views/common/windowactions.h"

@@ -52,8 +52,7 @@ void LinkBar::showLetter(const CurrentLetter &current)
                        decoder = session->letters().decoder()](const std::atomic_bool & /*cancelled*/) {
         return std::optional(messageLinks(LinkTemplate::listOf(text), letter, masks, decoder));
     };
-    m_job.start(*QThreadPool::globalInstance(), this, work,
-                [this](const std::vector<MessageLink> &links) { showLinks(links); });
+    m_job.start(this, work, [this](const std::vector<MessageLink> &links) { showLinks(links); });
 }
 
 void LinkBar::showLinks(const std::vector<MessageLink> &links)

@@ -14,7 +14,6 @@
 #include <QPushButton>
 #include <QTabBar>
 #include <QTabWidget>
-#include <QThreadPool>
 #include <QVBoxLayout>
 
 using namespace Qt::StringLiterals;
@@ -51,7 +50,7 @@ void MaskedTabs::showLetter(const DeadLetter &letter, const MaskRules &rules, co
         return showTexts(textsOf(letter, rules, decoder));
     showTexts({.remark = tr("Masking…"), .error = letter.error.isEmpty() ? QString() : QString(maskmarker::text)});
     m_job.start(
-        *QThreadPool::globalInstance(), this,
+        this,
         [letter, rules, decoder](const std::atomic_bool &) { return std::optional(textsOf(letter, rules, decoder)); },
         [this](const Texts &texts) { showTexts(texts); });
 }
@@ -68,7 +67,7 @@ void MaskedTabs::markFaults()
     if (!view)
         return;
     m_marking.start(
-        *QThreadPool::globalInstance(), this,
+        this,
         [faults = m_faults, text = view->toPlainText()](const std::atomic_bool &) {
             return std::optional(faults.in(text, text));
         },

@@ -5,7 +5,7 @@
 
 #include "brokers/values.h"
 #include "content/messagedecoder.h"
-#include "core/latestjob.h"
+#include "core/job.h"
 #include "masking/maskrules.h"
 #include "views/payload/faultplaces.h"
 

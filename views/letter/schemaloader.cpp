@@ -4,7 +4,7 @@
 #include "views/letter/schemaloader.h"
 
 #include "content/decodedmessage.h"
-#include "core/workerresult.h"
+#include "core/job.h"
 #include "payload/decode/registrycodec.h"
 #include "redrive/republishrules.h"
 #include "session/session.h"

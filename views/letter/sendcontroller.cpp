@@ -3,7 +3,7 @@
 
 #include "views/letter/sendcontroller.h"
 
-#include "core/workerresult.h"
+#include "core/job.h"
 #include "payload/envelope.h"
 #include "session/session.h"
 #include "views/letter/draftcontroller.h"

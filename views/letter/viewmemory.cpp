@@ -3,7 +3,7 @@
 
 #include "views/letter/viewmemory.h"
 
-#include "core/workerresult.h"
+#include "core/job.h"
 #include "views/payload/payloadpanel.h"
 
 namespace dlo {

@@ -245,8 +245,7 @@ void CausesController::selectOldest()
         return m_letters.showLetter(oldestLetter(shown).key());
     m_letters.table()->clearSelection();
     m_findingOldest.start(
-        *QThreadPool::globalInstance(), this,
-        [shown](const std::atomic_bool &) { return std::optional(oldestLetter(shown)); },
+        this, [shown](const std::atomic_bool &) { return std::optional(oldestLetter(shown)); },
         [this](const LetterEntry &oldest) {
             if (m_letters.table()->selectedCount() == 0) // The user may have been quicker.
                 m_letters.showLetter(oldest.key());
@@ -264,7 +263,7 @@ void CausesController::showFaultField()
     if (letters.isBusy() || letters.rowCount() == 0)
         return;
     m_findingField.start(
-        *QThreadPool::globalInstance(), this,
+        this,
         [first = letters.entry(0), decoder = letters.decoder()](const std::atomic_bool &) {
             return std::optional(faultFieldOf(first, decoder));
         },
@@ -292,7 +291,7 @@ void CausesController::collect(RedriveAction action, const QByteArray &key)
 {
     QThreadPool &pool = *QThreadPool::globalInstance();
     m_collecting.start(
-        pool, this,
+        this,
         [snapshot = m_pane.groups().snapshot(), by = m_pane.groups().groupBy(), key,
          &pool](const std::atomic_bool &cancelled) -> std::optional<LetterList> {
             const auto members = lettersOfGroup(snapshot, by, key, pool, cancelled);
@@ -305,7 +304,7 @@ void CausesController::collect(RedriveAction action, const QByteArray &key)
             }
             return LetterList(*snapshot.letters, std::move(rows));
         },
-        [this, action](const LetterList &letters) { Q_EMIT redriveRequested(action, letters); });
+        [this, action](const LetterList &letters) { Q_EMIT redriveRequested(action, letters); }, &pool);
 }
 
 ConnectionNotes CausesController::storedNotes() const
@@ -328,7 +327,7 @@ void CausesController::findAliasNotes()
     if (keys.isEmpty() || groups.groups.empty() || groups.by.kind != GroupBy::Kind::Signature)
         return take({});
     m_findingAliases.start(
-        *QThreadPool::globalInstance(), this,
+        this,
         [letters = m_session->letters().store().snapshot(), keys, decoder = m_session->letters().decoder()](
             const std::atomic_bool &cancelled) { return findCauseAliases(*letters, keys, decoder, cancelled); },
         take);

@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "core/latestjob.h"
+#include "core/job.h"
 #include "letters/groups/causealiases.h"
 #include "letters/letterlist.h"
 #include "session/connectionnotes.h"

@@ -120,7 +120,7 @@ void FilterListRow::startSurvey()
            entries = letters->store().snapshot(), decoder = letters->decoder()](const std::atomic_bool &cancelled) {
               return ListSurvey::of(list, header, *entries, decoder, cancelled);
           };
-    m_survey.start(*QThreadPool::globalInstance(), this, std::move(survey), [this](const ListSurvey &result) {
+    m_survey.start(this, std::move(survey), [this](const ListSurvey &result) {
         m_follower.end();
         showSurvey(result);
     });

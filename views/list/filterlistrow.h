@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "core/latestjob.h"
+#include "core/job.h"
 #include "letters/groups/letterfollower.h"
 #include "letters/search/listsurvey.h"
 

@@ -3,7 +3,7 @@
 
 #include "views/list/payloadcolumndialog.h"
 
-#include "core/workerresult.h"
+#include "core/job.h"
 #include "masking/displaymask.h"
 #include "views/common/dialogparts.h"
 #include "views/common/visibledelegate.h"

@@ -201,7 +201,7 @@ void SearchLine::startReading(const QString &pasted, const QString &before, cons
                 .isShort = isShortList(*values)};
         }));
     };
-    m_reading.start(*QThreadPool::globalInstance(), this, read,
+    m_reading.start(this, read,
                     [this, placeholder, pasted](const ReadList &list) { finishReading(placeholder, pasted, list); });
     setText(before + placeholder + after);
     setCursorPosition(int(before.size() + placeholder.size()));

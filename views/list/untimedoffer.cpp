@@ -5,8 +5,6 @@
 
 #include "session/session.h"
 
-#include <QThreadPool>
-
 #include <algorithm>
 
 using namespace Qt::StringLiterals;
@@ -81,7 +79,7 @@ void UntimedOffer::showTail()
     if (!m_session)
         return;
     m_finding.start(
-        *QThreadPool::globalInstance(), this,
+        this,
         [letters = m_session->letters().store().snapshot(), count = arrivals()](const std::atomic_bool &) {
             return std::optional(QueueTail(*letters, count));
         },

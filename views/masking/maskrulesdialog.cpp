@@ -14,7 +14,6 @@
 #include <QGridLayout>
 #include <QPlainTextEdit>
 #include <QPushButton>
-#include <QThreadPool>
 
 #include <algorithm>
 
@@ -120,7 +119,7 @@ void MaskRulesDialog::validate()
 void MaskRulesDialog::preview(const MaskRules &rules)
 {
     m_job.start(
-        *QThreadPool::globalInstance(), this,
+        this,
         [rules, decoder = DisplayMask::decoderFor(),
          sample = m_sample.value_or(DeadLetter())](const std::atomic_bool &) {
             constexpr qsizetype longest = 20'000;

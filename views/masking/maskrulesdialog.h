@@ -4,7 +4,7 @@
 #pragma once
 
 #include "brokers/values.h"
-#include "core/latestjob.h"
+#include "core/job.h"
 #include "masking/maskrules.h"
 
 #include <QDialog>

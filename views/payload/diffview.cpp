@@ -3,7 +3,7 @@
 
 #include "views/payload/diffview.h"
 
-#include "core/workerresult.h"
+#include "core/job.h"
 #include "masking/displaymask.h"
 #include "masking/maskedmessage.h"
 #include "content/maskmarker.h"

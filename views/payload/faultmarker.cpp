@@ -33,7 +33,7 @@ void FaultMarker::locate()
     if (m_places.isEmpty() || (document.isEdited() && m_editor.base().original() != document.before()))
         return m_editor.problems()->setFaults({});
     m_job.start(
-        *QThreadPool::globalInstance(), this,
+        this,
         [places = m_payload.suggestions().chain.empty() ? m_places : m_places.valuesOnly(), text = m_editor.lastTyped(),
          original = m_editor.base().shown()](const std::atomic_bool &) {
             return std::optional(places.in(text, original));

@@ -3,7 +3,7 @@
 
 #include "views/payload/fieldsview.h"
 
-#include "core/workerresult.h"
+#include "core/job.h"
 #include "json/utf8.h"
 #include "views/common/fieldlimit.h"
 #include "views/common/plainlabel.h"

@@ -3,7 +3,7 @@
 
 #include "views/payload/keysdialog.h"
 
-#include "core/workerresult.h"
+#include "core/job.h"
 #include "payload/envelope.h"
 #include "views/common/banner.h"
 #include "views/common/fieldlimit.h"

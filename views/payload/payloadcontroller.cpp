@@ -3,7 +3,7 @@
 
 #include "views/payload/payloadcontroller.h"
 
-#include "core/workerresult.h"
+#include "core/job.h"
 
 #include <algorithm>
 #include <ranges>

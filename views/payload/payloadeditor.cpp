@@ -3,7 +3,7 @@
 
 #include "views/payload/payloadeditor.h"
 
-#include "core/workerresult.h"
+#include "core/job.h"
 #include "json/jsonduplicates.h"
 #include "json/utf8.h"
 #include "views/text/sentences.h"

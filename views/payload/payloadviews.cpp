@@ -3,7 +3,7 @@
 
 #include "views/payload/payloadviews.h"
 
-#include "core/workerresult.h"
+#include "core/job.h"
 #include "views/common/banner.h"
 #include "views/text/decodersentences.h"
 #include "views/text/schemafilesentences.h"

@@ -4,7 +4,7 @@
 #include "views/payload/schemaview.h"
 
 #include "core/userfile.h"
-#include "core/workerresult.h"
+#include "core/job.h"
 #include "session/schemastore.h"
 #include "views/common/colours.h"
 #include "views/common/plainlabel.h"

@@ -3,6 +3,7 @@
 
 #include "views/queuesettings/decoderssection.h"
 
+#include "core/job.h"
 #include "session/session.h"
 #include "views/common/filefield.h"
 #include "views/common/plainlabel.h"
@@ -13,13 +14,11 @@
 
 #include <QCheckBox>
 #include <QComboBox>
-#include <QCoroFuture>
 #include <QDir>
 #include <QFormLayout>
 #include <QLineEdit>
 #include <QMenu>
 #include <QPushButton>
-#include <QtConcurrentRun>
 
 using namespace Qt::StringLiterals;
 
@@ -139,8 +138,8 @@ QCoro::Task<QString> DecodersSection::save()
     m_settings.codec.isSecret = m_secret->isChecked();
     if (m_settings.codec.folder.isEmpty())
         m_settings.codec.folder = QDir::homePath();
-    auto saving
-        = QtConcurrent::run([settings = m_settings, store = m_store, queue = m_queue->currentData().toString(),
+    QString problem
+        = co_await onWorker([settings = m_settings, store = m_store, queue = m_queue->currentData().toString(),
                              file = m_schema->file(), type = m_type->text().trimmed(), ids = m_ids->text()] mutable {
               // The stored copy stays if its file has gone.
               if (settings.has(DecoderId::LocalSchema)
@@ -156,7 +155,6 @@ QCoro::Task<QString> DecodersSection::save()
               const auto saved = store->save(queue, settings);
               return saved ? QString() : tr("Could not save the decoders: %1").arg(saved.error().serverText);
           });
-    QString problem = co_await saving;
     if (self && problem.isEmpty())
         m_isEdited = false;
     if (session && problem.isEmpty())

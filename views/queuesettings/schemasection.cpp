@@ -5,7 +5,7 @@
 
 #include "core/savefile.h"
 #include "core/userfile.h"
-#include "core/workerresult.h"
+#include "core/job.h"
 #include "payload/schema/jsonschemacheck.h"
 #include "session/healthysamples.h"
 #include "session/schemastore.h"

@@ -4,7 +4,7 @@
 #include "views/redrive/connectionreview.h"
 #include <QCheckBox>
 
-#include "core/workerresult.h"
+#include "core/job.h"
 #include "plan/foundplan.h"
 #include "session/profilestore.h"
 #include "session/workspace.h"

@@ -4,7 +4,7 @@
 #include "views/redrive/importdialog.h"
 
 #include "core/typedvalue.h"
-#include "core/workerresult.h"
+#include "core/job.h"
 #include "exchange/letterline.h"
 #include "session/session.h"
 #include "views/common/dialogparts.h"

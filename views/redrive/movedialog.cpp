@@ -4,7 +4,7 @@
 #include "views/redrive/movedialog.h"
 
 #include "brokers/expiry.h"
-#include "core/workerresult.h"
+#include "core/job.h"
 #include "session/moverules.h"
 #include "session/session.h"
 #include "views/common/colours.h"

@@ -3,7 +3,7 @@
 
 #include "views/redrive/plancontroller.h"
 
-#include "core/workerresult.h"
+#include "core/job.h"
 #include "plan/planreader.h"
 #include "session/session.h"
 #include "views/common/dialogparts.h"

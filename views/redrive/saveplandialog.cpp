@@ -4,7 +4,7 @@
 #include "views/redrive/saveplandialog.h"
 
 #include "core/errorcode.h"
-#include "core/workerresult.h"
+#include "core/job.h"
 #include "exchange/letterline.h"
 #include "views/common/dialogparts.h"
 #include "views/common/fieldlimit.h"

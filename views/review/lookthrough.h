@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "core/workerresult.h"
+#include "core/job.h"
 #include "letters/manyletters.h"
 #include "redrive/plannedletters.h"
 

@@ -5,7 +5,7 @@
 
 #include "change/values/valuelookup.h"
 #include "core/userfile.h"
-#include "core/workerresult.h"
+#include "core/job.h"
 #include "plan/lookuptemplate.h"
 #include "views/common/dialogparts.h"
 #include "views/common/filefield.h"

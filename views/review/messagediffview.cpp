@@ -3,7 +3,7 @@
 
 #include "views/review/messagediffview.h"
 
-#include "core/workerresult.h"
+#include "core/job.h"
 #include "redrive/preparedmessage.h"
 #include "session/session.h"
 #include "views/common/dialogparts.h"

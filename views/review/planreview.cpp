@@ -5,7 +5,7 @@
 
 #include "brokers/queueroles.h"
 #include "core/displaytime.h"
-#include "core/workerresult.h"
+#include "core/job.h"
 #include "letters/manyletters.h"
 #include "letters/names/namecache.h"
 #include "plan/checkedplan.h"

@@ -4,7 +4,7 @@
 #include "views/review/rememberform.h"
 
 #include "core/displaytime.h"
-#include "core/workerresult.h"
+#include "core/job.h"
 #include "session/decisionstore.h"
 #include "session/session.h"
 #include "views/common/plainlabel.h"

@@ -4,7 +4,7 @@
 #include "views/review/samplesview.h"
 
 #include "brokers/descriptor.h"
-#include "core/workerresult.h"
+#include "core/job.h"
 #include "masking/displaymask.h"
 #include "masking/maskedmessage.h"
 #include "redrive/plannames.h"

@@ -5,7 +5,7 @@
 
 #include "change/headerstep.h"
 #include "content/headerchanges.h"
-#include "core/workerresult.h"
+#include "core/job.h"
 #include "masking/displaymask.h"
 #include "views/common/dialogparts.h"
 #include "views/common/masknotice.h"

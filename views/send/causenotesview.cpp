@@ -4,7 +4,7 @@
 #include "views/send/causenotesview.h"
 
 #include "diagnosis/cause.h"
-#include "core/workerresult.h"
+#include "core/job.h"
 #include "masking/displaymask.h"
 #include "session/decisionstore.h"
 #include "views/common/dialogparts.h"

@@ -3,7 +3,7 @@
 
 #include "views/send/namechoice.h"
 
-#include "core/workerresult.h"
+#include "core/job.h"
 
 #include <QCoreApplication>
 #include <QMessageBox>

@@ -51,7 +51,7 @@ void FileController::open(const QString &path)
     m_folder = file.absolutePath();
     Q_EMIT progressed(tr("Reading %1…").arg(visible(file.fileName())));
     m_reading.start(
-        *QThreadPool::globalInstance(), this,
+        this,
         [absolute = file.absoluteFilePath()](const std::atomic_bool &cancelled) {
             return std::make_optional(FileSummary::read(absolute, cancelled));
         },

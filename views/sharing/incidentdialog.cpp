@@ -4,7 +4,7 @@
 #include "views/sharing/incidentdialog.h"
 
 #include "core/displaytime.h"
-#include "core/workerresult.h"
+#include "core/job.h"
 #include "sharing/incident.h"
 #include "views/common/dialogparts.h"
 #include "views/common/style.h"

@@ -333,7 +333,7 @@ void LinkController::findMessage(Session &session)
               else if (state == LetterLoader::State::Complete)
                   reportMissing(owner);
           };
-    m_search.start(*QThreadPool::globalInstance(), this, search, take);
+    m_search.start(this, search, take);
 }
 
 QCoro::Task<> LinkController::reportMissing(Session *session)

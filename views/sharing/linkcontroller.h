@@ -4,7 +4,7 @@
 #pragma once
 
 #include "brokers/blocks/letterentry.h"
-#include "core/latestjob.h"
+#include "core/job.h"
 #include "sharing/deeplink.h"
 #include "views/common/sessioncontroller.h"
 

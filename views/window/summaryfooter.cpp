@@ -16,7 +16,6 @@
 #include "views/text/visibletext.h"
 
 #include <QDateTime>
-#include <QThreadPool>
 #include <QVBoxLayout>
 
 using namespace Qt::StringLiterals;
@@ -141,7 +140,7 @@ void SummaryFooter::findNextExpiry()
         }
         return std::make_optional(first);
     };
-    m_expirySearch.start(*QThreadPool::globalInstance(), this, find, [this](std::optional<EpochMs> first) {
+    m_expirySearch.start(this, find, [this](std::optional<EpochMs> first) {
         m_nextExpiry = first;
         refresh();
     });

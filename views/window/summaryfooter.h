@@ -4,7 +4,7 @@
 #pragma once
 
 #include "brokers/progress/blockage.h"
-#include "core/latestjob.h"
+#include "core/job.h"
 #include "repeats/latestredrive.h"
 
 #include <QWidget>

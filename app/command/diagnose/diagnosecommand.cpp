@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
+#include "core/job.h"
 #include "command/command.h"
 
 #include "command/commandfiles.h"
@@ -14,9 +15,6 @@
 #include "command/stoponinterrupt.h"
 #include "core/typedvalue.h"
 #include "sharing/filebroker.h"
-
-#include <QCoroFuture>
-#include <QtConcurrentRun>
 
 using namespace Qt::StringLiterals;
 
@@ -68,11 +66,10 @@ QCoro::Task<ExitCode> applyAnswer(CommandContext *context, DiagnosisReport *repo
     const auto answers = cause->offer->question->answers;
     if (*number > std::ssize(answers))
         co_return context->out().failUsage(u"--answer must be between 1 and %1."_s.arg(answers.size()));
-    auto answering = QtConcurrent::run([&, cancelled = flagOnInterrupt(context)] {
+    co_await onWorker([&, cancelled = flagOnInterrupt(context)] {
         report->answer(std::size_t(cause - report->causes().begin()), answers[std::size_t(*number - 1)].change,
                        *cancelled);
     });
-    co_await qCoro(answering).waitForFinished();
     co_return ExitCode::Done;
 }
 
@@ -115,9 +112,7 @@ QCoro::Task<ExitCode> diagnoseStream(CommandContext *context, LetterStream *stre
     }
     const FixSources sources = co_await knownFixes(context, &stream->broker());
     DiagnosisReport report(letters, sources, std::move(edit));
-    auto finding
-        = QtConcurrent::run([&report, cancelled = flagOnInterrupt(context)] { report.findOffers(*cancelled); });
-    co_await qCoro(finding).waitForFinished();
+    co_await onWorker([&report, cancelled = flagOnInterrupt(context)] { report.findOffers(*cancelled); });
     if (context->isInterrupted())
         co_return ExitCode::Failed;
     ExitCode code = co_await applyAnswer(context, &report);

@@ -3,6 +3,7 @@
 
 #include "command/diagnose/diagnosisoutput.h"
 
+#include "core/job.h"
 #include "command/causejson.h"
 #include "command/counted.h"
 #include "command/diagnose/batchadvice.h"
@@ -311,12 +312,11 @@ QCoro::Task<ExitCode> printDiagnosis(CommandContext *context, const DiagnosisRep
     const bool withDecrypted = context->arguments().has(u"decrypted"_s);
     const auto cancelled = flagOnInterrupt(context);
     std::vector<OfferWords> words;
-    auto describing = QtConcurrent::run([&, isJson = out.isJson()] {
+    const QStringList lines = co_await onWorker([&, isJson = out.isJson()] {
         for (const DiagnosisReport::Cause &cause : report->causes())
             words.push_back(offerInWords(*report, cause, filter, withDecrypted));
         return isJson ? QStringList() : diagnosisText(*report, words, *cancelled);
     });
-    const QStringList lines = co_await qCoro(describing).takeResult();
     for (const QString &line : *cancelled ? QStringList() : lines)
         out.line(line);
     const std::size_t rows = out.isJson() ? report->letters().size() : 0;

@@ -3,6 +3,7 @@
 
 #include "command/draft/planselection.h"
 
+#include "core/job.h"
 #include "brokers/queueroles.h"
 #include "command/commandfiles.h"
 #include "command/counted.h"
@@ -14,9 +15,6 @@
 #include "command/readwarnings.h"
 #include "content/chain/queuedecoders.h"
 #include "core/typedvalue.h"
-
-#include <QCoroFuture>
-#include <QtConcurrentRun>
 
 using namespace Qt::StringLiterals;
 
@@ -41,11 +39,10 @@ bool isAmong(const QStringList &ids, const QString &id)
 
 QCoro::Task<> learnSpelling(Broker *broker, std::vector<DeadLetter> sample)
 {
-    auto learning = QtConcurrent::run([&sample, decoder = MessageDecoder::of(broker)] {
+    co_await onWorker([&sample, decoder = MessageDecoder::of(broker)] {
         for (const DeadLetter &letter : sample)
             decoder.learnSpelling(letter);
     });
-    co_await qCoro(learning).waitForFinished();
 }
 
 } // namespace
@@ -230,12 +227,11 @@ QCoro::Task<ExitCode> PlanSelection::keepPassed(Broker *broker)
 
 QCoro::Task<std::expected<EditedExport::Fix, ExitCode>> PlanSelection::fixOfExport(Broker *broker)
 {
-    auto matching = QtConcurrent::run([this, rules = RepublishRules::of(broker)] {
+    auto fix = co_await onWorker([this, rules = RepublishRules::of(broker)] {
         std::vector<DeadLetter> candidates(m_selected.size());
         std::ranges::transform(m_selected, candidates.begin(), &LetterEntry::letter);
         return m_request.edited->fixFor(std::move(candidates), rules);
     });
-    auto fix = co_await qCoro(matching).takeResult();
     if (!fix)
         co_return std::unexpected(commandfiles::fail(m_context, fix.error()));
     m_lacksSome |= !fix->problems.empty();

@@ -3,12 +3,10 @@
 
 #include "brokers/blocks/blockbuilder.h"
 
+#include "core/job.h"
 #include "brokers/blocks/letterentry.h"
 #include "brokers/letterreader.h"
 #include "core/errorcode.h"
-
-#include <QCoroFuture>
-#include <QtConcurrentRun>
 
 namespace dlo {
 
@@ -23,7 +21,7 @@ QCoro::Task<Result<LetterPage>> BlockBuilder::add(LetterPage page, std::function
     constexpr qsizetype small = qsizetype(64) * 1024; // a larger page is packed on a worker
     if (page.isProvisional) {
         if (!page.packed)
-            co_await QtConcurrent::run([&page] {
+            co_await onWorker([&page] {
                 page.packed
                     = std::make_shared<std::vector<LetterEntry>>(LetterEntry::ofAll(std::exchange(page.letters, {})));
             });
@@ -51,7 +49,7 @@ QCoro::Task<Result<LetterPage>> BlockBuilder::add(LetterPage page, std::function
     else if (bytes <= small && !spill && !page.packed && !prepare)
         pack();
     else
-        co_await QtConcurrent::run(pack);
+        co_await onWorker(pack);
     if (!page.packed)
         co_return fail({.kind = ErrorKind::Malformed, .code = ErrorCode::EndlessPages});
     for (const auto &entry : *page.packed)

@@ -3,6 +3,7 @@
 
 #include "brokers/ezgh/ezghclient.h"
 
+#include "core/job.h"
 #include "brokers/curlcommand.h"
 #include "brokers/ezgh/ezghcapabilities.h"
 #include "brokers/ezgh/ezghlease.h"
@@ -16,8 +17,6 @@
 #include "core/errorcode.h"
 
 #include <utility>
-#include <QCoroFuture>
-#include <QtConcurrentRun>
 
 using namespace Qt::StringLiterals;
 
@@ -156,8 +155,7 @@ QCoro::Task<Result<std::vector<Queue>>> EzghClient::queues()
     if (listed && (*listed)->rows().size() <= fewQueues)
         co_return ezgh->withMarks((*listed)->queues());
     if (listed) {
-        auto converting = QtConcurrent::run([directory = *listed] { return directory->queues(); });
-        auto queues = co_await qCoro(converting).takeResult();
+        auto queues = co_await onWorker([directory = *listed] { return directory->queues(); });
         if (ezgh->link.isClosed())
             co_return fail(closedError());
         co_return ezgh->withMarks(std::move(queues));

@@ -5,7 +5,7 @@
 
 #include "brokers/jsonread.h"
 #include "brokers/queueroles.h"
-#include "core/offload.h"
+#include "core/job.h"
 #include "core/errorcode.h"
 
 using namespace Qt::StringLiterals;
@@ -122,9 +122,10 @@ QCoro::Task<Result<EzghConnection::SharedDirectory>> EzghConnection::readDirecto
             }
             co_return fail(response.error());
         }
-        auto read = co_await offload(std::move(response->body), [routes = link.routes()](QByteArray body) {
-            return readQueues(std::move(body), routes);
-        });
+        auto read = co_await onWorker(
+            poolFor(response->body.size()),
+            [routes = link.routes()](QByteArray body) { return readQueues(std::move(body), routes); },
+            std::move(response->body));
         if (link.isClosed())
             co_return fail(closedError());
         if (!read)

@@ -5,7 +5,7 @@
 
 #include "brokers/ezgh/ezghletters.h"
 #include "brokers/jsonread.h"
-#include "core/offload.h"
+#include "core/job.h"
 
 #include <QUrl>
 
@@ -91,9 +91,10 @@ QCoro::Task<Result<LetterPage>> EzghPeeker::pageOf(QString queueId, QString at, 
     if (!response)
         co_return fail(response.error());
     constexpr qsizetype few = qsizetype(64) * 1024; // there may be thousands of pages
-    auto read = co_await offload(
-        std::move(response->body),
-        [queueId, queues = *known](QByteArray body) { return readPeek(std::move(body), queueId, *queues); }, few);
+    auto read = co_await onWorker(
+        poolFor(response->body.size(), few),
+        [queueId, queues = *known](QByteArray body) { return readPeek(std::move(body), queueId, *queues); },
+        std::move(response->body));
     if (m_ezgh->link.isClosed())
         co_return fail(closedError());
     if (!read)

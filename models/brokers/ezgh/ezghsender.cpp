@@ -4,7 +4,7 @@
 #include "brokers/ezgh/ezghsender.h"
 
 #include "brokers/ezgh/ezghmessages.h"
-#include "core/offload.h"
+#include "core/job.h"
 #include "json/utf8.h"
 #include "core/errorcode.h"
 
@@ -92,8 +92,8 @@ QCoro::Task<Result<PushReceipt>> sendMessage(std::shared_ptr<EzghConnection> ezg
         co_return fail(rejected(problems.front().code));
     if (const auto fits = checkSize(item); !fits)
         co_return fail(fits.error());
-    const auto refusal
-        = co_await offload(item.payload, [](const QByteArray &payload) { return payloadRefusal(payload); });
+    const auto refusal = co_await onWorker(
+        poolFor(item.payload.size()), [](const QByteArray &payload) { return payloadRefusal(payload); }, item.payload);
     if (refusal)
         co_return fail(rejected(refusal->code, u"byte %1"_s.arg(refusal->offset)));
     const auto queueId = co_await ezgh->idOf(item.to.queue);

@@ -3,11 +3,10 @@
 
 #include "brokers/failures/failurereader.h"
 
+#include "core/job.h"
 #include "brokers/broker.h"
 
-#include <QCoroFuture>
 #include <QPointer>
-#include <QtConcurrentRun>
 
 #include <algorithm>
 
@@ -73,13 +72,12 @@ private:
         auto page = co_await m_reader->next();
         if (!page || !needsWorker(m_rules, page->letters))
             co_return page;
-        auto future = QtConcurrent::run([rules = m_rules, letters = std::move(page->letters)] mutable {
+        auto annotated = co_await onWorker([rules = m_rules, letters = std::move(page->letters)] mutable {
             AnnotatedLetters result{.letters = std::move(letters)};
             for (DeadLetter &letter : result.letters)
                 result.statedSources.append(rules.annotate(letter));
             return result;
         });
-        auto annotated = co_await qCoro(future).takeResult();
         if (!m_broker)
             co_return fail({.kind = ErrorKind::Cancelled});
         takeStatedSources(*m_broker, annotated);

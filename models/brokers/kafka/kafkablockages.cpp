@@ -3,14 +3,12 @@
 
 #include "brokers/kafka/kafkablockages.h"
 
+#include "core/job.h"
 #include "brokers/kafka/groupslog.h"
 #include "brokers/kafka/inbatches.h"
 #include "brokers/kafka/kafkagroups.h"
 #include "brokers/kafka/kafkaletter.h"
 #include "brokers/kafka/topicroles.h"
-
-#include <QCoroFuture>
-#include <QtConcurrentRun>
 
 #include <algorithm>
 #include <ranges>
@@ -171,9 +169,8 @@ public:
             co_return BlockingMessage(std::unexpect,
                                       skip == 0 ? NoBlockingMessage::NotListed : NoBlockingMessage::EndOfPartition);
         const auto timestamp = (*record)->timestamp;
-        auto converting
-            = QtConcurrent::run(&toLetter, std::move(**record), LetterContext{.topic = {.name = blockage.queue}});
-        DeadLetter letter = co_await qCoro(converting).takeResult();
+        DeadLetter letter
+            = co_await onWorker(&toLetter, std::move(**record), LetterContext{.topic = {.name = blockage.queue}});
         letter.enqueuedAt = timestamp;
         co_return BlockingMessage(std::move(letter));
     }
@@ -427,12 +424,11 @@ private:
                 co_return {};
             }
             atEnd = step->atEnd;
-            auto adding = QtConcurrent::run([log = tail.log, records = std::move(step->records)] mutable {
+            tail.log = co_await onWorker([log = tail.log, records = std::move(step->records)] mutable {
                 for (const Record &record : records)
                     log.add(record);
                 return log;
             });
-            tail.log = co_await qCoro(adding).takeResult();
         }
         tail.end = range.end;
         co_return GroupsLog(tail.log);

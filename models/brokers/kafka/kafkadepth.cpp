@@ -3,14 +3,12 @@
 
 #include "brokers/kafka/kafkadepth.h"
 
+#include "core/job.h"
 #include "brokers/kafka/inbatches.h"
 #include "brokers/kafka/kafkaconnection.h"
 #include "brokers/kafka/letterwindow.h"
 #include "brokers/kafka/topiclog.h"
 #include "brokers/kafka/topicposition.h"
-
-#include <QCoroFuture>
-#include <QtConcurrentRun>
 
 #include <algorithm>
 #include <map>
@@ -87,8 +85,7 @@ QCoro::Task<Result<CountedLog>> withUnstable(std::shared_ptr<KafkaConnection> co
 
 QCoro::Task<Tally> currentTally(std::shared_ptr<KafkaConnection> connection, TopicLog log)
 {
-    auto future = QtConcurrent::run(tallyOf, log, connection->census.value(log.topic.name));
-    co_return co_await qCoro(future).takeResult();
+    co_return co_await onWorker(tallyOf, log, connection->census.value(log.topic.name));
 }
 
 //! Has \a reader read what is new in \a log, which feeds the census. False if that has not ended in time.

@@ -3,14 +3,13 @@
 
 #include "brokers/kafka/kafkafailurefinder.h"
 
+#include "core/job.h"
 #include "brokers/kafka/kafkagroups.h"
 #include "brokers/kafka/kafkaletter.h"
 #include "brokers/kafka/topiclog.h"
 #include "core/errorcode.h"
 
-#include <QCoroFuture>
 #include <QDeadlineTimer>
-#include <QtConcurrentRun>
 
 #include <algorithm>
 #include <numeric>
@@ -151,7 +150,7 @@ QCoro::Task<Result<void>> KafkaFailureFinder::readFrom(QString topic, Offsets fi
         auto step = co_await fetch->next(stepRecords, stepBytes);
         if (!step)
             co_return fail(step.error());
-        co_await QtConcurrent::run([&] {
+        co_await onWorker([&] {
             for (Record &record : step->records)
                 visit(toLetter(std::move(record), context));
         });

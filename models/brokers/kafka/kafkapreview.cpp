@@ -8,7 +8,7 @@
 #include "brokers/kafka/kafkaletter.h"
 #include "brokers/kafka/kafkasender.h"
 #include "brokers/kafka/transporterrors.h"
-#include "core/offload.h"
+#include "core/job.h"
 #include "brokers/kafka/kafkagroups.h"
 #include "brokers/kafka/topicroles.h"
 #include "brokers/kafka/kafkareader.h"
@@ -124,7 +124,8 @@ QCoro::Task<Result<void>> KafkaPreview::addPush(PreviewedPush push)
         co_return fail(record.error());
     const bool isCompressed = needsCompression(*record, config);
     const auto check = [&](const QByteArray &) { return checkCopy(*record, topic, config); };
-    if (auto accepted = co_await offload(QByteArray(), check, isCompressed ? -1 : 0); !accepted)
+    if (auto accepted = co_await onWorker(isCompressed ? QThreadPool::globalInstance() : nullptr, check, QByteArray());
+        !accepted)
         co_return accepted;
     sends.compressed += isCompressed ? 1 : 0;
     if (item.origin.partition.isEmpty())

@@ -3,15 +3,13 @@
 
 #include "brokers/kafka/kafkareader.h"
 
+#include "core/job.h"
 #include "brokers/kafka/inbatches.h"
 #include "brokers/kafka/kafkaconnection.h"
 #include "brokers/kafka/kafkaletter.h"
 #include "brokers/kafka/partitioncursor.h"
 #include "brokers/kafka/sourcecomparison.h"
 #include "brokers/kafka/topicposition.h"
-
-#include <QCoroFuture>
-#include <QtConcurrentRun>
 
 #include <algorithm>
 #include <deque>
@@ -195,8 +193,7 @@ private:
             // Without an ID, the census could be that of a deleted topic.
             const TopicCensus census
                 = log->topic.id.isEmpty() ? TopicCensus() : m_connection->census.value(log->topic.name);
-            auto future = QtConcurrent::run(wantedOffsets, *ranges, m_query.range.states, log->marks, census);
-            auto wanted = co_await qCoro(future).takeResult();
+            auto wanted = co_await onWorker(wantedOffsets, *ranges, m_query.range.states, log->marks, census);
             for (OffsetRanges &offsets : wanted)
                 partitions.emplace_back(topics.size(), std::move(offsets));
             topics.push_back({.log = *std::move(log)});

@@ -3,13 +3,12 @@
 
 #include "brokers/kafka/ledgertopic.h"
 
+#include "core/job.h"
 #include "brokers/endpointoptions.h"
 #include "brokers/kafka/ledgererrors.h"
 #include "brokers/kafka/ledgerrecord.h"
 
-#include <QCoroFuture>
 #include <QDateTime>
-#include <QtConcurrentRun>
 
 using namespace Qt::StringLiterals;
 
@@ -134,8 +133,7 @@ QCoro::Task<Result<void>> LedgerTopic::readRanges(std::vector<OffsetRange> range
         const auto fetched = co_await fetch->next(recordsAtOnce, bytesAtOnce);
         if (!fetched)
             co_return failure(fetched.error());
-        auto parsing = QtConcurrent::run(readLedgerRecords, m_cluster, fetched->records);
-        const LedgerReadings readings = co_await qCoro(parsing).takeResult();
+        const LedgerReadings readings = co_await onWorker(readLedgerRecords, m_cluster, fetched->records);
         for (std::size_t i = 0; i < readings.size(); ++i) {
             const Record &record = fetched->records[i];
             const QByteArray key = record.key.value_or(QByteArray());

@@ -3,11 +3,9 @@
 
 #include "brokers/kafka/letterwindow.h"
 
+#include "core/job.h"
 #include "brokers/kafka/kafkaconnection.h"
 #include "brokers/kafka/sourcecomparison.h"
-
-#include <QCoroFuture>
-#include <QtConcurrentRun>
 
 #include <algorithm>
 
@@ -123,11 +121,10 @@ QCoro::Task<Result<LetterWindow>> readWindow(std::shared_ptr<KafkaConnection> co
             if (!rows)
                 co_return fail(rows.error());
             context.sourceRows = *std::move(rows);
-            auto future = QtConcurrent::run(
+            window.partitions = co_await onWorker(
                 [parts = std::move(window.partitions), records = std::move(step->records), context, request] mutable {
                     return withRecords(std::move(parts), std::move(records), context, request);
                 });
-            window.partitions = co_await qCoro(future).takeResult();
         }
         if (!next)
             break;

@@ -3,10 +3,8 @@
 
 #include "brokers/kafka/logwitness.h"
 
+#include "core/job.h"
 #include "brokers/kafka/transporterrors.h"
-
-#include <QCoroFuture>
-#include <QtConcurrentRun>
 
 #include <algorithm>
 #include <ranges>
@@ -45,8 +43,7 @@ QCoro::Task<Result<StampsByPartition>> fetchStamps(std::shared_ptr<Transport> tr
         if (!step)
             co_return fail(step.error());
         atEnd = step->atEnd;
-        auto stamping = QtConcurrent::run(withStamps, std::move(stamps), std::move(step->records));
-        stamps = co_await qCoro(stamping).takeResult();
+        stamps = co_await onWorker(withStamps, std::move(stamps), std::move(step->records));
     }
     co_return stamps;
 }

@@ -3,10 +3,8 @@
 
 #include "brokers/kafka/sourcecomparison.h"
 
+#include "core/job.h"
 #include "brokers/failures/writerencoding.h"
-
-#include <QCoroFuture>
-#include <QtConcurrentRun>
 
 #include <algorithm>
 #include <map>
@@ -149,8 +147,7 @@ QCoro::Task<Result<SourceMatches>> compareOfWriter(std::shared_ptr<Transport> tr
         auto sources = co_await transport->fetchFew(topic, ranges);
         if (!sources)
             co_return matchesDespite(sources.error(), std::move(all));
-        auto future = QtConcurrent::run(matchSources, wanted, *std::move(sources));
-        auto matches = co_await qCoro(future).takeResult();
+        auto matches = co_await onWorker(matchSources, wanted, *std::move(sources));
         all.rows.merge(matches.rows);
         all.hasUnchanged = all.rows.empty() && matches.hasUnchanged; // its producer sends strings
         std::erase_if(wanted, [&](const auto &each) { return isIn(ranges, each.first); });
@@ -166,8 +163,7 @@ QCoro::Task<Result<SourceRows>> compareWithSources(std::shared_ptr<Transport> tr
     SourceRows rows;
     if (records.empty())
         co_return rows;
-    auto future = QtConcurrent::run(byWriter, std::move(records), std::move(context));
-    auto writers = co_await qCoro(future).takeResult();
+    auto writers = co_await onWorker(byWriter, std::move(records), std::move(context));
     for (const auto &[writer, letters] : writers) {
         auto found = co_await compareOfWriter(transport, std::get<0>(writer), letters);
         if (!found)

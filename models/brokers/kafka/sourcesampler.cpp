@@ -3,12 +3,11 @@
 
 #include "brokers/kafka/sourcesampler.h"
 
+#include "core/job.h"
 #include "brokers/kafka/kafkagroups.h"
 #include "brokers/kafka/kafkaletter.h"
 
-#include <QCoroFuture>
 #include <QSet>
-#include <QtConcurrentRun>
 
 #include <map>
 #include <ranges>
@@ -180,8 +179,7 @@ QCoro::Task<Result<std::vector<DeadLetter>>> sampleRanges(SampledTopic topic, st
     const auto failures = co_await fetchFailures(topic.kafka, topic.dlq.topic.name, since, comparedDeadLetters);
     if (!failures)
         co_return fail(failures.error());
-    auto comparing = QtConcurrent::run(samplesWithout, *failures, fetched->records, topic.name, topic.dlq);
-    co_return co_await qCoro(comparing).takeResult();
+    co_return co_await onWorker(samplesWithout, *failures, fetched->records, topic.name, topic.dlq);
 }
 
 //! Around \a failed. In a long run of failures, the newest records or those before the oldest dead letters.
@@ -201,8 +199,7 @@ QCoro::Task<std::vector<DeadLetter>> sampleTopic(SampledTopic topic, std::vector
             failed.clear();
         if (place == Place::Oldest) {
             const auto oldest = co_await fetchFailures(topic.kafka, topic.dlq.topic.name, 0, sampledRecords);
-            auto reading = QtConcurrent::run(failuresOfTopic, oldest.value_or(Fetched()), topic.name, topic.dlq);
-            failed = co_await qCoro(reading).takeResult();
+            failed = co_await onWorker(failuresOfTopic, oldest.value_or(Fetched()), topic.name, topic.dlq);
         }
         const auto ranges = rangesToSample(topic.passed, failed);
         if (std::ranges::contains(tried, ranges))

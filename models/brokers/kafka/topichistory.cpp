@@ -3,15 +3,14 @@
 
 #include "brokers/kafka/topichistory.h"
 
+#include "core/job.h"
 #include "brokers/dlqscan.h"
 #include "brokers/kafka/kafkaconnection.h"
 #include "brokers/kafka/kafkacopy.h"
 #include "brokers/kafka/kafkaletter.h"
 #include "brokers/kafka/kafkareader.h"
 
-#include <QCoroFuture>
 #include <QSet>
-#include <QtConcurrentRun>
 
 #include <algorithm>
 
@@ -178,8 +177,7 @@ QCoro::Task<SourceHistory::Outcome> TopicHistory::read(Request request)
     constexpr qsizetype stepBytes = 4 << 20;
     const auto kafka = m_kafka; // this object may be destroyed meanwhile
     const auto config = co_await kafka->config(request.queue, Freshness::Cached);
-    auto scoping = QtConcurrent::run([&request] { return HistoryScope::of(request); });
-    const HistoryScope scope = co_await qCoro(scoping).takeResult();
+    const HistoryScope scope = co_await onWorker([&request] { return HistoryScope::of(request); });
     const auto ranges = co_await rangesSince(kafka, request.queue, &scope.originals);
     Outcome outcome{.isComplete = ranges && ranges->empty(), .isCompacted = config && isCompacted(*config)};
     if (!ranges || outcome.isComplete)
@@ -197,11 +195,10 @@ QCoro::Task<SourceHistory::Outcome> TopicHistory::read(Request request)
             = [&scope, tried = used](const Record &each) mutable { return scope.originals.take(each, tried); };
         if (!unprocessed && !std::ranges::all_of(step->records, isOriginal))
             unprocessed = co_await unprocessedRecords(kafka, request.queue, &scope, request.stop);
-        auto taking = QtConcurrent::run([&] {
+        co_await onWorker([&] {
             request.take(eventsOf(std::move(step->records), unprocessed ? *unprocessed : scope.originals, used,
                                   request.failed(0)));
         });
-        co_await qCoro(taking).waitForFinished();
         outcome.isComplete = step->atEnd;
     }
     co_return outcome;

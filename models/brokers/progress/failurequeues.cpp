@@ -3,16 +3,15 @@
 
 #include "brokers/progress/failurequeues.h"
 
+#include "core/job.h"
 #include "brokers/queuepoller.h"
 #include "brokers/queueroles.h"
 #include "core/errorcode.h"
 #include "brokers/dlqscan.h"
 #include "brokers/failures/deathhistory.h"
 
-#include <QCoroFuture>
 #include <QDeadlineTimer>
 #include <QRegularExpression>
-#include <QtConcurrentRun>
 
 using namespace Qt::StringLiterals;
 
@@ -251,7 +250,7 @@ QCoro::Task<Result<void>> visitQueue(QPointer<Broker> broker, QString queue,
     while (auto letters = co_await scan.next()) {
         mayHideGroups = mayHideGroups || std::ranges::any_of(*letters, isInGroups);
         const bool isFarEnough = std::ranges::any_of(*letters, isOlder);
-        co_await QtConcurrent::run([&] { std::ranges::for_each(std::exchange(*letters, {}), visit); });
+        co_await onWorker([&] { std::ranges::for_each(std::exchange(*letters, {}), visit); });
         if (isFarEnough)
             break;
     }

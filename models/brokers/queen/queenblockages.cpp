@@ -3,6 +3,7 @@
 
 #include "brokers/queen/queenblockages.h"
 
+#include "core/job.h"
 #include "brokers/queen/queencursors.h"
 #include "brokers/queen/queendeliveries.h"
 #include "brokers/queen/queenlagging.h"
@@ -500,7 +501,7 @@ private:
                 (*found)->address.queue = row.place.queue; // not that of a filtered group
             return found;
         };
-        co_return co_await offload(page->first, pick, 0);
+        co_return co_await onWorker(pick, page->first);
     }
 
     //! An empty \a url is a name that this version cannot address.

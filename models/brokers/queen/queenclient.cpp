@@ -18,7 +18,7 @@
 #include "brokers/queen/queenreader.h"
 #include "brokers/queen/queenrouting.h"
 #include "brokers/queen/queenstored.h"
-#include "core/offload.h"
+#include "core/job.h"
 #include "brokers/queen/queenoptions.h"
 #include "brokers/queen/queenpreview.h"
 #include "brokers/queen/queentraces.h"

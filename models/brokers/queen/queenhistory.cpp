@@ -3,15 +3,14 @@
 
 #include "brokers/queen/queenhistory.h"
 
+#include "core/job.h"
 #include "brokers/queen/queenjson.h"
 #include "brokers/queen/queenlagging.h"
 #include "brokers/queen/queenletters.h"
 #include "brokers/queen/queenlink.h"
 
-#include <QCoroFuture>
 #include <QDateTime>
 #include <QTimeZone>
-#include <QtConcurrentRun>
 
 #include <deque>
 #include <utility>
@@ -157,8 +156,7 @@ QCoro::Task<SourceHistory::Outcome> QueenHistory::read(Request request)
     if (!outcome.isComplete)
         co_return outcome;
     const bool limitsOffset = isAtLeast27(link->info());
-    auto planning = QtConcurrent::run([&request] { return historyLists(request); });
-    auto waiting = co_await qCoro(planning).takeResult();
+    auto waiting = co_await onWorker([&request] { return historyLists(request); });
     std::deque<std::pair<HistoryList, QCoro::Task<Result<HistoryPage>>>> pending;
     bool isReadable = true;
     while (true) {
@@ -181,7 +179,7 @@ QCoro::Task<SourceHistory::Outcome> QueenHistory::read(Request request)
             waiting.push_back(std::move(list));
             continue;
         }
-        auto taking = QtConcurrent::run([&] {
+        co_await onWorker([&] {
             std::erase_if(page->events, [&request](const SourceEvent &event) {
                 return event.message.address.queue != request.queue;
             });
@@ -191,7 +189,6 @@ QCoro::Task<SourceHistory::Outcome> QueenHistory::read(Request request)
             }
             request.take(page->events);
         });
-        co_await qCoro(taking).waitForFinished();
         request.progressed(page->rows);
         if (list.missing.isEmpty())
             continue;

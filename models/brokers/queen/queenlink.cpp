@@ -3,6 +3,7 @@
 
 #include "brokers/queen/queenlink.h"
 
+#include "core/job.h"
 #include "brokers/endpointoptions.h"
 #include "brokers/queen/queenerrors.h"
 #include "brokers/queen/queenlists.h"
@@ -71,7 +72,7 @@ QCoro::Task<Result<BrokerIdentity>> QueenLink::fetchIdentity()
     auto response = accepted(co_await sendUnguarded(request), Intent::Read);
     if (!response)
         co_return fail(hidden->redacted(response.error()));
-    auto identity = co_await offload(std::move(response->body), &readIdentity);
+    auto identity = co_await onWorker(poolFor(response->body.size()), &readIdentity, std::move(response->body));
     if (!isOpen(self))
         co_return fail(closedError());
     co_return identity;

@@ -8,7 +8,7 @@
 #include "brokers/queen/queenauth.h"
 #include "brokers/queen/queenoffsets.h"
 #include "brokers/queen/queenpaths.h"
-#include "core/offload.h"
+#include "core/job.h"
 
 #include <QPointer>
 
@@ -86,10 +86,11 @@ public:
             co_return fail(closedError());
         if (!body)
             co_return fail(body.error());
-        auto parsed = co_await offload(
-            std::move(*body),
+        auto parsed = co_await onWorker(
+            poolFor(body->size(), few),
             // NOLINTNEXTLINE(performance-unnecessary-value-param): some parsers keep the bytes
-            [parse, generation = m_generation](QByteArray bytes) { return parse(std::move(bytes), generation); }, few);
+            [parse, generation = m_generation](QByteArray bytes) { return parse(std::move(bytes), generation); },
+            std::move(*body));
         if (!isOpen(self))
             co_return fail(closedError());
         co_return parsed;

@@ -3,11 +3,9 @@
 
 #include "brokers/queen/queenmergedreader.h"
 
+#include "core/job.h"
 #include "brokers/blocks/blockbuilder.h"
 #include "brokers/queen/queenrouting.h"
-
-#include <QCoroFuture>
-#include <QtConcurrentRun>
 
 #include <algorithm>
 #include <limits>
@@ -89,8 +87,7 @@ QCoro::Task<Result<LetterPage>> QueenMergedReader::fill(std::shared_ptr<BlockBui
         std::ranges::copy(page->unreadable, std::back_inserter(m_page.unreadable));
         std::ranges::copy(page->holes, std::back_inserter(m_page.holes));
     }
-    auto merging = QtConcurrent::run([this] { return takePage(); });
-    LetterPage page = co_await qCoro(merging).takeResult();
+    LetterPage page = co_await onWorker([this] { return takePage(); });
     if (blocks)
         co_return co_await blocks->add(std::move(page));
     co_return page;

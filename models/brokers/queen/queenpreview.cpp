@@ -6,7 +6,7 @@
 #include "brokers/queen/queenfindings.h"
 #include "brokers/queen/queenjson.h"
 #include "brokers/queen/queenunlisted.h"
-#include "core/offload.h"
+#include "core/job.h"
 
 #include <algorithm>
 #include <ranges>
@@ -33,7 +33,8 @@ QueenPreview::QueenPreview(Broker *broker)
 
 QCoro::Task<Result<void>> QueenPreview::addPush(PreviewedPush push)
 {
-    if (push.item.payload.startsWith('"') && co_await offload(push.item.payload, &mayBeQuotedByBroker))
+    if (push.item.payload.startsWith('"')
+        && co_await onWorker(poolFor(push.item.payload.size()), &mayBeQuotedByBroker, push.item.payload))
         m_quotedPayloads.push_back(push.row);
     co_return co_await addReplay(std::move(push));
 }
@@ -50,7 +51,7 @@ QCoro::Task<Result<void>> QueenPreview::addReplay(PreviewedPush copy)
     if (m_receivers.empty())
         co_return Result<void>();
     const auto testCopy = [this, &item](const QByteArray &) { return test(item); };
-    const auto matches = co_await offload(item.payload, testCopy, smallPayload);
+    const auto matches = co_await onWorker(poolFor(item.payload.size(), smallPayload), testCopy, item.payload);
     const bool isEdited = item.payload != copy.unedited || item.headers != copy.original;
     m_tested.insert(copy.row, {item.to.queue, isEdited, item.to.partition, matches});
     co_return Result<void>();

@@ -9,7 +9,7 @@
 #include "brokers/queen/queenhealth.h"
 #include "brokers/queen/queenletters.h"
 #include "brokers/queen/queenlists.h"
-#include "core/offload.h"
+#include "core/job.h"
 #include "brokers/queen/queenoptions.h"
 
 #include <QVersionNumber>
@@ -122,14 +122,17 @@ QCoro::Task<Result<void>> tryReading(QueenLink *link, Generation generation, Bro
                          : link->paths().letters({.queue = u"dead-letter-office-probe"_s}, 1);
     auto response = accepted(co_await link->send(get(url)), Intent::Read);
     if (response) {
-        co_return co_await offload(std::move(response->body), [cpp, generation](QByteArray body) -> Result<void> {
-            if (cpp) {
-                const auto queues = readQueues(body, generation);
-                return queues ? Result<void>() : fail(queues.error());
-            }
-            const auto letters = readLetters(std::move(body), generation);
-            return letters ? Result<void>() : fail(letters.error());
-        });
+        co_return co_await onWorker(
+            poolFor(response->body.size()),
+            [cpp, generation](QByteArray body) -> Result<void> {
+                if (cpp) {
+                    const auto queues = readQueues(body, generation);
+                    return queues ? Result<void>() : fail(queues.error());
+                }
+                const auto letters = readLetters(std::move(body), generation);
+                return letters ? Result<void>() : fail(letters.error());
+            },
+            std::move(response->body));
     }
     // A suspended cluster or a plan's limit is not a matter of the credential: that is an error of the connection.
     const auto reason = refusalReason(response.error());

@@ -3,6 +3,7 @@
 
 #include "brokers/queen/queenprogressreader.h"
 
+#include "core/job.h"
 #include "brokers/queen/queencounts.h"
 #include "brokers/queen/queenfailurefinder.h"
 #include "brokers/queen/queenlists.h"
@@ -199,13 +200,12 @@ QCoro::Task<QJsonObject> QueenProgressReader::baseline(DestinationCopies planned
     Result<QueueStorage> storage;
     if (needsStorage && m_generation != Generation::Cpp015)
         storage = co_await getIfOpen(m_link, m_paths.queue(planned.queue), baselineTimeout, &readStorage);
-    auto writing = QtConcurrent::run([planned, cursorsOfGroups, stored = storage.value_or(QueueStorage()).messages] {
+    co_return co_await onWorker([planned, cursorsOfGroups, stored = storage.value_or(QueueStorage()).messages] {
         QJsonObject groups;
         for (const auto &[group, cursors] : cursorsOfGroups.asKeyValueRange())
             groups.insert(group, GroupProgress::baselineOf(planned.partitions, {cursors, stored}));
         return groups;
     });
-    co_return co_await qCoro(writing).takeResult();
 }
 
 QCoro::Task<Result<void>> QueenProgressReader::read(QSet<failurequeues::Route> routes)
@@ -354,20 +354,19 @@ QCoro::Task<Result<ConsumerProgress>> QueenProgressReader::progressByCounters(co
     if (readsWhole(group, copies->queue))
         sample.stored = m_queues[copies->queue].storage->messages;
     const QJsonObject baseline = group.queue == copies->queue ? history->baseline : QJsonObject();
-    auto updating = QtConcurrent::run([own, sample, now, baseline, name = group.name, earlier = history->samples] {
-        GroupProgress updated(own, baseline[name].toArray(), earlier[name].toArray());
-        updated.update(sample, now);
-        return updated;
-    });
-    GroupProgress progress = co_await qCoro(updating).takeResult();
+    GroupProgress progress
+        = co_await onWorker([own, sample, now, baseline, name = group.name, earlier = history->samples] {
+              GroupProgress updated(own, baseline[name].toArray(), earlier[name].toArray());
+              updated.update(sample, now);
+              return updated;
+          });
     if (progress.needsExpiry()) {
         const auto expiry = co_await expiryOf(copies);
         if (!expiry)
             co_return fail(expiry.error());
         progress.applyExpiry(*expiry);
     }
-    auto writing = QtConcurrent::run([progress] { return progress.toJson(); });
-    const QJsonArray state = co_await qCoro(writing).takeResult();
+    const QJsonArray state = co_await onWorker([progress] { return progress.toJson(); });
     history->samples.insert(group.name, state);
     co_return progress.result();
 }

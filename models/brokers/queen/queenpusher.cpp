@@ -3,6 +3,7 @@
 
 #include "brokers/queen/queenpusher.h"
 
+#include "core/job.h"
 #include "brokers/adaptererrors.h"
 #include "core/errorcode.h"
 
@@ -147,7 +148,8 @@ QCoro::Task<Result<PushResults>> QueenPusher::request(std::vector<PushItem> item
         const auto check = [generation = link->generation()](const QByteArray &payload) {
             return payloadError(payload, generation);
         };
-        if (const auto error = co_await offload(items.front().payload, check); error && QueenLink::isOpen(link))
+        if (const auto error = co_await onWorker(poolFor(items.front().payload.size()), check, items.front().payload);
+            error && QueenLink::isOpen(link))
             co_return fail(*error);
     }
     if (!QueenLink::isOpen(link))

@@ -3,6 +3,7 @@
 
 #include "brokers/queen/queenreader.h"
 
+#include "core/job.h"
 #include "brokers/queen/queenoptions.h"
 #include "brokers/queen/queenrouting.h"
 #include "brokers/queen/queenunlisted.h"
@@ -196,7 +197,7 @@ QCoro::Task<Result<LetterPage>> QueenReader::readPage(LetterCursor cursor, PageS
         if (blocks)
             page = co_await blocks->add(*std::move(page), select);
         else if (select)
-            co_await QtConcurrent::run([&] { select(*page); });
+            co_await onWorker([&] { select(*page); });
         if (!QueenLink::isOpen(m_link))
             co_return fail(closedError());
         if (joins || !page)

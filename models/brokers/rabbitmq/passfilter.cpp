@@ -3,11 +3,9 @@
 
 #include "brokers/rabbitmq/passfilter.h"
 
+#include "core/job.h"
 #include "brokers/blocks/letterentry.h"
 #include "brokers/rabbitmq/passrules.h"
-
-#include <QCoroFuture>
-#include <QtConcurrentRun>
 
 namespace dlo::rabbitmq {
 
@@ -60,10 +58,10 @@ LetterPage PassFilter::pageOf(const std::vector<Message> &messages) const
 QCoro::Task<> PassFilter::test(std::vector<Message> messages)
 {
     LetterPage page;
-    co_await QtConcurrent::run([&] { page = pageOf(messages); });
+    co_await onWorker([&] { page = pageOf(messages); });
     co_await m_sources.resolve(&page);
     const auto before = std::ssize(m_matches);
-    co_await QtConcurrent::run([&] {
+    co_await onWorker([&] {
         for (size_t index = 0; const Message &message : std::exchange(messages, {})) {
             const LetterEntry &entry = (*page.packed)[index++];
             if (m_matches.contains(message.at.position) || !(*m_predicate)(entry))
@@ -81,7 +79,7 @@ QCoro::Task<> PassFilter::add(std::vector<SeenMessage> step, LetterContext conte
     m_context = std::move(context);
     const auto count = std::ssize(step);
     std::vector<Message> messages;
-    co_await QtConcurrent::run([&] {
+    co_await onWorker([&] {
         std::ranges::transform(std::exchange(step, {}), std::back_inserter(messages),
                                std::bind_front(&PassFilter::admit, this));
     });
@@ -103,7 +101,7 @@ QCoro::Task<LetterPage> PassFilter::nextPage()
     for (; !m_matches.empty() && batch.size() < maxMessages; m_matches.erase(m_matches.begin()))
         batch.push_back(m_matches.begin()->second);
     LetterPage page;
-    co_await QtConcurrent::run([&] { page = pageOf(std::exchange(batch, {})); });
+    co_await onWorker([&] { page = pageOf(std::exchange(batch, {})); });
     page.filteredOut = takeRejected();
     if (!m_matches.empty())
         page.next = LetterCursor();

@@ -3,11 +3,9 @@
 
 #include "brokers/rabbitmq/rabbitcatalogue.h"
 
+#include "core/job.h"
 #include "brokers/queueroles.h"
 #include "brokers/rabbitmq/discovery.h"
-
-#include <QCoroFuture>
-#include <QtConcurrentRun>
 
 #include <algorithm>
 
@@ -274,8 +272,7 @@ QCoro::Task<std::vector<Queue>> RabbitCatalogue::classify(std::vector<QueueFacts
     };
     if (isSmall)
         co_return work();
-    auto future = QtConcurrent::run(std::move(work));
-    co_return co_await qCoro(future).takeResult();
+    co_return co_await onWorker(std::move(work));
 }
 
 //! Sets QueueFacts::hasOnlyReaders where a colleague's read would turn a DLQ into a live queue. True if it set one.

@@ -8,7 +8,7 @@
 #include "brokers/rabbitmq/managementmessages.h"
 #include "brokers/rabbitmq/managementwire.h"
 #include "brokers/signin/httpsignin.h"
-#include "core/offload.h"
+#include "core/job.h"
 #include "core/requestthrottle.h"
 
 #include <algorithm>
@@ -197,7 +197,8 @@ QCoro::Task<Result<T>> RabbitManagement::State::fetch(Shared state, ManagementCa
     const auto read = [parse, mayHaveOthers, vhost = state->settings.vhost](const QByteArray &body) {
         return parse(mayHaveOthers ? management::onlyOfVhost(body, vhost) : body);
     };
-    auto parsed = co_await offload(std::move(response->body), read, smallManagementResponse);
+    auto parsed
+        = co_await onWorker(poolFor(response->body.size(), smallManagementResponse), read, std::move(response->body));
     if (!parsed && call.verb != "GET")
         co_return fail(adapter::unknownOutcome(parsed.error(), response->status));
     if (state->http.isClosed() && call.verb == "GET")
@@ -208,8 +209,7 @@ QCoro::Task<Result<T>> RabbitManagement::State::fetch(Shared state, ManagementCa
 template <typename Work>
 QCoro::Task<std::invoke_result_t<Work>> RabbitManagement::State::compute(Shared state, Work work)
 {
-    auto future = QtConcurrent::run(std::move(work));
-    auto result = co_await qCoro(future).takeResult();
+    auto result = co_await onWorker(std::move(work));
     if (state->http.isClosed())
         co_return fail(closedError());
     co_return result;
@@ -256,12 +256,11 @@ QCoro::Task<std::vector<QueueFacts>> RabbitManagement::State::withPolicies(Share
         co_return queues;
     call.path.first() = call.allVhosts = u"operator-policies"_s;
     const auto ofOperators = co_await fetch(state, call, management::parsePolicies);
-    auto matching = QtConcurrent::run([all = std::move(queues), ofUsers, ofOperators] mutable {
+    co_return co_await onWorker([all = std::move(queues), ofUsers, ofOperators] mutable {
         for (QueueFacts &queue : all)
             management::applyPolicies(queue, *ofUsers, ofOperators);
         return std::move(all);
     });
-    co_return co_await qCoro(matching).takeResult();
 }
 
 RabbitManagement::RabbitManagement(ManagementSettings settings)

@@ -10,7 +10,7 @@
 #include "brokers/rabbitmq/queueaccess.h"
 #include "brokers/failures/deathhistory.h"
 #include "brokers/failures/retrystate.h"
-#include "core/offload.h"
+#include "core/job.h"
 #include "brokers/findingtypes.h"
 #include "brokers/rabbitmq/rabbitfindings.h"
 
@@ -325,7 +325,7 @@ QCoro::Task<> RabbitPreview::checkTimes(const PreviewedPush *push)
     constexpr qsizetype quickToRead = qsizetype(16) * 1024;
     const PushItem *item = &push->item;
     const auto read = [](const QByteArray &payload) { return failures::firstSentAt(payload); };
-    const auto statedAt = co_await offload(item->payload, read, quickToRead);
+    const auto statedAt = co_await onWorker(poolFor(item->payload.size(), quickToRead), read, item->payload);
     if (const auto sentAt = statedAt ? statedAt : publishTime(push->original))
         m_contradictsTimestamps |= std::exchange(m_latestPublished[item->to.queue], *sentAt) > *sentAt;
 }

@@ -3,14 +3,13 @@
 
 #include "brokers/rabbitmq/rabbitreader.h"
 
+#include "core/job.h"
 #include "brokers/rabbitmq/passerrors.h"
 #include "brokers/rabbitmq/passfilter.h"
 #include "brokers/rabbitmq/streamreader.h"
 #include "brokers/blocks/letterentry.h"
 
-#include <QCoroFuture>
 #include <QSet>
-#include <QtConcurrentRun>
 
 namespace dlo::rabbitmq {
 
@@ -203,7 +202,7 @@ private:
         if (m_read->filter && !m_read->filter->isEmpty())
             page = co_await m_read->filter->nextPage();
         else
-            co_await QtConcurrent::run([&] { page = m_pages->next(); });
+            co_await onWorker([&] { page = m_pages->next(); });
         noteListed(page, m_settlements);
         if (!page.next) {
             co_await m_read->hasEnded;
@@ -254,8 +253,8 @@ private:
     QCoro::Task<LetterPage> provisionalPage(Snapshot snapshot)
     {
         m_read->context.deliveryLimit = snapshot.deliveryLimit;
-        auto future = QtConcurrent::run([this, &snapshot] { return m_provisional.next(snapshot, m_read->context); });
-        LetterPage page = co_await qCoro(future).takeResult();
+        LetterPage page
+            = co_await onWorker([this, &snapshot] { return m_provisional.next(snapshot, m_read->context); });
         noteListed(page, snapshot.settlements);
         co_return page;
     }

@@ -3,10 +3,8 @@
 
 #include "brokers/rabbitmq/rescuer.h"
 
+#include "core/job.h"
 #include "brokers/deliverystore.h"
-
-#include <QCoroFuture>
-#include <QtConcurrentRun>
 
 namespace dlo::rabbitmq {
 
@@ -32,7 +30,7 @@ QCoro::Task<> Rescuer::save(Rescues rescues)
 {
     if (!m_log || rescues.empty())
         co_return;
-    auto future = QtConcurrent::run([rescues, context = m_letters] {
+    auto letters = co_await onWorker([rescues, context = m_letters] {
         QHash<QByteArray, int> counts;
         for (const auto &rescue : rescues)
             ++counts[rescue->delivery->fingerprint];
@@ -44,7 +42,6 @@ QCoro::Task<> Rescuer::save(Rescues rescues)
         }
         return made;
     });
-    auto letters = co_await qCoro(future).takeResult();
     std::vector<QCoro::Task<Result<qint64>>> saves; // started together, they share one commit
     saves.reserve(letters.size());
     for (DeadLetter &letter : letters)

@@ -3,11 +3,9 @@
 
 #include "brokers/rabbitmq/streamreader.h"
 
+#include "core/job.h"
 #include "brokers/markhandled.h"
 #include "brokers/rabbitmq/passrules.h"
-
-#include <QCoroFuture>
-#include <QtConcurrentRun>
 
 using namespace Qt::StringLiterals;
 
@@ -54,7 +52,7 @@ private:
             m_holder.reset();
 
         const LetterContext context = co_await services.letterContext(m_stream, std::nullopt);
-        auto future = QtConcurrent::run([deliveries = *std::move(taken), context] mutable {
+        LetterPage page = co_await onWorker([deliveries = *std::move(taken), context] mutable {
             LetterPage made;
             for (Delivery &delivery : std::exchange(deliveries, {})) {
                 const RowId id{.fingerprint = delivery.fingerprint, .streamOffset = delivery.streamOffset};
@@ -62,7 +60,6 @@ private:
             }
             return made;
         });
-        LetterPage page = co_await qCoro(future).takeResult();
         if (!isLast)
             page.next = LetterCursor{.offset = m_offset};
         co_return page;

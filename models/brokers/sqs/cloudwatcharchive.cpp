@@ -3,11 +3,9 @@
 
 #include "brokers/sqs/cloudwatcharchive.h"
 
+#include "core/job.h"
 #include "brokers/sqs/cloudwatchwire.h"
 #include "brokers/sqs/sqslink.h"
-
-#include <QCoroFuture>
-#include <QtConcurrentRun>
 
 using namespace Qt::StringLiterals;
 
@@ -30,8 +28,7 @@ QCoro::Task<Result<void>> appendMetricPages(std::shared_ptr<SqsLink> link, QUrl 
         const auto response = co_await link->http().send(std::move(request));
         if (!response)
             co_return fail(response.error());
-        auto parsing = QtConcurrent::run(cloudwatch::readResponse, *response, queues, range);
-        const auto page = co_await qCoro(parsing).takeResult();
+        const auto page = co_await onWorker(cloudwatch::readResponse, *response, queues, range);
         if (!page)
             co_return fail(page.error());
         for (const auto &[queue, samples] : page->depths) {

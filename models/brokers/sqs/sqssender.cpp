@@ -4,7 +4,7 @@
 #include "brokers/sqs/sqssender.h"
 
 #include "brokers/sqs/sqslimits.h"
-#include "core/offload.h"
+#include "core/job.h"
 #include "core/errorcode.h"
 
 #include <QUuid>
@@ -64,8 +64,9 @@ QCoro::Task<Result<PushReceipt>> sendMessage(std::shared_ptr<SqsConnection> sqs,
     if (const auto error = refusalOf(item, *facts))
         co_return fail(*error);
     const auto room = std::min(facts->longestMessage.value_or(longestMessage), longestMessage) - sizeOf(item.headers);
-    const auto refusal
-        = co_await offload(item.payload, [room](const QByteArray &payload) { return payloadRefusal(payload, room); });
+    const auto refusal = co_await onWorker(
+        poolFor(item.payload.size()), [room](const QByteArray &payload) { return payloadRefusal(payload, room); },
+        item.payload);
     if (refusal)
         co_return fail(rejected(refusal->code, u"byte %1"_s.arg(refusal->offset)));
     Outgoing message{.queueUrl = facts->url,

@@ -3,13 +3,11 @@
 
 #include "journal/entries/causeactions.h"
 
+#include "core/job.h"
 #include "journal/entries/restores.h"
 #include "journal/journalworker.h"
 #include "journal/entries/journalrow.h"
 #include "journal/entries/letterrecord.h"
-
-#include <QCoroFuture>
-#include <QtConcurrentRun>
 
 #include <algorithm>
 #include <limits>
@@ -101,8 +99,7 @@ QCoro::Task<Result<CauseActions>> readCauseActions(QPointer<Journal> journal, QS
         auto reading = callJournal(journal, [search](JournalFile &file) { return search->readPiece(file); });
         if (const auto piece = co_await reading; !piece)
             co_return fail(piece.error());
-        auto sorting = QtConcurrent::run([search] { search->sortPiece(); });
-        co_await sorting;
+        co_await onWorker([search] { search->sortPiece(); });
     }
     CauseActions result{.isComplete = !search->hasMore};
     result.actions.reserve(search->found.size());

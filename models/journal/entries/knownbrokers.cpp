@@ -3,13 +3,11 @@
 
 #include "journal/entries/knownbrokers.h"
 
+#include "core/job.h"
 #include "journal/entries/journalrow.h"
 #include "journal/journalschema.h"
 #include "journal/journalsql.h"
 #include "journal/journalworker.h"
-
-#include <QCoroFuture>
-#include <QtConcurrentRun>
 
 using namespace Qt::StringLiterals;
 
@@ -42,11 +40,10 @@ QCoro::Task<Result<std::vector<KnownBroker>>> knownBrokers(Journal *journal)
 
 QCoro::Task<Result<std::vector<KnownBroker>>> knownBrokers(QString journalFile)
 {
-    auto reading = QtConcurrent::run([journalFile] {
+    co_return co_await onWorker([journalFile] {
         Database database(journalschema::format());
         return database.openForReading(journalFile).and_then([&database] { return selectKnownBrokers(database); });
     });
-    co_return co_await qCoro(reading).takeResult();
 }
 
 QCoro::Task<Result<QString>> identityOfRun(Journal *journal, qint64 run)

@@ -10,7 +10,6 @@
 #include "storage/lockedfile.h"
 #include "storage/serialworker.h"
 
-#include <QCoroFuture>
 #include <QDateTime>
 #include <algorithm>
 #include <span>
@@ -168,10 +167,9 @@ public:
     template <typename T>
     QCoro::Task<Result<T>> read(QString table, std::function<Result<T>(Database &)> query)
     {
-        auto future = m_thread.run([this, table, query] {
+        co_return co_await m_thread.run([this, table, query] {
             return has(table).and_then([&](bool found) { return found ? query(m_database) : Result<T>(T()); });
         });
-        co_return co_await qCoro(future).takeResult();
     }
 
 private:

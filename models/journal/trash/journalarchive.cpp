@@ -3,6 +3,7 @@
 
 #include "journal/trash/journalarchive.h"
 
+#include "core/job.h"
 #include "journal/alerttable.h"
 #include "journal/entries/entryreader.h"
 #include "journal/repeatfailures.h"
@@ -12,9 +13,6 @@
 #include "journal/trash/trashencryption.h"
 #include "journal/trash/trashfile.h"
 #include "journal/trash/trashfilter.h"
-
-#include <QCoroFuture>
-#include <QtConcurrentRun>
 
 #include <algorithm>
 #include <chrono>
@@ -73,7 +71,7 @@ QCoro::Task<TrashPage> JournalArchive::filtered(TrashPage page, std::shared_ptr<
         if (const std::pair key(each.entry.broker, each.entry.connection); !search->decoders.contains(key))
             search->decoders.insert(key, decoderFor(each.entry));
     }
-    auto testing = QtConcurrent::run([&, decoders = search->decoders] {
+    co_await onWorker([&, decoders = search->decoders] {
         for (TrashedLetter &each : std::exchange(page.letters, {})) {
             if (std::ssize(page.letters) >= limit || stop.stop_requested()) {
                 page.next = each.entry.id + 1;
@@ -87,7 +85,6 @@ QCoro::Task<TrashPage> JournalArchive::filtered(TrashPage page, std::shared_ptr<
                 page.letters.push_back(std::move(each));
         }
     });
-    co_await testing;
     co_return page;
 }
 
@@ -98,8 +95,7 @@ QCoro::Task<Result<TrashPage>> JournalArchive::trash(TrashQuery query, std::opti
     const auto journal = m_journal;
     auto search = below && m_search && m_search->text == query.words ? m_search : nullptr;
     if (!search && !QStringView(query.words).trimmed().isEmpty()) {
-        auto parsing = QtConcurrent::run(&TrashFilter::parse, query.words, QDateTime::currentDateTime(query.zone));
-        const auto filter = co_await parsing;
+        const auto filter = co_await onWorker(&TrashFilter::parse, query.words, QDateTime::currentDateTime(query.zone));
         if (!self)
             co_return fail(stopped());
         if (!filter)
@@ -275,7 +271,7 @@ QCoro::Task<JournalExportOutcome> JournalArchive::exportJournal(JournalExport wh
         outcome.error = std::move(error);
         return outcome;
     };
-    Result<void> written = co_await QtConcurrent::run([file] { return file->begin(); });
+    Result<void> written = co_await onWorker([file] { return file->begin(); });
     qint64 last = 0;
     while (written) {
         if (!self || stop.stop_requested())
@@ -287,7 +283,7 @@ QCoro::Task<JournalExportOutcome> JournalArchive::exportJournal(JournalExport wh
         if (rows->empty())
             break;
         last = rows->back().entry.id;
-        written = co_await QtConcurrent::run([file, some = *std::move(rows)] { return file->add(some); });
+        written = co_await onWorker([file, some = *std::move(rows)] { return file->add(some); });
         if (self && told && !stop.stop_requested())
             told(file->outcome().entries, *all);
     }
@@ -300,12 +296,12 @@ QCoro::Task<JournalExportOutcome> JournalArchive::exportJournal(JournalExport wh
         if (alerts->empty())
             break;
         last = alerts->back().id;
-        written = co_await QtConcurrent::run([file, some = *std::move(alerts)] { return file->addAlerts(some); });
+        written = co_await onWorker([file, some = *std::move(alerts)] { return file->addAlerts(some); });
     }
     if (!self || stop.stop_requested())
         co_return failed(stopped());
     if (written)
-        written = co_await QtConcurrent::run([file] { return file->end(); });
+        written = co_await onWorker([file] { return file->end(); });
     co_return written ? file->outcome() : failed(written.error());
 }
 

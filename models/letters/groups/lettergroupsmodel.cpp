@@ -121,7 +121,7 @@ void LetterGroupsModel::start()
     constexpr int quicklyGrouped = 20'000;
     QThreadPool &pool = m_isLoading && m_follower.letters()->total() > quicklyGrouped ? idlePool() : m_pool;
     m_job.start(
-        pool, this,
+        this,
         [snapshot = snapshot(), by = m_by, masks = DisplayMask::active(), key = m_sortKey, order = m_sortOrder,
          &pool](const std::atomic_bool &cancelled) {
             auto groups = groupLetters(snapshot, by, pool, cancelled);
@@ -138,7 +138,8 @@ void LetterGroupsModel::start()
             m_groups = std::move(groups);
             Q_EMIT computed();
             Q_EMIT busyChanged();
-        });
+        },
+        &pool);
     Q_EMIT busyChanged();
 }
 

@@ -3,6 +3,7 @@
 
 #include "letters/names/messagenamer.h"
 
+#include "core/job.h"
 #include "brokers/headerrules.h"
 #include "content/chain/queuedecoders.h"
 #include "content/namefields.h"
@@ -12,8 +13,6 @@
 #include "masking/maskedmessage.h"
 
 #include <QCoreApplication>
-#include <QCoroFuture>
-#include <QtConcurrentRun>
 
 namespace dlo {
 
@@ -152,14 +151,13 @@ QString MessageNamer::titleOf(const QString &field)
 
 QCoro::Task<std::vector<MessageName>> nameOnWorker(MessageNamer namer, std::vector<DeadLetter> letters)
 {
-    auto naming = QtConcurrent::run([namer = std::move(namer), letters = std::move(letters)]() mutable {
+    co_return co_await onWorker([namer = std::move(namer), letters = std::move(letters)]() mutable {
         const auto entries = LetterEntry::ofAll(std::move(letters));
         namer.learn(entries);
         std::vector<MessageName> names(entries.size());
         std::ranges::transform(entries, names.begin(), [&](const LetterEntry &each) { return namer.nameOf(each); });
         return names;
     });
-    co_return co_await qCoro(naming).takeResult();
 }
 
 MessageDecoder offlineDecoder(const QString &journalFile, const QString &brokerKey)

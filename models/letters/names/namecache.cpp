@@ -79,7 +79,7 @@ void NameCache::startBatch()
     if (m_job.isRunning() || m_waiting.isEmpty())
         return;
     m_job.start(
-        *QThreadPool::globalInstance(), this,
+        this,
         [namer = m_namer, requests = m_waiting.values()](const std::atomic_bool &cancelled) {
             std::vector<LetterEntry> letters;
             letters.reserve(size_t(requests.size()));

@@ -3,6 +3,7 @@
 
 #include "letters/names/namesurvey.h"
 
+#include "core/job.h"
 #include "content/namefields.h"
 #include "letters/lettercell.h"
 #include "letters/names/messagenamer.h"
@@ -123,13 +124,13 @@ void NameSurveyor::start()
     if (!table || table->total() == 0)
         return m_follower.end();
     m_job.start(
-        *QThreadPool::globalInstance(), this,
+        this,
         [letters = table->store().snapshot(), counts = table->store().counts(), decoder = table->decoder()](
             const std::atomic_bool &cancelled) { return NameSurvey::of(*letters, counts, decoder, cancelled); },
         [this, fields = NameFields::of(table->decoder())](const NameSurvey &survey) {
             m_follower.end();
             if (fields) // A guess that cannot be saved is made again after the next start.
-                QThreadPool::globalInstance()->start([fields] { std::ignore = fields->save(); });
+                std::ignore = onWorker([fields] { return fields->save(); });
             Q_EMIT surveyed(survey);
         });
 }

@@ -3,15 +3,13 @@
 
 #include "redrive/pacing/failedcopies.h"
 
+#include "core/job.h"
 #include "brokers/progress/failurequeues.h"
 #include "core/errorcode.h"
 #include "journal/journalworker.h"
 #include "journal/repeatfailures.h"
 #include "redrive/selection.h"
 #include "verification/verifier.h"
-
-#include <QCoroFuture>
-#include <QtConcurrentRun>
 
 namespace dlo {
 
@@ -58,7 +56,7 @@ QCoro::Task<Result<std::vector<FailedCopies::Candidate>>> FailedCopies::candidat
     std::erase_if(*returned, [this](const auto &each) { return m_taken.contains(each.failure); });
     if (returned->empty())
         co_return {};
-    auto indexing = QtConcurrent::run([&] {
+    co_return co_await onWorker([&] {
         const Selection selection(plan->letters);
         std::vector<Candidate> found;
         for (const auto &each : *returned) {
@@ -69,7 +67,6 @@ QCoro::Task<Result<std::vector<FailedCopies::Candidate>>> FailedCopies::candidat
         }
         return found;
     });
-    co_return co_await qCoro(indexing).takeResult();
 }
 
 //! One that is refused without a pause may still be taken after one.

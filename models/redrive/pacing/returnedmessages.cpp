@@ -3,6 +3,7 @@
 
 #include "redrive/pacing/returnedmessages.h"
 
+#include "core/job.h"
 #include "brokers/progress/failurequeues.h"
 #include "core/errorcode.h"
 #include "journal/journalworker.h"
@@ -10,9 +11,6 @@
 #include "verification/eventid.h"
 #include "redrive/selection.h"
 #include "redrive/transactionid.h"
-
-#include <QCoroFuture>
-#include <QtConcurrentRun>
 
 using namespace Qt::StringLiterals;
 
@@ -184,12 +182,11 @@ QCoro::Task<Result<ReturnedMessages>> findReturnedMessages(QPointer<Broker> brok
                                                            EpochMs since)
 {
     QSet<QString> dlqs;
-    auto indexing = QtConcurrent::run([&, decoder = MessageDecoder::of(broker)] {
+    const auto matcher = co_await onWorker([&, decoder = MessageDecoder::of(broker)] {
         for (const quint32 row : rows)
             dlqs.insert(plan->letters.columns(row).queue);
         return std::make_shared<ReturnMatcher>(plan, decoder, since);
     });
-    const auto matcher = co_await qCoro(indexing).takeResult();
     const auto visit = [matcher](const DeadLetter &letter) { matcher->visit(letter); };
     bool hasSeenAll = true;
     for (const QString &dlq : std::as_const(dlqs)) {
@@ -198,8 +195,7 @@ QCoro::Task<Result<ReturnedMessages>> findReturnedMessages(QPointer<Broker> brok
             co_return fail(read.error());
         hasSeenAll = hasSeenAll && read;
     }
-    auto matching = QtConcurrent::run([&] { return matcher->match(rows, hasSeenAll); });
-    co_return co_await qCoro(matching).takeResult();
+    co_return co_await onWorker([&] { return matcher->match(rows, hasSeenAll); });
 }
 
 QCoro::Task<Result<void>> noteFailuresMoved(Journal *journal, qint64 run, QHash<LetterKey, LetterKey> moved)

@@ -3,8 +3,7 @@
 
 #include "redrive/preflight/brokercheck.h"
 
-#include <QCoroFuture>
-#include <QtConcurrentRun>
+#include "core/job.h"
 
 #include <ranges>
 
@@ -28,7 +27,7 @@ QCoro::Task<> BrokerCheck::findConsumed()
     auto groups = context().preview->dlqConsumers();
     if (groups.empty())
         co_return;
-    auto searching = QtConcurrent::run([this, &groups] {
+    const auto passed = co_await onWorker([this, &groups] {
         std::vector<Finding::Rows> passed(groups.size());
         for (const quint32 row : m_rows) {
             const DeadLetter letter = plan().letters[row];
@@ -39,7 +38,6 @@ QCoro::Task<> BrokerCheck::findConsumed()
         }
         return passed;
     });
-    const auto passed = co_await qCoro(searching).takeResult();
     for (const auto &[group, rows] : std::views::zip(groups, passed)) {
         if (rows.empty() || isConsoleConsumer(group.name))
             continue;

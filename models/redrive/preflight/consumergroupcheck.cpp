@@ -3,15 +3,14 @@
 
 #include "redrive/preflight/consumergroupcheck.h"
 
+#include "core/job.h"
 #include "brokers/brokerregistry.h"
 #include "brokers/dlqscan.h"
 #include "letters/entrylist.h"
 #include "redrive/preflight/pastactions.h"
 #include "redrive/redriver.h"
 
-#include <QCoroFuture>
 #include <QSet>
-#include <QtConcurrentRun>
 
 namespace dlo {
 
@@ -89,7 +88,7 @@ QCoro::Task<> ConsumerGroupCheck::readFailures(QString queue, Target *target)
 QCoro::Task<> ConsumerGroupCheck::checkEarlierCopies(QString queue, const Target *target)
 {
     const auto past = co_await context().pastActions();
-    auto comparing = QtConcurrent::run([&] {
+    auto comparing = onWorker([&] {
         QMultiHash<size_t, QString> partitions; // by message
         for (const PastActions::Action &action : past->actions) {
             if (!action.copy.transactionId.isEmpty() && action.destination == queue
@@ -104,7 +103,7 @@ QCoro::Task<> ConsumerGroupCheck::checkEarlierCopies(QString queue, const Target
         }
         return rows;
     });
-    if (Finding::Rows rows = co_await qCoro(comparing).takeResult(); !rows.empty())
+    if (Finding::Rows rows = co_await comparing; !rows.empty())
         findings().add(Finding::about(finding::originalAndCopy, std::move(rows))
                            .because(tr("A copy was sent for another consumer group, and it reaches them all.")));
 }
@@ -144,7 +143,7 @@ QCoro::Task<> ConsumerGroupCheck::checkConflation(const Target *target, Consumer
     std::vector<PartitionLag> lags;
     if (broker())
         lags = (co_await broker()->partitionLags(group.queue, group.name)).value_or(lags);
-    auto searching = QtConcurrent::run([&] {
+    const Finding::Rows rows = co_await onWorker([&] {
         QHash<size_t, QSet<size_t>> caughtUp; // the messages of each such partition
         for (const PartitionLag &each : lags) {
             if (each.lag == 0)
@@ -161,7 +160,6 @@ QCoro::Task<> ConsumerGroupCheck::checkConflation(const Target *target, Consumer
         }
         return rows;
     });
-    const Finding::Rows rows = co_await qCoro(searching).takeResult();
     const QStringList name{groupDisplayName(group.name)};
     findings().add(rows.empty() ? Finding(finding::conflatingGroup, std::ssize(target->copies), name).harmsIf(false)
                                 : Finding::about(finding::conflatingGroup, rows, name).concerning(group.queue));
@@ -187,12 +185,10 @@ QCoro::Task<> ConsumerGroupCheck::checkTarget(QString queue, Target *target, std
             receivers.insert(name, rows);
         return repeatsIn(queue, *target, receivers);
     };
-    auto comparing = QtConcurrent::run(compare);
-    Finding repeats = co_await qCoro(comparing).takeResult();
+    Finding repeats = co_await onWorker(compare);
     if (hasFilters && repeats.isHarm()) {
         co_await readFailures(queue, target);
-        comparing = QtConcurrent::run(compare);
-        repeats = co_await qCoro(comparing).takeResult();
+        repeats = co_await onWorker(compare);
     }
     findings().add(std::move(repeats));
     if (hasFilters && !plan().overrides.sendsAgain())
@@ -220,8 +216,7 @@ QCoro::Task<> ConsumerGroupCheck::finish()
             groups = *std::move(listed);
     }
     if (groups && groups->size() > 1 && context().usesLoadedList()) {
-        auto adding = QtConcurrent::run([this] { addListedFailures(*context().listed.entries); });
-        co_await qCoro(adding).waitForFinished();
+        co_await onWorker([this] { addListedFailures(*context().listed.entries); });
     }
     for (auto [queue, target] : m_targets.asKeyValueRange()) {
         if (groups) {

@@ -3,11 +3,9 @@
 
 #include "redrive/preflight/contentcheck.h"
 
+#include "core/job.h"
 #include "content/decodedmessage.h"
 #include "content/headerchanges.h"
-
-#include <QCoroFuture>
-#include <QtConcurrentRun>
 
 namespace dlo {
 
@@ -125,7 +123,7 @@ void ContentCheck::describeMixedEncryption()
 
 QCoro::Task<> ContentCheck::decodeSamples()
 {
-    auto decoding = QtConcurrent::run([samples = report().samples] mutable {
+    auto decoding = onWorker([samples = report().samples] mutable {
         for (PreflightReport::Sample &sample : samples) {
             const auto before = DecodedMessage::of(sample.before, sample.schemas);
             const auto after = DecodedMessage::of(sample.after, sample.schemas);
@@ -134,7 +132,7 @@ QCoro::Task<> ContentCheck::decodeSamples()
         }
         return samples;
     });
-    report().samples = co_await qCoro(decoding).takeResult();
+    report().samples = co_await decoding;
 }
 
 QCoro::Task<> ContentCheck::finish()

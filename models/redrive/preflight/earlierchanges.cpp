@@ -2,14 +2,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "redrive/preflight/earlierchanges.h"
 
+#include "core/job.h"
 #include "content/changedpaths.h"
 #include "content/headerchanges.h"
 #include "journal/entries/journalrow.h"
 #include "journal/entries/letterrecord.h"
 #include "journal/journalworker.h"
-
-#include <QCoroFuture>
-#include <QtConcurrentRun>
 
 using namespace Qt::StringLiterals;
 
@@ -91,7 +89,7 @@ Result<std::vector<EarlierChanges::Redrive>> EarlierChanges::readPage(JournalFil
 
 QCoro::Task<Result<void>> EarlierChanges::trace(QPointer<Journal> journal, QString broker)
 {
-    auto indexing = QtConcurrent::run([this] {
+    co_await onWorker([this] {
         for (size_t at = 0; at < m_messages.size(); ++at) {
             follow(m_plan->letters.key(m_messages[at].row), at);
             m_concernsHeaders = m_concernsHeaders || std::ranges::any_of(m_messages[at].paths, isHeaderPlace);
@@ -101,17 +99,15 @@ QCoro::Task<Result<void>> EarlierChanges::trace(QPointer<Journal> journal, QStri
             }
         }
     });
-    co_await qCoro(indexing).waitForFinished();
     for (qint64 before = std::numeric_limits<qint64>::max();;) {
         const auto page = co_await callJournal(journal, readPage, broker, before, m_concernsHeaders);
         if (!page || page->empty())
             co_return page.transform([](const auto &) { });
         before = page->back().entry;
-        auto visiting = QtConcurrent::run([&] {
+        co_await onWorker([&] {
             for (const Redrive &redrive : *page)
                 visit(redrive);
         });
-        co_await qCoro(visiting).waitForFinished();
     }
 }
 

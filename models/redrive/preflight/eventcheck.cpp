@@ -3,11 +3,9 @@
 
 #include "redrive/preflight/eventcheck.h"
 
+#include "core/job.h"
 #include "core/displaytime.h"
 #include "verification/eventid.h"
-
-#include <QCoroFuture>
-#include <QtConcurrentRun>
 
 #include <algorithm>
 
@@ -109,19 +107,17 @@ QCoro::Task<> EventCheck::checkQueue(QString queue, const Planned *planned)
                                  .past = past.get(),
                                  .places = context().places,
                                  .stop = context().stop.get_token()};
-    auto preparing = QtConcurrent::run([&] {
+    const auto comparison = co_await onWorker([&] {
         input.field = source ? source->field : identifyingField(input.planned, hasKeys, input.decoder);
         input.hasSource = keepsEvents
             && (hasKeys || input.field != FieldPath() || hasEventId(input.planned.entry(0), input.decoder));
         return std::make_shared<EventComparison>(input);
     });
-    const auto comparison = co_await qCoro(preparing).takeResult();
     if (!source && input.hasSource)
         source = co_await readSource(input, comparison.get());
     if (!broker())
         co_return;
-    auto comparing = QtConcurrent::run([&] { return comparison->compare(source ? *source : SourceEvents()); });
-    auto found = co_await qCoro(comparing).takeResult();
+    auto found = co_await onWorker([&] { return comparison->compare(source ? *source : SourceEvents()); });
     co_await describe(queue, planned, input.field, std::move(found));
 
     const SourceHistory::Outcome read = source ? source->outcome : SourceHistory::Outcome();
@@ -138,8 +134,7 @@ QCoro::Task<QString> EventCheck::labelOf(const Planned *planned, std::size_t at)
 {
     const MessageNamer namer
         = context().namer.value_or(MessageNamer(MessageDecoder::of(broker()), {}, MessageNamer::Decrypted::Omitted));
-    auto naming = QtConcurrent::run([&] { return namer.nameOf(planned->messages[at]).label(); });
-    co_return co_await qCoro(naming).takeResult();
+    co_return co_await onWorker([&] { return namer.nameOf(planned->messages[at]).label(); });
 }
 
 QCoro::Task<> EventCheck::describe(QString queue, const Planned *planned, FieldPath field,

@@ -3,8 +3,7 @@
 
 #include "redrive/preflight/frameworkcheck.h"
 
-#include <QCoroFuture>
-#include <QtConcurrentRun>
+#include "core/job.h"
 
 #include <algorithm>
 
@@ -60,13 +59,12 @@ QCoro::Task<> FrameworkCheck::finish()
                        {namelist::withCounts(m_replayedRetryState)});
     if (!can().deadLetterQueues || !plan().pushes())
         co_return;
-    auto proposing = QtConcurrent::run(
+    const PreflightReport found = co_await onWorker(
         [plan = context().plan, rules = RepublishRules::of(broker(), plan().ids), stop = context().stop.get_token()] {
             PreflightReport found;
             proposeMapping(found, *plan, rules, stop);
             return found;
         });
-    const PreflightReport found = co_await qCoro(proposing).takeResult();
     report().proposal = found.proposal;
     for (const Finding &finding : found.findings)
         findings().add(finding);

@@ -3,17 +3,16 @@
 
 #include "redrive/preflight/journalqueries.h"
 
+#include "core/job.h"
 #include "journal/journal.h"
 #include "journal/entries/journalrow.h"
 #include "journal/entries/letterrecord.h"
 #include "journal/journalworker.h"
 
-#include <QCoroFuture>
 #include <QSqlError>
 #include <QSqlQuery>
 #include <QUrl>
 #include <QVariant>
-#include <QtConcurrentRun>
 
 #include <algorithm>
 #include <memory>
@@ -129,14 +128,13 @@ QCoro::Task<Result<bool>> isBeingPurged(QPointer<Journal> journal, QString broke
         co_return fail(read.error());
     if (purges->empty())
         co_return false;
-    auto comparing = QtConcurrent::run([purges, letters] {
+    co_return co_await onWorker([purges, letters] {
         return std::ranges::any_of(letters, [&](const DeadLetter &letter) {
             return std::ranges::any_of(*purges, [&own = letter.address](const Address &all) {
                 return own.queue == all.queue && (all.group.isEmpty() || own.group == all.group);
             });
         });
     });
-    co_return co_await qCoro(comparing).takeResult();
 }
 
 } // namespace dlo::journalqueries

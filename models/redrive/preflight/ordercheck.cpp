@@ -3,13 +3,11 @@
 
 #include "redrive/preflight/ordercheck.h"
 
+#include "core/job.h"
 #include "brokers/dlqscan.h"
 #include "brokers/queueroles.h"
 #include "letters/entrylist.h"
 #include "redrive/plantotals.h"
-
-#include <QCoroFuture>
-#include <QtConcurrentRun>
 
 #include <algorithm>
 
@@ -122,15 +120,15 @@ void OrderCheck::checkRedrives(const CheckedMessage &message, std::optional<size
     m_redrivesInLane.insert(lane, redrives);
 }
 
-QFuture<Overtaking> OrderCheck::compareWithLoadedList() const
+Job<Overtaking> OrderCheck::compareWithLoadedList() const
 {
     PreflightReadings &readings = *context().readings;
     const LoadedList &list = context().listed;
     if (std::exchange(readings.coverage, list.coverage) == list.coverage && readings.overtakesListed)
         return *readings.overtakesListed;
     return readings.overtakesListed.emplace(
-        QtConcurrent::run([letters = plan().letters, listed = list.entries, order = RedriveLanes::orderOf(can()),
-                           places = context().places] { return Overtaking::inList(letters, *listed, order, places); }));
+        onWorker([letters = plan().letters, listed = list.entries, order = RedriveLanes::orderOf(can()),
+                  places = context().places] { return Overtaking::inList(letters, *listed, order, places); }));
 }
 
 QCoro::Task<> OrderCheck::findOvertaken()
@@ -149,13 +147,16 @@ QCoro::Task<> OrderCheck::findOvertaken()
     }
     const auto read = presence->overtakeChecks();
     Overtaking found;
-    if (read.empty() && list.entries)
-        found.merge(co_await compareWithLoadedList());
+    if (read.empty() && list.entries) {
+        const auto shared = compareWithLoadedList();
+        co_await shared.end();
+        found.merge(shared.result());
+    }
     const bool hasOnlyResults = read.empty() && plan().letters.foundAt();
     const auto queues = hasOnlyResults && can().listsInQueueOrder ? context().readings->queues : std::nullopt;
     bool inDlq = false;
     bool hasGaps = false;
-    auto comparing = QtConcurrent::run([&] {
+    co_await onWorker([&] {
         for (const auto &check : read)
             found.merge(check->result(plan().letters));
         inDlq = !found.isEmpty();
@@ -166,7 +167,6 @@ QCoro::Task<> OrderCheck::findOvertaken()
         found.merge(m_withinPlan.result(plan().letters));
         found.keepOnly(m_isSent);
     });
-    co_await qCoro(comparing).waitForFinished();
     if (found.isUnchecked)
         findings().add(Finding(finding::orderUnchecked)
                            .because(tr("Dead letters of other consumer groups stay, and have no offsets to compare."))
@@ -188,8 +188,7 @@ QCoro::Task<> OrderCheck::findOvertaken()
 //! In a queue with a single active consumer, all messages are in one order.
 QCoro::Task<> OrderCheck::findSingleConsumers(Overtaking *found)
 {
-    auto grouping = QtConcurrent::run([this, found] { return found->bySource(plan().letters); });
-    const auto bySource = co_await qCoro(grouping).takeResult();
+    const auto bySource = co_await onWorker([this, found] { return found->bySource(plan().letters); });
     const QStringList names = bySource.keys();
     std::vector<Queue> sources;
     if (broker())
@@ -242,17 +241,15 @@ QCoro::Task<> OrderCheck::narrow(Overtaking found, bool inDlq, bool hasGaps)
         .decoder = MessageDecoder::of(broker()),
         .haveKeys = !m_redrivesOfKey.isEmpty(),
         .stop = context().stop.get_token()};
-    auto reading = QtConcurrent::run([&input] { return std::make_shared<SubjectOrder>(std::move(input)); });
-    const auto subjects = co_await qCoro(reading).takeResult();
+    const auto subjects = co_await onWorker([&input] { return std::make_shared<SubjectOrder>(std::move(input)); });
     std::shared_ptr<const EntryList> related;
     if (inDlq && !subjects->dlqs().isEmpty())
         related = co_await relatedInDlqs(subjects);
-    auto narrowing = QtConcurrent::run([&] {
+    const auto bySource = co_await onWorker([&] {
         if (related)
             subjects->compare(*related);
         return subjects->narrow(std::move(found), !hasGaps && (related || !inDlq)).bySource(plan().letters);
     });
-    const auto bySource = co_await qCoro(narrowing).takeResult();
     for (const auto &[source, overtaking] : bySource.asKeyValueRange())
         describe(source, overtaking, MessageNamer::titleOf(subjects->fieldOf(source)));
 }

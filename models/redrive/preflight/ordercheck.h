@@ -3,6 +3,7 @@
 
 #pragma once
 
+#include "core/job.h"
 #include "redrive/preflight/preflightcheck.h"
 #include "redrive/preflight/subjectorder.h"
 
@@ -24,7 +25,7 @@ public:
 private:
     void checkPositions(const CheckedMessage &message);
     void checkRedrives(const CheckedMessage &message, std::optional<size_t> key);
-    [[nodiscard]] QFuture<Overtaking> compareWithLoadedList() const;
+    [[nodiscard]] Job<Overtaking> compareWithLoadedList() const;
     QCoro::Task<> findOvertaken();
     QCoro::Task<> findSingleConsumers(Overtaking *found);
     QCoro::Task<std::shared_ptr<const EntryList>> relatedInDlqs(std::shared_ptr<const SubjectOrder> subjects);

@@ -3,6 +3,7 @@
 
 #include "redrive/preflight/preflight.h"
 
+#include "core/job.h"
 #include "brokers/messageidentity.h"
 #include "journal/entries/priorremoval.h"
 #include "journal/repeatfailures.h"
@@ -32,10 +33,8 @@
 #include "redrive/preflight/restorecheck.h"
 #include "redrive/preflight/waitcheck.h"
 
-#include <QCoroFuture>
 #include <QCoroTimer>
 #include <QDateTime>
-#include <QtConcurrentRun>
 
 #include <algorithm>
 #include <deque>
@@ -100,7 +99,7 @@ QCoro::Task<> readWaitingDlqs(std::shared_ptr<PreflightContext> context, std::sh
 QCoro::Task<> readDlqsAhead(std::shared_ptr<PreflightContext> context)
 {
     constexpr int concurrentReads = 4;
-    auto listing = QtConcurrent::run([letters = context->plan->letters] {
+    auto listing = onWorker([letters = context->plan->letters] {
         QList<DeadLetter> first;
         for (size_t row = 0; row < letters.size(); ++row) {
             if (first.isEmpty() || first.constLast().address.queue != letters.columns(row).queue)
@@ -108,7 +107,7 @@ QCoro::Task<> readDlqsAhead(std::shared_ptr<PreflightContext> context)
         }
         return first;
     });
-    const auto waiting = std::make_shared<QList<DeadLetter>>(co_await qCoro(listing).takeResult());
+    const auto waiting = std::make_shared<QList<DeadLetter>>(co_await listing);
     for (int read = 0; read < concurrentReads; ++read)
         readWaitingDlqs(context, waiting);
 }
@@ -206,15 +205,15 @@ QCoro::Task<> Preflight::run()
                       m_schemas,
                       m_context->plan,
                       m_context->readings->roles};
-    std::deque<QFuture<Batch>> ahead;
+    std::deque<Job<Batch>> ahead;
     Batch checked; // the next worker clears and reuses it
     do {
         if (!broker())
             co_return halt(HaltReason::NotConnected);
         while (ahead.size() < batchesAhead && m_lanes.hasNext()) {
             Batch batch = checked ? std::exchange(checked, nullptr) : std::make_shared<std::vector<CheckedMessage>>();
-            ahead.push_back(QtConcurrent::run([plan = m_context->plan, batch = std::move(batch), rows = takeRows(),
-                                               rules, stop = m_context->stop.get_token()] {
+            ahead.push_back(onWorker([plan = m_context->plan, batch = std::move(batch), rows = takeRows(), rules,
+                                      stop = m_context->stop.get_token()] {
                 batch->clear();
                 batch->reserve(rows.size());
                 prefetchPayloads(plan->letters, rows);
@@ -224,9 +223,9 @@ QCoro::Task<> Preflight::run()
             }));
         }
         if (!ahead.empty()) {
-            if (ahead.front().isFinished()) // awaiting it would not let the event loop turn
+            if (ahead.front().end().isFinished()) // awaiting it would not let the event loop turn
                 co_await QCoro::sleepFor(std::chrono::milliseconds(0));
-            checked = co_await qCoro(ahead.front()).takeResult();
+            checked = co_await ahead.front();
             ahead.pop_front();
             if (!self || !isRunning() || !co_await checkBatch(checked, rules))
                 co_return;
@@ -254,9 +253,8 @@ QCoro::Task<bool> Preflight::finishChecks()
         pending.push_back(check->finish());
     for (const auto &task : pending)
         co_await task;
-    auto limiting = QtConcurrent::run(
+    const Findings resends = co_await onWorker(
         [plan = context->plan, found = context->report.findings] { return resendFindings(*plan, found); });
-    const Findings resends = co_await qCoro(limiting).takeResult();
     for (const Finding &each : resends)
         context->report.findings.add(each);
     context->report.findings.sort(finding::all);
@@ -333,8 +331,8 @@ QCoro::Task<bool> Preflight::prepare()
         m_context->report.settlement = can().settlementOf(letters.anyKey());
     }
     m_context->readings->needsBrokerList |= broker() && reachesOthers();
-    auto ordering = QtConcurrent::run([plan = m_context->plan, order = RedriveLanes::orderOf(can()),
-                                       printsRows = m_context->isDryRun, places = m_context->places] {
+    auto ordering = onWorker([plan = m_context->plan, order = RedriveLanes::orderOf(can()),
+                              printsRows = m_context->isDryRun, places = m_context->places] {
         RedriveLanes lanes(*plan, order);
         lanes.restorePlaces(plan->letters, places, order);
         if (!printsRows && plan->letters.size() > fewLetters)
@@ -348,8 +346,8 @@ QCoro::Task<bool> Preflight::prepare()
     m_foreignCopies = std::make_shared<ForeignCopyCheck>(*m_context);
     m_checks.push_back(m_foreignCopies);
     if (!presence->hasSelection()) {
-        auto selecting = QtConcurrent::run([letters] { return std::make_shared<const Selection>(letters); });
-        presence->setSelection(co_await qCoro(selecting).takeResult());
+        auto selecting = onWorker([letters] { return std::make_shared<const Selection>(letters); });
+        presence->setSelection(co_await selecting);
         if (!self || !isRunning())
             co_return false;
     }
@@ -359,7 +357,7 @@ QCoro::Task<bool> Preflight::prepare()
         presence->lookUp(m_context->broker, letters.front(), readingAge, Redriver::listTimeout);
     if (letters.foundAt() && can().reading == ReadEffect::None)
         readDlqsAhead(m_context);
-    auto lanes = co_await qCoro(ordering).takeResult();
+    auto lanes = co_await ordering;
     if (!self || !isRunning())
         co_return false;
     m_lanes = std::move(lanes);
@@ -449,9 +447,7 @@ QCoro::Task<bool> Preflight::recoverPayloads(Batch batch, Rules rules)
                 co_return false;
             continue;
         }
-        auto taking
-            = QtConcurrent::run([batch, &each, made = *std::move(request), rules] { each.prepare(made, rules); });
-        co_await qCoro(taking).waitForFinished();
+        co_await onWorker([batch, &each, made = *std::move(request), rules] { each.prepare(made, rules); });
         if (!self || !isRunning())
             co_return false;
     }

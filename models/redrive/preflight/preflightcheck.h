@@ -3,6 +3,7 @@
 
 #pragma once
 
+#include "core/job.h"
 #include "brokers/actionpreview.h"
 #include "brokers/progress/blockage.h"
 #include "letters/names/messagenamer.h"
@@ -46,7 +47,7 @@ struct PreflightReadings
     std::optional<std::vector<ConsumerGroup>> groups = std::nullopt;
     QHash<QString, QueueRole> roles = {};
     QHash<QString, bool> isStandard = {}; //!< by queue; false also if the lookup failed
-    std::optional<QFuture<Overtaking>> overtakesListed = std::nullopt;
+    std::optional<Job<Overtaking>> overtakesListed = std::nullopt;
     LoadedList::Coverage coverage = LoadedList::Coverage::None; //!< of the list that overtakesListed compares
     bool needsBrokerList = false; //!< once one preflight does, none goes back to the older LoadedList
     std::optional<QHash<LetterKey, int>> redrives = std::nullopt; //!< repeatfailures::redriveCounts()

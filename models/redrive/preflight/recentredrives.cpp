@@ -3,6 +3,7 @@
 
 #include "redrive/preflight/recentredrives.h"
 
+#include "core/job.h"
 #include "brokers/findingtypes.h"
 #include "brokers/messageidentity.h"
 #include "diagnosis/cause.h"
@@ -14,9 +15,7 @@
 #include "redrive/redriveplan.h"
 #include "verification/verificationstore.h"
 
-#include <QCoroFuture>
 #include <QSqlQuery>
-#include <QtConcurrentRun>
 
 using namespace Qt::StringLiterals;
 
@@ -210,14 +209,13 @@ QCoro::Task<RecentRedrives> RecentRedrives::read(QPointer<Journal> journal, Quer
         DestinationHistory history = std::move(stored).value_or(DestinationHistory());
         if (history.copies.empty() && query.redriven.isEmpty())
             continue;
-        auto judging = QtConcurrent::run([&, key = journal ? journal->idKey() : Secret()] {
+        co_await onWorker([&, key = journal ? journal->idKey() : Secret()] {
             for (DestinationHistory::Copy &copy : history.copies) {
                 copy.cause = RedrivenCause::of(copy.original, query.rules.decoder());
                 copy.isEdited = copy.hasHeld && wasSentEdited(copy, query.rules, key);
             }
             judgeUnchanged(found, query, queue, history);
         });
-        co_await qCoro(judging).waitForFinished();
     }
     co_return found;
 }

@@ -3,6 +3,7 @@
 
 #include "redrive/preflight/repeatfailurecheck.h"
 
+#include "core/job.h"
 #include "journal/journalworker.h"
 #include "journal/runtable.h"
 #include "letters/entrylist.h"
@@ -11,15 +12,13 @@
 #include "redrive/preflight/eventfacts.h"
 
 #include <algorithm>
-#include <QCoroFuture>
-#include <QtConcurrentRun>
 
 namespace dlo {
 
 QCoro::Task<Result<void>> RepeatFailureCheck::recordFailures(std::shared_ptr<PreflightContext> context)
 {
     QSet<QString> dlqs;
-    auto listing = QtConcurrent::run([&dlqs, plan = context->plan, listed = context->listed.entries] {
+    auto letters = co_await onWorker([&dlqs, plan = context->plan, listed = context->listed.entries] {
         EntryList all = listed ? *listed : EntryList();
         for (size_t row = 0; row < plan->letters.size(); ++row) {
             dlqs.insert(plan->letters.columns(row).queue);
@@ -28,7 +27,6 @@ QCoro::Task<Result<void>> RepeatFailureCheck::recordFailures(std::shared_ptr<Pre
         }
         return all;
     });
-    auto letters = co_await qCoro(listing).takeResult();
     if (!context->journal)
         co_return fail(closedError());
     Verifier verifier(*context->journal, context->origin.broker);

@@ -3,8 +3,7 @@
 
 #include "redrive/preflight/waitcheck.h"
 
-#include <QCoroFuture>
-#include <QtConcurrentRun>
+#include "core/job.h"
 
 namespace dlo {
 
@@ -18,9 +17,9 @@ QCoro::Task<> WaitCheck::finish()
 {
     if (m_rows.empty())
         co_return;
-    auto finding = QtConcurrent::run(
-        [waits = context().waits, plan = context().plan, rows = m_rows] { return waits(*plan, rows); });
-    for (Finding &harm : co_await qCoro(finding).takeResult())
+    auto finding
+        = onWorker([waits = context().waits, plan = context().plan, rows = m_rows] { return waits(*plan, rows); });
+    for (Finding &harm : co_await finding)
         findings().add(std::move(harm));
 }
 

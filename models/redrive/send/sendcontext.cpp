@@ -3,14 +3,12 @@
 
 #include "redrive/send/sendcontext.h"
 
+#include "core/job.h"
 #include "brokers/findingtypes.h"
 #include "masking/omittedpayload.h"
 #include "journal/entries/priorremoval.h"
 #include "redrive/preflight/presencecheck.h"
 #include "redrive/send/sendwindow.h"
-
-#include <QCoroFuture>
-#include <QtConcurrentRun>
 
 namespace dlo {
 
@@ -96,7 +94,7 @@ QCoro::Task<Result<void>> SendContext::prepareRemoval(const Action *action, Remo
             row.letter = OmittedPayload::ofEncrypted(row.letter, decoder).removedFrom(row.letter);
     };
     if (std::ranges::any_of(decision.takenAlong, hasChain))
-        co_await QtConcurrent::run(maskFailures);
+        co_await onWorker(maskFailures);
     if (!journal)
         co_return fail(noJournalError());
     co_return co_await journal->prepareRemoval(action->entry.id, decision.takenAlong);

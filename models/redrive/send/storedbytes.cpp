@@ -6,7 +6,7 @@
 #include "brokers/findingtypes.h"
 #include "brokers/storedpayloads.h"
 #include "content/storedjson.h"
-#include "core/offload.h"
+#include "core/job.h"
 #include "json/jsonprecision.h"
 #include "redrive/fidelity.h"
 #include "redrive/redriveplan.h"
@@ -108,7 +108,7 @@ QCoro::Task<> apply(Batch batch, RepublishRules rules, AttachMessage attach)
     const auto isLong
         = [](const auto &each) { return each->request.letter.payload.size() > largestOnThisThread / 256; };
     if (std::ranges::any_of(batch, isLong))
-        co_await QtConcurrent::run(select);
+        co_await onWorker(select);
     else
         select();
 
@@ -126,7 +126,7 @@ QCoro::Task<> apply(Batch batch, RepublishRules rules, AttachMessage attach)
         co_return;
 
     QList<bool> isExact;
-    co_await QtConcurrent::run([&] {
+    co_await onWorker([&] {
         for (std::size_t index = 0; const auto &action : batch) {
             isExact.append(stored[index]
                            && useStoredBytes(*action, letters[index].payload.bytes(), *stored[index], rules, attach));

@@ -3,7 +3,7 @@
 
 #include "redrivefixture.h"
 
-#include "core/offload.h"
+#include "core/job.h"
 #include "support/journalsteps.h"
 
 #include <QFile>
