@@ -226,7 +226,7 @@ Result<std::vector<DepthCurve>> DepthHistory::curves(const QString &broker, cons
                                                      EpochMs to, int mostPoints, const std::stop_token &stop)
 {
     return onFile([&] {
-        return DepthReader(m_file, broker, backfill(broker))
+        return DepthFileReader(m_file, broker, backfill(broker))
             .curves(keys, std::clamp<EpochMs>(from, 0, lastTime), std::clamp<EpochMs>(to, 0, lastTime),
                     std::max(mostPoints, 1), stop);
     });
@@ -234,7 +234,7 @@ Result<std::vector<DepthCurve>> DepthHistory::curves(const QString &broker, cons
 
 Result<std::vector<DepthKey>> DepthHistory::keys(const QString &broker)
 {
-    return onFile([&] { return DepthReader(m_file, broker, backfill(broker)).keys(); });
+    return onFile([&] { return DepthFileReader(m_file, broker, backfill(broker)).keys(); });
 }
 
 Result<qint64> DepthHistory::exportCsv(const QString &broker, EpochMs from, EpochMs to, const QString &file,
@@ -244,7 +244,7 @@ Result<qint64> DepthHistory::exportCsv(const QString &broker, EpochMs from, Epoc
         depthcsv::File csv(file);
         if (auto opened = csv.open(); !opened)
             return fail(opened.error());
-        DepthReader reader(m_file, broker, backfill(broker));
+        DepthFileReader reader(m_file, broker, backfill(broker));
         const auto read = reader.each(
             std::clamp<EpochMs>(from, 0, lastTime), std::clamp<EpochMs>(to, 0, lastTime),
             [&](const DepthKey &key, const KeptPoint &point) { return !stop.stop_requested() && csv.add(key, point); });

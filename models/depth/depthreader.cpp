@@ -31,7 +31,7 @@ DepthTier tierFor(EpochMs width)
 
 } // namespace
 
-Result<std::vector<DepthReader::Series>> DepthReader::series(const QList<DepthKey> &keys)
+Result<std::vector<DepthFileReader::Series>> DepthFileReader::series(const QList<DepthKey> &keys)
 {
     std::vector<Series> found;
     auto broker = m_file.query(u"SELECT id, gap_limit FROM brokers WHERE name = ?"_s, {m_broker});
@@ -54,7 +54,7 @@ Result<std::vector<DepthReader::Series>> DepthReader::series(const QList<DepthKe
     return found;
 }
 
-Result<std::vector<DepthReader::Series>> DepthReader::seriesWithBackfill(const QList<DepthKey> &keys)
+Result<std::vector<DepthFileReader::Series>> DepthFileReader::seriesWithBackfill(const QList<DepthKey> &keys)
 {
     auto all = series(keys);
     if (!all)
@@ -67,7 +67,7 @@ Result<std::vector<DepthReader::Series>> DepthReader::seriesWithBackfill(const Q
     return all;
 }
 
-Result<std::vector<DepthKey>> DepthReader::keys()
+Result<std::vector<DepthKey>> DepthFileReader::keys()
 {
     auto all = seriesWithBackfill({});
     if (!all)
@@ -78,7 +78,7 @@ Result<std::vector<DepthKey>> DepthReader::keys()
     return keys;
 }
 
-Result<void> DepthReader::readNewest()
+Result<void> DepthFileReader::readNewest()
 {
     m_newest.clear();
     if (m_id == 0)
@@ -95,7 +95,7 @@ Result<void> DepthReader::readNewest()
     return {};
 }
 
-Result<KeptPoints> DepthReader::tierPoints(qint64 series, DepthTier tier, Range range, QSet<EpochMs> &covered)
+Result<KeptPoints> DepthFileReader::tierPoints(qint64 series, DepthTier tier, Range range, QSet<EpochMs> &covered)
 {
     auto query = m_file.query(u"SELECT begin, points FROM chunks "
                               "WHERE tier = ? AND series = ? AND begin > ? AND begin <= ? ORDER BY begin"_s,
@@ -132,7 +132,7 @@ Result<KeptPoints> DepthReader::tierPoints(qint64 series, DepthTier tier, Range 
     return found;
 }
 
-Result<KeptPoints> DepthReader::points(qint64 series, DepthTier finest, Range range)
+Result<KeptPoints> DepthFileReader::points(qint64 series, DepthTier finest, Range range)
 {
     KeptPoints all;
     QSet<EpochMs> covered;
@@ -158,7 +158,7 @@ Result<KeptPoints> DepthReader::points(qint64 series, DepthTier finest, Range ra
     return depthmerge::joined(std::move(all), KeptPoints(first, last));
 }
 
-Result<void> DepthReader::addNeighbours(KeptPoints &found, qint64 series, const DepthGrid &grid)
+Result<void> DepthFileReader::addNeighbours(KeptPoints &found, qint64 series, const DepthGrid &grid)
 {
     constexpr std::array searches{std::pair(DepthTier::Minutes, depthHour), std::pair(DepthTier::Hours, 4 * depthDay),
                                   std::pair(DepthTier::Days, DepthRollUp::hoursKept)};
@@ -183,7 +183,7 @@ Result<void> DepthReader::addNeighbours(KeptPoints &found, qint64 series, const 
     return {};
 }
 
-Result<KeptPoints> DepthReader::filledPoints(const Series &series, DepthTier finest, const DepthGrid &grid)
+Result<KeptPoints> DepthFileReader::filledPoints(const Series &series, DepthTier finest, const DepthGrid &grid)
 {
     // Far enough for the point before and the one after, as long as the line can go on to them.
     const EpochMs margin = std::max(m_gapLimit, 2 * stepOf(finest));
@@ -195,8 +195,8 @@ Result<KeptPoints> DepthReader::filledPoints(const Series &series, DepthTier fin
     return m_backfill.filled(series.key, std::move(*found), grid);
 }
 
-Result<std::vector<DepthCurve>> DepthReader::curves(const QList<DepthKey> &keys, EpochMs from, EpochMs to,
-                                                    int mostPoints, const std::stop_token &stop)
+Result<std::vector<DepthCurve>> DepthFileReader::curves(const QList<DepthKey> &keys, EpochMs from, EpochMs to,
+                                                        int mostPoints, const std::stop_token &stop)
 {
     std::vector<DepthCurve> curves;
     const auto wanted = seriesWithBackfill(keys);

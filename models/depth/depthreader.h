@@ -17,10 +17,10 @@
 namespace dlo {
 
 //! Puts together what is kept of a broker: the finest tier that there is of each hour, and what is not rolled up yet.
-class DepthReader
+class DepthFileReader
 {
 public:
-    DepthReader(DepthFile &file, QString broker, const DepthBackfill &backfill)
+    DepthFileReader(DepthFile &file, QString broker, const DepthBackfill &backfill)
         : m_file(file)
         , m_broker(std::move(broker))
         , m_backfill(backfill)
@@ -65,7 +65,7 @@ private:
 };
 
 template <typename Row>
-Result<void> DepthReader::each(EpochMs from, EpochMs to, Row row)
+Result<void> DepthFileReader::each(EpochMs from, EpochMs to, Row row)
 {
     const auto all = seriesWithBackfill({});
     if (!all)
