@@ -160,7 +160,7 @@ Application::Application(const Folders &folders, std::unique_ptr<SecretStore> se
         // Only a connected session knows whether the broker can replay.
         connect(session, &Session::stateChanged, this, [this, session] {
             if (session->isReady() && !std::exchange(m_hasDecidedRoutine, true))
-                decideRoutine(*session, *session->decisionStore());
+                decideRoutine(*session, m_workspace->decisions());
         });
     });
 }

@@ -3,6 +3,7 @@
 
 #pragma once
 
+#include "command/commandpage.h"
 #include "brokers/queueanswers.h"
 #include "command/commandcontext.h"
 

@@ -3,6 +3,7 @@
 
 #include "decisions/causeshare.h"
 
+#include "brokers/failures/validation/errorreader.h"
 #include "letters/expirywatch.h"
 #include "diagnosis/cause.h"
 #include "decisions/coverage.h"

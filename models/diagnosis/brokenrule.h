@@ -3,6 +3,7 @@
 
 #pragma once
 
+#include "brokers/failures/validation/errorreader.h"
 #include "diagnosis/diagnosis.h"
 
 // The rules that a message breaks, as one text without values: "/qty: expected number, got string". Any thread.

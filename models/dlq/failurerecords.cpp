@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
+#include "brokers/failures/validation/errorreader.h"
 #include "diagnosis/cause.h"
 #include "diagnosis/migration/signatures.h"
 #include "dlq/failurerecords.h"

@@ -3,6 +3,7 @@
 
 #include "letters/cellvalue.h"
 
+#include "content/headerfield.h"
 #include "content/exactstring.h"
 #include "content/jsondecimal.h"
 #include "letters/lettercell.h"

@@ -17,6 +17,7 @@ dlo_add_library(NAME session ROOT ${PROJECT_SOURCE_DIR}/models
         historydecoder.h
         activitymodel.cpp
         activitymodel.h
+        answerstore.h
         autorefresh.cpp
         autorefresh.h
         blockagewatch.cpp

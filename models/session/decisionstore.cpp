@@ -20,14 +20,15 @@ namespace {
 
 auto rowsOfKind(const DecisionRows &rows, QLatin1StringView kind, const DecisionScope &scope)
 {
-    return rows
-        | std::views::filter([kind, &scope](const DecisionRow &row) { return row.kind == kind && scope.has(row); });
+    return rows | std::views::filter([kind, &scope](const DecisionRow &row) {
+               return row.kind == kind && scope.has(row.scope);
+           });
 }
 
 //! The one row about this subject keeps its ID.
 void putRow(DecisionRows &rows, const DecisionScope &scope, DecisionRow row, bool removes)
 {
-    const auto isSame = [&](const DecisionRow &other) { return scope.has(other) && other.isAboutTheSameAs(row); };
+    const auto isSame = [&](const DecisionRow &other) { return scope.has(other.scope) && other.isAboutTheSameAs(row); };
     if (const auto stored = std::ranges::find_if(rows, isSame); stored != rows.end())
         std::tie(row.id, row.revision) = std::tie(stored->id, stored->revision);
     std::erase_if(rows, isSame);
@@ -42,7 +43,7 @@ void changeDecisionRows(DecisionRows &rows, const DecisionScope &scope, const QS
     std::multimap<QString, std::pair<Decision, DecisionRow>> stored;
     DecisionsByCause decisions;
     std::erase_if(rows, [&](const DecisionRow &row) {
-        if (row.kind != DecisionRow::decisionKind || row.queue != queue || !scope.has(row))
+        if (row.kind != DecisionRow::decisionKind || row.queue != queue || !scope.has(row.scope))
             return false;
         const Decision decision = row.decision();
         if (scope.identity.contradicts(decision.account))
@@ -72,11 +73,6 @@ void changeDecisionRows(DecisionRows &rows, const DecisionScope &scope, const QS
 }
 
 } // namespace
-
-bool DecisionScope::has(const DecisionRow &row) const
-{
-    return !row.scope.isEmpty() && (row.scope == broker || connections.contains(row.scope));
-}
 
 DecisionStore::DecisionStore(const QString &folder, QObject *parent)
     : QObject(parent)
@@ -217,7 +213,7 @@ std::vector<SavedFix> DecisionStore::decidedFixes(const DecisionScope *scope) co
 {
     std::vector<SavedFix> found;
     for (const DecisionRow &row : m_rows) {
-        if (row.kind != DecisionRow::decisionKind || (scope && !scope->has(row)))
+        if (row.kind != DecisionRow::decisionKind || (scope && !scope->has(row.scope)))
             continue;
         const Decision decision = decisionIn(row);
         if (decision.kind == Decision::Kind::Fix && !(scope && scope->identity.contradicts(decision.account)))
@@ -244,7 +240,7 @@ void DecisionStore::setNotes(const DecisionScope &scope, const ConnectionNotes::
         for (const auto &[id, note] : changes) {
             const DecisionRow untied = DecisionRow::of({}, NoteId{id.by, id.key}, {});
             const bool hidesUntied = !id.queue.isEmpty() && std::ranges::any_of(rows, [&](const DecisionRow &row) {
-                return scope.has(row) && row.isAboutTheSameAs(untied);
+                return scope.has(row.scope) && row.isAboutTheSameAs(untied);
             });
             putRow(rows, scope, DecisionRow::of(scope.connections.value(0, scope.broker), id, note),
                    note.isEmpty() && !hidesUntied);

@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "brokers/brokeridentity.h"
+#include "session/answerstore.h"
 #include "diagnosis/migration/signatureneed.h"
 #include "session/connectionnotes.h"
 #include "session/decisiontable.h"
@@ -17,21 +17,10 @@
 
 namespace dlo {
 
-//! The part of a DecisionStore that belongs to one connection.
-struct DecisionScope
-{
-    QStringList connections = {}; //!< profile IDs. The first gets new notes and answers.
-    QString broker = {}; //!< as in PlanHead; it gets new decisions
-    BrokerIdentity identity = {};
-    bool isKept = true; //!< otherwise its changes stay in memory
-
-    [[nodiscard]] bool has(const DecisionRow &row) const;
-};
-
 /*! Decisions, notes, queue answers and fixes, for the window and the commands. Reading is from memory. A change takes
     effect at once, and is soon applied again to the stored rows, so it never undoes what another process has changed
     elsewhere. GUI thread; only the destructor waits for the disk. */
-class DecisionStore final : public QObject
+class DecisionStore final : public QObject, public AnswerStore
 {
     Q_OBJECT
 
@@ -51,7 +40,7 @@ public:
     [[nodiscard]] DecisionsByQueue decisions(const DecisionScope &scope) const;
     [[nodiscard]] ConnectionNotes notes(const DecisionScope &scope, const QString &by) const; //!< a GroupBy::id()
     [[nodiscard]] ConnectionNotes causeNotes(const DecisionScope &scope) const;
-    [[nodiscard]] QueueAnswers answers(const DecisionScope &scope) const;
+    [[nodiscard]] QueueAnswers answers(const DecisionScope &scope) const override;
     //! By queue, the FailureRecord::id of the messages that its decisions were last unable to handle.
     [[nodiscard]] QHash<QString, QSet<quint64>> leftBehind(const DecisionScope &scope) const;
     [[nodiscard]] std::vector<SavedFix> fixes() const; //!< those without a decision, which are only on offer
@@ -60,7 +49,7 @@ public:
 
     void changeDecisions(const DecisionScope &scope, const QString &queue, const DecisionChange &change);
     void setNotes(const DecisionScope &scope, const ConnectionNotes::Changes &changes);
-    void setAnswers(const DecisionScope &scope, const QueueAnswers &added, const QueueAnswers &removed = {});
+    void setAnswers(const DecisionScope &scope, const QueueAnswers &added, const QueueAnswers &removed = {}) override;
     void setLeftBehind(const DecisionScope &scope, const QString &queue, const QSet<quint64> &messages);
     void addFix(SavedFix fix); //!< it gets a number if its name is taken
     void setCauseOfFix(const SavedFix &fix, const QString &cause); //!< unless it has changed meanwhile

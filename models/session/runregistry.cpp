@@ -12,7 +12,6 @@
 #include "session/session.h"
 #include "session/schemastore.h"
 #include "journal/journal.h"
-#include "session/decisionstore.h"
 
 #include <algorithm>
 #include <utility>
@@ -118,7 +117,7 @@ Preflight *RunRegistry::makePreflight(RedrivePlan plan, QObject *parent) const
 
 PlanCheck *RunRegistry::makeCheck(RedrivePlan plan, QObject *parent, const QueueAnswers &given) const
 {
-    const DecisionStore *store = m_session.decisionStore();
+    const AnswerStore *store = m_session.answerStore();
     QueueAnswers answers = store ? store->answers(m_session.decisionScope()) : QueueAnswers();
     for (const QueueAnswers::Answer &answer : given.all())
         answers.add(answer);

@@ -25,7 +25,6 @@
 #include "session/profilestore.h"
 #include "session/schemastore.h"
 #include "session/returnwatch.h"
-#include "session/decisionstore.h"
 
 #include <QTimer>
 

@@ -11,6 +11,7 @@
 #include "redrive/redriver.h"
 #include "session/actionpolicy.h"
 #include "session/activitymodel.h"
+#include "session/answerstore.h"
 #include "session/autorefresh.h"
 #include "session/connectionhealth.h"
 #include "session/deadlettercounts.h"
@@ -28,14 +29,12 @@ namespace dlo {
 
 class BlockageWatch;
 class BrokerMatcher;
-class DecisionStore;
 class DlqIndex;
 class HealthySamples;
 class HeldFixes;
 class KeyRing;
 class NameCache;
 class ProfileStore;
-struct DecisionScope;
 struct IndexedConnection;
 
 //! The broker of \a profile, with its handled marks in \a journal.
@@ -70,8 +69,8 @@ public:
     using OptionWriter = std::function<Result<void>(const QString &key, const QString &value)>;
     void setOptionWriter(OptionWriter writer) { m_writeOption = std::move(writer); }
     [[nodiscard]] Result<void> rememberReadConsent(); //!< saves readConsentOption with the connection
-    void setDecisionStore(DecisionStore *store) { m_decisionStore = store; } //!< must outlive it
-    [[nodiscard]] DecisionStore *decisionStore() const { return m_decisionStore; } //!< null: none
+    void setAnswerStore(AnswerStore *store) { m_answerStore = store; } //!< must outlive it
+    [[nodiscard]] AnswerStore *answerStore() const { return m_answerStore; } //!< null: none
     [[nodiscard]] DecisionScope decisionScope() const;
     //! Saves \a mapping with the connection, and reads the list again with it. Refused during an action.
     [[nodiscard]] Result<void> setFailureMapping(const QString &mapping);
@@ -182,7 +181,7 @@ private:
     ConnectionProfile m_profile;
     std::shared_ptr<QString> m_brokerKey; //!< shared with the handled marks
     QPointer<const ProfileStore> m_saved;
-    DecisionStore *m_decisionStore = nullptr;
+    AnswerStore *m_answerStore = nullptr;
     OptionWriter m_writeOption;
     Journal &m_journal;
     State m_state = State::Closed;

@@ -123,7 +123,7 @@ Session *Workspace::sessionFor(const ConnectionProfile &profile)
             [this, opened] { Q_EMIT secretNeeded(opened->profile().id, opened->error()); });
     connect(opened, &Session::stateChanged, this, [this, opened] { bind(opened); });
     opened->setSavedConnections(m_profiles);
-    opened->setDecisionStore(m_decisions.get());
+    opened->setAnswerStore(m_decisions.get());
     opened->setOptionWriter([this, id = profile.id](const QString &key, const QString &value) {
         return (key == readConsentOption ? Result<void>() : refuseWhileBusy(id)).and_then([&] {
             return m_profiles.changeOptions(id, [&](auto &options) { options.insert(key, value); });

@@ -642,7 +642,7 @@ SavedPlan PlanReview::planToSave() const
 
 void PlanReview::saveAnswers() const
 {
-    if (DecisionStore *store = m_session ? m_session->decisionStore() : nullptr)
+    if (AnswerStore *store = m_session ? m_session->answerStore() : nullptr)
         store->setAnswers(m_session->decisionScope(), m_preflight->consent().shownAnswers());
 }
 

@@ -3,8 +3,6 @@
 
 #pragma once
 
-#include "brokers/failures/validation/errorreader.h"
-
 #include <QHashFunctions>
 #include <QStringList>
 
@@ -25,9 +23,17 @@ enum class FailureClass : std::uint8_t
 //! Why a message failed. diagnosis/cause.h finds it.
 struct FailureCause
 {
+    enum class Kind : std::uint8_t
+    {
+        Silent, //!< no text, or only that the message was rejected, that a listener failed or that retries ran out
+        Unrelated, //!< a timeout, an outage, a denial, expiry or a full queue: the payload is not at fault
+        Validation, //!< see ErrorReading::violations
+        Other
+    };
+
     QString key = {}; //!< equal for the messages of one cause; see diagnosis/cause/causekey.h
     QStringList aliases = {}; //!< its keys before the payload or healthy messages changed the statement
-    ErrorReading::Kind kind = ErrorReading::Kind::Other;
+    Kind kind = Kind::Other;
     FailureClass failureClass = FailureClass::Unclassified;
     bool isRule = false; //!< the key states a broken rule, not the error's words
 

@@ -3,6 +3,7 @@
 
 #pragma once
 
+#include "brokers/failures/validation/errorreader.h"
 #include "brokers/failures/failurecause.h"
 
 namespace dlo {

@@ -3,6 +3,7 @@
 
 #pragma once
 
+#include "brokers/failures/validation/errorreader.h"
 #include "content/messagedecoder.h"
 
 namespace dlo {

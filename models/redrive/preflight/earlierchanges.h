@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "journal/journalfile.h"
 #include "journal/journal.h"
 #include "redrive/preflight/changetraces.h"
 #include "redrive/redriveplan.h"

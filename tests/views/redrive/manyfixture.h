@@ -41,7 +41,7 @@ protected:
         own.name = u"payments"_s;
         m_session = std::make_unique<Session>(own, *m_journal, QThreadPool::globalInstance());
         m_store = std::make_unique<DecisionStore>(m_dir->path());
-        m_session->setDecisionStore(m_store.get());
+        m_session->setAnswerStore(m_store.get());
         m_letters.clear();
         for (int number = 1; number <= letters; ++number)
             m_letters.push_back(sampleLetter(number));

@@ -3,6 +3,7 @@
 
 #pragma once
 
+#include "brokers/failures/failurecause.h"
 #include "brokers/failures/validation/violation.h"
 
 #include <vector>
@@ -12,13 +13,7 @@ namespace dlo {
 //! What an error text says about the payload.
 struct ErrorReading
 {
-    enum class Kind : std::uint8_t
-    {
-        Silent, //!< no text, or only that the message was rejected, that a listener failed or that retries ran out
-        Unrelated, //!< a timeout, an outage, a denial, expiry or a full queue: the payload is not at fault
-        Validation, //!< see \c violations
-        Other
-    };
+    using Kind = FailureCause::Kind;
     Kind kind = Kind::Silent;
     std::vector<Violation> violations = {};
 };
