@@ -123,19 +123,34 @@ endif()
 
 # Qt's headers and our most used ones, compiled once with their templates instantiated: Clang then takes half the time for a
 # file. GCC gains nothing by so large a one. GCC builds show a missing include, and tst_layering a forbidden one.
-if(CMAKE_CXX_COMPILER_ID STREQUAL "Clang")
-    file(CONFIGURE OUTPUT ${PROJECT_BINARY_DIR}/precompiled.cpp CONTENT "")
-    add_library(dlo_precompiled STATIC ${PROJECT_BINARY_DIR}/precompiled.cpp)
-    target_link_libraries(dlo_precompiled PRIVATE dlo_options Qt6::Concurrent Qt6::Network Qt6::Widgets QCoro6::Core)
-    target_precompile_headers(dlo_precompiled PRIVATE <QtCore> <QtWidgets> <QtConcurrentRun> <QTcpServer> <QTcpSocket>
+function(dlo_add_precompiled name)
+    if(NOT CMAKE_CXX_COMPILER_ID STREQUAL "Clang")
+        return()
+    endif()
+    set(target dlo_precompiled_${name})
+    file(CONFIGURE OUTPUT ${PROJECT_BINARY_DIR}/${target}.cpp CONTENT "")
+    add_library(${target} STATIC ${PROJECT_BINARY_DIR}/${target}.cpp)
+    target_link_libraries(${target} PRIVATE dlo_options Qt6::Network Qt6::Sql Qt6::Widgets QCoro6::Core)
+    target_precompile_headers(${target} PRIVATE <QtCore> <QtWidgets> <QTcpServer> <QTcpSocket>
         <QtTest/QSignalSpy> <QtTest/QTest> <QCoroFuture> <QCoroTask> <deque> <expected> <mutex> <ranges> <span> <stop_token>
-        models/brokers/broker.h models/brokers/blocks/letterentry.h)
-    target_include_directories(dlo_precompiled PRIVATE models)
-    target_compile_options(dlo_precompiled PRIVATE "SHELL:-Xclang -fno-pch-timestamp") # else ccache keeps nothing
-endif()
+        models/base/core/job.h models/brokers/broker.h models/brokers/blocks/letterentry.h ${ARGN})
+    target_include_directories(${target} PRIVATE models)
+    target_compile_options(${target} PRIVATE "SHELL:-Xclang -fno-pch-timestamp") # else ccache keeps nothing
+endfunction()
+dlo_add_precompiled(lower)
+dlo_add_precompiled(upper
+    models/monitoring/dlq/dlqindex.h models/redrive/plan/savedplan.h models/redrive/verification/verification.h
+    models/session/profilestore.h models/session/session.h models/triage/decisions/causeshare.h
+    models/triage/notes/decisionstore.h models/triage/workspace/workspace.h)
+
+# The layers below the journal use the smaller header, so that an edit above them does not compile them again.
 function(dlo_use_precompiled target)
-    if(TARGET dlo_precompiled)
-        target_precompile_headers(${target} REUSE_FROM dlo_precompiled)
+    set(name upper)
+    if(target MATCHES "^dlo_(base|brokers|payload|messages|practice)$")
+        set(name lower)
+    endif()
+    if(TARGET dlo_precompiled_${name})
+        target_precompile_headers(${target} REUSE_FROM dlo_precompiled_${name})
     endif()
 endfunction()
 
@@ -179,18 +194,22 @@ function(dlo_optimise target)
     set_source_files_properties(${unit} PROPERTIES COMPILE_OPTIONS "-O2;$<$<CXX_COMPILER_ID:Clang>:-Xclang;-fno-validate-pch>")
 endfunction()
 
-# A capability of the program: a library that links only what it may know (design: app -> views -> models/... -> models/core),
-# so that a wrong include does not link. tests/house checks the include lines too.
-#   dlo_add_library(NAME name ROOT include-folder SOURCES files LINK libraries OPTIMISE patterns)
+# The sources in and below the current folder, as a library that links only what it may know, so that a wrong include does not
+# link. tst_layering checks the include lines too.
+#   dlo_add_library(NAME name ROOT include-folder LINK libraries WITHOUT paths OPTIMISE patterns)
 # OPTIMISE selects the sources that run for each byte or message of a large list: see DLO_OPTIMISE_HOT_PATHS.
 function(dlo_add_library)
-    cmake_parse_arguments(ARG "" "NAME;ROOT" "SOURCES;LINK;OPTIMISE" ${ARGN})
-    add_library(dlo_${ARG_NAME} ${ARG_SOURCES})
+    cmake_parse_arguments(ARG "" "NAME;ROOT" "LINK;WITHOUT;OPTIMISE" ${ARGN})
+    file(GLOB_RECURSE sources CONFIGURE_DEPENDS RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} *.cpp *.h)
+    foreach(path IN LISTS ARG_WITHOUT)
+        list(FILTER sources EXCLUDE REGEX "^${path}(/|$)")
+    endforeach()
+    add_library(dlo_${ARG_NAME} ${sources})
     set_property(GLOBAL APPEND PROPERTY DLO_LIBRARIES dlo_${ARG_NAME})
     target_include_directories(dlo_${ARG_NAME} PUBLIC ${ARG_ROOT})
     target_link_libraries(dlo_${ARG_NAME} PUBLIC ${ARG_LINK} PRIVATE dlo_options)
     dlo_use_precompiled(dlo_${ARG_NAME})
-    dlo_run_moc(dlo_${ARG_NAME} ${ARG_SOURCES})
+    dlo_run_moc(dlo_${ARG_NAME} ${sources})
     set(hot "")
     foreach(pattern IN LISTS ARG_OPTIMISE)
         file(GLOB matches RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} ${pattern})
@@ -201,9 +220,9 @@ function(dlo_add_library)
     endforeach()
     if(hot AND DLO_OPTIMISE_HOT_PATHS)
         dlo_optimise(dlo_${ARG_NAME} ${hot})
-        list(REMOVE_ITEM ARG_SOURCES ${hot})
+        list(REMOVE_ITEM sources ${hot})
     endif()
-    dlo_compile_together(dlo_${ARG_NAME} ${ARG_SOURCES})
+    dlo_compile_together(dlo_${ARG_NAME} ${sources})
 endfunction()
 
 add_subdirectory(models)

@@ -1,26 +1,7 @@
 add_subdirectory(practice)
 add_subdirectory(command)
 
-dlo_add_library(NAME app ROOT ${CMAKE_CURRENT_SOURCE_DIR}
-    SOURCES
-        application.cpp
-        application.h
-        commandline.cpp
-        commandline.h
-        startguard.cpp
-        startguard.h
-        tour/driver.cpp
-        tour/driver.h
-        tour/effortcounter.cpp
-        tour/effortcounter.h
-        tour/incident.cpp
-        tour/incident.h
-        tour/stations.cpp
-        tour/stations.h
-        tour/tour.cpp
-        tour/tour.h
-        windowchannel.cpp
-        windowchannel.h
+dlo_add_library(NAME app ROOT ${CMAKE_CURRENT_SOURCE_DIR} WITHOUT command main.cpp practice
     LINK dlo_command dlo_practice dlo_views_window Qt6::Test)
 
 qt_add_executable(dead-letter-office main.cpp)

@@ -4,7 +4,7 @@
 #pragma once
 
 #include "practice/practiceoptions.h"
-#include "repeats/scanintervals.h"
+#include "triage/repeats/scanintervals.h"
 
 #include <QObject>
 #include <QString>

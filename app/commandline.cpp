@@ -3,11 +3,11 @@
 
 #include "commandline.h"
 
-#include "core/nearestname.h"
+#include "base/core/nearestname.h"
 #include "command/help/programpage.h"
 #include "command/runcommand.h"
 #include "practice/profiles.h"
-#include "sharing/deeplink.h"
+#include "triage/sharing/deeplink.h"
 
 #include <QCommandLineParser>
 #include <QCoreApplication>

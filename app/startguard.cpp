@@ -3,8 +3,8 @@
 
 #include "startguard.h"
 
-#include "core/userfile.h"
-#include "views/text/visibletext.h"
+#include "base/core/userfile.h"
+#include "views/common/text/visibletext.h"
 
 #include <QDir>
 #include <QEvent>

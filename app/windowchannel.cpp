@@ -3,7 +3,7 @@
 
 #include "windowchannel.h"
 
-#include "platform/desktop.h"
+#include "base/platform/desktop.h"
 
 #include <QDir>
 #include <QFile>

@@ -187,8 +187,9 @@ def main() -> int:
         flush=True,
     )
     units = read_units(arguments.build)
-    [precompiled] = [unit for unit in units if unit.file.name == "cmake_pch.hxx.cxx"]
-    units.remove(precompiled)
+    precompiled = [unit for unit in units if unit.file.name == "cmake_pch.hxx.cxx"]
+    units = [unit for unit in units if unit not in precompiled]
+    smallest = min(precompiled, key=lambda unit: len(unit.inputs))
     units = sorted(select(units, files), key=lambda unit: -len(unit.selected))
     version = output_of(TIDY, "--version")
     stamps = {stamp_of(unit, version): unit for unit in units}
@@ -196,7 +197,7 @@ def main() -> int:
     WORK.mkdir(parents=True, exist_ok=True)
     with ThreadPoolExecutor(len(os.sched_getaffinity(0))) as pool:
         headers = set(map(header_of, due.values()))
-        list(pool.map(functools.partial(precompile, precompiled), headers))
+        list(pool.map(functools.partial(precompile, smallest), headers))
         results = list(pool.map(check, due.values(), due.keys()))
     return 0 if all(results) else 1
 

@@ -5,9 +5,9 @@
 
 #include "command/commandcontext.h"
 #include "command/repeatedoptions.h"
-#include "core/userfile.h"
+#include "base/core/userfile.h"
 #include "session/brokerkey.h"
-#include "storage/lockedfile.h"
+#include "base/storage/lockedfile.h"
 
 #include <QCryptographicHash>
 #include <QDir>

@@ -4,7 +4,7 @@
 #pragma once
 
 #include "brokers/failures/mappingproposal.h"
-#include "core/result.h"
+#include "base/core/result.h"
 
 namespace dlo {
 

@@ -6,8 +6,8 @@
 #include "command/jsonrecord.h"
 #include "command/queuecheck.h"
 #include "command/repeatedoptions.h"
-#include "platform/shell.h"
-#include "session/decisionstore.h"
+#include "base/platform/shell.h"
+#include "triage/notes/decisionstore.h"
 
 #include <algorithm>
 

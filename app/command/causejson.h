@@ -5,7 +5,7 @@
 
 #include "command/jsonrecord.h"
 #include "brokers/failures/failurecause.h"
-#include "session/decision.h"
+#include "triage/notes/decision.h"
 
 namespace dlo {
 

@@ -1,27 +1,27 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-#include "core/job.h"
+#include "base/core/job.h"
 #include "command/command.h"
 
 #include "command/causejson.h"
 #include "command/expirywarning.h"
 #include "command/diagnose/diagnosisoutput.h"
-#include "diagnosis/cause.h"
-#include "diagnosis/culprits.h"
+#include "messages/diagnosis/cause.h"
+#include "messages/diagnosis/culprits.h"
 #include "command/counted.h"
 #include "command/jsonrecord.h"
 #include "command/filterargument.h"
 #include "command/letterfilter.h"
 #include "command/queuecheck.h"
 #include "command/readwarnings.h"
-#include "letters/groups/searchline.h"
-#include "session/connectionnotes.h"
-#include "views/text/causetexts.h"
-#include "views/text/sentences.h"
-#include "platform/interruption.h"
-#include "session/decisionstore.h"
-#include "views/text/decisiontexts.h"
+#include "messages/groups/searchline.h"
+#include "triage/notes/connectionnotes.h"
+#include "views/common/text/causetexts.h"
+#include "views/common/text/sentences.h"
+#include "base/platform/interruption.h"
+#include "triage/notes/decisionstore.h"
+#include "views/common/text/decisiontexts.h"
 #include "command/decidedreading.h"
 
 using namespace Qt::StringLiterals;

@@ -5,7 +5,7 @@
 
 #include "command/commandcontext.h"
 #include "command/commandfiles.h"
-#include "views/text/changesentences.h"
+#include "views/common/text/changesentences.h"
 
 using namespace Qt::StringLiterals;
 

@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "change/change.h"
+#include "payload/fix/change.h"
 #include "command/exitcode.h"
 
 namespace dlo {

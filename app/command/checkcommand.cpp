@@ -5,8 +5,8 @@
 
 #include "command/pluginoutput.h"
 #include "command/queuesoutput.h"
-#include "core/typedtime.h"
-#include "session/decisionstore.h"
+#include "base/core/typedtime.h"
+#include "triage/notes/decisionstore.h"
 #include "command/decidedreading.h"
 
 #include <QPointer>

@@ -3,7 +3,7 @@
 
 #include "command/commandcontext.h"
 
-#include "core/job.h"
+#include "base/core/job.h"
 #include "brokers/signin/signinoptions.h"
 #include "brokers/storedpayloads.h"
 #include "command/acceptedmapping.h"
@@ -19,7 +19,7 @@
 #include "command/readwarnings.h"
 #include "command/repeatedoptions.h"
 #include "command/stoponinterrupt.h"
-#include "core/wakeup.h"
+#include "base/core/wakeup.h"
 #include "journal/journal.h"
 #include "journal/marks/journalmarks.h"
 #include "journal/entries/journalrescues.h"
@@ -30,15 +30,15 @@
 #include "session/secretstore.h"
 #include "session/decryptionkeys.h"
 #include "session/trashchoice.h"
-#include "sharing/filebroker.h"
-#include "storage/lockedfile.h"
-#include "views/text/sentences.h"
-#include "verification/verifier.h"
-#include "content/chain/queuedecoders.h"
+#include "triage/sharing/filebroker.h"
+#include "base/storage/lockedfile.h"
+#include "views/common/text/sentences.h"
+#include "redrive/verification/verifier.h"
+#include "payload/chain/queuedecoders.h"
 #include "session/schemastore.h"
-#include "core/errorcode.h"
-#include "decisions/conditions/conditionkey.h"
-#include "session/decisionstore.h"
+#include "base/core/errorcode.h"
+#include "triage/decisions/conditions/conditionkey.h"
+#include "triage/notes/decisionstore.h"
 
 #include <QDir>
 #include <QTemporaryDir>

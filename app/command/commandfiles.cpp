@@ -4,7 +4,7 @@
 #include "command/commandfiles.h"
 
 #include "command/commandcontext.h"
-#include "exchange/letterswriter.h"
+#include "messages/exchange/letterswriter.h"
 
 #include <utility>
 

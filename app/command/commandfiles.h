@@ -4,7 +4,7 @@
 #pragma once
 
 #include "command/exitcode.h"
-#include "core/userfile.h"
+#include "base/core/userfile.h"
 
 namespace dlo {
 

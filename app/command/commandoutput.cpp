@@ -3,14 +3,14 @@
 
 #include "command/commandoutput.h"
 
-#include "core/job.h"
+#include "base/core/job.h"
 #include "brokers/descriptor.h"
 #include "command/jsonrecord.h"
 #include "journal/journal.h"
-#include "views/text/sentences.h"
-#include "views/text/visibletext.h"
-#include "platform/console.h"
-#include "platform/interruption.h"
+#include "views/common/text/sentences.h"
+#include "views/common/text/visibletext.h"
+#include "base/platform/console.h"
+#include "base/platform/interruption.h"
 
 #include <algorithm>
 #include <array>

@@ -5,8 +5,8 @@
 
 #include "command/exitcode.h"
 #include "command/outputpipe.h"
-#include "core/secret.h"
-#include "platform/console.h"
+#include "base/core/secret.h"
+#include "base/platform/console.h"
 
 #include <QString>
 

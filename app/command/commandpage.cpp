@@ -5,9 +5,9 @@
 
 #include "brokers/descriptor.h"
 #include "command/shelldamage.h"
-#include "core/nearestname.h"
-#include "core/typedvalue.h"
-#include "platform/processes.h"
+#include "base/core/nearestname.h"
+#include "base/core/typedvalue.h"
+#include "base/platform/processes.h"
 
 #include <QCommandLineParser>
 

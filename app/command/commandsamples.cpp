@@ -5,9 +5,9 @@
 
 #include "command/commandfiles.h"
 #include "command/counted.h"
-#include "diagnosis/queueexpectations.h"
+#include "messages/diagnosis/queueexpectations.h"
 #include "journal/journal.h"
-#include "views/text/schemafilesentences.h"
+#include "views/common/text/schemafilesentences.h"
 
 #include <map>
 

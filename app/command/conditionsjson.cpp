@@ -4,7 +4,7 @@
 #include "command/conditionsjson.h"
 
 #include "command/jsonrecord.h"
-#include "views/text/conditiontexts.h"
+#include "views/common/text/conditiontexts.h"
 
 namespace dlo {
 

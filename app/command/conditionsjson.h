@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "session/decision.h"
+#include "triage/notes/decision.h"
 
 namespace dlo {
 

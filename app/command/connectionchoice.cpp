@@ -7,8 +7,8 @@
 #include "brokers/endpointoptions.h"
 #include "brokers/failures/failurerules.h"
 #include "brokers/signin/signinoptions.h"
-#include "core/addressmap.h"
-#include "core/typedvalue.h"
+#include "base/core/addressmap.h"
+#include "base/core/typedvalue.h"
 #include "session/trashchoice.h"
 #include "session/brokermatcher.h"
 

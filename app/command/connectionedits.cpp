@@ -10,9 +10,9 @@
 #include "command/commandfiles.h"
 #include "command/connectionchoice.h"
 #include "command/namedsecretsources.h"
-#include "core/tlsfiles.h"
-#include "core/typedtime.h"
-#include "core/typedvalue.h"
+#include "base/core/tlsfiles.h"
+#include "base/core/typedtime.h"
+#include "base/core/typedvalue.h"
 #include "journal/journal.h"
 #include "session/brokerkey.h"
 #include "session/profilecheck.h"
@@ -20,8 +20,8 @@
 #include "session/profilestore.h"
 #include "session/proxypasswords.h"
 #include "command/connectionlinks.h"
-#include "core/errorcode.h"
-#include "platform/console.h"
+#include "base/core/errorcode.h"
+#include "base/platform/console.h"
 
 #include <QFileInfo>
 #include <QUuid>

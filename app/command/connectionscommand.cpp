@@ -10,10 +10,10 @@
 #include "command/connectionlinks.h"
 #include "command/jsonrecord.h"
 #include "command/texttable.h"
-#include "exchange/letterline.h"
+#include "messages/exchange/letterline.h"
 #include "session/brokerkey.h"
 #include "session/profileentry.h"
-#include "views/text/sentences.h"
+#include "views/common/text/sentences.h"
 
 #include <algorithm>
 

@@ -3,12 +3,12 @@
 
 #include "command/decidedreading.h"
 
-#include "core/job.h"
+#include "base/core/job.h"
 #include "command/commandsamples.h"
 #include "command/letterstream.h"
 #include "command/readwarnings.h"
-#include "decisions/decisionwatch.h"
-#include "session/decisionstore.h"
+#include "triage/decisions/decisionwatch.h"
+#include "triage/notes/decisionstore.h"
 #include "command/jsonrecord.h"
 #include "command/conditionsjson.h"
 

@@ -4,7 +4,7 @@
 #pragma once
 
 #include "command/commandcontext.h"
-#include "decisions/causeshare.h"
+#include "triage/decisions/causeshare.h"
 #include "redrive/preflight/preflightcheck.h"
 
 namespace dlo {

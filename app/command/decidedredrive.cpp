@@ -7,14 +7,14 @@
 #include "command/draft/draftcompletion.h"
 #include "command/jsonrecord.h"
 #include "command/queuecheck.h"
-#include "session/decisionstore.h"
+#include "triage/notes/decisionstore.h"
 #include "redrive/preflight/plancheck.h"
-#include "views/text/causetexts.h"
-#include "views/text/decisiontexts.h"
-#include "decisions/decidedplan.h"
+#include "views/common/text/causetexts.h"
+#include "views/common/text/decisiontexts.h"
+#include "triage/decisions/decidedplan.h"
 #include "command/resolvejob.h"
 #include "command/decidedreading.h"
-#include "decisions/reviewedcauses.h"
+#include "triage/decisions/reviewedcauses.h"
 
 #include <ranges>
 

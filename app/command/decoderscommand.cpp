@@ -6,8 +6,8 @@
 #include "app/command/commandfiles.h"
 #include "app/command/jsonrecord.h"
 #include "app/command/queuecheck.h"
-#include "content/chain/queuedecoders.h"
-#include "views/text/schemafilesentences.h"
+#include "payload/chain/queuedecoders.h"
+#include "views/common/text/schemafilesentences.h"
 
 #include <QDir>
 

@@ -6,8 +6,8 @@
 #include "brokers/descriptor.h"
 #include "brokers/signin/namedsecrets.h"
 #include "brokers/typedcredential.h"
-#include "core/typedvalue.h"
-#include "platform/processes.h"
+#include "base/core/typedvalue.h"
+#include "base/platform/processes.h"
 
 #include <QProcessEnvironment>
 

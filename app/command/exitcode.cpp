@@ -4,7 +4,7 @@
 #include "command/exitcode.h"
 
 #include "journal/journal.h"
-#include "core/errorcode.h"
+#include "base/core/errorcode.h"
 
 #include <array>
 

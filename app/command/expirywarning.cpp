@@ -6,7 +6,7 @@
 #include "brokers/broker.h"
 #include "command/commandoutput.h"
 #include "command/counted.h"
-#include "letters/expirywatch.h"
+#include "messages/list/expirywatch.h"
 
 using namespace Qt::StringLiterals;
 

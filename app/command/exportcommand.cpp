@@ -1,22 +1,22 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-#include "core/job.h"
+#include "base/core/job.h"
 #include "command/command.h"
 
 #include "command/commandfiles.h"
 #include "command/counted.h"
 #include "command/jsonrecord.h"
-#include "exchange/letterexport.h"
-#include "exchange/handledcolumns.h"
+#include "messages/exchange/letterexport.h"
+#include "messages/exchange/handledcolumns.h"
 #include "command/letterfilter.h"
 #include "command/lettertext.h"
 #include "command/queuecheck.h"
 #include "command/readwarnings.h"
-#include "core/errorcode.h"
+#include "base/core/errorcode.h"
 #include "command/standardoutput.h"
-#include "platform/console.h"
-#include "core/savefile.h"
+#include "base/platform/console.h"
+#include "base/core/savefile.h"
 
 #include <QCoreApplication>
 #include <QDateTime>

@@ -3,8 +3,8 @@
 
 #include "command/filterargument.h"
 
-#include "letters/search/lettersearch.h"
-#include "letters/search/searchlexer.h"
+#include "messages/search/lettersearch.h"
+#include "messages/search/searchlexer.h"
 
 #include <QDateTime>
 

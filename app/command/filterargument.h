@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "platform/shell.h"
+#include "base/platform/shell.h"
 
 namespace dlo {
 

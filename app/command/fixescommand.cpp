@@ -5,12 +5,12 @@
 
 #include "command/command.h"
 #include "command/jsonrecord.h"
-#include "core/nearestname.h"
-#include "core/typedvalue.h"
-#include "diagnosis/cause/causekey.h"
-#include "views/text/steptexts.h"
-#include "core/errorcode.h"
-#include "session/decisionstore.h"
+#include "base/core/nearestname.h"
+#include "base/core/typedvalue.h"
+#include "messages/diagnosis/cause/causekey.h"
+#include "views/common/text/steptexts.h"
+#include "base/core/errorcode.h"
+#include "triage/notes/decisionstore.h"
 
 using namespace Qt::StringLiterals;
 

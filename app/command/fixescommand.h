@@ -4,7 +4,7 @@
 #pragma once
 
 #include "command/commandcontext.h"
-#include "session/savedfix.h"
+#include "redrive/plan/savedfix.h"
 
 namespace dlo {
 

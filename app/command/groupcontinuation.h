@@ -5,7 +5,7 @@
 
 #include "command/commandcontext.h"
 #include "command/commandpage.h"
-#include "plan/savedplan.h"
+#include "redrive/plan/savedplan.h"
 
 #include <QHash>
 #include <QSet>

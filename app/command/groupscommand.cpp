@@ -7,7 +7,7 @@
 #include "command/jsonrecord.h"
 #include "command/queuecheck.h"
 #include "command/queuesoutput.h"
-#include "session/depthsurvey.h"
+#include "monitoring/depth/depthsurvey.h"
 
 #include <QCoroSignal>
 #include <QDateTime>

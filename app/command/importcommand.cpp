@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-#include "core/job.h"
+#include "base/core/job.h"
 #include "command/command.h"
 
 #include "command/commandfiles.h"
@@ -9,9 +9,9 @@
 #include "command/jsonrecord.h"
 #include "command/planoutput.h"
 #include "command/progressline.h"
-#include "content/maskmarker.h"
-#include "plan/importtarget.h"
-#include "views/text/preflightsentences.h"
+#include "payload/fields/maskmarker.h"
+#include "redrive/plan/importtarget.h"
+#include "views/common/text/preflightsentences.h"
 #include "command/stoponinterrupt.h"
 
 #include <QLocale>

@@ -3,7 +3,7 @@
 
 #include "command/jsonrecord.h"
 
-#include "json/jsonwrite.h"
+#include "base/json/jsonwrite.h"
 
 namespace dlo {
 

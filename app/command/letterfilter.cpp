@@ -3,15 +3,15 @@
 
 #include "command/letterfilter.h"
 
-#include "core/job.h"
-#include "content/chain/queuedecoders.h"
+#include "base/core/job.h"
+#include "payload/chain/queuedecoders.h"
 #include "command/counted.h"
 #include "command/filterargument.h"
 #include "command/jsonrecord.h"
-#include "core/typedvalue.h"
-#include "letters/search/searchmemory.h"
-#include "letters/search/searchphrase.h"
-#include "views/text/searchsentences.h"
+#include "base/core/typedvalue.h"
+#include "messages/search/searchmemory.h"
+#include "messages/search/searchphrase.h"
+#include "views/common/text/searchsentences.h"
 
 #include <QSettings>
 

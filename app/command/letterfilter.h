@@ -8,8 +8,8 @@
 #include "command/commandsamples.h"
 #include "command/letterstream.h"
 #include "command/progressline.h"
-#include "letters/search/commareadings.h"
-#include "letters/search/lettersearch.h"
+#include "messages/search/commareadings.h"
+#include "messages/search/lettersearch.h"
 
 #include <QTimeZone>
 

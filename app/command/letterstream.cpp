@@ -4,8 +4,8 @@
 #include "command/letterstream.h"
 
 #include "command/queuecheck.h"
-#include "core/errorcode.h"
-#include "repeats/redrivesummary.h"
+#include "base/core/errorcode.h"
+#include "triage/history/redrivesummary.h"
 
 #include <utility>
 

@@ -5,7 +5,7 @@
 
 #include "brokers/broker.h"
 #include "brokers/dlqscan.h"
-#include "verification/verifier.h"
+#include "redrive/verification/verifier.h"
 #include "command/commandcontext.h"
 
 #include <QCoroTask>

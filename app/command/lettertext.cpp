@@ -6,8 +6,8 @@
 #include "brokers/headerrules.h"
 #include "command/counted.h"
 #include "command/jsonrecord.h"
-#include "views/text/sentences.h"
-#include "views/text/visibletext.h"
+#include "views/common/text/sentences.h"
+#include "views/common/text/visibletext.h"
 
 using namespace Qt::StringLiterals;
 

@@ -5,7 +5,7 @@
 
 #include "brokers/failures/failurerules.h"
 #include "command/commandoutput.h"
-#include "exchange/letterline.h"
+#include "messages/exchange/letterline.h"
 
 namespace dlo {
 

@@ -5,7 +5,7 @@
 
 #include "command/connectionchoice.h"
 #include "session/profilestore.h"
-#include "sharing/deeplink.h"
+#include "triage/sharing/deeplink.h"
 
 #include <algorithm>
 #include <array>

@@ -9,10 +9,10 @@
 #include "command/lettertext.h"
 #include "command/nameoutput.h"
 #include "command/queuecheck.h"
-#include "exchange/letterexport.h"
+#include "messages/exchange/letterexport.h"
 #include "command/readwarnings.h"
-#include "core/typedvalue.h"
-#include "diagnosis/cause/causekey.h"
+#include "base/core/typedvalue.h"
+#include "messages/diagnosis/cause/causekey.h"
 #include <ranges>
 
 using namespace Qt::StringLiterals;

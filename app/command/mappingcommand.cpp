@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-#include "core/job.h"
+#include "base/core/job.h"
 #include "command/command.h"
 
 #include "command/acceptedmapping.h"

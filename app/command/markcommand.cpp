@@ -7,7 +7,7 @@
 #include "command/answeroptions.h"
 #include "command/jsonrecord.h"
 #include "command/retrytimeoptions.h"
-#include "core/errorcode.h"
+#include "base/core/errorcode.h"
 
 using namespace Qt::StringLiterals;
 

@@ -4,7 +4,7 @@
 #include "command/meantqueue.h"
 
 #include "brokers/broker.h"
-#include "core/typedvalue.h"
+#include "base/core/typedvalue.h"
 
 namespace dlo {
 

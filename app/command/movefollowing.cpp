@@ -5,9 +5,9 @@
 
 #include "command/jsonrecord.h"
 #include "command/progressline.h"
-#include "core/wakeup.h"
+#include "base/core/wakeup.h"
 #include "session/movewatch.h"
-#include "views/text/sentences.h"
+#include "views/common/text/sentences.h"
 
 #include <QDateTime>
 #include <QDeadlineTimer>

@@ -4,7 +4,7 @@
 #include "command/namedsecretsources.h"
 
 #include "brokers/tlssettings.h"
-#include "views/text/sentences.h"
+#include "views/common/text/sentences.h"
 
 using namespace Qt::StringLiterals;
 

@@ -3,7 +3,7 @@
 
 #include "command/namelookup.h"
 
-#include "core/job.h"
+#include "base/core/job.h"
 #include "brokers/messageidentity.h"
 #include "command/nameoutput.h"
 

@@ -4,7 +4,7 @@
 #pragma once
 
 #include "journal/journal.h"
-#include "letters/names/messagenamer.h"
+#include "messages/names/messagenamer.h"
 
 //! Message names on the command line. They are added to the IDs, which other commands take.
 namespace dlo::nameoutput {

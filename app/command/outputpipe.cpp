@@ -3,7 +3,7 @@
 
 #include "command/outputpipe.h"
 
-#include "platform/console.h"
+#include "base/platform/console.h"
 
 #include <chrono>
 #include <condition_variable>

@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 
 #include "command/paceoptions.h"
-#include "core/typedtime.h"
-#include "core/typedvalue.h"
+#include "base/core/typedtime.h"
+#include "base/core/typedvalue.h"
 
 using namespace Qt::StringLiterals;
 

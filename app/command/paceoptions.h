@@ -4,7 +4,7 @@
 #pragma once
 
 #include "command/commandpage.h"
-#include "plan/savedplan.h"
+#include "redrive/plan/savedplan.h"
 
 #include <expected>
 

@@ -9,8 +9,8 @@
 #include "command/planoutput.h"
 #include "command/plantrial.h"
 #include "command/preflightoutput.h"
-#include "plan/checkedplan.h"
-#include "views/text/preflightsentences.h"
+#include "redrive/plan/checkedplan.h"
+#include "views/common/text/preflightsentences.h"
 
 using namespace Qt::StringLiterals;
 

@@ -13,7 +13,7 @@
 #include "command/repeatedoptions.h"
 #include "command/verifycommand.h"
 #include "journal/journal.h"
-#include "views/text/sentences.h"
+#include "views/common/text/sentences.h"
 
 using namespace Qt::StringLiterals;
 

@@ -4,7 +4,7 @@
 #pragma once
 
 #include "command/commandcontext.h"
-#include "plan/savedplan.h"
+#include "redrive/plan/savedplan.h"
 
 namespace dlo {
 

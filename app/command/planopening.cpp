@@ -3,16 +3,16 @@
 
 #include "command/planopening.h"
 
-#include "core/job.h"
+#include "base/core/job.h"
 #include "command/commandfiles.h"
 #include "command/connectionchoice.h"
 #include "command/queuecheck.h"
 #include "session/brokerkey.h"
 #include "redrive/preconditions.h"
-#include "views/text/planfiletexts.h"
+#include "views/common/text/planfiletexts.h"
 #include "command/stoponinterrupt.h"
-#include "platform/shell.h"
-#include "sharing/deeplink.h"
+#include "base/platform/shell.h"
+#include "triage/sharing/deeplink.h"
 
 #include <QDir>
 #include <QFileInfo>

@@ -5,7 +5,7 @@
 
 #include "command/commandcontext.h"
 #include "journal/runrecord.h"
-#include "plan/planreader.h"
+#include "redrive/plan/planreader.h"
 #include "command/commandpage.h"
 
 namespace dlo {

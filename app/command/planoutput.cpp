@@ -3,17 +3,17 @@
 
 #include "command/planoutput.h"
 
-#include "core/job.h"
+#include "base/core/job.h"
 #include "command/counted.h"
 #include "command/draft/draftcompletion.h"
 #include "command/planopening.h"
 #include "command/progressline.h"
 #include "command/stoponinterrupt.h"
-#include "exchange/letterswriter.h"
-#include "views/text/planfiletexts.h"
-#include "core/errorcode.h"
+#include "messages/exchange/letterswriter.h"
+#include "views/common/text/planfiletexts.h"
+#include "base/core/errorcode.h"
 #include "command/standardoutput.h"
-#include "platform/console.h"
+#include "base/platform/console.h"
 
 #include <QFile>
 

@@ -6,7 +6,7 @@
 #include "command/commandcontext.h"
 #include "command/commandpage.h"
 #include "command/jsonrecord.h"
-#include "plan/planwriter.h"
+#include "redrive/plan/planwriter.h"
 
 namespace dlo {
 

@@ -5,17 +5,17 @@
 
 #include "journal/trash/trashencryption.h"
 #include "redrive/preflight/plancheck.h"
-#include "views/text/trashtexts.h"
+#include "views/common/text/trashtexts.h"
 #include "command/commandcontext.h"
 #include "command/counted.h"
 #include "command/jsonrecord.h"
 #include "command/nameoutput.h"
 #include "command/redriverecord.h"
 #include "command/repeatedoptions.h"
-#include "views/text/componentsentences.h"
+#include "views/common/text/componentsentences.h"
 #include "command/preflightoutput.h"
-#include "views/text/preflightsentences.h"
-#include "core/errorcode.h"
+#include "views/common/text/preflightsentences.h"
+#include "base/core/errorcode.h"
 
 #include <QDeadlineTimer>
 

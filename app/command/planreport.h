@@ -4,7 +4,7 @@
 #pragma once
 
 #include "command/commandoutput.h"
-#include "letters/names/messagenamer.h"
+#include "messages/names/messagenamer.h"
 #include "redrive/redriveplan.h"
 #include "journal/redriveresult.h"
 #include "redrive/preflight/preflightreport.h"

@@ -11,13 +11,13 @@
 #include "journal/journal.h"
 #include "command/origin.h"
 #include "command/progressline.h"
-#include "plan/checkedplan.h"
+#include "redrive/plan/checkedplan.h"
 #include "redrive/pacing/runpacer.h"
 #include "redrive/preflight/plancheck.h"
-#include "views/text/pacingtexts.h"
-#include "views/text/preflightsentences.h"
-#include "core/errorcode.h"
-#include "platform/console.h"
+#include "views/common/text/pacingtexts.h"
+#include "views/common/text/preflightsentences.h"
+#include "base/core/errorcode.h"
+#include "base/platform/console.h"
 
 #include <utility>
 

@@ -5,8 +5,8 @@
 
 #include "command/commandcontext.h"
 #include "command/planreport.h"
-#include "core/wakeup.h"
-#include "plan/runlauncher.h"
+#include "base/core/wakeup.h"
+#include "redrive/plan/runlauncher.h"
 #include "redrive/redriverunner.h"
 #include "command/commandcontext.h"
 

@@ -11,10 +11,10 @@
 #include "command/preflightoutput.h"
 #include "command/progressline.h"
 #include "command/rewritewarning.h"
-#include "content/decodedmessage.h"
+#include "payload/fields/decodedmessage.h"
 #include "payload/decode/recordenvelope.h"
 #include "session/schemastore.h"
-#include "decisions/waitingmessages.h"
+#include "triage/decisions/waitingmessages.h"
 
 #include <utility>
 

@@ -5,8 +5,8 @@
 
 #include "command/counted.h"
 #include "command/jsonrecord.h"
-#include "views/text/sentences.h"
-#include "core/errorcode.h"
+#include "views/common/text/sentences.h"
+#include "base/core/errorcode.h"
 
 #include <algorithm>
 #include <array>

@@ -4,7 +4,7 @@
 #pragma once
 
 #include "command/commandoutput.h"
-#include "session/depthcheck.h"
+#include "monitoring/depth/depthcheck.h"
 
 // What `check` writes, after the Monitoring Plugins guidelines. A monitoring system reads standard output only.
 namespace dlo::pluginoutput {

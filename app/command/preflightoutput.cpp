@@ -8,12 +8,12 @@
 #include "command/jsonrecord.h"
 #include "command/nameoutput.h"
 #include "command/redriverecord.h"
-#include "content/headerchanges.h"
-#include "json/jsontext.h"
-#include "payload/linediff.h"
+#include "payload/fields/headerchanges.h"
+#include "base/json/jsontext.h"
+#include "payload/document/linediff.h"
 #include "redrive/preflight/plancheck.h"
-#include "views/text/headersentences.h"
-#include "views/text/preflightsentences.h"
+#include "views/common/text/headersentences.h"
+#include "views/common/text/preflightsentences.h"
 
 #include <ranges>
 

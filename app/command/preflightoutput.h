@@ -5,7 +5,7 @@
 
 #include "command/commandoutput.h"
 #include "command/jsonrecord.h"
-#include "letters/names/messagenamer.h"
+#include "messages/names/messagenamer.h"
 #include "redrive/preflight/preflightreport.h"
 
 namespace dlo {

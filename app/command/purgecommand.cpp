@@ -11,7 +11,7 @@
 #include "command/planexecution.h"
 #include "command/queuecheck.h"
 #include "command/redriverecord.h"
-#include "views/text/sentences.h"
+#include "views/common/text/sentences.h"
 
 using namespace Qt::StringLiterals;
 

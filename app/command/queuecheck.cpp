@@ -5,11 +5,11 @@
 
 #include "command/origin.h"
 #include "command/commandpage.h"
-#include "core/typedtime.h"
-#include "core/typedvalue.h"
-#include "exchange/letterline.h"
-#include "views/text/sentences.h"
-#include "core/errorcode.h"
+#include "base/core/typedtime.h"
+#include "base/core/typedvalue.h"
+#include "messages/exchange/letterline.h"
+#include "views/common/text/sentences.h"
+#include "base/core/errorcode.h"
 
 #include <algorithm>
 

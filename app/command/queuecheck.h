@@ -5,7 +5,7 @@
 
 #include "command/commandcontext.h"
 #include "command/commandpage.h"
-#include "exchange/lettersfile.h"
+#include "messages/exchange/lettersfile.h"
 
 namespace dlo {
 

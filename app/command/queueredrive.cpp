@@ -3,7 +3,7 @@
 
 #include "command/queueredrive.h"
 
-#include "core/job.h"
+#include "base/core/job.h"
 #include "command/counted.h"
 #include "command/diagnose/diagnosisoutput.h"
 #include "command/diagnose/suggestedfixes.h"
@@ -12,7 +12,7 @@
 #include "command/jsonrecord.h"
 #include "command/planreport.h"
 #include "command/stoponinterrupt.h"
-#include "views/text/drafttexts.h"
+#include "views/common/text/drafttexts.h"
 #include "command/rememberoption.h"
 #include "command/resolvejob.h"
 

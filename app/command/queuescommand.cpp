@@ -6,8 +6,8 @@
 #include "command/jsonrecord.h"
 #include "command/queuecheck.h"
 #include "command/queuesoutput.h"
-#include "dlq/arrivalcount.h"
-#include "views/text/sentences.h"
+#include "monitoring/dlq/arrivalcount.h"
+#include "views/common/text/sentences.h"
 
 #include <QHash>
 

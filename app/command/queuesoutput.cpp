@@ -6,8 +6,8 @@
 #include "brokers/endpointoptions.h"
 #include "command/counted.h"
 #include "command/queuecheck.h"
-#include "views/text/sentences.h"
-#include "core/errorcode.h"
+#include "views/common/text/sentences.h"
+#include "base/core/errorcode.h"
 
 #include <algorithm>
 #include <map>

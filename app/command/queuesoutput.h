@@ -4,7 +4,7 @@
 #pragma once
 
 #include "command/commandcontext.h"
-#include "session/queueselection.h"
+#include "brokers/queueselection.h"
 
 // What the commands that take "[QUEUE …]" share.
 namespace dlo {

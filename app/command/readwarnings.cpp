@@ -8,7 +8,7 @@
 #include "command/counted.h"
 #include "command/letterstream.h"
 #include "journal/entries/journalrescues.h"
-#include "views/text/sentences.h"
+#include "views/common/text/sentences.h"
 
 #include <QDir>
 

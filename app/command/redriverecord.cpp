@@ -6,7 +6,7 @@
 #include "command/jsonrecord.h"
 #include "journal/outcometable.h"
 #include "journal/entries/journalrow.h"
-#include "views/text/changesentences.h"
+#include "views/common/text/changesentences.h"
 #include "redrive/changerefusal.h"
 #include "journal/entries/possibleduplicates.h"
 

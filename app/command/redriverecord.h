@@ -6,7 +6,7 @@
 #include "command/exitcode.h"
 #include "journal/journal.h"
 #include "journal/redriveresult.h"
-#include "repeats/redrivesummary.h"
+#include "triage/history/redrivesummary.h"
 
 #include <QByteArray>
 

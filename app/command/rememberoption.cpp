@@ -3,15 +3,15 @@
 
 #include "command/rememberoption.h"
 
-#include "core/job.h"
+#include "base/core/job.h"
 #include "command/answeroptions.h"
 #include "command/jsonrecord.h"
 #include "redrive/preflight/plancheck.h"
-#include "views/text/causetexts.h"
-#include "views/text/decisiontexts.h"
-#include "masking/maskstore.h"
+#include "views/common/text/causetexts.h"
+#include "views/common/text/decisiontexts.h"
+#include "payload/masking/maskstore.h"
 #include "command/decidedreading.h"
-#include "session/decisionstore.h"
+#include "triage/notes/decisionstore.h"
 
 #include <QSettings>
 

@@ -5,8 +5,8 @@
 
 #include "command/command.h"
 #include "command/planexecution.h"
-#include "decisions/reviewedcauses.h"
-#include "plan/plandraft.h"
+#include "triage/decisions/reviewedcauses.h"
+#include "redrive/plan/plandraft.h"
 
 namespace dlo {
 

@@ -8,7 +8,7 @@
 #include "command/letterstream.h"
 #include "command/namelookup.h"
 #include "command/queuecheck.h"
-#include "session/reopening.h"
+#include "redrive/reopening.h"
 
 using namespace Qt::StringLiterals;
 

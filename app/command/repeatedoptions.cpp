@@ -4,7 +4,7 @@
 #include "command/repeatedoptions.h"
 
 #include "command/commandcontext.h"
-#include "platform/shell.h"
+#include "base/platform/shell.h"
 
 using namespace Qt::StringLiterals;
 

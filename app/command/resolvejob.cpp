@@ -8,7 +8,7 @@
 #include "command/origin.h"
 #include "command/counted.h"
 #include "redrive/recoverypass.h"
-#include "views/text/sentences.h"
+#include "views/common/text/sentences.h"
 
 using namespace Qt::StringLiterals;
 

@@ -9,9 +9,9 @@
 #include "command/plantrial.h"
 #include "command/retrytimeoptions.h"
 #include "command/resolvejob.h"
-#include "core/typedvalue.h"
+#include "base/core/typedvalue.h"
 #include "journal/journal.h"
-#include "core/errorcode.h"
+#include "base/core/errorcode.h"
 #include "command/planrun.h"
 
 using namespace Qt::StringLiterals;

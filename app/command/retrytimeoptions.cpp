@@ -5,7 +5,7 @@
 
 #include "brokers/retrytime.h"
 #include "command/jsonrecord.h"
-#include "core/errorcode.h"
+#include "base/core/errorcode.h"
 
 #include <algorithm>
 

@@ -3,10 +3,10 @@
 
 #include "command/rewritewarning.h"
 
-#include "core/job.h"
+#include "base/core/job.h"
 #include "command/stoponinterrupt.h"
-#include "plan/changescope.h"
-#include "views/text/decodersentences.h"
+#include "redrive/plan/changescope.h"
+#include "views/common/text/decodersentences.h"
 
 #include <array>
 

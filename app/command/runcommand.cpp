@@ -4,14 +4,14 @@
 #include "command/runcommand.h"
 
 #include "command/command.h"
-#include "core/nearestname.h"
+#include "base/core/nearestname.h"
 #include "command/help/helptext.h"
 #include "command/linkargument.h"
 #include "command/pluginoutput.h"
 #include "journal/journal.h"
 #include "session/secretstore.h"
-#include "platform/interruption.h"
-#include "platform/user.h"
+#include "base/platform/interruption.h"
+#include "base/platform/user.h"
 
 #include <QCoreApplication>
 #include <QTimer>

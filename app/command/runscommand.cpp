@@ -6,8 +6,8 @@
 #include "command/redriverecord.h"
 #include "command/texttable.h"
 #include "journal/entries/journalrow.h"
-#include "views/text/sentences.h"
-#include "repeats/redrivesummary.h"
+#include "views/common/text/sentences.h"
+#include "triage/history/redrivesummary.h"
 #include "command/jsonrecord.h"
 #include "command/nameoutput.h"
 

@@ -12,12 +12,12 @@
 #include "command/progressline.h"
 #include "command/queuecheck.h"
 #include "command/redriverecord.h"
-#include "core/typedvalue.h"
+#include "base/core/typedvalue.h"
 #include "redrive/preflight/plancheck.h"
-#include "session/moverules.h"
-#include "views/text/sentences.h"
-#include "views/text/preflightsentences.h"
-#include "core/errorcode.h"
+#include "redrive/moverules.h"
+#include "views/common/text/sentences.h"
+#include "views/common/text/preflightsentences.h"
+#include "base/core/errorcode.h"
 
 #include <algorithm>
 

@@ -3,7 +3,7 @@
 
 #include "command/shelldamage.h"
 
-#include "platform/shell.h"
+#include "base/platform/shell.h"
 
 #include <QRegularExpression>
 

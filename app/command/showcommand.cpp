@@ -1,25 +1,25 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-#include "core/job.h"
+#include "base/core/job.h"
 #include "command/command.h"
 
-#include "content/decodedmessage.h"
+#include "payload/fields/decodedmessage.h"
 #include "command/jsonrecord.h"
 #include "command/letterfilter.h"
 #include "command/namelookup.h"
 #include "command/lettertext.h"
 #include "command/queuecheck.h"
 #include "command/readwarnings.h"
-#include "core/typedvalue.h"
+#include "base/core/typedvalue.h"
 #include "journal/entries/entryfate.h"
 #include "payload/decode/registrycodec.h"
 #include "redrive/republishrules.h"
-#include "views/text/changesentences.h"
-#include "views/text/fatetexts.h"
-#include "views/text/sentences.h"
+#include "views/common/text/changesentences.h"
+#include "views/common/text/fatetexts.h"
+#include "views/common/text/sentences.h"
 #include "payload/decode/recordenvelope.h"
-#include "platform/console.h"
+#include "base/platform/console.h"
 
 using namespace Qt::StringLiterals;
 

@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-#include "core/job.h"
+#include "base/core/job.h"
 #include "app/command/command.h"
 #include "app/command/commandcontext.h"
 #include "app/command/commandfiles.h"
@@ -12,9 +12,9 @@
 #include "app/command/queuecheck.h"
 #include "app/command/readwarnings.h"
 #include "app/command/valueoptions.h"
-#include "change/values/valuelookup.h"
-#include "exchange/letterswriter.h"
-#include "plan/lookuptemplate.h"
+#include "payload/fix/values/valuelookup.h"
+#include "messages/exchange/letterswriter.h"
+#include "redrive/plan/lookuptemplate.h"
 
 using namespace Qt::StringLiterals;
 

@@ -5,9 +5,9 @@
 
 #include "app/command/commandcontext.h"
 #include "app/command/commandfiles.h"
-#include "change/values/conversionargument.h"
-#include "change/values/valuelookup.h"
-#include "views/text/changesentences.h"
+#include "payload/fix/values/conversionargument.h"
+#include "payload/fix/values/valuelookup.h"
+#include "views/common/text/changesentences.h"
 
 #include <QRegularExpression>
 

@@ -5,7 +5,7 @@
 
 #include "app/command/commandpage.h"
 #include "app/command/exitcode.h"
-#include "change/change.h"
+#include "payload/fix/change.h"
 
 namespace dlo {
 

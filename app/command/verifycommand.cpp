@@ -9,11 +9,11 @@
 #include "command/retrytimeoptions.h"
 #include "command/progressline.h"
 #include "command/redriverecord.h"
-#include "core/typedtime.h"
-#include "core/typedvalue.h"
+#include "base/core/typedtime.h"
+#include "base/core/typedvalue.h"
 #include "journal/journalworker.h"
-#include "verification/verifier.h"
-#include "views/text/sentences.h"
+#include "redrive/verification/verifier.h"
+#include "views/common/text/sentences.h"
 #include "command/resolvejob.h"
 
 #include <QCoroSignal>

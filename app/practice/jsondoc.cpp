@@ -3,7 +3,7 @@
 
 #include "practice/jsondoc.h"
 
-#include "json/jsonscanner.h"
+#include "base/json/jsonscanner.h"
 
 #include <QLocale>
 

@@ -3,7 +3,7 @@
 
 #include "practice/jsonout.h"
 
-#include "json/jsonwrite.h"
+#include "base/json/jsonwrite.h"
 
 namespace dlo::practice {
 

@@ -6,8 +6,8 @@
 #include "practice/practicekey.h"
 #include "practice/reprint.h"
 
-#include "core/secret.h"
-#include "payload/envelope.h"
+#include "base/core/secret.h"
+#include "payload/document/envelope.h"
 
 #include <algorithm>
 

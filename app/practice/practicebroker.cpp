@@ -7,7 +7,7 @@
 #include "practice/seeding.h"
 #include "practice/server.h"
 
-#include "core/logging.h"
+#include "base/core/logging.h"
 
 #include <QThread>
 

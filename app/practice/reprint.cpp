@@ -8,7 +8,7 @@
 #include "practice/normalise.h"
 #include "practice/profiles.h"
 
-#include "json/jsoncheck.h"
+#include "base/json/jsoncheck.h"
 
 #include <algorithm>
 #include <array>

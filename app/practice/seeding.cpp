@@ -9,7 +9,7 @@
 #include "practice/reprint.h"
 #include "practice/routine.h"
 #include "practice/rules.h"
-#include "payload/envelope.h"
+#include "payload/document/envelope.h"
 
 #include <algorithm>
 #include <array>

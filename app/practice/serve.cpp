@@ -8,7 +8,7 @@
 #include "practice/gate.h"
 #include "practice/practicebroker.h"
 #include "practice/profiles.h"
-#include "platform/interruption.h"
+#include "base/platform/interruption.h"
 
 #include <QCoreApplication>
 #include <QTextStream>

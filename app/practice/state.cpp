@@ -7,8 +7,8 @@
 #include "practice/profiles.h"
 #include "practice/reprint.h"
 
-#include "core/secret.h"
-#include "payload/envelope.h"
+#include "base/core/secret.h"
+#include "payload/document/envelope.h"
 
 #include <QCryptographicHash>
 

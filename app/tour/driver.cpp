@@ -4,8 +4,8 @@
 #include "tour/driver.h"
 
 #include "views/common/plainlabel.h"
-#include "views/send/confirmationdialog.h"
-#include "views/send/readingtime.h"
+#include "views/review/send/confirmationdialog.h"
+#include "views/review/send/readingtime.h"
 
 #include <QCoroTimer>
 

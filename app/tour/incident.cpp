@@ -4,17 +4,17 @@
 #include "tour/incident.h"
 
 #include "application.h"
-#include "letters/lettertablemodel.h"
+#include "messages/list/lettertablemodel.h"
 #include "practice/fulfilmentorders.h"
 #include "practice/practicebroker.h"
-#include "session/workspace.h"
+#include "triage/workspace/workspace.h"
 #include "tour/driver.h"
 #include "tour/effortcounter.h"
-#include "views/depth/depthpane.h"
-#include "views/send/preflightpanel.h"
+#include "views/overview/depth/depthpane.h"
+#include "views/review/send/preflightpanel.h"
 #include "views/window/mainwindow.h"
 #include "views/window/menus.h"
-#include "watch/overviewsource.h"
+#include "triage/watch/overviewsource.h"
 
 #include <QAbstractTextDocumentLayout>
 #include <QPlainTextEdit>

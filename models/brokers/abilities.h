@@ -5,7 +5,7 @@
 
 #include "brokers/moves.h"
 #include "brokers/values.h"
-#include "core/result.h"
+#include "base/core/result.h"
 
 #include <QCoroTask>
 #include <QHash>

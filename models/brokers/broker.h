@@ -12,8 +12,8 @@
 #include "brokers/letterreader.h"
 #include "brokers/readreport.h"
 #include "brokers/values.h"
-#include "core/httpmessage.h"
-#include "core/result.h"
+#include "base/core/httpmessage.h"
+#include "base/core/result.h"
 
 #include <QCoroTask>
 #include <QObject>

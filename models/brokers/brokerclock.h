@@ -4,7 +4,7 @@
 #pragma once
 
 #include "brokers/values.h"
-#include "core/httpmessage.h"
+#include "base/core/httpmessage.h"
 
 #include <atomic>
 #include <limits>

@@ -16,9 +16,9 @@
 #include "brokers/signin/signinoptions.h"
 #include "brokers/sqs/sqsdescriptor.h"
 #include "brokers/sqs/sqsdump.h"
-#include "core/proxyrules.h"
+#include "base/core/proxyrules.h"
 #include "brokers/tlssettings.h"
-#include "core/typedvalue.h"
+#include "base/core/typedvalue.h"
 
 #include <algorithm>
 

@@ -5,7 +5,7 @@
 
 #include "brokers/finding.h"
 #include "brokers/credential.h"
-#include "core/httpclient.h"
+#include "base/core/httpclient.h"
 
 #include <QMap>
 #include <QUrl>

@@ -6,7 +6,7 @@
 #include "brokers/brokeridentity.h"
 #include "brokers/copyrules.h"
 #include "brokers/headerrules.h"
-#include "core/error.h"
+#include "base/core/error.h"
 
 #include <QString>
 

@@ -4,7 +4,7 @@
 #include "brokers/clientconfig.h"
 
 #include "brokers/descriptor.h"
-#include "core/userfile.h"
+#include "base/core/userfile.h"
 
 namespace dlo {
 

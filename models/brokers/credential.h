@@ -3,8 +3,8 @@
 
 #pragma once
 
-#include "core/proxysettings.h"
-#include "core/secret.h"
+#include "base/core/proxysettings.h"
+#include "base/core/secret.h"
 
 #include <QMap>
 #include <QString>

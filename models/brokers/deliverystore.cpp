@@ -3,9 +3,9 @@
 
 #include "brokers/deliverystore.h"
 
-#include "core/job.h"
+#include "base/core/job.h"
 #include "brokers/jsonread.h"
-#include "core/savefile.h"
+#include "base/core/savefile.h"
 
 #include <QCryptographicHash>
 #include <QDir>

@@ -5,8 +5,8 @@
 
 #include "brokers/losslog.h"
 #include "brokers/values.h"
-#include "core/result.h"
-#include "core/turns.h"
+#include "base/core/result.h"
+#include "base/core/turns.h"
 
 namespace dlo {
 

@@ -3,10 +3,10 @@
 
 #include "brokers/dlqscan.h"
 
-#include "core/job.h"
+#include "base/core/job.h"
 #include "brokers/broker.h"
 #include "brokers/pageselector.h"
-#include "core/wakeup.h"
+#include "base/core/wakeup.h"
 
 #include <QPointer>
 #include <QThreadPool>

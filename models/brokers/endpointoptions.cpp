@@ -4,7 +4,7 @@
 #include "brokers/endpointoptions.h"
 
 #include "brokers/retrytime.h"
-#include "core/errorcode.h"
+#include "base/core/errorcode.h"
 
 using namespace Qt::StringLiterals;
 

@@ -4,7 +4,7 @@
 #pragma once
 
 #include "brokers/values.h"
-#include "core/result.h"
+#include "base/core/result.h"
 
 #include <QCoroTask>
 #include <QSet>

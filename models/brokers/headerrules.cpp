@@ -3,8 +3,8 @@
 
 #include "brokers/headerrules.h"
 
-#include "json/jsoncheck.h"
-#include "core/errorcode.h"
+#include "base/json/jsoncheck.h"
+#include "base/core/errorcode.h"
 
 #include <QRegularExpression>
 #include <QSet>

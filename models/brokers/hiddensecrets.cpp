@@ -3,7 +3,7 @@
 
 #include "brokers/hiddensecrets.h"
 
-#include "core/error.h"
+#include "base/core/error.h"
 
 #include <algorithm>
 #include <vector>

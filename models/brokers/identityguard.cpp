@@ -4,7 +4,7 @@
 #include "brokers/identityguard.h"
 
 #include "brokers/endpointoptions.h"
-#include "core/wakeup.h"
+#include "base/core/wakeup.h"
 
 namespace dlo {
 

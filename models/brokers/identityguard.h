@@ -4,7 +4,7 @@
 #pragma once
 
 #include "brokers/brokeridentity.h"
-#include "core/httpmessage.h"
+#include "base/core/httpmessage.h"
 
 #include <QCoroTask>
 #include <QDeadlineTimer>

@@ -3,11 +3,11 @@
 
 #include "brokers/jsonread.h"
 
-#include "json/jsoncheck.h"
-#include "json/jsonindex.h"
-#include "json/jsonstring.h"
-#include "json/utf8.h"
-#include "core/errorcode.h"
+#include "base/json/jsoncheck.h"
+#include "base/json/jsonindex.h"
+#include "base/json/jsonstring.h"
+#include "base/json/utf8.h"
+#include "base/core/errorcode.h"
 
 #include <QCryptographicHash>
 

@@ -5,7 +5,7 @@
 
 #include "brokers/slice.h"
 #include "brokers/values.h"
-#include "core/result.h"
+#include "base/core/result.h"
 
 #include <QByteArrayView>
 #include <QHash>

@@ -3,7 +3,7 @@
 
 #include "brokers/lease.h"
 
-#include "core/errorcode.h"
+#include "base/core/errorcode.h"
 
 #include <QPointer>
 

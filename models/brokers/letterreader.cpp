@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 
 #include "brokers/letterreader.h"
-#include "core/job.h"
+#include "base/core/job.h"
 #include "brokers/blocks/letterentry.h"
 #include "brokers/blocks/blockbuilder.h"
 

@@ -3,10 +3,10 @@
 
 #include "brokers/losslog.h"
 
-#include "core/job.h"
+#include "base/core/job.h"
 #include "brokers/jsonread.h"
-#include "core/savefile.h"
-#include "json/jsonwrite.h"
+#include "base/core/savefile.h"
+#include "base/json/jsonwrite.h"
 
 #include <QCryptographicHash>
 #include <QDir>

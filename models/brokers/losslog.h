@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "core/turns.h"
+#include "base/core/turns.h"
 
 #include <QMap>
 #include <QObject>

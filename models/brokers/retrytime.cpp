@@ -3,7 +3,7 @@
 
 #include "brokers/retrytime.h"
 
-#include "core/typedtime.h"
+#include "base/core/typedtime.h"
 
 #include <algorithm>
 

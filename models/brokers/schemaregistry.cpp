@@ -4,8 +4,8 @@
 #include "brokers/schemaregistry.h"
 
 #include "brokers/jsonread.h"
-#include "core/errorcode.h"
-#include "core/requestthrottle.h"
+#include "base/core/errorcode.h"
+#include "base/core/requestthrottle.h"
 
 #include <QDeadlineTimer>
 #include <QHash>

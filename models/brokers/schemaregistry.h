@@ -3,9 +3,9 @@
 
 #pragma once
 
-#include "core/httpclient.h"
-#include "core/registeredschema.h"
-#include "core/secret.h"
+#include "base/core/httpclient.h"
+#include "base/core/registeredschema.h"
+#include "base/core/secret.h"
 
 #include <QUrl>
 

@@ -3,7 +3,7 @@
 
 #include "brokers/sourceresolver.h"
 
-#include "core/job.h"
+#include "base/core/job.h"
 #include "brokers/broker.h"
 #include "brokers/failures/deathhistory.h"
 #include "brokers/blocks/letterentry.h"

@@ -3,7 +3,7 @@
 
 #include "brokers/typedcredential.h"
 
-#include "core/typedvalue.h"
+#include "base/core/typedvalue.h"
 
 #include <QCoreApplication>
 

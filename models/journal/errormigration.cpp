@@ -3,13 +3,13 @@
 
 #include "journal/errormigration.h"
 
-#include "exchange/letterswriter.h"
+#include "messages/exchange/letterswriter.h"
 #include "journal/entries/journalrow.h"
 #include "journal/entries/letterrecord.h"
 #include "journal/journalfile.h"
-#include "masking/omittedpayload.h"
+#include "payload/masking/omittedpayload.h"
 #include "journal/plannedmessage.h"
-#include "platform/files.h"
+#include "base/platform/files.h"
 
 #include <QDir>
 #include <QFile>

@@ -4,7 +4,7 @@
 #include "journal/instancelock.h"
 
 #include "journal/journalsql.h"
-#include "platform/files.h"
+#include "base/platform/files.h"
 
 #include <QDir>
 #include <QFile>

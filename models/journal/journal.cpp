@@ -13,7 +13,7 @@
 #include "journal/runtable.h"
 #include "journal/entries/journalrow.h"
 #include "journal/trash/trashencryption.h"
-#include "core/errorcode.h"
+#include "base/core/errorcode.h"
 
 using namespace Qt::StringLiterals;
 

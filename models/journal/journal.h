@@ -4,8 +4,8 @@
 #pragma once
 
 #include "brokers/values.h"
-#include "core/result.h"
-#include "core/secret.h"
+#include "base/core/result.h"
+#include "base/core/secret.h"
 #include "journal/alertrecord.h"
 #include "journal/repeatmatch.h"
 #include "journal/runrecord.h"

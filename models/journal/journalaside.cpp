@@ -5,10 +5,10 @@
 
 #include "journal/instancelock.h"
 #include "journal/journalsql.h"
-#include "storage/setaside.h"
-#include "core/errorcode.h"
-#include "platform/files.h"
-#include "core/savefile.h"
+#include "base/storage/setaside.h"
+#include "base/core/errorcode.h"
+#include "base/platform/files.h"
+#include "base/core/savefile.h"
 
 #include <QFile>
 #include <QFileInfo>

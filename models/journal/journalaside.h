@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "core/result.h"
+#include "base/core/result.h"
 
 //! Renames an unusable journal so that a power failure cannot separate it from its write-ahead log unnoticed.
 namespace dlo::journalaside {

@@ -4,7 +4,7 @@
 #include "journal/journalexport.h"
 
 #include "journal/trash/trashfile.h"
-#include "exchange/letterswriter.h"
+#include "messages/exchange/letterswriter.h"
 #include "journal/entries/journalrow.h"
 #include "journal/entries/letterrecord.h"
 

@@ -4,9 +4,9 @@
 #pragma once
 
 #include "journal/journalline.h"
-#include "core/error.h"
-#include "core/result.h"
-#include "core/savefile.h"
+#include "base/core/error.h"
+#include "base/core/result.h"
+#include "base/core/savefile.h"
 
 #include <QCryptographicHash>
 #include <QDeadlineTimer>

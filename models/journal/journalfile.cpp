@@ -7,8 +7,8 @@
 #include "journal/journalaside.h"
 #include "journal/journalkey.h"
 #include "journal/journalschema.h"
-#include "core/errorcode.h"
-#include "platform/files.h"
+#include "base/core/errorcode.h"
+#include "base/platform/files.h"
 
 #include <QDir>
 #include <QFileInfo>

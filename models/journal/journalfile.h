@@ -3,10 +3,10 @@
 
 #pragma once
 
-#include "core/secret.h"
+#include "base/core/secret.h"
 #include "journal/instancelock.h"
 #include "journal/journalsql.h"
-#include "storage/transaction.h"
+#include "base/storage/transaction.h"
 
 #include <QSet>
 

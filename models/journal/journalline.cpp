@@ -3,8 +3,8 @@
 
 #include "journal/journalline.h"
 
-#include "exchange/jsonmemberwrite.h"
-#include "exchange/letterline.h"
+#include "messages/exchange/jsonmemberwrite.h"
+#include "messages/exchange/letterline.h"
 #include "journal/entries/journalrow.h"
 
 namespace dlo::journalline {

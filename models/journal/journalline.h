@@ -4,7 +4,7 @@
 #pragma once
 
 #include "journal/trash/trashquery.h"
-#include "exchange/csvrow.h"
+#include "messages/exchange/csvrow.h"
 #include "journal/journal.h"
 
 #include <QByteArray>

@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "storage/database.h"
+#include "base/storage/database.h"
 
 //! The journal's tables and their history. Every index on `entries` is paid for with each message of a redrive.
 namespace dlo::journalschema {

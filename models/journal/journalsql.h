@@ -3,8 +3,8 @@
 
 #pragma once
 
-#include "storage/database.h"
-#include "core/errorcode.h"
+#include "base/storage/database.h"
+#include "base/core/errorcode.h"
 
 #include <span>
 

@@ -5,7 +5,7 @@
 
 #include "journal/journal.h"
 #include "journal/journalfile.h"
-#include "storage/serialworker.h"
+#include "base/storage/serialworker.h"
 
 #include <QMutex>
 #include <QPointer>

@@ -3,8 +3,8 @@
 
 #include "journal/plannedmessage.h"
 
-#include "content/maskmarker.h"
-#include "masking/omittedpayload.h"
+#include "payload/fields/maskmarker.h"
+#include "payload/masking/omittedpayload.h"
 
 namespace dlo::plannedmessage {
 

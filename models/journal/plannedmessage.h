@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "content/messagedecoder.h"
+#include "payload/fields/messagedecoder.h"
 #include "journal/verdict.h"
 
 //! How a plan file keeps the failure of an encrypted message.

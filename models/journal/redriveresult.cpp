@@ -7,7 +7,7 @@
 #include "journal/journal.h"
 #include "brokers/endpointoptions.h"
 #include "brokers/lease.h"
-#include "core/errorcode.h"
+#include "base/core/errorcode.h"
 #include "journal/outcometable.h"
 
 using namespace Qt::StringLiterals;

@@ -6,7 +6,7 @@
 #include "journal/entries/entrywriter.h"
 #include "journal/entries/journalrow.h"
 #include "journal/entries/letterrecord.h"
-#include "core/errorcode.h"
+#include "base/core/errorcode.h"
 #include "journal/entries/restores.h"
 #include "journal/journalworker.h"
 #include "journal/outcometable.h"

@@ -5,7 +5,7 @@
 
 #include "brokers/capabilities.h"
 #include "brokers/moves.h"
-#include "core/error.h"
+#include "base/core/error.h"
 #include "brokers/capabilities.h"
 #include "journal/verdictcode.h"
 

@@ -3,7 +3,7 @@
 
 #include "journal/verdictcode.h"
 
-#include "core/enumcodes.h"
+#include "base/core/enumcodes.h"
 
 namespace dlo {
 

@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-#include "content/headerchanges.h"
+#include "payload/fields/headerchanges.h"
 #include "redrive/changerefusal.h"
 
 #include <QUrl>

@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "content/refusal.h"
+#include "payload/fields/refusal.h"
 #include "journal/verdict.h"
 
 namespace dlo {

@@ -4,7 +4,7 @@
 #pragma once
 
 #include "brokers/broker.h"
-#include "core/wakeup.h"
+#include "base/core/wakeup.h"
 #include "journal/verdictcode.h"
 
 #include <QPointer>

@@ -4,7 +4,7 @@
 #include "redrive/fidelity.h"
 
 #include "brokers/headerrules.h"
-#include "content/headerchanges.h"
+#include "payload/fields/headerchanges.h"
 #include "redrive/preflight/preflightreport.h"
 
 #include <algorithm>

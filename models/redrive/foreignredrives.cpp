@@ -3,7 +3,7 @@
 
 #include "redrive/foreignredrives.h"
 
-#include "core/job.h"
+#include "base/core/job.h"
 #include "redrive/foreigncopies.h"
 #include "redrive/preparedmessage.h"
 

@@ -3,12 +3,12 @@
 
 #include "redrive/payloadrecovery.h"
 
-#include "core/job.h"
+#include "base/core/job.h"
 #include "journal/plannedmessage.h"
-#include "payload/envelope.h"
+#include "payload/document/envelope.h"
 #include "redrive/outcomes.h"
 #include "redrive/redriver.h"
-#include "content/chain/decryption.h"
+#include "payload/chain/decryption.h"
 
 namespace dlo {
 

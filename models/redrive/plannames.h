@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "letters/names/namecache.h"
+#include "messages/names/namecache.h"
 #include "redrive/redriveplan.h"
 
 namespace dlo {

@@ -3,7 +3,7 @@
 
 #include "redrive/planneddestinations.h"
 
-#include "core/job.h"
+#include "base/core/job.h"
 
 #include <map>
 #include <ranges>

@@ -3,7 +3,7 @@
 
 #include "redrive/plannedletters.h"
 
-#include "letters/manyletters.h"
+#include "messages/list/manyletters.h"
 
 #include <map>
 #include <mutex>

@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "letters/letterlist.h"
+#include "messages/list/letterlist.h"
 
 #include <QSet>
 

@@ -4,8 +4,8 @@
 #include "redrive/plantotals.h"
 
 #include "brokers/queueroles.h"
-#include "diagnosis/cause.h"
-#include "letters/serialindex.h"
+#include "messages/diagnosis/cause.h"
+#include "messages/list/serialindex.h"
 #include "brokers/messageidentity.h"
 #include "redrive/preconditions.h"
 

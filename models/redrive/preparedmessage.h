@@ -4,7 +4,7 @@
 #pragma once
 
 #include "brokers/broker.h"
-#include "core/secret.h"
+#include "base/core/secret.h"
 #include "redrive/republishrules.h"
 #include "journal/redriveresult.h"
 

@@ -5,7 +5,7 @@
 
 #include "brokers/dlqscan.h"
 #include "redrive/recovery.h"
-#include "core/errorcode.h"
+#include "base/core/errorcode.h"
 
 #include <QDeadlineTimer>
 

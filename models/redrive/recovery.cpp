@@ -4,10 +4,10 @@
 #include "redrive/recovery.h"
 
 #include "brokers/idempotentsender.h"
-#include "core/job.h"
+#include "base/core/job.h"
 #include "journal/entries/journalrescues.h"
 #include "journal/entries/journalrow.h"
-#include "json/jsonprecision.h"
+#include "base/json/jsonprecision.h"
 #include "redrive/copylookup.h"
 #include "redrive/copysearch.h"
 #include "redrive/outcomes.h"

@@ -4,7 +4,7 @@
 #include "redrive/recoverypass.h"
 
 #include "brokers/dlqscan.h"
-#include "core/errorcode.h"
+#include "base/core/errorcode.h"
 #include "brokers/progress/failurefinder.h"
 
 #include <QDateTime>

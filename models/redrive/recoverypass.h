@@ -4,7 +4,7 @@
 #pragma once
 
 #include "brokers/broker.h"
-#include "core/turns.h"
+#include "base/core/turns.h"
 #include "journal/entries/brokertransactions.h"
 #include "journal/entries/twinremovals.h"
 

@@ -3,11 +3,11 @@
 
 #include "redrive/redrivelanes.h"
 
-#include "core/job.h"
+#include "base/core/job.h"
 #include "redrive/originalplaces.h"
 #include "redrive/selection.h"
 #include "redrive/sourceorder.h"
-#include "letters/manyletters.h"
+#include "messages/list/manyletters.h"
 
 #include <QHash>
 

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 
 #include "redrive/redriveplan.h"
-#include "content/headerchanges.h"
+#include "payload/fields/headerchanges.h"
 #include "journal/plannedmessage.h"
 #include "redrive/plantotals.h"
 #include "redrive/preconditions.h"

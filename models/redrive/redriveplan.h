@@ -3,11 +3,11 @@
 
 #pragma once
 
-#include "core/registeredschema.h"
-#include "core/result.h"
+#include "base/core/registeredschema.h"
+#include "base/core/result.h"
 #include "journal/verdict.h"
 #include "redrive/plannedletters.h"
-#include "core/secret.h"
+#include "base/core/secret.h"
 #include "redrive/republishrules.h"
 
 #include <QByteArray>

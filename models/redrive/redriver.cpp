@@ -4,9 +4,9 @@
 #include "redrive/redriver.h"
 
 #include "brokers/storedpayloads.h"
-#include "core/job.h"
+#include "base/core/job.h"
 #include "journal/entries/journalrescues.h"
-#include "masking/omittedpayload.h"
+#include "payload/masking/omittedpayload.h"
 #include "redrive/copysearch.h"
 #include "redrive/foreigncopies.h"
 #include "redrive/preflight/presencecheck.h"
@@ -20,7 +20,7 @@
 #include "redrive/preconditions.h"
 #include "redrive/removalguard.h"
 #include "journal/outcometable.h"
-#include "verification/progressbaselines.h"
+#include "redrive/verification/progressbaselines.h"
 
 #include <QDateTime>
 

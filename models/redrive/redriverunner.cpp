@@ -3,9 +3,9 @@
 
 #include "redrive/redriverunner.h"
 
-#include "core/job.h"
+#include "base/core/job.h"
 #include "brokers/throttledbroker.h"
-#include "core/requestthrottle.h"
+#include "base/core/requestthrottle.h"
 #include "journal/trash/trashencryption.h"
 #include "journal/outcometable.h"
 #include "journal/runtable.h"
@@ -26,7 +26,7 @@
 #include "redrive/serverredrivecheck.h"
 #include "redrive/ordertracker.h"
 #include "redrive/outcomes.h"
-#include "verification/progressbaselines.h"
+#include "redrive/verification/progressbaselines.h"
 
 #include <QDateTime>
 #include <QPointer>

@@ -8,7 +8,7 @@
 #include "redrive/redriveclock.h"
 #include "redrive/redriveplan.h"
 #include "redrive/redriver.h"
-#include "verification/verification.h"
+#include "redrive/verification/verification.h"
 
 #include <QList>
 #include <QMap>

@@ -5,9 +5,9 @@
 
 #include "brokers/broker.h"
 #include "brokers/failures/retrystate.h"
-#include "letters/search/lettersearch.h"
-#include "content/chain/queuedecoders.h"
-#include "content/headerfield.h"
+#include "messages/search/lettersearch.h"
+#include "payload/chain/queuedecoders.h"
+#include "payload/fields/headerfield.h"
 #include "redrive/preflight/payloadchecks.h"
 #include "redrive/retryreset.h"
 

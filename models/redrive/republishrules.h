@@ -5,8 +5,8 @@
 
 #include "brokers/endpointoptions.h"
 #include "brokers/failures/mappingproposal.h"
-#include "content/messagedecoder.h"
-#include "core/registeredschema.h"
+#include "payload/fields/messagedecoder.h"
+#include "base/core/registeredschema.h"
 #include "redrive/redriverequest.h"
 #include "brokers/headerrules.h"
 #include <QSet>

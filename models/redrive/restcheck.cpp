@@ -3,7 +3,7 @@
 
 #include "redrive/restcheck.h"
 
-#include "core/job.h"
+#include "base/core/job.h"
 #include "brokers/brokerregistry.h"
 #include "brokers/findingtypes.h"
 

@@ -4,7 +4,7 @@
 #include "redrive/retryreset.h"
 
 #include "brokers/failures/retrystate.h"
-#include "content/decodedmessage.h"
+#include "payload/fields/decodedmessage.h"
 
 namespace dlo {
 

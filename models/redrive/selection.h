@@ -4,7 +4,7 @@
 #pragma once
 
 #include "redrive/plannedletters.h"
-#include "letters/serialindex.h"
+#include "messages/list/serialindex.h"
 
 namespace dlo {
 

@@ -3,7 +3,7 @@
 
 #include "redrive/serverredrivecheck.h"
 
-#include "core/job.h"
+#include "base/core/job.h"
 
 #include <QSet>
 

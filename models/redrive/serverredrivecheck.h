@@ -4,7 +4,7 @@
 #pragma once
 
 #include "brokers/broker.h"
-#include "core/observation.h"
+#include "base/core/observation.h"
 #include "redrive/plannedletters.h"
 
 #include <QPointer>

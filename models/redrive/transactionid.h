@@ -4,7 +4,7 @@
 #pragma once
 
 #include "brokers/values.h"
-#include "core/secret.h"
+#include "base/core/secret.h"
 #include "redrive/redriverequest.h"
 
 #include <QByteArrayView>

@@ -4,7 +4,7 @@
 #include "session/actionpolicy.h"
 
 #include "brokers/queueroles.h"
-#include "plan/planchoices.h"
+#include "redrive/plan/planchoices.h"
 #include "redrive/preconditions.h"
 #include "session/session.h"
 

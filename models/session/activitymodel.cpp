@@ -3,7 +3,7 @@
 
 #include "session/activitymodel.h"
 
-#include "core/displaytime.h"
+#include "base/core/displaytime.h"
 
 #include <QLocale>
 

@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "core/requestscheduler.h"
+#include "base/core/requestscheduler.h"
 
 #include <QCoroTask>
 #include <QDeadlineTimer>

@@ -3,7 +3,7 @@
 
 #include "session/blockagewatch.h"
 
-#include "session/queueselection.h"
+#include "brokers/queueselection.h"
 #include "session/session.h"
 
 #include <QElapsedTimer>

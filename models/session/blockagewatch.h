@@ -4,7 +4,7 @@
 #pragma once
 
 #include "brokers/progress/blockageprobe.h"
-#include "core/requestscheduler.h"
+#include "base/core/requestscheduler.h"
 
 #include <QPointer>
 

@@ -5,7 +5,7 @@
 
 #include "brokers/descriptor.h"
 #include "brokers/endpointoptions.h"
-#include "core/accessmanager.h"
+#include "base/core/accessmanager.h"
 #include "session/brokerkey.h"
 
 #include <QCryptographicHash>

@@ -5,7 +5,7 @@
 
 #include "brokers/descriptor.h"
 #include "session/blockagewatch.h"
-#include "session/queueselection.h"
+#include "brokers/queueselection.h"
 #include "session/session.h"
 
 #include <QLocale>

@@ -4,7 +4,7 @@
 #pragma once
 
 #include "brokers/progress/blockage.h"
-#include "depth/depthpoint.h"
+#include "monitoring/depth/depthpoint.h"
 
 #include <QAbstractTableModel>
 #include <QPointer>

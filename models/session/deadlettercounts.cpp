@@ -4,7 +4,7 @@
 #include "session/deadlettercounts.h"
 
 #include "brokers/queueroles.h"
-#include "dlq/dlqindex.h"
+#include "monitoring/dlq/dlqindex.h"
 #include "session/session.h"
 
 #include <algorithm>

@@ -3,9 +3,9 @@
 
 #pragma once
 
-#include "depth/depthpoint.h"
-#include "depth/depthseries.h"
-#include "session/depthestimate.h"
+#include "monitoring/depth/depthpoint.h"
+#include "monitoring/depth/depthseries.h"
+#include "monitoring/depth/depthestimate.h"
 
 #include <QHash>
 #include <QObject>

@@ -3,11 +3,11 @@
 
 #include "session/decryptionkeys.h"
 
-#include "core/typedvalue.h"
+#include "base/core/typedvalue.h"
 #include "session/secretstore.h"
-#include "content/chain/keyring.h"
-#include "payload/aesgcm.h"
-#include "core/errorcode.h"
+#include "payload/chain/keyring.h"
+#include "payload/document/aesgcm.h"
+#include "base/core/errorcode.h"
 
 #include <QCoroSignal>
 #include <QSettings>

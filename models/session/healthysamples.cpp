@@ -3,8 +3,8 @@
 
 #include "session/healthysamples.h"
 
-#include "core/job.h"
-#include "diagnosis/queueexpectations.h"
+#include "base/core/job.h"
+#include "messages/diagnosis/queueexpectations.h"
 #include "session/fileconnection.h"
 #include "session/heldfixes.h"
 #include "session/session.h"

@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "dlq/indexcontext.h"
+#include "monitoring/dlq/indexcontext.h"
 #include "session/sampleloader.h"
 
 #include <QObject>

@@ -4,8 +4,8 @@
 #include "session/heldfixes.h"
 
 #include "journal/journalworker.h"
-#include "plan/appliedfixes.h"
-#include "session/repairhistory.h"
+#include "redrive/plan/appliedfixes.h"
+#include "redrive/plan/repairhistory.h"
 #include "session/session.h"
 
 namespace dlo {

@@ -4,7 +4,7 @@
 #pragma once
 
 #include "brokers/values.h"
-#include "session/savedfix.h"
+#include "redrive/plan/savedfix.h"
 
 #include <QCoroTask>
 #include <QObject>

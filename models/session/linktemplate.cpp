@@ -3,8 +3,8 @@
 
 #include "session/linktemplate.h"
 
-#include "core/typedtime.h"
-#include "core/typedvalue.h"
+#include "base/core/typedtime.h"
+#include "base/core/typedvalue.h"
 
 #include <QRegularExpression>
 

@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "letters/cellvalue.h"
+#include "messages/list/cellvalue.h"
 
 #include <QCoreApplication>
 #include <QMap>

@@ -3,7 +3,7 @@
 
 #include "session/listupdater.h"
 
-#include "dlq/dlqindex.h"
+#include "monitoring/dlq/dlqindex.h"
 #include "redrive/preconditions.h"
 #include "session/lostrecordwatch.h"
 #include "session/session.h"

@@ -4,7 +4,7 @@
 #pragma once
 
 #include "brokers/broker.h"
-#include "core/requestscheduler.h"
+#include "base/core/requestscheduler.h"
 
 #include <QCoroTask>
 #include <QObject>

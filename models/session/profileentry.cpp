@@ -8,9 +8,9 @@
 #include "brokers/endpointoptions.h"
 #include "brokers/signin/namedsecrets.h"
 #include "session/linktemplate.h"
-#include "core/addressmap.h"
-#include "core/nearestname.h"
-#include "storage/settingsobject.h"
+#include "base/core/addressmap.h"
+#include "base/core/nearestname.h"
+#include "base/storage/settingsobject.h"
 #include "brokers/failures/failurerules.h"
 
 #include <algorithm>

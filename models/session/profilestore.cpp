@@ -5,8 +5,8 @@
 
 #include "brokers/endpointoptions.h"
 #include "session/profileentry.h"
-#include "storage/lockedfile.h"
-#include "core/errorcode.h"
+#include "base/storage/lockedfile.h"
+#include "base/core/errorcode.h"
 
 #include <QJsonArray>
 #include <QJsonDocument>

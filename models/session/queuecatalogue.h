@@ -5,8 +5,8 @@
 
 #include "brokers/broker.h"
 #include "brokers/queuepoller.h"
-#include "core/requestscheduler.h"
-#include "depth/depthpoint.h"
+#include "base/core/requestscheduler.h"
+#include "monitoring/depth/depthpoint.h"
 
 #include <QHash>
 #include <QSet>

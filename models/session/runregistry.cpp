@@ -3,8 +3,8 @@
 
 #include "session/runregistry.h"
 
-#include "dlq/dlqindex.h"
-#include "letters/names/namecache.h"
+#include "monitoring/dlq/dlqindex.h"
+#include "messages/names/namecache.h"
 #include "redrive/preflight/plancheck.h"
 #include "redrive/redriverunner.h"
 #include "session/linkrecovery.h"

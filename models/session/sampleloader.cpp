@@ -3,17 +3,17 @@
 
 #include "session/sampleloader.h"
 
-#include "core/job.h"
-#include "brokers/failures/validation/errorreader.h"
+#include "base/core/job.h"
+#include "messages/diagnosis/validation/errorreader.h"
 #include "brokers/processedsampler.h"
-#include "content/chain/encryptedvalue.h"
-#include "content/chain/queuedecoders.h"
-#include "content/messagedecoder.h"
-#include "diagnosis/readablepayload.h"
-#include "exchange/lettersreader.h"
+#include "payload/chain/encryptedvalue.h"
+#include "payload/chain/queuedecoders.h"
+#include "payload/fields/messagedecoder.h"
+#include "messages/diagnosis/readablepayload.h"
+#include "messages/exchange/lettersreader.h"
 #include "journal/journalworker.h"
 #include "payload/schema/schemafile.h"
-#include "session/repairhistory.h"
+#include "redrive/plan/repairhistory.h"
 
 #include <QFile>
 

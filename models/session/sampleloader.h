@@ -4,8 +4,8 @@
 #pragma once
 
 #include "brokers/broker.h"
-#include "core/userfile.h"
-#include "diagnosis/expectations.h"
+#include "base/core/userfile.h"
+#include "messages/diagnosis/expectations.h"
 
 #include <QPointer>
 #include <QSet>

@@ -3,8 +3,8 @@
 
 #include "session/schemastore.h"
 
-#include "storage/lockedfile.h"
-#include "platform/privatefiles.h"
+#include "base/storage/lockedfile.h"
+#include "base/platform/privatefiles.h"
 
 #include <QCryptographicHash>
 #include <QDir>

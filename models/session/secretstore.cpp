@@ -3,8 +3,8 @@
 
 #include "session/secretstore.h"
 
-#include "core/errorcode.h"
-#include "platform/user.h"
+#include "base/core/errorcode.h"
+#include "base/platform/user.h"
 
 #include <QCoroSignal>
 #include <qt6keychain/keychain.h>

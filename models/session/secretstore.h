@@ -3,8 +3,8 @@
 
 #pragma once
 
-#include "core/result.h"
-#include "core/secret.h"
+#include "base/core/result.h"
+#include "base/core/secret.h"
 
 #include <QCoroTask>
 #include <QHash>

@@ -4,10 +4,10 @@
 #pragma once
 
 #include "brokers/broker.h"
-#include "core/requestscheduler.h"
-#include "depth/depthsampler.h"
-#include "letters/letterloader.h"
-#include "letters/lettertablemodel.h"
+#include "base/core/requestscheduler.h"
+#include "monitoring/depth/depthsampler.h"
+#include "messages/list/letterloader.h"
+#include "messages/list/lettertablemodel.h"
 #include "redrive/redriver.h"
 #include "session/actionpolicy.h"
 #include "session/activitymodel.h"

@@ -1,18 +1,18 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-#include "alerts/alertrulestore.h"
+#include "monitoring/alerts/alertrulestore.h"
 #include "application.h"
 
 #include "command/environmentcredential.h"
 #include "practice/practicebroker.h"
-#include "letters/groups/groupby.h"
-#include "session/decisionstore.h"
+#include "messages/groups/groupby.h"
+#include "triage/notes/decisionstore.h"
 #include "session/profilestore.h"
 #include "session/secretstore.h"
-#include "session/workspace.h"
+#include "triage/workspace/workspace.h"
 #include "views/window/mainwindow.h"
-#include "watch/overviewsource.h"
+#include "triage/watch/overviewsource.h"
 
 #include <QFile>
 #include <QSet>

@@ -3,14 +3,14 @@
 
 #include "application.h"
 
-#include "alerts/alertrulestore.h"
-#include "depth/depthhistory.h"
-#include "depth/depthkeeper.h"
+#include "monitoring/alerts/alertrulestore.h"
+#include "monitoring/depth/depthhistory.h"
+#include "monitoring/depth/depthkeeper.h"
 #include "practice/practicebroker.h"
 #include "journal/journal.h"
-#include "dlq/dlqindex.h"
+#include "monitoring/dlq/dlqindex.h"
 #include "session/secretstore.h"
-#include "session/workspace.h"
+#include "triage/workspace/workspace.h"
 #include "support/await.h"
 #include "support/scale.h"
 

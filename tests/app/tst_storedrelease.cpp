@@ -1,26 +1,26 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-#include "alerts/alertrulestore.h"
+#include "monitoring/alerts/alertrulestore.h"
 #include "application.h"
 #include "journal/trash/journalarchive.h"
-#include "change/change.h"
-#include "depth/depthhistory.h"
-#include "drafts/draftfile.h"
-#include "exchange/lettercsv.h"
-#include "letters/search/searchmemory.h"
-#include "plan/lettersimport.h"
-#include "plan/planreader.h"
-#include "plan/runkeeper.h"
-#include "session/connectionnotes.h"
+#include "payload/fix/change.h"
+#include "monitoring/depth/depthhistory.h"
+#include "journal/drafts/draftfile.h"
+#include "messages/exchange/lettercsv.h"
+#include "messages/search/searchmemory.h"
+#include "redrive/plan/lettersimport.h"
+#include "redrive/plan/planreader.h"
+#include "redrive/plan/runkeeper.h"
+#include "triage/notes/connectionnotes.h"
 #include "session/profilestore.h"
 #include "session/schemastore.h"
 #include "session/secretstore.h"
 #include "support/await.h"
 #include "views/window/mainwindow.h"
-#include "repeats/redrivesummary.h"
+#include "triage/history/redrivesummary.h"
 #include "journal/journalworker.h"
-#include "verification/verificationstore.h"
+#include "redrive/verification/verificationstore.h"
 
 #include <QDirIterator>
 #include <QDockWidget>

@@ -3,16 +3,16 @@
 
 #include "application.h"
 #include "journal/trash/journalarchive.h"
-#include "plan/lettersimport.h"
-#include "plan/planreader.h"
+#include "redrive/plan/lettersimport.h"
+#include "redrive/plan/planreader.h"
 #include "session/brokerkey.h"
 #include "session/profilestore.h"
-#include "session/savedfix.h"
+#include "redrive/plan/savedfix.h"
 #include "session/secretstore.h"
 #include "support/await.h"
-#include "views/letter/historytexts.h"
-#include "views/text/entrytexts.h"
-#include "views/text/trashtexts.h"
+#include "views/messages/message/historytexts.h"
+#include "views/common/text/entrytexts.h"
+#include "views/common/text/trashtexts.h"
 #include "views/window/mainwindow.h"
 
 #include <QDirIterator>

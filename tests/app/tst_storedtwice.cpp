@@ -1,12 +1,12 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-#include "alerts/alertrulestore.h"
-#include "depth/depthhistory.h"
-#include "drafts/draftfile.h"
+#include "monitoring/alerts/alertrulestore.h"
+#include "monitoring/depth/depthhistory.h"
+#include "journal/drafts/draftfile.h"
 #include "journal/journal.h"
-#include "letters/search/searchmemory.h"
-#include "plan/planreader.h"
+#include "messages/search/searchmemory.h"
+#include "redrive/plan/planreader.h"
 #include "session/profilestore.h"
 #include "support/loadedstore.h"
 

@@ -6,8 +6,8 @@
 #include "benchtools.h"
 #include "brokers/broker.h"
 #include "brokers/brokerregistry.h"
-#include "content/chain/queuedecoders.h"
-#include "letters/lettertablemodel.h"
+#include "payload/chain/queuedecoders.h"
+#include "messages/list/lettertablemodel.h"
 #include "redrive/republishrules.h"
 
 #include <QTemporaryDir>

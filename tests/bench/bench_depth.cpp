@@ -9,9 +9,9 @@
 // bench_depth [FILE [QUEUES [DAYS]]]: the history is left in FILE.
 
 #include "brokers/queen/queenclient.h"
-#include "depth/depthkeeper.h"
-#include "depth/depthsampler.h"
-#include "depth/depthtally.h"
+#include "monitoring/depth/depthkeeper.h"
+#include "monitoring/depth/depthsampler.h"
+#include "monitoring/depth/depthtally.h"
 #include "practice/practicebroker.h"
 #include "support/depthfixture.h"
 

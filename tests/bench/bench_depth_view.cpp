@@ -12,15 +12,15 @@
 //   stacked_frame_ms       panning that chart
 //   rebuilt_chart_peer_ms  plain Qt Charts with 1,000 points in each band, from messages that are already grouped
 
-#include "depth/depthkeeper.h"
+#include "monitoring/depth/depthkeeper.h"
 #include "journal/journal.h"
 #include "session/profilestore.h"
 #include "session/secretstore.h"
-#include "session/workspace.h"
+#include "triage/workspace/workspace.h"
 #include "support/fakebroker.h"
-#include "views/depth/depthchartview.h"
-#include "views/depth/depthpane.h"
-#include "watch/depthrecorder.h"
+#include "views/overview/depth/depthchartview.h"
+#include "views/overview/depth/depthpane.h"
+#include "triage/watch/depthrecorder.h"
 
 #include <QAction>
 #include <QApplication>

@@ -7,10 +7,10 @@
 #include "bench/benchtools.h"
 #include "journal/journalworker.h"
 #include "session/profilestore.h"
-#include "session/workspace.h"
-#include "views/history/historycontroller.h"
-#include "views/history/historypage.h"
-#include "views/history/runscontroller.h"
+#include "triage/workspace/workspace.h"
+#include "views/redrive/history/historycontroller.h"
+#include "views/redrive/history/historypage.h"
+#include "views/redrive/history/runscontroller.h"
 #include "views/redrive/bulkredrivecontroller.h"
 
 #include <QApplication>

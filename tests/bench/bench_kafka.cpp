@@ -6,7 +6,7 @@
 
 #include "bench/benchtools.h"
 #include "journal/marks/journalmarks.h"
-#include "letters/letterloader.h"
+#include "messages/list/letterloader.h"
 #include "redrive/redriverunner.h"
 #include "support/kafkaserver.h"
 #include "bench/durability.h"

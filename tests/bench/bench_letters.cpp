@@ -16,16 +16,16 @@
 // bytes of payloads and headers (names and values), for letters with ten headers each. limit: headers_limit_ratio is
 // that growth divided by a memory limit of 512 bytes a letter, about a third of their size.
 
-#include "letters/groups/lettergroups.h"
-#include "dlq/dlqindex.h"
-#include "letters/groups/lettersnapshot.h"
-#include "letters/letterloader.h"
+#include "messages/groups/lettergroups.h"
+#include "monitoring/dlq/dlqindex.h"
+#include "messages/groups/lettersnapshot.h"
+#include "messages/list/letterloader.h"
 #include "journal/journal.h"
 #include "session/profilestore.h"
 #include "session/secretstore.h"
-#include "session/workspace.h"
+#include "triage/workspace/workspace.h"
 #include "views/window/mainwindow.h"
-#include "views/list/lettertableview.h"
+#include "views/messages/list/lettertableview.h"
 
 #include <QApplication>
 #include <QElapsedTimer>

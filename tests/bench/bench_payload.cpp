@@ -5,8 +5,8 @@
 // diff_ratio: comparing two JSON texts of 10 MB with 1,000 changed lines, by line and by token, divided by `diff` of
 // GNU diffutils on them. Each by turns with its peer in one run, medians. Processes print to /dev/null.
 
-#include "json/jsontext.h"
-#include "payload/textdiff.h"
+#include "base/json/jsontext.h"
+#include "payload/document/textdiff.h"
 
 #include <QCoreApplication>
 #include <QElapsedTimer>

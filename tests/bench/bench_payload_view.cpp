@@ -6,10 +6,10 @@
 // rss_per_payload_byte: resident memory while that is open, the answer of the broker that it is a part of included.
 // Medians.
 
-#include "views/editor/largetextview.h"
-#include "views/payload/payloadeditor.h"
-#include "views/payload/payloadpanel.h"
-#include "views/payload/payloadviews.h"
+#include "views/editor/text/largetextview.h"
+#include "views/editor/payload/payloadeditor.h"
+#include "views/editor/payload/payloadpanel.h"
+#include "views/editor/payload/payloadviews.h"
 
 #include <QApplication>
 #include <QElapsedTimer>

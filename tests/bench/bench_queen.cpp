@@ -6,8 +6,8 @@
 #include "benchtools.h"
 #include "brokers/broker.h"
 #include "brokers/brokerregistry.h"
-#include "letters/letterloader.h"
-#include "letters/lettertablemodel.h"
+#include "messages/list/letterloader.h"
+#include "messages/list/lettertablemodel.h"
 
 #include <QCoreApplication>
 #include <QProcess>

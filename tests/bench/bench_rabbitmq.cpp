@@ -6,7 +6,7 @@
 
 #include "bench/benchtools.h"
 #include "journal/entries/journalrescues.h"
-#include "letters/letterloader.h"
+#include "messages/list/letterloader.h"
 #include "redrive/redriverunner.h"
 #include "support/rabbitserver.h"
 #include "bench/durability.h"

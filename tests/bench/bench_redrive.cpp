@@ -9,7 +9,7 @@
 #include "brokers/brokerregistry.h"
 #include "brokers/queen/queenpaths.h"
 #include "brokers/queen/queenpush.h"
-#include "core/httpclient.h"
+#include "base/core/httpclient.h"
 #include "redrive/redriverunner.h"
 #include "redrive/transactionid.h"
 #include "bench/durability.h"

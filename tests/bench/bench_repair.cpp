@@ -7,8 +7,8 @@
 #include "benchtools.h"
 
 #include "application.h"
-#include "change/change.h"
-#include "core/language.h"
+#include "payload/fix/change.h"
+#include "base/core/language.h"
 #include "practice/fulfilmentorders.h"
 #include "practice/jsondoc.h"
 #include "practice/jsonout.h"
@@ -16,7 +16,7 @@
 #include "practice/rules.h"
 #include "session/profilestore.h"
 #include "session/secretstore.h"
-#include "session/workspace.h"
+#include "triage/workspace/workspace.h"
 #include "tour/driver.h"
 #include "views/window/mainwindow.h"
 

@@ -15,7 +15,7 @@ REASON = "ticket 4711"
 RARE_POLLS = 3600
 # Polls overlap the actions, and bring statistics from before them.
 FREQUENT_POLLS = 1
-# A dialog ignores a confirmation for 0.4 s after its first paint (views/send/readingtime.h).
+# A dialog ignores a confirmation for 0.4 s after its first paint (views/review/send/readingtime.h).
 READING_TIME = 0.5
 WHEEL_UP = 4
 

@@ -2,7 +2,7 @@
 #   fuzz_text -max_total_time=60 tests/fuzz/corpus/text
 # Otherwise test_fuzz replays their corpora as tests.
 file(GLOB sources CONFIGURE_DEPENDS fuzz_*.cpp)
-set(libraries dlo_payload dlo_change dlo_diagnosis dlo_plan dlo_repair)
+set(libraries dlo_triage)
 if(NOT DLO_FUZZ)
     add_executable(test_fuzz replay.cpp)
     target_link_libraries(test_fuzz PRIVATE ${libraries})

@@ -3,7 +3,7 @@
 
 #include "fuzzinput.h"
 
-#include "change/change.h"
+#include "payload/fix/change.h"
 
 namespace {
 

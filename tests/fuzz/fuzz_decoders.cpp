@@ -3,8 +3,8 @@
 
 #include "fuzzinput.h"
 
-#include "content/chain/chainsettings.h"
-#include "content/chain/decryption.h"
+#include "payload/chain/chainsettings.h"
+#include "payload/chain/decryption.h"
 #include "payload/decode/protobufschema.h"
 
 //! An encrypted payload, a NUL and an edit of it; or a codec's answer, stored decoders or a Protobuf schema.

@@ -3,7 +3,7 @@
 
 #include "fuzzinput.h"
 
-#include "payload/editabletext.h"
+#include "payload/document/editabletext.h"
 
 //! The first byte tells where to cut the shown text, the second what to put there; the rest is the payload.
 int LLVMFuzzerTestOneInput(const std::uint8_t *data, std::size_t size)

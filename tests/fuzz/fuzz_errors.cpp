@@ -3,10 +3,10 @@
 
 #include "fuzzinput.h"
 
-#include "brokers/failures/validation/errorreader.h"
-#include "diagnosis/cause.h"
-#include "diagnosis/violationplace.h"
-#include "json/jsonpointer.h"
+#include "messages/diagnosis/validation/errorreader.h"
+#include "messages/diagnosis/cause.h"
+#include "messages/diagnosis/violationplace.h"
+#include "base/json/jsonpointer.h"
 
 // The first line is a payload, and the rest is its error.
 int LLVMFuzzerTestOneInput(const std::uint8_t *data, std::size_t size)

@@ -3,8 +3,8 @@
 
 #include "fuzzinput.h"
 
-#include "repair/derivedfix.h"
-#include "repair/suggestion.h"
+#include "triage/repair/derivedfix.h"
+#include "triage/repair/suggestion.h"
 
 //! The original payload, a NUL, and the edited payload.
 int LLVMFuzzerTestOneInput(const std::uint8_t *data, std::size_t size)

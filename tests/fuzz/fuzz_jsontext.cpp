@@ -3,7 +3,7 @@
 
 #include "fuzzinput.h"
 
-#include "json/jsontext.h"
+#include "base/json/jsontext.h"
 
 namespace {
 

@@ -1,8 +1,8 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-#include "core/keystore/keypair.h"
-#include "core/keystore/pem.h"
+#include "base/core/keystore/keypair.h"
+#include "base/core/keystore/pem.h"
 #include "fuzzinput.h"
 
 #include <openssl/err.h>

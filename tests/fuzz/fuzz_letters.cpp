@@ -3,9 +3,9 @@
 
 #include "fuzzinput.h"
 
-#include "exchange/letterline.h"
-#include "exchange/lettersreader.h"
-#include "json/jsontext.h"
+#include "messages/exchange/letterline.h"
+#include "messages/exchange/lettersreader.h"
+#include "base/json/jsontext.h"
 
 #include <QBuffer>
 

@@ -3,7 +3,7 @@
 
 #include "fuzzinput.h"
 
-#include "masking/maskedmessage.h"
+#include "payload/masking/maskedmessage.h"
 
 using namespace Qt::StringLiterals;
 

@@ -3,8 +3,8 @@
 
 #include "fuzzinput.h"
 
-#include "json/jsonmend.h"
-#include "json/jsontext.h"
+#include "base/json/jsonmend.h"
+#include "base/json/jsontext.h"
 
 #include <ranges>
 

@@ -3,7 +3,7 @@
 
 #include "fuzzinput.h"
 
-#include "plan/planhead.h"
+#include "redrive/plan/planhead.h"
 
 //! The input is the first line of a plan file: what is taken of it is written and read again as the same.
 int LLVMFuzzerTestOneInput(const std::uint8_t *data, std::size_t size)

@@ -3,7 +3,7 @@
 
 #include "fuzzinput.h"
 
-#include "payload/textdiff.h"
+#include "payload/document/textdiff.h"
 
 #include <utility>
 

@@ -3,7 +3,7 @@
 
 #include "fuzzinput.h"
 
-#include "change/change.h"
+#include "payload/fix/change.h"
 
 //! Separated by NUL: a payload, two fields, and a CSV file or date format.
 int LLVMFuzzerTestOneInput(const std::uint8_t *data, std::size_t size)

@@ -32,15 +32,18 @@ QStringList filesBelow(const QStringList &folders, const QStringList &patterns)
     return files;
 }
 
+QStringList allPages()
+{
+    QStringList pages = filesBelow({u"app"_s, u"docs"_s, u"models"_s, u"packaging"_s, u"views"_s}, {u"*.md"_s});
+    for (const QFileInfo &page : QDir(inProject({})).entryInfoList({u"*.md"_s}, QDir::Files))
+        pages.append(page.filePath());
+    return pages;
+}
+
 //! Counts as wc -w does.
 qsizetype wordCount(const QString &text)
 {
     return text.simplified().split(u' ', Qt::SkipEmptyParts).size();
-}
-
-QString withoutTablesAndCode(QString page)
-{
-    return page.remove(QRegularExpression(u"(?ms)^```.*?^```|^[|][^\n]*"_s));
 }
 
 } // namespace
@@ -52,10 +55,8 @@ private Q_SLOTS:
     void linksLeadToFiles()
     {
         const QRegularExpression link(u"(?:\\]\\(|src=\")([^\\s:#)\"]+)[#)\"]"_s);
-        const QStringList pages = filesBelow({u"docs"_s}, {u"*.md"_s})
-            << inProject(u"README.md"_s) << inProject(u"CONTRIBUTING.md"_s);
         int links = 0;
-        for (const QString &page : pages) {
+        for (const QString &page : allPages()) {
             for (const auto &match : link.globalMatch(textOf(page))) {
                 QVERIFY2(QFileInfo(page).dir().exists(match.captured(1)),
                          qPrintable(page + u": "_s + match.captured(1)));
@@ -76,12 +77,12 @@ private Q_SLOTS:
 
     void theManualStaysShort()
     {
-        QCOMPARE(wordCount(withoutTablesAndCode(u"one\n```sh\na\n```\ntwo\n| b | c |\nthree\n```\nd\n```\n"_s)), 3);
-        qsizetype prose = 0;
-        for (const QString &page : filesBelow({u"docs/guide"_s, u"docs/reference"_s}, {u"*.md"_s}))
-            prose += wordCount(withoutTablesAndCode(textOf(page)));
-        QCOMPARE_GT(prose, 10000);
-        QCOMPARE_LE(prose, 25000);
+        qsizetype words = 0;
+        for (const QString &page : allPages())
+            words += wordCount(textOf(page));
+        QCOMPARE_GT(words, 20000);
+        QCOMPARE_LE(words, 52000);
+        QCOMPARE_LE(wordCount(textOf(inProject(u"README.md"_s))), 900);
     }
 
     //! A page name in lower case is a protocol note, or a path from the top of the project.

@@ -19,140 +19,49 @@ struct Include
     bool angled;
 };
 
-//! Which folders a folder may include from (design: app -> views -> models/... -> models/brokers -> models/core).
-const QHash<QString, QStringList> &allowed()
+//! A folder may include itself and the folders before it, unless exceptions() has a rule for it.
+const QStringList &layers()
+{
+    static const QStringList folders
+        = u"models/base models/brokers models/payload models/messages models/journal models/monitoring models/redrive "
+          "models/session models/triage views/common views/editor views/overview views/review views/messages "
+          "views/redrive views/connections views/search views/window app"_s.split(u' ');
+    return folders;
+}
+
+QStringList layersUpTo(const QString &folder)
+{
+    return layers().first(layers().indexOf(folder) + 1);
+}
+
+//! Folders that may include less than their layer may, besides themselves.
+const QHash<QString, QStringList> &exceptions()
 {
     static const QHash<QString, QStringList> table{
-        {u"models/platform"_s, {}},
-        {u"models/core"_s, {u"models/core"_s}},
-        {u"models/json"_s, {u"models/json"_s, u"models/core"_s}},
-        {u"models/storage"_s, {u"models/storage"_s, u"models/json"_s, u"models/core"_s}},
-        {u"models/brokers"_s, {u"models/brokers"_s, u"models/json"_s, u"models/core"_s}},
-        {u"models/exchange"_s,
-         {u"models/exchange"_s, u"models/masking"_s, u"models/content"_s, u"models/letters"_s, u"models/brokers"_s,
-          u"models/json"_s, u"models/core"_s}},
-        {u"models/payload"_s, {u"models/payload"_s, u"models/json"_s, u"models/core"_s}},
-        {u"models/content"_s,
-         {u"models/content"_s, u"models/payload"_s, u"models/brokers"_s, u"models/storage"_s, u"models/json"_s,
-          u"models/core"_s}},
-        {u"models/change"_s,
-         {u"models/change"_s, u"models/content"_s, u"models/payload"_s, u"models/brokers"_s, u"models/storage"_s,
-          u"models/json"_s, u"models/core"_s}},
-        {u"models/diagnosis"_s,
-         {u"models/diagnosis"_s, u"models/masking"_s, u"models/content"_s, u"models/payload"_s, u"models/brokers"_s,
-          u"models/json"_s, u"models/core"_s}},
-        {u"models/masking"_s,
-         {u"models/masking"_s, u"models/content"_s, u"models/payload"_s, u"models/brokers"_s, u"models/json"_s,
-          u"models/core"_s}},
-        {u"models/letters"_s,
-         {u"models/letters"_s, u"models/diagnosis"_s, u"models/content"_s, u"models/masking"_s, u"models/change"_s,
-          u"models/payload"_s, u"models/brokers"_s, u"models/json"_s, u"models/core"_s}},
-        {u"models/journal"_s,
-         {u"models/journal"_s, u"models/masking"_s, u"models/content"_s, u"models/diagnosis"_s, u"models/exchange"_s,
-          u"models/letters"_s, u"models/payload"_s, u"models/brokers"_s, u"models/storage"_s, u"models/json"_s,
-          u"models/core"_s}},
-        {u"models/verification"_s,
-         {u"models/verification"_s, u"models/journal"_s, u"models/letters"_s, u"models/content"_s, u"models/brokers"_s,
-          u"models/core"_s}},
-        {u"models/redrive"_s,
-         {u"models/redrive"_s, u"models/diagnosis"_s, u"models/content"_s, u"models/verification"_s,
-          u"models/journal"_s, u"models/masking"_s, u"models/change"_s, u"models/letters"_s, u"models/payload"_s,
-          u"models/brokers"_s, u"models/json"_s, u"models/core"_s}},
-        {u"models/plan"_s,
-         {u"models/plan"_s, u"models/diagnosis"_s, u"models/content"_s, u"models/redrive"_s, u"models/journal"_s,
-          u"models/change"_s, u"models/exchange"_s, u"models/letters"_s, u"models/payload"_s, u"models/brokers"_s,
-          u"models/storage"_s, u"models/json"_s, u"models/core"_s}},
-        {u"models/drafts"_s,
-         {u"models/drafts"_s, u"models/journal"_s, u"models/letters"_s, u"models/payload"_s, u"models/brokers"_s,
-          u"models/storage"_s, u"models/json"_s, u"models/core"_s}},
-        {u"models/depth"_s,
-         {u"models/depth"_s, u"models/exchange"_s, u"models/brokers"_s, u"models/storage"_s, u"models/json"_s,
-          u"models/core"_s}},
-        {u"models/dlq"_s,
-         {u"models/dlq"_s, u"models/depth"_s, u"models/journal"_s, u"models/letters"_s, u"models/diagnosis"_s,
-          u"models/masking"_s, u"models/content"_s, u"models/brokers"_s, u"models/storage"_s, u"models/core"_s}},
-        {u"models/alerts"_s,
-         {u"models/alerts"_s, u"models/journal"_s, u"models/masking"_s, u"models/depth"_s, u"models/letters"_s,
-          u"models/brokers"_s, u"models/storage"_s, u"models/json"_s, u"models/core"_s}},
-        {u"models/session"_s, {u"models"_s}},
-        {u"models/repair"_s, {u"models"_s}},
-        {u"models/sharing"_s, {u"models"_s}},
-        {u"models/repeats"_s, {u"models"_s}},
-        {u"models/decisions"_s, {u"models"_s}},
-        {u"models/find"_s, {u"models"_s}},
-        {u"models/watch"_s, {u"models"_s}},
-        {u"views/text"_s, {u"views/text"_s, u"models"_s}},
-        {u"views/common"_s, {u"views/common"_s, u"views/text"_s, u"models"_s}},
-        {u"views/depth"_s, {u"views/depth"_s, u"views/common"_s, u"views/text"_s, u"models"_s}},
-        {u"views/editor"_s, {u"views/editor"_s, u"views/common"_s, u"views/text"_s, u"models"_s}},
-        {u"views/payload"_s, {u"views/payload"_s, u"views/editor"_s, u"views/common"_s, u"views/text"_s, u"models"_s}},
-        {u"views/send"_s, {u"views/send"_s, u"views/payload"_s, u"views/common"_s, u"views/text"_s, u"models"_s}},
-        {u"views/review"_s,
-         {u"views/review"_s, u"views/send"_s, u"views/payload"_s, u"views/editor"_s, u"views/common"_s, u"views/text"_s,
-          u"models"_s}},
-        {u"views/letter"_s,
-         {u"views/letter"_s, u"views/review"_s, u"views/send"_s, u"views/payload"_s, u"views/editor"_s,
-          u"views/common"_s, u"views/text"_s, u"models"_s}},
-        {u"views/redrive"_s,
-         {u"views/redrive"_s, u"views/review"_s, u"views/send"_s, u"views/payload"_s, u"views/editor"_s,
-          u"views/common"_s, u"views/text"_s, u"views/export"_s, u"models"_s}},
-        {u"views/history"_s,
-         {u"views/history"_s, u"views/list"_s, u"views/redrive"_s, u"views/review"_s, u"views/letter"_s,
-          u"views/send"_s, u"views/payload"_s, u"views/editor"_s, u"views/common"_s, u"views/text"_s, u"models"_s}},
-        {u"views/connections"_s,
-         {u"views/connections"_s, u"views/depth"_s, u"views/common"_s, u"views/text"_s, u"views/send"_s, u"models"_s}},
-        {u"views/consumers"_s,
-         {u"views/consumers"_s, u"views/depth"_s, u"views/letter"_s, u"views/payload"_s, u"views/editor"_s,
-          u"views/common"_s, u"views/text"_s, u"views/connections"_s, u"views/export"_s, u"views/redrive"_s,
-          u"models"_s}},
-        {u"views/queuesettings"_s,
-         {u"views/queuesettings"_s, u"views/connections"_s, u"views/letter"_s, u"views/common"_s, u"views/text"_s,
-          u"models"_s}},
-        {u"views/list"_s,
-         {u"views/list"_s, u"views/depth"_s, u"views/causes"_s, u"views/common"_s, u"views/text"_s, u"views/send"_s,
-          u"models"_s}},
-        {u"views/export"_s,
-         {u"views/export"_s, u"views/common"_s, u"views/text"_s, u"views/letter"_s, u"views/list"_s, u"models"_s}},
-        {u"views/drafts"_s,
-         {u"views/drafts"_s, u"views/letter"_s, u"views/payload"_s, u"views/list"_s, u"views/common"_s, u"views/text"_s,
-          u"models"_s}},
-        {u"views/alerts"_s,
-         {u"views/alerts"_s, u"views/common"_s, u"views/text"_s, u"views/connections"_s, u"models"_s}},
-        {u"views/causes"_s, {u"views/causes"_s, u"views/common"_s, u"views/text"_s, u"models"_s}},
-        {u"views/help"_s, {u"views/help"_s, u"views/common"_s, u"views/text"_s, u"models/core"_s}},
-        {u"views/find"_s,
-         {u"views/common"_s, u"views/text"_s, u"views/connections"_s, u"views/find"_s, u"views/redrive"_s,
-          u"models"_s}},
-        {u"views/fixes"_s,
-         {u"views/common"_s, u"views/text"_s, u"views/causes"_s, u"views/fixes"_s, u"views/letter"_s,
-          u"views/redrive"_s, u"views/review"_s, u"views/send"_s, u"models"_s}},
-        {u"views/sharing"_s,
-         {u"views/common"_s, u"views/text"_s, u"views/connections"_s, u"views/export"_s, u"views/fixes"_s,
-          u"views/list"_s, u"views/sharing"_s, u"models"_s}},
-        {u"views/masking"_s, {u"views/common"_s, u"views/text"_s, u"views/letter"_s, u"views/masking"_s, u"models"_s}},
-        {u"views/overview"_s,
-         {u"views/common"_s, u"views/text"_s, u"views/causes"_s, u"views/connections"_s, u"views/depth"_s,
-          u"views/overview"_s, u"models"_s}},
-        {u"views/tray"_s,
-         {u"views/alerts"_s, u"views/common"_s, u"views/text"_s, u"views/connections"_s, u"views/export"_s,
-          u"views/letter"_s, u"views/redrive"_s, u"views/tray"_s, u"models"_s}},
-        {u"views/window"_s, {u"views"_s, u"models"_s}},
-        {u"app/practice"_s, {u"app/practice"_s, u"models/payload"_s, u"models/json"_s, u"models/core"_s}},
-        {u"app/command"_s, {u"app/command"_s, u"views/text"_s, u"models"_s}},
-        {u"app"_s, {u"app"_s, u"views"_s, u"models"_s}},
+        {u"models/base/platform"_s, {}},
+        {u"models/redrive"_s, layersUpTo(u"models/journal"_s)},
+        {u"views/common/text"_s, {u"models"_s}},
+        {u"views/overview"_s, layersUpTo(u"views/common"_s)},
+        {u"views/review"_s, layersUpTo(u"views/editor"_s)},
+        // It must not share our beliefs about a broker through our client's code.
+        {u"app/practice"_s, {u"models/base"_s, u"models/payload/decode"_s, u"models/payload/document"_s}},
+        {u"app/command"_s, {u"views/common/text"_s, u"models"_s}},
     };
     return table;
 }
 
-//! Longest key of the table that the file lies in; empty when none.
-QString folderOf(const QString &file)
+//! Empty if the file is in no layer.
+QStringList allowedFor(const QString &file)
 {
-    QString best;
-    for (auto it = allowed().keyBegin(); it != allowed().keyEnd(); ++it) {
-        if (file.startsWith(*it + u'/') && it->size() > best.size())
-            best = *it;
+    for (const auto &[folder, others] : exceptions().asKeyValueRange()) {
+        if (file.startsWith(folder + u'/'))
+            return others + QStringList{folder};
     }
-    return best;
+    for (const QString &folder : layers()) {
+        if (file.startsWith(folder + u'/'))
+            return layersUpTo(folder);
+    }
+    return {};
 }
 
 QStringList sources()
@@ -214,12 +123,10 @@ private Q_SLOTS:
             if (to.isEmpty())
                 continue;
             ++seen;
-            const auto from = folderOf(include.file);
-            QVERIFY2(!from.isEmpty(), qPrintable(include.file + u" lies in no folder of the table"_s));
-            const auto may = allowed().value(from) << u"models/platform"_s; // below everything
+            const auto may = allowedFor(include.file);
             const bool fine
                 = std::ranges::any_of(may, [&](const QString &prefix) { return to.startsWith(prefix + u'/'); });
-            QVERIFY2(fine, qPrintable(u"%1 includes %2, which %3 may not"_s.arg(include.file, to, from)));
+            QVERIFY2(fine, qPrintable(u"%1 may not include %2"_s.arg(include.file, to)));
         }
         QVERIFY(seen > 20);
     }
@@ -241,7 +148,7 @@ private Q_SLOTS:
         static const QStringList network{u"QNetworkAccessManager"_s, u"QNetworkReply"_s};
         for (const auto &include : includes()) {
             if (include.angled && network.contains(include.what))
-                QVERIFY2(include.file.startsWith(u"models/core/"_s),
+                QVERIFY2(include.file.startsWith(u"models/base/core/"_s),
                          qPrintable(include.file + u" includes "_s + include.what));
         }
     }
@@ -252,7 +159,7 @@ private Q_SLOTS:
             if (!include.file.startsWith(u"views/"_s) || include.angled)
                 continue;
             const auto to = target(include);
-            QVERIFY2(!to.startsWith(u"models/brokers/queen/"_s) && to != u"models/core/httpclient.h"_s,
+            QVERIFY2(!to.startsWith(u"models/brokers/queen/"_s) && to != u"models/base/core/httpclient.h"_s,
                      qPrintable(include.file + u" includes "_s + to));
         }
     }
@@ -273,7 +180,7 @@ private Q_SLOTS:
             if (!file.startsWith(u"tests/"_s) && contents(file).replace("suggest()", "").contains("decoder::suggest("))
                 callers << file;
         }
-        QCOMPARE(callers, {u"models/content/encodingdetection.cpp"_s});
+        QCOMPARE(callers, {u"models/payload/fields/encodingdetection.cpp"_s});
     }
 
     void noPayloadMeetsQJson()
@@ -285,14 +192,11 @@ private Q_SLOTS:
                                           u"models/brokers/kafka/commithistory.cpp"_s,
                                           u"models/brokers/kafka/commitprogress.h"_s,
                                           u"models/brokers/rabbitmq/progressstate.h"_s,
-                                          u"models/content/namefields.cpp"_s};
+                                          u"models/payload/fields/namefields.cpp"_s};
+        const QRegularExpression exactFolders(
+            u"^(views|models/(brokers|payload|messages/(?!diagnosis/)\\w+|redrive(?!/verification/)))/"_s);
         for (const auto &include : includes()) {
-            const bool exact = include.file.startsWith(u"models/brokers/"_s)
-                || include.file.startsWith(u"models/payload/"_s) || include.file.startsWith(u"models/change/"_s)
-                || include.file.startsWith(u"models/content/"_s) || include.file.startsWith(u"models/masking/"_s)
-                || include.file.startsWith(u"models/exchange/"_s) || include.file.startsWith(u"models/plan/"_s)
-                || include.file.startsWith(u"models/letters/"_s) || include.file.startsWith(u"models/redrive/"_s)
-                || include.file.startsWith(u"views/"_s);
+            const bool exact = exactFolders.match(include.file).hasMatch();
             if (exact && !withoutPayloads.contains(include.file))
                 QVERIFY2(!include.what.startsWith(u"QJson"_s),
                          qPrintable(include.file + u" includes "_s + include.what));

@@ -42,7 +42,7 @@ private Q_SLOTS:
             u"models/brokers/markhandled.cpp"_s,
             u"models/brokers/queen/queenmergedreader.cpp"_s,
             u"models/brokers/sourceresolver.cpp"_s,
-            u"models/letters/letterloader.cpp"_s,
+            u"models/messages/list/letterloader.cpp"_s,
         };
         const QDir root(QStringLiteral(DLO_SOURCE_DIR));
         QStringList found;

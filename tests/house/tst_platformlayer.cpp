@@ -9,7 +9,7 @@
 
 using namespace Qt::StringLiterals;
 
-//! System headers and conditional compilation stay in the system folders of models/platform.
+//! System headers and conditional compilation stay in the system folders of models/base/platform.
 class TestPlatformLayer : public QObject
 {
     Q_OBJECT
@@ -68,7 +68,7 @@ private Q_SLOTS:
                 QVERIFY(file.open(QIODevice::ReadOnly));
                 const auto uses = systemUses(QString::fromUtf8(file.readAll()));
                 const auto name = root.relativeFilePath(file.fileName());
-                if (name.startsWith("models/platform/linux/"_L1) || name.startsWith("models/platform/windows/"_L1))
+                if (name.startsWith("models/base/platform/linux/"_L1) || name.startsWith("models/base/platform/windows/"_L1))
                     sawLayer |= !uses.isEmpty();
                 else
                     QVERIFY2(uses.isEmpty(), qPrintable(name + u": "_s + uses.join(u", "_s)));

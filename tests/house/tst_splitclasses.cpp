@@ -16,8 +16,8 @@ QStringList knownSplitClasses()
 {
     return {
         u"app/practice/State"_s,
-        u"models/letters/HeadersModel"_s,
-        u"models/letters/LetterTableModel"_s,
+        u"models/messages/list/HeadersModel"_s,
+        u"models/messages/list/LetterTableModel"_s,
     };
 }
 

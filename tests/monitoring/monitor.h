@@ -3,16 +3,16 @@
 
 #pragma once
 
-#include "depth/depthkeeper.h"
+#include "monitoring/depth/depthkeeper.h"
 #include "monitoring/services.h"
 #include "redrive/redriverunner.h"
-#include "repeats/repeatfailuremonitor.h"
+#include "triage/repeats/repeatfailuremonitor.h"
 #include "session/profilestore.h"
 #include "session/secretstore.h"
-#include "session/workspace.h"
+#include "triage/workspace/workspace.h"
 #include "support/await.h"
-#include "watch/alertwatch.h"
-#include "watch/depthrecorder.h"
+#include "triage/watch/alertwatch.h"
+#include "triage/watch/depthrecorder.h"
 
 #include <QDateTime>
 #include <QSignalSpy>

@@ -4,7 +4,7 @@
 #pragma once
 
 #include "brokers/brokerregistry.h"
-#include "core/httpclient.h"
+#include "base/core/httpclient.h"
 #include "support/await.h"
 
 #include <QJsonArray>

@@ -2,10 +2,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 
 #include "brokers/descriptor.h"
-#include "depth/forecast.h"
+#include "monitoring/depth/forecast.h"
 #include "monitoring/monitor.h"
 #include "session/blockagewatch.h"
-#include "session/depthsurvey.h"
+#include "monitoring/depth/depthsurvey.h"
 
 using namespace dlo;
 using namespace dlo::test;

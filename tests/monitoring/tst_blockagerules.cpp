@@ -1,10 +1,10 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-#include "alerts/alertcommand.h"
-#include "alerts/alertengine.h"
-#include "alerts/alertrulejson.h"
-#include "alerts/webhookbody.h"
+#include "monitoring/alerts/alertcommand.h"
+#include "monitoring/alerts/alertengine.h"
+#include "monitoring/alerts/alertrulejson.h"
+#include "monitoring/alerts/webhookbody.h"
 #include "support/await.h"
 #include "support/fakeblockages.h"
 

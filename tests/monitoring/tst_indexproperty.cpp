@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 
 #include "brokers/kafka/kafkaclient.h"
-#include "diagnosis/cause/causekey.h"
-#include "dlq/dlqindex.h"
+#include "messages/diagnosis/cause/causekey.h"
+#include "monitoring/dlq/dlqindex.h"
 #include "journal/marks/journalmarks.h"
 #include "session/session.h"
 #include "support/await.h"

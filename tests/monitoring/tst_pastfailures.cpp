@@ -2,10 +2,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 
 #include "monitoring/services.h"
-#include "diagnosis/cause/causekey.h"
+#include "messages/diagnosis/cause/causekey.h"
 #include "redrive/redriverunner.h"
-#include "dlq/arrivalcount.h"
-#include "dlq/dlqindex.h"
+#include "monitoring/dlq/arrivalcount.h"
+#include "monitoring/dlq/dlqindex.h"
 #include "session/session.h"
 #include "support/await.h"
 #include "support/kafkaserver.h"

@@ -8,7 +8,7 @@ target_link_libraries(dlo_testsupport PUBLIC Qt6::Core Qt6::Network Qt6::Test QC
 # main() of every test executable.
 add_library(dlo_testmain STATIC testmain.h testmain.cpp)
 target_include_directories(dlo_testmain PUBLIC ${PROJECT_SOURCE_DIR}/tests)
-target_link_libraries(dlo_testmain PUBLIC Qt6::Test dlo_translations PRIVATE dlo_core dlo_options)
+target_link_libraries(dlo_testmain PUBLIC Qt6::Test dlo_translations PRIVATE dlo_base dlo_options)
 
 # An SQS of our own, for what no other server does on demand.
 add_library(dlo_sqsstub STATIC sqsstub.h sqsstub.cpp)
@@ -60,7 +60,7 @@ target_link_libraries(dlo_faultrun PUBLIC dlo_redriveclaims dlo_practice dlo_tes
 # Histories of depths to draw and to measure.
 add_library(dlo_depthfixture STATIC depthfixture.h depthfixture.cpp)
 target_include_directories(dlo_depthfixture PUBLIC ${PROJECT_SOURCE_DIR}/tests)
-target_link_libraries(dlo_depthfixture PUBLIC dlo_depth PRIVATE dlo_options)
+target_link_libraries(dlo_depthfixture PUBLIC dlo_monitoring PRIVATE dlo_options)
 
 get_directory_property(targets BUILDSYSTEM_TARGETS)
 foreach(target IN LISTS targets)

@@ -4,7 +4,7 @@
 #include "support/carryout.h"
 
 #include "brokers/queen/queenclient.h"
-#include "core/requestthrottle.h"
+#include "base/core/requestthrottle.h"
 #include "redrive/copysearch.h"
 #include "redrive/redriverunner.h"
 #include "support/fastclock.h"

@@ -3,17 +3,17 @@
 
 #pragma once
 
-#include "depth/depthkeeper.h"
-#include "letters/groups/groupby.h"
-#include "dlq/dlqindex.h"
-#include "session/decisionstore.h"
+#include "monitoring/depth/depthkeeper.h"
+#include "messages/groups/groupby.h"
+#include "monitoring/dlq/dlqindex.h"
+#include "triage/notes/decisionstore.h"
 #include "session/profilestore.h"
 #include "session/secretstore.h"
-#include "session/workspace.h"
+#include "triage/workspace/workspace.h"
 #include "support/await.h"
 #include "support/fakebroker.h"
-#include "watch/changetracker.h"
-#include "watch/depthrecorder.h"
+#include "triage/watch/changetracker.h"
+#include "triage/watch/depthrecorder.h"
 
 #include <QSignalSpy>
 #include <QTemporaryDir>

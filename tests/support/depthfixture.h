@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "depth/depthhistory.h"
+#include "monitoring/depth/depthhistory.h"
 
 #include <QString>
 

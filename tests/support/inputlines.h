@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "platform/console.h"
+#include "base/platform/console.h"
 
 #include <QCoreApplication>
 

@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "session/decisionstore.h"
+#include "triage/notes/decisionstore.h"
 #include "support/await.h"
 
 #include <memory>

@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "views/send/preflightpanel.h"
+#include "views/review/send/preflightpanel.h"
 
 #include <QTest>
 

@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "session/connectionnotes.h"
+#include "triage/notes/connectionnotes.h"
 
 namespace dlo::test {
 

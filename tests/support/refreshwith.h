@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "letters/lettertablemodel.h"
+#include "messages/list/lettertablemodel.h"
 
 namespace dlo::test {
 

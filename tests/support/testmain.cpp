@@ -3,8 +3,8 @@
 
 #include "support/testmain.h"
 
-#include "core/language.h"
-#include "platform/processes.h"
+#include "base/core/language.h"
+#include "base/platform/processes.h"
 
 #include <cstdio>
 #include <map>

@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "views/text/sentences.h"
+#include "views/common/text/sentences.h"
 
 #include <QFrame>
 #include <QPointer>

@@ -5,7 +5,7 @@
 
 #include "views/common/icons.h"
 #include "views/common/style.h"
-#include "views/text/sentences.h"
+#include "views/common/text/sentences.h"
 #include "views/common/banner.h"
 
 #include <QAction>

@@ -5,7 +5,7 @@
 
 #include "views/common/dialogparts.h"
 #include "views/common/fieldlimit.h"
-#include "core/typedvalue.h"
+#include "base/core/typedvalue.h"
 
 #include <QFileDialog>
 #include <QFileInfo>

@@ -3,7 +3,7 @@
 
 #include "views/common/masknotice.h"
 
-#include "masking/displaymask.h"
+#include "payload/masking/displaymask.h"
 #include "views/common/badge.h"
 #include "views/common/plainlabel.h"
 

@@ -3,7 +3,7 @@
 
 #include "views/common/sessioncontroller.h"
 
-#include "session/workspace.h"
+#include "triage/workspace/workspace.h"
 
 namespace dlo {
 

@@ -3,7 +3,7 @@
 
 #include "views/common/timefield.h"
 
-#include "core/typedtime.h"
+#include "base/core/typedtime.h"
 
 #include <QClipboard>
 #include <QGuiApplication>

@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "views/text/visibletext.h"
+#include "views/common/text/visibletext.h"
 
 #include <QStyledItemDelegate>
 

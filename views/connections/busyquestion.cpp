@@ -4,7 +4,7 @@
 #include "views/connections/busyquestion.h"
 
 #include "session/profilestore.h"
-#include "session/workspace.h"
+#include "triage/workspace/workspace.h"
 #include "views/common/dialogparts.h"
 
 #include <QMessageBox>

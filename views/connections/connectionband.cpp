@@ -3,7 +3,7 @@
 
 #include "views/connections/connectionband.h"
 
-#include "core/displaytime.h"
+#include "base/core/displaytime.h"
 #include "session/fileconnection.h"
 #include "session/session.h"
 #include "views/common/badge.h"
@@ -11,8 +11,8 @@
 #include "views/common/plainlabel.h"
 #include "views/common/style.h"
 #include "views/connections/environmentlabel.h"
-#include "views/text/sentences.h"
-#include "views/text/visibletext.h"
+#include "views/common/text/sentences.h"
+#include "views/common/text/visibletext.h"
 #include "views/common/dialogparts.h"
 
 #include <QAccessible>

@@ -4,7 +4,7 @@
 #pragma once
 
 #include "brokers/clientconfig.h"
-#include "core/result.h"
+#include "base/core/result.h"
 #include "session/connectionprofile.h"
 #include "brokers/capabilities.h"
 #include "views/common/colours.h"

@@ -5,7 +5,7 @@
 
 #include "session/blockagewatch.h"
 #include "session/profilestore.h"
-#include "session/workspace.h"
+#include "triage/workspace/workspace.h"
 #include "views/common/fieldlimit.h"
 #include "views/common/pointerhold.h"
 #include "views/common/style.h"

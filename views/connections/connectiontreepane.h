@@ -3,8 +3,8 @@
 
 #pragma once
 
-#include "depth/depthsampler.h"
-#include "session/queuetreemodel.h"
+#include "monitoring/depth/depthsampler.h"
+#include "triage/workspace/queuetreemodel.h"
 #include "views/connections/connectiontreeproxy.h"
 
 #include <QSet>

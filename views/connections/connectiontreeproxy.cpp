@@ -3,14 +3,14 @@
 
 #include "views/connections/connectiontreeproxy.h"
 
-#include "depth/forecastcache.h"
+#include "monitoring/depth/forecastcache.h"
 #include "session/blockagewatch.h"
 #include "session/profilestore.h"
-#include "session/queuetreemodel.h"
-#include "session/workspace.h"
+#include "triage/workspace/queuetreemodel.h"
+#include "triage/workspace/workspace.h"
 #include "views/connections/environmentlabel.h"
-#include "views/depth/forecasttexts.h"
-#include "views/text/blockagetexts.h"
+#include "views/overview/depth/forecasttexts.h"
+#include "views/common/text/blockagetexts.h"
 
 namespace dlo {
 

@@ -9,8 +9,8 @@
 #include "views/common/fieldlimit.h"
 #include "views/common/plainlabel.h"
 #include "views/connections/secretfields.h"
-#include "views/text/componentsentences.h"
-#include "views/text/visibletext.h"
+#include "views/common/text/componentsentences.h"
+#include "views/common/text/visibletext.h"
 #include "views/common/dialogparts.h"
 
 #include <QCheckBox>

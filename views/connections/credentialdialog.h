@@ -4,7 +4,7 @@
 #pragma once
 
 #include "brokers/credential.h"
-#include "core/error.h"
+#include "base/core/error.h"
 #include "session/connectionprofile.h"
 
 #include <QDialog>

@@ -5,11 +5,11 @@
 
 #include "brokers/signin/signinoptions.h"
 #include "session/profilestore.h"
-#include "session/workspace.h"
+#include "triage/workspace/workspace.h"
 #include "views/common/dialogparts.h"
 #include "views/connections/connectioncontroller.h"
 #include "views/connections/connectiontreepane.h"
-#include "watch/changetracker.h"
+#include "triage/watch/changetracker.h"
 
 #include <QSettings>
 

@@ -3,8 +3,8 @@
 
 #include "views/connections/proxyform.h"
 
-#include "core/addressmap.h"
-#include "core/typedvalue.h"
+#include "base/core/addressmap.h"
+#include "base/core/typedvalue.h"
 #include "views/common/fieldlimit.h"
 #include "views/common/plainlabel.h"
 

@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "core/proxysettings.h"
+#include "base/core/proxysettings.h"
 
 #include <QGroupBox>
 #include <QMap>

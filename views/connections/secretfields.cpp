@@ -4,7 +4,7 @@
 #include "views/connections/secretfields.h"
 
 #include "brokers/tlssettings.h"
-#include "core/typedvalue.h"
+#include "base/core/typedvalue.h"
 #include "views/common/dialogparts.h"
 #include "views/common/fieldlimit.h"
 

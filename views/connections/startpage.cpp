@@ -7,8 +7,8 @@
 #include "session/profilestore.h"
 #include "views/common/plainlabel.h"
 #include "views/common/style.h"
-#include "views/text/sentences.h"
-#include "views/text/visibletext.h"
+#include "views/common/text/sentences.h"
+#include "views/common/text/visibletext.h"
 #include "views/common/icons.h"
 
 #include <QAction>

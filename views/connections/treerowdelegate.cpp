@@ -3,14 +3,14 @@
 
 #include "views/connections/treerowdelegate.h"
 
-#include "session/queuenotes.h"
-#include "session/queuetreemodel.h"
+#include "triage/workspace/queuenotes.h"
+#include "triage/workspace/queuetreemodel.h"
 #include "session/session.h"
 #include "views/common/colours.h"
 #include "views/common/pill.h"
 #include "views/common/plainlabel.h"
 #include "views/common/style.h"
-#include "views/text/sentences.h"
+#include "views/common/text/sentences.h"
 #include "views/common/icons.h"
 #include "views/connections/connectiontreeproxy.h"
 

@@ -3,7 +3,7 @@
 
 #include "views/connections/updatedlabel.h"
 
-#include "core/displaytime.h"
+#include "base/core/displaytime.h"
 #include "session/fileconnection.h"
 #include "session/session.h"
 #include "views/common/style.h"

@@ -3,13 +3,13 @@
 
 #include "views/overview/overviewcauses.h"
 
-#include "core/displaytime.h"
-#include "masking/displaymask.h"
-#include "session/decisionstore.h"
-#include "views/causes/overviewcausetexts.h"
+#include "base/core/displaytime.h"
+#include "payload/masking/displaymask.h"
+#include "triage/notes/decisionstore.h"
+#include "views/overview/causes/overviewcausetexts.h"
 #include "views/overview/overviewtexts.h"
-#include "views/text/visibletext.h"
-#include "watch/overviewsource.h"
+#include "views/common/text/visibletext.h"
+#include "triage/watch/overviewsource.h"
 
 using namespace Qt::StringLiterals;
 

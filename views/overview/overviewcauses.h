@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "views/causes/causelist.h"
+#include "views/overview/causes/causelist.h"
 
 namespace dlo {
 

@@ -3,12 +3,12 @@
 
 #include "views/overview/overviewcontroller.h"
 
-#include "dlq/dlqindex.h"
-#include "session/workspace.h"
+#include "monitoring/dlq/dlqindex.h"
+#include "triage/workspace/workspace.h"
 #include "views/overview/overviewpage.h"
 #include "views/overview/overviewwindow.h"
 #include "views/overview/readconsentdialog.h"
-#include "watch/overviewsource.h"
+#include "triage/watch/overviewsource.h"
 #include "views/overview/overviewcauses.h"
 
 #include <QSettings>

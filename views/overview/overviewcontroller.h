@@ -4,7 +4,7 @@
 #pragma once
 
 #include "brokers/progress/blockage.h"
-#include "views/causes/causerequest.h"
+#include "views/overview/causes/causerequest.h"
 
 #include <QObject>
 

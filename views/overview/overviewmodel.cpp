@@ -4,7 +4,7 @@
 #include "views/overview/overviewmodel.h"
 
 #include "views/common/plainlabel.h"
-#include "views/text/changetexts.h"
+#include "views/common/text/changetexts.h"
 
 #include <QLocale>
 

@@ -3,16 +3,16 @@
 
 #include "views/overview/overviewpage.h"
 
-#include "core/displaytime.h"
-#include "masking/displaymask.h"
+#include "base/core/displaytime.h"
+#include "payload/masking/displaymask.h"
 #include "views/common/dialogparts.h"
 #include "views/common/pointerhold.h"
 #include "views/common/style.h"
 #include "views/overview/overviewtable.h"
-#include "watch/overviewsource.h"
+#include "triage/watch/overviewsource.h"
 #include "views/overview/overviewcauses.h"
-#include "views/depth/depthpane.h"
-#include "session/workspace.h"
+#include "views/overview/depth/depthpane.h"
+#include "triage/workspace/workspace.h"
 #include "session/fileconnection.h"
 
 #include <QComboBox>

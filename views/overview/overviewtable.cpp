@@ -5,8 +5,8 @@
 
 #include "views/common/plaintextdelegate.h"
 #include "views/common/rowtable.h"
-#include "views/depth/sparkline.h"
-#include "watch/overviewsource.h"
+#include "views/overview/depth/sparkline.h"
+#include "triage/watch/overviewsource.h"
 
 #include <QKeyEvent>
 #include <QPainter>

@@ -3,14 +3,14 @@
 
 #include "views/overview/overviewtexts.h"
 
-#include "masking/displaymask.h"
-#include "views/depth/forecasttexts.h"
-#include "views/text/blockagetexts.h"
-#include "views/text/causetexts.h"
-#include "views/text/changetexts.h"
-#include "views/text/sentences.h"
-#include "views/text/visibletext.h"
-#include "views/text/decisiontexts.h"
+#include "payload/masking/displaymask.h"
+#include "views/overview/depth/forecasttexts.h"
+#include "views/common/text/blockagetexts.h"
+#include "views/common/text/causetexts.h"
+#include "views/common/text/changetexts.h"
+#include "views/common/text/sentences.h"
+#include "views/common/text/visibletext.h"
+#include "views/common/text/decisiontexts.h"
 
 #include <QCoreApplication>
 #include <QLocale>

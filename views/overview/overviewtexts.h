@@ -4,8 +4,8 @@
 #pragma once
 
 #include "views/common/pill.h"
-#include "watch/overview.h"
-#include "watch/causeoverview.h"
+#include "triage/watch/overview.h"
+#include "triage/watch/causeoverview.h"
 
 namespace dlo {
 

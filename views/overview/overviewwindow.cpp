@@ -5,7 +5,7 @@
 
 #include "views/common/banner.h"
 #include "views/common/dialogparts.h"
-#include "views/depth/depthsaver.h"
+#include "views/overview/depth/depthsaver.h"
 
 #include <QAction>
 #include <QKeyEvent>

@@ -3,8 +3,8 @@
 
 #include "views/overview/presencemonitor.h"
 
-#include "session/workspace.h"
-#include "watch/changetracker.h"
+#include "triage/workspace/workspace.h"
+#include "triage/watch/changetracker.h"
 
 #include <QApplication>
 #include <QWidget>

@@ -3,11 +3,11 @@
 
 #include "views/overview/readconsentdialog.h"
 
-#include "dlq/dlqindex.h"
+#include "monitoring/dlq/dlqindex.h"
 #include "session/session.h"
 #include "views/common/dialogparts.h"
-#include "views/text/sentences.h"
-#include "views/text/visibletext.h"
+#include "views/common/text/sentences.h"
+#include "views/common/text/visibletext.h"
 
 #include <QCheckBox>
 #include <QDialogButtonBox>

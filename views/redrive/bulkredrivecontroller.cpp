@@ -3,21 +3,21 @@
 
 #include "views/redrive/bulkredrivecontroller.h"
 
-#include "plan/methodchoice.h"
-#include "plan/savedplan.h"
+#include "redrive/plan/methodchoice.h"
+#include "redrive/plan/savedplan.h"
 #include "redrive/preflight/plancheck.h"
 #include "session/session.h"
 #include "session/startcheck.h"
 #include "views/redrive/movedialog.h"
 #include "views/review/planreview.h"
 #include "views/redrive/runpane.h"
-#include "views/send/causenotesview.h"
-#include "views/send/questiondialog.h"
-#include "views/send/reviewdialog.h"
-#include "views/text/runtexts.h"
+#include "views/review/send/causenotesview.h"
+#include "views/review/send/questiondialog.h"
+#include "views/review/send/reviewdialog.h"
+#include "views/common/text/runtexts.h"
 #include "views/redrive/progresslist.h"
 #include "views/redrive/movepane.h"
-#include "repeats/redrivesummary.h"
+#include "triage/history/redrivesummary.h"
 #include "views/review/rememberform.h"
 
 #include <QWidget>

@@ -3,10 +3,10 @@
 
 #pragma once
 
-#include "letters/letterlist.h"
-#include "letters/letterstore.h"
-#include "plan/runlauncher.h"
-#include "verification/verification.h"
+#include "messages/list/letterlist.h"
+#include "messages/list/letterstore.h"
+#include "redrive/plan/runlauncher.h"
+#include "redrive/verification/verification.h"
 
 #include <QObject>
 #include <QPointer>

@@ -3,13 +3,13 @@
 
 #include "views/redrive/combinedredrivecontroller.h"
 
-#include "session/workspace.h"
+#include "triage/workspace/workspace.h"
 #include "views/common/dialogparts.h"
 #include "views/redrive/bulkredrivecontroller.h"
 #include "views/redrive/combinedreviewdialog.h"
 #include "views/review/planreview.h"
-#include "views/send/reviewdialog.h"
-#include "views/send/unlockdialog.h"
+#include "views/review/send/reviewdialog.h"
+#include "views/review/send/unlockdialog.h"
 
 #include <QPushButton>
 

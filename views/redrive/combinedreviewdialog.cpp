@@ -9,14 +9,14 @@
 #include "views/common/theme.h"
 #include "views/redrive/connectionreviewdelegate.h"
 #include "views/review/planreview.h"
-#include "views/send/causenotesview.h"
-#include "views/send/reviewdialog.h"
-#include "views/send/unlockdialog.h"
-#include "views/text/plantexts.h"
-#include "views/text/sentences.h"
-#include "views/text/visibletext.h"
+#include "views/review/send/causenotesview.h"
+#include "views/review/send/reviewdialog.h"
+#include "views/review/send/unlockdialog.h"
+#include "views/common/text/plantexts.h"
+#include "views/common/text/sentences.h"
+#include "views/common/text/visibletext.h"
 #include "views/review/rememberform.h"
-#include "views/send/preflightpanel.h"
+#include "views/review/send/preflightpanel.h"
 
 #include <QListView>
 #include <QPushButton>

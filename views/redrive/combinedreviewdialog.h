@@ -4,7 +4,7 @@
 #pragma once
 
 #include "views/redrive/connectionreview.h"
-#include "views/send/confirmationdialog.h"
+#include "views/review/send/confirmationdialog.h"
 
 class QListView;
 class QStackedWidget;

@@ -4,15 +4,15 @@
 #include "views/redrive/connectionreview.h"
 #include <QCheckBox>
 
-#include "core/job.h"
-#include "plan/foundplan.h"
+#include "base/core/job.h"
+#include "redrive/plan/foundplan.h"
 #include "session/profilestore.h"
-#include "session/workspace.h"
+#include "triage/workspace/workspace.h"
 #include "views/redrive/bulkredrivecontroller.h"
 #include "views/review/planreview.h"
-#include "views/send/preflightpanel.h"
-#include "views/send/reviewdialog.h"
-#include "views/text/sentences.h"
+#include "views/review/send/preflightpanel.h"
+#include "views/review/send/reviewdialog.h"
+#include "views/common/text/sentences.h"
 #include "views/redrive/decisionlist.h"
 #include "views/review/rememberform.h"
 

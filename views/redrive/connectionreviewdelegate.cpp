@@ -5,7 +5,7 @@
 
 #include "views/common/pill.h"
 #include "views/common/style.h"
-#include "views/text/sentences.h"
+#include "views/common/text/sentences.h"
 
 #include <QPainter>
 

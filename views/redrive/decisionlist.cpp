@@ -4,8 +4,8 @@
 #include "views/redrive/decisionlist.h"
 
 #include "views/common/plainlabel.h"
-#include "views/text/decisiontexts.h"
-#include "views/text/plantexts.h"
+#include "views/common/text/decisiontexts.h"
+#include "views/common/text/plantexts.h"
 #include "views/common/style.h"
 
 using namespace Qt::StringLiterals;

@@ -4,7 +4,7 @@
 #pragma once
 
 #include "views/common/banner.h"
-#include "views/text/sentences.h"
+#include "views/common/text/sentences.h"
 
 #include <QDialog>
 #include <QTimer>

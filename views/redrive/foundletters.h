@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "decisions/decidedplan.h"
+#include "triage/decisions/decidedplan.h"
 
 namespace dlo {
 

@@ -3,13 +3,13 @@
 
 #include "views/redrive/importdialog.h"
 
-#include "core/typedvalue.h"
-#include "core/job.h"
-#include "exchange/letterline.h"
+#include "base/core/typedvalue.h"
+#include "base/core/job.h"
+#include "messages/exchange/letterline.h"
 #include "session/session.h"
 #include "views/common/dialogparts.h"
-#include "views/text/planfiletexts.h"
-#include "views/text/visibletext.h"
+#include "views/common/text/planfiletexts.h"
+#include "views/common/text/visibletext.h"
 #include "views/common/theme.h"
 
 #include <QCheckBox>

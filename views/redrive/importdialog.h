@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "plan/importtarget.h"
+#include "redrive/plan/importtarget.h"
 #include "views/redrive/fileworkdialog.h"
 
 #include <QPointer>

@@ -4,16 +4,16 @@
 #include "views/redrive/movedialog.h"
 
 #include "brokers/expiry.h"
-#include "core/job.h"
-#include "session/moverules.h"
+#include "base/core/job.h"
+#include "redrive/moverules.h"
 #include "session/session.h"
 #include "views/common/colours.h"
 #include "views/common/dialogparts.h"
 #include "views/common/growtofit.h"
 #include "views/common/visibledelegate.h"
 #include "views/redrive/purgedialog.h"
-#include "views/text/sentences.h"
-#include "views/text/visibletext.h"
+#include "views/common/text/sentences.h"
+#include "views/common/text/visibletext.h"
 #include "views/common/theme.h"
 
 #include <QComboBox>

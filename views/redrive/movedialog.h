@@ -4,7 +4,7 @@
 #pragma once
 
 #include "brokers/moves.h"
-#include "views/send/confirmationdialog.h"
+#include "views/review/send/confirmationdialog.h"
 
 #include <QCoroTask>
 #include <QPointer>

@@ -7,8 +7,8 @@
 #include "views/common/banner.h"
 #include "views/common/dialogparts.h"
 #include "views/redrive/movetexts.h"
-#include "views/text/sentences.h"
-#include "views/text/visibletext.h"
+#include "views/common/text/sentences.h"
+#include "views/common/text/visibletext.h"
 
 #include <QProgressBar>
 #include <QPushButton>

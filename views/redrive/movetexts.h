@@ -4,7 +4,7 @@
 #pragma once
 
 #include "brokers/moves.h"
-#include "views/text/sentences.h"
+#include "views/common/text/sentences.h"
 
 #include <QString>
 

@@ -3,17 +3,17 @@
 
 #include "views/redrive/plancontroller.h"
 
-#include "core/job.h"
-#include "plan/planreader.h"
+#include "base/core/job.h"
+#include "redrive/plan/planreader.h"
 #include "session/session.h"
 #include "views/common/dialogparts.h"
-#include "views/text/visibletext.h"
+#include "views/common/text/visibletext.h"
 #include "views/redrive/importdialog.h"
 #include "views/redrive/bulkredrivecontroller.h"
 #include "views/review/planreview.h"
-#include "views/text/planfiletexts.h"
+#include "views/common/text/planfiletexts.h"
 #include "views/redrive/saveplandialog.h"
-#include "views/send/reviewdialog.h"
+#include "views/review/send/reviewdialog.h"
 
 #include <QFileDialog>
 #include <QFileInfo>

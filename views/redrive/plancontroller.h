@@ -3,9 +3,9 @@
 
 #pragma once
 
-#include "plan/editedexport.h"
-#include "plan/planfault.h"
-#include "plan/savedplan.h"
+#include "redrive/plan/editedexport.h"
+#include "redrive/plan/planfault.h"
+#include "redrive/plan/savedplan.h"
 
 #include <QObject>
 #include <QPointer>

@@ -3,9 +3,9 @@
 
 #include "views/redrive/purgecontroller.h"
 
-#include "views/text/visibletext.h"
+#include "views/common/text/visibletext.h"
 #include "views/redrive/purgedialog.h"
-#include "views/export/exportcontroller.h"
+#include "views/messages/export/exportcontroller.h"
 #include "views/common/windowactions.h"
 
 #include <QAction>

@@ -3,14 +3,14 @@
 
 #include "views/redrive/purgedialog.h"
 
-#include "core/displaytime.h"
+#include "base/core/displaytime.h"
 #include "session/session.h"
 #include "views/common/colours.h"
 #include "views/common/dialogparts.h"
 #include "views/common/growtofit.h"
 #include "views/common/visibledelegate.h"
-#include "views/text/sentences.h"
-#include "views/text/visibletext.h"
+#include "views/common/text/sentences.h"
+#include "views/common/text/visibletext.h"
 
 #include <QCheckBox>
 #include <QComboBox>

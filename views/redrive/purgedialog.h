@@ -4,7 +4,7 @@
 #pragma once
 
 #include "brokers/values.h"
-#include "views/send/confirmationdialog.h"
+#include "views/review/send/confirmationdialog.h"
 
 #include <QPointer>
 

@@ -7,14 +7,14 @@
 #include "journal/entries/runentries.h"
 #include "session/brokerkey.h"
 #include "session/profilestore.h"
-#include "session/workspace.h"
+#include "triage/workspace/workspace.h"
 #include "views/redrive/bulkredrivecontroller.h"
 #include "views/review/planreview.h"
-#include "views/send/questiondialog.h"
-#include "views/send/reopenprogress.h"
-#include "views/send/reviewdialog.h"
-#include "views/text/restoretexts.h"
-#include "views/send/unlockdialog.h"
+#include "views/review/send/questiondialog.h"
+#include "views/review/send/reopenprogress.h"
+#include "views/review/send/reviewdialog.h"
+#include "views/common/text/restoretexts.h"
+#include "views/review/send/unlockdialog.h"
 
 #include <QProgressDialog>
 

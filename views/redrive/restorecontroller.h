@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "session/trashselection.h"
+#include "triage/history/trashselection.h"
 #include "views/common/banner.h"
 
 #include <QDeadlineTimer>

@@ -3,20 +3,20 @@
 
 #include "views/redrive/runcard.h"
 
-#include "core/displaytime.h"
-#include "masking/displaymask.h"
-#include "repeats/latestredrive.h"
-#include "repeats/repeatfailuremonitor.h"
-#include "repeats/repeatfailuretracker.h"
-#include "session/workspace.h"
+#include "base/core/displaytime.h"
+#include "payload/masking/displaymask.h"
+#include "triage/history/latestredrive.h"
+#include "triage/repeats/repeatfailuremonitor.h"
+#include "triage/repeats/repeatfailuretracker.h"
+#include "triage/workspace/workspace.h"
 #include "views/common/dialogparts.h"
 #include "views/redrive/bulkredrivecontroller.h"
 #include "views/redrive/progresslist.h"
 #include "views/redrive/restorecontroller.h"
 #include "views/redrive/runpane.h"
-#include "views/text/restoretexts.h"
-#include "views/text/runtexts.h"
-#include "views/text/visibletext.h"
+#include "views/common/text/restoretexts.h"
+#include "views/common/text/runtexts.h"
+#include "views/common/text/visibletext.h"
 
 #include <QAccessible>
 #include <QAction>

@@ -3,11 +3,11 @@
 
 #include "views/redrive/runcardlist.h"
 
-#include "session/workspace.h"
+#include "triage/workspace/workspace.h"
 #include "views/common/plainlabel.h"
 #include "views/common/style.h"
 #include "views/redrive/runcard.h"
-#include "views/text/visibletext.h"
+#include "views/common/text/visibletext.h"
 
 #include <QEvent>
 #include <QFormLayout>

@@ -6,13 +6,13 @@
 #include "journal/journal.h"
 #include "redrive/pacing/runpacer.h"
 #include "redrive/preflight/plancheck.h"
-#include "repeats/redrivesummary.h"
+#include "triage/history/redrivesummary.h"
 #include "views/common/banner.h"
 #include "views/common/dialogparts.h"
-#include "views/text/pacingtexts.h"
-#include "views/text/runtexts.h"
-#include "views/text/visibletext.h"
-#include "views/text/preflightsentences.h"
+#include "views/common/text/pacingtexts.h"
+#include "views/common/text/runtexts.h"
+#include "views/common/text/visibletext.h"
+#include "views/common/text/preflightsentences.h"
 #include "views/common/style.h"
 
 #include <QAction>

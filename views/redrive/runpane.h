@@ -4,7 +4,7 @@
 #pragma once
 
 #include "redrive/redriverunner.h"
-#include "views/text/sentences.h"
+#include "views/common/text/sentences.h"
 #include "views/redrive/progresspane.h"
 
 #include <QCoroTask>

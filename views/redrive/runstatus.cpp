@@ -5,8 +5,8 @@
 
 #include "views/common/icons.h"
 #include "session/brokerkey.h"
-#include "views/text/runtexts.h"
-#include "views/text/visibletext.h"
+#include "views/common/text/runtexts.h"
+#include "views/common/text/visibletext.h"
 
 #include <QCoreApplication>
 #include <QPainter>

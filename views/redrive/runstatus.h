@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "repeats/redrivesummary.h"
+#include "triage/history/redrivesummary.h"
 #include "views/common/colours.h"
 
 #include <QString>

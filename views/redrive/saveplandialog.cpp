@@ -3,14 +3,14 @@
 
 #include "views/redrive/saveplandialog.h"
 
-#include "core/errorcode.h"
-#include "core/job.h"
-#include "exchange/letterline.h"
+#include "base/core/errorcode.h"
+#include "base/core/job.h"
+#include "messages/exchange/letterline.h"
 #include "views/common/dialogparts.h"
 #include "views/common/fieldlimit.h"
 #include "views/review/lookthrough.h"
-#include "views/text/planfiletexts.h"
-#include "core/typedvalue.h"
+#include "views/common/text/planfiletexts.h"
+#include "base/core/typedvalue.h"
 
 #include <QDateTime>
 #include <QDir>

@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "plan/planwriter.h"
+#include "redrive/plan/planwriter.h"
 #include "views/redrive/fileworkdialog.h"
 
 class QCheckBox;

@@ -3,16 +3,16 @@
 
 #include "views/review/advancedform.h"
 
-#include "core/displaytime.h"
-#include "plan/plandraft.h"
+#include "base/core/displaytime.h"
+#include "redrive/plan/plandraft.h"
 #include "session/session.h"
 #include "views/common/dialogparts.h"
 #include "views/review/destinationform.h"
 #include "views/review/paceform.h"
 #include "views/review/routeform.h"
 #include "views/review/startform.h"
-#include "views/text/plantexts.h"
-#include "views/text/sentences.h"
+#include "views/common/text/plantexts.h"
+#include "views/common/text/sentences.h"
 
 #include <QCheckBox>
 #include <QVBoxLayout>

@@ -6,7 +6,7 @@
 #include "views/common/filterchip.h"
 #include "views/common/plainlabel.h"
 #include "views/common/style.h"
-#include "views/text/conditiontexts.h"
+#include "views/common/text/conditiontexts.h"
 
 #include <QScrollBar>
 

@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "session/conditions.h"
+#include "triage/notes/conditions.h"
 
 #include <QScrollArea>
 

@@ -4,13 +4,13 @@
 #include "views/review/destinationform.h"
 
 #include "brokers/descriptor.h"
-#include "plan/plandraft.h"
+#include "redrive/plan/plandraft.h"
 #include "session/session.h"
 #include "views/common/dialogparts.h"
 #include "views/common/fieldlimit.h"
 #include "views/common/visibledelegate.h"
 #include "views/review/routeform.h"
-#include "views/text/visibletext.h"
+#include "views/common/text/visibletext.h"
 
 #include <QAbstractItemView>
 #include <QComboBox>

@@ -3,9 +3,9 @@
 
 #include "views/review/headerchangesview.h"
 
-#include "masking/displaymask.h"
+#include "payload/masking/displaymask.h"
 #include "views/common/dialogparts.h"
-#include "views/text/headersentences.h"
+#include "views/common/text/headersentences.h"
 
 #include <QFontDatabase>
 #include <QPlainTextEdit>

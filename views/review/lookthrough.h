@@ -3,8 +3,8 @@
 
 #pragma once
 
-#include "core/job.h"
-#include "letters/manyletters.h"
+#include "base/core/job.h"
+#include "messages/list/manyletters.h"
 #include "redrive/plannedletters.h"
 
 namespace dlo {

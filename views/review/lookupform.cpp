@@ -3,13 +3,13 @@
 
 #include "views/review/lookupform.h"
 
-#include "change/values/valuelookup.h"
-#include "core/userfile.h"
-#include "core/job.h"
-#include "plan/lookuptemplate.h"
+#include "payload/fix/values/valuelookup.h"
+#include "base/core/userfile.h"
+#include "base/core/job.h"
+#include "redrive/plan/lookuptemplate.h"
 #include "views/common/dialogparts.h"
 #include "views/common/filefield.h"
-#include "views/text/changesentences.h"
+#include "views/common/text/changesentences.h"
 
 #include <QFileDialog>
 #include <QFormLayout>

@@ -3,15 +3,15 @@
 
 #include "views/review/messagediffview.h"
 
-#include "core/job.h"
+#include "base/core/job.h"
 #include "redrive/preparedmessage.h"
 #include "session/session.h"
 #include "views/common/dialogparts.h"
-#include "views/payload/diffview.h"
-#include "views/payload/payloadtext.h"
+#include "views/editor/payload/diffview.h"
+#include "views/editor/payload/payloadtext.h"
 #include "views/review/headerchangesview.h"
-#include "views/send/reviewdialog.h"
-#include "views/text/sentences.h"
+#include "views/review/send/reviewdialog.h"
+#include "views/common/text/sentences.h"
 
 #include <QVBoxLayout>
 

@@ -4,7 +4,7 @@
 #pragma once
 
 #include "brokers/finding.h"
-#include "plan/plandraft.h"
+#include "redrive/plan/plandraft.h"
 
 #include <QObject>
 #include <QPointer>

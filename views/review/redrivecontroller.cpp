@@ -4,12 +4,12 @@
 #include "views/review/redrivecontroller.h"
 
 #include "session/session.h"
-#include "views/text/sentences.h"
+#include "views/common/text/sentences.h"
 #include "views/review/planreview.h"
-#include "views/send/causenotesview.h"
-#include "views/send/reviewdialog.h"
-#include "views/text/entrytexts.h"
-#include "views/send/questiondialog.h"
+#include "views/review/send/causenotesview.h"
+#include "views/review/send/reviewdialog.h"
+#include "views/common/text/entrytexts.h"
+#include "views/review/send/questiondialog.h"
 
 using namespace Qt::StringLiterals;
 

@@ -3,8 +3,8 @@
 
 #pragma once
 
-#include "decisions/reviewedcauses.h"
-#include "plan/plandraft.h"
+#include "triage/decisions/reviewedcauses.h"
+#include "redrive/plan/plandraft.h"
 
 #include <QPointer>
 #include <QWidget>

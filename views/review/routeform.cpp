@@ -3,7 +3,7 @@
 
 #include "views/review/routeform.h"
 
-#include "views/text/visibletext.h"
+#include "views/common/text/visibletext.h"
 
 #include <QHBoxLayout>
 #include <QLabel>

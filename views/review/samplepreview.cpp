@@ -3,10 +3,10 @@
 
 #include "views/review/samplepreview.h"
 
-#include "content/decodedmessage.h"
-#include "content/headerchanges.h"
+#include "payload/fields/decodedmessage.h"
+#include "payload/fields/headerchanges.h"
 #include "payload/decode/registrycodec.h"
-#include "plan/messagechange.h"
+#include "redrive/plan/messagechange.h"
 
 namespace dlo {
 

@@ -4,9 +4,9 @@
 #pragma once
 
 #include "brokers/broker.h"
-#include "change/change.h"
+#include "payload/fix/change.h"
 #include "redrive/republishrules.h"
-#include "views/payload/payloadtext.h"
+#include "views/editor/payload/payloadtext.h"
 
 namespace dlo {
 

@@ -4,7 +4,7 @@
 #pragma once
 
 #include "brokers/broker.h"
-#include "plan/savedplan.h"
+#include "redrive/plan/savedplan.h"
 
 #include <QWidget>
 

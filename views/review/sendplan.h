@@ -5,7 +5,7 @@
 
 #include "brokers/values.h"
 #include "journal/verdict.h"
-#include "payload/editabletext.h"
+#include "payload/document/editabletext.h"
 
 namespace dlo {
 

@@ -3,10 +3,10 @@
 
 #include "views/review/startform.h"
 
-#include "core/displaytime.h"
+#include "base/core/displaytime.h"
 #include "views/common/dialogparts.h"
 #include "views/common/timefield.h"
-#include "views/text/runtexts.h"
+#include "views/common/text/runtexts.h"
 
 #include <QCheckBox>
 #include <QHBoxLayout>

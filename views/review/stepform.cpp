@@ -3,13 +3,13 @@
 
 #include "views/review/stepform.h"
 
-#include "change/values/conversionargument.h"
-#include "content/headerchanges.h"
+#include "payload/fix/values/conversionargument.h"
+#include "payload/fields/headerchanges.h"
 #include "views/common/dialogparts.h"
 #include "views/common/style.h"
 #include "views/review/lookupform.h"
-#include "views/text/changesentences.h"
-#include "views/text/steptexts.h"
+#include "views/common/text/changesentences.h"
+#include "views/common/text/steptexts.h"
 
 #include <QCheckBox>
 #include <QComboBox>

@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "change/fixstep.h"
+#include "payload/fix/fixstep.h"
 
 #include <QWidget>
 

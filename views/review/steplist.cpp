@@ -3,17 +3,17 @@
 
 #include "views/review/steplist.h"
 
-#include "change/headerstep.h"
-#include "content/headerchanges.h"
-#include "core/job.h"
-#include "masking/displaymask.h"
+#include "payload/fix/headerstep.h"
+#include "payload/fields/headerchanges.h"
+#include "base/core/job.h"
+#include "payload/masking/displaymask.h"
 #include "views/common/dialogparts.h"
 #include "views/common/masknotice.h"
 #include "views/common/style.h"
 #include "views/review/stepform.h"
-#include "views/text/changesentences.h"
-#include "views/text/decodersentences.h"
-#include "views/text/steptexts.h"
+#include "views/common/text/changesentences.h"
+#include "views/common/text/decodersentences.h"
+#include "views/common/text/steptexts.h"
 
 #include <QMenu>
 #include <QPushButton>

@@ -1,65 +1,14 @@
+# The main window, the tray icon, links and the manual.
 dlo_add_library(NAME views_window ROOT ${PROJECT_SOURCE_DIR}
-    SOURCES
-        causerouter.cpp
-        causerouter.h
-        aboutdialog.cpp
-        aboutdialog.h
-        actiongate.cpp
-        actiongate.h
-        activitypane.cpp
-        activitypane.h
-        commandpalette.cpp
-        commandpalette.h
-        depthcontroller.cpp
-        depthcontroller.h
-        editcommands.cpp
-        editcommands.h
-        flatcontrols.cpp
-        flatcontrols.h
-        flatscrollbar.cpp
-        flatscrollbar.h
-        journalnotice.cpp
-        journalnotice.h
-        limitationnotice.cpp
-        limitationnotice.h
-        listdeferral.cpp
-        listdeferral.h
-        mainwindow.cpp
-        mainwindow.h
-        menus.cpp
-        menus.h
-        noticeoverlay.cpp
-        noticeoverlay.h
-        pane.h
-        panenavigator.cpp
-        panenavigator.h
-        panesizes.cpp
-        panesizes.h
-        preferences.cpp
-        preferences.h
-        preferencesdialog.cpp
-        preferencesdialog.h
-        queueheading.cpp
-        queueheading.h
-        queuepage.cpp
-        queuepage.h
-        queuepanes.cpp
-        queuepanes.h
-        statusline.cpp
-        statusline.h
-        summaryfooter.cpp
-        summaryfooter.h
-        summaryupdater.cpp
-        summaryupdater.h
-        textzoom.cpp
-        textzoom.h
-        treelayoutguard.h
-        windowlayout.cpp
-        windowlayout.h
-        windownotice.cpp
-        windownotice.h
-        windowservices.cpp
-        windowservices.h
-        windowstyle.cpp
-        windowstyle.h
-    LINK dlo_views_alerts dlo_views_connections dlo_views_consumers dlo_views_queuesettings dlo_views_drafts dlo_views_export dlo_views_help dlo_views_history dlo_views_overview dlo_views_find dlo_views_fixes dlo_views_sharing dlo_views_masking dlo_views_tray)
+    LINK dlo_views_search)
+
+# The guide, the reference, the changelog and their images. Editing one compiles only this resource again.
+file(GLOB manual_files CONFIGURE_DEPENDS
+    ${PROJECT_SOURCE_DIR}/CHANGELOG.md
+    ${PROJECT_SOURCE_DIR}/docs/guide/*.md
+    ${PROJECT_SOURCE_DIR}/docs/reference/*.md
+    ${PROJECT_SOURCE_DIR}/docs/reference/brokers/*.md
+    ${PROJECT_SOURCE_DIR}/models/journal/FORMAT.md
+    ${PROJECT_SOURCE_DIR}/models/*/*/FORMAT.md
+    ${PROJECT_SOURCE_DIR}/packaging/screenshots/*.png)
+qt_add_resources(dlo_views_window manual PREFIX /manual BASE ${PROJECT_SOURCE_DIR} FILES ${manual_files})

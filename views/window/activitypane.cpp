@@ -3,15 +3,15 @@
 
 #include "views/window/activitypane.h"
 
-#include "masking/displaymask.h"
-#include "content/maskmarker.h"
+#include "payload/masking/displaymask.h"
+#include "payload/fields/maskmarker.h"
 #include "session/session.h"
 #include "views/common/dialogparts.h"
 #include "views/common/icons.h"
 #include "views/common/plaintextdelegate.h"
 #include "views/common/rowtable.h"
 #include "views/common/visiblelines.h"
-#include "views/text/sentences.h"
+#include "views/common/text/sentences.h"
 
 #include <QAction>
 #include <QClipboard>

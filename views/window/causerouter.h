@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "views/causes/causerequest.h"
+#include "views/overview/causes/causerequest.h"
 
 #include <QObject>
 

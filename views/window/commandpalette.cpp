@@ -3,22 +3,22 @@
 
 #include "views/window/commandpalette.h"
 
-#include "core/displaytime.h"
-#include "letters/search/lettersearch.h"
-#include "letters/search/searchphrase.h"
-#include "letters/search/valuelist.h"
+#include "base/core/displaytime.h"
+#include "messages/search/lettersearch.h"
+#include "messages/search/searchphrase.h"
+#include "messages/search/valuelist.h"
 #include "session/profilestore.h"
 #include "session/session.h"
-#include "session/workspace.h"
-#include "sharing/deeplink.h"
+#include "triage/workspace/workspace.h"
+#include "triage/sharing/deeplink.h"
 #include "views/common/colours.h"
 #include "views/common/dialogparts.h"
 #include "views/common/icons.h"
 #include "views/common/windowactions.h"
-#include "views/list/searchline.h"
-#include "views/text/searchsentences.h"
-#include "views/text/sentences.h"
-#include "views/text/visibletext.h"
+#include "views/messages/list/searchline.h"
+#include "views/common/text/searchsentences.h"
+#include "views/common/text/sentences.h"
+#include "views/common/text/visibletext.h"
 
 #include <QApplication>
 #include <QHeaderView>

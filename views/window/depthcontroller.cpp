@@ -3,14 +3,14 @@
 
 #include "views/window/depthcontroller.h"
 
-#include "alerts/alertrulestore.h"
-#include "session/workspace.h"
-#include "views/alerts/alerttexts.h"
-#include "views/depth/depthchartview.h"
-#include "views/depth/depthpane.h"
-#include "views/depth/runmarks.h"
-#include "views/list/letterspane.h"
-#include "watch/alertwatch.h"
+#include "monitoring/alerts/alertrulestore.h"
+#include "triage/workspace/workspace.h"
+#include "views/connections/alerts/alerttexts.h"
+#include "views/overview/depth/depthchartview.h"
+#include "views/overview/depth/depthpane.h"
+#include "views/overview/depth/runmarks.h"
+#include "views/messages/list/letterspane.h"
+#include "triage/watch/alertwatch.h"
 
 namespace dlo {
 

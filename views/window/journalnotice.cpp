@@ -3,8 +3,8 @@
 
 #include "views/window/journalnotice.h"
 
-#include "session/workspace.h"
-#include "views/send/questiondialog.h"
+#include "triage/workspace/workspace.h"
+#include "views/review/send/questiondialog.h"
 
 #include <QAction>
 #include <QDir>

@@ -5,7 +5,7 @@
 
 #include "session/fileconnection.h"
 #include "session/session.h"
-#include "session/workspace.h"
+#include "triage/workspace/workspace.h"
 #include "views/window/windowlayout.h"
 
 namespace dlo {

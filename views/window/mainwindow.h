@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "views/find/findactions.h"
+#include "views/search/findactions.h"
 #include "views/window/pane.h"
 #include "views/window/windowservices.h"
 

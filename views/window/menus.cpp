@@ -3,9 +3,9 @@
 
 #include "views/window/menus.h"
 
-#include "views/find/findactions.h"
-#include "views/fixes/fixactions.h"
-#include "views/letter/letteractions.h"
+#include "views/search/findactions.h"
+#include "views/redrive/fixes/fixactions.h"
+#include "views/messages/message/letteractions.h"
 #include "views/window/editcommands.h"
 #include "views/common/windowactions.h"
 

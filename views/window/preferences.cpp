@@ -3,8 +3,8 @@
 
 #include "views/window/preferences.h"
 
-#include "core/language.h"
-#include "letters/letterloader.h"
+#include "base/core/language.h"
+#include "messages/list/letterloader.h"
 
 #include <QLocale>
 #include <QSettings>

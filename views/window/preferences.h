@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "core/displaytime.h"
+#include "base/core/displaytime.h"
 #include "views/common/theme.h"
 
 #include <QObject>

@@ -5,10 +5,10 @@
 
 #include "views/common/banner.h"
 #include "views/common/dialogparts.h"
-#include "views/text/visibletext.h"
-#include "views/history/retentionform.h"
-#include "platform/autostart.h"
-#include "platform/desktop.h"
+#include "views/common/text/visibletext.h"
+#include "views/redrive/history/retentionform.h"
+#include "base/platform/autostart.h"
+#include "base/platform/desktop.h"
 
 #include <QComboBox>
 #include <QDialogButtonBox>

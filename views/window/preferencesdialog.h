@@ -4,7 +4,7 @@
 #pragma once
 
 #include "views/window/preferences.h"
-#include "platform/autostart.h"
+#include "base/platform/autostart.h"
 
 #include <QDialog>
 

@@ -4,15 +4,15 @@
 #include "views/window/queueheading.h"
 
 #include "brokers/queueroles.h"
-#include "core/displaytime.h"
+#include "base/core/displaytime.h"
 #include "session/fileconnection.h"
 #include "session/session.h"
 #include "views/common/dialogparts.h"
 #include "views/common/style.h"
-#include "views/text/changetexts.h"
-#include "views/text/sentences.h"
-#include "views/text/visibletext.h"
-#include "watch/changetracker.h"
+#include "views/common/text/changetexts.h"
+#include "views/common/text/sentences.h"
+#include "views/common/text/visibletext.h"
+#include "triage/watch/changetracker.h"
 
 #include <QEvent>
 #include <QHBoxLayout>

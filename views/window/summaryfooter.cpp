@@ -3,17 +3,17 @@
 
 #include "views/window/summaryfooter.h"
 
-#include "core/displaytime.h"
-#include "dlq/dlqindex.h"
-#include "letters/expirywatch.h"
+#include "base/core/displaytime.h"
+#include "monitoring/dlq/dlqindex.h"
+#include "messages/list/expirywatch.h"
 #include "session/blockagewatch.h"
 #include "session/session.h"
 #include "views/common/dialogparts.h"
 #include "views/common/style.h"
-#include "views/consumers/blockedcell.h"
+#include "views/connections/consumers/blockedcell.h"
 #include "views/redrive/runcard.h"
-#include "views/text/blockagetexts.h"
-#include "views/text/visibletext.h"
+#include "views/common/text/blockagetexts.h"
+#include "views/common/text/visibletext.h"
 
 #include <QDateTime>
 #include <QVBoxLayout>

@@ -4,8 +4,8 @@
 #pragma once
 
 #include "brokers/progress/blockage.h"
-#include "core/job.h"
-#include "repeats/latestredrive.h"
+#include "base/core/job.h"
+#include "triage/history/latestredrive.h"
 
 #include <QWidget>
 

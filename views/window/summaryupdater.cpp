@@ -3,9 +3,9 @@
 
 #include "views/window/summaryupdater.h"
 
-#include "dlq/dlqindex.h"
+#include "monitoring/dlq/dlqindex.h"
 #include "session/session.h"
-#include "session/workspace.h"
+#include "triage/workspace/workspace.h"
 #include "views/window/windowlayout.h"
 
 #include <QApplication>

@@ -4,8 +4,8 @@
 #include "views/window/windownotice.h"
 
 #include "session/session.h"
-#include "views/text/sentences.h"
-#include "views/history/runscontroller.h"
+#include "views/common/text/sentences.h"
+#include "views/redrive/history/runscontroller.h"
 
 #include <QAction>
 #include <QDateTime>

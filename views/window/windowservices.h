@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "views/fixes/fixactions.h"
+#include "views/redrive/fixes/fixactions.h"
 
 #include <QString>
 

@@ -4,7 +4,7 @@
 #include "command/diagnose/batchadvice.h"
 
 #include "command/filterargument.h"
-#include "letters/groups/searchline.h"
+#include "messages/groups/searchline.h"
 
 #include <QSet>
 

@@ -8,10 +8,10 @@
 #include "command/filterargument.h"
 #include "command/letterfilter.h"
 #include "command/queuecheck.h"
-#include "exchange/letterswriter.h"
-#include "letters/groups/searchline.h"
-#include "platform/shell.h"
-#include "storage/lockedfile.h"
+#include "messages/exchange/letterswriter.h"
+#include "messages/groups/searchline.h"
+#include "base/platform/shell.h"
+#include "base/storage/lockedfile.h"
 
 using namespace Qt::StringLiterals;
 

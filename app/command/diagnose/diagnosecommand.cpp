@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-#include "core/job.h"
+#include "base/core/job.h"
 #include "command/command.h"
 
 #include "command/commandfiles.h"
@@ -13,8 +13,8 @@
 #include "command/queuecheck.h"
 #include "command/readwarnings.h"
 #include "command/stoponinterrupt.h"
-#include "core/typedvalue.h"
-#include "sharing/filebroker.h"
+#include "base/core/typedvalue.h"
+#include "triage/sharing/filebroker.h"
 
 using namespace Qt::StringLiterals;
 

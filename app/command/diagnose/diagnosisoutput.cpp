@@ -3,7 +3,7 @@
 
 #include "command/diagnose/diagnosisoutput.h"
 
-#include "core/job.h"
+#include "base/core/job.h"
 #include "command/causejson.h"
 #include "command/counted.h"
 #include "command/diagnose/batchadvice.h"
@@ -11,13 +11,13 @@
 #include "command/filterargument.h"
 #include "command/letterfilter.h"
 #include "command/stoponinterrupt.h"
-#include "diagnosis/cause/causekey.h"
-#include "json/utf8.h"
-#include "letters/groups/searchline.h"
-#include "views/text/causetexts.h"
-#include "views/text/diagnosistexts.h"
-#include "views/text/fixtexts.h"
-#include "views/text/steptexts.h"
+#include "messages/diagnosis/cause/causekey.h"
+#include "base/json/utf8.h"
+#include "messages/groups/searchline.h"
+#include "views/common/text/causetexts.h"
+#include "views/common/text/diagnosistexts.h"
+#include "views/common/text/fixtexts.h"
+#include "views/common/text/steptexts.h"
 
 #include <QCoroFuture>
 #include <QtConcurrentMap>

@@ -5,7 +5,7 @@
 
 #include "command/commandcontext.h"
 #include "command/diagnose/diagnosisreport.h"
-#include "diagnosis/culprits.h"
+#include "messages/diagnosis/culprits.h"
 
 namespace dlo {
 

@@ -3,13 +3,13 @@
 
 #include "command/diagnose/diagnosisreport.h"
 
-#include "content/chain/decoderchain.h"
-#include "diagnosis/cause.h"
-#include "diagnosis/remainingfault.h"
-#include "letters/groups/chunks.h"
-#include "plan/changescope.h"
-#include "plan/messagechange.h"
-#include "views/text/causetexts.h"
+#include "payload/chain/decoderchain.h"
+#include "messages/diagnosis/cause.h"
+#include "messages/diagnosis/remainingfault.h"
+#include "messages/groups/chunks.h"
+#include "redrive/plan/changescope.h"
+#include "redrive/plan/messagechange.h"
+#include "views/common/text/causetexts.h"
 
 #include <map>
 

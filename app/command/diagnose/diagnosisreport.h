@@ -4,8 +4,8 @@
 #pragma once
 
 #include "command/diagnose/editfiles.h"
-#include "diagnosis/diagnosis.h"
-#include "repair/fixoffer.h"
+#include "messages/diagnosis/diagnosis.h"
+#include "triage/repair/fixoffer.h"
 
 namespace dlo {
 

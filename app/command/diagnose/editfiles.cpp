@@ -3,8 +3,8 @@
 
 #include "command/diagnose/editfiles.h"
 
-#include "content/jsonequal.h"
-#include "core/userfile.h"
+#include "payload/fields/jsonequal.h"
+#include "base/core/userfile.h"
 
 using namespace Qt::StringLiterals;
 

@@ -3,8 +3,8 @@
 
 #pragma once
 
-#include "content/messagedecoder.h"
-#include "repair/messageedit.h"
+#include "payload/fields/messagedecoder.h"
+#include "triage/repair/messageedit.h"
 
 namespace dlo {
 

@@ -3,15 +3,15 @@
 
 #include "command/diagnose/suggestedfixes.h"
 
-#include "change/headerjson.h"
-#include "content/headerchanges.h"
-#include "plan/messagechange.h"
+#include "payload/fix/headerjson.h"
+#include "payload/fields/headerchanges.h"
+#include "redrive/plan/messagechange.h"
 #include "redrive/plantotals.h"
 #include "session/heldfixes.h"
-#include "sharing/filebroker.h"
-#include "sharing/filefixes.h"
-#include "views/text/changesentences.h"
-#include "session/decisionstore.h"
+#include "triage/sharing/filebroker.h"
+#include "triage/sharing/filefixes.h"
+#include "views/common/text/changesentences.h"
+#include "triage/notes/decisionstore.h"
 
 using namespace Qt::StringLiterals;
 

@@ -7,9 +7,9 @@
 #include "command/jsonrecord.h"
 #include "command/paceoptions.h"
 #include "command/stoponinterrupt.h"
-#include "content/chain/queuedecoders.h"
+#include "payload/chain/queuedecoders.h"
 #include "session/brokerkey.h"
-#include "views/text/drafttexts.h"
+#include "views/common/text/drafttexts.h"
 
 using namespace Qt::StringLiterals;
 

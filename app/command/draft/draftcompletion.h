@@ -4,7 +4,7 @@
 #pragma once
 
 #include "command/commandcontext.h"
-#include "plan/plandraft.h"
+#include "redrive/plan/plandraft.h"
 
 namespace dlo {
 

@@ -3,9 +3,9 @@
 
 #include "command/draft/headeroptions.h"
 
-#include "content/exactstring.h"
-#include "content/headerchanges.h"
-#include "views/text/changesentences.h"
+#include "payload/fields/exactstring.h"
+#include "payload/fields/headerchanges.h"
+#include "views/common/text/changesentences.h"
 
 using namespace Qt::StringLiterals;
 

@@ -12,7 +12,7 @@
 #include "command/paceoptions.h"
 #include "command/queuecheck.h"
 #include "command/valueoptions.h"
-#include "core/typedvalue.h"
+#include "base/core/typedvalue.h"
 
 #include <array>
 

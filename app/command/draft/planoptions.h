@@ -5,9 +5,9 @@
 
 #include "command/commandcontext.h"
 #include "command/commandpage.h"
-#include "plan/editedexport.h"
-#include "plan/planchoices.h"
-#include "session/savedfix.h"
+#include "redrive/plan/editedexport.h"
+#include "redrive/plan/planchoices.h"
+#include "redrive/plan/savedfix.h"
 
 // The options that fill a PlanDraft. What is wrong with them has been reported when an ExitCode is returned.
 namespace dlo::planoptions {

@@ -3,7 +3,7 @@
 
 #include "command/draft/planselection.h"
 
-#include "core/job.h"
+#include "base/core/job.h"
 #include "brokers/queueroles.h"
 #include "command/commandfiles.h"
 #include "command/counted.h"
@@ -11,10 +11,10 @@
 #include "command/jsonrecord.h"
 #include "command/namelookup.h"
 #include "command/queuecheck.h"
-#include "plan/methodchoice.h"
+#include "redrive/plan/methodchoice.h"
 #include "command/readwarnings.h"
-#include "content/chain/queuedecoders.h"
-#include "core/typedvalue.h"
+#include "payload/chain/queuedecoders.h"
+#include "base/core/typedvalue.h"
 
 using namespace Qt::StringLiterals;
 

@@ -5,7 +5,7 @@
 
 #include "command/draft/planoptions.h"
 #include "command/letterfilter.h"
-#include "plan/plandraft.h"
+#include "redrive/plan/plandraft.h"
 #include "redrive/preflight/preflightcheck.h"
 
 namespace dlo {

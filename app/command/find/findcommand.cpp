@@ -8,15 +8,15 @@
 #include "command/find/findoutput.h"
 #include "command/progressline.h"
 #include "command/shelldamage.h"
-#include "find/messagefinder.h"
-#include "find/findsource.h"
-#include "letters/search/lettersearch.h"
-#include "session/historydecoder.h"
+#include "triage/find/messagefinder.h"
+#include "triage/find/findsource.h"
+#include "messages/search/lettersearch.h"
+#include "triage/history/historydecoder.h"
 #include "session/profilestore.h"
-#include "views/text/findtexts.h"
-#include "views/text/searchsentences.h"
-#include "views/text/sentences.h"
-#include "views/text/steptexts.h"
+#include "views/common/text/findtexts.h"
+#include "views/common/text/searchsentences.h"
+#include "views/common/text/sentences.h"
+#include "views/common/text/steptexts.h"
 
 #include <QCoroSignal>
 #include <QRegularExpression>

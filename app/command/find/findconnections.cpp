@@ -6,8 +6,8 @@
 #include "brokers/brokerregistry.h"
 #include "brokers/signin/namedsecrets.h"
 #include "brokers/signin/signinoptions.h"
-#include "find/messagefinder.h"
-#include "find/findsource.h"
+#include "triage/find/messagefinder.h"
+#include "triage/find/findsource.h"
 #include "session/brokerkey.h"
 
 using namespace Qt::StringLiterals;

@@ -8,11 +8,11 @@
 #include "command/jsonrecord.h"
 #include "command/readwarnings.h"
 #include "command/texttable.h"
-#include "find/messagefinder.h"
-#include "platform/console.h"
-#include "views/text/findcsv.h"
-#include "views/text/findtexts.h"
-#include "views/text/sentences.h"
+#include "triage/find/messagefinder.h"
+#include "base/platform/console.h"
+#include "views/common/text/findcsv.h"
+#include "views/common/text/findtexts.h"
+#include "views/common/text/sentences.h"
 
 #include <ranges>
 

@@ -5,8 +5,8 @@
 
 #include "brokers/descriptor.h"
 #include "brokers/findingtypes.h"
-#include "core/enumcodes.h"
-#include "views/text/preflightsentences.h"
+#include "base/core/enumcodes.h"
+#include "views/common/text/preflightsentences.h"
 
 #include <algorithm>
 

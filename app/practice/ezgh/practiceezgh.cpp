@@ -6,7 +6,7 @@
 #include "practice/ezgh/ezghseeding.h"
 #include "practice/ezgh/ezghserver.h"
 
-#include "core/logging.h"
+#include "base/core/logging.h"
 
 #include <QThread>
 

@@ -3,10 +3,10 @@
 
 #include "brokers/blocks/blockbuilder.h"
 
-#include "core/job.h"
+#include "base/core/job.h"
 #include "brokers/blocks/letterentry.h"
 #include "brokers/letterreader.h"
-#include "core/errorcode.h"
+#include "base/core/errorcode.h"
 
 namespace dlo {
 

@@ -4,7 +4,7 @@
 #pragma once
 
 #include "brokers/letterpages.h"
-#include "core/result.h"
+#include "base/core/result.h"
 
 #include <QCoroTask>
 

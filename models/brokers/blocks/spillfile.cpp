@@ -3,7 +3,7 @@
 
 #include "brokers/blocks/spillfile.h"
 
-#include "platform/files.h"
+#include "base/platform/files.h"
 
 #include <QDir>
 

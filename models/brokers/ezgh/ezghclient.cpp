@@ -3,7 +3,7 @@
 
 #include "brokers/ezgh/ezghclient.h"
 
-#include "core/job.h"
+#include "base/core/job.h"
 #include "brokers/curlcommand.h"
 #include "brokers/ezgh/ezghcapabilities.h"
 #include "brokers/ezgh/ezghlease.h"
@@ -14,7 +14,7 @@
 #include "brokers/ezgh/ezghsender.h"
 #include "brokers/failures/failurereader.h"
 #include "brokers/sourceresolver.h"
-#include "core/errorcode.h"
+#include "base/core/errorcode.h"
 
 #include <utility>
 

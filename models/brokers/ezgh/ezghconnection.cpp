@@ -5,8 +5,8 @@
 
 #include "brokers/jsonread.h"
 #include "brokers/queueroles.h"
-#include "core/job.h"
-#include "core/errorcode.h"
+#include "base/core/job.h"
+#include "base/core/errorcode.h"
 
 using namespace Qt::StringLiterals;
 

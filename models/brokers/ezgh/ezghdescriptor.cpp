@@ -8,7 +8,7 @@
 #include "brokers/ezgh/ezghpreview.h"
 #include "brokers/signin/signinoptions.h"
 #include "brokers/typedcredential.h"
-#include "core/errorcode.h"
+#include "base/core/errorcode.h"
 
 #include <QRegularExpression>
 

@@ -4,8 +4,8 @@
 #include "brokers/ezgh/ezgherrors.h"
 
 #include "brokers/jsonread.h"
-#include "core/httpstatus.h"
-#include "core/errorcode.h"
+#include "base/core/httpstatus.h"
+#include "base/core/errorcode.h"
 
 using namespace Qt::StringLiterals;
 

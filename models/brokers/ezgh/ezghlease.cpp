@@ -4,7 +4,7 @@
 #include "brokers/ezgh/ezghlease.h"
 
 #include "brokers/ezgh/ezghmessages.h"
-#include "core/errorcode.h"
+#include "base/core/errorcode.h"
 
 #include <algorithm>
 

@@ -4,7 +4,7 @@
 #pragma once
 
 #include "brokers/ezgh/ezghpeeker.h"
-#include "core/turns.h"
+#include "base/core/turns.h"
 
 namespace dlo::ezgh {
 

@@ -3,9 +3,9 @@
 
 #include "brokers/ezgh/ezghlink.h"
 
-#include "core/typedvalue.h"
-#include "core/errorcode.h"
-#include "core/requestthrottle.h"
+#include "base/core/typedvalue.h"
+#include "base/core/errorcode.h"
+#include "base/core/requestthrottle.h"
 
 #include <algorithm>
 #include <utility>

@@ -5,8 +5,8 @@
 
 #include "brokers/ezgh/ezghroutes.h"
 #include "brokers/values.h"
-#include "core/httpmessage.h"
-#include "core/result.h"
+#include "base/core/httpmessage.h"
+#include "base/core/result.h"
 
 #include <vector>
 

@@ -5,7 +5,7 @@
 
 #include "brokers/ezgh/ezghletters.h"
 #include "brokers/jsonread.h"
-#include "core/job.h"
+#include "base/core/job.h"
 
 #include <QUrl>
 

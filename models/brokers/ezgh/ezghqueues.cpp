@@ -5,8 +5,8 @@
 
 #include "brokers/ezgh/ezghlist.h"
 #include "brokers/jsonread.h"
-#include "json/jsonwrite.h"
-#include "core/errorcode.h"
+#include "base/json/jsonwrite.h"
+#include "base/core/errorcode.h"
 
 #include <algorithm>
 #include <array>

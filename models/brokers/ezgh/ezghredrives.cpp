@@ -5,7 +5,7 @@
 
 #include "brokers/ezgh/ezghlist.h"
 #include "brokers/jsonread.h"
-#include "json/jsonwrite.h"
+#include "base/json/jsonwrite.h"
 
 using namespace Qt::StringLiterals;
 

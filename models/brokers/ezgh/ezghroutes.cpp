@@ -3,7 +3,7 @@
 
 #include "brokers/ezgh/ezghroutes.h"
 
-#include "core/errorcode.h"
+#include "base/core/errorcode.h"
 
 #include <algorithm>
 #include <array>

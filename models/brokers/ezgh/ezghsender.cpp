@@ -4,9 +4,9 @@
 #include "brokers/ezgh/ezghsender.h"
 
 #include "brokers/ezgh/ezghmessages.h"
-#include "core/job.h"
-#include "json/utf8.h"
-#include "core/errorcode.h"
+#include "base/core/job.h"
+#include "base/json/utf8.h"
+#include "base/core/errorcode.h"
 
 #include <algorithm>
 #include <chrono>

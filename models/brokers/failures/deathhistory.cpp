@@ -4,7 +4,7 @@
 #include "brokers/failures/deathhistory.h"
 
 #include "brokers/jsonread.h"
-#include "json/jsoncheck.h"
+#include "base/json/jsoncheck.h"
 
 #include <algorithm>
 #include <limits>

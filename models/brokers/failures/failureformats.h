@@ -4,7 +4,7 @@
 #pragma once
 
 #include "brokers/failures/failure.h"
-#include "core/needle.h"
+#include "base/core/needle.h"
 
 #include <QByteArrayView>
 

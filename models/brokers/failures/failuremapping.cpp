@@ -3,7 +3,7 @@
 
 #include "brokers/failures/failuremapping.h"
 
-#include "json/jsonpointer.h"
+#include "base/json/jsonpointer.h"
 
 #include <QCoreApplication>
 #include <QRegularExpression>

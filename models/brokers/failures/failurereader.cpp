@@ -3,7 +3,7 @@
 
 #include "brokers/failures/failurereader.h"
 
-#include "core/job.h"
+#include "base/core/job.h"
 #include "brokers/broker.h"
 
 #include <QPointer>

@@ -7,8 +7,8 @@
 #include "brokers/failures/failuremapping.h"
 #include "brokers/failures/messagefields.h"
 #include "brokers/failures/writerencoding.h"
-#include "json/jsonstring.h"
-#include "json/jsontext.h"
+#include "base/json/jsonstring.h"
+#include "base/json/jsontext.h"
 
 #include <QCryptographicHash>
 

@@ -5,7 +5,7 @@
 
 #include "brokers/failures/retrystate.h"
 #include "brokers/jsonread.h"
-#include "json/jsonpointer.h"
+#include "base/json/jsonpointer.h"
 
 #include <QRegularExpression>
 

@@ -4,8 +4,8 @@
 #include "brokers/failures/messagefields.h"
 
 #include "brokers/failures/stacktrace.h"
-#include "json/jsonindex.h"
-#include "json/jsonpointer.h"
+#include "base/json/jsonindex.h"
+#include "base/json/jsonpointer.h"
 
 #include <QRegularExpression>
 #include <QtEndian>

@@ -6,9 +6,9 @@
 #include "brokers/failures/failurerules.h"
 #include "brokers/failures/messagefields.h"
 #include "brokers/failures/retrystate.h"
-#include "json/jsonindex.h"
-#include "json/jsonpointer.h"
-#include "json/jsonstring.h"
+#include "base/json/jsonindex.h"
+#include "base/json/jsonpointer.h"
+#include "base/json/jsonstring.h"
 
 #include <algorithm>
 #include <functional>

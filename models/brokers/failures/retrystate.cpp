@@ -6,7 +6,7 @@
 #include "brokers/failures/failurerules.h"
 #include "brokers/failures/messagefields.h"
 #include "brokers/failures/packedheaders.h"
-#include "json/jsonpointer.h"
+#include "base/json/jsonpointer.h"
 
 #include <algorithm>
 #include <QRegularExpression>

@@ -8,8 +8,8 @@
 #include "brokers/kafka/propertiesfile.h"
 #include "brokers/kafka/springproperties.h"
 #include "brokers/tlssettings.h"
-#include "core/keystore/pem.h"
-#include "core/userfile.h"
+#include "base/core/keystore/pem.h"
+#include "base/core/userfile.h"
 
 #include <QCoreApplication>
 #include <QRegularExpression>

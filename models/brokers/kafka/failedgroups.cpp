@@ -4,7 +4,7 @@
 #include "brokers/kafka/failedgroups.h"
 
 #include "brokers/progress/failurefinder.h"
-#include "core/errorcode.h"
+#include "base/core/errorcode.h"
 
 #include <algorithm>
 

@@ -3,8 +3,8 @@
 
 #include "brokers/kafka/kafkaaddress.h"
 
-#include "core/accessmanager.h"
-#include "core/typedvalue.h"
+#include "base/core/accessmanager.h"
+#include "base/core/typedvalue.h"
 
 #include <QCoreApplication>
 #include <QRegularExpression>

@@ -3,7 +3,7 @@
 
 #include "brokers/kafka/kafkablockages.h"
 
-#include "core/job.h"
+#include "base/core/job.h"
 #include "brokers/kafka/groupslog.h"
 #include "brokers/kafka/inbatches.h"
 #include "brokers/kafka/kafkagroups.h"

@@ -5,7 +5,7 @@
 
 #include "brokers/kafka/kafkaconnection.h"
 #include "brokers/kafka/topicroles.h"
-#include "core/turns.h"
+#include "base/core/turns.h"
 
 #include <QDeadlineTimer>
 

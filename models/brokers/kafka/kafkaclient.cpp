@@ -17,7 +17,7 @@
 #include "brokers/kafka/kafkasender.h"
 #include "brokers/kafka/transporterrors.h"
 #include "brokers/sourceresolver.h"
-#include "core/errorcode.h"
+#include "base/core/errorcode.h"
 #include "brokers/kafka/kafkacopy.h"
 
 using namespace Qt::StringLiterals;

@@ -5,7 +5,7 @@
 
 #include "brokers/kafka/kafkaledger.h"
 #include "brokers/schemaregistry.h"
-#include "core/wakeup.h"
+#include "base/core/wakeup.h"
 
 #include <QDeadlineTimer>
 

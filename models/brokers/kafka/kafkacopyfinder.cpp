@@ -5,7 +5,7 @@
 #include "brokers/kafka/kafkaletter.h"
 #include "brokers/kafka/kafkaredrivesearch.h"
 #include "brokers/kafka/kafkasender.h"
-#include "core/errorcode.h"
+#include "base/core/errorcode.h"
 
 #include <QCoroTimer>
 #include <QDateTime>

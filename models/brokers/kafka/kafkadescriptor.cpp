@@ -17,9 +17,9 @@
 #include "brokers/kafka/topicroles.h"
 #include "brokers/signin/signinoptions.h"
 #include "brokers/tlssettings.h"
-#include "core/accessmanager.h"
+#include "base/core/accessmanager.h"
 #include "brokers/kafka/kafkapartitioner.h"
-#include "core/errorcode.h"
+#include "base/core/errorcode.h"
 
 using namespace Qt::StringLiterals;
 

@@ -5,7 +5,7 @@
 
 #include "brokers/jsonread.h"
 #include "brokers/kafka/kafkaletter.h"
-#include "json/jsonstring.h"
+#include "base/json/jsonstring.h"
 
 #include <QCoreApplication>
 

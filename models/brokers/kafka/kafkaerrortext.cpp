@@ -7,7 +7,7 @@
 #include "brokers/kafka/ledgererrors.h"
 #include "brokers/kafka/topiclog.h"
 #include "brokers/kafka/transporterrors.h"
-#include "core/addressmap.h"
+#include "base/core/addressmap.h"
 
 #include <algorithm>
 #include <array>

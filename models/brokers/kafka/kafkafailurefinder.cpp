@@ -3,11 +3,11 @@
 
 #include "brokers/kafka/kafkafailurefinder.h"
 
-#include "core/job.h"
+#include "base/core/job.h"
 #include "brokers/kafka/kafkagroups.h"
 #include "brokers/kafka/kafkaletter.h"
 #include "brokers/kafka/topiclog.h"
-#include "core/errorcode.h"
+#include "base/core/errorcode.h"
 
 #include <QDeadlineTimer>
 

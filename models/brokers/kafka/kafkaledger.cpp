@@ -7,7 +7,7 @@
 #include "brokers/kafka/ledgertopic.h"
 #include "brokers/kafka/markaudit.h"
 #include "brokers/kafka/sharedread.h"
-#include "platform/user.h"
+#include "base/platform/user.h"
 
 #include <QDateTime>
 

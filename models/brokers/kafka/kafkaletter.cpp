@@ -4,7 +4,7 @@
 #include "brokers/kafka/kafkaletter.h"
 
 #include "brokers/failures/writerencoding.h"
-#include "core/errorcode.h"
+#include "base/core/errorcode.h"
 
 #include <QHash>
 #include <QtEndian>

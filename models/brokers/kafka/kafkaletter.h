@@ -6,7 +6,7 @@
 #include "brokers/failures/failurerules.h"
 #include "brokers/headerrules.h"
 #include "brokers/kafka/kafkavalues.h"
-#include "core/result.h"
+#include "base/core/result.h"
 #include "brokers/blocks/letterblock.h"
 
 #include <map>

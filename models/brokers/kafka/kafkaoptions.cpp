@@ -10,7 +10,7 @@
 #include "brokers/tlssettings.h"
 #include "brokers/typedcredential.h"
 #include "brokers/urlinput.h"
-#include "core/errorcode.h"
+#include "base/core/errorcode.h"
 
 #include <QRegularExpression>
 

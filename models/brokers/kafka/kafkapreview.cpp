@@ -8,7 +8,7 @@
 #include "brokers/kafka/kafkaletter.h"
 #include "brokers/kafka/kafkasender.h"
 #include "brokers/kafka/transporterrors.h"
-#include "core/job.h"
+#include "base/core/job.h"
 #include "brokers/kafka/kafkagroups.h"
 #include "brokers/kafka/topicroles.h"
 #include "brokers/kafka/kafkareader.h"

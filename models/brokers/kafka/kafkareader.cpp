@@ -3,7 +3,7 @@
 
 #include "brokers/kafka/kafkareader.h"
 
-#include "core/job.h"
+#include "base/core/job.h"
 #include "brokers/kafka/inbatches.h"
 #include "brokers/kafka/kafkaconnection.h"
 #include "brokers/kafka/kafkaletter.h"

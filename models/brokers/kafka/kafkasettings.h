@@ -4,7 +4,7 @@
 #pragma once
 
 #include "brokers/credential.h"
-#include "core/httpclient.h"
+#include "base/core/httpclient.h"
 
 #include <QMap>
 #include <QStringList>

@@ -4,7 +4,7 @@
 #pragma once
 
 #include "brokers/values.h"
-#include "core/error.h"
+#include "base/core/error.h"
 
 #include <QMap>
 

@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "core/error.h"
+#include "base/core/error.h"
 
 //! Error::code of Ledger, each with its ErrorKind. It also returns the errors of Journal and Transport.
 namespace dlo::kafka::ledgererror {

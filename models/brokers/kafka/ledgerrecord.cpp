@@ -5,7 +5,7 @@
 
 #include "brokers/jsonread.h"
 #include "brokers/kafka/ledgererrors.h"
-#include "json/jsonwrite.h"
+#include "base/json/jsonwrite.h"
 
 using namespace Qt::StringLiterals;
 

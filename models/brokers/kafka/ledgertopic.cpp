@@ -3,7 +3,7 @@
 
 #include "brokers/kafka/ledgertopic.h"
 
-#include "core/job.h"
+#include "base/core/job.h"
 #include "brokers/endpointoptions.h"
 #include "brokers/kafka/ledgererrors.h"
 #include "brokers/kafka/ledgerrecord.h"

@@ -3,7 +3,7 @@
 
 #include "brokers/kafka/logwitness.h"
 
-#include "core/job.h"
+#include "base/core/job.h"
 #include "brokers/kafka/transporterrors.h"
 
 #include <algorithm>

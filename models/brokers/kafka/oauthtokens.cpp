@@ -6,8 +6,8 @@
 #include "brokers/jsonread.h"
 #include "brokers/kafka/rderrors.h"
 #include "brokers/signin/secretcommand.h"
-#include "core/accessmanager.h"
-#include "core/requestthrottle.h"
+#include "base/core/accessmanager.h"
+#include "base/core/requestthrottle.h"
 
 #include <QTimeZone>
 

@@ -3,8 +3,8 @@
 
 #pragma once
 
-#include "core/error.h"
-#include "core/turns.h"
+#include "base/core/error.h"
+#include "base/core/turns.h"
 
 #include <QHash>
 

@@ -3,7 +3,7 @@
 
 #include "brokers/kafka/rdadmin.h"
 
-#include "core/accessmanager.h"
+#include "base/core/accessmanager.h"
 
 #include <QtEndian>
 

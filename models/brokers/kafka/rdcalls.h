@@ -7,7 +7,7 @@
 #include <functional>
 #include <memory>
 #include <mutex>
-#include "core/pendingcalls.h"
+#include "base/core/pendingcalls.h"
 
 namespace dlo::kafka {
 

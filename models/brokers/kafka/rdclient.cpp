@@ -3,9 +3,9 @@
 
 #include "brokers/kafka/rdclient.h"
 
-#include "core/tlsfiles.h"
-#include "platform/processes.h"
-#include "platform/sockets.h"
+#include "base/core/tlsfiles.h"
+#include "base/platform/processes.h"
+#include "base/platform/sockets.h"
 
 #include <QSslKey>
 

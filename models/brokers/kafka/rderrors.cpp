@@ -3,7 +3,7 @@
 
 #include "brokers/kafka/rderrors.h"
 
-#include "core/accessmanager.h"
+#include "base/core/accessmanager.h"
 
 #include <QRegularExpression>
 

@@ -6,7 +6,7 @@
 #include "brokers/kafka/clusterwatch.h"
 #include "brokers/kafka/kafkasettings.h"
 #include "brokers/kafka/transporterrors.h"
-#include "core/dialer.h"
+#include "base/core/dialer.h"
 
 #include <librdkafka/rdkafka.h>
 

@@ -4,8 +4,8 @@
 #include "brokers/kafka/rdgate.h"
 
 #include "brokers/kafka/rdclient.h"
-#include "core/proxytunnel.h"
-#include "platform/sockets.h"
+#include "base/core/proxytunnel.h"
+#include "base/platform/sockets.h"
 
 #include <algorithm>
 

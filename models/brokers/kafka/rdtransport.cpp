@@ -9,7 +9,7 @@
 #include "brokers/kafka/rdsampler.h"
 #include "brokers/kafka/topicbatch.h"
 
-#include "core/turns.h"
+#include "base/core/turns.h"
 
 #include <QTimer>
 

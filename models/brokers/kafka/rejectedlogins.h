@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "core/error.h"
+#include "base/core/error.h"
 
 #include <QHash>
 

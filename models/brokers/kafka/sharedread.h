@@ -3,8 +3,8 @@
 
 #pragma once
 
-#include "core/result.h"
-#include "core/turns.h"
+#include "base/core/result.h"
+#include "base/core/turns.h"
 
 #include <functional>
 #include <vector>

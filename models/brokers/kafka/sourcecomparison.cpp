@@ -3,7 +3,7 @@
 
 #include "brokers/kafka/sourcecomparison.h"
 
-#include "core/job.h"
+#include "base/core/job.h"
 #include "brokers/failures/writerencoding.h"
 
 #include <algorithm>

@@ -3,7 +3,7 @@
 
 #include "brokers/kafka/sourcesampler.h"
 
-#include "core/job.h"
+#include "base/core/job.h"
 #include "brokers/kafka/kafkagroups.h"
 #include "brokers/kafka/kafkaletter.h"
 

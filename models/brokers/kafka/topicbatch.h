@@ -4,8 +4,8 @@
 #pragma once
 
 #include "brokers/kafka/kafkavalues.h"
-#include "core/result.h"
-#include "core/wakeup.h"
+#include "base/core/result.h"
+#include "base/core/wakeup.h"
 
 #include <QCoroTask>
 #include <QHash>

@@ -3,7 +3,7 @@
 
 #include "brokers/kafka/topichistory.h"
 
-#include "core/job.h"
+#include "base/core/job.h"
 #include "brokers/dlqscan.h"
 #include "brokers/kafka/kafkaconnection.h"
 #include "brokers/kafka/kafkacopy.h"

@@ -5,7 +5,7 @@
 
 #include "brokers/kafka/logwitness.h"
 #include "brokers/kafka/topicmarks.h"
-#include "core/result.h"
+#include "base/core/result.h"
 
 #include <QCoroTask>
 

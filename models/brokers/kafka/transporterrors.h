@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "core/error.h"
+#include "base/core/error.h"
 
 /*! Error::code of Transport, each with its ErrorKind. It also returns closedError(), "tls-file" of loadTls() and the
     errors of Dialer and AwsCredentials. serverText has the words of the broker or of librdkafka, unless stated

@@ -3,10 +3,10 @@
 
 #include "brokers/progress/failurequeues.h"
 
-#include "core/job.h"
+#include "base/core/job.h"
 #include "brokers/queuepoller.h"
 #include "brokers/queueroles.h"
-#include "core/errorcode.h"
+#include "base/core/errorcode.h"
 #include "brokers/dlqscan.h"
 #include "brokers/failures/deathhistory.h"
 

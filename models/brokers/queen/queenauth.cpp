@@ -3,7 +3,7 @@
 
 #include "brokers/queen/queenauth.h"
 
-#include "json/jsonwrite.h"
+#include "base/json/jsonwrite.h"
 #include "brokers/queen/queenerrors.h"
 #include "brokers/queen/queenjson.h"
 

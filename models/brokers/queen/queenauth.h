@@ -4,8 +4,8 @@
 #pragma once
 
 #include "brokers/signin/httpsignin.h"
-#include "core/httpclient.h"
-#include "core/wakeup.h"
+#include "base/core/httpclient.h"
+#include "base/core/wakeup.h"
 
 #include <QCoroTask>
 #include <QUrl>

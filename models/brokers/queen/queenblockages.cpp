@@ -3,7 +3,7 @@
 
 #include "brokers/queen/queenblockages.h"
 
-#include "core/job.h"
+#include "base/core/job.h"
 #include "brokers/queen/queencursors.h"
 #include "brokers/queen/queendeliveries.h"
 #include "brokers/queen/queenlagging.h"

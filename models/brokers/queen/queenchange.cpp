@@ -3,10 +3,10 @@
 
 #include "brokers/queen/queenchange.h"
 
-#include "json/jsonwrite.h"
+#include "base/json/jsonwrite.h"
 #include "brokers/queen/queenerrors.h"
 #include "brokers/queen/queenjson.h"
-#include "core/errorcode.h"
+#include "base/core/errorcode.h"
 
 using namespace Qt::StringLiterals;
 

@@ -18,11 +18,11 @@
 #include "brokers/queen/queenreader.h"
 #include "brokers/queen/queenrouting.h"
 #include "brokers/queen/queenstored.h"
-#include "core/job.h"
+#include "base/core/job.h"
 #include "brokers/queen/queenoptions.h"
 #include "brokers/queen/queenpreview.h"
 #include "brokers/queen/queentraces.h"
-#include "core/errorcode.h"
+#include "base/core/errorcode.h"
 #include "brokers/adaptererrors.h"
 
 #include <QPointer>

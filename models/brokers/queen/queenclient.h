@@ -14,7 +14,7 @@
 #include "brokers/queen/queenpusher.h"
 #include "brokers/queen/queensampler.h"
 #include "brokers/throttledbroker.h"
-#include "core/turns.h"
+#include "base/core/turns.h"
 
 namespace dlo::queen {
 

@@ -6,9 +6,9 @@
 #include "brokers/queen/queenfindings.h"
 #include "brokers/queen/queenclient.h"
 #include "brokers/signin/signinoptions.h"
-#include "core/accessmanager.h"
+#include "base/core/accessmanager.h"
 #include "brokers/queen/queenoptions.h"
-#include "core/errorcode.h"
+#include "base/core/errorcode.h"
 
 #include <QRegularExpression>
 

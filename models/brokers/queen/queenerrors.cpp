@@ -4,8 +4,8 @@
 #include "brokers/queen/queenerrors.h"
 
 #include "brokers/queen/queenjson.h"
-#include "core/httpstatus.h"
-#include "core/errorcode.h"
+#include "base/core/httpstatus.h"
+#include "base/core/errorcode.h"
 
 #include <algorithm>
 #include <array>

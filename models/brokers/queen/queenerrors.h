@@ -5,8 +5,8 @@
 
 #include "brokers/adaptererrors.h"
 #include "brokers/capabilities.h"
-#include "core/httpmessage.h"
-#include "core/result.h"
+#include "base/core/httpmessage.h"
+#include "base/core/result.h"
 
 #include <optional>
 

@@ -3,8 +3,8 @@
 
 #include "brokers/queen/queenheaders.h"
 
-#include "json/jsonwrite.h"
-#include "core/errorcode.h"
+#include "base/json/jsonwrite.h"
+#include "base/core/errorcode.h"
 
 using namespace Qt::StringLiterals;
 

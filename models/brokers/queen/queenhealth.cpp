@@ -5,7 +5,7 @@
 
 #include "brokers/queen/queenerrors.h"
 #include "brokers/queen/queenjson.h"
-#include "core/errorcode.h"
+#include "base/core/errorcode.h"
 
 using namespace Qt::StringLiterals;
 

@@ -4,8 +4,8 @@
 #pragma once
 
 #include "brokers/queen/queengeneration.h"
-#include "core/httpmessage.h"
-#include "core/result.h"
+#include "base/core/httpmessage.h"
+#include "base/core/result.h"
 
 #include <optional>
 

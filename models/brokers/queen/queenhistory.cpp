@@ -3,7 +3,7 @@
 
 #include "brokers/queen/queenhistory.h"
 
-#include "core/job.h"
+#include "base/core/job.h"
 #include "brokers/queen/queenjson.h"
 #include "brokers/queen/queenlagging.h"
 #include "brokers/queen/queenletters.h"

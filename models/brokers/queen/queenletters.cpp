@@ -6,7 +6,7 @@
 #include "brokers/queen/queenheaders.h"
 #include "brokers/queen/queenjson.h"
 #include "brokers/queen/queenrouting.h"
-#include "core/needle.h"
+#include "base/core/needle.h"
 
 #include <QHash>
 

@@ -6,7 +6,7 @@
 #include "brokers/queen/queengeneration.h"
 #include "brokers/slice.h"
 #include "brokers/values.h"
-#include "core/result.h"
+#include "base/core/result.h"
 
 #include <optional>
 #include <vector>

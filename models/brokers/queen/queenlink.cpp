@@ -3,12 +3,12 @@
 
 #include "brokers/queen/queenlink.h"
 
-#include "core/job.h"
+#include "base/core/job.h"
 #include "brokers/endpointoptions.h"
 #include "brokers/queen/queenerrors.h"
 #include "brokers/queen/queenlists.h"
 #include "brokers/queen/queenoptions.h"
-#include "core/requestthrottle.h"
+#include "base/core/requestthrottle.h"
 
 #include <algorithm>
 #include <stop_token>

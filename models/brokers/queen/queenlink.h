@@ -8,7 +8,7 @@
 #include "brokers/queen/queenauth.h"
 #include "brokers/queen/queenoffsets.h"
 #include "brokers/queen/queenpaths.h"
-#include "core/job.h"
+#include "base/core/job.h"
 
 #include <QPointer>
 

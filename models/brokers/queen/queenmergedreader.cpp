@@ -3,7 +3,7 @@
 
 #include "brokers/queen/queenmergedreader.h"
 
-#include "core/job.h"
+#include "base/core/job.h"
 #include "brokers/blocks/blockbuilder.h"
 #include "brokers/queen/queenrouting.h"
 

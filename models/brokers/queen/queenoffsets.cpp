@@ -4,7 +4,7 @@
 #include "brokers/queen/queenoffsets.h"
 
 #include "brokers/queen/queenjson.h"
-#include "json/jsonwrite.h"
+#include "base/json/jsonwrite.h"
 
 #include <QDateTime>
 

@@ -5,7 +5,7 @@
 
 #include "brokers/queen/queengeneration.h"
 #include "brokers/values.h"
-#include "core/result.h"
+#include "base/core/result.h"
 
 #include <QHash>
 #include <QMap>

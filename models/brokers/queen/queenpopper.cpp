@@ -8,7 +8,7 @@
 #include "brokers/queen/queenhealth.h"
 #include "brokers/queen/queenjson.h"
 #include "brokers/queen/queentemporarygroup.h"
-#include "json/jsonprecision.h"
+#include "base/json/jsonprecision.h"
 
 #include <QDateTime>
 #include <QTimeZone>

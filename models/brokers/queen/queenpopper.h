@@ -6,7 +6,7 @@
 #include "brokers/brokerclock.h"
 #include "brokers/queen/queenlink.h"
 #include "brokers/storedpayloads.h"
-#include "core/wakeup.h"
+#include "base/core/wakeup.h"
 
 #include <QDeadlineTimer>
 #include <QSet>

@@ -6,7 +6,7 @@
 #include "brokers/queen/queenfindings.h"
 #include "brokers/queen/queenjson.h"
 #include "brokers/queen/queenunlisted.h"
-#include "core/job.h"
+#include "base/core/job.h"
 
 #include <algorithm>
 #include <ranges>

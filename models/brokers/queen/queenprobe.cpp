@@ -9,7 +9,7 @@
 #include "brokers/queen/queenhealth.h"
 #include "brokers/queen/queenletters.h"
 #include "brokers/queen/queenlists.h"
-#include "core/job.h"
+#include "base/core/job.h"
 #include "brokers/queen/queenoptions.h"
 
 #include <QVersionNumber>

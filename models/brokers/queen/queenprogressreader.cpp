@@ -3,7 +3,7 @@
 
 #include "brokers/queen/queenprogressreader.h"
 
-#include "core/job.h"
+#include "base/core/job.h"
 #include "brokers/queen/queencounts.h"
 #include "brokers/queen/queenfailurefinder.h"
 #include "brokers/queen/queenlists.h"

@@ -3,13 +3,13 @@
 
 #include "brokers/queen/queenpush.h"
 
-#include "json/jsoncheck.h"
-#include "json/jsonwrite.h"
+#include "base/json/jsoncheck.h"
+#include "base/json/jsonwrite.h"
 #include "brokers/queen/queenerrors.h"
 #include "brokers/queen/queenheaders.h"
 #include "brokers/queen/queenjson.h"
 #include "brokers/queen/queenstored.h"
-#include "core/errorcode.h"
+#include "base/core/errorcode.h"
 
 #include <algorithm>
 

@@ -5,7 +5,7 @@
 
 #include "brokers/broker.h"
 #include "brokers/queen/queengeneration.h"
-#include "core/httpmessage.h"
+#include "base/core/httpmessage.h"
 
 #include <span>
 

@@ -3,9 +3,9 @@
 
 #include "brokers/queen/queenpusher.h"
 
-#include "core/job.h"
+#include "base/core/job.h"
 #include "brokers/adaptererrors.h"
-#include "core/errorcode.h"
+#include "base/core/errorcode.h"
 
 #include <algorithm>
 #include <ranges>

@@ -5,7 +5,7 @@
 
 #include "brokers/queen/queenlink.h"
 #include "brokers/queen/queenpush.h"
-#include "core/wakeup.h"
+#include "base/core/wakeup.h"
 
 #include <QSet>
 

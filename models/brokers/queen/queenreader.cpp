@@ -3,7 +3,7 @@
 
 #include "brokers/queen/queenreader.h"
 
-#include "core/job.h"
+#include "base/core/job.h"
 #include "brokers/queen/queenoptions.h"
 #include "brokers/queen/queenrouting.h"
 #include "brokers/queen/queenunlisted.h"

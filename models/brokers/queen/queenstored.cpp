@@ -5,9 +5,9 @@
 
 #include "brokers/queen/queennumber.h"
 #include "brokers/queen/queenpush.h"
-#include "json/jsonindex.h"
-#include "json/jsonscanner.h"
-#include "json/jsonwrite.h"
+#include "base/json/jsonindex.h"
+#include "base/json/jsonscanner.h"
+#include "base/json/jsonwrite.h"
 
 #include <algorithm>
 #include <limits>

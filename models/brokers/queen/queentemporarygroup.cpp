@@ -4,7 +4,7 @@
 #include "brokers/queen/queentemporarygroup.h"
 
 #include "brokers/sha256.h"
-#include "platform/processes.h"
+#include "base/platform/processes.h"
 
 #include <QCoreApplication>
 #include <QRandomGenerator>

@@ -5,7 +5,7 @@
 
 #include "brokers/queen/queenjson.h"
 #include "brokers/queen/queenstored.h"
-#include "json/jsoncheck.h"
+#include "base/json/jsoncheck.h"
 
 using namespace Qt::StringLiterals;
 

@@ -7,7 +7,7 @@
 #include "brokers/rabbitmq/rabbitcopy.h"
 #include "brokers/rabbitmq/rabbitheaders.h"
 #include "brokers/sha256.h"
-#include "core/errorcode.h"
+#include "base/core/errorcode.h"
 
 #include <algorithm>
 #include <array>

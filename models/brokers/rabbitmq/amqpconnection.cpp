@@ -6,7 +6,7 @@
 #include "brokers/rabbitmq/amqperrors.h"
 #include "brokers/rabbitmq/amqpfields.h"
 #include "brokers/signin/secretcommand.h"
-#include "platform/sockets.h"
+#include "base/platform/sockets.h"
 
 #include <rabbitmq-c/ssl_socket.h>
 #include <rabbitmq-c/tcp_socket.h>

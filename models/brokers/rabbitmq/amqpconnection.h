@@ -4,7 +4,7 @@
 #pragma once
 
 #include "brokers/rabbitmq/amqptls.h"
-#include "platform/sockets.h"
+#include "base/platform/sockets.h"
 
 #include <QDeadlineTimer>
 

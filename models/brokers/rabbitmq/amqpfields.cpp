@@ -4,8 +4,8 @@
 #include "brokers/rabbitmq/amqpfields.h"
 
 #include "brokers/jsonread.h"
-#include "json/jsoncheck.h"
-#include "json/jsonwrite.h"
+#include "base/json/jsoncheck.h"
+#include "base/json/jsonwrite.h"
 
 #include <algorithm>
 #include <array>

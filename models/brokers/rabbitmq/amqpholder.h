@@ -7,7 +7,7 @@
 #include "brokers/rabbitmq/amqppublisher.h"
 #include "brokers/rabbitmq/amqpsettings.h"
 #include "brokers/transactionalsender.h"
-#include "core/result.h"
+#include "base/core/result.h"
 
 #include <QCoroTask>
 

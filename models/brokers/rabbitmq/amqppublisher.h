@@ -5,7 +5,7 @@
 
 #include "brokers/rabbitmq/amqpmessage.h"
 #include "brokers/rabbitmq/amqpsettings.h"
-#include "core/result.h"
+#include "base/core/result.h"
 
 #include <QCoroTask>
 

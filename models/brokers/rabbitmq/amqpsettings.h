@@ -4,9 +4,9 @@
 #pragma once
 
 #include "brokers/rabbitmq/clusternames.h"
-#include "core/dialer.h"
-#include "core/httpclient.h"
-#include "core/secret.h"
+#include "base/core/dialer.h"
+#include "base/core/httpclient.h"
+#include "base/core/secret.h"
 
 #include <QString>
 

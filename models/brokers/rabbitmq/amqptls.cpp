@@ -4,8 +4,8 @@
 #include "brokers/rabbitmq/amqptls.h"
 
 #include "brokers/rabbitmq/amqperrors.h"
-#include "core/tlsfiles.h"
-#include "platform/sockets.h"
+#include "base/core/tlsfiles.h"
+#include "base/platform/sockets.h"
 
 #include <QSslKey>
 #include <QUrl>

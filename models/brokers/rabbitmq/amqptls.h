@@ -4,7 +4,7 @@
 #pragma once
 
 #include "brokers/rabbitmq/amqpsettings.h"
-#include "core/result.h"
+#include "base/core/result.h"
 
 #include <rabbitmq-c/amqp.h>
 

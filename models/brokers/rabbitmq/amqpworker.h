@@ -4,7 +4,7 @@
 #pragma once
 
 #include "brokers/rabbitmq/amqpconnection.h"
-#include "core/pendingcalls.h"
+#include "base/core/pendingcalls.h"
 
 #include <QCoroTask>
 

@@ -8,7 +8,7 @@
 #include "brokers/rabbitmq/amqpcodec.h"
 #include "brokers/rabbitmq/amqpfields.h"
 #include "brokers/rabbitmq/rabbitmanagement.h"
-#include "json/jsonwrite.h"
+#include "base/json/jsonwrite.h"
 
 #include <QLocale>
 

@@ -5,8 +5,8 @@
 
 #include "brokers/deptharchive.h"
 #include "brokers/rabbitmq/managementvalues.h"
-#include "core/httpmessage.h"
-#include "core/result.h"
+#include "base/core/httpmessage.h"
+#include "base/core/result.h"
 
 #include <QHash>
 

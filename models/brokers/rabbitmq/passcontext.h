@@ -4,7 +4,7 @@
 #pragma once
 
 #include "brokers/rabbitmq/passservices.h"
-#include "core/wakeup.h"
+#include "base/core/wakeup.h"
 
 #include <QObject>
 

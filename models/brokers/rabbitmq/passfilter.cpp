@@ -3,7 +3,7 @@
 
 #include "brokers/rabbitmq/passfilter.h"
 
-#include "core/job.h"
+#include "base/core/job.h"
 #include "brokers/blocks/letterentry.h"
 #include "brokers/rabbitmq/passrules.h"
 

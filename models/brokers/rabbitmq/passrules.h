@@ -6,7 +6,7 @@
 #include "brokers/deliverybudget.h"
 #include "brokers/rabbitmq/amqpmessage.h"
 #include "brokers/rabbitmq/managementvalues.h"
-#include "core/error.h"
+#include "base/core/error.h"
 
 #include <QVersionNumber>
 

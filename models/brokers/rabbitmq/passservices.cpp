@@ -6,7 +6,7 @@
 #include "brokers/rabbitmq/rabbitcatalogue.h"
 #include "brokers/rabbitmq/rabbitconnection.h"
 #include "brokers/rabbitmq/rabbitsender.h"
-#include "core/turns.h"
+#include "base/core/turns.h"
 
 namespace dlo::rabbitmq {
 

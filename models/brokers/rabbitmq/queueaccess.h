@@ -5,7 +5,7 @@
 
 #include "brokers/lease.h"
 #include "brokers/rabbitmq/queuepass.h"
-#include "core/turns.h"
+#include "base/core/turns.h"
 
 #include <QTimer>
 

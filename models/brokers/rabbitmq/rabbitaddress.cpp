@@ -4,8 +4,8 @@
 #include "brokers/rabbitmq/rabbitaddress.h"
 
 #include "brokers/rabbitmq/rabbiterrortext.h"
-#include "core/accessmanager.h"
-#include "core/typedvalue.h"
+#include "base/core/accessmanager.h"
+#include "base/core/typedvalue.h"
 
 #include <QCoreApplication>
 #include <QRegularExpression>

@@ -3,7 +3,7 @@
 
 #include "brokers/rabbitmq/rabbitcatalogue.h"
 
-#include "core/job.h"
+#include "base/core/job.h"
 #include "brokers/queueroles.h"
 #include "brokers/rabbitmq/discovery.h"
 

@@ -7,7 +7,7 @@
 #include "brokers/endpointoptions.h"
 #include "brokers/rabbitmq/amqpholder.h"
 #include "brokers/rabbitmq/rabbitmanagement.h"
-#include "core/turns.h"
+#include "base/core/turns.h"
 
 #include <QDeadlineTimer>
 

@@ -15,7 +15,7 @@
 #include "brokers/rabbitmq/rabbitprogressreader.h"
 #include "brokers/rabbitmq/rabbitsender.h"
 #include "brokers/rabbitmq/rabbitpreview.h"
-#include "core/errorcode.h"
+#include "base/core/errorcode.h"
 #include "brokers/rabbitmq/rabbittargets.h"
 
 #include <QScopeGuard>

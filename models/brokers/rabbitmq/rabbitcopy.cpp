@@ -9,7 +9,7 @@
 #include "brokers/rabbitmq/rabbitheaders.h"
 #include "brokers/rabbitmq/rabbitletter.h"
 #include "brokers/rabbitmq/rabbitsenderrors.h"
-#include "json/jsonwrite.h"
+#include "base/json/jsonwrite.h"
 #include "brokers/failures/deathhistory.h"
 
 #include <algorithm>

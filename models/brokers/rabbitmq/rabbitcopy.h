@@ -4,7 +4,7 @@
 #pragma once
 
 #include "brokers/rabbitmq/amqpmessage.h"
-#include "core/result.h"
+#include "base/core/result.h"
 #include "brokers/rabbitmq/publishrules.h"
 
 // How the message that is published differs from the dead letter. Pure; any thread. Previews and runs both use this.

@@ -12,7 +12,7 @@
 #include "brokers/rabbitmq/rabbiterrortext.h"
 #include "brokers/rabbitmq/rabbitsenderrors.h"
 #include "brokers/signin/signinoptions.h"
-#include "core/errorcode.h"
+#include "base/core/errorcode.h"
 
 using namespace Qt::StringLiterals;
 

@@ -5,8 +5,8 @@
 
 #include "brokers/rabbitmq/amqpcodec.h"
 #include "brokers/rabbitmq/amqpfields.h"
-#include "json/jsoncheck.h"
-#include "core/errorcode.h"
+#include "base/json/jsoncheck.h"
+#include "base/core/errorcode.h"
 
 #include <algorithm>
 

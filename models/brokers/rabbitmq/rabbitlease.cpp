@@ -8,7 +8,7 @@
 #include "brokers/rabbitmq/amqppublisher.h"
 #include "brokers/rabbitmq/rabbitconnection.h"
 #include "brokers/rabbitmq/rabbittransactions.h"
-#include "core/errorcode.h"
+#include "base/core/errorcode.h"
 
 using namespace Qt::StringLiterals;
 

@@ -8,8 +8,8 @@
 #include "brokers/rabbitmq/managementmessages.h"
 #include "brokers/rabbitmq/managementwire.h"
 #include "brokers/signin/httpsignin.h"
-#include "core/job.h"
-#include "core/requestthrottle.h"
+#include "base/core/job.h"
+#include "base/core/requestthrottle.h"
 
 #include <algorithm>
 

@@ -9,7 +9,7 @@
 #include "brokers/rabbitmq/amqppublisher.h"
 #include "brokers/rabbitmq/managementvalues.h"
 #include "brokers/rabbitmq/topology.h"
-#include "core/httpclient.h"
+#include "base/core/httpclient.h"
 
 #include <QCoroTask>
 

@@ -10,7 +10,7 @@
 #include "brokers/rabbitmq/queueaccess.h"
 #include "brokers/failures/deathhistory.h"
 #include "brokers/failures/retrystate.h"
-#include "core/job.h"
+#include "base/core/job.h"
 #include "brokers/findingtypes.h"
 #include "brokers/rabbitmq/rabbitfindings.h"
 

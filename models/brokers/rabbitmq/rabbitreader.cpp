@@ -3,7 +3,7 @@
 
 #include "brokers/rabbitmq/rabbitreader.h"
 
-#include "core/job.h"
+#include "base/core/job.h"
 #include "brokers/rabbitmq/passerrors.h"
 #include "brokers/rabbitmq/passfilter.h"
 #include "brokers/rabbitmq/streamreader.h"

@@ -5,7 +5,7 @@
 
 #include "brokers/copyrules.h"
 #include "brokers/rabbitmq/amqpmessage.h"
-#include "core/result.h"
+#include "base/core/result.h"
 
 #include <memory>
 

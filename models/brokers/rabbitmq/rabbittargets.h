@@ -5,7 +5,7 @@
 
 #include "brokers/rabbitmq/publishrules.h"
 #include "brokers/rabbitmq/rabbitcopy.h"
-#include "core/turns.h"
+#include "base/core/turns.h"
 
 #include <QDeadlineTimer>
 

@@ -3,7 +3,7 @@
 
 #include "brokers/rabbitmq/rescuer.h"
 
-#include "core/job.h"
+#include "base/core/job.h"
 #include "brokers/deliverystore.h"
 
 namespace dlo::rabbitmq {

@@ -3,7 +3,7 @@
 
 #include "brokers/rabbitmq/streamreader.h"
 
-#include "core/job.h"
+#include "base/core/job.h"
 #include "brokers/markhandled.h"
 #include "brokers/rabbitmq/passrules.h"
 

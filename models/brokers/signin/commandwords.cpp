@@ -3,7 +3,7 @@
 
 #include "brokers/signin/commandwords.h"
 
-#include "platform/processes.h"
+#include "base/platform/processes.h"
 
 #include <utility>
 

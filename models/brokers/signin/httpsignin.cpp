@@ -7,8 +7,8 @@
 #include "brokers/signin/namedsecrets.h"
 #include "brokers/signin/secretcommand.h"
 #include "brokers/signin/signinoptions.h"
-#include "core/redactor.h"
-#include "core/signindemand.h"
+#include "base/core/redactor.h"
+#include "base/core/signindemand.h"
 
 #include <QPointer>
 

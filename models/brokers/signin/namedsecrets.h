@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "core/secret.h"
+#include "base/core/secret.h"
 
 #include <QMap>
 #include <QStringList>

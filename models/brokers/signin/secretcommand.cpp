@@ -8,8 +8,8 @@
 #include "brokers/signin/namedsecrets.h"
 #include "brokers/signin/signinoptions.h"
 #include "brokers/typedcredential.h"
-#include "core/typedvalue.h"
-#include "platform/processes.h"
+#include "base/core/typedvalue.h"
+#include "base/platform/processes.h"
 
 #include <QSemaphore>
 

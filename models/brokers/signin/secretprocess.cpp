@@ -3,8 +3,8 @@
 
 #include "brokers/signin/secretprocess.h"
 
-#include "platform/privatefiles.h"
-#include "platform/processes.h"
+#include "base/platform/privatefiles.h"
+#include "base/platform/processes.h"
 
 #include <QCoreApplication>
 #include <QProcess>

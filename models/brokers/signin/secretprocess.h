@@ -3,8 +3,8 @@
 
 #pragma once
 
-#include "core/secret.h"
-#include "core/wakeup.h"
+#include "base/core/secret.h"
+#include "base/core/wakeup.h"
 
 #include <QCoroTask>
 #include <QProcessEnvironment>

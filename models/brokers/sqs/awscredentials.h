@@ -8,8 +8,8 @@
 #include "brokers/sqs/awsclock.h"
 #include "brokers/sqs/awsprocess.h"
 #include "brokers/sqs/awssettings.h"
-#include "core/httpclient.h"
-#include "core/wakeup.h"
+#include "base/core/httpclient.h"
+#include "base/core/wakeup.h"
 
 #include <QCoroTask>
 #include <QPointer>

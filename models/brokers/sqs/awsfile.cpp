@@ -4,7 +4,7 @@
 #include "brokers/sqs/awsfile.h"
 
 #include "brokers/signin/commandwords.h"
-#include "core/userfile.h"
+#include "base/core/userfile.h"
 
 #include <QFileInfo>
 

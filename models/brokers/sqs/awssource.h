@@ -4,7 +4,7 @@
 #pragma once
 
 #include "brokers/sqs/sqssigv4.h"
-#include "core/error.h"
+#include "base/core/error.h"
 
 #include <optional>
 #include <vector>

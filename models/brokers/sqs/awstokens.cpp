@@ -5,7 +5,7 @@
 
 #include "brokers/jsonread.h"
 #include "brokers/sqs/sqsnames.h"
-#include "core/httpstatus.h"
+#include "base/core/httpstatus.h"
 
 #include <QXmlStreamReader>
 

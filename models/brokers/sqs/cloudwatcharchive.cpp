@@ -3,7 +3,7 @@
 
 #include "brokers/sqs/cloudwatcharchive.h"
 
-#include "core/job.h"
+#include "base/core/job.h"
 #include "brokers/sqs/cloudwatchwire.h"
 #include "brokers/sqs/sqslink.h"
 

@@ -4,7 +4,7 @@
 #pragma once
 
 #include "brokers/deptharchive.h"
-#include "core/httpmessage.h"
+#include "base/core/httpmessage.h"
 
 // CloudWatch's GetMetricData in the query protocol. Pure; any thread.
 namespace dlo::sqs::cloudwatch {

@@ -6,7 +6,7 @@
 #include "brokers/endpointoptions.h"
 #include "brokers/sqs/sqslink.h"
 #include "brokers/sqs/sqsqueues.h"
-#include "core/turns.h"
+#include "base/core/turns.h"
 
 #include <QHash>
 #include <QSet>

@@ -13,7 +13,7 @@
 #include "brokers/sqs/sqsreader.h"
 #include "brokers/sqs/sqssender.h"
 #include "brokers/sourceresolver.h"
-#include "core/errorcode.h"
+#include "base/core/errorcode.h"
 
 #include <algorithm>
 #include <utility>

@@ -8,7 +8,7 @@
 #include "brokers/sqs/sqsclient.h"
 #include "brokers/sqs/sqspermissions.h"
 #include "brokers/sqs/sqsqueues.h"
-#include "core/errorcode.h"
+#include "base/core/errorcode.h"
 
 #include <QLocale>
 #include <QRegularExpression>

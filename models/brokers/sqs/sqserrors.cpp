@@ -4,7 +4,7 @@
 #include "brokers/sqs/sqserrors.h"
 
 #include "brokers/jsonread.h"
-#include "core/errorcode.h"
+#include "base/core/errorcode.h"
 
 #include <algorithm>
 #include <array>

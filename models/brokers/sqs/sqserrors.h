@@ -4,8 +4,8 @@
 #pragma once
 
 #include "brokers/adaptererrors.h"
-#include "core/httpmessage.h"
-#include "core/result.h"
+#include "base/core/httpmessage.h"
+#include "base/core/result.h"
 
 #include <optional>
 

@@ -4,7 +4,7 @@
 #include "brokers/sqs/sqshold.h"
 
 #include "brokers/sqs/sqsvisibility.h"
-#include "core/errorcode.h"
+#include "base/core/errorcode.h"
 
 #include <QUuid>
 

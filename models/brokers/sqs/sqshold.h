@@ -7,7 +7,7 @@
 #include "brokers/sqs/sqscatalogue.h"
 #include "brokers/sqs/sqsreceiveguard.h"
 #include "brokers/sqs/sqswire.h"
-#include "core/turns.h"
+#include "base/core/turns.h"
 
 #include <QDeadlineTimer>
 #include <QHash>

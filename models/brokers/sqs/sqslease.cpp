@@ -3,7 +3,7 @@
 
 #include "brokers/sqs/sqslease.h"
 
-#include "core/errorcode.h"
+#include "base/core/errorcode.h"
 
 #include <QScopeGuard>
 

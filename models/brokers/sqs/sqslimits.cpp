@@ -5,8 +5,8 @@
 
 #include "brokers/sqs/sqswire.h"
 #include "brokers/sqs/sqsmd5.h"
-#include "json/utf8.h"
-#include "core/errorcode.h"
+#include "base/json/utf8.h"
+#include "base/core/errorcode.h"
 
 #include <algorithm>
 

@@ -6,8 +6,8 @@
 #include "brokers/endpointoptions.h"
 #include "brokers/sqs/sqspermissions.h"
 #include "brokers/sqs/sqsqueues.h"
-#include "core/errorcode.h"
-#include "core/requestthrottle.h"
+#include "base/core/errorcode.h"
+#include "base/core/requestthrottle.h"
 
 #include <QPointer>
 #include <QRandomGenerator>

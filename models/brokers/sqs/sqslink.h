@@ -7,8 +7,8 @@
 #include "brokers/sqs/awscredentials.h"
 #include "brokers/sqs/sqserrors.h"
 #include "brokers/sqs/sqsnames.h"
-#include "core/httpclient.h"
-#include "core/turns.h"
+#include "base/core/httpclient.h"
+#include "base/core/turns.h"
 
 #include <QHash>
 

@@ -4,7 +4,7 @@
 #include "brokers/sqs/sqsmover.h"
 
 #include "brokers/sqs/sqsmoves.h"
-#include "core/errorcode.h"
+#include "base/core/errorcode.h"
 
 #include <algorithm>
 

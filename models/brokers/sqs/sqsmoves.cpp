@@ -4,7 +4,7 @@
 #include "brokers/sqs/sqsmoves.h"
 
 #include "brokers/jsonread.h"
-#include "json/jsonwrite.h"
+#include "base/json/jsonwrite.h"
 
 #include <algorithm>
 

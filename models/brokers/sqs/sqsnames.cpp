@@ -5,8 +5,8 @@
 
 #include "brokers/sqs/awspartitions.h"
 #include "brokers/sqs/sqserrors.h"
-#include "core/errorcode.h"
-#include "core/redirectpolicy.h"
+#include "base/core/errorcode.h"
+#include "base/core/redirectpolicy.h"
 
 #include <QStringList>
 

@@ -4,7 +4,7 @@
 #include "brokers/sqs/sqsqueues.h"
 
 #include "brokers/jsonread.h"
-#include "json/jsonwrite.h"
+#include "base/json/jsonwrite.h"
 
 #include <limits>
 

@@ -5,7 +5,7 @@
 
 #include "brokers/sqs/sqsnames.h"
 #include "brokers/values.h"
-#include "core/result.h"
+#include "base/core/result.h"
 
 #include <optional>
 

@@ -4,7 +4,7 @@
 #include "brokers/sqs/sqsreader.h"
 
 #include "brokers/blocks/letterblock.h"
-#include "core/errorcode.h"
+#include "base/core/errorcode.h"
 
 #include <QElapsedTimer>
 

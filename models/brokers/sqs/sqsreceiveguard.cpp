@@ -3,7 +3,7 @@
 
 #include "brokers/sqs/sqsreceiveguard.h"
 
-#include "core/errorcode.h"
+#include "base/core/errorcode.h"
 
 #include <algorithm>
 #include <tuple>

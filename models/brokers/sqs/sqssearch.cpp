@@ -3,7 +3,7 @@
 
 #include "brokers/sqs/sqssearch.h"
 
-#include "core/errorcode.h"
+#include "base/core/errorcode.h"
 
 #include <utility>
 

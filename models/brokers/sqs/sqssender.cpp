@@ -4,8 +4,8 @@
 #include "brokers/sqs/sqssender.h"
 
 #include "brokers/sqs/sqslimits.h"
-#include "core/job.h"
-#include "core/errorcode.h"
+#include "base/core/job.h"
+#include "base/core/errorcode.h"
 
 #include <QUuid>
 

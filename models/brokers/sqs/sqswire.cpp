@@ -4,7 +4,7 @@
 #include "brokers/sqs/sqswire.h"
 
 #include "brokers/jsonread.h"
-#include "json/jsonwrite.h"
+#include "base/json/jsonwrite.h"
 #include "brokers/sqs/sqserrors.h"
 #include "brokers/sqs/sqsmd5.h"
 

@@ -5,7 +5,7 @@
 
 #include "brokers/sqs/sqsqueues.h"
 #include "brokers/values.h"
-#include "core/result.h"
+#include "base/core/result.h"
 
 #include <chrono>
 #include <optional>

@@ -3,7 +3,7 @@
 
 #include "journal/entries/causeactions.h"
 
-#include "core/job.h"
+#include "base/core/job.h"
 #include "journal/entries/restores.h"
 #include "journal/journalworker.h"
 #include "journal/entries/journalrow.h"

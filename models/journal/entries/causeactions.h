@@ -3,8 +3,8 @@
 
 #pragma once
 
-#include "diagnosis/cause.h"
-#include "diagnosis/cause/maskedkey.h"
+#include "messages/diagnosis/cause.h"
+#include "messages/diagnosis/cause/maskedkey.h"
 #include "journal/journal.h"
 
 #include <QPointer>

@@ -8,7 +8,7 @@
 #include "journal/entries/journalrow.h"
 #include "journal/entries/pendingremovals.h"
 #include "journal/journalschema.h"
-#include "core/errorcode.h"
+#include "base/core/errorcode.h"
 #include "journal/repeatfailures.h"
 
 #include <QDateTime>

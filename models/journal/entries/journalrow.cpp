@@ -6,10 +6,10 @@
 #include "journal/journalfile.h"
 #include "journal/entries/letterrecord.h"
 #include "brokers/sha256.h"
-#include "content/maskmarker.h"
+#include "payload/fields/maskmarker.h"
 #include "journal/repeatfailures.h"
-#include "masking/omittedpayload.h"
-#include "platform/user.h"
+#include "payload/masking/omittedpayload.h"
+#include "base/platform/user.h"
 
 #include <QDateTime>
 #include <QSqlQuery>

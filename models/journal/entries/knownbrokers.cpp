@@ -3,7 +3,7 @@
 
 #include "journal/entries/knownbrokers.h"
 
-#include "core/job.h"
+#include "base/core/job.h"
 #include "journal/entries/journalrow.h"
 #include "journal/journalschema.h"
 #include "journal/journalsql.h"

@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "core/result.h"
+#include "base/core/result.h"
 #include "journal/verdict.h"
 
 #include <QCoroTask>

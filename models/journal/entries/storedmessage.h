@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "content/messagedecoder.h"
+#include "payload/fields/messagedecoder.h"
 #include "journal/trash/trashquery.h"
 
 #include <QSet>

@@ -7,8 +7,8 @@
 #include "journal/journalschema.h"
 #include "journal/journalsql.h"
 #include "journal/journalworker.h"
-#include "storage/lockedfile.h"
-#include "storage/serialworker.h"
+#include "base/storage/lockedfile.h"
+#include "base/storage/serialworker.h"
 
 #include <QDateTime>
 #include <algorithm>

@@ -3,7 +3,7 @@
 
 #include "journal/trash/journalarchive.h"
 
-#include "core/job.h"
+#include "base/core/job.h"
 #include "journal/alerttable.h"
 #include "journal/entries/entryreader.h"
 #include "journal/repeatfailures.h"

@@ -6,7 +6,7 @@
 #include "journal/journalexport.h"
 #include "journal/entries/letterhistory.h"
 #include "journal/trash/trashquery.h"
-#include "core/result.h"
+#include "base/core/result.h"
 #include "journal/journal.h"
 
 #include <QCoroTask>

@@ -3,7 +3,7 @@
 
 #include "journal/trash/trashencryption.h"
 
-#include "core/wakeup.h"
+#include "base/core/wakeup.h"
 #include "journal/journal.h"
 
 #include <QTimer>

@@ -4,8 +4,8 @@
 #include "journal/trash/trashfilter.h"
 
 #include "journal/entries/storedmessage.h"
-#include "letters/search/searchlexer.h"
-#include "letters/search/searchnode.h"
+#include "messages/search/searchlexer.h"
+#include "messages/search/searchnode.h"
 
 #include <algorithm>
 

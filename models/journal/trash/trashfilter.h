@@ -4,7 +4,7 @@
 #pragma once
 
 #include "journal/trash/trashquery.h"
-#include "letters/search/lettersearch.h"
+#include "messages/search/lettersearch.h"
 
 namespace dlo {
 

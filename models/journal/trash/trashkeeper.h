@@ -4,7 +4,7 @@
 #pragma once
 
 #include "journal/trash/trashquery.h"
-#include "core/error.h"
+#include "base/core/error.h"
 
 #include <QCoroTask>
 #include <QObject>

@@ -3,8 +3,8 @@
 
 #pragma once
 
-#include "core/secret.h"
-#include "payload/aesgcm.h"
+#include "base/core/secret.h"
+#include "payload/document/aesgcm.h"
 
 #include <QHash>
 #include <QSet>

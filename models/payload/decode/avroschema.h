@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "core/registeredschema.h"
+#include "base/core/registeredschema.h"
 #include "payload/decode/avroschemafault.h"
 #include "payload/decode/codec.h"
 #include "payload/decode/jsonvalues.h"

@@ -4,7 +4,7 @@
 #pragma once
 
 #include "payload/decode/decodelimit.h"
-#include "core/registeredschema.h"
+#include "base/core/registeredschema.h"
 
 #include <QByteArray>
 #include <QByteArrayView>

@@ -5,10 +5,10 @@
 
 #include "payload/decode/codec.h"
 #include "payload/decode/respell.h"
-#include "json/jsonstring.h"
-#include "json/jsontext.h"
-#include "json/jsonwrite.h"
-#include "json/utf8.h"
+#include "base/json/jsonstring.h"
+#include "base/json/jsontext.h"
+#include "base/json/jsonwrite.h"
+#include "base/json/utf8.h"
 
 #include <QMap>
 

@@ -3,7 +3,7 @@
 
 #include "payload/decode/jsonvalues.h"
 
-#include "json/jsonstring.h"
+#include "base/json/jsonstring.h"
 
 #include <charconv>
 

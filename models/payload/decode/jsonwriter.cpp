@@ -3,7 +3,7 @@
 
 #include "payload/decode/jsonwriter.h"
 
-#include "json/jsonwrite.h"
+#include "base/json/jsonwrite.h"
 
 #include <array>
 #include <charconv>

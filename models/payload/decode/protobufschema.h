@@ -3,9 +3,9 @@
 
 #pragma once
 
-#include "core/registeredschema.h"
+#include "base/core/registeredschema.h"
 #include "payload/decode/codec.h"
-#include "core/userfile.h"
+#include "base/core/userfile.h"
 
 #include <QCoreApplication>
 

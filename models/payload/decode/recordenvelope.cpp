@@ -3,8 +3,8 @@
 
 #include "payload/decode/recordenvelope.h"
 
-#include "json/jsonindex.h"
-#include "json/jsonmend.h"
+#include "base/json/jsonindex.h"
+#include "base/json/jsonmend.h"
 #include "payload/decode/jsoninstring.h"
 
 #include <QHash>

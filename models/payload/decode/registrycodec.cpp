@@ -3,7 +3,7 @@
 
 #include "payload/decode/registrycodec.h"
 
-#include "json/jsonpointer.h"
+#include "base/json/jsonpointer.h"
 #include "payload/decode/avrocodec.h"
 #include "payload/decode/avrowriter.h"
 #include "payload/decode/bytereader.h"

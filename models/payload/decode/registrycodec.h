@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "core/registeredschema.h"
+#include "base/core/registeredschema.h"
 #include "payload/decode/decoder.h"
 
 #include <optional>

@@ -3,8 +3,8 @@
 
 #include "payload/decode/decoder.h"
 
-#include "json/jsonmend.h"
-#include "json/jsontext.h"
+#include "base/json/jsonmend.h"
+#include "base/json/jsontext.h"
 #include "payload/decode/avrocontainer.h"
 
 #include <algorithm>

@@ -3,7 +3,7 @@
 
 #include "payload/decode/typedjson.h"
 
-#include "json/jsonpointer.h"
+#include "base/json/jsonpointer.h"
 #include "payload/decode/binaryjson.h"
 
 #include <algorithm>

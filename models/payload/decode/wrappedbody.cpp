@@ -3,7 +3,7 @@
 
 #include "payload/decode/wrappedbody.h"
 
-#include "json/jsonindex.h"
+#include "base/json/jsonindex.h"
 #include "payload/decode/codec.h"
 #include "payload/decode/jsoninstring.h"
 #include "payload/decode/recordenvelope.h"

@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "core/inflate.h"
+#include "base/core/inflate.h"
 #include "payload/decode/decoder.h"
 
 namespace dlo::codec {

@@ -3,9 +3,9 @@
 
 #include "payload/schema/jsonschemacheck.h"
 
-#include "core/registeredschema.h"
-#include "json/jsonpointer.h"
-#include "json/jsonstring.h"
+#include "base/core/registeredschema.h"
+#include "base/json/jsonpointer.h"
+#include "base/json/jsonstring.h"
 #include "payload/schema/pointerplaces.h"
 #include "payload/schema/registryresponse.h"
 #include "payload/schema/schemajson.h"

@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "json/jsontext.h"
+#include "base/json/jsontext.h"
 
 #include <QByteArrayView>
 #include <QString>

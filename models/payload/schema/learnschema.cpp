@@ -3,8 +3,8 @@
 
 #include "payload/schema/learnschema.h"
 
-#include "json/jsonindex.h"
-#include "json/jsonstring.h"
+#include "base/json/jsonindex.h"
+#include "base/json/jsonstring.h"
 
 #include <QHash>
 

@@ -3,8 +3,8 @@
 
 #include "payload/schema/pointerplaces.h"
 
-#include "json/jsonpointer.h"
-#include "json/jsonstring.h"
+#include "base/json/jsonpointer.h"
+#include "base/json/jsonstring.h"
 
 #include <map>
 #include <memory>

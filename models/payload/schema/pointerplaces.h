@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "json/jsonindex.h"
+#include "base/json/jsonindex.h"
 
 #include <QStringList>
 

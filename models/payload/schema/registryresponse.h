@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "core/registeredschema.h"
+#include "base/core/registeredschema.h"
 
 #include <optional>
 

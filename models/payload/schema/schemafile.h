@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "core/userfile.h"
+#include "base/core/userfile.h"
 #include "payload/decode/avroschemafault.h"
 #include "payload/schema/jsonschemacheck.h"
 

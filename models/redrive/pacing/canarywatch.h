@@ -4,7 +4,7 @@
 #pragma once
 
 #include "journal/verdict.h"
-#include "verification/verifier.h"
+#include "redrive/verification/verifier.h"
 
 namespace dlo {
 

@@ -3,7 +3,7 @@
 
 #include "redrive/pacing/dlqarrivals.h"
 
-#include "core/errorcode.h"
+#include "base/core/errorcode.h"
 #include "journal/repeatmatch.h"
 
 #include <ranges>

@@ -3,13 +3,13 @@
 
 #include "redrive/pacing/failedcopies.h"
 
-#include "core/job.h"
+#include "base/core/job.h"
 #include "brokers/progress/failurequeues.h"
-#include "core/errorcode.h"
+#include "base/core/errorcode.h"
 #include "journal/journalworker.h"
 #include "journal/repeatfailures.h"
 #include "redrive/selection.h"
-#include "verification/verifier.h"
+#include "redrive/verification/verifier.h"
 
 namespace dlo {
 

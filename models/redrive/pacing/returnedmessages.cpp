@@ -3,12 +3,12 @@
 
 #include "redrive/pacing/returnedmessages.h"
 
-#include "core/job.h"
+#include "base/core/job.h"
 #include "brokers/progress/failurequeues.h"
-#include "core/errorcode.h"
+#include "base/core/errorcode.h"
 #include "journal/journalworker.h"
-#include "letters/statedredrive.h"
-#include "verification/eventid.h"
+#include "messages/list/statedredrive.h"
+#include "redrive/verification/eventid.h"
 #include "redrive/selection.h"
 #include "redrive/transactionid.h"
 

@@ -3,7 +3,7 @@
 
 #include "redrive/pacing/runpacer.h"
 
-#include "core/errorcode.h"
+#include "base/core/errorcode.h"
 
 #include <QDateTime>
 #include <QScopeGuard>

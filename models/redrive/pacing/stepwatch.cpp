@@ -5,7 +5,7 @@
 
 #include "journal/journalworker.h"
 #include "redrive/planneddestinations.h"
-#include "verification/verifier.h"
+#include "redrive/verification/verifier.h"
 
 namespace dlo {
 

@@ -3,7 +3,7 @@
 
 #include "redrive/preflight/brokercheck.h"
 
-#include "core/job.h"
+#include "base/core/job.h"
 
 #include <ranges>
 

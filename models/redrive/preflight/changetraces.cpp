@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "redrive/preflight/changetraces.h"
 
-#include "verification/copymatcher.h"
+#include "redrive/verification/copymatcher.h"
 
 #include <QRegularExpression>
 

@@ -3,8 +3,8 @@
 
 #pragma once
 
-#include "content/payloadspelling.h"
-#include "diagnosis/editdamage.h"
+#include "payload/fields/payloadspelling.h"
+#include "messages/diagnosis/editdamage.h"
 #include "redrive/preflight/journalqueries.h"
 #include "redrive/preflight/payloadchecks.h"
 #include "redrive/preparedmessage.h"

@@ -3,10 +3,10 @@
 
 #include "redrive/preflight/consumergroupcheck.h"
 
-#include "core/job.h"
+#include "base/core/job.h"
 #include "brokers/brokerregistry.h"
 #include "brokers/dlqscan.h"
-#include "letters/entrylist.h"
+#include "messages/list/entrylist.h"
 #include "redrive/preflight/pastactions.h"
 #include "redrive/redriver.h"
 

@@ -3,9 +3,9 @@
 
 #include "redrive/preflight/contentcheck.h"
 
-#include "core/job.h"
-#include "content/decodedmessage.h"
-#include "content/headerchanges.h"
+#include "base/core/job.h"
+#include "payload/fields/decodedmessage.h"
+#include "payload/fields/headerchanges.h"
 
 namespace dlo {
 

@@ -2,9 +2,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "redrive/preflight/earlierchanges.h"
 
-#include "core/job.h"
-#include "content/changedpaths.h"
-#include "content/headerchanges.h"
+#include "base/core/job.h"
+#include "payload/fields/changedpaths.h"
+#include "payload/fields/headerchanges.h"
 #include "journal/entries/journalrow.h"
 #include "journal/entries/letterrecord.h"
 #include "journal/journalworker.h"

@@ -3,9 +3,9 @@
 
 #include "redrive/preflight/eventcheck.h"
 
-#include "core/job.h"
-#include "core/displaytime.h"
-#include "verification/eventid.h"
+#include "base/core/job.h"
+#include "base/core/displaytime.h"
+#include "redrive/verification/eventid.h"
 
 #include <algorithm>
 

@@ -3,7 +3,7 @@
 
 #include "redrive/preflight/eventcomparison.h"
 
-#include "letters/groups/chunks.h"
+#include "messages/groups/chunks.h"
 #include "brokers/messageidentity.h"
 
 #include <algorithm>

@@ -4,10 +4,10 @@
 #include "redrive/preflight/eventfacts.h"
 
 #include "brokers/headerrules.h"
-#include "letters/names/messagenamer.h"
-#include "letters/names/nameguess.h"
-#include "letters/names/namevalue.h"
-#include "verification/eventid.h"
+#include "messages/names/messagenamer.h"
+#include "messages/names/nameguess.h"
+#include "messages/names/namevalue.h"
+#include "redrive/verification/eventid.h"
 #include "redrive/sourceorder.h"
 
 #include <algorithm>

@@ -4,7 +4,7 @@
 #pragma once
 
 #include "brokers/sourcehistory.h"
-#include "content/fieldreader.h"
+#include "payload/fields/fieldreader.h"
 #include "redrive/originalplaces.h"
 #include "redrive/redriveplan.h"
 

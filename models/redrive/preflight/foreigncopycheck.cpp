@@ -3,7 +3,7 @@
 
 #include "redrive/preflight/foreigncopycheck.h"
 
-#include "core/displaytime.h"
+#include "base/core/displaytime.h"
 
 #include <algorithm>
 

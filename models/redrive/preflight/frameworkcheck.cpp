@@ -3,7 +3,7 @@
 
 #include "redrive/preflight/frameworkcheck.h"
 
-#include "core/job.h"
+#include "base/core/job.h"
 
 #include <algorithm>
 

@@ -3,7 +3,7 @@
 
 #include "redrive/preflight/journalqueries.h"
 
-#include "core/job.h"
+#include "base/core/job.h"
 #include "journal/journal.h"
 #include "journal/entries/journalrow.h"
 #include "journal/entries/letterrecord.h"

@@ -3,10 +3,10 @@
 
 #include "redrive/preflight/ordercheck.h"
 
-#include "core/job.h"
+#include "base/core/job.h"
 #include "brokers/dlqscan.h"
 #include "brokers/queueroles.h"
-#include "letters/entrylist.h"
+#include "messages/list/entrylist.h"
 #include "redrive/plantotals.h"
 
 #include <algorithm>

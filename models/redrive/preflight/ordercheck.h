@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "core/job.h"
+#include "base/core/job.h"
 #include "redrive/preflight/preflightcheck.h"
 #include "redrive/preflight/subjectorder.h"
 

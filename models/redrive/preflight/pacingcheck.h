@@ -5,7 +5,7 @@
 
 #include "redrive/preflight/preflightcheck.h"
 #include "brokers/progress/destinationcopies.h"
-#include "verification/verification.h"
+#include "redrive/verification/verification.h"
 
 #include <map>
 

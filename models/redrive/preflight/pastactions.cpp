@@ -7,7 +7,7 @@
 #include "journal/entries/letterrecord.h"
 #include "journal/entries/restores.h"
 #include "journal/journalworker.h"
-#include "verification/verification.h"
+#include "redrive/verification/verification.h"
 
 #include <QDateTime>
 

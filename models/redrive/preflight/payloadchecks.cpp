@@ -3,14 +3,14 @@
 
 #include "redrive/preflight/payloadchecks.h"
 
-#include "content/bodylayers.h"
-#include "content/decodedmessage.h"
-#include "content/exactstring.h"
-#include "content/pointerpattern.h"
-#include "diagnosis/expectations.h"
-#include "diagnosis/payloadprofile.h"
-#include "json/jsonindex.h"
-#include "json/jsontext.h"
+#include "payload/fields/bodylayers.h"
+#include "payload/fields/decodedmessage.h"
+#include "payload/fields/exactstring.h"
+#include "payload/fields/pointerpattern.h"
+#include "messages/diagnosis/expectations.h"
+#include "messages/diagnosis/payloadprofile.h"
+#include "base/json/jsonindex.h"
+#include "base/json/jsontext.h"
 
 #include <QSet>
 #include <QFile>

@@ -3,8 +3,8 @@
 
 #pragma once
 
-#include "core/observation.h"
-#include "core/registeredschema.h"
+#include "base/core/observation.h"
+#include "base/core/registeredschema.h"
 #include "payload/schema/jsonschemacheck.h"
 
 #include <QHash>

@@ -3,12 +3,12 @@
 
 #include "redrive/preflight/preflight.h"
 
-#include "core/job.h"
+#include "base/core/job.h"
 #include "brokers/messageidentity.h"
 #include "journal/entries/priorremoval.h"
 #include "journal/repeatfailures.h"
-#include "json/jsonprecision.h"
-#include "letters/manyletters.h"
+#include "base/json/jsonprecision.h"
+#include "messages/list/manyletters.h"
 #include "redrive/outcomes.h"
 #include "redrive/preconditions.h"
 #include "redrive/preflight/brokercheck.h"

@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "core/wakeup.h"
+#include "base/core/wakeup.h"
 #include "redrive/preflight/preflightcheck.h"
 #include "redrive/runtally.h"
 

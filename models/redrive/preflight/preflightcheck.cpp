@@ -6,7 +6,7 @@
 #include "brokers/messageidentity.h"
 #include "redrive/preflight/pastactions.h"
 #include "brokers/failures/failureformats.h"
-#include "letters/statedredrive.h"
+#include "messages/list/statedredrive.h"
 
 #include <algorithm>
 

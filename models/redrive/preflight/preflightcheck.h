@@ -3,10 +3,10 @@
 
 #pragma once
 
-#include "core/job.h"
+#include "base/core/job.h"
 #include "brokers/actionpreview.h"
 #include "brokers/progress/blockage.h"
-#include "letters/names/messagenamer.h"
+#include "messages/names/messagenamer.h"
 #include "redrive/payloadrecovery.h"
 #include "redrive/preflight/checkedmessage.h"
 #include "redrive/preflight/preflightreport.h"

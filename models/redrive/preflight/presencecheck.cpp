@@ -4,11 +4,11 @@
 #include "redrive/preflight/presencecheck.h"
 
 #include "brokers/dlqscan.h"
-#include "core/wakeup.h"
+#include "base/core/wakeup.h"
 #include "redrive/preflight/recentredrives.h"
-#include "letters/manyletters.h"
+#include "messages/list/manyletters.h"
 #include "brokers/messageidentity.h"
-#include "core/errorcode.h"
+#include "base/core/errorcode.h"
 #include "brokers/letterpages.h"
 
 #include <QDateTime>

@@ -3,17 +3,17 @@
 
 #include "redrive/preflight/recentredrives.h"
 
-#include "core/job.h"
+#include "base/core/job.h"
 #include "brokers/findingtypes.h"
 #include "brokers/messageidentity.h"
-#include "diagnosis/cause.h"
-#include "diagnosis/cause/maskedkey.h"
+#include "messages/diagnosis/cause.h"
+#include "messages/diagnosis/cause/maskedkey.h"
 #include "journal/entries/journalrow.h"
 #include "journal/entries/letterrecord.h"
 #include "journal/journalworker.h"
-#include "letters/statedredrive.h"
+#include "messages/list/statedredrive.h"
 #include "redrive/redriveplan.h"
-#include "verification/verificationstore.h"
+#include "redrive/verification/verificationstore.h"
 
 #include <QSqlQuery>
 

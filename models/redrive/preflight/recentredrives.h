@@ -7,7 +7,7 @@
 #include "journal/journal.h"
 #include "redrive/plannedletters.h"
 #include "redrive/republishrules.h"
-#include "verification/verification.h"
+#include "redrive/verification/verification.h"
 
 #include <QPointer>
 

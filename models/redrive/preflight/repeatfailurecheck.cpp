@@ -3,12 +3,12 @@
 
 #include "redrive/preflight/repeatfailurecheck.h"
 
-#include "core/job.h"
+#include "base/core/job.h"
 #include "journal/journalworker.h"
 #include "journal/runtable.h"
-#include "letters/entrylist.h"
+#include "messages/list/entrylist.h"
 #include "brokers/progress/failurequeues.h"
-#include "verification/verifier.h"
+#include "redrive/verification/verifier.h"
 #include "redrive/preflight/eventfacts.h"
 
 #include <algorithm>

@@ -3,8 +3,8 @@
 
 #include "redrive/preflight/subjectorder.h"
 
-#include "letters/entrylist.h"
-#include "letters/names/namevalue.h"
+#include "messages/list/entrylist.h"
+#include "messages/names/namevalue.h"
 
 #include <algorithm>
 

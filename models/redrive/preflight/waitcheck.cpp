@@ -3,7 +3,7 @@
 
 #include "redrive/preflight/waitcheck.h"
 
-#include "core/job.h"
+#include "base/core/job.h"
 
 namespace dlo {
 

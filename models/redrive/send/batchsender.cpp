@@ -3,8 +3,8 @@
 
 #include "redrive/send/batchsender.h"
 
-#include "core/requestthrottle.h"
-#include "core/wakeup.h"
+#include "base/core/requestthrottle.h"
+#include "base/core/wakeup.h"
 #include "redrive/send/brokerrequests.h"
 #include "redrive/send/sendcontext.h"
 #include "redrive/send/settlementprotocol.h"

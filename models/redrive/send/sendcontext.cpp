@@ -3,9 +3,9 @@
 
 #include "redrive/send/sendcontext.h"
 
-#include "core/job.h"
+#include "base/core/job.h"
 #include "brokers/findingtypes.h"
-#include "masking/omittedpayload.h"
+#include "payload/masking/omittedpayload.h"
 #include "journal/entries/priorremoval.h"
 #include "redrive/preflight/presencecheck.h"
 #include "redrive/send/sendwindow.h"

@@ -3,7 +3,7 @@
 
 #include "redrive/send/sendwindow.h"
 
-#include "core/requestthrottle.h"
+#include "base/core/requestthrottle.h"
 #include "redrive/preconditions.h"
 
 #include <algorithm>

@@ -5,9 +5,9 @@
 
 #include "brokers/findingtypes.h"
 #include "brokers/storedpayloads.h"
-#include "content/storedjson.h"
-#include "core/job.h"
-#include "json/jsonprecision.h"
+#include "payload/fields/storedjson.h"
+#include "base/core/job.h"
+#include "base/json/jsonprecision.h"
 #include "redrive/fidelity.h"
 #include "redrive/redriveplan.h"
 #include "redrive/send/sendcontext.h"

@@ -3,9 +3,9 @@
 
 #include "redrivefixture.h"
 
-#include "repair/derivedfix.h"
-#include "plan/planreader.h"
-#include "plan/planwriter.h"
+#include "triage/repair/derivedfix.h"
+#include "redrive/plan/planreader.h"
+#include "redrive/plan/planwriter.h"
 #include "support/savedforms.h"
 
 #include <csignal>

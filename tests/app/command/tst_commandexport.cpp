@@ -4,8 +4,8 @@
 #include "app/command/nastytext.h"
 #include "app/command/program.h"
 #include "command/lettertext.h"
-#include "exchange/letterexport.h"
-#include "exchange/lettersreader.h"
+#include "messages/exchange/letterexport.h"
+#include "messages/exchange/lettersreader.h"
 #include "practice/practicebroker.h"
 
 #include <QBuffer>

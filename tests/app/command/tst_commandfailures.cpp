@@ -4,7 +4,7 @@
 #include "program.h"
 
 #include "command/lettertext.h"
-#include "exchange/letterline.h"
+#include "messages/exchange/letterline.h"
 #include "models/brokers/sqs/stubbedsqs.h"
 
 #include <QJsonDocument>

@@ -4,9 +4,9 @@
 #include "command/exitcode.h"
 #include "redrivefixture.h"
 
-#include "letters/search/searchmemory.h"
-#include "session/decisionstore.h"
-#include "session/savedfix.h"
+#include "messages/search/searchmemory.h"
+#include "triage/notes/decisionstore.h"
+#include "redrive/plan/savedfix.h"
 
 #include <QFileInfo>
 #include <QScopeGuard>

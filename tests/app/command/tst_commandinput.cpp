@@ -6,8 +6,8 @@
 #include "redrivefixture.h"
 
 #include "command/connectionchoice.h"
-#include "letters/search/searchmemory.h"
-#include "session/savedfix.h"
+#include "messages/search/searchmemory.h"
+#include "redrive/plan/savedfix.h"
 
 #include <QSettings>
 

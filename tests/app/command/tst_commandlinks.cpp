@@ -3,7 +3,7 @@
 
 #include "practice/practicebroker.h"
 #include "program.h"
-#include "sharing/deeplink.h"
+#include "triage/sharing/deeplink.h"
 
 #include <QJsonDocument>
 #include <QJsonObject>

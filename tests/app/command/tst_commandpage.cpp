@@ -2,11 +2,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 
 #include "command/command.h"
-#include "core/nearestname.h"
+#include "base/core/nearestname.h"
 #include "command/help/helptext.h"
 #include "command/help/manpage.h"
 #include "command/runcommand.h"
-#include "letters/search/lettersearch.h"
+#include "messages/search/lettersearch.h"
 
 #include <QRegularExpression>
 #include <QSet>

@@ -5,7 +5,7 @@
 #include "models/brokers/sqs/stubbedsqs.h"
 #include "program.h"
 
-#include "session/moverules.h"
+#include "redrive/moverules.h"
 
 #include <QJsonArray>
 #include <QJsonDocument>

@@ -3,11 +3,11 @@
 
 #include "redrivefixture.h"
 
-#include "alerts/alertrulestore.h"
-#include "session/decisionstore.h"
+#include "monitoring/alerts/alertrulestore.h"
+#include "triage/notes/decisionstore.h"
 #include "session/profilestore.h"
-#include "watch/commandrunner.h"
-#include "platform/privatefiles.h"
+#include "triage/watch/commandrunner.h"
+#include "base/platform/privatefiles.h"
 
 #include <QLockFile>
 #include <QSettings>

@@ -6,7 +6,7 @@
 #include "brokers/rescuelog.h"
 #include "session/session.h"
 #include "support/rabbitserver.h"
-#include "repeats/repeatfailuretracker.h"
+#include "triage/repeats/repeatfailuretracker.h"
 
 #include <QFile>
 #include <QJsonArray>

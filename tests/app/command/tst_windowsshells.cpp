@@ -5,7 +5,7 @@
 
 #include "command/filterargument.h"
 #include "command/shelldamage.h"
-#include "letters/search/lettersearch.h"
+#include "messages/search/lettersearch.h"
 
 using namespace Qt::StringLiterals;
 using namespace dlo;

@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "brokers/findingtypes.h"
-#include "content/decodedmessage.h"
+#include "payload/fields/decodedmessage.h"
 #include "journal/journalworker.h"
 #include "models/brokers/sqs/stubbedsqs.h"
 #include "models/redrive/queenworld.h"
@@ -367,6 +367,6 @@ private Q_SLOTS:
 };
 
 QTEST_GUILESS_MAIN(UnattendedChecksTest)
-#include "plan/savedplan.h"
+#include "redrive/plan/savedplan.h"
 #include "tst_unattendedchecks.moc"
 #include "support/fakebroker.h"

@@ -4,7 +4,7 @@
 #pragma once
 
 #include "brokers/queen/queengeneration.h"
-#include "core/httpmessage.h"
+#include "base/core/httpmessage.h"
 
 #include <QDir>
 #include <QFile>

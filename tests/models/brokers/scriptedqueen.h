@@ -8,7 +8,7 @@
 
 #include "brokers/brokerregistry.h"
 #include "brokers/queen/queenclient.h"
-#include "core/requestthrottle.h"
+#include "base/core/requestthrottle.h"
 
 namespace dlo::test {
 

@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-#include "core/wakeup.h"
+#include "base/core/wakeup.h"
 #include "support/fakebroker.h"
 #include "support/scanning.h"
 

@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-#include "diagnosis/migration/errorsignature.h"
+#include "messages/diagnosis/migration/errorsignature.h"
 #include "brokers/failures/frameworks/phpserialized.h"
 #include "brokers/failures/mappingproposal.h"
 #include "brokers/failures/retrystate.h"

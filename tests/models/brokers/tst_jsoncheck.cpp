@@ -2,10 +2,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 
 #include "brokers/jsonread.h"
-#include "json/jsoncheck.h"
-#include "json/jsonindex.h"
-#include "json/jsonstring.h"
-#include "json/jsonwrite.h"
+#include "base/json/jsoncheck.h"
+#include "base/json/jsonindex.h"
+#include "base/json/jsonstring.h"
+#include "base/json/jsonwrite.h"
 
 #include <QTest>
 

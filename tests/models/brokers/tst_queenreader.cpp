@@ -8,7 +8,7 @@
 #include "brokers/queen/queenreader.h"
 #include "brokers/blocks/blockbuilder.h"
 #include "brokers/blocks/letterentry.h"
-#include "core/requestthrottle.h"
+#include "base/core/requestthrottle.h"
 
 #include <QDateTime>
 #include <QRandomGenerator>

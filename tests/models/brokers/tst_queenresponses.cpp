@@ -3,7 +3,7 @@
 
 #include "brokers/queen/queenerrors.h"
 #include "brokers/queen/queentraces.h"
-#include "json/jsonprecision.h"
+#include "base/json/jsonprecision.h"
 #include "models/brokers/probedqueen.h"
 
 #include <QTest>

@@ -1,13 +1,14 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
+#include "practice/reprint.h"
 #include "brokers/queen/queennumber.h"
 #include "brokers/queen/queenpush.h"
 #include "brokers/queen/queenstored.h"
 #include "practice/jsondoc.h"
 #include "practice/normalise.h"
 
-#include "models/payload/jsongenerator.h"
+#include "models/payload/document/jsongenerator.h"
 #include "support/seed.h"
 
 #include <QRandomGenerator>

@@ -3,8 +3,8 @@
 
 #include "archivefixture.h"
 
-#include "exchange/jsonobject.h"
-#include "exchange/letterline.h"
+#include "messages/exchange/jsonobject.h"
+#include "messages/exchange/letterline.h"
 #include "support/system.h"
 
 #include <QCryptographicHash>

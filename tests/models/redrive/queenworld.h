@@ -5,7 +5,7 @@
 
 #include "journal/trash/trashquery.h"
 #include "brokers/brokerregistry.h"
-#include "core/httpclient.h"
+#include "base/core/httpclient.h"
 #include "practice/practicebroker.h"
 #include "redrive/preflight/preflight.h"
 #include "redrive/redriverunner.h"

@@ -1,11 +1,11 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-#include "exchange/letterexport.h"
-#include "diagnosis/migration/signatures.h"
-#include "letters/letterloader.h"
-#include "letters/lettertablemodel.h"
-#include "plan/lettersimport.h"
+#include "messages/exchange/letterexport.h"
+#include "messages/diagnosis/migration/signatures.h"
+#include "messages/list/letterloader.h"
+#include "messages/list/lettertablemodel.h"
+#include "redrive/plan/lettersimport.h"
 #include "redrive/preflight/copypairs.h"
 #include "redrive/preflight/overtakecheck.h"
 #include "support/fakebroker.h"

@@ -4,9 +4,9 @@
 #include "queenworld.h"
 
 #include "journal/entries/journalrow.h"
-#include "letters/search/lettersearch.h"
+#include "messages/search/lettersearch.h"
 #include "support/fakebroker.h"
-#include "verification/verifier.h"
+#include "redrive/verification/verifier.h"
 
 using namespace dlo;
 using namespace dlo::test;

@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-#include "verification/copyindex.h"
+#include "redrive/verification/copyindex.h"
 
 #include "support/fakebroker.h"
 

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 
 #include "journal/entries/journalrow.h"
-#include "verification/copymatcher.h"
+#include "redrive/verification/copymatcher.h"
 
 #include <QTest>
 

@@ -4,7 +4,7 @@
 #include "redrive/preflight/eventcomparison.h"
 
 #include "brokers/headerrules.h"
-#include "verification/eventid.h"
+#include "redrive/verification/eventid.h"
 #include "redrive/redriver.h"
 #include "support/await.h"
 #include "support/fakebroker.h"

@@ -3,7 +3,7 @@
 
 #include "models/redrive/runnerfixture.h"
 
-#include "letters/manyletters.h"
+#include "messages/list/manyletters.h"
 #include "redrive/preflight/journalqueries.h"
 #include "redrive/preflight/preflight.h"
 #include "support/journalsteps.h"

@@ -7,7 +7,7 @@
 #include "models/brokers/ezgh/ezghpractice.h"
 #include "models/brokers/sqs/stubbedsqs.h"
 #include "models/redrive/queenworld.h"
-#include "plan/savedplan.h"
+#include "redrive/plan/savedplan.h"
 #include "support/queentenant.h"
 
 #include <QJsonArray>

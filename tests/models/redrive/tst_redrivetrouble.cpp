@@ -3,7 +3,7 @@
 
 #include "redrivefixture.h"
 
-#include "core/job.h"
+#include "base/core/job.h"
 #include "support/journalsteps.h"
 
 #include <QFile>

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 
 #include "models/brokers/sqs/stubbedsqs.h"
-#include "plan/savedplan.h"
+#include "redrive/plan/savedplan.h"
 #include "redrive/plantotals.h"
 #include "redrive/preflight/preflight.h"
 #include "redrive/redriverunner.h"
@@ -373,6 +373,6 @@ for line in sys.stdin:
 
 QTEST_GUILESS_MAIN(RepublishRulesTest)
 #include "tst_republishrules.moc"
-#include "content/chain/queuedecoders.h"
-#include "content/chain/keyring.h"
-#include "content/messagedecoder.h"
+#include "payload/chain/queuedecoders.h"
+#include "payload/chain/keyring.h"
+#include "payload/fields/messagedecoder.h"

@@ -11,8 +11,8 @@
 #include "redrive/unfinishedbatch.h"
 #include "runnerfixture.h"
 #include "support/forgetfulbroker.h"
-#include "verification/originalsightings.h"
-#include "verification/verificationstore.h"
+#include "redrive/verification/originalsightings.h"
+#include "redrive/verification/verificationstore.h"
 
 #include <QDateTime>
 #include <QTest>

@@ -4,15 +4,15 @@
 // What an action does to other dead letters, to order and to secrets, checked at the practice broker.
 
 #include "models/redrive/queenworld.h"
-#include "payload/envelope.h"
-#include "plan/savedplan.h"
+#include "payload/document/envelope.h"
+#include "redrive/plan/savedplan.h"
 #include "practice/practicekey.h"
 #include "redrive/plantotals.h"
 #include "redrive/transactionid.h"
 #include "support/fakebroker.h"
 #include "support/pushrequest.h"
 #include "redrive/unfinishedbatch.h"
-#include "letters/entrylist.h"
+#include "messages/list/entrylist.h"
 #include "redrive/pacing/canarywatch.h"
 
 using namespace dlo;

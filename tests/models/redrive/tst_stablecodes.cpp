@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-#include "core/enumcodes.h"
+#include "base/core/enumcodes.h"
 #include "redrive/preflight/preflightreport.h"
 
 #include <QTest>

@@ -5,9 +5,9 @@
 
 #include "brokers/findingtypes.h"
 #include "brokers/queen/queentemporarygroup.h"
-#include "content/storedjson.h"
+#include "payload/fields/storedjson.h"
 #include "models/redrive/queenworld.h"
-#include "plan/methodchoice.h"
+#include "redrive/plan/methodchoice.h"
 
 using namespace Qt::StringLiterals;
 using namespace dlo;

@@ -6,7 +6,7 @@
 
 #include "brokers/identityguard.h"
 #include "brokers/throttledbroker.h"
-#include "core/requestthrottle.h"
+#include "base/core/requestthrottle.h"
 
 #include <QTest>
 

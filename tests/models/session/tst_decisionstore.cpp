@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-#include "session/decisionstore.h"
+#include "triage/notes/decisionstore.h"
 #include "support/loadedstore.h"
 #include "support/system.h"
 

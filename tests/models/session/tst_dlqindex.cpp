@@ -1,12 +1,12 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-#include "letters/groups/groupreader.h"
-#include "dlq/indexfile.h"
+#include "messages/groups/groupreader.h"
+#include "monitoring/dlq/indexfile.h"
 #include "models/session/sessionfixture.h"
-#include "dlq/arrivalcount.h"
-#include "dlq/dlqreader.h"
-#include "dlq/dlqindex.h"
+#include "monitoring/dlq/arrivalcount.h"
+#include "monitoring/dlq/dlqreader.h"
+#include "monitoring/dlq/dlqindex.h"
 #include "session/brokerkey.h"
 #include "session/healthysamples.h"
 #include "session/schemastore.h"

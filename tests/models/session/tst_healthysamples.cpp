@@ -10,7 +10,7 @@
 #include "session/heldfixes.h"
 #include "session/schemastore.h"
 #include "support/journalsteps.h"
-#include "verification/verificationstore.h"
+#include "redrive/verification/verificationstore.h"
 
 #include <QFile>
 #include <QSignalSpy>

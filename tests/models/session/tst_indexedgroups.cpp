@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-#include "dlq/dlqindex.h"
+#include "monitoring/dlq/dlqindex.h"
 
 #include "sessionfixture.h"
 

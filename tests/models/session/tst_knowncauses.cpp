@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-#include "dlq/knowncauses.h"
+#include "monitoring/dlq/knowncauses.h"
 
 #include <QCryptographicHash>
 #include <QFile>

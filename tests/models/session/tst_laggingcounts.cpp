@@ -3,7 +3,7 @@
 
 #include "sessionfixture.h"
 
-#include "dlq/dlqindex.h"
+#include "monitoring/dlq/dlqindex.h"
 #include "redrive/redriverunner.h"
 
 #include <QDateTime>

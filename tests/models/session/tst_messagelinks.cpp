@@ -1,9 +1,9 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-#include "letters/traceid.h"
-#include "content/maskmarker.h"
-#include "session/messagelinks.h"
+#include "messages/list/traceid.h"
+#include "payload/fields/maskmarker.h"
+#include "triage/sharing/messagelinks.h"
 
 #include <QTest>
 

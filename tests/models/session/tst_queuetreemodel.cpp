@@ -1,12 +1,12 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-#include "session/queuetreemodel.h"
+#include "triage/workspace/queuetreemodel.h"
 
 #include "session/profilestore.h"
-#include "session/queuenotes.h"
+#include "triage/workspace/queuenotes.h"
 #include "session/secretstore.h"
-#include "session/workspace.h"
+#include "triage/workspace/workspace.h"
 #include "support/fakebroker.h"
 #include "support/scale.h"
 

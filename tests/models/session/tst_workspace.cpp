@@ -1,8 +1,8 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-#include "models/watch/lockablekeychain.h"
-#include "session/workspace.h"
+#include "models/triage/watch/lockablekeychain.h"
+#include "triage/workspace/workspace.h"
 
 #include "session/profilestore.h"
 #include "session/secretstore.h"

@@ -1,9 +1,9 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-#include "views/text/headersentences.h"
+#include "views/common/text/headersentences.h"
 
-#include "views/text/sentences.h"
+#include "views/common/text/sentences.h"
 
 #include <QTest>
 

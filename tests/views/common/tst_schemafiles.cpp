@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-#include "views/text/schemafilesentences.h"
+#include "views/common/text/schemafilesentences.h"
 
 #include <QFile>
 #include <QTemporaryDir>

@@ -1,10 +1,10 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-#include "views/text/sentences.h"
-#include "views/text/componentsentences.h"
-#include "views/text/fidelitysentences.h"
-#include "views/text/preflightsentences.h"
+#include "views/common/text/sentences.h"
+#include "views/common/text/componentsentences.h"
+#include "views/common/text/fidelitysentences.h"
+#include "views/common/text/preflightsentences.h"
 
 #include <QLocale>
 #include <QSet>

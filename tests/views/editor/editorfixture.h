@@ -6,8 +6,8 @@
 #include "support/loopwatch.h"
 #include "support/scale.h"
 #include "views/common/plainlabel.h"
-#include "views/editor/editorpane.h"
-#include "views/payload/payloadeditor.h"
+#include "views/editor/text/editorpane.h"
+#include "views/editor/payload/payloadeditor.h"
 
 #include <QAbstractButton>
 #include <QLineEdit>

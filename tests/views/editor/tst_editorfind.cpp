@@ -2,9 +2,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 
 #include "support/scale.h"
-#include "views/editor/editoractions.h"
+#include "views/editor/text/editoractions.h"
 #include "views/editor/editorfixture.h"
-#include "views/editor/finder.h"
+#include "views/editor/text/finder.h"
 
 using namespace dlo;
 using namespace Qt::StringLiterals;

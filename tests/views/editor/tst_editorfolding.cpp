@@ -3,8 +3,8 @@
 
 #include "support/scale.h"
 #include "views/editor/editorfixture.h"
-#include "views/editor/editoractions.h"
-#include "views/editor/folding.h"
+#include "views/editor/text/editoractions.h"
+#include "views/editor/text/folding.h"
 
 #include <QAction>
 #include <QScrollBar>

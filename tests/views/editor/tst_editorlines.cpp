@@ -1,9 +1,9 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-#include "json/jsonduplicates.h"
+#include "base/json/jsonduplicates.h"
 #include "views/editor/editorfixture.h"
-#include "views/editor/folding.h"
+#include "views/editor/text/folding.h"
 
 #include <QTextBlock>
 

@@ -1,9 +1,9 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-#include "views/editor/editoractions.h"
+#include "views/editor/text/editoractions.h"
 #include "views/editor/editorfixture.h"
-#include "views/editor/hiddencharacters.h"
+#include "views/editor/text/hiddencharacters.h"
 
 #include <QAction>
 #include <QScrollBar>

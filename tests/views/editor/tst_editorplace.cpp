@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 
 #include "support/scale.h"
-#include "views/editor/cursorplace.h"
-#include "views/editor/editoractions.h"
+#include "views/editor/text/cursorplace.h"
+#include "views/editor/text/editoractions.h"
 #include "views/editor/editorfixture.h"
 
 #include <QAction>

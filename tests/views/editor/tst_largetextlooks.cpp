@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 
 #include "support/loopwatch.h"
-#include "views/editor/largetextview.h"
+#include "views/editor/text/largetextview.h"
 
 #include <QScrollBar>
 #include <QTest>

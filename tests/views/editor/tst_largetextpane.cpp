@@ -1,11 +1,11 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-#include "payload/bytesearch.h"
+#include "payload/document/bytesearch.h"
 #include "support/loopwatch.h"
 #include "views/common/plainlabel.h"
-#include "views/editor/largetextpane.h"
-#include "views/editor/largetextview.h"
+#include "views/editor/text/largetextpane.h"
+#include "views/editor/text/largetextview.h"
 
 #include <QLineEdit>
 #include <QMenu>

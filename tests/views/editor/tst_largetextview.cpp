@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-#include "views/editor/largetextview.h"
+#include "views/editor/text/largetextview.h"
 
 #include <QClipboard>
 #include <QGuiApplication>

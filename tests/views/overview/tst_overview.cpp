@@ -1,20 +1,20 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-#include "core/displaytime.h"
-#include "masking/displaymask.h"
+#include "base/core/displaytime.h"
+#include "payload/masking/displaymask.h"
 #include "support/changefixture.h"
 #include "support/fakeblockages.h"
 #include "views/common/plainlabel.h"
-#include "views/depth/forecasttexts.h"
+#include "views/overview/depth/forecasttexts.h"
 #include "views/overview/overviewcontroller.h"
 #include "views/overview/overviewtable.h"
 #include "views/overview/overviewwindow.h"
 #include "views/overview/presencemonitor.h"
-#include "views/text/changetexts.h"
-#include "watch/alertwatch.h"
-#include "watch/overviewsource.h"
-#include "session/decisionstore.h"
+#include "views/common/text/changetexts.h"
+#include "triage/watch/alertwatch.h"
+#include "triage/watch/overviewsource.h"
+#include "triage/notes/decisionstore.h"
 #include "views/overview/overviewpage.h"
 
 #include <QAbstractItemModelTester>

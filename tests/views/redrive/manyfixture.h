@@ -10,9 +10,9 @@
 #include "views/redrive/bulkredrivecontroller.h"
 #include "views/review/planreview.h"
 #include "views/redrive/runpane.h"
-#include "views/send/reviewdialog.h"
+#include "views/review/send/reviewdialog.h"
 #include "support/preflightwait.h"
-#include "session/decisionstore.h"
+#include "triage/notes/decisionstore.h"
 
 #include <QCheckBox>
 #include <QLabel>

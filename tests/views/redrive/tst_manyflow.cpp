@@ -3,10 +3,10 @@
 
 #include "manyfixture.h"
 
-#include "core/displaytime.h"
+#include "base/core/displaytime.h"
 #include "support/loopwatch.h"
 #include "support/scale.h"
-#include "views/send/effectsview.h"
+#include "views/review/send/effectsview.h"
 
 #include <QCheckBox>
 #include <QComboBox>

@@ -3,10 +3,10 @@
 
 #include "manyfixture.h"
 
-#include "plan/savedplan.h"
+#include "redrive/plan/savedplan.h"
 #include "redrive/preflight/journalqueries.h"
 #include "support/await.h"
-#include "views/payload/diffview.h"
+#include "views/editor/payload/diffview.h"
 #include "support/thawed.h"
 #include "support/journalsteps.h"
 

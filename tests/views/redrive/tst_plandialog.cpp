@@ -3,16 +3,16 @@
 
 #include "manyfixture.h"
 
-#include "views/payload/diffview.h"
-#include "views/send/effectsview.h"
-#include "views/send/fidelityview.h"
-#include "views/send/preflightpanel.h"
+#include "views/editor/payload/diffview.h"
+#include "views/review/send/effectsview.h"
+#include "views/review/send/fidelityview.h"
+#include "views/review/send/preflightpanel.h"
 #include "views/review/samplesview.h"
 #include "views/review/startform.h"
-#include "letters/manyletters.h"
-#include "core/displaytime.h"
-#include "session/decisionstore.h"
-#include "views/send/leftoutmodel.h"
+#include "messages/list/manyletters.h"
+#include "base/core/displaytime.h"
+#include "triage/notes/decisionstore.h"
+#include "views/review/send/leftoutmodel.h"
 #include "models/redrive/queenworld.h"
 
 #include <QAbstractItemModelTester>

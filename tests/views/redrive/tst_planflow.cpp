@@ -3,10 +3,10 @@
 
 #include "manyfixture.h"
 
-#include "exchange/letterexport.h"
-#include "exchange/letterline.h"
-#include "plan/planreader.h"
-#include "plan/planwriter.h"
+#include "messages/exchange/letterexport.h"
+#include "messages/exchange/letterline.h"
+#include "redrive/plan/planreader.h"
+#include "redrive/plan/planwriter.h"
 #include "views/redrive/plancontroller.h"
 #include "views/redrive/saveplandialog.h"
 

@@ -4,14 +4,14 @@
 // What the review leaves out, and how the user overrides that.
 
 #include "journal/trash/trashencryption.h"
-#include "models/watch/lockablekeychain.h"
+#include "models/triage/watch/lockablekeychain.h"
 #include "session/profilestore.h"
 #include "session/trashchoice.h"
 #include "support/await.h"
 #include "views/common/colours.h"
-#include "views/send/effectsview.h"
+#include "views/review/send/effectsview.h"
 #include "views/redrive/manyfixture.h"
-#include "views/text/runtexts.h"
+#include "views/common/text/runtexts.h"
 
 #include <QCheckBox>
 #include <QLineEdit>

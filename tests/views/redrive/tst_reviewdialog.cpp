@@ -1,17 +1,17 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-#include "../window/legibility.h"
+#include "views/window/legibility.h"
 #include "manyfixture.h"
 
-#include "diagnosis/migration/errorsignature.h"
-#include "letters/groups/groupby.h"
-#include "masking/displaymask.h"
-#include "session/decisionstore.h"
+#include "messages/diagnosis/migration/errorsignature.h"
+#include "messages/groups/groupby.h"
+#include "payload/masking/displaymask.h"
+#include "triage/notes/decisionstore.h"
 #include "views/common/colours.h"
 #include "views/common/plainlabel.h"
 #include "views/review/redrivecontroller.h"
-#include "views/text/plantexts.h"
+#include "views/common/text/plantexts.h"
 
 #include <QCheckBox>
 #include <QComboBox>

@@ -3,13 +3,13 @@
 
 #include "views/redrive/runcard.h"
 
-#include "../../models/watch/watchfixture.h"
-#include "plan/savedplan.h"
+#include "models/triage/watch/watchfixture.h"
+#include "redrive/plan/savedplan.h"
 #include "views/common/banner.h"
 #include "views/common/plainlabel.h"
 #include "views/redrive/bulkredrivecontroller.h"
 #include "views/redrive/runpane.h"
-#include "repeats/redrivesummary.h"
+#include "triage/history/redrivesummary.h"
 #include "support/journalsteps.h"
 
 #include <QAction>

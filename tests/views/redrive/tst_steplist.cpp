@@ -3,10 +3,10 @@
 
 #include "manyfixture.h"
 
-#include "session/decisionstore.h"
+#include "triage/notes/decisionstore.h"
 #include "views/review/lookupform.h"
 #include "views/review/stepform.h"
-#include "views/send/preflightpanel.h"
+#include "views/review/send/preflightpanel.h"
 
 #include <QLineEdit>
 

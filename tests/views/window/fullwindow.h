@@ -3,10 +3,10 @@
 
 #pragma once
 
-#include "alerts/alertrulestore.h"
-#include "views/letter/letterpane.h"
-#include "views/list/lettertableview.h"
-#include "watch/alertwatch.h"
+#include "monitoring/alerts/alertrulestore.h"
+#include "views/messages/message/letterpane.h"
+#include "views/messages/list/lettertableview.h"
+#include "triage/watch/alertwatch.h"
 #include "windowfixture.h"
 
 #include <QAction>

@@ -3,8 +3,8 @@
 
 #pragma once
 
-#include "session/decisionstore.h"
-#include "session/workspace.h"
+#include "triage/notes/decisionstore.h"
+#include "triage/workspace/workspace.h"
 
 namespace dlo::test {
 

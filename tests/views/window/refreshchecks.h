@@ -5,8 +5,8 @@
 
 #include "session/session.h"
 #include "support/await.h"
-#include "repeats/repeatfailuretracker.h"
-#include "repeats/redrivesummary.h"
+#include "triage/repeats/repeatfailuretracker.h"
+#include "triage/history/redrivesummary.h"
 
 #include <QLabel>
 #include <QTest>

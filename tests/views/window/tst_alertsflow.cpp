@@ -1,10 +1,10 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-#include "views/alerts/alertspane.h"
-#include "views/alerts/alertscontroller.h"
+#include "views/connections/alerts/alertspane.h"
+#include "views/connections/alerts/alertscontroller.h"
 #include "views/connections/connectiontreepane.h"
-#include "watch/alertwatch.h"
+#include "triage/watch/alertwatch.h"
 #include "windowfixture.h"
 
 #include <QAction>

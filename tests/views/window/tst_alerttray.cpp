@@ -1,10 +1,10 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-#include "views/tray/alerttray.h"
-#include "views/tray/closingcontroller.h"
-#include "views/tray/trayicon.h"
-#include "watch/alertwatch.h"
+#include "views/window/tray/alerttray.h"
+#include "views/window/tray/closingcontroller.h"
+#include "views/window/tray/trayicon.h"
+#include "triage/watch/alertwatch.h"
 #include "windowfixture.h"
 
 #include <QAction>

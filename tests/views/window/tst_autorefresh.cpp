@@ -1,10 +1,10 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-#include "dlq/dlqindex.h"
+#include "monitoring/dlq/dlqindex.h"
 #include "windowfixture.h"
 
-#include "views/list/lettertableview.h"
+#include "views/messages/list/lettertableview.h"
 
 #include <QAction>
 #include <QScrollBar>

@@ -3,7 +3,7 @@
 
 #include "redrive/redriverunner.h"
 #include "support/await.h"
-#include "views/letter/letterpane.h"
+#include "views/messages/message/letterpane.h"
 #include "windowfixture.h"
 
 #include <QAction>

@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-#include "../../models/core/loopbackproxy.h"
+#include "models/base/core/loopbackproxy.h"
 #include "brokers/descriptor.h"
 #include "brokers/endpointoptions.h"
 #include "brokers/failures/failurerules.h"

@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-#include "core/displaytime.h"
+#include "base/core/displaytime.h"
 #include "views/common/badge.h"
 #include "views/connections/connectionband.h"
 #include "views/common/plainlabel.h"
@@ -253,4 +253,4 @@ private Q_SLOTS:
 
 QTEST_MAIN(TestConnectionStatus)
 #include "tst_connectionstatus.moc"
-#include "session/queuenotes.h"
+#include "triage/workspace/queuenotes.h"

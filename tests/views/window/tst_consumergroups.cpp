@@ -1,15 +1,15 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-#include "masking/displaymask.h"
+#include "payload/masking/displaymask.h"
 #include "redrive/preflight/preflight.h"
 #include "session/consumergroupmodel.h"
 #include "support/fakeblockages.h"
 #include "views/common/plainlabel.h"
 #include "views/connections/connectiontreepane.h"
-#include "views/send/reviewdialog.h"
+#include "views/review/send/reviewdialog.h"
 #include "views/redrive/purgedialog.h"
-#include "views/consumers/consumergroupscontroller.h"
+#include "views/connections/consumers/consumergroupscontroller.h"
 #include "windowfixture.h"
 
 #include <QLabel>

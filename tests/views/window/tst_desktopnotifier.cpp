@@ -1,12 +1,12 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-#include "views/tray/alerttray.h"
-#include "views/tray/closingcontroller.h"
-#include "platform/linux/dbusnotifier.h"
-#include "watch/alertwatch.h"
+#include "views/window/tray/alerttray.h"
+#include "views/window/tray/closingcontroller.h"
+#include "base/platform/linux/dbusnotifier.h"
+#include "triage/watch/alertwatch.h"
 #include "windowfixture.h"
-#include "platform/notifier.h"
+#include "base/platform/notifier.h"
 
 #include <QDBusMessage>
 #include <QDBusServer>

@@ -1,10 +1,10 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-#include "drafts/draftstore.h"
-#include "letters/lettertablemodel.h"
-#include "views/letter/letterpane.h"
-#include "views/drafts/draftsnotice.h"
+#include "journal/drafts/draftstore.h"
+#include "messages/list/lettertablemodel.h"
+#include "views/messages/message/letterpane.h"
+#include "views/messages/drafts/draftsnotice.h"
 #include "windowfixture.h"
 
 #include <QAction>

@@ -1,13 +1,13 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-#include "letters/groups/searchline.h"
-#include "views/causes/causespane.h"
+#include "messages/groups/searchline.h"
+#include "views/overview/causes/causespane.h"
 #include "views/common/plainlabel.h"
-#include "views/depth/depthchartview.h"
-#include "views/editor/texteditor.h"
-#include "views/list/lettercolumns.h"
-#include "views/list/lettertableview.h"
+#include "views/overview/depth/depthchartview.h"
+#include "views/editor/text/texteditor.h"
+#include "views/messages/list/lettercolumns.h"
+#include "views/messages/list/lettertableview.h"
 #include "windowfixture.h"
 
 #include <QAbstractButton>

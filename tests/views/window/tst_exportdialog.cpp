@@ -1,14 +1,14 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-#include "exchange/lettercsv.h"
-#include "exchange/lettersreader.h"
+#include "messages/exchange/lettercsv.h"
+#include "messages/exchange/lettersreader.h"
 #include "support/loopwatch.h"
 #include "support/scale.h"
 #include "views/common/banner.h"
 #include "views/common/plainlabel.h"
-#include "views/export/exportdialog.h"
-#include "views/list/lettertableview.h"
+#include "views/messages/export/exportdialog.h"
+#include "views/messages/list/lettertableview.h"
 #include "windowfixture.h"
 
 #include <QAction>
@@ -429,4 +429,4 @@ private Q_SLOTS:
 
 QTEST_MAIN(TestExportDialog)
 #include "tst_exportdialog.moc"
-#include "content/chain/queuedecoders.h"
+#include "payload/chain/queuedecoders.h"

@@ -1,10 +1,10 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-#include "letters/lettertablemodel.h"
-#include "letters/search/searchmemory.h"
+#include "messages/list/lettertablemodel.h"
+#include "messages/search/searchmemory.h"
 #include "support/fakebroker.h"
-#include "views/list/filterbar.h"
+#include "views/messages/list/filterbar.h"
 
 #include <QApplication>
 #include <QDialog>

@@ -2,10 +2,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 
 #include "fullwindow.h"
-#include "exchange/letterline.h"
-#include "masking/displaymask.h"
+#include "messages/exchange/letterline.h"
+#include "payload/masking/displaymask.h"
 #include "views/common/plainlabel.h"
-#include "views/fixes/fixcard.h"
+#include "views/redrive/fixes/fixcard.h"
 
 #include <QAbstractButton>
 #include <QFileDialog>

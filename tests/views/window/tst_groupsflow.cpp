@@ -1,13 +1,13 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-#include "session/decisionstore.h"
-#include "masking/displaymask.h"
+#include "triage/notes/decisionstore.h"
+#include "payload/masking/displaymask.h"
 #include "views/common/plainlabel.h"
-#include "views/causes/causespane.h"
-#include "views/list/lettertableview.h"
-#include "views/list/causescontroller.h"
-#include "views/list/letterspane.h"
+#include "views/overview/causes/causespane.h"
+#include "views/messages/list/lettertableview.h"
+#include "views/messages/list/causescontroller.h"
+#include "views/messages/list/letterspane.h"
 #include "session/trashchoice.h"
 #include "windowfixture.h"
 

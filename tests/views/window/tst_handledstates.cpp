@@ -1,15 +1,15 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-#include "core/displaytime.h"
+#include "base/core/displaytime.h"
 #include "fullwindow.h"
-#include "session/reopening.h"
+#include "redrive/reopening.h"
 #include "support/await.h"
 #include "views/common/plainlabel.h"
-#include "views/letter/detailsview.h"
-#include "views/letter/letteractions.h"
-#include "views/list/expirynotice.h"
-#include "views/text/runtexts.h"
+#include "views/messages/message/detailsview.h"
+#include "views/messages/message/letteractions.h"
+#include "views/messages/list/expirynotice.h"
+#include "views/common/text/runtexts.h"
 
 #include <QAbstractButton>
 #include <QComboBox>

@@ -2,14 +2,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 
 #include "fullwindow.h"
-#include "letters/groups/groupby.h"
-#include "masking/displaymask.h"
-#include "session/decisionstore.h"
-#include "sharing/filebroker.h"
+#include "messages/groups/groupby.h"
+#include "payload/masking/displaymask.h"
+#include "triage/notes/decisionstore.h"
+#include "triage/sharing/filebroker.h"
 #include "support/await.h"
 #include "views/common/banner.h"
-#include "views/fixes/fixcontroller.h"
-#include "views/list/letterspane.h"
+#include "views/redrive/fixes/fixcontroller.h"
+#include "views/messages/list/letterspane.h"
 
 #include <QCheckBox>
 #include <QClipboard>

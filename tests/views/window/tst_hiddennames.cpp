@@ -1,10 +1,10 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-#include "session/queuetreemodel.h"
+#include "triage/workspace/queuetreemodel.h"
 #include "views/common/fieldlimit.h"
 #include "views/common/plainlabel.h"
-#include "views/list/lettertableview.h"
+#include "views/messages/list/lettertableview.h"
 #include "views/connections/treerowdelegate.h"
 #include "windowfixture.h"
 

@@ -2,13 +2,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 
 #include "practiceanswers.h"
-#include "letters/lettertablemodel.h"
+#include "messages/list/lettertablemodel.h"
 #include "practice/practicebroker.h"
 #include "redrive/redriveplan.h"
 #include "views/common/plainlabel.h"
-#include "views/send/confirmationdialog.h"
-#include "views/send/readingtime.h"
-#include "repeats/repeatfailuremonitor.h"
+#include "views/review/send/confirmationdialog.h"
+#include "views/review/send/readingtime.h"
+#include "triage/repeats/repeatfailuremonitor.h"
 #include "windowfixture.h"
 
 #include <QApplication>

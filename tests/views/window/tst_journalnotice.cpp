@@ -2,10 +2,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 
 #include "support/await.h"
-#include "views/letter/letteractions.h"
-#include "views/letter/letterpane.h"
+#include "views/messages/message/letteractions.h"
+#include "views/messages/message/letterpane.h"
 #include "views/window/journalnotice.h"
-#include "views/list/lettertableview.h"
+#include "views/messages/list/lettertableview.h"
 #include "windowfixture.h"
 
 #include <QAction>

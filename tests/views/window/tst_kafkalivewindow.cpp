@@ -4,8 +4,8 @@
 #include "fullwindow.h"
 #include "refreshchecks.h"
 #include "support/kafkaserver.h"
-#include "sharing/deeplink.h"
-#include "views/letter/historyview.h"
+#include "triage/sharing/deeplink.h"
+#include "views/messages/message/historyview.h"
 
 #include <QAbstractButton>
 #include <QLabel>

@@ -5,10 +5,10 @@
 
 #include "practice/practicebroker.h"
 #include "session/decryptionkeys.h"
-#include "views/payload/keysdialog.h"
-#include "views/letter/letteractions.h"
-#include "views/letter/letterpane.h"
-#include "views/payload/payloadeditor.h"
+#include "views/editor/payload/keysdialog.h"
+#include "views/messages/message/letteractions.h"
+#include "views/messages/message/letterpane.h"
+#include "views/editor/payload/payloadeditor.h"
 
 #include <QAction>
 #include <QDirIterator>

@@ -5,9 +5,9 @@
 #include "views/connections/connectiontreepane.h"
 #include "views/connections/credentialdialog.h"
 #include "views/connections/lastplace.h"
-#include "dlq/dlqindex.h"
-#include "watch/changetracker.h"
-#include "watch/visit.h"
+#include "monitoring/dlq/dlqindex.h"
+#include "triage/watch/changetracker.h"
+#include "triage/watch/visit.h"
 #include "windowfixture.h"
 
 #include <QAction>

@@ -6,7 +6,7 @@
 #include "legibility.h"
 #include "practice/practicebroker.h"
 #include "views/connections/connectiontreepane.h"
-#include "repeats/repeatfailuremonitor.h"
+#include "triage/repeats/repeatfailuremonitor.h"
 
 #include <QApplication>
 #include <QCheckBox>

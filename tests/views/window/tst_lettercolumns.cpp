@@ -1,14 +1,14 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-#include "core/displaytime.h"
+#include "base/core/displaytime.h"
 #include "support/refreshwith.h"
-#include "letters/lettertablemodel.h"
+#include "messages/list/lettertablemodel.h"
 #include "support/fakebroker.h"
-#include "views/export/lettercsvcolumns.h"
-#include "views/list/expirynotice.h"
-#include "views/list/lettercolumns.h"
-#include "views/list/lettertableview.h"
+#include "views/messages/export/lettercsvcolumns.h"
+#include "views/messages/list/expirynotice.h"
+#include "views/messages/list/lettercolumns.h"
+#include "views/messages/list/lettertableview.h"
 
 #include <QDateTime>
 #include <QDialog>

@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 
 #include "views/common/plainlabel.h"
-#include "views/list/lettercolumns.h"
-#include "views/list/lettertableview.h"
+#include "views/messages/list/lettercolumns.h"
+#include "views/messages/list/lettertableview.h"
 #include "windowfixture.h"
 
 #include <QAction>

@@ -6,9 +6,9 @@
 #include "support/scale.h"
 #include "views/common/banner.h"
 #include "views/common/plainlabel.h"
-#include "views/letter/letterpane.h"
-#include "views/list/letterspane.h"
-#include "views/list/lettertableview.h"
+#include "views/messages/message/letterpane.h"
+#include "views/messages/list/letterspane.h"
+#include "views/messages/list/lettertableview.h"
 #include "windowfixture.h"
 
 #include <QHeaderView>

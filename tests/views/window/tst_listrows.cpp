@@ -2,17 +2,17 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 
 #include "brokers/headerrules.h"
-#include "core/displaytime.h"
-#include "masking/displaymask.h"
-#include "content/maskmarker.h"
+#include "base/core/displaytime.h"
+#include "payload/masking/displaymask.h"
+#include "payload/fields/maskmarker.h"
 #include "support/await.h"
-#include "views/causes/causespane.h"
+#include "views/overview/causes/causespane.h"
 #include "views/common/colours.h"
 #include "views/common/plainlabel.h"
-#include "views/list/lettercelldelegate.h"
-#include "views/list/lettercolumns.h"
-#include "views/list/letterspane.h"
-#include "views/list/lettertableview.h"
+#include "views/messages/list/lettercelldelegate.h"
+#include "views/messages/list/lettercolumns.h"
+#include "views/messages/list/letterspane.h"
+#include "views/messages/list/lettertableview.h"
 #include "windowfixture.h"
 
 #include <QAction>

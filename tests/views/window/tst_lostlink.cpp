@@ -3,7 +3,7 @@
 
 #include "windowfixture.h"
 
-#include "plan/savedplan.h"
+#include "redrive/plan/savedplan.h"
 #include "practice/practicebroker.h"
 #include "redrive/arrivalsplit.h"
 #include "redrive/redriverunner.h"
@@ -11,8 +11,8 @@
 #include "views/common/plainlabel.h"
 #include "views/redrive/bulkredrivecontroller.h"
 #include "views/redrive/runpane.h"
-#include "views/history/runscontroller.h"
-#include "views/history/actionpane.h"
+#include "views/redrive/history/runscontroller.h"
+#include "views/redrive/history/actionpane.h"
 
 #include <QAction>
 #include <QListWidget>

@@ -4,8 +4,8 @@
 #include "session/brokerkey.h"
 #include "support/await.h"
 #include "views/common/plainlabel.h"
-#include "views/letter/letterpane.h"
-#include "views/list/lettertableview.h"
+#include "views/messages/message/letterpane.h"
+#include "views/messages/list/lettertableview.h"
 #include "windowfixture.h"
 #include "support/journalsteps.h"
 

@@ -1,11 +1,11 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-#include "letters/columnsurvey.h"
-#include "letters/lettertablemodel.h"
+#include "messages/list/columnsurvey.h"
+#include "messages/list/lettertablemodel.h"
 #include "support/fakebroker.h"
 #include "support/loopwatch.h"
-#include "views/list/lettertableview.h"
+#include "views/messages/list/lettertableview.h"
 
 #include <QScrollBar>
 #include <QStandardPaths>

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 
 #include "support/await.h"
-#include "views/send/readingtime.h"
+#include "views/review/send/readingtime.h"
 #include "views/redrive/movedialog.h"
 #include "views/redrive/movepane.h"
 #include "windowfixture.h"

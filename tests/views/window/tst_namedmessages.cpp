@@ -2,11 +2,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 
 #include "fullwindow.h"
-#include "letters/names/messagenamer.h"
-#include "masking/displaymask.h"
+#include "messages/names/messagenamer.h"
+#include "payload/masking/displaymask.h"
 #include "support/await.h"
 #include "views/common/plainlabel.h"
-#include "views/export/tickettext.h"
+#include "views/messages/export/tickettext.h"
 
 #include <QHeaderView>
 #include <QListWidget>

@@ -2,15 +2,15 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 
 #include "journal/journalworker.h"
-#include "masking/displaymask.h"
-#include "session/decisionstore.h"
+#include "payload/masking/displaymask.h"
+#include "triage/notes/decisionstore.h"
 #include "session/heldfixes.h"
 #include "support/await.h"
 #include "support/journalsteps.h"
-#include "verification/verificationstore.h"
-#include "views/causes/causespane.h"
+#include "redrive/verification/verificationstore.h"
+#include "views/overview/causes/causespane.h"
 #include "views/common/plainlabel.h"
-#include "views/fixes/fixcontroller.h"
+#include "views/redrive/fixes/fixcontroller.h"
 #include "windowfixture.h"
 
 #include <QAbstractButton>

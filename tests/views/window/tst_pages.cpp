@@ -1,11 +1,11 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-#include "core/displaytime.h"
+#include "base/core/displaytime.h"
 #include "fullwindow.h"
 #include "legibility.h"
-#include "dlq/dlqindex.h"
-#include "views/causes/causelist.h"
+#include "monitoring/dlq/dlqindex.h"
+#include "views/overview/causes/causelist.h"
 #include "views/common/plainlabel.h"
 #include "views/common/windowactions.h"
 #include "views/connections/connectionband.h"

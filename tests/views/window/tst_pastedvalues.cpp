@@ -1,15 +1,15 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-#include "core/displaytime.h"
-#include "core/typedvalue.h"
-#include "letters/search/searchtimes.h"
+#include "base/core/displaytime.h"
+#include "base/core/typedvalue.h"
+#include "messages/search/searchtimes.h"
 #include "support/scale.h"
-#include "views/alerts/alerttexts.h"
-#include "views/text/sentences.h"
+#include "views/connections/alerts/alerttexts.h"
+#include "views/common/text/sentences.h"
 #include "views/common/timefield.h"
-#include "views/depth/depthtexts.h"
-#include "views/text/runtexts.h"
+#include "views/overview/depth/depthtexts.h"
+#include "views/common/text/runtexts.h"
 
 #include <QClipboard>
 #include <QGuiApplication>

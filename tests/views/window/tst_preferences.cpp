@@ -4,12 +4,12 @@
 #include "journal/trash/trashkeeper.h"
 #include "fullwindow.h"
 #include "views/common/colours.h"
-#include "views/text/sentences.h"
-#include "views/text/timerange.h"
+#include "views/common/text/sentences.h"
+#include "views/common/text/timerange.h"
 #include "views/connections/connectionband.h"
-#include "views/history/historycontroller.h"
+#include "views/redrive/history/historycontroller.h"
 #include "views/window/preferencesdialog.h"
-#include "platform/autostart.h"
+#include "base/platform/autostart.h"
 
 #include <QApplication>
 #include <QCheckBox>

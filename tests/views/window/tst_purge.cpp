@@ -3,9 +3,9 @@
 
 #include "redrive/redriverunner.h"
 #include "support/await.h"
-#include "views/send/readingtime.h"
+#include "views/review/send/readingtime.h"
 #include "views/redrive/purgedialog.h"
-#include "views/send/reviewdialog.h"
+#include "views/review/send/reviewdialog.h"
 #include "journal/trash/journalarchive.h"
 #include "windowfixture.h"
 

@@ -4,12 +4,12 @@
 #include "models/brokers/sqs/stubbedsqs.h"
 #include "windowfixture.h"
 
-#include "content/chain/queuedecoders.h"
+#include "payload/chain/queuedecoders.h"
 #include "views/common/banner.h"
 #include "views/common/plainlabel.h"
 #include "views/connections/connectiontreepane.h"
-#include "views/letter/letterpane.h"
-#include "views/queuesettings/marksection.h"
+#include "views/messages/message/letterpane.h"
+#include "views/connections/queuesettings/marksection.h"
 
 #include <QAction>
 #include <QComboBox>

@@ -3,9 +3,9 @@
 
 #include "refreshchecks.h"
 #include "support/rabbitserver.h"
-#include "views/causes/causelist.h"
-#include "views/letter/letterpane.h"
-#include "views/payload/payloadeditor.h"
+#include "views/overview/causes/causelist.h"
+#include "views/messages/message/letterpane.h"
+#include "views/editor/payload/payloadeditor.h"
 #include "windowfixture.h"
 
 #include <QAbstractButton>

@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-#include "session/queuetreemodel.h"
+#include "triage/workspace/queuetreemodel.h"
 #include "support/rabbitserver.h"
 #include "views/connections/connectiontreepane.h"
 #include "windowfixture.h"

@@ -5,9 +5,9 @@
 #include "brokers/clientconfig.h"
 #include "brokers/descriptor.h"
 #include "brokers/sqs/awsfile.h"
-#include "core/tlsfiles.h"
-#include "storage/lockedfile.h"
-#include "views/text/sentences.h"
+#include "base/core/tlsfiles.h"
+#include "base/storage/lockedfile.h"
+#include "views/common/text/sentences.h"
 
 #include <QApplication>
 #include <QTemporaryDir>

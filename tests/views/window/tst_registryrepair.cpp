@@ -4,8 +4,8 @@
 #include "fullwindow.h"
 #include "support/kafkamock.h"
 #include "support/registrystub.h"
-#include "views/payload/payloadpanel.h"
-#include "views/payload/payloadviews.h"
+#include "views/editor/payload/payloadpanel.h"
+#include "views/editor/payload/payloadviews.h"
 
 #include <QAbstractButton>
 #include <QLabel>

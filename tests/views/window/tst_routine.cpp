@@ -1,17 +1,17 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-#include "session/decisionstore.h"
+#include "triage/notes/decisionstore.h"
 #include "windowfixture.h"
 
-#include "dlq/dlqindex.h"
-#include "letters/groups/groupreader.h"
+#include "monitoring/dlq/dlqindex.h"
+#include "messages/groups/groupreader.h"
 #include "practice/practicebroker.h"
-#include "repeats/redrivesummary.h"
-#include "session/savedfix.h"
-#include "views/causes/causelist.h"
+#include "triage/history/redrivesummary.h"
+#include "redrive/plan/savedfix.h"
+#include "views/overview/causes/causelist.h"
 #include "views/common/plainlabel.h"
-#include "watch/changetracker.h"
+#include "triage/watch/changetracker.h"
 #include "support/await.h"
 
 #include <QCheckBox>

@@ -3,9 +3,9 @@
 
 #include "redrive/redriverunner.h"
 #include "support/await.h"
-#include "views/tray/closingcontroller.h"
-#include "views/list/lettertableview.h"
-#include "views/tray/trayicon.h"
+#include "views/window/tray/closingcontroller.h"
+#include "views/messages/list/lettertableview.h"
+#include "views/window/tray/trayicon.h"
 #include "windowfixture.h"
 
 #include <QAction>

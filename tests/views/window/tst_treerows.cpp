@@ -1,11 +1,11 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-#include "session/queuetreemodel.h"
+#include "triage/workspace/queuetreemodel.h"
 #include "brokers/descriptor.h"
 #include "views/common/icons.h"
 #include "views/connections/connectiontreepane.h"
-#include "depth/depthkeeper.h"
+#include "monitoring/depth/depthkeeper.h"
 #include "support/fakeblockages.h"
 #include "views/common/pill.h"
 #include "windowfixture.h"

@@ -1,10 +1,10 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-#include "letters/lettertablemodel.h"
+#include "messages/list/lettertablemodel.h"
 #include "support/fakebroker.h"
-#include "views/list/lettertableview.h"
-#include "views/list/wideselection.h"
+#include "views/messages/list/lettertableview.h"
+#include "views/messages/list/wideselection.h"
 
 #include <QHeaderView>
 #include <QSignalSpy>

@@ -7,7 +7,7 @@
 #include "views/connections/connectionband.h"
 #include "views/common/style.h"
 #include "views/common/savedstate.h"
-#include "views/alerts/alertscontroller.h"
+#include "views/connections/alerts/alertscontroller.h"
 
 #include <QDockWidget>
 #include <QHeaderView>

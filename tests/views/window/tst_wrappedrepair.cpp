@@ -1,13 +1,13 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-#include "masking/displaymask.h"
+#include "payload/masking/displaymask.h"
 #include "models/brokers/sqs/stubbedsqs.h"
 #include "payload/decode/decoder.h"
 #include "support/failurerecords.h"
-#include "views/letter/letterpane.h"
-#include "views/payload/payloadeditor.h"
-#include "views/send/effectsview.h"
+#include "views/messages/message/letterpane.h"
+#include "views/editor/payload/payloadeditor.h"
+#include "views/review/send/effectsview.h"
 #include "windowfixture.h"
 
 #include <QAbstractButton>

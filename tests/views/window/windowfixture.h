@@ -6,7 +6,7 @@
 #include "journal/journal.h"
 #include "session/profilestore.h"
 #include "session/secretstore.h"
-#include "session/workspace.h"
+#include "triage/workspace/workspace.h"
 #include "support/fakebroker.h"
 #include "views/window/mainwindow.h"
 #include "views/window/windowstyle.h"

@@ -8,7 +8,7 @@
 #include "support/rawserver.h"
 
 #include "brokers/ezgh/ezghclient.h"
-#include "core/requestthrottle.h"
+#include "base/core/requestthrottle.h"
 
 #include <QTest>
 

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 
 #include "models/brokers/ezgh/ezghpractice.h"
-#include "core/requestthrottle.h"
+#include "base/core/requestthrottle.h"
 
 using namespace dlo;
 using namespace dlo::test;

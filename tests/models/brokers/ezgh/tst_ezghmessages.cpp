@@ -6,7 +6,7 @@
 #include "models/brokers/ezgh/ezghpractice.h"
 
 #include "brokers/actionpreview.h"
-#include "core/errorcode.h"
+#include "base/core/errorcode.h"
 
 using namespace dlo;
 using namespace dlo::test;

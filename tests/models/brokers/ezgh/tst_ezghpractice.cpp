@@ -4,7 +4,7 @@
 #include "models/brokers/ezgh/ezghpractice.h"
 
 #include "brokers/expiry.h"
-#include "core/requestthrottle.h"
+#include "base/core/requestthrottle.h"
 
 using namespace dlo;
 using namespace dlo::test;

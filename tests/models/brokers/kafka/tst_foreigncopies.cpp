@@ -4,7 +4,7 @@
 #include "brokers/kafka/kafkaclient.h"
 #include "brokers/kafka/kafkaredrivesearch.h"
 #include "brokers/kafka/kafkasender.h"
-#include "core/displaytime.h"
+#include "base/core/displaytime.h"
 #include "journal/marks/journalmarks.h"
 #include "redrive/preflight/preflight.h"
 #include "redrive/redriverunner.h"

@@ -6,7 +6,7 @@
 #include "brokers/kafka/ledgererrors.h"
 
 #include "support/faketransport.h"
-#include "platform/user.h"
+#include "base/platform/user.h"
 
 #include <QDateTime>
 #include <QTest>

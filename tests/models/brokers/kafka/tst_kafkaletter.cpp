@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 
 #include "brokers/kafka/kafkaletter.h"
-#include "exchange/letterline.h"
+#include "messages/exchange/letterline.h"
 #include "brokers/blocks/letterentry.h"
 
 #include <QTest>

@@ -4,7 +4,7 @@
 #include "brokers/kafka/kafkaclient.h"
 #include "brokers/progress/failurefinder.h"
 #include "brokers/progress/progressreader.h"
-#include "core/errorcode.h"
+#include "base/core/errorcode.h"
 #include "journal/journal.h"
 #include "journal/marks/journalmarks.h"
 #include "support/await.h"

@@ -17,11 +17,11 @@
 #include "support/await.h"
 #include "support/faketransport.h"
 #include "support/seed.h"
-#include "verification/verifier.h"
-#include "repeats/redrivesummary.h"
-#include "session/depthcheck.h"
-#include "letters/entrylist.h"
-#include "../../redrive/journalpeek.h"
+#include "redrive/verification/verifier.h"
+#include "triage/history/redrivesummary.h"
+#include "monitoring/depth/depthcheck.h"
+#include "messages/list/entrylist.h"
+#include "models/redrive/journalpeek.h"
 
 #include <QTemporaryDir>
 #include <QTest>

@@ -1,8 +1,8 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-#include "../../core/loopbackproxy.h"
-#include "core/addressmap.h"
+#include "models/base/core/loopbackproxy.h"
+#include "base/core/addressmap.h"
 #include "support/kafkamock.h"
 #include "support/rawserver.h"
 #include "transportcalls.h"

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 
 #include "amqplive.h"
-#include "core/tlsfiles.h"
+#include "base/core/tlsfiles.h"
 
 #include <QSslKey>
 #include <QTemporaryFile>

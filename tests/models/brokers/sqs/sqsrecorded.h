@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "core/httpmessage.h"
+#include "base/core/httpmessage.h"
 
 #include <QDir>
 #include <QFile>

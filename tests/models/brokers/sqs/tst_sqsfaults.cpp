@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 
 #include "models/brokers/sqs/stubbedsqs.h"
-#include "core/requestthrottle.h"
+#include "base/core/requestthrottle.h"
 
 #include <QLocale>
 #include <QTimeZone>

@@ -5,7 +5,7 @@
 
 #include "payload/decode/avrocodec.h"
 #include "payload/decode/avrowriter.h"
-#include "json/jsontext.h"
+#include "base/json/jsontext.h"
 #include "support/scale.h"
 
 #include <avro.h>

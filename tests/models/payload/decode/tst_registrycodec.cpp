@@ -5,7 +5,7 @@
 
 #include "payload/decode/registrycodec.h"
 #include "payload/decode/typedjson.h"
-#include "payload/payloaddocument.h"
+#include "payload/document/payloaddocument.h"
 
 using namespace Qt::StringLiterals;
 using namespace dlo;

@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-#include "payload/payloaddocument.h"
+#include "payload/document/payloaddocument.h"
 #include "support/failurerecords.h"
 
 #include <QTest>

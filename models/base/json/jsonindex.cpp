@@ -1,0 +1,135 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#include "base/json/jsonindex.h"
+
+#include "base/json/jsonpointer.h"
+#include "base/json/jsonscanner.h"
+
+#include <algorithm>
+#include <limits>
+#include <utility>
+
+namespace dlo {
+
+std::expected<JsonIndex, JsonError> JsonIndex::of(QByteArray text, int levels)
+{
+    if (constexpr auto longest = std::numeric_limits<quint32>::max(); std::cmp_greater(text.size(), longest)) {
+        return std::unexpected(JsonError{.code = JsonError::Code::UnexpectedEnd, .offset = qsizetype(longest)});
+    }
+    JsonIndex result;
+    result.m_text = std::move(text);
+    auto &tokens = result.m_tokens;
+    tokens.reserve(size_t(result.m_text.size() / 8 + 4));
+    int depth = 0;
+    Token open = 0; // the innermost open bracket; until it closes, its size links to the one around it
+    const auto add = [&](JsonTokenKind kind, qsizetype offset, qsizetype size) {
+        if (opensContainer(kind)) {
+            size = std::exchange(open, result.count());
+        } else if (closesContainer(kind)) {
+            open = std::exchange(tokens[open].size, result.count());
+        }
+        tokens.push_back({.offset = quint32(offset), .size = quint32(size)});
+    };
+    // Inlined, the tests of the kind fold away.
+    auto sink = [&](JsonTokenKind kind, qsizetype offset, qsizetype size) __attribute__((always_inline)) {
+        depth -= closesContainer(kind) ? 1 : 0;
+        if (depth <= levels) {
+            add(kind, offset, size);
+        }
+        if (opensContainer(kind)) {
+            result.m_depth = std::max(result.m_depth, ++depth);
+        }
+    };
+    if (!JsonScanner(result.m_text, sink).run().result) {
+        return std::unexpected(jsontext::validate(result.m_text).error()); // with line and column
+    }
+    return result;
+}
+
+JsonTokenKind JsonIndex::kind(Token token) const
+{
+    switch (byteAt(token)) {
+    case '"':
+        return JsonTokenKind::String;
+    case '{':
+        return JsonTokenKind::OpenObject;
+    case '}':
+        return JsonTokenKind::CloseObject;
+    case '[':
+        return JsonTokenKind::OpenArray;
+    case ']':
+        return JsonTokenKind::CloseArray;
+    case ':':
+        return JsonTokenKind::Colon;
+    case ',':
+        return JsonTokenKind::Comma;
+    case 't':
+    case 'f':
+    case 'n':
+        return JsonTokenKind::Literal;
+    default:
+        return JsonTokenKind::Number;
+    }
+}
+
+bool JsonIndex::beginsValue(Token token) const
+{
+    switch (kind(token)) {
+    case JsonTokenKind::CloseObject:
+    case JsonTokenKind::CloseArray:
+    case JsonTokenKind::Colon:
+    case JsonTokenKind::Comma:
+        return false;
+    default:
+        return !isName(token);
+    }
+}
+
+QByteArrayView JsonIndex::gap(Token token) const
+{
+    const auto from = token == 0 ? 0 : end(token - 1);
+    const auto to = token == count() ? m_text.size() : begin(token);
+    return QByteArrayView(m_text).sliced(from, to - from);
+}
+
+std::vector<JsonIndex::Token> JsonIndex::values(Token container) const
+{
+    std::vector<Token> result;
+    forEach(container, [&result](Token /*name*/, Token value) {
+        result.push_back(value);
+        return true;
+    });
+    return result;
+}
+
+QString JsonIndex::pointerOf(Token value) const
+{
+    QString result;
+    for (Token at = 0; at != value && isContainer(at);) {
+        Token found = at;
+        qsizetype index = 0;
+        QString segment;
+        forEach(at, [&](Token name, Token child) {
+            if (last(child) < value) {
+                ++index;
+                return true;
+            }
+            if (name <= value) {
+                segment = name != child
+                    ? utf8::toString(jsonstring::unescape(token(name), jsonstring::LoneSurrogate::Keep))
+                    : QString::number(index);
+                found = child;
+            }
+            return false;
+        });
+        if (found == at) {
+            break;
+        }
+        result += jsonpointer::step(segment);
+        at = found;
+    }
+    return result;
+}
+
+} // namespace dlo

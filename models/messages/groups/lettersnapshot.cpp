@@ -1,0 +1,40 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#include "messages/groups/lettersnapshot.h"
+
+#include "base/core/displaytime.h"
+#include "messages/list/lettertablemodel.h"
+
+#include <QDateTime>
+
+namespace dlo {
+
+LetterSnapshot LetterSnapshot::of(const LetterTableModel &model, Of of, const QString &line)
+{
+    LetterSnapshot snapshot{.letters = model.store().snapshot(), .usesSendTime = model.rangeUsesSendTime()};
+    snapshot.search.setDecoder(model.decoder());
+    if (of == Of::Shown || of == Of::InRange) {
+        snapshot.failedBetween = model.failedBetween();
+        snapshot.tail = model.tail();
+    }
+    if (of == Of::All || of == Of::InRange)
+        return snapshot;
+    if (const auto search = LetterSearch::read(line, QDateTime::currentDateTime(DisplayTime::timeZone())))
+        snapshot.search = *search;
+    snapshot.search.setDecoder(model.decoder());
+
+    return snapshot;
+}
+
+bool LetterSnapshot::has(const LetterEntry &letter) const
+{
+    if (failedBetween) {
+        const auto at = usesSendTime ? letter.ageFrom() : letter.failureTime();
+        if (!at || *at < failedBetween->first || *at > failedBetween->second)
+            return false;
+    }
+    return (!tail || tail->contains(letter)) && search.matches(letter);
+}
+
+} // namespace dlo

@@ -1,0 +1,124 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#include "monitoring/depth/failurehistory.h"
+
+#include <QHash>
+
+#include <algorithm>
+#include <span>
+
+namespace dlo {
+
+namespace {
+
+void mergeSortedTimes(std::vector<EpochMs> &times, const std::vector<EpochMs> &more)
+{
+    const auto middle = times.insert(times.end(), more.begin(), more.end());
+    std::ranges::inplace_merge(times, middle);
+}
+
+} // namespace
+
+qint64 timesUpTo(const std::vector<EpochMs> &times, EpochMs until)
+{
+    return std::ranges::upper_bound(times, until) - times.begin();
+}
+
+qint64 CauseHistory::depthAt(EpochMs time) const
+{
+    return timesUpTo(arrivals, time) - timesUpTo(departures, time);
+}
+
+qint64 CauseHistory::arrivedBetween(EpochMs after, EpochMs until) const
+{
+    return std::max<qint64>(0, timesUpTo(arrivals, until) - timesUpTo(arrivals, after));
+}
+
+qint64 FailureHistory::count() const
+{
+    qint64 sum = 0;
+    for (const CauseHistory &cause : causes)
+        sum += cause.count;
+    return sum;
+}
+
+qint64 FailureHistory::depthAt(EpochMs time) const
+{
+    qint64 sum = 0;
+    for (const CauseHistory &cause : causes)
+        sum += cause.depthAt(time);
+    return sum;
+}
+
+qint64 FailureHistory::arrivedBetween(EpochMs after, EpochMs until) const
+{
+    qint64 sum = 0;
+    for (const CauseHistory &cause : causes)
+        sum += cause.arrivedBetween(after, until);
+    return sum;
+}
+
+qint64 FailureHistory::arrivedAfter(EpochMs time) const
+{
+    return arrivedBetween(time, std::numeric_limits<EpochMs>::max()); // the broker's clock may be ahead
+}
+
+qint64 FailureHistory::removedAfter(EpochMs time) const
+{
+    return std::ssize(ownRemovals) - timesUpTo(ownRemovals, time);
+}
+
+void FailureHistory::add(const FailureHistory &other)
+{
+    readAt = std::max(readAt, other.readAt);
+    isComplete = isComplete && other.isComplete;
+    if (other.causes.empty())
+        return;
+    if (other.count() > 0)
+        oldest = count() > 0 ? std::min(oldest, other.oldest) : other.oldest;
+    untimed += other.untimed;
+    mergeSortedTimes(expiries, other.expiries);
+    QHash<QByteArray, const CauseHistory *> unmatched;
+    for (const CauseHistory &cause : other.causes)
+        unmatched.insert(cause.key, &cause);
+    for (CauseHistory &cause : causes) {
+        const CauseHistory *same = unmatched.take(cause.key);
+        if (!same)
+            continue;
+        cause.count += same->count;
+        if (same->firstWaiting)
+            cause.firstWaiting = std::min(cause.firstWaiting.value_or(*same->firstWaiting), *same->firstWaiting);
+        cause.lastWaiting = std::max(cause.lastWaiting, same->lastWaiting);
+        cause.queues += same->queues;
+        cause.sources += same->sources;
+        cause.sources.removeDuplicates();
+        mergeSortedTimes(cause.arrivals, same->arrivals);
+        mergeSortedTimes(cause.departures, same->departures);
+        cause.firstFailure = std::min(cause.firstFailure, same->firstFailure);
+        cause.discoveredAt = std::min(cause.discoveredAt, same->discoveredAt);
+    }
+    for (const CauseHistory *cause : std::as_const(unmatched))
+        causes.push_back(*cause);
+}
+
+void FailureHistory::rankCauses()
+{
+    std::ranges::sort(causes, {}, [](const CauseHistory &cause) {
+        return std::tuple(cause.key.isEmpty(), -cause.count, -std::ssize(cause.arrivals), QByteArrayView(cause.key));
+    });
+    if (causes.size() <= maxCauses)
+        return;
+    CauseHistory others;
+    for (const CauseHistory &cause : std::span(causes).subspan(maxCauses)) {
+        others.count += cause.count;
+        std::ranges::copy(cause.arrivals, std::back_inserter(others.arrivals));
+        std::ranges::copy(cause.departures, std::back_inserter(others.departures));
+    }
+    std::ranges::sort(others.arrivals);
+    std::ranges::sort(others.departures);
+    causes.resize(maxCauses);
+    causes.push_back(std::move(others));
+}
+
+} // namespace dlo

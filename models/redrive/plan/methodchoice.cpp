@@ -1,0 +1,62 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#include "redrive/plan/methodchoice.h"
+
+#include "base/core/job.h"
+#include "brokers/broker.h"
+#include "payload/document/envelope.h"
+#include "redrive/preconditions.h"
+
+#include <algorithm>
+#include <ranges>
+
+namespace dlo {
+
+namespace {
+
+template <typename Matches>
+bool hasLetterThat(const PlannedLetters &letters, Matches matches)
+{
+    return std::ranges::any_of(std::views::iota(size_t(0), letters.size()),
+                               [&](size_t row) { return matches(letters[row]); });
+}
+
+} // namespace
+
+bool needsRepublish(const DeadLetter &letter, const RepublishRules &rules)
+{
+    return letter.unknownFields.isEmpty()
+        && (letter.protection == Protection::DecryptedHere || !rules.retryStateIn(letter.payload.view()).isEmpty());
+}
+
+QCoro::Task<RedriveAction> harmlessAction(PlanChoices choices, PlannedLetters letters, const Broker *broker,
+                                          RedrivePlan::KeySource keys)
+{
+    const Capabilities can = broker->info().capabilities;
+    const RedriveAction usual = choices.actionOn(can);
+    if (choices.action || usual != RedriveAction::Replay
+        || !preconditions::ability(can, RedriveAction::Republish, false, true))
+        co_return usual;
+    bool hasEnvelopes = false;
+    auto scanning = onWorker([&, rules = RepublishRules::of(broker)] {
+        return hasLetterThat(letters, [&](const DeadLetter &letter) {
+            hasEnvelopes = hasEnvelopes || letter.protection == Protection::Envelope;
+            return needsRepublish(letter, rules);
+        });
+    });
+    if (co_await scanning)
+        co_return RedriveAction::Republish;
+    if (!hasEnvelopes || !keys) // the keychain may prompt, so it is asked only now
+        co_return usual;
+    const std::vector<Secret> secrets = co_await keys();
+    const bool opens = co_await onWorker([&] {
+        return hasLetterThat(letters, [&secrets](const DeadLetter &letter) {
+            return letter.protection == Protection::Envelope && letter.unknownFields.isEmpty()
+                && envelope::openWithAny(letter.payload.view(), secrets);
+        });
+    });
+    co_return opens ? RedriveAction::Republish : usual;
+}
+
+} // namespace dlo

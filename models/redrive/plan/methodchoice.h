@@ -1,0 +1,20 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#pragma once
+
+#include "redrive/plan/planchoices.h"
+
+namespace dlo {
+
+//! A replay would keep a framework's retry state, or move an envelope that one of the user's keys has opened, while a
+//! republish would lose nothing. Parses the payload. Any thread.
+[[nodiscard]] bool needsRepublish(const DeadLetter &letter, const RepublishRules &rules);
+
+/*! The action for \a letters: PlanChoices::actionOn(), but a republish in place of a replay that the user has not asked
+    for, if one of them needsRepublish() or is an envelope that \a keys open. GUI thread; the payloads are read on a
+    worker. */
+QCoro::Task<RedriveAction> harmlessAction(PlanChoices choices, PlannedLetters letters, const Broker *broker,
+                                          RedrivePlan::KeySource keys);
+
+} // namespace dlo

@@ -1,0 +1,119 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#include "monitoring/depth/causestack.h"
+#include "monitoring/depth/depthspan.h"
+#include "monitoring/depth/keptpoint.h"
+#include "madecurves.h"
+
+#include <QTest>
+
+#include <numeric>
+
+using namespace Qt::StringLiterals;
+using namespace dlo;
+
+class TestCauseStack : public QObject
+{
+    Q_OBJECT
+
+    static constexpr EpochMs now = 1'790'000'000'000;
+
+    //! Its messages have failed evenly since \a age ago.
+    static CauseHistory cause(const QByteArray &key, int count, EpochMs age)
+    {
+        CauseHistory result{.key = key, .count = count};
+        for (int i = 0; i < count; ++i)
+            result.arrivals.push_back(now - age + age * i / count);
+        return result;
+    }
+    static SharedFailureHistory history(const std::vector<CauseHistory> &causes)
+    {
+        return std::make_shared<FailureHistory>(FailureHistory{.causes = causes, .readAt = now});
+    }
+    static CauseStack stack(const std::vector<CauseHistory> &causes, const CauseStack::Colours &previous = {})
+    {
+        return {{{DepthKey(u"orders"_s, QString()), history(causes)}}, previous, now};
+    }
+    static EpochMs range(const std::vector<CauseHistory> &causes)
+    {
+        return DepthSpan::reaching(stack(causes).onsetAge(now), now).length();
+    }
+
+private Q_SLOTS:
+    void newCausesAreNotLostAmongLargeOnes()
+    {
+        std::vector causes{cause("x", 3, depthMinute), cause("y", 40, depthDay), cause({}, 5000, depthDay),
+                           CauseHistory{.key = "untimed", .count = 9000}};
+        for (int i = 0; i < 8; ++i)
+            causes.push_back(cause(QByteArray::number(i), 1000 - i, (20 + i) * depthDay));
+        const CauseStack chosen = stack(causes);
+        QByteArray order;
+        for (const auto &each : chosen.causes())
+            order += each.history.key;
+        QCOMPARE(order, "210yx"_ba);
+    }
+
+    void causesKeepTheirColours()
+    {
+        const auto before = stack({cause("a", 9, depthDay), cause("b", 5, depthHour)}).colours();
+        const auto after
+            = stack({cause("c", 900, depthDay), cause("b", 50, depthHour), cause("a", 9, depthDay)}, before).colours();
+        QCOMPARE(after, (CauseStack::Colours{{"a", before["a"]}, {"b", before["b"]}, {"c", 2}}));
+        const auto collided
+            = stack({cause("a", 9, depthDay), cause("b", 5, depthHour)}, {{"a", 3}, {"b", 3}}).colours();
+        QCOMPARE(collided, (CauseStack::Colours{{"a", 3}, {"b", 0}}));
+    }
+
+    void aCauseInSeveralQueuesIsOneBand()
+    {
+        const CauseStack both({{DepthKey(u"a"_s, QString()), history({cause("x", 5, depthHour)})},
+                               {DepthKey(u"b"_s, QString()), history({cause("x", 7, depthDay)})}},
+                              {}, now);
+        QCOMPARE(both.causes().front().began(), now - depthDay);
+        QCOMPARE(both.depthsAt(test::depthPoint(now, 20)), CauseStack::Depths{12});
+    }
+
+    void neverContradictsTheTotal()
+    {
+        const CauseStack three
+            = stack({cause("a", 61, depthDay), cause("b", 32, depthHour), cause("c", 7, depthMinute)});
+        for (qint64 total = 0; total < 120; ++total) {
+            const auto depths = three.depthsAt(test::depthPoint(now, total));
+            QCOMPARE(std::reduce(depths.begin(), depths.end()), std::min<qint64>(total, 100));
+            QVERIFY(depths[0] <= 61 && depths[1] <= 32 && depths[2] <= 7);
+        }
+    }
+
+    void anOldReadDoesNotExplainARefilledQueue()
+    {
+        CauseStack old = stack({cause("a", 50, depthDay)});
+        const DepthCurve total = test::madeCurve(u"orders"_s, now, depthHour, 4, [](int i) { return i == 2 ? 0 : 50; });
+        old.endWhenEmptied(total);
+        QCOMPARE(old.depthsAt(total.runs[0][1])[0], 50);
+        QCOMPARE(old.depthsAt(total.runs[0][3])[0], 0);
+    }
+
+    void theRangeShowsTheOnsets()
+    {
+        QCOMPARE(range({cause("a", 9, 2 * depthMinute)}), 5 * depthMinute);
+        QCOMPARE(range({cause("a", 9, 21 * depthDay)}), 30 * depthDay);
+        QCOMPARE(range({cause("ancient", 9, 400 * depthDay)}), DepthSpan::most);
+        QCOMPARE(range({cause("clock ahead", 1, -depthHour)}), 2 * depthMinute);
+        QCOMPARE(range({cause("weekend", 200, 2 * depthDay), cause("morning", 90, 2 * depthHour)}), 3 * depthDay);
+        QCOMPARE(range({cause("weekend", 58, 2 * depthDay), cause("burst", 9, depthMinute)}), 3 * depthDay);
+        QCOMPARE(range({cause("weekend", 400, 2 * depthDay), cause("stray", 1, depthMinute)}), 3 * depthDay);
+        QCOMPARE(range({cause("old", 44, 21 * depthDay), cause("incident", 90, 2 * depthMinute)}), 5 * depthMinute);
+
+        CauseHistory cameBack = cause("a", 90, 10 * depthMinute);
+        cameBack.arrivals.front() = now - 21 * depthDay;
+        QCOMPARE(range({cameBack}), 15 * depthMinute);
+
+        CauseHistory redriven = cause("a", 90, 10 * depthMinute);
+        redriven.departures.assign(size_t(std::exchange(redriven.count, 0)), now);
+        QCOMPARE(range({cause("old", 44, 21 * depthDay), redriven}), 15 * depthMinute);
+    }
+};
+
+QTEST_GUILESS_MAIN(TestCauseStack)
+#include "tst_causestack.moc"

@@ -1,0 +1,24 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#pragma once
+
+#include "views/common/text/sentences.h"
+
+//! Pieces of sentences::ofVerdict(), which is in several files.
+namespace dlo::sentences {
+
+[[nodiscard]] QString placeOf(const Verdict &verdict);
+//! Why, without "it may have been carried out": that is said in words of the action's own. Begins with a blank.
+[[nodiscard]] QString because(const Verdict &verdict);
+//! What to do when it is not known whether it arrived.
+[[nodiscard]] QString lookThere(const Verdict &verdict);
+
+[[nodiscard]] Message ofQueueAction(const Verdict &verdict); //!< Purge and MoveAll
+[[nodiscard]] Message ofDone(const Verdict &verdict);
+[[nodiscard]] Message ofGone(const Verdict &verdict);
+//! Two messages where one was meant: said of an action that otherwise went well.
+[[nodiscard]] Message goneMeanwhile(const Verdict &verdict);
+[[nodiscard]] Message goneUnproven(const Verdict &verdict);
+
+} // namespace dlo::sentences

@@ -1,0 +1,120 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#include "views/overview/depth/runmarks.h"
+
+#include "journal/journal.h"
+#include "redrive/preflight/journalqueries.h"
+#include "session/session.h"
+#include "views/common/dialogparts.h"
+#include "views/overview/depth/depthpane.h"
+#include "views/common/text/visibletext.h"
+
+#include <QEvent>
+
+namespace dlo {
+
+using namespace std::chrono_literals;
+
+RunMarks::RunMarks(Journal &journal, DepthPane &pane, QObject *parent)
+    : QObject(parent)
+    , m_journal(journal)
+    , m_pane(pane)
+{
+    setUpDelay(m_soon, 1s, this, &RunMarks::refresh); // a run writes with every letter
+    pane.installEventFilter(this);
+    connect(&journal, &Journal::changed, this, [this] {
+        if (!m_soon.isActive())
+            m_soon.start();
+    });
+}
+
+void RunMarks::setSession(Session *session)
+{
+    m_session = session;
+    m_runs.clear();
+    m_alerts.clear();
+    m_scopes.clear();
+    show();
+    refresh();
+}
+
+void RunMarks::setAlerts(const QList<DepthMark> &alerts)
+{
+    m_alerts = alerts;
+    show();
+}
+
+bool RunMarks::eventFilter(QObject *watched, QEvent *event)
+{
+    if (event->type() == QEvent::Show)
+        refresh();
+    return QObject::eventFilter(watched, event);
+}
+
+//! A run in progress is looked up again each time its progress has doubled, which keeps the total work linear.
+bool RunMarks::knowsScopeOf(const RunRecord &run) const
+{
+    const auto scope = m_scopes.constFind(run.id);
+    if (scope == m_scopes.cend() || scope->state != run.state)
+        return false;
+    return run.state != RunRecord::State::Open || (!scope->keys.isEmpty() && run.counts.ended() <= 2 * scope->ended);
+}
+
+DepthMark RunMarks::markOf(const RunRecord &run) const
+{
+    const auto letters = int(run.counts.matched());
+    DepthMark mark{.at = run.at,
+                   .text = run.name.isEmpty()
+                       ? tr("Run started: %Ln message(s)", nullptr, letters)
+                       : tr("Run “%1” started: %Ln message(s)", nullptr, letters).arg(visible(run.name)),
+                   .keys = m_scopes.value(run.id).keys};
+    if (run.diedAgain > 0) {
+        mark.kind = DepthMark::Kind::RunFailedAgain;
+        mark.text += QStringLiteral(" · ") + tr("%Ln failed again", nullptr, int(run.diedAgain));
+    }
+    return mark;
+}
+
+void RunMarks::refresh()
+{
+    if (!m_session || !m_pane.isVisible())
+        return;
+    if (m_reading)
+        return m_soon.start();
+    m_reading = true;
+    QCoro::connect(read(), this, [this] { m_reading = false; });
+}
+
+QCoro::Task<void> RunMarks::read()
+{
+    const QPointer<RunMarks> self(this);
+    const QPointer<Session> session = m_session;
+    const QString broker = session->broker();
+    const auto isLate = [&] { return !self || !session || session != m_session; };
+    const auto runs = co_await m_journal.runs();
+    if (isLate() || !runs)
+        co_return;
+    QList<DepthMark> marks;
+    for (const RunRecord &run : *runs) {
+        if (run.broker != broker)
+            continue;
+        if (!knowsScopeOf(run)) {
+            const auto keys = co_await journalqueries::queuesOfRun(&m_journal, run.id);
+            if (isLate())
+                co_return;
+            if (keys)
+                m_scopes.insert(run.id, {.keys = *keys, .state = run.state, .ended = run.counts.ended()});
+        }
+        marks.append(markOf(run));
+    }
+    m_runs = marks;
+    show();
+}
+
+void RunMarks::show()
+{
+    m_pane.setMarks(marks());
+}
+
+} // namespace dlo
