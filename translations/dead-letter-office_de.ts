@@ -101,22 +101,6 @@
         <translation>Setzen Sie beide Variablen oder keine.</translation>
     </message>
     <message>
-        <source>The AWS SSO session has expired.</source>
-        <translation>Die AWS-SSO-Sitzung ist abgelaufen.</translation>
-    </message>
-    <message>
-        <source>Run “aws sso login”, then reconnect.</source>
-        <translation>Führen Sie „aws sso login“ aus und verbinden Sie sich erneut.</translation>
-    </message>
-    <message>
-        <source>The AWS SSO token could not be refreshed: the service is unavailable.</source>
-        <translation>Das AWS-SSO-Token konnte nicht erneuert werden: Der Dienst ist nicht verfügbar.</translation>
-    </message>
-    <message>
-        <source>Try again later.</source>
-        <translation>Versuchen Sie es später erneut.</translation>
-    </message>
-    <message>
         <source>The profile&apos;s role could not be assumed. %1</source>
         <translation>Die Rolle des Profils konnte nicht übernommen werden. %1</translation>
     </message>
@@ -676,6 +660,10 @@
     <message>
         <source>A decision for this cause is damaged or from a newer version, so none is carried out. Upgrade, or forget it in the overview.</source>
         <translation>Eine Entscheidung zu dieser Ursache ist beschädigt oder stammt aus einer neueren Version, daher wird keine ausgeführt. Aktualisieren Sie das Programm, oder vergessen Sie sie in der Übersicht.</translation>
+    </message>
+    <message>
+        <source>A decision for this cause filters by &quot;signature:&quot;, so none is carried out. Forget it in the overview, and decide again with &quot;cause:&quot;.</source>
+        <translation>Eine Entscheidung für diese Ursache filtert nach „signature:“, daher wird keine ausgeführt. Vergessen Sie sie in der Übersicht, und entscheiden Sie erneut mit „cause:“.</translation>
     </message>
 </context>
 <context>
@@ -7434,14 +7422,6 @@
         <source>Connecting…</source>
         <translation>Verbindung wird hergestellt…</translation>
     </message>
-    <message>
-        <source>PNG image (*.png)</source>
-        <translation>PNG-Bild (*.png)</translation>
-    </message>
-    <message>
-        <source>SVG image (*.svg)</source>
-        <translation>SVG-Bild (*.svg)</translation>
-    </message>
     <message numerus="yes">
         <source>⋯ %Ln unchanged line(s) hidden</source>
         <translation>
@@ -11668,6 +11648,10 @@
         <source>slowed down by the broker&apos;s rate limit</source>
         <translation>vom Ratenlimit des Brokers gebremst</translation>
     </message>
+    <message>
+        <source>&quot;signature:&quot; is not supported. Use &quot;cause:&quot;, or put text in quotes to search for it.</source>
+        <translation>„signature:“ wird nicht unterstützt. Verwenden Sie „cause:“, oder setzen Sie Text in Anführungszeichen, um danach zu suchen.</translation>
+    </message>
 </context>
 <context>
     <name>UrlTr</name>
@@ -13131,22 +13115,6 @@ Wenn Sie trotzdem schließen, bleibt das Ergebnis unbekannt. Sie können es spä
         <translation>Die Auswahl ist zu groß zum Kopieren. Wählen Sie höchstens 8 MiB aus.</translation>
     </message>
     <message>
-        <source>&amp;Undo</source>
-        <translation>&amp;Rückgängig</translation>
-    </message>
-    <message>
-        <source>&amp;Redo</source>
-        <translation>Wieder&amp;herstellen</translation>
-    </message>
-    <message>
-        <source>&amp;Paste</source>
-        <translation>&amp;Einfügen</translation>
-    </message>
-    <message>
-        <source>&amp;Delete</source>
-        <translation>&amp;Löschen</translation>
-    </message>
-    <message>
         <source>Select &amp;all</source>
         <translation>Alles a&amp;uswählen</translation>
     </message>
@@ -13207,6 +13175,26 @@ Wenn Sie trotzdem schließen, bleibt das Ergebnis unbekannt. Sie können es spä
     <message>
         <source>&amp;Forget saved fix…</source>
         <translation>Gespeicherte Korrektur &amp;vergessen…</translation>
+    </message>
+    <message>
+        <source>Failure causes</source>
+        <translation>Fehlerursachen</translation>
+    </message>
+    <message>
+        <source>Redrive all messages of this cause</source>
+        <translation>Redrive aller Nachrichten dieser Ursache</translation>
+    </message>
+    <message>
+        <source>Delete all messages of this cause</source>
+        <translation>Alle Nachrichten dieser Ursache löschen</translation>
+    </message>
+    <message>
+        <source>O&amp;pen ticket</source>
+        <translation>Ticket &amp;öffnen</translation>
+    </message>
+    <message>
+        <source>Select a failure cause first.</source>
+        <translation>Wählen Sie zuerst eine Fehlerursache aus.</translation>
     </message>
 </context>
 <context>
@@ -13333,6 +13321,27 @@ Wenn Sie trotzdem schließen, bleibt das Ergebnis unbekannt. Sie können es spä
     <message>
         <source>Forget decision…</source>
         <translation>Entscheidung vergessen…</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln message(s) (%1), %2 of payload</source>
+        <translation>
+            <numerusform>%Ln Nachricht (%1), %2 Payload</numerusform>
+            <numerusform>%Ln Nachrichten (%1), %2 Payload</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Failure time not reported</source>
+        <translation>Fehlerzeitpunkt nicht gemeldet</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <comment>column and cell</comment>
+        <translation>%1: %2</translation>
+    </message>
+    <message>
+        <source>First</source>
+        <comment>failure</comment>
+        <translation>Zuerst</translation>
     </message>
 </context>
 <context>
@@ -13480,13 +13489,6 @@ Wenn Sie trotzdem schließen, bleibt das Ergebnis unbekannt. Sie können es spä
     </message>
 </context>
 <context>
-    <name>dlo::CauseTable</name>
-    <message>
-        <source>Failure causes</source>
-        <translation>Fehlerursachen</translation>
-    </message>
-</context>
-<context>
     <name>dlo::CausesController</name>
     <message>
         <source>Refresh</source>
@@ -13529,20 +13531,12 @@ Wenn Sie trotzdem schließen, bleibt das Ergebnis unbekannt. Sie können es spä
         <source>No dead letters.</source>
         <translation>Keine Dead Letters.</translation>
     </message>
-    <message>
-        <source>Load the messages first.</source>
-        <translation>Laden Sie zuerst die Nachrichten.</translation>
-    </message>
 </context>
 <context>
     <name>dlo::CausesPane</name>
     <message>
         <source>Grouping…</source>
         <translation>Wird gruppiert…</translation>
-    </message>
-    <message>
-        <source>Show only these messages in the list (Enter)</source>
-        <translation>Nur diese Nachrichten in der Liste anzeigen (Eingabetaste)</translation>
     </message>
     <message>
         <source>&amp;Select these messages</source>
@@ -13589,10 +13583,6 @@ Wenn Sie trotzdem schließen, bleibt das Ergebnis unbekannt. Sie können es spä
         <translation>Nichts ausgewählt: Einige Nachrichten haben mehrere Werte in diesem Feld, und der Filter kann sie nicht ausschließen.</translation>
     </message>
     <message>
-        <source>Use “Filter to these messages”, then select messages in the list.</source>
-        <translation>Verwenden Sie „Auf diese Nachrichten filtern“ und wählen Sie dann Nachrichten in der Liste aus.</translation>
-    </message>
-    <message>
         <source>The list also includes messages in which this is one of multiple values.</source>
         <translation>Die Liste enthält auch Nachrichten, in denen dies einer von mehreren Werten ist.</translation>
     </message>
@@ -13617,16 +13607,6 @@ Wenn Sie trotzdem schließen, bleibt das Ergebnis unbekannt. Sie können es spä
         <translation>%1 (gefiltert)</translation>
     </message>
     <message>
-        <source>Select a failure cause first.</source>
-        <translation>Wählen Sie zuerst eine Fehlerursache aus.</translation>
-    </message>
-    <message>
-        <source>%1
-Unavailable: %2</source>
-        <translation>%1
-Nicht verfügbar: %2</translation>
-    </message>
-    <message>
         <source>The filter for this row would show masked data.</source>
         <translation>Der Filter für diese Zeile würde maskierte Daten zeigen.</translation>
     </message>
@@ -13643,40 +13623,12 @@ Nicht verfügbar: %2</translation>
         <translation>Alle Nachrichten dieser Ursache als verworfen markieren</translation>
     </message>
     <message>
-        <source>&amp;Redrive…</source>
-        <translation>&amp;Redrive…</translation>
-    </message>
-    <message>
-        <source>Redrive all messages of this cause</source>
-        <translation>Redrive aller Nachrichten dieser Ursache</translation>
-    </message>
-    <message>
-        <source>Filter to these &amp;messages</source>
-        <translation>Auf &amp;diese Nachrichten filtern</translation>
-    </message>
-    <message>
-        <source>O&amp;pen ticket</source>
-        <translation>Ticket &amp;öffnen</translation>
-    </message>
-    <message>
-        <source>Open the ticket of this row in the browser</source>
-        <translation>Das Ticket dieser Zeile im Browser öffnen</translation>
-    </message>
-    <message>
         <source>Could not open a browser.</source>
         <translation>Es konnte kein Browser geöffnet werden.</translation>
     </message>
     <message>
         <source>Press F2 to copy the address.</source>
         <translation>Drücken Sie F2, um die Adresse zu kopieren.</translation>
-    </message>
-    <message>
-        <source>Take the ne&amp;xt step</source>
-        <translation>Nächsten &amp;Schritt ausführen</translation>
-    </message>
-    <message>
-        <source>Press the button in this row (Space)</source>
-        <translation>Die Schaltfläche dieser Zeile drücken (Leertaste)</translation>
     </message>
     <message>
         <source>What the table leaves out</source>
@@ -13687,16 +13639,12 @@ Nicht verfügbar: %2</translation>
         <translation>Gewählte Ursache</translation>
     </message>
     <message>
-        <source>Decision and &amp;note…</source>
-        <translation>Entscheidung und N&amp;otiz…</translation>
-    </message>
-    <message>
-        <source>Wait with this row, forget its decision, or edit its owner, ticket and note (F2)</source>
-        <translation>Mit dieser Zeile warten, ihre Entscheidung vergessen oder Zuständigkeit, Ticket und Notiz bearbeiten (F2)</translation>
-    </message>
-    <message>
         <source>Group by another field.</source>
         <translation>Gruppieren Sie nach einem anderen Feld.</translation>
+    </message>
+    <message>
+        <source>Use “Show messages”, then select messages in the list.</source>
+        <translation>Verwenden Sie „Nachrichten anzeigen“ und wählen Sie dann Nachrichten in der Liste aus.</translation>
     </message>
 </context>
 <context>
@@ -15181,14 +15129,18 @@ Nicht verfügbar: %2</translation>
         <source>Recent trend: %1</source>
         <translation>Jüngster Trend: %1</translation>
     </message>
-</context>
-<context>
-    <name>dlo::DepthSaver</name>
+    <message>
+        <source>Save DLQ depth chart</source>
+        <translation>Diagramm der DLQ-Tiefe speichern</translation>
+    </message>
     <message>
         <source>depth</source>
         <comment>the name of a file</comment>
         <translation>tiefe</translation>
     </message>
+</context>
+<context>
+    <name>dlo::DepthSaver</name>
     <message>
         <source>PNG image (*.png)</source>
         <translation>PNG-Bild (*.png)</translation>
@@ -15202,24 +15154,12 @@ Nicht verfügbar: %2</translation>
         <translation>CSV-Daten (*.csv)</translation>
     </message>
     <message>
-        <source>Save DLQ depth chart</source>
-        <translation>Diagramm der DLQ-Tiefe speichern</translation>
-    </message>
-    <message>
         <source>Could not save %1: unknown file format.</source>
         <translation>%1 konnte nicht gespeichert werden: unbekanntes Dateiformat.</translation>
     </message>
     <message>
         <source>Use the extension .png, .svg or .csv.</source>
         <translation>Verwenden Sie die Endung .png, .svg oder .csv.</translation>
-    </message>
-    <message>
-        <source>Chart saved to %1.</source>
-        <translation>Diagramm in %1 gespeichert.</translation>
-    </message>
-    <message>
-        <source>Could not save the chart to %1: %2</source>
-        <translation>Das Diagramm konnte nicht in %1 gespeichert werden: %2</translation>
     </message>
     <message>
         <source>Fix the cause, or save elsewhere.</source>
@@ -15235,6 +15175,18 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Could not save the data to %1: %2</source>
         <translation>Die Daten konnten nicht in %1 gespeichert werden: %2</translation>
+    </message>
+    <message>
+        <source>Use the extension .png or .svg.</source>
+        <translation>Verwenden Sie die Endung .png oder .svg.</translation>
+    </message>
+    <message>
+        <source>Image saved to %1.</source>
+        <translation>Bild in %1 gespeichert.</translation>
+    </message>
+    <message>
+        <source>Could not save the image to %1: %2</source>
+        <translation>Das Bild konnte nicht in %1 gespeichert werden: %2</translation>
     </message>
 </context>
 <context>
@@ -17777,122 +17729,6 @@ queue:  group:  partition:  error:  header:  payload:  id:  trace:  size:&gt;1MB
     </message>
 </context>
 <context>
-    <name>dlo::GroupRows</name>
-    <message>
-        <source>%1: %2</source>
-        <comment>column and cell</comment>
-        <translation>%1: %2</translation>
-    </message>
-    <message>
-        <source>Failure time not reported</source>
-        <translation>Fehlerzeitpunkt nicht gemeldet</translation>
-    </message>
-    <message>
-        <source>%1 (note: %2)</source>
-        <comment>a failure cause and its note</comment>
-        <translation>%1 (Notiz: %2)</translation>
-    </message>
-    <message>
-        <source>Review fix: %1</source>
-        <translation>Korrektur prüfen: %1</translation>
-    </message>
-    <message>
-        <source>Fill in from CSV…</source>
-        <translation>Aus CSV ergänzen…</translation>
-    </message>
-    <message>
-        <source>Redrive…</source>
-        <translation>Redrive…</translation>
-    </message>
-    <message>
-        <source>Show messages</source>
-        <translation>Nachrichten anzeigen</translation>
-    </message>
-    <message>
-        <source>This fix has held for the same cause before.</source>
-        <translation>Diese Korrektur hat bei derselben Ursache schon einmal gehalten.</translation>
-    </message>
-    <message>
-        <source>Each message needs its own value.</source>
-        <translation>Jede Nachricht braucht einen eigenen Wert.</translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln message(s) (%1), %2 of payload</source>
-        <translation>
-            <numerusform>%Ln Nachricht (%1), %2 Payload</numerusform>
-            <numerusform>%Ln Nachrichten (%1), %2 Payload</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Press Space for the next step: %1</source>
-        <translation>Leertaste für den nächsten Schritt: %1</translation>
-    </message>
-    <message>
-        <source>Messages</source>
-        <translation>Nachrichten</translation>
-    </message>
-    <message>
-        <source>First</source>
-        <comment>failure</comment>
-        <translation>Zuerst</translation>
-    </message>
-    <message>
-        <source>Last</source>
-        <comment>failure</comment>
-        <translation>Zuletzt</translation>
-    </message>
-    <message>
-        <source>Status</source>
-        <translation>Status</translation>
-    </message>
-    <message>
-        <source>Next step</source>
-        <translation>Nächster Schritt</translation>
-    </message>
-    <message>
-        <source>Edit one message</source>
-        <translation>Eine Nachricht bearbeiten</translation>
-    </message>
-    <message>
-        <source>Redrive after a deploy…</source>
-        <translation>Redrive nach Deployment…</translation>
-    </message>
-    <message>
-        <source>Will probably fail again</source>
-        <translation>Scheitert wohl erneut</translation>
-    </message>
-    <message>
-        <source>The payload is at fault. Your edit of one message becomes a fix for the others.</source>
-        <translation>Die Payload ist fehlerhaft. Ihre Änderung einer Nachricht wird zur Korrektur für die anderen.</translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln message(s)</source>
-        <translation>
-            <numerusform>%Ln Nachricht</numerusform>
-            <numerusform>%Ln Nachrichten</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Decided</source>
-        <translation>Entschieden</translation>
-    </message>
-    <message>
-        <source>Waiting</source>
-        <translation>Wartet</translation>
-    </message>
-    <message>
-        <source>Review decision…</source>
-        <translation>Entscheidung prüfen…</translation>
-    </message>
-    <message numerus="yes">
-        <source>Redrive %Ln valid message(s)…</source>
-        <translation>
-            <numerusform>Redrive für %Ln gültige Nachricht…</numerusform>
-            <numerusform>Redrive für %Ln gültige Nachrichten…</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
     <name>dlo::Groups</name>
     <message>
         <source>(missing)</source>
@@ -17984,6 +17820,57 @@ queue:  group:  partition:  error:  header:  payload:  id:  trace:  size:&gt;1MB
     <message>
         <source>Failure cause</source>
         <translation>Fehlerursache</translation>
+    </message>
+    <message>
+        <source>Review fix: %1</source>
+        <translation>Korrektur prüfen: %1</translation>
+    </message>
+    <message>
+        <source>Fill in from CSV…</source>
+        <translation>Aus CSV ergänzen…</translation>
+    </message>
+    <message>
+        <source>Edit one message</source>
+        <translation>Eine Nachricht bearbeiten</translation>
+    </message>
+    <message>
+        <source>Redrive…</source>
+        <translation>Redrive…</translation>
+    </message>
+    <message numerus="yes">
+        <source>Redrive %Ln valid message(s)…</source>
+        <translation>
+            <numerusform>Redrive für %Ln gültige Nachricht…</numerusform>
+            <numerusform>Redrive für %Ln gültige Nachrichten…</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Redrive after a deploy…</source>
+        <translation>Redrive nach Deployment…</translation>
+    </message>
+    <message>
+        <source>Will probably fail again</source>
+        <translation>Scheitert wohl erneut</translation>
+    </message>
+    <message>
+        <source>Review decision…</source>
+        <translation>Entscheidung prüfen…</translation>
+    </message>
+    <message>
+        <source>Show messages</source>
+        <translation>Nachrichten anzeigen</translation>
+    </message>
+    <message>
+        <source>This fix has held for the same cause before.</source>
+        <translation>Diese Korrektur hat bei derselben Ursache schon einmal gehalten.</translation>
+    </message>
+    <message>
+        <source>Each message needs its own value.</source>
+        <translation>Jede Nachricht braucht einen eigenen Wert.</translation>
+    </message>
+    <message>
+        <source>The payload is at fault. Your edit of one message becomes a fix for the others.</source>
+        <translation>Die Payload ist fehlerhaft. Ihre Änderung einer Nachricht wird zur Korrektur für die anderen.</translation>
     </message>
 </context>
 <context>
@@ -18346,10 +18233,6 @@ queue:  group:  partition:  error:  header:  payload:  id:  trace:  size:&gt;1MB
     <message>
         <source>Not copied: the selection is not valid UTF-8. Copy it as hex.</source>
         <translation>Nicht kopiert: Die Auswahl ist kein gültiges UTF-8. Kopieren Sie sie als Hex.</translation>
-    </message>
-    <message>
-        <source>The clipboard does not contain hex bytes. To paste text, press Tab to switch to the text column.</source>
-        <translation>Die Zwischenablage enthält keine Hex-Bytes. Wechseln Sie mit Tab in die Textspalte, um Text einzufügen.</translation>
     </message>
 </context>
 <context>
@@ -18780,9 +18663,6 @@ queue:  group:  partition:  error:  header:  payload:  id:  trace:  size:&gt;1MB
         <source>Earlier actions are no longer tracked. Check whether a message was already sent before you redrive it.</source>
         <translation>Frühere Aktionen sind nicht mehr bekannt. Prüfen Sie vor einem Redrive, ob die Nachricht bereits gesendet wurde.</translation>
     </message>
-</context>
-<context>
-    <name>dlo::KeepAsideDialog</name>
     <message>
         <source>Start a new journal?</source>
         <translation>Neues Journal anlegen?</translation>
@@ -19038,16 +18918,8 @@ Schlüssel liegen im Schlüsselbund des Systems und im Speicher, nie in einer Da
         <translation>Offset %1: %2</translation>
     </message>
     <message>
-        <source>Cu&amp;t</source>
-        <translation>&amp;Ausschneiden</translation>
-    </message>
-    <message>
         <source>&amp;Copy</source>
         <translation>&amp;Kopieren</translation>
-    </message>
-    <message>
-        <source>Not inserted: the text contains an unpaired surrogate, which cannot be encoded in UTF-8.</source>
-        <translation>Nicht eingefügt: Der Text enthält ein unvollständiges Surrogatpaar, das sich nicht in UTF-8 kodieren lässt.</translation>
     </message>
     <message>
         <source>Bytes that are not valid UTF-8 were not copied. Use the Hex view to copy all bytes.</source>
@@ -19130,10 +19002,6 @@ Schlüssel liegen im Schlüsselbund des Systems und im Speicher, nie in einer Da
         <translation>A&amp;dresse kopieren</translation>
     </message>
     <message>
-        <source>%1 (%2)</source>
-        <translation>%1 (%2)</translation>
-    </message>
-    <message>
         <source>&amp;Replay…</source>
         <translation>&amp;Replay…</translation>
     </message>
@@ -19200,12 +19068,6 @@ Schlüssel liegen im Schlüsselbund des Systems und im Speicher, nie in einer Da
     <message>
         <source>P&amp;ublish payload</source>
         <translation>Payload &amp;veröffentlichen</translation>
-    </message>
-    <message>
-        <source>%1
-Unavailable: %2</source>
-        <translation>%1
-Nicht verfügbar: %2</translation>
     </message>
     <message>
         <source>The broker did not keep this message&apos;s payload and cannot replay it.</source>
@@ -21060,12 +20922,9 @@ Nicht verfügbar: %2</translation>
         <translation>Übersicht als Bild speichern</translation>
     </message>
     <message>
-        <source>Could not save the image: %1</source>
-        <translation>Das Bild konnte nicht gespeichert werden: %1</translation>
-    </message>
-    <message>
-        <source>Choose another folder or file name.</source>
-        <translation>Wählen Sie einen anderen Ordner oder Dateinamen.</translation>
+        <source>overview</source>
+        <comment>the name of a file</comment>
+        <translation>übersicht</translation>
     </message>
 </context>
 <context>
@@ -21387,10 +21246,6 @@ Nicht verfügbar: %2</translation>
         <translation>Schreibgeschützt: Einige Bytes sind in diesem Zeichensatz ungültig. Die Hex-Ansicht zeigt alle Bytes.</translation>
     </message>
     <message>
-        <source>Read-only: the text contains NUL characters, mixed line endings or other characters that a text editor would change. Edit it in the Hex view.</source>
-        <translation>Schreibgeschützt: Der Text enthält NUL-Zeichen, gemischte Zeilenenden oder andere Zeichen, die ein Texteditor ändern würde. Bearbeiten Sie ihn in der Hex-Ansicht.</translation>
-    </message>
-    <message>
         <source>Read-only in this view: the payload is not valid UTF-8.</source>
         <translation>In dieser Ansicht schreibgeschützt: Die Payload ist kein gültiges UTF-8.</translation>
     </message>
@@ -21437,6 +21292,10 @@ Nicht verfügbar: %2</translation>
         <source>The payload is not JSON.</source>
         <translation>Die Payload ist kein JSON.</translation>
     </message>
+    <message>
+        <source>Read-only: the text contains NUL characters, mixed line endings or other characters that a text editor would change. To change it, apply an edited export.</source>
+        <translation>Schreibgeschützt: Der Text enthält NUL-Zeichen, gemischte Zeilenenden oder andere Zeichen, die ein Texteditor ändern würde. Wenden Sie zum Ändern einen bearbeiteten Export an.</translation>
+    </message>
 </context>
 <context>
     <name>dlo::PayloadViews</name>
@@ -21469,36 +21328,12 @@ Nicht verfügbar: %2</translation>
         <translation>Avro-Schema auswählen</translation>
     </message>
     <message>
-        <source>%1, insert mode</source>
-        <translation>%1, Einfügemodus</translation>
-    </message>
-    <message>
-        <source>%1, overwrite mode</source>
-        <translation>%1, Überschreibmodus</translation>
-    </message>
-    <message>
         <source>The character at position %1 cannot be encoded in %2.</source>
         <translation>Das Zeichen an Position %1 lässt sich nicht in %2 kodieren.</translation>
     </message>
     <message>
         <source>Read-only: only this part could be decoded.</source>
         <translation>Schreibgeschützt: Nur dieser Teil konnte dekodiert werden.</translation>
-    </message>
-    <message>
-        <source>Formatting and syntax highlighting are off: the payload exceeds %1.</source>
-        <translation>Keine Formatierung und Syntaxhervorhebung: Die Payload überschreitet %1.</translation>
-    </message>
-    <message>
-        <source>Formatting and syntax highlighting are off: a line would exceed %1.</source>
-        <translation>Keine Formatierung und Syntaxhervorhebung: Eine Zeile würde %1 überschreiten.</translation>
-    </message>
-    <message>
-        <source>Syntax highlighting is off: the payload exceeds %1.</source>
-        <translation>Keine Syntaxhervorhebung: Die Payload überschreitet %1.</translation>
-    </message>
-    <message>
-        <source>Syntax highlighting is off: a line exceeds %1.</source>
-        <translation>Keine Syntaxhervorhebung: Eine Zeile überschreitet %1.</translation>
     </message>
     <message>
         <source>Text of this size is always shown as UTF-8, regardless of its character set.</source>
@@ -21547,6 +21382,22 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>The payload is not JSON.</source>
         <translation>Die Payload ist kein JSON.</translation>
+    </message>
+    <message>
+        <source>To change the bytes, use Redrive → Fix → Apply edited export.</source>
+        <translation>Ändern Sie die Bytes mit Redrive → Korrektur → Bearbeiteten Export anwenden.</translation>
+    </message>
+    <message>
+        <source>The Hex view is read-only.</source>
+        <translation>Die Hex-Ansicht ist schreibgeschützt.</translation>
+    </message>
+    <message>
+        <source>Read-only and unformatted: the payload exceeds %1.</source>
+        <translation>Schreibgeschützt und unformatiert: Die Payload überschreitet %1.</translation>
+    </message>
+    <message>
+        <source>Read-only and unformatted: a line exceeds %1.</source>
+        <translation>Schreibgeschützt und unformatiert: Eine Zeile überschreitet %1.</translation>
     </message>
 </context>
 <context>
@@ -23766,10 +23617,6 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>It is kept as %1.</source>
         <translation>Sie wurde als %1 gesichert.</translation>
-    </message>
-    <message>
-        <source>The saved layout is damaged, so the window opened with the default layout.</source>
-        <translation>Das gespeicherte Layout ist beschädigt. Das Fenster wurde daher mit dem Standardlayout geöffnet.</translation>
     </message>
 </context>
 <context>

@@ -1609,6 +1609,13 @@
             <numerusform>%Ln decisions without messages</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>%Ln message(s) (%1), %2 of payload</source>
+        <translation>
+            <numerusform>%Ln message (%1), %2 of payload</numerusform>
+            <numerusform>%Ln messages (%1), %2 of payload</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>dlo::CauseNoteDialog</name>
@@ -2014,30 +2021,6 @@
     </message>
 </context>
 <context>
-    <name>dlo::GroupRows</name>
-    <message numerus="yes">
-        <source>%Ln message(s) (%1), %2 of payload</source>
-        <translation>
-            <numerusform>%Ln message (%1), %2 of payload</numerusform>
-            <numerusform>%Ln messages (%1), %2 of payload</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln message(s)</source>
-        <translation>
-            <numerusform>%Ln message</numerusform>
-            <numerusform>%Ln messages</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Redrive %Ln valid message(s)…</source>
-        <translation>
-            <numerusform>Redrive %Ln valid message…</numerusform>
-            <numerusform>Redrive %Ln valid messages…</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
     <name>dlo::Groups</name>
     <message numerus="yes">
         <source>%Ln message(s)</source>
@@ -2067,6 +2050,13 @@
         <translation>
             <numerusform>%1 (top %2 shown; %Ln message in the rest)</numerusform>
             <numerusform>%1 (top %2 shown; %Ln messages in the rest)</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Redrive %Ln valid message(s)…</source>
+        <translation>
+            <numerusform>Redrive %Ln valid message…</numerusform>
+            <numerusform>Redrive %Ln valid messages…</numerusform>
         </translation>
     </message>
 </context>
