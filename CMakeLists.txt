@@ -9,7 +9,7 @@ option(DLO_WARNINGS_AS_ERRORS "Stop on any warning (as in CI)" OFF)
 option(DLO_BUILD_TESTS "Build the tests (the presets switch it on)" OFF)
 option(DLO_SCALE_TESTS "Build only the tests that have large cases, at full size (./dev test --scale)" OFF)
 option(DLO_BUILD_BENCHMARKS "Build the benchmarks (./dev bench)" OFF)
-option(DLO_UNITY_BUILD "Compile the files of a folder together" ON)
+option(DLO_UNITY_BUILD "Compile the files of a library together" ON)
 set(DLO_UNITY_BATCH 32 CACHE STRING "Files compiled together: more is faster from scratch, fewer after an edit")
 option(DLO_OPTIMISE_HOT_PATHS "In an unoptimised build, optimise the sources that a library lists under OPTIMISE" OFF)
 option(DLO_FUZZ "Build the fuzz targets for libFuzzer; needs clang with its runtime library" OFF)
@@ -168,17 +168,25 @@ function(dlo_run_moc target)
     set_source_files_properties(${output} PROPERTIES UNITY_GROUP part0)
 endfunction()
 
-# With DLO_UNITY_BUILD, up to DLO_UNITY_BATCH files of one folder are compiled as one: most of a file's time goes into templates that
-# its neighbours use too. So a name that a file keeps to itself is unique in its folder (tst_localnames).
+# The size of equal batches of at most the given size.
+function(dlo_batch_size result count most)
+    math(EXPR batches "(${count} + ${most} - 1) / ${most}")
+    math(EXPR size "(${count} + ${batches} - 1) / ${batches}")
+    set(${result} ${size} PARENT_SCOPE)
+endfunction()
+
+# With DLO_UNITY_BUILD, up to DLO_UNITY_BATCH files of one library are compiled as one: most of a file's time goes into templates that
+# its neighbours use too. So a name that a file keeps to itself is unique in its library (tst_localnames).
 function(dlo_compile_together target)
     set_target_properties(${target} PROPERTIES UNITY_BUILD ${DLO_UNITY_BUILD} UNITY_BUILD_MODE GROUP)
     list(FILTER ARGN INCLUDE REGEX "[.]cpp$")
+    list(LENGTH ARGN count)
+    dlo_batch_size(size ${count} ${DLO_UNITY_BATCH})
+    set(index 0)
     foreach(source IN LISTS ARGN)
-        cmake_path(GET source PARENT_PATH folder)
-        list(LENGTH seen_${folder} before)
-        list(APPEND seen_${folder} ${source})
-        math(EXPR batch "${before} / ${DLO_UNITY_BATCH}")
-        set_source_files_properties(${source} PROPERTIES UNITY_GROUP ${folder}part${batch})
+        math(EXPR batch "${index} / ${size}")
+        math(EXPR index "${index} + 1")
+        set_source_files_properties(${source} PROPERTIES UNITY_GROUP part${batch})
     endforeach()
 endfunction()
 

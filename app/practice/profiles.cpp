@@ -58,7 +58,7 @@ constexpr std::array faultNames{
 static_assert(faultNames.size() == std::size_t(Fault::FaultCount));
 
 template <typename Table>
-auto keyOf(const Table &table, QStringView name) -> std::optional<typename Table::value_type::first_type>
+auto profileKeyOf(const Table &table, QStringView name) -> std::optional<typename Table::value_type::first_type>
 {
     const auto found
         = std::ranges::find_if(table, [name](const auto &entry) { return name == QLatin1StringView(entry.second); });
@@ -78,7 +78,7 @@ QString nameIn(const Table &table, Key key)
 
 std::optional<Profile> profileFromName(QStringView name)
 {
-    return keyOf(profileNames, name);
+    return profileKeyOf(profileNames, name);
 }
 
 QString nameOf(Profile profile)
@@ -88,7 +88,7 @@ QString nameOf(Profile profile)
 
 bool chooseProfile(QStringView name, Options &options)
 {
-    if (const auto service = keyOf(serviceNames, name)) {
+    if (const auto service = profileKeyOf(serviceNames, name)) {
         options.service = *service;
         return true;
     }
@@ -107,7 +107,7 @@ QString profileName(const Options &options)
 
 std::optional<Fault> faultFromName(QStringView name)
 {
-    return keyOf(faultNames, name);
+    return profileKeyOf(faultNames, name);
 }
 
 QString nameOf(Fault fault)

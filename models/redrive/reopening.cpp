@@ -32,12 +32,12 @@ QCoro::Task<Result<ReopenCount>> reopenOne(QPointer<Broker> broker, LetterKey ke
 QCoro::Task<ReopenReport> reopenLetters(QPointer<Broker> broker, size_t count, std::function<LetterKey(size_t)> keyAt,
                                         std::function<bool(size_t)> proceed, Reopening which)
 {
-    constexpr size_t batchSize = 64;
+    constexpr size_t atOnce = 64;
     ReopenReport report;
     size_t next = 0;
     while (next < count && !report.error && proceed(next) && broker && broker->reopener()) {
         std::vector<QCoro::Task<Result<ReopenCount>>> batch;
-        for (const size_t end = std::min(count, next + batchSize); next < end; ++next)
+        for (const size_t end = std::min(count, next + atOnce); next < end; ++next)
             batch.push_back(reopenOne(broker, keyAt(next), which));
         for (auto &task : batch) {
             const auto result = co_await task;

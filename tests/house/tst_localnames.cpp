@@ -27,15 +27,23 @@ QSet<QString> localFunctions(const QString &source)
     return names;
 }
 
+//! The nearest folder with a build file. The sources for two systems are never compiled together.
+QString libraryOf(QDir folder)
+{
+    while (folder.dirName() != "windows"_L1 && !folder.exists(u"CMakeLists.txt"_s))
+        folder.cdUp();
+    return folder.path();
+}
+
 } // namespace
 
 class LocalNamesTest : public QObject
 {
     Q_OBJECT
 private Q_SLOTS:
-    //! Files of a folder are compiled as one. Two constants or types of one name stop the compiler; two functions
+    //! Files of a library are compiled as one. Two constants or types of one name stop the compiler; two functions
     //! become overloads, and a call may go to the neighbour's without a word.
-    void noTwoFilesOfAFolderHaveTheSameFunction()
+    void noTwoFilesOfALibraryHaveTheSameFunction()
     {
         QMap<QString, QStringList> files;
         for (const auto &top : {u"/app"_s, u"/models"_s, u"/views"_s}) {
@@ -45,7 +53,7 @@ private Q_SLOTS:
                 QFile file(it.next());
                 QVERIFY(file.open(QIODevice::ReadOnly));
                 for (const auto &name : localFunctions(QString::fromUtf8(file.readAll())))
-                    files[it.fileInfo().path() + u' ' + name] += it.fileName();
+                    files[libraryOf(it.fileInfo().dir()) + u' ' + name] += it.fileName();
             }
         }
         QVERIFY(files.size() > 500);

@@ -111,8 +111,7 @@ function(dlo_add_test_batches target)
         math(EXPR size "(${DLO_UNITY_BATCH} + 1) / 2") # a test file is about twice as long as a source file
     endif()
     list(LENGTH ARGN count)
-    math(EXPR batches "(${count} + ${size} - 1) / ${size}")
-    math(EXPR size "(${count} + ${batches} - 1) / ${batches}") # equal batches
+    dlo_batch_size(size ${count} ${size})
     math(EXPR last "${count} - 1")
     foreach(first RANGE 0 ${last} ${size})
         list(SUBLIST ARGN ${first} ${size} sources)

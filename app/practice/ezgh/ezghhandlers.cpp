@@ -49,7 +49,7 @@ struct Asked
     }
 };
 
-const char *stateOf(const EzghMessage &message, qint64 now)
+const char *ezghStateOf(const EzghMessage &message, qint64 now)
 {
     if (message.hiddenUntilMs > now)
         return "inFlight";
@@ -67,19 +67,19 @@ QByteArray messageJson(const EzghMessage &message, bool fifo, qint64 now, bool w
     if (withReceipt)
         out.text("receiptHandle", message.receipt);
     else
-        out.text("state", stateOf(message, now));
+        out.text("state", ezghStateOf(message, now));
     if (fifo)
         out.text("groupId", message.group).number("seq", message.sequence);
     return out.take();
 }
 
-QByteArray queueJson(const EzghQueue &queue, qint64 now)
+QByteArray ezghQueueJson(const EzghQueue &queue, qint64 now)
 {
     qint64 visible = 0;
     qint64 inFlight = 0;
     qint64 delayed = 0;
     for (const auto &[key, message] : queue.messages) {
-        const QByteArrayView state = stateOf(message, now);
+        const QByteArrayView state = ezghStateOf(message, now);
         ++(state == "visible" ? visible : state == "inFlight" ? inFlight : delayed);
     }
     ObjectWriter counts(false);
@@ -118,7 +118,7 @@ Done<QByteArray> listQueues(Asked &asked)
     ArrayWriter out;
     qint64 rows = 0;
     for (; it != queues.end() && rows < limit; ++it, ++rows)
-        out.add(queueJson(it->second, asked.world.now()));
+        out.add(ezghQueueJson(it->second, asked.world.now()));
     const QByteArray next = it == queues.end() ? QByteArray() : std::prev(it)->first;
     return ObjectWriter(false).raw("queues", out.take()).textOrNull("nextCursor", next).take();
 }
@@ -128,7 +128,7 @@ Done<QByteArray> getQueue(Asked &asked)
     const auto queue = asked.queue();
     if (!queue)
         return std::unexpected(queue.error());
-    return queueJson(**queue, asked.world.now());
+    return ezghQueueJson(**queue, asked.world.now());
 }
 
 Done<QByteArray> updateQueue(Asked &asked)
@@ -144,7 +144,7 @@ Done<QByteArray> updateQueue(Asked &asked)
     return getQueue(asked);
 }
 
-Done<QByteArray> deleteQueue(Asked &asked)
+Done<QByteArray> removeQueue(Asked &asked)
 {
     if (const auto done = asked.world.deleteQueue(asked.ids.value(0)); !done)
         return std::unexpected(done.error());
@@ -252,7 +252,7 @@ Done<QByteArray> receiveMessages(Asked &asked)
     return ObjectWriter(false).raw("messages", out.take()).take();
 }
 
-Done<QByteArray> deleteMessage(Asked &asked)
+Done<QByteArray> removeMessage(Asked &asked)
 {
     const auto queue = asked.queue();
     if (!queue)
@@ -320,18 +320,18 @@ constexpr std::array ezghRoutes{
     EzghRoute{"GET", "/queues", listQueues},
     EzghRoute{"GET", "/queues/*", getQueue},
     EzghRoute{"PATCH", "/queues/*", updateQueue, 200, true, true},
-    EzghRoute{"DELETE", "/queues/*", deleteQueue, 204, false, true},
+    EzghRoute{"DELETE", "/queues/*", removeQueue, 204, false, true},
     EzghRoute{"GET", "/queues/*/messages", peekMessages},
     EzghRoute{"POST", "/queues/*/messages", sendMessages, 200, true, true},
     EzghRoute{"POST", "/queues/*/messages/receive", receiveMessages, 200, true, true},
-    EzghRoute{"DELETE", "/queues/*/messages/*", deleteMessage, 204, false, true},
+    EzghRoute{"DELETE", "/queues/*/messages/*", removeMessage, 204, false, true},
     EzghRoute{"POST", "/queues/*/purge", purgeQueue, 202, false, true},
     EzghRoute{"POST", "/queues/*/redrives", startRedrive, 202, true, true},
     EzghRoute{"GET", "/queues/*/redrives", listRedrives},
     EzghRoute{"GET", "/queues/*/redrives/*", getRedrive},
 };
 
-const EzghRoute *findRoute(const Request &request, QList<QByteArray> &ids)
+const EzghRoute *findEzghRoute(const Request &request, QList<QByteArray> &ids)
 {
     if (!request.path.startsWith(QByteArray(ezghBase) + '/'))
         return nullptr;
@@ -377,14 +377,14 @@ Reply ezghError(const EzghRefusal &refusal)
 bool ezghIsChange(const Request &request)
 {
     QList<QByteArray> ids;
-    const EzghRoute *route = findRoute(request, ids);
+    const EzghRoute *route = findEzghRoute(request, ids);
     return route != nullptr && route->isChange;
 }
 
 bool ezghIsDocumented(const Request &request)
 {
     QList<QByteArray> ids;
-    const EzghRoute *route = findRoute(request, ids);
+    const EzghRoute *route = findEzghRoute(request, ids);
     return route != nullptr
         && (route->handler == peekMessages || route->handler == sendMessages || route->handler == startRedrive
             || route->handler == updateQueue);
@@ -408,7 +408,7 @@ Reply ezghAnswer(EzghWorld &world, const Request &request)
 {
     // The generation only says how a query is read: as everybody but the C++ broker reads it.
     Asked asked{.world = world, .request = request, .query = Params(request.query, Profile::Raft2)};
-    const EzghRoute *route = findRoute(request, asked.ids);
+    const EzghRoute *route = findEzghRoute(request, asked.ids);
     if (route == nullptr)
         return ezghReply(404, {});
     if (route->hasBody) {

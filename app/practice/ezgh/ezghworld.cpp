@@ -11,12 +11,12 @@ namespace {
 
 constexpr int mostReceives = 1000;
 
-std::unexpected<EzghRefusal> refused(int status, QByteArray code, QByteArray message)
+std::unexpected<EzghRefusal> ezghRefusal(int status, QByteArray code, QByteArray message)
 {
     return std::unexpected(EzghRefusal{.status = status, .code = std::move(code), .message = std::move(message)});
 }
 
-QByteArray cursorOf(const EzghQueue::Messages::key_type &key)
+QByteArray pageCursorOf(const EzghQueue::Messages::key_type &key)
 {
     return (QByteArray::number(key.first) + ' ' + key.second).toBase64(QByteArray::Base64UrlEncoding);
 }
@@ -92,15 +92,15 @@ EzghWorld::Done<void> EzghWorld::setPolicy(const QByteArray &queueId, std::optio
 {
     EzghQueue *source = queue(queueId);
     if (source == nullptr)
-        return refused(404, "queue_not_found", "there is no such queue");
+        return ezghRefusal(404, "queue_not_found", "there is no such queue");
     if (policy) {
         const EzghQueue *target = queue(policy->deadLetterQueue);
         if (policy->maxReceiveCount < 1 || policy->maxReceiveCount > mostReceives)
-            return refused(400, "invalid_request", "maxReceiveCount must be from 1 to 1,000");
+            return ezghRefusal(400, "invalid_request", "maxReceiveCount must be from 1 to 1,000");
         if (target == nullptr || target == source)
-            return refused(400, "invalid_request", "deadLetterQueue must be another queue of the project");
+            return ezghRefusal(400, "invalid_request", "deadLetterQueue must be another queue of the project");
         if (target->fifo != source->fifo)
-            return refused(400, "queue_type_mismatch", "both queues must be of one type");
+            return ezghRefusal(400, "queue_type_mismatch", "both queues must be of one type");
     }
     source->policy = std::move(policy);
     return {};
@@ -109,9 +109,9 @@ EzghWorld::Done<void> EzghWorld::setPolicy(const QByteArray &queueId, std::optio
 EzghWorld::Done<void> EzghWorld::deleteQueue(const QByteArray &queueId)
 {
     if (queue(queueId) == nullptr)
-        return refused(404, "queue_not_found", "there is no such queue");
+        return ezghRefusal(404, "queue_not_found", "there is no such queue");
     if (servesAsDeadLetterQueue(queueId))
-        return refused(409, "queue_in_use", "the queue serves as a dead-letter queue");
+        return ezghRefusal(409, "queue_in_use", "the queue serves as a dead-letter queue");
     m_queues.erase(queueId);
     return {};
 }
@@ -171,7 +171,7 @@ EzghWorld::Done<void> EzghWorld::remove(EzghQueue &queue, const QByteArray &rece
         return !receipt.isEmpty() && entry.second.receipt == receipt && entry.second.hiddenUntilMs > now();
     });
     if (found == queue.messages.end())
-        return refused(404, "receipt_not_found", "no message is held by this receipt");
+        return ezghRefusal(404, "receipt_not_found", "no message is held by this receipt");
     queue.messages.erase(found);
     return {};
 }
@@ -214,9 +214,9 @@ EzghWorld::Done<EzghWorld::Page> EzghWorld::peek(EzghQueue &queue, int limit, co
 {
     const auto from = cursor.isNull() ? std::nullopt : keyOf(cursor);
     if (limit < 1 || limit > mostRows)
-        return refused(400, "invalid_request", "limit must be from 1 to 100");
+        return ezghRefusal(400, "invalid_request", "limit must be from 1 to 100");
     if (!cursor.isNull() && !from)
-        return refused(400, "invalid_request", "the cursor is none of ours");
+        return ezghRefusal(400, "invalid_request", "the cursor is none of ours");
     while (!queue.peeks.empty() && queue.peeks.front() <= now() - 1000)
         queue.peeks.pop_front();
     if (queue.peeks.size() >= mostPeeks)
@@ -231,7 +231,7 @@ EzghWorld::Done<EzghWorld::Page> EzghWorld::peek(EzghQueue &queue, int limit, co
     for (; it != queue.messages.end() && std::ssize(page.messages) < limit; ++it)
         page.messages.push_back(&it->second);
     if (it != queue.messages.end())
-        page.next = cursorOf(std::prev(it)->first);
+        page.next = pageCursorOf(std::prev(it)->first);
     return page;
 }
 
@@ -240,16 +240,16 @@ EzghWorld::Done<const EzghRedrive *> EzghWorld::startRedrive(const QByteArray &q
 {
     const EzghQueue *source = queue(queueId);
     if (source == nullptr)
-        return refused(404, "queue_not_found", "there is no such queue");
+        return ezghRefusal(404, "queue_not_found", "there is no such queue");
     const EzghQueue *target = destination ? queue(*destination) : source;
     if (target == nullptr || (destination && target == source))
-        return refused(400, "invalid_request", "destinationQueueId must be another queue of the project");
+        return ezghRefusal(400, "invalid_request", "destinationQueueId must be another queue of the project");
     if (target->fifo != source->fifo)
-        return refused(400, "queue_type_mismatch", "both queues must be of one type");
+        return ezghRefusal(400, "queue_type_mismatch", "both queues must be of one type");
     for (EzghRedrive &redrive : m_redrives)
         advance(redrive);
     if (std::ranges::any_of(m_redrives, [&](const EzghRedrive &r) { return r.queue == queueId && !r.finishedMs; }))
-        return refused(409, "redrive_active", "a redrive of this queue is running");
+        return ezghRefusal(409, "redrive_active", "a redrive of this queue is running");
     EzghRedrive redrive{
         .id = m_ids.timed(now() * 1000), .queue = queueId, .destination = std::move(destination), .startedMs = now()};
     for (const auto &[key, message] : source->messages)

@@ -21,7 +21,7 @@ constexpr EpochMs longestBackOff = 900'000; //!< beyond the retry time, while ot
 constexpr EpochMs withdrawalPeriod = 900'000; //!< messages that appear later are newer traffic
 constexpr int usualAttempts = 3;
 
-bool hasCounts(const Queue &queue)
+bool isCounted(const Queue &queue)
 {
     return queue.pending || queue.deadLetters;
 }
@@ -127,7 +127,7 @@ ProgressForecast CountEstimate::forecast(const DestinationCopies &planned, const
 {
     using enum ConsumerProgress::Status;
     const Queue &queue = sample.destination;
-    if (!counted::hasCounts(queue))
+    if (!counted::isCounted(queue))
         return {.outcome = {.status = NoCounts, .queue = queue.name}};
     std::vector<Queue> busy = sample.retryQueues;
     std::erase_if(busy, [](const Queue &each) { return failurequeues::messagesIn(each) == 0; });
@@ -172,7 +172,7 @@ CountEstimate::CountEstimate(const DestinationCopies &copies, const CountSample 
 
 ConsumerProgress CountEstimate::judge()
 {
-    if (!counted::hasCounts(m_sample.destination))
+    if (!counted::isCounted(m_sample.destination))
         return m_state.passedAt > 0 ? pass() : report(ConsumerProgress::Status::NoCounts);
     noteCounts();
     noteRetryQueues();
@@ -234,7 +234,7 @@ void CountEstimate::noteRetryQueues()
     for (const Queue &queue : m_sample.retryQueues) {
         const qint64 depth = failurequeues::messagesIn(queue);
         qint64 &unrelated = m_state.unrelatedRetries[queue.name];
-        const bool isBusy = depth > unrelated || !counted::hasCounts(queue);
+        const bool isBusy = depth > unrelated || !counted::isCounted(queue);
         unrelated = isBusy ? 0 : depth;
         if (isBusy) {
             m_busyRetryQueues.push_back(queue);

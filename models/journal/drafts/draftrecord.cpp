@@ -15,7 +15,7 @@ namespace dlo {
 namespace {
 
 constexpr quint32 magic = 0x444c4f44; // "DLOD"
-constexpr quint8 recordVersion = 1;
+constexpr quint8 draftVersion = 1;
 constexpr qsizetype hashSize = 32;
 constexpr quint32 mostHeaders = 1'000'000;
 
@@ -90,7 +90,7 @@ void readDocument(QDataStream &stream, PayloadDocument::Parts &parts)
     readOptional(stream, parts.present);
 }
 
-void writeHeaders(QDataStream &stream, const std::optional<std::vector<Header>> &headers)
+void writeDraftHeaders(QDataStream &stream, const std::optional<std::vector<Header>> &headers)
 {
     stream << headers.has_value();
     if (!headers)
@@ -102,7 +102,7 @@ void writeHeaders(QDataStream &stream, const std::optional<std::vector<Header>> 
     }
 }
 
-void readHeaders(QDataStream &stream, std::optional<std::vector<Header>> &headers)
+void readDraftHeaders(QDataStream &stream, std::optional<std::vector<Header>> &headers)
 {
     bool present = false;
     stream >> present;
@@ -162,14 +162,14 @@ QByteArray writeDraftRecord(const DraftRecord &draft)
     QByteArray bytes;
     QDataStream stream(&bytes, QIODevice::WriteOnly);
     stream.setVersion(QDataStream::Qt_6_5);
-    stream << magic << recordVersion << draft.connection;
+    stream << magic << draftVersion << draft.connection;
     writeLetter(stream, draft.letter);
     stream << draft.savedAt;
     writeDocument(stream, draft.document);
     stream << draft.view << quint8(draft.charset);
     writeText(stream, draft.text);
     writeOptional(stream, draft.bytes);
-    writeHeaders(stream, draft.headers);
+    writeDraftHeaders(stream, draft.headers);
     stream << draft.cursor;
     return bytes + hashOf(bytes, draft.document.payload);
 }
@@ -186,7 +186,7 @@ std::optional<DraftRecord> readDraftRecord(const QByteArray &bytes, const QByteA
     quint32 head = 0;
     quint8 version = 0;
     stream >> head >> version;
-    if (head != magic || version != recordVersion)
+    if (head != magic || version != draftVersion)
         return std::nullopt;
     DraftRecord draft;
     stream >> draft.connection;
@@ -197,7 +197,7 @@ std::optional<DraftRecord> readDraftRecord(const QByteArray &bytes, const QByteA
     draft.charset = readEnum(stream, TextCharset::ShiftJis);
     readText(stream, draft.text);
     readOptional(stream, draft.bytes);
-    readHeaders(stream, draft.headers);
+    readDraftHeaders(stream, draft.headers);
     stream >> draft.cursor;
     if (stream.status() != QDataStream::Ok || !stream.atEnd())
         return std::nullopt;

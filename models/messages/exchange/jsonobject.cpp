@@ -19,7 +19,7 @@ using LineCode = LineProblem::Code;
 //! Letters have two levels; what a later version adds may have some more.
 constexpr int deepest = 64;
 
-bool isString(QByteArrayView value)
+bool isJsonString(QByteArrayView value)
 {
     return value.size() >= 2 && value.startsWith('"');
 }
@@ -27,7 +27,7 @@ bool isString(QByteArrayView value)
 //! Unit by unit: an unpaired surrogate and a byte order mark are preserved.
 std::optional<QString> fromJsonString(QByteArrayView value)
 {
-    if (!isString(value))
+    if (!isJsonString(value))
         return std::nullopt;
     QString out;
     jsonstring::forEachPart(
@@ -78,7 +78,7 @@ namespace jsonvalue {
 
 std::optional<QByteArray> bytes(QByteArrayView value)
 {
-    if (!isString(value))
+    if (!isJsonString(value))
         return std::nullopt;
     auto out = jsonstring::unescape(value, jsonstring::LoneSurrogate::Keep);
     return jsonstring::firstKeptSurrogate(out) < 0 ? std::optional(std::move(out)) : std::nullopt;

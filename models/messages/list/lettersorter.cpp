@@ -20,7 +20,7 @@ namespace dlo {
 
 namespace {
 
-bool isNumber(const QString &text)
+bool sortsAsNumber(const QString &text)
 {
     return !text.isEmpty() && std::ranges::all_of(text, [](QChar c) { return c >= u'0' && c <= u'9'; });
 }
@@ -51,7 +51,7 @@ bool isNumberColumn(int column)
         || column == LetterTableModel::Size || column == LetterTableModel::State;
 }
 
-QString textOf(const LetterEntry &letter, int column)
+QString sortTextOf(const LetterEntry &letter, int column)
 {
     switch (column) {
     case LetterTableModel::Error:
@@ -85,7 +85,7 @@ bool repeats(int column)
 //! Partitions are mostly numbers: 9 before 10.
 std::strong_ordering compareTexts(const QString &a, const QString &b, int column)
 {
-    if (column == LetterTableModel::Partition && isNumber(a) && isNumber(b) && a.size() != b.size())
+    if (column == LetterTableModel::Partition && sortsAsNumber(a) && sortsAsNumber(b) && a.size() != b.size())
         return a.size() <=> b.size();
     return TextOrder::compare(a, b) <=> 0;
 }
@@ -145,7 +145,7 @@ bool LetterSorter::isBefore(const LetterEntry &a, const LetterEntry &b) const
         return isValueBefore(fieldValue(a), fieldValue(b), m_column.order);
     const int column = m_column.column;
     const auto result = isNumberColumn(column) ? numberOf(a, column) <=> numberOf(b, column)
-                                               : compareTexts(textOf(a, column), textOf(b, column), column);
+                                               : compareTexts(sortTextOf(a, column), sortTextOf(b, column), column);
     return m_column.order == Qt::AscendingOrder ? result < 0 : result > 0;
 }
 
@@ -174,7 +174,7 @@ void LetterSorter::sortByText(Rows &rows, const Letters &letters, const std::ato
     const int column = m_column.column;
     const auto before = [column](const QString &a, const QString &b) { return compareTexts(a, b, column) < 0; };
     if (!repeats(column)) {
-        TextOrder([&](quint32 row) { return textOf(letters[row], column); }, m_column.order, cancelled).sort(rows);
+        TextOrder([&](quint32 row) { return sortTextOf(letters[row], column); }, m_column.order, cancelled).sort(rows);
         return;
     }
     // Only the different ones are compared as texts.
@@ -183,7 +183,7 @@ void LetterSorter::sortByText(Rows &rows, const Letters &letters, const std::ato
         if (cancelled) {
             return;
         }
-        ranks.insert(textOf(letters[row], column), 0);
+        ranks.insert(sortTextOf(letters[row], column), 0);
     }
     QStringList texts = ranks.keys();
     std::ranges::sort(texts, before);
@@ -193,7 +193,7 @@ void LetterSorter::sortByText(Rows &rows, const Letters &letters, const std::ato
         ranks[texts[i]] = rank;
     }
     sortBy<quint32>(
-        rows, letters, cancelled, [&](const LetterEntry &letter) { return ranks.value(textOf(letter, column)); },
+        rows, letters, cancelled, [&](const LetterEntry &letter) { return ranks.value(sortTextOf(letter, column)); },
         std::less<>());
 }
 

@@ -17,7 +17,6 @@ namespace dlo {
 namespace {
 
 using Part = ChangeError::Part;
-using Code = ChangeError::Code;
 
 //! Text for the inside of a JSON string.
 QByteArray inString(QStringView text)
@@ -32,14 +31,15 @@ std::expected<QRegularExpression, ChangeError> TextReplacement::expression(const
     using Find = step::Replace::Find;
     const auto &what = specification.what;
     if (what.isEmpty()) {
-        return std::unexpected(ChangeError{.code = Code::NothingToFind, .part = Part::Find});
+        return std::unexpected(ChangeError{.code = ChangeError::Code::NothingToFind, .part = Part::Find});
     }
     if (what.size() > maxExpression) {
-        return std::unexpected(ChangeError{.code = Code::TooLarge, .part = Part::Find, .offset = maxExpression});
+        return std::unexpected(
+            ChangeError{.code = ChangeError::Code::TooLarge, .part = Part::Find, .offset = maxExpression});
     }
     const bool isExpression = specification.find == Find::Expression;
     if (isExpression && what.startsWith("(*"_L1)) { // it would undo the limit
-        return std::unexpected(ChangeError{.code = Code::BadExpression, .part = Part::Find});
+        return std::unexpected(ChangeError{.code = ChangeError::Code::BadExpression, .part = Part::Find});
     }
     const auto options
         = specification.ignoreCase ? QRegularExpression::CaseInsensitiveOption : QRegularExpression::NoPatternOption;
@@ -47,7 +47,7 @@ std::expected<QRegularExpression, ChangeError> TextReplacement::expression(const
                               options);
     if (!result.isValid()) {
         const auto offset = result.patternErrorOffset() - jsonpath::iregexp::limit.size();
-        return std::unexpected(ChangeError{.code = Code::BadExpression,
+        return std::unexpected(ChangeError{.code = ChangeError::Code::BadExpression,
                                            .part = Part::Find,
                                            .offset = std::clamp<qsizetype>(offset, 0, what.size()),
                                            .detail = result.errorString()});
@@ -75,12 +75,14 @@ std::expected<std::vector<TextReplacement::Piece>, ChangeError> TextReplacement:
             text += u'\\';
         } else if (next >= u'0' && next <= u'9') {
             if (next - u'0' > groups) {
-                return std::unexpected(ChangeError{.code = Code::NoSuchGroup, .part = Part::With, .offset = i});
+                return std::unexpected(
+                    ChangeError{.code = ChangeError::Code::NoSuchGroup, .part = Part::With, .offset = i});
             }
             flush();
             result.push_back({.group = next - u'0'});
         } else {
-            return std::unexpected(ChangeError{.code = Code::BadReplacement, .part = Part::With, .offset = i});
+            return std::unexpected(
+                ChangeError{.code = ChangeError::Code::BadReplacement, .part = Part::With, .offset = i});
         }
         ++i;
     }
@@ -97,7 +99,7 @@ std::expected<TextReplacement, ChangeError> TextReplacement::of(const step::Repl
         return std::unexpected(find.error());
     }
     if (specification.with.size() > maxWith) {
-        return std::unexpected(ChangeError{.code = Code::TooLarge, .part = Part::With, .offset = maxWith});
+        return std::unexpected(ChangeError{.code = ChangeError::Code::TooLarge, .part = Part::With, .offset = maxWith});
     }
     result.m_expression = std::move(*find);
     if (!result.m_isExpression) {

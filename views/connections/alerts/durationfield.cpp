@@ -16,7 +16,7 @@ namespace dlo {
 
 namespace {
 constexpr std::array<qint64, 4> units{1, 60, 3600, 86'400}; // s
-constexpr int largest = 10'000'000;
+constexpr int largestAmount = 10'000'000;
 } // namespace
 
 DurationField::DurationField(const QString &objectName, const QString &name, QWidget *parent)
@@ -27,7 +27,7 @@ DurationField::DurationField(const QString &objectName, const QString &name, QWi
     setObjectName(objectName);
     m_number->setObjectName(objectName + "Number"_L1);
     m_number->setAccessibleName(name);
-    m_number->setRange(0, largest);
+    m_number->setRange(0, largestAmount);
     m_number->setGroupSeparatorShown(true);
     m_unit->setObjectName(objectName + "Unit"_L1);
     m_unit->setAccessibleName(tr("%1, unit", "name of a field").arg(name));
@@ -50,7 +50,7 @@ void DurationField::setSeconds(qint64 seconds)
     while (seconds % units[unit] != 0)
         --unit;
     m_unit->setCurrentIndex(int(unit));
-    m_number->setValue(int(std::min<qint64>(seconds / units[unit], largest)));
+    m_number->setValue(int(std::min<qint64>(seconds / units[unit], largestAmount)));
 }
 
 qint64 DurationField::seconds() const

@@ -154,7 +154,7 @@ QString beginning(const QString &text)
     return text.first(at);
 }
 
-QString readPart(QStringView error)
+QString leadingPart(QStringView error)
 {
     return error.trimmed().first(std::min(error.trimmed().size(), longestRead)).toString();
 }
@@ -271,13 +271,13 @@ QString signatureWith(const QString &text, const SpecialStretches &stretches)
 
 QString foldedError(QStringView error)
 {
-    const QString text = readPart(error);
+    const QString text = leadingPart(error);
     return signatureWith(text, specialStretches(text));
 }
 
 QString legacyErrorSignature(QStringView error)
 {
-    return legacySignatureOf(readPart(error));
+    return legacySignatureOf(leadingPart(error));
 }
 
 } // namespace dlo
