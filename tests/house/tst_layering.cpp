@@ -186,13 +186,11 @@ private Q_SLOTS:
     void noPayloadMeetsQJson()
     {
         // These store the consumers' counters or the paths of fields, or compare single values. They parse no payload.
-        const QStringList withoutPayloads{u"models/brokers/queen/queenfilter.h"_s,
-                                          u"models/brokers/progress/progressreader.h"_s,
-                                          u"models/brokers/queen/queengroupprogress.h"_s,
-                                          u"models/brokers/kafka/commithistory.cpp"_s,
-                                          u"models/brokers/kafka/commitprogress.h"_s,
-                                          u"models/brokers/rabbitmq/progressstate.h"_s,
-                                          u"models/payload/fields/namefields.cpp"_s};
+        const QStringList withoutPayloads{
+            u"models/brokers/queen/queenfilter.h"_s,        u"models/brokers/progress/progressreader.h"_s,
+            u"models/brokers/queen/queengroupprogress.h"_s, u"models/brokers/kafka/commithistory.cpp"_s,
+            u"models/brokers/kafka/commitprogress.h"_s,     u"models/brokers/rabbitmq/progressstate.h"_s,
+            u"models/payload/fields/namefields.cpp"_s};
         const QRegularExpression exactFolders(
             u"^(views|models/(brokers|payload|messages/(?!diagnosis/)\\w+|redrive(?!/verification/)))/"_s);
         for (const auto &include : includes()) {

@@ -21,9 +21,9 @@ class TestPlatformLayer : public QObject
         // system's.
         static const QRegularExpression use(
             uR"(^\s*#\s*include\s*<(?!openssl/|rabbitmq-c/|librdkafka/|google/protobuf/|qt6keychain/|)"
-            uR"((?:zlib|zstd|zstd_errors|lz4frame|snappy|qdrawutil)\.h>))"
+            uR"((?:zlib|zstd|zstd_errors|lz4frame|snappy(?:-sinksource)?|qdrawutil)\.h>))"
             uR"((?:[^>]+\.h|csignal)>|\b(?:__int128\b|(?:gmtime_r|localtime_r|timegm|setenv|fileno|strcasecmp)\([^)]))"
-            uR"(|^\s*#\s*(?:if|include\s*(?:<Qt?DBus|\x22platform/\w+/)))"_s,
+            uR"(|^\s*#\s*(?:if|include\s*(?:<Qt?DBus|\x22base/platform/\w+/)))"_s,
             QRegularExpression::MultilineOption);
         QStringList found;
         for (const auto &match : use.globalMatch(text))
@@ -43,11 +43,11 @@ private Q_SLOTS:
         QTest::newRow("extension") << u"gmtime_r(&now, &parts);"_s << true;
         QTest::newRow("conditional") << u"#ifdef Q_OS_WIN"_s << true;
         QTest::newRow("D-Bus") << u"#include <QDBusConnection>"_s << true;
-        QTest::newRow("one system's") << u"#include \"platform/windows/win32.h\""_s << true;
+        QTest::newRow("one system's") << u"#include \"base/platform/windows/win32.h\""_s << true;
         QTest::newRow("standard") << u"#include <cerrno>"_s << false;
         QTest::newRow("Qt") << u"#include <QFile>"_s << false;
         QTest::newRow("library") << u"#include <openssl/evp.h>"_s << false;
-        QTest::newRow("ours") << u"#include \"platform/files.h\""_s << false;
+        QTest::newRow("ours") << u"#include \"base/platform/files.h\""_s << false;
     }
 
     void recognizesSystemUses()
@@ -68,7 +68,8 @@ private Q_SLOTS:
                 QVERIFY(file.open(QIODevice::ReadOnly));
                 const auto uses = systemUses(QString::fromUtf8(file.readAll()));
                 const auto name = root.relativeFilePath(file.fileName());
-                if (name.startsWith("models/base/platform/linux/"_L1) || name.startsWith("models/base/platform/windows/"_L1))
+                if (name.startsWith("models/base/platform/linux/"_L1)
+                    || name.startsWith("models/base/platform/windows/"_L1))
                     sawLayer |= !uses.isEmpty();
                 else
                     QVERIFY2(uses.isEmpty(), qPrintable(name + u": "_s + uses.join(u", "_s)));

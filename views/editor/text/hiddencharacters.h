@@ -16,8 +16,8 @@ class QTextBlock;
 namespace dlo {
 
 /*! Characters that nobody sees, painted by name: control characters, zero-width ones, those that turn the writing
-   direction (isHidden() of views/common/text/visibletext.h), and white space that is neither space nor tab, such as U+00A0.
-   The text is not changed. A highlighter makes room for the names with letter spacing (gaps()). */
+   direction (isHidden() of views/common/text/visibletext.h), and white space that is neither space nor tab, such as
+   U+00A0. The text is not changed. A highlighter makes room for the names with letter spacing (gaps()). */
 class HiddenCharacters
 {
 public:
