@@ -20,4 +20,10 @@ std::vector<SeenError> KnownErrors::take(const std::vector<SeenError> &seen)
     return fresh;
 }
 
+void KnownErrors::know(const QString &signature)
+{
+    m_known.insert(signature);
+    m_need = needSignatures();
+}
+
 } // namespace dlo

@@ -3,7 +3,6 @@
 
 #include "monitoring/alerts/knownerrors.h"
 #include "messages/diagnosis/cause.h"
-#include "messages/diagnosis/migration/signatureneed.h"
 #include "messages/list/entrylist.h"
 #include "monitoring/dlq/failurerecords.h"
 #include "support/fakebroker.h"
@@ -16,8 +15,6 @@ using namespace dlo;
 class TestLegacySignatures : public QObject
 {
     Q_OBJECT
-
-    SignatureNeed m_need = needSignatures(); //!< as with the known causes of an earlier release
 
     static std::vector<SeenError> errorsOf(const EntryList &letters)
     {
