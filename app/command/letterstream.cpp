@@ -7,6 +7,7 @@
 #include "base/core/errorcode.h"
 #include "triage/history/redrivesummary.h"
 
+#include <ranges>
 #include <utility>
 
 #include <QDateTime>

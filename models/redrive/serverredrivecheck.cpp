@@ -15,10 +15,10 @@ QCoro::Task<Observation<>> isServerRedriveRunning(QPointer<Broker> broker, Plann
     if (!broker || !broker->mover())
         co_return isRunning;
     const auto queues = co_await onWorker([letters] {
-        QSet<QString> queues;
+        QSet<QString> names;
         for (size_t row = 0; row < letters.size(); ++row)
-            queues.insert(letters.key(row).queue);
-        return queues;
+            names.insert(letters.key(row).queue);
+        return names;
     });
     for (const QString &queue : queues) {
         if (!broker)

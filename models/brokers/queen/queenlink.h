@@ -86,11 +86,7 @@ public:
             co_return fail(closedError());
         if (!body)
             co_return fail(body.error());
-        auto parsed = co_await onWorker(
-            poolFor(body->size(), few),
-            // NOLINTNEXTLINE(performance-unnecessary-value-param): some parsers keep the bytes
-            [parse, generation = m_generation](QByteArray bytes) { return parse(std::move(bytes), generation); },
-            std::move(*body));
+        auto parsed = co_await onWorker(poolFor(body->size(), few), parse, std::move(*body), m_generation);
         if (!isOpen(self))
             co_return fail(closedError());
         co_return parsed;

@@ -13,6 +13,8 @@
 
 #include <algorithm>
 
+#include <QFile>
+
 namespace dlo {
 
 namespace {

@@ -28,15 +28,15 @@ QCoro::Task<> BrokerCheck::findConsumed()
     if (groups.empty())
         co_return;
     const auto passed = co_await onWorker([this, &groups] {
-        std::vector<Finding::Rows> passed(groups.size());
+        std::vector<Finding::Rows> byGroup(groups.size());
         for (const quint32 row : m_rows) {
             const DeadLetter letter = plan().letters[row];
-            for (const auto &[group, rows] : std::views::zip(groups, passed)) {
+            for (const auto &[group, rows] : std::views::zip(groups, byGroup)) {
                 if (hasPassed(group, letter))
                     rows.push_back(row);
             }
         }
-        return passed;
+        return byGroup;
     });
     for (const auto &[group, rows] : std::views::zip(groups, passed)) {
         if (rows.empty() || isConsoleConsumer(group.name))

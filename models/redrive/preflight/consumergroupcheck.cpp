@@ -153,12 +153,12 @@ QCoro::Task<> ConsumerGroupCheck::checkConflation(const Target *target, Consumer
             if (const auto messages = caughtUp.find(copy.partition); messages != caughtUp.end())
                 messages->insert(copy.message);
         }
-        Finding::Rows rows;
+        Finding::Rows shared;
         for (const Copy &copy : target->copies) {
             if (caughtUp.value(copy.partition).size() != 1)
-                rows.push_back(copy.row);
+                shared.push_back(copy.row);
         }
-        return rows;
+        return shared;
     });
     const QStringList name{groupDisplayName(group.name)};
     findings().add(rows.empty() ? Finding(finding::conflatingGroup, std::ssize(target->copies), name).harmsIf(false)

@@ -61,9 +61,9 @@ QCoro::Task<> FrameworkCheck::finish()
         co_return;
     const PreflightReport found = co_await onWorker(
         [plan = context().plan, rules = RepublishRules::of(broker(), plan().ids), stop = context().stop.get_token()] {
-            PreflightReport found;
-            proposeMapping(found, *plan, rules, stop);
-            return found;
+            PreflightReport proposed;
+            proposeMapping(proposed, *plan, rules, stop);
+            return proposed;
         });
     report().proposal = found.proposal;
     for (const Finding &finding : found.findings)

@@ -129,14 +129,14 @@ QCoro::Task<> DlqReading::findRedrivesOfOthers(std::stop_token stop)
 {
     const MaskRules masks = m_pages.back().masks;
     auto open = co_await onWorker([pages = m_pages] {
-        std::vector<FindHit> open;
+        std::vector<FindHit> hits;
         for (const Page &page : pages) {
             for (const auto &hit : *page.hits) {
                 if (hit->state == FindState::Open)
-                    open.push_back(*hit);
+                    hits.push_back(*hit);
             }
         }
-        return open;
+        return hits;
     });
     if (stop.stop_requested() || open.empty())
         co_return;

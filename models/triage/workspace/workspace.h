@@ -12,6 +12,7 @@
 
 namespace dlo {
 
+class DecisionStore;
 class DepthKeeper;
 class ProfileStore;
 

@@ -150,8 +150,8 @@ QCoro::Task<QString> DecodersSection::save()
                   settings.schema = *schema;
               }
               settings.schema.setIds(ids);
-              if (const QString problem = settings.problemToSave(); !problem.isEmpty())
-                  return problem;
+              if (const QString fault = settings.problemToSave(); !fault.isEmpty())
+                  return fault;
               const auto saved = store->save(queue, settings);
               return saved ? QString() : tr("Could not save the decoders: %1").arg(saved.error().serverText);
           });

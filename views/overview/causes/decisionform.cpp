@@ -15,6 +15,8 @@
 #include <QHBoxLayout>
 #include <QLineEdit>
 
+#include <ranges>
+
 using namespace Qt::StringLiterals;
 
 namespace dlo {
