@@ -3,6 +3,7 @@
 
 #include "views/window/mainwindow.h"
 
+#include "triage/watch/alertwatch.h"
 #include "base/platform/autostart.h"
 #include "triage/repeats/repeatfailuremonitor.h"
 #include "session/decryptionkeys.h"

@@ -3,6 +3,7 @@
 
 #include "views/messages/list/payloadcolumndialog.h"
 
+#include "payload/fields/headerfield.h"
 #include "base/core/job.h"
 #include "payload/masking/displaymask.h"
 #include "views/common/dialogparts.h"

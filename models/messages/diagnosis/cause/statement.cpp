@@ -73,13 +73,13 @@ bool introducesReason(QStringView line)
 
 QString statementOf(QStringView exception)
 {
-    constexpr qsizetype longestRead = 8000;
+    constexpr qsizetype longestException = 8000;
     constexpr qsizetype mostLines = 12;
     static const QRegularExpression code(
         uR"(\b(?:status(?:.?code)?|error.?code|sql.?state|errno|HTTP(?:/[\d.]++)?)\W{1,4}+(?=[A-Z]*+\d)\w{1,8}+\b)"
         uR"(|\bORA-\d{5})"_s,
         QRegularExpression::CaseInsensitiveOption);
-    QString text = exception.trimmed().left(longestRead).toString();
+    QString text = exception.trimmed().left(longestException).toString();
     if (!text.isValidUtf16())
         text = QString::fromUtf8(text.toUtf8());
     text = withoutBodies(text);
