@@ -2,11 +2,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 
 #include "decodetests.h"
+#include "payload/fix/values/csvreader.h"
 #include "support/scale.h"
 
 #include <jsoncons/json.hpp>
 #include <jsoncons_ext/bson/bson.hpp>
 #include <jsoncons_ext/cbor/cbor.hpp>
+#include <jsoncons_ext/csv/csv.hpp>
 #include <jsoncons_ext/msgpack/msgpack.hpp>
 
 using namespace dlo;
@@ -85,6 +87,7 @@ class JsonconsLibraryTest : public QObject
 private Q_SLOTS:
     void agrees_data();
     void agrees();
+    void itsCsvReaderLosesRows();
 };
 
 void JsonconsLibraryTest::agrees_data()
@@ -113,6 +116,23 @@ void JsonconsLibraryTest::agrees()
             QVERIFY(jsoncons::ojson::parse(ours->bytes.toStdString()) == value);
         }
     }
+}
+
+//! Why CsvReader exists: an inch mark ends the file for the library, without an error.
+void JsonconsLibraryTest::itsCsvReaderLosesRows()
+{
+    const std::string text = "id,size\n1,5\" disk\n2,small\n3,large\n";
+    jsoncons::csv::csv_options options;
+    options.infer_types(false).mapping_kind(jsoncons::csv::csv_mapping_kind::n_rows);
+    QCOMPARE_LT(jsoncons::csv::decode_csv<jsoncons::json>(text, options).size(), 4U);
+
+    QByteArrayList sizes;
+    for (CsvReader reader(text, ','); !reader.atEnd();) {
+        const auto row = reader.next();
+        QVERIFY(row);
+        sizes += row->value(1);
+    }
+    QCOMPARE(sizes, (QByteArrayList{"size", "5\" disk", "small", "large"}));
 }
 
 QTEST_GUILESS_MAIN(JsonconsLibraryTest)
