@@ -247,6 +247,7 @@ private Q_SLOTS:
         monitor.passMinutes(5);
         QTRY_COMPARE(monitor.events("/pd"), u"trigger"_s);
         QTRY_VERIFY(monitor.watch->alerts().at(0).id > 0);
+        QTRY_COMPARE(monitor.pending(), 0U); // a delivery that is not confirmed is repeated
         monitor.restart();
         monitor.passMinutes(10);
         QCOMPARE(monitor.watch->alerts().size(), size_t(1));
