@@ -44,6 +44,7 @@ struct AlertRecord
     std::optional<EpochMs> acknowledgedAt = std::nullopt;
     QString acknowledgedBy = {}; //!< name of the user of the operating system; filled in by the journal
     QString note = {}; //!< of whoever acknowledged it
+    bool mayHaveSignature = false; //!< an earlier release raised it, and may have named its cause by a signature
 };
 
 } // namespace dlo

@@ -14,7 +14,8 @@ namespace dlo::alerttable {
 namespace {
 
 constexpr auto alertColumns = "at, broker, connection, connection_name, queue, consumer_group, rule, rule_name, kind, "
-                              "value, bound, detail, ended_at, acknowledged_at, acknowledged_by, note"_L1;
+                              "value, bound, detail, ended_at, acknowledged_at, acknowledged_by, note, "
+                              "may_have_signature"_L1;
 
 AlertRecord alertOf(const QSqlQuery &query)
 {
@@ -34,7 +35,8 @@ AlertRecord alertOf(const QSqlQuery &query)
             .endedAt = optionalNumber(query.value(13)),
             .acknowledgedAt = optionalNumber(query.value(14)),
             .acknowledgedBy = query.value(15).toString(),
-            .note = query.value(16).toString()};
+            .note = query.value(16).toString(),
+            .mayHaveSignature = query.value(17).toBool()};
 }
 
 } // namespace
@@ -42,7 +44,7 @@ AlertRecord alertOf(const QSqlQuery &query)
 Result<qint64> add(JournalFile &file, const AlertRecord &alert)
 {
     return file
-        .query(u"INSERT INTO alerts (%1) VALUES (?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?)"_s.arg(alertColumns),
+        .query(u"INSERT INTO alerts (%1) VALUES (?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,0)"_s.arg(alertColumns),
                {alert.at > 0 ? alert.at : QDateTime::currentMSecsSinceEpoch(), alert.broker, alert.connection,
                 alert.connectionName, alert.queue, alert.group, alert.rule, alert.ruleName,
                 journalrow::nameOf(alert.kind), alert.value, alert.limit, alert.detail, numberOrNull(alert.endedAt),

@@ -174,10 +174,15 @@ QStringList version14()
             u"DROP TABLE repeat_checks"_s};
 }
 
+QStringList version15()
+{
+    return {u"ALTER TABLE alerts ADD COLUMN may_have_signature INTEGER NOT NULL DEFAULT 1"_s};
+}
+
 //! Version 1 was never released. Its entries do not name their broker, so they could not guard anything.
 constexpr int oldestVersion = 2;
-constexpr std::array versions = {version2, version3,  version4,  version5,  version6,  version7, version8,
-                                 version9, version10, version11, version12, version13, version14};
+constexpr std::array versions = {version2, version3,  version4,  version5,  version6,  version7,  version8,
+                                 version9, version10, version11, version12, version13, version14, version15};
 
 QStringList migrationFrom(int stored)
 {

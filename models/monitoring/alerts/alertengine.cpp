@@ -94,7 +94,7 @@ AlertEngine::Outcome AlertEngine::restore(const std::vector<AlertRecord> &record
     Outcome outcome;
     for (const auto &record : records) {
         if (record.kind == AlertKind::NewSignature)
-            m_known[{record.broker, {record.queue, record.group}}].know(record.detail);
+            m_known[{record.broker, {record.queue, record.group}}].know(record.detail, record.mayHaveSignature);
         const auto *rule = this->rule(record.rule);
         const bool asks = rule != nullptr && rule->enabled && rule->kind == record.kind
             && (!alertrules::hasLimit(record.kind) || rule->limit == record.limit)

@@ -20,10 +20,11 @@ std::vector<SeenError> KnownErrors::take(const std::vector<SeenError> &seen)
     return fresh;
 }
 
-void KnownErrors::know(const QString &signature)
+void KnownErrors::know(const QString &name, bool mayBeSignature)
 {
-    m_known.insert(signature);
-    m_need = needSignatures();
+    m_known.insert(name);
+    if (mayBeSignature)
+        m_need = needSignatures();
 }
 
 } // namespace dlo

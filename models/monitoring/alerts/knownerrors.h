@@ -26,14 +26,14 @@ public:
     //! Returns those that have not been reported, and counts them as reported.
     std::vector<SeenError> take(const std::vector<SeenError> &seen);
     //! An alert in the journal has reported it.
-    void know(const QString &signature);
+    void know(const QString &name, bool mayBeSignature);
 
     //! No more are reported, because the errors of this queue evidently differ for each message.
     static constexpr qsizetype most = 1000;
 
 private:
     QSet<QString> m_known;
-    SignatureNeed m_need; //!< a stored alert does not tell which release named its cause
+    SignatureNeed m_need;
 };
 
 } // namespace dlo

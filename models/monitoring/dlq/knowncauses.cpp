@@ -42,6 +42,15 @@ KnownCauses::KnownCauses(QString file)
 {
     if (!m_file.isEmpty())
         m_scopes = read(LockedFile(m_file, "causes"_L1)).value_or(Scopes());
+    updateSignatureNeed();
+}
+
+void KnownCauses::updateSignatureNeed()
+{
+    const bool isNeeded = std::ranges::any_of(std::as_const(m_scopes), [](const Scope &scope) {
+        return std::ranges::any_of(scope.causes, &Cause::mayBeSignature);
+    });
+    m_need = isNeeded ? needSignatures() : nullptr;
 }
 
 //! Empty if \a cause, whose name is unknown, is new.
@@ -80,6 +89,11 @@ void KnownCauses::learn(const DepthKey &key, FailureHistory &history, const Caus
         cause.isJustDiscovered = !earlier;
         Cause &known = scope.causes[hash] = earlier.value_or(Cause{.discoveredAt = history.readAt});
         known.firstFailure = earliestFailure(cause, known.firstFailure);
+        known.mayBeSignature = false;
+        for (const QString &alias : m_need ? cause.aliases : QStringList()) {
+            if (const auto stored = scope.causes.find(knownCauseHash(key, alias)); stored != scope.causes.end())
+                stored->mayBeSignature = false;
+        }
         if (!cause.arrivals.empty()) // a time in the future must not hide the causes that come before it
             scope.lastFailure = std::max(scope.lastFailure, std::min(cause.arrivals.back(), history.readAt));
     }
@@ -87,6 +101,8 @@ void KnownCauses::learn(const DepthKey &key, FailureHistory &history, const Caus
         scope.baseline = scope.lastFailure;
     m_isModified = m_isModified || isFirstRead || scope != before;
     m_scopes.insert(name, scope);
+    if (m_need)
+        updateSignatureNeed();
 }
 
 void KnownCauses::annotate(const DepthKey &key, FailureHistory &history) const
@@ -132,8 +148,6 @@ std::optional<KnownCauses::Scopes> KnownCauses::read(const LockedFile &file)
     };
     Scopes scopes;
     const QJsonObject queues = root["queues"_L1].toObject();
-    if (!queues.isEmpty() && root["hasSignatures"_L1].toBool(true))
-        m_need = needSignatures();
     for (const QString &name : queues.keys()) {
         const QJsonValue stored = queues[name];
         if (!stored["causes"_L1].isObject())
@@ -144,12 +158,13 @@ std::optional<KnownCauses::Scopes> KnownCauses::read(const LockedFile &file)
         const QJsonObject causes = stored["causes"_L1].toObject();
         for (const QString &hash : causes.keys())
             scope.causes.insert(hash,
-                                {timeOf(causes[hash]["firstFailureMs"_L1]), timeOf(causes[hash]["discoveredAtMs"_L1])});
+                                {timeOf(causes[hash]["firstFailureMs"_L1]), timeOf(causes[hash]["discoveredAtMs"_L1]),
+                                 causes[hash]["mayBeSignature"_L1].toBool(true)});
     }
     return scopes;
 }
 
-QByteArray KnownCauses::toJson(const Scopes &scopes) const
+QByteArray KnownCauses::toJson(const Scopes &scopes)
 {
     const auto valueOf = [](std::optional<EpochMs> time) { return time ? QJsonValue(*time) : QJsonValue(); };
     QJsonObject queues;
@@ -157,13 +172,12 @@ QByteArray KnownCauses::toJson(const Scopes &scopes) const
         QJsonObject causes;
         for (const auto &[hash, cause] : scope.causes.asKeyValueRange())
             causes[hash] = QJsonObject{{u"firstFailureMs"_s, valueOf(cause.firstFailure)},
-                                       {u"discoveredAtMs"_s, valueOf(cause.discoveredAt)}};
+                                       {u"discoveredAtMs"_s, valueOf(cause.discoveredAt)},
+                                       {u"mayBeSignature"_s, cause.mayBeSignature}};
         queues[name] = QJsonObject{
             {u"baselineMs"_s, scope.baseline}, {u"lastFailureMs"_s, scope.lastFailure}, {u"causes"_s, causes}};
     }
-    return QJsonDocument(QJsonObject{{u"version"_s, knownCausesVersion},
-                                     {u"hasSignatures"_s, bool(m_need)},
-                                     {u"queues"_s, queues}})
+    return QJsonDocument(QJsonObject{{u"version"_s, knownCausesVersion}, {u"queues"_s, queues}})
         .toJson(QJsonDocument::Compact);
 }
 

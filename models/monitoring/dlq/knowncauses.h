@@ -41,6 +41,7 @@ private:
     {
         std::optional<EpochMs> firstFailure = std::nullopt;
         std::optional<EpochMs> discoveredAt = std::nullopt;
+        bool mayBeSignature = false; //!< an earlier release stored the hash, and no cause has had it since
         bool operator==(const Cause &) const = default;
     };
     struct Scope
@@ -55,12 +56,13 @@ private:
     };
     using Scopes = QHash<QString, Scope>;
 
-    [[nodiscard]] std::optional<Scopes> read(const LockedFile &file); //!< empty: of a newer version
-    [[nodiscard]] QByteArray toJson(const Scopes &scopes) const;
+    [[nodiscard]] static std::optional<Scopes> read(const LockedFile &file); //!< empty: of a newer version
+    [[nodiscard]] static QByteArray toJson(const Scopes &scopes);
+    void updateSignatureNeed();
 
     QString m_file;
     Scopes m_scopes;
-    SignatureNeed m_need; //!< an earlier release began the file, and a hash does not tell whether it is of a signature
+    SignatureNeed m_need;
     bool m_isModified = false;
 };
 

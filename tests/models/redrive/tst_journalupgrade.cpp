@@ -44,6 +44,18 @@ private Q_SLOTS:
     }
     void cleanup() { tearDown(); }
     void keepsWhatItRemembers();
+    void onlyEarlierAlertsMayHaveSignatures()
+    {
+        const bool hasAlerts = m_version != "4"_L1;
+        if (hasAlerts)
+            peek(m_file, u"INSERT INTO alerts VALUES (1,1,'','','','q','','','','depth',1,0,'old',NULL,NULL,'','')"_s);
+        Journal journal(m_file);
+        QVERIFY(await(journal.addAlert({.detail = u"new"_s})));
+        const auto alerts = await(journal.alerts(9)).value();
+        QCOMPARE(alerts.size(), hasAlerts ? 2U : 1U);
+        for (const AlertRecord &alert : alerts)
+            QCOMPARE(alert.mayHaveSignature, alert.detail == "old"_L1);
+    }
     void openEntriesKeepTheirReasons()
     {
         std::ignore = peek(m_file, u"UPDATE entries SET step='unknown', note=iif(id=1, 'reason: ticket 7', note)"_s);
@@ -106,7 +118,7 @@ void JournalUpgradeTest::verifyWhole()
     const auto entries = await(journal.entries());
     QVERIFY(entries);
     QCOMPARE(entries->size(), size_t(3));
-    QCOMPARE(peek(m_file, u"PRAGMA user_version"_s), QStringList{u"14"_s});
+    QCOMPARE(peek(m_file, u"PRAGMA user_version"_s), QStringList{u"15"_s});
     const JournalEntry &sent = entries->at(2);
     QCOMPARE(sent.id, 1);
     QCOMPARE(sent.letter, sampleLetter(1).key());

@@ -96,13 +96,17 @@ private Q_SLOTS:
         QVERIFY(areSignaturesNeeded());
         QCOMPARE(learn(known, {cause("upstream returned 404", {5000}, {u"upstream returned <n>"_s})}), "");
         QCOMPARE(learn(known, {cause("declined", {6000}, {u"declined"_s})}), "declined");
+        known = KnownCauses();
+        known = KnownCauses(path());
+        QVERIFY(areSignaturesNeeded()); // the other cause may still return
 
         FailureHistory history{.causes = {cause("/a: missing [type paid]", {9000}, {u"/a: missing"_s})}, .readAt = now};
         known.learn({u"orders"_s, {}}, history, {{history.causes[0].text, {9000, true, {u"/a: missing"_s}}}});
         QVERIFY(!history.causes[0].isJustDiscovered);
-        known = KnownCauses();
+        QVERIFY(!areSignaturesNeeded());
+        known.save();
         known = KnownCauses(path());
-        QVERIFY(areSignaturesNeeded()); // a cause that it knew may still return
+        QVERIFY(!areSignaturesNeeded());
     }
 
     void aTimeInTheFutureHidesNoCause()

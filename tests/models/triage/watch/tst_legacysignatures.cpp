@@ -33,8 +33,8 @@ private Q_SLOTS:
     {
         KnownErrors known;
         const QString error = u"json: cannot unmarshal string into Go struct field Refund.%1 of type int64"_s;
-        known.know(error.arg(u"fee"));
-        known.know(u"(no message)"_s);
+        known.know(error.arg(u"fee"), true);
+        known.know(u"(no message)"_s, true);
         const auto letters = LetterEntry::ofAll(
             {{.error = error.arg(u"fee")}, {.error = error.arg(u"tax")}, {.payload = Slice::of("[1,"_ba)}});
         const auto fresh = known.take(errorsOf(letters));
@@ -42,11 +42,19 @@ private Q_SLOTS:
         QCOMPARE(fresh.front().signature, u"/tax: expected integer, got string"_s);
     }
 
+    void anAlertOfThisReleaseNeedsNoSignatures()
+    {
+        KnownErrors known;
+        known.know(u"declined"_s, false);
+        QVERIFY(!areSignaturesNeeded());
+        QVERIFY(known.take({{u"declined"_s}}).empty());
+    }
+
     void whatTheFirstReleaseReportedIsNotNew()
     {
         KnownErrors known;
-        known.know(u"gateway answered HTTP <n>"_s);
-        known.know(u"<n> <n>.<n>.<n> ana@localhost: bad address"_s);
+        known.know(u"gateway answered HTTP <n>"_s, true);
+        known.know(u"<n> <n>.<n>.<n> ana@localhost: bad address"_s, true);
         EntryList letters;
         for (const QString &error : {u"gateway answered HTTP 503"_s, u"550 5.1.3 bob@example.org: bad address"_s,
                                      u"550 5.1.3 ana@localhost: bad address"_s, u"shop answered HTTP 503"_s}) {
