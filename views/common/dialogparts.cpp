@@ -230,8 +230,10 @@ QPushButton *actionButton(QAnyStringView name, const QString &text, QAction *act
     QPushButton *button = plainButton(name, text, parent);
     const auto follow = [action, button] {
         button->setEnabled(action->isEnabled());
+        button->setChecked(action->isChecked());
         button->setToolTip(action->toolTip());
     };
+    button->setCheckable(action->isCheckable());
     QObject::connect(action, &QAction::changed, button, follow);
     QObject::connect(button, &QPushButton::clicked, action, &QAction::trigger);
     follow();

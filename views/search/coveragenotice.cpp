@@ -5,11 +5,12 @@
 
 #include "views/common/dialogparts.h"
 #include "views/common/style.h"
-#include "views/search/actionbutton.h"
 #include "views/search/findactions.h"
 #include "views/common/text/findtexts.h"
 
+#include <QAction>
 #include <QBoxLayout>
+#include <QPushButton>
 #include <QScrollBar>
 #include <QTextEdit>
 
@@ -47,8 +48,10 @@ CoverageNotice::CoverageNotice(const FindActions &actions, QWidget *parent)
     auto *row = innerRow(m_summary);
     row->addLayout(texts, 1);
     row->addStrut(2 * fontMetrics().height() + style::smallGap);
-    for (QPushButton *button : std::as_const(m_buttons))
+    for (QPushButton *button : std::as_const(m_buttons)) {
+        button->setFocusPolicy(Qt::TabFocus); // A click leaves the focus in the results.
         row->addWidget(button);
+    }
     QVBoxLayout *column = innerColumn(this, style::smallGap);
     column->setContentsMargins(style::barMargins + style::smallGap);
     column->addWidget(m_summary);

@@ -4,10 +4,10 @@
 #include "views/search/findpage.h"
 
 #include "views/common/banner.h"
+#include "views/common/dialogparts.h"
 #include "views/common/pointerhold.h"
 #include "views/common/style.h"
 #include "views/common/theme.h"
-#include "views/search/actionbutton.h"
 #include "views/search/coveragenotice.h"
 #include "views/search/findactions.h"
 #include "views/search/findtable.h"
@@ -15,9 +15,11 @@
 #include "views/common/text/visibletext.h"
 
 #include <QAccessible>
+#include <QAction>
 #include <QBoxLayout>
 #include <QComboBox>
 #include <QProgressBar>
+#include <QPushButton>
 #include <QShortcut>
 
 #include <ranges>
@@ -75,6 +77,8 @@ void FindPage::buildLayout()
     m_progress->setFixedSize(12 * style::gap, style::gap);
     m_field->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
     m_field->setMinimumContentsLength(18);
+    for (QPushButton *button : {m_cancel, m_export, m_redrive})
+        button->setFocusPolicy(Qt::TabFocus); // A click leaves the focus in the results.
     m_redrive->setProperty(theme::primary, true);
     setRedriveCount(999, true); // The usual texts then move no other button.
     m_redrive->setMinimumWidth(m_redrive->sizeHint().width());
