@@ -23,20 +23,6 @@ namespace dlo {
 namespace {
 constexpr int stripe = 4;
 
-colours::State stateOf(Banner::Kind kind)
-{
-    switch (kind) {
-    case Banner::Kind::Info:
-        return colours::State::Info;
-    case Banner::Kind::Success:
-        return colours::State::Success;
-    case Banner::Kind::Warning:
-        return colours::State::Warning;
-    case Banner::Kind::Error:
-        return colours::State::Error;
-    }
-    return colours::State::Info;
-}
 } // namespace
 
 Banner::Banner(QWidget *parent)
@@ -128,14 +114,14 @@ void Banner::paintEvent(QPaintEvent *event)
     painter.setBrush(palette().window());
     painter.drawRoundedRect(rect(), style::radius, style::radius);
     painter.setClipRect(isRightToLeft() ? width() - stripe : 0, 0, stripe, height());
-    painter.setBrush(colours::accent(stateOf(m_kind), palette()));
+    painter.setBrush(colours::accent(m_kind, palette()));
     painter.drawRoundedRect(rect(), style::radius, style::radius);
 }
 
 void Banner::applyColours()
 {
     const auto base = parentWidget() ? parentWidget()->palette() : QPalette();
-    const auto pair = colours::state(stateOf(m_kind), base);
+    const auto pair = colours::state(m_kind, base);
     auto own = base;
     own.setColor(QPalette::Window, pair.background);
     own.setColor(QPalette::WindowText, pair.text);

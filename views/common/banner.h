@@ -3,6 +3,7 @@
 
 #pragma once
 
+#include "views/common/colours.h"
 #include "views/common/text/sentences.h"
 
 #include <QFrame>
@@ -21,13 +22,7 @@ class Banner : public QFrame
 {
     Q_OBJECT
 public:
-    enum class Kind : std::uint8_t
-    {
-        Info,
-        Success,
-        Warning,
-        Error
-    };
+    using Kind = colours::State;
 
     explicit Banner(QWidget *parent = nullptr);
 

@@ -3,8 +3,6 @@
 
 #include "views/common/colours.h"
 
-#include "views/common/traycolours.h"
-
 #include <QPalette>
 
 #include <algorithm>

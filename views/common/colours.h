@@ -48,6 +48,8 @@ enum class State : std::uint8_t
 [[nodiscard]] QColor stripe(Environment environment, const QPalette &palette);
 //! The label that names an environment. Never red or green, which are reserved for health.
 [[nodiscard]] Pair environment(Environment environment, const QPalette &palette);
+//! A number on the icon in the tray, which lies on a panel of any colour; \a urgent: it is about an alert.
+[[nodiscard]] Pair trayBadge(bool urgent);
 //! Lines of a comparison.
 [[nodiscard]] Pair added(const QPalette &palette);
 [[nodiscard]] Pair removed(const QPalette &palette);

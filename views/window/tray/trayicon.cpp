@@ -3,7 +3,7 @@
 
 #include "views/window/tray/trayicon.h"
 
-#include "views/common/traycolours.h"
+#include "views/common/colours.h"
 #include "views/common/text/visibletext.h"
 
 #include <QAction>
