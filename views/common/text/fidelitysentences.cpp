@@ -18,34 +18,34 @@ struct FidelityTr
     Q_DECLARE_TR_FUNCTIONS(fidelity)
 };
 
-//! The same within a sentence.
-QString traitInside(Trait trait)
+//! As the name of a row, and within a sentence.
+std::pair<QString, QString> traitNames(Trait trait)
 {
     switch (trait) {
     case Trait::TransactionId:
-        return FidelityTr::tr("transaction ID");
+        return {FidelityTr::tr("Transaction ID"), FidelityTr::tr("transaction ID")};
     case Trait::MessageId:
-        return FidelityTr::tr("message ID");
+        return {FidelityTr::tr("Message ID"), FidelityTr::tr("message ID")};
     case Trait::Payload:
-        return FidelityTr::tr("payload");
+        return {FidelityTr::tr("Payload"), FidelityTr::tr("payload")};
     case Trait::Headers:
-        return FidelityTr::tr("headers");
+        return {FidelityTr::tr("Headers"), FidelityTr::tr("headers")};
     case Trait::EnqueuedAt:
-        return FidelityTr::tr("timestamp");
+        return {FidelityTr::tr("Timestamp"), FidelityTr::tr("timestamp")};
     case Trait::Position:
-        return FidelityTr::tr("position");
+        return {FidelityTr::tr("Position"), FidelityTr::tr("position")};
     case Trait::Attempts:
-        return FidelityTr::tr("retry count");
+        return {FidelityTr::tr("Retry count"), FidelityTr::tr("retry count")};
     case Trait::TraceId:
-        return FidelityTr::tr("trace ID");
+        return {FidelityTr::tr("Trace ID"), FidelityTr::tr("trace ID")};
     case Trait::Producer:
-        return FidelityTr::tr("producer");
+        return {FidelityTr::tr("Producer"), FidelityTr::tr("producer")};
     case Trait::Exchange:
-        return FidelityTr::tr("exchange");
+        return {FidelityTr::tr("Exchange"), FidelityTr::tr("exchange")};
     case Trait::RoutingKey:
-        return FidelityTr::tr("routing key");
+        return {FidelityTr::tr("Routing key"), FidelityTr::tr("routing key")};
     case Trait::Partition:
-        return FidelityTr::tr("partition");
+        return {FidelityTr::tr("Partition"), FidelityTr::tr("partition")};
     case Trait::TraitCount:
         break;
     }
@@ -72,35 +72,7 @@ QString part(Fate fate, const QString &traits)
 
 QString trait(Trait trait)
 {
-    switch (trait) {
-    case Trait::TransactionId:
-        return FidelityTr::tr("Transaction ID");
-    case Trait::MessageId:
-        return FidelityTr::tr("Message ID");
-    case Trait::Payload:
-        return FidelityTr::tr("Payload");
-    case Trait::Headers:
-        return FidelityTr::tr("Headers");
-    case Trait::EnqueuedAt:
-        return FidelityTr::tr("Timestamp");
-    case Trait::Position:
-        return FidelityTr::tr("Position");
-    case Trait::Attempts:
-        return FidelityTr::tr("Retry count");
-    case Trait::TraceId:
-        return FidelityTr::tr("Trace ID");
-    case Trait::Producer:
-        return FidelityTr::tr("Producer");
-    case Trait::Exchange:
-        return FidelityTr::tr("Exchange");
-    case Trait::RoutingKey:
-        return FidelityTr::tr("Routing key");
-    case Trait::Partition:
-        return FidelityTr::tr("Partition");
-    case Trait::TraitCount:
-        break;
-    }
-    return {};
+    return traitNames(trait).first;
 }
 
 QString fate(Fate fate)
@@ -199,7 +171,7 @@ QString fidelityLine(const Fidelity &fidelity)
         for (const auto &difference : fidelity) {
             if (difference.fate == wanted)
                 traits.append(difference.why == FateReason::DeduplicationId ? FidelityTr::tr("deduplication ID (FIFO)")
-                                                                            : traitInside(difference.what));
+                                                                            : traitNames(difference.what).second);
         }
         if (!traits.isEmpty())
             parts.append(part(wanted, traits.join(u", "_s)));

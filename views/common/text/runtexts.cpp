@@ -32,36 +32,45 @@ QString startTime(EpochMs at)
     return (today ? DisplayTime::minute(at) : DisplayTime::dateAndMinute(at)) + u' ' + DisplayTime::zoneName();
 }
 
-//! In words that stand behind a number.
-QString counted(RowState state, Settlement settlement)
+//! For one message, and behind a number.
+std::pair<QString, QString> stateWords(RowState state, Settlement settlement)
 {
     const bool marks = settlement == Settlement::MarkHandled;
     switch (state) {
     case RowState::NotStarted:
-        return Tr::tr("%1 not started");
+        return {Tr::tr("Not started"), Tr::tr("%1 not started")};
     case RowState::UnderWay:
-        return Tr::tr("%1 in progress");
+        return {Tr::tr("In progress"), Tr::tr("%1 in progress")};
     case RowState::Done:
-        return Tr::tr("%1 done");
+        return {Tr::tr("Done"), Tr::tr("%1 done")};
     case RowState::Refused:
-        return Tr::tr("%1 refused");
+        return {Tr::tr("Refused"), Tr::tr("%1 refused")};
     case RowState::Failed:
-        return Tr::tr("%1 failed");
+        return {Tr::tr("Failed"), Tr::tr("%1 failed")};
     case RowState::Gone:
-        return marks ? Tr::tr("%1 no longer open") : Tr::tr("%1 no longer in DLQ");
+        if (marks)
+            return {Tr::tr("No longer open"), Tr::tr("%1 no longer open")};
+        return {Tr::tr("No longer in DLQ"), Tr::tr("%1 no longer in DLQ")};
     case RowState::Duplicate:
-        return Tr::tr("%1 already in queue");
+        return {Tr::tr("Already in queue"), Tr::tr("%1 already in queue")};
     case RowState::SentNotRemoved:
-        return marks ? Tr::tr("%1 sent, mark not confirmed") : Tr::tr("%1 sent, delete not confirmed");
+        if (marks)
+            return {Tr::tr("Sent, mark not confirmed"), Tr::tr("%1 sent, mark not confirmed")};
+        return {Tr::tr("Sent, delete not confirmed"), Tr::tr("%1 sent, delete not confirmed")};
     case RowState::Unknown:
-        return Tr::tr("%1 unknown");
+        return {Tr::tr("Unknown"), Tr::tr("%1 unknown")};
     case RowState::Skipped:
-        return Tr::tr("%1 skipped");
+        return {Tr::tr("Skipped"), Tr::tr("%1 skipped")};
     case RowState::Repeated:
     case RowState::StateCount:
         break;
     }
-    return {};
+    return {Tr::tr("Listed twice"), {}};
+}
+
+QString counted(RowState state, Settlement settlement)
+{
+    return stateWords(state, settlement).second;
 }
 
 QString allDone(const RedrivePlan &plan, int messages, Settlement settlement)
@@ -291,33 +300,7 @@ QString pace(const RedriveRunner &run)
 
 QString outcome(RowState state, Settlement settlement)
 {
-    const bool marks = settlement == Settlement::MarkHandled;
-    switch (state) {
-    case RowState::NotStarted:
-        return Tr::tr("Not started");
-    case RowState::UnderWay:
-        return Tr::tr("In progress");
-    case RowState::Done:
-        return Tr::tr("Done");
-    case RowState::Refused:
-        return Tr::tr("Refused");
-    case RowState::Failed:
-        return Tr::tr("Failed");
-    case RowState::Gone:
-        return marks ? Tr::tr("No longer open") : Tr::tr("No longer in DLQ");
-    case RowState::Duplicate:
-        return Tr::tr("Already in queue");
-    case RowState::SentNotRemoved:
-        return marks ? Tr::tr("Sent, mark not confirmed") : Tr::tr("Sent, delete not confirmed");
-    case RowState::Unknown:
-        return Tr::tr("Unknown");
-    case RowState::Skipped:
-        return Tr::tr("Skipped");
-    case RowState::Repeated:
-    case RowState::StateCount:
-        break;
-    }
-    return Tr::tr("Listed twice");
+    return stateWords(state, settlement).first;
 }
 
 QString reason(const RedriveRow &row)
