@@ -75,8 +75,7 @@ void Banner::show(Kind kind, const sentences::Message &message, QAction *action,
     give(m_action, action);
     give(m_other, other);
     applyColours();
-    const auto spoken = message.next.isEmpty() ? message.what : message.what + u' ' + message.next;
-    setAccessibleName(spoken);
+    setAccessibleName(message.text());
     QWidget::show();
     QAccessibleEvent event(this, QAccessible::Alert);
     QAccessible::updateAccessibility(&event);

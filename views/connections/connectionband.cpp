@@ -241,8 +241,7 @@ QString ConnectionBand::status() const
     const DepthSampler &sampler = m_session->depth();
     const EpochMs changedAt = m_session->health().reachChangedAt();
     const EpochMs now = sampler.now();
-    const bool today = DisplayTime::at(changedAt).date() == DisplayTime::at(now).date();
-    const QString when = today ? DisplayTime::minute(changedAt) : DisplayTime::dateAndMinute(changedAt);
+    const QString when = sentences::minuteOrDate(changedAt, now);
     if (!m_session->isUnreachable())
         return !sampler.error() && now - changedAt < recoveryShownFor ? tr("Reconnected at %1").arg(when) : QString();
     const EpochMs left = sampler.sampledAt() + sampler.nextDelay().count() - now;

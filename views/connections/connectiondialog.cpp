@@ -263,10 +263,8 @@ QString ConnectionDialog::findings(const BrokerInfo &info)
         text += u' ' + (info.isAccount ? tr("Account: %1.") : tr("Cluster ID: %1.")).arg(identity);
     if (!info.credentialSource.isEmpty())
         text += u'\n' + tr("Credentials: %1").arg(info.credentialSource);
-    for (const Limitation &limitation : info.limitations) {
-        const sentences::Message message = sentences::ofLimitation(limitation);
-        text += u'\n' + (message.what + u' ' + message.next).trimmed();
-    }
+    for (const Limitation &limitation : info.limitations)
+        text += u'\n' + sentences::ofLimitation(limitation).text().trimmed();
     QStringList may;
     QStringList mayNot;
     for (size_t i = 0; i < size_t(Ability::AbilityCount); ++i) {

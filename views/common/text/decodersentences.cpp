@@ -5,6 +5,7 @@
 
 #include "payload/fields/decodedmessage.h"
 #include "views/common/text/changesentences.h"
+#include "views/common/text/plantexts.h"
 #include "views/common/text/sentences.h"
 #include "views/common/text/visibletext.h"
 
@@ -23,10 +24,7 @@ struct DecoderTr
     Q_DECLARE_TR_FUNCTIONS(decoders)
 };
 
-QString number(qsizetype value)
-{
-    return QLocale().toString(value);
-}
+using plantexts::number;
 
 QString fact(const DecodedFact &fact)
 {

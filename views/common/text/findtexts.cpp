@@ -4,6 +4,7 @@
 #include "views/common/text/findtexts.h"
 
 #include "views/common/text/fatetexts.h"
+#include "views/common/text/plantexts.h"
 #include "views/common/text/sentences.h"
 #include "views/common/text/visibletext.h"
 
@@ -25,10 +26,7 @@ struct Tr
 
 namespace {
 
-QString number(qint64 value)
-{
-    return QLocale().toString(value);
-}
+using plantexts::number;
 
 QString oneLine(const QString &text)
 {

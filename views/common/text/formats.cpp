@@ -113,6 +113,12 @@ QString localTime(EpochMs time)
     return shown.toString(u"yyyy-MM-dd HH:mm:ss.zzz ") + DisplayTime::zoneName(shown);
 }
 
+QString minuteOrDate(EpochMs time, EpochMs now)
+{
+    const bool isToday = DisplayTime::at(time).date() == DisplayTime::at(now).date();
+    return isToday ? DisplayTime::minute(time) : DisplayTime::dateAndMinute(time);
+}
+
 QString utcTime(EpochMs time)
 {
     return QDateTime::fromMSecsSinceEpoch(time, QTimeZone::UTC).toString(Qt::ISODateWithMs);

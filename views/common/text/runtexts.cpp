@@ -26,12 +26,6 @@ namespace {
 
 using plantexts::number;
 
-QString startTime(EpochMs at)
-{
-    const bool today = DisplayTime::at(at).date() == DisplayTime::at(QDateTime::currentMSecsSinceEpoch()).date();
-    return (today ? DisplayTime::minute(at) : DisplayTime::dateAndMinute(at)) + u' ' + DisplayTime::zoneName();
-}
-
 //! For one message, and behind a number.
 std::pair<QString, QString> stateWords(RowState state, Settlement settlement)
 {
@@ -153,7 +147,7 @@ QString state(const RedriveRunner &run)
     switch (run.state()) {
     case RedriveRunner::State::Ready:
         if (const auto at = run.startsAt())
-            return Tr::tr("Starts at %1").arg(startTime(*at));
+            return Tr::tr("Starts at %1").arg(sentences::minuteOrDate(*at) + u' ' + DisplayTime::zoneName());
         return Tr::tr("Saving the plan before starting…");
     case RedriveRunner::State::Running:
         if (run.heldFor().count() > 0)

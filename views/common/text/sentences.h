@@ -10,6 +10,7 @@
 #include "journal/verdict.h"
 #include "session/connectionprofile.h"
 
+#include <QDateTime>
 #include <QStringList>
 
 #include <optional>
@@ -27,6 +28,8 @@ struct Message
 {
     QString what = {};
     QString next = {};
+
+    [[nodiscard]] QString text() const { return next.isEmpty() ? what : QString(what + u' ' + next); }
 };
 
 [[nodiscard]] Message ofError(const Error &error);
@@ -73,6 +76,8 @@ struct Message
 [[nodiscard]] QString ago(EpochMs then, EpochMs now);
 //! With seconds and milliseconds, in the zone of this computer.
 [[nodiscard]] QString localTime(EpochMs time);
+//! "09:41" on the day of \a now, otherwise with the date.
+[[nodiscard]] QString minuteOrDate(EpochMs time, EpochMs now = QDateTime::currentMSecsSinceEpoch());
 //! ISO 8601 with a "Z", for tooltips and copying.
 [[nodiscard]] QString utcTime(EpochMs time);
 //! How the payload at hand is protected, as a few words; \a keyName: of DecryptedHere.

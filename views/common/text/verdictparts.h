@@ -17,8 +17,7 @@ namespace dlo::sentences {
 [[nodiscard]] Message ofQueueAction(const Verdict &verdict); //!< Purge and MoveAll
 [[nodiscard]] Message ofDone(const Verdict &verdict);
 [[nodiscard]] Message ofGone(const Verdict &verdict);
-//! Two messages where one was meant: said of an action that otherwise went well.
-[[nodiscard]] Message goneMeanwhile(const Verdict &verdict);
-[[nodiscard]] Message goneUnproven(const Verdict &verdict);
+//! For GoneMeanwhile and GoneUnproven, whatever the outcome. Nothing for any other code.
+[[nodiscard]] std::optional<Message> ofVanished(const Verdict &verdict);
 
 } // namespace dlo::sentences

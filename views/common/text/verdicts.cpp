@@ -242,10 +242,8 @@ Message sentNotRemoved(const Verdict &verdict)
                        "not deleted.%2")
                     .arg(place, because(verdict)),
                 finish};
-    if (code == VerdictCode::GoneMeanwhile)
-        return goneMeanwhile(verdict);
-    if (code == VerdictCode::GoneUnproven)
-        return goneUnproven(verdict);
+    if (const auto vanished = ofVanished(verdict))
+        return *vanished;
     return {Tr::tr("The message was sent to %1, but the dead letter was not deleted.%2").arg(place, because(verdict)),
             finish};
 }
@@ -311,11 +309,7 @@ std::optional<Message> stillUnknown(const Verdict &verdict)
     if (code == VerdictCode::NotConnected)
         return Message{Tr::tr("The connection was closed before the outcome was resolved."),
                        Tr::tr("Reconnect, then resolve the outcome.")};
-    if (code == VerdictCode::GoneMeanwhile)
-        return goneMeanwhile(verdict);
-    if (code == VerdictCode::GoneUnproven)
-        return goneUnproven(verdict);
-    return std::nullopt;
+    return ofVanished(verdict);
 }
 
 Message unknown(const Verdict &verdict)

@@ -105,36 +105,35 @@ Message removed(const Verdict &verdict)
 
 } // namespace
 
-Message goneMeanwhile(const Verdict &verdict)
+std::optional<Message> ofVanished(const Verdict &verdict)
 {
-    return {Tr::tr("The message was sent to %1, but the dead letter was then not found in the DLQ. If someone else "
+    if (verdict.code == VerdictCode::GoneMeanwhile)
+        return Message{
+            Tr::tr("The message was sent to %1, but the dead letter was then not found in the DLQ. If someone else "
                    "redrove it, there may be a duplicate.")
                 .arg(placeOf(verdict)),
             Tr::tr("Check the destination for a duplicate.")};
-}
-
-Message goneUnproven(const Verdict &verdict)
-{
+    if (verdict.code != VerdictCode::GoneUnproven)
+        return std::nullopt;
     if (verdict.action == RedriveAction::Remove)
-        return {
+        return Message{
             Tr::tr(
                 "The message is no longer in the DLQ. It is unknown whether this action or someone else deleted it."),
             Tr::tr("If necessary, check who else works on this queue.")};
-    return {Tr::tr("The dead letter is no longer in the DLQ, but this does not prove that the message reached %1. "
-                   "Someone else may have deleted it.")
-                .arg(placeOf(verdict)),
-            verdict.outcome == Outcome::Unknown
-                ? lookThere(verdict)
-                : Tr::tr("Check %1 to confirm that the message arrived.").arg(placeOf(verdict))};
+    return Message{
+        Tr::tr("The dead letter is no longer in the DLQ, but this does not prove that the message reached %1. "
+               "Someone else may have deleted it.")
+            .arg(placeOf(verdict)),
+        verdict.outcome == Outcome::Unknown
+            ? lookThere(verdict)
+            : Tr::tr("Check %1 to confirm that the message arrived.").arg(placeOf(verdict))};
 }
 
 Message ofDone(const Verdict &verdict)
 {
     const auto &code = verdict.code;
-    if (code == VerdictCode::GoneMeanwhile)
-        return goneMeanwhile(verdict);
-    if (code == VerdictCode::GoneUnproven)
-        return goneUnproven(verdict);
+    if (const auto vanished = ofVanished(verdict))
+        return *vanished;
     if (verdict.action == RedriveAction::Remove)
         return removed(verdict);
     const auto again = Tr::tr("If it fails again, it returns as a new dead letter.");
@@ -210,10 +209,8 @@ Message ofGone(const Verdict &verdict)
 {
     if (verdict.earlier)
         return goneByUs(*verdict.earlier);
-    if (verdict.code == VerdictCode::GoneMeanwhile)
-        return goneMeanwhile(verdict);
-    if (verdict.code == VerdictCode::GoneUnproven)
-        return goneUnproven(verdict);
+    if (const auto vanished = ofVanished(verdict))
+        return *vanished;
     if (verdict.code == VerdictCode::TakenAlong)
         return {Tr::tr("It is deleted together with another dead letter that has the same transaction ID. Nothing is "
                        "sent for it."),

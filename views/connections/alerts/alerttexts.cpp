@@ -5,6 +5,7 @@
 
 #include "base/core/displaytime.h"
 #include "payload/masking/displaymask.h"
+#include "views/common/text/plantexts.h"
 #include "views/common/text/visibletext.h"
 #include "monitoring/alerts/alertcommand.h"
 #include "monitoring/alerts/alertwebhook.h"
@@ -34,21 +35,12 @@ namespace {
 
 constexpr qsizetype longestDetail = 300; //!< of an error that is one line of a table
 
-QString number(qint64 value)
-{
-    return QLocale().toString(value);
-}
+using plantexts::number;
 
 //! For %n of a translation, which counts in int.
 int counted(qint64 value)
 {
     return int(std::min<qint64>(value, std::numeric_limits<int>::max()));
-}
-
-QString clockTime(EpochMs at)
-{
-    const bool today = DisplayTime::at(at).date() == DisplayTime::at(QDateTime::currentMSecsSinceEpoch()).date();
-    return today ? DisplayTime::minute(at) : DisplayTime::dateAndMinute(at);
 }
 
 QString subject(const AlertRule &rule)
@@ -193,7 +185,8 @@ QString state(const AlertRecord &alert)
         return alert.note.isEmpty() ? seen
                                     : Tr::tr("%1: %2", "state, note").arg(seen, visible(alert.note.simplified()));
     }
-    return ended ? Tr::tr("Recovered %1", "when").arg(clockTime(*alert.endedAt)) : Tr::tr("Firing", "an alert lasts");
+    return ended ? Tr::tr("Recovered %1", "when").arg(sentences::minuteOrDate(*alert.endedAt))
+                 : Tr::tr("Firing", "an alert lasts");
 }
 
 QString sentence(const AlertRule &rule, const QString &connection)

@@ -33,8 +33,7 @@ QueueSection::QueueSection(Session &session, const QString &title, const QString
 
 QString QueueSection::errorText(const Error &error)
 {
-    const auto message = sentences::ofError(error);
-    return QString(message.what + u' ' + message.next).trimmed();
+    return sentences::ofError(error).text().trimmed();
 }
 
 const Queue *QueueSection::findQueue(const QString &name) const

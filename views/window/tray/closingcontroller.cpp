@@ -39,11 +39,6 @@ QString lineOf(const QString &connection, const RedriveRunner &run)
         .arg(connection, locale.toString(counts.ended()), how);
 }
 
-QString said(const sentences::Message &message)
-{
-    return message.next.isEmpty() ? message.what : message.what + u' ' + message.next;
-}
-
 } // namespace
 
 ClosingController::ClosingController(Workspace &workspace, ExportController &exports, QMainWindow *window)
@@ -268,11 +263,11 @@ void ClosingController::lookAt(Watched &watched)
         return;
     if (state == State::Paused && run.haltReason() != HaltReason::None
         && (!run.retries().due() || run.pacer().probes() == 0)) {
-        m_tray->tell(tr("Run paused: %1").arg(watched.name), said(runtexts::halt(run)));
+        m_tray->tell(tr("Run paused: %1").arg(watched.name), runtexts::halt(run).text());
     } else if (state == State::Finished || state == State::Cancelled) {
         watched.isOver = true;
         m_allDone = m_allDone && run.counts().of(RowState::Done) == run.counts().matched();
-        m_tray->tell(tr("Run ended: %1").arg(watched.name), said(runtexts::ending(run)));
+        m_tray->tell(tr("Run ended: %1").arg(watched.name), runtexts::ending(run).text());
     }
 }
 
