@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-#include "views/common/text/alertsentences.h"
+#include "views/common/text/sentences.h"
 
 #include "monitoring/alerts/alertrule.h"
 #include "views/common/text/visibletext.h"

@@ -25,6 +25,11 @@ QString generation(const BrokerInfo &info)
     return info.throughProxy ? Tr::tr("%1 via proxy").arg(name) : name;
 }
 
+QString jsonError(const JsonError &error)
+{
+    return Tr::tr("Line %1, column %2: %3").arg(error.line).arg(error.column).arg(error.clause());
+}
+
 QString groupName(const QString &group)
 {
     return visible(groupDisplayName(group));

@@ -8,7 +8,6 @@
 #include "brokers/endpointoptions.h"
 #include "brokers/findingtypes.h"
 #include "payload/fields/maskmarker.h"
-#include "views/common/text/alertsentences.h"
 #include "views/common/text/componentsentences.h"
 #include "views/common/text/visibletext.h"
 #include "views/common/text/sentencescontext.h"

@@ -36,6 +36,8 @@ struct Message
 [[nodiscard]] Message ofLimitation(const Limitation &limitation);
 //! The part of ofError() for codes that only some brokers use, including those of BrokerDescriptor::explain().
 [[nodiscard]] std::optional<Message> ofBroker(const Error &error);
+//! The part of ofError() for the rules for alerts (AlertRuleStore); nothing for any other error.
+[[nodiscard]] std::optional<Message> ofAlertRules(const Error &error);
 //! Why nothing can be sent, for Journal::openError(), and what to do about it.
 [[nodiscard]] Message ofJournal(const Error &error, const QString &file);
 //! Is it a trouble that Journal::keepAside() helps against?

@@ -9,7 +9,6 @@
 #include "views/common/text/visibletext.h"
 #include "monitoring/alerts/alertcommand.h"
 #include "monitoring/alerts/alertwebhook.h"
-#include "views/common/text/alertsentences.h"
 #include "brokers/progress/blockagetracker.h"
 #include "triage/watch/ruleobstacle.h"
 #include "base/core/errorcode.h"
