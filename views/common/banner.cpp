@@ -5,6 +5,7 @@
 
 #include "views/common/colours.h"
 #include "views/common/dialogparts.h"
+#include "views/common/namedparts.h"
 #include "views/common/plainlabel.h"
 #include "views/common/style.h"
 
@@ -27,17 +28,13 @@ constexpr int stripe = 4;
 
 Banner::Banner(QWidget *parent)
     : QFrame(parent)
-    , m_text(new PlainLabel(PlainLabel::Fit::Wrap, this))
-    , m_next(new PlainLabel(PlainLabel::Fit::Wrap, this))
-    , m_action(new QToolButton(this))
-    , m_other(new QToolButton(this))
+    , m_text(wrappedLabel("bannerText", this))
+    , m_next(wrappedLabel("bannerNext", this))
+    , m_action(namedWidget<QToolButton>("bannerAction", this))
+    , m_other(namedWidget<QToolButton>("bannerOther", this))
     , m_close(symbolButton("bannerClose"_L1, u"✕"_s, tr("Dismiss"), this))
 {
-    m_text->setObjectName("bannerText"_L1);
     style::setFont(m_text, style::Text::PaneTitle);
-    m_next->setObjectName("bannerNext"_L1);
-    m_action->setObjectName("bannerAction"_L1);
-    m_other->setObjectName("bannerOther"_L1);
     for (auto *button : {m_action, m_other})
         button->setToolButtonStyle(Qt::ToolButtonTextOnly);
     connect(m_close, &QToolButton::clicked, this, &Banner::dismiss);

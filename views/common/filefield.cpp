@@ -6,6 +6,7 @@
 #include "views/common/dialogparts.h"
 #include "views/common/fieldlimit.h"
 #include "base/core/typedvalue.h"
+#include "views/common/namedparts.h"
 
 #include <QFileDialog>
 #include <QFileInfo>
@@ -19,11 +20,9 @@ using namespace Qt::StringLiterals;
 
 FileField::FileField(const QString &objectName, const QString &accessibleName, const QString &filter, QWidget *parent)
     : QWidget(parent)
-    , m_line(new QLineEdit(this))
+    , m_line(namedWidget<QLineEdit>(objectName, accessibleName, this))
     , m_filter(filter)
 {
-    m_line->setObjectName(objectName);
-    m_line->setAccessibleName(accessibleName);
     m_line->setPlaceholderText(tr("No file"));
     fieldlimit::guard(m_line); // a path that long names no file: it cannot be read, which is said
     auto *button = toolButton(objectName + u"Browse"_s, tr("…"), this);

@@ -5,6 +5,7 @@
 
 #include "payload/masking/displaymask.h"
 #include "views/common/badge.h"
+#include "views/common/dialogparts.h"
 #include "views/common/plainlabel.h"
 
 #include <QHBoxLayout>
@@ -16,17 +17,14 @@ namespace dlo {
 
 MaskNotice::MaskNotice(const QString &text, QWidget *parent)
     : QWidget(parent)
-    , m_text(new PlainLabel(text, PlainLabel::Fit::Wrap, this))
+    , m_text(wrappedLabel("maskNoticeText", this, text))
 {
     setObjectName("maskNotice"_L1);
-    m_text->setObjectName("maskNoticeText"_L1);
     m_text->setAlignment(Qt::AlignLeading | Qt::AlignVCenter);
     auto *badge = new Badge(this);
     badge->show(colours::State::Info, tr("Masked"));
-    auto *reveal = new QPushButton(tr("Reveal"), this);
-    reveal->setObjectName("maskReveal"_L1);
+    auto *reveal = plainButton("maskReveal", tr("Reveal"), this);
     reveal->setToolTip(tr("Show masked data everywhere until you mask it again or switch connections"));
-    reveal->setAutoDefault(false);
     connect(reveal, &QPushButton::clicked, this, [] { DisplayMask::instance().setRevealed(true); });
 
     auto *line = new QHBoxLayout(this);

@@ -7,6 +7,7 @@
 #include "session/fileconnection.h"
 #include "session/session.h"
 #include "views/common/badge.h"
+#include "views/common/namedparts.h"
 #include "views/common/pill.h"
 #include "views/common/plainlabel.h"
 #include "views/common/style.h"
@@ -39,8 +40,7 @@ constexpr int maxSearchWidth = 560;
 
 QToolButton *bandButton(QAction *action, const QString &name, QWidget *parent)
 {
-    auto *button = new QToolButton(parent);
-    button->setObjectName(name);
+    auto *button = namedWidget<QToolButton>(name, parent);
     button->setDefaultAction(action);
     button->setToolButtonStyle(Qt::ToolButtonTextOnly);
     button->setAccessibleName(action->text().remove(u'&'));
@@ -99,12 +99,12 @@ ConnectionBand::ConnectionBand(QAction *refresh, QAction *unlock, QAction *lock,
     : QWidget(parent)
     , m_identity(new QWidget(this))
     , m_name(elidedLabel("bandName", m_identity))
-    , m_environment(new Badge(m_identity))
-    , m_search(new SearchButton(this))
+    , m_environment(namedWidget<Badge>("bandEnvironment", m_identity))
+    , m_search(namedWidget<SearchButton>("bandSearch", this))
     , m_stateArea(new QWidget(this))
     , m_details(elidedLabel("bandText", m_stateArea))
-    , m_status(new Badge(m_stateArea))
-    , m_alerts(new AlertsButton(m_stateArea))
+    , m_status(namedWidget<Badge>("bandStatus", m_stateArea))
+    , m_alerts(namedWidget<AlertsButton>("bandAlerts", m_stateArea))
     , m_unlock(bandButton(unlock, u"bandUnlock"_s, m_stateArea))
     , m_lock(bandButton(lock, u"bandLock"_s, m_stateArea))
     , m_refresh(bandButton(refresh, u"bandRefresh"_s, this))
@@ -115,14 +115,10 @@ ConnectionBand::ConnectionBand(QAction *refresh, QAction *unlock, QAction *lock,
     setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
     m_name->setAccessibleDescription(tr("Connection"));
     style::setFont(m_name, style::Text::PaneTitle);
-    m_environment->setObjectName(u"bandEnvironment"_s);
     style::setFont(m_environment, style::Text::Caption);
-    m_search->setObjectName(u"bandSearch"_s);
     setSearch({});
     m_search->setCursor(Qt::IBeamCursor);
     style::setMuted(m_details);
-    m_status->setObjectName(u"bandStatus"_s);
-    m_alerts->setObjectName(u"bandAlerts"_s);
     m_alerts->setAutoRaise(true);
     m_alerts->setToolTip(tr("Show the alerts that are firing"));
     m_tick.setInterval(250); // The countdown must not skip a second.

@@ -9,6 +9,7 @@
 #include "session/profilestore.h"
 #include "triage/workspace/workspace.h"
 #include "views/common/banner.h"
+#include "views/common/namedparts.h"
 #include "views/common/plainlabel.h"
 #include "views/common/style.h"
 #include "views/common/text/sentences.h"
@@ -124,9 +125,7 @@ ConnectionDialog::ConnectionDialog(Workspace &workspace, const ConnectionProfile
     , m_problem(wrappedLabel("connectionProblem", this))
     , m_addMapping(plainButton("connectionAddMapping", tr("Add to the address map and test again"), this))
 {
-    setObjectName(u"connectionDialog"_s);
-    setAttribute(Qt::WA_DeleteOnClose);
-    setWindowTitle(profile.id.isEmpty() ? tr("New connection") : tr("Edit connection"));
+    setUpDialog(this, "connectionDialog", profile.id.isEmpty() ? tr("New connection") : tr("Edit connection"));
     m_result->setAccessibleDescription(tr("Test result"));
     m_result->setTextInteractionFlags(Qt::TextSelectableByMouse); // it may contain a command
     m_result->setContentsMargins(style::paneMargins);

@@ -13,6 +13,7 @@
 #include "session/profilecheck.h"
 #include "session/trashchoice.h"
 #include "views/common/fieldlimit.h"
+#include "views/common/namedparts.h"
 #include "views/common/plainlabel.h"
 #include "views/connections/secretfields.h"
 #include "views/connections/signinform.h"
@@ -46,19 +47,9 @@ using namespace Qt::StringLiterals;
 
 QLineEdit *lineEdit(const QString &name, const QString &accessibleName, QWidget *parent)
 {
-    auto *edit = new QLineEdit(parent);
-    edit->setObjectName(name);
-    edit->setAccessibleName(accessibleName);
+    auto *edit = namedWidget<QLineEdit>(name, accessibleName, parent);
     fieldlimit::guard(edit);
     return edit;
-}
-
-QComboBox *comboBox(const QString &name, const QString &accessibleName, QWidget *parent)
-{
-    auto *box = new QComboBox(parent);
-    box->setObjectName(name);
-    box->setAccessibleName(accessibleName);
-    return box;
 }
 
 PlainLabel *note(const QString &name, QWidget *parent)
@@ -82,10 +73,10 @@ ConnectionForm::ConnectionForm(QWidget *parent, BrokerDescriptors brokers)
     : QWidget(parent)
     , m_brokers(std::move(brokers))
     , m_name(lineEdit(u"connectionName"_s, tr("Name"), this))
-    , m_broker(comboBox(u"connectionKind"_s, tr("Broker"), this))
+    , m_broker(namedWidget<QComboBox>("connectionKind", tr("Broker"), this))
     , m_url(lineEdit(u"connectionUrl"_s, tr("URL"), this))
     , m_urlNote(note(u"connectionUrlNote"_s, this))
-    , m_credential(comboBox(u"connectionCredential"_s, tr("Authentication"), this))
+    , m_credential(namedWidget<QComboBox>("connectionCredential", tr("Authentication"), this))
     , m_user(lineEdit(u"connectionUser"_s, tr("Username"), this))
     , m_secret(lineEdit(u"connectionSecret"_s, tr("Password or token"), this))
     , m_remember(checkBox("connectionRemember", tr("Save in the s&ystem keychain"), this))
@@ -97,20 +88,18 @@ ConnectionForm::ConnectionForm(QWidget *parent, BrokerDescriptors brokers)
     , m_clientKey(
           new FileField(u"connectionClientKey"_s, tr("Client key"), tr("Keys (*.pem *.key);;All files (*)"), this))
     , m_tlsNote(note(u"connectionTlsNote"_s, this))
-    , m_environment(comboBox(u"connectionEnvironment"_s, tr("Environment"), this))
+    , m_environment(namedWidget<QComboBox>("connectionEnvironment", tr("Environment"), this))
     , m_readOnly(checkBox("connectionReadOnly", tr("Read-&only (unlock to send or delete)"), this))
     , m_readConsent(checkBox("connectionReadConsent", tr("Always read messages without asking"), this))
     , m_encryptTrash(checkBox("connectionEncryptTrash", tr("Keep decrypted payloads in the trash, encrypted"), this))
     , m_safetyNote(note(u"connectionSafetyNote"_s, this))
-    , m_pace(new QSpinBox(this))
+    , m_pace(namedWidget<QSpinBox>("connectionPace", tr("Polling interval in seconds"), this))
     , m_paceCost(elidedLabel("connectionPaceCost", this))
     , m_proxy(new ProxyForm(this))
     , m_signIn(new SignInForm(this))
     , m_failures(new FailureOptionsForm(this))
     , m_links(new LinkTemplatesForm(this))
 {
-    m_pace->setObjectName(u"connectionPace"_s);
-    m_pace->setAccessibleName(tr("Polling interval in seconds"));
     m_pace->setToolTip(tr("How often the DLQ depth is polled while connected. Polling slows down if the broker "
                           "throttles requests or does not respond."));
     m_pace->setRange(1, ConnectionProfile::slowestSamplePace);
@@ -133,10 +122,8 @@ ConnectionForm::ConnectionForm(QWidget *parent, BrokerDescriptors brokers)
 void ConnectionForm::build()
 {
     auto *column = innerColumn(this);
-    auto *tabs = m_tabs = new QTabWidget(this);
+    auto *tabs = m_tabs = namedWidget<QTabWidget>("connectionTabs", tr("Connection settings"), this);
     m_advanced = new QFormLayout(new QWidget(this));
-    tabs->setObjectName(u"connectionTabs"_s);
-    tabs->setAccessibleName(tr("Connection settings"));
     tabs->setUsesScrollButtons(false); // the form is at least as wide as its tabs
     tabs->addTab(generalPage(), tr("General"));
     tabs->addTab(networkPage(), tr("Network"));

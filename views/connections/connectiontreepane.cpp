@@ -7,6 +7,7 @@
 #include "session/profilestore.h"
 #include "triage/workspace/workspace.h"
 #include "views/common/fieldlimit.h"
+#include "views/common/namedparts.h"
 #include "views/common/pointerhold.h"
 #include "views/common/style.h"
 #include "views/connections/sidebarwidgets.h"
@@ -84,11 +85,11 @@ ConnectionTreePane::ConnectionTreePane(Workspace &workspace, QWidget *parent)
     , m_proxy(workspace)
     , m_overview(new SidebarButton(this))
     , m_history(new SidebarButton(this))
-    , m_tree(new SidebarTree(this))
+    , m_tree(namedWidget<SidebarTree>("connectionTree", tr("Connections, queues and consumer groups"), this))
     , m_stack(new QStackedLayout)
-    , m_unlisted(new QWidget(this))
-    , m_find(new QLineEdit(this))
-    , m_newConnection(new SidebarButton(this))
+    , m_unlisted(namedWidget<QWidget>("unlistedQueues", this))
+    , m_find(namedWidget<QLineEdit>("findConnection", tr("Find a connection, queue or consumer group"), this))
+    , m_newConnection(namedWidget<SidebarButton>("sidebarNewConnection", this))
     , m_showFind(iconButton(u"sidebarFilter"_s, u"find"_s, tr("Filter the sidebar by name"), this))
 {
     setBackgroundRole(QPalette::Window);
@@ -137,15 +138,12 @@ ConnectionTreePane::ConnectionTreePane(Workspace &workspace, QWidget *parent)
 //! The filter opens below the tree, so that no row moves when it appears.
 void ConnectionTreePane::buildFooter()
 {
-    m_find->setObjectName(u"findConnection"_s);
     m_find->setPlaceholderText(tr("Find by name…"));
-    m_find->setAccessibleName(tr("Find a connection, queue or consumer group"));
     m_find->setClearButtonEnabled(true);
     m_find->hide();
     fieldlimit::guard(m_find);
     m_find->installEventFilter(this);
     connect(m_find, &QLineEdit::textChanged, this, &ConnectionTreePane::filter);
-    m_newConnection->setObjectName(u"sidebarNewConnection"_s);
     m_newConnection->hide();
     connect(m_showFind, &QToolButton::clicked, this, &ConnectionTreePane::focusFind);
 
@@ -229,8 +227,6 @@ void ConnectionTreePane::buildTree()
     connect(&m_model, &QAbstractItemModel::layoutAboutToBeChanged, this, &ConnectionTreePane::keepCurrentInView);
     connect(&m_model, &QAbstractItemModel::rowsAboutToBeMoved, this, &ConnectionTreePane::keepCurrentInView);
     m_proxy.setSourceModel(&m_model);
-    m_tree->setObjectName(u"connectionTree"_s);
-    m_tree->setAccessibleName(tr("Connections, queues and consumer groups"));
     m_tree->setModel(&m_proxy);
     m_tree->setItemDelegate(new TreeRowDelegate(m_tree));
     m_tree->setSelectionMode(QAbstractItemView::ExtendedSelection);
@@ -343,8 +339,7 @@ void ConnectionTreePane::setFiringAlerts(const QList<TreeAlert> &alerts)
 
 void ConnectionTreePane::showMenu(const QPoint &at)
 {
-    auto *menu = new QMenu(this);
-    menu->setObjectName(u"connectionTreeMenu"_s);
+    auto *menu = namedWidget<QMenu>("connectionTreeMenu", this);
     menu->setAttribute(Qt::WA_DeleteOnClose);
     menu->setToolTipsVisible(true);
     if (currentQueue().isEmpty()) {
@@ -365,8 +360,7 @@ void ConnectionTreePane::showMenu(const QPoint &at)
 
 QWidget *ConnectionTreePane::buildEmptyState()
 {
-    auto *page = new QWidget(this);
-    page->setObjectName(u"noConnections"_s);
+    auto *page = namedWidget<QWidget>("noConnections", this);
     auto *words = new QLabel(tr("No connections yet. Add a broker or try practice mode."), page);
     words->setTextFormat(Qt::PlainText);
     words->setWordWrap(true);
@@ -380,7 +374,6 @@ QWidget *ConnectionTreePane::buildEmptyState()
 
 void ConnectionTreePane::buildUnlistedHint()
 {
-    m_unlisted->setObjectName(u"unlistedQueues"_s);
     auto *words = new QLabel(tr("This connection cannot list queues. Only the queues you add are shown."), m_unlisted);
     words->setTextFormat(Qt::PlainText);
     words->setWordWrap(true);

@@ -7,6 +7,7 @@
 #include "brokers/signin/signinoptions.h"
 #include "brokers/typedcredential.h"
 #include "views/common/fieldlimit.h"
+#include "views/common/namedparts.h"
 #include "views/common/plainlabel.h"
 #include "views/connections/secretfields.h"
 #include "views/common/text/componentsentences.h"
@@ -28,21 +29,16 @@ CredentialDialog::CredentialDialog(const ConnectionProfile &profile, const std::
                                    QWidget *parent)
     : QDialog(parent)
     , m_profile(profile)
-    , m_user(new QLineEdit(profile.user, this))
-    , m_secret(new QLineEdit(this))
+    , m_user(namedWidget<QLineEdit>("credentialUser", tr("Username"), this))
+    , m_secret(namedWidget<QLineEdit>("credentialSecret", tr("Password or token"), this))
     , m_remember(checkBox("credentialRemember", tr("Save in the s&ystem keychain"), this))
     , m_problem(wrappedLabel("credentialProblem", this))
     , m_confirm(nullptr)
 {
-    setObjectName(u"credentialDialog"_s);
-    setAttribute(Qt::WA_DeleteOnClose);
-    setWindowTitle(tr("Sign in"));
+    setUpDialog(this, "credentialDialog", tr("Sign in"));
     auto *explanation = wrappedLabel("credentialWhy", this, why(reason));
     explanation->setMinimumWidth(360);
-    m_user->setObjectName(u"credentialUser"_s);
-    m_user->setAccessibleName(tr("Username"));
-    m_secret->setObjectName(u"credentialSecret"_s);
-    m_secret->setAccessibleName(tr("Password or token"));
+    m_user->setText(profile.user);
     m_secret->setEchoMode(QLineEdit::Password);
     m_problem->hide();
     const bool keychain = !reason || !isNoKeychain(*reason);
@@ -71,7 +67,7 @@ CredentialDialog::CredentialDialog(const ConnectionProfile &profile, const std::
         form->addRow(QString(), m_remember);
     else
         m_remember->hide();
-    auto *buttons = new QDialogButtonBox(QDialogButtonBox::Cancel, this);
+    auto *buttons = dialogButtons(this, QDialogButtonBox::Cancel, &CredentialDialog::confirm);
     m_confirm = buttons->addButton(tr("&Connect"), QDialogButtonBox::AcceptRole);
     m_confirm->setObjectName(u"credentialConfirm"_s);
     m_confirm->setDefault(true);
@@ -80,8 +76,6 @@ CredentialDialog::CredentialDialog(const ConnectionProfile &profile, const std::
         fieldlimit::guard(edit);
         connect(edit, &QLineEdit::textChanged, this, &CredentialDialog::reflect);
     }
-    connect(buttons, &QDialogButtonBox::accepted, this, &CredentialDialog::confirm);
-    connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
     auto *column = new QVBoxLayout(this);
     column->addWidget(explanation);
     column->addLayout(form);

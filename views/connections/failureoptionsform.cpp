@@ -26,9 +26,8 @@ FailureOptionsForm::FailureOptionsForm(QWidget *parent)
     m_mapping->setFont(QFontDatabase::systemFont(QFontDatabase::FixedFont));
     m_mapping->setFixedHeight(m_mapping->fontMetrics().lineSpacing() * 9);
     m_keep->setToolTip(tr("By default, a redrive strips failure headers and unwraps the original message."));
-    auto *label = new QLabel(tr("Custom &mapping:"), this);
+    QLabel *label = labelFor(m_mapping, tr("Custom &mapping:"));
     label->setTextFormat(Qt::PlainText);
-    label->setBuddy(m_mapping);
     const auto note = [this](const QString &text) { return new PlainLabel(text, PlainLabel::Fit::Wrap, this); };
 
     auto *column = new QVBoxLayout(this);

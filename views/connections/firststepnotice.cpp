@@ -3,6 +3,7 @@
 
 #include "views/connections/firststepnotice.h"
 
+#include "views/common/namedparts.h"
 #include "views/connections/connectiontreepane.h"
 
 #include <QAction>
@@ -14,11 +15,10 @@ namespace dlo {
 FirstStepNotice::FirstStepNotice(ConnectionTreePane &tree, QWidget *parent)
     : Banner(parent)
     , m_tree(tree)
-    , m_open(new QAction(tr("Open that queue"), this))
+    , m_open(
+          namedAction("firstStepOpen", tr("Open that queue"), tr("Select the queue with the most dead letters"), this))
 {
     setObjectName(u"firstStepNotice"_s);
-    m_open->setObjectName(u"firstStepOpen"_s);
-    m_open->setToolTip(tr("Select the queue with the most dead letters"));
     connect(m_open, &QAction::triggered, this, [this] { m_tree.selectDeepestQueue(m_profileId); });
     connect(&tree, &ConnectionTreePane::currentProfileChanged, this, &Banner::dismiss);
     connect(&tree, &ConnectionTreePane::overviewRequested, this, &Banner::dismiss);

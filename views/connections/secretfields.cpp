@@ -7,6 +7,7 @@
 #include "base/core/typedvalue.h"
 #include "views/common/dialogparts.h"
 #include "views/common/fieldlimit.h"
+#include "views/common/namedparts.h"
 
 #include <QAbstractButton>
 #include <QFormLayout>
@@ -64,9 +65,7 @@ void SecretFields::rebuild()
     QWidget *browse = m_previous->findChild<QAbstractButton *>(); // a FileField ends with its button
     QWidget *previous = browse ? browse : m_previous;
     for (const QString &name : std::as_const(m_names)) {
-        auto *field = new QLineEdit(m_previous->parentWidget());
-        field->setObjectName(u"secret.%1"_s.arg(name));
-        field->setAccessibleName(captionOf(name));
+        auto *field = namedWidget<QLineEdit>(u"secret.%1"_s.arg(name), captionOf(name), m_previous->parentWidget());
         field->setEchoMode(QLineEdit::Password);
         fieldlimit::guard(field);
         field->setText(QString::fromUtf8(m_values.value(name).reveal()));

@@ -4,6 +4,7 @@
 #include "views/connections/signinform.h"
 
 #include "brokers/signin/signinoptions.h"
+#include "views/common/namedparts.h"
 #include "views/common/plainlabel.h"
 #include "views/connections/secretfields.h"
 
@@ -45,9 +46,8 @@ QFormLayout *SignInForm::addGroup(const QString &title, const QString &explanati
 
 QLineEdit *SignInForm::addField(QFormLayout *form, const QString &key, const QString &label, const QString &placeholder)
 {
-    auto *field = new QLineEdit(form->parentWidget());
-    field->setObjectName(u"signIn.%1"_s.arg(key));
-    field->setAccessibleName(QString(label).remove(u'&').remove(u':'));
+    const QString caption = QString(label).remove(u'&').remove(u':');
+    auto *field = namedWidget<QLineEdit>(u"signIn.%1"_s.arg(key), caption, form->parentWidget());
     field->setPlaceholderText(placeholder);
     form->addRow(label, field);
     connect(field, &QLineEdit::textChanged, this, &SignInForm::changed);

@@ -4,6 +4,7 @@
 #include "views/search/coveragenotice.h"
 
 #include "views/common/dialogparts.h"
+#include "views/common/namedparts.h"
 #include "views/common/style.h"
 #include "views/search/findactions.h"
 #include "views/common/text/findtexts.h"
@@ -28,12 +29,10 @@ CoverageNotice::CoverageNotice(const FindActions &actions, QWidget *parent)
                 actionButton("findRetry", tr("Retry"), actions.retry, m_summary),
                 actionButton("findAllowRenewal", tr("Allow renewal"), actions.allowRenewal, m_summary),
                 actionButton("findSearchMore", tr("Search them too"), actions.searchMore, m_summary)}
-    , m_details(new QTextEdit(this))
+    , m_details(namedWidget<QTextEdit>("findDetailsText", tr("What was not searched"), this))
 {
     setObjectName(u"findNotice"_s);
     style::setMuted(m_note);
-    m_details->setObjectName(u"findDetailsText"_s);
-    m_details->setAccessibleName(tr("What was not searched"));
     m_details->setReadOnly(true);
     m_details->setTabChangesFocus(true);
     m_details->setTextInteractionFlags(Qt::TextSelectableByMouse | Qt::TextSelectableByKeyboard);

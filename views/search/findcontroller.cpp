@@ -9,6 +9,7 @@
 #include "session/profilestore.h"
 #include "triage/workspace/workspace.h"
 #include "views/common/dialogparts.h"
+#include "views/common/namedparts.h"
 #include "views/common/windowactions.h"
 #include "views/search/backgroundconnector.h"
 #include "views/search/findpage.h"
@@ -271,9 +272,7 @@ void FindController::chooseConnection()
         Q_EMIT connectRequested(ids.first());
         return;
     }
-    auto *menu = new QMenu(&m_page);
-    menu->setObjectName(u"findConnections"_s);
-    menu->setAccessibleName(tr("Connections"));
+    auto *menu = namedWidget<QMenu>("findConnections", tr("Connections"), &m_page);
     menu->setAttribute(Qt::WA_DeleteOnClose);
     for (const QString &id : ids) {
         if (const ConnectionProfile *profile = m_workspace.profiles().find(id))

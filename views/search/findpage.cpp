@@ -5,6 +5,7 @@
 
 #include "views/common/banner.h"
 #include "views/common/dialogparts.h"
+#include "views/common/namedparts.h"
 #include "views/common/pointerhold.h"
 #include "views/common/style.h"
 #include "views/common/theme.h"
@@ -35,7 +36,7 @@ FindPage::FindPage(const FindActions &actions, QWidget *parent)
     , m_heading(elidedLabel("findHeading", this))
     , m_progress(progressBar("findProgress", tr("Search progress"), this))
     , m_cancel(actionButton("findCancel", tr("Cancel"), actions.cancel, this))
-    , m_field(new QComboBox(this))
+    , m_field(namedWidget<QComboBox>("findField", tr("Field"), this))
     , m_export(actionButton("findExport", tr("Export CSV…"), actions.exportCsv, this))
     , m_redrive(actionButton("findRedrive", {}, actions.redrive, this))
     , m_counts(elidedLabel("findCounts", this))
@@ -47,8 +48,6 @@ FindPage::FindPage(const FindActions &actions, QWidget *parent)
     setObjectName(u"findPage"_s);
     setAccessibleName(tr("Search results"));
     m_model->setParent(m_table); // It has to outlive the view.
-    m_field->setObjectName(u"findField"_s);
-    m_field->setAccessibleName(tr("Field"));
     m_field->setPlaceholderText(tr("Field"));
     m_field->setToolTip(tr("The field that holds the values, and how many of them it has"));
     m_table->addActions({actions.open, actions.redrive, actions.exportCsv});

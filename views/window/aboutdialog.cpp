@@ -3,12 +3,13 @@
 
 #include "views/window/aboutdialog.h"
 
+#include "views/common/dialogparts.h"
+#include "views/common/namedparts.h"
 #include "views/common/plainlabel.h"
 #include "views/common/style.h"
 
 #include <QCoreApplication>
 #include <QDialog>
-#include <QDialogButtonBox>
 #include <QIcon>
 #include <QLabel>
 #include <QVBoxLayout>
@@ -30,9 +31,7 @@ struct AboutDialog
 void openAboutDialog(QWidget *window)
 {
     auto *dialog = new QDialog(window);
-    dialog->setObjectName(u"aboutDialog"_s);
-    dialog->setAttribute(Qt::WA_DeleteOnClose);
-    dialog->setWindowTitle(AboutDialog::tr("About Dead Letter Office"));
+    setUpDialog(dialog, "aboutDialog", AboutDialog::tr("About Dead Letter Office"));
     auto *picture = new QLabel(dialog);
     picture->setPixmap(QIcon(u":/icons/io.github.deadletteroffice.DeadLetterOffice.svg"_s)
                            .pixmap(QSize(64, 64), dialog->devicePixelRatio()));
@@ -62,9 +61,7 @@ void openAboutDialog(QWidget *window)
     row->addLayout(text, 1);
     auto *column = new QVBoxLayout(dialog);
     column->addLayout(row, 1);
-    auto *buttons = new QDialogButtonBox(QDialogButtonBox::Close, dialog);
-    QObject::connect(buttons, &QDialogButtonBox::rejected, dialog, &QDialog::close);
-    column->addWidget(buttons);
+    column->addWidget(closeButtonRow({}, dialog));
     dialog->resize(520, 300);
     dialog->open();
 }

@@ -8,6 +8,7 @@
 #include "session/session.h"
 #include "views/common/dialogparts.h"
 #include "views/common/icons.h"
+#include "views/common/namedparts.h"
 #include "views/common/plaintextdelegate.h"
 #include "views/common/rowtable.h"
 #include "views/common/visiblelines.h"
@@ -36,7 +37,7 @@ constexpr int cellPadding = 14;
 
 ActivityPane::ActivityPane(QWidget *parent)
     : QWidget(parent)
-    , m_table(new QTableView(this))
+    , m_table(namedWidget<QTableView>("activityTable", tr("Requests and responses"), this))
     , m_detail(readOnlyTextBox(u"activityDetail"_s, tr("Request and response details"), this))
     , m_empty(wrappedLabel("activityEmpty"_L1, this))
     , m_clear(new QAction(lineIcon(u"clear"_s), tr("Clear"), this))
@@ -61,8 +62,6 @@ ActivityPane::ActivityPane(QWidget *parent)
 
 void ActivityPane::build()
 {
-    m_table->setObjectName(u"activityTable"_s);
-    m_table->setAccessibleName(tr("Requests and responses"));
     m_table->setItemDelegate(new PlainTextDelegate(m_table));
     setUpRowTable(m_table);
     m_table->setSelectionMode(QAbstractItemView::SingleSelection);

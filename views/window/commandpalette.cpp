@@ -14,6 +14,7 @@
 #include "views/common/colours.h"
 #include "views/common/dialogparts.h"
 #include "views/common/icons.h"
+#include "views/common/namedparts.h"
 #include "views/common/windowactions.h"
 #include "views/messages/list/searchline.h"
 #include "views/common/text/searchsentences.h"
@@ -88,8 +89,8 @@ CommandPalette::CommandPalette(QMainWindow &window, Workspace &workspace, Order 
     : QFrame(&window, Qt::Popup)
     , m_order(order)
     , m_previousFocus(QApplication::focusWidget())
-    , m_search(new SearchLine(this))
-    , m_list(new QTreeWidget(this))
+    , m_search(namedWidget<SearchLine>("paletteSearch", tr("Search messages, queues and commands"), this))
+    , m_list(namedWidget<QTreeWidget>("paletteList", tr("Queues and commands"), this))
     , m_detail(wrappedLabel("paletteDetail"_L1, this))
 {
     setObjectName(u"commandPalette"_s);
@@ -97,12 +98,8 @@ CommandPalette::CommandPalette(QMainWindow &window, Workspace &workspace, Order 
     setAttribute(Qt::WA_DeleteOnClose);
     setAttribute(Qt::WA_WindowPropagation); // the window's text size
     setFrameShape(QFrame::StyledPanel);
-    m_search->setObjectName(u"paletteSearch"_s);
-    m_search->setAccessibleName(tr("Search messages, queues and commands"));
     m_search->setPlaceholderText(tr("Enter an ID, filter, queue or command, or paste a list or link"));
     m_search->installEventFilter(this);
-    m_list->setObjectName(u"paletteList"_s);
-    m_list->setAccessibleName(tr("Queues and commands"));
     m_list->setHeaderLabels({tr("Command"), tr("Menu"), tr("Shortcut")});
     m_list->setHeaderHidden(true);
     m_list->setRootIsDecorated(false);

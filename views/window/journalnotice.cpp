@@ -4,6 +4,7 @@
 #include "views/window/journalnotice.h"
 
 #include "triage/workspace/workspace.h"
+#include "views/common/namedparts.h"
 #include "views/review/send/questiondialog.h"
 
 #include <QAction>
@@ -21,14 +22,11 @@ JournalNotice::JournalNotice(Workspace &workspace, QWidget *window)
     : Banner(window)
     , m_workspace(workspace)
     , m_window(window)
-    , m_retry(new QAction(tr("Re&try"), this))
-    , m_aside(new QAction(tr("&Start new journal…"), this))
+    , m_retry(namedAction("actionJournalRetry", tr("Re&try"), tr("Try to open the journal again"), this))
+    , m_aside(namedAction("actionJournalAside", tr("&Start new journal…"),
+                          tr("Rename the journal file and start an empty one"), this))
 {
     setObjectName(u"journalNotice"_s);
-    m_retry->setObjectName(u"actionJournalRetry"_s);
-    m_retry->setToolTip(tr("Try to open the journal again"));
-    m_aside->setObjectName(u"actionJournalAside"_s);
-    m_aside->setToolTip(tr("Rename the journal file and start an empty one"));
     connect(m_retry, &QAction::triggered, this, [this] { m_workspace.journal().ready(); });
     connect(m_aside, &QAction::triggered, this, &JournalNotice::ask);
     connect(&workspace.journal(), &Journal::openErrorChanged, this, &JournalNotice::reflect);

@@ -4,6 +4,7 @@
 #include "views/window/limitationnotice.h"
 
 #include "session/session.h"
+#include "views/common/namedparts.h"
 
 #include <QAction>
 
@@ -13,11 +14,10 @@ namespace dlo {
 
 LimitationNotice::LimitationNotice(QWidget *parent)
     : Banner(parent)
-    , m_retry(new QAction(tr("Check again"), this))
+    , m_retry(namedAction("actionCheckAgain", tr("Check again"), tr("Check whether the broker is fully available now"),
+                          this))
 {
     setObjectName(u"limitationNotice"_s);
-    m_retry->setObjectName(u"actionCheckAgain"_s);
-    m_retry->setToolTip(tr("Check whether the broker is fully available now"));
     connect(m_retry, &QAction::triggered, this, &LimitationNotice::retry);
 }
 

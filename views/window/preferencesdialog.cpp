@@ -5,6 +5,7 @@
 
 #include "views/common/banner.h"
 #include "views/common/dialogparts.h"
+#include "views/common/namedparts.h"
 #include "views/common/text/visibletext.h"
 #include "views/redrive/history/retentionform.h"
 #include "base/platform/autostart.h"
@@ -30,18 +31,14 @@ PreferencesDialog::PreferencesDialog(Preferences &preferences, TrashKeeper &tras
     , m_zoneBefore(preferences.timeZone())
     , m_form(new QFormLayout)
     , m_banner(hiddenBanner("preferencesBanner"_L1, this))
-    , m_cache(new QSpinBox(this))
+    , m_cache(namedWidget<QSpinBox>("preferencesCache", this))
     , m_retention(new RetentionForm(trash, this))
     , m_atLogin(checkBox("preferencesAtLogin"_L1, tr("Start in the system tray at log&in"), this))
 {
-    setObjectName(u"preferencesDialog"_s);
-    setAttribute(Qt::WA_DeleteOnClose);
-    setWindowTitle(tr("Preferences"));
-    auto *buttons = new QDialogButtonBox(this);
+    setUpDialog(this, "preferencesDialog", tr("Preferences"));
+    auto *buttons = dialogButtons(this, QDialogButtonBox::NoButton, &PreferencesDialog::accept);
     buttons->addButton(tr("&Save"), QDialogButtonBox::AcceptRole)->setObjectName(u"preferencesSave"_s);
     buttons->addButton(tr("Cancel"), QDialogButtonBox::RejectRole);
-    connect(buttons, &QDialogButtonBox::accepted, this, &PreferencesDialog::accept);
-    connect(buttons, &QDialogButtonBox::rejected, this, &PreferencesDialog::reject);
     auto *column = new QVBoxLayout(this);
     column->addWidget(m_banner);
     column->addLayout(m_form);
@@ -56,8 +53,7 @@ PreferencesDialog::PreferencesDialog(Preferences &preferences, TrashKeeper &tras
 
 QComboBox *PreferencesDialog::addChoice(const char *name, const QString &label, const QStringList &choices, int current)
 {
-    auto *box = new QComboBox(this);
-    box->setObjectName(QLatin1StringView(name));
+    auto *box = namedWidget<QComboBox>(name, this);
     box->addItems(choices);
     box->setCurrentIndex(current);
     m_form->addRow(label, box);
@@ -91,7 +87,6 @@ void PreferencesDialog::addAppearance()
 
 void PreferencesDialog::addStorage()
 {
-    m_cache->setObjectName(u"preferencesCache"_s);
     m_cache->setRange(Preferences::minCacheMiB, Preferences::maxCacheMiB);
     m_cache->setSingleStep(256);
     m_cache->setSuffix(u" MiB"_s);

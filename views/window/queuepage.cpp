@@ -4,6 +4,7 @@
 #include "views/window/queuepage.h"
 
 #include "views/common/dialogparts.h"
+#include "views/common/namedparts.h"
 #include "views/window/panesizes.h"
 
 #include <QBoxLayout>
@@ -46,15 +47,14 @@ QueuePage::QueuePage(const Parts &parts, PaneSizes &sizes, QWidget *parent)
     : QWidget(parent)
     , m_parts(parts)
     , m_sizes(sizes)
-    , m_columns(new QSplitter(this))
+    , m_columns(namedWidget<QSplitter>("messageSplitter", this))
     , m_column(new QVBoxLayout(new QWidget(m_columns)))
-    , m_tabs(new QTabWidget(this))
+    , m_tabs(namedWidget<QTabWidget>("centreTabs", this))
     , m_summaryRows(new QSplitter(Qt::Vertical, this))
     , m_tools(new QWidget(this))
 {
     setObjectName(u"queuePage"_s);
     m_column->addLayout(buildHeading());
-    m_tabs->setObjectName(u"centreTabs"_s);
     m_tabs->setDocumentMode(true);
     m_tabs->tabBar()->setAccessibleName(tr("Views of the queue"));
     m_tabs->addTab(buildSummary(), tr("Summary"));
@@ -65,7 +65,6 @@ QueuePage::QueuePage(const Parts &parts, PaneSizes &sizes, QWidget *parent)
     m_column->setSpacing(style::smallGap);
     m_column->addWidget(m_tabs, 1);
 
-    m_columns->setObjectName(u"messageSplitter"_s);
     m_columns->setChildrenCollapsible(false);
     m_columns->addWidget(parts.message);
     innerColumn(this, 0)->addWidget(m_columns);
@@ -88,8 +87,7 @@ QWidget *QueuePage::buildSummary()
     m_summaryRows->setStretchFactor(1, 1); // A line that appears below the causes must not move them.
     // Opening this tab must not shrink the docks below it.
     m_summaryRows->setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Ignored);
-    auto *summary = new QWidget(this);
-    summary->setObjectName(u"summaryPage"_s);
+    auto *summary = namedWidget<QWidget>("summaryPage", this);
     QVBoxLayout *column = innerColumn(summary, style::smallGap);
     column->addSpacing(style::gap);
     column->addWidget(m_summaryRows, 1);

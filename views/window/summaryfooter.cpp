@@ -9,6 +9,7 @@
 #include "session/blockagewatch.h"
 #include "session/session.h"
 #include "views/common/dialogparts.h"
+#include "views/common/namedparts.h"
 #include "views/common/style.h"
 #include "views/connections/consumers/blockedcell.h"
 #include "views/redrive/runcard.h"
@@ -26,12 +27,11 @@ SummaryFooter::SummaryFooter(Journal &journal, const RunCard &runCard, QWidget *
     : QWidget(parent)
     , m_runCard(runCard)
     , m_latest(journal, nullptr)
-    , m_blocked(new BlockedCell(this))
+    , m_blocked(namedWidget<BlockedCell>("summaryBlockage", this))
     , m_redrive(elidedLabel("summaryRedrive"_L1, this))
     , m_expiry(elidedLabel("summaryExpiry"_L1, this))
 {
     QVBoxLayout *column = innerColumn(this, style::smallGap);
-    m_blocked->setObjectName("summaryBlockage"_L1);
     m_blocked->hide();
     column->addWidget(m_blocked, 0, Qt::AlignLeading);
     connect(m_blocked, &BlockedCell::messageRequested, this, &SummaryFooter::blockingMessageRequested);

@@ -5,6 +5,7 @@
 
 #include "views/common/dialogparts.h"
 #include "views/common/icons.h"
+#include "views/common/namedparts.h"
 #include "views/common/savedstate.h"
 #include "views/common/windowactions.h"
 #include "views/window/noticeoverlay.h"
@@ -58,16 +59,14 @@ WindowLayout::WindowLayout(QMainWindow &window, QSettings &settings)
     : QObject(&window)
     , m_window(window)
     , m_settings(settings)
-    , m_splitter(new QSplitter(&window))
-    , m_sidebar(new QWidget(m_splitter))
+    , m_splitter(namedWidget<QSplitter>("sidebarSplitter", &window))
+    , m_sidebar(namedWidget<QWidget>("sidebar", m_splitter))
     , m_pageColumn(innerColumn(new QWidget(m_splitter), 0))
     , m_notices(new NoticeOverlay(*m_pageColumn))
 {
-    m_sidebar->setObjectName(u"sidebar"_s);
     m_sidebar->setAccessibleName(title(Pane::Connections));
     m_pageColumn->parentWidget()->setObjectName(u"pages"_s);
     style::setPageBackground(m_pageColumn->parentWidget());
-    m_splitter->setObjectName(u"sidebarSplitter"_s);
     m_splitter->setChildrenCollapsible(false);
     m_splitter->setStretchFactor(1, 1);
     connect(m_splitter, &QSplitter::splitterMoved, this, [this] { m_sizes.sidebarWidth = m_sidebar->width(); });

@@ -7,6 +7,7 @@
 #include "brokers/progress/blockagetracker.h"
 #include "session/profilestore.h"
 #include "triage/workspace/workspace.h"
+#include "views/common/namedparts.h"
 #include "views/connections/alerts/alerttexts.h"
 #include "views/connections/alerts/durationfield.h"
 #include "views/connections/alerts/webhookfields.h"
@@ -55,9 +56,7 @@ QWidget *inARow(std::initializer_list<QWidget *> widgets, QWidget *parent)
 
 QSpinBox *figure(const char *objectName, const QString &name, QWidget *parent)
 {
-    auto *box = new QSpinBox(parent);
-    box->setObjectName(QLatin1StringView(objectName));
-    box->setAccessibleName(name);
+    auto *box = namedWidget<QSpinBox>(objectName, name, parent);
     box->setRange(0, std::numeric_limits<int>::max());
     box->setGroupSeparatorShown(true);
     return box;
@@ -66,9 +65,7 @@ QSpinBox *figure(const char *objectName, const QString &name, QWidget *parent)
 //! A name out of a list, or typed; its first entry stands for all of them.
 QComboBox *nameBox(const char *objectName, const QString &name, const QString &all, QWidget *parent)
 {
-    auto *box = new QComboBox(parent);
-    box->setObjectName(QLatin1StringView(objectName));
-    box->setAccessibleName(name);
+    auto *box = namedWidget<QComboBox>(objectName, name, parent);
     box->setEditable(true);
     box->setInsertPolicy(QComboBox::NoInsert);
     box->setItemDelegate(new VisibleDelegate(box));
@@ -95,11 +92,11 @@ AlertRuleForm::AlertRuleForm(AlertWatch &watch, QWidget *parent)
     , m_watch(watch)
     , m_workspace(watch.workspace())
     , m_sentence(wrappedLabel("alertSentence", this))
-    , m_name(new QLineEdit(this))
-    , m_connection(new QComboBox(this))
+    , m_name(namedWidget<QLineEdit>("alertName", this))
+    , m_connection(namedWidget<QComboBox>("alertConnection", this))
     , m_queue(nameBox("alertQueue", tr("Queue"), tr("Any queue"), this))
     , m_group(nameBox("alertGroup", tr("Consumer group"), tr("Entire queue"), this))
-    , m_kind(new QComboBox(this))
+    , m_kind(namedWidget<QComboBox>("alertKind", this))
     , m_limit(figure("alertLimit", tr("Threshold"), this))
     , m_age(new DurationField(u"alertAge"_s, tr("Age"), this))
     , m_ignoresDecided(checkBox("alertIgnoresDecided", tr("Leave out causes that are decided or waiting"), this))
@@ -109,12 +106,12 @@ AlertRuleForm::AlertRuleForm(AlertWatch &watch, QWidget *parent)
     , m_hold(new DurationField(u"alertHold"_s, tr("For at least"), this))
     , m_quiet(new DurationField(u"alertQuiet"_s, tr("Cooldown"), this))
     , m_hasHours(checkBox("alertHasHours", tr("&Quiet hours (local time)"), this))
-    , m_from(new QTimeEdit(this))
-    , m_to(new QTimeEdit(this))
+    , m_from(namedWidget<QTimeEdit>("alertFrom", tr("Start of quiet hours"), this))
+    , m_to(namedWidget<QTimeEdit>("alertTo", tr("End of quiet hours"), this))
     , m_notify(checkBox("alertNotify", tr("Des&ktop notification"), this))
     , m_runs(checkBox("alertRuns", tr("&Run a program"), this))
-    , m_program(new QLineEdit(this))
-    , m_arguments(new QPlainTextEdit(this))
+    , m_program(namedWidget<QLineEdit>("alertProgram", this))
+    , m_arguments(textBox("alertArguments", {}, this))
     , m_form(new QFormLayout)
 {
     setObjectName("alertRuleForm"_L1);
@@ -144,11 +141,9 @@ AlertRuleForm::AlertRuleForm(AlertWatch &watch, QWidget *parent)
 
 void AlertRuleForm::buildWhat()
 {
-    m_name->setObjectName("alertName"_L1);
     m_name->setMaxLength(int(alertrules::longestName) + 1);
     m_form->addRow(tr("Na&me"), m_name);
     addProblem(Fault::Name);
-    m_kind->setObjectName("alertKind"_L1);
     m_kind->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
     m_kind->setMinimumContentsLength(leastShown);
     const QMap<AlertKind, QString> names{{AlertKind::Depth, tr("DLQ depth exceeds threshold")},
@@ -184,7 +179,6 @@ void AlertRuleForm::buildWhat()
 
 void AlertRuleForm::buildWhere()
 {
-    m_connection->setObjectName("alertConnection"_L1);
     m_connection->setItemDelegate(new VisibleDelegate(m_connection));
     m_connection->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
     m_connection->setMinimumContentsLength(leastShown);
@@ -217,10 +211,6 @@ void AlertRuleForm::buildTimes()
         tr("During quiet hours, alerts are only listed. Those still firing afterwards notify you then."));
     for (auto *time : {m_from, m_to})
         time->setDisplayFormat(u"HH:mm"_s); // seconds are not kept
-    m_from->setObjectName("alertFrom"_L1);
-    m_from->setAccessibleName(tr("Start of quiet hours"));
-    m_to->setObjectName("alertTo"_L1);
-    m_to->setAccessibleName(tr("End of quiet hours"));
     m_form->addRow(QString(),
                    inARow({m_hasHours, m_from, new QLabel(tr("to", "from one time to another"), this), m_to}, this));
     addProblem(Fault::QuietHours);
@@ -232,11 +222,8 @@ void AlertRuleForm::buildTold()
 {
     m_form->addRow(tr("Actions"), m_notify);
     m_form->addRow(QString(), m_runs);
-    m_program->setObjectName("alertProgram"_L1);
     m_program->setMaxLength(int(alertrules::longestPlace));
     m_form->addRow(tr("&Program"), m_program);
-    m_arguments->setObjectName("alertArguments"_L1);
-    m_arguments->setTabChangesFocus(true);
     m_arguments->setPlaceholderText(tr("One argument per line, for example queue={queue}"));
     m_arguments->setToolTip(tr("Placeholders: {queue}, {group}, {connection}, {rule}, {value} and {limit}. No shell is "
                                "used: each line is passed literally as one argument."));
@@ -245,8 +232,7 @@ void AlertRuleForm::buildTold()
     addProblem(Fault::Command);
     m_webhook = new WebhookFields(m_form, this);
     addProblem(Fault::Webhook);
-    m_onOutage = new QComboBox(this);
-    m_onOutage->setObjectName("alertOnOutage"_L1);
+    m_onOutage = namedWidget<QComboBox>("alertOnOutage", this);
     m_onOutage->addItem(tr("Run all of these actions"), int(OutageActions::All));
     m_onOutage->addItem(tr("Desktop notification only"), int(OutageActions::Desktop));
     m_onOutage->addItem(tr("No alert"), int(OutageActions::None));
@@ -262,8 +248,7 @@ void AlertRuleForm::buildTold()
 
 void AlertRuleForm::addProblem(Fault fault)
 {
-    auto *label = new PlainLabel(PlainLabel::Fit::Wrap, this);
-    label->setObjectName(u"alertProblem%1"_s.arg(int(fault)));
+    auto *label = wrappedLabel(u"alertProblem%1"_s.arg(int(fault)), this);
     label->setMinimumHeight(label->fontMetrics().height()); // else as high as if there were no room beside it
     m_form->addRow(QString(), label);
     m_problems[int(fault)] = label;

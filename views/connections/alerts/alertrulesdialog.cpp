@@ -5,6 +5,7 @@
 
 #include "session/profilestore.h"
 #include "triage/workspace/workspace.h"
+#include "views/common/namedparts.h"
 #include "views/connections/alerts/alertruleform.h"
 #include "views/connections/alerts/alerttexts.h"
 #include "views/common/banner.h"
@@ -38,7 +39,7 @@ AlertRulesDialog::AlertRulesDialog(AlertWatch &watch, QWidget *parent)
     , m_saved(watch.rules().rules())
     , m_rules(m_saved)
     , m_banner(hiddenBanner("alertRulesBanner", this))
-    , m_list(new QListWidget(this))
+    , m_list(namedWidget<QListWidget>("alertRules", tr("Alert rules"), this))
     , m_add(plainButton("alertAdd", tr("&New rule"), this))
     , m_remove(plainButton("alertRemove", tr("Remo&ve"), this))
     , m_suggest(plainButton("alertSuggest", tr("Add &suggested rules"), this))
@@ -47,9 +48,7 @@ AlertRulesDialog::AlertRulesDialog(AlertWatch &watch, QWidget *parent)
     , m_empty(wrappedLabel("alertRulesEmpty", this))
     , m_try(plainButton("alertTry", tr("&Test rule"), this))
 {
-    setObjectName("alertRulesDialog"_L1);
-    setAttribute(Qt::WA_DeleteOnClose);
-    setWindowTitle(tr("Alert rules"));
+    setUpDialog(this, "alertRulesDialog", tr("Alert rules"));
     buildLayout();
     connect(m_list, &QListWidget::currentRowChanged, this, &AlertRulesDialog::chooseRow);
     connect(m_list, &QListWidget::itemChanged, this, [this](const QListWidgetItem *item) {
@@ -83,8 +82,6 @@ AlertRulesDialog::AlertRulesDialog(AlertWatch &watch, QWidget *parent)
 
 QWidget *AlertRulesDialog::buildList()
 {
-    m_list->setObjectName("alertRules"_L1);
-    m_list->setAccessibleName(tr("Alert rules"));
     m_list->setTextElideMode(Qt::ElideRight);
     m_list->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     auto *remove = new QAction(m_list);
@@ -115,11 +112,9 @@ void AlertRulesDialog::buildLayout()
     m_area->setWidgetResizable(true);
     m_area->setFrameShape(QFrame::NoFrame);
     m_try->setToolTip(tr("Trigger the rule's notification, program and webhook, marked as a test"));
-    auto *buttons = new QDialogButtonBox(QDialogButtonBox::Save | QDialogButtonBox::Cancel, this);
+    auto *buttons = dialogButtons(this, QDialogButtonBox::Save | QDialogButtonBox::Cancel, [this] { save(); });
     m_save = buttons->button(QDialogButtonBox::Save);
     m_save->setObjectName("alertSave"_L1);
-    connect(buttons, &QDialogButtonBox::accepted, this, [this] { save(); });
-    connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
     auto *side = buildList();
     auto *right = new QVBoxLayout;
     right->setSpacing(style::gap);

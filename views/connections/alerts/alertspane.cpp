@@ -4,6 +4,7 @@
 #include "views/connections/alerts/alertspane.h"
 
 #include "base/core/displaytime.h"
+#include "views/common/namedparts.h"
 #include "views/connections/alerts/acknowledgedialog.h"
 #include "views/connections/alerts/alerttexts.h"
 #include "views/common/banner.h"
@@ -25,20 +26,6 @@ using namespace Qt::StringLiterals;
 
 namespace dlo {
 
-namespace {
-
-QToolButton *buttonOf(QAction *action, QWidget *parent)
-{
-    auto *button = new QToolButton(parent);
-    button->setDefaultAction(action);
-    button->setObjectName(action->objectName() + "Button"_L1);
-    button->setToolButtonStyle(Qt::ToolButtonTextOnly);
-    button->setAccessibleName(action->text().remove(u'&').remove(u'…'));
-    return button;
-}
-
-} // namespace
-
 AlertsPane::AlertsPane(AlertWatch &watch, QWidget *parent)
     : QWidget(parent)
     , m_watch(watch)
@@ -46,23 +33,24 @@ AlertsPane::AlertsPane(AlertWatch &watch, QWidget *parent)
     , m_elsewhere(
           new PlainLabel(tr("Another window monitors one of these connections. Its new alerts are listed there."),
                          PlainLabel::Fit::Wrap, this))
-    , m_table(new QTableView(this))
+    , m_table(namedWidget<QTableView>("alertsTable", tr("Alerts"), this))
     , m_empty(wrappedLabel("alertsEmpty", this,
                            tr("No alerts. Rules can alert you to a high DLQ depth, a new failure cause or a "
                               "redriven message that fails again.")))
-    , m_acknowledge(add("alertsAcknowledge", tr("&Acknowledge…"), tr("Acknowledge with an optional note (Enter)")))
-    , m_letters(add("alertsLetters", tr("Show messa&ges"), tr("Show this queue's dead letters")))
-    , m_chart(add("alertsChart", tr("Show in &chart"), tr("Show this queue's DLQ depth over time")))
-    , m_rules(add("alertsRules", tr("Alert r&ules…"), tr("Configure alert conditions and actions")))
+    , m_acknowledge(
+          namedAction("alertsAcknowledge", tr("&Acknowledge…"), tr("Acknowledge with an optional note (Enter)"), this))
+    , m_letters(namedAction("alertsLetters", tr("Show messa&ges"), tr("Show this queue's dead letters"), this))
+    , m_chart(namedAction("alertsChart", tr("Show in &chart"), tr("Show this queue's DLQ depth over time"), this))
+    , m_rules(namedAction("alertsRules", tr("Alert r&ules…"), tr("Configure alert conditions and actions"), this))
 {
     setObjectName("alertsPane"_L1);
     buildTable();
     auto *row = new QHBoxLayout;
     row->setSpacing(style::gap);
     for (auto *action : {m_acknowledge, m_letters, m_chart})
-        row->addWidget(buttonOf(action, this));
+        row->addWidget(textButtonFor(action, this));
     row->addStretch(1);
-    row->addWidget(buttonOf(m_rules, this));
+    row->addWidget(textButtonFor(m_rules, this));
     m_empty->setAlignment(Qt::AlignCenter);
     style::setMuted(m_empty);
     style::setPageBackground(this);
@@ -107,18 +95,8 @@ AlertsPane::AlertsPane(AlertWatch &watch, QWidget *parent)
     refill();
 }
 
-QAction *AlertsPane::add(const char *name, const QString &text, const QString &tip)
-{
-    auto *action = new QAction(text, this);
-    action->setObjectName(QLatin1StringView(name));
-    action->setToolTip(tip);
-    return action;
-}
-
 void AlertsPane::buildTable()
 {
-    m_table->setObjectName("alertsTable"_L1);
-    m_table->setAccessibleName(tr("Alerts"));
     m_table->setModel(&m_model);
     setUpPageTable(m_table);
     m_table->setSelectionMode(QAbstractItemView::ExtendedSelection);

@@ -36,7 +36,6 @@ protected:
 
 private:
     void buildTable();
-    QAction *add(const char *name, const QString &text, const QString &tip);
     void refill();
     void reflect();
     void askToAcknowledge();

@@ -3,6 +3,8 @@
 
 #include "views/connections/alerts/durationfield.h"
 
+#include "views/common/namedparts.h"
+
 #include <QComboBox>
 #include <QHBoxLayout>
 #include <QSignalBlocker>
@@ -21,16 +23,12 @@ constexpr int largestAmount = 10'000'000;
 
 DurationField::DurationField(const QString &objectName, const QString &name, QWidget *parent)
     : QWidget(parent)
-    , m_number(new QSpinBox(this))
-    , m_unit(new QComboBox(this))
+    , m_number(namedWidget<QSpinBox>(QString(objectName + "Number"_L1), name, this))
+    , m_unit(namedWidget<QComboBox>(QString(objectName + "Unit"_L1), tr("%1, unit", "name of a field").arg(name), this))
 {
     setObjectName(objectName);
-    m_number->setObjectName(objectName + "Number"_L1);
-    m_number->setAccessibleName(name);
     m_number->setRange(0, largestAmount);
     m_number->setGroupSeparatorShown(true);
-    m_unit->setObjectName(objectName + "Unit"_L1);
-    m_unit->setAccessibleName(tr("%1, unit", "name of a field").arg(name));
     m_unit->addItems({tr("seconds"), tr("minutes"), tr("hours"), tr("days")});
     setFocusProxy(m_number);
     auto *row = innerRow(this, 4);

@@ -5,6 +5,7 @@
 
 #include "monitoring/alerts/alertwebhook.h"
 #include "base/core/typedvalue.h"
+#include "views/common/namedparts.h"
 #include "views/common/text/visibletext.h"
 #include "views/common/dialogparts.h"
 
@@ -24,14 +25,12 @@ WebhookFields::WebhookFields(QFormLayout *form, QWidget *parent)
     : QObject(parent)
     , m_form(form)
     , m_enabled(checkBox("alertPosts", tr("Call a &webhook"), parent))
-    , m_format(new QComboBox(parent))
+    , m_format(namedWidget<QComboBox>("alertFormat", tr("Webhook format"), parent))
     , m_test(plainButton("alertSendTest", tr("Send test"), parent))
-    , m_url(new QLineEdit(parent))
+    , m_url(namedWidget<QLineEdit>("alertUrl", parent))
     , m_keyLabel(new QLabel(parent))
-    , m_key(new QLineEdit(parent))
+    , m_key(namedWidget<QLineEdit>("alertKey", parent))
 {
-    m_format->setObjectName("alertFormat"_L1);
-    m_format->setAccessibleName(tr("Webhook format"));
     m_format->addItem(u"JSON"_s, int(WebhookFormat::Json));
     m_format->addItem(u"Slack"_s, int(WebhookFormat::Slack));
     m_format->addItem(u"Microsoft Teams"_s, int(WebhookFormat::Teams));
@@ -43,10 +42,8 @@ WebhookFields::WebhookFields(QFormLayout *form, QWidget *parent)
     row->addWidget(m_test);
     row->addStretch(1);
     form->addRow(QString(), row);
-    m_url->setObjectName("alertUrl"_L1);
     m_url->setMaxLength(int(alertrules::longestPlace));
     form->addRow(tr("&URL"), m_url);
-    m_key->setObjectName("alertKey"_L1);
     m_key->setEchoMode(QLineEdit::Password);
     m_keyLabel->setBuddy(m_key);
     form->addRow(m_keyLabel, m_key);

@@ -10,6 +10,7 @@
 #include "session/session.h"
 #include "views/common/banner.h"
 #include "views/common/dialogparts.h"
+#include "views/common/namedparts.h"
 #include "views/common/style.h"
 #include "views/editor/text/editorpane.h"
 #include "views/messages/message/maskedtabs.h"
@@ -71,16 +72,14 @@ BlockingMessageDialog::BlockingMessageDialog(Session &session, const Blockage &b
     , m_session(&session)
     , m_blockages{blockage}
     , m_heading(wrappedLabel("blockingMessageHeading", this))
-    , m_partition(new QComboBox(this))
+    , m_partition(namedWidget<QComboBox>("blockingMessagePartition", tr("Partition"), this))
     , m_position(wrappedLabel("blockingMessagePosition", this))
     , m_banner(hiddenBanner("blockingMessageBanner", this))
     , m_retry(new QAction(tr("Try again"), this))
-    , m_tabs(new QTabWidget(this))
+    , m_tabs(namedWidget<QTabWidget>("blockingMessageTabs", this))
     , m_headers(new HeadersView(m_tabs))
 {
-    setObjectName("blockingMessageDialog");
-    setWindowTitle(tr("Blocking message"));
-    setAttribute(Qt::WA_DeleteOnClose);
+    setUpDialog(this, "blockingMessageDialog", tr("Blocking message"));
     setFontWeight(m_heading, QFont::DemiBold);
     m_banner->setClosable(false);
 
@@ -88,8 +87,6 @@ BlockingMessageDialog::BlockingMessageDialog(Session &session, const Blockage &b
                          [&blockage](const Blockage &other) {
                              return other.queue == blockage.queue && other.partition != blockage.partition;
                          });
-    m_partition->setObjectName("blockingMessagePartition");
-    m_partition->setAccessibleName(tr("Partition"));
     m_partition->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
     m_partition->setMinimumContentsLength(16);
     for (const Blockage &each : m_blockages)
@@ -99,7 +96,6 @@ BlockingMessageDialog::BlockingMessageDialog(Session &session, const Blockage &b
     auto *editor = new PayloadEditor(m_tabs);
     m_payload = new PayloadViews(editor, new EditorPane(editor, m_tabs), m_tabs);
     m_headers->setBlocked(tr("These headers are read-only."));
-    m_tabs->setObjectName("blockingMessageTabs");
     m_tabs->setDocumentMode(true);
     m_tabs->addTab(m_payload, tr("&Payload"));
     m_tabs->addTab(m_headers, tr("&Headers"));

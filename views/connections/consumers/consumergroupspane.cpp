@@ -5,6 +5,7 @@
 
 #include "session/session.h"
 #include "views/common/dialogparts.h"
+#include "views/common/namedparts.h"
 #include "views/common/pointerhold.h"
 #include "views/common/rowtable.h"
 #include "views/connections/consumers/blockedcell.h"
@@ -29,7 +30,7 @@ namespace dlo {
 ConsumerGroupsPane::ConsumerGroupsPane(QWidget *parent)
     : QWidget(parent)
     , m_actions(u"consumerGroup"_s, this)
-    , m_table(new QTableView(this))
+    , m_table(namedWidget<QTableView>("consumerGroupsTable", tr("Consumer groups"), this))
     , m_empty(wrappedLabel("consumerGroupsEmpty"_L1, this))
     , m_stack(new QStackedLayout)
     , m_note(wrappedLabel("consumerGroupsNote"_L1, this))
@@ -49,14 +50,8 @@ ConsumerGroupsPane::ConsumerGroupsPane(QWidget *parent)
     status->addWidget(m_note, 1);
     status->addWidget(m_cancel);
     auto *buttons = new QHBoxLayout;
-    for (QAction *action : m_actions.all()) {
-        auto *button = new QToolButton(this);
-        button->setDefaultAction(action);
-        button->setObjectName(action->objectName() + "Button"_L1);
-        button->setToolButtonStyle(Qt::ToolButtonTextOnly);
-        button->setAccessibleName(action->iconText().remove(u'…'));
-        buttons->addWidget(button);
-    }
+    for (QAction *action : m_actions.all())
+        buttons->addWidget(textButtonFor(action, this));
     buttons->addStretch(1);
     auto *column = new QVBoxLayout(this);
     column->setContentsMargins(0, 8, 0, 8);
@@ -80,8 +75,6 @@ ConsumerGroupsPane::~ConsumerGroupsPane()
 
 void ConsumerGroupsPane::buildTable()
 {
-    m_table->setObjectName(u"consumerGroupsTable"_s);
-    m_table->setAccessibleName(tr("Consumer groups"));
     m_table->setModel(&m_model);
     m_table->setItemDelegate(new ConsumerGroupDelegate(m_model, m_table));
     setUpPageTable(m_table);
@@ -248,8 +241,7 @@ void ConsumerGroupsPane::sizeColumns()
 
 void ConsumerGroupsPane::showMenu(const QPoint &at)
 {
-    auto *menu = new QMenu(this);
-    menu->setObjectName(u"consumerGroupsMenu"_s);
+    auto *menu = namedWidget<QMenu>("consumerGroupsMenu", this);
     menu->setAttribute(Qt::WA_DeleteOnClose);
     menu->setToolTipsVisible(true);
     if (!m_model.blockages(selectedRow().row()).empty())

@@ -5,6 +5,7 @@
 
 #include "brokers/retrytime.h"
 #include "session/session.h"
+#include "views/common/namedparts.h"
 #include "views/common/style.h"
 #include "views/common/text/visibletext.h"
 #include "triage/notes/decisionstore.h"
@@ -34,10 +35,8 @@ AnswersSection::AnswersSection(Answers answers, Session &session, DecisionStore 
                    tr("Reviews and commands rely on these answers. Clear one to be asked again."))
     , m_store(store)
     , m_answers(std::move(answers))
-    , m_list(new QListWidget(this))
+    , m_list(namedWidget<QListWidget>("queueAnswers", tr("Saved answers"), this))
 {
-    m_list->setObjectName(u"queueAnswers"_s);
-    m_list->setAccessibleName(tr("Saved answers"));
     m_list->setSpacing(style::smallGap);
     for (const QueueAnswers::Answer &answer : m_answers)
         (new QListWidgetItem(visible(answer.queue + u": "_s + answer.text()), m_list))->setCheckState(Qt::Checked);

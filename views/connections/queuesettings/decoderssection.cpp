@@ -6,6 +6,7 @@
 #include "base/core/job.h"
 #include "session/session.h"
 #include "views/common/filefield.h"
+#include "views/common/namedparts.h"
 #include "views/common/plainlabel.h"
 #include "views/common/text/decodersentences.h"
 #include "views/common/text/schemafilesentences.h"
@@ -32,19 +33,16 @@ DecodersSection::DecodersSection(const QStringList &queues, std::vector<DecoderI
     , m_shown(std::move(shown))
     , m_queue(new QComboBox)
     , m_steps(new PlainLabel(PlainLabel::Fit::Wrap, this))
-    , m_command(new QLineEdit)
+    , m_command(namedWidget<QLineEdit>("decodersCommand", nullptr))
     , m_secret(new QCheckBox(tr("&Treat its output as decrypted, and keep it off the disk")))
     , m_schema(new FileField(u"decodersSchema"_s, tr("Schema file"),
                              tr("Schemas (*.proto *.desc *.pb *.binpb *.protoset *.avsc);;All files (*)")))
-    , m_type(new QLineEdit)
-    , m_ids(new QLineEdit)
+    , m_type(namedWidget<QLineEdit>("decodersType", nullptr))
+    , m_ids(namedWidget<QLineEdit>("decodersSchemaIds", nullptr))
     , m_problem(wrappedLabel("decodersProblem", this))
 {
-    m_command->setObjectName("decodersCommand"_L1);
     m_command->setPlaceholderText(tr("A program and its arguments, without a shell"));
-    m_ids->setObjectName("decodersSchemaIds"_L1);
     m_ids->setPlaceholderText(tr("Needed if the messages name several"));
-    m_type->setObjectName("decodersType"_L1);
     m_type->setPlaceholderText(tr("Needed if the schema has several"));
     m_steps->setAlignment(Qt::AlignLeading | Qt::AlignVCenter);
     std::erase_if(m_shown, [](DecoderId id) { return decoder::nameOf(id).isEmpty(); });

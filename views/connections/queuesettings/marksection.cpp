@@ -8,6 +8,7 @@
 #include "views/common/banner.h"
 #include "views/common/dialogparts.h"
 #include "views/common/fieldlimit.h"
+#include "views/common/namedparts.h"
 #include "views/common/visibledelegate.h"
 
 #include <QComboBox>
@@ -26,11 +27,10 @@ MarkSection::MarkSection(const QString &queue, Session &session, ProfileStore &p
     , m_profiles(profiles)
     , m_queue(queue)
     , m_risk(queuemarking::riskOf(session.queues(), queue))
-    , m_mark(new QComboBox(this))
-    , m_destination(new QComboBox(this))
+    , m_mark(namedWidget<QComboBox>("markKind", this))
+    , m_destination(namedWidget<QComboBox>("markDestination", this))
     , m_warning(hiddenBanner("markWarning", this))
 {
-    m_mark->setObjectName(u"markKind"_s);
     // In the order of Mark.
     m_mark->addItems({tr("No mark"), tr("DLQ"), tr("Live, so that checks do not take it for an error queue")});
     if (const Queue *known = findQueue(queue); known && known->marked)
@@ -57,7 +57,6 @@ void MarkSection::listDestinations()
             names += each.name;
     }
     names.sort();
-    m_destination->setObjectName(u"markDestination"_s);
     m_destination->setItemDelegate(new VisibleDelegate(m_destination));
     m_destination->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
     m_destination->setEditable(true);
@@ -134,9 +133,8 @@ QCoro::Task<QString> MarkSection::save()
 AddQueueSection::AddQueueSection(Session &session, ProfileStore &profiles)
     : QueueSection(session, {}, tr("Adds an existing queue to this connection. Nothing changes on the broker."))
     , m_profiles(profiles)
-    , m_queue(new QLineEdit(this))
+    , m_queue(namedWidget<QLineEdit>("addQueueName", this))
 {
-    m_queue->setObjectName(u"addQueueName"_s);
     m_queue->setPlaceholderText(tr("Name, ID, URL or ARN"));
     fieldlimit::guard(m_queue);
     m_form->addRow(tr("&Queue:"), m_queue);

@@ -5,6 +5,7 @@
 
 #include "session/session.h"
 #include "views/common/dialogparts.h"
+#include "views/common/namedparts.h"
 #include "views/common/text/sentences.h"
 #include "views/common/text/visibletext.h"
 
@@ -19,9 +20,9 @@ namespace dlo {
 PolicySection::PolicySection(const QString &queue, Session &session)
     : QueueSection(session, tr("Redrive policy"),
                    tr("Where the broker moves a message that was received too often. Saving changes the broker."))
-    , m_queue(new QComboBox(this))
-    , m_deadLetters(new QComboBox(this))
-    , m_count(new QSpinBox(this))
+    , m_queue(namedWidget<QComboBox>("policyQueue", this))
+    , m_deadLetters(namedWidget<QComboBox>("policyDeadLetters", this))
+    , m_count(namedWidget<QSpinBox>("policyCount", tr("Maximum receives before a message goes to the DLQ"), this))
     , m_now(wrappedLabel("policyNow"_L1, this))
     , m_note(wrappedLabel("policyNote"_L1, this))
 {
@@ -35,11 +36,7 @@ PolicySection::PolicySection(const QString &queue, Session &session)
         for (const QString &name : std::as_const(names))
             box->addItem(visible(name), name);
     }
-    m_queue->setObjectName("policyQueue"_L1);
-    m_deadLetters->setObjectName("policyDeadLetters"_L1);
-    m_count->setObjectName("policyCount"_L1);
     m_count->setRange(1, 1000);
-    m_count->setAccessibleName(tr("Maximum receives before a message goes to the DLQ"));
     m_form->addRow(tr("Source &queue:"), m_queue);
     m_form->addRow(m_now);
     m_form->addRow(tr("&DLQ:"), m_deadLetters);

@@ -5,6 +5,7 @@
 
 #include "session/session.h"
 #include "views/common/growtofit.h"
+#include "views/common/namedparts.h"
 #include "views/common/pageparts.h"
 #include "views/common/theme.h"
 #include "views/connections/queuesettings/queuesection.h"
@@ -23,18 +24,15 @@ namespace dlo {
 QueueDialog::QueueDialog(const QString &title, const QString &subject, Session &session, QWidget *parent)
     : QDialog(parent)
     , m_session(&session)
-    , m_tabs(new QTabWidget(this))
+    , m_tabs(namedWidget<QTabWidget>("queueTabs", this))
     , m_status(wrappedLabel("queueStatus", this))
 {
-    setObjectName(u"queueDialog"_s);
-    setAttribute(Qt::WA_DeleteOnClose);
-    setWindowTitle(title);
-    m_tabs->setObjectName(u"queueTabs"_s);
+    setUpDialog(this, "queueDialog", title);
     m_tabs->setDocumentMode(true);
     m_tabs->setTabBarAutoHide(true);
     m_tabs->tabBar()->setAccessibleName(title);
     m_status->hide();
-    auto *buttons = new QDialogButtonBox(QDialogButtonBox::Save | QDialogButtonBox::Cancel, this);
+    auto *buttons = dialogButtons(this, QDialogButtonBox::Save | QDialogButtonBox::Cancel, [this] { save(); });
     m_save = buttons->button(QDialogButtonBox::Save);
     m_save->setObjectName(u"queueConfirm"_s);
     m_cancel = buttons->button(QDialogButtonBox::Cancel);
@@ -42,9 +40,7 @@ QueueDialog::QueueDialog(const QString &title, const QString &subject, Session &
     column->addWidget(m_tabs, 1);
     column->addWidget(m_status);
     column->addWidget(buttons);
-    connect(buttons, &QDialogButtonBox::accepted, this, [this] { save(); });
     connect(m_tabs, &QTabWidget::currentChanged, this, [this] { growToFit(*this); });
-    connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
     connect(&session, &QObject::destroyed, this, &QDialog::reject);
 }
 

@@ -6,6 +6,7 @@
 #include "brokers/retrytime.h"
 #include "session/session.h"
 #include "views/common/fieldlimit.h"
+#include "views/common/namedparts.h"
 #include "views/common/text/visibletext.h"
 
 #include <QComboBox>
@@ -23,12 +24,10 @@ RetryTimeSection::RetryTimeSection(const QString &selected, Session &session, Pr
              "show this, verification uses your time. If it is too short, a redrive can be reported as held and still "
              "fail."))
     , m_profiles(profiles)
-    , m_queue(new QComboBox(this))
-    , m_time(new QLineEdit(this))
+    , m_queue(namedWidget<QComboBox>("retryTimeQueue", this))
+    , m_time(namedWidget<QLineEdit>("retryTime", this))
 {
-    m_queue->setObjectName(u"retryTimeQueue"_s);
     m_queue->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
-    m_time->setObjectName(u"retryTime"_s);
     m_time->setPlaceholderText(tr("Such as 90s or 10m; empty for the default"));
     fieldlimit::guard(m_time);
     listQueues(selected);

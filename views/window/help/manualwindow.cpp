@@ -7,6 +7,7 @@
 #include "views/common/banner.h"
 #include "views/common/colours.h"
 #include "views/common/dialogparts.h"
+#include "views/common/namedparts.h"
 
 #include <QAbstractTextDocumentLayout>
 #include <QAction>
@@ -27,26 +28,20 @@ namespace dlo {
 
 ManualWindow::ManualWindow(QWidget *parent)
     : QWidget(parent, Qt::Window)
-    , m_search(new QLineEdit(this))
-    , m_list(new QListWidget(this))
-    , m_text(new QTextBrowser(this))
+    , m_search(namedWidget<QLineEdit>("manualSearch", tr("Search the manual"), this))
+    , m_list(namedWidget<QListWidget>("manualPages", tr("Pages and search results"), this))
+    , m_text(namedWidget<QTextBrowser>("manualText", tr("Manual page"), this))
     , m_notice(hiddenBanner("manualNotice", this))
     , m_back(new QAction(tr("&Back"), this))
 {
     setObjectName(u"manualWindow"_s);
     setWindowTitle(tr("Manual – Dead Letter Office"));
     setAttribute(Qt::WA_WindowPropagation); // the main window's text size
-    m_search->setObjectName(u"manualSearch"_s);
-    m_search->setAccessibleName(tr("Search the manual"));
     m_search->setPlaceholderText(tr("Search the manual"));
     m_search->setClearButtonEnabled(true);
-    m_list->setObjectName(u"manualPages"_s);
-    m_list->setAccessibleName(tr("Pages and search results"));
     m_list->setWordWrap(true);
     m_list->setSpacing(2);
     m_list->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
-    m_text->setObjectName(u"manualText"_s);
-    m_text->setAccessibleName(tr("Manual page"));
     m_text->setOpenLinks(false);
     m_notice->dismiss();
     m_back->setObjectName(u"manualBack"_s);

@@ -7,6 +7,7 @@
 #include "base/core/job.h"
 #include "triage/sharing/incident.h"
 #include "views/common/dialogparts.h"
+#include "views/common/namedparts.h"
 #include "views/common/style.h"
 #include "views/messages/export/tickettext.h"
 #include "views/common/text/causetexts.h"
@@ -27,9 +28,7 @@ namespace dlo {
 IncidentDialog::IncidentDialog(const Incident &incident, QWidget *parent)
     : QDialog(parent)
 {
-    setObjectName("incidentDialog"_L1);
-    setAttribute(Qt::WA_DeleteOnClose);
-    setWindowTitle(tr("Incident"));
+    setUpDialog(this, "incidentDialog", tr("Incident"));
     const QString source = incident.head.source.connection.left(100);
     auto *title = wrappedLabel("incidentTitle"_L1, this, tr("Incident on %1").arg(visible(source)));
     style::setFont(title, style::Text::Headline);
@@ -42,7 +41,7 @@ IncidentDialog::IncidentDialog(const Incident &incident, QWidget *parent)
         facts << tr("runs may be missing");
     auto *causes = readOnlyTextBox("incidentCauses"_L1, tr("Notes, fixes and runs"), this);
     causes->document()->setDocumentMargin(style::gap);
-    auto *buttons = new QDialogButtonBox(QDialogButtonBox::Close, this);
+    auto *buttons = dialogButtons(this, QDialogButtonBox::Close, &QDialog::accept);
     auto *column = dialogColumn(this);
     column->addWidget(title);
     column->addWidget(wrappedLabel("incidentFacts"_L1, this, facts.join(u" · "_s)));
@@ -55,8 +54,6 @@ IncidentDialog::IncidentDialog(const Incident &incident, QWidget *parent)
     buttons->addButton(tr("Continue on the &broker"), QDialogButtonBox::AcceptRole)
         ->setObjectName("incidentContinue"_L1);
     column->addWidget(buttons);
-    connect(buttons, &QDialogButtonBox::accepted, this, &QDialog::accept);
-    connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
     onWorker(causesText, incident).then(causes, [causes](const QString &text) { causes->setPlainText(text); });
     resize(44 * fontMetrics().height(), 26 * fontMetrics().height());
 }

@@ -7,6 +7,7 @@
 #include "session/profilestore.h"
 #include "triage/workspace/workspace.h"
 #include "views/common/dialogparts.h"
+#include "views/common/namedparts.h"
 #include "views/common/plainlabel.h"
 #include "views/common/text/visibletext.h"
 
@@ -22,16 +23,13 @@ namespace dlo {
 IncidentSourceDialog::IncidentSourceDialog(Workspace &workspace, const QString &queue, QWidget *parent)
     : QDialog(parent)
     , m_connection(new QComboBox(this))
-    , m_queue(new QComboBox(this))
+    , m_queue(namedWidget<QComboBox>("incidentSourceQueue", this))
 {
-    setObjectName("incidentSource"_L1);
-    setAttribute(Qt::WA_DeleteOnClose);
-    setWindowTitle(tr("Choose a connection"));
+    setUpDialog(this, "incidentSource", tr("Choose a connection"));
     for (const ConnectionProfile &profile : workspace.profiles().profiles()) {
         if (!isFileConnection(profile))
             m_connection->addItem(visible(profile.name), profile.id);
     }
-    m_queue->setObjectName("incidentSourceQueue"_L1);
     m_queue->setEditable(true);
     m_queue->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
     m_queue->setEditText(queue);
@@ -39,7 +37,7 @@ IncidentSourceDialog::IncidentSourceDialog(Workspace &workspace, const QString &
     auto *form = new QFormLayout;
     form->addRow(tr("Co&nnection:"), m_connection);
     form->addRow(tr("DL&Q:"), m_queue);
-    auto *buttons = new QDialogButtonBox(QDialogButtonBox::Open | QDialogButtonBox::Cancel, this);
+    auto *buttons = dialogButtons(this, QDialogButtonBox::Open | QDialogButtonBox::Cancel, &QDialog::accept);
     auto *column = dialogColumn(this);
     column->addWidget(wrappedLabel("incidentSourceNote"_L1, this,
                                    m_connection->count() > 0
@@ -63,8 +61,6 @@ IncidentSourceDialog::IncidentSourceDialog(Workspace &workspace, const QString &
     };
     connect(m_connection, &QComboBox::currentIndexChanged, this, listQueues);
     connect(m_queue, &QComboBox::editTextChanged, this, updateButton);
-    connect(buttons, &QDialogButtonBox::accepted, this, &QDialog::accept);
-    connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
     listQueues();
     updateButton();
     resize(28 * fontMetrics().height(), sizeHint().height());

@@ -11,6 +11,7 @@
 #include "triage/workspace/workspace.h"
 #include "triage/sharing/filebroker.h"
 #include "views/common/dialogparts.h"
+#include "views/common/namedparts.h"
 #include "views/common/windowactions.h"
 #include "views/connections/connectiontreepane.h"
 #include "views/messages/list/letterspane.h"
@@ -178,9 +179,7 @@ void LinkController::chooseConnection(const DeepLink &link, const std::function<
                        tr("If you trust that address, add a connection to it and try again.")});
 
     auto *dialog = new QDialog(m_window);
-    dialog->setObjectName("linkConnection"_L1);
-    dialog->setAttribute(Qt::WA_DeleteOnClose);
-    dialog->setWindowTitle(tr("Choose a connection"));
+    setUpDialog(dialog, "linkConnection", tr("Choose a connection"));
     auto *list = new QListWidget(dialog);
     list->setAccessibleName(tr("Connections"));
     for (const ConnectionProfile &profile : candidates)
@@ -188,14 +187,12 @@ void LinkController::chooseConnection(const DeepLink &link, const std::function<
                                   descriptorFor(profile.kind).addressText(profile.url)}
                           .join(u" · "_s));
     list->setCurrentRow(0);
-    auto *buttons = new QDialogButtonBox(QDialogButtonBox::Open | QDialogButtonBox::Cancel, dialog);
+    auto *buttons = dialogButtons(dialog, QDialogButtonBox::Open | QDialogButtonBox::Cancel, &QDialog::accept);
     auto *column = dialogColumn(dialog);
     column->addWidget(
         wrappedLabel("linkBroker"_L1, dialog, tr("Which of your connections leads to %1?").arg(linkedBroker(link))));
     column->addWidget(list);
     column->addWidget(buttons);
-    connect(buttons, &QDialogButtonBox::accepted, dialog, &QDialog::accept);
-    connect(buttons, &QDialogButtonBox::rejected, dialog, &QDialog::reject);
     connect(list, &QListWidget::doubleClicked, dialog, &QDialog::accept);
     connect(dialog, &QDialog::accepted, this,
             [list, candidates, chosen] { chosen(candidates.at(size_t(list->currentRow())).id); });

@@ -3,6 +3,7 @@
 
 #include "views/window/tray/closingquestion.h"
 
+#include "views/common/namedparts.h"
 #include "views/common/plainlabel.h"
 #include "views/common/dialogparts.h"
 
@@ -20,9 +21,7 @@ ClosingQuestion::ClosingQuestion(bool hasTray, QWidget *parent)
     , m_lines(wrappedLabel("closingLines", this))
     , m_ends(checkBox("closingEnds", tr("&Quit when finished"), this))
 {
-    setAttribute(Qt::WA_DeleteOnClose);
-    setObjectName("closingQuestion"_L1);
-    setWindowTitle(tr("Unfinished tasks"));
+    setUpDialog(this, "closingQuestion", tr("Unfinished tasks"));
     auto *what = new PlainLabel(tr("Dead Letter Office must keep running to finish:"), PlainLabel::Fit::Wrap, this);
     setFontWeight(what, QFont::Bold);
     auto *tray
