@@ -62,8 +62,7 @@
 #include "views/window/editcommands.h"
 #include "views/window/journalnotice.h"
 #include "views/window/limitationnotice.h"
-#include "views/window/listdeferral.h"
-#include "views/window/summaryupdater.h"
+#include "views/window/tabloader.h"
 #include "views/window/menus.h"
 #include "views/window/panenavigator.h"
 #include "views/window/preferencesdialog.h"
@@ -154,8 +153,7 @@ MainWindow::~MainWindow()
 
 void MainWindow::addPages()
 {
-    new ListDeferral(m_workspace, *m_layout);
-    new SummaryUpdater(m_workspace, *m_layout);
+    new TabLoader(m_workspace, *m_layout);
     m_layout->setSidebar(m_services.tree);
     m_layout->setPage(Page::Start, [this] {
         auto *start = new StartPage(m_workspace.profiles(), m_actions->newConnection, m_actions->practice, this);
