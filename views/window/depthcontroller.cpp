@@ -14,17 +14,16 @@
 
 namespace dlo {
 
-DepthController::DepthController(Workspace &workspace, DepthPane &pane, std::function<LettersPane &()> letters,
-                                 QObject *parent)
+DepthController::DepthController(Workspace &workspace, DepthPane &pane, LettersPane &letters, QObject *parent)
     : QObject(parent)
     , m_workspace(workspace)
     , m_pane(pane)
-    , m_letters(std::move(letters))
+    , m_letters(letters)
     , m_marks(new RunMarks(workspace.journal(), pane, this))
 {
     connect(&pane, &DepthPane::rangeChosen, this, &DepthController::filterList);
     connect(&pane, &DepthPane::messagesRequested, this, &DepthController::messagesRequested);
-    connect(pane.view(), &DepthChartView::brushDismissed, this, [this] { m_letters().clearFailedBetween(); });
+    connect(pane.view(), &DepthChartView::brushDismissed, this, [this] { m_letters.clearFailedBetween(); });
     connect(&workspace, &Workspace::currentChanged, this, &DepthController::follow);
     follow(workspace.current());
 }
@@ -41,13 +40,13 @@ void DepthController::setAlerts(AlertWatch &alerts)
 void DepthController::filterList(qint64 from, qint64 to)
 {
     if (!m_listConnection) {
-        m_listConnection = connect(&m_letters(), &LettersPane::shownChanged, this, [this, hadRange = false] mutable {
+        m_listConnection = connect(&m_letters, &LettersPane::shownChanged, this, [this, hadRange = false] mutable {
             const bool hasRange = m_workspace.current() && m_workspace.current()->letters().failedBetween();
             if (std::exchange(hadRange, hasRange) && !hasRange)
                 m_pane.view()->setBrush(std::nullopt);
         });
     }
-    m_letters().showFailedBetween(from, to, depthsums::arrivals(m_pane.drawing().total, {from, to}));
+    m_letters.showFailedBetween(from, to, depthsums::arrivals(m_pane.drawing().total, {from, to}));
 }
 
 void DepthController::follow(Session *session)

@@ -5,8 +5,6 @@
 
 #include <QObject>
 
-#include <functional>
-
 namespace dlo {
 
 class AlertWatch;
@@ -21,8 +19,7 @@ class DepthController final : public QObject
 {
     Q_OBJECT
 public:
-    //! \a letters is first called when the user selects a period.
-    DepthController(Workspace &workspace, DepthPane &pane, std::function<LettersPane &()> letters, QObject *parent);
+    DepthController(Workspace &workspace, DepthPane &pane, LettersPane &letters, QObject *parent);
 
     void setAlerts(AlertWatch &alerts);
 
@@ -37,7 +34,7 @@ private:
 
     Workspace &m_workspace;
     DepthPane &m_pane;
-    std::function<LettersPane &()> m_letters;
+    LettersPane &m_letters;
     RunMarks *m_marks;
     AlertWatch *m_alerts = nullptr;
     QMetaObject::Connection m_listConnection;

@@ -69,8 +69,7 @@ QueuePanes::QueuePanes(const WindowServices &services, LinkController &links, Co
                             .message = m_message,
                             .consumerGroups = consumers.pane()},
                            services.layout->sizes(), &services.window))
-    , m_depth(new DepthController(
-          services.workspace, *m_chart, [this]() -> LettersPane & { return *m_list; }, this))
+    , m_depth(new DepthController(services.workspace, *m_chart, *m_list, this))
     , m_fixes(new FixController(m_services.fixActions, services.workspace, *m_message, *services.redrives,
                                 *services.notes, &services.window))
     , m_copy(new LetterCopy(services.actions->copyAsLetters, services.actions->copyAsTable, *m_list, this))

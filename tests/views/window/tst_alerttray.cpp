@@ -106,8 +106,9 @@ private Q_SLOTS:
         addRule(100);
         m_fixture->addProfile(u"clo<s>ed"_s);
         sample(open({u"orders"_s, u"mail"_s}, 3));
-        QTRY_VERIFY(m_tray->icon() && m_tray->icon()->toolTip().contains(u"Dead letters: 6"_s));
-        const auto tip = m_tray->icon()->toolTip();
+        QTRY_VERIFY(m_tray->icon()
+                    && m_tray->icon()->findChild<QSystemTrayIcon *>()->toolTip().contains(u"Dead letters: 6"_s));
+        const auto tip = m_tray->icon()->findChild<QSystemTrayIcon *>()->toolTip();
         QVERIFY2(tip.contains(u"Not monitored: clo‹s›ed"_s) && !tip.contains(u'<'), qPrintable(tip));
     }
 
@@ -131,7 +132,7 @@ private Q_SLOTS:
         QTest::qWait(400);
         QCOMPARE(told.size(), 1); // once
         m_watch->acknowledge(m_watch->alerts().at(0).id, {});
-        QTRY_VERIFY(!m_tray->icon()->toolTip().contains(u"Depth"_s));
+        QTRY_VERIFY(!m_tray->icon()->findChild<QSystemTrayIcon *>()->toolTip().contains(u"Depth"_s));
     }
 
     void severalAreOneMessage()

@@ -18,6 +18,7 @@
 #include <QMenu>
 #include <QPushButton>
 #include <QSignalSpy>
+#include <QSystemTrayIcon>
 
 using namespace Qt::StringLiterals;
 using namespace dlo;
@@ -168,7 +169,7 @@ private Q_SLOTS:
         QVERIFY(!QGuiApplication::quitOnLastWindowClosed());
         for (auto *dialog : window().findChildren<QDialog *>())
             QVERIFY(!dialog->isVisible());
-        const auto tip = flow()->tray()->toolTip();
+        const auto tip = flow()->tray()->findChild<QSystemTrayIcon *>()->toolTip();
         QVERIFY2(tip.contains(u"0 of 40"_s) && !tip.contains(u'<'), qPrintable(tip));
         QVERIFY(flow()->tray()->menu()->actions().first()->text().contains(u"pay‹b›ments: 0 of 40"_s));
         QSignalSpy told(flow()->tray(), &TrayIcon::told);
@@ -189,7 +190,7 @@ private Q_SLOTS:
         press("closingTray");
         QTRY_VERIFY(flow()->isInTray());
         broker().openAll();
-        QTRY_VERIFY(flow()->tray()->toolTip().contains(u"No tasks running."_s));
+        QTRY_VERIFY(flow()->tray()->findChild<QSystemTrayIcon *>()->toolTip().contains(u"No tasks running."_s));
         QTest::qWait(0);
         QCOMPARE(m_quits, 0);
         inTray("trayQuit")->trigger();
@@ -207,7 +208,7 @@ private Q_SLOTS:
         QTRY_COMPARE(told.size(), 1);
         QVERIFY2(told.at(0).at(1).toString().startsWith(u"39 of 40 messages done."_s),
                  qPrintable(told.at(0).at(1).toString()));
-        QTRY_VERIFY(flow()->tray()->toolTip().contains(u"No tasks running."_s));
+        QTRY_VERIFY(flow()->tray()->findChild<QSystemTrayIcon *>()->toolTip().contains(u"No tasks running."_s));
         QCOMPARE(m_quits, 0);
         inTray("trayShow")->trigger();
         QTRY_VERIFY(window().isVisible());

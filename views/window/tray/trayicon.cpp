@@ -104,11 +104,6 @@ QString TrayIcon::forDesktop(const QString &text)
     return plain.size() > most ? plain.left(most) + u'…' : plain;
 }
 
-QString TrayIcon::toolTip() const
-{
-    return m_icon->toolTip();
-}
-
 void TrayIcon::show(const Situation &situation)
 {
     if (m_shown == situation && !m_icon->toolTip().isEmpty())

@@ -45,7 +45,6 @@ public:
     void tell(const QString &title, const QString &text);
     //! Its actions have the object names "trayShow", "trayPause", "trayResume" and "trayQuit".
     [[nodiscard]] QMenu *menu() const { return m_menu.get(); }
-    [[nodiscard]] QString toolTip() const;
 
     //! \a text with no character in it that could be markup.
     [[nodiscard]] static QString forDesktop(const QString &text);
