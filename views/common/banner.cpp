@@ -78,6 +78,16 @@ void Banner::show(Kind kind, const sentences::Message &message, QAction *action,
     QAccessible::updateAccessibility(&event);
 }
 
+void Banner::showIfChanged(Kind kind, const sentences::Message &message, QAction *action)
+{
+    if (std::exchange(m_state, message.what) == message.what)
+        return;
+    if (message.what.isEmpty())
+        dismiss();
+    else
+        show(kind, message, action);
+}
+
 void Banner::dismiss()
 {
     if (isHidden())

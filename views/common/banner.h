@@ -29,6 +29,8 @@ public:
     //! Replaces what was shown. \a action and the \a other way are not owned; their buttons follow text and enabled
     //! state.
     void show(Kind kind, const sentences::Message &message, QAction *action = nullptr, QAction *other = nullptr);
+    //! For a lasting state: what the user has closed stays closed until Message::what changes. An empty one dismisses.
+    void showIfChanged(Kind kind, const sentences::Message &message, QAction *action = nullptr);
     void dismiss();
     //! False: it stays until dismiss() is called. True at first.
     void setClosable(bool closable);
@@ -46,6 +48,7 @@ private:
     void applyColours();
 
     Kind m_kind = Kind::Info;
+    QString m_state; //!< of showIfChanged()
     PlainLabel *m_text;
     PlainLabel *m_next;
     QToolButton *m_action;

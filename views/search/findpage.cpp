@@ -130,12 +130,7 @@ void FindPage::showSearch(const FindQuery &query, const FindCoverage &coverage)
         QAccessible::updateAccessibility(&announcement);
     }
 
-    const QString sideEffects = findtexts::sideEffects(coverage).join(u'\n');
-    if (sideEffects.isEmpty())
-        m_sideEffects->dismiss();
-    else if (sideEffects != m_sideEffectsText)
-        m_sideEffects->show(Banner::Kind::Warning, {sideEffects, {}});
-    m_sideEffectsText = sideEffects;
+    m_sideEffects->showIfChanged(Banner::Kind::Warning, {findtexts::sideEffects(coverage).join(u'\n'), {}});
 }
 
 //! While the list is open, its entries keep their places.

@@ -56,7 +56,6 @@ private:
     CoverageNotice *m_notice;
     FindTable *m_table;
     Banner *m_sideEffects;
-    QString m_sideEffectsText;
 };
 
 } // namespace dlo

@@ -34,14 +34,7 @@ void LimitationNotice::setSession(Session *session)
 void LimitationNotice::reflect()
 {
     const Limitation *outage = m_session && m_session->isReady() ? m_session->info().outage() : nullptr;
-    const sentences::Message message = outage ? sentences::ofLimitation(*outage) : sentences::Message();
-    if (message.what == m_shown)
-        return;
-    m_shown = message.what;
-    if (outage)
-        show(Kind::Warning, message, m_retry);
-    else
-        dismiss();
+    showIfChanged(Kind::Warning, outage ? sentences::ofLimitation(*outage) : sentences::Message(), m_retry);
 }
 
 void LimitationNotice::retry()

@@ -24,7 +24,6 @@ private:
 
     QPointer<Session> m_session;
     QAction *m_retry;
-    QString m_shown; //!< a notice that the user closed stays closed until its text changes
 };
 
 } // namespace dlo

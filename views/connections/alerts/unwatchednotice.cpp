@@ -69,13 +69,7 @@ void UnwatchedNotice::refresh()
     if (!unusable.isEmpty())
         sentences += tr("These alert rules cannot fire: %1. Open the alert rules to see why.")
                          .arg(visible(namelist::quoted(unusable)));
-    const QString text = sentences.join(u' ');
-    if (std::exchange(m_text, text) == text)
-        return;
-    if (text.isEmpty())
-        dismiss();
-    else
-        show(Kind::Warning, {text, {}}, rules > 0 ? m_connect : nullptr);
+    showIfChanged(Kind::Warning, {sentences.join(u' '), {}}, rules > 0 ? m_connect : nullptr);
 }
 
 } // namespace dlo

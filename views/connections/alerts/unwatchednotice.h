@@ -30,7 +30,6 @@ private:
     AlertWatch &m_watch;
     QAction *m_connect;
     QTimer m_soon;
-    QString m_text; //!< shown last; it stays away after the user has closed it
 };
 
 } // namespace dlo
