@@ -101,28 +101,28 @@ bool DatabaseFormat::isUnusable(const Error &error) const
 
 SqlQuery::SqlQuery(Database &database, const QString &sql, const QVariantList &values)
     : m_format(database.format())
-    , m_query(database.statements().use(sql))
+    , m_query(database.prepared(sql))
 {
     for (int position = 0; const QVariant &value : values) {
         if (const auto *text = get_if<QString>(&value); text != nullptr && text->isNull())
-            m_query->bindValue(position++, u""_s);
+            m_query.bindValue(position++, u""_s);
         else if (const auto *bytes = get_if<QByteArray>(&value); bytes != nullptr && bytes->isNull())
-            m_query->bindValue(position++, ""_ba);
+            m_query.bindValue(position++, ""_ba);
         else
-            m_query->bindValue(position++, value);
+            m_query.bindValue(position++, value);
     }
-    m_query->exec();
+    m_query.exec();
 }
 
 Result<void> SqlQuery::result()
 {
-    const QSqlError error = m_query->lastError();
+    const QSqlError error = m_query.lastError();
     return error.isValid() ? fail(m_format.error(error)) : Result<void>();
 }
 
 Result<void> SqlQuery::expectRow()
 {
-    return next() ? Result<void>() : fail(m_format.error(m_query->lastError()));
+    return next() ? Result<void>() : fail(m_format.error(m_query.lastError()));
 }
 
 Database::Database(DatabaseFormat format)
@@ -236,16 +236,15 @@ Result<void> Database::connect(const QString &name, const QString &options)
     m_db = QSqlDatabase::addDatabase(u"QSQLITE"_s, QUuid::createUuid().toString());
     m_db.setDatabaseName(name);
     m_db.setConnectOptions(options);
-    m_statements = std::make_unique<Statements>(m_db);
     return m_db.open() ? Result<void>() : fail(m_format.error(m_db.lastError()));
 }
 
 void Database::close()
 {
-    if (!m_statements)
-        return;
     const QString connection = m_db.connectionName();
-    m_statements.reset();
+    if (connection.isEmpty())
+        return;
+    m_statements.clear();
     m_db.close();
     m_db = QSqlDatabase();
     QSqlDatabase::removeDatabase(connection);
@@ -268,10 +267,19 @@ Result<void> Database::run(QSqlQuery &query) const
 
 Result<QVariant> Database::value(const QString &statement)
 {
-    auto query = m_statements->use(statement);
-    if (!query->exec() || !query->next())
-        return fail(m_format.error(query->lastError()));
-    return query->value(0);
+    SqlQuery rows = query(statement);
+    return rows.expectRow().transform([&rows] { return rows.value(0); });
+}
+
+//! A statement that cannot be prepared says so when it is executed.
+QSqlQuery &Database::prepared(const QString &sql)
+{
+    Statement &kept = m_statements.try_emplace(sql, m_db).first->second;
+    if (!kept.isPrepared) { // what was in the way may have passed
+        kept.query.setForwardOnly(true);
+        kept.isPrepared = kept.query.prepare(sql);
+    }
+    return kept.query;
 }
 
 //! Whether the database is empty. Fails if it has content that is not of this format.

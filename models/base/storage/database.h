@@ -4,19 +4,19 @@
 #pragma once
 
 #include "base/core/result.h"
-#include "base/storage/statements.h"
 
 #include <QSqlDatabase>
 #include <QSqlError>
 #include <QStringList>
 #include <QVariantList>
+#include <QSqlQuery>
 
 #include <chrono>
 #include <functional>
-#include <memory>
 #include <optional>
 #include <type_traits>
 #include <vector>
+#include <unordered_map>
 
 namespace dlo {
 
@@ -76,11 +76,13 @@ class SqlQuery
 {
 public:
     SqlQuery(Database &database, const QString &sql, const QVariantList &values);
+    ~SqlQuery() { m_query.finish(); } //!< so that no read stays open
+    Q_DISABLE_COPY_MOVE(SqlQuery)
 
-    [[nodiscard]] bool next() { return m_query->next(); }
-    [[nodiscard]] const QSqlQuery &row() { return *m_query; }
-    [[nodiscard]] QVariant value(int column) { return m_query->value(column); }
-    [[nodiscard]] QVariant value(QAnyStringView column) { return m_query->value(column); }
+    [[nodiscard]] bool next() { return m_query.next(); }
+    [[nodiscard]] const QSqlQuery &row() { return m_query; }
+    [[nodiscard]] QVariant value(int column) { return m_query.value(column); }
+    [[nodiscard]] QVariant value(QAnyStringView column) { return m_query.value(column); }
 
     [[nodiscard]] Result<void> result();
     //! \a value, unless the statement has failed.
@@ -94,8 +96,8 @@ public:
     [[nodiscard]] Result<bool> hasRow() { return result(next()); }
     //! The first column of the first row; 0 without a row.
     [[nodiscard]] Result<qint64> number() { return result(next() ? value(0).toLongLong() : 0); }
-    [[nodiscard]] Result<bool> changedRows() { return result(m_query->numRowsAffected() > 0); }
-    [[nodiscard]] Result<qint64> insertedId() { return result(m_query->lastInsertId().toLongLong()); }
+    [[nodiscard]] Result<bool> changedRows() { return result(m_query.numRowsAffected() > 0); }
+    [[nodiscard]] Result<qint64> insertedId() { return result(m_query.lastInsertId().toLongLong()); }
     //! What \a read makes of each row.
     template <typename Read>
     [[nodiscard]] auto list(Read read)
@@ -108,7 +110,7 @@ public:
 
 private:
     const DatabaseFormat &m_format;
-    Statements::Use m_query;
+    QSqlQuery &m_query;
 };
 
 /*! A connection to an SQLite file of this program: mode 0600, checked and migrated when it is
@@ -136,7 +138,6 @@ public:
 
     [[nodiscard]] const DatabaseFormat &format() const { return m_format; }
     [[nodiscard]] const QSqlDatabase &sql() const { return m_db; }
-    [[nodiscard]] Statements &statements() { return *m_statements; }
     [[nodiscard]] SqlQuery query(const QString &sql, const QVariantList &values = {}) { return {*this, sql, values}; }
     //! For a statement without rows.
     [[nodiscard]] Result<void> run(const QString &sql, const QVariantList &values)
@@ -151,6 +152,19 @@ public:
     [[nodiscard]] Result<QVariant> value(const QString &statement);
 
 private:
+    friend class SqlQuery;
+
+    struct Statement
+    {
+        explicit Statement(const QSqlDatabase &db)
+            : query(db)
+        { }
+
+        QSqlQuery query;
+        bool isPrepared = false;
+    };
+
+    [[nodiscard]] QSqlQuery &prepared(const QString &sql);
     [[nodiscard]] Result<void> connect(const QString &name, const QString &options);
     [[nodiscard]] Result<void> checkOrigin(qint64 application, qint64 version) const;
     [[nodiscard]] Result<void> checkHeader(const QString &file) const;
@@ -161,7 +175,7 @@ private:
 
     DatabaseFormat m_format;
     QSqlDatabase m_db;
-    std::unique_ptr<Statements> m_statements;
+    std::unordered_map<QString, Statement> m_statements; //!< kept, because preparing costs more than most answers
 };
 
 } // namespace dlo

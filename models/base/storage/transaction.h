@@ -19,26 +19,24 @@ public:
     ~Transaction()
     {
         if (m_open)
-            std::ignore = run(QStringLiteral("ROLLBACK")); // SQLite may have done so already
+            std::ignore = m_database.run(QStringLiteral("ROLLBACK"), {}); // SQLite may have done so already
     }
     Q_DISABLE_COPY_MOVE(Transaction)
 
     [[nodiscard]] Result<void> begin()
     {
-        auto begun = run(QStringLiteral("BEGIN IMMEDIATE"));
+        auto begun = m_database.run(QStringLiteral("BEGIN IMMEDIATE"), {});
         m_open = begun.has_value();
         return begun;
     }
     [[nodiscard]] Result<void> commit()
     {
-        auto committed = run(QStringLiteral("COMMIT"));
+        auto committed = m_database.run(QStringLiteral("COMMIT"), {});
         m_open = m_open && !committed;
         return committed;
     }
 
 private:
-    [[nodiscard]] Result<void> run(const QString &sql) { return m_database.run(*m_database.statements().use(sql)); }
-
     Database &m_database;
     bool m_open = false;
 };
