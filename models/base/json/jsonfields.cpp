@@ -5,140 +5,88 @@
 
 #include "base/json/jsonpointer.h"
 #include "base/json/jsonstring.h"
+#include "base/json/jsonindex.h"
 
 namespace dlo {
 
 namespace {
 
-class FieldWalk
+JsonField::Type fieldTypeOf(const JsonIndex &json, JsonIndex::Token value)
 {
-public:
-    FieldWalk(JsonFields &result, const QString &filter)
-        : m_result(result)
-        , m_filter(filter)
-    { }
+    using enum JsonField::Type;
+    if (json.isContainer(value))
+        return json.isArray(value) ? EmptyArray : EmptyObject;
+    if (json.kind(value) == JsonTokenKind::Literal)
+        return json.isNull(value) ? Null : Boolean;
+    return json.isString(value) ? Text : Number;
+}
 
-    void walk(const std::vector<JsonToken> &tokens)
-    {
-        for (std::size_t i = 0; i < tokens.size(); ++i) {
-            const auto &token = tokens[i];
-            const auto next = i + 1 < tokens.size() ? std::optional(tokens[i + 1]) : std::nullopt;
-            switch (token.kind) {
-            case JsonTokenKind::OpenObject:
-            case JsonTokenKind::OpenArray:
-                open(token, *next);
-                break;
-            case JsonTokenKind::CloseObject:
-            case JsonTokenKind::CloseArray:
-                m_open.pop_back();
-                break;
-            case JsonTokenKind::String:
-                if (next && next->kind == JsonTokenKind::Colon) {
-                    name(token);
-                } else {
-                    add(token, JsonField::Type::Text);
-                }
-                break;
-            case JsonTokenKind::Number:
-                add(token, JsonField::Type::Number);
-                break;
-            case JsonTokenKind::Literal:
-                add(token, m_result.text[token.offset] == 'n' ? JsonField::Type::Null : JsonField::Type::Boolean);
-                break;
-            case JsonTokenKind::Colon:
-                break;
-            case JsonTokenKind::Comma:
-                if (m_open.back().isArray) {
-                    ++m_open.back().index;
-                }
-                break;
-            }
-        }
-    }
+QString shownFieldValue(QByteArrayView value)
+{
+    constexpr qsizetype mostBytes = 4 * JsonFields::maxShown; // four bytes make a character at most
+    const QString shown = QString::fromUtf8(value.left(mostBytes));
+    const bool isCut = value.size() > mostBytes || shown.size() > JsonFields::maxShown;
+    return isCut ? QString(shown.left(JsonFields::maxShown) + u'…') : shown;
+}
 
-private:
+//! Calls visit(pointer, value) for each value that holds no others, in the order of the text.
+template <typename Visit>
+void forEachLeaf(const JsonIndex &json, Visit visit)
+{
     struct Container
     {
         bool isArray;
         qsizetype pointerSize; //!< up to and without the place in this container
         qsizetype index = 0;
     };
-
-    void open(const JsonToken &token, const JsonToken &next)
-    {
-        enter();
-        const bool isArray = token.kind == JsonTokenKind::OpenArray;
-        if (closesContainer(next.kind)) {
-            add({token.kind, token.offset, next.offset + next.size - token.offset},
-                isArray ? JsonField::Type::EmptyArray : JsonField::Type::EmptyObject, true);
+    std::vector<Container> open;
+    QString pointer;
+    const auto stepTo = [&](const QString &name) {
+        pointer.truncate(open.back().pointerSize);
+        pointer += jsonpointer::step(name);
+    };
+    for (JsonIndex::Token token = 0; token < json.count(); ++token) {
+        if (closesContainer(json.kind(token))) {
+            open.pop_back();
+        } else if (json.isName(token)) {
+            stepTo(QString::fromUtf8(jsonstring::unescape(json.token(token), jsonstring::LoneSurrogate::Replace)));
+        } else if (json.beginsValue(token)) {
+            if (!open.empty() && open.back().isArray)
+                stepTo(QString::number(open.back().index++));
+            if (!json.isContainer(token) || json.isEmpty(token))
+                visit(pointer, token);
+            if (json.isContainer(token))
+                open.push_back({json.isArray(token), pointer.size()});
         }
-        m_open.push_back({isArray, m_pointer.size()});
     }
-
-    //! The pointer of the value that begins here.
-    void enter()
-    {
-        if (m_open.empty() || !m_open.back().isArray) {
-            return; // name() did it
-        }
-        m_pointer.truncate(m_open.back().pointerSize);
-        m_pointer += u'/';
-        m_pointer += QString::number(m_open.back().index);
-    }
-
-    void name(const JsonToken &token)
-    {
-        m_pointer.truncate(m_open.back().pointerSize);
-        m_pointer += jsonpointer::step(
-            QString::fromUtf8(jsonstring::unescape(view(token), jsonstring::LoneSurrogate::Replace)));
-    }
-
-    void add(const JsonToken &token, JsonField::Type type, bool entered = false)
-    {
-        if (!entered) {
-            enter();
-        }
-        ++m_result.total;
-        if (!m_filter.isEmpty() && !m_pointer.contains(m_filter, Qt::CaseInsensitive)
-            && !QString::fromUtf8(view(token)).contains(m_filter, Qt::CaseInsensitive)) {
-            return;
-        }
-        ++m_result.matching;
-        if (qsizetype(m_result.fields.size()) >= JsonFields::maxFields || m_bytes >= JsonFields::maxBytes) {
-            return;
-        }
-        // Four bytes make a character at most.
-        const auto shown = QString::fromUtf8(view(token).first(std::min(token.size, 4 * JsonFields::maxShown)));
-        const bool cut = token.size > 4 * JsonFields::maxShown || shown.size() > JsonFields::maxShown;
-        const auto value = cut ? shown.left(JsonFields::maxShown) + u'…' : shown;
-        m_bytes += 2 * (m_pointer.size() + value.size());
-        m_result.fields.push_back(
-            {.pointer = m_pointer, .type = type, .value = value, .offset = token.offset, .size = token.size});
-    }
-
-    [[nodiscard]] QByteArrayView view(const JsonToken &token) const
-    {
-        return QByteArrayView(m_result.text).sliced(token.offset, token.size);
-    }
-
-    JsonFields &m_result;
-    QString m_filter;
-    QString m_pointer;
-    std::vector<Container> m_open;
-    qsizetype m_bytes = 0;
-};
+}
 
 } // namespace
 
 JsonFields JsonFields::of(const QByteArray &text, const QString &filter)
 {
+    const auto json = JsonIndex::of(text);
+    if (!json)
+        return {.text = text, .error = json.error()};
     JsonFields result{.text = text};
-    const auto tokens = jsontext::tokenize(text);
-    if (!tokens) {
-        result.error = tokens.error();
-        return result;
-    }
-    FieldWalk(result, filter).walk(*tokens);
+    qsizetype bytes = 0;
+    forEachLeaf(*json, [&](const QString &pointer, JsonIndex::Token token) {
+        const QByteArrayView value = json->value(token);
+        ++result.total;
+        if (!filter.isEmpty() && !pointer.contains(filter, Qt::CaseInsensitive)
+            && !QString::fromUtf8(value).contains(filter, Qt::CaseInsensitive))
+            return;
+        ++result.matching;
+        if (std::ssize(result.fields) >= maxFields || bytes >= maxBytes)
+            return;
+        const QString shown = shownFieldValue(value);
+        bytes += 2 * (pointer.size() + shown.size());
+        result.fields.push_back({.pointer = pointer,
+                                 .type = fieldTypeOf(*json, token),
+                                 .value = shown,
+                                 .offset = json->begin(token),
+                                 .size = value.size()});
+    });
     return result;
 }
 
