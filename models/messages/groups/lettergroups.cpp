@@ -7,35 +7,33 @@
 #include "messages/groups/groupreader.h"
 
 #include <QHash>
+#include <QVarLengthArray>
 
 #include <algorithm>
-#include <limits>
 #include <numeric>
+#include <ranges>
 
 namespace dlo {
 
 namespace {
 
-constexpr quint32 noGroup = std::numeric_limits<quint32>::max();
 constexpr size_t cancelEvery = 256; // letters
 
-//! What one thread found out about its letters.
-struct Part
+//! A group while it is counted. There may be a million, so only those that are told get a set of queues.
+struct CountedGroup
 {
-    std::vector<LetterGroup> groups = {}; //!< by the reader's numbers
-    std::vector<quint32> numberOf = {}; //!< in the whole, of each of them
+    LetterGroup group = {};
+    QVarLengthArray<const QString *, 1> queues = {}; //!< with repeats; the messages of a block share their names
 };
 
-//! What is kept of each letter between the two times that they are looked at: where the letters are in memory is all
-//! over the place.
-struct Seen
-{
-    std::vector<quint32> group = {};
-    std::vector<const QString *> queue = {};
-};
+//! Of the letters of one thread, by its reader's numbers, or of all.
+using CountedGroups = std::vector<CountedGroup>;
 
-void add(LetterGroup &group, const LetterEntry &letter)
+void add(CountedGroup &counted, const LetterEntry &letter)
 {
+    auto &[group, queues] = counted;
+    if (queues.isEmpty() || queues.back() != &letter.queue())
+        queues.append(&letter.queue());
     ++group.count;
     group.bytes += letter.payload().value_or(QByteArrayView()).size();
     const auto at = letter.failedAt() ? letter.failureTime() : letter.ageFrom();
@@ -45,10 +43,10 @@ void add(LetterGroup &group, const LetterEntry &letter)
     group.last = std::max(group.last.value_or(*at), *at);
 }
 
-Part readPart(const LetterSnapshot &snapshot, const GroupBy &by, const Chunk &chunk, Seen &seen,
-              const std::atomic_bool &cancelled)
+CountedGroups readPart(const LetterSnapshot &snapshot, const GroupBy &by, const Chunk &chunk,
+                       const std::atomic_bool &cancelled)
 {
-    Part part;
+    CountedGroups part;
     GroupReader reader(by, snapshot.search.decoder());
     for (size_t row = chunk.from; row < chunk.to; ++row) {
         if (row % cancelEvery == 0 && cancelled)
@@ -58,14 +56,10 @@ Part readPart(const LetterSnapshot &snapshot, const GroupBy &by, const Chunk &ch
             continue;
         const quint32 number = reader.numberOf(letter);
 
-        if (number >= part.groups.size())
-            part.groups.emplace_back();
-        add(part.groups[number], letter);
-        seen.group[row] = number;
-        seen.queue[row] = &letter.queue();
+        if (number >= part.size())
+            part.push_back({.group = {.value = reader.groups()[number]}});
+        add(part[number], letter);
     }
-    for (size_t number = 0; number < part.groups.size(); ++number)
-        part.groups[number].value = reader.groups()[number];
     return part;
 }
 
@@ -79,27 +73,21 @@ void join(LetterGroup &into, const LetterGroup &from)
         into.last = std::max(into.last.value_or(*from.last), *from.last);
 }
 
-//! All groups, as they come; the parts get to know where theirs are.
-std::vector<LetterGroup> joined(std::vector<Part> &parts)
+//! All groups, as they come.
+CountedGroups joined(std::vector<CountedGroups> &parts)
 {
-    std::vector<LetterGroup> groups;
-    QHash<QByteArray, quint32> numbers;
-    for (Part &part : parts) {
-        part.numberOf.reserve(part.groups.size());
-        for (LetterGroup &group : part.groups) {
-            const auto known = numbers.constFind(group.value.key);
-            if (known != numbers.cend()) {
-                join(groups[*known], group);
-                part.numberOf.push_back(*known);
-                continue;
-            }
-            const auto number = quint32(groups.size());
-            numbers.insert(group.value.key, number);
-            part.numberOf.push_back(number);
-            groups.push_back(std::move(group));
+    CountedGroups all;
+    QHash<QByteArray, size_t> numbers;
+    for (CountedGroup &counted : parts | std::views::join) {
+        if (const auto known = numbers.constFind(counted.group.value.key); known != numbers.cend()) {
+            join(all[*known].group, counted.group);
+            all[*known].queues.append(counted.queues.data(), counted.queues.size());
+        } else {
+            numbers.insert(counted.group.value.key, all.size());
+            all.push_back(std::move(counted));
         }
     }
-    return groups;
+    return all;
 }
 
 bool isLarger(const LetterGroup &a, const LetterGroup &b)
@@ -109,40 +97,24 @@ bool isLarger(const LetterGroup &a, const LetterGroup &b)
     return a.value.text != b.value.text ? a.value.text < b.value.text : a.value.key < b.value.key;
 }
 
-//! Puts the largest first into \a result; the place of each there, or noGroup.
-std::vector<quint32> arrange(std::vector<LetterGroup> groups, LetterGroups &result)
+//! Puts the largest first into \a result.
+void arrange(CountedGroups all, LetterGroups &result)
 {
-    std::vector<quint32> order(groups.size());
+    std::vector<quint32> order(all.size());
     std::iota(order.begin(), order.end(), 0U);
-    std::ranges::sort(order, [&](quint32 a, quint32 b) { return isLarger(groups[a], groups[b]); });
-    std::vector<quint32> place(groups.size(), noGroup);
-    result.groups.reserve(std::min(groups.size(), LetterGroups::mostGroups));
+    std::ranges::sort(order, [&](quint32 a, quint32 b) { return isLarger(all[a].group, all[b].group); });
+    result.groups.reserve(std::min(all.size(), LetterGroups::mostGroups));
     for (const quint32 number : order) {
-        LetterGroup &group = groups[number];
+        auto &[group, queues] = all[number];
         result.letters += group.count;
         if (result.groups.size() == LetterGroups::mostGroups) {
             ++result.untoldGroups;
             result.untoldLetters += group.count;
             continue;
         }
-        place[number] = quint32(result.groups.size());
+        for (const QString *queue : queues)
+            group.queues.insert(*queue);
         result.groups.push_back(std::move(group));
-    }
-    return place;
-}
-
-void addQueues(LetterGroups &result, const std::vector<Part> &parts, const std::vector<Chunk> &chunks,
-               const std::vector<quint32> &place, const Seen &seen)
-{
-    std::vector<const QString *> last(result.groups.size()); // the messages of a block share their names
-    for (const Chunk &chunk : chunks) {
-        for (size_t row = chunk.from; row < chunk.to; ++row) {
-            if (seen.group[row] == noGroup)
-                continue;
-            const quint32 to = place[parts[chunk.number].numberOf[seen.group[row]]];
-            if (to != noGroup && std::exchange(last[to], seen.queue[row]) != seen.queue[row])
-                result.groups[to].queues.insert(*seen.queue[row]);
-        }
     }
 }
 
@@ -162,18 +134,14 @@ bool LetterGroups::hasSeveral() const
 std::optional<LetterGroups> groupLetters(const LetterSnapshot &snapshot, const GroupBy &by, QThreadPool &pool,
                                          const std::atomic_bool &cancelled)
 {
-    const size_t count = snapshot.letters->size();
-    const auto chunks = chunksOf(count, pool);
-    std::vector<Part> parts(chunks.size());
-    Seen seen{.group = std::vector<quint32>(count, noGroup), .queue = std::vector<const QString *>(count)};
+    const auto chunks = chunksOf(snapshot.letters->size(), pool);
+    std::vector<CountedGroups> parts(chunks.size());
     forEachChunk(pool, chunks,
-                 [&](const Chunk &chunk) { parts[chunk.number] = readPart(snapshot, by, chunk, seen, cancelled); });
+                 [&](const Chunk &chunk) { parts[chunk.number] = readPart(snapshot, by, chunk, cancelled); });
     if (cancelled)
         return std::nullopt;
     LetterGroups result{.by = by};
-    const auto place = arrange(joined(parts), result);
-
-    addQueues(result, parts, chunks, place, seen);
+    arrange(joined(parts), result);
     return cancelled ? std::nullopt : std::optional(std::move(result));
 }
 
