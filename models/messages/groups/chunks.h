@@ -24,18 +24,22 @@ struct Chunk
     size_t to = 0; //!< behind the last
 };
 
+[[nodiscard]] inline std::vector<Chunk> chunksOfSize(size_t count, size_t size)
+{
+    std::vector<Chunk> chunks;
+    chunks.reserve(count / size + 1);
+    for (size_t from = 0; from < count; from += size)
+        chunks.push_back({.number = chunks.size(), .from = from, .to = std::min(from + size, count)});
+    return chunks;
+}
+
 //! \a count rows in stretches for the threads of \a pool, a few for each, as they are not all equally quick.
 [[nodiscard]] inline std::vector<Chunk> chunksOf(size_t count, const QThreadPool &pool)
 {
     constexpr size_t least = 4096;
     constexpr size_t forEachThread = 4;
     const size_t wanted = size_t(std::max(pool.maxThreadCount(), 1)) * forEachThread;
-    const size_t size = std::max(least, (count + wanted - 1) / wanted);
-    std::vector<Chunk> chunks;
-    chunks.reserve(count / size + 1);
-    for (size_t from = 0; from < count; from += size)
-        chunks.push_back({.number = chunks.size(), .from = from, .to = std::min(from + size, count)});
-    return chunks;
+    return chunksOfSize(count, std::max(least, (count + wanted - 1) / wanted));
 }
 
 /*! Calls \a work for each chunk, on this thread and on those of \a pool that are free, and returns when all is done.

@@ -3,7 +3,6 @@
 
 #include "messages/list/letterordering.h"
 
-#include <QSemaphore>
 #include <QThreadPool>
 #include <QThread>
 
@@ -37,35 +36,23 @@ void LetterOrdering::run(QThreadPool &pool, const std::function<void()> &offered
         if (!m_cancelled && m_sorter.test((*m_letters)[row]) == Observed::Yes)
             m_foundFirst.push_back(row);
     }
-    // Only threads that are there and idle: this one waits for them, so none may wait for it.
-    QSemaphore helped;
-    int helpers = 0;
-    while (helpers + 1 < pool.maxThreadCount() && pool.tryStart([this, &helped] {
-        search();
-        helped.release();
-    }))
-        ++helpers;
-    for (size_t number = m_next++; number < m_found.size() && !m_cancelled; number = m_next++) {
-        searchPiece(number);
-        offerEarly(offered);
-    }
-    helped.acquire(helpers);
+    const QThread *const own = QThread::currentThread();
+    forEachChunk(pool, chunksOfSize(m_letters->size() - m_from, piece), [&](const Chunk &chunk) {
+        if (m_cancelled)
+            return;
+        searchPiece(chunk);
+        if (QThread::currentThread() == own)
+            offerEarly(offered);
+    });
     finish();
 }
 
-void LetterOrdering::search()
+void LetterOrdering::searchPiece(const Chunk &chunk)
 {
-    for (size_t number = m_next++; number < m_found.size() && !m_cancelled; number = m_next++)
-        searchPiece(number);
-}
-
-void LetterOrdering::searchPiece(size_t number)
-{
-    const size_t end = std::min(m_letters->size(), m_from + (number + 1) * piece);
     qsizetype untested = 0;
-    m_found[number] = m_sorter.filter(*m_letters, m_from + number * piece, end, m_cancelled, untested);
+    m_found[chunk.number] = m_sorter.filter(*m_letters, m_from + chunk.from, m_from + chunk.to, m_cancelled, untested);
     m_untested += untested;
-    m_done[number].store(true, std::memory_order_release);
+    m_done[chunk.number].store(true, std::memory_order_release);
     QThread::yieldCurrentThread(); // all cores search: the window is not to wait for the end of a time slice
 }
 

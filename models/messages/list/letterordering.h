@@ -4,6 +4,7 @@
 #pragma once
 
 #include "messages/list/lettersorter.h"
+#include "messages/groups/chunks.h"
 
 #include <QElapsedTimer>
 
@@ -50,8 +51,7 @@ public:
 private:
     static constexpr size_t piece = 256; //!< letters
 
-    void search();
-    void searchPiece(size_t number);
+    void searchPiece(const Chunk &chunk);
     void offerEarly(const std::function<void()> &offered);
     void finish();
     [[nodiscard]] Rows foundSoFar() const;
@@ -62,7 +62,6 @@ private:
     Early m_early;
     std::atomic_bool m_cancelled = false;
     std::atomic<qsizetype> m_untested = 0;
-    std::atomic<size_t> m_next = 0; //!< piece
     std::vector<Rows> m_found; //!< of each piece
     std::unique_ptr<std::atomic_bool[]> m_done; //!< of each piece
     Rows m_foundFirst; //!< of Early::first
