@@ -6,6 +6,7 @@
 #include "base/core/errorcode.h"
 #include "base/platform/console.h"
 #include "base/platform/files.h"
+#include "base/json/utf8.h"
 
 #include <QBuffer>
 #include <QCoreApplication>
@@ -78,24 +79,6 @@ public:
     }
 };
 
-bool beginsCharacter(char byte)
-{
-    return (uchar(byte) & 0xc0U) != 0x80U;
-}
-
-//! Moves the line and column of \a position past \a text.
-void movePast(FileFault &position, QByteArrayView text)
-{
-    if (text.isEmpty()) // lastIndexOf() would look at the byte after it
-        return;
-    if (const auto feed = text.lastIndexOf('\n'); feed >= 0) {
-        position.line += text.count('\n');
-        position.column = 1;
-        text = text.sliced(feed + 1);
-    }
-    position.column += std::ranges::count_if(text, beginsCharacter);
-}
-
 } // namespace
 
 FileFault FileFault::at(const QString &file, QByteArrayView text, qsizetype offset, const QString &sentence)
@@ -103,7 +86,7 @@ FileFault FileFault::at(const QString &file, QByteArrayView text, qsizetype offs
     FileFault fault{.file = file, .detail = sentence};
     if (offset >= 0) {
         fault.line = fault.column = 1;
-        movePast(fault, text.first(std::min(offset, text.size())));
+        utf8::movePast(fault.line, fault.column, text.first(std::min(offset, text.size())));
     }
     return fault;
 }
@@ -312,16 +295,8 @@ std::optional<FileFault> checkUtf8(QByteArrayView text, const QString &file, qin
 {
     if (text.isValidUtf8())
         return std::nullopt;
-    qsizetype at = 0;
-    while (at < text.size()) {
-        const auto lead = uchar(text[at]);
-        const qsizetype size = lead < 0x80 ? 1 : lead < 0xe0 ? 2 : lead < 0xf0 ? 3 : 4;
-        if (size > 1 && (at + size > text.size() || !text.sliced(at, size).isValidUtf8()))
-            break;
-        at += size;
-    }
     FileFault fault{.cause = Cause::NotUtf8, .file = file, .line = firstLine, .column = 1};
-    movePast(fault, text.first(at));
+    utf8::movePast(fault.line, fault.column, text.first(utf8::firstInvalid(text)));
     return fault;
 }
 
@@ -381,7 +356,7 @@ QByteArray TextReader::takeText()
     if (valid < m_bytes.size())
         text = recoded(m_bytes.first(valid), encoding, Encoding::Utf8);
     m_bytes.remove(0, valid);
-    movePast(m_position, text);
+    utf8::movePast(m_position.line, m_position.column, text);
     constexpr qsizetype longestCharacter = 4;
     if (!m_fault && m_bytes.size() >= (m_ended ? 1 : longestCharacter)) {
         m_position.cause = Cause::BrokenEncoding;

@@ -92,6 +92,19 @@ inline char *write(char *to, char32_t code)
     return count;
 }
 
+//! Moves a position, whose \a column counts characters from 1, past \a text.
+inline void movePast(qint64 &line, qint64 &column, QByteArrayView text)
+{
+    if (text.isEmpty()) // Qt 6.8's lastIndexOf() would look at the byte after it
+        return;
+    if (const auto feed = text.lastIndexOf('\n'); feed >= 0) {
+        line += std::ranges::count(text, '\n');
+        column = 1;
+        text = text.sliced(feed + 1);
+    }
+    column += characters(text);
+}
+
 //! UTF-16 units of valid UTF-8.
 [[nodiscard]] inline qsizetype utf16Units(QByteArrayView text)
 {

@@ -22,18 +22,6 @@ bool isJsonSpace(int byte)
     return byte == ' ' || byte == '\n' || byte == '\t' || byte == '\r';
 }
 
-void movePosition(qint64 &line, qint64 &column, QByteArrayView over)
-{
-    if (over.isEmpty()) // Qt 6.8's lastIndexOf() would look at the byte after it
-        return;
-    if (const auto feed = over.lastIndexOf('\n'); feed >= 0) {
-        line += std::ranges::count(over, '\n');
-        column = 1;
-        over = over.sliced(feed + 1);
-    }
-    column += utf8::characters(over);
-}
-
 //! How many bytes continue a string, with whole escapes. A payload or a stack trace has hundreds of those.
 qsizetype stringPartOf(QByteArrayView bytes)
 {
@@ -48,7 +36,8 @@ qsizetype stringPartOf(QByteArrayView bytes)
 FileFault JsonRecords::Record::faultAt(qsizetype offset, const QString &sentence) const
 {
     FileFault fault{.line = line, .column = column, .detail = sentence};
-    movePosition(fault.line, fault.column, QByteArrayView(bytes).first(std::clamp<qsizetype>(offset, 0, bytes.size())));
+    utf8::movePast(fault.line, fault.column,
+                   QByteArrayView(bytes).first(std::clamp<qsizetype>(offset, 0, bytes.size())));
     return fault;
 }
 
@@ -75,7 +64,7 @@ bool JsonRecords::fill()
 void JsonRecords::take(qsizetype size, Record *into)
 {
     const auto bytes = QByteArrayView(m_buffer).sliced(m_at, size);
-    movePosition(m_line, m_column, bytes);
+    utf8::movePast(m_line, m_column, bytes);
     m_at += size;
     if (!into)
         return;
