@@ -434,7 +434,7 @@ private Q_SLOTS:
         const QByteArray stored = contentsOf(file(u"letters.csv"_s));
         QVERIFY(stored.startsWith(csv));
         for (const DeadLetter &letter : imported->plan.letters) {
-            const QByteArray row = lettercsv::row(letter).bytes;
+            const QByteArray row = lettercsv::row(letter).bytes();
             QVERIFY2(stored.contains(row), row.constData());
             csv += row;
         }

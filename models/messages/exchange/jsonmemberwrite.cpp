@@ -118,8 +118,7 @@ void appendReal(QByteArray &out, QByteArrayView name, const std::optional<double
 
 void appendFlag(QByteArray &out, QByteArrayView name, bool flag)
 {
-    appendName(out, name);
-    out += flag ? "true" : "false";
+    appendToken(out, name, flag ? "true" : "false");
 }
 
 void appendBytes(QByteArray &out, QByteArrayView name, QByteArrayView bytes)

@@ -16,7 +16,7 @@ QByteArray lettercsv::header(const CsvColumns *more)
     return row.bytes();
 }
 
-lettercsv::Row lettercsv::row(const DeadLetter &letter, const CsvColumns *more)
+CsvRow lettercsv::row(const DeadLetter &letter, const CsvColumns *more)
 {
     CsvRow row;
     row.text(letter.rowId);
@@ -29,7 +29,7 @@ lettercsv::Row lettercsv::row(const DeadLetter &letter, const CsvColumns *more)
     row.number(letter.payload.isPresent() ? std::optional<qint64>(letter.payload.size()) : std::nullopt);
     if (more)
         more->add(row, letter);
-    return {.bytes = row.bytes(), .shortened = row.isShortened()};
+    return row;
 }
 
 } // namespace dlo

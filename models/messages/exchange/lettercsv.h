@@ -32,12 +32,7 @@ namespace lettercsv {
 
 //! \a more: null for none.
 [[nodiscard]] QByteArray header(const CsvColumns *more = nullptr);
-struct Row
-{
-    QByteArray bytes = {};
-    bool shortened = false; //!< a text was cut
-};
-[[nodiscard]] Row row(const DeadLetter &letter, const CsvColumns *more = nullptr);
+[[nodiscard]] CsvRow row(const DeadLetter &letter, const CsvColumns *more = nullptr);
 
 } // namespace lettercsv
 

@@ -106,8 +106,8 @@ Result<void> LetterSink::add(const DeadLetter &letter, const std::optional<QByte
     Result<void> done;
     if (format() == ExportFormat::Csv) {
         const auto row = lettercsv::row(letter, m_what.columns.get());
-        m_outcome.shortened += row.shortened ? 1 : 0;
-        done = addRow(m_rowFilter(row.bytes));
+        m_outcome.shortened += row.isShortened() ? 1 : 0;
+        done = addRow(m_rowFilter(row.bytes()));
     } else {
         const auto use = payloadUse(letter, m_what.decrypted);
         done = m_writer.add(letter, use, decoded);

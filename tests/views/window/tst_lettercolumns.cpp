@@ -317,12 +317,13 @@ private Q_SLOTS:
         letter.expiresAt = 0;
         letter.payload = Slice::of(R"({"a":-1.50,"b":"=1,x"})");
         QVERIFY(lettercsv::header(columns.get()).endsWith(",size,\"expires at\",\"/a\",\"$.b\"\r\n"));
-        QVERIFY(lettercsv::row(letter, columns.get()).bytes.endsWith(",1970-01-01T00:00:00.000Z,-1.50,\"'=1,x\"\r\n"));
+        QVERIFY(
+            lettercsv::row(letter, columns.get()).bytes().endsWith(",1970-01-01T00:00:00.000Z,-1.50,\"'=1,x\"\r\n"));
         letter.payload = Slice::of("no JSON");
-        QVERIFY(lettercsv::row(letter, columns.get()).bytes.endsWith("Z,,\r\n"));
+        QVERIFY(lettercsv::row(letter, columns.get()).bytes().endsWith("Z,,\r\n"));
         letter.payload = Slice::of(R"({"a":1,"b":"secret"})");
         letter.protection = Protection::DecryptedByBroker;
-        QVERIFY(lettercsv::row(letter, columns.get()).bytes.endsWith("Z,,\r\n"));
+        QVERIFY(lettercsv::row(letter, columns.get()).bytes().endsWith("Z,,\r\n"));
         QVERIFY(!LetterCsvColumns::of({}, false));
     }
 

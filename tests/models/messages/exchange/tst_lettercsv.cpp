@@ -40,7 +40,7 @@ QString errorCell(const QString &error)
 {
     DeadLetter letter;
     letter.error = error;
-    return cellsOf(lettercsv::row(letter).bytes).at(5);
+    return cellsOf(lettercsv::row(letter).bytes()).at(5);
 }
 
 } // namespace
@@ -64,10 +64,10 @@ private Q_SLOTS:
         QCOMPARE(cellsOf(lettercsv::header(columns.get())).mid(8),
                  (QStringList{u"state"_s, u"handled by"_s, u"handled at"_s, u"handled reason"_s}));
         DeadLetter letter;
-        QCOMPARE(cellsOf(lettercsv::row(letter, columns.get()).bytes).mid(8),
+        QCOMPARE(cellsOf(lettercsv::row(letter, columns.get()).bytes()).mid(8),
                  (QStringList{u"open"_s, QString(), QString(), QString()}));
         letter.handling = {HandledState::Discarded, u"ada"_s, 1000, u"=old, test"_s};
-        QCOMPARE(cellsOf(lettercsv::row(letter, columns.get()).bytes).mid(8),
+        QCOMPARE(cellsOf(lettercsv::row(letter, columns.get()).bytes()).mid(8),
                  (QStringList{u"discarded"_s, u"ada"_s, u"1970-01-01T00:00:01.000Z"_s, u"'=old, test"_s}));
     }
 
@@ -78,20 +78,20 @@ private Q_SLOTS:
         letter.retries = 3;
         letter.error = u"says \"no\", twice\nand <b>again</b>; ü"_s;
         const auto row = lettercsv::row(letter);
-        QCOMPARE(QString::fromUtf8(row.bytes),
+        QCOMPARE(QString::fromUtf8(row.bytes()),
                  u"\"row\",\"orders\",\"0\",\"billing\",2026-11-29T09:00:00.123Z,"
                  "\"says \"\"no\"\", twice\nand <b>again</b>; ü\",3,5\r\n"_s);
-        QVERIFY(!row.shortened);
-        QCOMPARE(cellsOf(row.bytes).at(5), letter.error);
+        QVERIFY(!row.isShortened());
+        QCOMPARE(cellsOf(row.bytes()).at(5), letter.error);
     }
 
     void unknownIsEmpty()
     {
         DeadLetter letter;
-        QCOMPARE(lettercsv::row(letter).bytes, QByteArray("\"\",\"\",\"\",\"\",,\"\",,\r\n"));
+        QCOMPARE(lettercsv::row(letter).bytes(), QByteArray("\"\",\"\",\"\",\"\",,\"\",,\r\n"));
         letter.payload = Slice::of("");
         letter.retries = 0;
-        QCOMPARE(lettercsv::row(letter).bytes, QByteArray("\"\",\"\",\"\",\"\",,\"\",0,0\r\n"));
+        QCOMPARE(lettercsv::row(letter).bytes(), QByteArray("\"\",\"\",\"\",\"\",,\"\",0,0\r\n"));
     }
 
     void noFormula_data()
@@ -113,7 +113,7 @@ private Q_SLOTS:
         DeadLetter letter;
         letter.rowId = letter.address.queue = letter.address.group = text;
         letter.address.partition = text;
-        const auto cells = cellsOf(lettercsv::row(letter).bytes);
+        const auto cells = cellsOf(lettercsv::row(letter).bytes());
         for (const int column : {0, 1, 2, 3})
             QCOMPARE(cells.at(column), guarded ? u'\'' + text : text);
     }
@@ -129,11 +129,11 @@ private Q_SLOTS:
         DeadLetter letter;
         letter.error = QString(100'000, u'x');
         const auto row = lettercsv::row(letter);
-        QVERIFY(row.shortened);
-        QVERIFY(cellsOf(row.bytes).at(5).size() <= CsvRow::longestCell);
-        QVERIFY(cellsOf(row.bytes).at(5).endsWith(u"x…"_s));
+        QVERIFY(row.isShortened());
+        QVERIFY(cellsOf(row.bytes()).at(5).size() <= CsvRow::longestCell);
+        QVERIFY(cellsOf(row.bytes()).at(5).endsWith(u"x…"_s));
         letter.error = u'=' + QString(32'763, u'x') + u"\U0001f600 and more"_s; // the cut is inside the pair
-        const auto cell = cellsOf(lettercsv::row(letter).bytes).at(5);
+        const auto cell = cellsOf(lettercsv::row(letter).bytes()).at(5);
         QVERIFY(cell.size() <= CsvRow::longestCell);
         QVERIFY(cell.endsWith(u"x…"_s));
     }
