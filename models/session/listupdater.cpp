@@ -96,7 +96,7 @@ void ListUpdater::takeOut(const Verdict &verdict)
         std::ranges::transform(m_session.letters().store().siblings(verdict.letter), std::back_inserter(gone),
                                &LetterEntry::key);
     m_session.letters().removeLetters({gone.cbegin(), gone.cend()});
-    m_session.letters().removeLetter(verdict.letter);
+    m_session.letters().removeLetters({verdict.letter});
 
     // Whether others went with it is in the list, or has to be read.
     const bool listTells = m_session.loader().hasAllOf(verdict.letter.queue);

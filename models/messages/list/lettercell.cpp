@@ -84,8 +84,6 @@ QString text(const DeadLetter &letter, int column)
         return timeCell(letter.enqueuedAt);
     case LetterTableModel::ExpiresAt:
         return timeCell(letter.expiresAt);
-    case LetterTableModel::Retries:
-        return letter.retries ? QString::number(*letter.retries) : QString();
     case LetterTableModel::Size:
         return letter.payload.isPresent()
             ? QLocale().formattedDataSize(letter.payload.size(), 1, QLocale::DataSizeTraditionalFormat)

@@ -48,8 +48,7 @@ void LetterTableModel::setFaultField(const QString &field)
         return;
     m_cells->setFaultField(field);
     Q_EMIT headerDataChanged(Qt::Horizontal, Error, Error);
-    if (rowCount() > 0)
-        Q_EMIT dataChanged(index(0, Error), index(rowCount() - 1, Error), {Qt::DisplayRole, PreviewRole});
+    emitColumnsChanged(Error, Error, {Qt::DisplayRole, PreviewRole});
     if (m_sortColumn == Error)
         reorder();
 }
@@ -68,8 +67,7 @@ QString LetterTableModel::errorCell(int row, bool isToolTip) const
 void LetterTableModel::refreshNames()
 {
     m_cells->clear();
-    if (rowCount() > 0)
-        Q_EMIT dataChanged(index(0, Error), index(rowCount() - 1, columnCount() - 1), {Qt::DisplayRole, PreviewRole});
+    emitColumnsChanged(Error, columnCount() - 1, {Qt::DisplayRole, PreviewRole});
     if (m_sortColumn == Name)
         reorder();
 }
@@ -110,9 +108,6 @@ std::optional<QString> LetterTableModel::payloadCell(const QModelIndex &index) c
 
 QVariant LetterTableModel::payloadData(const QModelIndex &index, int role) const
 {
-    if (role == KeyRole) {
-        return QVariant::fromValue(m_store.at(m_order[size_t(index.row())]).key());
-    }
     if (role == Qt::TextAlignmentRole) {
         return int(Qt::AlignVCenter | Qt::AlignLeft);
     }
@@ -132,12 +127,8 @@ QVariant LetterTableModel::payloadData(const QModelIndex &index, int role) const
             return otherwise;
         return u"<p style=\"white-space:pre-wrap\">%1</p>"_s.arg(
             (remarks(index) << (text->isEmpty() ? otherwise : *text)).join(u'\n').toHtmlEscaped());
-    case Qt::AccessibleTextRole: {
-        const auto cell = tr("%1: %2").arg(headerData(index.column(), Qt::Horizontal, Qt::DisplayRole).toString(),
-                                           text->isEmpty() ? otherwise : *text);
-        const QStringList more = remarks(index);
-        return more.isEmpty() ? cell : cell + u". "_s + more.join(u' ');
-    }
+    case Qt::AccessibleTextRole:
+        return accessibleText(index, text->isEmpty() ? otherwise : *text);
     default:
         return text->isEmpty() ? QVariant() : QVariant(*text);
     }

@@ -53,15 +53,11 @@ LetterTableModel::LetterTableModel(QThreadPool *pool, QObject *parent)
     m_cells->setMasks(DisplayMask::active());
     connect(&DisplayMask::instance(), &DisplayMask::changed, this, [this] {
         m_cells->setMasks(DisplayMask::active());
-        if (rowCount() > 0) {
-            Q_EMIT dataChanged(index(0, Error), index(rowCount() - 1, columnCount() - 1), {Qt::DisplayRole});
-        }
+        emitColumnsChanged(Error, columnCount() - 1, {Qt::DisplayRole});
     });
     connect(DisplayTime::notifier(), &DisplayTime::zoneChanged, this, [this] {
         Q_EMIT headerDataChanged(Qt::Horizontal, 0, ColumnCount - 1);
-        if (rowCount() > 0) {
-            Q_EMIT dataChanged(index(0, 0), index(rowCount() - 1, ColumnCount - 1), {Qt::DisplayRole});
-        }
+        emitColumnsChanged(0, ColumnCount - 1, {Qt::DisplayRole});
         setFilter(std::exchange(m_filter, {})); // times without a zone now mean other moments
     });
 }

@@ -102,11 +102,6 @@ void LetterTableModel::apply(LetterDifference &difference)
     }
 }
 
-void LetterTableModel::removeLetter(const LetterKey &key)
-{
-    removeLetters({key});
-}
-
 void LetterTableModel::removeLetters(const std::vector<LetterKey> &keys)
 {
     const auto before = m_store.size();
@@ -201,8 +196,7 @@ void LetterTableModel::setDecoder(MessageDecoder decoder)
 void LetterTableModel::refreshCauses()
 {
     m_cells->setDecoder(m_decoder);
-    if (rowCount() > 0)
-        Q_EMIT dataChanged(index(0, 0), index(rowCount() - 1, columnCount() - 1), {Qt::DisplayRole});
+    emitColumnsChanged(0, columnCount() - 1, {Qt::DisplayRole});
     if (m_search.needsPayload() || m_sortColumn >= Preview) {
         reorder();
     }
@@ -280,21 +274,22 @@ QVariant LetterTableModel::data(const QModelIndex &index, int role) const
             tip += u"<p>%1</p>"_s.arg(remark.toHtmlEscaped());
         return QString(tip + known(lettercell::toolTip(letter, index.column()), tr("Not reported")));
     }
-    case Qt::AccessibleTextRole: {
-        const auto cell = tr("%1: %2").arg(headerData(index.column(), Qt::Horizontal, Qt::DisplayRole).toString(),
-                                           known(lettercell::text(letter, index.column()), tr("not reported")));
-        const QStringList more = remarks(index);
-        return more.isEmpty() ? cell : cell + u". "_s + more.join(u' ');
-    }
+    case Qt::AccessibleTextRole:
+        return accessibleText(index, known(lettercell::text(letter, index.column()), tr("not reported")));
     case Qt::TextAlignmentRole:
         return int(Qt::AlignVCenter | (lettercell::isNumber(index.column()) ? Qt::AlignRight : Qt::AlignLeft));
     case SortRole:
         return lettercell::value(letter, index.column());
-    case KeyRole:
-        return QVariant::fromValue(letter.key());
     default:
         return {};
     }
+}
+
+QString LetterTableModel::accessibleText(const QModelIndex &index, const QString &text) const
+{
+    const auto cell = tr("%1: %2").arg(headerData(index.column(), Qt::Horizontal, Qt::DisplayRole).toString(), text);
+    const QStringList more = remarks(index);
+    return more.isEmpty() ? cell : cell + u". "_s + more.join(u' ');
 }
 
 //! The row's marks in words, for one of its cells.
@@ -314,8 +309,7 @@ QStringList LetterTableModel::remarks(const QModelIndex &index) const
 void LetterTableModel::setRedriveCounter(std::function<int(const DeadLetter &)> counter)
 {
     m_redrives = std::move(counter);
-    if (rowCount() > 0)
-        Q_EMIT dataChanged(index(0, 0), index(rowCount() - 1, ColumnCount - 1), {RedrivesRole});
+    emitColumnsChanged(0, ColumnCount - 1, {RedrivesRole});
 }
 
 void LetterTableModel::setNameTitle(const QString &title)

@@ -63,7 +63,6 @@ public:
     enum Role
     {
         SortRole = Qt::UserRole,
-        KeyRole,
         PreviewRole, //!< PayloadPreview, masked
         RedrivesRole, //!< int: after how many redrives the message has failed again
         HasDraftRole //!< bool: something was typed over its payload and is kept
@@ -94,7 +93,6 @@ public:
     //! A long list is compared on the worker; rows removed meanwhile stay removed. A later update() or clear() wins.
     QCoro::Task<void> update(std::vector<LetterEntry> letters);
     QCoro::Task<void> update(std::vector<DeadLetter> letters) { return update(LetterEntry::ofAll(std::move(letters))); }
-    void removeLetter(const LetterKey &key);
     void removeLetters(const std::vector<LetterKey> &keys); //!< in one go
     //! The same for who calls many times a second. Each removal goes through all rows: out of a list longer than
     //! longList they go together, within a second.
@@ -175,6 +173,7 @@ private:
 
     [[nodiscard]] LetterSorter sorter() const;
     [[nodiscard]] QStringList remarks(const QModelIndex &index) const;
+    [[nodiscard]] QString accessibleText(const QModelIndex &index, const QString &text) const;
     [[nodiscard]] QVariant payloadData(const QModelIndex &index, int role) const;
     [[nodiscard]] std::optional<QString> payloadCell(const QModelIndex &index) const;
     [[nodiscard]] QString errorCell(int row, bool isToolTip) const;
@@ -208,6 +207,7 @@ private:
     void apply(LetterDifference &difference);
     //! Puts newer letters in their rows, and tells which rows of the store those are.
     [[nodiscard]] std::vector<qsizetype> takeOver(LetterDifference &difference);
+    void emitColumnsChanged(int first, int last, const QList<int> &roles);
     void emitRowsChanged(const std::vector<qsizetype> &storeRows);
 
     LetterStore m_store;

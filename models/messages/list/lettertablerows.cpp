@@ -199,6 +199,12 @@ std::vector<qsizetype> LetterTableModel::takeOver(LetterDifference &difference)
     return rows;
 }
 
+void LetterTableModel::emitColumnsChanged(int first, int last, const QList<int> &roles)
+{
+    if (rowCount() > 0)
+        Q_EMIT dataChanged(index(0, first), index(rowCount() - 1, last), roles);
+}
+
 void LetterTableModel::emitRowsChanged(const std::vector<qsizetype> &storeRows)
 {
     const auto isChanged = marked(storeRows, m_store.size());

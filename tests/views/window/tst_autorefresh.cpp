@@ -95,7 +95,7 @@ private Q_SLOTS:
     {
         broker().pages.hold();
         auto looking = m_session->autoRefresh().look();
-        m_session->letters().removeLetter(test::sampleLetter(400).key());
+        m_session->letters().removeLetters({test::sampleLetter(400).key()});
         broker().openAll();
         finish(looking);
         QCOMPARE(m_session->letters().total(), 399);

@@ -38,7 +38,7 @@ class DraftsWindowTest : public QObject
     QPushButton *button(const char *name) { return dialog()->findChild<QPushButton *>(QString::fromLatin1(name)); }
     DraftStore::Id idOf(int row)
     {
-        return {m_id, table()->model()->index(row, 0).data(LetterTableModel::KeyRole).value<LetterKey>()};
+        return {m_id, qobject_cast<LetterTableModel *>(table()->model())->entry(row).key()};
     }
     void select(int row)
     {

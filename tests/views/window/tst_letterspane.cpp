@@ -409,7 +409,7 @@ private Q_SLOTS:
         openWith(test::sampleLetters(5));
         m_table->selectRow(2);
         const LetterKey next = m_session->letters().letter(3)->key();
-        m_session->letters().removeLetter(currentKey());
+        m_session->letters().removeLetters({currentKey()});
         QCOMPARE(m_table->selectedCount(), 1);
         QCOMPARE(currentKey().rowId, next.rowId);
     }

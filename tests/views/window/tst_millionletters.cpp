@@ -130,7 +130,7 @@ private Q_SLOTS:
         QCOMPARE(view.selectedCount(), many);
         const auto chosen = view.selectedLetters();
         QCOMPARE(chosen.size(), size_t(many));
-        model.removeLetter(test::sampleLetter(many / 2).key());
+        model.removeLetters({test::sampleLetter(many / 2).key()});
         QCOMPARE(chosen[many / 2].transactionId(), u"tx-%1"_s.arg(many / 2));
         QCOMPARE(model.rowCount(), many - 1);
 

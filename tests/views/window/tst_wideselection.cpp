@@ -117,7 +117,7 @@ private Q_SLOTS:
             Table table;
             table.selectUpperHalf();
             frozen = table.view.selectedLetters();
-            table.model.removeLetter(frozen.front().key());
+            table.model.removeLetters({frozen.front().key()});
         }
         QCOMPARE(frozen.size(), size_t(letterCount / 2));
         int number = letterCount;

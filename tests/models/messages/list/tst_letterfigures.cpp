@@ -94,7 +94,7 @@ private Q_SLOTS:
         QCOMPARE(tally.figures().newest, sampleLetter(many).failedAt);
         // One that goes while it is added up does not count.
         tally.count(selection.selection());
-        model.removeLetter(sampleLetter(1).key());
+        model.removeLetters({sampleLetter(1).key()});
         tally.count(selection.selection()); // as a view does: the selection is another one
         QTRY_COMPARE(completed.size(), 2);
         QCOMPARE(tally.figures().letters, many - 1);

@@ -106,7 +106,7 @@ void LetterTableChangesTest::randomChangesKeepTheProtocol()
             m_model->append(letters(number, number + 8));
             break;
         case 1:
-            m_model->removeLetter(sampleLetter(number).key());
+            m_model->removeLetters({sampleLetter(number).key()});
             m_model->removeLetters({sampleLetter(number + 1).key(), sampleLetter(number + 3).key(),
                                     sampleLetter(number + 3).key(), sampleLetter(9999).key()});
             break;
@@ -205,8 +205,8 @@ void LetterTableChangesTest::changesWhileWorking()
     QVERIFY(m_model->isBusy());
     // All of this happens before the result is there.
     m_model->append(letters(2001, 2100));
-    m_model->removeLetter(sampleLetter(3).key());
-    m_model->removeLetter(sampleLetter(1003).key());
+    m_model->removeLetters({sampleLetter(3).key()});
+    m_model->removeLetters({sampleLetter(1003).key()});
     auto letter = sampleLetter(8);
     letter.error = u"something else"_s;
     dlo::test::refreshWith(*m_model, letter);
@@ -288,7 +288,7 @@ void LetterTableChangesTest::changesWhileComparing()
     holdWorker();
     auto task = m_model->update(newer);
     QVERIFY(!task.isReady());
-    m_model->removeLetter(sampleLetter(500).key());
+    m_model->removeLetters({sampleLetter(500).key()});
     m_model->append(letters(1002, 1003));
     letGo();
     QTRY_VERIFY(task.isReady());

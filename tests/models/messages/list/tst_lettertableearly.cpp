@@ -129,7 +129,7 @@ private Q_SLOTS:
         QSignalSpy early(m_model.get(), &Model::earlyShown);
         m_model->setFilter(slow);
         QTRY_VERIFY(early.size() > 0);
-        m_model->removeLetter(m_model->letter(0)->key()); // rows of the part have other numbers then
+        m_model->removeLetters({m_model->letter(0)->key()}); // rows of the part have other numbers then
         m_model->setFilter(u"tx-2999"_s);
         QVERIFY(m_model->isBusy());
         QTRY_COMPARE(ordered.size(), 1);

@@ -106,7 +106,7 @@ private:
             break;
         case 2:
             if (const auto size = m_model->store().size(); size > 0)
-                m_model->removeLetter(m_model->store().entry(random.bounded(int(size))).key());
+                m_model->removeLetters({m_model->store().entry(random.bounded(int(size))).key()});
             break;
         default:
             const int count = random.bounded(1, 250);

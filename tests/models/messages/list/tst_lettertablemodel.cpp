@@ -50,7 +50,7 @@ void LetterTableModelTest::showsCells()
     QCOMPARE(cell(0, Model::RowId), u"row-8"_s);
     QCOMPARE(m_model->index(0, Model::FailedAt).data(Model::SortRole).toLongLong(), *letter.failedAt);
     QCOMPARE(m_model->index(0, Model::Size).data(Model::SortRole).toLongLong(), 25);
-    QCOMPARE(m_model->index(0, 0).data(Model::KeyRole).value<LetterKey>(), letter.key());
+    QCOMPARE(m_model->entry(0).key(), letter.key());
     QCOMPARE(cell(0, Model::Error, Qt::AccessibleTextRole), u"Error: first line"_s);
     QCOMPARE(m_model->index(0, Model::Size).data(Qt::TextAlignmentRole).toInt(),
              int(Qt::AlignRight | Qt::AlignVCenter));
@@ -233,8 +233,8 @@ void LetterTableModelTest::removesAndReplaces()
 {
     QSignalSpy total(m_model.get(), &Model::totalChanged);
     m_model->append(letters(1, 10));
-    m_model->removeLetter(sampleLetter(5).key());
-    m_model->removeLetter(sampleLetter(5).key());
+    m_model->removeLetters({sampleLetter(5).key()});
+    m_model->removeLetters({sampleLetter(5).key()});
     QCOMPARE(total.size(), 2);
     QCOMPARE(m_model->rowCount(), 9);
     QCOMPARE(m_model->rowOf(sampleLetter(5).key()), -1);

@@ -69,7 +69,6 @@ private Q_SLOTS:
         QVERIFY(cell(1, a, Qt::ToolTipRole).contains(u"&lt;b&gt;"_s));
         QCOMPARE(cell(2, a, Qt::ToolTipRole), u"Not in this message"_s);
         QVERIFY(!m_model->index(2, a).data(Model::SortRole).isValid());
-        QCOMPARE(m_model->index(0, a).data(Model::KeyRole).value<LetterKey>(), m_model->letter(0)->key());
         // Another payload in its place is another value.
         auto letter = *m_model->letter(0);
         letter.payload = Slice::of(R"({"a":"new"})");
@@ -194,7 +193,7 @@ private Q_SLOTS:
                               random.bounded(2) == 0 ? Qt::AscendingOrder : Qt::DescendingOrder);
                 break;
             default:
-                m_model->removeLetter(sampleLetter(number).key());
+                m_model->removeLetters({sampleLetter(number).key()});
             }
             QVERIFY(m_model->sortColumn() < m_model->columnCount());
             QCOMPARE(m_model->rowCount(), m_model->total());

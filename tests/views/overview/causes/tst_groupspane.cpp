@@ -144,7 +144,7 @@ private Q_SLOTS:
         table()->setCurrentIndex(table()->model()->index(0, 0));
         const auto top = std::ranges::find(letters, cell(0, 0), &DeadLetter::error);
         QVERIFY(top != letters.end());
-        m_letters->removeLetter(top->key());
+        m_letters->removeLetters({top->key()});
         QTRY_COMPARE(table()->model()->rowCount(), 19);
         QCOMPARE(table()->rowAt(0), 0);
     }
