@@ -160,7 +160,7 @@ Expectations Expectations::of(Source source, const QByteArrayList &samples, cons
               .tagFields = tagFieldsOf(documents),
               .ofSchema = profilesOfSchema(schema)};
     for (const JsonIndex &document : documents)
-        data.typeNames += eventTypeInPayload(document.text());
+        data.typeNames += PayloadTypes::of(document.text()).named;
     data.types = eventTypesOf(documents, data.tagFields);
     for (const EventType &type : data.types) {
         PayloadProfile &profile = data.profiles.emplace_back(source);

@@ -43,7 +43,7 @@ public:
     [[nodiscard]] bool isEmpty() const { return !m_data && !m_sources; }
     [[nodiscard]] Source source() const; //!< of the samples
     [[nodiscard]] qsizetype sampleCount() const;
-    [[nodiscard]] bool hasEventType(const QString &type) const; //!< eventTypeInPayload() of a sample
+    [[nodiscard]] bool hasEventType(const QString &type) const; //!< PayloadTypes::named of a sample
     //! Of the samples that have the event type of \a document, or else of the schema. May be null.
     [[nodiscard]] const PayloadProfile *profileFor(const JsonIndex &document) const;
 

@@ -20,7 +20,6 @@ struct HeaderChange
     bool operator==(const HeaderChange &) const = default;
     [[nodiscard]] bool isAdded() const { return before < 0; }
     [[nodiscard]] bool isRemoved() const { return after < 0; }
-    [[nodiscard]] bool isSame() const { return before >= 0 && after >= 0 && !changed && !moved; }
 };
 
 //! Pure functions over lists in which names may repeat, any thread.

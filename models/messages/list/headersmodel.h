@@ -51,7 +51,6 @@ public:
     [[nodiscard]] const Header &header(int row) const { return m_rows[size_t(row)].header; }
     [[nodiscard]] bool isEdited() const; //!< headers() are not own()
     [[nodiscard]] bool isTouched(int row, Column column) const;
-    [[nodiscard]] bool isAdded(int row) const { return m_rows[size_t(row)].origin < 0; }
     [[nodiscard]] bool isReserved(int row) const;
     //! The letter's own at this row; none: it was added.
     [[nodiscard]] std::optional<Header> origin(int row) const;

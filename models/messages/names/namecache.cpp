@@ -69,11 +69,6 @@ QString NameCache::recentLabel(const LetterKey &key) const
     return cached && !cached->name.field.isEmpty() ? cached->name.label() : QString();
 }
 
-void NameCache::insert(const LetterKey &key, const MessageName &name)
-{
-    m_names.insert(key, new Cached{name});
-}
-
 void NameCache::startBatch()
 {
     if (m_job.isRunning() || m_waiting.isEmpty())

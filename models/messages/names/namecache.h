@@ -28,7 +28,6 @@ public:
     [[nodiscard]] MessageName nameOf(const DeadLetter &letter, const PayloadLoader &load = {});
     //! The MessageName::label() of a recently named message, which may be gone now. Empty if it has only an ID.
     [[nodiscard]] QString recentLabel(const LetterKey &key) const;
-    void insert(const LetterKey &key, const MessageName &name); //!< a result of the current namer()
     [[nodiscard]] const MessageNamer &namer() const { return m_namer; }
 
 Q_SIGNALS:

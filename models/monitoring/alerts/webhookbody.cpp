@@ -5,7 +5,7 @@
 
 #include "monitoring/alerts/alertcommand.h"
 #include "base/json/jsonwrite.h"
-#include "payload/masking/privatetext.h"
+#include "payload/masking/maskedmessage.h"
 
 #include <QCryptographicHash>
 #include <QDateTime>

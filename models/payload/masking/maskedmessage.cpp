@@ -37,6 +37,11 @@ MaskedMessage maskMessage(const MaskRules &rules, const DeadLetter &letter, cons
     return MaskedMessage::of(MaskScan(rules, letter, decoder), decoder);
 }
 
+QString withoutPrivateData(const QString &text)
+{
+    return maskMessage(MaskRules::builtIn(), {.error = text}).error;
+}
+
 MaskedPayload maskPayload(const MaskRules &rules, const QByteArray &payload, const MaskedValues &known)
 {
     return MaskedMessage::of(MaskScan(rules, {.payload = Slice::of(payload)}, {}), {}, known).payload;

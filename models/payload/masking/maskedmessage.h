@@ -34,6 +34,8 @@ struct MaskedMessage
 
 [[nodiscard]] MaskedMessage maskMessage(const MaskRules &rules, const DeadLetter &letter,
                                         const MessageDecoder &decoder = {});
+//! \a text without what the built-in rules find in it.
+[[nodiscard]] QString withoutPrivateData(const QString &text);
 //! \a known values are masked too.
 [[nodiscard]] MaskedPayload maskPayload(const MaskRules &rules, const QByteArray &payload,
                                         const MaskedValues &known = {});

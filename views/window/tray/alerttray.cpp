@@ -13,7 +13,7 @@
 #include "triage/watch/watchstart.h"
 #include "views/common/dialogparts.h"
 #include "base/platform/notifier.h"
-#include "payload/masking/privatetext.h"
+#include "payload/masking/maskedmessage.h"
 
 #include <QApplication>
 #include <QEvent>

@@ -93,11 +93,6 @@ PayloadTypes PayloadTypes::of(QByteArrayView json)
     return types;
 }
 
-QString eventTypeInPayload(QByteArrayView json)
-{
-    return PayloadTypes::of(json).named;
-}
-
 QString eventCodeInPayload(QByteArrayView json)
 {
     constexpr qsizetype longest = 150;

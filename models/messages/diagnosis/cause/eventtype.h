@@ -17,7 +17,6 @@ struct PayloadTypes
 
     [[nodiscard]] static PayloadTypes of(QByteArrayView json); //!< pure; any thread
 };
-[[nodiscard]] QString eventTypeInPayload(QByteArrayView json); //!< PayloadTypes::named
 //! The value of a top-level member with "type" in its name, if that is a number or a text with more digits than
 //! looksLikeEventType() allows. It may be an ID, so it is no part of a cause.
 [[nodiscard]] QString eventCodeInPayload(QByteArrayView json);

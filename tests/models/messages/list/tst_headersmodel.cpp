@@ -150,7 +150,7 @@ void TestHeadersModel::touchedIsKnownPerCell()
     QVERIFY(!m_model->isTouched(1, HeadersModel::Type));
     QVERIFY(!m_model->isEdited());
     QVERIFY(m_model->duplicateHeader(1));
-    QVERIFY(m_model->isAdded(2));
+    QVERIFY(!m_model->origin(2));
     QVERIFY(m_model->isTouched(2, HeadersModel::Name));
     QVERIFY(!m_model->isTouched(3, HeadersModel::Name));
 }
@@ -239,7 +239,7 @@ void TestHeadersModel::rowsComeAndGo()
     QCOMPARE(shown(2), u"2"_s);
     QCOMPARE(m_model->undo(), 2);
     QCOMPARE(shown(2), u"1"_s);
-    QVERIFY(!m_model->isAdded(2));
+    QVERIFY(m_model->origin(2).has_value());
     QCOMPARE(m_model->redo(), 2);
     QCOMPARE(m_model->redo(), -1);
     while (m_model->canUndo())
@@ -343,7 +343,7 @@ void TestHeadersModel::restoresADraft()
     QCOMPARE(m_model->headers(), draft);
     QVERIFY(m_model->isTouched(0, HeadersModel::Value));
     QVERIFY(!m_model->isTouched(1, HeadersModel::Value));
-    QVERIFY(m_model->isAdded(2));
+    QVERIFY(!m_model->origin(2));
     QVERIFY(!m_model->canUndo());
     const auto changes = m_model->difference();
     QCOMPARE(std::ranges::count_if(changes, &HeaderChange::isRemoved), 1);
