@@ -67,16 +67,12 @@ bool hasOtherMapValue(const PayloadFault &fault, const JsonIndex &after)
     if (!isNamed(map))
         return false;
 
-    bool isFound = false;
-    for (const JsonIndex::Token container : pointerpattern::values(after, map)) {
-        if (!after.isContainer(container))
-            continue;
-        after.forEach(container, [&](JsonIndex::Token, JsonIndex::Token value) {
-            isFound = isFound || (!after.isNull(value) && !valueform::hasType(after.token(value), violation.expected));
-            return !isFound;
-        });
-    }
-    return isFound;
+    const auto hasOtherType = [&](JsonIndex::Token value) {
+        return !after.isNull(value) && !valueform::hasType(after.token(value), violation.expected);
+    };
+    return std::ranges::any_of(pointerpattern::values(after, map), [&](JsonIndex::Token container) {
+        return after.isContainer(container) && std::ranges::any_of(after.values(container), hasOtherType);
+    });
 }
 
 } // namespace

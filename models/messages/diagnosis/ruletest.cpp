@@ -35,12 +35,6 @@ Result keptIf(bool isKept, Result otherwise = Result::Broken)
     return isKept ? Result::Kept : otherwise;
 }
 
-bool isJsonNumber(const QString &text)
-{
-    const QByteArray json = text.toLatin1();
-    return valueform::isNumeric(valueform::typeOf(json)) && jsontext::validate(json);
-}
-
 bool isContainerType(Type type)
 {
     return type == Type::Array || type == Type::Object;
@@ -239,11 +233,7 @@ private:
         if (!isContainerType(m_type))
             return std::nullopt;
         const auto container = JsonIndex::ofView(m_json);
-        if (!container)
-            return std::nullopt;
-        qsizetype count = 0;
-        container->forEach(0, [&count](JsonIndex::Token, JsonIndex::Token) { return ++count > 0; });
-        return count;
+        return container ? std::optional(std::ssize(container->values(0))) : std::nullopt;
     }
 
     //! A violation has only the bound that was crossed, or both in its detail.
@@ -269,7 +259,7 @@ private:
         const auto [least, most] = bounds();
         const bool isOfLength = m_violation.rule == Rule::TooLong || m_violation.rule == Rule::TooShort
             || m_violation.detail.startsWith(u"length");
-        if (!isJsonNumber(least) && !isJsonNumber(most))
+        if (!valueform::isNumber(least.toLatin1()) && !valueform::isNumber(most.toLatin1()))
             return Result::Unknown;
         const Result above = isOfLength ? length(least, false) : bound(least, false);
         const Result below = isOfLength ? length(most, true) : bound(most, true);
@@ -294,7 +284,7 @@ private:
 
     [[nodiscard]] Result bound(const QString &limit, bool isUpper) const
     {
-        if (limit.isEmpty() || !isJsonNumber(limit) || !valueform::isNumeric(m_type))
+        if (limit.isEmpty() || !valueform::isNumber(limit.toLatin1()) || !valueform::isNumeric(m_type))
             return keptIf(limit.isEmpty(), Result::Unknown);
         const auto order = jsondecimal::compare(m_json, limit.toLatin1());
         if (std::is_neq(order))

@@ -5,6 +5,7 @@
 
 #include "messages/diagnosis/validation/typenames.h"
 #include "base/json/jsonstring.h"
+#include "messages/diagnosis/valueform.h"
 
 #include <QRegularExpression>
 
@@ -22,14 +23,8 @@ struct CheckedValue
 
 Violation::Type checkedType(const JsonIndex &document, JsonIndex::Token value)
 {
-    using enum Violation::Type;
-    if (document.isContainer(value))
-        return document.isArray(value) ? Array : Object;
-    if (document.isString(value))
-        return String;
-    if (document.kind(value) == JsonTokenKind::Number)
-        return Number;
-    return document.isNull(value) ? Null : Boolean;
+    const Violation::Type type = valueform::typeOf(document.token(value));
+    return type == Violation::Type::Integer ? Violation::Type::Number : type;
 }
 
 Fit likelyIf(bool isBroken, Fit otherwise = Fit::No)

@@ -21,11 +21,6 @@ namespace {
 
 constexpr double firstLongInteger = 1e15;
 
-bool isJsonNumber(QByteArrayView text)
-{
-    return valueform::isNumeric(valueform::typeOf(text)) && jsontext::validate(text);
-}
-
 //! As jq does, it takes the largest double for a number beyond it.
 double nearestDouble(QByteArrayView number)
 {
@@ -66,7 +61,7 @@ bool isReadByBytes(const QByteArray &bytes, const QString &text)
 
 bool isRounded(QByteArrayView before, QByteArrayView after)
 {
-    if (!isJsonNumber(before) || !isJsonNumber(after) || std::is_eq(jsondecimal::compare(before, after)))
+    if (!valueform::isNumber(before) || !valueform::isNumber(after) || std::is_eq(jsondecimal::compare(before, after)))
         return false;
     const double value = nearestDouble(before);
     QByteArrayList prints{QByteArray::number(value, 'g', QLocale::FloatingPointShortest),
@@ -104,13 +99,14 @@ bool hasLostCharacters(const QString &before, const QString &after)
         return false;
     if (std::ranges::count_if(after, isSubstitute) > std::ranges::count_if(before, isSubstitute))
         return QString(before).removeIf(isSubstitute) != kept;
-    return losesVisible && std::ranges::none_of(after, isBeyondAscii) && !isJsonNumber(after.toLatin1()); // as of "€12"
+    return losesVisible && std::ranges::none_of(after, isBeyondAscii)
+        && !valueform::isNumber(after.toLatin1()); // as of "€12"
 }
 
 QString signatureOf(const QString &value)
 {
     QString ascii = QString(value).removeIf([](QChar each) { return isBeyondAscii(each) || isSubstitute(each); });
-    if (!isJsonNumber(ascii.toLatin1()))
+    if (!valueform::isNumber(ascii.toLatin1()))
         return ascii;
     const double number = nearestDouble(ascii.toLatin1());
     return QString::number(number == 0 ? 0.0 : number, 'g', 15);

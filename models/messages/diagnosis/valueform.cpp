@@ -40,6 +40,11 @@ bool isNumeric(Violation::Type type)
     return type == Violation::Type::Integer || type == Violation::Type::Number;
 }
 
+bool isNumber(QByteArrayView text)
+{
+    return isNumeric(typeOf(text)) && jsontext::validate(text);
+}
+
 bool hasType(QByteArrayView json, Violation::Type type)
 {
     return type == Violation::Type::Any || typeOf(json) == type

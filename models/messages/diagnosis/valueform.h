@@ -10,6 +10,7 @@ namespace dlo::valueform {
 
 [[nodiscard]] Violation::Type typeOf(QByteArrayView json);
 [[nodiscard]] bool isNumeric(Violation::Type type);
+[[nodiscard]] bool isNumber(QByteArrayView text); //!< \a text need not be JSON
 [[nodiscard]] bool hasType(QByteArrayView json, Violation::Type type); //!< an integer is also a number
 [[nodiscard]] Violation::Format formatOf(QByteArrayView json);
 //! The object or array that the JSON string \a json contains, also behind several layers of quotes.

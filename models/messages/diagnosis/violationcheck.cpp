@@ -102,10 +102,8 @@ private:
             return isUnknownMember(m_document.pointerOf(value)) ? Outcome::Broken : Outcome::Kept;
         if (isContainer && value != 0 && concernsElements()) {
             Outcome worst = Outcome::Kept;
-            m_document.forEach(value, [&](Token, Token element) {
+            for (const Token element : m_document.values(value))
                 worst = std::min(worst, ofValue(element));
-                return true;
-            });
             return worst;
         }
         const auto fit = valuecheck::fitOf(m_violation, m_document, value);

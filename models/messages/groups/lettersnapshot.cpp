@@ -13,15 +13,13 @@ namespace dlo {
 LetterSnapshot LetterSnapshot::of(const LetterTableModel &model, Of of, const QString &line)
 {
     LetterSnapshot snapshot{.letters = model.store().snapshot(), .usesSendTime = model.rangeUsesSendTime()};
-    snapshot.search.setDecoder(model.decoder());
-    if (of == Of::Shown || of == Of::InRange) {
+    if (of != Of::All) {
         snapshot.failedBetween = model.failedBetween();
         snapshot.tail = model.tail();
     }
-    if (of == Of::All || of == Of::InRange)
-        return snapshot;
-    if (const auto search = LetterSearch::read(line, QDateTime::currentDateTime(DisplayTime::timeZone())))
-        snapshot.search = *search;
+    if (of == Of::Shown)
+        snapshot.search
+            = LetterSearch::read(line, QDateTime::currentDateTime(DisplayTime::timeZone())).value_or(LetterSearch());
     snapshot.search.setDecoder(model.decoder());
 
     return snapshot;

@@ -3,7 +3,6 @@
 
 #include "messages/list/expirywatch.h"
 
-#include "base/core/job.h"
 #include "messages/list/lettertablemodel.h"
 
 #include <QDateTime>
@@ -74,19 +73,19 @@ EpochMs ExpiryWatch::now() const
 
 void ExpiryWatch::look()
 {
-    ++m_generation;
+    m_job.cancel();
     m_delay.stop();
     if (!m_letters || !m_letters->knowsExpiry()) {
         m_minute.stop();
         return take({});
     }
     m_minute.start();
-    onWorker([letters = m_letters->store().snapshot(), now = now(), overdue = m_countsOverdue] {
-        return Figures::of(*letters, now, overdue);
-    }).then(this, [this, generation = m_generation](const Figures &figures) {
-        if (generation == m_generation)
-            take(figures);
-    });
+    m_job.start(
+        this,
+        [letters = m_letters->store().snapshot(), now = now(), overdue = m_countsOverdue](const std::atomic_bool &) {
+            return std::optional(Figures::of(*letters, now, overdue));
+        },
+        [this](const Figures &figures) { take(figures); });
 }
 
 void ExpiryWatch::take(const Figures &figures)

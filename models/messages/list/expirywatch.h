@@ -4,6 +4,7 @@
 #pragma once
 
 #include "messages/list/letterstore.h"
+#include "base/core/job.h"
 
 #include <QObject>
 #include <QPointer>
@@ -56,7 +57,7 @@ private:
     std::function<EpochMs()> m_clock;
     Figures m_figures;
     bool m_countsOverdue = false;
-    quint64 m_generation = 0; //!< answers to earlier questions are late
+    LatestJob<Figures> m_job;
     QTimer m_delay;
     QTimer m_minute;
 };

@@ -3,6 +3,8 @@
 
 #include "messages/list/letterdifference.h"
 
+#include "messages/exchange/letterline.h"
+
 #include <QHash>
 
 #include <tuple>
@@ -14,9 +16,7 @@ namespace {
 //! What the newer listing does not tell, but was known.
 DeadLetter withKnown(DeadLetter letter, const DeadLetter &known)
 {
-    const bool decrypted
-        = known.protection == Protection::DecryptedByBroker || known.protection == Protection::DecryptedHere;
-    if (!letter.payload.isPresent() || (letter.protection == Protection::Envelope && decrypted)) {
+    if (!letter.payload.isPresent() || (letter.protection == Protection::Envelope && isDecrypted(known.protection))) {
         letter.payload = known.payload;
         letter.protection = known.protection;
         letter.protectionAssumed = known.protectionAssumed;

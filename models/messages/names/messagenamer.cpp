@@ -11,19 +11,11 @@
 #include "messages/names/namescore.h"
 #include "messages/names/namevalue.h"
 #include "payload/masking/maskedmessage.h"
+#include "messages/exchange/letterline.h"
 
 #include <QCoreApplication>
 
 namespace dlo {
-
-namespace {
-
-bool arrivedDecrypted(const LetterEntry &letter)
-{
-    return letter.protection() == Protection::DecryptedByBroker || letter.protection() == Protection::DecryptedHere;
-}
-
-} // namespace
 
 QString MessageName::label() const
 {
@@ -107,7 +99,7 @@ MessageName MessageNamer::nameOf(const LetterEntry &letter) const
         FieldReader message(letter, m_decoder);
         const QString text = m_masks.isEmpty() ? nameValue(message, *field).shown()
                                                : nameText(message, *ShownMessage(letter, m_decoder, m_masks), *field);
-        const bool isDecrypted = arrivedDecrypted(letter)
+        const bool isDecrypted = dlo::isDecrypted(letter.protection())
             || (field->header().isEmpty() && message.decoded() && message.decoded()->isDecrypted());
         if (!text.isEmpty() && (!isDecrypted || m_decrypted == Decrypted::Shown))
             return {text, field->text(), isDecrypted};

@@ -3,7 +3,7 @@
 
 #include "messages/search/valuelist.h"
 
-#include "payload/fields/exactstring.h"
+#include "payload/fields/plainwords.h"
 #include "base/core/typedvalue.h"
 #include "base/json/jsonindex.h"
 #include "messages/search/fieldproposal.h"
@@ -67,13 +67,10 @@ std::optional<QStringList> jsonArrayValues(const QString &text)
     if (!json || json->depth() != 1)
         return std::nullopt;
     QStringList values;
-    json->forEach(0, [&](JsonIndex::Token, JsonIndex::Token value) {
-        if (json->isString(value))
-            values.append(exactstring::shown(exactstring::unescape(json->token(value))));
-        else if (!json->isNull(value))
-            values.append(QString::fromUtf8(json->token(value)));
-        return true;
-    });
+    for (const JsonIndex::Token value : json->values(0)) {
+        if (!json->isNull(value))
+            values.append(textOfValue(json->token(value)));
+    }
     return values;
 }
 
