@@ -133,7 +133,7 @@ Application::Application(const Folders &folders, std::unique_ptr<SecretStore> se
     m_recorder = std::make_unique<DepthRecorder>(*m_workspace, m_workspace->depths());
     m_diedAgain = std::make_unique<RepeatFailureMonitor>(*m_workspace, followPace);
     connect(m_diedAgain.get(), &RepeatFailureMonitor::diedAgain, m_alerts.get(),
-            [this](Session *session, const RepeatedFailure &what) { m_alerts->takeDiedAgain(session, what.letter); });
+            [this](Session *session, const JournalEntry &sent) { m_alerts->takeDiedAgain(session, sent.diedAs); });
     m_window = std::make_unique<MainWindow>(*m_workspace, *m_settings);
     m_window->setAlerts(*m_alerts);
     m_window->setRepeatFailureMonitor(*m_diedAgain);

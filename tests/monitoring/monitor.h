@@ -36,7 +36,7 @@ public:
         alerts.setPace({.ofAQueue = 0ms, .longestPause = 0ms});
         QObject::connect(
             &repeats, &RepeatFailureMonitor::diedAgain, &alerts,
-            [this](Session *where, const RepeatedFailure &what) { alerts.takeDiedAgain(where, what.letter); });
+            [this](Session *where, const JournalEntry &sent) { alerts.takeDiedAgain(where, sent.diedAs); });
     }
 
     void open()

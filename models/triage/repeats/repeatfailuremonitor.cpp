@@ -29,7 +29,7 @@ void RepeatFailureMonitor::begin(Session *session)
 {
     auto follower = std::make_unique<RepeatFailureTracker>(*session, m_workspace.journal(), m_intervals);
     connect(follower.get(), &RepeatFailureTracker::diedAgain, this,
-            [this, session](const RepeatedFailure &what) { Q_EMIT diedAgain(session, what); });
+            [this, session](const JournalEntry &sent) { Q_EMIT diedAgain(session, sent); });
     m_followers.insert_or_assign(session, std::move(follower));
 }
 

@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "journal/repeatedfailure.h"
+#include "journal/journal.h"
 #include "triage/repeats/scanintervals.h"
 
 #include <QObject>
@@ -30,7 +30,7 @@ public:
     [[nodiscard]] RepeatFailureTracker *follower(Session *session) const;
 
 Q_SIGNALS:
-    void diedAgain(dlo::Session *session, const dlo::RepeatedFailure &what);
+    void diedAgain(dlo::Session *session, const dlo::JournalEntry &sent);
 
 private:
     void begin(Session *session);

@@ -73,16 +73,11 @@ QStringList RepeatFailureTracker::newErrorsOf(RedriveId redrive) const
 void RepeatFailureTracker::announce(const JournalEntry &entry)
 {
     constexpr qsizetype mostErrors = 3;
-    const RepeatedFailure failure{.sent = entry,
-                                  .letter = entry.diedAs,
-                                  .failedAt = entry.diedAs.failedAt,
-                                  .errorText = m_verification.takeErrorOf(entry.id),
-                                  .transactionId = entry.diedAs.transactionId,
-                                  .by = entry.diedBy};
+    const QString error = m_verification.takeErrorOf(entry.id);
     QStringList &errors = m_newErrors[redriveOf(entry)];
-    if (errors.size() < mostErrors && !failure.errorText.isEmpty() && !errors.contains(failure.errorText))
-        errors += failure.errorText;
-    Q_EMIT diedAgain(failure);
+    if (errors.size() < mostErrors && !error.isEmpty() && !errors.contains(error))
+        errors += error;
+    Q_EMIT diedAgain(entry);
 }
 
 void RepeatFailureTracker::readSoon()

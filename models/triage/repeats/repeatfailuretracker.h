@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "journal/repeatedfailure.h"
+#include "journal/journal.h"
 #include "triage/repeats/verificationwatch.h"
 
 #include <QCoroTask>
@@ -37,7 +37,7 @@ public:
     [[nodiscard]] QStringList newErrorsOf(RedriveId redrive) const;
 
 Q_SIGNALS:
-    void diedAgain(const dlo::RepeatedFailure &what);
+    void diedAgain(const dlo::JournalEntry &sent); //!< JournalEntry::diedAs is the new dead letter
 
 private:
     struct Followed

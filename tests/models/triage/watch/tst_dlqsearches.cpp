@@ -79,7 +79,7 @@ private Q_SLOTS:
         begin();
         openElsewhere({dead(5, u"dlq:1"_s)});
         QTRY_COMPARE(m_told.size(), size_t(1));
-        QVERIFY(m_session->letters().rowOf(m_told[0].letter) < 0);
+        QVERIFY(m_session->letters().rowOf(m_told[0].diedAs) < 0);
     }
 
     void searchesAfterEachSendAlthoughDepthAndLagStayTheSame()

@@ -80,16 +80,14 @@ void DiedAgainTest::isTold()
     const auto again = dead(5, u"dlq:1"_s, 3000);
     list({again, sampleLetter(7)});
     QTRY_COMPARE(m_told.size(), size_t(1));
-    const RepeatedFailure &what = m_told[0];
-    QCOMPARE(what.sent.id, id);
-    QCOMPARE(what.sent.letter, sampleLetter(1).key());
-    QCOMPARE(what.sent.diedAgainAt, again.failedAt);
-    QCOMPARE(what.sent.diedAs, again.key());
-    QCOMPARE(what.letter, again.key());
-    QCOMPARE(what.failedAt, *again.failedAt);
-    QCOMPARE(what.errorText, again.error);
-    QCOMPARE(what.transactionId, u"dlq:1"_s);
-    QCOMPARE(what.by, MatchedBy::TransactionId);
+    const JournalEntry &what = m_told[0];
+    QCOMPARE(what.id, id);
+    QCOMPARE(what.letter, sampleLetter(1).key());
+    QCOMPARE(what.diedAgainAt, again.failedAt);
+    QCOMPARE(what.diedAs, again.key());
+    QCOMPARE(follower().newErrorsOf({.entry = id}), QStringList{again.error});
+    QCOMPARE(what.diedAs.transactionId, u"dlq:1"_s);
+    QCOMPARE(what.diedBy, MatchedBy::TransactionId);
     QCOMPARE(follower().followed(), 1);
     // Listed again, it is the same death.
     list({again, sampleLetter(7)});
@@ -114,7 +112,7 @@ void DiedAgainTest::inWhatTheIndexReadsWithSideEffects()
     m_session->index().addMessages(again.address.queue, {LetterEntry::of(again)}, QDateTime::currentMSecsSinceEpoch(),
                                    true);
     QTRY_COMPARE(m_told.size(), size_t(1));
-    QCOMPARE(m_told[0].letter, again.key());
+    QCOMPARE(m_told[0].diedAs, again.key());
 }
 
 void DiedAgainTest::byMessageIdAndContent()
@@ -128,10 +126,10 @@ void DiedAgainTest::byMessageIdAndContent()
     byContent.payload = sampleLetter(2).payload;
     list({byId, byContent});
     QTRY_COMPARE(m_told.size(), size_t(2));
-    QCOMPARE(m_told[0].sent.id, first);
-    QCOMPARE(m_told[0].by, MatchedBy::MessageId);
-    QCOMPARE(m_told[1].sent.id, second);
-    QCOMPARE(m_told[1].by, MatchedBy::Content);
+    QCOMPARE(m_told[0].id, first);
+    QCOMPARE(m_told[0].diedBy, MatchedBy::MessageId);
+    QCOMPARE(m_told[1].id, second);
+    QCOMPARE(m_told[1].diedBy, MatchedBy::Content);
     QCOMPARE(await(m_journal->entry(second))->diedBy, MatchedBy::Content);
 }
 
@@ -177,7 +175,7 @@ void DiedAgainTest::inSeveralGroups()
     list(letters);
     settle();
     QCOMPARE(m_told.size(), size_t(1));
-    QCOMPARE(m_told[0].letter.group, u"billing"_s);
+    QCOMPARE(m_told[0].diedAs.group, u"billing"_s);
     QCOMPARE(follower().followed(), 0);
 }
 
@@ -240,7 +238,7 @@ void DiedAgainTest::afterARestart()
     QCOMPARE(follower().followed(), 1);
     list({dead(6, u"dlq:2"_s), dead(5, u"dlq:1"_s)});
     QTRY_COMPARE(m_told.size(), size_t(1));
-    QVERIFY(m_told[0].sent.id != id);
+    QVERIFY(m_told[0].id != id);
 }
 
 void DiedAgainTest::onceForTwoWindows()
@@ -290,7 +288,7 @@ void DiedAgainTest::tooLongAgo()
     list({dead(5, u"dlq:1"_s), dead(6, u"dlq:2"_s)});
     settle();
     QCOMPARE(m_told.size(), size_t(1));
-    QCOMPARE(m_told[0].transactionId, u"dlq:2"_s);
+    QCOMPARE(m_told[0].diedAs.transactionId, u"dlq:2"_s);
 }
 
 void DiedAgainTest::isCountedInItsRun()
@@ -301,7 +299,7 @@ void DiedAgainTest::isCountedInItsRun()
     beginByList();
     list({dead(5, u"dlq:1"_s), dead(6, u"dlq:2"_s)});
     QTRY_COMPARE(m_told.size(), size_t(2));
-    QCOMPARE(m_told[0].sent.run, *run);
+    QCOMPARE(m_told[0].run, *run);
     QCOMPARE(await(m_journal->runs())->front().diedAgain, 2);
 }
 
@@ -362,7 +360,7 @@ void DiedAgainTest::pagesAsTheyCome()
     m_session->loader().load({.queue = u"orders"_s});
     m_broker->pages.release();
     QTRY_COMPARE(m_told.size(), size_t(1));
-    QCOMPARE(m_told[0].transactionId, u"dlq:1"_s);
+    QCOMPARE(m_told[0].diedAs.transactionId, u"dlq:1"_s);
     QCOMPARE(m_session->loader().state(), LetterLoader::State::Loading);
     m_broker->openAll();
     QTRY_COMPARE(m_told.size(), size_t(2));

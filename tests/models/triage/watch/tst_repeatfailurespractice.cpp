@@ -10,6 +10,7 @@
 #include "session/secretstore.h"
 #include "triage/workspace/workspace.h"
 #include "triage/repeats/repeatfailuretracker.h"
+#include "triage/history/redrivesummary.h"
 #include "triage/repeats/repeatfailuremonitor.h"
 
 #include "support/await.h"
@@ -67,7 +68,7 @@ private:
     std::unique_ptr<Workspace> m_workspace;
     std::unique_ptr<RepeatFailureMonitor> m_watch;
     Session *m_session = nullptr;
-    std::vector<RepeatedFailure> m_told;
+    std::vector<JournalEntry> m_told;
 };
 
 void DiedAgainPracticeTest::begin(Profile profile)
@@ -97,7 +98,7 @@ void DiedAgainPracticeTest::connectTo()
                                                                    .settling = std::chrono::milliseconds(300),
                                                                    .reading = std::chrono::milliseconds(10)});
     connect(m_watch.get(), &RepeatFailureMonitor::diedAgain, m_watch.get(),
-            [this](Session *, const RepeatedFailure &what) { m_told.push_back(what); });
+            [this](Session *, const JournalEntry &what) { m_told.push_back(what); });
     m_workspace->open(u"practice"_s);
     m_session = m_workspace->session(u"practice"_s);
     QVERIFY(m_session);
@@ -170,13 +171,13 @@ void DiedAgainPracticeTest::isNoticed()
     act(way, dead, R"({"orderId":1,"version":8})");
     QVERIFY(!QTest::currentTestFailed());
     QTRY_COMPARE(m_told.size(), size_t(1));
-    const RepeatedFailure what = m_told[0];
-    QCOMPARE(what.sent.letter, dead.key());
-    QCOMPARE(what.by, by);
-    QCOMPARE(what.letter.queue, u"orders"_s);
-    QVERIFY(what.letter.transactionId != dead.transactionId);
-    QVERIFY(what.errorText.contains(u"unknown payload version"_s));
-    QVERIFY(repeatmatch::failedAfter(what.failedAt, what.sent.at));
+    const JournalEntry what = m_told[0];
+    QCOMPARE(what.letter, dead.key());
+    QCOMPARE(what.diedBy, by);
+    QCOMPARE(what.diedAs.queue, u"orders"_s);
+    QVERIFY(what.diedAs.transactionId != dead.transactionId);
+    QVERIFY(m_watch->follower(m_session)->newErrorsOf(redriveOf(what)).value(0).contains(u"unknown payload version"_s));
+    QVERIFY(repeatmatch::failedAfter(what.diedAs.failedAt, what.at));
     // Both groups give up on it: it is one sending, and stays so over a restart.
     QTRY_VERIFY(m_practice->deadLetters(u"orders"_s) >= 2);
     QTRY_VERIFY(m_watch->follower(m_session)->isIdle());
@@ -186,7 +187,7 @@ void DiedAgainPracticeTest::isNoticed()
     QTRY_COMPARE(m_session->loader().state(), LetterLoader::State::Complete);
     QTRY_VERIFY(m_watch->follower(m_session)->isIdle());
     QCOMPARE(m_told.size(), size_t(1));
-    QCOMPARE(await(m_journal->entry(what.sent.id))->diedAs, what.letter);
+    QCOMPARE(await(m_journal->entry(what.id))->diedAs, what.diedAs);
     close();
 }
 

@@ -115,7 +115,7 @@ private Q_SLOTS:
         QTRY_VERIFY(latest().verification.state() != Verification::State::Waiting);
         QCOMPARE(latest().verification.state(), Verification::State::FailedAgain);
         QTRY_COMPARE(m_told.size(), size_t(1));
-        QCOMPARE(m_told.front().errorText, u"again: <b>5</b>"_s);
+        QCOMPARE(follower().newErrorsOf({.entry = m_told.front().id}), QStringList{u"again: <b>5</b>"_s});
     }
 
     void anIncompleteReadCannotTell_data()

@@ -68,7 +68,7 @@ protected:
         m_workspace = std::make_unique<Workspace>(*m_profiles, m_secrets, *m_journal, &m_pool);
         m_watch = std::make_unique<RepeatFailureMonitor>(*m_workspace, pace);
         QObject::connect(m_watch.get(), &RepeatFailureMonitor::diedAgain, m_watch.get(),
-                         [this](Session *session, const RepeatedFailure &what) {
+                         [this](Session *session, const JournalEntry &what) {
                              QCOMPARE(session, m_session);
                              m_told.push_back(what);
                          });
@@ -130,7 +130,7 @@ protected:
     std::unique_ptr<RepeatFailureMonitor> m_watch;
     Session *m_session = nullptr;
     FakeBroker *m_broker = nullptr;
-    std::vector<RepeatedFailure> m_told;
+    std::vector<JournalEntry> m_told;
 };
 
 } // namespace dlo::test::watch
