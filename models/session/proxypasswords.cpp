@@ -9,9 +9,8 @@ using namespace Qt::StringLiterals;
 
 namespace dlo {
 
-ProxyPasswords::ProxyPasswords(SecretStore &secrets, Service service, QObject *parent)
-    : QObject(parent)
-    , m_secrets(secrets)
+ProxyPasswords::ProxyPasswords(SecretStore &secrets, Service service)
+    : m_secrets(secrets)
     , m_service(service)
 { }
 
@@ -52,7 +51,7 @@ void ProxyPasswords::deliver(const QString &profileId, const Result<Secret> &rea
     const Secret password = m_known.value(profileId);
     // Otherwise the proxy or the registry would be blamed for the missing password.
     if (!read && read.error().kind != ErrorKind::NotFound && password.isEmpty())
-        Q_EMIT keychainFailed(SecretOperation::Read, read.error());
+        Q_EMIT m_secrets.failed(SecretOperation::Read, read.error());
     for (const Receiver &receiver : m_waiting.take(profileId))
         receiver(password);
 }
@@ -60,20 +59,13 @@ void ProxyPasswords::deliver(const QString &profileId, const Result<Secret> &rea
 void ProxyPasswords::set(const QString &profileId, const Secret &password)
 {
     m_known.insert(profileId, password);
-    QCoro::connect(m_secrets.write(keychainEntry(profileId, m_service), password), this,
-                   [this](const Result<void> &written) {
-                       if (!written)
-                           Q_EMIT keychainFailed(SecretOperation::Save, written.error());
-                   });
+    m_secrets.keep(keychainEntry(profileId, m_service), password);
 }
 
 void ProxyPasswords::remove(const QString &profileId)
 {
     m_known.insert(profileId, Secret());
-    QCoro::connect(m_secrets.remove(keychainEntry(profileId, m_service)), this, [this](const Result<void> &removed) {
-        if (!removed && !isNoKeychain(removed.error())) // without a keychain there is nothing to remove
-            Q_EMIT keychainFailed(SecretOperation::Remove, removed.error());
-    });
+    m_secrets.forget(keychainEntry(profileId, m_service));
 }
 
 } // namespace dlo

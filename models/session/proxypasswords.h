@@ -28,7 +28,7 @@ public:
     };
     using Receiver = std::function<void(const Secret &)>;
 
-    explicit ProxyPasswords(SecretStore &secrets, Service service = Service::Proxy, QObject *parent = nullptr);
+    explicit ProxyPasswords(SecretStore &secrets, Service service = Service::Proxy);
 
     [[nodiscard]] static QString keychainEntry(const QString &profileId, Service service = Service::Proxy);
     //! Calls \a receiver now or later, unless this object is destroyed first. An empty password means none.
@@ -41,9 +41,6 @@ public:
     //! Takes effect at once, and lasts until the program ends even if the keychain fails.
     void set(const QString &profileId, const Secret &password);
     void remove(const QString &profileId);
-
-Q_SIGNALS:
-    void keychainFailed(dlo::SecretOperation operation, const dlo::Error &error);
 
 private:
     void deliver(const QString &profileId, const Result<Secret> &read);

@@ -57,6 +57,22 @@ bool isNoKeychain(const Error &error)
     return error.code == ErrorCode::NoKeychain;
 }
 
+void SecretStore::keep(const QString &profileId, const Secret &secret)
+{
+    QCoro::connect(write(profileId, secret), this, [this](const Result<void> &written) {
+        if (!written)
+            Q_EMIT failed(SecretOperation::Save, written.error());
+    });
+}
+
+void SecretStore::forget(const QString &profileId)
+{
+    QCoro::connect(remove(profileId), this, [this](const Result<void> &removed) {
+        if (!removed && !isNoKeychain(removed.error())) // without a keychain there is nothing to remove
+            Q_EMIT failed(SecretOperation::Remove, removed.error());
+    });
+}
+
 QCoro::Task<Result<Secret>> KeychainSecretStore::read(QString profileId)
 {
     const auto job = makeJob<QKeychain::ReadPasswordJob>(profileId);

@@ -34,6 +34,13 @@ public:
     virtual QCoro::Task<Result<Secret>> read(QString profileId) = 0;
     virtual QCoro::Task<Result<void>> write(QString profileId, Secret secret) = 0;
     virtual QCoro::Task<Result<void>> remove(QString profileId) = 0;
+
+    //! write() and remove() for callers that do not wait. Their errors are reported by failed().
+    void keep(const QString &profileId, const Secret &secret);
+    void forget(const QString &profileId);
+
+Q_SIGNALS:
+    void failed(dlo::SecretOperation operation, const dlo::Error &error);
 };
 
 //! QtKeychain (Secret Service, KWallet, macOS, Windows); the insecure fallback is off. Unavailable "keychain-denied"

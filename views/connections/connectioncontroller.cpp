@@ -313,7 +313,7 @@ void ConnectionController::askSecret(const QString &profileId, const std::option
     connect(m_credentialDialog, &CredentialDialog::confirmed, this,
             [this](const QString &id, const Credential &credential, bool remember) {
                 Q_EMIT attempted();
-                NamedSecretStore::of(m_workspace).set(id, credential.named, remember);
+                m_workspace.namedSecrets().set(id, credential.named, remember);
                 if (credential.secret.isEmpty())
                     m_workspace.open(id);
                 else

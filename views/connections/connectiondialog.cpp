@@ -310,7 +310,7 @@ void ConnectionDialog::save()
         return;
     }
     saveProxyPassword(profile.id, hadProxyLogin);
-    NamedSecretStore::of(m_workspace).set(profile.id, named, true);
+    m_workspace.namedSecrets().set(profile.id, named, true);
     if (!registryPassword.isEmpty())
         m_workspace.registryPasswords().set(profile.id, registryPassword);
     else if (hadRegistryLogin && !hasRegistryLogin)

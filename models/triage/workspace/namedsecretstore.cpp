@@ -3,22 +3,15 @@
 
 #include "triage/workspace/namedsecretstore.h"
 
-#include "triage/workspace/workspace.h"
+#include "session/secretstore.h"
 
 #include <QPointer>
 
 namespace dlo {
 
-NamedSecretStore::NamedSecretStore(Workspace &workspace)
-    : QObject(&workspace)
-    , m_workspace(workspace)
+NamedSecretStore::NamedSecretStore(SecretStore &secrets)
+    : m_secrets(secrets)
 { }
-
-NamedSecretStore &NamedSecretStore::of(Workspace &workspace)
-{
-    auto *store = workspace.findChild<NamedSecretStore *>(Qt::FindDirectChildrenOnly);
-    return store ? *store : *new NamedSecretStore(workspace);
-}
 
 QCoro::Task<Result<NamedSecrets>> NamedSecretStore::read(ConnectionProfile profile, NamedSecrets given)
 {
@@ -29,7 +22,7 @@ QCoro::Task<Result<NamedSecrets>> NamedSecretStore::read(ConnectionProfile profi
         const QString entry = namedsecrets::keychainEntry(profile.id, name);
         Result<Secret> secret = given.value(name, m_entered.value(entry));
         if (secret->isEmpty())
-            secret = co_await m_workspace.secrets().read(entry);
+            secret = co_await m_secrets.read(entry);
         if (!self || !secret)
             co_return fail(secret.error_or(closedError()));
         found.insert(name, *secret);
@@ -42,12 +35,8 @@ void NamedSecretStore::set(const QString &profileId, const NamedSecrets &secrets
     for (const auto &[name, secret] : secrets.asKeyValueRange()) {
         const QString entry = namedsecrets::keychainEntry(profileId, name);
         m_entered.insert(entry, secret);
-        if (!remember)
-            continue;
-        QCoro::connect(m_workspace.secrets().write(entry, secret), this, [this](const Result<void> &written) {
-            if (!written)
-                Q_EMIT m_workspace.keychainFailed(SecretOperation::Save, written.error());
-        });
+        if (remember)
+            m_secrets.keep(entry, secret);
     }
 }
 
@@ -59,10 +48,7 @@ void NamedSecretStore::removeUnused(const ConnectionProfile &before, const QMap<
             continue;
         const QString entry = namedsecrets::keychainEntry(before.id, name);
         m_entered.remove(entry);
-        QCoro::connect(m_workspace.secrets().remove(entry), this, [this](const Result<void> &removed) {
-            if (!removed && !isNoKeychain(removed.error()))
-                Q_EMIT m_workspace.keychainFailed(SecretOperation::Remove, removed.error());
-        });
+        m_secrets.forget(entry);
     }
 }
 

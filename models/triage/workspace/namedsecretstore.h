@@ -11,15 +11,14 @@
 
 namespace dlo {
 
-class Workspace;
+class SecretStore;
 
 //! Credential::named of a workspace's connections: what was entered since the start, or else the keychain's entries.
 class NamedSecretStore : public QObject
 {
     Q_OBJECT
 public:
-    //! Made at the first call, as a child of \a workspace.
-    [[nodiscard]] static NamedSecretStore &of(Workspace &workspace);
+    explicit NamedSecretStore(SecretStore &secrets);
 
     //! All that \a profile needs, preferring \a given. The error is the keychain's, for the first that is missing.
     QCoro::Task<Result<NamedSecrets>> read(ConnectionProfile profile, NamedSecrets given);
@@ -29,9 +28,7 @@ public:
     void removeUnused(const ConnectionProfile &before, const QMap<QString, QString> &options);
 
 private:
-    explicit NamedSecretStore(Workspace &workspace);
-
-    Workspace &m_workspace;
+    SecretStore &m_secrets;
     QHash<QString, Secret> m_entered; //!< by keychain entry
 };
 

@@ -4,7 +4,6 @@
 #include "triage/workspace/workspace.h"
 
 #include "brokers/signin/signinoptions.h"
-#include "triage/workspace/namedsecretstore.h"
 #include "triage/workspace/spellingwatch.h"
 #include "brokers/brokerregistry.h"
 #include "brokers/descriptor.h"
@@ -72,8 +71,7 @@ Workspace::Workspace(ProfileStore &profiles, SecretStore &secrets, Journal &jour
     m_decisions->sync();
     setUpTrashEncryption(journal, profiles, secrets);
     connect(&profiles, &ProfileStore::changed, this, &Workspace::applyQueueOptions);
-    for (const ProxyPasswords *passwords : {&m_proxyPasswords, &m_registryPasswords})
-        connect(passwords, &ProxyPasswords::keychainFailed, this, &Workspace::keychainFailed);
+    connect(&secrets, &SecretStore::failed, this, &Workspace::keychainFailed);
 }
 
 DepthKeeper &Workspace::depths()
@@ -205,7 +203,7 @@ void Workspace::open(const QString &profileId, const Credential &credential, boo
     if (profile == nullptr)
         return;
     if (remember && !credential.secret.isEmpty())
-        keepSecret(profileId, credential.secret);
+        m_secrets.keep(profileId, credential.secret);
     if (!descriptorFor(profile->kind).needsRegistryPassword(profile->options))
         return openSession(profileId, credential);
     m_registryPasswords.get(profileId, [this, profileId, complete = credential](const Secret &password) mutable {
@@ -230,7 +228,7 @@ void Workspace::openSession(const QString &profileId, Credential credential)
     if (profile == nullptr)
         return;
     if (credential.named.size() < namedsecrets::namesIn(profile->options).size()) {
-        QCoro::connect(NamedSecretStore::of(*this).read(*profile, credential.named), this,
+        QCoro::connect(m_namedSecrets.read(*profile, credential.named), this,
                        [this, profileId, credential](const Result<NamedSecrets> &named) {
                            if (!named) {
                                Q_EMIT secretNeeded(profileId, named.error());
@@ -248,14 +246,6 @@ void Workspace::openSession(const QString &profileId, Credential credential)
         setCurrent(session);
     if (session)
         session->open(credential);
-}
-
-QCoro::Task<void> Workspace::keepSecret(QString profileId, Secret secret)
-{
-    const QPointer<Workspace> self(this);
-    const auto kept = co_await m_secrets.write(profileId, std::move(secret));
-    if (self && !kept)
-        Q_EMIT keychainFailed(SecretOperation::Save, kept.error());
 }
 
 Result<void> Workspace::close(const QString &profileId, Closing how)
@@ -339,9 +329,9 @@ Result<void> Workspace::save(const ConnectionProfile &profile, const std::option
     const ConnectionProfile before = storedProfile(m_profiles, profile.id);
     if (auto saved = m_profiles.put(profile); !saved)
         return saved;
-    NamedSecretStore::of(*this).removeUnused(before, profile.options);
+    m_namedSecrets.removeUnused(before, profile.options);
     if (newSecret && remember)
-        keepSecret(profile.id, *secret);
+        m_secrets.keep(profile.id, *secret);
     const ConnectionProfile *kept = m_profiles.find(profile.id);
     if (Session *open = session(profile.id); open != nullptr && kept != nullptr) {
         if (newSecret || rebinds || !sameWay(open->profile(), *kept))
@@ -367,12 +357,9 @@ Result<void> Workspace::remove(const QString &profileId)
     const ConnectionProfile before = storedProfile(m_profiles, profileId);
     if (auto removed = m_profiles.remove(profileId); !removed)
         return removed;
-    NamedSecretStore::of(*this).removeUnused(before, {});
+    m_namedSecrets.removeUnused(before, {});
     closeNow(profileId);
-    QCoro::connect(m_secrets.remove(profileId), this, [this](const Result<void> &removed) {
-        if (!removed && !isNoKeychain(removed.error())) // without a keychain there is nothing to remove
-            Q_EMIT keychainFailed(SecretOperation::Remove, removed.error());
-    });
+    m_secrets.forget(profileId);
     m_proxyPasswords.remove(profileId);
     m_registryPasswords.remove(profileId);
     return {};
@@ -380,7 +367,7 @@ Result<void> Workspace::remove(const QString &profileId)
 
 QCoro::Task<Result<BrokerInfo>> Workspace::test(ConnectionProfile profile, Credential credential)
 {
-    const auto named = co_await NamedSecretStore::of(*this).read(profile, credential.named);
+    const auto named = co_await m_namedSecrets.read(profile, credential.named);
     if (!named)
         co_return fail(named.error());
     credential.named = *named;

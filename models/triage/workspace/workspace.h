@@ -5,6 +5,7 @@
 
 #include "session/proxypasswords.h"
 #include "session/session.h"
+#include "triage/workspace/namedsecretstore.h"
 
 #include <QObject>
 
@@ -29,6 +30,7 @@ public:
     [[nodiscard]] SecretStore &secrets() { return m_secrets; }
     [[nodiscard]] ProxyPasswords &proxyPasswords() { return m_proxyPasswords; }
     [[nodiscard]] ProxyPasswords &registryPasswords() { return m_registryPasswords; }
+    [[nodiscard]] NamedSecretStore &namedSecrets() { return m_namedSecrets; }
     [[nodiscard]] Journal &journal() { return m_journal; }
     [[nodiscard]] DecisionStore &decisions() { return *m_decisions; }
     [[nodiscard]] DecisionScope decisionScope(const QString &profileId) const; //!< also of a closed connection
@@ -95,7 +97,6 @@ Q_SIGNALS:
 
 private:
     QCoro::Task<void> openWithKeptSecret(QString profileId, CredentialKind kind, QString user);
-    QCoro::Task<void> keepSecret(QString profileId, Secret secret);
     [[nodiscard]] Result<void> refuseWhileBusy(const QString &profileId) const;
     void openSession(const QString &profileId, Credential credential);
     Session *sessionFor(const ConnectionProfile &profile);
@@ -107,6 +108,7 @@ private:
     SecretStore &m_secrets;
     ProxyPasswords m_proxyPasswords{m_secrets};
     ProxyPasswords m_registryPasswords{m_secrets, ProxyPasswords::Service::Registry};
+    NamedSecretStore m_namedSecrets{m_secrets};
     Journal &m_journal;
     QThreadPool *m_pool;
     std::unique_ptr<DecisionStore> m_decisions;
