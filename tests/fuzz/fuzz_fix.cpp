@@ -3,7 +3,7 @@
 
 #include "fuzzinput.h"
 
-#include "triage/repair/derivedfix.h"
+#include "triage/repair/editreadings.h"
 #include "triage/repair/suggestion.h"
 
 //! The original payload, a NUL, and the edited payload.
@@ -18,15 +18,16 @@ int LLVMFuzzerTestOneInput(const std::uint8_t *data, std::size_t size)
         const auto suggestion = suggestFix(edit.original, diagnose({}, {}, edit.original, expected), {}, expected);
         fuzz::require(!suggestion || !suggestion->readings.empty());
     }
-    const auto fix = deriveFix(edit);
-    if (!fix) {
+    const auto fixes = readEdit(edit);
+    if (!fixes) {
         // Without decoders this reason would mean that the diff is wrong.
-        fuzz::require(fix.error() != NoFix::NotReproducible);
+        fuzz::require(fixes.error().reason != NoFix::NotReproducible);
         return 0;
     }
-    const auto saved = Change::fromJson(fix->toJson());
-    fuzz::require(saved && *saved == *fix);
-    const auto changed = fix->apply(edit.original);
+    const Change &fix = fixes->front();
+    const auto saved = Change::fromJson(fix.toJson());
+    fuzz::require(saved && *saved == fix);
+    const auto changed = fix.apply(edit.original);
     fuzz::require(changed && !changed->unchanged && jsontext::validate(changed->bytes));
     return 0;
 }

@@ -43,7 +43,4 @@ enum class NoFix : std::uint8_t
     NotReproducible //!< a patch would not give the edited payload
 };
 
-//! The first of readEdit()'s fixes, for callers that have no other messages to try them on. For a worker.
-[[nodiscard]] std::expected<Change, NoFix> deriveFix(const PayloadEdit &edit);
-
 } // namespace dlo

@@ -3,7 +3,7 @@
 
 #include "redrivefixture.h"
 
-#include "triage/repair/derivedfix.h"
+#include "triage/repair/editreadings.h"
 #include "redrive/plan/planreader.h"
 #include "redrive/plan/planwriter.h"
 #include "support/savedforms.h"
@@ -111,9 +111,9 @@ private Q_SLOTS:
             = [](int version) -> QByteArray { return "\"{\\\"v\\\": " + QByteArray::number(version) + "}\""; };
         m_broker->addDeadLetter(u"refunds"_s, u"8"_s, u"g"_s, u"seven"_s, wrapped(7), u"e"_s);
         m_broker->addDeadLetter(u"refunds"_s, u"9"_s, u"g"_s, u"eight"_s, wrapped(8), u"e"_s);
-        const auto fix = deriveFix(
+        const auto fix = readEdit(
             {.original = wrapped(7), .edited = wrapped(3), .decoders = {DecoderId::JsonInString}, .decrypted = true});
-        const QString file = fileWith(fix.value().toJson());
+        const QString file = fileWith(fix.value().front().toJson());
         const auto unasked = plan(u"republish"_s, {u"--change"_s, file});
         QVERIFY2(unasked.code != 0 && unasked.error.contains("--decrypted"), unasked.error.constData());
         QVERIFY(!QFile::exists(m_plan));

@@ -3,7 +3,7 @@
 
 #include "program.h"
 
-#include "triage/repair/derivedfix.h"
+#include "triage/repair/editreadings.h"
 #include "payload/chain/keyring.h"
 #include "payload/chain/queuedecoders.h"
 #include "payload/fields/exactstring.h"
@@ -197,7 +197,7 @@ private Q_SLOTS:
         const MaskedMessage masked = maskMessage(rules, first, m_decoder);
         QCOMPARE(masked.payload.bytes, order("acme", "***MASKED***"));
         QCOMPARE(masked.error, u"***MASKED*** is blocked"_s);
-        QCOMPARE(fixed(deriveFix({.original = order("acme"), .edited = order("ACME")}).value()), order("ACME"));
+        QCOMPARE(fixed(readEdit({.original = order("acme"), .edited = order("ACME")}).value().front()), order("ACME"));
 
         // The receiver of an incident file has no keys or schemas. A fix made there applies to the real message.
         const QString file = m_program.path(name + u".jsonl"_s);
@@ -209,10 +209,11 @@ private Q_SLOTS:
                                   .decode(test::await(opened.read({}, ReadAhead::None)->next())->letters.at(0))
                                   .value();
         QCOMPARE(received.text(), masked.payload.bytes);
-        QCOMPARE(fixed(deriveFix({.original = received.inner().payload(),
-                                  .edited = received.encode(order("ACME", "***MASKED***")).value(),
-                                  .decoders = received.decoders()})
-                           .value()),
+        QCOMPARE(fixed(readEdit({.original = received.inner().payload(),
+                                 .edited = received.encode(order("ACME", "***MASKED***")).value(),
+                                 .decoders = received.decoders()})
+                           .value()
+                           .front()),
                  order("ACME"));
 
         if (name.startsWith(u"other"))

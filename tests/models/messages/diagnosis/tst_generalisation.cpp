@@ -3,6 +3,8 @@
 
 #include "repaircase.h"
 
+#include "triage/repair/editreadings.h"
+
 using namespace Qt::StringLiterals;
 using namespace dlo;
 using test::RepairCase;
@@ -174,9 +176,16 @@ private Q_SLOTS:
 
     void onlyValuesMakeAFixDecrypted()
     {
-        QVERIFY(deriveFix({.original = "[7]", .edited = "[3]", .decrypted = true}).value().specification().decrypted);
-        QVERIFY(
-            !deriveFix({.original = "[7.0]", .edited = "[7]", .decrypted = true}).value().specification().decrypted);
+        QVERIFY(readEdit({.original = "[7]", .edited = "[3]", .decrypted = true})
+                    .value()
+                    .front()
+                    .specification()
+                    .decrypted);
+        QVERIFY(!readEdit({.original = "[7.0]", .edited = "[7]", .decrypted = true})
+                     .value()
+                     .front()
+                     .specification()
+                     .decrypted);
     }
 };
 

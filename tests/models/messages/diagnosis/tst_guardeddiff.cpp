@@ -5,6 +5,7 @@
 
 #include "models/payload/fix/changes.h"
 
+#include "triage/repair/editreadings.h"
 #include "triage/repair/guardeddiff.h"
 #include "payload/fix/fixsummary.h"
 #include "base/json/jsonindex.h"
@@ -246,8 +247,8 @@ void GuardedDiffTest::reasons()
     QFETCH(const QByteArray, original);
     QFETCH(const QByteArray, edited);
     QFETCH(const int, reason);
-    const auto fix = deriveFix({.original = requoted(original), .edited = requoted(edited)});
-    QCOMPARE(fix ? -1 : int(fix.error()), reason);
+    const auto fix = readEdit({.original = requoted(original), .edited = requoted(edited)});
+    QCOMPARE(fix ? -1 : int(fix.error().reason), reason);
 }
 
 void GuardedDiffTest::reorderingIsLeftOut()
@@ -287,7 +288,8 @@ void GuardedDiffTest::randomEditsAreReproduced()
         for (int serial = random.below(4); serial >= 0; --serial)
             edited = withRandomEdit(edited, random, serial);
         const QByteArray context = original + "\n" + edited;
-        auto fix = deriveFix({.original = original, .edited = edited});
+        const auto fixes = readEdit({.original = original, .edited = edited});
+        auto fix = fixes ? std::expected<Change, NoFix>(fixes->front()) : std::unexpected(fixes.error().reason);
         if (!fix && fix.error() == NoFix::IndividualValue) // as most random numbers are
             fix = patchBetween(original, edited).and_then([&](const Change &patch) -> std::expected<Change, NoFix> {
                 if (test::outcome(patch.apply(original)) == test::refused(Refusal::Code::Ambiguous))

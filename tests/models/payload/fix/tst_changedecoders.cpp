@@ -3,7 +3,7 @@
 
 #include "changes.h"
 
-#include "triage/repair/derivedfix.h"
+#include "triage/repair/editreadings.h"
 #include "payload/document/payloaddocument.h"
 
 #include <QFile>
@@ -94,9 +94,9 @@ void ChangeDecodersTest::fixMatchesTheEditor()
     const auto payload = [&](const char *json) { return encodedWith(decoders, requoted(json)); };
     const auto edited = [&](const QByteArray &bytes) { return editedThrough(decoders, bytes, "77", "33"); };
     const QByteArray original = payload("{'id':1,'version':77}");
-    const auto derived = deriveFix({.original = original, .edited = edited(original), .decoders = decoders});
-    QCOMPARE(derived ? -1 : int(derived.error()), -1);
-    const Change fix = Change::fromJson(derived->toJson()).value();
+    const auto derived = readEdit({.original = original, .edited = edited(original), .decoders = decoders});
+    QCOMPARE(derived ? -1 : int(derived.error().reason), -1);
+    const Change fix = Change::fromJson(derived->front().toJson()).value();
     QVERIFY(fix.specification().decoders == decoders);
 
     const QByteArray other = payload("{'note':'caf\xc3\xa9','version':77,'price':2.5}");
@@ -151,8 +151,8 @@ void ChangeDecodersTest::limitsApplyToTheDecodedText()
 void ChangeDecodersTest::editsThatGiveNoFix()
 {
     const auto reason = [](DecoderId id, const QByteArray &original, const QByteArray &edited) {
-        const auto fix = deriveFix({.original = original, .edited = edited, .decoders = {id}});
-        return fix ? -1 : int(fix.error());
+        const auto fix = readEdit({.original = original, .edited = edited, .decoders = {id}});
+        return fix ? -1 : int(fix.error().reason);
     };
     const QByteArray json = requoted("{'v':7}");
     QCOMPARE(reason(DecoderId::Base64, json.toBase64(), "!"), int(NoFix::NotDecodable));

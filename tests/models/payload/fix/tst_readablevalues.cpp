@@ -3,7 +3,7 @@
 
 #include "changes.h"
 
-#include "triage/repair/derivedfix.h"
+#include "triage/repair/editreadings.h"
 
 using namespace Qt::StringLiterals;
 using namespace dlo;
@@ -74,8 +74,8 @@ private Q_SLOTS:
     void aFixIsDerivedFromTheReadableForm()
     {
         for (const auto &[before, after] : {std::pair(in2020, in2021), std::pair(big256, big257)}) {
-            const auto fix = deriveFix({.original = before, .edited = after, .decoders = {formatOf(before)}});
-            QCOMPARE(Change::fromJson(fix.value().toJson()).value().apply(before).value().bytes, after);
+            const auto fix = readEdit({.original = before, .edited = after, .decoders = {formatOf(before)}});
+            QCOMPARE(Change::fromJson(fix.value().front().toJson()).value().apply(before).value().bytes, after);
         }
     }
 

@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-#include "triage/repair/derivedfix.h"
+#include "triage/repair/editreadings.h"
 #include "payload/fields/decodedmessage.h"
 #include "payload/decode/registrycodec.h"
 
@@ -39,13 +39,13 @@ private Q_SLOTS:
     {
         const SchemaContext schemas{.source = versionSchema};
         const auto original = QByteArray::fromHex("00000000010e");
-        const auto derived = deriveFix(
+        const auto derived = readEdit(
             {.original = original,
              .edited = QByteArray::fromHex("000000000106"),
              .decoders = {DecoderId::Registry},
              .queueLayers = {{DecoderId::Registry, {.schema = registry::resolve(original, schemas).value()}}}});
-        QVERIFY(derived && derived->specification().decoders.empty());
-        const Change fix = Change::fromJson(derived->toJson()).value();
+        QVERIFY(derived && derived->front().specification().decoders.empty());
+        const Change fix = Change::fromJson(derived->front().toJson()).value();
         QCOMPARE(fix.apply(QByteArray::fromHex("0000000002020e"), schemas).value().bytes.toHex(), "00000000020206"_ba);
         QCOMPARE(fix.apply("{\"v\":7}", schemas).value().bytes, "{\"v\":3}"_ba);
         QCOMPARE(fix.apply(QByteArray::fromHex("000000000200"), schemas).error().code, Refusal::Code::TestFailed);

@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-#include "triage/repair/derivedfix.h"
+#include "triage/repair/editreadings.h"
 #include "payload/fields/exactstring.h"
 #include "payload/fields/maskmarker.h"
 #include "messages/diagnosis/cause.h"
@@ -314,12 +314,12 @@ private Q_SLOTS:
         const QByteArray original = real("{'from':A,'to':B,'box':{}}");
         QVERIFY(!written({message(original)}, {.rules = MaskRules::builtIn()}).isEmpty());
         const DeadLetter masked = received();
-        const auto fix = deriveFix(
+        const auto fix = readEdit(
             {.original = masked.payload.bytes(),
              .edited = json(QByteArray(edit).replace("A", "'***MASKED***'").replace("B", "'***MASKED***#2'"))});
         QVERIFY(fix);
         QVERIFY(!written({masked},
-                         {.fixes = {{u"fix"_s, u"orders.dlq"_s, u"boom"_s, *fix}},
+                         {.fixes = {{u"fix"_s, u"orders.dlq"_s, u"boom"_s, fix->front()}},
                           .rules = MaskRules::builtIn() + MaskRules({u"from"_s}, {})})
                      .isEmpty());
         QCOMPARE(received().payload.bytes(), masked.payload.bytes());
@@ -331,7 +331,8 @@ private Q_SLOTS:
     void aMaskedValueIsNeverOverwrittenOrGuessed()
     {
         for (const char *edit : {"{'a':'x','b':'***MASKED***'}", "{'c':{'d':'***MASKED***'}}"})
-            QCOMPARE(deriveFix({.original = json("{'a':'***MASKED***','b':'***MASKED***'}"), .edited = json(edit)}),
+            QCOMPARE(readEdit({.original = json("{'a':'***MASKED***','b':'***MASKED***'}"), .edited = json(edit)})
+                         .transform_error([](const EditRejection &rejection) { return rejection.reason; }),
                      std::unexpected(NoFix::MaskedValue));
     }
 
