@@ -3,6 +3,8 @@
 
 #include "triage/find/findcoverage.h"
 
+#include "base/core/enumcodes.h"
+
 #include <algorithm>
 #include <array>
 
@@ -43,27 +45,7 @@ QStringList FindCoverage::connectionsWith(FindGap::Reason reason) const
 
 QString codeName(FindGap::Reason reason)
 {
-    static constexpr std::array names{"counts-as-delivery",
-                                      "audited",
-                                      "not-connected",
-                                      "needs-sign-in",
-                                      "denied",
-                                      "failed",
-                                      "cancelled",
-                                      "read-risk",
-                                      "possible-dlq",
-                                      "unseen",
-                                      "unreadable",
-                                      "undecodable",
-                                      "too-many-matches",
-                                      "history-failed",
-                                      "history-locked",
-                                      "retry-queue",
-                                      "queues-not-listed",
-                                      "bulk-actions",
-                                      "history-without-payloads"};
-    static_assert(names.size() == size_t(FindGap::Reason::HistoryWithoutPayloads) + 1);
-    return QString::fromLatin1(names[size_t(reason)]);
+    return enumCodes<FindGap::Reason>().at(qsizetype(reason));
 }
 
 FindGap::Reason gapReasonOf(const Error &error)

@@ -5,6 +5,7 @@
 
 #include "brokers/readreport.h"
 
+#include <QObject>
 #include <QStringList>
 
 #include <vector>
@@ -14,6 +15,10 @@ namespace dlo {
 //! Something that a search has left out, wholly or in part.
 struct FindGap
 {
+    Q_GADGET
+
+public:
+    //! The enumerators give the printed codes, so they must not be renamed.
     enum class Reason : std::uint8_t
     {
         CountsAsDelivery,
@@ -38,6 +43,7 @@ struct FindGap
         BulkActions, //!< purges and server-side redrives, which record no messages
         HistoryWithoutPayloads,
     };
+    Q_ENUM(Reason)
 
     Reason reason = Reason::Failed;
     QString connection = {}; //!< profile ID; empty for the history
