@@ -19,16 +19,6 @@ using namespace Qt::StringLiterals;
 
 namespace dlo {
 
-//! A queue is directly below its connection, or below "Other queues", whose key is empty.
-enum class TreeLevel : std::uint8_t
-{
-    Root,
-    Connection,
-    OtherQueues,
-    Queue,
-    Group
-};
-
 //! What a row shows.
 struct QueueTreeModel::Wanted
 {
@@ -41,7 +31,7 @@ struct QueueTreeModel::Wanted
     bool offline = false; //!< of a connection
     std::optional<QString> mark = std::nullopt; //!< of a marked queue: its default destination
     QueueNotes notes = {};
-    TreeLevel level = TreeLevel::Root;
+    Kind level = Kind::Connection; //!< means nothing for the root
     bool isOther = false; //!< a queue that belongs below "Other queues"
     bool isBlocked = false; //!< such a row comes first, and is never below "Other queues"
     int queues = 0; //!< below "Other queues"
@@ -56,7 +46,7 @@ struct QueueTreeModel::Node
     Wanted shown = {};
     std::vector<std::unique_ptr<Node>> children = {};
 
-    [[nodiscard]] const Node &at(TreeLevel level) const
+    [[nodiscard]] const Node &at(Kind level) const
     {
         const Node *node = this;
         while (node->shown.level > level)
@@ -66,20 +56,6 @@ struct QueueTreeModel::Node
 };
 
 namespace {
-
-QueueTreeModel::Kind kindAt(TreeLevel level)
-{
-    switch (level) {
-    case TreeLevel::OtherQueues:
-        return QueueTreeModel::Kind::OtherQueues;
-    case TreeLevel::Queue:
-        return QueueTreeModel::Kind::Queue;
-    case TreeLevel::Group:
-        return QueueTreeModel::Kind::Group;
-    default:
-        return QueueTreeModel::Kind::Connection;
-    }
-}
 
 QVariant number(const std::optional<qint64> &value)
 {
@@ -136,7 +112,7 @@ void QueueTreeModel::updateConnections()
         Wanted row{.key = profile.id,
                    .name = profile.name,
                    .environment = int(profile.environment),
-                   .level = TreeLevel::Connection};
+                   .level = Kind::Connection};
         const Session *session = m_open.contains(profile.id) ? m_workspace.session(profile.id) : nullptr;
         const Node *node = child(m_root.get(), profile.id);
         if (session != nullptr) {
@@ -191,7 +167,7 @@ void QueueTreeModel::updateSession(const QString &profileId)
     }
     syncQueues(connection, std::move(queueRows));
     for (const auto &queue : connection->children) {
-        if (queue->shown.level != TreeLevel::Queue)
+        if (queue->shown.level != Kind::Queue)
             continue;
         auto &names = groups[queue->shown.key];
         names.erase(QString());
@@ -209,7 +185,7 @@ void QueueTreeModel::syncQueues(Node *connection, std::vector<Wanted> rows)
         std::erase_if(rows, isFolded);
     }
     if (!others.empty()) {
-        rows.push_back({.name = tr("Other queues"), .level = TreeLevel::OtherQueues, .queues = int(others.size())});
+        rows.push_back({.name = tr("Other queues"), .level = Kind::OtherQueues, .queues = int(others.size())});
         insertNew(connection, {rows.back()});
     }
     if (Node *folder = child(connection, {})) {
@@ -262,7 +238,7 @@ std::vector<QueueTreeModel::Wanted> QueueTreeModel::countedRows(Session &session
             shown.insert(node->shown.key, *node->shown.depth);
     }
     const DeadLetterCounts &counts = session.counts();
-    const bool areQueues = parent.shown.level == TreeLevel::Connection;
+    const bool areQueues = parent.shown.level == Kind::Connection;
     if (areQueues && !m_isOrderHeld) {
         for (const Blockage &blockage : session.blockages().blockages())
             blocked.insert(blockage.queue);
@@ -271,7 +247,7 @@ std::vector<QueueTreeModel::Wanted> QueueTreeModel::countedRows(Session &session
     for (const QString &name : names) {
         const auto [queue, group] = areQueues ? DepthKey(name, {}) : DepthKey(parent.shown.key, name);
         Wanted row{name, name, counts.of(queue, group)};
-        row.level = areQueues ? TreeLevel::Queue : TreeLevel::Group;
+        row.level = areQueues ? Kind::Queue : Kind::Group;
         row.isBlocked = blocked.contains(name);
         // After a failed poll, the count comes from the queue list, which may be older than the row.
         const bool hasPollFailed = session.depth().error() && session.depth().series(queue, group) != nullptr;
@@ -389,7 +365,7 @@ QueueTreeModel::Node *QueueTreeModel::child(const Node *parent, const QString &n
 
 QModelIndex QueueTreeModel::indexOf(const Node *node) const
 {
-    return node->shown.level == TreeLevel::Root ? QModelIndex() : createIndex(node->row, 0, node);
+    return node->parent == nullptr ? QModelIndex() : createIndex(node->row, 0, node);
 }
 
 QueueTreeModel::Node *QueueTreeModel::nodeAt(const QModelIndex &index) const
@@ -438,7 +414,7 @@ QVariant QueueTreeModel::text(const Node &node, int column) const
     const Wanted &row = node.shown;
     if (column == Name)
         return row.name;
-    if (row.level == TreeLevel::OtherQueues)
+    if (row.level == Kind::OtherQueues)
         return QLocale().toString(row.queues);
     const std::optional<qint64> count = row.depth ? row.depth : row.notes.backlog();
     return count ? QLocale().toString(*count) : u"–"_s;
@@ -449,8 +425,8 @@ QVariant QueueTreeModel::data(const QModelIndex &index, int role) const
     if (!index.isValid())
         return {};
     const Node &node = *nodeAt(index);
-    const TreeLevel level = node.shown.level;
-    const Wanted &connection = node.at(TreeLevel::Connection).shown;
+    const Kind level = node.shown.level;
+    const Wanted &connection = node.at(Kind::Connection).shown;
     switch (role) {
     case Qt::DisplayRole:
         return text(node, index.column());
@@ -458,23 +434,23 @@ QVariant QueueTreeModel::data(const QModelIndex &index, int role) const
         return QVariant::fromValue<Qt::Alignment>((index.column() == Name ? Qt::AlignLeft : Qt::AlignRight)
                                                   | Qt::AlignVCenter);
     case KindRole:
-        return QVariant::fromValue(kindAt(level));
+        return QVariant::fromValue(level);
     case ProfileIdRole:
         return connection.key;
     case QueueRole:
-        return level >= TreeLevel::Queue ? node.at(TreeLevel::Queue).shown.key : QVariant();
+        return level >= Kind::Queue ? node.at(Kind::Queue).shown.key : QVariant();
     case GroupRole:
-        return level == TreeLevel::Group ? node.shown.key : QVariant();
+        return level == Kind::Group ? node.shown.key : QVariant();
     case DepthRole:
         return number(node.shown.depth);
     case UnitRole:
-        if (level == TreeLevel::OtherQueues)
+        if (level == Kind::OtherQueues)
             return tr("queue(s)", "follows a number", node.shown.queues);
         return !node.shown.depth && node.shown.notes.backlog() ? tr("waiting", "follows a number") : QString();
     case EnvironmentRole:
-        return level == TreeLevel::Connection ? QVariant(node.shown.environment) : QVariant();
+        return level == Kind::Connection ? QVariant(node.shown.environment) : QVariant();
     case StateRole:
-        return level == TreeLevel::Connection ? QVariant(node.shown.state) : QVariant();
+        return level == Kind::Connection ? QVariant(node.shown.state) : QVariant();
     case OfflineRole:
         return connection.offline;
     case StaleRole:

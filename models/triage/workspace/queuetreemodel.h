@@ -48,12 +48,13 @@ public:
         BadgeRole, //!< int(QueueNotes::Badge)
         BacklogRole, //!< qint64 of a queue that is not a DLQ and shows its waiting messages instead, or invalid
     };
+    //! From the top down. A queue is directly below its connection, or below "Other queues", whose key is empty.
     enum class Kind : std::uint8_t
     {
         Connection,
+        OtherQueues,
         Queue,
-        Group,
-        OtherQueues
+        Group
     };
 
     explicit QueueTreeModel(Workspace &workspace, QObject *parent = nullptr);
