@@ -76,28 +76,28 @@ void changeDecisionRows(DecisionRows &rows, const DecisionScope &scope, const QS
 
 DecisionStore::DecisionStore(const QString &folder, QObject *parent)
     : QObject(parent)
-    , m_backend(std::make_shared<Backend>(folder))
+    , m_table(folder)
 { }
 
 DecisionStore::~DecisionStore()
 {
-    m_worker.post([backend = m_backend] { backend->table.close(); });
+    m_worker.post([this] { m_table.close(); });
 }
 
 QCoro::Task<Result<void>> DecisionStore::sync()
 {
     const QPointer self(this);
     const quint64 request = ++m_syncs;
-    auto outcome = co_await m_worker.run([backend = m_backend, unwritten = m_unwritten] {
+    auto outcome = co_await m_worker.run([this, unwritten = m_unwritten] {
         std::vector<Edit> edits;
         for (const auto &[number, edit] : unwritten) {
-            if (number > backend->written)
+            if (number > m_written)
                 edits.push_back(edit);
         }
-        auto content = edits.empty() ? backend->table.read() : backend->table.update(edits);
+        auto content = edits.empty() ? m_table.read() : m_table.update(edits);
         if (content && !edits.empty())
-            backend->written = unwritten.back().first;
-        return std::pair(std::move(content), backend->written);
+            m_written = unwritten.back().first;
+        return std::pair(std::move(content), m_written);
     });
     Result<DecisionTable::Content> &content = outcome.first;
     const std::optional<Error> error = content ? content->notesError : std::optional(content.error());

@@ -67,18 +67,10 @@ private:
     void showRows();
     [[nodiscard]] Decision decisionIn(const DecisionRow &row) const;
 
-    //! What only the worker touches.
-    struct Backend
-    {
-        explicit Backend(const QString &folder)
-            : table(folder)
-        { }
+    // Only the worker touches these two.
+    DecisionTable m_table;
+    quint64 m_written = 0; //!< the number of the last edit that is stored
 
-        DecisionTable table;
-        quint64 written = 0; //!< the number of the last edit that is stored
-    };
-
-    std::shared_ptr<Backend> m_backend;
     DecisionTable::Content m_stored;
     std::deque<std::pair<quint64, Edit>> m_unwritten; //!< with their numbers
     std::vector<Edit> m_unkept;
@@ -89,7 +81,7 @@ private:
     quint64 m_edits = 0;
     quint64 m_syncs = 0;
     quint64 m_shownSync = 0;
-    SerialWorker m_worker{QStringLiteral("decisions")};
+    SerialWorker m_worker{QStringLiteral("decisions")}; //!< last: its destructor waits for the jobs
 };
 
 } // namespace dlo

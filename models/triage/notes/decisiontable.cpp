@@ -111,13 +111,12 @@ Result<DecisionRows> DecisionTable::select()
 {
     auto query = m_database.query(u"SELECT id, revision, kind, scope, queue, subject, position, body FROM records "
                                   "ORDER BY position, changed_at, subject"_s);
-    DecisionRows rows;
-    while (query.next()) {
-        const auto text = [&query](int column) { return query.value(column).toString(); };
-        rows.push_back({text(0), query.value(1).toLongLong(), text(2), text(3), text(4), text(5),
-                        query.value(6).toLongLong(), text(7).toUtf8()});
-    }
-    return query.result(std::move(rows)); // a missing decision would hand its messages to the next one
+    // It fails as a whole, because a missing decision would hand its messages to the next one.
+    return query.list([](const QSqlQuery &row) {
+        const auto text = [&row](int column) { return row.value(column).toString(); };
+        return DecisionRow{text(0), row.value(1).toLongLong(), text(2),         text(3), text(4),
+                           text(5), row.value(6).toLongLong(), text(7).toUtf8()};
+    });
 }
 
 Result<void> DecisionTable::takeOldFiles(Content &content)
