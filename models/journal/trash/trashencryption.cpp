@@ -3,9 +3,10 @@
 
 #include "journal/trash/trashencryption.h"
 
-#include "base/core/wakeup.h"
+#include "base/core/turns.h"
 #include "journal/journal.h"
 
+#include <QScopeGuard>
 #include <QTimer>
 
 using namespace Qt::StringLiterals;
@@ -36,25 +37,11 @@ Result<void> addTrashKeyId(JournalFile &file, const QString &id)
     return file.query(u"INSERT OR IGNORE INTO keys VALUES (?,?)"_s, {trashKeyEntry(id), id}).result();
 }
 
-//! A place in the queue for the keychain. The next caller continues from the event loop, after this one's caller.
-class KeychainTurn
+//! Ends a turn with its scope. The next caller continues from the event loop, after this one's caller.
+[[nodiscard]] auto leavingKeychainTurn(const std::shared_ptr<Turns> &turns)
 {
-public:
-    explicit KeychainTurn(std::shared_ptr<Wakeup> &last)
-        : m_previous(std::exchange(last, m_own))
-    { }
-    ~KeychainTurn()
-    {
-        QTimer::singleShot(0, [own = m_own] { own->open(); });
-    }
-    Q_DISABLE_COPY_MOVE(KeychainTurn)
-
-    [[nodiscard]] Wakeup &previous() const { return *m_previous; }
-
-private:
-    std::shared_ptr<Wakeup> m_own = std::make_shared<Wakeup>();
-    std::shared_ptr<Wakeup> m_previous;
-};
+    return qScopeGuard([turns] { QTimer::singleShot(0, [turns] { Turns::leave(turns); }); });
+}
 
 } // namespace
 
@@ -66,10 +53,8 @@ bool isTrashKeyError(const Error &error)
 TrashEncryption::TrashEncryption(Journal &journal)
     : QObject(&journal)
     , m_journal(journal)
-    , m_lastTurn(std::make_shared<Wakeup>())
-{
-    m_lastTurn->open();
-}
+    , m_turns(std::make_shared<Turns>())
+{ }
 
 TrashEncryption &TrashEncryption::of(Journal &journal)
 {
@@ -137,9 +122,8 @@ QCoro::Task<Result<TrashKey>> TrashEncryption::writeKey(Purpose purpose)
 {
     const QPointer self(this);
     const auto askedAt = Clock::now();
-    const KeychainTurn turn(m_lastTurn);
-    Wakeup &previous = turn.previous();
-    co_await previous;
+    const auto turn = leavingKeychainTurn(m_turns);
+    co_await Turns::enter(m_turns);
     if (!self)
         co_return trashKeyFailure(ErrorKind::Unavailable);
     if (!m_writeKey.isNull())
@@ -173,9 +157,8 @@ void TrashEncryption::pauseIfPrompted(Clock::time_point askedAt)
 QCoro::Task<bool> TrashEncryption::load(QSet<QString> ids)
 {
     const QPointer self(this);
-    const KeychainTurn turn(m_lastTurn);
-    Wakeup &previous = turn.previous();
-    co_await previous;
+    const auto turn = leavingKeychainTurn(m_turns);
+    co_await Turns::enter(m_turns);
     bool hasAny = false;
     for (const QString &id : std::as_const(ids)) {
         const auto askedAt = Clock::now();

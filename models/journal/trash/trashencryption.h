@@ -10,7 +10,7 @@
 
 namespace dlo {
 
-class Wakeup;
+class Turns;
 
 /*! The connections' choices and the keys of a journal's encrypted payloads.
 
@@ -69,7 +69,7 @@ private:
     Backend m_backend;
     QHash<QString, TrashKey> m_keys;
     TrashKey m_writeKey;
-    std::shared_ptr<Wakeup> m_lastTurn;
+    std::shared_ptr<Turns> m_turns; //!< at the keychain
     std::optional<std::pair<Clock::time_point, Error>> m_writeKeyFailure;
     bool m_lacksKey = false;
     Clock::time_point m_loadsResumeAt;
