@@ -16,50 +16,24 @@ using namespace Qt::StringLiterals;
 
 namespace dlo {
 
-//! One thread for the life of the store, because a database connection belongs to the thread that opened it.
-class DraftStore::Worker
-{
-public:
-    Worker(const QString &file, const DraftFile::Limits &limits)
-        : m_file(std::make_shared<DraftFile>(file, limits))
-    { }
-    template <typename Function>
-    auto run(Function function)
-    {
-        return m_thread->run([file = m_file, todo = std::move(function)]() mutable {
-            auto result = todo(*file);
-            if (!result && result.error().code == ErrorCode::DraftsCorrupt)
-                file->close(); // the next call opens it again, finds that out and puts it aside
-            return std::pair(std::move(result), file->takeAside());
-        });
-    }
-    ~Worker()
-    {
-        run([](DraftFile &file) {
-            file.close();
-            return Result<void>();
-        });
-        // A disk that does not answer is not waited for: the thread ends with the process.
-        if (!m_thread->drain(exitWait))
-            (void)m_thread.release(); // NOLINT(bugprone-unused-return-value): deleting it would wait
-    }
-    Worker(const Worker &) = delete;
-    Worker &operator=(const Worker &) = delete;
-
-private:
-    std::unique_ptr<SerialWorker> m_thread = std::make_unique<SerialWorker>(u"drafts"_s);
-    std::shared_ptr<DraftFile> m_file;
-};
-
 template <typename Function>
 auto DraftStore::run(Function function)
 {
-    return m_worker->run(std::move(function));
+    return m_thread->run([file = m_file, todo = std::move(function)]() mutable {
+        QElapsedTimer time;
+        time.start();
+        auto result = todo(*file);
+        const qint64 took = time.elapsed();
+        if (!result && result.error().code == ErrorCode::DraftsCorrupt)
+            file->close(); // the next call opens it again, finds that out and puts it aside
+        return Answer<typename decltype(result)::value_type>{std::move(result), file->takeAside(), took};
+    });
 }
 
 DraftStore::DraftStore(const QString &file, const DraftFile::Limits &limits, QObject *parent)
     : QObject(parent)
-    , m_worker(std::make_unique<Worker>(file, limits))
+    , m_thread(std::make_unique<SerialWorker>(u"drafts"_s))
+    , m_file(std::make_shared<DraftFile>(file, limits))
 {
     refresh();
 }
@@ -68,6 +42,10 @@ DraftStore::~DraftStore()
 {
     for (const auto &make : std::as_const(m_waiting))
         run([make](DraftFile &file) { return file.save(make()); });
+    m_thread->post([file = m_file] { file->close(); });
+    // A disk that does not answer is not waited for: the thread ends with the process.
+    if (!m_thread->drain(exitWait))
+        (void)m_thread.release(); // NOLINT(bugprone-unused-return-value): deleting it would wait
 }
 
 void DraftStore::save(const Id &id, const std::function<DraftRecord()> &make)
@@ -82,42 +60,35 @@ void DraftStore::writeNext()
         return;
     m_writing = m_waiting.constBegin().key();
     const auto make = m_waiting.take(*m_writing);
-    auto future = run([make](DraftFile &file) -> Result<Written> {
-        QElapsedTimer time;
-        time.start();
-        auto saved = file.save(make());
-        if (!saved && saved.error().code == ErrorCode::DraftsCorrupt)
-            return fail(saved.error());
-        return Written{.saved = std::move(saved), .took = time.elapsed()};
-    });
-    future.then(this, [this, id = *m_writing](const std::pair<Result<Written>, std::optional<DraftFile::Aside>> &done) {
-        lookAside(done.second);
-        written(id, done.first ? *done.first : Written{.saved = fail(done.first.error())});
+    auto future = run([make](DraftFile &file) { return file.save(make()); });
+    future.then(this, [this, id = *m_writing](const Answer<DraftFile::Saved> &done) {
+        lookAside(done.aside);
+        m_lastWrite = done.took;
+        written(id, done.result);
     });
 }
 
-void DraftStore::written(const Id &id, const Written &written)
+void DraftStore::written(const Id &id, const Result<DraftFile::Saved> &result)
 {
     m_writing.reset();
     ++m_changes;
-    m_lastWrite = written.took;
-    if (!written.saved) {
-        m_troubles.insert(id, written.saved.error());
-        const bool ofTheFile = written.saved.error().kind == ErrorKind::Unavailable;
-        note(ofTheFile ? std::optional(written.saved.error()) : std::nullopt);
+    if (!result) {
+        m_troubles.insert(id, result.error());
+        const bool ofTheFile = result.error().kind == ErrorKind::Unavailable;
+        note(ofTheFile ? std::optional(result.error()) : std::nullopt);
     } else {
         m_troubles.remove(id);
-        m_entries.insert(id, written.saved->entry);
-        for (const auto &entry : written.saved->dropped)
+        m_entries.insert(id, result->entry);
+        for (const auto &entry : result->dropped)
             m_entries.remove({entry.connection, entry.letter});
         note(std::nullopt);
     }
     const QPointer self(this);
     Q_EMIT changed();
-    if (self && written.saved)
+    if (self && result)
         Q_EMIT saved(id);
-    if (self && written.saved && !written.saved->dropped.empty())
-        Q_EMIT dropped(written.saved->dropped);
+    if (self && result && !result->dropped.empty())
+        Q_EMIT dropped(result->dropped);
     if (self)
         writeNext();
 }
@@ -135,9 +106,9 @@ void DraftStore::forget(const Id &id)
     ++m_changes;
     const auto stamp = m_entries.take(id).stamp;
     auto future = run([id, stamp](DraftFile &file) { return file.remove(id.first, id.second, stamp); });
-    future.then(this, [this, id](const std::pair<Result<void>, std::optional<DraftFile::Aside>> &done) {
-        lookAside(done.second);
-        if (m_writing != id && m_entries.contains(id) && done.first && !m_waiting.contains(id)) {
+    future.then(this, [this, id](const Answer<void> &done) {
+        lookAside(done.aside);
+        if (m_writing != id && m_entries.contains(id) && done.result && !m_waiting.contains(id)) {
             m_entries.remove(id); // was being written when it was to be forgotten
             ++m_changes;
             Q_EMIT changed();
@@ -153,20 +124,19 @@ QCoro::Task<Result<DraftRecord>> DraftStore::read(Id id)
     auto future = run([id](DraftFile &file) { return file.read(id.first, id.second); });
     const auto answer = co_await future;
     if (self)
-        lookAside(answer.second);
-    co_return answer.first;
+        lookAside(answer.aside);
+    co_return answer.result;
 }
 
 void DraftStore::refresh()
 {
-    run([](DraftFile &file) { return file.entries(); })
-        .then(this,
-              [this, changes = m_changes](
-                  const std::pair<Result<std::vector<DraftEntry>>, std::optional<DraftFile::Aside>> &done) {
-                  lookAside(done.second);
-                  if (changes == m_changes)
-                      listed(done.first);
-              });
+    run([](DraftFile &file) {
+        return file.entries();
+    }).then(this, [this, changes = m_changes](const Answer<std::vector<DraftEntry>> &done) {
+        lookAside(done.aside);
+        if (changes == m_changes)
+            listed(done.result);
+    });
 }
 
 void DraftStore::listed(const Result<std::vector<DraftEntry>> &entries)

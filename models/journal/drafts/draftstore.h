@@ -15,6 +15,8 @@
 
 namespace dlo {
 
+class SerialWorker;
+
 /*! The drafts on disk for a window: DraftFile on a thread of its own, and what is in it, by heart. GUI thread; nothing
    here waits for the disk but the destructor, which lets what was handed over be written first, for exitWait at most.
  */
@@ -59,21 +61,23 @@ Q_SIGNALS:
     void dropped(const std::vector<dlo::DraftEntry> &entries); //!< to make room
 
 private:
-    class Worker;
-    struct Written
+    template <typename T>
+    struct Answer
     {
-        Result<DraftFile::Saved> saved;
+        Result<T> result;
+        std::optional<DraftFile::Aside> aside;
         qint64 took = 0; //!< milliseconds
     };
     template <typename Function>
     auto run(Function function);
     void writeNext();
-    void written(const Id &id, const Written &written);
+    void written(const Id &id, const Result<DraftFile::Saved> &result);
     void listed(const Result<std::vector<DraftEntry>> &entries);
     void note(const std::optional<Error> &error);
     void lookAside(const std::optional<DraftFile::Aside> &aside);
 
-    std::unique_ptr<Worker> m_worker;
+    std::unique_ptr<SerialWorker> m_thread;
+    std::shared_ptr<DraftFile> m_file; //!< only for m_thread, which may outlive the store
     QHash<Id, DraftEntry> m_entries;
     QHash<Id, std::function<DraftRecord()>> m_waiting;
     std::optional<Id> m_writing;
