@@ -28,14 +28,8 @@ Result<void> JournalExportFile::begin()
 Result<void> JournalExportFile::add(const std::vector<ExportedEntry> &rows)
 {
     for (const ExportedEntry &row : rows) {
-        QByteArray line;
-        if (m_what.format == JournalFormat::Csv) {
-            const CsvRow cells = journalline::csvRow(row);
-            m_outcome.shortened += cells.isShortened() ? 1 : 0;
-            line = cells.bytes();
-        } else {
-            line = journalline::write(row) + '\n';
-        }
+        const QByteArray line = m_what.format == JournalFormat::Csv ? journalline::csvRow(row).bytes()
+                                                                    : QByteArray(journalline::write(row) + '\n');
         if (auto written = put(line); !written)
             return written;
         ++m_outcome.entries;

@@ -43,7 +43,6 @@ struct JournalExportOutcome
     qint64 alerts = 0; //!< none in a table
     qint64 bytes = 0; //!< of the file
     qint64 leftOut = 0; //!< payloads that the journal does not keep, because they were encrypted
-    qint64 shortened = 0; //!< rows of a table with a text that was cut
 };
 
 /*! The file that is being written: beside its place, and renamed at the end. Blocks, so on a worker, one call at a

@@ -51,7 +51,7 @@ public:
             return fail(own.error());
         m_keys.insert(letter.key());
         for (const Found &each : *own)
-            add(each, Kinship::Own, MatchedBy::Key);
+            add(each, Kinship::Own);
         if (auto back = goBack(letter); !back)
             return back;
         return goOn(std::move(*own));
@@ -71,7 +71,7 @@ public:
             for (const Found &each : *alike) {
                 if (each.entry.entry.letter.queue == letter.address.queue
                     || repeatmatch::destinationOf(each.entry.entry) == letter.home().queue)
-                    add(each, Kinship::SameContent, MatchedBy::Content);
+                    add(each, Kinship::SameContent);
             }
         }
         return {};
@@ -106,7 +106,7 @@ private:
                       {m_broker, journalrow::messageKeyOf(letter.toString())});
     }
 
-    void add(const Found &found, Kinship kinship, MatchedBy by)
+    void add(const Found &found, Kinship kinship)
     {
         if (m_ids.contains(found.entry.entry.id))
             return;
@@ -117,15 +117,14 @@ private:
         m_ids.insert(found.entry.entry.id);
         m_history.entries.push_back(found.entry);
         m_history.entries.back().kinship = kinship;
-        m_history.entries.back().by = by;
     }
 
     //! The sendings that became \a letter, those that became their letters, and so on.
     Result<void> goBack(const DeadLetter &letter)
     {
         std::deque<DeadLetter> letters{letter};
-        const auto addEarlier = [&](const Found &found, MatchedBy by) {
-            add(found, Kinship::Before, by);
+        const auto addEarlier = [&](const Found &found) {
+            add(found, Kinship::Before);
             if (!m_keys.contains(found.letter.key()))
                 letters.push_back(found.letter);
             m_keys.insert(found.letter.key());
@@ -138,19 +137,17 @@ private:
             if (!noted)
                 return fail(noted.error());
             for (const Found &each : *noted)
-                addEarlier(each, each.entry.entry.diedBy);
-            for (const auto by : {MatchedBy::TransactionId, MatchedBy::MessageId}) {
-                const bool byTransaction = by == MatchedBy::TransactionId;
-                const QString id = byTransaction ? became.key().transactionId : became.messageId;
+                addEarlier(each);
+            for (const auto &[column, id] : {std::pair("new_transaction_id"_L1, became.key().transactionId),
+                                             std::pair("new_message_id"_L1, became.messageId)}) {
                 if (id.isEmpty())
                     continue;
-                const auto column = byTransaction ? u"new_transaction_id"_s : u"new_message_id"_s;
                 auto found = select(u"broker=? AND %1=? AND %1<>''"_s.arg(column), {m_broker, id});
                 if (!found)
                     return fail(found.error());
                 for (const Found &each : *found) {
                     if (mayHaveBecome(each.entry.entry, became))
-                        addEarlier(each, by);
+                        addEarlier(each);
                 }
             }
         }
@@ -161,10 +158,10 @@ private:
     Result<void> goOn(std::vector<Found> sendings)
     {
         std::deque<Found> open(sendings.begin(), sendings.end());
-        const auto addLater = [&](const Found &found, MatchedBy by) {
+        const auto addLater = [&](const Found &found) {
             if (!m_ids.contains(found.entry.entry.id))
                 open.push_back(found);
-            add(found, Kinship::After, by);
+            add(found, Kinship::After);
         };
         for (; !open.empty() && m_history.isWhole; open.pop_front()) {
             const JournalEntry sending = open.front().entry.entry;
@@ -173,7 +170,7 @@ private:
                 if (!noted)
                     return fail(noted.error());
                 for (const Found &each : *noted)
-                    addLater(each, sending.diedBy);
+                    addLater(each);
             }
             if (sending.newTransactionId.isEmpty())
                 continue;
@@ -183,7 +180,7 @@ private:
                 return fail(found.error());
             for (const Found &each : *found) {
                 if (mayHaveBecome(sending, each.letter))
-                    addLater(each, MatchedBy::TransactionId);
+                    addLater(each);
             }
         }
         return {};

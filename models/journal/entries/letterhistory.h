@@ -28,7 +28,6 @@ struct HistoryEntry
 {
     JournalEntry entry = {};
     Kinship kinship = Kinship::Own;
-    MatchedBy by = MatchedBy::Key; //!< that was found
     bool edited = false; //!< other bytes were sent than those of the letter
     bool isKept = false; //!< its letter is in the trash, with all that was kept
 };

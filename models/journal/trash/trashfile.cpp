@@ -169,13 +169,10 @@ Result<Place> count(JournalFile &file, Place place, TrashSurvey &survey, const Q
         int seen = 0;
         for (; rows.next(); ++seen) {
             place = {.at = rows.value(0).toLongLong(), .id = rows.value(1).toLongLong()};
-            const qint64 bytes = rows.value(2).toLongLong();
             ++(rows.value(3).toBool() ? survey.letters : survey.others);
-            survey.bytes += bytes;
-            if (rows.value(4).toBool()) {
+            survey.bytes += rows.value(2).toLongLong();
+            if (rows.value(4).toBool())
                 ++survey.open;
-                survey.openBytes += bytes;
-            }
         }
         if (const auto read = rows.result(); !read)
             return fail(read.error());

@@ -71,13 +71,11 @@ QCoro::Task<void> TrashKeeper::carryOut()
         co_return;
     m_running = true;
     const QPointer self(this);
-    const auto done = co_await m_archive->emptyBy(m_rule, m_clock(), m_stop.get_token());
+    std::ignore = co_await m_archive->emptyBy(m_rule, m_clock(), m_stop.get_token());
     if (!self)
         co_return;
     m_running = false;
-    if (done && done->letters > 0)
-        Q_EMIT emptied(*done);
-    if (self && std::exchange(m_again, false))
+    if (std::exchange(m_again, false))
         carryOut();
 }
 

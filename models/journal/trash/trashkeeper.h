@@ -43,7 +43,6 @@ public:
 
 Q_SIGNALS:
     void ruleChanged();
-    void emptied(const dlo::EmptiedTrash &what); //!< by the rule; something was
 
 private:
     QCoro::Task<void> carryOut();

@@ -88,7 +88,6 @@ struct TrashSurvey
     qint64 others = 0; //!< copies of letters that were neither removed nor moved
     qint64 open = 0; //!< of both, those whose action is not over: they cannot be emptied
     qint64 bytes = 0; //!< of all of them: payloads, headers and texts
-    qint64 openBytes = 0; //!< of those that cannot be emptied
 
     [[nodiscard]] qint64 emptiable() const { return letters + others - open; }
 };

@@ -120,7 +120,6 @@ void LetterHistoryTest::byMessageId()
     const auto found = history(again);
     QCOMPARE(found.entries.size(), size_t(1));
     QCOMPARE(found.entries[0].kinship, Kinship::Before);
-    QCOMPARE(found.entries[0].by, MatchedBy::MessageId);
 }
 
 void LetterHistoryTest::notALink_data()
@@ -158,7 +157,6 @@ void LetterHistoryTest::sameContent()
     QCOMPARE(found.entries.size(), size_t(1));
     QCOMPARE(found.entries[0].entry.id, first);
     QCOMPARE(found.entries[0].kinship, Kinship::SameContent);
-    QCOMPARE(found.entries[0].by, MatchedBy::Content);
     const auto second = removed(alike);
     const auto back = history(sampleLetter(1));
     QCOMPARE(back.entries.size(), size_t(2));
@@ -180,14 +178,13 @@ void LetterHistoryTest::whatWasFoundToHaveDied()
     QCOMPARE(found.entries.size(), size_t(1));
     QCOMPARE(found.entries[0].entry.id, first);
     QCOMPARE(found.entries[0].kinship, Kinship::Before);
-    QCOMPARE(found.entries[0].by, MatchedBy::Content);
+    QCOMPARE(found.entries[0].entry.diedBy, MatchedBy::Content);
     QCOMPARE(found.entries[0].entry.diedAs, again.key());
     const auto second = removed(again);
     found = history(sampleLetter(1));
     QCOMPARE(found.entries.size(), size_t(2));
     QCOMPARE(found.entries[0].entry.id, second);
     QCOMPARE(found.entries[0].kinship, Kinship::After);
-    QCOMPARE(found.entries[0].by, MatchedBy::Content);
     QCOMPARE(found.entries[1].kinship, Kinship::Own);
 }
 

@@ -176,12 +176,11 @@ void TrashEmptyingTest::counts()
     QCOMPARE(before->open, 1);
     QCOMPARE(before->emptiable(), 3);
     QVERIFY(before->bytes >= 15'000 && before->bytes < 20'000);
-    QVERIFY(before->openBytes >= 8000 && before->openBytes < 10'000);
     QCOMPARE(await(m_archive->emptyAll()).value().letters, 3);
     const auto after = await(m_archive->survey());
     QCOMPARE(after->letters, 1);
     QCOMPARE(after->others, 0);
-    QCOMPARE(after->bytes, before->openBytes);
+    QVERIFY(after->bytes >= 8000 && after->bytes < 10'000);
 }
 
 void TrashEmptyingTest::byAge()
@@ -229,7 +228,7 @@ void TrashEmptyingTest::theKeeper()
         TrashKeeper keeper(*m_archive, settings);
         QVERIFY(keeper.rule().isOff()); // until somebody sets it
         keeper.setClock([] { return 1011 * day; });
-        QSignalSpy emptied(&keeper, &TrashKeeper::emptied);
+        QSignalSpy emptied(m_archive.get(), &JournalArchive::emptied);
         keeper.start();
         keeper.setRule({.days = 5});
         QTRY_COMPARE(emptied.count(), 1);
@@ -239,7 +238,7 @@ void TrashEmptyingTest::theKeeper()
     TrashKeeper next(*m_archive, settings);
     QCOMPARE(next.rule(), (TrashRule{.days = 5}));
     next.setClock([] { return 1020 * day; });
-    QSignalSpy emptied(&next, &TrashKeeper::emptied);
+    QSignalSpy emptied(m_archive.get(), &JournalArchive::emptied);
     next.start();
     QTRY_COMPARE(emptied.count(), 1);
     QVERIFY(!await(m_archive->letter(young)).value().payload.isPresent());
