@@ -32,18 +32,6 @@ BrokerTransaction::State storedState(qint64 number)
     return number >= 0 && number < qint64(Unprovable) ? BrokerTransaction::State(number) : Unprovable;
 }
 
-Result<qint64> insertTransaction(JournalFile &file, const BrokerTransaction &made)
-{
-    if (const auto done = file.query(u"DELETE FROM broker_transactions WHERE NOT %1"_s.arg(hasCopyInDoubt)).result();
-        !done)
-        return fail(done.error());
-    return file
-        .query(u"INSERT INTO broker_transactions VALUES (NULL,?,?,?,?,?,?,0)"_s,
-               {made.at, jsonOfIds(made.copies), jsonOfIds(made.witnesses), made.control, made.previousWitness,
-                made.routes})
-        .insertedId();
-}
-
 Result<std::optional<BrokerTransaction>> selectTransaction(JournalFile &file, qint64 entry)
 {
     auto row = file.query(u"SELECT id, at, copies, witnesses, control, previous_witness, routes, state "
@@ -64,20 +52,21 @@ Result<std::optional<BrokerTransaction>> selectTransaction(JournalFile &file, qi
                              .state = storedState(row.value(7).toLongLong())};
 }
 
-Result<BrokerTransaction::State> updateTransaction(JournalFile &file, qint64 id, BrokerTransaction::State state)
-{
-    const auto updated
-        = file.query(u"UPDATE broker_transactions SET state=? WHERE id=? AND state=0"_s, {int(state), id}).result();
-    if (!updated)
-        return fail(updated.error());
-    return file.query(u"SELECT state FROM broker_transactions WHERE id=?"_s, {id}).number().transform(storedState);
-}
-
 } // namespace
 
 QCoro::Task<Result<qint64>> add(Journal *journal, const BrokerTransaction &transaction)
 {
-    return callJournal<JournalAccess::Write>(journal, insertTransaction, transaction);
+    return callJournal<JournalAccess::Write>(journal, [transaction](JournalFile &file) -> Result<qint64> {
+        if (const auto done
+            = file.query(u"DELETE FROM broker_transactions WHERE NOT %1"_s.arg(hasCopyInDoubt)).result();
+            !done)
+            return fail(done.error());
+        return file
+            .query(u"INSERT INTO broker_transactions VALUES (NULL,?,?,?,?,?,?,0)"_s,
+                   {transaction.at, jsonOfIds(transaction.copies), jsonOfIds(transaction.witnesses),
+                    transaction.control, transaction.previousWitness, transaction.routes})
+            .insertedId();
+    });
 }
 
 QCoro::Task<Result<std::optional<BrokerTransaction>>> involving(Journal *journal, qint64 entry)
@@ -87,7 +76,14 @@ QCoro::Task<Result<std::optional<BrokerTransaction>>> involving(Journal *journal
 
 QCoro::Task<Result<BrokerTransaction::State>> decide(Journal *journal, qint64 id, BrokerTransaction::State state)
 {
-    return callJournal<JournalAccess::Write>(journal, updateTransaction, id, state);
+    const auto update = [id, state](JournalFile &file) -> Result<BrokerTransaction::State> {
+        const auto updated
+            = file.query(u"UPDATE broker_transactions SET state=? WHERE id=? AND state=0"_s, {int(state), id}).result();
+        if (!updated)
+            return fail(updated.error());
+        return file.query(u"SELECT state FROM broker_transactions WHERE id=?"_s, {id}).number().transform(storedState);
+    };
+    return callJournal<JournalAccess::Write>(journal, update);
 }
 
 } // namespace dlo::brokertransactions

@@ -10,28 +10,22 @@ using namespace Qt::StringLiterals;
 
 namespace dlo {
 
-namespace {
-
-Result<std::optional<JournalEntry>> selectEarlierCopy(JournalFile &file, const JournalEntry &entry)
-{
-    const auto where = u"run=? AND run<>0 AND id<? AND to_queue=? AND (? OR to_partition=?) AND new_transaction_id<>'' "
-                       "AND step IN ('sent','removing','done') AND note<>'sent-now' ORDER BY id LIMIT 1"_s;
-    for (const bool isAnyPartition : {false, true}) {
-        const auto found = entryreader::select(
-            file, where, {entry.run, entry.id, entry.to.queue, isAnyPartition, entry.to.partition});
-        if (!found)
-            return fail(found.error());
-        if (!found->empty())
-            return found->front();
-    }
-    return std::nullopt;
-}
-
-} // namespace
-
 QCoro::Task<Result<std::optional<JournalEntry>>> earlierCopy(Journal *journal, const JournalEntry &entry)
 {
-    return callJournal(journal, selectEarlierCopy, entry);
+    return callJournal(journal, [entry](JournalFile &file) -> Result<std::optional<JournalEntry>> {
+        const auto where
+            = u"run=? AND run<>0 AND id<? AND to_queue=? AND (? OR to_partition=?) AND new_transaction_id<>'' "
+              "AND step IN ('sent','removing','done') AND note<>'sent-now' ORDER BY id LIMIT 1"_s;
+        for (const bool isAnyPartition : {false, true}) {
+            const auto found = entryreader::select(
+                file, where, {entry.run, entry.id, entry.to.queue, isAnyPartition, entry.to.partition});
+            if (!found)
+                return fail(found.error());
+            if (!found->empty())
+                return found->front();
+        }
+        return std::nullopt;
+    });
 }
 
 } // namespace dlo

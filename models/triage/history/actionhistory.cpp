@@ -139,40 +139,6 @@ QString outcomeCondition(Outcomes which)
     return trashfile::conditionOf(HistoryScope::All);
 }
 
-Result<QList<qint64>> selectEntries(JournalFile &file, const std::vector<RedriveId> &actions, Outcomes which)
-{
-    // In SQLite, the other columns of a group with one max() are those of the row that has the maximum.
-    const QString ofRun
-        = u"SELECT latest FROM (SELECT max(id) AS latest, step, died_at, note, action, side_effect FROM entries "
-          "WHERE run=? AND run<>0 GROUP BY letter_key) WHERE %1 ORDER BY side_effect, latest"_s.arg(
-              outcomeCondition(which));
-    const QString single = "SELECT id FROM entries WHERE id=? AND "_L1 + outcomeCondition(which);
-    QList<qint64> ids;
-    for (const RedriveId action : actions) {
-        auto rows = action.run != 0 ? file.query(ofRun, {action.run}) : file.query(single, {action.entry});
-        while (rows.next())
-            ids += firstNumber(rows.row());
-        if (const auto read = rows.result(); !read)
-            return fail(read.error());
-    }
-    return ids;
-}
-
-Result<QList<qint64>> selectEntriesOf(JournalFile &file, qint64 run, const std::vector<LetterKey> &letters)
-{
-    const QString select
-        = u"SELECT max(id) FROM entries INDEXED BY by_message WHERE "
-          "broker=(SELECT broker FROM runs WHERE id=?) AND %1=? AND run=?"_s.arg(journalrow::messageKey);
-    QList<qint64> ids;
-    for (const LetterKey &letter : letters) {
-        const auto id = file.query(select, {run, journalrow::messageKeyOf(letter.toString()), run}).number();
-        if (!id)
-            return fail(id.error());
-        ids += *id;
-    }
-    return ids;
-}
-
 Result<std::vector<Message>> readMessages(JournalFile &file, TrashKeyring &keyring, const QList<qint64> &ids,
                                           qint64 largestPayload)
 {
@@ -211,12 +177,40 @@ QCoro::Task<Result<std::vector<Action>>> read(Journal *journal, const std::vecto
 
 QCoro::Task<Result<QList<qint64>>> entries(Journal *journal, const std::vector<RedriveId> &actions, Outcomes which)
 {
-    return callJournal(journal, selectEntries, actions, which);
+    return callJournal(journal, [actions, which](JournalFile &file) -> Result<QList<qint64>> {
+        // In SQLite, the other columns of a group with one max() are those of the row that has the maximum.
+        const QString ofRun
+            = u"SELECT latest FROM (SELECT max(id) AS latest, step, died_at, note, action, side_effect FROM entries "
+              "WHERE run=? AND run<>0 GROUP BY letter_key) WHERE %1 ORDER BY side_effect, latest"_s.arg(
+                  outcomeCondition(which));
+        const QString single = "SELECT id FROM entries WHERE id=? AND "_L1 + outcomeCondition(which);
+        QList<qint64> ids;
+        for (const RedriveId action : actions) {
+            auto rows = action.run != 0 ? file.query(ofRun, {action.run}) : file.query(single, {action.entry});
+            while (rows.next())
+                ids += firstNumber(rows.row());
+            if (const auto read = rows.result(); !read)
+                return fail(read.error());
+        }
+        return ids;
+    });
 }
 
 QCoro::Task<Result<QList<qint64>>> entriesOf(Journal *journal, qint64 run, const std::vector<LetterKey> &letters)
 {
-    return callJournal(journal, selectEntriesOf, run, letters);
+    return callJournal(journal, [run, letters](JournalFile &file) -> Result<QList<qint64>> {
+        const QString select
+            = u"SELECT max(id) FROM entries INDEXED BY by_message WHERE "
+              "broker=(SELECT broker FROM runs WHERE id=?) AND %1=? AND run=?"_s.arg(journalrow::messageKey);
+        QList<qint64> ids;
+        for (const LetterKey &letter : letters) {
+            const auto id = file.query(select, {run, journalrow::messageKeyOf(letter.toString()), run}).number();
+            if (!id)
+                return fail(id.error());
+            ids += *id;
+        }
+        return ids;
+    });
 }
 
 QCoro::Task<Result<std::vector<Message>>> messages(Journal *journal, const QList<qint64> &entries,
