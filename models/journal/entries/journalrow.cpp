@@ -249,17 +249,12 @@ AlertKind alertKindOf(QStringView name)
 QString userName()
 {
     static const QString name = platform::userName();
-    return text(name);
+    return name;
 }
 
 QByteArray hashOf(QByteArrayView payload, const Secret &key)
 {
     return Sha256::hmac(key.reveal(), {payload});
-}
-
-QString text(const QString &string)
-{
-    return string.isNull() ? u""_s : string;
 }
 
 Result<qint64> insert(JournalFile &file, std::span<const EntryClaim> claims, const QStringList &keys,

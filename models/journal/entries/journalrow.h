@@ -97,8 +97,6 @@ enum PayloadKept
 [[nodiscard]] QString userName();
 //! By which equal payloads are found without telling what is in them: HMAC-SHA256 with the journal's key.
 [[nodiscard]] QByteArray hashOf(QByteArrayView payload, const Secret &key);
-//! Never null: a null string would be written as NULL.
-[[nodiscard]] QString text(const QString &string);
 //! Adds rows with consecutive IDs, and returns the first. \a keys: LetterKey::toString() of each.
 [[nodiscard]] Result<qint64> insert(JournalFile &file, std::span<const EntryClaim> claims, const QStringList &keys,
                                     const TrashWriteKeys &writeKeys = {});

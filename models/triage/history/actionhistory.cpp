@@ -50,7 +50,7 @@ Result<QStringList> brokersWithSingleActions(JournalFile &file)
     for (QStringList brokers;;) {
         auto next = file.query(u"SELECT broker FROM entries INDEXED BY single_actions WHERE run=0 AND broker%1? "
                                "ORDER BY broker LIMIT 1"_s.arg(brokers.isEmpty() ? ">="_L1 : ">"_L1),
-                               {journalrow::text(brokers.value(brokers.size() - 1))});
+                               {brokers.value(brokers.size() - 1)});
         if (!next.next())
             return next.result(brokers);
         brokers += next.value(0).toString();
