@@ -50,14 +50,6 @@ void closeAfterGivingBack(Broker *broker)
 
 } // namespace
 
-Result<std::unique_ptr<Broker>> makeBroker(const ConnectionProfile &profile, const Credential &credential,
-                                           Journal &journal)
-{
-    BrokerEndpoint endpoint = profile.endpoint(credential);
-    endpoint.marks = handledMarks(journal, brokerKey(profile));
-    return makeBroker(endpoint);
-}
-
 Session::Session(ConnectionProfile profile, Journal &journal, QThreadPool *pool, QObject *parent,
                  std::chrono::milliseconds unlockFor)
     : QObject(parent)

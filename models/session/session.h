@@ -37,10 +37,6 @@ class NameCache;
 class ProfileStore;
 struct IndexedConnection;
 
-//! The broker of \a profile, with its handled marks in \a journal.
-[[nodiscard]] Result<std::unique_ptr<Broker>> makeBroker(const ConnectionProfile &profile, const Credential &credential,
-                                                         Journal &journal);
-
 /*! One open connection: its broker, its state, and the parts that work on them. Each part uses only those that are
    declared before it, and the session forwards their signals. Views use the parts and never the broker. GUI thread. */
 class Session : public QObject

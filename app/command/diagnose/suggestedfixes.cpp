@@ -9,7 +9,6 @@
 #include "redrive/plantotals.h"
 #include "session/heldfixes.h"
 #include "triage/sharing/filebroker.h"
-#include "triage/sharing/filefixes.h"
 #include "views/common/text/changesentences.h"
 #include "triage/notes/decisionstore.h"
 

@@ -273,6 +273,18 @@ Broker::PayloadCheck FileBroker::payloadCheck() const
     return [](QByteArrayView) { return std::nullopt; };
 }
 
+std::vector<SavedFix> fixesIn(const FileBroker *file)
+{
+    std::vector<SavedFix> fixes;
+    if (!file)
+        return fixes;
+    for (const IncidentCause &cause : file->summary().incident.causes) {
+        for (const IncidentFix &fix : cause.fixes)
+            fixes.push_back({fix.name, cause.queue, cause.cause, fix.change});
+    }
+    return fixes;
+}
+
 DeepLink linkToList(Session &session)
 {
     const FileBroker *file = FileBroker::of(&session);

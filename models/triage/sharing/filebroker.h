@@ -5,6 +5,7 @@
 
 #include "brokers/broker.h"
 #include "messages/exchange/lettersreader.h"
+#include "redrive/plan/savedfix.h"
 #include "triage/sharing/incident.h"
 
 #include <map>
@@ -64,6 +65,8 @@ private:
     BrokerInfo m_info;
 };
 
+//! The fixes in an incident file, for its own messages. \a file may be null.
+[[nodiscard]] std::vector<SavedFix> fixesIn(const FileBroker *file);
 //! To the list that \a session shows. For a file, to the broker that it came from; the kind is empty if unknown.
 [[nodiscard]] DeepLink linkToList(Session &session);
 

@@ -125,12 +125,7 @@ QCoro::Task<void> WatchStart::open(ConnectionProfile profile)
     m_workspace.open(profile.id, credential, false);
 }
 
-void WatchStart::begin()
-{
-    openAll();
-}
-
-QCoro::Task<void> WatchStart::openAll()
+QCoro::Task<void> WatchStart::begin()
 {
     const QPointer self(this);
     m_isOpening = true;

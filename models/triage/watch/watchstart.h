@@ -32,7 +32,7 @@ public:
     WatchStart(Workspace &workspace, const AlertRuleStore &rules, QObject *parent = nullptr);
 
     //! Opens those that need no secret or have one in the keychain, and the others once they have.
-    void begin();
+    QCoro::Task<void> begin();
     //! One round of retries. A timer calls it every 30 seconds.
     QCoro::Task<void> retry();
     //! Names of the connections that a rule wants watched and that are not open and answering now.
@@ -58,7 +58,6 @@ private:
         TickBackOff backOff;
         Secret tried; //!< the keychain's secret that was used last
     };
-    QCoro::Task<void> openAll();
     QCoro::Task<void> open(ConnectionProfile profile);
     QCoro::Task<void> retryOne(ConnectionProfile profile);
     [[nodiscard]] std::vector<ConnectionProfile> wanted() const;

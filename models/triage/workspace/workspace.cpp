@@ -9,6 +9,8 @@
 #include "brokers/descriptor.h"
 #include "brokers/endpointoptions.h"
 #include "session/linktemplate.h"
+#include "journal/marks/journalmarks.h"
+#include "session/brokerkey.h"
 #include "session/brokermatcher.h"
 #include "session/healthysamples.h"
 #include "session/profilestore.h"
@@ -371,7 +373,9 @@ QCoro::Task<Result<BrokerInfo>> Workspace::test(ConnectionProfile profile, Crede
     if (!named)
         co_return fail(named.error());
     credential.named = *named;
-    auto made = makeBroker(profile, credential, m_journal);
+    BrokerEndpoint endpoint = profile.endpoint(credential);
+    endpoint.marks = handledMarks(m_journal, brokerKey(profile));
+    auto made = makeBroker(endpoint);
     if (!made)
         co_return fail(made.error());
     // Deleted later, because its own code is on the stack below when probe() comes back.

@@ -10,7 +10,7 @@
 #include "session/healthysamples.h"
 #include "session/heldfixes.h"
 #include "triage/workspace/workspace.h"
-#include "triage/sharing/filefixes.h"
+#include "triage/sharing/filebroker.h"
 #include "views/common/dialogparts.h"
 #include "views/common/windowactions.h"
 #include "views/redrive/fixes/fixcard.h"
