@@ -33,7 +33,8 @@ public:
         : service(monitored)
     {
         alerts.setClock([this] { return ++now; });
-        alerts.setPace({.ofAQueue = 0ms, .longestPause = 0ms});
+        QObject::connect(&workspace, &Workspace::sessionOpened, &alerts,
+                         [](Session *opened) { opened->index().setPace({.ofAQueue = 0ms, .longestPause = 0ms}); });
         QObject::connect(
             &repeats, &RepeatFailureMonitor::diedAgain, &alerts,
             [this](Session *where, const JournalEntry &sent) { alerts.takeDiedAgain(where, sent.diedAs); });
@@ -118,7 +119,7 @@ public:
     {
         DepthSampler &sampler = session->depth();
         // A group count that spans the jump of the clock would look slow, and postpone the next one.
-        QTRY_VERIFY(alerts.reader(session)->isIdle());
+        QTRY_VERIFY(session->index().isIdle());
         now += after.count();
         service.beginPoll(now);
         for (const quint64 before = sampler.asked(); sampler.asked() == before;) { // one may be in flight
@@ -128,7 +129,7 @@ public:
         }
         service.endPoll();
         QVERIFY(!sampler.error());
-        QTRY_VERIFY(alerts.reader(session)->isIdle());
+        QTRY_VERIFY(session->index().isIdle());
     }
     //! Polls until every count has caught up and the arrival rate is zero again.
     void settle()

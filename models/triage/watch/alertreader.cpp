@@ -23,11 +23,6 @@ AlertReader::AlertReader(Session &session, std::function<EpochMs()> clock, QObje
     connect(&session.index(), &DlqIndex::changed, this, &AlertReader::takeHistory);
 }
 
-void AlertReader::setPace(const Pace &pace)
-{
-    m_session.index().setPace(pace);
-}
-
 void AlertReader::setRules(const std::vector<AlertRule> &rules)
 {
     m_rules.clear();
@@ -60,11 +55,6 @@ AlertEngine::Place AlertReader::place() const
 EpochMs AlertReader::gapLimit() const
 {
     return std::max<EpochMs>(AlertEngine::usualGapLimit, 12 * m_session.depth().interval().count());
-}
-
-bool AlertReader::isIdle() const
-{
-    return m_session.index().isIdle();
 }
 
 bool AlertReader::lacksGroup(const AlertRule &rule) const

@@ -28,11 +28,8 @@ class AlertReader : public QObject
 {
     Q_OBJECT
 public:
-    using Pace = DlqIndex::Pace;
-
     AlertReader(Session &session, std::function<EpochMs()> clock, QObject *parent);
 
-    void setPace(const Pace &pace);
     void setDecisions(ChangeTracker *tracker) { m_tracker = tracker; } //!< for AlertRule::ignoresDecided
     void setRules(const std::vector<AlertRule> &rules);
     [[nodiscard]] AlertEngine::Place place() const;
@@ -41,7 +38,6 @@ public:
     [[nodiscard]] std::optional<RuleObstacle> obstacle(const AlertRule &rule) const;
     //! The rule names a group that the broker does not list, and that has left no dead letters.
     [[nodiscard]] bool lacksGroup(const AlertRule &rule) const;
-    [[nodiscard]] bool isIdle() const; //!< no read is waiting or under way
 
 Q_SIGNALS:
     void read(const std::vector<dlo::AlertEngine::Reading> &readings);

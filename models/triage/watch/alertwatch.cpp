@@ -155,7 +155,6 @@ void AlertWatch::follow(Session *session)
         [this, reader = reader.get()](const std::vector<AlertEngine::Reading> &readings) { take(*reader, readings); });
     connect(&session->blockages(), &BlockageWatch::checked, reader.get(),
             [this, session, reader = reader.get()] { takeBlockages(*session, reader->place()); });
-    reader->setPace(m_pace);
     reader->setDecisions(m_tracker);
     reader->setRules(m_rules.rules());
     favourRuleQueues(*session, m_rules.rules());
@@ -238,13 +237,6 @@ void AlertWatch::setDecisions(ChangeTracker &tracker)
     m_tracker = &tracker;
     for (const auto &reader : m_readers | std::views::values)
         reader->setDecisions(m_tracker);
-}
-
-void AlertWatch::setPace(const AlertReader::Pace &pace)
-{
-    m_pace = pace;
-    for (const auto &[session, reader] : m_readers)
-        reader->setPace(pace);
 }
 
 void AlertWatch::useRules()

@@ -55,7 +55,6 @@ public:
     void takeDiedAgain(dlo::Session *session, const dlo::LetterKey &letter);
     //! Another clock, for tests; before the first session opens.
     void setClock(std::function<EpochMs()> clock) { m_clock = std::move(clock); }
-    void setPace(const AlertReader::Pace &pace);
     void setDecisions(ChangeTracker &tracker); //!< for AlertRule::ignoresDecided
     //! What was kept of earlier runs has been read (or could not be): until then nothing is raised.
     [[nodiscard]] bool isReady() const { return m_isReady; }
@@ -96,7 +95,6 @@ private:
     WebhookNotifier m_webhooks;
     WatchStart m_connections;
     QTimer m_connectionCheck;
-    AlertReader::Pace m_pace;
     QPointer<ChangeTracker> m_tracker;
     std::map<Session *, std::unique_ptr<AlertReader>> m_readers;
     Locks m_locks;

@@ -66,7 +66,10 @@ class TestAlertWatch : public QObject
         {
             alerts = std::make_unique<AlertWatch>(workspace, rules);
             alerts->setClock([this] { return now; });
-            alerts->setPace({.ofAQueue = 1ms, .longestPause = 1ms});
+            const auto hurry = [](Session *opened) { opened->index().setPace({.ofAQueue = 1ms, .longestPause = 1ms}); };
+            QObject::connect(&workspace, &Workspace::sessionOpened, alerts.get(), hurry);
+            for (Session *opened : workspace.sessions())
+                hurry(opened);
             [this] { QTRY_VERIFY(alerts->isReady()); }();
         }
         void open(const std::vector<DeadLetter> &letters)
@@ -165,7 +168,7 @@ class TestAlertWatch : public QObject
     void sampleAndRead(int seconds)
     {
         m_world->sample(seconds);
-        QTRY_VERIFY(m_world->alerts->reader(m_world->session)->isIdle());
+        QTRY_VERIFY(m_world->session->index().isIdle());
     }
     std::optional<RuleObstacle::Kind> obstacle(const AlertRule &rule)
     {
@@ -299,7 +302,7 @@ private Q_SLOTS:
         QTRY_COMPARE(world.session->loader().state(), LetterLoader::State::Complete);
         world.sample(10);
         QTRY_VERIFY(world.errorsRead.contains(u"orders"_s)); // whatever is read first is no news
-        QTRY_VERIFY(world.alerts->reader(world.session)->isIdle());
+        QTRY_VERIFY(world.session->index().isIdle());
         QVERIFY(raised.isEmpty());
         if (!mayList) {
             auto info = world.broker->info();
@@ -316,7 +319,7 @@ private Q_SLOTS:
             QCOMPARE(world.alerts->alerts().at(0).detail, u"second error"_s);
         } else {
             QTRY_COMPARE((world.sample(10), world.session->counts().of(u"orders"_s)), 4);
-            QTRY_VERIFY(world.alerts->reader(world.session)->isIdle());
+            QTRY_VERIFY(world.session->index().isIdle());
             QVERIFY(raised.isEmpty());
         }
     }
