@@ -42,11 +42,8 @@ constexpr std::array alertNames
 template <typename Enum, typename Names>
 Enum fromName(const Names &names, QStringView name, Enum otherwise)
 {
-    for (size_t i = 0; i < names.size(); ++i) {
-        if (name == names[i])
-            return Enum(i);
-    }
-    return otherwise;
+    const auto found = std::find(names.begin(), names.end(), name);
+    return found == names.end() ? otherwise : Enum(found - names.begin());
 }
 
 bool mayBeWritten(Protection protection)

@@ -50,10 +50,8 @@ RepeatFailureTracker::RepeatFailureTracker(Session &session, Journal &journal, c
     connect(&journal, &Journal::changed, this, &RepeatFailureTracker::readSoon);
     connect(&session.loader(), &LetterLoader::changed, this, &RepeatFailureTracker::onList);
     session.index().setReadObserver([self = QPointer(this)](const std::vector<LetterEntry> &letters) {
-        std::vector<quint32> rows(letters.size());
-        std::iota(rows.begin(), rows.end(), 0U);
         if (self)
-            self->take({EntryList(letters), std::move(rows)});
+            self->take(letters);
     });
     m_tickTimer.start();
     read();
