@@ -47,8 +47,6 @@ Statement statement(const TrashQuery &query, bool withPayload)
         add(" AND connection=?"_L1, *query.connection);
     if (query.from)
         add(" AND +at>=?"_L1, *query.from);
-    if (query.until)
-        add(" AND +at<?"_L1, *query.until);
     made.sql += " ORDER BY id DESC"_L1;
     return made;
 }

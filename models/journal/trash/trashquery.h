@@ -32,7 +32,6 @@ struct TrashQuery
     std::optional<QString> broker = std::nullopt; //!< JournalEntry::broker
     std::optional<QString> connection = std::nullopt; //!< profile id
     std::optional<EpochMs> from = std::nullopt; //!< the action was begun then or later
-    std::optional<EpochMs> until = std::nullopt; //!< before
     QTimeZone zone = QTimeZone::UTC; //!< of the times in \c words
     HistoryScope scope = HistoryScope::Trash;
 

@@ -200,8 +200,7 @@ void TrashTest::otherQuestions()
     QCOMPARE(idsOf(trash({.broker = first.broker})), Ids{one});
     QCOMPARE(idsOf(trash({.connection = u"profile-2"_s})), Ids{two});
     QCOMPARE(idsOf(trash({.from = 1001})), Ids{two});
-    QCOMPARE(idsOf(trash({.from = 1000, .until = 2000})), Ids{one});
-    QCOMPARE(idsOf(trash({.until = 1000})), Ids());
+    QCOMPARE(idsOf(trash({.from = 1000})), (Ids{two, one}));
 }
 
 void TrashTest::pageByPage()
