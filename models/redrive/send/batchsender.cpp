@@ -177,7 +177,7 @@ void BatchSender::startSettlements()
     for (const auto &action : m_actions) {
         if (!isReadyAt(*action, ActionStage::Settling) || action->isHeldBack)
             continue;
-        if (action->outage && SettlementProtocol::of(*action).isDestructive()) // a mark may need no link
+        if (action->outage && settlementprotocol::isDestructive(*action)) // a mark may need no link
             action->conclude(Outcome::SentNotRemoved, {}, action->outage);
         else if (!settlesByRequest(*action) || places-- > 0)
             settle(action);
@@ -229,7 +229,7 @@ void BatchSender::commit()
             updated.push_back(action);
         } else if (isReadyAt(*action, ActionStage::Accepted)) {
             updates.push_back(action->acceptedUpdate());
-            const bool waits = SettlementProtocol::of(*action).isDestructive();
+            const bool waits = settlementprotocol::isDestructive(*action);
             updated.push_back(waits ? action : nullptr);
             if (!waits) {
                 action->stage = ActionStage::Settling;
@@ -263,7 +263,7 @@ Batch BatchSender::admit()
         if (!isUnsent(action) || action->isIntentJournalled)
             continue;
         const bool isCheckedFirst = isReadyAt(*action, ActionStage::Prepared)
-            && SettlementProtocol::of(*action).checkOf(*action) == SettlementProtocol::Check::BeforeIntent;
+            && settlementprotocol::checkOf(*action) == settlementprotocol::Check::BeforeIntent;
         if (isCheckedFirst || action->isWaiting || action->awaitsTransaction) {
             room = action->isLaneInterrupted ? 0 : room; // nothing may overtake it
         } else if (room-- > 0 && (action->hasPassedRateLimit || m_window->isDueSoon(journalled++))
@@ -396,11 +396,11 @@ QCoro::Task<> BatchSender::update(Batch batch, std::vector<EntryUpdate> updates)
 QCoro::Task<> BatchSender::check(std::shared_ptr<Action> action)
 {
     const auto self = shared_from_this();
-    const SettlementProtocol &protocol = SettlementProtocol::of(*action);
     if (const VerdictCode reason = action->stopReason(); reason != VerdictCode::None)
         action->cancel(reason);
-    else if (!action->isIntentJournalled || protocol.checkOf(*action) == SettlementProtocol::Check::AfterIntent)
-        co_await protocol.check(action.get());
+    else if (!action->isIntentJournalled
+             || settlementprotocol::checkOf(*action) == settlementprotocol::Check::AfterIntent)
+        co_await settlementprotocol::check(action.get());
     action->stage = std::max(action->stage, ActionStage::Checked);
     resume(*action);
 }
@@ -411,10 +411,9 @@ QCoro::Task<> BatchSender::request(std::shared_ptr<Action> action)
     action->isWaiting = true;
     action->stage = ActionStage::Requested;
     action->number = ++m_latestNumber;
-    if (const auto &protocol = SettlementProtocol::of(*action);
-        protocol.checkExpires() && action->isReserved && !action->isRecovery) {
+    if (settlementprotocol::checkExpires(*action) && action->isReserved && !action->isRecovery) {
         ++m_rechecking;
-        co_await protocol.check(action.get());
+        co_await settlementprotocol::check(action.get());
         --m_rechecking;
     }
     const VerdictCode reason = action->stopReason();

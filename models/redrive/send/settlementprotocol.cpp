@@ -7,9 +7,30 @@
 #include "redrive/outcomes.h"
 #include "redrive/send/sendcontext.h"
 
-namespace dlo {
+namespace dlo::settlementprotocol {
 
 namespace {
+
+enum class Protocol : std::uint8_t
+{
+    //! Queen deletes by address, which can cascade to other dead letters. Only its list shows what is there.
+    Delete,
+    //! RabbitMQ, SQS and EZGH settle only a message that they have delivered, so it is held before it is copied.
+    Acknowledge,
+    //! Kafka keeps the record, and a ledger marks it as handled. The ledger also shows what a colleague has just done.
+    Mark,
+};
+
+Protocol protocolOf(const Action &action)
+{
+    const Capabilities &can = action.context->can;
+    if (can.settlement == Settlement::MarkHandled)
+        return Protocol::Mark;
+    // An original that stays is only looked up in the list, unless that costs a pass through the queue.
+    if (can.removesByReceipt && (action.request.removeOriginal || can.settlement == Settlement::Acknowledge))
+        return Protocol::Acknowledge;
+    return Protocol::Delete;
+}
 
 QCoro::Task<> reserveOrConclude(Action *action)
 {
@@ -23,96 +44,77 @@ QCoro::Task<> reserveOrConclude(Action *action)
     }
 }
 
-//! Queen deletes by address, which can cascade to other dead letters. Only its list shows what is there.
-class DeleteProtocol final : public SettlementProtocol
+bool needsListCheck(const Action &action)
 {
-public:
-    Check checkOf(const Action &action) const override
-    {
-        const SendContext &context = *action.context;
-        const DeadLetter &letter = action.request.letter;
-        if (action.entry.removesSiblings) {
-            const auto cached = context.presence->lookedUp(context.broker(), letter, context.options.listAge);
-            const bool isAlone
-                = cached && cached->isListed && cached->isComplete && cached->others.empty() && !cached->current;
-            return isAlone ? Check::None : Check::BeforeIntent;
-        }
-        const bool needsList = action.request.action == RedriveAction::Republish
-            && !context.presence->hasSeen(context.broker(), letter, context.options.listAge);
-        return needsList ? Check::BeforeIntent : Check::None;
+    const SendContext &context = *action.context;
+    const DeadLetter &letter = action.request.letter;
+    if (action.entry.removesSiblings) {
+        const auto cached = context.presence->lookedUp(context.broker(), letter, context.options.listAge);
+        const bool isAlone
+            = cached && cached->isListed && cached->isComplete && cached->others.empty() && !cached->current;
+        return !isAlone;
     }
+    return action.request.action == RedriveAction::Republish
+        && !context.presence->hasSeen(context.broker(), letter, context.options.listAge);
+}
 
-    QCoro::Task<> check(Action *action) const override
-    {
-        using Kind = RemovalDecision::Kind;
-        const SendContext &context = *action->context;
-        Result<std::optional<RemovalDecision>> decided;
-        if (action->entry.removesSiblings)
-            decided = co_await context.decideRemoval(action);
-        else if (const auto listed = co_await context.isListed(action); !listed)
-            decided = fail(listed.error());
-        else if (*listed)
-            co_return;
-        if (!decided) {
-            decided.error().mayHaveHappened = false; // of a read
-            co_return action->conclude(decided.error());
-        }
-        const std::optional<RemovalDecision> &decision = *decided;
-        if (!decision)
-            co_return co_await context.concludeGone(action);
-        if (decision->kind == Kind::Refuse || decision->kind == Kind::AlreadySent) {
-            action->verdict = decision->applyTo(action->verdict);
-            co_return action->conclude(action->verdict.outcome);
-        }
-        if (const auto prepared = co_await context.prepareRemoval(action, *decision); !prepared) {
-            action->cancel(VerdictCode::Journal);
-            action->verdict = notBegun(action->verdict, prepared.error());
-        } else if (decision->kind == Kind::Defer) {
-            action->isRemovalDeferred = true;
-        } else {
-            action->verdict = decision->applyTo(action->verdict);
-        }
-    }
-};
-
-//! RabbitMQ, SQS and EZGH settle only a message that they have delivered, so it is held before its copy is published.
-class AcknowledgeProtocol final : public SettlementProtocol
+QCoro::Task<> checkInList(Action *action)
 {
-public:
-    Check checkOf(const Action &action) const override
-    {
-        return action.request.action == RedriveAction::Republish ? Check::BeforeIntent : Check::None;
+    using Kind = RemovalDecision::Kind;
+    const SendContext &context = *action->context;
+    Result<std::optional<RemovalDecision>> decided;
+    if (action->entry.removesSiblings)
+        decided = co_await context.decideRemoval(action);
+    else if (const auto listed = co_await context.isListed(action); !listed)
+        decided = fail(listed.error());
+    else if (*listed)
+        co_return;
+    if (!decided) {
+        decided.error().mayHaveHappened = false; // of a read
+        co_return action->conclude(decided.error());
     }
-    QCoro::Task<> check(Action *action) const override { return reserveOrConclude(action); }
-    bool checkExpires() const override { return true; }
-};
-
-//! Kafka keeps the record, and a ledger marks it as handled. The ledger also shows what a colleague has just done.
-class MarkProtocol final : public SettlementProtocol
-{
-public:
-    Check checkOf(const Action &action) const override
-    {
-        return action.request.action == RedriveAction::Republish ? Check::AfterIntent : Check::None;
+    const std::optional<RemovalDecision> &decision = *decided;
+    if (!decision)
+        co_return co_await context.concludeGone(action);
+    if (decision->kind == Kind::Refuse || decision->kind == Kind::AlreadySent) {
+        action->verdict = decision->applyTo(action->verdict);
+        co_return action->conclude(action->verdict.outcome);
     }
-    QCoro::Task<> check(Action *action) const override { return reserveOrConclude(action); }
-    bool isDestructive() const override { return false; }
-};
+    if (const auto prepared = co_await context.prepareRemoval(action, *decision); !prepared) {
+        action->cancel(VerdictCode::Journal);
+        action->verdict = notBegun(action->verdict, prepared.error());
+    } else if (decision->kind == Kind::Defer) {
+        action->isRemovalDeferred = true;
+    } else {
+        action->verdict = decision->applyTo(action->verdict);
+    }
+}
 
 } // namespace
 
-const SettlementProtocol &SettlementProtocol::of(const Action &action)
+Check checkOf(const Action &action)
 {
-    static const DeleteProtocol deleting;
-    static const AcknowledgeProtocol acknowledging;
-    static const MarkProtocol marking;
-    const Capabilities &can = action.context->can;
-    if (can.settlement == Settlement::MarkHandled)
-        return marking;
-    // An original that stays is only looked up in the list, unless that costs a pass through the queue.
-    if (can.removesByReceipt && (action.request.removeOriginal || can.settlement == Settlement::Acknowledge))
-        return acknowledging;
-    return deleting;
+    const Protocol protocol = protocolOf(action);
+    if (protocol == Protocol::Delete)
+        return needsListCheck(action) ? Check::BeforeIntent : Check::None;
+    if (action.request.action != RedriveAction::Republish)
+        return Check::None;
+    return protocol == Protocol::Mark ? Check::AfterIntent : Check::BeforeIntent;
 }
 
-} // namespace dlo
+QCoro::Task<> check(Action *action)
+{
+    return protocolOf(*action) == Protocol::Delete ? checkInList(action) : reserveOrConclude(action);
+}
+
+bool checkExpires(const Action &action)
+{
+    return protocolOf(action) == Protocol::Acknowledge;
+}
+
+bool isDestructive(const Action &action)
+{
+    return protocolOf(action) != Protocol::Mark;
+}
+
+} // namespace dlo::settlementprotocol
