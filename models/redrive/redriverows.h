@@ -15,11 +15,9 @@ class RedriveRows
 {
 public:
     explicit RedriveRows(size_t size)
-        : m_size(size)
-        , m_pieces(size / piece + 1)
+        : m_pieces(size / piece + 1)
     { }
 
-    [[nodiscard]] size_t size() const { return m_size; }
     //! As it is now: not to be kept.
     [[nodiscard]] const RedriveRow &operator[](size_t at) const
     {
@@ -35,7 +33,6 @@ public:
 
 private:
     static constexpr size_t piece = 256;
-    size_t m_size;
     std::vector<std::vector<RedriveRow>> m_pieces;
     RedriveRow m_notStarted;
 };

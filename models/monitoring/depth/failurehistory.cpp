@@ -51,17 +51,12 @@ qint64 FailureHistory::depthAt(EpochMs time) const
     return sum;
 }
 
-qint64 FailureHistory::arrivedBetween(EpochMs after, EpochMs until) const
+qint64 FailureHistory::arrivedAfter(EpochMs time) const
 {
     qint64 sum = 0;
     for (const CauseHistory &cause : causes)
-        sum += cause.arrivedBetween(after, until);
+        sum += cause.arrivedBetween(time, std::numeric_limits<EpochMs>::max()); // the broker's clock may be ahead
     return sum;
-}
-
-qint64 FailureHistory::arrivedAfter(EpochMs time) const
-{
-    return arrivedBetween(time, std::numeric_limits<EpochMs>::max()); // the broker's clock may be ahead
 }
 
 qint64 FailureHistory::removedAfter(EpochMs time) const
@@ -87,9 +82,6 @@ void FailureHistory::add(const FailureHistory &other)
         if (!same)
             continue;
         cause.count += same->count;
-        if (same->firstWaiting)
-            cause.firstWaiting = std::min(cause.firstWaiting.value_or(*same->firstWaiting), *same->firstWaiting);
-        cause.lastWaiting = std::max(cause.lastWaiting, same->lastWaiting);
         cause.queues += same->queues;
         cause.sources += same->sources;
         cause.sources.removeDuplicates();

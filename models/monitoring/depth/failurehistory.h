@@ -21,9 +21,6 @@ struct CauseHistory
     qint64 count = 0; //!< still in the DLQ, including those without a failure time
     std::vector<EpochMs> arrivals = {}; //!< sorted; includes messages that have left
     std::vector<EpochMs> departures = {}; //!< sorted; of messages in \c arrivals
-    //! The earliest and latest arrival among the messages that are still in the DLQ.
-    std::optional<EpochMs> firstWaiting = std::nullopt;
-    std::optional<EpochMs> lastWaiting = std::nullopt;
     QStringList queues = {}; //!< the DLQs that have such messages
     QStringList sources = {}; //!< the queues that its messages failed in, where they name one
     QStringList aliases = {}; //!< otherNamesOf() some of its messages
@@ -55,8 +52,6 @@ struct FailureHistory
 
     [[nodiscard]] qint64 count() const; //!< still in the DLQ
     [[nodiscard]] qint64 depthAt(EpochMs time) const; //!< a lower bound
-    [[nodiscard]] qint64 arrivedBetween(EpochMs after, EpochMs until) const;
-
     //! What "new" means everywhere: the messages that arrived after \a time, whether or not they are still there.
     [[nodiscard]] qint64 arrivedAfter(EpochMs time) const;
     [[nodiscard]] qint64 removedAfter(EpochMs time) const; //!< by this program

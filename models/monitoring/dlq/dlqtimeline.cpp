@@ -33,10 +33,6 @@ public:
         ++cause.history.count;
         cause.kinds[record.kind].add(hasTime ? std::optional(record.time) : std::nullopt,
                                      record.expiresAt != 0 ? std::optional(record.expiresAt) : std::nullopt, record.id);
-        if (hasTime) {
-            cause.history.firstWaiting = cause.history.firstWaiting.value_or(record.time);
-            cause.history.lastWaiting = record.time;
-        }
         if (record.source != 0)
             cause.sources += record.source;
         m_history.untimed += record.hasFailureTime() ? 0 : 1;

@@ -17,12 +17,12 @@ void ContentCheck::add(const CheckedMessage &message)
     if (message.message.content.isUnwrapped)
         m_unwrapped.push_back(message.row);
     const bool isPlain = message.letter().protection == Protection::Plain;
-    if (message.schema.isViolated.value() == Observed::Yes) {
+    if (message.schema.isViolated == Observed::Yes) {
         if (m_invalid.empty() && isPlain)
             m_invalidExample = message.schema.example;
         m_invalid.push_back(message.row);
     }
-    m_unvalidated += message.schema.isViolated.value() == Observed::Unknown ? 1 : 0;
+    m_unvalidated += message.schema.isViolated == Observed::Unknown ? 1 : 0;
     if (message.request.pushes() && !message.unknownFields.isEmpty()) {
         m_withUnknownFields.push_back(message.row);
         report().unknownFields.append(message.unknownFields);
@@ -41,7 +41,7 @@ void ContentCheck::checkChange(const CheckedMessage &message)
     m_mayMisspell |= message.spelling == SpellingDoubt::Unconfirmed;
     if (message.isMissed)
         m_missed.push_back(message.row);
-    if (message.isStillInvalid && message.schema.isViolated.value() != Observed::Yes)
+    if (message.isStillInvalid && message.schema.isViolated != Observed::Yes)
         m_stillInvalid.push_back(message.row);
     if (message.changesEnvelope)
         m_changedEnvelopes.push_back(message.row);

@@ -73,15 +73,17 @@ AttachedSchemas::Finding AttachedSchemas::check(const QStringList &queues, const
     // JSON inside a JSON string is usually a producer's mistake, and the consumer gets the string.
     const auto json = !registry.chain && payload.startsWith('"') ? payload : decodedText(payload, registry);
     if (!json)
-        return {Observation<Gap>::unknown(Gap::PayloadUnreadable)};
+        return {Observed::Unknown};
     for (const auto &schema : std::as_const(schemas)) {
         if (!schema) {
-            finding = {Observation<Gap>::unknown(Gap::SchemaUnusable)};
-        } else if (const auto report = schema->validate(*json); !report) {
-            finding = {Observation<Gap>::unknown(Gap::PayloadUnreadable)};
+            finding = {Observed::Unknown};
+            continue;
+        }
+        if (const auto report = schema->validate(*json); !report) {
+            finding = {Observed::Unknown};
         } else if (!report->violations.empty()) {
             const SchemaViolation &first = report->violations.front();
-            return {Observation<Gap>(true), u"%1 %2 %3"_s.arg(first.pointer, first.keyword, first.detail).trimmed()};
+            return {Observed::Yes, u"%1 %2 %3"_s.arg(first.pointer, first.keyword, first.detail).trimmed()};
         }
     }
     return finding;

@@ -24,15 +24,9 @@ public:
     //! Where a queue's schemas would be. The files need not exist.
     using Files = std::function<QStringList(const QString &queue)>;
 
-    enum class Gap : std::uint8_t
-    {
-        SchemaUnusable,
-        PayloadUnreadable,
-    };
-
     struct Finding
     {
-        Observation<Gap> isViolated{false};
+        Observed isViolated = Observed::No; //!< Unknown: a schema is unusable, or the payload unreadable
         QString example = {}; //!< the keyword and its place
     };
 

@@ -174,7 +174,7 @@ CopyMatcher::Match CopyMatcher::matchInPlace(const DeadLetter &letter)
         const Failure failure = m_rules.failures.read(letter.headers, letter.payload.view());
         found = findByProducerId(letter, identityOf(letter, failure), Arrival::ByItsTime);
     }
-    return {Observation<Doubt>(found.has_value()), found.value_or(CopyIndex::Found())};
+    return found ? Match{Observed::Yes, *found} : Match();
 }
 
 CopyMatcher::Match CopyMatcher::match(const DeadLetter &letter, Arrival arrival)
@@ -190,9 +190,9 @@ CopyMatcher::Match CopyMatcher::match(const DeadLetter &letter, Arrival arrival)
     if (!found && !std::exchange(ids.sourceQueue, {}).isEmpty()) // it may have failed further downstream
         found = m_sent.find(ids);
     if (found && hasPosition && mayBeAnother(letter, m_sent.sent(found->id)))
-        return m_originals.contains(letter.key()) ? Match() : Match{Observation<Doubt>::unknown(Doubt::Rewritten)};
+        return m_originals.contains(letter.key()) ? Match() : Match{Observed::Unknown};
     if (found) // a copy that is listed in its destination has not failed
-        return m_sent.sent(found->id).queue == letter.address.queue ? Match() : Match{Observation<Doubt>(true), *found};
+        return m_sent.sent(found->id).queue == letter.address.queue ? Match() : Match{Observed::Yes, *found};
 
     // This program has put it there. A redrive replaces that ID and removes that header.
     if (letter.transactionId.startsWith(restoreIdPrefix)
@@ -212,23 +212,22 @@ CopyMatcher::Match CopyMatcher::match(const DeadLetter &letter, Arrival arrival)
     const bool needsKey = arrival == Arrival::AfterSending && m_origins.contains(letter.address.queue);
     const QByteArray key = needsKey ? identityOf(letter, {}).key : QByteArray();
     if (!key.isEmpty() && std::ranges::contains(std::as_const(m_identities), key, &ProducerIds::key))
-        return {Observation<Doubt>::unknown(Doubt::Rewritten)};
+        return {Observed::Unknown};
     const bool mayBeForwarded = !letter.sourceQueue.isEmpty() && !m_originals.contains(letter.key())
         && (arrival == Arrival::AfterSending || letter.isLogRecord() || latestSendTime(letter))
         && m_byContent.contains(journalrow::hashOf(letter.payload.view(), m_rules.key));
-    return mayBeForwarded ? Match{Observation<Doubt>::unknown(Doubt::SamePayload)} : Match();
+    return mayBeForwarded ? Match{Observed::Unknown} : Match();
 }
 
 CopyMatcher::Match CopyMatcher::matchContent(const DeadLetter &letter, Arrival arrival) const
 {
-    const auto doubt = [](Doubt why) { return Match{Observation<Doubt>::unknown(why)}; };
     if (!letter.payload.isPresent())
-        return doubt(Doubt::NoOrigin);
+        return {Observed::Unknown};
     const Failure failure = m_rules.failures.read(letter.headers, letter.payload.view(), letter.address.queue);
     const ProducerIds identity = identityOf(letter, failure);
     const bool isWrapped = failure.wrapped && failure.wrapped->redrive == WrappedMessage::Redrive::Original;
     if (const auto found = findByProducerId(letter, identity, arrival))
-        return {Observation<Doubt>(true), *found};
+        return {Observed::Yes, *found};
     QSet<qint64> candidates = m_byContent.value(
         journalrow::hashOf(isWrapped ? QByteArrayView(failure.wrapped->payload) : letter.payload.view(), m_rules.key));
     for (const auto same = m_byProducerId.values(identity.id()); const qint64 id : same)
@@ -241,7 +240,7 @@ CopyMatcher::Match CopyMatcher::matchContent(const DeadLetter &letter, Arrival a
     bool hasEqual = false;
     for (int compared = 0; const qint64 id : std::as_const(candidates)) {
         if (++compared > mostCompared)
-            return doubt(Doubt::SamePayload);
+            return {Observed::Unknown};
         const CopyIndex::Copy copy = m_sent.sent(id);
         if (identity.differsFrom(m_identities.value(id)) || letter.address.queue == copy.queue
             || (!letter.sourceQueue.isEmpty() && letter.sourceQueue != copy.queue))
@@ -249,17 +248,17 @@ CopyMatcher::Match CopyMatcher::matchContent(const DeadLetter &letter, Arrival a
         const bool isNewer = !mayRecur && copy.at > 0 && statedTime(letter) > copy.at && letter.key() != copy.from;
         if (arrival == Arrival::AfterSending
             || (isNewer && (!letter.sourceQueue.isEmpty() || letter.address.queue == copy.from.queue)))
-            return {Observation<Doubt>(true), {id, MatchedBy::Content}};
+            return {Observed::Yes, {id, MatchedBy::Content}};
         // An original that was kept has its own key and failure time.
         hasEqual = hasEqual || !letter.failureTime() || !m_originals.contains(letter.key());
     }
     if (hasEqual)
-        return doubt(Doubt::SamePayload);
+        return {Observed::Unknown};
     if (m_tasks == m_sent.size() && !identity.task.isEmpty() && !m_byProducerId.contains(identity.id()))
         return {};
     if (letter.sourceQueue.isEmpty() || (letter.isLogRecord() && letter.origin().partition.isEmpty()))
-        return doubt(Doubt::NoOrigin);
-    return isWrapped || failure.lacksOriginal || !failure.task.isEmpty() ? doubt(Doubt::Rewritten) : Match();
+        return {Observed::Unknown};
+    return isWrapped || failure.lacksOriginal || !failure.task.isEmpty() ? Match{Observed::Unknown} : Match();
 }
 
 } // namespace dlo

@@ -37,16 +37,11 @@ public:
         AfterSending, //!< it was not in the DLQ before
     };
 
-    enum class Doubt : std::uint8_t
-    {
-        NoOrigin, //!< it does not say where it failed, or has no payload
-        SamePayload, //!< it may also be an earlier, equal message
-        Rewritten, //!< its writer wraps or changes payloads
-    };
-
     struct Match
     {
-        Observation<Doubt> isCopy{false};
+        //! Unknown: it lacks an origin or a payload, may be an earlier, equal message, or has a writer that wraps or
+        //! changes payloads.
+        Observed isCopy = Observed::No;
         CopyIndex::Found of = {}; //!< with Observed::Yes
     };
 

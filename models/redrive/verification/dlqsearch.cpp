@@ -79,7 +79,7 @@ void DlqSearch::restart()
 
 bool DlqSearch::takeMatch(CopyMatcher &matcher, const CopyMatcher::Match &match, const DeadLetter &letter)
 {
-    if (match.isCopy.value() != Observed::Yes)
+    if (match.isCopy != Observed::Yes)
         return false;
     m_failures.push_back({m_redriveOf.value(match.of.id), match.of.id, letter.key(), match.of.by, letter.error,
                           matcher.sent().sent(match.of.id).queue});
@@ -112,7 +112,7 @@ void DlqSearch::visit(const DeadLetter &letter, Place place)
     const auto earlier = m_beforeBaseline.match(letter);
     if (place == Place::Candidate) { // it may be a business event that has the headers of a copy
         for (const auto *each : {&match, &earlier}) {
-            if (each->isCopy.value() == Observed::Yes)
+            if (each->isCopy == Observed::Yes)
                 m_doubts.insert({queue, m_redriveOf.value(each->of.id)});
         }
     } else if (takeMatch(m_matcher, match, letter) || takeMatch(m_beforeBaseline, earlier, letter)) {
@@ -120,7 +120,7 @@ void DlqSearch::visit(const DeadLetter &letter, Place place)
     }
     if (place != Place::OwnDlq)
         noteEmbeddedCopies(letter);
-    else if ((m_hasNewCopies ? match : earlier).isCopy.value() == Observed::Unknown)
+    else if ((m_hasNewCopies ? match : earlier).isCopy == Observed::Unknown)
         noteDoubts(letter, arrival);
 }
 

@@ -121,7 +121,7 @@ private Q_SLOTS:
             CopyMatcher matcher;
             matcher.setRules(rules);
             matcher.add(CopyIndex::Copy::of(entry, clock));
-            return matcher.match(inDlq(2, age)).isCopy.value();
+            return matcher.match(inDlq(2, age)).isCopy;
         };
         QCOMPARE(isCopy(m_broker->clock(), 0), Observed::Yes);
         QCOMPARE(isCopy(m_broker->clock(), 5 * minute), Observed::No);

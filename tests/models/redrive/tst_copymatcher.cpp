@@ -35,7 +35,7 @@ private Q_SLOTS:
             letter.messageId = u"0:7"_s;
             letter.failedAt = failedAt;
             letter.payload = Slice::of(payload);
-            return matcher.match(letter).isCopy.value();
+            return matcher.match(letter).isCopy;
         };
         QCOMPARE(isCopy("other", sentAt - 1), Observed::Unknown);
         QCOMPARE(isCopy("sent", sentAt - 1), Observed::Yes);

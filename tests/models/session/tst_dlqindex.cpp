@@ -41,7 +41,7 @@ class TestDlqIndex : public QObject, sessions::SessionFixture
         const auto found = index().history({orders, group});
         return found ? *found : FailureHistory();
     }
-    [[nodiscard]] qint64 arrivals() const { return history().arrivedBetween(0, timeOf(1'000'000)); }
+    [[nodiscard]] qint64 arrivals() const { return history().arrivedAfter(0); }
     [[nodiscard]] qint64 pagesRead() const
     {
         return std::ranges::count(m_broker->pages.calls(), orders,
