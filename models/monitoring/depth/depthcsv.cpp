@@ -3,6 +3,7 @@
 
 #include "monitoring/depth/depthcsv.h"
 
+#include "base/core/savefile.h"
 #include "messages/exchange/csvrow.h"
 #include "messages/exchange/letterswriter.h"
 
@@ -10,23 +11,19 @@ using namespace Qt::StringLiterals;
 
 namespace dlo::depthcsv {
 
-File::File(const QString &name)
-    : m_file(name, FileAccess::Folder)
-{ }
+namespace {
 
-Result<void> File::open()
+QByteArray headingRow()
 {
-    if (!m_file.open(QIODevice::WriteOnly))
-        return fail(notWritten(m_file.errorString()));
     CsvRow row;
     for (const auto &name :
          {u"queue"_s, u"consumer group"_s, u"from"_s, u"until"_s, u"least"_s, u"most"_s, u"last"_s, u"arrived"_s,
           u"departed"_s, u"redriven"_s, u"samples"_s, u"oldest failure"_s, u"after a gap"_s, u"source"_s})
         row.text(name);
-    return m_file.write(row.bytes()) < 0 ? fail(notWritten(m_file.errorString())) : Result<void>();
+    return row.bytes();
 }
 
-bool File::add(const DepthKey &key, const KeptPoint &kept)
+QByteArray pointRow(const DepthKey &key, const KeptPoint &kept)
 {
     const DepthPoint &point = kept.point;
     CsvRow row;
@@ -41,15 +38,29 @@ bool File::add(const DepthKey &key, const KeptPoint &kept)
     row.number(kept.gap > 0 ? 1 : 0);
     constexpr std::array sources{"observed"_L1, "broker"_L1, "rebuilt"_L1};
     row.text(QString(sources.at(size_t(point.origin))));
-    ++m_rows;
-    return m_file.write(row.bytes()) >= 0;
+    return row.bytes();
 }
 
-Result<qint64> File::finish()
+} // namespace
+
+Result<qint64> write(const QString &name, DepthFileReader &reader, EpochMs from, EpochMs to,
+                     const std::stop_token &stop)
 {
-    if (m_file.error() != QFileDevice::NoError || !m_file.commit())
-        return fail(notWritten(m_file.errorString()));
-    return m_rows;
+    SaveFile file(name, FileAccess::Folder);
+    if (!file.open(QIODevice::WriteOnly) || file.write(headingRow()) < 0)
+        return fail(notWritten(file.errorString()));
+    qint64 rows = 0;
+    const auto read = reader.each(from, to, [&](const DepthKey &key, const KeptPoint &point) {
+        ++rows;
+        return !stop.stop_requested() && file.write(pointRow(key, point)) >= 0;
+    });
+    if (!read)
+        return fail(read.error());
+    if (stop.stop_requested())
+        return fail({.kind = ErrorKind::Cancelled, .code = u"cancelled"_s});
+    if (file.error() != QFileDevice::NoError || !file.commit())
+        return fail(notWritten(file.errorString()));
+    return rows;
 }
 
 } // namespace dlo::depthcsv

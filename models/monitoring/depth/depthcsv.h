@@ -4,8 +4,9 @@
 #pragma once
 
 #include "base/core/result.h"
-#include "monitoring/depth/keptpoint.h"
-#include "base/core/savefile.h"
+#include "monitoring/depth/depthreader.h"
+
+#include <stop_token>
 
 namespace dlo::depthcsv {
 
@@ -20,18 +21,8 @@ namespace dlo::depthcsv {
     after a gap             1: nothing is known of the time right before it, else 0
     source                  observed, broker or rebuilt (DepthOrigin); only observed rows have samples
 
-   Nothing is left of a file that was not finished. */
-class File
-{
-public:
-    explicit File(const QString &name);
-    Result<void> open();
-    bool add(const DepthKey &key, const KeptPoint &point); //!< false: it could not be written
-    Result<qint64> finish(); //!< rows
-
-private:
-    SaveFile m_file;
-    qint64 m_rows = 0;
-};
+   Returns the number of rows. Nothing is left of a file that was not finished. */
+[[nodiscard]] Result<qint64> write(const QString &name, DepthFileReader &reader, EpochMs from, EpochMs to,
+                                   const std::stop_token &stop);
 
 } // namespace dlo::depthcsv

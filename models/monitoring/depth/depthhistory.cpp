@@ -240,19 +240,10 @@ Result<std::vector<DepthKey>> DepthHistory::keys(const QString &broker)
 Result<qint64> DepthHistory::exportCsv(const QString &broker, EpochMs from, EpochMs to, const QString &file,
                                        const std::stop_token &stop)
 {
-    return onFile([&]() -> Result<qint64> {
-        depthcsv::File csv(file);
-        if (auto opened = csv.open(); !opened)
-            return fail(opened.error());
+    return onFile([&] {
         DepthFileReader reader(m_file, broker, backfill(broker));
-        const auto read = reader.each(
-            std::clamp<EpochMs>(from, 0, lastTime), std::clamp<EpochMs>(to, 0, lastTime),
-            [&](const DepthKey &key, const KeptPoint &point) { return !stop.stop_requested() && csv.add(key, point); });
-        if (!read)
-            return fail(read.error());
-        if (stop.stop_requested())
-            return fail({.kind = ErrorKind::Cancelled, .code = u"cancelled"_s});
-        return csv.finish();
+        return depthcsv::write(file, reader, std::clamp<EpochMs>(from, 0, lastTime),
+                               std::clamp<EpochMs>(to, 0, lastTime), stop);
     });
 }
 

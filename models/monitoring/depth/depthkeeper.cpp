@@ -30,14 +30,6 @@ DepthKeeper::~DepthKeeper()
     m_worker.post([this] { m_history->close(); });
 }
 
-void DepthKeeper::note(const std::optional<DepthTrouble> &trouble)
-{
-    if (m_trouble == trouble)
-        return;
-    m_trouble = trouble;
-    Q_EMIT troubleChanged();
-}
-
 template <typename Call>
 QCoro::Task<std::invoke_result_t<Call, DepthHistory &>> DepthKeeper::ask(Call call)
 {
@@ -46,8 +38,8 @@ QCoro::Task<std::invoke_result_t<Call, DepthHistory &>> DepthKeeper::ask(Call ca
         auto answer = todo(*m_history);
         return std::pair(std::move(answer), m_history->trouble());
     });
-    if (self)
-        note(told.second);
+    if (self && std::exchange(m_trouble, told.second) != told.second)
+        Q_EMIT troubleChanged();
     co_return std::move(told.first);
 }
 

@@ -93,7 +93,6 @@ private:
 
     void notePastChanged(const QString &broker);
     void emitPastChanged();
-    void note(const std::optional<DepthTrouble> &trouble);
     QCoro::Task<void> write(DepthReadingOf reading);
     [[nodiscard]] std::vector<DepthReadingOf> takeWaiting();
     template <typename Call>

@@ -217,22 +217,13 @@ Result<void> DepthRollUp::removeOld(EpochMs now)
 
 Result<void> DepthRollUp::removeTemporary(EpochMs now)
 {
-    std::vector<qint64> gone;
-    {
-        auto query = m_file.query(u"SELECT id FROM brokers WHERE temporary AND last_at < ?"_s, {now - temporaryKept});
-        if (const auto done = query.result(); !done)
-            return fail(done.error());
-        while (query.next())
-            gone.push_back(query.value(0).toLongLong());
-    }
-    for (const qint64 broker : gone) {
-        for (const QString &sql :
-             {u"DELETE FROM chunks WHERE tier IN (0, 1, 2, 3) AND series IN (SELECT id FROM series WHERE broker = ?)"_s,
-              u"DELETE FROM readings WHERE broker = ?"_s, u"DELETE FROM series WHERE broker = ?"_s,
-              u"DELETE FROM brokers WHERE id = ?"_s}) {
-            if (auto removed = m_file.run(sql, {broker}); !removed)
-                return removed;
-        }
+    const QString expired = u"(SELECT id FROM brokers WHERE temporary AND last_at < ?)"_s;
+    for (const QString &sql :
+         {u"DELETE FROM chunks WHERE tier IN (0, 1, 2, 3) AND series IN (SELECT id FROM series WHERE broker IN %1)"_s,
+          u"DELETE FROM readings WHERE broker IN %1"_s, u"DELETE FROM series WHERE broker IN %1"_s,
+          u"DELETE FROM brokers WHERE id IN %1"_s}) {
+        if (auto removed = m_file.run(sql.arg(expired), {now - temporaryKept}); !removed)
+            return removed;
     }
     return {};
 }

@@ -153,27 +153,25 @@ QCoro::Task<void> DepthSampler::sample(quint64 generation)
         co_return; // the connection was closed: nothing failed, and nothing more is to be asked
     }
     m_carriedOver.clear();
-    if (readings) {
-        if (poller)
-            noteRotation(*readings, polled);
-        take(*readings);
-    } else {
-        takeError(readings.error());
-    }
+    if (readings && poller)
+        noteRotation(*readings, polled);
+    take(readings);
     m_duration = std::max<EpochMs>(0, m_sampledAt - m_askedAt);
     m_job.start(nextDelay());
     Q_EMIT sampled();
 }
 
-void DepthSampler::take(const std::vector<DepthReading> &readings)
+void DepthSampler::take(const Result<std::vector<DepthReading>> &readings)
 {
-    m_job.finish();
-    m_error = std::nullopt;
+    m_job.finish(readings ? nullptr : &readings.error());
+    m_error = readings ? std::nullopt : std::optional(readings.error());
     const auto now = m_clock();
-    m_sampledAt = m_succeededAt = now;
-    m_readings = readings;
+    m_sampledAt = now;
+    if (readings)
+        m_succeededAt = now;
+    m_readings = readings.value_or(std::vector<DepthReading>());
     QSet<SeriesKey> told;
-    for (const auto &reading : readings) {
+    for (const auto &reading : m_readings) {
         const SeriesKey key(reading.queue, reading.group);
         told.insert(key);
         seriesOf(key).add(now, reading.depth);
@@ -183,18 +181,6 @@ void DepthSampler::take(const std::vector<DepthReading> &readings)
         if (!told.contains(series.key())) {
             series->add(now, std::nullopt);
         }
-    }
-}
-
-void DepthSampler::takeError(const Error &error)
-{
-    m_job.finish(&error);
-    m_error = error;
-    const auto now = m_clock();
-    m_sampledAt = now;
-    m_readings.clear();
-    for (auto &series : m_series) {
-        series.add(now, std::nullopt);
     }
 }
 

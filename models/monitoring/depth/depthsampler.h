@@ -84,11 +84,10 @@ Q_SIGNALS:
 
 private:
     QCoro::Task<void> sample(quint64 generation);
-    void take(const std::vector<DepthReading> &readings);
+    void take(const Result<std::vector<DepthReading>> &readings);
     void noteRotation(const std::vector<DepthReading> &readings, const QStringList &polled);
     [[nodiscard]] QSet<QString> favoured() const;
     [[nodiscard]] QStringList queuesToPoll();
-    void takeError(const Error &error);
     DepthSeries &seriesOf(const SeriesKey &key);
 
     QPointer<Broker> m_broker;

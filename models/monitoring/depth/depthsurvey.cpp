@@ -61,21 +61,13 @@ QCoro::Task<Result<std::optional<CountsByGroup>>> countByGroup(Broker *broker, L
     co_return outcome.isComplete() ? std::optional(counts) : std::nullopt;
 }
 
-QCoro::Task<Result<std::optional<qint64>>> countGroup(Broker *broker, QString queue, QString group)
-{
-    const LetterQuery query{.queue = queue, .group = group};
-    const auto counted = co_await countByGroup(broker, query);
-    if (!counted)
-        co_return fail(counted.error());
-    co_return counted->transform([&group](const CountsByGroup &counts) { return counts.value(group); });
-}
-
 //! Narrows \a whole, the depth of a queue, to one group.
 QCoro::Task<SurveyedDepth> depthOfGroup(Broker *broker, SurveyedDepth whole, bool isListed)
 {
     if (whole.depth != 0) {
-        const auto counted = co_await countGroup(broker, whole.queue, whole.group);
-        whole.depth = counted.value_or(std::nullopt);
+        const LetterQuery query{.queue = whole.queue, .group = whole.group};
+        const auto counted = co_await countByGroup(broker, query);
+        whole.depth = counted && *counted ? std::optional((*counted)->value(whole.group)) : std::nullopt;
         if (!counted)
             whole.error = counted.error();
     }
