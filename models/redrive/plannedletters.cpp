@@ -120,13 +120,8 @@ PlannedLetters PlannedLetters::withSentEarlier(const QSet<LetterKey> &more) cons
 
 PlannedLetters PlannedLetters::only(std::vector<quint32> rows) const
 {
-    PlannedLetters some;
+    PlannedLetters some = *this;
     some.setSize(rows.size());
-    some.m_isFromList = m_isFromList;
-    some.m_isResumed = m_isResumed;
-    some.m_foundAt = m_foundAt;
-    some.m_foundIn = m_foundIn;
-    some.m_sentEarlier = m_sentEarlier;
     const auto shared = sharedList(std::move(rows));
     some.m_storedAt = [storedAt = m_storedAt, shared](size_t at) { return storedAt((*shared)[at]); };
     some.m_anyKey = some.empty() ? LetterKey() : some.key(0);

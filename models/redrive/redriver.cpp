@@ -302,10 +302,7 @@ QCoro::Task<> Redriver::prepare(Batch batch, SendOptions options)
             for (const auto &action : batch)
                 attach(*action);
         };
-        if (cost > largestOnThisThread || hasChain)
-            co_await onWorker(work);
-        else
-            work();
+        co_await onWorker(hasChain ? QThreadPool::globalInstance() : poolFor(cost), work);
     }
     bool hasRefusals = false;
     for (const auto &action : batch) {

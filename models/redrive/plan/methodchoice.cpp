@@ -9,20 +9,8 @@
 #include "redrive/preconditions.h"
 
 #include <algorithm>
-#include <ranges>
 
 namespace dlo {
-
-namespace {
-
-template <typename Matches>
-bool hasLetterThat(const PlannedLetters &letters, Matches matches)
-{
-    return std::ranges::any_of(std::views::iota(size_t(0), letters.size()),
-                               [&](size_t row) { return matches(letters[row]); });
-}
-
-} // namespace
 
 bool needsRepublish(const DeadLetter &letter, const RepublishRules &rules)
 {
@@ -40,7 +28,7 @@ QCoro::Task<RedriveAction> harmlessAction(PlanChoices choices, PlannedLetters le
         co_return usual;
     bool hasEnvelopes = false;
     auto scanning = onWorker([&, rules = RepublishRules::of(broker)] {
-        return hasLetterThat(letters, [&](const DeadLetter &letter) {
+        return std::ranges::any_of(letters, [&](const DeadLetter &letter) {
             hasEnvelopes = hasEnvelopes || letter.protection == Protection::Envelope;
             return needsRepublish(letter, rules);
         });
@@ -51,7 +39,7 @@ QCoro::Task<RedriveAction> harmlessAction(PlanChoices choices, PlannedLetters le
         co_return usual;
     const std::vector<Secret> secrets = co_await keys();
     const bool opens = co_await onWorker([&] {
-        return hasLetterThat(letters, [&secrets](const DeadLetter &letter) {
+        return std::ranges::any_of(letters, [&secrets](const DeadLetter &letter) {
             return letter.protection == Protection::Envelope && letter.unknownFields.isEmpty()
                 && envelope::openWithAny(letter.payload.view(), secrets);
         });

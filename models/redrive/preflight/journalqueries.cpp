@@ -62,30 +62,26 @@ bool KnownMessages::mayContain(const LetterKey &letter) const
 
 QCoro::Task<Result<KnownMessages>> knownMessages(QPointer<Journal> journal, QString broker, size_t letters)
 {
-    struct Scan
-    {
-        QSet<size_t> hashes;
-        qint64 last = 0;
-        size_t rows = 0;
-    };
-    const auto scan = std::make_shared<Scan>();
-    const auto take = [scan](const QSqlQuery &row) {
-        ++scan->rows;
-        scan->last = row.value(0).toLongLong();
+    QSet<size_t> hashes;
+    qint64 last = 0;
+    size_t rows = 0;
+    const auto take = [&](const QSqlQuery &row) {
+        ++rows;
+        last = row.value(0).toLongLong();
         const QString key = row.value(1).toString();
         if (const auto parts = QStringView(key).split(u'/'); parts.size() > 3)
-            scan->hashes.insert(hashOfWritten(parts[1], parts[2], parts[3]));
+            hashes.insert(hashOfWritten(parts[1], parts[2], parts[3]));
     };
     constexpr size_t rowsPerQuestion = 4; // that take as long to read as one letter takes to ask about
     const size_t step = std::min(atOnce, letters * rowsPerQuestion);
     const auto sql = u"SELECT id, CASE WHEN broker=? THEN letter_key END FROM entries WHERE id>? ORDER BY id LIMIT ?"_s;
-    while (scan->rows < letters * rowsPerQuestion) {
-        const size_t before = scan->rows;
-        const QVariantList values{broker, scan->last, qint64(step)};
+    while (rows < letters * rowsPerQuestion) {
+        const size_t before = rows;
+        const QVariantList values{broker, last, qint64(step)};
         if (const auto read = co_await eachRow(journal, sql, values, take); !read)
             co_return fail(read.error());
-        if (scan->rows < before + step)
-            co_return KnownMessages{std::move(scan->hashes)};
+        if (rows < before + step)
+            co_return KnownMessages{std::move(hashes)};
     }
     co_return KnownMessages();
 }

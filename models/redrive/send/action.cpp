@@ -20,10 +20,6 @@ bool isLeftForResume(const Verdict &verdict)
         || (state == RowState::Refused && verdict.error && isHeldByConsumer(*verdict.error));
 }
 
-} // namespace
-
-namespace {
-
 QString noteOf(const Verdict &verdict)
 {
     if (verdict.code != VerdictCode::None)
@@ -55,7 +51,7 @@ bool isHeldByConsumer(const Error &error)
 
 VerdictCode Action::stopReason() const
 {
-    return hasSeenOutage || (isLaneInterrupted && *isLaneInterrupted) ? VerdictCode::Cancelled : context->stopReason();
+    return isInterrupted() ? VerdictCode::Cancelled : context->stopReason();
 }
 
 EntryUpdate Action::acceptedUpdate()

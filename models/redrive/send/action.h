@@ -65,6 +65,7 @@ struct Action
         return request.action == RedriveAction::Remove ? Step::Removing : Step::Sending;
     }
     [[nodiscard]] bool isOver() const { return stage >= Stage::Concluded; }
+    [[nodiscard]] bool isInterrupted() const { return hasSeenOutage || (isLaneInterrupted && *isLaneInterrupted); }
     //! Why it must not be sent now, or None.
     [[nodiscard]] VerdictCode stopReason() const;
     //! What the journal gets once it is Concluded.

@@ -36,11 +36,6 @@ bool settlesByRequest(const Action &action)
     return action.context->can.settlement == Settlement::Delete;
 }
 
-bool isInterrupted(const Action &action)
-{
-    return action.hasSeenOutage || (action.isLaneInterrupted && *action.isLaneInterrupted);
-}
-
 } // namespace
 
 BatchSender::BatchSender(Journal *journal, std::shared_ptr<SendWindow> window, Listener listener)
@@ -138,7 +133,7 @@ void BatchSender::cancelUnsent()
         if (std::exchange(context, action->context.get()) != action->context.get())
             reason = context->stopReason();
         isStopped = isStopped || reason != VerdictCode::None;
-        const bool isPutBack = isInterrupted(*action) || (revokesIntents && action->isIntentJournalled);
+        const bool isPutBack = action->isInterrupted() || (revokesIntents && action->isIntentJournalled);
         if (isUnsent(action) && !action->isWaiting && (reason != VerdictCode::None || isPutBack))
             action->cancel(reason == VerdictCode::None ? VerdictCode::Cancelled : reason);
     }

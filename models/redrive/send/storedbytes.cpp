@@ -107,10 +107,7 @@ QCoro::Task<> apply(Batch batch, RepublishRules rules, AttachMessage attach)
     const auto select = [&batch] { std::erase_if(batch, [](const auto &each) { return !needsStoredBytes(*each); }); };
     const auto isLong
         = [](const auto &each) { return each->request.letter.payload.size() > largestOnThisThread / 256; };
-    if (std::ranges::any_of(batch, isLong))
-        co_await onWorker(select);
-    else
-        select();
+    co_await onWorker(std::ranges::any_of(batch, isLong) ? QThreadPool::globalInstance() : nullptr, select);
 
     std::vector<QCoro::Task<DeadLetter>> lookups;
     std::ranges::transform(batch, std::back_inserter(lookups), [](const auto &each) { return asListed(each.get()); });

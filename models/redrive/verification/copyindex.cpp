@@ -62,13 +62,8 @@ void CopyIndex::add(const Copy &sent)
         m_byContent[{sent.queue, sent.content}].sent.insert(sent.id);
         ++m_withoutId[sent.queue];
     }
-    noteEarliest(sent);
-    m_sent.insert(sent.id, sent);
-}
-
-void CopyIndex::noteEarliest(const Copy &sent)
-{
     m_earliest.insert(sent.queue, std::min(m_earliest.value(sent.queue, sent.at), sent.at));
+    m_sent.insert(sent.id, sent);
 }
 
 void CopyIndex::remove(qint64 id)

@@ -72,7 +72,6 @@ private:
     [[nodiscard]] const Copy *last(const QMultiHash<QString, qint64> &ids, const QString &id,
                                    const DeadLetter &letter) const;
     [[nodiscard]] static bool hasNoId(const Copy &sent);
-    void noteEarliest(const Copy &sent);
     [[nodiscard]] static bool mayBe(const Copy &sent, const DeadLetter &letter);
 
     QHash<qint64, Copy> m_sent;
