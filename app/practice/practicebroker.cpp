@@ -28,7 +28,6 @@ public:
 
     World world;
     QThread thread;
-    Server *server = nullptr; //!< lives in the thread, deleted when it ends
     quint16 port = 0;
 };
 
@@ -47,30 +46,16 @@ bool PracticeBroker::start()
 {
     if (d->port != 0)
         return true;
-    auto *server = new Server(&d->world);
-    d->server = server;
-    server->moveToThread(&d->thread);
-    connect(&d->thread, &QThread::finished, server, &QObject::deleteLater);
-    d->thread.start();
-    // Seeding and binding take milliseconds; the caller needs the answer, and the thread does nothing else yet.
-    QMetaObject::invokeMethod(server, &Server::listen, Qt::BlockingQueuedConnection, qReturnArg(d->port));
-    if (d->port == 0) {
-        qCWarning(lcPractice) << "cannot listen on port" << d->world.options.port;
-        d->thread.quit();
-        d->thread.wait();
+    d->port = (new Server(&d->world))->startIn(d->thread, d->world.options.port);
+    if (d->port == 0)
         return false;
-    }
     qCInfo(lcPractice) << "listening on port" << d->port;
     return true;
 }
 
 QUrl PracticeBroker::url() const
 {
-    QUrl url;
-    url.setScheme(QStringLiteral("http"));
-    url.setHost(QStringLiteral("127.0.0.1"));
-    url.setPort(d->port);
-    return url;
+    return QUrl(QStringLiteral("http://127.0.0.1:%1").arg(d->port));
 }
 
 void PracticeBroker::arm(Fault fault, int times, int delayMs)

@@ -42,26 +42,16 @@ Reply htmlPage(Profile profile)
 } // namespace
 
 Server::Server(World *world)
-    : m_world(world)
+    : HttpListener(mannersOf(world->options.profile))
+    , m_world(world)
     , m_gate(world->options.profile, world->options.auth, world->options.proxy)
-    , m_listener(this, mannersOf(world->options.profile), this)
-    , m_tick(this) // moves to the broker's thread with its parent
-{
-    m_tick.setInterval(50ms);
-    connect(&m_tick, &QTimer::timeout, this, &Server::tick);
-}
+{ }
 
-quint16 Server::listen()
+void Server::prepare()
 {
-    if (!m_listener.listen(QHostAddress::LocalHost, m_world->options.port))
-        return 0;
-    {
-        const std::lock_guard lock(m_world->mutex);
-        m_world->state.setPort(m_listener.serverPort());
-        seed(m_world->state, m_world->options, nowUs());
-    }
-    m_tick.start();
-    return m_listener.serverPort();
+    const std::lock_guard lock(m_world->mutex);
+    m_world->state.setPort(serverPort());
+    seed(m_world->state, m_world->options, nowUs());
 }
 
 bool Server::refusesPipelining(const Request &request) const
@@ -79,7 +69,7 @@ void Server::handle(const Request &request, HttpConnection *connection)
         // The C++ broker's process ends and is started again: every connection closes without an answer (observed,
         // section W).
         m_waiting.clear();
-        m_listener.dropAll();
+        dropAll();
         return;
     }
     if (outcome.waitMs > 0) {

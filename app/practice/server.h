@@ -9,8 +9,6 @@
 #include "practice/randomfaults.h"
 #include "practice/state.h"
 
-#include <QTimer>
-
 #include <list>
 #include <mutex>
 #include <optional>
@@ -33,14 +31,11 @@ struct World
 };
 
 //! Answers requests from the world: faults, gate, route, handler. Lives in the broker's thread.
-class Server : public QObject, public RequestHandler
+class Server : public HttpListener
 {
     Q_OBJECT
 public:
     explicit Server(World *world);
-
-    //! Seeds the world and begins to listen on loopback; the port, or 0 when it is taken.
-    [[nodiscard]] quint16 listen();
 
     void handle(const Request &request, HttpConnection *connection) override;
     [[nodiscard]] bool refusesPipelining(const Request &request) const override;
@@ -68,12 +63,11 @@ private:
     void faultAfter(const Request &request, const RouteMatch &match, Reply &reply);
     Outcome control(const Request &request);
     void serveWaiting();
-    void tick();
+    void prepare() override;
+    void tick() override;
 
     World *m_world;
     Gate m_gate;
-    HttpListener m_listener;
-    QTimer m_tick;
     std::list<Waiting> m_waiting;
     int m_ticks = 0;
 };

@@ -7,28 +7,12 @@
 #include "practice/jsonout.h"
 #include "practice/profiles.h"
 
-#include <chrono>
-
-using namespace std::chrono_literals;
-
 namespace dlo::practice {
 
 EzghServer::EzghServer(EzghShared *shared)
-    : m_shared(shared)
-    , m_listener(this, HttpManners(), this)
-    , m_tick(this) // moves to the broker's thread with its parent
-{
-    m_tick.setInterval(50ms);
-    connect(&m_tick, &QTimer::timeout, this, &EzghServer::tick);
-}
-
-quint16 EzghServer::listen()
-{
-    if (!m_listener.listen(QHostAddress::LocalHost, m_shared->options.port))
-        return 0;
-    m_tick.start();
-    return m_listener.serverPort();
-}
+    : HttpListener(HttpManners())
+    , m_shared(shared)
+{ }
 
 void EzghServer::tick()
 {

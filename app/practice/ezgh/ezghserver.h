@@ -7,8 +7,6 @@
 #include "practice/faults.h"
 #include "practice/httplistener.h"
 
-#include <QTimer>
-
 #include <mutex>
 #include <optional>
 
@@ -29,14 +27,11 @@ struct EzghShared
 };
 
 //! Answers requests from the world: faults, key, route. Lives in a thread of its own.
-class EzghServer : public QObject, public RequestHandler
+class EzghServer : public HttpListener
 {
     Q_OBJECT
 public:
     explicit EzghServer(EzghShared *shared);
-
-    //! Begins to listen on loopback; the port, or 0 when it is taken.
-    [[nodiscard]] quint16 listen();
 
     void handle(const Request &request, HttpConnection *connection) override;
     [[nodiscard]] bool refusesPipelining([[maybe_unused]] const Request &request) const override { return false; }
@@ -52,11 +47,9 @@ private:
     [[nodiscard]] std::optional<Reply> faultBefore(const Request &request);
     void faultAfter(const Request &request, Reply &reply);
     Reply control(const Request &request);
-    void tick();
+    void tick() override;
 
     EzghShared *m_shared;
-    HttpListener m_listener;
-    QTimer m_tick;
 };
 
 } // namespace dlo::practice

@@ -6,8 +6,6 @@
 #include "practice/ezgh/ezghseeding.h"
 #include "practice/ezgh/ezghserver.h"
 
-#include "base/core/logging.h"
-
 #include <QThread>
 
 using namespace Qt::StringLiterals;
@@ -43,21 +41,9 @@ PracticeEzgh::~PracticeEzgh()
 
 bool PracticeEzgh::start()
 {
-    if (d->port != 0)
-        return true;
-    auto *server = new EzghServer(&d->shared);
-    server->moveToThread(&d->thread);
-    connect(&d->thread, &QThread::finished, server, &QObject::deleteLater);
-    d->thread.start();
-    // Binding takes no time; the caller needs the answer, and the thread does nothing else yet.
-    QMetaObject::invokeMethod(server, &EzghServer::listen, Qt::BlockingQueuedConnection, qReturnArg(d->port));
-    if (d->port == 0) {
-        qCWarning(lcPractice) << "cannot listen on port" << d->shared.options.port;
-        d->thread.quit();
-        d->thread.wait();
-        return false;
-    }
-    return true;
+    if (d->port == 0)
+        d->port = (new EzghServer(&d->shared))->startIn(d->thread, d->shared.options.port);
+    return d->port != 0;
 }
 
 QUrl PracticeEzgh::url() const
