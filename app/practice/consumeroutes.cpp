@@ -191,12 +191,9 @@ Reply popQueue(Context &context)
     return popFrom(context, request);
 }
 
-Reply ackOne(Context &context)
+Reply ackOne(Context &context, JsonDoc::Value root)
 {
-    const auto doc = parsedBody(context);
-    if (!doc)
-        return doc.error();
-    auto ack = ackOf(context, doc->root(), {});
+    auto ack = ackOf(context, root, {});
     if (!ack)
         return ack.error();
     if (ack->error.isEmpty() && context.rust())
@@ -204,17 +201,14 @@ Reply ackOne(Context &context)
     return acknowledged(context, {std::move(*ack)});
 }
 
-Reply ackBatch(Context &context)
+Reply ackBatch(Context &context, JsonDoc::Value root)
 {
-    const auto doc = parsedBody(context);
-    if (!doc)
-        return doc.error();
-    const JsonDoc::Value list = doc->root()["acknowledgments"];
+    const JsonDoc::Value list = root["acknowledgments"];
     if (!list.isArray())
         return context.directError(400, "acknowledgments array is required");
     std::vector<State::Ack> acks;
     for (const JsonDoc::Value value : list.children()) {
-        auto ack = ackOf(context, value, doc->root()["consumerGroup"].text());
+        auto ack = ackOf(context, value, root["consumerGroup"].text());
         if (!ack)
             return ack.error();
         if (!value["error"].isString() || (context.rust() && ack->error.isEmpty()))

@@ -3,6 +3,7 @@
 
 #include "practice/control.h"
 
+#include "practice/consumers.h"
 #include "practice/context.h"
 
 namespace dlo::practice {
@@ -96,22 +97,23 @@ void clearAllFaults(State &state, Faults &faults, qint64 us)
         state.drain(us);
 }
 
-ControlReply controlRequest(const Request &request, State &state, Faults &faults, const Options &options, int requests)
+Reply controlRequest(const Request &request, State &state, Faults &faults, const Options &options, int requests)
 {
     if (request.path == "/_practice/state" && request.verb == "GET")
-        return {.reply = stateReply(state, faults, options, requests)};
+        return stateReply(state, faults, options, requests);
     if (request.path == "/_practice/fault" && request.verb == "POST")
-        return {.reply = armReply(request, state, faults, options)};
+        return armReply(request, state, faults, options);
     if (request.path == "/_practice/fault" && request.verb == "DELETE") {
         clearAllFaults(state, faults, nowUs());
-        return {.reply = jsonReply(options.profile, 200, R"({"cleared":true})")};
+        return jsonReply(options.profile, 200, R"({"cleared":true})");
     }
     if (request.path == "/_practice/body-budget" && request.verb == "POST")
-        return {.reply = budgetReply(request, state, options)};
-    if (request.path == "/_practice/consume" && request.verb == "POST")
-        return {.reply = jsonReply(options.profile, 200, R"({"consumed":true})"), .consume = true};
-    return {.reply
-            = jsonReply(options.profile, 404, R"({"error":"the practice broker has no such route of its own"})")};
+        return budgetReply(request, state, options);
+    if (request.path == "/_practice/consume" && request.verb == "POST") {
+        consumers::workUntilIdle(state, nowUs());
+        return jsonReply(options.profile, 200, R"({"consumed":true})");
+    }
+    return jsonReply(options.profile, 404, R"({"error":"the practice broker has no such route of its own"})");
 }
 
 } // namespace dlo::practice

@@ -10,17 +10,11 @@
 
 namespace dlo::practice {
 
-struct ControlReply
-{
-    Reply reply = {};
-    bool consume = false; //!< let the consumers work off what there is, now
-};
-
 /*! The practice broker's own routes, which no Queen has:
     POST /_practice/fault {"fault":"gone","times":1,"delayMs":0,"verb":"POST","path":"/api/v1/push"}, DELETE
    /_practice/fault, GET /_practice/state, POST /_practice/consume. They need no credential. */
-[[nodiscard]] ControlReply controlRequest(const Request &request, State &state, Faults &faults, const Options &options,
-                                          int requests);
+[[nodiscard]] Reply controlRequest(const Request &request, State &state, Faults &faults, const Options &options,
+                                   int requests);
 
 //! The fault that the body of POST /_practice/fault describes, or why it does not.
 [[nodiscard]] std::expected<Faults::Armed, QByteArray> faultFrom(const Request &request);

@@ -216,16 +216,13 @@ Reply laggingGroups(Context &context)
     return context.answer(200, out.take());
 }
 
-Reply groupPositions(Context &context)
+Reply groupPositions(Context &context, JsonDoc::Value root)
 {
-    const auto doc = parsedBody(context);
-    if (!doc)
-        return doc.error();
-    const QByteArray group = doc->root()["consumerGroup"].text();
-    if (group.isEmpty() || !doc->root()["entries"].isArray())
+    const QByteArray group = root["consumerGroup"].text();
+    if (group.isEmpty() || !root["entries"].isArray())
         return codedError(context.profile(), 400, "consumerGroup and entries are required", "bad_request");
     ArrayWriter entries;
-    for (const JsonDoc::Value asked : doc->root()["entries"].children()) {
+    for (const JsonDoc::Value asked : root["entries"].children()) {
         const QByteArray name = asked["partition"].text().isEmpty() ? QByteArray("Default") : asked["partition"].text();
         const Queue *queue = context.state.queue(asked["queue"].text());
         const Partition *partition = queue == nullptr ? nullptr : queue->byName.value(name, nullptr);

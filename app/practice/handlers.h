@@ -16,44 +16,44 @@ namespace dlo::practice {
 [[nodiscard]] Reply retryMessage(Context &context);
 [[nodiscard]] Reply deleteMessage(Context &context);
 // produceroutes.cpp
-[[nodiscard]] Reply pushMessages(Context &context);
-[[nodiscard]] Reply configureQueue(Context &context);
+[[nodiscard]] Reply pushMessages(Context &context, JsonDoc::Value root);
+[[nodiscard]] Reply configureQueue(Context &context, JsonDoc::Value root);
 // transactionroutes.cpp
-[[nodiscard]] Reply runTransaction(Context &context);
+[[nodiscard]] Reply runTransaction(Context &context, JsonDoc::Value root);
 // consumeroutes.cpp
 [[nodiscard]] Reply popQueue(Context &context);
-[[nodiscard]] Reply ackOne(Context &context);
-[[nodiscard]] Reply ackBatch(Context &context);
+[[nodiscard]] Reply ackOne(Context &context, JsonDoc::Value root);
+[[nodiscard]] Reply ackBatch(Context &context, JsonDoc::Value root);
 [[nodiscard]] Reply extendLease(Context &context);
 // messageroutes.cpp
 [[nodiscard]] Reply listMessages(Context &context);
 [[nodiscard]] Reply messageDetail(Context &context);
 // resourceroutes.cpp
 [[nodiscard]] Reply resourceQueues(Context &context);
-[[nodiscard]] Reply resourceQueue(Context &context);
-[[nodiscard]] Reply queueDepth(Context &context);
+[[nodiscard]] Reply resourceQueue(Context &context, const Queue &queue);
+[[nodiscard]] Reply queueDepth(Context &context, const Queue &queue);
 [[nodiscard]] Reply deleteQueue(Context &context);
 // statusroutes.cpp
 [[nodiscard]] Reply statusQueues(Context &context);
-[[nodiscard]] Reply statusQueue(Context &context);
+[[nodiscard]] Reply statusQueue(Context &context, const Queue &queue);
 [[nodiscard]] Reply refreshStatistics(Context &context);
 // grouproutes.cpp
 [[nodiscard]] Reply consumerGroups(Context &context);
 [[nodiscard]] Reply consumerGroup(Context &context);
 [[nodiscard]] Reply laggingGroups(Context &context);
-[[nodiscard]] Reply groupPositions(Context &context);
+[[nodiscard]] Reply groupPositions(Context &context, JsonDoc::Value root);
 [[nodiscard]] Reply seekQueue(Context &context);
 [[nodiscard]] Reply seekPartition(Context &context);
 [[nodiscard]] Reply deleteGroup(Context &context);
 // traceroutes.cpp
 [[nodiscard]] Reply messageTraces(Context &context);
-[[nodiscard]] Reply recordTrace(Context &context);
+[[nodiscard]] Reply recordTrace(Context &context, JsonDoc::Value root);
 // systemroutes.cpp
 [[nodiscard]] Reply health(Context &context);
 [[nodiscard]] Reply shortStatus(Context &context);
 [[nodiscard]] Reply prometheus(Context &context);
 [[nodiscard]] Reply maintenanceState(Context &context);
-[[nodiscard]] Reply setMaintenance(Context &context);
+[[nodiscard]] Reply setMaintenance(Context &context, JsonDoc::Value root);
 
 //! A request's body as JSON; the answer that refuses it otherwise.
 [[nodiscard]] std::expected<JsonDoc, Reply> parsedBody(Context &context);

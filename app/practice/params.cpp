@@ -20,6 +20,21 @@ QByteArray percentDecoded(const QByteArray &text, bool plusIsSpace)
     return QByteArray::fromPercentEncoding(out);
 }
 
+bool pathFits(const QList<QByteArray> &pattern, const QList<QByteArray> &path, bool decodes,
+              std::vector<QByteArray> &captured)
+{
+    if (pattern.size() != path.size())
+        return false;
+    captured.clear();
+    for (qsizetype i = 0; i < pattern.size(); ++i) {
+        if (pattern[i] == "*")
+            captured.push_back(decodes ? percentDecoded(path[i], false) : path[i]);
+        else if (pattern[i] != path[i])
+            return false;
+    }
+    return true;
+}
+
 std::optional<QByteArray> Params::value(QByteArrayView name) const
 {
     if (!isRust(m_profile)) {

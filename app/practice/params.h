@@ -6,13 +6,19 @@
 #include "practice/practiceoptions.h"
 
 #include <QByteArray>
+#include <QList>
 
 #include <optional>
+#include <vector>
 
 namespace dlo::practice {
 
 //! Percent-decoding; \a plusIsSpace in query strings.
 [[nodiscard]] QByteArray percentDecoded(const QByteArray &text, bool plusIsSpace);
+
+//! Compares segment by segment; what "*" stands for goes to \a captured.
+[[nodiscard]] bool pathFits(const QList<QByteArray> &pattern, const QList<QByteArray> &path, bool decodes,
+                            std::vector<QByteArray> &captured);
 
 /*! The query of a request, read as the generation reads it. The C++ broker finds a name by substring ("xlimit=1" sets
    limit) and reads numbers as far as they go ("5abc" is 5, "abc" the default); observed, section E. */

@@ -177,12 +177,9 @@ std::expected<JsonDoc, Reply> parsedBody(Context &context)
     return std::unexpected(context.directError(400, "Invalid JSON: " + failure.message));
 }
 
-Reply pushMessages(Context &context)
+Reply pushMessages(Context &context, JsonDoc::Value root)
 {
-    const auto doc = parsedBody(context);
-    if (!doc)
-        return doc.error();
-    const JsonDoc::Value list = doc->root()["items"];
+    const JsonDoc::Value list = root["items"];
     if (!list.isArray())
         return context.rust() ? badBody(context, "missing field `items`")
                               : context.directError(400, "items array is required");
@@ -208,12 +205,8 @@ Reply pushMessages(Context &context)
     return stored(context, items);
 }
 
-Reply configureQueue(Context &context)
+Reply configureQueue(Context &context, JsonDoc::Value root)
 {
-    const auto doc = parsedBody(context);
-    if (!doc)
-        return doc.error();
-    const JsonDoc::Value root = doc->root();
     if (!root["queue"].isString() || root["queue"].text().isEmpty())
         return context.directError(400, "queue is required");
     const bool rust = context.rust();

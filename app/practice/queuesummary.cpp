@@ -49,11 +49,6 @@ QByteArray statsJson(const Context &context, const State::Counts &counts, qint64
     return out.number("deadLetter", deadLetter).take();
 }
 
-Reply queueNotFound(const Context &context)
-{
-    return context.answer(404, context.object().text("error", "Queue not found").take());
-}
-
 std::vector<const Queue *> listedQueues(const Context &context)
 {
     std::vector<const Queue *> queues;

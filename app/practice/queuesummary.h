@@ -22,7 +22,6 @@ struct QueueSummary
                                       bool full);
 //! {"completed":…,"deadLetter":…,"failed":…,"pending":…,"processing":…,"total":…}
 [[nodiscard]] QByteArray statsJson(const Context &context, const State::Counts &counts, qint64 deadLetter);
-[[nodiscard]] Reply queueNotFound(const Context &context);
 //! Newest queue first on C++ (observed, section O), else oldest first.
 [[nodiscard]] std::vector<const Queue *> listedQueues(const Context &context);
 

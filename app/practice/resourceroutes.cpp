@@ -104,13 +104,10 @@ Reply resourceQueues(Context &context)
     return context.answer(200, body.take());
 }
 
-Reply resourceQueue(Context &context)
+Reply resourceQueue(Context &context, const Queue &queue)
 {
-    const Queue *queue = context.state.queue(context.path[0]);
-    if (queue == nullptr)
-        return queueNotFound(context);
     ArrayWriter partitions;
-    for (const auto &partition : queue->partitions) {
+    for (const auto &partition : queue.partitions) {
         ObjectWriter out = context.object();
         out.text("id", partition->id)
             .text("name", partition->name)
@@ -120,32 +117,26 @@ Reply resourceQueue(Context &context)
         out.textOrNull("oldestMessage", timeOf(context, oldest(*partition)));
         partitions.add(out.textOrNull("newestMessage", timeOf(context, newest(*partition))));
     }
-    const QueueSummary summary = summaryOf(context, *queue);
+    const QueueSummary summary = summaryOf(context, queue);
     ObjectWriter body = context.object();
-    body.text("id", queue->id)
-        .text("name", queue->name)
-        .text("namespace", queue->namespaceName)
-        .text("task", queue->task);
-    body.text("createdAt", context.time(queue->createdUs)).raw("partitions", partitions.take());
+    body.text("id", queue.id).text("name", queue.name).text("namespace", queue.namespaceName).text("task", queue.task);
+    body.text("createdAt", context.time(queue.createdUs)).raw("partitions", partitions.take());
     body.raw("totals", statsJson(context, summary.counts, summary.deadLetter));
     if (isPg(context.profile()))
         body.number("retainedBytes", summary.retainedBytes).raw("segments", segmentsJson(context, summary.counts));
     if (movesAtomically(context.profile()))
-        body.raw("options", queue->options.json(context.profile()));
-    addRoute(context, body, *queue);
+        body.raw("options", queue.options.json(context.profile()));
+    addRoute(context, body, queue);
     return context.answer(200, body.take());
 }
 
-Reply queueDepth(Context &context)
+Reply queueDepth(Context &context, const Queue &queue)
 {
-    const Queue *queue = context.state.queue(context.path[0]);
-    if (queue == nullptr)
-        return queueNotFound(context);
     const auto group = context.query.nonEmpty("group");
     State::Counts sum;
     qint64 partitionsPending = 0;
     ArrayWriter partitions;
-    for (const auto &partition : queue->partitions) {
+    for (const auto &partition : queue.partitions) {
         const State::Counts counts
             = group ? State::countsFor(*partition, *group, context.us) : State::counts(*partition, context.us);
         sum.pending += counts.pending;
@@ -158,7 +149,7 @@ Reply queueDepth(Context &context)
         partitions.add(out.number("ready", counts.pending));
     }
     ObjectWriter body = context.object();
-    body.text("queue", queue->name).textOrNull("group", group.value_or(QByteArray())).number("pending", sum.pending);
+    body.text("queue", queue.name).textOrNull("group", group.value_or(QByteArray())).number("pending", sum.pending);
     body.number("processing", sum.processing)
         .number("ready", sum.pending)
         .number("partitionsPending", partitionsPending);

@@ -22,6 +22,23 @@ constexpr unsigned onRust = onPg13 | onPg14 | onPg16 | onRaft;
 constexpr unsigned onAll = onCpp | onRust;
 constexpr unsigned notRaft = onCpp | onPg13 | onPg14 | onPg16;
 
+//! For a handler of a JSON body.
+template <auto handler>
+Reply withBody(Context &context)
+{
+    const auto doc = parsedBody(context);
+    return doc ? handler(context, doc->root()) : doc.error();
+}
+
+//! For a handler of the queue that the path names.
+template <auto handler>
+Reply withQueue(Context &context)
+{
+    if (const Queue *queue = context.state.queue(context.path[0]))
+        return handler(context, *queue);
+    return context.answer(404, R"({"error":"Queue not found"})");
+}
+
 // queen-http.md sections 1 (routes per version), 5.1 (levels) and 5.4 (classes). The first match counts.
 constexpr std::array routes{
     RouteEntry{"GET", "/health", health, Level::Public, RouteClass::Read, onAll, false, true},
@@ -39,26 +56,27 @@ constexpr std::array routes{
                true},
     RouteEntry{"POST", "/api/v1/messages/*/*/retry", retryMessage, Level::ReadWrite, RouteClass::QueueAdmin,
                onPg16 | onRaft, true},
-    RouteEntry{"POST", "/api/v1/push", pushMessages, Level::ReadWrite, RouteClass::Produce, onCpp, true},
-    RouteEntry{"POST", "/api/v1/push", pushMessages, Level::WriteOnly, RouteClass::Produce, onRust, true},
-    RouteEntry{"POST", "/api/v1/configure", configureQueue, Level::ReadWrite, RouteClass::QueueAdmin, onAll},
-    RouteEntry{"POST", "/api/v1/transaction", runTransaction, Level::ReadWrite, RouteClass::Produce, onAll},
+    RouteEntry{"POST", "/api/v1/push", withBody<pushMessages>, Level::ReadWrite, RouteClass::Produce, onCpp, true},
+    RouteEntry{"POST", "/api/v1/push", withBody<pushMessages>, Level::WriteOnly, RouteClass::Produce, onRust, true},
+    RouteEntry{"POST", "/api/v1/configure", withBody<configureQueue>, Level::ReadWrite, RouteClass::QueueAdmin, onAll},
+    RouteEntry{"POST", "/api/v1/transaction", withBody<runTransaction>, Level::ReadWrite, RouteClass::Produce, onAll},
     RouteEntry{"GET", "/api/v1/pop/queue/*/partition/*", popQueue, Level::ReadWrite, RouteClass::Consume, onAll},
     RouteEntry{"GET", "/api/v1/pop/queue/*", popQueue, Level::ReadWrite, RouteClass::Consume, onAll},
-    RouteEntry{"POST", "/api/v1/ack", ackOne, Level::ReadWrite, RouteClass::Consume, onAll},
-    RouteEntry{"POST", "/api/v1/ack/batch", ackBatch, Level::ReadWrite, RouteClass::Consume, onAll},
+    RouteEntry{"POST", "/api/v1/ack", withBody<ackOne>, Level::ReadWrite, RouteClass::Consume, onAll},
+    RouteEntry{"POST", "/api/v1/ack/batch", withBody<ackBatch>, Level::ReadWrite, RouteClass::Consume, onAll},
     RouteEntry{"POST", "/api/v1/lease/*/extend", extendLease, Level::ReadWrite, RouteClass::Consume, onAll},
     RouteEntry{"GET", "/api/v1/resources/queues", resourceQueues, Level::ReadOnly, RouteClass::Read, onAll},
-    RouteEntry{"GET", "/api/v1/resources/queues/*", resourceQueue, Level::ReadOnly, RouteClass::Read, onAll},
+    RouteEntry{"GET", "/api/v1/resources/queues/*", withQueue<resourceQueue>, Level::ReadOnly, RouteClass::Read, onAll},
     RouteEntry{"DELETE", "/api/v1/resources/queues/*", deleteQueue, Level::Admin, RouteClass::QueueAdmin, onAll},
-    RouteEntry{"GET", "/api/v1/resources/queues/*/depth", queueDepth, Level::ReadOnly, RouteClass::Read, onRust},
+    RouteEntry{"GET", "/api/v1/resources/queues/*/depth", withQueue<queueDepth>, Level::ReadOnly, RouteClass::Read,
+               onRust},
     RouteEntry{"GET", "/api/v1/status/queues", statusQueues, Level::ReadOnly, RouteClass::Read, onAll},
-    RouteEntry{"GET", "/api/v1/status/queues/*", statusQueue, Level::ReadOnly, RouteClass::Read, onAll},
+    RouteEntry{"GET", "/api/v1/status/queues/*", withQueue<statusQueue>, Level::ReadOnly, RouteClass::Read, onAll},
     RouteEntry{"POST", "/api/v1/stats/refresh", refreshStatistics, Level::Admin, RouteClass::Blocked, notRaft},
     RouteEntry{"GET", "/api/v1/consumer-groups", consumerGroups, Level::ReadOnly, RouteClass::Read, onAll},
     RouteEntry{"GET", "/api/v1/consumer-groups/lagging", laggingGroups, Level::ReadOnly, RouteClass::Read, onAll},
-    RouteEntry{"POST", "/api/v1/consumer-groups/positions", groupPositions, Level::ReadWrite, RouteClass::QueueAdmin,
-               onRaft},
+    RouteEntry{"POST", "/api/v1/consumer-groups/positions", withBody<groupPositions>, Level::ReadWrite,
+               RouteClass::QueueAdmin, onRaft},
     RouteEntry{"GET", "/api/v1/consumer-groups/*", consumerGroup, Level::ReadOnly, RouteClass::Read, onAll},
     RouteEntry{"DELETE", "/api/v1/consumer-groups/*", deleteGroup, Level::Admin, RouteClass::QueueAdmin, onAll},
     RouteEntry{"POST", "/api/v1/consumer-groups/*/queues/*/seek", seekQueue, Level::ReadWrite, RouteClass::QueueAdmin,
@@ -66,29 +84,12 @@ constexpr std::array routes{
     RouteEntry{"POST", "/api/v1/consumer-groups/*/queues/*/partitions/*/seek", seekPartition, Level::ReadWrite,
                RouteClass::QueueAdmin, onAll},
     RouteEntry{"GET", "/api/v1/traces/*/*", messageTraces, Level::ReadOnly, RouteClass::Read, onAll},
-    RouteEntry{"POST", "/api/v1/traces", recordTrace, Level::ReadWrite, RouteClass::Consume, onAll},
+    RouteEntry{"POST", "/api/v1/traces", withBody<recordTrace>, Level::ReadWrite, RouteClass::Consume, onAll},
     RouteEntry{"GET", "/api/v1/system/maintenance", maintenanceState, Level::Admin, RouteClass::Operator, notRaft,
                false, true},
-    RouteEntry{"POST", "/api/v1/system/maintenance", setMaintenance, Level::Admin, RouteClass::Operator, notRaft, false,
-               true},
+    RouteEntry{"POST", "/api/v1/system/maintenance", withBody<setMaintenance>, Level::Admin, RouteClass::Operator,
+               notRaft, false, true},
 };
-
-//! Compares segment by segment; what "*" stands for goes to \a captured.
-bool fits(const QList<QByteArray> &pattern, const QList<QByteArray> &path, bool decodes,
-          std::vector<QByteArray> &captured)
-{
-    if (pattern.size() != path.size())
-        return false;
-    captured.clear();
-    for (qsizetype i = 0; i < pattern.size(); ++i) {
-        if (pattern[i] == "*")
-            captured.push_back(decodes ? percentDecoded(path[i], false) : path[i]);
-        else if (pattern[i] != path[i])
-            return false;
-    }
-    // An empty segment is a name on C++ (a queue may be called ""), and nothing on Rust brokers.
-    return !decodes || std::ranges::none_of(captured, &QByteArray::isEmpty);
-}
 
 } // namespace
 
@@ -107,7 +108,10 @@ std::optional<RouteMatch> findRoute(Profile profile, const Request &request)
         const RouteEntry &entry = routes[i];
         if ((entry.profiles & (1U << unsigned(profile))) == 0 || request.verb != entry.verb)
             continue;
-        if (!fits(patterns[i], path, isRust(profile), match.path))
+        if (!pathFits(patterns[i], path, isRust(profile), match.path))
+            continue;
+        // An empty segment is a name on C++ (a queue may be called ""), and nothing on Rust brokers.
+        if (isRust(profile) && std::ranges::any_of(match.path, &QByteArray::isEmpty))
             continue;
         match.entry = &entry;
         return match;

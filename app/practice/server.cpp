@@ -114,7 +114,7 @@ Server::Outcome Server::answer(const Request &request, bool lastTry)
 {
     const std::lock_guard lock(m_world->mutex);
     if (request.path.startsWith("/_practice/"))
-        return control(request);
+        return {.reply = controlRequest(request, m_world->state, m_world->faults, m_world->options, m_world->requests)};
     const bool firstTry = !lastTry;
     if (firstTry && !isIdentityCheck(request))
         ++m_world->requests;
@@ -227,15 +227,6 @@ void Server::faultAfter(const Request &request, const RouteMatch &match, Reply &
         else
             reply.ending = Reply::Ending::Drop;
     }
-}
-
-Server::Outcome Server::control(const Request &request)
-{
-    const ControlReply result
-        = controlRequest(request, m_world->state, m_world->faults, m_world->options, m_world->requests);
-    if (result.consume)
-        consumers::workUntilIdle(m_world->state, nowUs());
-    return {.reply = result.reply};
 }
 
 } // namespace dlo::practice

@@ -61,7 +61,6 @@ private:
     Outcome carriedOut(const Request &request, const RouteMatch &match, const QByteArray &subject, bool lastTry);
     [[nodiscard]] std::optional<Reply> faultBefore(const Request &request, const RouteMatch *match);
     void faultAfter(const Request &request, const RouteMatch &match, Reply &reply);
-    Outcome control(const Request &request);
     void serveWaiting();
     void prepare() override;
     void tick() override;

@@ -89,30 +89,27 @@ Reply statusQueues(Context &context)
     return context.answer(200, body.take());
 }
 
-Reply statusQueue(Context &context)
+Reply statusQueue(Context &context, const Queue &queue)
 {
-    const Queue *queue = context.state.queue(context.path[0]);
-    if (queue == nullptr)
-        return queueNotFound(context);
     ArrayWriter partitions;
     if (context.profile() < Profile::Raft27 || context.query.value("includePartitions") != "false") {
-        for (const auto &partition : queue->partitions)
+        for (const auto &partition : queue.partitions)
             partitions.add(partitionJson(context, *partition));
     }
-    const QueueSummary summary = summaryOf(context, *queue);
+    const QueueSummary summary = summaryOf(context, queue);
     ObjectWriter identity = context.object();
-    identity.text("id", queue->id)
-        .text("name", queue->name)
-        .text("namespace", queue->namespaceName)
-        .text("task", queue->task);
-    identity.number("priority", queue->options.priority).text("createdAt", context.time(queue->createdUs));
-    identity.raw("config", configJson(context, *queue));
+    identity.text("id", queue.id)
+        .text("name", queue.name)
+        .text("namespace", queue.namespaceName)
+        .text("task", queue.task);
+    identity.number("priority", queue.options.priority).text("createdAt", context.time(queue.createdUs));
+    identity.raw("config", configJson(context, queue));
     ObjectWriter body = context.object();
     body.raw("queue", identity.take()).raw("partitions", partitions.take());
     ObjectWriter totals = context.object();
     totals.raw("messages", statsJson(context, summary.counts, summary.deadLetter));
     if (context.profile() >= Profile::Raft27)
-        totals.number("partitions", std::ssize(queue->partitions));
+        totals.number("partitions", std::ssize(queue.partitions));
     return context.answer(200, body.raw("totals", totals.take()).take());
 }
 

@@ -115,12 +115,9 @@ Reply maintenanceState(Context &context)
     return context.direct(200, body.flag("bufferHealthy", true).raw("bufferStats", stats.take()).take());
 }
 
-Reply setMaintenance(Context &context)
+Reply setMaintenance(Context &context, JsonDoc::Value root)
 {
-    const auto doc = parsedBody(context);
-    if (!doc)
-        return doc.error();
-    const auto enabled = doc->root()["enabled"].boolean();
+    const auto enabled = root["enabled"].boolean();
     if (!enabled)
         return context.directError(400, "enabled is required");
     context.state.maintenance = *enabled;

@@ -49,12 +49,8 @@ Reply messageTraces(Context &context)
     return context.answer(200, body.take());
 }
 
-Reply recordTrace(Context &context)
+Reply recordTrace(Context &context, JsonDoc::Value root)
 {
-    const auto doc = parsedBody(context);
-    if (!doc)
-        return doc.error();
-    const JsonDoc::Value root = doc->root();
     const Partition *partition = context.state.partition(root["partitionId"].text());
     if (partition == nullptr || root["transactionId"].text().isEmpty() || !root["data"].isValid())
         return context.directError(400, "transactionId, partitionId and data are required");

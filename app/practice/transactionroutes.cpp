@@ -132,12 +132,8 @@ QByteArray done(const Context &context, qint64 index, State::Ack ack)
 
 } // namespace
 
-Reply runTransaction(Context &context)
+Reply runTransaction(Context &context, JsonDoc::Value root)
 {
-    const auto doc = parsedBody(context);
-    if (!doc)
-        return doc.error();
-    const JsonDoc::Value root = doc->root();
     if (!root["operations"].isArray())
         return context.directError(400, "operations array is required");
     const auto steps = stepsOf(context, root["operations"]);

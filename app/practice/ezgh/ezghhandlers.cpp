@@ -27,26 +27,15 @@ constexpr qsizetype mostMessageBytes = qsizetype(256) * 1024;
 constexpr qint64 dedupWindowMs = qint64(5) * 60 * 1000;
 constexpr qint64 keyLifetimeMs = qint64(48) * 3600 * 1000;
 
-std::unexpected<EzghRefusal> refusedCall(int status, const char *code, const char *message)
-{
-    return std::unexpected(EzghRefusal{.status = status, .code = code, .message = message});
-}
-
 //! One request on its way to an answer.
 struct Asked
 {
     EzghWorld &world;
     const Request &request;
     Params query;
-    QList<QByteArray> ids = {}; //!< what the places of the route stood for
+    std::vector<QByteArray> ids = {}; //!< what the places of the route stood for
     JsonDoc body = {};
-
-    [[nodiscard]] Done<EzghQueue *> queue() const
-    {
-        if (EzghQueue *found = world.queue(ids.value(0)))
-            return found;
-        return refusedCall(404, "queue_not_found", "there is no such queue");
-    }
+    EzghQueue *queue = nullptr; //!< the one that the path names
 };
 
 const char *ezghStateOf(const EzghMessage &message, qint64 now)
@@ -111,7 +100,7 @@ Done<QByteArray> listQueues(Asked &asked)
 {
     const qint64 limit = asked.query.number("limit", EzghWorld::mostRows);
     if (limit < 1 || limit > EzghWorld::mostRows)
-        return refusedCall(400, "invalid_request", "limit must be from 1 to 100");
+        return ezghRefusal(400, "invalid_request", "limit must be from 1 to 100");
     const auto &queues = asked.world.queues();
     const auto cursor = asked.query.nonEmpty("cursor");
     auto it = cursor ? queues.upper_bound(*cursor) : queues.begin();
@@ -125,47 +114,41 @@ Done<QByteArray> listQueues(Asked &asked)
 
 Done<QByteArray> getQueue(Asked &asked)
 {
-    const auto queue = asked.queue();
-    if (!queue)
-        return std::unexpected(queue.error());
-    return ezghQueueJson(**queue, asked.world.now());
+    return ezghQueueJson(*asked.queue, asked.world.now());
 }
 
 Done<QByteArray> updateQueue(Asked &asked)
 {
     const JsonDoc::Value redrive = asked.body.root()["redrive"];
     if (!redrive.isObject() && !redrive.is(JsonDoc::Kind::Null))
-        return refusedCall(400, "invalid_request", "redrive must be an object or null");
+        return ezghRefusal(400, "invalid_request", "redrive must be an object or null");
     std::optional<EzghPolicy> policy;
     if (redrive.isObject())
         policy = EzghPolicy{redrive["deadLetterQueue"].text(), int(redrive["maxReceiveCount"].integer().value_or(0))};
-    if (const auto done = asked.world.setPolicy(asked.ids.value(0), policy); !done)
+    if (const auto done = asked.world.setPolicy(asked.ids[0], policy); !done)
         return std::unexpected(done.error());
     return getQueue(asked);
 }
 
 Done<QByteArray> removeQueue(Asked &asked)
 {
-    if (const auto done = asked.world.deleteQueue(asked.ids.value(0)); !done)
+    if (const auto done = asked.world.deleteQueue(asked.ids[0]); !done)
         return std::unexpected(done.error());
     return QByteArray();
 }
 
 Done<QByteArray> peekMessages(Asked &asked)
 {
-    const auto queue = asked.queue();
-    if (!queue)
-        return std::unexpected(queue.error());
     const auto limit = asked.query.value("limit");
     bool isNumber = true;
     const int rows = limit ? limit->toInt(&isNumber) : usualRows;
     const auto page
-        = asked.world.peek(**queue, isNumber ? rows : 0, asked.query.nonEmpty("cursor").value_or(QByteArray()));
+        = asked.world.peek(*asked.queue, isNumber ? rows : 0, asked.query.nonEmpty("cursor").value_or(QByteArray()));
     if (!page)
         return std::unexpected(page.error());
     ArrayWriter out;
     for (const EzghMessage *message : page->messages)
-        out.add(messageJson(*message, (*queue)->fifo, asked.world.now(), false));
+        out.add(messageJson(*message, asked.queue->fifo, asked.world.now(), false));
     return ObjectWriter(false).raw("messages", out.take()).textOrNull("nextCursor", page->next).take();
 }
 
@@ -173,19 +156,19 @@ Done<EzghWorld::Sending> sendingOf(const JsonDoc::Value &message, bool fifo)
 {
     EzghWorld::Sending sending{.body = message["body"].text(), .group = message["groupId"].text()};
     if (!message["body"].isString())
-        return refusedCall(400, "invalid_request", "body must be a string");
+        return ezghRefusal(400, "invalid_request", "body must be a string");
     if (fifo == sending.group.isEmpty() || (!fifo && message["dedupId"].isValid()))
-        return refusedCall(400, "invalid_request", "groupId and dedupId are for FIFO queues, which need a groupId");
+        return ezghRefusal(400, "invalid_request", "groupId and dedupId are for FIFO queues, which need a groupId");
     qsizetype bytes = sending.body.size();
     for (const auto &[name, value] : message["attributes"].members()) {
         if (!value.isString() || name.startsWith("ezgh."))
-            return refusedCall(400, "invalid_request",
+            return ezghRefusal(400, "invalid_request",
                                "attributes are strings whose names do not begin with \"ezgh.\"");
         sending.attributes.emplace_back(name, value.text());
         bytes += name.size() + sending.attributes.back().second.size();
     }
     if (bytes > mostMessageBytes)
-        return refusedCall(400, "invalid_request", "body and attributes must not exceed 256 KiB");
+        return ezghRefusal(400, "invalid_request", "body and attributes must not exceed 256 KiB");
     return sending;
 }
 
@@ -208,10 +191,7 @@ QByteArray storeMessage(EzghWorld &world, EzghQueue &queue, EzghWorld::Sending s
 //! All are stored, or none (1.8).
 Done<QByteArray> sendMessages(Asked &asked)
 {
-    const auto found = asked.queue();
-    if (!found)
-        return std::unexpected(found.error());
-    EzghQueue &queue = **found;
+    EzghQueue &queue = *asked.queue;
     const QByteArray key = asked.request.header("Idempotency-Key");
     const auto earlier = queue.idempotencyKeys.find(key);
     if (earlier != queue.idempotencyKeys.end() && asked.world.now() - earlier->second.atMs < keyLifetimeMs)
@@ -219,7 +199,7 @@ Done<QByteArray> sendMessages(Asked &asked)
     const JsonDoc::Value batch = asked.body.root()["messages"];
     const auto messages = batch.children();
     if (!batch.isArray() || messages.empty() || messages.size() > mostSent)
-        return refusedCall(400, "invalid_request", "messages must have 1 to 10 elements");
+        return ezghRefusal(400, "invalid_request", "messages must have 1 to 10 elements");
     std::vector<std::pair<EzghWorld::Sending, QByteArray>> accepted;
     for (const JsonDoc::Value &message : messages) {
         auto sending = sendingOf(message, queue.fifo);
@@ -238,36 +218,27 @@ Done<QByteArray> sendMessages(Asked &asked)
 
 Done<QByteArray> receiveMessages(Asked &asked)
 {
-    const auto queue = asked.queue();
-    if (!queue)
-        return std::unexpected(queue.error());
     const JsonDoc::Value root = asked.body.root();
     const qint64 most = root["maxMessages"].integer().value_or(1);
     const qint64 seconds = root["visibilityTimeoutSeconds"].integer().value_or(30);
     if (most < 1 || most > mostReceived || seconds < 0 || seconds > longestHold)
-        return refusedCall(400, "invalid_request", "maxMessages or visibilityTimeoutSeconds is out of range");
+        return ezghRefusal(400, "invalid_request", "maxMessages or visibilityTimeoutSeconds is out of range");
     ArrayWriter out;
-    for (const EzghMessage &message : asked.world.receive(**queue, int(most), seconds * 1000))
-        out.add(messageJson(message, (*queue)->fifo, asked.world.now(), true));
+    for (const EzghMessage &message : asked.world.receive(*asked.queue, int(most), seconds * 1000))
+        out.add(messageJson(message, asked.queue->fifo, asked.world.now(), true));
     return ObjectWriter(false).raw("messages", out.take()).take();
 }
 
 Done<QByteArray> removeMessage(Asked &asked)
 {
-    const auto queue = asked.queue();
-    if (!queue)
-        return std::unexpected(queue.error());
-    if (const auto done = asked.world.remove(**queue, asked.ids.value(1)); !done)
+    if (const auto done = asked.world.remove(*asked.queue, asked.ids[1]); !done)
         return std::unexpected(done.error());
     return QByteArray();
 }
 
 Done<QByteArray> purgeQueue(Asked &asked)
 {
-    const auto queue = asked.queue();
-    if (!queue)
-        return std::unexpected(queue.error());
-    asked.world.purge(**queue);
+    asked.world.purge(*asked.queue);
     return QByteArray();
 }
 
@@ -277,7 +248,7 @@ Done<QByteArray> startRedrive(Asked &asked)
     std::optional<QByteArray> to;
     if (destination.isString())
         to = destination.text();
-    const auto started = asked.world.startRedrive(asked.ids.value(0), to);
+    const auto started = asked.world.startRedrive(asked.ids[0], to);
     if (!started)
         return std::unexpected(started.error());
     return redriveJson(**started);
@@ -285,25 +256,19 @@ Done<QByteArray> startRedrive(Asked &asked)
 
 Done<QByteArray> listRedrives(Asked &asked)
 {
-    const auto queue = asked.queue();
-    if (!queue)
-        return std::unexpected(queue.error());
     ArrayWriter out;
-    for (const EzghRedrive *redrive : asked.world.redrives((*queue)->id))
+    for (const EzghRedrive *redrive : asked.world.redrives(asked.queue->id))
         out.add(redriveJson(*redrive));
     return ObjectWriter(false).raw("redrives", out.take()).null("nextCursor").take();
 }
 
 Done<QByteArray> getRedrive(Asked &asked)
 {
-    const auto queue = asked.queue();
-    if (!queue)
-        return std::unexpected(queue.error());
-    for (const EzghRedrive *redrive : asked.world.redrives((*queue)->id)) {
-        if (redrive->id == asked.ids.value(1))
+    for (const EzghRedrive *redrive : asked.world.redrives(asked.queue->id)) {
+        if (redrive->id == asked.ids[1])
             return redriveJson(*redrive);
     }
-    return refusedCall(404, "redrive_not_found", "there is no such redrive");
+    return ezghRefusal(404, "redrive_not_found", "there is no such redrive");
 }
 
 struct EzghRoute
@@ -313,42 +278,30 @@ struct EzghRoute
     Done<QByteArray> (*handler)(Asked &);
     int status = 200; //!< of success
     bool hasBody = false;
-    bool isChange = false;
 };
 
 constexpr std::array ezghRoutes{
     EzghRoute{"GET", "/queues", listQueues},
     EzghRoute{"GET", "/queues/*", getQueue},
-    EzghRoute{"PATCH", "/queues/*", updateQueue, 200, true, true},
-    EzghRoute{"DELETE", "/queues/*", removeQueue, 204, false, true},
+    EzghRoute{"PATCH", "/queues/*", updateQueue, 200, true},
+    EzghRoute{"DELETE", "/queues/*", removeQueue, 204},
     EzghRoute{"GET", "/queues/*/messages", peekMessages},
-    EzghRoute{"POST", "/queues/*/messages", sendMessages, 200, true, true},
-    EzghRoute{"POST", "/queues/*/messages/receive", receiveMessages, 200, true, true},
-    EzghRoute{"DELETE", "/queues/*/messages/*", removeMessage, 204, false, true},
-    EzghRoute{"POST", "/queues/*/purge", purgeQueue, 202, false, true},
-    EzghRoute{"POST", "/queues/*/redrives", startRedrive, 202, true, true},
+    EzghRoute{"POST", "/queues/*/messages", sendMessages, 200, true},
+    EzghRoute{"POST", "/queues/*/messages/receive", receiveMessages, 200, true},
+    EzghRoute{"DELETE", "/queues/*/messages/*", removeMessage, 204},
+    EzghRoute{"POST", "/queues/*/purge", purgeQueue, 202},
+    EzghRoute{"POST", "/queues/*/redrives", startRedrive, 202, true},
     EzghRoute{"GET", "/queues/*/redrives", listRedrives},
     EzghRoute{"GET", "/queues/*/redrives/*", getRedrive},
 };
 
-const EzghRoute *findEzghRoute(const Request &request, QList<QByteArray> &ids)
+const EzghRoute *findEzghRoute(const Request &request, std::vector<QByteArray> &ids)
 {
     if (!request.path.startsWith(QByteArray(ezghBase) + '/'))
         return nullptr;
     const QList<QByteArray> path = request.path.mid(qsizetype(sizeof(ezghBase)) - 1).split('/');
     for (const EzghRoute &route : ezghRoutes) {
-        const QList<QByteArray> pattern = QByteArray(route.pattern).split('/');
-        if (request.verb != route.verb || pattern.size() != path.size())
-            continue;
-        ids.clear();
-        bool fits = true;
-        for (qsizetype i = 0; i < pattern.size() && fits; ++i) {
-            if (pattern[i] == "*")
-                ids.push_back(percentDecoded(path[i], false));
-            else
-                fits = pattern[i] == path[i];
-        }
-        if (fits)
+        if (request.verb == route.verb && pathFits(QByteArray(route.pattern).split('/'), path, true, ids))
             return &route;
     }
     return nullptr;
@@ -376,14 +329,14 @@ Reply ezghError(const EzghRefusal &refusal)
 
 bool ezghIsChange(const Request &request)
 {
-    QList<QByteArray> ids;
+    std::vector<QByteArray> ids;
     const EzghRoute *route = findEzghRoute(request, ids);
-    return route != nullptr && route->isChange;
+    return route != nullptr && request.verb != "GET";
 }
 
 bool ezghIsDocumented(const Request &request)
 {
-    QList<QByteArray> ids;
+    std::vector<QByteArray> ids;
     const EzghRoute *route = findEzghRoute(request, ids);
     return route != nullptr
         && (route->handler == peekMessages || route->handler == sendMessages || route->handler == startRedrive
@@ -418,6 +371,11 @@ Reply ezghAnswer(EzghWorld &world, const Request &request)
         asked.body = std::move(*body);
     }
     world.advance();
+    if (!asked.ids.empty()) {
+        asked.queue = world.queue(asked.ids[0]);
+        if (asked.queue == nullptr && route->handler != updateQueue) // that one checks its body first
+            return ezghError(ezghNoSuchQueue().error());
+    }
     auto done = route->handler(asked);
     return done ? ezghReply(route->status, std::move(*done)) : ezghError(done.error());
 }

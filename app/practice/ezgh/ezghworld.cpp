@@ -11,11 +11,6 @@ namespace {
 
 constexpr int mostReceives = 1000;
 
-std::unexpected<EzghRefusal> ezghRefusal(int status, QByteArray code, QByteArray message)
-{
-    return std::unexpected(EzghRefusal{.status = status, .code = std::move(code), .message = std::move(message)});
-}
-
 QByteArray pageCursorOf(const EzghQueue::Messages::key_type &key)
 {
     return (QByteArray::number(key.first) + ' ' + key.second).toBase64(QByteArray::Base64UrlEncoding);
@@ -92,7 +87,7 @@ EzghWorld::Done<void> EzghWorld::setPolicy(const QByteArray &queueId, std::optio
 {
     EzghQueue *source = queue(queueId);
     if (source == nullptr)
-        return ezghRefusal(404, "queue_not_found", "there is no such queue");
+        return ezghNoSuchQueue();
     if (policy) {
         const EzghQueue *target = queue(policy->deadLetterQueue);
         if (policy->maxReceiveCount < 1 || policy->maxReceiveCount > mostReceives)
@@ -109,7 +104,7 @@ EzghWorld::Done<void> EzghWorld::setPolicy(const QByteArray &queueId, std::optio
 EzghWorld::Done<void> EzghWorld::deleteQueue(const QByteArray &queueId)
 {
     if (queue(queueId) == nullptr)
-        return ezghRefusal(404, "queue_not_found", "there is no such queue");
+        return ezghNoSuchQueue();
     if (servesAsDeadLetterQueue(queueId))
         return ezghRefusal(409, "queue_in_use", "the queue serves as a dead-letter queue");
     m_queues.erase(queueId);
@@ -240,7 +235,7 @@ EzghWorld::Done<const EzghRedrive *> EzghWorld::startRedrive(const QByteArray &q
 {
     const EzghQueue *source = queue(queueId);
     if (source == nullptr)
-        return ezghRefusal(404, "queue_not_found", "there is no such queue");
+        return ezghNoSuchQueue();
     const EzghQueue *target = destination ? queue(*destination) : source;
     if (target == nullptr || (destination && target == source))
         return ezghRefusal(400, "invalid_request", "destinationQueueId must be another queue of the project");

@@ -12,6 +12,16 @@
 
 namespace dlo::practice {
 
+inline std::unexpected<EzghRefusal> ezghRefusal(int status, const char *code, const char *message)
+{
+    return std::unexpected(EzghRefusal{.status = status, .code = code, .message = message});
+}
+
+inline std::unexpected<EzghRefusal> ezghNoSuchQueue()
+{
+    return ezghRefusal(404, "queue_not_found", "there is no such queue");
+}
+
 /*! Queues, messages and redrives with the rules of EZGH Cloud Queues (brokers-http.md 1.2 to 1.5). The time is whatever
    the clock says. Not thread-safe: its owner holds a lock. */
 class EzghWorld
