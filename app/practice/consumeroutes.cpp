@@ -117,16 +117,11 @@ Reply popFrom(Context &context, const State::PopRequest &request)
 
 std::expected<State::Ack, Reply> ackOf(const Context &context, JsonDoc::Value value, const QByteArray &group)
 {
-    State::Ack ack{.transactionId = value["transactionId"].text(), .partitionId = value["partitionId"].text()};
+    State::Ack ack = ackFrom(value, group);
     if (ack.transactionId.isEmpty())
         return std::unexpected(context.directError(400, "transactionId is required"));
     if (ack.partitionId.isEmpty())
         return std::unexpected(context.directError(400, "partitionId is required to ensure message uniqueness"));
-    ack.leaseId = value["leaseId"].text();
-    ack.group = value["consumerGroup"].isString() ? value["consumerGroup"].text() : group;
-    if (value["status"].isString())
-        ack.status = value["status"].text();
-    ack.error = value["error"].text();
     return ack;
 }
 
@@ -173,6 +168,18 @@ Reply acknowledged(Context &context, std::vector<State::Ack> acks)
 }
 
 } // namespace
+
+State::Ack ackFrom(JsonDoc::Value value, const QByteArray &group)
+{
+    State::Ack ack{.transactionId = value["transactionId"].text(),
+                   .partitionId = value["partitionId"].text(),
+                   .leaseId = value["leaseId"].text(),
+                   .group = value["consumerGroup"].isString() ? value["consumerGroup"].text() : group,
+                   .error = value["error"].text()};
+    if (value["status"].isString())
+        ack.status = value["status"].text();
+    return ack;
+}
 
 std::optional<qint64> timeFromIso(const QByteArray &text)
 {

@@ -107,6 +107,13 @@ Reply codedError(Profile profile, int status, QByteArrayView text, QByteArrayVie
     return jsonReply(profile, status, ObjectWriter(false).text("error", text).text("code", code).take());
 }
 
+Reply retryLater(Profile profile, int status, QByteArrayView text, QByteArrayView code)
+{
+    Reply reply = codedError(profile, status, text, code);
+    reply.headers.emplace_back("Retry-After", "1");
+    return reply;
+}
+
 Reply Context::answer(int status, QByteArray json) const
 {
     return withHeaders(profile(), rust() ? status : 200, std::move(json), "application/json", false);

@@ -62,5 +62,7 @@ struct Context
 [[nodiscard]] Reply noSuchRoute(Profile profile, const Request &request);
 //! {"error":…,"code":…}, the form of the Rust proxy and of 2.x.
 [[nodiscard]] Reply codedError(Profile profile, int status, QByteArrayView text, QByteArrayView code);
+//! The same with Retry-After.
+[[nodiscard]] Reply retryLater(Profile profile, int status, QByteArrayView text, QByteArrayView code);
 
 } // namespace dlo::practice

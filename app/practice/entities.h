@@ -61,6 +61,8 @@ struct Cursor
     qint64 lastConsumedUs = 0;
     qint64 totalConsumed = 0;
     qint64 batches = 0;
+
+    [[nodiscard]] bool hasConsumed(qint64 offset) const { return offset < next || done.contains(offset); }
 };
 
 //! One row of the dead-letter list.
@@ -99,6 +101,13 @@ struct Partition
     qint64 deadEver = 0;
     int deadNow = 0;
     int deletedCount = 0;
+
+    //! The newest with this transaction id; null if there is none.
+    [[nodiscard]] const Message *message(const QByteArray &transactionId) const
+    {
+        const auto found = offsets.constFind(transactionId);
+        return found == offsets.cend() ? nullptr : &log[std::size_t(*found)];
+    }
 };
 
 //! How a group began to read a queue.
@@ -120,7 +129,6 @@ struct Queue
     std::vector<std::unique_ptr<Partition>> partitions;
     QHash<QByteArray, Partition *> byName;
     std::map<QByteArray, Subscription> subscriptions; //!< by group
-    std::map<QByteArray, int> deadByGroup;
 
     //! By group: the hidden queue of each filtered group, which receives the messages that pass its filter.
     std::map<QByteArray, std::unique_ptr<Queue>> readers;

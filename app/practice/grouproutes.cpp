@@ -224,8 +224,7 @@ Reply groupPositions(Context &context, JsonDoc::Value root)
     ArrayWriter entries;
     for (const JsonDoc::Value asked : root["entries"].children()) {
         const QByteArray name = asked["partition"].text().isEmpty() ? QByteArray("Default") : asked["partition"].text();
-        const Queue *queue = context.state.queue(asked["queue"].text());
-        const Partition *partition = queue == nullptr ? nullptr : queue->byName.value(name, nullptr);
+        const Partition *partition = context.state.partition(asked["queue"].text(), name);
         ObjectWriter entry = context.object();
         entry.text("queue", asked["queue"].text()).text("partition", name);
         if (partition != nullptr && partition->cursors.contains(group))
@@ -249,10 +248,8 @@ Reply seekQueue(Context &context)
 Reply seekPartition(Context &context)
 {
     std::vector<Partition *> partitions;
-    if (Queue *queue = context.state.queue(context.path[1])) {
-        if (Partition *partition = queue->byName.value(context.path[2], nullptr))
-            partitions.push_back(partition);
-    }
+    if (Partition *partition = context.state.partition(context.path[1], context.path[2]))
+        partitions.push_back(partition);
     return seekTo(context, partitions, "Partition not found");
 }
 

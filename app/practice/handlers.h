@@ -57,6 +57,8 @@ namespace dlo::practice {
 
 //! A request's body as JSON; the answer that refuses it otherwise.
 [[nodiscard]] std::expected<JsonDoc, Reply> parsedBody(Context &context);
+//! An acknowledgement as it is written, unchecked. \a group applies if it names none.
+[[nodiscard]] State::Ack ackFrom(JsonDoc::Value value, const QByteArray &group);
 //! An ISO 8601 time as microseconds since 1970.
 [[nodiscard]] std::optional<qint64> timeFromIso(const QByteArray &text);
 //! A push item read from its JSON, or why it is refused; \a refusedByDatabase is set when only the C++ broker's

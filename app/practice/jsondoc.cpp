@@ -7,7 +7,6 @@
 
 #include <QLocale>
 
-#include <charconv>
 #include <cmath>
 #include <limits>
 
@@ -149,14 +148,9 @@ QByteArray JsonDoc::Value::text() const
 
 std::optional<qint64> JsonDoc::Value::integer() const
 {
-    if (!is(Kind::Number))
-        return std::nullopt;
-    const QByteArray token = raw();
-    qint64 number = 0;
-    const auto [end, problem] = std::from_chars(token.cbegin(), token.cend(), number);
-    if (problem != std::errc() || end != token.cend())
-        return std::nullopt;
-    return number;
+    bool fits = false;
+    const qint64 number = is(Kind::Number) ? raw().toLongLong(&fits) : 0;
+    return fits ? std::optional(number) : std::nullopt;
 }
 
 std::optional<bool> JsonDoc::Value::boolean() const

@@ -24,7 +24,6 @@ DeadLetter &LetterIndex::add(DeadLetter letter)
     partition.dead[added.transactionId].push_back(&added);
     ++partition.deadEver;
     ++partition.deadNow;
-    ++partition.queue->deadByGroup[added.group];
     return added;
 }
 
@@ -37,7 +36,6 @@ void LetterIndex::remove(DeadLetter *letter)
         partition.dead.erase(rows);
     m_bodyBytes -= letter->payload.size();
     --partition.deadNow;
-    --partition.queue->deadByGroup[letter->group];
     m_byRow.remove(letter->rowId);
     const Slot wanted{letter->failedUs, letter->serial, nullptr, 0, nullptr};
     const auto slot = std::ranges::lower_bound(m_slots, wanted, before);

@@ -30,11 +30,6 @@ struct Readers
     }
 };
 
-bool hasConsumed(const Cursor &cursor, const Message &message)
-{
-    return message.offset < cursor.next || cursor.done.contains(message.offset);
-}
-
 Readers readersOf(const Partition &partition, const Message *message)
 {
     Readers readers;
@@ -44,7 +39,7 @@ Readers readersOf(const Partition &partition, const Message *message)
             continue;
         }
         ++readers.groups;
-        if (message != nullptr && hasConsumed(cursor, *message))
+        if (message != nullptr && cursor.hasConsumed(message->offset))
             ++readers.consumedBy;
     }
     return readers;
@@ -58,7 +53,7 @@ QByteArray statusOf(const Context &context, const Partition &partition, const Me
     for (const auto &[group, cursor] : partition.cursors) {
         if (cursor.lease.isActive(context.us) && message.offset >= cursor.next && message.offset < cursor.lease.end)
             return "processing";
-        consumed = consumed && hasConsumed(cursor, message);
+        consumed = consumed && cursor.hasConsumed(message.offset);
     }
     return consumed ? "completed" : "pending";
 }
@@ -163,7 +158,7 @@ QByteArray groupsOf(const Context &context, const Partition &partition, const Me
         const bool leased
             = cursor.lease.isActive(context.us) && message.offset >= cursor.next && message.offset < cursor.lease.end;
         ObjectWriter out = context.object();
-        out.text("name", group).flag("consumed", hasConsumed(cursor, message));
+        out.text("name", group).flag("consumed", cursor.hasConsumed(message.offset));
         if (isPg(context.profile()))
             out.text("group", group);
         if (isRaft(context.profile()))
@@ -172,17 +167,6 @@ QByteArray groupsOf(const Context &context, const Partition &partition, const Me
             out.textOrNull("leaseExpiresAt", leased ? context.databaseTime(cursor.lease.expiresUs) : QByteArray()));
     }
     return groups.take();
-}
-
-const Message *messageAt(const Context &context, const Partition *partition, const QByteArray &transactionId)
-{
-    if (partition == nullptr)
-        return nullptr;
-    const auto offset = partition->offsets.constFind(transactionId);
-    if (offset == partition->offsets.cend())
-        return nullptr;
-    static_cast<void>(context);
-    return &partition->log[std::size_t(*offset)];
 }
 
 } // namespace
@@ -220,7 +204,7 @@ Reply messageDetail(Context &context)
     if (pg && !isUuid(context.path[0]))
         return context.directError(500, "resolve failed: db error");
     const Partition *partition = context.state.partition(context.path[0]);
-    const Message *message = messageAt(context, partition, context.path[1]);
+    const Message *message = partition == nullptr ? nullptr : partition->message(context.path[1]);
     if (message == nullptr)
         return context.answer(404, context.object().text("error", "Message not found").take());
     const Queue &queue = *partition->queue;

@@ -13,36 +13,13 @@ namespace dlo::practice {
 
 namespace {
 
-QByteArray exponent(int e)
-{
-    QByteArray out = e < 0 ? "e-" : "e+";
-    const QByteArray digits = QByteArray::number(std::abs(e));
-    return out + digits.rightJustified(2, '0');
-}
-
-//! nlohmann's layout: fixed between 1e-4 and 1e15, else scientific with two digits of exponent at least.
-QByteArray laidOut(const Decimal &decimal)
-{
-    const auto count = int(decimal.digits.size());
-    const int point = decimal.point;
-    if (count <= point && point <= 15)
-        return decimal.digits + QByteArray(point - count, '0') + ".0";
-    if (0 < point && point <= 15)
-        return decimal.digits.left(point) + '.' + decimal.digits.mid(point);
-    if (-4 < point && point <= 0)
-        return "0." + QByteArray(-point, '0') + decimal.digits;
-    const QByteArray mantissa = count == 1 ? decimal.digits : decimal.digits.left(1) + '.' + decimal.digits.mid(1);
-    return mantissa + exponent(point - 1);
-}
-
-template <typename Int>
+//! Nothing unless \a digits are an integer of 64 bits.
 std::optional<QByteArray> asInteger(const QByteArray &digits)
 {
-    Int number{};
-    const auto [end, problem] = std::from_chars(digits.cbegin(), digits.cend(), number);
-    if (problem != std::errc() || end != digits.cend())
-        return std::nullopt;
-    return QByteArray::number(number);
+    bool fits = false;
+    const QByteArray exact = digits.startsWith('-') ? QByteArray::number(digits.toLongLong(&fits))
+                                                    : QByteArray::number(digits.toULongLong(&fits));
+    return fits ? std::optional(exact) : std::nullopt;
 }
 
 } // namespace
@@ -61,26 +38,39 @@ Decimal shortestDecimal(double value)
     return {digits, text.mid(e + 1).toInt() + 1};
 }
 
+QByteArray laidOut(const Decimal &decimal, int lowestPoint, int highestPoint, int exponentDigits)
+{
+    const auto &[digits, point] = decimal;
+    if (point < lowestPoint || point > highestPoint) {
+        const QByteArray mantissa = digits.size() == 1 ? digits : digits.left(1) + '.' + digits.mid(1);
+        return mantissa + (point > 0 ? "e+" : "e-")
+            + QByteArray::number(std::abs(point - 1)).rightJustified(exponentDigits, '0');
+    }
+    if (point <= 0)
+        return "0." + QByteArray(-point, '0') + digits;
+    if (digits.size() <= point)
+        return digits.leftJustified(point, '0') + ".0";
+    return digits.left(point) + '.' + digits.mid(point);
+}
+
 QByteArray normalisedNumber(const QByteArray &token)
 {
     if (token == "-0")
         return "0";
-    if (!token.contains('.') && !token.contains('e') && !token.contains('E')) {
-        if (const auto exact = token.startsWith('-') ? asInteger<qint64>(token) : asInteger<quint64>(token))
-            return *exact;
-    }
+    if (const auto exact = asInteger(token))
+        return *exact;
     const double value = doubleOf(token);
     if (value == 0)
         return "0.0"; // the database's numeric has no minus zero
     const bool negative = value < 0;
     const Decimal decimal = shortestDecimal(negative ? -value : value);
-    QByteArray text = laidOut(decimal);
+    QByteArray text = laidOut(decimal, -3, 15, 2); // as nlohmann-json does
     if (text.contains("e+") && decimal.digits.size() <= decimal.point) {
         // The database writes it out without an exponent, and what then fits into 64 bits is read back as an integer.
         QByteArray digits = decimal.digits + QByteArray(decimal.point - decimal.digits.size(), '0');
         if (negative)
             digits.prepend('-');
-        if (const auto exact = negative ? asInteger<qint64>(digits) : asInteger<quint64>(digits))
+        if (const auto exact = asInteger(digits))
             return *exact;
     }
     return negative ? '-' + text : text;

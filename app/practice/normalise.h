@@ -17,6 +17,8 @@ struct Decimal
 //! \a value must be finite and not negative.
 [[nodiscard]] Decimal shortestDecimal(double value);
 
+//! In fixed notation while the point is within these places, else scientific with at least \a exponentDigits.
+[[nodiscard]] QByteArray laidOut(const Decimal &decimal, int lowestPoint, int highestPoint, int exponentDigits);
 //! A number token as the C++ broker writes it after a round through its database.
 [[nodiscard]] QByteArray normalisedNumber(const QByteArray &token);
 

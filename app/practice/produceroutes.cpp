@@ -63,12 +63,10 @@ QByteArray duplicateItem(Context &context, const State::Push &item, qint64 index
                          .messageId = "00000000-0000-0000-0000-000000000000",
                          .partitionId = {},
                          .transactionId = item.transactionId};
-    if (Queue *queue = context.state.queue(item.queue)) {
-        if (const Partition *partition = queue->byName.value(item.partition, nullptr)) {
-            if (const Message *known = context.state.duplicateOf(*partition, item.transactionId, context.us)) {
-                pushed.messageId = known->id;
-                pushed.offset = known->offset;
-            }
+    if (const Partition *partition = context.state.partition(item.queue, item.partition)) {
+        if (const Message *known = context.state.duplicateOf(*partition, item.transactionId, context.us)) {
+            pushed.messageId = known->id;
+            pushed.offset = known->offset;
         }
     }
     return pushedItem(context, index, item.queue, pushed, {});

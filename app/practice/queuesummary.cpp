@@ -49,6 +49,13 @@ QByteArray statsJson(const Context &context, const State::Counts &counts, qint64
     return out.number("deadLetter", deadLetter).take();
 }
 
+ObjectWriter queueObject(const Context &context, const Queue &queue)
+{
+    ObjectWriter out = context.object();
+    out.text("id", queue.id).text("name", queue.name).text("namespace", queue.namespaceName).text("task", queue.task);
+    return out;
+}
+
 std::vector<const Queue *> listedQueues(const Context &context)
 {
     std::vector<const Queue *> queues;

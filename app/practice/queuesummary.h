@@ -22,6 +22,8 @@ struct QueueSummary
                                       bool full);
 //! {"completed":…,"deadLetter":…,"failed":…,"pending":…,"processing":…,"total":…}
 [[nodiscard]] QByteArray statsJson(const Context &context, const State::Counts &counts, qint64 deadLetter);
+//! An object that begins with the ID, name, namespace and task of \a queue.
+[[nodiscard]] ObjectWriter queueObject(const Context &context, const Queue &queue);
 //! Newest queue first on C++ (observed, section O), else oldest first.
 [[nodiscard]] std::vector<const Queue *> listedQueues(const Context &context);
 

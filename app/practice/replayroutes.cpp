@@ -132,14 +132,16 @@ Reply movedReply(Context &context, const DeadLetter &letter, const State::Moved 
 {
     const QByteArray transactionId = moved.pushed.transactionId;
     ObjectWriter as = context.object();
-    as.number("index", 0).text("message_id", moved.duplicate ? QByteArray(zeroUuid) : moved.pushed.messageId);
+    as.number("index", 0).text("message_id", moved.pushed.duplicate ? QByteArray(zeroUuid) : moved.pushed.messageId);
     as.text("transaction_id", transactionId).text("queueName", moved.queue);
-    as.text("status", moved.duplicate ? "duplicate" : "queued").number("offset", moved.pushed.offset);
+    as.text("status", moved.pushed.duplicate ? "duplicate" : "queued").number("offset", moved.pushed.offset);
     ObjectWriter body = context.object();
-    body.flag("success", true).text("result", moved.duplicate ? "duplicate" : "moved").text("queue", moved.queue);
+    body.flag("success", true)
+        .text("result", moved.pushed.duplicate ? "duplicate" : "moved")
+        .text("queue", moved.queue);
     body.text("partition", moved.partition).text("consumerGroup", letter.group).text("dlqId", letter.rowId);
     body.text("originalTransactionId", letter.transactionId).raw("replayedAs", as.take());
-    body.flag("dlqRowRemoved", !moved.duplicate);
+    body.flag("dlqRowRemoved", !moved.pushed.duplicate);
     return context.direct(200, body.take());
 }
 
@@ -158,25 +160,21 @@ Reply move(Context &context, DeadLetter *letter, const Destination &destination)
         return *fault;
     const QByteArray transactionId = "dlq:" + letter->rowId;
     if (context.take(Fault::Duplicate)) {
-        State::Moved moved{.duplicate = true,
-                           .queue = queue,
-                           .partition
-                           = destination.partition.isEmpty() ? letter->partition->name : destination.partition};
-        moved.pushed.transactionId = transactionId;
+        const State::Moved moved{.pushed = {.duplicate = true, .transactionId = transactionId},
+                                 .queue = queue,
+                                 .partition
+                                 = destination.partition.isEmpty() ? letter->partition->name : destination.partition};
         return movedReply(context, *letter, moved);
     }
     const State::Moved moved
         = context.state.republish(*letter, destination.queue, destination.partition, transactionId, context.us);
     Reply reply = movedReply(context, *letter, moved);
-    if (!moved.duplicate)
+    if (!moved.pushed.duplicate)
         context.state.letters().remove(letter);
     if (!context.take(Fault::OutcomeUnknown))
         return reply;
-    if (isRaft(context.profile())) {
-        Reply unknown = codedError(context.profile(), 503, "the outcome of this write is unknown", "outcome_unknown");
-        unknown.headers.emplace_back("Retry-After", "1");
-        return unknown;
-    }
+    if (isRaft(context.profile()))
+        return retryLater(context.profile(), 503, "the outcome of this write is unknown", "outcome_unknown");
     ObjectWriter body = context.object();
     body.flag("success", false).text("error", "dlq move failed: connection closed").null("dlqRowRemoved");
     return context.direct(500, body.text("message", unknownOutcome).take());

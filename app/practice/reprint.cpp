@@ -101,20 +101,6 @@ double timesPowerOfTen(double value, qsizetype power)
     return value;
 }
 
-QByteArray printedDouble(double magnitude)
-{
-    const auto [digits, point] = shortestDecimal(magnitude);
-    if (point < -4 || point > 16) {
-        const QByteArray mantissa = digits.size() == 1 ? digits : digits.left(1) + '.' + digits.mid(1);
-        return mantissa + (point > 0 ? "e+" : "e") + QByteArray::number(point - 1);
-    }
-    if (point <= 0)
-        return "0." + QByteArray(-point, '0') + digits;
-    if (digits.size() <= point)
-        return digits.leftJustified(point, '0') + ".0";
-    return digits.left(point) + '.' + digits.mid(point);
-}
-
 std::optional<QByteArray> reprintedNumber(const QByteArray &token)
 {
     const NumberParts parts = splitNumber(token);
@@ -127,7 +113,7 @@ std::optional<QByteArray> reprintedNumber(const QByteArray &token)
     const double value = timesPowerOfTen(double(significand), parts.exponent.value_or(0) + dropped - decimals);
     if (!std::isfinite(value))
         return std::nullopt;
-    return printedDouble(value).prepend(parts.negative ? "-" : "");
+    return laidOut(shortestDecimal(value), -4, 16, 1).prepend(parts.negative ? "-" : "");
 }
 
 //! Prints a document as it is after PostgreSQL, Queen, or both in that order have parsed it.

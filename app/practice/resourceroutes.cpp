@@ -118,8 +118,7 @@ Reply resourceQueue(Context &context, const Queue &queue)
         partitions.add(out.textOrNull("newestMessage", timeOf(context, newest(*partition))));
     }
     const QueueSummary summary = summaryOf(context, queue);
-    ObjectWriter body = context.object();
-    body.text("id", queue.id).text("name", queue.name).text("namespace", queue.namespaceName).text("task", queue.task);
+    ObjectWriter body = queueObject(context, queue);
     body.text("createdAt", context.time(queue.createdUs)).raw("partitions", partitions.take());
     body.raw("totals", statsJson(context, summary.counts, summary.deadLetter));
     if (isPg(context.profile()))

@@ -24,13 +24,6 @@ HttpManners mannersOf(Profile profile)
     return {.idle = 10s, .stalled = 14s, .maxBody = std::numeric_limits<int>::max(), .webSocketsStyle = true};
 }
 
-Reply retryLater(Profile profile, int status, QByteArrayView text, QByteArrayView code)
-{
-    Reply reply = codedError(profile, status, text, code);
-    reply.headers.emplace_back("Retry-After", "1");
-    return reply;
-}
-
 Reply htmlPage(Profile profile)
 {
     return withHeaders(

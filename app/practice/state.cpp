@@ -77,6 +77,12 @@ Partition *State::partition(const QByteArray &id) const
     return m_byNumber[std::size_t(number) - 1];
 }
 
+Partition *State::partition(const QByteArray &queueName, const QByteArray &name) const
+{
+    const Queue *found = queue(queueName);
+    return found == nullptr ? nullptr : found->byName.value(name, nullptr);
+}
+
 std::vector<Queue *> State::queuesIncludingHidden() const
 {
     std::vector<Queue *> all;
@@ -163,15 +169,12 @@ qint64 State::deleteGroup(const QByteArray &group)
 
 const Message *State::duplicateOf(const Partition &partition, const QByteArray &transactionId, qint64 us) const
 {
-    const auto found = partition.offsets.constFind(transactionId);
-    if (found == partition.offsets.cend())
-        return nullptr;
-    const Message &message = partition.log[std::size_t(*found)];
+    const Message *message = partition.message(transactionId);
     // C++: as long as the row exists, without a window (observed, Push).
-    if (!isRust(m_profile))
-        return &message;
+    if (message == nullptr || !isRust(m_profile))
+        return message;
     const qint64 window = partition.queue->options.dedupWindowSeconds;
-    return us - message.createdUs < window * 1'000'000 ? &message : nullptr;
+    return us - message->createdUs < window * 1'000'000 ? message : nullptr;
 }
 
 State::Pushed State::push(const Push &item, qint64 us)
@@ -238,12 +241,10 @@ QByteArray State::readable(const Message &message) const
     return message.encrypted ? opened(message.stored).value_or(message.stored) : message.stored;
 }
 
-qint64 State::drain(qint64 us)
+void State::drain(qint64 us)
 {
-    const auto waiting = std::exchange(buffered, {});
-    for (const Push &item : waiting)
+    for (const Push &item : std::exchange(buffered, {}))
         push(item, us);
-    return std::ssize(waiting);
 }
 
 void State::applyRetention(qint64 us)

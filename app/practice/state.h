@@ -37,6 +37,7 @@ public:
     Partition &ensurePartition(Queue &queue, const QByteArray &name, qint64 us);
     //! By uuid (any case), on raft also by its small number.
     [[nodiscard]] Partition *partition(const QByteArray &id) const;
+    [[nodiscard]] Partition *partition(const QByteArray &queueName, const QByteArray &name) const;
     bool deleteQueue(const QByteArray &name);
     //! Makes \a group a filtered group of \a source, unless it is one. Its hidden queue starts with the stored
     //! messages.
@@ -152,7 +153,6 @@ public:
     std::optional<int> erase(Partition &partition, const QByteArray &transactionId);
     struct Moved
     {
-        bool duplicate = false;
         Pushed pushed = {};
         QByteArray queue = {};
         QByteArray partition = {};
@@ -183,7 +183,7 @@ public:
     // Maintenance: pushes wait outside of the log (queen-http.md sections 3.2 and 4; observed, section Z).
     bool maintenance = false;
     std::vector<Push> buffered; //!< to be pushed when it ends
-    qint64 drain(qint64 us);
+    void drain(qint64 us);
 
     struct Trace
     {

@@ -24,11 +24,6 @@ Cursor &cursorOf(Partition &partition, const QByteArray &group)
     return partition.cursors[group.isEmpty() ? QByteArray(queueMode) : group];
 }
 
-bool isCommitted(const Cursor &cursor, qint64 offset)
-{
-    return offset < cursor.next || cursor.done.contains(offset);
-}
-
 constexpr char unknownMessage[] = "Message not found";
 
 QByteArray badLease(Profile profile)
@@ -179,7 +174,7 @@ QByteArray State::refusalOf(const Ack &ack, const QList<QByteArray> &leases, qin
     const QList<QByteArray> accepted = ack.leaseId.isEmpty() ? leases : QList<QByteArray>{ack.leaseId};
     if (!accepted.isEmpty() && !(cursor.lease.isActive(us) && accepted.contains(cursor.lease.id)))
         return badLease(m_profile);
-    return isRust(m_profile) && isCommitted(cursor, offset) ? committed(offset) : QByteArray();
+    return isRust(m_profile) && cursor.hasConsumed(offset) ? committed(offset) : QByteArray();
 }
 
 State::Acked State::ack(const Ack &ack, qint64 us)
@@ -188,20 +183,19 @@ State::Acked State::ack(const Ack &ack, qint64 us)
     Partition *at = partition(ack.partitionId);
     result.partition = at;
     const bool rust = isRust(m_profile);
-    const auto found
-        = at == nullptr ? QHash<QByteArray, qint64>::const_iterator() : at->offsets.constFind(ack.transactionId);
-    if (at == nullptr || found == at->offsets.cend()) {
+    const Message *message = at == nullptr ? nullptr : at->message(ack.transactionId);
+    if (message == nullptr) {
         result.error = unknownMessage;
         return result;
     }
-    const qint64 offset = *found;
+    const qint64 offset = message->offset;
     Cursor &cursor = cursorOf(*at, ack.group);
     if (!ack.leaseId.isEmpty() && (cursor.lease.id != ack.leaseId || !cursor.lease.isActive(us))) {
         result.error = badLease(m_profile);
         return result;
     }
     const bool completes = ack.status == "completed" || ack.status == "success";
-    if (rust && isCommitted(cursor, offset)) {
+    if (rust && cursor.hasConsumed(offset)) {
         result.success = completes;
         result.noop = completes;
         if (!completes)

@@ -97,10 +97,7 @@ State::Moved State::republish(const DeadLetter &letter, const QByteArray &queue,
               .transactionId = transactionId,
               .payload = replayedPayload(letter),
               .headers = letter.headers};
-    Moved moved{.queue = item.queue, .partition = item.partition};
-    moved.pushed = push(item, us);
-    moved.duplicate = moved.pushed.duplicate;
-    return moved;
+    return {.pushed = push(item, us), .queue = item.queue, .partition = item.partition};
 }
 
 } // namespace dlo::practice

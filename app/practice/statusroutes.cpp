@@ -72,11 +72,7 @@ Reply statusQueues(Context &context)
         if (!raft && (here < offset || here >= offset + limit))
             continue;
         const QueueSummary summary = summaryOf(context, *queue);
-        ObjectWriter out = context.object();
-        out.text("id", queue->id)
-            .text("name", queue->name)
-            .text("namespace", queue->namespaceName)
-            .text("task", queue->task);
+        ObjectWriter out = queueObject(context, *queue);
         out.text("createdAt", context.time(queue->createdUs)).number("partitions", std::ssize(queue->partitions));
         if (raft)
             out.raw("options", queue->options.json(context.profile()));
@@ -97,11 +93,7 @@ Reply statusQueue(Context &context, const Queue &queue)
             partitions.add(partitionJson(context, *partition));
     }
     const QueueSummary summary = summaryOf(context, queue);
-    ObjectWriter identity = context.object();
-    identity.text("id", queue.id)
-        .text("name", queue.name)
-        .text("namespace", queue.namespaceName)
-        .text("task", queue.task);
+    ObjectWriter identity = queueObject(context, queue);
     identity.number("priority", queue.options.priority).text("createdAt", context.time(queue.createdUs));
     identity.raw("config", configJson(context, queue));
     ObjectWriter body = context.object();

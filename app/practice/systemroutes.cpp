@@ -81,8 +81,8 @@ Reply prometheus(Context &context)
     text += "# HELP queen_dlq_depth_by_queue Messages in DLQ per queue.\n# TYPE queen_dlq_depth_by_queue gauge\n";
     for (const auto &queue : context.state.queues()) {
         qint64 dead = 0;
-        for (const auto &[group, count] : queue->deadByGroup)
-            dead += count;
+        for (const auto &partition : queue->partitions)
+            dead += partition->deadNow;
         if (dead > 0) // absent means none (queen-http.md section 6.4)
             text += "queen_dlq_depth_by_queue{queue=" + quoted(queue->name) + "} " + QByteArray::number(dead) + '\n';
     }

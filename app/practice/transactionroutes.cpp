@@ -17,13 +17,7 @@ using Step = std::variant<State::Push, State::Ack>;
 
 State::Ack ackOfOperation(const Context &context, JsonDoc::Value operation)
 {
-    State::Ack ack{.transactionId = operation["transactionId"].text(),
-                   .partitionId = operation["partitionId"].text(),
-                   .leaseId = operation["leaseId"].text(),
-                   .group = operation["consumerGroup"].text()};
-    if (operation["status"].isString())
-        ack.status = operation["status"].text();
-    ack.error = operation["error"].text();
+    State::Ack ack = ackFrom(operation, {});
     if (context.rust() && ack.error.isEmpty())
         ack.error = "Retries exhausted"; // as of POST /ack (queen-http.md section 8)
     return ack;
@@ -66,8 +60,8 @@ QByteArray duplicateError(const Context &context, const State::Push &item)
 
 bool isStored(const Context &context, const State::Push &item)
 {
-    const Queue *queue = item.transactionId.isEmpty() ? nullptr : context.state.queue(item.queue);
-    const Partition *partition = queue == nullptr ? nullptr : queue->byName.value(item.partition, nullptr);
+    const Partition *partition
+        = item.transactionId.isEmpty() ? nullptr : context.state.partition(item.queue, item.partition);
     return partition != nullptr && context.state.duplicateOf(*partition, item.transactionId, context.us) != nullptr;
 }
 

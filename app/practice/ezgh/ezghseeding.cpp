@@ -13,10 +13,14 @@ constexpr qint64 minute = qint64(60) * 1000;
 constexpr qint64 day = minute * 60 * 24;
 constexpr qint64 sourceDays = 4;
 constexpr qint64 deadDays = 14;
+// Every nth message in the standard dead-letter queue is one of these.
+constexpr int nthInFlight = 17; //!< a consumer works on it: a redrive leaves it behind
+constexpr int nthOrphan = 23; //!< its source queue was deleted: so too
+constexpr int nthTooOld = 11; //!< older than the retention of its source: gone on arrival
 
 bool isNth(int i, int every)
 {
-    return every > 0 && i % every == every - 1;
+    return i % every == every - 1;
 }
 
 //! Payloads as consumers choke on them; some are no JSON at all.
@@ -48,24 +52,24 @@ EzghMessage::Attributes attributesOf(int i)
     return attributes;
 }
 
-void seedStandard(EzghWorld &world, EzghQueue &dead, int i, int payloadBytes, const EzghKinds &kinds)
+void seedStandard(EzghWorld &world, EzghQueue &dead, int i, int payloadBytes)
 {
     const qint64 now = world.now();
     const QByteArray gone = "0198f3b1-0000-7000-8000-00000000dead";
-    const QByteArray source = isNth(i, kinds.orphan) ? gone
-        : i % 2 == 0                                 ? world.named(ezghnames::orders)->id
-                                                     : world.named(ezghnames::emails)->id;
-    const qint64 age = isNth(i, kinds.tooOld) ? (sourceDays + 1) * day : (i + 1) * minute;
+    const QByteArray source = isNth(i, nthOrphan) ? gone
+        : i % 2 == 0                              ? world.named(ezghnames::orders)->id
+                                                  : world.named(ezghnames::emails)->id;
+    const qint64 age = isNth(i, nthTooOld) ? (sourceDays + 1) * day : (i + 1) * minute;
     const QByteArray id = world.addDeadLetter(
         dead, source, {.body = bodyOf(i, payloadBytes), .attributes = attributesOf(i), .sentMs = now - age},
         now - age + minute / 2);
-    if (isNth(i, kinds.inFlight))
+    if (isNth(i, nthInFlight))
         world.hide(dead, id, now + day);
 }
 
 } // namespace
 
-void seedEzgh(EzghWorld &world, int letters, int payloadBytes, const EzghKinds &kinds)
+void seedEzgh(EzghWorld &world, int letters, int payloadBytes)
 {
     const qint64 seconds = day / 1000;
     const QByteArray orders = world.addQueue(ezghnames::orders, false, sourceDays * seconds);
@@ -80,7 +84,7 @@ void seedEzgh(EzghWorld &world, int letters, int payloadBytes, const EzghKinds &
     // The oldest first, so that the numbers of a group go up with the time.
     for (int i = letters - 1; i >= 0; --i) {
         if (i % 5 != 4) {
-            seedStandard(world, *world.queue(dead), i, payloadBytes, kinds);
+            seedStandard(world, *world.queue(dead), i, payloadBytes);
             continue;
         }
         const qint64 sent = world.now() - (i + 1) * minute;

@@ -242,11 +242,11 @@ void TestPracticeState::republishes()
     const auto pushed = push(state, "m", "{\"a\": 1.10}");
     const DeadLetter &letter = state.bury(*state.partition(pushed.partitionId), 0, "g", "x", 3, start);
     const auto moved = state.republish(letter, "elsewhere", {}, "dlq:1", start);
-    QVERIFY(!moved.duplicate);
+    QVERIFY(!moved.pushed.duplicate);
     QCOMPARE(moved.queue, QByteArray("elsewhere"));
     QCOMPARE(moved.partition, QByteArray("p"));
     QCOMPARE(state.queue("elsewhere")->partitions[0]->log[0].stored, QByteArray("{\"a\": 1.10}"));
-    QVERIFY(state.republish(letter, "elsewhere", {}, "dlq:1", start).duplicate);
+    QVERIFY(state.republish(letter, "elsewhere", {}, "dlq:1", start).pushed.duplicate);
 }
 
 void TestPracticeState::retentionTakesDeadLettersOnCppOnly()
@@ -385,7 +385,7 @@ void TestPracticeState::manyLettersAreListedAndMoved()
     QCOMPARE(listed, std::size_t(state.letters().count({.queue = "orders"})));
     const auto letters = state.letters().list({}, 0, many / 5);
     for (DeadLetter *letter : letters) {
-        QVERIFY(!state.republish(*letter, {}, {}, "dlq:" + letter->rowId, start).duplicate);
+        QVERIFY(!state.republish(*letter, {}, {}, "dlq:" + letter->rowId, start).pushed.duplicate);
         state.letters().remove(letter);
     }
     QCOMPARE(state.letters().size(), many - many / 5);
