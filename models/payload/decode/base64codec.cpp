@@ -75,10 +75,7 @@ DecodeResult decodeBase64(QByteArrayView text, Base64Alphabet alphabet, qsizetyp
         if (++letters % 4 != 1) {
             decoded.bytes += char(quint8(group >> unsigned(6 - 2 * ((letters - 1) % 4))));
         }
-        if (decoded.bytes.size() > limit) {
-            decoded.bytes.truncate(limit);
-            decoded.cutAtLimit = true;
-            decoded.reversal = Reversal::None;
+        if (cutAt(decoded, limit)) {
             return decoded;
         }
     }

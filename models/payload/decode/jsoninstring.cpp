@@ -120,11 +120,7 @@ DecodeResult decodeJsonString(QByteArrayView json, qsizetype limit)
         return problem(Code::BadCharacter, lone, std::move(text));
     }
     Decoded decoded{.bytes = std::move(text)};
-    if (decoded.bytes.size() > limit) {
-        decoded.bytes.truncate(limit);
-        decoded.cutAtLimit = true;
-        decoded.reversal = Reversal::None;
-    }
+    cutAt(decoded, limit);
     return decoded;
 }
 

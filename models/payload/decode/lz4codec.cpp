@@ -77,10 +77,7 @@ DecodeResult decodeInSteps(QByteArrayView bytes, qsizetype limit, qsizetype step
         }
         at += qsizetype(read);
         decoded.bytes.append(out.constData(), qsizetype(written));
-        if (decoded.bytes.size() > limit) {
-            decoded.bytes.truncate(limit);
-            decoded.cutAtLimit = true;
-            decoded.reversal = Reversal::None;
+        if (cutAt(decoded, limit)) {
             break;
         }
         inFrame = result != 0;

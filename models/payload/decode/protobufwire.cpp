@@ -16,15 +16,6 @@ namespace {
 constexpr int mostGuessed = 64; //!< levels; deeper ones are shown as base64
 constexpr quint64 mostFields = (quint64(1) << 29U) - 1;
 
-//! Text as people write it: no control characters, and no line feed in front, which is how a nested message with a text
-//! in field 1 begins.
-bool looksLikeText(QByteArrayView bytes)
-{
-    return bytes.isValidUtf8() && !bytes.startsWith('\n') && std::ranges::all_of(bytes, [](char c) {
-               return quint8(c) >= 0x20 ? c != '\x7f' : c == '\n' || c == '\r' || c == '\t';
-           });
-}
-
 class ProtobufReader
 {
 public:
@@ -145,7 +136,8 @@ private:
             return fail(size || reader.endsInVarint() ? Code::Truncated : Code::Malformed, at);
         }
         m_out.member("wire", "bytes");
-        if (looksLikeText(*taken)) {
+        // A line feed in front is how a nested message with a text in field 1 begins.
+        if (!taken->startsWith('\n') && isReadableText(*taken)) {
             m_out.member("text", *taken);
             return true;
         }

@@ -6,6 +6,9 @@
 #include "base/json/jsonmend.h"
 #include "base/json/jsontext.h"
 #include "payload/decode/avrocontainer.h"
+#include "payload/decode/codec.h"
+
+#include <QtEndian>
 
 #include <algorithm>
 #include <array>
@@ -20,9 +23,21 @@ constexpr qsizetype mostLookedAt = 16 * qsizetype(1024) * 1024;
 constexpr qsizetype probeSize = 4096;
 constexpr int mostNested = 4;
 
-constexpr std::array withMagic{DecoderId::Gzip,         DecoderId::Zstd, DecoderId::Lz4,
-                               DecoderId::Snappy,       DecoderId::Cbor, DecoderId::AvroSingleObject,
-                               DecoderId::AvroContainer};
+struct Magic
+{
+    DecoderId id;
+    QByteArrayView start;
+    qsizetype shortest = 0; //!< payload
+};
+constexpr std::array magics{
+    Magic{DecoderId::Gzip, "\x1f\x8b\x08"},
+    Magic{DecoderId::Zstd, "\x28\xb5\x2f\xfd"},
+    Magic{DecoderId::Lz4, "\x04\x22\x4d\x18"},
+    Magic{DecoderId::Snappy, QByteArrayView("\xff\x06\x00\x00sNaPpY", 10)},
+    Magic{DecoderId::Cbor, "\xd9\xd9\xf7"}, // RFC 8949, section 3.4.6
+    Magic{DecoderId::AvroSingleObject, "\xc3\x01", 10},
+    Magic{DecoderId::AvroContainer, codec::avroContainerMagic},
+};
 
 bool isJsonContainer(QByteArrayView bytes)
 {
@@ -30,38 +45,14 @@ bool isJsonContainer(QByteArrayView bytes)
     return (text.startsWith('{') || text.startsWith('[')) && jsontext::validate(text).has_value();
 }
 
-bool isText(QByteArrayView bytes)
+std::optional<DecoderId> byMagic(QByteArrayView bytes)
 {
-    return bytes.isValidUtf8() && std::ranges::all_of(bytes, [](char c) {
-               return quint8(c) >= 0x20 ? c != '\x7f' : c == '\n' || c == '\r' || c == '\t';
-           });
-}
-
-bool hasMagic(DecoderId id, QByteArrayView bytes)
-{
-    switch (id) {
-    case DecoderId::Gzip:
-        return bytes.startsWith(QByteArrayView("\x1f\x8b\x08", 3));
-    case DecoderId::Zstd:
-        return bytes.startsWith(QByteArrayView("\x28\xb5\x2f\xfd", 4));
-    case DecoderId::Lz4:
-        return bytes.startsWith(QByteArrayView("\x04\x22\x4d\x18", 4));
-    case DecoderId::Snappy:
-        return bytes.startsWith(QByteArrayView("\xff\x06\x00\x00sNaPpY", 10));
-    case DecoderId::AvroSingleObject:
-        return bytes.size() >= 10 && bytes.startsWith(QByteArrayView("\xc3\x01", 2));
-    case DecoderId::AvroContainer:
-        return bytes.startsWith(codec::avroContainerMagic);
-    case DecoderId::Cbor:
-        return bytes.startsWith(QByteArrayView("\xd9\xd9\xf7", 3)); // RFC 8949, section 3.4.6
-    default:
-        return false;
+    for (const Magic &magic : magics) {
+        if (bytes.size() >= magic.shortest && bytes.startsWith(magic.start)) {
+            return magic.id;
+        }
     }
-}
-
-bool hasAnyMagic(QByteArrayView bytes)
-{
-    return std::ranges::any_of(withMagic, [&](DecoderId id) { return hasMagic(id, bytes); });
+    return std::nullopt;
 }
 
 bool isZlib(QByteArrayView bytes)
@@ -85,8 +76,9 @@ bool isTaskInMessagePack(QByteArrayView bytes)
 //! Something that a person would recognise.
 bool looksLikeSomething(QByteArrayView bytes)
 {
-    return isJsonContainer(bytes) || hasAnyMagic(bytes) || isZlib(bytes) || (bytes.size() >= 6 && isText(bytes))
-        || isTaskInMessagePack(bytes) || jsonmend::inspect(bytes).verdict == jsonmend::Inspection::Verdict::Mendable;
+    return isJsonContainer(bytes) || byMagic(bytes) || isZlib(bytes)
+        || (bytes.size() >= 6 && codec::isReadableText(bytes)) || isTaskInMessagePack(bytes)
+        || jsonmend::inspect(bytes).verdict == jsonmend::Inspection::Verdict::Mendable;
 }
 
 bool isBase64Like(QByteArrayView bytes, DecoderId id)
@@ -110,7 +102,7 @@ bool isUrlEncoded(QByteArrayView bytes)
         return false;
     }
     const auto decoded = decode(DecoderId::UrlEncoding, bytes, {.limit = mostLookedAt});
-    return decoded && isText(decoded->bytes);
+    return decoded && codec::isReadableText(decoded->bytes);
 }
 
 bool isJwt(QByteArrayView bytes)
@@ -144,11 +136,7 @@ bool isBson(QByteArrayView bytes)
     if (bytes.size() < 8 || bytes.back() != '\0') {
         return false;
     }
-    quint32 size = 0;
-    for (qsizetype i = 3; i >= 0; --i) {
-        size = size << 8U | quint8(bytes[i]);
-    }
-    return size == quint64(bytes.size()) && isBinaryJson(DecoderId::Bson, bytes);
+    return qFromLittleEndian<quint32>(bytes.data()) == quint64(bytes.size()) && isBinaryJson(DecoderId::Bson, bytes);
 }
 
 bool isConfluent(QByteArrayView bytes)
@@ -222,7 +210,9 @@ void suggestBinary(QByteArrayView bytes, std::vector<DecoderId> &likely)
     for (const auto id : {DecoderId::Snappy, DecoderId::Deflate}) {
         const auto decoded = bytes.size() < 8 ? DecodeResult(std::unexpected(DecodeProblem{}))
                                               : decode(id, bytes, {.limit = mostLookedAt});
-        add(id, decoded && decoded->bytes.size() >= 8 && (isJsonContainer(decoded->bytes) || isText(decoded->bytes)));
+        add(id,
+            decoded && decoded->bytes.size() >= 8
+                && (isJsonContainer(decoded->bytes) || codec::isReadableText(decoded->bytes)));
     }
     if (likely.empty()) {
         add(DecoderId::Protobuf, isProtobuf(bytes));
@@ -232,15 +222,13 @@ void suggestBinary(QByteArrayView bytes, std::vector<DecoderId> &likely)
 std::vector<DecoderId> suggestFor(QByteArrayView bytes, int depth)
 {
     std::vector<DecoderId> likely;
-    for (const auto id : withMagic) {
-        if (hasMagic(id, bytes)) {
-            return {id};
-        }
+    if (const auto id = byMagic(bytes)) {
+        return {*id};
     }
     if (bytes.isEmpty() || bytes.size() > mostLookedAt) {
         return {};
     }
-    isText(bytes) || isXml(bytes) ? suggestText(bytes, depth, likely) : suggestBinary(bytes, likely);
+    codec::isReadableText(bytes) || isXml(bytes) ? suggestText(bytes, depth, likely) : suggestBinary(bytes, likely);
     return likely;
 }
 

@@ -44,11 +44,9 @@ DecodeResult decodeXml(QByteArrayView xml, qsizetype limit)
     if (parsed.fault) {
         return problem(parsed.fault->code, parsed.fault->offset, std::move(text));
     }
-    if (text.size() > limit) {
-        text.truncate(limit);
-        return shown(std::move(text), true);
-    }
-    return Decoded{.bytes = std::move(text)};
+    Decoded decoded{.bytes = std::move(text)};
+    cutAt(decoded, limit);
+    return decoded;
 }
 
 EncodeResult encodeXml(QByteArrayView edited, QByteArrayView original)

@@ -148,14 +148,11 @@ gz_header headerFor(GzipHeader &from)
 DecodeResult decodeZlib(QByteArrayView bytes, ZlibForm form, qsizetype limit)
 {
     Inflated plain = inflated(bytes, form, limit);
-    const bool isCut = plain.end == Inflated::End::OverLimit;
-    if (!isCut && plain.end != Inflated::End::Whole) {
+    if (plain.end != Inflated::End::OverLimit && plain.end != Inflated::End::Whole) {
         return problem(codeOfZlibFault(plain.end), plain.used, std::move(plain.bytes));
     }
-    plain.bytes.truncate(limit);
-    Decoded decoded{.bytes = std::move(plain.bytes),
-                    .reversal = isCut ? Reversal::None : Reversal::SameContent,
-                    .cutAtLimit = isCut};
+    Decoded decoded{.bytes = std::move(plain.bytes), .reversal = Reversal::SameContent};
+    cutAt(decoded, limit);
     if (form == ZlibForm::Gzip) {
         decoded.facts = gzipFacts(gzipHeader(bytes));
     }

@@ -65,10 +65,7 @@ DecodeResult decodeZstdInSteps(QByteArrayView bytes, qsizetype limit, qsizetype 
         const auto before = input.pos;
         const auto result = ZSTD_decompressStream(context.get(), &output, &input);
         decoded.bytes.append(out.constData(), qsizetype(output.pos));
-        if (decoded.bytes.size() > limit) {
-            decoded.bytes.truncate(limit);
-            decoded.cutAtLimit = true;
-            decoded.reversal = Reversal::None;
+        if (cutAt(decoded, limit)) {
             break;
         }
         if (ZSTD_isError(result) != 0) {
