@@ -3,11 +3,19 @@
 
 #include "payload/decode/binaryreader.h"
 #include "payload/decode/bsonsink.h"
-#include "payload/decode/bsonvalues.h"
+#include "payload/decode/decimal128.h"
+
+#include <QDateTime>
+#include <QTimeZone>
+
+#include <limits>
 
 namespace dlo::codec {
 
 namespace {
+
+//! 10000-01-01 in milliseconds since 1970: from here on Extended JSON writes dates as numbers.
+constexpr qint64 firstUnreadableDate = 253402300800000;
 
 //! Reads one document; bsonspec.org, version 1.1.
 class BsonReader : BinaryReader
@@ -90,7 +98,7 @@ private:
         case 0x10:
             return number<qint32>(m_out, m_reader.little<qint32>());
         case 0x12:
-            return use(m_reader.little<qint64>(), [&](qint64 whole) { writeLong(m_out, whole); });
+            return use(m_reader.little<qint64>(), [&](qint64 whole) { longInteger(whole); });
         default:
             return extended(type, depth);
         }
@@ -109,7 +117,7 @@ private:
             done = objectId();
             break;
         case 0x09:
-            done = use(m_reader.little<qint64>(), [&](qint64 ms) { writeDate(m_out, ms); });
+            done = use(m_reader.little<qint64>(), [&](qint64 ms) { date(ms); });
             break;
         case 0x0b:
             done = regularExpression();
@@ -133,8 +141,7 @@ private:
             break;
         case 0x7f:
         case 0xff:
-            m_out.key(type == 0x7f ? "$maxKey" : "$minKey");
-            m_out.integer(1);
+            m_out.member(type == 0x7f ? "$maxKey" : "$minKey", 1);
             break;
         default:
             return fail(Code::Malformed);
@@ -277,10 +284,8 @@ private:
         }
         m_out.key("$timestamp");
         m_out.openObject();
-        m_out.key("t");
-        m_out.natural(*seconds);
-        m_out.key("i");
-        m_out.natural(*increment);
+        m_out.member("t", *seconds);
+        m_out.member("i", *increment);
         m_out.closeObject();
         return true;
     }
@@ -292,8 +297,35 @@ private:
         if (!high) {
             return fail(Code::Truncated);
         }
-        writeDecimal(m_out, {.high = *high, .low = *low});
+        if (const auto text = decimalText({.high = *high, .low = *low})) {
+            m_out.member("$numberDecimal", *text);
+        } else {
+            m_out.member("$numberDecimalBits",
+                         QByteArray::number(*high, 16).rightJustified(16, '0')
+                             + QByteArray::number(*low, 16).rightJustified(16, '0'));
+        }
         return true;
+    }
+
+    //! A number, or {"$numberLong": …} when it could be taken for a 32-bit one.
+    void longInteger(qint64 whole)
+    {
+        if (whole < std::numeric_limits<qint32>::min() || whole > std::numeric_limits<qint32>::max()) {
+            m_out.integer(whole);
+        } else {
+            m_out.object("$numberLong", QByteArray::number(whole));
+        }
+    }
+
+    void date(qint64 ms)
+    {
+        m_out.key("$date");
+        if (ms >= 0 && ms < firstUnreadableDate) {
+            const auto time = QDateTime::fromMSecsSinceEpoch(ms, QTimeZone::UTC);
+            m_out.text(time.toString(ms % 1000 == 0 ? Qt::ISODate : Qt::ISODateWithMs).toLatin1());
+        } else {
+            m_out.object("$numberLong", QByteArray::number(ms));
+        }
     }
 };
 

@@ -104,16 +104,14 @@ private:
         case 3:
             return string(out, *h);
         case 4:
-            return array(out, *h, depth);
         case 5:
-            return map(out, *h, depth);
+            return container(out, *h, depth);
         case 6:
             if (const auto read = bigNumber(out, h->argument)) {
                 return *read;
             }
             out.openObject();
-            out.key("$tag");
-            out.natural(h->argument);
+            out.member("$tag", h->argument);
             out.key("value");
             if (!item(out, depth + 1)) {
                 return false;
@@ -148,9 +146,7 @@ private:
         }
         const QByteArray magnitude = bytes->toByteArray().prepend('\0');
         const QByteArray number = tag == negativeBigNumber ? complemented(magnitude) : magnitude;
-        out.openObject();
-        out.member(decoder::bigNumberKey, typed::decimalText(number, typed::maxPrecision, 0).value_or(QByteArray()));
-        out.closeObject();
+        out.object(decoder::bigNumberKey, typed::decimalText(number, typed::maxPrecision, 0).value_or(QByteArray()));
         return true;
     }
 
@@ -199,33 +195,20 @@ private:
         return true;
     }
 
-    bool array(JsonWriter &out, const Head &h, int depth)
+    bool container(JsonWriter &out, const Head &h, int depth)
     {
-        out.openArray();
+        const bool isMap = h.major == 5;
+        const auto child = [&](JsonWriter &to) { return item(to, depth + 1); };
+        isMap ? out.openObject() : out.openArray();
         for (quint64 i = 0; goesOn(h, i); ++i) {
-            if (!item(out, depth + 1)) {
+            if ((isMap && !key(out, child)) || !child(out)) {
                 return false;
             }
             if (out.isFull()) {
                 return true;
             }
         }
-        out.closeArray();
-        return true;
-    }
-
-    bool map(JsonWriter &out, const Head &h, int depth)
-    {
-        out.openObject();
-        for (quint64 i = 0; goesOn(h, i); ++i) {
-            if (!key(out, [&](JsonWriter &inner) { return item(inner, depth + 1); }) || !item(out, depth + 1)) {
-                return false;
-            }
-            if (out.isFull()) {
-                return true;
-            }
-        }
-        out.closeObject();
+        isMap ? out.closeObject() : out.closeArray();
         return true;
     }
 
@@ -261,8 +244,7 @@ private:
                 return fail(Code::Malformed);
             }
             out.openObject();
-            out.key("$simple");
-            out.natural(h.argument);
+            out.member("$simple", h.argument);
             out.closeObject();
             return true;
         }

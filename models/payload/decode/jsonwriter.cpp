@@ -114,16 +114,18 @@ void JsonWriter::number(double value)
         raw(shortestNumber(value));
         return;
     }
-    openObject();
-    member("$numberDouble", std::isnan(value) ? "NaN" : value > 0 ? "Infinity" : "-Infinity");
-    closeObject();
+    object("$numberDouble", std::isnan(value) ? "NaN" : value > 0 ? "Infinity" : "-Infinity");
 }
 
 void JsonWriter::binary(QByteArrayView bytes, QByteArrayView name)
 {
+    object(name, QByteArray::fromRawData(bytes.data(), std::min(bytes.size(), m_limit + 1)).toBase64());
+}
+
+void JsonWriter::object(QByteArrayView name, QByteArrayView value)
+{
     openObject();
-    const auto room = std::min(bytes.size(), m_limit + 1);
-    member(name, QByteArray::fromRawData(bytes.data(), room).toBase64());
+    member(name, value);
     closeObject();
 }
 

@@ -6,6 +6,7 @@
 #include <QByteArray>
 #include <QByteArrayView>
 
+#include <concepts>
 #include <vector>
 
 namespace dlo::codec {
@@ -40,6 +41,13 @@ public:
     void binary(QByteArrayView bytes, QByteArrayView name = "$base64");
     //! "name": "text"
     void member(QByteArrayView name, QByteArrayView value);
+    void member(QByteArrayView name, std::integral auto value)
+    {
+        key(name);
+        raw(QByteArray::number(value));
+    }
+    //! {"name": "text"}
+    void object(QByteArrayView name, QByteArrayView value);
 
     [[nodiscard]] bool isFull() const { return m_full; }
     [[nodiscard]] qsizetype limit() const { return m_limit; }

@@ -58,11 +58,8 @@ private:
             out.integer(qint8(tag));
             return true;
         }
-        if (tag < 0x90) {
-            return map(out, tag & 15U, depth);
-        }
         if (tag < 0xa0) {
-            return array(out, tag & 15U, depth);
+            return container(out, tag < 0x90, tag & 15U, depth);
         }
         return tag < 0xc0 ? string(out, tag & 31U) : tagged(out, tag, depth);
     }
@@ -121,11 +118,8 @@ private:
         if (!size) {
             return fail(Code::Truncated);
         }
-        if (tag >= 0xde) {
-            return map(out, *size, depth);
-        }
         if (tag >= 0xdc) {
-            return array(out, *size, depth);
+            return container(out, tag >= 0xde, *size, depth);
         }
         if (tag >= 0xd9) {
             return string(out, *size);
@@ -153,35 +147,23 @@ private:
         if (const auto time = isTime ? messagepacktime::toText(*data) : std::nullopt) {
             out.member(decoder::timestampKey, *time);
         } else {
-            out.key("$ext");
-            out.integer(*type);
+            out.member("$ext", *type);
             out.member("base64", data->first(std::min(data->size(), out.limit() + 1)).toByteArray().toBase64());
         }
         out.closeObject();
         return true;
     }
 
-    bool array(JsonWriter &out, quint32 count, int depth)
+    bool container(JsonWriter &out, bool isMap, quint32 count, int depth)
     {
-        out.openArray();
+        const auto child = [&](JsonWriter &to) { return item(to, depth + 1); };
+        isMap ? out.openObject() : out.openArray();
         for (quint32 i = 0; i < count && !out.isFull(); ++i) {
-            if (!item(out, depth + 1)) {
+            if ((isMap && !key(out, child)) || !child(out)) {
                 return false;
             }
         }
-        out.closeArray();
-        return true;
-    }
-
-    bool map(JsonWriter &out, quint32 count, int depth)
-    {
-        out.openObject();
-        for (quint32 i = 0; i < count && !out.isFull(); ++i) {
-            if (!key(out, [&](JsonWriter &inner) { return item(inner, depth + 1); }) || !item(out, depth + 1)) {
-                return false;
-            }
-        }
-        out.closeObject();
+        isMap ? out.closeObject() : out.closeArray();
         return true;
     }
 };

@@ -265,8 +265,7 @@ public:
             if (!field->has_presence() || reflection.HasField(message, field)) {
                 member(message, field, field->name());
             } else if (const auto number = takeUnnamedValue(others, field)) {
-                m_out.key(field->name());
-                m_out.integer(*number);
+                m_out.member(field->name(), *number);
             }
         }
         std::vector<const Field *> present;

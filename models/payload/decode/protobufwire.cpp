@@ -64,8 +64,7 @@ private:
                 return true;
             }
             m_out.openObject();
-            m_out.key("field");
-            m_out.natural(number);
+            m_out.member("field", number);
             if (!value(reader, number, wire, depth)) {
                 return false;
             }
@@ -103,11 +102,9 @@ private:
             return fail(reader.endsInVarint() ? Code::Truncated : Code::Malformed, reader.offset());
         }
         m_out.member("wire", "varint");
-        m_out.key("value");
-        m_out.natural(*value);
+        m_out.member("value", *value);
         if (*value >> 63U != 0) {
-            m_out.key("int64");
-            m_out.integer(qint64(*value));
+            m_out.member("int64", qint64(*value));
         }
         return true;
     }
@@ -120,8 +117,7 @@ private:
             return fail(Code::Truncated, reader.offset());
         }
         m_out.member("wire", wire);
-        m_out.key("value");
-        m_out.natural(*bits);
+        m_out.member("value", *bits);
         m_out.key(name);
         m_out.number(double(std::bit_cast<Float>(*bits)));
         return true;

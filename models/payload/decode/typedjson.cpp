@@ -63,9 +63,7 @@ void writeFloat(JsonWriter &out, Float value)
 {
     const auto bits = std::bit_cast<BitsOf<Float>>(value);
     if (std::isnan(value) && bits != std::bit_cast<BitsOf<Float>>(std::numeric_limits<Float>::quiet_NaN())) {
-        out.openObject();
-        out.member("$numberDouble", QByteArray("NaN:" + QByteArray::number(bits, 16)));
-        out.closeObject();
+        out.object("$numberDouble", QByteArray("NaN:" + QByteArray::number(bits, 16)));
         return;
     }
     auto wide = double(value);
