@@ -120,21 +120,7 @@ private:
 
     Done put(const Slot &slot, const Outcome<Content> &content)
     {
-        return content.and_then([&](const Content &value) { return m_document.put(slot, value); })
-            .transform([this](bool hasChanged) { count(hasChanged); });
-    }
-
-    Done insert(const Slot &slot, const QByteArray &name, const Outcome<Content> &content)
-    {
-        return content.and_then(
-            [&](const Content &value) { return m_document.insert(slot, exactstring::quoted(name), value); });
-    }
-
-    Outcome<Slot> endOf(const Slot &object)
-    {
-        if (!m_document.isObject(object))
-            return std::unexpected(Code::PathNotFound);
-        return m_document.size(object).and_then([&](size_t size) { return m_document.place(object, size); });
+        return m_document.put(slot, content).transform([this](bool hasChanged) { count(hasChanged); });
     }
 
     Done add(const Slot &object)
@@ -148,8 +134,8 @@ private:
         const auto next
             = m_step.m_before ? m_document.member(object, *m_step.m_before).value_or(std::nullopt) : std::nullopt;
         count();
-        return (next ? *next : endOf(object)).and_then([&](const Slot &slot) {
-            return insert(slot, name, m_document.fit(*m_step.m_value, 0, slot));
+        return (next ? *next : m_document.endOf(object)).and_then([&](const Slot &slot) {
+            return m_document.insert(slot, exactstring::quoted(name), m_document.fit(*m_step.m_value, 0, slot));
         });
     }
 
@@ -183,7 +169,7 @@ private:
     Outcome<Content> exchangeForObject(const Slot &slot)
     {
         return m_document.copyOf(slot).and_then([&](const Content &value) {
-            return m_document.put(slot, {.source = &*m_step.m_value}).transform([&](bool) { return value; });
+            return m_document.put(slot, Content{.source = &*m_step.m_value}).transform([&](bool) { return value; });
         });
     }
 
@@ -195,11 +181,12 @@ private:
                 parent = *child;
                 continue;
             }
-            const Done inserted = endOf(parent).and_then([&](const Slot &slot) {
+            const Done inserted = m_document.endOf(parent).and_then([&](const Slot &slot) {
                 parent = slot;
                 const bool isLast = &name == &m_step.m_to.back();
-                return insert(slot, name,
-                              isLast ? m_document.fit(value, depth, slot) : m_document.fit(*m_step.m_value, 0, slot));
+                return m_document.insert(slot, exactstring::quoted(name),
+                                         isLast ? m_document.fit(value, depth, slot)
+                                                : m_document.fit(*m_step.m_value, 0, slot));
             });
             if (!inserted)
                 return inserted;

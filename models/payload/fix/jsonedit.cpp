@@ -141,6 +141,14 @@ JsonEdit::Outcome<JsonEdit::Slot> JsonEdit::place(const Slot &container, size_t 
     });
 }
 
+JsonEdit::Outcome<JsonEdit::Slot> JsonEdit::endOf(const Slot &object)
+{
+    if (!isObject(object)) {
+        return std::unexpected(Code::PathNotFound);
+    }
+    return size(object).and_then([&](size_t count) { return place(object, count); });
+}
+
 //! What is around a child, to be changed. Before it is, it is what stands around it in its source.
 JsonEdit::Lead &JsonEdit::lead(Child &child)
 {
@@ -160,16 +168,19 @@ JsonEdit::Lead &JsonEdit::lead(Child &child)
     return m_leads[child.lead];
 }
 
-JsonEdit::Outcome<bool> JsonEdit::put(const Slot &slot, const Content &content)
+JsonEdit::Outcome<bool> JsonEdit::put(const Slot &slot, const Outcome<Content> &content)
 {
+    if (!content) {
+        return std::unexpected(content.error());
+    }
     auto &here = child(slot);
-    if (here.content.opened == none && content.opened == none
-        && jsonequal::tokensAreSame(*here.content.source, here.content.value, *content.source, content.value)) {
+    if (here.content.opened == none && content->opened == none
+        && jsonequal::tokensAreSame(*here.content.source, here.content.value, *content->source, content->value)) {
         return false;
     }
     if (here.content.opened != none) {
         const auto before = write(here.content);
-        const auto after = write(content);
+        const auto after = write(*content);
         if (!before || !after) {
             return std::unexpected(before ? after.error() : before.error());
         }
@@ -180,7 +191,7 @@ JsonEdit::Outcome<bool> JsonEdit::put(const Slot &slot, const Content &content)
     if (slot.container != none) {
         static_cast<void>(lead(here));
     }
-    here.content = content;
+    here.content = *content;
     return true;
 }
 
@@ -234,8 +245,11 @@ JsonEdit::Lead JsonEdit::leadFor(std::vector<Child> &children, const Slot &slot,
     return result;
 }
 
-JsonEdit::Outcome<void> JsonEdit::insert(const Slot &slot, const QByteArray &name, const Content &content)
+JsonEdit::Outcome<void> JsonEdit::insert(const Slot &slot, const QByteArray &name, const Outcome<Content> &content)
 {
+    if (!content) {
+        return std::unexpected(content.error());
+    }
     auto &container = m_containers[slot.container];
     auto &children = container.children;
     if (!m_work.charge(qint64(children.size() / 16))) {
@@ -245,7 +259,7 @@ JsonEdit::Outcome<void> JsonEdit::insert(const Slot &slot, const QByteArray &nam
     around.name = name;
     m_leads.push_back(std::move(around));
     children.insert(children.begin() + qsizetype(slot.position),
-                    {.content = content, .name = content.value, .lead = quint32(m_leads.size() - 1)});
+                    {.content = *content, .name = content->value, .lead = quint32(m_leads.size() - 1)});
     return {};
 }
 

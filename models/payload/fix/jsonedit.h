@@ -72,12 +72,14 @@ public:
     //! One that was taken out at depth \a from, or copied there, laid out for \a slot.
     [[nodiscard]] Outcome<Content> fit(const Content &moved, int from, const Slot &slot);
 
+    // put() and insert() pass the error of \a content on.
     //! False when the value there is written with the same tokens, and stays.
-    [[nodiscard]] Outcome<bool> put(const Slot &slot, const Content &content);
+    [[nodiscard]] Outcome<bool> put(const Slot &slot, const Outcome<Content> &content);
     //! \a slot is from place(); \a name is a JSON string token, empty in an array.
-    [[nodiscard]] Outcome<void> insert(const Slot &slot, const QByteArray &name, const Content &content);
+    [[nodiscard]] Outcome<void> insert(const Slot &slot, const QByteArray &name, const Outcome<Content> &content);
     //! Where insert() would put it.
     [[nodiscard]] Outcome<Slot> place(const Slot &container, size_t position);
+    [[nodiscard]] Outcome<Slot> endOf(const Slot &object); //!< place() after its last member
     [[nodiscard]] Outcome<Content> take(const Slot &slot); //!< not the root
     //! \a slot is a member, which stays where it is; \a name is a JSON string token.
     void rename(const Slot &slot, const QByteArray &name);

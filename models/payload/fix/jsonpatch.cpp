@@ -13,6 +13,12 @@ using namespace Qt::StringLiterals;
 
 namespace dlo {
 
+static bool hasMemberNamed(const JsonIndex &index, JsonIndex::Token object, QByteArrayView name)
+{
+    return std::ranges::any_of(
+        index.values(object), [&](JsonIndex::Token value) { return exactstring::means(index.token(value - 2), name); });
+}
+
 //! Reads one operation after the other.
 class JsonPatch::Reader
 {
@@ -108,12 +114,7 @@ private:
 
     std::optional<QByteArray> optionalText(Token object, QLatin1StringView name)
     {
-        bool present = false;
-        m_index.forEach(object, [&](Token at, Token /*value*/) {
-            present = exactstring::means(m_index.token(at), QByteArrayView(name.data(), name.size()));
-            return !present;
-        });
-        const auto value = present ? text(object, name) : std::nullopt;
+        const auto value = hasMemberNamed(m_index, object, QByteArrayView(name)) ? text(object, name) : std::nullopt;
         return value.transform([&](Token token) { return exactstring::unescape(m_index.token(token)); });
     }
 
@@ -205,9 +206,7 @@ public:
                 .transform([](const auto &) { return true; });
         case Kind::Replace:
             return m_document.find(operation.path).and_then([&](const Slot &slot) {
-                return m_document.fit(operation.value, 0, slot).and_then([&](const Content &content) {
-                    return m_document.put(slot, content);
-                });
+                return m_document.put(slot, m_document.fit(operation.value, 0, slot));
             });
         case Kind::Move:
         case Kind::Copy:
@@ -262,11 +261,8 @@ private:
         if (*found) {
             return Target{.slot = **found};
         }
-        return m_document.size(parent)
-            .and_then([&](size_t size) { return m_document.place(parent, size); })
-            .transform([&](const Slot &slot) {
-                return Target{.slot = slot, .isNew = true, .name = exactstring::quoted(name)};
-            });
+        return m_document.endOf(parent).transform(
+            [&](const Slot &slot) { return Target{.slot = slot, .isNew = true, .name = exactstring::quoted(name)}; });
     }
 
     JsonEdit::Outcome<Target> inArray(const Slot &parent, const QByteArray &segment)
@@ -286,12 +282,10 @@ private:
 
     JsonEdit::Outcome<bool> add(const Target &target, const JsonIndex &value)
     {
-        return m_document.fit(value, 0, target.slot).and_then([&](const Content &content) {
-            return place(target, content);
-        });
+        return place(target, m_document.fit(value, 0, target.slot));
     }
 
-    JsonEdit::Outcome<bool> place(const Target &target, const Content &content)
+    JsonEdit::Outcome<bool> place(const Target &target, const JsonEdit::Outcome<Content> &content)
     {
         if (!target.isNew) {
             return m_document.put(target.slot, content);
@@ -318,9 +312,7 @@ private:
         if (!target) {
             return std::unexpected(target.error());
         }
-        return m_document.fit(*content, from->depth, target->slot).and_then([&](const Content &fitting) {
-            return place(*target, fitting);
-        });
+        return place(*target, m_document.fit(*content, from->depth, target->slot));
     }
 
     //! An element that is copied to its own place is there twice then; anything else stays as it is.
@@ -336,9 +328,7 @@ private:
         if (!target->isNew) {
             return false;
         }
-        return m_document.copyOf(target->slot).and_then([&](const Content &content) {
-            return place(*target, content);
-        });
+        return place(*target, m_document.copyOf(target->slot));
     }
 
     //! The object in which \a path, which is not the root, names a member that does not exist yet.
@@ -367,12 +357,10 @@ private:
         // The position has no meaning in JSON, so a neighbour that is missing or ambiguous is no reason to refuse.
         const auto next
             = operation.before ? m_document.member(*parent, *operation.before).value_or(std::nullopt) : std::nullopt;
-        return m_document.size(*parent)
-            .and_then([&](size_t size) { return m_document.place(*parent, next ? next->position : size); })
-            .and_then([&](const Slot &slot) {
-                return add({.slot = slot, .isNew = true, .name = exactstring::quoted(operation.path.back())},
-                           operation.value);
-            });
+        return (next ? *next : m_document.endOf(*parent)).and_then([&](const Slot &slot) {
+            return add({.slot = slot, .isNew = true, .name = exactstring::quoted(operation.path.back())},
+                       operation.value);
+        });
     }
 
     JsonEdit::Outcome<bool> rename(const Operation &operation)
@@ -417,14 +405,7 @@ std::expected<JsonPatch, ChangeError> JsonPatch::of(const QByteArray &text)
 
 bool JsonPatch::looksLikeOperation(const JsonIndex &index, JsonIndex::Token value)
 {
-    bool found = false;
-    if (index.isObject(value)) {
-        index.forEach(value, [&](JsonIndex::Token name, JsonIndex::Token /*member*/) {
-            found = exactstring::means(index.token(name), "op");
-            return !found;
-        });
-    }
-    return found;
+    return index.isObject(value) && hasMemberNamed(index, value, "op");
 }
 
 std::optional<ChangeError> JsonPatch::discardsPayloads() const

@@ -73,15 +73,13 @@ public:
     JsonEdit::Outcome<void> merge(const Slot &target, Token patch)
     {
         if (!m_patch.isObject(patch)) {
-            return put(target, patch);
+            return put(target, m_document.fit(m_patch, patch, target));
         }
         if (!m_document.isObject(target)) {
             if (m_path.empty() || !m_document.isNull(target)) {
                 return std::unexpected(Refusal::Code::NotAnObject);
             }
-            return build(target, patch).and_then([&](const JsonEdit::Content &content) {
-                return counted(m_document.put(target, content));
-            });
+            return put(target, build(target, patch));
         }
         JsonEdit::Outcome<void> result;
         m_patch.forEach(patch, [&](Token name, Token value) {
@@ -99,16 +97,9 @@ public:
     [[nodiscard]] QString concerned() const { return pointerpath::write(m_path); }
 
 private:
-    JsonEdit::Outcome<void> counted(const JsonEdit::Outcome<bool> &changed)
+    JsonEdit::Outcome<void> put(const Slot &target, const JsonEdit::Outcome<JsonEdit::Content> &content)
     {
-        return changed.transform([&](bool it) { m_changed += it ? 1 : 0; });
-    }
-
-    JsonEdit::Outcome<void> put(const Slot &target, Token value)
-    {
-        return m_document.fit(m_patch, value, target).and_then([&](const JsonEdit::Content &content) {
-            return counted(m_document.put(target, content));
-        });
+        return m_document.put(target, content).transform([&](bool hasChanged) { m_changed += hasChanged ? 1 : 0; });
     }
 
     JsonEdit::Outcome<JsonEdit::Content> build(const Slot &target, Token patch)
@@ -135,13 +126,9 @@ private:
 
     JsonEdit::Outcome<void> append(const Slot &object, Token name, Token value)
     {
-        const auto slot = m_document.size(object).and_then([&](size_t size) { return m_document.place(object, size); });
-        if (!slot) {
-            return std::unexpected(slot.error());
-        }
-        return build(*slot, value)
-            .and_then([&](const JsonEdit::Content &content) {
-                return m_document.insert(*slot, m_patch.token(name).toByteArray(), content);
+        return m_document.endOf(object)
+            .and_then([&](const Slot &slot) {
+                return m_document.insert(slot, m_patch.token(name).toByteArray(), build(slot, value));
             })
             .transform([&] { ++m_changed; });
     }

@@ -16,15 +16,6 @@ namespace {
 using FindBy = step::Replace::Find;
 using Part = ChangeError::Part;
 
-//! Half a surrogate pair would not survive the way to UTF-8.
-std::optional<ChangeError> loneSurrogate(const QString &text, Part part)
-{
-    if (text.isValidUtf16()) {
-        return std::nullopt;
-    }
-    return ChangeError{.code = ChangeError::Code::BadText, .part = part};
-}
-
 //! JSON that a person typed; what is wrong with it is told in the units of the text that was typed.
 std::expected<JsonIndex, ChangeError> json(const QString &text, Part part)
 {
@@ -43,8 +34,8 @@ std::expected<Replacement, ChangeError> Replacement::of(const step::Replace &spe
     for (const auto &[text, part] :
          {std::pair(&specification.place, Part::Place), std::pair(&specification.what, Part::Find),
           std::pair(&specification.with, Part::With)}) {
-        if (const auto error = loneSurrogate(*text, part)) {
-            return std::unexpected(*error);
+        if (!text->isValidUtf16()) { // half a surrogate pair would not survive the way to UTF-8
+            return std::unexpected(ChangeError{.code = ChangeError::Code::BadText, .part = part});
         }
     }
     const auto place = specification.place.toUtf8();
