@@ -72,10 +72,8 @@ std::optional<ChainSettings> ChainSettings::fromJson(const QByteArray &json)
     const auto list = [&](JsonIndex::Token array) {
         QStringList values;
         if (document->isArray(array)) {
-            document->forEach(array, [&](JsonIndex::Token, JsonIndex::Token value) {
+            for (const JsonIndex::Token value : document->values(array))
                 values += text(value);
-                return true;
-            });
         }
         return values;
     };

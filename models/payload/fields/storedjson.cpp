@@ -6,7 +6,8 @@
 #include "payload/fields/jsondecimal.h"
 #include "payload/fields/jsonequal.h"
 #include "base/json/jsonprecision.h"
-#include "base/json/jsonstring.h"
+#include "payload/fields/exactstring.h"
+#include "payload/fields/jsonsplice.h"
 
 #include <algorithm>
 #include <cmath>
@@ -15,17 +16,12 @@ namespace dlo {
 
 namespace {
 
-QByteArray memberNameAt(const JsonIndex &json, JsonIndex::Token name)
-{
-    return jsonstring::unescape(json.token(name), jsonstring::LoneSurrogate::Keep);
-}
-
 //! Of equal names, the last.
 QHash<QByteArray, JsonIndex::Token> valuesByName(const JsonIndex &json, JsonIndex::Token object)
 {
     QHash<QByteArray, JsonIndex::Token> values;
     json.forEach(object, [&](auto name, auto value) {
-        values.insert(memberNameAt(json, name), value);
+        values.insert(exactstring::unescape(json.token(name)), value);
         return true;
     });
     return values;
@@ -100,7 +96,7 @@ private:
         m_out += '{';
         const qsizetype empty = m_out.size();
         m_stored.forEach(stored, [&](Token name, Token value) {
-            const QByteArray key = memberNameAt(m_stored, name);
+            const QByteArray key = exactstring::unescape(m_stored.token(name));
             if (!editedValues.contains(key))
                 return true;
             const qsizetype from = m_out.size() == empty ? m_stored.end(name - 1) : m_stored.end(name - 2);
@@ -112,7 +108,7 @@ private:
             return true;
         });
         m_edited.forEach(edited, [&](Token name, Token value) {
-            if (listedValues.contains(memberNameAt(m_edited, name)))
+            if (listedValues.contains(exactstring::unescape(m_edited.token(name))))
                 return true;
             m_out += m_out.size() == empty ? "" : ",";
             writeNew(name, m_edited.last(value));
@@ -240,14 +236,10 @@ bool StoredJson::match(Token listed, Token stored)
 
 QByteArray StoredJson::listedExactly() const
 {
-    const QByteArrayView listed = m_listed.text();
-    QByteArray exact;
-    qsizetype from = 0;
-    for (const auto &[rounded, stored] : m_rounded) {
-        exact.append(listed.sliced(from, m_listed.begin(rounded) - from)).append(m_stored.token(stored));
-        from = m_listed.end(rounded);
-    }
-    return exact.append(listed.sliced(from));
+    Splices exact;
+    for (const auto &[rounded, stored] : m_rounded)
+        exact.emplace(rounded, m_stored.token(stored).toByteArray());
+    return spliced(m_listed, exact);
 }
 
 std::optional<QByteArray> StoredJson::withEdit(const QByteArray &edited) const

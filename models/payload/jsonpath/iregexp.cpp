@@ -125,11 +125,7 @@ private:
                 }
                 m_out += m_at != first && !isLast ? u"-"_s : u"\\-"_s;
                 ++m_at;
-                if (m_at - 1 == first || isLast) {
-                    beginsRange = false;
-                    continue;
-                }
-                if (!classCharacter()) {
+                if (m_at - 1 != first && !isLast && !classCharacter()) {
                     return false;
                 }
                 beginsRange = false;

@@ -10,6 +10,7 @@
 #include "payload/schema/registryresponse.h"
 #include "payload/schema/schemajson.h"
 
+#include <QMutex>
 #include <QUrl>
 
 #include <jsoncons_ext/jsonpointer/jsonpointer.hpp>
@@ -17,6 +18,7 @@
 #include <algorithm>
 #include <array>
 #include <charconv>
+#include <map>
 
 using namespace Qt::StringLiterals;
 
@@ -175,27 +177,12 @@ std::optional<QString> brokenAt(const Json &part, const js::json_schema<Json> &r
 //! The rules of a draft, made once: that takes longer than most checks.
 const js::json_schema<Json> &rulesOf(const std::string &draft)
 {
-    const auto made
-        = [](const std::string &name) { return js::make_json_schema(js::meta_resolver<Json>(jsoncons::uri(name))); };
-    using Version = js::schema_version;
-    if (draft == Version::draft4()) {
-        static const auto rules = made(Version::draft4());
-        return rules;
-    }
-    if (draft == Version::draft6()) {
-        static const auto rules = made(Version::draft6());
-        return rules;
-    }
-    if (draft == Version::draft7()) {
-        static const auto rules = made(Version::draft7());
-        return rules;
-    }
-    if (draft == Version::draft201909()) {
-        static const auto rules = made(Version::draft201909());
-        return rules;
-    }
-    static const auto rules = made(Version::draft202012());
-    return rules;
+    static QMutex mutex;
+    static std::map<std::string, js::json_schema<Json>> made;
+    const QMutexLocker lock(&mutex);
+    if (!made.contains(draft))
+        made.emplace(draft, js::make_json_schema(js::meta_resolver<Json>(jsoncons::uri(draft))));
+    return made.at(draft);
 }
 
 //! The first keyword whose value is not of the kind that the draft asks for.
