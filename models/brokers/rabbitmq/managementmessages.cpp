@@ -3,12 +3,9 @@
 
 #include "brokers/rabbitmq/managementmessages.h"
 
-#include "brokers/adaptererrors.h"
 #include "brokers/jsonread.h"
 #include "brokers/rabbitmq/amqpcodec.h"
 #include "brokers/rabbitmq/amqpfields.h"
-#include "brokers/rabbitmq/rabbitmanagement.h"
-#include "base/json/jsonwrite.h"
 
 #include <QLocale>
 
@@ -123,57 +120,6 @@ std::optional<PrintedDelivery> deliveryOfJson(const jsonread::JsonValue &json, b
                            message.integer("payload_bytes")};
 }
 
-//! The append functions return false for what JSON cannot carry exactly.
-bool appendJsonText(QByteArray &out, amqp_bytes_t bytes)
-{
-    const QByteArrayView text = fields::viewOf(bytes);
-    if (!text.isValidUtf8())
-        return false;
-    jsonwrite::appendString(out, text);
-    return true;
-}
-
-bool appendJsonField(QByteArray &out, const amqp_field_value_t &field);
-
-bool appendJsonEntry(QByteArray &out, const amqp_table_entry_t &entry)
-{
-    if (!out.endsWith('{'))
-        out += ',';
-    return appendJsonText(out, entry.key) && appendJsonField(out += ':', entry.value);
-}
-
-bool appendJsonField(QByteArray &out, const amqp_field_value_t &field)
-{
-    bool exact = true;
-    switch (field.kind) {
-    case AMQP_FIELD_KIND_UTF8:
-        return appendJsonText(out, field.value.bytes);
-    case AMQP_FIELD_KIND_BOOLEAN:
-        out += field.value.boolean ? "true" : "false";
-        return true;
-    case AMQP_FIELD_KIND_I64:
-        out += QByteArray::number(qint64(field.value.i64));
-        return true;
-    case AMQP_FIELD_KIND_F64:
-        out += QByteArray::number(field.value.f64, 'e', 17); // never without a fraction, or it becomes an integer
-        return std::isfinite(field.value.f64);
-    case AMQP_FIELD_KIND_TABLE:
-        out += '{';
-        for (const auto &entry : fields::entriesOf(field.value.table))
-            exact &= appendJsonEntry(out, entry);
-        out += '}';
-        return exact;
-    case AMQP_FIELD_KIND_ARRAY:
-        out += '[';
-        for (const auto &element : fields::elementsOf(field.value.array))
-            exact &= appendJsonField(out.endsWith('[') ? out : out += ',', element);
-        out += ']';
-        return exact;
-    default:
-        return false;
-    }
-}
-
 } // namespace
 
 Result<std::vector<Delivery>> parseDeliveries(const QByteArray &body)
@@ -196,45 +142,6 @@ Result<std::vector<Delivery>> parseDeliveries(const QByteArray &body)
 std::optional<PrintedDelivery> parsePrinted(QByteArrayView json)
 {
     return deliveryOfJson(jsonread::JsonValue(json), true);
-}
-
-Result<QByteArray> publishBody(const Publication &publication)
-{
-    const auto encoded = encodeProperties(publication.message.headers);
-    if (!encoded)
-        return fail(encoded.error());
-    const amqp_basic_properties_t &properties = *encoded->get();
-    QByteArray out = R"({"properties":{)";
-    for (const PropertySlot &slot : propertySlots()) {
-        if (!slot.text || !(properties._flags & slot.flag))
-            continue;
-        jsonwrite::appendName(out, slot.name.toLatin1());
-        if (!appendJsonText(out, properties.*slot.text))
-            return fail(adapter::rejected(managementcode::inexactHeader, slot.name));
-    }
-    const auto number = [&](QByteArrayView name, amqp_flags_t flag, quint64 value) {
-        if (properties._flags & flag) {
-            jsonwrite::appendName(out, name);
-            out += QByteArray::number(value);
-        }
-    };
-    number("delivery_mode", AMQP_BASIC_DELIVERY_MODE_FLAG, properties.delivery_mode);
-    number("priority", AMQP_BASIC_PRIORITY_FLAG, properties.priority);
-    number("timestamp", AMQP_BASIC_TIMESTAMP_FLAG, properties.timestamp);
-    if (properties._flags & AMQP_BASIC_HEADERS_FLAG) {
-        jsonwrite::appendName(out, "headers");
-        out += '{';
-        for (const auto &entry : fields::entriesOf(properties.headers)) {
-            if (!appendJsonEntry(out, entry))
-                return fail(
-                    adapter::rejected(managementcode::inexactHeader, QString::fromUtf8(fields::viewOf(entry.key))));
-        }
-        out += '}';
-    }
-    out += '}';
-    jsonwrite::appendMember(out, "routing_key", publication.routingKey);
-    out += R"(,"payload_encoding":"base64","payload":")" + publication.message.body.toBase64() + R"("})";
-    return out;
 }
 
 } // namespace dlo::rabbitmq::management

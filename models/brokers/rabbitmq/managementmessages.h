@@ -3,9 +3,10 @@
 
 #pragma once
 
-#include "brokers/rabbitmq/amqppublisher.h"
+#include "brokers/rabbitmq/amqpmessage.h"
+#include "base/core/result.h"
 
-// Messages in the JSON of the management API's get and publish calls. Pure, any thread.
+// Messages in the JSON of the management API's get call. Pure, any thread.
 namespace dlo::rabbitmq::management {
 
 [[nodiscard]] Result<std::vector<Delivery>> parseDeliveries(const QByteArray &body);
@@ -16,7 +17,5 @@ struct PrintedDelivery
     std::optional<qint64> payloadBytes = std::nullopt; //!< the size at the broker
 };
 [[nodiscard]] std::optional<PrintedDelivery> parsePrinted(QByteArrayView json);
-//! Rejected: managementcode::inexactHeader, or an error of encodeProperties().
-[[nodiscard]] Result<QByteArray> publishBody(const Publication &publication);
 
 } // namespace dlo::rabbitmq::management

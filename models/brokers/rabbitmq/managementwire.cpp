@@ -468,15 +468,6 @@ Result<qint64> parseSampleRetention(const QByteArray &body)
     });
 }
 
-Result<bool> parseRouted(const QByteArray &body)
-{
-    return JsonAnswer::read(body).and_then([](const JsonAnswer &json) -> Result<bool> {
-        if (const auto routed = JsonMembers(json.root()).flag("routed"))
-            return *routed;
-        return fail(wrongMember(u"routed"_s));
-    });
-}
-
 QByteArray onlyOfVhost(const QByteArray &body, const QString &vhost)
 {
     const auto json = JsonAnswer::read(body);
@@ -520,8 +511,6 @@ Error refusalOf(const HttpResponse &response, bool idempotent, QLatin1StringView
     if (says("access virtual host"_L1) || says("access refused"_L1) || says("ACCESS_REFUSED"_L1)
         || says("Not administrator"_L1) || says("Not monitor"_L1) || says("not authorised to access"_L1))
         return as(ErrorKind::Forbidden, managementcode::accessRefused);
-    if (says("Unable to publish"_L1))
-        return as(ErrorKind::Rejected, managementcode::publishRefused);
     return error;
 }
 

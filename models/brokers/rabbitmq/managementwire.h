@@ -57,7 +57,6 @@ void applyPolicies(QueueFacts &queue, const std::vector<Policy> &ofUsers,
 [[nodiscard]] Result<PastDepths> parseSamples(const QByteArray &body, EpochMs step, EpochMs clockLead);
 //! For how many seconds the server keeps queue lengths; 0 if the overview does not say.
 [[nodiscard]] Result<qint64> parseSampleRetention(const QByteArray &body);
-[[nodiscard]] Result<bool> parseRouted(const QByteArray &body);
 
 //! A list, or a page of one, without the entries of other vhosts.
 [[nodiscard]] QByteArray onlyOfVhost(const QByteArray &body, const QString &vhost);

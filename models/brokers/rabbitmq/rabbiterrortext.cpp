@@ -146,7 +146,7 @@ private:
                         tr("Refresh when the broker is back. It requeues unacknowledged messages.")};
         if (is(amqperror::accessRefused) || is(managementcode::accessRefused))
             return ofDenial();
-        if (is(amqperror::notFound) || is(managementcode::noSuchQueue) || is(managementcode::noSuchExchange))
+        if (is(amqperror::notFound) || is(managementcode::noSuchQueue))
             return Text{withDetails(tr("The queue or exchange does not exist.")), tr("Check its name and the vhost.")};
         if (is(amqperror::limitReached))
             return Text{withDetails(tr("The broker's connection or channel limit is reached.")),
@@ -200,10 +200,10 @@ private:
 
     [[nodiscard]] std::optional<Text> ofPublishing() const
     {
-        if (is(amqperror::unroutable) || is(managementcode::unroutable))
+        if (is(amqperror::unroutable))
             return Text{tr("The broker returned the message as unroutable."),
                         tr("Check that the destination queue exists.")};
-        if (is(amqperror::nacked) || is(managementcode::publishRefused))
+        if (is(amqperror::nacked))
             return Text{tr("The destination queue rejected the message. It is full or unavailable."),
                         tr("Let its consumers catch up, or raise its length limit.")};
         if (is(amqperror::blocked))
@@ -235,9 +235,6 @@ private:
                         tr("Use a management URL without the gateway, or have the gateway pass the path unchanged.")};
         if (is(managementcode::badName))
             return Text{tr("The management API cannot address an empty name, “.” or “..”."), tr("Check the name.")};
-        if (is(managementcode::inexactHeader))
-            return Text{tr("The management API would change the type of header %1. Nothing was sent.").arg(line(0)),
-                        tr("Make the AMQP port reachable.")};
         return std::nullopt;
     }
 

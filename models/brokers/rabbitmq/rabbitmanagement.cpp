@@ -582,25 +582,4 @@ QCoro::Task<Result<std::vector<Delivery>>> RabbitManagement::get(QString queue, 
         management::parseDeliveries);
 }
 
-QCoro::Task<Result<void>> RabbitManagement::publish(Publication publication)
-{
-    const auto state = m_state;
-    const QString exchange = publication.exchange.isEmpty() ? u"amq.default"_s : publication.exchange;
-    const QString key = publication.routingKey;
-    auto encode = [message = std::move(publication)] { return management::publishBody(message); };
-    const auto body = co_await State::compute(state, std::move(encode));
-    if (!body)
-        co_return fail(body.error());
-    const ManagementCall call{.path = {u"exchanges"_s, state->settings.vhost, exchange, u"publish"_s},
-                              .missing = managementcode::noSuchExchange,
-                              .verb = "POST",
-                              .body = *body};
-    const auto routed = co_await State::fetch(state, call, management::parseRouted);
-    if (!routed)
-        co_return fail(routed.error());
-    if (!*routed)
-        co_return fail(adapter::rejected(managementcode::unroutable, key));
-    co_return {};
-}
-
 } // namespace dlo::rabbitmq

@@ -38,14 +38,10 @@ inline constexpr QLatin1StringView notManagementUser("not-management-user"); //!
 inline constexpr QLatin1StringView accessRefused("access-refused"); //!< Forbidden: vhost, queue or exchange
 inline constexpr QLatin1StringView noSuchVhost("no-such-vhost"); //!< NotFound; or the user has no access to it
 inline constexpr QLatin1StringView noSuchQueue("no-such-queue"); //!< NotFound
-inline constexpr QLatin1StringView noSuchExchange("no-such-exchange"); //!< NotFound
 inline constexpr QLatin1StringView lavinMq("lavinmq"); //!< Malformed: the server is LavinMQ
 inline constexpr QLatin1StringView notManagementApi("not-management-api"); //!< RouteMissing: wrong port or prefix
 inline constexpr QLatin1StringView badName("name-not-in-url"); //!< Rejected: "", "." and ".." cannot be in a path
 inline constexpr QLatin1StringView slashDecoded("slash-decoded"); //!< RouteMissing: a gateway turns %2F into "/"
-inline constexpr QLatin1StringView publishRefused("publish-refused"); //!< Rejected: a nack, as from a full queue
-inline constexpr QLatin1StringView unroutable("unroutable"); //!< Rejected
-inline constexpr QLatin1StringView inexactHeader("inexact-header"); //!< Rejected; serverText is the header's name
 } // namespace managementcode
 
 //! The management HTTP API of one vhost. GUI thread; large responses are parsed on a worker.
@@ -95,9 +91,6 @@ public:
         as int64, floats as double, decimals as a double that may be wrong, and void and bytes as strings. Fingerprints
         may therefore differ from those of an AMQP delivery. Delivery::tag is empty. */
     QCoro::Task<Result<std::vector<Delivery>>> get(QString queue, int count);
-    /*! Publishes with a confirm and `mandatory`. A header that JSON cannot carry with its type (anything but string,
-        bool, int64, double, and tables and arrays of those) is refused as inexactHeader before anything is sent. */
-    QCoro::Task<Result<void>> publish(Publication publication);
 
 private:
     struct State;

@@ -49,8 +49,7 @@ QCoro::Task<Result<void>> publishCounted(std::shared_ptr<RabbitConnection> rabbi
     const PublishRoute route{.exchange = publication.exchange, .routingKey = publication.routingKey};
     const QString scope = permissionScope(route.exchange, route.routingKey);
     targets->notePublishing();
-    auto publishing = rabbit->hasAmqp() ? rabbit->publisher->publish(std::move(publication))
-                                        : rabbit->management->publish(std::move(publication));
+    auto publishing = rabbit->publisher->publish(std::move(publication));
     const auto result = co_await publishing;
     if (!rabbit->isClosed())
         rabbit->catalogue()->noteChanged(queue);
@@ -117,9 +116,7 @@ QCoro::Task<Result<void>> publishInTurn(std::shared_ptr<RabbitConnection> rabbit
             break;
         tried.insert(scope);
         // A refusal closes the channel, which would leave the outcome of other messages in flight unknown.
-        // Requests to the management API have no order.
-        const bool goesAlone
-            = !rabbit->hasAmqp() || !targets->isProven(scope) || publication->message.body.size() > defaultMaxBodyBytes;
+        const bool goesAlone = !targets->isProven(scope) || publication->message.body.size() > defaultMaxBodyBytes;
         if (goesAlone)
             co_await targets->awaitIdle();
         result = mayGo();
@@ -151,7 +148,7 @@ Error publishFailure(Error error, const QString &queue, const QString &exchange)
         return error;
     if (error.code == amqperror::nacked)
         return destinationFullError(queue);
-    if (exchange.isEmpty() && (error.code == amqperror::unroutable || error.code == managementcode::unroutable))
+    if (exchange.isEmpty() && error.code == amqperror::unroutable)
         return {.kind = ErrorKind::NotFound, .code = senderror::destinationMissing, .serverText = queue};
     return error;
 }

@@ -38,8 +38,7 @@ Error lookupFailure(Error error, const QString &queue)
 
 bool isWriteRefused(const Error &error)
 {
-    return !error.mayHaveHappened
-        && (error.code == amqperror::accessRefused || error.code == managementcode::accessRefused);
+    return !error.mayHaveHappened && error.code == amqperror::accessRefused;
 }
 
 QString permissionScope(const QString &exchange, const QString &routingKey)

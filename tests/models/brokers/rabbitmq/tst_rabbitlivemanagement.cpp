@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 
 #include "brokers/rabbitmq/rabbitcatalogue.h"
+#include "brokers/rabbitmq/rabbitaddress.h"
 
 #include "support/await.h"
 #include "support/rabbitserver.h"
@@ -26,7 +27,7 @@ private Q_SLOTS:
     void describesTheServer();
     void discoversRoles();
     void routesAsTheServerDoes();
-    void publishesGetsAndPurges();
+    void getsAndPurges();
 
 private:
     [[nodiscard]] ManagementSettings settings() const
@@ -104,9 +105,10 @@ void RabbitLiveManagementTest::routesAsTheServerDoes()
                                                 {u"shop"_s, u"order.paid.late"_s, {"2"}},
                                                 {u"shop"_s, u"other"_s, {"3"}},
                                                 {u"legacy"_s, u"other"_s, {"4"}}};
+    AmqpPublisher publisher(amqpSettingsOf(m_server->endpoint()));
     for (const Publication &each : publications) {
         const Route route = topology->route(each.exchange, each.routingKey, each.message.headers);
-        QCOMPARE(await(m_api->publish(each)).has_value(), !route.goesNowhere());
+        QCOMPARE(await(publisher.publish(each)).has_value(), !route.goesNowhere());
         QStringList reached;
         for (const QString &queue : {u"eu"_s, u"orders"_s, u"unrouted"_s}) {
             if (!m_server->take(queue).empty())
@@ -116,7 +118,7 @@ void RabbitLiveManagementTest::routesAsTheServerDoes()
     }
 }
 
-void RabbitLiveManagementTest::publishesGetsAndPurges()
+void RabbitLiveManagementTest::getsAndPurges()
 {
     const QString name = u"a/b %2F?+ü"_s;
     m_server->declareQueue(name);
@@ -124,7 +126,8 @@ void RabbitLiveManagementTest::publishesGetsAndPurges()
                               .headers = {{u"priority"_s, u"property"_s, "3"},
                                           {u"f"_s, u"double"_s, "2"},
                                           {u"t"_s, u"table"_s, "{\"a\":[1,true,\"x\"]}"}}};
-    QVERIFY(await(m_api->publish({{}, name, message})));
+    AmqpPublisher publisher(amqpSettingsOf(m_server->endpoint()));
+    QVERIFY(await(publisher.publish({{}, name, message})));
     QCOMPARE(m_server->bodies(name), QByteArrayList{message.body});
     const auto got = await(m_api->get(name, 5));
     QVERIFY(got);
@@ -146,7 +149,6 @@ void RabbitLiveManagementTest::publishesGetsAndPurges()
     QVERIFY(await(m_api->depthSamples({u"none"_s}, 1000)).value().empty());
     QVERIFY(await(m_api->purge(name)));
     QCOMPARE(m_server->ready(name), 0);
-    QCOMPARE(await(m_api->publish({{}, u"none"_s})).error_or(Error()).code, managementcode::unroutable);
 }
 
 QTEST_GUILESS_MAIN(RabbitLiveManagementTest)

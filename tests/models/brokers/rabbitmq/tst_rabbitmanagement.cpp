@@ -85,7 +85,6 @@ private Q_SLOTS:
     void recognisesQuorumPriorities();
     void aColleaguesReadIsNoConsumer();
     void readsMessages();
-    void refusesInexactHeaders();
     void encodesNamesAndLogin();
     void readsEveryPage();
     void classifiesRefusals_data();
@@ -272,14 +271,6 @@ void RabbitManagementTest::readsMessages()
     QVERIFY(std::ranges::contains(first.message.headers, Header{u"n"_s, u"int64"_s, "7"}));
     QVERIFY(std::ranges::contains(first.message.headers, Header{u"content_type"_s, u"property"_s, "a/b"}));
     QVERIFY(!management::parseDeliveries(recorded("get").replace("/wAw", "/w==")));
-}
-
-void RabbitManagementTest::refusesInexactHeaders()
-{
-    const auto body = management::publishBody({.message = {.headers = {{u"n"_s, u"int16"_s, "7"}}}});
-    QVERIFY(!body);
-    QCOMPARE(body.error().code, managementcode::inexactHeader);
-    QCOMPARE(body.error().serverText, u"n"_s);
 }
 
 void RabbitManagementTest::encodesNamesAndLogin()
