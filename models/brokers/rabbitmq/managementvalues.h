@@ -15,7 +15,6 @@ namespace dlo::rabbitmq {
 
 struct Overview
 {
-    QString product = {};
     QString version = {};
     QString clusterName = {};
     QStringList nodes = {}; //!< those that are running; only with the monitoring tag and statistics
@@ -28,12 +27,10 @@ struct UserFacts
     QStringList tags = {}; //!< "administrator", "monitoring", "management", "policymaker", "impersonator"
 };
 
-//! A user's regular expressions on one vhost. The default exchange is matched as "amq.default".
+//! What a user may write to in one vhost, as a regular expression. The default exchange is matched as "amq.default".
 struct VhostPermissions
 {
-    QString configure = {};
     QString write = {};
-    QString read = {};
 
     //! Empty: \a pattern is not a valid expression.
     [[nodiscard]] static std::optional<bool> allows(const QString &pattern, const QString &resource);
@@ -102,7 +99,6 @@ struct QueueFacts
 
     // From the arguments and the effective policy. Empty: not set, provided that policyKnown is true.
     bool policyKnown = false;
-    QString policy = {}; //!< its name
     std::optional<std::chrono::milliseconds> consumerTimeout = std::nullopt; //!< empty: the server's (30 minutes)
     std::optional<qint64> maxLength = std::nullopt;
     std::optional<qint64> maxLengthBytes = std::nullopt;
@@ -120,7 +116,6 @@ struct QueueFacts
 
 struct Policy
 {
-    QString name = {};
     QRegularExpression pattern = {};
     QString appliesTo = {};
     qint64 priority = 0;

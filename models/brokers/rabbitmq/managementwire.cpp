@@ -200,8 +200,7 @@ QueueFacts readQueue(JsonMembers &queue)
 
                      .singleActiveConsumer
                      = settings.arguments.value("x-single-active-consumer").toBool().value_or(false),
-                     .policyKnown = policy.isObject() || policy.isArray(),
-                     .policy = queue.value("policy").toText().value_or(QString())};
+                     .policyKnown = policy.isObject() || policy.isArray()};
     applySettings(facts, settings);
     if (const JsonValue arguments = queue.value("arguments"); !facts.policyKnown)
         facts.arguments = arguments.isObject() ? arguments.raw().toByteArray() : "{}"_ba;
@@ -248,7 +247,7 @@ Result<Overview> parseOverview(const QByteArray &body)
     if (objectIn(body, "lavinmq_version", [](JsonMembers &) { return true; }))
         return fail({.kind = ErrorKind::Malformed, .code = managementcode::lavinMq});
     return objectIn(body, "rabbitmq_version", [](JsonMembers &m) {
-        Overview overview{textOf(m, "product_name"), textOf(m, "rabbitmq_version"), textOf(m, "cluster_name")};
+        Overview overview{textOf(m, "rabbitmq_version"), textOf(m, "cluster_name")};
         for (const JsonValue &listener : m.value("listeners").elements())
             overview.nodes += jsonread::textIn(JsonMembers(listener), "node");
         overview.countsMessages
@@ -301,9 +300,7 @@ Result<UserFacts> parseUser(const QByteArray &body)
 
 Result<VhostPermissions> parsePermissions(const QByteArray &body)
 {
-    return objectIn(body, "write", [](JsonMembers &m) {
-        return VhostPermissions{textOf(m, "configure"), textOf(m, "write"), textOf(m, "read")};
-    });
+    return objectIn(body, "write", [](JsonMembers &m) { return VhostPermissions{textOf(m, "write")}; });
 }
 
 Result<QStringList> parseNames(const QByteArray &body)
@@ -353,7 +350,7 @@ Result<QueueFacts> parseQueue(const QByteArray &body)
 Result<std::vector<Policy>> parsePolicies(const QByteArray &body)
 {
     auto policies = listIn(body, "pattern", [](JsonMembers &m) {
-        return Policy{textOf(m, "name"), QRegularExpression(textOf(m, "pattern")), textOf(m, "apply-to"),
+        return Policy{QRegularExpression(textOf(m, "pattern")), textOf(m, "apply-to"),
                       m.integer("priority").value_or(0), m.value("definition").raw().toByteArray()};
     });
     if (!policies)
@@ -375,7 +372,6 @@ void applyPolicies(QueueFacts &queue, const std::vector<Policy> &ofUsers,
     applySettings(queue,
                   {JsonMembers(JsonValue(arguments)), JsonMembers(JsonValue(policy.definition)),
                    JsonMembers(JsonValue(limits.definition))});
-    queue.policy = policy.name;
     queue.policyKnown = ofOperators.has_value();
 }
 

@@ -25,7 +25,6 @@ RabbitConnection::RabbitConnection(Broker *client, const BrokerEndpoint &endpoin
     , management(std::make_shared<RabbitManagement>(managementSettingsOf(endpoint, signIn)))
     , marks(endpoint.marks)
     , info(client)
-    , user(settings.user)
     , m_client(client)
     , m_catalogue(std::make_shared<RabbitCatalogue>())
 { }

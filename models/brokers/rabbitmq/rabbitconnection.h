@@ -38,7 +38,6 @@ public:
     std::optional<Error> amqpError;
     std::optional<Error> managementError;
     QVersionNumber version; //!< null: unknown
-    QString user; //!< as the broker knows it; empty if unknown (a client certificate without the management API)
 
     [[nodiscard]] bool hasAmqp() const { return !amqpError; }
     [[nodiscard]] bool hasManagement() const { return !managementError; }

@@ -204,7 +204,7 @@ QCoro::Task<Result<void>> RabbitTargets::readQueue(Connection rabbit, QString qu
 
 QCoro::Task<> RabbitTargets::readUser(Connection rabbit)
 {
-    UserFacts user{.name = rabbit->user};
+    UserFacts user{.name = rabbit->settings.user};
     std::optional<QString> pattern;
     if (rabbit->hasManagement())
         user = (co_await rabbit->management->whoami()).value_or(user);

@@ -3,7 +3,6 @@
 
 #include "brokers/rabbitmq/topology.h"
 
-#include "brokers/jsonread.h"
 #include "brokers/rabbitmq/amqpmessage.h"
 #include "brokers/rabbitmq/rabbitheaders.h"
 
@@ -100,22 +99,6 @@ bool headersMatch(const Binding &binding, const std::vector<Header> &headers)
     return !any;
 }
 
-QStringList copyKeysOf(const std::vector<Header> &headers)
-{
-    QStringList keys;
-    for (const auto name : {"CC"_L1, "BCC"_L1}) {
-        const Header *header = findHeader(headers, name);
-        if (!header || header->type != headertype::array)
-            continue;
-        const auto list = jsonread::JsonAnswer::read(header->value.value_or(QByteArray()));
-        for (const auto &element : list ? list->root().elements() : std::vector<jsonread::JsonValue>()) {
-            if (const auto key = element.toText())
-                keys += *key;
-        }
-    }
-    return keys;
-}
-
 enum class ExchangeKind : std::uint8_t
 {
     Direct,
@@ -160,9 +143,9 @@ const ExchangeFacts *Topology::exchange(const QString &name) const
     return found == m_exchanges.cend() ? nullptr : &*found;
 }
 
-Route Topology::route(const QString &exchange, const QString &key, const std::vector<Header> &headers) const
+Route Topology::route(const QString &exchange, const QString &key) const
 {
-    return routeAll(exchange, QStringList(key) + copyKeysOf(headers), headers);
+    return routeAll(exchange, {key}, {});
 }
 
 Route Topology::routeAll(const QString &exchange, const QStringList &keys, const std::vector<Header> &headers) const

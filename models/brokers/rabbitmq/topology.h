@@ -28,9 +28,9 @@ public:
     Topology(const QStringList &queues, const std::vector<ExchangeFacts> &exchanges,
              const std::vector<Binding> &bindings);
 
-    //! "" is the default exchange. \a headers are matched by headers exchanges; CC and BCC among them add routing keys.
-    [[nodiscard]] Route route(const QString &exchange, const QString &key,
-                              const std::vector<Header> &headers = {}) const;
+    //! Of a message without headers. "" is the default exchange.
+    [[nodiscard]] Route route(const QString &exchange, const QString &key) const;
+    //! \a keys include those of CC and BCC. \a headers are matched by headers exchanges.
     [[nodiscard]] Route routeAll(const QString &exchange, const QStringList &keys,
                                  const std::vector<Header> &headers) const;
     //! Where a message may go whose headers are unknown and whose key matches the topic pattern \a keys.

@@ -107,7 +107,7 @@ void RabbitLiveManagementTest::routesAsTheServerDoes()
                                                 {u"legacy"_s, u"other"_s, {"4"}}};
     AmqpPublisher publisher(amqpSettingsOf(m_server->endpoint()));
     for (const Publication &each : publications) {
-        const Route route = topology->route(each.exchange, each.routingKey, each.message.headers);
+        const Route route = topology->routeAll(each.exchange, {each.routingKey}, each.message.headers);
         QCOMPARE(await(publisher.publish(each)).has_value(), !route.goesNowhere());
         QStringList reached;
         for (const QString &queue : {u"eu"_s, u"orders"_s, u"unrouted"_s}) {

@@ -40,7 +40,7 @@ private Q_SLOTS:
     {
         m_endpoint = {.url = QUrl(u"amqp://h/shop"_s)};
         m_responses = {.amqp = ServerFacts{u"4.0.5"_s, u"rabbit@a"_s},
-                       .overview = Overview{u"RabbitMQ"_s, u"4.0.5"_s, u"rabbit@a"_s},
+                       .overview = Overview{u"4.0.5"_s, u"rabbit@a"_s},
                        .vhosts = QStringList{u"shop"_s, u"/"_s}};
     }
 

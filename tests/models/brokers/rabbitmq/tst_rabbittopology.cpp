@@ -107,8 +107,7 @@ void RabbitTopologyTest::followsExchanges()
     QCOMPARE(topology.route(u"gone"_s, u"one"_s), Route());
     QCOMPARE(topology.route({}, u"b"_s), Route{{u"b"_s}});
     QVERIFY(topology.route({}, u"one"_s).goesNowhere());
-    const std::vector<Header> copies{{u"BCC"_s, u"array"_s, "[\"two\"]"}};
-    QCOMPARE(topology.route(u"in"_s, u"one"_s, copies).queues, QStringList({u"a"_s, u"b"_s}));
+    QCOMPARE(topology.routeAll(u"in"_s, {u"one"_s, u"two"_s}, {}).queues, QStringList({u"a"_s, u"b"_s}));
     QCOMPARE(topology.soleQueue(u"in"_s, u"one"_s), u"a"_s);
     QCOMPARE(topology.soleQueue(u"in"_s, u"h"_s), QString());
     QVERIFY(
@@ -130,8 +129,9 @@ void RabbitTopologyTest::matchesHeaders()
     const Topology topology({}, {{.name = u"h"_s, .type = u"headers"_s}}, bindings);
     const Header zone{u"zone"_s, u"string"_s, "eu"};
     const Header tier{u"tier"_s, u"int32"_s, "2"};
-    const auto reached
-        = [&](const std::vector<Header> &headers) { return topology.route(u"h"_s, {}, headers).queues.join(u' '); };
+    const auto reached = [&](const std::vector<Header> &headers) {
+        return topology.routeAll(u"h"_s, {QString()}, headers).queues.join(u' ');
+    };
     QCOMPARE(reached({}), QString());
     QCOMPARE(reached({zone, {u"tier"_s, u"string"_s, "2"}}), u"any"_s);
     QCOMPARE(reached({zone, tier}), u"all any"_s);
