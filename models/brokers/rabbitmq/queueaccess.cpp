@@ -646,4 +646,21 @@ std::vector<std::shared_ptr<QueueAccess>> QueueAccesses::all() const
     return accesses;
 }
 
+QCoro::Task<Unreleased> QueueAccesses::giveBack()
+{
+    std::vector<QCoro::Task<>> endings;
+    for (const auto &access : all())
+        endings.push_back(access->giveBack());
+    for (auto &ending : endings)
+        co_await std::move(ending);
+    co_return Unreleased(); // a broker that loses the connection takes everything back
+}
+
+void QueueAccesses::close()
+{
+    m_context->close();
+    for (const auto &access : all())
+        access->close();
+}
+
 } // namespace dlo::rabbitmq

@@ -129,17 +129,21 @@ private:
     bool m_awaitedStatistics = false;
 };
 
-//! The QueueAccess of each queue of a connection.
+//! The QueueAccess of each queue of a connection, which its readers and leases share. GUI thread.
 class QueueAccesses
 {
 public:
-    explicit QueueAccesses(std::shared_ptr<PassContext> context)
-        : m_context(std::move(context))
+    explicit QueueAccesses(std::shared_ptr<PassServices> services)
+        : m_context(std::make_shared<PassContext>(std::move(services)))
     { }
 
     [[nodiscard]] const std::shared_ptr<PassContext> &context() const { return m_context; }
     [[nodiscard]] std::shared_ptr<QueueAccess> of(const QString &queue);
     [[nodiscard]] std::vector<std::shared_ptr<QueueAccess>> all() const;
+    //! Ends every pass, after renewing the messages that would not survive it.
+    QCoro::Task<Unreleased> giveBack();
+    //! Pending and later calls are Cancelled at once. The caller keeps this object alive.
+    void close();
 
 private:
     std::shared_ptr<PassContext> m_context;

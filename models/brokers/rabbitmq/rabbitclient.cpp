@@ -13,6 +13,7 @@
 #include "brokers/rabbitmq/rabbitletter.h"
 #include "brokers/rabbitmq/rabbitprobe.h"
 #include "brokers/rabbitmq/rabbitprogressreader.h"
+#include "brokers/rabbitmq/rabbitreader.h"
 #include "brokers/rabbitmq/rabbitsender.h"
 #include "brokers/rabbitmq/rabbitpreview.h"
 #include "base/core/errorcode.h"
@@ -51,7 +52,7 @@ RabbitClient::RabbitClient(const BrokerEndpoint &endpoint, QObject *parent)
     : Broker(parent)
     , m_endpoint(endpoint)
     , m_rabbit(std::make_shared<RabbitConnection>(this, endpoint))
-    , m_passes(std::make_shared<RabbitPasses>(m_rabbit))
+    , m_queues(std::make_shared<QueueAccesses>(passServicesOf(m_rabbit)))
     , m_probeApi(std::make_shared<RabbitManagement>(managementSettingsOf(endpoint, m_rabbit->signIn)))
 {
     m_guard
@@ -75,7 +76,7 @@ RabbitClient::~RabbitClient()
 
 void RabbitClient::close()
 {
-    m_passes->close();
+    m_queues->close();
     m_rabbit->close();
     m_probeApi->close();
 }
@@ -187,7 +188,7 @@ std::shared_ptr<ProgressReader> RabbitClient::progressReader()
 
 std::shared_ptr<FailureFinder> RabbitClient::failureFinder()
 {
-    return std::make_shared<RabbitFailureFinder>(*this, m_rabbit, m_passes->queues());
+    return std::make_shared<RabbitFailureFinder>(*this, m_rabbit, m_queues);
 }
 
 //! In AMQP an empty name means the channel's last queue.
@@ -202,7 +203,8 @@ Result<QString> RabbitClient::canonicalName(const QString &queue) const
 
 std::shared_ptr<LetterReader> RabbitClient::read(LetterQuery query, [[maybe_unused]] ReadAhead ahead)
 {
-    return m_passes->read(std::move(query), std::bind_front(&RabbitCatalogue::cachedQueue, m_rabbit->catalogue()));
+    return makeRabbitReader(m_queues, std::move(query),
+                            std::bind_front(&RabbitCatalogue::cachedQueue, m_rabbit->catalogue()));
 }
 
 //! A delivery has everything, and another one would count against the delivery limit.
@@ -228,7 +230,7 @@ QCoro::Task<Result<void>> RabbitClient::accepts(Destination to, [[maybe_unused]]
 
 std::shared_ptr<ActionPreview> RabbitClient::preview()
 {
-    return std::make_shared<RabbitPreview>(m_rabbit, m_passes->queues());
+    return std::make_shared<RabbitPreview>(m_rabbit, m_queues);
 }
 
 Identity RabbitClient::identityOf(const LetterKey &key) const
@@ -248,7 +250,7 @@ std::optional<Broker::Twins> RabbitClient::twinsOf(const LetterKey &key) const
 QCoro::Task<Result<PurgeReceipt>> RabbitClient::purge(QString queue, std::optional<QString> group)
 {
     const auto rabbit = m_rabbit;
-    const auto passes = m_passes;
+    const auto accesses = m_queues;
     const bool isMarked = deadLetterMarks().contains(queue);
     if (group && group->isEmpty())
         co_return fail(adapter::rejected(ErrorCode::EmptyName));
@@ -263,7 +265,7 @@ QCoro::Task<Result<PurgeReceipt>> RabbitClient::purge(QString queue, std::option
         co_return fail(facts.error());
     if (facts->type == QueueType::Stream)
         co_return fail(adapter::rejected(clienterror::streamPurge));
-    co_await passes->giveBack(queue);
+    co_await accesses->of(queue)->giveBack(); // a purge skips held messages
     if (!isMarked) {
         // The API's count lags, so it is only the fallback.
         const auto counts = co_await rabbit->counts(queue);
@@ -315,12 +317,6 @@ Broker::PayloadCheck RabbitClient::payloadCheck() const
             return Refusal{.code = codeName(ErrorCode::TooLarge), .offset = mostBytes};
         return std::nullopt;
     };
-}
-
-QCoro::Task<Unreleased> RabbitClient::giveBack()
-{
-    const auto passes = m_passes;
-    co_return co_await passes->giveBack();
 }
 
 } // namespace dlo::rabbitmq

@@ -6,7 +6,7 @@
 #include "brokers/broker.h"
 #include "brokers/identityguard.h"
 #include "brokers/rabbitmq/rabbitconnection.h"
-#include "brokers/rabbitmq/rabbitpasses.h"
+#include "brokers/rabbitmq/rabbitlease.h"
 #include "brokers/throttledbroker.h"
 
 namespace dlo::rabbitmq {
@@ -41,7 +41,7 @@ public:
     QCoro::Task<Result<PushReceipt>> push(PushItem item) override;
     QCoro::Task<Result<void>> accepts(Destination to, qsizetype bytes) override;
     [[nodiscard]] std::shared_ptr<ActionPreview> preview() override;
-    [[nodiscard]] std::shared_ptr<Lease> lease() override { return m_passes->lease(); }
+    [[nodiscard]] std::shared_ptr<Lease> lease() override { return makeRabbitLease(m_queues); }
     [[nodiscard]] Identity identityOf(const LetterKey &key) const override;
     [[nodiscard]] std::optional<Twins> twinsOf(const LetterKey &key) const override;
     //! Messages that a consumer holds stay. Streams are refused.
@@ -49,7 +49,7 @@ public:
     QCoro::Task<Result<std::vector<DepthReading>>> depth() override;
     [[nodiscard]] Permission addressable(const DeadLetter &letter) const override;
     [[nodiscard]] PayloadCheck payloadCheck() const override;
-    QCoro::Task<Unreleased> giveBack() override;
+    QCoro::Task<Unreleased> giveBack() override { return m_queues->giveBack(); }
     void close() override;
 
     [[nodiscard]] Purger *purger() override { return this; }
@@ -59,7 +59,7 @@ private:
     const BrokerEndpoint m_endpoint;
     //! A coroutine works on copies of these pointers, because the client may be destroyed while it waits.
     const std::shared_ptr<RabbitConnection> m_rabbit;
-    const std::shared_ptr<RabbitPasses> m_passes;
+    const std::shared_ptr<QueueAccesses> m_queues;
     const std::shared_ptr<RabbitManagement> m_probeApi; //!< reads the identity, so it has no guard
     std::shared_ptr<IdentityGuard> m_guard;
 };

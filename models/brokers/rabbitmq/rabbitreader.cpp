@@ -300,7 +300,8 @@ private:
 std::shared_ptr<LetterReader> makeRabbitReader(std::shared_ptr<QueueAccesses> queues, LetterQuery query,
                                                QueueLookup lookUp)
 {
-    return std::make_shared<RabbitReader>(std::move(queues), std::move(query), std::move(lookUp));
+    auto reader = std::make_shared<RabbitReader>(std::move(queues), std::move(query), lookUp);
+    return withLiveSources(std::move(reader), std::move(lookUp));
 }
 
 } // namespace dlo::rabbitmq

@@ -9,7 +9,7 @@
 
 namespace dlo::rabbitmq {
 
-//! Serves the pages of a queue from a snapshot, and those of a stream by offset. \a lookUp serves the prefilter.
+//! Serves the pages of a queue from a snapshot, and those of a stream by offset. \a lookUp finds live sources.
 [[nodiscard]] std::shared_ptr<LetterReader> makeRabbitReader(std::shared_ptr<QueueAccesses> queues, LetterQuery query,
                                                              QueueLookup lookUp);
 

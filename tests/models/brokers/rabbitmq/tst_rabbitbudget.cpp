@@ -6,7 +6,7 @@
 
 #include "brokers/rabbitmq/passerrors.h"
 #include "brokers/rabbitmq/passrules.h"
-#include "brokers/rabbitmq/rabbitpasses.h"
+#include "brokers/rabbitmq/rabbitreader.h"
 
 #include <QTemporaryDir>
 #include <QTest>
@@ -28,8 +28,10 @@ class TestRabbitBudget : public QObject
     {
         m_queue->store = std::make_shared<DeliveryStore>(m_folders->filePath(u"%1/journal"_s.arg(folder)),
                                                          std::make_shared<QString>(u"broker"_s));
-        RabbitPasses passes(m_queue);
-        return readWhole(passes.read({.queue = u"dlq"_s, .whateverItDoes = true}));
+        const auto queues = std::make_shared<QueueAccesses>(m_queue);
+        auto page = readWhole(makeRabbitReader(queues, {.queue = u"dlq"_s, .whateverItDoes = true}, {}));
+        queues->close();
+        return page;
     }
     [[nodiscard]] int highestCount() const
     {

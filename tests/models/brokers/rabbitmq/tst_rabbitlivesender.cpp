@@ -314,8 +314,8 @@ private Q_SLOTS:
         connectBroker();
         const auto rabbit = std::make_shared<RabbitConnection>(m_broker.get(), m_server->endpoint());
         rabbit->setPorts(std::nullopt, Error());
-        const RabbitPasses passes(rabbit);
-        const auto check = std::make_shared<RabbitPreview>(rabbit, passes.queues());
+        const auto queues = std::make_shared<QueueAccesses>(passServicesOf(rabbit));
+        const auto check = std::make_shared<RabbitPreview>(rabbit, queues);
         const PushItem item{.to = {.queue = u"work"_s}, .payload = "1"};
         QVERIFY(await(check->addPush({item})));
         check->addRemoval(u"work"_s);
@@ -347,4 +347,4 @@ private Q_SLOTS:
 QTEST_GUILESS_MAIN(TestRabbitLiveSender)
 #include "tst_rabbitlivesender.moc"
 #include "brokers/rabbitmq/rabbitpreview.h"
-#include "brokers/rabbitmq/rabbitpasses.h"
+#include "brokers/rabbitmq/queueaccess.h"

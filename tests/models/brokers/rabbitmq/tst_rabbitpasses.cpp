@@ -6,7 +6,8 @@
 
 #include "brokers/rabbitmq/passerrors.h"
 #include "brokers/rabbitmq/passrules.h"
-#include "brokers/rabbitmq/rabbitpasses.h"
+#include "brokers/rabbitmq/rabbitlease.h"
+#include "brokers/rabbitmq/rabbitreader.h"
 #include "brokers/rabbitmq/passfilter.h"
 #include "support/scanning.h"
 
@@ -24,16 +25,18 @@ class TestRabbitPasses : public QObject
     Q_OBJECT
 
     std::shared_ptr<QueueModel> m_queue;
-    std::unique_ptr<RabbitPasses> m_passes;
+    std::shared_ptr<QueueAccesses> m_passes;
+
+    std::shared_ptr<LetterReader> newReader(const LetterQuery &query) { return makeRabbitReader(m_passes, query, {}); }
 
     Result<LetterPage> read(bool anyway = false)
     {
-        return readWhole(m_passes->read({.queue = u"dlq"_s, .whateverItDoes = anyway}));
+        return readWhole(newReader({.queue = u"dlq"_s, .whateverItDoes = anyway}));
     }
     std::vector<DeadLetter> letters() { return read().value_or(LetterPage()).letters; }
     DlqScan search(const DlqScan::Filter &filter)
     {
-        return {[this](const LetterQuery &query, ReadAhead) { return m_passes->read(query); },
+        return {[this](const LetterQuery &query, ReadAhead) { return newReader(query); },
                 {.query = {.queue = u"dlq"_s}, .filter = filter}};
     }
     void giveBack() { await(m_passes->giveBack()); }
@@ -42,13 +45,14 @@ private Q_SLOTS:
     void init()
     {
         m_queue = std::make_shared<QueueModel>();
-        m_passes = std::make_unique<RabbitPasses>(m_queue);
+        m_passes = std::make_shared<QueueAccesses>(m_queue);
     }
 
     void cleanup()
     {
         giveBack();
         QVERIFY(m_queue->held.empty());
+        m_passes->close();
         m_passes.reset();
     }
 
@@ -148,7 +152,7 @@ private Q_SLOTS:
     {
         m_queue->fill(300);
         const DeadLetter first = letters().front();
-        const auto lease = m_passes->lease();
+        const auto lease = makeRabbitLease(m_passes);
         auto before = search(payloadFilter("299"));
         QVERIFY(await(before.nextEntries()));
         QCOMPARE(await(lease->reserve(first)), Reservation::Held);
@@ -205,7 +209,7 @@ private Q_SLOTS:
         m_queue->fill(30);
         const auto last = letters().back();
         for (int i = 0; i < 50; ++i) {
-            const auto lease = m_passes->lease();
+            const auto lease = makeRabbitLease(m_passes);
             QCOMPARE(await(lease->reserve(last)), Reservation::Held);
             m_queue->cutConnection();
         }
@@ -250,7 +254,7 @@ private Q_SLOTS:
         m_queue->noAmqp = Error{.code = u"no-port"_s};
         const auto overHttp = letters();
         QCOMPARE(bodiesOf(overHttp), m_queue->bodies());
-        QCOMPARE(codeOf(settled(*m_passes->lease(), overHttp.at(0))), u"no-port"_s);
+        QCOMPARE(codeOf(settled(*makeRabbitLease(m_passes), overHttp.at(0))), u"no-port"_s);
     }
 
     void statisticsFromTheMiddleOfAReadDoNotProveItSafe()
@@ -388,7 +392,7 @@ private Q_SLOTS:
     {
         m_queue->fill(2000);
         const auto all = letters();
-        const auto lease = m_passes->lease();
+        const auto lease = makeRabbitLease(m_passes);
         for (size_t first = 0; first < all.size(); first += 64) {
             std::vector<QCoro::Task<Result<RemoveReceipt>>> window;
             for (size_t i = first; i < std::min(first + 64, all.size()); i += 2)
@@ -412,7 +416,7 @@ private Q_SLOTS:
         const auto all = letters();
         for (auto &stored : m_queue->ready)
             stored.count = limit;
-        QCOMPARE(settled(*m_passes->lease(), all.at(2)), RemoveStatus::Removed);
+        QCOMPARE(settled(*makeRabbitLease(m_passes), all.at(2)), RemoveStatus::Removed);
         giveBack();
         QCOMPARE(inAnyOrder(m_queue->bodies()), (QByteArrayList{"0", "1", "3", "4"}));
         QVERIFY(m_queue->log->entries.empty());
@@ -422,14 +426,14 @@ private Q_SLOTS:
     {
         m_queue->ready = {{"x"}, {"x"}, {"x"}};
         const auto all = letters();
-        const auto lease = m_passes->lease();
+        const auto lease = makeRabbitLease(m_passes);
         QCOMPARE(await(lease->reserve(all.at(0))), Reservation::Held);
-        QCOMPARE(codeOf(await(m_passes->lease()->reserve(all.at(0)))), u"held-by-another"_s);
+        QCOMPARE(codeOf(await(makeRabbitLease(m_passes)->reserve(all.at(0)))), u"held-by-another"_s);
         lease->release(all.at(0));
         QCOMPARE(settled(*lease, all.at(0)), RemoveStatus::Removed);
         QCOMPARE(m_queue->passes, 2);
         giveBack();
-        QCOMPARE(settled(*m_passes->lease(), all.at(0)), RemoveStatus::Gone);
+        QCOMPARE(settled(*makeRabbitLease(m_passes), all.at(0)), RemoveStatus::Gone);
         QCOMPARE(m_queue->ready.size(), 2U);
         // Listed again, the same row id means another message.
         m_queue->ready.push_back({"x"});
@@ -442,7 +446,7 @@ private Q_SLOTS:
         m_queue->ready = {{"x"}, {"a"}, {"x"}, {"b"}, {"x"}, {"c"}, {"x"}};
         const auto all = letters();
         for (const auto &[row, left] : {std::pair(2U, "xabxcx"), {4U, "xabcx"}, {6U, "xabc"}}) {
-            QCOMPARE(settled(*m_passes->lease(), all.at(row)), RemoveStatus::Removed);
+            QCOMPARE(settled(*makeRabbitLease(m_passes), all.at(row)), RemoveStatus::Removed);
             giveBack();
             QCOMPARE(m_queue->bodies().join(), left);
         }
@@ -459,7 +463,7 @@ private Q_SLOTS:
     {
         m_queue->settings.type = QueueType::Classic;
         m_queue->fill(1);
-        QCOMPARE(settled(*m_passes->lease(), letters().at(0)), RemoveStatus::Removed);
+        QCOMPARE(settled(*makeRabbitLease(m_passes), letters().at(0)), RemoveStatus::Removed);
         m_queue->consumers = m_queue->heldByOthers = 1;
         QCOMPARE(read().value().unseen, 1);
     }
@@ -470,10 +474,10 @@ private Q_SLOTS:
         const auto first = letters().at(0);
         m_queue->ready.pop_front();
         m_queue->heldByOthers = 1;
-        QCOMPARE(codeOf(await(m_passes->lease()->reserve(first))), u"held-by-another"_s);
+        QCOMPARE(codeOf(await(makeRabbitLease(m_passes)->reserve(first))), u"held-by-another"_s);
         giveBack();
         m_queue->heldByOthers = 0;
-        QCOMPARE(await(m_passes->lease()->reserve(first)), Reservation::Gone);
+        QCOMPARE(await(makeRabbitLease(m_passes)->reserve(first)), Reservation::Gone);
     }
 
     void messagesThatAreGoneShareACount()
@@ -485,7 +489,7 @@ private Q_SLOTS:
         m_queue->countRequests = 0;
         // The others queue up while the first waits for the statistics.
         m_queue->onFacts = [this, polls = 0](QueueFacts &) mutable { m_queue->heldByOthers = ++polls < 4 ? 1 : 0; };
-        const auto lease = m_passes->lease();
+        const auto lease = makeRabbitLease(m_passes);
         std::vector<QCoro::Task<Result<Reservation>>> waiting;
         waiting.reserve(planned.size());
         for (const DeadLetter &letter : planned)
@@ -504,7 +508,7 @@ private Q_SLOTS:
         const auto first = letters().at(0);
         m_queue->ready.pop_front();
         m_queue->heldByOthers = 1;
-        const auto lease = m_passes->lease();
+        const auto lease = makeRabbitLease(m_passes);
         for (int attempt = 0; attempt < 2; ++attempt)
             QCOMPARE(codeOf(await(lease->reserve(first))), u"held-by-another"_s);
     }
@@ -519,7 +523,7 @@ private Q_SLOTS:
             if (++polls < 5)
                 facts.ready = facts.unacknowledged = 0;
         };
-        QCOMPARE(codeOf(await(m_passes->lease()->reserve(first))), u"held-by-another"_s);
+        QCOMPARE(codeOf(await(makeRabbitLease(m_passes)->reserve(first))), u"held-by-another"_s);
     }
 
     void aMessageThatReturnsDuringTheWaitIsFound()
@@ -532,7 +536,7 @@ private Q_SLOTS:
                 m_queue->ready.push_front(held);
         };
         m_queue->ready.pop_front();
-        QCOMPARE(await(m_passes->lease()->reserve(first)), Reservation::Held);
+        QCOMPARE(await(makeRabbitLease(m_passes)->reserve(first)), Reservation::Held);
     }
 
     void aSettledMessageDoesNotHideOneThatAnotherClientHolds()
@@ -541,7 +545,7 @@ private Q_SLOTS:
         const auto all = letters();
         m_queue->ready.pop_back();
         m_queue->heldByOthers = 1;
-        const auto lease = m_passes->lease();
+        const auto lease = makeRabbitLease(m_passes);
         QCOMPARE(await(lease->reserve(all.at(0))), Reservation::Held);
         std::optional<QCoro::Task<Result<RemoveReceipt>>> settling;
         m_queue->onFacts = [&](QueueFacts &) {
@@ -559,7 +563,7 @@ private Q_SLOTS:
     {
         m_queue->fill(30);
         const auto all = letters();
-        const auto lease = m_passes->lease();
+        const auto lease = makeRabbitLease(m_passes);
         QCOMPARE(settled(*lease, all.at(0)), RemoveStatus::Removed);
         QCOMPARE(await(lease->reserve(all.at(3))), Reservation::Held);
         QCOMPARE(bodiesOf(letters()), bodiesOf(all).mid(1));
@@ -572,7 +576,7 @@ private Q_SLOTS:
         m_queue->fill(30);
         m_queue->passLimits.runBytes = 0;
         const auto all = letters();
-        const auto lease = m_passes->lease();
+        const auto lease = makeRabbitLease(m_passes);
         QCOMPARE(await(lease->reserve(all.at(3))), Reservation::Held);
         const auto page = read();
         QCOMPARE(page->letters.size(), 13U);
@@ -585,7 +589,7 @@ private Q_SLOTS:
         m_queue->passLimits.idle = 1ms;
         m_queue->fill(10);
         const auto all = letters();
-        const auto lease = m_passes->lease();
+        const auto lease = makeRabbitLease(m_passes);
         QCOMPARE(settled(*lease, all.at(3)), RemoveStatus::Removed);
         QTRY_COMPARE(m_queue->ready.size(), 9U);
         QCOMPARE(settled(*lease, all.at(4)), RemoveStatus::Removed);
@@ -597,7 +601,7 @@ private Q_SLOTS:
         m_queue->fill(10);
         const auto all = letters();
         m_queue->settings.consumerTimeout = 1s;
-        const auto lease = m_passes->lease();
+        const auto lease = makeRabbitLease(m_passes);
         QCOMPARE(settled(*lease, all.at(0)), RemoveStatus::Removed);
         QCOMPARE(settled(*lease, all.at(1)), RemoveStatus::Removed);
         QTRY_COMPARE(m_queue->ready.size(), 8U);
@@ -608,7 +612,7 @@ private Q_SLOTS:
         m_queue->fill(30);
         const auto all = letters();
         m_queue->fill(300);
-        QCOMPARE(settled(*m_passes->lease(), all.at(0)), RemoveStatus::Removed);
+        QCOMPARE(settled(*makeRabbitLease(m_passes), all.at(0)), RemoveStatus::Removed);
         giveBack();
         QCOMPARE(m_queue->ready.at(28).count, 2);
         QCOMPARE(m_queue->ready.back().count, 0);
@@ -619,7 +623,7 @@ private Q_SLOTS:
         m_queue->fill(5);
         const auto all = letters();
         m_queue->settings.consumerTimeout = 2400ms;
-        const auto lease = m_passes->lease();
+        const auto lease = makeRabbitLease(m_passes);
         QCOMPARE(await(lease->reserve(all.at(1))), Reservation::Held);
         QTest::qWait(1200ms); // the deadline itself is under test
         auto next = lease->reserve(all.at(2));
@@ -633,20 +637,20 @@ private Q_SLOTS:
     {
         m_queue->fill(10);
         const auto all = letters();
-        const auto lease = m_passes->lease();
+        const auto lease = makeRabbitLease(m_passes);
         QCOMPARE(await(lease->reserve(all.at(0))), Reservation::Held);
         m_queue->cutConnection();
         QVERIFY(isLinkError(await(lease->settle(all.at(0))).error_or(closedError())));
         QVERIFY(isLinkError(await(lease->reserve(all.at(1))).error_or(closedError())));
         QCOMPARE(m_queue->passes, 2);
-        QCOMPARE(settled(*m_passes->lease(), all.at(0)), RemoveStatus::Removed);
+        QCOMPARE(settled(*makeRabbitLease(m_passes), all.at(0)), RemoveStatus::Removed);
         QVERIFY(isLinkError(await(lease->reserve(all.at(1))).error_or(closedError())));
     }
 
     void refusesAForeignRowId()
     {
-        QCOMPARE(codeOf(settled(*m_passes->lease(), {.rowId = u"17"_s})), u"cannot-be-addressed"_s);
-        QCOMPARE(codeOf(readWhole(m_passes->read({}))), passerror::needsQueue);
+        QCOMPARE(codeOf(settled(*makeRabbitLease(m_passes), {.rowId = u"17"_s})), u"cannot-be-addressed"_s);
+        QCOMPARE(codeOf(readWhole(newReader({}))), passerror::needsQueue);
     }
 };
 
