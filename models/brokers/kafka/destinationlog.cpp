@@ -3,6 +3,8 @@
 
 #include "brokers/kafka/destinationlog.h"
 
+#include "brokers/kafka/kafkacopy.h"
+
 #include <algorithm>
 
 namespace dlo::kafka {
@@ -38,7 +40,7 @@ QCoro::Task<Result<void>> DestinationLog::open()
         co_return fail(stable ? written.error() : stable.error());
     m_stable = *stable;
     m_written = *written;
-    m_isCompacted = config && config->value(QStringLiteral("cleanup.policy")).contains(u"compact");
+    m_isCompacted = config && isCompacted(*config);
     co_return {};
 }
 

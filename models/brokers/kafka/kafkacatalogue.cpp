@@ -246,9 +246,7 @@ QCoro::Task<Result<std::vector<DepthReading>>> KafkaCatalogue::depthOf(QStringLi
             m_lookupErrors.insert(topics[at], depth.error());
     }
     // One partition without a leader is that topic's problem. If no topic responds, the cluster is down.
-    const auto isOutage = [](const Result<DepthReading> &depth) {
-        return !depth && (depth.error().kind == ErrorKind::Network || depth.error().kind == ErrorKind::Timeout);
-    };
+    const auto isOutage = [](const Result<DepthReading> &depth) { return !depth && isLinkError(depth.error()); };
     if (!depths.empty() && std::ranges::all_of(depths, isOutage))
         co_return fail(depths.front().error());
     co_return readings;

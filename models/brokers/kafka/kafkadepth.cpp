@@ -6,6 +6,7 @@
 #include "base/core/job.h"
 #include "brokers/kafka/inbatches.h"
 #include "brokers/kafka/kafkaconnection.h"
+#include "brokers/kafka/kafkacopy.h"
 #include "brokers/kafka/letterwindow.h"
 #include "brokers/kafka/topiclog.h"
 #include "brokers/kafka/topicposition.h"
@@ -14,16 +15,7 @@
 #include <map>
 #include <numeric>
 
-using namespace Qt::StringLiterals;
-
 namespace dlo::kafka {
-
-// GCC 14 crashes on a coroutine that uses this type if it is in the unnamed namespace.
-struct CountedLog
-{
-    TopicLog log = {};
-    qint64 unstable = 0;
-};
 
 namespace {
 
@@ -75,14 +67,6 @@ std::vector<OffsetRange> missingFirstOpen(TopicCensus &census, const Tally &tall
     return missing;
 }
 
-QCoro::Task<Result<CountedLog>> withUnstable(std::shared_ptr<KafkaConnection> connection, Result<TopicLog> log)
-{
-    if (!log)
-        co_return fail(log.error());
-    const auto unstable = co_await countUnstable(connection, *log);
-    co_return unstable.transform([&log](qint64 count) { return CountedLog{*log, count}; });
-}
-
 QCoro::Task<Tally> currentTally(std::shared_ptr<KafkaConnection> connection, TopicLog log)
 {
     co_return co_await onWorker(tallyOf, log, connection->census.value(log.topic.name));
@@ -113,14 +97,13 @@ QCoro::Task<bool> delegateRead(std::shared_ptr<KafkaConnection> connection, std:
 }
 
 QCoro::Task<Result<DepthReading>> depthOfLog(std::shared_ptr<KafkaConnection> connection, QDeadlineTimer deadline,
-                                             Result<CountedLog> counted)
+                                             Result<TopicLog> counted)
 {
     if (!counted)
         co_return fail(counted.error());
-    const TopicLog &log = counted->log;
+    const TopicLog &log = *counted;
     const auto census = [&]() -> TopicCensus & { return connection->census[log.topic.name]; };
-    const bool isRewritten
-        = log.config.value(u"cleanup.policy"_s).contains("compact"_L1) && census().trustedUntil.hasExpired();
+    const bool isRewritten = isCompacted(log.config) && census().trustedUntil.hasExpired();
     if (isRewritten) {
         census().doubt();
         census().trustedUntil.setRemainingTime(compactionInterval);
@@ -139,7 +122,7 @@ QCoro::Task<Result<DepthReading>> depthOfLog(std::shared_ptr<KafkaConnection> co
         const bool needsFirst = !reader || (isRead && tally.unscanned > 0 && tally.unscanned < tally.candidates);
         const bool asksForFirst = !scans && needsFirst && !missing.empty() && !std::exchange(askedForFirst, true);
         if ((!scans && !asksForFirst) || deadline.hasExpired() || !census().deniedUntil.hasExpired()) {
-            DepthReading reading{.queue = log.topic.name, .depth = tally.candidates + counted->unstable};
+            DepthReading reading{.queue = log.topic.name, .depth = tally.candidates + log.unstable};
             if (missing.empty() && !census().firstOpen.isEmpty())
                 reading.oldest = std::ranges::min(census().firstOpen, {}, &std::pair<qint64, EpochMs>::second).second;
             co_return reading;
@@ -168,7 +151,7 @@ QCoro::Task<std::vector<Result<DepthReading>>> openDepths(std::shared_ptr<KafkaC
                                                           QStringList topics)
 {
     auto logs = co_await openLogs(connection, topics, Freshness::Monitoring);
-    auto counted = co_await inBatches<Result<CountedLog>>(std::move(logs), std::bind_front(&withUnstable, connection));
+    auto counted = co_await inBatches<Result<TopicLog>>(std::move(logs), std::bind_front(&countUnstable, connection));
     const qsizetype scansAtOnce = connection->depthReader() ? requestsAtOnce : 8; // each needs a client of its own
     const QDeadlineTimer deadline(connection->longestDepthScan);
     co_return co_await inBatches<Result<DepthReading>>(std::move(counted),

@@ -92,8 +92,6 @@ constexpr auto errorSentences = std::to_array<ErrorSentences>({
     {errors::noPartition, QT_TRANSLATE_NOOP("KafkaErrorText", "The partition does not exist."),
      QT_TRANSLATE_NOOP("KafkaErrorText",
                        "Choose an existing partition, or name the topic without one to partition by key.")},
-    {errors::topicExists, QT_TRANSLATE_NOOP("KafkaErrorText", "The topic already exists."),
-     QT_TRANSLATE_NOOP("KafkaErrorText", "Choose another name.")},
     {errors::unsupported, QT_TRANSLATE_NOOP("KafkaErrorText", "This broker does not support the request."),
      QT_TRANSLATE_NOOP("KafkaErrorText", "It needs a newer Kafka version.")},
     {errors::unavailable,

@@ -308,7 +308,7 @@ void KafkaPreview::checkStatedSource(const QString &topic, const Sends &sends, c
                 return !each.topic.startsWith(topic) && (group.name == failed || named.contains(each.topic));
             });
             if (other == group.offsets.end() || named.contains(topic) || isConsoleConsumer(group.name)
-                || std::ranges::contains(group.offsets, topic, &GroupOffset::topic))
+                || readsTopic(group, topic))
                 continue;
             std::ranges::copy(rows, std::back_inserter(inDoubt[other->topic]));
             break;
@@ -347,7 +347,7 @@ QStringList groupsOfTopic(const QString &topic, const std::vector<GroupInfo> &gr
 {
     QStringList names;
     for (const GroupInfo &group : groups) {
-        if (std::ranges::contains(group.offsets, topic, &GroupOffset::topic) && !isConsoleConsumer(group.name))
+        if (readsTopic(group, topic) && !isConsoleConsumer(group.name))
             names.append(group.name);
     }
     names.sort();

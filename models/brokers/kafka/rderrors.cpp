@@ -62,8 +62,6 @@ Error rdError(rd_kafka_resp_err_t code, const char *text)
         return as(ErrorKind::NotFound, errors::noTopic);
     case RD_KAFKA_RESP_ERR__UNKNOWN_PARTITION:
         return as(ErrorKind::NotFound, errors::noPartition);
-    case RD_KAFKA_RESP_ERR_TOPIC_ALREADY_EXISTS:
-        return as(ErrorKind::Conflict, errors::topicExists);
     case RD_KAFKA_RESP_ERR__UNSUPPORTED_FEATURE:
     case RD_KAFKA_RESP_ERR_UNSUPPORTED_VERSION:
         return as(ErrorKind::RouteMissing, errors::unsupported);

@@ -71,18 +71,21 @@ QCoro::Task<std::vector<Result<TopicLog>>> openLogs(std::shared_ptr<KafkaConnect
     co_return co_await inBatches<Result<TopicLog>>(std::move(logs), std::bind_front(&addOffsets, connection));
 }
 
-QCoro::Task<Result<qint64>> countUnstable(std::shared_ptr<KafkaConnection> connection, TopicLog log)
+QCoro::Task<Result<TopicLog>> countUnstable(std::shared_ptr<KafkaConnection> connection, Result<TopicLog> log)
 {
-    const auto written = co_await connection->transport->highWatermarks(log.topic.name);
+    if (!log)
+        co_return log;
+    const auto written = co_await connection->transport->highWatermarks(log->topic.name);
     if (!written)
         co_return fail(written.error());
-    if (offsetsBehind(log.partitions, *written) == 0)
-        co_return 0;
+    if (offsetsBehind(log->partitions, *written) == 0)
+        co_return log;
     // They may simply have arrived between the two requests.
-    const auto stable = co_await connection->transport->offsets(log.topic.name);
+    const auto stable = co_await connection->transport->offsets(log->topic.name);
     if (!stable)
         co_return fail(stable.error());
-    co_return offsetsBehind(*stable, *written);
+    log->unstable = offsetsBehind(*stable, *written);
+    co_return log;
 }
 
 QCoro::Task<Result<TopicLog>> awaitTransactions(std::shared_ptr<KafkaConnection> connection,

@@ -29,15 +29,15 @@ struct TopicLog
     TopicConfig config = {}; //!< empty if it may not be read
     std::vector<OffsetRange> partitions = {};
     TopicMarks marks = {};
-    qint64 unstable = 0; //!< the offsets that awaitTransactions() gave up on
+    qint64 unstable = 0; //!< offsets that were written but cannot be read until a transaction ends
     LogWitness::Era era = {};
 };
 
 //! One for each name, in order. Also brings each topic's census up to date with its ID and offsets.
 QCoro::Task<std::vector<Result<TopicLog>>> openLogs(std::shared_ptr<KafkaConnection> connection, QStringList names,
                                                     Freshness ofConfigs);
-//! The offsets that were written but cannot be read until a transaction ends.
-QCoro::Task<Result<qint64>> countUnstable(std::shared_ptr<KafkaConnection> connection, TopicLog log);
+//! Sets TopicLog::unstable without waiting.
+QCoro::Task<Result<TopicLog>> countUnstable(std::shared_ptr<KafkaConnection> connection, Result<TopicLog> log);
 //! Extends \a log to what has been written by now, and waits up to \a limit for that to become readable.
 QCoro::Task<Result<TopicLog>> awaitTransactions(std::shared_ptr<KafkaConnection> connection,
                                                 std::chrono::milliseconds limit, Result<TopicLog> log);

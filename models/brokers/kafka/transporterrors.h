@@ -41,7 +41,6 @@ inline constexpr QLatin1StringView groupDenied("kafka-group-denied"); //!< Forbi
 inline constexpr QLatin1StringView clusterDenied("kafka-cluster-denied"); //!< Forbidden
 inline constexpr QLatin1StringView noTopic("kafka-no-topic"); //!< NotFound
 inline constexpr QLatin1StringView noPartition("kafka-no-partition"); //!< NotFound
-inline constexpr QLatin1StringView topicExists("kafka-topic-exists"); //!< Conflict
 inline constexpr QLatin1StringView unsupported("kafka-unsupported"); //!< RouteMissing: the broker lacks the request
 inline constexpr QLatin1StringView unavailable("kafka-unavailable"); //!< Unavailable: no leader, too few replicas
 inline constexpr QLatin1StringView refused("kafka-refused"); //!< Rejected: any other refusal
