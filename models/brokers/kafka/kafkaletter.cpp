@@ -376,6 +376,14 @@ Result<Record> toRecord(QByteArray payload, const std::vector<Header> &rows)
     return record;
 }
 
+std::optional<std::pair<int, qint64>> sourcePositionOf(const DeadLetter &letter)
+{
+    const MessageOrigin origin = letter.origin();
+    if (origin.partition.isEmpty() || origin.position.isEmpty())
+        return std::nullopt;
+    return std::pair(origin.partition.toInt(), origin.position.toLongLong());
+}
+
 bool isHeaderRow(const Header &row)
 {
     return row.type != rowtype::record && row.type != rowtype::origin;

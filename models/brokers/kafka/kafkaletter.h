@@ -72,6 +72,8 @@ struct LetterContext
     only if keepTimestampRow asks for it. Rejected, with a code of HeaderProblem, if a row cannot be encoded. */
 [[nodiscard]] Result<Record> toRecord(QByteArray payload, const std::vector<Header> &rows);
 
+//! The partition and offset of the record that failed, if \a letter names both.
+[[nodiscard]] std::optional<std::pair<int, qint64>> sourcePositionOf(const DeadLetter &letter);
 //! False for the rows that stand for the key, the null value and the timestamp.
 [[nodiscard]] bool isHeaderRow(const Header &row);
 //! The last header of that name. Null: there is none.

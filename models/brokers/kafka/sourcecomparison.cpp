@@ -50,11 +50,10 @@ ByWriter byWriter(const std::vector<Record> &records, const LetterContext &conte
     ByWriter writers;
     for (const Record &record : records) {
         const DeadLetter letter = toLetter(record, context);
-        if (const MessageOrigin origin = letter.origin(); !origin.partition.isEmpty() && !origin.position.isEmpty()) {
+        if (const auto position = sourcePositionOf(letter)) {
             const bool hasValue = mayBeEncodedPart(record.value);
             const auto type = hasValue ? lastHeaderOf(record, failures::springTypeHeader) : std::nullopt;
-            writers[{letter.sourceQueue, letter.statedGroup, hasValue, type}].emplace(
-                std::pair(origin.partition.toInt(), origin.position.toLongLong()), record);
+            writers[{letter.sourceQueue, letter.statedGroup, hasValue, type}].emplace(*position, record);
         }
     }
     return writers;

@@ -22,14 +22,6 @@ constexpr int sampledTopics = 8;
 constexpr qint64 comparedDeadLetters = 5000; //!< read to recognise the failed records of a sample
 constexpr qsizetype sampledBytes = qsizetype(16) * 1024 * 1024; //!< of each read
 
-std::optional<std::pair<int, qint64>> sourcePositionOf(const DeadLetter &letter)
-{
-    const MessageOrigin origin = letter.origin();
-    if (origin.partition.isEmpty() || origin.position.isEmpty())
-        return std::nullopt;
-    return std::pair(origin.partition.toInt(), origin.position.toLongLong());
-}
-
 //! Up to the commit of the group that \a failed names, or else the lowest of all groups; at least up to a failure.
 std::vector<OffsetRange> passedRanges(std::vector<OffsetRange> ranges, const std::vector<GroupInfo> &groups,
                                       const std::vector<DeadLetter> &failed)

@@ -26,9 +26,8 @@ public:
 
     void add(const DeadLetter &letter, const QString &topic)
     {
-        const MessageOrigin origin = letter.origin();
-        if (origin.queue == topic && !origin.partition.isEmpty() && !origin.position.isEmpty()) {
-            m_positions.insert({origin.partition.toInt(), origin.position.toLongLong()});
+        if (const auto position = sourcePositionOf(letter); position && letter.origin().queue == topic) {
+            m_positions.insert(*position);
             return;
         }
         const Header *key = findRecordRow(letter.headers, keyRow);

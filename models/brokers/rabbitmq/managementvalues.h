@@ -25,6 +25,9 @@ struct UserFacts
 {
     QString name = {};
     QStringList tags = {}; //!< "administrator", "monitoring", "management", "policymaker", "impersonator"
+
+    //! The user may list the nodes, and the connections of other users.
+    [[nodiscard]] bool mayMonitor() const { return tags.contains(u"monitoring") || tags.contains(u"administrator"); }
 };
 
 //! What a user may write to in one vhost, as a regular expression. The default exchange is matched as "amq.default".

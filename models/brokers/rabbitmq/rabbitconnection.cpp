@@ -151,11 +151,11 @@ QCoro::Task<std::optional<bool>> RabbitConnection::observeAmqp10Clients()
         co_return std::nullopt;
     auto asking = management->whoami();
     const QStringList protocols = (co_await management->clientProtocols()).value_or(QStringList());
-    const QStringList tags = (co_await asking).value_or(UserFacts()).tags;
+    const UserFacts user = (co_await asking).value_or(UserFacts());
     if (!protocols.filter(u"AMQP 1").isEmpty())
         co_return true;
     // Other users see only their own, and without statistics the list is empty.
-    const bool seesAll = !protocols.isEmpty() && (tags.contains(u"monitoring") || tags.contains(u"administrator"));
+    const bool seesAll = !protocols.isEmpty() && user.mayMonitor();
     co_return seesAll ? std::optional(false) : std::nullopt;
 }
 

@@ -46,8 +46,7 @@ QCoro::Task<std::optional<EpochMs>> RabbitFailureFinder::startedAt()
     if (!m_api)
         co_return std::nullopt;
     // Asking without the tag would put a refusal into the server's log.
-    const QStringList tags = (co_await m_api->whoami()).value_or(UserFacts()).tags;
-    if (!tags.contains(u"monitoring") && !tags.contains(u"administrator"))
+    if (!(co_await m_api->whoami()).value_or(UserFacts()).mayMonitor())
         co_return std::nullopt;
     const auto uptime = (co_await m_api->uptime()).value_or(std::nullopt);
     // The uptime is as old as the statistics, so this is the latest time at which the node can have started. An earlier

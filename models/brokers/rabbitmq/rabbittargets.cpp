@@ -48,10 +48,9 @@ QString permissionScope(const QString &exchange, const QString &routingKey)
 
 bool Target::mayWrite(const QString &exchange, const QString &routingKey) const
 {
-    const QString resource = exchange.isEmpty() ? u"amq.default"_s : exchange;
     return !refusedExchanges.contains(exchange) && !refusedExchanges.contains(permissionScope(exchange, routingKey))
         && (!writePattern || *writePattern == ".*"_L1
-            || VhostPermissions::allows(*writePattern, resource).value_or(true));
+            || VhostPermissions::allows(*writePattern, exchange).value_or(true));
 }
 
 Result<PublishRoute> Target::routeFor(const std::vector<Header> &headers) const
@@ -216,7 +215,7 @@ QCoro::Task<> RabbitTargets::readUser(Connection rabbit)
     const bool isSame = !rabbit->hasAmqp() || user.name == rabbit->settings.user;
     m_user = {.name = isSame ? user.name : rabbit->settings.user,
               .isImpersonator = isSame && user.tags.contains("impersonator"_L1)};
-    m_seesNodes = user.tags.contains("monitoring"_L1) || user.tags.contains("administrator"_L1);
+    m_seesNodes = user.mayMonitor();
     m_writePattern = isSame ? pattern : std::nullopt;
     m_userExpiry.setRemainingTime(targetRoutesAge);
 }
