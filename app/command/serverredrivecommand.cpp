@@ -3,7 +3,6 @@
 
 #include "command/command.h"
 
-#include "brokers/ratelimitedmover.h"
 #include "command/preflightoutput.h"
 #include "command/jsonrecord.h"
 #include "command/movefollowing.h"
@@ -95,7 +94,7 @@ std::expected<MoveRequest, ExitCode> moveRequestOf(CommandContext &context, Brok
         request.destination = *destination;
     }
     const qint64 rate = typedvalue::count(arguments.value(u"rate"_s)).value_or(0);
-    if (const int highest = highestMoveRate(broker.mover()); rate > highest) {
+    if (const int highest = broker.mover() ? broker.mover()->highestRate() : 0; rate > highest) {
         const QString text = highest == 0 ? u"This broker cannot limit the rate of a server-side redrive."_s
                                           : u"This broker allows a --rate of at most %1."_s.arg(highest);
         return std::unexpected(context.out().fail(ExitCode::Refused, text, {.code = u"not-able"_s}));

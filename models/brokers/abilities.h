@@ -11,10 +11,13 @@
 #include <QHash>
 
 #include <chrono>
+#include <memory>
 
 // The optional parts of the broker contract. A broker that has one returns it from the accessor in Broker, and keeps it
 // alive as long as itself. Capabilities says whether this server and credential allow it.
 namespace dlo {
+
+class RedriveSearch;
 
 //! The broker's own redrive of one letter: Ability::Replay and ReplayElsewhere.
 class Replayer
@@ -49,6 +52,8 @@ public:
     virtual QCoro::Task<Result<std::vector<MoveTask>>> moves(QString queue) = 0;
     //! What was moved stays moved.
     virtual QCoro::Task<Result<MoveTask>> cancelMove(MoveTask task) = 0;
+    //! For MoveRequest::mostPerSecond. 0: it is ignored.
+    [[nodiscard]] virtual int highestRate() const { return 0; }
 };
 
 //! Ability::SetPolicy.
@@ -99,6 +104,9 @@ public:
     virtual QCoro::Task<Result<CopyScan>> scan(QString queue, EpochMs since) = 0;
     //! For so long after its sender has given up or died, a push may still take effect.
     virtual QCoro::Task<Result<std::chrono::milliseconds>> settleTime() = 0;
+    //! Finds the copies of other people for an action on so many \a messages, where a redrive leaves the dead letter in
+    //! place. Null: the broker shows in another way what others have redriven.
+    [[nodiscard]] virtual std::shared_ptr<RedriveSearch> searchRedrives(qsizetype /*messages*/) { return nullptr; }
 };
 
 //! An event that a consumer recorded at the broker while it processed a message.

@@ -35,6 +35,7 @@ class ProgressReader;
 class QueueDecoders;
 class QueueExpectations;
 class QueuePoller;
+class RequestThrottle;
 class RescueLog;
 class SchemaRegistry;
 class SourceHistory;
@@ -99,6 +100,8 @@ public:
     void setAcceptsReadRisks(bool accepts) { m_acceptsReadRisks = accepts; }
 
     virtual QCoro::Task<Result<std::vector<Queue>>> queues() = 0;
+    //! For a caller that is about to read every DLQ: a broker that counts by reading leaves out depths and retention.
+    virtual QCoro::Task<Result<std::vector<Queue>>> uncountedQueues() { return queues(); }
     //! Those of \a names that exist, under their canonical names. Prefer it to queues(), which may cost a request for
     //! every queue of the account.
     virtual QCoro::Task<Result<std::vector<Queue>>> queuesNamed(QStringList names);
@@ -176,6 +179,7 @@ public:
     [[nodiscard]] virtual SourceHistory *sourceHistory() { return nullptr; }
     [[nodiscard]] virtual std::shared_ptr<SchemaRegistry> schemaRegistry() { return nullptr; }
     [[nodiscard]] virtual const CurlExporter *curlExporter() const { return nullptr; }
+    [[nodiscard]] virtual RequestThrottle *throttle() { return nullptr; } //!< of its HTTP requests
 
     //! Depth per queue, and per group where that is cheap.
     virtual QCoro::Task<Result<std::vector<DepthReading>>> depth() = 0;
@@ -242,6 +246,11 @@ private:
 [[nodiscard]] inline BrokerClock clockOf(const Broker *broker)
 {
     return broker ? broker->clock() : BrokerClock();
+}
+
+[[nodiscard]] inline RequestThrottle *throttleOf(Broker *broker)
+{
+    return broker ? broker->throttle() : nullptr;
 }
 
 } // namespace dlo

@@ -25,6 +25,8 @@ public:
     [[nodiscard]] virtual bool continuesEarlier() const = 0;
     //! Empty: the log no longer has that record.
     [[nodiscard]] virtual std::optional<Handling> stateOf(int partition, qint64 offset) const = 0;
+    //! Since the read began, as far as later reads and polls have shown. The log then uses their offsets again.
+    [[nodiscard]] virtual bool mayHaveLostRecords() const = 0;
 };
 
 /*! Reads the new records of a log for a broker that can count them only by reading, so that they are downloaded once.

@@ -40,15 +40,7 @@ public:
     [[nodiscard]] virtual std::vector<Copy> candidates(const PushItem &item) const = 0;
 };
 
-//! A Broker::copyFinder() that also finds the copies of other people, where a redrive leaves the dead letter in place.
-class RedriveFinder : public CopyFinder
-{
-public:
-    //! For an action on so many \a messages. Null: the broker shows in another way what others have redriven.
-    [[nodiscard]] virtual std::shared_ptr<RedriveSearch> searchRedrives(qsizetype messages) = 0;
-};
-
-//! A broker with a RedriveFinder lists these among its own.
+//! A broker with a RedriveSearch lists these among its own.
 namespace finding {
 inline constexpr FindingType alreadyRedriven{
     .code = "already-redriven",

@@ -74,7 +74,7 @@ PriorRemoval ForeignCopies::redriveAt(EpochMs sentAt)
 QCoro::Task<ForeignCopies::SendTimes> ForeignCopies::find(QPointer<Broker> broker, std::vector<Message> messages)
 {
     SendTimes times(messages.size());
-    auto *finder = broker ? dynamic_cast<RedriveFinder *>(broker->copyFinder()) : nullptr;
+    auto *finder = broker ? broker->copyFinder() : nullptr;
     if (finder == nullptr)
         co_return times;
     if (broker != m_searchedBroker || m_searchExpiry.hasExpired())

@@ -34,7 +34,7 @@ UneditedRedrives uneditedRedrivesOf(std::span<const LetterEntry> letters, const 
 
 bool hidesForeignRedrives(Broker *broker)
 {
-    auto *finder = broker ? dynamic_cast<RedriveFinder *>(broker->copyFinder()) : nullptr;
+    auto *finder = broker ? broker->copyFinder() : nullptr;
     return finder != nullptr && finder->searchRedrives(1) != nullptr;
 }
 

@@ -4,7 +4,6 @@
 #include "redrive/redriverunner.h"
 
 #include "base/core/job.h"
-#include "brokers/throttledbroker.h"
 #include "base/core/requestthrottle.h"
 #include "journal/trash/trashencryption.h"
 #include "journal/outcometable.h"

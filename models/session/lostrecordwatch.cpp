@@ -3,7 +3,6 @@
 
 #include "session/lostrecordwatch.h"
 
-#include "brokers/logcontinuity.h"
 #include "brokers/logposition.h"
 #include "session/session.h"
 
@@ -21,7 +20,7 @@ void LostRecordWatch::noteList()
 {
     LetterLoader &loader = m_session.loader();
     const auto &queue = loader.query().queue;
-    const auto log = std::dynamic_pointer_cast<const LogContinuity>(loader.report().position);
+    const auto &log = loader.report().position;
     if (!queue || !log || loader.state() != LetterLoader::State::Complete)
         return;
     if (const auto earlier = m_logs.value(*queue); earlier && earlier->mayHaveLostRecords())

@@ -10,7 +10,7 @@
 
 namespace dlo {
 
-class LogContinuity;
+class LogPosition;
 class Session;
 
 //! Reads the shown list again, and drops cached ones, once their log has lost records. No depth need change. GUI
@@ -25,7 +25,7 @@ private:
     void dropOutdatedLists();
 
     Session &m_session;
-    QHash<QString, std::shared_ptr<const LogContinuity>> m_logs; //!< by queue, as of its latest list
+    QHash<QString, std::shared_ptr<const LogPosition>> m_logs; //!< by queue, as of its latest list
 };
 
 } // namespace dlo

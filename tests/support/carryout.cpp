@@ -53,7 +53,7 @@ struct World
         , stepsLeft(arguments.value(5).toInt())
     {
         broker.setPatience(std::chrono::milliseconds(arguments.value(4).toInt()));
-        broker.throttle().setSpeed(10 * clockTimes);
+        broker.throttle()->setSpeed(10 * clockTimes);
     }
 };
 

@@ -6,7 +6,6 @@
 #include "brokers/broker.h"
 #include "brokers/ezgh/ezghpeeker.h"
 #include "brokers/idempotentsender.h"
-#include "brokers/throttledbroker.h"
 
 namespace dlo::ezgh {
 
@@ -16,12 +15,7 @@ namespace dlo::ezgh {
     Every call that names a queue takes its name, id or URL.
 
     Where ListQueues is denied or does not exist, queues go by their ids, see UnlistedQueues. */
-class EzghClient final : public Broker,
-                         public Purger,
-                         public PolicyEditor,
-                         public CurlExporter,
-                         public IdempotentSender,
-                         public ThrottledBroker
+class EzghClient final : public Broker, public Purger, public PolicyEditor, public CurlExporter, public IdempotentSender
 {
     Q_OBJECT
 public:
@@ -34,7 +28,7 @@ public:
     void setPatience(std::chrono::milliseconds patience) { m_ezgh->link.setPatience(patience); }
     //! For tests. Members that are not set stay as they are.
     void setClock(Clock clock);
-    [[nodiscard]] RequestThrottle &throttle() override { return m_ezgh->link.http().throttle(); }
+    [[nodiscard]] RequestThrottle *throttle() override { return &m_ezgh->link.http().throttle(); }
 
     QCoro::Task<Result<BrokerInfo>> probe() override;
     [[nodiscard]] const BrokerInfo &info() const override { return m_ezgh->info.get(); }

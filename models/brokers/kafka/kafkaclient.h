@@ -7,7 +7,6 @@
 #include "brokers/kafka/kafkaconnection.h"
 #include "brokers/kafka/sourcesampler.h"
 #include "brokers/kafka/topichistory.h"
-#include "brokers/uncountedqueuelister.h"
 
 namespace dlo::kafka {
 
@@ -16,7 +15,7 @@ class KafkaCatalogue;
 /*! One Kafka cluster. Of a letter: Address::queue is the dead-letter topic and Address::partitionId its partition
    there, sourceQueue and Address::partition are where it failed, and rowId is a RowId. BrokerInfo::identity is the
    cluster ID. */
-class KafkaClient final : public Broker, public Reopener, public UncountedQueueLister
+class KafkaClient final : public Broker, public Reopener
 {
     Q_OBJECT
 public:

@@ -161,7 +161,7 @@ QCoro::Task<Result<std::chrono::milliseconds>> settleTimeOf(std::shared_ptr<Kafk
     co_return std::chrono::milliseconds(cluster->brokers.size() == 1 ? 3s : 45s);
 }
 
-class KafkaCopyFinder final : public RedriveFinder
+class KafkaCopyFinder final : public CopyFinder
 {
 public:
     explicit KafkaCopyFinder(std::shared_ptr<KafkaConnection> kafka)

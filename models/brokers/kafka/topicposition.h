@@ -5,13 +5,12 @@
 
 #include "brokers/kafka/topiccensus.h"
 #include "brokers/kafka/topiclog.h"
-#include "brokers/logcontinuity.h"
 #include "brokers/logposition.h"
 
 namespace dlo::kafka {
 
 //! Its token has the topic's ID, its end offsets, the last records that were seen, and its census.
-class TopicPosition final : public LogPosition, public LogContinuity
+class TopicPosition final : public LogPosition
 {
 public:
     TopicPosition(TopicLog log, std::vector<LastSeen> seen, TopicCensus census, bool continuesEarlier);

@@ -13,7 +13,6 @@
 #include "brokers/queen/queenpopper.h"
 #include "brokers/queen/queenpusher.h"
 #include "brokers/queen/queensampler.h"
-#include "brokers/throttledbroker.h"
 #include "base/core/turns.h"
 
 namespace dlo::queen {
@@ -25,8 +24,7 @@ class QueenClient final : public Broker,
                           public Purger,
                           public TraceSource,
                           public CurlExporter,
-                          public StoredPayloads,
-                          public ThrottledBroker
+                          public StoredPayloads
 {
     Q_OBJECT
 public:
@@ -38,7 +36,7 @@ public:
 
     //! See QueenLink::setPatience().
     void setPatience(std::chrono::milliseconds patience) { m_link.setPatience(patience); }
-    [[nodiscard]] RequestThrottle &throttle() override { return m_link.http().throttle(); }
+    [[nodiscard]] RequestThrottle *throttle() override { return &m_link.http().throttle(); }
 
     QCoro::Task<Result<BrokerInfo>> probe() override;
     [[nodiscard]] const BrokerInfo &info() const override { return m_link.info(); }

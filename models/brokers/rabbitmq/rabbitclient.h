@@ -7,14 +7,13 @@
 #include "brokers/identityguard.h"
 #include "brokers/rabbitmq/rabbitconnection.h"
 #include "brokers/rabbitmq/rabbitlease.h"
-#include "brokers/throttledbroker.h"
 
 namespace dlo::rabbitmq {
 
 /*! One vhost of a RabbitMQ broker: AMQP 0-9-1 for messages, the management API for everything else. Of a letter:
     Address::queue is the DLQ, sourceQueue the queue that rejected it, rowId a RowId, and
    transactionId the ID of the redrive that last sent it. */
-class RabbitClient final : public Broker, public Purger, public ThrottledBroker
+class RabbitClient final : public Broker, public Purger
 {
     Q_OBJECT
 public:
@@ -23,7 +22,7 @@ public:
 
     //! Checks the files and the proxy setting. Error Tls "tls-file" or Rejected "bad-proxy".
     [[nodiscard]] Result<void> setTls(const TlsOptions &options);
-    [[nodiscard]] RequestThrottle &throttle() override { return m_rabbit->management->http().throttle(); }
+    [[nodiscard]] RequestThrottle *throttle() override { return &m_rabbit->management->http().throttle(); }
 
     //! Tries both ports at once. With only one, BrokerInfo::limitations says what is missing.
     QCoro::Task<Result<BrokerInfo>> probe() override;

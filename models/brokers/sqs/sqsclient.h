@@ -6,7 +6,6 @@
 #include "brokers/broker.h"
 #include "brokers/queuepoller.h"
 #include "brokers/sqs/sqsconnection.h"
-#include "brokers/throttledbroker.h"
 
 namespace dlo::sqs {
 
@@ -15,12 +14,7 @@ namespace dlo::sqs {
    the MessageId, transactionId the deduplication id, retries the receive count, which each look at it raises.
 
     Reading is a receive, see SqsHold; removing is one too. */
-class SqsClient final : public Broker,
-                        public Purger,
-                        public PolicyEditor,
-                        public CurlExporter,
-                        public QueuePoller,
-                        public ThrottledBroker
+class SqsClient final : public Broker, public Purger, public PolicyEditor, public CurlExporter, public QueuePoller
 {
     Q_OBJECT
 public:
@@ -31,7 +25,7 @@ public:
     //! Error Tls ("tls-file").
     [[nodiscard]] Result<void> setTls(const TlsOptions &options);
     void setPatience(const Patience &patience) { m_sqs->link->setPatience(patience); }
-    [[nodiscard]] RequestThrottle &throttle() override { return m_sqs->link->http().throttle(); }
+    [[nodiscard]] RequestThrottle *throttle() override { return &m_sqs->link->http().throttle(); }
     //! Letters of one page at most.
     void setPageRows(qint64 rows) { m_pageRows = rows; }
 

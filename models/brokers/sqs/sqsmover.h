@@ -3,13 +3,13 @@
 
 #pragma once
 
-#include "brokers/ratelimitedmover.h"
+#include "brokers/abilities.h"
 #include "brokers/sqs/sqsconnection.h"
 
 namespace dlo::sqs {
 
 //! Message move tasks (brokers-http.md section 2.6). Made by std::make_shared, so that a pending call keeps it alive.
-class SqsMover final : public RateLimitedMover, public std::enable_shared_from_this<SqsMover>
+class SqsMover final : public QueueMover, public std::enable_shared_from_this<SqsMover>
 {
 public:
     explicit SqsMover(std::shared_ptr<SqsConnection> connection)

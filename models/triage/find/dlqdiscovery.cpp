@@ -3,7 +3,7 @@
 
 #include "triage/find/dlqdiscovery.h"
 
-#include "brokers/uncountedqueuelister.h"
+#include "brokers/broker.h"
 #include "monitoring/depth/depthsurvey.h"
 
 #include <algorithm>
@@ -44,7 +44,7 @@ QCoro::Task<> DlqDiscovery::list()
     const auto isCurrent = [self = QPointer(this), generation = m_generation] {
         return self && self->m_generation == generation && self->m_source.client;
     };
-    auto queues = co_await queuesToScan(m_source.client);
+    auto queues = co_await m_source.client->uncountedQueues();
     if (!isCurrent())
         co_return;
     if (queues && std::ranges::any_of(*queues, &Queue::isRoleUncertain)) {

@@ -156,7 +156,7 @@ void TestQueenFaults::faults()
         const auto letter = practice.letter();
         QCOMPARE(letter.transactionId, u"t-1"_s);
         const auto messages = practice.broker.messages(u"faults"_s).size();
-        practice.client->throttle().setPatience({});
+        practice.client->throttle()->setPatience({});
         practice.broker.arm(fault, 1, 50);
         std::optional<Error> error;
         const auto got = carryOut(practice, call, letter, error);

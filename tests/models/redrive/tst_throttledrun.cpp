@@ -5,7 +5,6 @@
 #include "runnerfixture.h"
 
 #include "brokers/identityguard.h"
-#include "brokers/throttledbroker.h"
 #include "base/core/requestthrottle.h"
 
 #include <QTest>

@@ -29,7 +29,7 @@ public:
                                                                      .credential = std::move(credential),
                                                                      .options = options},
                                                       *routes);
-        m_client->throttle().setPatience({}); // or a repeated request would take the next response
+        m_client->throttle()->setPatience({}); // or a repeated request would take the next response
         m_client->setClock(
             {.now = [now = m_now] { return *now; },
              .wait = [now = m_now](std::chrono::milliseconds duration) { return waited(now, duration); }});

@@ -279,8 +279,8 @@ void TestEzghClient::tooMuch()
     QFETCH(const QByteArray, body);
     QFETCH(const bool, isWaitedOut);
     ScriptedEzgh ezgh;
-    ezgh.client().throttle().setSpeed(50);
-    ezgh.client().throttle().setPatience(1h);
+    ezgh.client().throttle()->setSpeed(50);
+    ezgh.client().throttle()->setPatience(1h);
     ezgh.probed().thenBytes(body, "429 X").then(u"peek"_s);
     QCOMPARE(await(ezgh.client().letters({.queue = u"dead"_s}, {})).has_value(), isWaitedOut);
     QCOMPARE(ezgh.asked().size(), isWaitedOut ? 2 : 1);

@@ -127,7 +127,7 @@ void TestEzghFaults::faults()
         : call == Call::Policy                    ? "PATCH"
         : call == Call::Remove                    ? "DELETE"
                                                   : "POST";
-    practice.client->throttle().setSpeed(50);
+    practice.client->throttle()->setSpeed(50);
     practice.broker.arm(fault, 1, 20, verb);
     QCOMPARE(carryOut(practice, call, letter), expected);
     practice.broker.clearFaults();

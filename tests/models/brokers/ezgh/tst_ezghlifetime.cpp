@@ -166,11 +166,11 @@ void TestEzghLifetime::closeEndsTheWaitForAPeek()
 {
     ScriptedEzgh ezgh;
     ezgh.probed();
-    ezgh.client().throttle().setPatience(RequestThrottle::usualPatience);
+    ezgh.client().throttle()->setPatience(RequestThrottle::usualPatience);
     ezgh.thenBytes("", "429 X", "Retry-After: 9\r\n");
     std::optional<Result<LetterPage>> page;
     ezgh.client().letters({.queue = u"dead"_s}, {}).then([&page](auto result) { page = std::move(result); });
-    QTRY_VERIFY(ezgh.client().throttle().isLimiting());
+    QTRY_VERIFY(ezgh.client().throttle()->isLimiting());
     QVERIFY(!page);
     ezgh.client().close();
     QVERIFY(page.has_value());

@@ -177,7 +177,7 @@ void TestEzghPractice::waitsWhenItWasTooMuch()
         for (int i = 0; i < EzghWorld::mostPeeks; ++i)
             QVERIFY(world.peek(*world.named(names::dead), 1, {}).has_value());
     });
-    practice.client->throttle().setSpeed(50);
+    practice.client->throttle()->setSpeed(50);
     connect(practice.client.get(), &Broker::exchanged, this, [&practice] { practice.pass(1s); });
     const auto before = practice.broker.requests();
     QVERIFY(await(practice.client->letters({.queue = dead}, {})).has_value());
@@ -187,7 +187,7 @@ void TestEzghPractice::waitsWhenItWasTooMuch()
 void TestEzghPractice::doesNotWaitForEver()
 {
     EzghPractice practice({});
-    practice.client->throttle().setSpeed(500);
+    practice.client->throttle()->setSpeed(500);
     practice.broker.arm(Fault::RateLimited, 100);
     const auto page = await(practice.client->letters({.queue = dead}, {}));
     QVERIFY(!page);

@@ -175,7 +175,7 @@ void TestSqsFaults::faults()
     QFETCH(const bool, unknown);
     StubbedSqs sqs(3);
     sqs.client->setPatience({.retries = 0, .poll = std::chrono::seconds(0), .linger = std::chrono::milliseconds(0)});
-    sqs.client->throttle().setPatience({});
+    sqs.client->throttle()->setPatience({});
     const auto policy = sqs.stub.queue(u"orders"_s).attributes;
     sqs.stub.fault(QString::fromLatin1(call.operation), fault, 4);
     const auto error = carryOut(*sqs.client, call.call);
@@ -198,8 +198,8 @@ void TestSqsFaults::faults()
 void TestSqsFaults::throttlingIsWaitedOut()
 {
     StubbedSqs sqs(3);
-    sqs.client->throttle().setSpeed(50);
-    sqs.client->throttle().setPatience(std::chrono::minutes(9));
+    sqs.client->throttle()->setSpeed(50);
+    sqs.client->throttle()->setPatience(std::chrono::minutes(9));
     sqs.stub.fault(u"SendMessage"_s, SqsStub::error("RequestThrottled", "403 Forbidden"), 4);
     QVERIFY(await(sqs.client->push({.to = {u"orders"_s, {}}, .payload = "x"})).has_value());
     QCOMPARE(sqs.stub.queue(u"orders"_s).messages.size(), 1U);
