@@ -12,6 +12,20 @@ Error missingAbilityError()
     return {.kind = ErrorKind::RouteMissing, .code = QStringLiteral("not-in-this-version")};
 }
 
+QCoro::Task<Result<std::vector<ConsumerGroup>>> Broker::groups()
+{
+    if (isClosed())
+        co_return fail(closedError());
+    co_return std::vector<ConsumerGroup>();
+}
+
+QCoro::Task<Result<DeadLetter>> Broker::details(DeadLetter letter)
+{
+    if (isClosed())
+        co_return fail(closedError());
+    co_return letter;
+}
+
 QCoro::Task<Result<std::vector<PartitionLag>>> Broker::partitionLags(QString /*queue*/, QString /*group*/)
 {
     co_return fail({.kind = ErrorKind::RouteMissing});

@@ -112,7 +112,7 @@ public:
     }
     //! By queue, why its latest lookup failed although queues(), depth() or accepts() went on without it.
     [[nodiscard]] virtual QMap<QString, Error> lookupErrors() const { return {}; }
-    virtual QCoro::Task<Result<std::vector<ConsumerGroup>>> groups() = 0;
+    virtual QCoro::Task<Result<std::vector<ConsumerGroup>>> groups(); //!< none by default
     //! Of the partitions of \a queue that \a group has read so far. RouteMissing unless partitions have names.
     virtual QCoro::Task<Result<std::vector<PartitionLag>>> partitionLags(QString queue, QString group);
     //! For one check of a redrive. Makes no request. Null: the broker shows nothing of its consumers.
@@ -130,8 +130,8 @@ public:
     //! Starts a pass over the letters that match \a query. Makes no request until LetterReader::next().
     [[nodiscard]] virtual std::shared_ptr<LetterReader> read(LetterQuery query, ReadAhead ahead) = 0;
     //! The letter again with all that can be known of it: true enqueue time, trace, the payload decrypted by the
-    //! broker.
-    virtual QCoro::Task<Result<DeadLetter>> details(DeadLetter letter) = 0;
+    //! broker. By default it comes back unchanged, for a broker whose list has everything.
+    virtual QCoro::Task<Result<DeadLetter>> details(DeadLetter letter);
 
     //! Pushes one message. Not idempotent by itself; a transaction id that was used before gives Duplicate.
     //! Rejected without a request when payloadCheck() names a reason, or headers come that
@@ -228,6 +228,9 @@ Q_SIGNALS:
     void infoChanged();
 
 private:
+    //! For the defaults of groups() and details().
+    [[nodiscard]] virtual bool isClosed() const { return false; }
+
     BrokerClock m_clock;
     FailureRules m_failureRules;
     DeadLetterMarks m_deadLetterMarks;

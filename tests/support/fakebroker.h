@@ -89,7 +89,7 @@ public:
     [[nodiscard]] bool isThere(const LetterKey &key) const { return m_placeOf.contains(key); }
     //! Lets every held call go and holds no more.
     void openAll();
-    [[nodiscard]] bool isClosed() const { return m_closed; }
+    [[nodiscard]] bool isClosed() const override { return m_closed; }
     //! Leases and readers that were handed out and are not destroyed yet.
     [[nodiscard]] int leasesOpen() const { return int(m_leases.use_count()) - 1; }
     [[nodiscard]] int readersOpen() const { return int(m_readers.use_count()) - 1; }

@@ -99,21 +99,6 @@ QCoro::Task<Result<void>> EzghClient::accepts(Destination to, [[maybe_unused]] q
     return checkDestination(m_ezgh, std::move(to));
 }
 
-QCoro::Task<Result<std::vector<ConsumerGroup>>> EzghClient::groups()
-{
-    if (m_ezgh->link.isClosed())
-        co_return fail(closedError());
-    co_return std::vector<ConsumerGroup>{};
-}
-
-//! There is no reading of one message: the list told all.
-QCoro::Task<Result<DeadLetter>> EzghClient::details(DeadLetter letter)
-{
-    if (m_ezgh->link.isClosed())
-        co_return fail(closedError());
-    co_return letter;
-}
-
 //! Only FIFO queues take a deduplication id (brokers-http.md 1.8).
 QCoro::Task<std::optional<std::chrono::seconds>> EzghClient::dedupWindow(QString queue)
 {

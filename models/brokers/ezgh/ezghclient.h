@@ -33,7 +33,6 @@ public:
     QCoro::Task<Result<BrokerInfo>> probe() override;
     [[nodiscard]] const BrokerInfo &info() const override { return m_ezgh->info.get(); }
     QCoro::Task<Result<std::vector<Queue>>> queues() override;
-    QCoro::Task<Result<std::vector<ConsumerGroup>>> groups() override;
     [[nodiscard]] std::shared_ptr<ProgressReader> progressReader() override;
     //! Without ListQueues this peeks; a queue in which no dead-lettered message is seen is Unknown.
     QCoro::Task<Result<QueueRole>> role(QString queue) override;
@@ -42,7 +41,6 @@ public:
     [[nodiscard]] std::shared_ptr<LetterReader> read(LetterQuery query, ReadAhead ahead) override;
     //! One page of read().
     QCoro::Task<Result<LetterPage>> letters(LetterQuery query, LetterCursor cursor);
-    QCoro::Task<Result<DeadLetter>> details(DeadLetter letter) override;
     QCoro::Task<Result<PushReceipt>> push(PushItem item) override;
     QCoro::Task<Result<PushReceipt>> pushOnce(PushItem item, SendKey key) override;
     [[nodiscard]] std::chrono::seconds keyLifetime() const override { return std::chrono::hours(48); }
@@ -65,6 +63,7 @@ public:
     [[nodiscard]] const CurlExporter *curlExporter() const override { return this; }
 
 private:
+    [[nodiscard]] bool isClosed() const override { return m_ezgh->link.isClosed(); }
     //! A coroutine works on a copy of this pointer, because the client may be destroyed while it waits.
     std::shared_ptr<EzghConnection> m_ezgh;
     std::shared_ptr<EzghPeeker> m_peeker;

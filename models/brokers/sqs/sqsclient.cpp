@@ -172,21 +172,6 @@ QCoro::Task<Result<std::vector<Queue>>> SqsClient::queuesAfter(QCoro::Task<Resul
     co_return sqs->catalogue->queues();
 }
 
-QCoro::Task<Result<std::vector<ConsumerGroup>>> SqsClient::groups()
-{
-    if (m_sqs->link->isClosed())
-        co_return fail(closedError());
-    co_return std::vector<ConsumerGroup>();
-}
-
-//! A receive tells all there is. To ask again would be another receive.
-QCoro::Task<Result<DeadLetter>> SqsClient::details(DeadLetter letter)
-{
-    if (m_sqs->link->isClosed())
-        co_return fail(closedError());
-    co_return letter;
-}
-
 QCoro::Task<Result<std::vector<DepthReading>>> SqsClient::depth()
 {
     return depthOf(catalogue()->deadLetterQueues());

@@ -38,13 +38,11 @@ public:
     QCoro::Task<Result<QStringList>> queueNames() override;
     [[nodiscard]] qint64 requestsPerDiscovery() const override { return catalogue()->requestsPerDiscovery(); }
     [[nodiscard]] QMap<QString, Error> lookupErrors() const override { return m_sqs->catalogue->errors(); }
-    QCoro::Task<Result<std::vector<ConsumerGroup>>> groups() override;
     [[nodiscard]] std::shared_ptr<ProgressReader> progressReader() override;
     QCoro::Task<Result<QueueRole>> role(QString queue) override;
     //! See canonicalQueueName().
     [[nodiscard]] Result<QString> canonicalName(const QString &queue) const override;
     [[nodiscard]] std::shared_ptr<LetterReader> read(LetterQuery query, ReadAhead ahead) override;
-    QCoro::Task<Result<DeadLetter>> details(DeadLetter letter) override;
     //! See sendMessage().
     QCoro::Task<Result<PushReceipt>> push(PushItem item) override;
     QCoro::Task<Result<void>> accepts(Destination to, qsizetype bytes) override;
@@ -71,6 +69,7 @@ public:
     [[nodiscard]] const CurlExporter *curlExporter() const override { return this; }
 
 private:
+    [[nodiscard]] bool isClosed() const override { return m_sqs->link->isClosed(); }
     //! With the current marks and added queues, which change while connected.
     [[nodiscard]] const std::shared_ptr<SqsCatalogue> &catalogue() const;
     [[nodiscard]] QCoro::Task<Result<std::vector<Queue>>> queuesAfter(QCoro::Task<Result<void>> pass);
