@@ -128,8 +128,6 @@ struct Capabilities
     std::array<Permission, size_t(Ability::AbilityCount)> abilities = {};
     RemovalReach removal = RemovalReach::RowOnly;
     ReplayKind replay = ReplayKind::None;
-    //! The broker re-writes JSON (keys sorted, decimals through a double): what is stored differs from what was sent.
-    bool normalisesJson = false;
     Settlement settlement = Settlement::Delete;
     int deletesPerRequest = 1; //!< with Settlement::Delete: how many overlapping calls can share a request
     //! The client lets no more replays and deletes run at once, so a run starts no more. 0: no such limit.

@@ -122,7 +122,8 @@ void listsEveryLetterWithItsBytes(Harness &harness)
         expectNothingHeld(harness); // although the reader is still there
         QCOMPARE(qsizetype(letters.size()), added.size());
         QCOMPARE(payloadsOf(letters), onServer(harness));
-        if (can(harness).pushed.of(Trait::Payload).why != FateReason::BrokerReprints && !can(harness).normalisesJson)
+        const FateReason why = can(harness).pushed.of(Trait::Payload).why;
+        if (why != FateReason::BrokerReprints && why != FateReason::BrokerRewrites)
             QCOMPARE(payloadsOf(letters), added);
     }
 }

@@ -149,17 +149,4 @@ Result<EzghRoutes> EzghRoutes::from(const QMap<QString, QString> &options)
     return routes;
 }
 
-QStringList EzghRoutes::optionNames()
-{
-    QStringList names;
-    const auto add = [&names](const auto &options) {
-        for (const auto &option : options)
-            names += QString::fromLatin1(option.name);
-    };
-    add(routeOptions);
-    add(wordOptions);
-    add(switchOptions);
-    return names;
-}
-
 } // namespace dlo::ezgh

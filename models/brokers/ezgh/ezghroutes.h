@@ -79,8 +79,6 @@ struct EzghRoutes
     //! with the option's name: an unknown one that begins with "route.", "parameter.", "field." or "confirmed.", a
     //! route that is none, lacks a place of its ids, or would make a read a change.
     [[nodiscard]] static Result<EzghRoutes> from(const QMap<QString, QString> &options);
-    //! Every name that has an effect.
-    [[nodiscard]] static QStringList optionNames();
 };
 
 //! The documented calls.

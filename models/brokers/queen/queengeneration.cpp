@@ -106,7 +106,6 @@ Capabilities capabilitiesOf(Generation generation)
     can.removal = cpp ? RemovalReach::LiveMessage : RemovalReach::AllGroupsRows;
     can.removalsAtOnce = generation == Generation::Raft ? mostRaftRemovals : 0;
     can.replay = cpp ? ReplayKind::None : (moves ? ReplayKind::AtomicMove : ReplayKind::PushThenDelete);
-    can.normalisesJson = cpp;
     can.identity = Identity::Strong;
     // "unbounded, per partition" (queen-http.md section 4, "Dedup")
     can.deduplication = cpp ? Deduplication::Forever : Deduplication::Window;

@@ -131,11 +131,6 @@ Result<PushResults> readPushes(const HttpResponse &response, std::span<const Pus
     return fail(unknownOutcome(answer ? wrongMember(u"[0]"_s) : answer.error(), response.status));
 }
 
-Result<PushReceipt> readPush(const HttpResponse &response, const PushItem &item)
-{
-    return readPushes(response, std::span(&item, 1)).and_then([](const PushResults &all) { return all.front(); });
-}
-
 std::optional<Broker::Refusal> refusalOf(QByteArrayView payload, Generation generation)
 {
     const auto limit = largestBody(generation);

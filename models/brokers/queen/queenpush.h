@@ -15,11 +15,9 @@ namespace dlo::queen {
 [[nodiscard]] QByteArray writePush(const PushItem &item);
 [[nodiscard]] QByteArray writePush(std::span<const PushItem> items);
 
-/*! Reads the answer, whatever its status: what became of the item decides. Error Rejected ("push-failed") for an item
-   that was refused, mayHaveHappened where the answer does not tell. */
-[[nodiscard]] Result<PushReceipt> readPush(const HttpResponse &response, const PushItem &item);
 using PushResults = std::vector<Result<PushReceipt>>;
-//! One result for each item, unless the request failed as a whole.
+/*! Reads the answer, whatever its status: one result for each item, unless the request failed as a whole. Error
+    Rejected ("push-failed") for an item that was refused, mayHaveHappened where the answer does not tell. */
 [[nodiscard]] Result<PushResults> readPushes(const HttpResponse &response, std::span<const PushItem> items);
 
 //! Why this generation would refuse, spoil or never store the payload.

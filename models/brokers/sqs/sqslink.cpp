@@ -67,7 +67,7 @@ SqsLink::SqsLink(const BrokerEndpoint &endpoint, AwsEnvironment environment, Aws
     , m_credentials(std::make_shared<AwsCredentials>(&m_http, m_clock, endpoint.credential,
                                                      endpoint.options.value(u"profile"_s), std::move(environment)))
     , m_endpoint(endpoint.url)
-    , m_enteredQueues(dlo::enteredQueues(endpoint.options))
+    , m_enteredQueues(enteredQueues(endpoint.options))
 {
     m_http.throttle().enable(isThrottlingResponse);
     m_http.throttle().setUrgent(changesVisibility);

@@ -77,8 +77,6 @@ public:
     [[nodiscard]] const AwsClock &clock() const { return *m_clock; }
 
     [[nodiscard]] const QueueScope &scope() const { return m_scope; }
-    //! See queuesOption.
-    [[nodiscard]] const QStringList &enteredQueues() const { return m_enteredQueues; }
 
     struct Identity
     {

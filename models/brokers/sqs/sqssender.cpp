@@ -86,10 +86,10 @@ QCoro::Task<Result<PushReceipt>> sendMessage(std::shared_ptr<SqsConnection> sqs,
     if (!sent)
         co_return fail(sent.error());
     // Of a FIFO queue, an id that was there before means that the broker dropped the message.
-    const bool isNew = sqs->noteId(item.to.queue, sent->messageId);
+    const bool isNew = sqs->noteId(item.to.queue, *sent);
     co_return PushReceipt{.status = isNew || !facts->fifo ? PushStatus::Queued : PushStatus::Duplicate,
                           .transactionId = message.deduplicationId,
-                          .messageId = sent->messageId,
+                          .messageId = *sent,
                           .to = item.to};
 }
 

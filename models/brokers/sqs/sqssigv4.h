@@ -45,8 +45,6 @@ class SigV4
 public:
     SigV4(QByteArray region, QByteArray service);
 
-    [[nodiscard]] const QByteArray &region() const { return m_region; }
-
     //! The value of the header Authorization. It is no secret, but it lets whoever has it repeat the request for some
     //! minutes. \a amzDate as of amzDate(), the same as in the header x-amz-date.
     [[nodiscard]] QByteArray authorization(const SignedParts &parts, const AwsKeys &keys, QByteArrayView amzDate);

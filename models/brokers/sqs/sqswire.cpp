@@ -309,21 +309,21 @@ QByteArray writeSend(const Outgoing &message)
     return body + '}';
 }
 
-Result<Sent> readSent(const QByteArray &body, const Outgoing &message)
+Result<QString> readSent(const QByteArray &body, const Outgoing &message)
 {
     const auto answer = JsonAnswer::read(body);
     if (!answer)
         return fail(answer.error());
     const JsonMembers members(answer->root());
-    Sent sent{.messageId = textIn(members, "MessageId"), .sequence = textIn(members, "SequenceNumber")};
-    if (sent.messageId.isEmpty())
+    QString messageId = textIn(members, "MessageId");
+    if (messageId.isEmpty())
         return fail(jsonread::wrongMember(u"MessageId"_s));
     const bool same = matches(textIn(members, "MD5OfMessageBody"), md5OfBody(message.body))
         && (message.attributes.empty()
             || matches(textIn(members, "MD5OfMessageAttributes"), md5OfAttributes(message.attributes)));
     if (!same)
-        return fail(jsonread::malformed(u"digest-mismatch"_s, sent.messageId));
-    return sent;
+        return fail(jsonread::malformed(u"digest-mismatch"_s, messageId));
+    return messageId;
 }
 
 } // namespace dlo::sqs

@@ -91,12 +91,8 @@ struct Outgoing
 };
 [[nodiscard]] QByteArray writeSend(const Outgoing &message);
 
-struct Sent
-{
-    QString messageId = {};
-    QString sequence = {}; //!< in the order of a FIFO queue; empty for others
-};
-//! Malformed "digest-mismatch": the broker stored something else than \a message, by its own account.
-[[nodiscard]] Result<Sent> readSent(const QByteArray &body, const Outgoing &message);
+//! The ID of the new message. Malformed "digest-mismatch": the broker stored something else than \a message, by its
+//! own account.
+[[nodiscard]] Result<QString> readSent(const QByteArray &body, const Outgoing &message);
 
 } // namespace dlo::sqs

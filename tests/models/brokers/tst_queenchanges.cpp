@@ -13,6 +13,11 @@ using dlo::test::recorded;
 
 namespace {
 
+Result<PushReceipt> readPush(const HttpResponse &response, const PushItem &item)
+{
+    return readPushes(response, std::span(&item, 1)).and_then([](const PushResults &all) { return all.front(); });
+}
+
 DeadLetter orderLetter()
 {
     DeadLetter letter;

@@ -59,7 +59,10 @@ std::optional<Outcome> readAs(const QString &name, const HttpResponse &response)
         return outcome(
             readDetails(response.body, letterOf(file == u"message" ? u"order-4471"_s : u"s-1"_s), generation));
     if (file.startsWith(u"push"))
-        return outcome(readPush(response, {.to = {u"orders"_s, {}}}));
+        return outcome(
+            readPushes(response, std::vector{PushItem{.to = {u"orders"_s, {}}}}).and_then([](const PushResults &all) {
+                return all.front();
+            }));
     if (file.startsWith(u"purge"))
         return outcome(
             readPurge(response, u"orders"_s, file == u"purge-group" ? std::optional(u"invoicer"_s) : std::nullopt));

@@ -134,7 +134,7 @@ void TestQueenProbe::finds()
     }
     const bool cpp = found.startsWith(u"C++");
     QCOMPARE(info->capabilities.removal, cpp ? RemovalReach::LiveMessage : RemovalReach::AllGroupsRows);
-    QCOMPARE(info->capabilities.normalisesJson, cpp);
+    QCOMPARE(info->capabilities.pushed.of(Trait::Payload).why == FateReason::BrokerRewrites, cpp);
 }
 
 void TestQueenProbe::fails_data()

@@ -312,9 +312,8 @@ void TestSqsWire::sentMessages()
                                           header("n", "Number", "1.5")}};
     const auto sent = readSent(sqsRecorded(u"send"_s).body, message);
     QVERIFY(sent.has_value());
-    QCOMPARE(sent->messageId, u"5fea7756-0ea4-451a-a703-a558b933e274"_s);
-    QVERIFY(sent->sequence.isEmpty());
-    QCOMPARE(readSent(sqsRecorded(u"send-fifo"_s).body, {.body = "hello"})->sequence, u"18849496460467696129"_s);
+    QCOMPARE(*sent, u"5fea7756-0ea4-451a-a703-a558b933e274"_s);
+    QVERIFY(readSent(sqsRecorded(u"send-fifo"_s).body, {.body = "hello"}).has_value());
     QCOMPARE(readSent("{}", message).error().code, u"wrong-member"_s);
     QCOMPARE(readSent("", message).error().kind, ErrorKind::Malformed);
     QVERIFY(readNothing("") && readNothing(" \n") && readNothing("{}"));
