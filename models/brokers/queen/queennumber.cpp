@@ -33,29 +33,6 @@ std::optional<QByteArray> wholeNumber(QByteArrayView token)
     return token.startsWith('-') ? exactly<qint64>(token) : exactly<quint64>(token);
 }
 
-//! Of a number that is not within the range of a double: is it because it is too large? Otherwise it is too small.
-bool isTooLarge(QByteArrayView token)
-{
-    qsizetype point = -1;
-    qsizetype first = -1; // digit that is not zero
-    qsizetype at = token.startsWith('-') ? 1 : 0;
-    for (; at < token.size() && token[at] != 'e' && token[at] != 'E'; ++at) {
-        if (token[at] == '.')
-            point = at;
-        else if (token[at] != '0' && first < 0)
-            first = at;
-    }
-    const auto magnitude = (point < 0 ? at : point) - first;
-    auto exponent = token.sliced(std::min(at + 1, token.size()));
-    if (exponent.startsWith('+'))
-        exponent = exponent.sliced(1);
-    const bool negative = exponent.startsWith('-');
-    qint64 value = 0;
-    if (std::from_chars(exponent.begin(), exponent.end(), value).ec == std::errc::result_out_of_range)
-        return !negative;
-    return magnitude > -value;
-}
-
 //! 0.digits × 10^point
 struct Decimal
 {
@@ -100,7 +77,7 @@ std::optional<QByteArray> storedNumber(QByteArrayView token)
     }
     bool inRange = false;
     const double value = token.toDouble(&inRange); // 0 when it is too small
-    if (!inRange && isTooLarge(token))
+    if (!inRange && std::isinf(QString::fromLatin1(token).toDouble())) // QString gives infinity on overflow
         return std::nullopt;
     if (value == 0)
         return QByteArray("0.0"); // the database has no minus zero

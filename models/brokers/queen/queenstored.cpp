@@ -132,19 +132,11 @@ private:
             m_result.keysMoved = true;
             std::ranges::stable_sort(items, {}, &Item::key);
         }
-        if (std::ranges::adjacent_find(items, {}, &Item::key) == items.end())
-            return items;
         // Of equal keys the last one stays.
-        const auto all = items.size();
-        std::vector<Item> kept;
-        for (auto &item : items) {
-            if (!kept.empty() && kept.back().key == item.key)
-                kept.back() = std::move(item);
-            else
-                kept.push_back(std::move(item));
-        }
-        m_result.keysDropped += qsizetype(all - kept.size());
-        return kept;
+        const auto firstKept = std::ranges::unique(items.rbegin(), items.rend(), {}, &Item::key).begin().base();
+        m_result.keysDropped += firstKept - items.begin();
+        items.erase(items.begin(), firstKept);
+        return items;
     }
 
     const JsonIndex &m_json;
