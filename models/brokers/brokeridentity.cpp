@@ -3,6 +3,8 @@
 
 #include "brokers/brokeridentity.h"
 
+#include "brokers/adaptererrors.h"
+
 #include <QRegularExpression>
 #include <QUrl>
 
@@ -95,10 +97,7 @@ bool BrokerIdentity::contradicts(const QString &stored) const
 Error otherClusterError(const BrokerIdentity &expected, const BrokerIdentity &actual)
 {
     const auto text = expected.label() == actual.label() ? &BrokerIdentity::toString : &BrokerIdentity::label;
-    return {.kind = ErrorKind::Rejected,
-            .code = ErrorCode::OtherCluster,
-            .serverText = (expected.*text)() + u'\n' + (actual.*text)(),
-            .component = Component::Program};
+    return adapter::rejected(ErrorCode::OtherCluster, (expected.*text)() + u'\n' + (actual.*text)());
 }
 
 } // namespace dlo

@@ -3,6 +3,7 @@
 
 #include "brokers/brokerregistry.h"
 
+#include "brokers/adaptererrors.h"
 #include "brokers/broker.h"
 #include "brokers/dumpformat.h"
 #include "brokers/findingtypes.h"
@@ -94,14 +95,11 @@ Result<std::unique_ptr<Broker>> makeBroker(const BrokerEndpoint &endpoint)
 {
     const BrokerDescriptor &descriptor = descriptorFor(endpoint.kind);
     if (descriptor.id() != endpoint.kind)
-        return fail({.kind = ErrorKind::Rejected, .code = u"unknown-kind"_s, .component = Component::Program});
+        return fail(adapter::rejected(u"unknown-kind"_s));
     if (const QString why = signin::problem(descriptor, endpoint.credential.kind, endpoint.options); !why.isEmpty())
-        return fail({.kind = ErrorKind::Rejected,
-                     .code = ErrorCode::BadOption,
-                     .serverText = why,
-                     .component = Component::Program});
+        return fail(adapter::rejected(ErrorCode::BadOption, why));
     if (!descriptor.accepts(endpoint.url))
-        return fail({.kind = ErrorKind::Rejected, .code = u"bad-url"_s, .component = Component::Program});
+        return fail(adapter::rejected(u"bad-url"_s));
     BrokerEndpoint routed = endpoint;
     routed.tls.proxy.addressMap = endpoint.options.value(addressMapOption, endpoint.tls.proxy.addressMap);
     if (const auto rules = ProxyRules::parse(routed.tls.proxy); !rules)

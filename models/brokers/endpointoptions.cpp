@@ -3,12 +3,21 @@
 
 #include "brokers/endpointoptions.h"
 
+#include "brokers/adaptererrors.h"
 #include "brokers/retrytime.h"
 #include "base/core/errorcode.h"
 
 using namespace Qt::StringLiterals;
 
 namespace dlo {
+
+void setListOption(QMap<QString, QString> &options, const QString &key, const QStringList &items, QChar separator)
+{
+    if (items.isEmpty())
+        options.remove(key);
+    else
+        options.insert(key, items.join(separator));
+}
 
 DeadLetterMarks deadLetterMarks(const QMap<QString, QString> &options)
 {
@@ -28,10 +37,7 @@ void setDeadLetterMarks(QMap<QString, QString> &options, const DeadLetterMarks &
     QStringList lines;
     for (const auto &[queue, destination] : marks.asKeyValueRange())
         lines += destination.isEmpty() ? queue : queue + u'\t' + destination;
-    if (lines.isEmpty())
-        options.remove(deadLetterQueuesOption);
-    else
-        options.insert(deadLetterQueuesOption, lines.join(u'\n'));
+    setListOption(options, deadLetterQueuesOption, lines, u'\n');
 }
 
 QStringList liveQueues(const QMap<QString, QString> &options)
@@ -41,10 +47,7 @@ QStringList liveQueues(const QMap<QString, QString> &options)
 
 void setLiveQueues(QMap<QString, QString> &options, const QStringList &queues)
 {
-    if (queues.isEmpty())
-        options.remove(liveQueuesOption);
-    else
-        options.insert(liveQueuesOption, queues.join(u'\n'));
+    setListOption(options, liveQueuesOption, queues, u'\n');
 }
 
 RetryTimes retryTimes(const QMap<QString, QString> &options)
@@ -63,10 +66,7 @@ void setRetryTimes(QMap<QString, QString> &options, const RetryTimes &times)
     QStringList lines;
     for (const auto &[queue, time] : times.asKeyValueRange())
         lines += queue + u'\t' + QString::number(time.count());
-    if (lines.isEmpty())
-        options.remove(retryTimesOption);
-    else
-        options.insert(retryTimesOption, lines.join(u'\n'));
+    setListOption(options, retryTimesOption, lines, u'\n');
 }
 
 std::optional<qint64> retryTimeMsOf(const RetryTimes &times, const QString &queue)
@@ -79,10 +79,7 @@ std::optional<qint64> retryTimeMsOf(const RetryTimes &times, const QString &queu
 
 void setEnteredQueues(QMap<QString, QString> &options, const QStringList &queues)
 {
-    if (queues.isEmpty())
-        options.remove(queuesOption);
-    else
-        options.insert(queuesOption, queues.join(u' '));
+    setListOption(options, queuesOption, queues, u' ');
 }
 
 QStringList enteredQueues(const QMap<QString, QString> &options)
@@ -94,18 +91,12 @@ QStringList enteredQueues(const QMap<QString, QString> &options)
 
 Error otherAccountError(const QString &bound, const QString &actual)
 {
-    return {.kind = ErrorKind::Rejected,
-            .code = ErrorCode::OtherAccount,
-            .serverText = bound + u'\n' + actual,
-            .component = Component::Program};
+    return adapter::rejected(ErrorCode::OtherAccount, bound + u'\n' + actual);
 }
 
 Error unknownAccountError(const QString &bound)
 {
-    return {.kind = ErrorKind::Rejected,
-            .code = ErrorCode::AccountUnknown,
-            .serverText = bound,
-            .component = Component::Program};
+    return adapter::rejected(ErrorCode::AccountUnknown, bound);
 }
 
 bool isIdentityError(const Error &error)

@@ -14,6 +14,9 @@
 // The entries of BrokerEndpoint::options that several kinds of broker share. Pure; any thread.
 namespace dlo {
 
+//! Writes the entry \a key, or removes it if there are no \a items.
+void setListOption(QMap<QString, QString> &options, const QString &key, const QStringList &items, QChar separator);
+
 //! The BrokerIdentity that the connection is bound to. The client refuses to work with another broker.
 inline constexpr QLatin1StringView accountOption("account");
 //! "yes": the user has agreed for good to reads that have side effects (Capabilities::reading).

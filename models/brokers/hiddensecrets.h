@@ -6,8 +6,6 @@
 #include "base/core/result.h"
 #include "base/core/secret.h"
 
-#include <QCoroTask>
-
 #include <deque>
 #include <memory>
 
@@ -25,6 +23,7 @@ public:
 
     //! \a text with "[secret]" in their place, also of one that begins there and is cut off at the end.
     [[nodiscard]] QString redact(const QString &text) const;
+    //! For the error and not the response, because a short password may also be part of a member's name or a payload.
     [[nodiscard]] Error redacted(Error error) const
     {
         error.serverText = redact(error.serverText);
@@ -35,16 +34,5 @@ private:
     std::deque<Secret> m_credentials;
     std::deque<Secret> m_sessions;
 };
-
-/*! The result of \a task, with the secrets taken out of the words of its error. Redacted here and not in the answer,
-   because a short password may also be a part of a member's name or of a payload. */
-template <typename T> // NOLINTNEXTLINE(performance-unnecessary-value-param): a coroutine outlives references
-QCoro::Task<Result<T>> withoutSecrets(std::shared_ptr<const HiddenSecrets> hidden, QCoro::Task<Result<T>> task)
-{
-    auto result = co_await std::move(task);
-    if (!result)
-        result.error().serverText = hidden->redact(result.error().serverText);
-    co_return result;
-}
 
 } // namespace dlo

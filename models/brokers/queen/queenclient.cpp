@@ -87,9 +87,9 @@ QCoro::Task<Result<BrokerInfo>> QueenClient::probe()
 {
     const QPointer<QueenLink> link(&m_link);
     const auto hidden = m_link.auth().hidden();
-    auto probed = co_await withoutSecrets(hidden, probeQueen(&m_link));
+    auto probed = co_await probeQueen(&m_link);
     if (!probed || !QueenLink::isOpen(link))
-        co_return fail(probed ? closedError() : probed.error());
+        co_return fail(probed ? closedError() : hidden->redacted(probed.error()));
     const auto identity = co_await m_link.identify();
     if (!identity || !QueenLink::isOpen(link))
         co_return fail(identity.error_or(closedError()));

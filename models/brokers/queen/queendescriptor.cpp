@@ -3,6 +3,7 @@
 
 #include "brokers/queen/queendescriptor.h"
 
+#include "brokers/adaptererrors.h"
 #include "brokers/queen/queenfindings.h"
 #include "brokers/queen/queenclient.h"
 #include "brokers/signin/signinoptions.h"
@@ -46,10 +47,7 @@ public:
         for (const BrokerOption &option : options()) {
             if (const QString value = endpoint.options.value(option.key);
                 !value.isEmpty() && option.validate && !option.validate(value).isEmpty())
-                return fail({.kind = ErrorKind::Rejected,
-                             .code = ErrorCode::BadOption,
-                             .serverText = option.key,
-                             .component = Component::Program});
+                return fail(adapter::rejected(ErrorCode::BadOption, option.key));
         }
         return withTls(std::make_unique<QueenClient>(endpoint), endpoint.tls);
     }

@@ -6,6 +6,8 @@
 #include "brokers/brokerregistry.h"
 #include "brokers/hiddensecrets.h"
 
+#include <QCoroTask>
+
 namespace dlo {
 
 class SecretCommand;

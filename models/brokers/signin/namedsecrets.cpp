@@ -3,6 +3,8 @@
 
 #include "brokers/signin/namedsecrets.h"
 
+#include "brokers/endpointoptions.h"
+
 #include <QCoreApplication>
 #include <QRegularExpression>
 
@@ -43,10 +45,7 @@ QStringList tlsNames()
 
 void setTlsNames(QMap<QString, QString> &options, const QStringList &names)
 {
-    if (names.isEmpty())
-        options.remove(tlsOption);
-    else
-        options.insert(tlsOption, names.join(u' '));
+    setListOption(options, tlsOption, names, u' ');
 }
 
 QStringList headersIn(const QString &text)
