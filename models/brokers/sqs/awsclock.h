@@ -5,6 +5,8 @@
 
 #include "brokers/values.h"
 
+#include <QDateTime>
+
 #include <functional>
 #include <utility>
 
@@ -21,7 +23,7 @@ public:
     { }
 
     //! This machine's clock.
-    [[nodiscard]] EpochMs here() const;
+    [[nodiscard]] EpochMs here() const { return m_source ? m_source() : QDateTime::currentMSecsSinceEpoch(); }
     [[nodiscard]] EpochMs now() const { return here() + m_offset; }
     //! Milliseconds to add to this machine's clock.
     void correct(EpochMs offset) { m_offset = offset; }

@@ -83,19 +83,13 @@ QCoro::Task<Result<AwsKeys>> AwsCredentials::keys()
         co_return AwsKeys();
     if (isFresh())
         co_return AwsKeys(m_keys->keys); // a copy: co_return moves from what it is given
-    const auto running = std::exchange(m_renewal, m_renewal ? m_renewal : std::make_shared<Renewal>());
-    const auto renewal = m_renewal;
-    const auto ended = std::make_shared<Wakeup>();
-    renewal->waiting.push_back(ended);
-    if (!running) {
-        // Goes on by itself: this caller waits like those who come later.
-        const auto runs = run(self, renewal);
-        Q_UNUSED(runs);
-    }
-    co_await *ended;
-    if (!renewal->result)
-        co_return fail(attributedTo(Component::AwsSignIn, renewal->result.error()));
-    co_return AwsKeys(renewal->result->keys);
+    const auto waiter = m_waiters.emplace_back(std::make_shared<Waiter>());
+    if (m_waiters.size() == 1)
+        run(); // goes on by itself: this caller waits like those who come later
+    co_await waiter->done;
+    if (!waiter->result)
+        co_return fail(attributedTo(Component::AwsSignIn, waiter->result.error()));
+    co_return AwsKeys(waiter->result->keys);
 }
 
 QUrl AwsCredentials::stsUrl(const QByteArray &region) const
@@ -135,22 +129,23 @@ HttpRequest AwsCredentials::queryRequest(const QUrl &url, const QByteArray &body
     return request;
 }
 
-QCoro::Task<> AwsCredentials::run(std::shared_ptr<AwsCredentials> self, std::shared_ptr<Renewal> renewal)
+QCoro::Task<> AwsCredentials::run()
 {
-    auto fetched = co_await self->fetch();
-    self->m_renewedAt = self->m_clock->now();
+    const auto self = shared_from_this();
+    auto fetched = co_await fetch();
+    m_renewedAt = m_clock->now();
     if (fetched) {
-        self->m_keys = *fetched;
-        self->m_hidden->addSession(fetched->keys.secretKey);
-        self->m_hidden->addSession(fetched->keys.sessionToken);
-    } else if (self->m_keys && (!self->m_keys->expiresAt || *self->m_keys->expiresAt > self->m_clock->now())
+        m_keys = *fetched;
+        m_hidden->addSession(fetched->keys.secretKey);
+        m_hidden->addSession(fetched->keys.sessionToken);
+    } else if (m_keys && (!m_keys->expiresAt || *m_keys->expiresAt > m_clock->now())
                && fetched.error().kind != ErrorKind::Cancelled) {
-        fetched = *self->m_keys; // those that are there are good for a little while yet
+        fetched = *m_keys; // those that are there are good for a little while yet
     }
-    renewal->result = std::move(fetched);
-    self->m_renewal.reset();
-    for (const auto &waiter : std::exchange(renewal->waiting, {}))
-        waiter->open();
+    for (const auto &waiter : std::exchange(m_waiters, {})) {
+        waiter->result = fetched;
+        waiter->done.open();
+    }
 }
 
 Result<AwsSource> AwsCredentials::source(const AwsSettings &settings) const

@@ -62,15 +62,15 @@ public:
                                          const QByteArray &region) const;
 
 private:
-    struct Renewal
+    struct Waiter
     {
-        std::vector<std::shared_ptr<Wakeup>> waiting = {};
+        Wakeup done = {};
         Result<ExpiringKeys> result = {};
     };
     [[nodiscard]] bool isFresh() const;
     [[nodiscard]] Result<AwsSource> source(const AwsSettings &settings) const;
     // run() keeps this object alive for the coroutines below it.
-    [[nodiscard]] static QCoro::Task<> run(std::shared_ptr<AwsCredentials> self, std::shared_ptr<Renewal> renewal);
+    QCoro::Task<> run();
     [[nodiscard]] QCoro::Task<Result<ExpiringKeys>> fetch();
     [[nodiscard]] QCoro::Task<Result<ExpiringKeys>> firstKeys(AwsSource source, QString profile);
     [[nodiscard]] QCoro::Task<Result<ExpiringKeys>> assume(AwsRole role, AwsKeys keys, QByteArray region);
@@ -87,7 +87,7 @@ private:
     EpochMs m_renewedAt = 0; //!< of the last attempt
     std::shared_ptr<HiddenSecrets> m_hidden = std::make_shared<HiddenSecrets>();
     std::optional<ExpiringKeys> m_keys;
-    std::shared_ptr<Renewal> m_renewal;
+    std::vector<std::shared_ptr<Waiter>> m_waiters; //!< for the renewal in progress
 };
 
 } // namespace dlo::sqs

@@ -7,7 +7,6 @@
 #include "base/core/errorcode.h"
 
 #include <algorithm>
-#include <array>
 
 using namespace Qt::StringLiterals;
 
@@ -17,50 +16,31 @@ namespace {
 
 constexpr qsizetype longestComplaint = qsizetype(64) * 1024;
 
-template <size_t N>
-bool isOneOf(const Complaint &complaint, const std::array<const char16_t *, N> &names)
-{
-    return std::ranges::any_of(names, [&complaint](const char16_t *name) { return complaint.is(name); });
-}
-
 bool isMissing(const Complaint &complaint)
 {
-    static constexpr std::array names{u"QueueDoesNotExist", u"AWS.SimpleQueueService.NonExistentQueue",
-                                      u"QueueDeletedRecently", u"ResourceNotFoundException", u"NonExistentQueue"};
-    return isOneOf(complaint, names);
+    return complaint.isOneOf({u"QueueDoesNotExist", u"AWS.SimpleQueueService.NonExistentQueue", u"QueueDeletedRecently",
+                              u"ResourceNotFoundException", u"NonExistentQueue"});
 }
 
 bool isUnknownCall(const Complaint &complaint)
 {
-    static constexpr std::array names{u"UnknownOperationException", u"UnsupportedOperation", u"InvalidAction",
-                                      u"NotImplemented", u"AWS.SimpleQueueService.UnsupportedOperation"};
-    return isOneOf(complaint, names);
+    return complaint.isOneOf({u"UnknownOperationException", u"UnsupportedOperation", u"InvalidAction",
+                              u"NotImplemented", u"AWS.SimpleQueueService.UnsupportedOperation"});
 }
 
 bool isAuth(const Complaint &complaint)
 {
-    static constexpr std::array names{u"UnrecognizedClientException",
-                                      u"InvalidClientTokenId",
-                                      u"SignatureDoesNotMatch",
-                                      u"InvalidSignatureException",
-                                      u"MissingAuthenticationToken",
-                                      u"MissingAuthenticationTokenException",
-                                      u"IncompleteSignature",
-                                      u"IncompleteSignatureException",
-                                      u"AuthFailure",
-                                      u"InvalidSecurity",
-                                      u"InvalidAccessKeyId",
-                                      u"RequestTimeTooSkewed",
-                                      u"RequestExpired",
-                                      u"RequestInTheFuture"};
-    return isOneOf(complaint, names);
+    return complaint.isOneOf(
+        {u"UnrecognizedClientException", u"InvalidClientTokenId", u"SignatureDoesNotMatch",
+         u"InvalidSignatureException", u"MissingAuthenticationToken", u"MissingAuthenticationTokenException",
+         u"IncompleteSignature", u"IncompleteSignatureException", u"AuthFailure", u"InvalidSecurity",
+         u"InvalidAccessKeyId", u"RequestTimeTooSkewed", u"RequestExpired", u"RequestInTheFuture"});
 }
 
 bool isForbidden(const Complaint &complaint)
 {
-    static constexpr std::array names{u"AccessDeniedException", u"AccessDenied", u"KmsAccessDenied",
-                                      u"KMS.AccessDeniedException", u"OptInRequired"};
-    return isOneOf(complaint, names);
+    return complaint.isOneOf({u"AccessDeniedException", u"AccessDenied", u"KmsAccessDenied",
+                              u"KMS.AccessDeniedException", u"OptInRequired"});
 }
 
 ErrorKind kindOf(const Complaint &complaint, int status)
@@ -113,6 +93,11 @@ bool Complaint::is(QStringView name) const
     return queryCode.startsWith(older) && QStringView(queryCode).sliced(older.size()) == name;
 }
 
+bool Complaint::isOneOf(std::initializer_list<QStringView> names) const
+{
+    return std::ranges::any_of(names, [this](QStringView name) { return is(name); });
+}
+
 Complaint readComplaint(const HttpResponse &response)
 {
     Complaint complaint;
@@ -135,25 +120,22 @@ Complaint readComplaint(const HttpResponse &response)
 
 bool isThrottling(const Complaint &complaint)
 {
-    static constexpr std::array names{
-        u"RequestThrottled",   u"RequestThrottledException", u"Throttling",           u"ThrottlingException",
-        u"ThrottledException", u"TooManyRequestsException",  u"RequestLimitExceeded", u"BandwidthLimitExceeded",
-        u"SlowDown",           u"PriorRequestNotComplete",   u"KmsThrottled",         u"KMS.ThrottlingException"};
-    return isOneOf(complaint, names);
+    return complaint.isOneOf({u"RequestThrottled", u"RequestThrottledException", u"Throttling", u"ThrottlingException",
+                              u"ThrottledException", u"TooManyRequestsException", u"RequestLimitExceeded",
+                              u"BandwidthLimitExceeded", u"SlowDown", u"PriorRequestNotComplete", u"KmsThrottled",
+                              u"KMS.ThrottlingException"});
 }
 
 bool isExpiry(const Complaint &complaint)
 {
-    static constexpr std::array names{u"ExpiredToken", u"ExpiredTokenException", u"TokenRefreshRequired"};
-    return isOneOf(complaint, names);
+    return complaint.isOneOf({u"ExpiredToken", u"ExpiredTokenException", u"TokenRefreshRequired"});
 }
 
 bool mayBeSkew(const Complaint &complaint)
 {
-    static constexpr std::array names{u"RequestTimeTooSkewed",      u"RequestExpired",        u"RequestInTheFuture",
-                                      u"InvalidSignatureException", u"SignatureDoesNotMatch", u"AuthFailure",
-                                      u"AccessDeniedException"};
-    return isOneOf(complaint, names);
+    return complaint.isOneOf({u"RequestTimeTooSkewed", u"RequestExpired", u"RequestInTheFuture",
+                              u"InvalidSignatureException", u"SignatureDoesNotMatch", u"AuthFailure",
+                              u"AccessDeniedException"});
 }
 
 Error errorOf(const HttpResponse &response, Intent intent)

@@ -26,6 +26,7 @@ struct Complaint
 
     //! One of its two names is \a name.
     [[nodiscard]] bool is(QStringView name) const;
+    [[nodiscard]] bool isOneOf(std::initializer_list<QStringView> names) const;
 };
 [[nodiscard]] Complaint readComplaint(const HttpResponse &response);
 

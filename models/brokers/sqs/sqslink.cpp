@@ -50,8 +50,7 @@ bool changesVisibility(const HttpRequest &request)
 
 bool isAboutTime(const Complaint &complaint)
 {
-    return complaint.is(u"RequestTimeTooSkewed") || complaint.is(u"RequestExpired")
-        || complaint.is(u"RequestInTheFuture");
+    return complaint.isOneOf({u"RequestTimeTooSkewed", u"RequestExpired", u"RequestInTheFuture"});
 }
 
 //! Refused by SQS itself, not by something in front of it.

@@ -58,16 +58,14 @@ bool matches(const QString &digest, const QByteArray &ours)
 
 bool readMessageAttributes(const JsonMembers &message, DeadLetter &letter)
 {
-    const auto *attributes = message.find("MessageAttributes");
-    if (attributes && !attributes->isNull()) {
-        if (!attributes->isObject())
+    const JsonValue attributes = message.value("MessageAttributes");
+    if (!attributes.isObject())
+        return attributes.raw().isEmpty() || attributes.isNull();
+    for (const auto &[name, value] : JsonMembers(attributes).inOrder()) {
+        auto header = attributeIn(name, value);
+        if (!header)
             return false;
-        for (const auto &[name, value] : JsonMembers(*attributes).inOrder()) {
-            auto header = attributeIn(name, value);
-            if (!header)
-                return false;
-            letter.headers.push_back(*std::move(header));
-        }
+        letter.headers.push_back(*std::move(header));
     }
     return true;
 }
