@@ -93,8 +93,7 @@ struct SchemaRegistry::Document
             document.type = RegisteredSchema::Type::Json;
         else if (type != "AVRO"_L1)
             return std::nullopt;
-        const auto *references = members.find("references");
-        for (const auto &each : references ? references->elements() : std::vector<jsonread::JsonValue>()) {
+        for (const auto &each : members.value("references").elements()) {
             jsonread::JsonMembers reference(each);
             const auto name = reference.text("name");
             const auto subject = reference.text("subject");

@@ -57,14 +57,12 @@ bool failedInConsumer(const DeadLettering &death)
 }
 
 //! Plain, or tagged with its type like {"$timestamp":1}.
-std::optional<qint64> deathNumber(const jsonread::JsonValue *value)
+std::optional<qint64> deathNumber(const jsonread::JsonValue &value)
 {
-    if (!value)
-        return std::nullopt;
-    const QByteArrayView raw = value->raw();
+    const QByteArrayView raw = value.raw();
     bool isNumber = false;
     const qint64 number
-        = (value->isObject() ? raw.chopped(1).sliced(raw.indexOf(':') + 1) : raw).trimmed().toLongLong(&isNumber);
+        = (value.isObject() ? raw.chopped(1).sliced(raw.indexOf(':') + 1) : raw).trimmed().toLongLong(&isNumber);
     return isNumber && number > 0 ? std::optional(number) : std::nullopt;
 }
 
@@ -74,18 +72,16 @@ DeadLettering readDeath(const jsonread::JsonValue &entry)
     jsonread::JsonMembers members(entry);
     DeadLettering death{.queue = members.text("queue").value_or(QString()),
                         .reasonName = members.text("reason").value_or(QString()).left(longestDeathName),
-                        .count = deathNumber(members.find("count")),
+                        .count = deathNumber(members.value("count")),
                         .exchange = members.text("exchange")};
     death.reason = deathReason(death.reasonName);
     if (death.exchange)
         death.exchange->truncate(longestDeathName);
-    if (const auto seconds = deathNumber(members.find("time")); seconds && *seconds < year3000)
+    if (const auto seconds = deathNumber(members.value("time")); seconds && *seconds < year3000)
         death.time = *seconds * 1000;
-    if (const auto *keys = members.find("routing-keys")) {
-        for (const auto &key : keys->elements()) {
-            if (const auto text = key.toText(); text && death.routingKeys.size() < mostDeathItems)
-                death.routingKeys.append(text->left(longestDeathName));
-        }
+    for (const auto &key : members.value("routing-keys").elements()) {
+        if (const auto text = key.toText(); text && death.routingKeys.size() < mostDeathItems)
+            death.routingKeys.append(text->left(longestDeathName));
     }
     return death;
 }

@@ -60,6 +60,7 @@ struct DeadLettering
     std::optional<QString> exchange = std::nullopt; //!< the default exchange has an empty name
     QStringList routingKeys = {};
 
+    [[nodiscard]] bool isFailure() const { return reason != Reason::Expired; } //!< an expiry may only end a delay
     bool operator==(const DeadLettering &) const = default;
 };
 

@@ -221,8 +221,7 @@ bool predatesRedrive(const Format &custom, const std::vector<const Format *> &fo
         return false;
     const auto latest = std::ranges::find_if(
         formats, [](const Format *each) { return !each->error.empty() && !each->strip.isEmpty(); });
-    const auto isFailure = [](const DeadLettering &death) { return death.reason != DeadLettering::Reason::Expired; };
-    if (latest == formats.end() && std::ranges::none_of(failures::deathHistory(headers), isFailure))
+    if (latest == formats.end() && std::ranges::none_of(failures::deathHistory(headers), &DeadLettering::isFailure))
         return false;
     const bool hasOrder = latest != formats.end() && !(*latest)->partition.empty();
     const auto isNew = [&](const failures::Source &source) {
@@ -253,8 +252,7 @@ bool isStale(const Failure &mapped, const Format &custom, const std::vector<cons
 }
 
 //! Only one built-in format supplies the reason, so that two failures are never mixed.
-Failure readLayer(const std::optional<Format> &custom, const std::vector<Header> &headers, QByteArrayView payload,
-                  const QString &dlq)
+Failure readLayer(const Format *custom, const std::vector<Header> &headers, QByteArrayView payload, const QString &dlq)
 {
     MessageFields fields(headers, payload);
     for (const auto &packing : failures::builtInPackings())
@@ -304,7 +302,7 @@ void addInnerTask(Failure &failure, QByteArrayView body, const QString &dlq)
         text = jsonstring::unescape(text, jsonstring::LoneSurrogate::Replace);
     if (text.startsWith("eyJ"))
         text = QByteArray::fromBase64(text);
-    Failure inner = readLayer(std::nullopt, {}, text, dlq);
+    Failure inner = readLayer(nullptr, {}, text, dlq);
     if (inner.task.isEmpty())
         return;
     if (statesReason(failure))
@@ -385,12 +383,10 @@ QString FailureRules::mappingProblem(const QString &mapping)
 
 Failure FailureRules::read(const std::vector<Header> &headers, QByteArrayView payload, const QString &dlq) const
 {
-    static const Mapping none;
-    const auto &custom = (m_mapping ? *m_mapping : none).custom;
-    Failure failure = readLayer(custom, headers, payload, dlq);
+    Failure failure = readLayer(mapping(), headers, payload, dlq);
     if (!statesReason(failure) && failure.wrapped && failure.wrapped->redrive == WrappedMessage::Redrive::Wrapper) {
         // A failure record that was delivered through a topic.
-        if (Failure inner = readLayer(custom, {}, failure.wrapped->payload, dlq); statesReason(inner)) {
+        if (Failure inner = readLayer(mapping(), {}, failure.wrapped->payload, dlq); statesReason(inner)) {
             inner.wrapped = std::move(failure.wrapped);
             failure = std::move(inner);
         }
@@ -409,10 +405,9 @@ Failure FailureRules::read(const std::vector<Header> &headers, QByteArrayView pa
 
 Failure FailureRules::summary(const DeadLetter &letter) const
 {
-    const bool isMapped = m_mapping && m_mapping->custom;
     MessageFields fields(letter.headers, {});
     const auto formats = matchingFormats(fields, letter.address.queue);
-    if (!isMapped && !formats.empty() && !formats.front()->topic.empty()) {
+    if (!mapping() && !formats.empty() && !formats.front()->topic.empty()) {
         const Format &format = *formats.front();
         Failure failure{.error = fields.text(format.error, longestStatedError),
                         .exceptionType = fields.text(format.type, longestStatedName),
@@ -436,8 +431,7 @@ MessageOrigin FailureRules::originOf(const DeadLetter &letter) const
 bool FailureRules::mayBeWrapped(const DeadLetter &letter) const
 {
     const MessageFields fields(letter.headers, letter.payload.view());
-    return (m_mapping && m_mapping->custom && m_mapping->custom->wrapping)
-        || failures::mayHaveWriterEncoding(letter.headers, letter.payload.view())
+    return (mapping() && mapping()->wrapping) || failures::mayHaveWriterEncoding(letter.headers, letter.payload.view())
         || std::ranges::any_of(failures::builtInFormats(),
                                [&fields](const Format &format) { return format.wrapping && fields.mayMatch(format); });
 }
@@ -465,11 +459,11 @@ QStringList FailureRules::strippedHeaders(const std::vector<Header> &headers) co
 
 QStringList FailureRules::mappedState(const std::vector<Header> &headers, QByteArrayView payload) const
 {
-    if (!m_mapping || !m_mapping->custom)
+    if (!mapping())
         return {};
     MessageFields fields(headers, payload);
     QStringList names;
-    const Format &custom = *m_mapping->custom;
+    const Format &custom = *mapping();
     const Format state{.error = custom.error,
                        .type = custom.type,
                        .stackTrace = custom.stackTrace,
@@ -491,7 +485,7 @@ bool FailureRules::mayAnnotate(const DeadLetter &letter) const
 {
     if (!needsAnnotation(letter))
         return false;
-    if ((m_mapping && m_mapping->custom) || std::ranges::contains(letter.headers, failures::deathHeader, &Header::name))
+    if (mapping() || std::ranges::contains(letter.headers, failures::deathHeader, &Header::name))
         return true;
     const MessageFields fields(letter.headers, annotatablePayload(letter));
     const auto mayMatch = [&fields](const auto &row) { return fields.mayMatch(row); };

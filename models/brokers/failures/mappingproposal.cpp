@@ -241,8 +241,7 @@ QStringList linesForBody(const DeadLetter &letter)
 
 bool wasRejected(const Failure &failure)
 {
-    return std::ranges::any_of(failure.history,
-                               [](const DeadLettering &each) { return each.reason != DeadLettering::Reason::Expired; });
+    return std::ranges::any_of(failure.history, &DeadLettering::isFailure);
 }
 
 //! The broker or a known framework has dead-lettered this very body, so it is no team's wrapper.

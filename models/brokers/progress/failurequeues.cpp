@@ -87,8 +87,7 @@ bool isCandidate(const Queue &queue)
 
 bool wasMovedByPolicy(const DeadLetter &letter)
 {
-    const auto isFailure = [](const DeadLettering &death) { return death.reason != DeadLettering::Reason::Expired; };
-    return std::ranges::any_of(failures::deathHistory(letter.headers), isFailure)
+    return std::ranges::any_of(failures::deathHistory(letter.headers), &DeadLettering::isFailure)
         || (!letter.sourceQueue.isEmpty() && letter.error.isEmpty() && !letter.isLogRecord());
 }
 

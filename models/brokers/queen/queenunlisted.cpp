@@ -23,14 +23,11 @@ namespace {
 Result<UnlistedPage> readUnlisted(const QByteArray &body, Generation /*generation*/)
 {
     constexpr int levelsInDlqList = 3;
-    const auto answer = JsonAnswer::read(body);
-    if (!answer)
-        return fail(answer.error());
-    const JsonMembers root(answer->root());
-    const auto *messages = root.find("messages");
-    UnlistedPage page;
-    for (const JsonValue &message : messages ? messages->elements() : std::vector<JsonValue>()) {
-        ++page.rows;
+    const auto list = JsonList::read(body, "messages");
+    if (!list)
+        return fail(list.error());
+    UnlistedPage page{.rows = std::ssize(list->rows)};
+    for (const JsonValue &message : list->rows) {
         JsonMembers members(message);
         const auto *data = members.find("data");
         const auto id = members.text("transactionId");

@@ -179,13 +179,7 @@ std::optional<QByteArrayView> property(QByteArrayView serialized, const QByteArr
     const qsizetype at = serialized.lastIndexOf(key);
     if (at < 0)
         return std::nullopt;
-    const QByteArrayView rest = serialized.sliced(at + key.size());
-    const qsizetype digits = rest.indexOf(":\"");
-    bool isNumber = false;
-    const qint64 size = digits > 0 ? rest.first(digits).toLongLong(&isNumber) : 0;
-    if (!isNumber || size < 0 || size > rest.size() - digits - 2)
-        return std::nullopt;
-    return rest.sliced(digits + 2, size);
+    return ValueScanner{.text = serialized, .at = at + key.size()}.sized("\"", "");
 }
 
 QByteArrayList removeFromFirstArray(QByteArray &serialized, const QByteArrayList &keys)
