@@ -22,6 +22,7 @@
 #include <QTest>
 #include <QThreadPool>
 
+#include <coroutine>
 #include <cstdio>
 
 using namespace Qt::StringLiterals;
@@ -89,32 +90,30 @@ QModelIndex Driver::rowWith(const QAbstractItemView *view, const QString &words,
     return {};
 }
 
-QCoro::Task<bool> Driver::clickButton(const char *name)
+QCoro::Task<> Driver::clickButton(const char *name)
 {
     const auto isReady = [this, name] {
         const auto *button = shown<QAbstractButton>(name);
         return button && button->isEnabled();
     };
     if (!co_await waitFor(isReady))
-        co_return check(false, u"the button %1 is available"_s.arg(QLatin1StringView(name)));
+        co_await require(false, u"the button %1 is available"_s.arg(QLatin1StringView(name)));
     QCoreApplication::sendPostedEvents(nullptr, QEvent::LayoutRequest);
     auto *button = shown<QAbstractButton>(name);
     scrollIntoView(*button);
     // Near the leading edge: a check box may be much wider than the part that reacts.
     click(*button, {std::min(button->width(), button->height()) / 2, button->height() / 2});
-    co_return true;
 }
 
-QCoro::Task<bool> Driver::confirm(const char *name)
+QCoro::Task<> Driver::confirm(const char *name)
 {
     const auto isReady = [this, name] {
         const QWidget *button = shown(name);
         auto *dialog = button ? qobject_cast<ConfirmationDialog *>(button->window()) : nullptr;
         return dialog && button->isEnabled() && dialog->readingTime()->isOver();
     };
-    if (!co_await until(isReady, u"the dialog can be confirmed"_s))
-        co_return false;
-    co_return co_await clickButton(name);
+    co_await until(isReady, u"the dialog can be confirmed"_s);
+    co_await clickButton(name);
 }
 
 void Driver::click(QWidget &widget, QPoint position)
@@ -145,7 +144,7 @@ void Driver::type(QLatin1StringView text)
         QTest::keyClick(QGuiApplication::focusWindow(), character);
 }
 
-QCoro::Task<bool> Driver::activate(QWidget *window)
+QCoro::Task<> Driver::activate(QWidget *window)
 {
     const auto hasKeyboard = [window = QPointer(window)] {
         if (!window)
@@ -155,16 +154,14 @@ QCoro::Task<bool> Driver::activate(QWidget *window)
         window->activateWindow();
         return false;
     };
-    const bool isActive = co_await waitFor(hasKeyboard);
-    co_return isActive || check(false, u"the window has the keyboard focus"_s);
+    if (!co_await waitFor(hasKeyboard))
+        co_await require(false, u"the window has the keyboard focus"_s);
 }
 
-QCoro::Task<bool> Driver::shortcut(QKeyCombination keys)
+QCoro::Task<> Driver::shortcut(QKeyCombination keys)
 {
-    const bool isActive = co_await activate(&m_window);
-    if (isActive)
-        press(keys);
-    co_return isActive;
+    co_await activate(&m_window);
+    press(keys);
 }
 
 QCoro::Task<bool> Driver::waitFor(std::function<bool()> condition)
@@ -178,10 +175,21 @@ QCoro::Task<bool> Driver::waitFor(std::function<bool()> condition)
     co_return true;
 }
 
-QCoro::Task<bool> Driver::until(std::function<bool()> condition, QString what)
+QCoro::Task<> Driver::until(std::function<bool()> condition, QString what, const char *quoted)
 {
     const bool holds = co_await waitFor(std::move(condition));
-    co_return check(holds, what);
+    if (!check(holds, what) && quoted)
+        say(u"  It says: "_s + text(quoted));
+    co_await endUnless(holds);
+}
+
+QCoro::Task<> Driver::endUnless(bool passed)
+{
+    if (passed)
+        co_return;
+    co_await screenshot(u"failed"_s);
+    finish();
+    co_await std::suspend_always();
 }
 
 bool Driver::check(bool condition, const QString &what)
@@ -197,10 +205,10 @@ void Driver::say(const QString &line)
     std::fflush(stdout);
 }
 
-bool Driver::finish()
+void Driver::finish()
 {
     say(m_hasFailed ? u"Tour failed"_s : u"Tour passed: %1 pictures in %2"_s.arg(m_pictures).arg(m_folder.path()));
-    return !m_hasFailed;
+    QCoreApplication::exit(m_hasFailed ? 1 : 0);
 }
 
 QCoro::Task<void> Driver::settle()

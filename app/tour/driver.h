@@ -17,7 +17,9 @@ namespace dlo::tour {
 /*! Operates the window, waits for it, prints checks and saves screenshots.
 
     Input enters where the window system delivers it. A click therefore hits whatever is at its position, a key goes to
-    the shortcut or the focused widget, and a modal dialog blocks both. */
+    the shortcut or the focused widget, and a modal dialog blocks both.
+
+    A coroutine whose step or check fails ends the tour, and does not return. */
 class Driver
 {
 public:
@@ -43,9 +45,9 @@ public:
                                              const QModelIndex &parent);
 
     //! Waits until the button is visible and enabled, and clicks it.
-    QCoro::Task<bool> clickButton(const char *name);
+    QCoro::Task<> clickButton(const char *name);
     //! Likewise for the confirm button of a ConfirmationDialog, which ignores clicks that come too early.
-    QCoro::Task<bool> confirm(const char *name);
+    QCoro::Task<> confirm(const char *name);
     static void click(QWidget &widget, QPoint position);
     static void click(QAbstractItemView &view, const QModelIndex &index);
     void clickTab(const char *tabWidget, int index) const;
@@ -53,16 +55,19 @@ public:
     static void press(QKeyCombination keys);
     static void type(QLatin1StringView text);
     //! Gives \a window the keyboard, in case there is no window manager to do it.
-    QCoro::Task<bool> activate(QWidget *window);
+    QCoro::Task<> activate(QWidget *window);
     //! Presses \a keys in the main window.
-    QCoro::Task<bool> shortcut(QKeyCombination keys);
+    QCoro::Task<> shortcut(QKeyCombination keys);
 
-    //! Waits for \a condition, and prints the check. It fails after four minutes.
-    QCoro::Task<bool> until(std::function<bool()> condition, QString what);
-    bool check(bool condition, const QString &what);
+    //! Waits for \a condition, and prints the check. It fails after four minutes, and then prints the text of the
+    //! label \a quoted, if there is one.
+    QCoro::Task<> until(std::function<bool()> condition, QString what, const char *quoted = nullptr);
+    QCoro::Task<> require(bool condition, const QString &what) { return endUnless(check(condition, what)); }
+    bool check(bool condition, const QString &what); //!< the tour goes on either way
+    QCoro::Task<> endUnless(bool passed); //!< with a screenshot
     static void say(const QString &line);
-    //! Prints the last line. True if no check has failed.
-    bool finish();
+    //! Prints the last line and leaves the event loop, with 1 if a check has failed.
+    void finish();
 
     //! Waits until the workers are idle and their results are laid out.
     QCoro::Task<void> settle();

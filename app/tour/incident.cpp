@@ -87,50 +87,42 @@ Incident::Incident(Application &office, Driver &driver)
     , m_driver(driver)
 { }
 
-QCoro::Task<bool> Incident::run()
+QCoro::Task<> Incident::run()
 {
-    if (!co_await openPractice())
-        co_return false;
-    if (!co_await showOverview())
-        co_return false;
+    co_await openPractice();
+    co_await showOverview();
     const EffortCounter effort;
-    for (const auto step :
-         {&Incident::selectQueue, &Incident::findSuggestion, &Incident::reviewSuggestion, &Incident::verify}) {
-        if (!co_await (this->*step)())
-            co_return false;
-    }
+    co_await selectQueue();
+    co_await findSuggestion();
+    co_await reviewSuggestion();
+    co_await verify();
     co_await m_driver.screenshot(u"verified"_s);
-    if (!report(effort.clicks(), effort.dialogs()))
-        co_return false;
-    co_return co_await repairFromEdit();
+    co_await m_driver.endUnless(report(effort.clicks(), effort.dialogs()));
+    co_await repairFromEdit();
 }
 
-QCoro::Task<bool> Incident::openPractice()
+QCoro::Task<> Incident::openPractice()
 {
     Driver::say(u"Open the practice broker"_s);
-    if (!co_await m_driver.activate(&m_driver.window()))
-        co_return false;
+    co_await m_driver.activate(&m_driver.window());
     co_await m_driver.screenshot(u"start"_s);
-    if (!co_await m_driver.clickButton("startPractice"))
-        co_return false;
+    co_await m_driver.clickButton("startPractice");
     const auto isListed = [this] {
         Session *session = m_office.workspace().current();
         return session && session->loader().state() == LetterLoader::State::Complete;
     };
-    co_return co_await m_driver.until(isListed, u"its dead letters are listed"_s);
+    co_await m_driver.until(isListed, u"its dead letters are listed"_s);
 }
 
-QCoro::Task<bool> Incident::showOverview()
+QCoro::Task<> Incident::showOverview()
 {
-    if (!co_await m_driver.clickButton("sidebarOverview"))
-        co_return false;
+    co_await m_driver.clickButton("sidebarOverview");
     const auto namesCause = [this] {
         return Driver::rowWith(m_driver.shown<QTableView>("overviewCauses"), u"/placedAt"_s, {}).row() == 0
             && m_driver.text("overviewDetails").startsWith(u"%L1 "_s.arg(m_office.practiceBroker()->deadLetters()))
             && (!m_office.practiceOptions().hasRoutine || m_driver.text("overviewHeadline").startsWith("5 "_L1));
     };
-    if (!co_await m_driver.until(namesCause, u"the overview lists all causes, led by /placedAt"_s))
-        co_return false;
+    co_await m_driver.until(namesCause, u"the overview lists all causes, led by /placedAt"_s);
     auto *source = m_office.window().findChild<OverviewSource *>();
     const auto hasHistory = [source] {
         return std::ranges::all_of(source->overview().rows, [source](const OverviewRow &row) {
@@ -139,22 +131,18 @@ QCoro::Task<bool> Incident::showOverview()
                 || (!curve.runs.empty() && curve.runs.front().front().origin == DepthOrigin::Rebuilt);
         });
     };
-    if (!co_await m_driver.until(hasHistory, u"it has rebuilt the past of every DLQ"_s))
-        co_return false;
+    co_await m_driver.until(hasHistory, u"it has rebuilt the past of every DLQ"_s);
     const auto isStacked = [this] { return !m_driver.shown<DepthPane>("overviewChart")->shownCauses().empty(); };
-    if (!co_await m_driver.until(isStacked, u"its chart is stacked by cause"_s))
-        co_return false;
+    co_await m_driver.until(isStacked, u"its chart is stacked by cause"_s);
     co_await m_driver.screenshot(u"overview"_s);
-    co_return true;
 }
 
-QCoro::Task<bool> Incident::selectQueue()
+QCoro::Task<> Incident::selectQueue()
 {
     Driver::say(u"Find the cause"_s);
     auto *tree = m_driver.shown<QAbstractItemView>("connectionTree");
     const auto queue = [tree] { return Driver::rowWith(tree, incidentQueue, tree->model()->index(0, 0)); };
-    if (!co_await m_driver.until([queue] { return queue().isValid(); }, u"the tree shows %1"_s.arg(incidentQueue)))
-        co_return false;
+    co_await m_driver.until([queue] { return queue().isValid(); }, u"the tree shows %1"_s.arg(incidentQueue));
     Driver::click(*tree, queue());
     const int count = m_office.practiceBroker()->deadLetters(incidentQueue);
     const auto isListed = [this, count] {
@@ -163,16 +151,13 @@ QCoro::Task<bool> Incident::selectQueue()
         return loader.query().queue == incidentQueue && loader.state() == LetterLoader::State::Complete
             && m_driver.text("groupsAmount").contains(u"5 causes, %L1 messages"_s.arg(count)) && cause.row() == 0;
     };
-    if (!co_await m_driver.until(isListed, u"its %1 dead letters have five causes, led by /placedAt"_s.arg(count)))
-        co_return false;
+    co_await m_driver.until(isListed, u"its %1 dead letters have five causes, led by /placedAt"_s.arg(count));
     const auto isStacked = [this] { return m_driver.shown<DepthPane>("depthPane")->shownCauses().size() == 5; };
-    if (!co_await m_driver.until(isStacked, u"the chart is stacked by these causes"_s))
-        co_return false;
+    co_await m_driver.until(isStacked, u"the chart is stacked by these causes"_s);
     co_await m_driver.screenshot(u"queue"_s);
-    co_return true;
 }
 
-QCoro::Task<bool> Incident::selectCause(QLatin1StringView field, QByteArray (*repair)(const QByteArray &))
+QCoro::Task<> Incident::selectCause(QLatin1StringView field, QByteArray (*repair)(const QByteArray &))
 {
     const QByteArrayList dead = deadPayloads();
     m_remaining.clear();
@@ -185,8 +170,7 @@ QCoro::Task<bool> Incident::selectCause(QLatin1StringView field, QByteArray (*re
 
     auto *causes = m_driver.shown<QTableView>("groupsTable");
     const QModelIndex cause = Driver::rowWith(causes, field, {});
-    if (!m_driver.check(cause.isValid(), u"one cause names %1"_s.arg(field)))
-        co_return false;
+    co_await m_driver.require(cause.isValid(), u"one cause names %1"_s.arg(field));
     causes->scrollTo(cause);
     Driver::click(*causes, cause);
     const auto isShown = [this, field, repair] {
@@ -195,7 +179,7 @@ QCoro::Task<bool> Incident::selectCause(QLatin1StringView field, QByteArray (*re
         return m_office.workspace().current()->letters().rowCount() == m_count
             && m_driver.text("letterError").startsWith(field) && repair(text) != text;
     };
-    co_return co_await m_driver.until(isShown, u"its %1 messages are listed, and the oldest is open"_s.arg(m_count));
+    co_await m_driver.until(isShown, u"its %1 messages are listed, and the oldest is open"_s.arg(m_count));
 }
 
 bool Incident::isOffered() const
@@ -203,105 +187,92 @@ bool Incident::isOffered() const
     return m_driver.text("fixReviewAll").contains(u" %L1…"_s.arg(m_count));
 }
 
-QCoro::Task<bool> Incident::findSuggestion()
+QCoro::Task<> Incident::findSuggestion()
 {
-    if (!co_await selectCause("/placedAt"_L1, &withIsoDate))
-        co_return false;
+    co_await selectCause("/placedAt"_L1, &withIsoDate);
     const auto isSuggested = [this] {
         const QString title = m_driver.text("fixTitle");
         return isOffered() && title.startsWith("Suggested fix"_L1) && title.contains("/placedAt"_L1)
             && !m_driver.text("fixEvidence").isEmpty();
     };
-    if (!co_await m_driver.until(isSuggested, u"a fix is suggested for all of them, with its evidence"_s))
-        co_return false;
+    co_await m_driver.until(isSuggested, u"a fix is suggested for all of them, with its evidence"_s);
     co_await m_driver.screenshot(u"fix"_s);
     Driver::say(u"  It says: "_s + m_driver.text("fixEvidence"));
     measureRoom();
-    co_return true;
 }
 
-QCoro::Task<bool> Incident::openReview()
+QCoro::Task<> Incident::openReview()
 {
     // This broker deletes the stored message with its dead letter, so the review keeps the originals.
     if (m_office.workspace().current()->info().capabilities.removal == RemovalReach::LiveMessage)
         m_remaining = deadPayloads();
-    if (!co_await m_driver.clickButton("fixReviewAll"))
-        co_return false;
+    co_await m_driver.clickButton("fixReviewAll");
     const auto isReady = [this] {
         return m_driver.text("dryRunResult").contains(u": %L1 ready"_s.arg(m_count))
             && m_driver.text("planSummary")
             == u"Fix and redrive %L1 messages: DLQ of %2 → %2"_s.arg(m_count).arg(incidentQueue)
             && !m_driver.text("fixSummary").isEmpty() && m_driver.shown("planSampleDiff");
     };
-    co_return co_await m_driver.until(isReady, u"the review shows the fix, a sample and the dry run"_s);
+    co_await m_driver.until(isReady, u"the review shows the fix, a sample and the dry run"_s);
 }
 
-QCoro::Task<bool> Incident::reviewSuggestion()
+QCoro::Task<> Incident::reviewSuggestion()
 {
     Driver::say(u"Review the suggested fix"_s);
-    if (!co_await openReview())
-        co_return false;
+    co_await openReview();
     const auto *preflight = m_driver.shown("planDialog")->findChild<PreflightPanel *>();
     const auto isChecked
         = [preflight] { return preflight->report() && !preflight->report()->findings.contains(finding::liveMessage); };
-    if (!co_await m_driver.until(isChecked, u"no stored message will be deleted"_s))
-        co_return false;
+    co_await m_driver.until(isChecked, u"no stored message will be deleted"_s);
     const qsizetype warnings = preflight->report()->findings.warnings();
     co_await m_driver.screenshot(u"review"_s);
     const qsizetype words = wordsIn(*m_driver.shown("planDialog"));
     Driver::say(u"review_warnings: %1"_s.arg(warnings));
     Driver::say(u"review_words: %1"_s.arg(words));
-    co_return m_driver.check(warnings == 0 && m_driver.text("dryRunResult").startsWith("Dry run passed"_L1),
-                             u"it is green, with no warning"_s)
-        && m_driver.check(words <= mostReviewWords, u"at most %1 words"_s.arg(mostReviewWords));
+    co_await m_driver.require(warnings == 0 && m_driver.text("dryRunResult").startsWith("Dry run passed"_L1),
+                              u"it is green, with no warning"_s);
+    co_await m_driver.require(words <= mostReviewWords, u"at most %1 words"_s.arg(mostReviewWords));
 }
 
-QCoro::Task<bool> Incident::verify()
+QCoro::Task<> Incident::verify()
 {
-    if (!co_await m_driver.confirm("planConfirm"))
-        co_return false;
+    co_await m_driver.confirm("planConfirm");
     const auto isHeld = [this] {
         const QString card = m_driver.text("runCardText");
         return card.startsWith(u"%L1 republished"_s.arg(m_count)) && card.contains(u" · Held (observed) · checked"_s);
     };
-    if (!co_await m_driver.until(isHeld, u"the card says “%1 republished · Held”"_s.arg(m_count))) {
-        Driver::say(u"  It says: "_s + m_driver.text("runCardText"));
-        co_return false;
-    }
+    co_await m_driver.until(isHeld, u"the card says “%1 republished · Held”"_s.arg(m_count), "runCardText");
     const auto isCurrent = [this] {
         const LetterTableModel &list = m_office.workspace().current()->letters();
         return m_driver.textOnAnyTab("groupsAmount").contains(u" %L1 messages"_s.arg(m_remaining.size()))
             && list.total() == m_remaining.size() && list.rowCount() > 0;
     };
-    if (!co_await m_driver.until(isCurrent, u"the causes and the list show the remaining messages"_s))
-        co_return false;
-    co_return checkBroker();
+    co_await m_driver.until(isCurrent, u"the causes and the list show the remaining messages"_s);
+    co_await checkBroker();
 }
 
-bool Incident::checkBroker()
+QCoro::Task<> Incident::checkBroker()
 {
     QByteArrayList arrived;
     for (const auto &message : m_office.practiceBroker()->messages(incidentQueue))
         arrived.append(message.payload);
     std::ranges::sort(arrived);
-    return m_driver.check(arrived == m_repaired,
-                          u"%1 messages arrived once each, repaired, and with all other bytes as listed"_s.arg(m_count))
-        && m_driver.check(deadPayloads() == m_remaining,
-                          u"the %1 remaining dead letters are untouched"_s.arg(m_remaining.size()));
+    co_await m_driver.require(
+        arrived == m_repaired,
+        u"%1 messages arrived once each, repaired, and with all other bytes as listed"_s.arg(m_count));
+    co_await m_driver.require(deadPayloads() == m_remaining,
+                              u"the %1 remaining dead letters are untouched"_s.arg(m_remaining.size()));
 }
 
-QCoro::Task<bool> Incident::repairFromEdit()
+QCoro::Task<> Incident::repairFromEdit()
 {
     Driver::say(u"Repair a cause from one edit"_s);
-    if (!co_await m_driver.activate(&m_driver.window()))
-        co_return false;
+    co_await m_driver.activate(&m_driver.window());
     m_driver.clickTab("centreTabs", 0);
     co_await m_driver.settle();
-    if (!co_await selectCause("/totalCents"_L1, &withCents))
-        co_return false;
+    co_await selectCause("/totalCents"_L1, &withCents);
     co_await m_driver.screenshot(u"cause"_s);
-    if (!m_driver.check(!isOffered(), u"nothing is suggested for an amount of money"_s))
-        co_return false;
+    co_await m_driver.require(!isOffered(), u"nothing is suggested for an amount of money"_s);
     auto *editor = m_driver.shown<QPlainTextEdit>("payloadEditor");
     QTextCursor afterPoint = editor->document()->find(u"."_s);
     afterPoint.clearSelection();
@@ -309,12 +280,10 @@ QCoro::Task<bool> Incident::repairFromEdit()
         editor->verticalScrollBar()->setValue(afterPoint.block().firstLineNumber());
     Driver::click(*editor->viewport(), editor->cursorRect(afterPoint).center());
     Driver::press(Qt::Key_Backspace);
-    if (!co_await m_driver.until([this] { return isOffered(); }, u"changing euros to cents is offered for all"_s))
-        co_return false;
+    co_await m_driver.until([this] { return isOffered(); }, u"changing euros to cents is offered for all"_s);
     co_await m_driver.screenshot(u"edit"_s);
-    if (!co_await openReview())
-        co_return false;
-    co_return co_await verify();
+    co_await openReview();
+    co_await verify();
 }
 
 bool Incident::report(int clicks, int dialogs)

@@ -25,23 +25,23 @@ public:
 
     Incident(Application &office, Driver &driver);
 
-    QCoro::Task<bool> run();
+    QCoro::Task<> run();
 
 private:
-    QCoro::Task<bool> openPractice();
-    QCoro::Task<bool> showOverview();
-    QCoro::Task<bool> selectQueue();
-    QCoro::Task<bool> findSuggestion();
-    QCoro::Task<bool> reviewSuggestion();
-    QCoro::Task<bool> verify();
+    QCoro::Task<> openPractice();
+    QCoro::Task<> showOverview();
+    QCoro::Task<> selectQueue();
+    QCoro::Task<> findSuggestion();
+    QCoro::Task<> reviewSuggestion();
+    QCoro::Task<> verify();
     bool report(int clicks, int dialogs);
-    QCoro::Task<bool> repairFromEdit();
+    QCoro::Task<> repairFromEdit();
 
     //! Chooses the cause that names \a field. \a repair returns other payloads unchanged.
-    QCoro::Task<bool> selectCause(QLatin1StringView field, QByteArray (*repair)(const QByteArray &));
+    QCoro::Task<> selectCause(QLatin1StringView field, QByteArray (*repair)(const QByteArray &));
     [[nodiscard]] bool isOffered() const;
-    QCoro::Task<bool> openReview();
-    bool checkBroker();
+    QCoro::Task<> openReview();
+    QCoro::Task<> checkBroker();
     [[nodiscard]] QByteArrayList deadPayloads() const; //!< sorted
     void measureRoom();
 

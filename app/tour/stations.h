@@ -22,25 +22,25 @@ class Stations
 public:
     Stations(Application &office, Driver &driver);
 
-    QCoro::Task<bool> run();
+    QCoro::Task<> run();
 
 private:
-    QCoro::Task<bool> depthChart();
-    QCoro::Task<bool> consumerGroups();
-    QCoro::Task<bool> replay();
-    QCoro::Task<bool> history();
-    QCoro::Task<bool> routine();
-    QCoro::Task<bool> find();
-    QCoro::Task<bool> activity();
-    QCoro::Task<bool> commandPalette();
-    QCoro::Task<bool> preferences();
-    QCoro::Task<bool> manual();
-    QCoro::Task<bool> overview();
+    QCoro::Task<> depthChart();
+    QCoro::Task<> consumerGroups();
+    QCoro::Task<> replay();
+    QCoro::Task<> history();
+    QCoro::Task<> routine();
+    QCoro::Task<> find();
+    QCoro::Task<> activity();
+    QCoro::Task<> commandPalette();
+    QCoro::Task<> preferences();
+    QCoro::Task<> manual();
+    QCoro::Task<> overview();
 
-    QCoro::Task<bool> showTimeout();
-    QCoro::Task<bool> reviewAll();
-    QCoro::Task<bool> confirmAll();
-    QCoro::Task<bool> closeWindow(const char *name);
+    QCoro::Task<> showTimeout();
+    QCoro::Task<> reviewAll();
+    QCoro::Task<> confirmAll();
+    QCoro::Task<> closeWindow(const char *name);
     [[nodiscard]] bool matchesBroker(const QAbstractItemModel &overview) const;
     QCoro::Task<void> overviewPictures(QWidget *window);
 

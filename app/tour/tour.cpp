@@ -26,16 +26,13 @@ namespace {
 //! Real consumers get 15 s before a redrive is checked. The practice broker's take a fraction of a second.
 constexpr ScanIntervals tourPace{.betweenScans = 1s, .settling = 1s, .reading = 200ms};
 
-QCoro::Task<bool> performTour(Application *office, tour::Driver *driver)
+QCoro::Task<> performTour(Application *office, tour::Driver *driver)
 {
     tour::Incident incident(*office, *driver);
     tour::Stations stations(*office, *driver);
-    bool passed = co_await incident.run();
-    if (passed)
-        passed = co_await stations.run();
-    if (!passed)
-        co_await driver->screenshot(u"failed"_s);
-    co_return driver->finish();
+    co_await incident.run();
+    co_await stations.run();
+    driver->finish();
 }
 
 } // namespace
@@ -53,10 +50,7 @@ int runTour(QApplication &app, const CommandLine &wanted)
     office.window().show();
     tour::Driver driver(office.window(), wanted.tourFolder);
     // The loop has to run before it can be left.
-    QTimer::singleShot(0ms, &office, [&office, &driver] {
-        QCoro::connect(performTour(&office, &driver), &office,
-                       [](bool passed) { QCoreApplication::exit(passed ? 0 : 1); });
-    });
+    QTimer::singleShot(0ms, &office, [&office, &driver] { performTour(&office, &driver); });
     return app.exec();
 }
 
