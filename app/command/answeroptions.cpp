@@ -42,10 +42,8 @@ void printAnswers(CommandOutput &out, const QString &queue, const QueueAnswers &
                        .take();
         texts += answer.text();
     }
-    if (out.isJson())
-        out.record(JsonRecord().text("queue", queue).raw("answers", '[' + records.join(',') + ']').take());
-    else
-        out.line(u"Answers for %1: %2."_s.arg(queue, texts.isEmpty() ? u"none"_s : texts.join(u". "_s)));
+    out.result(u"Answers for %1: %2."_s.arg(queue, texts.isEmpty() ? u"none"_s : texts.join(u". "_s)),
+               JsonRecord().text("queue", queue).array("answers", records).take());
 }
 
 } // namespace

@@ -95,7 +95,7 @@ void printCause(CommandOutput &out, const LetterGroups &causes, const LetterGrou
             .textOrNull("owner", note.owner)
             .textOrNull("ticket", note.ticket)
             .textOrNull("note", note.text)
-            .raw("decisions", QByteArray('[' + decided.join(',') + ']'));
+            .array("decisions", decided);
         describeCause(json, causetexts::title(key), failureClass, verdicts.areAllValid());
         json.number("looksValid", verdicts.valid);
         out.record(json.take());

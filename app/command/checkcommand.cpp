@@ -95,10 +95,7 @@ QCoro::Task<ExitCode> checkDepths(CommandContext *context, DepthCheck check)
                            {.code = u"unknown-group"_s});
     if (depths->empty())
         co_return out.fail(ExitCode::NotFound, u"No DLQ was found."_s, {.code = u"no-dlq"_s});
-    if (out.isJson())
-        out.record(pluginoutput::record(check, *depths));
-    else
-        out.line(pluginoutput::line(check, *depths));
+    out.result(pluginoutput::line(check, *depths), pluginoutput::record(check, *depths));
     co_return ExitCode(check.statusOf(*depths));
 }
 

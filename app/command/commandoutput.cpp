@@ -107,7 +107,7 @@ ExitCode CommandOutput::fail(ExitCode code, const QString &message, const Error 
     if (error.httpStatus > 0)
         record.number("httpStatus", error.httpStatus);
     record.text("message", message);
-    tell(JsonRecord().raw("error", record.take()).take());
+    tell(record.takeAs("error"));
     return code;
 }
 
@@ -134,7 +134,7 @@ ExitCode CommandOutput::fail(const Error &error, const QString &journal)
 void CommandOutput::warn(const QString &code, const QString &message)
 {
     if (isJson())
-        tell(JsonRecord().raw("warning", JsonRecord().text("code", code).text("message", message).take()).take());
+        tell(JsonRecord().text("code", code).text("message", message).takeAs("warning"));
     else
         tell("dead-letter-office: " + visible(message).toUtf8());
 }
@@ -142,7 +142,7 @@ void CommandOutput::warn(const QString &code, const QString &message)
 void CommandOutput::remark(const QString &code, const QString &message)
 {
     if (isJson() || m_verbose)
-        note(message, JsonRecord().raw("note", JsonRecord().text("code", code).text("message", message).take()).take());
+        note(message, JsonRecord().text("code", code).text("message", message).takeAs("note"));
 }
 
 void CommandOutput::note(const QString &text, const QByteArray &json)

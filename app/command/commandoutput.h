@@ -40,6 +40,8 @@ public:
     void line(const QString &text);
     //! A line on standard output, for JSON: one JSON text.
     void record(const QByteArray &json);
+    //! Whichever of the two the form asks for.
+    void result(const QString &text, const QByteArray &json) { isJson() ? record(json) : line(text); }
     //! While it is set, line() and record() write a note() instead: for a step of a command that has its own result.
     void setResultsAside(bool areAside) { m_areResultsAside = areAside; }
     [[nodiscard]] bool areResultsAside() const { return m_areResultsAside; }

@@ -95,12 +95,8 @@ ExitCode run(CommandContext &context, const QString &name)
     const QString text = profile->options.value(linksOption);
     if (const QString problem = LinkTemplate::problemIn(text); !problem.isEmpty())
         out.warn(u"bad-link"_s, problem);
-    for (const LinkTemplate &link : LinkTemplate::listOf(text)) {
-        if (out.isJson())
-            out.record(JsonRecord().text("name", link.name()).text("url", link.pattern()).take());
-        else
-            out.line(link.line());
-    }
+    for (const LinkTemplate &link : LinkTemplate::listOf(text))
+        out.result(link.line(), JsonRecord().text("name", link.name()).text("url", link.pattern()).take());
     if (text.isEmpty())
         out.note(u"The connection has no links. Add one with --link NAME=URL."_s);
     return ExitCode::Done;

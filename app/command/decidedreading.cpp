@@ -55,15 +55,15 @@ QCoro::Task<std::expected<DecidedReading, ExitCode>> readDecided(CommandContext 
 
 QByteArray decisionJson(const Decision &decision)
 {
-    JsonRecord json;
-    json.text("kind", decision.unreadable.isEmpty() ? QString(storedName(decision.kind)) : QStringLiteral("unreadable"))
+    return JsonRecord()
+        .text("kind", decision.unreadable.isEmpty() ? QString(storedName(decision.kind)) : QStringLiteral("unreadable"))
         .textOrNull("label", decision.label)
         .texts("eventTypes", decision.eventTypes)
         .textOrNull("filter", decision.filter)
         .number("untilMs", decision.until)
         .flag("awaitsRecovery", decision.awaitsRecovery)
-        .raw("conditions", conditionsJson(decision));
-    return json.take();
+        .raw("conditions", conditionsJson(decision))
+        .take();
 }
 
 } // namespace dlo

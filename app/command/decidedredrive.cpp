@@ -54,14 +54,12 @@ public:
             .number("leftOut", m_leftOut)
             .number("waiting", m_waiting)
             .number("undecided", m_undecided);
-        if (m_context.out().isJson())
-            m_context.out().record(JsonRecord().raw("decisions", json.take()).take());
-        else
-            m_context.out().line(u"%1 decided, of which %2 left out; %3 waiting; %4 undecided."_s
-                                     .arg(counted(m_decided, u"message", u"messages"))
-                                     .arg(m_leftOut)
-                                     .arg(m_waiting)
-                                     .arg(m_undecided));
+        m_context.out().result(u"%1 decided, of which %2 left out; %3 waiting; %4 undecided."_s
+                                   .arg(counted(m_decided, u"message", u"messages"))
+                                   .arg(m_leftOut)
+                                   .arg(m_waiting)
+                                   .arg(m_undecided),
+                               json.takeAs("decisions"));
         co_return m_context.isInterrupted() && m_code == ExitCode::Done ? ExitCode::Failed : m_code;
     }
 
@@ -122,17 +120,15 @@ private:
     void announce(const QString &queue, const SortedMessages &messages)
     {
         const Decision decision = messages.share.decision.value_or(Decision());
-        CommandOutput &out = m_context.out();
-        if (!out.isJson())
-            return out.line(u"%1: %2 (%3): %4"_s.arg(queue, causetexts::title(messages.cause),
-                                                     QString::number(messages.share.count),
-                                                     decisiontexts::line(decision)));
         JsonRecord json;
         json.text("queue", queue)
             .text("cause", messages.cause)
             .number("letters", messages.share.count)
             .raw("decision", decisionJson(decision));
-        out.record(JsonRecord().raw("decided", json.take()).take());
+        m_context.out().result(u"%1: %2 (%3): %4"_s.arg(queue, causetexts::title(messages.cause),
+                                                        QString::number(messages.share.count),
+                                                        decisiontexts::line(decision)),
+                               json.takeAs("decided"));
     }
 
     QCoro::Task<ExitCode> carryOut(QString queue, const DecidedPlan *decided)

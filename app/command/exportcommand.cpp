@@ -98,15 +98,12 @@ ExitCode tellWritten(CommandContext *context, const QString &file, const ExportO
     context->out().note(u"Exported %1 to %2."_s.arg(counted(outcome.written.letters, u"dead letter", u"dead letters"),
                                                     isStandardOutput(file) ? u"standard output"_s : file),
                         JsonRecord()
-                            .raw("exported",
-                                 JsonRecord()
-                                     .text("file", file)
-                                     .number("letters", outcome.written.letters)
-                                     .number("payloadsLeftOut", outcome.leftOut)
-                                     .number("tooLarge", outcome.tooLarge)
-                                     .number("unreadable", unreadable)
-                                     .take())
-                            .take());
+                            .text("file", file)
+                            .number("letters", outcome.written.letters)
+                            .number("payloadsLeftOut", outcome.leftOut)
+                            .number("tooLarge", outcome.tooLarge)
+                            .number("unreadable", unreadable)
+                            .takeAs("exported"));
     if (outcome.leftOut > 0)
         context->out().note(u"Omitted %1. Use --decrypted to include decrypted payloads."_s.arg(
             counted(outcome.leftOut, u"payload", u"payloads")));

@@ -68,7 +68,7 @@ bool reportImport(CommandOutput &out, const ImportRequest &request, const Import
         .number("repeated", imported.repeated);
     out.note(u"Read %1 as %2 (%3--format %4)."_s.arg(
                  read, imported.format.name(), request.format ? QString() : u"detected: "_s, imported.format.id()),
-             JsonRecord().raw("import", json.take()).take());
+             json.takeAs("import"));
     for (size_t row = 0; !out.isJson() && row < std::min(imported.plan.letters.size(), PreflightReport::mostSamples);
          ++row) {
         if (const DeadLetter letter = imported.plan.letters[row];

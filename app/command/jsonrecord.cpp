@@ -54,6 +54,11 @@ JsonRecord &JsonRecord::raw(QByteArrayView name, QByteArrayView json)
     return *this;
 }
 
+JsonRecord &JsonRecord::array(QByteArrayView name, const QByteArrayList &json)
+{
+    return raw(name, QByteArray('[' + json.join(',') + ']'));
+}
+
 QByteArray terminalSafe(const QByteArray &json)
 {
     const auto at = [&json](qsizetype i) { return i < json.size() ? quint8(json[i]) : quint8(0); };

@@ -4,6 +4,7 @@
 #pragma once
 
 #include <QByteArray>
+#include <QByteArrayList>
 #include <QString>
 #include <QStringList>
 
@@ -26,8 +27,11 @@ public:
     JsonRecord &flag(QByteArrayView name, std::optional<bool> value);
     //! \a json is a JSON value as it is to be written.
     JsonRecord &raw(QByteArrayView name, QByteArrayView json);
+    JsonRecord &array(QByteArrayView name, const QByteArrayList &json); //!< of such values
     //! The object, without a line feed.
     [[nodiscard]] QByteArray take() { return std::move(m_out) + '}'; }
+    //! The same as the only member of another object: {"name":{…}}
+    [[nodiscard]] QByteArray takeAs(QByteArrayView name) { return JsonRecord().raw(name, take()).take(); }
 
 private:
     QByteArray m_out = "{";

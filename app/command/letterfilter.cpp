@@ -233,7 +233,7 @@ void LetterFilter::report(const LetterStream &stream)
         .number("untested", m_undecoded + m_undated);
     out.note(u"%1 of %2 matched%3."_s.arg(QString::number(m_matched), QString::number(m_tested),
                                           isLimited ? u"; reading stopped at --limit"_s : QString()),
-             JsonRecord().raw("filter", json.take()).take());
+             json.takeAs("filter"));
     if (m_matched == 0 && m_tested > 0 && m_search.isObvious()) // otherwise readArguments() has said so
         out.warn(u"no-match"_s, u"Nothing matched. Read as: %1"_s.arg(m_search.spelledOut()));
 }

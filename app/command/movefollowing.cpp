@@ -112,15 +112,12 @@ QCoro::Task<> nextMoveChange(CommandContext *context, MoveWatch *watch)
 
 void write(CommandOutput &out, const MoveTask &task)
 {
-    if (out.isJson()) {
-        out.record(JsonRecord().raw("task", taskRecord(task)).take());
-        return;
-    }
     QString line
         = u"%1 to %2, %3"_s.arg(task.queue, task.destination.value_or(u"its source queues"_s), progressOf(task));
     if (task.startedAt)
         line += u", started "_s + QDateTime::fromMSecsSinceEpoch(*task.startedAt, QTimeZone::UTC).toString(Qt::ISODate);
-    out.line(task.failure.isEmpty() ? line : u"%1 (%2)"_s.arg(line, task.failure));
+    out.result(task.failure.isEmpty() ? line : u"%1 (%2)"_s.arg(line, task.failure),
+               JsonRecord().raw("task", taskRecord(task)).take());
 }
 
 QCoro::Task<ExitCode> wait(CommandContext *context, Broker *broker, MoveTask task, bool isCancelled)

@@ -93,7 +93,7 @@ JsonRecord planSummary(const QString &file, const PlanWritten &written)
 
 void tellPlanWritten(CommandOutput &out, const QString &file, const QString &messages, JsonRecord summary)
 {
-    const QByteArray json = JsonRecord().raw("plan", summary.take()).take();
+    const QByteArray json = summary.takeAs("plan");
     if (file == "-"_L1)
         out.note(u"Wrote a plan of %1 to standard output."_s.arg(messages), json);
     else if (out.isJson())

@@ -152,7 +152,7 @@ void PlanReport::leftOut(const PlanCheck &check)
     const auto skipped = qsizetype(std::erase_if(codes, [](const auto &each) { return each.second.isEmpty(); }));
     if (!m_skipped.isEmpty())
         m_out.note(u"--skip leaves %1 in the DLQ."_s.arg(counted(skipped, u"message", u"messages")),
-                   JsonRecord().raw("skip", JsonRecord().number("messages", skipped).take()).take());
+                   JsonRecord().number("messages", skipped).takeAs("skip"));
     for (const auto &[row, code] : codes) {
         const DeadLetter letter = check.plan().letters[row];
         const qsizetype index = std::ssize(m_told) + m_leftOut++;
@@ -226,7 +226,7 @@ void PlanReport::progress(const RedriveCounts &counts, double perSecond, std::op
     JsonRecord json;
     json.number("ended", counts.ended()).number("matched", counts.matched());
     json.number("secondsLeft", left ? std::optional<qint64>(left->count()) : std::nullopt);
-    m_out.note(progressText(counts, perSecond, left), JsonRecord().raw("progress", json.take()).take());
+    m_out.note(progressText(counts, perSecond, left), json.takeAs("progress"));
 }
 
 void PlanReport::sum(std::optional<qint64> run, const RedriveCounts &processed, HaltReason halt,
@@ -247,7 +247,7 @@ void PlanReport::sum(std::optional<qint64> run, const RedriveCounts &processed, 
         last.raw("sideEffects",
                  JsonRecord()
                      .number("alsoRemoved", counts.alsoRemoved)
-                     .raw("groups", preflightoutput::json(alsoRemoved))
+                     .array("groups", preflightoutput::json(alsoRemoved))
                      .number("possibleDuplicates", counts.possibleDuplicates)
                      .take());
         if (preflight)

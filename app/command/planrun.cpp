@@ -215,8 +215,7 @@ void PlanRun::reportProgress()
 void PlanRun::noteWaiting(const QString &text)
 {
     const bool isCanary = m_runner->pacer().step() == RunPacer::Step::Canary;
-    m_context.out().note(
-        text, JsonRecord().raw(isCanary ? "canary" : "waiting", JsonRecord().text("message", text).take()).take());
+    m_context.out().note(text, JsonRecord().text("message", text).takeAs(isCanary ? "canary" : "waiting"));
 }
 
 //! The commands repeat the options without which they would not work.

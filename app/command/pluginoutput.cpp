@@ -99,13 +99,13 @@ QString summaryOf(const DepthCheck &check, std::vector<SurveyedDepth> depths)
 QByteArray checkRecord(CheckStatus status, const QString &message, const std::optional<QString> &code,
                        const QByteArrayList &queues)
 {
-    JsonRecord json;
-    json.text("status", statusName(status))
+    return JsonRecord()
+        .text("status", statusName(status))
         .number("exitCode", int(status))
         .text("code", code)
         .text("message", message)
-        .raw("queues", QByteArray('[' + queues.join(',') + ']'));
-    return JsonRecord().raw("check", json.take()).take();
+        .array("queues", queues)
+        .takeAs("check");
 }
 
 } // namespace
@@ -115,10 +115,8 @@ void reportFailuresAsUnknown(CommandOutput &out)
     out.setFailureHandler([&out, isReported = false](const QString &message, const Error &error) mutable {
         if (std::exchange(isReported, true))
             return unknownExitCode;
-        if (out.isJson())
-            out.record(checkRecord(CheckStatus::Unknown, message, error.code, {}));
-        else
-            out.line(statusLine(CheckStatus::Unknown, message));
+        out.result(statusLine(CheckStatus::Unknown, message),
+                   checkRecord(CheckStatus::Unknown, message, error.code, {}));
         return unknownExitCode;
     });
 }

@@ -79,26 +79,21 @@ QStringList diffOf(const PreflightReport::Sample &sample)
     return lines;
 }
 
-QByteArray arrayOf(const QByteArrayList &values)
-{
-    return '[' + values.join(',') + ']';
-}
-
-QByteArray countsByName(const char *key, const QMap<QString, qsizetype> &counts)
+QByteArrayList countsByName(const char *key, const QMap<QString, qsizetype> &counts)
 {
     QByteArrayList all;
     for (const auto &[name, count] : counts.asKeyValueRange())
         all.append(JsonRecord().text(key, name).number("messages", count).take());
-    return arrayOf(all);
+    return all;
 }
 } // namespace
 
 void addRepublishCounts(JsonRecord &record, const RepublishCounts &counts)
 {
     record.number("unwrapped", counts.unwrapped)
-        .raw("strippedHeaders", countsByName("name", counts.strippedHeaders))
-        .raw("resetRetryState", countsByName("name", counts.resetRetryState))
-        .raw("defaultDestinations", countsByName("queue", counts.defaultDestinations));
+        .array("strippedHeaders", countsByName("name", counts.strippedHeaders))
+        .array("resetRetryState", countsByName("name", counts.resetRetryState))
+        .array("defaultDestinations", countsByName("queue", counts.defaultDestinations));
 }
 
 QString textOf(const Finding &finding)
@@ -172,12 +167,12 @@ void print(CommandOutput &out, const PreflightReport &report, const QHash<Letter
         out.line(u"%1 not possible: see --verbose."_s.arg(counted(unchecked, u"check was", u"checks were")));
 }
 
-QByteArray json(const QMap<QString, qsizetype> &groups)
+QByteArrayList json(const QMap<QString, qsizetype> &groups)
 {
     QByteArrayList all;
     for (const auto &[group, count] : groups.asKeyValueRange())
         all.append(JsonRecord().text("group", group).number("letters", count).take());
-    return arrayOf(all);
+    return all;
 }
 
 QByteArray json(const PreflightReport &report)
@@ -213,17 +208,17 @@ QByteArray json(const PreflightReport &report)
                 .take());
     }
     JsonRecord record;
-    record.raw("destinations", arrayOf(destinations))
+    record.array("destinations", destinations)
         .number("changed", report.changed)
-        .raw("changedPaths", countsByName("path", report.changedPaths))
-        .raw("samples", arrayOf(samples))
+        .array("changedPaths", countsByName("path", report.changedPaths))
+        .array("samples", samples)
         .texts("samplePayloads", payloads)
         .number("schemaViolations", report.findings.countOf(finding::violatesSchema))
         .number("removed", report.removed)
         .number("irreversible", report.irreversible)
         .number("mayBeRounded", report.findings.countOf(finding::numbersMayBeRounded))
         .texts("unknownFields", report.unknownFields)
-        .raw("findings", arrayOf(findings));
+        .array("findings", findings);
     addRepublishCounts(record, report.republished);
     return record.take();
 }

@@ -27,7 +27,7 @@ void warn(CommandOutput &out, const PlanCheck &check);
 void print(CommandOutput &out, const PreflightReport &report, const QHash<LetterKey, MessageName> &names);
 [[nodiscard]] QByteArray json(const PreflightReport &report);
 //! [{"group":"audit","letters":24}]
-[[nodiscard]] QByteArray json(const QMap<QString, qsizetype> &groups);
+[[nodiscard]] QByteArrayList json(const QMap<QString, qsizetype> &groups);
 //! Adds "unwrapped", "strippedHeaders" and "defaultDestinations".
 void addRepublishCounts(JsonRecord &record, const RepublishCounts &counts);
 

@@ -39,7 +39,7 @@ void writePurge(CommandOutput &out, const Verdict &verdict, const QString &code)
         .text("outcome", redriverecord::nameOf(verdict.outcome))
         .text("code", code)
         .number("removed", verdict.rowsRemoved);
-    out.record(JsonRecord().raw("purge", json.take()).take());
+    out.record(json.takeAs("purge"));
 }
 
 QCoro::Task<ExitCode> purgeAtBroker(CommandContext *context, CommandConnection *connection, LetterKey all,

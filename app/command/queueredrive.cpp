@@ -50,7 +50,7 @@ QCoro::Task<std::expected<SuggestedFix, ExitCode>> diagnoseSelected(CommandConte
         json.number("withFix", std::ssize(fix->letters)).number("withoutFix", without);
         if (without > 0 || out.isJson())
             out.note(u"Left out %1 whose cause has no fix."_s.arg(counted(without, u"message", u"messages")),
-                     JsonRecord().raw("suggestedFix", json.take()).take());
+                     json.takeAs("suggestedFix"));
     } else if (std::ranges::any_of(report.causes(), &DiagnosisReport::Cause::hasFix)) {
         out.note(
             u"This command does not apply these fixes. To redrive their messages with them, use --suggested-fix."_s);

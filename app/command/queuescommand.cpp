@@ -111,10 +111,8 @@ CommandOption arrivedSinceOption()
 //! \a arrivals is null without --since.
 QByteArray recordOf(const Queue &queue, const Groups &groups, bool hasRoles, const ArrivalCount *arrivals)
 {
-    QByteArray list = "[";
+    QByteArrayList list;
     for (const auto &[name, group] : groups) {
-        if (list.size() > 1)
-            list += ',';
         list += JsonRecord()
                     .text("group", name)
                     .number("deadLetters", group.deadLetters)
@@ -140,7 +138,7 @@ QByteArray recordOf(const Queue &queue, const Groups &groups, bool hasRoles, con
         .texts("retriesTo", queue.retriesTo)
         .number("retryDelayMs", queue.retryDelayMs)
         .text("deadLetterFault", faultCodeOf(queue))
-        .raw("groups", list + ']');
+        .array("groups", list);
     if (arrivals)
         record.number("arrived", arrivals->count);
     return record.take();

@@ -209,7 +209,7 @@ QByteArray ofRun(const RunRecord &run, const RedriveSummary &summary, const QByt
         .raw("verification", summary.sentCount() > 0 ? ofVerification(summary.verification) : "null"_ba)
         .number("alsoRemoved", run.counts.alsoRemoved)
         .number("possibleDuplicates", run.counts.possibleDuplicates)
-        .raw("possibleDuplicateMessages", QByteArray('[' + duplicates.join(',') + ']'))
+        .array("possibleDuplicateMessages", duplicates)
         .number("originalsReturned", summary.returned)
         .number("overtaken", run.counts.overtaken)
         .take();

@@ -96,7 +96,7 @@ QCoro::Task<ExitCode> RememberOption::prepare(CommandConnection *connection, Pla
         parts.removeAll(QString());
         out.note(u"The run records a decision for \"%1\": %2"_s.arg(causetexts::title(cause.decision.cause),
                                                                     parts.join(u" · "_s)),
-                 JsonRecord().raw("remember", json.take()).take());
+                 json.takeAs("remember"));
     }
     m_connection = connection;
     m_causes = *std::move(causes);

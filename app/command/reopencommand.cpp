@@ -80,10 +80,7 @@ ExitCode reportReopened(CommandOutput &out, const ReopenReport &report)
     add("failed", report.failed, u"failed"_s);
     add("unknown", report.unknown, u"unknown"_s);
     add("notStarted", report.notStarted, u"not started"_s);
-    if (out.isJson())
-        out.record(JsonRecord().raw("reopen", json.take()).take());
-    else
-        out.line(parts.join(u", "_s) + u'.');
+    out.result(parts.join(u", "_s) + u'.', json.takeAs("reopen"));
     if (!report.error)
         return report.isComplete() ? ExitCode::Done : ExitCode::Incomplete;
     const ExitCode code = out.fail(*report.error);

@@ -194,12 +194,12 @@ void tellSummary(CommandOutput &out, const UnfinishedBatch::Summary &summary)
                                   .number("stillOpen", summary.stillOpen)
                                   .number("knownSent", summary.knownSent)
                                   .number("notStarted", summary.notStarted)
-                                  .take();
+                                  .takeAs("summary");
     out.note(u"%1 closed, %2 still open, %3 refused as known to be sent, %4 not started."_s.arg(summary.closed)
                  .arg(summary.stillOpen)
                  .arg(summary.knownSent)
                  .arg(summary.notStarted),
-             JsonRecord().raw("summary", counts).take());
+             counts);
 }
 
 //! Of the candidates for --all. If the address leads to another broker now, its entries stay, to be refused.

@@ -60,11 +60,9 @@ QCoro::Task<std::expected<QString, ExitCode>> findConsumedQueue(CommandContext *
 void printRetryTime(CommandOutput &out, const QString &queue, const RetryTimes &times)
 {
     const auto seconds = retryTimeMsOf(times, queue).transform([](qint64 ms) { return ms / 1000; });
-    if (out.isJson())
-        out.record(JsonRecord().text("queue", queue).number("retryTimeSeconds", seconds).take());
-    else
-        out.line(u"Retry time of %1: %2"_s.arg(
-            queue, seconds ? retrytime::toText(std::chrono::seconds(*seconds)) : u"default"_s));
+    out.result(u"Retry time of %1: %2"_s.arg(
+                   queue, seconds ? retrytime::toText(std::chrono::seconds(*seconds)) : u"default"_s),
+               JsonRecord().text("queue", queue).number("retryTimeSeconds", seconds).take());
 }
 
 } // namespace

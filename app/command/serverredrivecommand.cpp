@@ -161,8 +161,8 @@ void writeMovePreview(CommandOutput &out, const MoveRequest &request, const Queu
         .number("deadLetters", source.deadLetters)
         .number("rate", rate > 0 ? std::optional<qint64>(rate) : std::nullopt)
         .number("expiring", expiring)
-        .raw("notes", QByteArray('[' + list.join(',') + ']'));
-    out.record(JsonRecord().raw("preview", json.take()).take());
+        .array("notes", list);
+    out.record(json.takeAs("preview"));
 }
 
 //! Done: the redrive may start.

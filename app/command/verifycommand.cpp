@@ -134,20 +134,16 @@ QCoro::Task<> printRepeatFailures(CommandContext *context, Broker *broker, const
         JsonRecord json;
         json.text("queue", letter.queue).text("rowId", letter.rowId).textOrNull("group", letter.group);
         json.text("originalRowId", original.rowId).text("error", error);
-        if (context->out().isJson())
-            context->out().record(JsonRecord().raw("failedAgain", json.take()).take());
-        else
-            context->out().line(u"%1  %2  %3"_s.arg(
-                letter.queue, letter.rowId, error.value_or(u"(not found in the DLQ now)"_s).section(u'\n', 0, 0)));
+        context->out().result(u"%1  %2  %3"_s.arg(letter.queue, letter.rowId,
+                                                  error.value_or(u"(not found in the DLQ now)"_s).section(u'\n', 0, 0)),
+                              json.takeAs("failedAgain"));
     }
 }
 
 ExitCode reportVerification(CommandOutput &out, qint64 run, const Verification &result)
 {
-    if (out.isJson())
-        out.record(JsonRecord().number("run", run).raw("verification", redriverecord::ofVerification(result)).take());
-    else
-        out.line(u"Run %1: %2. %3"_s.arg(QString::number(run), result.text(), result.advice()));
+    out.result(u"Run %1: %2. %3"_s.arg(QString::number(run), result.text(), result.advice()),
+               JsonRecord().number("run", run).raw("verification", redriverecord::ofVerification(result)).take());
     switch (result.state()) {
     case Verification::State::Held:
         return ExitCode::Done;

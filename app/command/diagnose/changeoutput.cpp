@@ -115,7 +115,7 @@ ExitCode write(CommandContext &context, const DiagnosisReport &report, const QSt
     for (const QString &word : arguments)
         command += u' ' + platform::shellWord(word);
     out.note(u"Wrote the change to \"%1\". Next: %2"_s.arg(file, command),
-             JsonRecord().raw("change", JsonRecord().text("file", file).texts("plan", arguments).take()).take());
+             JsonRecord().text("file", file).texts("plan", arguments).takeAs("change"));
     return ExitCode::Done;
 }
 

@@ -125,10 +125,7 @@ QByteArray questionJson(const OfferWords &words)
                        .texts("steps", steps)
                        .textOrNull("example", example)
                        .take();
-    return JsonRecord()
-        .text("rowId", words.askedAbout)
-        .raw("answers", QByteArray('[' + answers.join(',') + ']'))
-        .take();
+    return JsonRecord().text("rowId", words.askedAbout).array("answers", answers).take();
 }
 
 QByteArray diagnosisJson(const DiagnosisReport &report, std::size_t row, const OfferWords &words, bool withDecrypted)

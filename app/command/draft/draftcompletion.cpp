@@ -50,7 +50,7 @@ void reportFixScope(CommandOutput &out, const PlanDraft &draft)
     if (matched == 0)
         out.warn(u"fix-no-match"_s, text);
     else
-        out.note(text, JsonRecord().raw("fix", json.take()).take());
+        out.note(text, json.takeAs("fix"));
 }
 
 void reportRepeatedMessages(CommandOutput &out, const PlanDraft &draft)

@@ -249,7 +249,7 @@ QCoro::Task<std::expected<EditedExport::Fix, ExitCode>> PlanSelection::fixOfExpo
                              counted(std::ssize(fix->letters), u"message", u"messages"),
                              counted(fix->unchanged, u"unchanged row", u"unchanged rows"),
                              counted(std::ssize(fix->problems), u"row with a problem", u"rows with problems")),
-                         JsonRecord().raw("editedExport", json.take()).take());
+                         json.takeAs("editedExport"));
     co_return *std::move(fix);
 }
 

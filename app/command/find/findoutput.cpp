@@ -67,8 +67,8 @@ QByteArray findRowJson(const FindRow &row, const QString &field, bool isComplete
         .textOrNull("match", row.match.excerpt)
         .flag("exact", row.hit() ? std::optional(row.match.isExact) : std::nullopt)
         .flag("complete", isComplete)
-        .raw("others", QByteArray('[' + others.join(',') + ']'))
-        .raw("near", QByteArray('[' + nearMatches.join(',') + ']'))
+        .array("others", others)
+        .array("near", nearMatches)
         .take();
 }
 
@@ -146,13 +146,13 @@ void reportBetterFields(CommandOutput &out, const FindResults &results)
 
 QByteArray findSummaryJson(const FindResults &results, const FindCoverage &coverage)
 {
-    JsonRecord summary;
-    summary.flag("complete", coverage.isComplete())
+    return JsonRecord()
+        .flag("complete", coverage.isComplete())
         .number("dlqs", coverage.dlqs)
         .number("searchedDlqs", coverage.searchedDlqs)
         .number("messages", coverage.messages)
-        .textOrNull("field", results.field);
-    return JsonRecord().raw("searched", summary.take()).take();
+        .textOrNull("field", results.field)
+        .takeAs("searched");
 }
 
 } // namespace
