@@ -10,7 +10,6 @@
 #include "triage/decisions/decisionwatch.h"
 #include "triage/notes/decisionstore.h"
 #include "command/jsonrecord.h"
-#include "command/conditionsjson.h"
 
 #include <QDateTime>
 
@@ -51,19 +50,6 @@ QCoro::Task<std::expected<DecidedReading, ExitCode>> readDecided(CommandContext 
                     .coverage = stream.hasReadWholeList() ? LoadedList::Coverage::Queues : LoadedList::Coverage::None,
                     .isCurrent = true};
     co_return reading;
-}
-
-QByteArray decisionJson(const Decision &decision)
-{
-    return JsonRecord()
-        .text("kind", decision.unreadable.isEmpty() ? QString(storedName(decision.kind)) : QStringLiteral("unreadable"))
-        .textOrNull("label", decision.label)
-        .texts("eventTypes", decision.eventTypes)
-        .textOrNull("filter", decision.filter)
-        .number("untilMs", decision.until)
-        .flag("awaitsRecovery", decision.awaitsRecovery)
-        .raw("conditions", conditionsJson(decision))
-        .take();
 }
 
 } // namespace dlo

@@ -27,6 +27,4 @@ enum class Returned : std::uint8_t
 QCoro::Task<std::expected<DecidedReading, ExitCode>> readDecided(CommandContext *context, CommandConnection *connection,
                                                                  LetterQuery query, Returned returned);
 
-[[nodiscard]] QByteArray decisionJson(const Decision &decision);
-
 } // namespace dlo

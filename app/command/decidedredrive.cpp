@@ -3,6 +3,7 @@
 
 #include "command/decidedredrive.h"
 
+#include "command/causejson.h"
 #include "command/counted.h"
 #include "command/draft/draftcompletion.h"
 #include "command/jsonrecord.h"

@@ -76,8 +76,6 @@ RedriveRunner *PlanRun::makeRunner(RedrivePlan plan)
     return m_runner.get();
 }
 
-PlanRun::~PlanRun() = default;
-
 ExitCode PlanRun::notLaunched(const Error &error)
 {
     if (error.code == ErrorCode::BeingPurged)

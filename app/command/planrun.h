@@ -28,7 +28,6 @@ public:
     //! What is left of a run, as RunKeeper::take() gave it.
     PlanRun(CommandContext &context, CommandConnection &connection, const PlanCheck &check,
             const RunKeeper::Rest &rest);
-    ~PlanRun() override;
 
     void setAttended(); //!< a person watches, and then waits for the verdict
     void setRecorder(std::function<void(qint64 run)> record) { m_launcher->setRecorder(std::move(record)); }

@@ -3,19 +3,23 @@
 
 #include "command/plantrial.h"
 
+#include "base/core/job.h"
 #include "brokers/messageidentity.h"
 #include "command/acceptedmapping.h"
 #include "command/planreport.h"
+#include "command/stoponinterrupt.h"
 #include "journal/journal.h"
 #include "command/origin.h"
 #include "command/preflightoutput.h"
 #include "command/progressline.h"
-#include "command/rewritewarning.h"
 #include "payload/fields/decodedmessage.h"
 #include "payload/decode/recordenvelope.h"
+#include "redrive/plan/changescope.h"
 #include "session/schemastore.h"
 #include "triage/decisions/waitingmessages.h"
+#include "views/common/text/decodersentences.h"
 
+#include <array>
 #include <utility>
 
 using namespace Qt::StringLiterals;
@@ -68,8 +72,6 @@ PlanTrial::PlanTrial(CommandContext &context, CommandConnection &connection, con
     connect(&context, &CommandContext::interrupted, &m_check, &PlanCheck::cancel);
 }
 
-PlanTrial::~PlanTrial() = default;
-
 PlanCheck *PlanTrial::makeCheck(CommandContext &context, CommandConnection &connection, RedrivePlan plan,
                                 QObject *parent)
 {
@@ -110,8 +112,12 @@ QCoro::Task<> PlanTrial::warn()
     preflightoutput::warn(m_context.out(), m_check);
     if (const PlannedLetters &letters = m_check.plan().letters; !letters.empty())
         acceptedmapping::printHint(m_context, m_check.whole().report().proposal, letters[0].address.queue);
-    if ((m_change != Change() || m_check.plan().parts) && m_check.report().changed > 0)
-        co_await warnOfRewriting(&m_context, m_broker, m_check.preflight().plan());
+    if ((m_change == Change() && !m_check.plan().parts) || m_check.report().changed == 0)
+        co_return;
+    auto rewrites = onWorker(rewritesUneditedFields, m_check.preflight().plan(), RepublishRules::of(m_broker),
+                             stopOnInterrupt(&m_context));
+    if (co_await rewrites)
+        m_context.out().warn(u"fields-rewritten"_s, sentences::rewriting(std::array{DecoderId::Registry}));
 }
 
 void PlanTrial::showNotes()

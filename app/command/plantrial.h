@@ -16,7 +16,6 @@ class PlanTrial : public QObject
     Q_OBJECT
 public:
     PlanTrial(CommandContext &context, CommandConnection &connection, const SavedPlan &plan);
-    ~PlanTrial() override;
 
     //! The dry run: a line for each message, the report and the sum.
     QCoro::Task<ExitCode> run();

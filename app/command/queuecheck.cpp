@@ -94,6 +94,24 @@ QCoro::Task<> warnOfUnknownGroup(CommandContext *context, Broker *broker, QStrin
 
 } // namespace
 
+QCoro::Task<QString> meantQueue(Broker *broker, QString typed)
+{
+    const QString bare = typedvalue::unwrapped(typed);
+    if (bare == typed || !broker->info().capabilities.can(Ability::ListQueues))
+        co_return typed;
+    const auto wanted = broker->canonicalName(bare);
+    if (!wanted)
+        co_return typed;
+    QStringList names{*wanted};
+    if (const auto exact = broker->canonicalName(typed))
+        names += *exact;
+    const auto queues = co_await broker->queuesNamed(names);
+    if (!queues)
+        co_return typed;
+    const auto exists = [&queues](const QString &name) { return std::ranges::contains(*queues, name, &Queue::name); };
+    co_return exists(names.first()) && (names.size() == 1 || !exists(names.last())) ? bare : typed;
+}
+
 QCoro::Task<ExitCode> checkQueue(CommandContext *context, Broker *broker, QString queue)
 {
     const auto name = broker->canonicalName(queue);

@@ -16,6 +16,9 @@ ExitCode refuse(CommandContext &context, Permission why);
 //! Done when dead letters can be listed at \a connection; otherwise it has been said why not.
 [[nodiscard]] ExitCode mayList(CommandContext &context, const CommandConnection &connection);
 
+/*! \a typed without the quotes, white space or invisible characters that came with it, but only if the broker confirms
+   that it has no queue named \a typed and has that one. Else \a typed. */
+QCoro::Task<QString> meantQueue(Broker *broker, QString typed);
 /*! For a list that came out empty: NotFound, and it has been said, when the broker knows no such queue, because a queue
    that is spelled wrong has no dead letters either. Done when it does, or when that cannot be found out. Warns if
    the queue has no group of the name given with --group. */

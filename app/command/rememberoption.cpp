@@ -5,6 +5,7 @@
 
 #include "base/core/job.h"
 #include "command/answeroptions.h"
+#include "command/causejson.h"
 #include "command/jsonrecord.h"
 #include "redrive/preflight/plancheck.h"
 #include "views/common/text/causetexts.h"
