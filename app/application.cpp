@@ -17,7 +17,6 @@
 #include "session/secretstore.h"
 #include "triage/workspace/workspace.h"
 #include "views/connections/lastplace.h"
-#include "views/window/tray/alerttray.h"
 #include "views/window/mainwindow.h"
 #include "triage/watch/alertwatch.h"
 #include "triage/watch/depthrecorder.h"
@@ -242,11 +241,6 @@ std::expected<void, QString> Application::openSaved(const QString &name, const E
                           });
     }
     return {};
-}
-
-void Application::startInTray()
-{
-    m_window->alertTray()->startHidden();
 }
 
 void Application::start(Opening opening)

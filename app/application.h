@@ -59,8 +59,6 @@ public:
     void openPractice();
     //! Opens the saved connection with this id or name, with the credential of \a environment if it has one.
     [[nodiscard]] std::expected<void, QString> openSaved(const QString &name, const EnvironmentCredential &environment);
-    //! Instead of showing the window: in the tray, where there is one; see AlertTray::startHidden().
-    void startInTray();
     enum class Opening : std::uint8_t
     {
         LastPlace, //!< the connection and queue of the last time

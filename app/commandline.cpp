@@ -98,12 +98,8 @@ std::expected<CommandLine, QString> parseCommandLine(const QStringList &argument
 {
     if (arguments == QStringList{u"help"_s})
         return parseCommandLine({u"--help"_s});
-    if (isCommand(arguments.value(0))) {
-        CommandLine command;
-        command.mode = CommandLine::Mode::Command;
-        command.command = arguments;
-        return command;
-    }
+    if (isCommand(arguments.value(0)))
+        return CommandLine{.mode = CommandLine::Mode::Command, .command = arguments};
     QCommandLineParser parser;
     programPage().declareIn(parser);
     const bool isParsed = parser.parse(QStringList{u"dead-letter-office"_s} + arguments);

@@ -14,6 +14,7 @@
 #include "triage/workspace/workspace.h"
 #include "startguard.h"
 #include "tour/tour.h"
+#include "views/window/tray/alerttray.h"
 #include "views/window/windowstyle.h"
 #include "views/window/mainwindow.h"
 #include "views/window/preferences.h"
@@ -135,7 +136,7 @@ int showWindow(QApplication &app, const CommandLine &wanted, const dlo::Environm
     if (wanted.mode == CommandLine::Mode::Practice)
         office.openPractice();
     if (wanted.tray)
-        office.startInTray();
+        office.window().alertTray()->startHidden();
     else
         office.start(isRequested ? dlo::Application::Opening::AsRequested : dlo::Application::Opening::LastPlace);
     dlo::platform::claimLinks(u"dlo"_s, dlo::platform::windowProgram());

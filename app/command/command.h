@@ -91,6 +91,7 @@ struct CommandEntry
 
 //! All there are, in the order of the help.
 [[nodiscard]] const std::vector<CommandEntry> &commandList();
+[[nodiscard]] QStringList commandNames();
 [[nodiscard]] const CommandEntry *commandNamed(const QString &name); //!< null if there is none
 
 } // namespace dlo

@@ -44,6 +44,14 @@ const std::vector<CommandEntry> &commandList()
     return list;
 }
 
+QStringList commandNames()
+{
+    QStringList names;
+    for (const CommandEntry &entry : commandList())
+        names += entry.page.name;
+    return names;
+}
+
 const CommandEntry *commandNamed(const QString &name)
 {
     const auto found

@@ -39,11 +39,6 @@ QString namesOf(const std::vector<ConnectionProfile> &saved)
 
 using ConnectionOptions = QMap<QString, QString>;
 
-bool hasOptionOfType(const BrokerDescriptor &broker, BrokerOption::Type type)
-{
-    return std::ranges::contains(broker.options(), type, &BrokerOption::type);
-}
-
 //! What is wrong with one option. Empty: nothing.
 QString optionProblem(const BrokerDescriptor &broker, const QString &key, const QString &value)
 {
@@ -150,35 +145,13 @@ std::expected<ConnectionProfile, QString> byAddress(const CommandArguments &argu
                              .temporary = true};
 }
 
-std::expected<ConnectionProfile, QString> byName(const QString &typed, const std::vector<ConnectionProfile> &saved)
-{
-    QStringList known;
-    for (const ConnectionProfile &profile : saved)
-        known << profile.id << profile.name;
-    known.removeDuplicates();
-    const QString name = typedvalue::nameAmong(typed, known);
-    if (const auto same = std::ranges::find(saved, name, &ConnectionProfile::id); same != saved.end())
-        return *same;
-    const auto count = std::ranges::count(saved, name, &ConnectionProfile::name);
-    if (count == 0)
-        return std::unexpected(u"Unknown connection \"%1\". %2"_s.arg(name, namesOf(saved)));
-    if (count == 1)
-        return *std::ranges::find(saved, name, &ConnectionProfile::name);
-    QStringList ids;
-    for (const ConnectionProfile &profile : saved) {
-        if (profile.name == name)
-            ids << u"%1 (%2)"_s.arg(profile.id, profile.url.toString());
-    }
-    return std::unexpected(u"%1 connections are named \"%2\". Use one of their IDs: %3."_s.arg(
-        QString::number(count), name, ids.join(u", "_s)));
-}
-
 } // namespace
 
 ConnectionProfile withKeyIdentity(ConnectionProfile profile, const EnvironmentCredential &environment)
 {
     const BrokerDescriptor &broker = descriptorFor(profile.kind);
-    if (!profile.temporary || !broker.sharesAddress() || hasOptionOfType(broker, BrokerOption::Type::Account))
+    if (!profile.temporary || !broker.sharesAddress()
+        || std::ranges::contains(broker.options(), BrokerOption::Type::Account, &BrokerOption::type))
         return profile;
     QCryptographicHash hash(QCryptographicHash::Sha256);
     hash.addData(broker.addressKey(profile.url).toUtf8());
@@ -264,15 +237,33 @@ std::expected<ConnectionProfile, QString> choose(const CommandArguments &argumen
     if (arguments.has(u"ca-file"_s))
         return std::unexpected(u"--ca-file requires --url. A saved connection has its own TLS settings."_s);
     if (arguments.has(u"connection"_s))
-        return byName(arguments.value(u"connection"_s), saved);
+        return choose(arguments.value(u"connection"_s), saved);
     if (saved.size() == 1)
         return saved.front();
     return std::unexpected(u"Specify a connection with --connection NAME. %1"_s.arg(namesOf(saved)));
 }
 
-std::expected<ConnectionProfile, QString> choose(const QString &name, const std::vector<ConnectionProfile> &saved)
+std::expected<ConnectionProfile, QString> choose(const QString &typed, const std::vector<ConnectionProfile> &saved)
 {
-    return byName(name, saved);
+    QStringList known;
+    for (const ConnectionProfile &profile : saved)
+        known << profile.id << profile.name;
+    known.removeDuplicates();
+    const QString name = typedvalue::nameAmong(typed, known);
+    if (const auto same = std::ranges::find(saved, name, &ConnectionProfile::id); same != saved.end())
+        return *same;
+    const auto count = std::ranges::count(saved, name, &ConnectionProfile::name);
+    if (count == 0)
+        return std::unexpected(u"Unknown connection \"%1\". %2"_s.arg(name, namesOf(saved)));
+    if (count == 1)
+        return *std::ranges::find(saved, name, &ConnectionProfile::name);
+    QStringList ids;
+    for (const ConnectionProfile &profile : saved) {
+        if (profile.name == name)
+            ids << u"%1 (%2)"_s.arg(profile.id, profile.url.toString());
+    }
+    return std::unexpected(u"%1 connections are named \"%2\". Use one of their IDs: %3."_s.arg(
+        QString::number(count), name, ids.join(u", "_s)));
 }
 
 std::optional<QString> lockOf(const ConnectionProfile &profile, const std::vector<ConnectionProfile> &saved,

@@ -25,7 +25,7 @@ namespace connectionchoice {
 //! The broker of such a connection. The error is a sentence.
 [[nodiscard]] std::expected<const BrokerDescriptor *, QString> unsavedBroker(const CommandArguments &arguments);
 //! By ID or name. The error is a sentence with the names there are.
-[[nodiscard]] std::expected<ConnectionProfile, QString> choose(const QString &name,
+[[nodiscard]] std::expected<ConnectionProfile, QString> choose(const QString &typed,
                                                                const std::vector<ConnectionProfile> &saved);
 //! What was ignored or assumed in --url. Empty: nothing.
 [[nodiscard]] QString addressNote(const CommandArguments &arguments, const ConnectionProfile &profile);

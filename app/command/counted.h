@@ -3,7 +3,9 @@
 
 #pragma once
 
-#include <QString>
+#include <QStringList>
+
+#include <optional>
 
 namespace dlo {
 
@@ -11,6 +13,19 @@ namespace dlo {
 [[nodiscard]] inline QString counted(qint64 count, QStringView singular, QStringView plural)
 {
     return QString::number(count).append(u' ').append(count == 1 ? singular : plural);
+}
+
+//! "-" for an unknown count.
+[[nodiscard]] inline QString countText(std::optional<qint64> count)
+{
+    return count ? QString::number(*count) : QStringLiteral("-");
+}
+
+//! The first five, and "…" if there are more.
+[[nodiscard]] inline QString firstNames(const QStringList &names)
+{
+    constexpr qsizetype most = 5;
+    return names.mid(0, most).join(u", ") + (names.size() > most ? QStringLiteral(", …") : QString());
 }
 
 } // namespace dlo

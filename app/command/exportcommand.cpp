@@ -30,15 +30,6 @@ namespace dlo {
 
 namespace {
 
-LettersHead headOf(const CommandConnection &connection, const LetterQuery &query, const QString &filter)
-{
-    return {.program = QCoreApplication::applicationVersion(),
-            .exportedAt = QDateTime::currentMSecsSinceEpoch(),
-            .source = sourceOf(connection),
-            .query = query,
-            .filter = filter};
-}
-
 bool isStandardOutput(const QString &file)
 {
     return file == "-"_L1;
@@ -56,8 +47,7 @@ ExitCode exportFailed(CommandContext *context, const QString &file, const QStrin
                                {.code = codeName(ErrorCode::FileNotWritten), .serverText = why});
 }
 
-QCoro::Task<ExitCode> exportAll(CommandContext *context, CommandConnection *connection, LetterStream *stream,
-                                LetterFilter *filter, LetterSink *sink)
+QCoro::Task<ExitCode> exportAll(CommandContext *context, LetterStream *stream, LetterFilter *filter, LetterSink *sink)
 {
     const QString file = context->arguments().words.at(1);
     if (const auto begun = sink->begin(); !begun)
@@ -70,7 +60,7 @@ QCoro::Task<ExitCode> exportAll(CommandContext *context, CommandConnection *conn
             break;
         const auto decoded = co_await filter->decoded(&*letters);
         if (!context->arguments().has(u"decrypted"_s)) {
-            co_await onWorker([&, decoder = MessageDecoder::of(connection->broker.get())] {
+            co_await onWorker([&, decoder = MessageDecoder::of(&stream->broker())] {
                 for (DeadLetter &letter : *letters)
                     letter = withoutOmittedValues(std::move(letter), sink->format(), decoder);
             });
@@ -82,7 +72,7 @@ QCoro::Task<ExitCode> exportAll(CommandContext *context, CommandConnection *conn
     }
     filter->report(*stream);
     if (stream->read() == 0) {
-        if (const auto known = co_await checkQueue(context, connection->broker.get(), context->arguments().words.at(0));
+        if (const auto known = co_await checkQueue(context, &stream->broker(), context->arguments().words.at(0));
             known != ExitCode::Done)
             co_return known;
     }
@@ -166,7 +156,11 @@ QCoro::Task<ExitCode> runExport(CommandContext *context)
                         ReadAhead::Allowed);
     const LettersExport what{.format = format == "csv"_L1 ? ExportFormat::Csv : ExportFormat::Letters,
                              .decrypted = context->arguments().has(u"decrypted"_s),
-                             .head = headOf(**opened, stream.query(), filter.line()),
+                             .head = {.program = QCoreApplication::applicationVersion(),
+                                      .exportedAt = QDateTime::currentMSecsSinceEpoch(),
+                                      .source = sourceOf(**opened),
+                                      .query = stream.query(),
+                                      .filter = filter.line()},
                              .columns = withHandledColumns((*opened)->broker->info().capabilities)};
     if (isStandardOutput(file)) {
         context->out().handOverOutput();
@@ -174,14 +168,14 @@ QCoro::Task<ExitCode> runExport(CommandContext *context)
         LetterSink sink(device, what);
         if (platform::isTerminal(platform::standardOutput))
             sink.setRowFilter(lettertext::csvRowForTerminal);
-        const auto written = co_await exportAll(context, *opened, &stream, &filter, &sink);
+        const auto written = co_await exportAll(context, &stream, &filter, &sink);
         co_return written == ExitCode::Done ? tellWritten(context, file, sink.outcome(), stream) : written;
     }
     SaveFile device(file, exportAccess(what.decrypted)); // without commit() nothing of it stays
     if (!device.open(QIODevice::WriteOnly))
         co_return exportFailed(context, file, device.errorString());
     LetterSink sink(device, what);
-    if (const auto written = co_await exportAll(context, *opened, &stream, &filter, &sink); written != ExitCode::Done)
+    if (const auto written = co_await exportAll(context, &stream, &filter, &sink); written != ExitCode::Done)
         co_return written;
     if (context->isInterrupted())
         co_return ExitCode::Failed;

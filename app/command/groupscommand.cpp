@@ -4,6 +4,7 @@
 #include "command/command.h"
 
 #include "brokers/progress/blockageprobe.h"
+#include "command/counted.h"
 #include "command/jsonrecord.h"
 #include "command/queuecheck.h"
 #include "command/queuesoutput.h"

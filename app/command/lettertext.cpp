@@ -25,11 +25,6 @@ QString time(const std::optional<EpochMs> &time)
     return time ? sentences::utcTime(*time) : u"-"_s;
 }
 
-QString number(const std::optional<int> &number)
-{
-    return number ? QString::number(*number) : u"-"_s;
-}
-
 void field(CommandOutput &out, const QString &name, const QString &value)
 {
     if (!value.isEmpty())
@@ -93,7 +88,7 @@ QString heading(bool withState, bool withSource, bool withName)
 QString row(const DeadLetter &letter, bool withState, bool withSource, const std::optional<QString> &name)
 {
     const QString size = letter.payload.isPresent() ? QString::number(letter.payload.size()) : u"-"_s;
-    return column(time(letter.failureTime()), 24) + column(number(letter.retries), 7) + column(size, 7)
+    return column(time(letter.failureTime()), 24) + column(countText(letter.retries), 7) + column(size, 7)
         + column(letter.failedGroup(), 16) + column(letter.address.partition.value_or(u"-"_s), 14)
         + column(letter.rowId, 36) + (withState ? column(stateName(letter.handling.state), 9) : QString())
         + (withSource ? column(letter.sourceQueue.isEmpty() ? u"-"_s : letter.sourceQueue, 16) : QString())
@@ -117,12 +112,12 @@ void show(CommandOutput &out, const DeadLetter &letter, const Failure &failure)
         field(out, u"Handled"_s, time(handling.at));
         field(out, u"Reason"_s, handling.reason);
     }
-    field(out, u"Retries"_s, number(letter.retries));
+    field(out, u"Retries"_s, countText(letter.retries));
     field(out, u"Failure format"_s, failure.format);
     field(out, u"Exception type"_s, failure.exceptionType);
     field(out, u"Origin"_s, failure.origin);
     if (failure.attempts)
-        field(out, u"Attempts"_s, number(failure.attempts));
+        field(out, u"Attempts"_s, countText(failure.attempts));
     if (!failure.task.isEmpty())
         field(out, u"Task"_s, failure.task);
     if (failure.notBefore)
@@ -132,11 +127,11 @@ void show(CommandOutput &out, const DeadLetter &letter, const Failure &failure)
     for (const DeadLettering &entry : failure.history)
         field(out, u"Dead-lettered"_s, historyLine(entry));
     if (letter.deliveriesLeft)
-        field(out, u"Deliveries"_s, number(letter.deliveriesLeft) + u" left"_s);
+        field(out, u"Deliveries"_s, countText(letter.deliveriesLeft) + u" left"_s);
     if (letter.copyCount > 1)
         field(out, u"Identical"_s, u"%1 of %2 identical messages"_s.arg(letter.copyNumber).arg(letter.copyCount));
     if (letter.redrives > 0)
-        field(out, u"Redrives"_s, number(letter.redrives));
+        field(out, u"Redrives"_s, countText(letter.redrives));
     field(out, u"Row ID"_s, letter.rowId);
     field(out, u"Transaction ID"_s, letter.transactionId);
     field(out, u"Message ID"_s, letter.messageId);

@@ -3,6 +3,7 @@
 
 #include "command/command.h"
 
+#include "command/counted.h"
 #include "command/jsonrecord.h"
 #include "command/queuecheck.h"
 #include "command/queuesoutput.h"
@@ -88,17 +89,14 @@ QString whyUncounted(const ArrivalCount &arrivals)
 
 void warnOfUncounted(CommandContext &context, const QMap<QString, ArrivalCount> &arrivals)
 {
-    constexpr qsizetype maxNamed = 5;
     std::map<QString, QStringList> byReason;
     for (const auto &[queue, each] : arrivals.asKeyValueRange()) {
         if (!each.count)
             byReason[whyUncounted(each)] += queue;
     }
     for (const auto &[reason, queues] : byReason)
-        context.out().warn(
-            u"arrivals-unknown"_s,
-            u"The arrivals in %1%2 are unknown. %3"_s.arg(queues.mid(0, maxNamed).join(u", "_s),
-                                                          queues.size() > maxNamed ? u", …"_s : QString(), reason));
+        context.out().warn(u"arrivals-unknown"_s,
+                           u"The arrivals in %1 are unknown. %2"_s.arg(firstNames(queues), reason));
 }
 
 CommandOption arrivedSinceOption()

@@ -21,16 +21,13 @@ namespace {
 //! One warning for each kind of error, which explains the dashes.
 void warnOfUnread(CommandContext &context, const QMap<QString, Error> &errors)
 {
-    constexpr qsizetype mostNamed = 5;
     std::map<ErrorKind, QStringList> byKind;
     for (const auto &[queue, error] : errors.asKeyValueRange())
         byKind[error.kind] += queue;
     for (const auto &[kind, queues] : byKind) {
-        const QString names
-            = queues.mid(0, mostNamed).join(u", "_s) + (queues.size() > mostNamed ? u", …"_s : QString());
         context.out().warn(u"queues-unread"_s,
                            u"Could not read the counts and redrive policy of %1 (%2). %3"_s.arg(
-                               counted(queues.size(), u"queue", u"queues"), names,
+                               counted(queues.size(), u"queue", u"queues"), firstNames(queues),
                                sentences::ofError(errors.value(queues.first())).what));
     }
 }
@@ -75,11 +72,6 @@ ExitCode reportUnmatched(CommandOutput &out, const QueueSelection &selection)
         return ExitCode::Done;
     return out.fail(ExitCode::NotFound, u"The broker has no queue %1."_s.arg(unmatched.join(u" or "_s)),
                     {.code = codeName(ErrorCode::NoQueue)});
-}
-
-QString countText(std::optional<qint64> count)
-{
-    return count ? QString::number(*count) : u"-"_s;
 }
 
 } // namespace dlo

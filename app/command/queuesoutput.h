@@ -14,7 +14,5 @@ QCoro::Task<std::expected<QueueSelection, ExitCode>> queuesOfArguments(CommandCo
                                                                        CommandConnection *connection);
 //! Done, or NotFound after naming the words that match no queue.
 [[nodiscard]] ExitCode reportUnmatched(CommandOutput &out, const QueueSelection &selection);
-//! "-" for an unknown count.
-[[nodiscard]] QString countText(std::optional<qint64> count);
 
 } // namespace dlo

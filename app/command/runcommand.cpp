@@ -57,10 +57,7 @@ bool isCommand(const QString &word)
 
 QString unknownCommand(const QString &word)
 {
-    QStringList names;
-    for (const CommandEntry &entry : commandList())
-        names << entry.page.name;
-    return u"Unknown command \"%1\".%2 See dead-letter-office --help."_s.arg(word, didYouMean(word, names));
+    return u"Unknown command \"%1\".%2 See dead-letter-office --help."_s.arg(word, didYouMean(word, commandNames()));
 }
 
 int runCommand(int argc, char **argv, const QStringList &words)

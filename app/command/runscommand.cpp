@@ -3,6 +3,7 @@
 
 #include "command/command.h"
 
+#include "command/counted.h"
 #include "command/redriverecord.h"
 #include "command/texttable.h"
 #include "journal/entries/journalrow.h"
@@ -63,10 +64,8 @@ QStringList runRow(const RunRecord &run, const RedriveSummary &summary, const QS
         others += u", %1 possibly out of order"_s.arg(counts.overtaken);
     if (summary.returned > 0)
         others += u", %1 returned after the delete"_s.arg(summary.returned);
-    if (constexpr qsizetype mostNames = 5; !duplicates.isEmpty())
-        others += u", %1 may have arrived twice (%2%3)"_s.arg(QString::number(duplicates.size()),
-                                                              duplicates.mid(0, mostNames).join(u", "),
-                                                              duplicates.size() > mostNames ? u", …"_s : QString());
+    if (!duplicates.isEmpty())
+        others += u", %1 may have arrived twice (%2)"_s.arg(QString::number(duplicates.size()), firstNames(duplicates));
     const QString progress = u"%1 of %2 done, %3 not started"_s.arg(QString::number(counts.of(RowState::Done)),
                                                                     QString::number(counts.matched()),
                                                                     QString::number(counts.of(RowState::NotStarted)))

@@ -33,14 +33,6 @@ struct Offers
     }
 };
 
-QStringList commandNames()
-{
-    QStringList names;
-    for (const CommandEntry &entry : commandList())
-        names += entry.page.name;
-    return names;
-}
-
 QStringList firstWordsOf(const CommandPage &page)
 {
     if (page.name.isEmpty())
