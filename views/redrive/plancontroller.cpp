@@ -5,9 +5,11 @@
 
 #include "base/core/job.h"
 #include "redrive/plan/planreader.h"
+#include "session/fileconnection.h"
 #include "session/session.h"
 #include "views/common/dialogparts.h"
 #include "views/common/text/visibletext.h"
+#include "views/common/windowactions.h"
 #include "views/redrive/importdialog.h"
 #include "views/redrive/bulkredrivecontroller.h"
 #include "views/review/planreview.h"
@@ -15,6 +17,7 @@
 #include "views/redrive/saveplandialog.h"
 #include "views/review/send/reviewdialog.h"
 
+#include <QAction>
 #include <QFileDialog>
 #include <QFileInfo>
 #include <ranges>
@@ -23,35 +26,42 @@ using namespace Qt::StringLiterals;
 
 namespace dlo {
 
-PlanController::PlanController(BulkRedriveController &flow, QWidget *window)
+PlanController::PlanController(const WindowActions &actions, BulkRedriveController &flow, QWidget *window)
     : QObject(window)
+    , m_actions(actions)
     , m_flow(flow)
     , m_window(window)
 {
+    connect(actions.openPlan, &QAction::triggered, this,
+            [this] { chooseFile(tr("Open plan"), &PlanController::openPlanFile); });
+    connect(actions.importLetters, &QAction::triggered, this,
+            [this] { chooseFile(tr("Import messages"), &PlanController::importFile); });
+    connect(actions.applyEditedExport, &QAction::triggered, this,
+            [this] { chooseFile(tr("Apply edited export"), &PlanController::applyEditedFile); });
+    connect(actions.showProgress, &QAction::triggered, &flow, &BulkRedriveController::showProgress);
+    connect(&flow, &BulkRedriveController::moveRequested, actions.moveAll, &QAction::trigger);
     connect(&flow, &BulkRedriveController::saveRequested, this, &PlanController::savePlan);
+    connect(&flow, &BulkRedriveController::lineChanged, this, &PlanController::reflect);
+    reflect();
 }
 
-void PlanController::setSession(Session *session)
+void PlanController::reflect()
 {
-    if (m_session == session)
-        return;
-    delete m_reading; // it was for the one before
-    m_session = session;
+    const bool has = !m_flow.line().isEmpty();
+    if (has != m_actions.showProgress->isEnabled())
+        WindowActions::permit(m_actions.showProgress,
+                              has ? QString() : tr("This connection has no run or server-side redrive."));
+    if (m_session != m_flow.session())
+        delete m_reading; // it was for the one before
+    m_session = m_flow.session();
+    const bool isConnection = m_session && !isFileConnection(m_session->profile());
+    for (auto *action : {m_actions.openPlan, m_actions.importLetters, m_actions.applyEditedExport})
+        WindowActions::permit(action, isConnection ? QString() : tr("No connection is open."));
 }
 
 QString PlanController::folder() const
 {
     return m_folder.isEmpty() ? documentsFolder() : m_folder;
-}
-
-void PlanController::openPlan()
-{
-    chooseFile(tr("Open plan"), &PlanController::openPlanFile);
-}
-
-void PlanController::importLetters()
-{
-    chooseFile(tr("Import messages"), &PlanController::importFile);
 }
 
 void PlanController::chooseFile(const QString &title, void (PlanController::*then)(const QString &file))
@@ -60,7 +70,7 @@ void PlanController::chooseFile(const QString &title, void (PlanController::*the
         return;
     auto *dialog = openFileDialog("planChooseFile", m_window, title, folder(),
                                   tr("Plans and messages (*.jsonl *.json *.ndjson);;All files (*)"));
-    connect(dialog, &QFileDialog::fileSelected, this, [this, then](const QString &file) { (this->*then)(file); });
+    connect(dialog, &QFileDialog::fileSelected, this, then);
     dialog->open();
 }
 
@@ -86,7 +96,7 @@ void PlanController::openPlanFile(const QString &file)
     m_reading = dialog;
     const auto work = dialog->begin(tr("Reading %1…").arg(visible(QFileInfo(file).fileName())), QFileInfo(file).size());
     onWorker([work, file] {
-        return std::make_shared<const Opened>(dlo::openPlan({.file = file}, work->stop.get_token(), &work->done));
+        return std::make_shared<const Opened>(openPlan({.file = file}, work->stop.get_token(), &work->done));
     }).then(dialog, [this, dialog](const std::shared_ptr<const Opened> &opened) {
         if (*opened)
             return takePlan(dialog, **opened);
@@ -110,11 +120,6 @@ void PlanController::takePlan(FileWorkDialog *dialog, SavedPlan plan)
         plan.head.action = RedriveAction::Push; // nothing else can be done with letters that are not here
     dialog->deleteLater();
     m_flow.askPlan(plan, planfiletexts::noticeOfPlan(plan, isElsewhere));
-}
-
-void PlanController::applyEditedExport()
-{
-    chooseFile(tr("Apply edited export"), &PlanController::applyEditedFile);
 }
 
 void PlanController::applyEditedFile(const QString &file)

@@ -20,22 +20,18 @@ class FileWorkDialog;
 class BulkRedriveController;
 class PlanReview;
 class Session;
+class WindowActions;
 
-/*! Plans and files: opens a plan, makes one of an import or an edited export (all end in a PlanReview) and saves the
-   plan of an open review. Files are read and written on a worker. GUI thread. */
+/*! The window's commands for the plans of the current connection: opens a plan, makes one of an import or an edited
+   export (all end in a PlanReview), saves the plan of an open review, and shows the progress of its run. Files are read
+   and written on a worker. GUI thread. */
 class PlanController : public QObject
 {
     Q_OBJECT
 public:
     //! \a flow asks and runs. Dialogs belong to \a window.
-    PlanController(BulkRedriveController &flow, QWidget *window);
+    PlanController(const WindowActions &actions, BulkRedriveController &flow, QWidget *window);
 
-    //! For which plans are opened; the same as the flow's. Closes what is being read.
-    void setSession(Session *session);
-
-    void openPlan(); //!< asks for the file
-    void importLetters(); //!< the same
-    void applyEditedExport(); //!< the same
     void openPlanFile(const QString &file);
     void importFile(const QString &file);
     void applyEditedFile(const QString &file); //!< to the open messages in the list
@@ -44,11 +40,13 @@ public:
 private:
     using Opened = std::expected<SavedPlan, PlanFault>;
 
+    void reflect();
     void chooseFile(const QString &title, void (PlanController::*then)(const QString &file));
     void takePlan(FileWorkDialog *dialog, SavedPlan plan);
     void takeEditedExport(FileWorkDialog *dialog, const EditedExport::Fix &fix);
     [[nodiscard]] QString folder() const;
 
+    const WindowActions &m_actions;
     BulkRedriveController &m_flow;
     QWidget *m_window;
     QPointer<Session> m_session;

@@ -16,9 +16,9 @@
 #include "views/messages/masking/maskingcontroller.h"
 #include "views/redrive/bulkredrivecontroller.h"
 #include "views/redrive/movecontroller.h"
+#include "views/redrive/plancontroller.h"
 #include "views/redrive/purgecontroller.h"
 #include "views/redrive/restorecontroller.h"
-#include "views/redrive/runactions.h"
 #include "views/redrive/runcard.h"
 #include "views/redrive/history/runscontroller.h"
 #include "views/common/text/componentsentences.h"
@@ -107,7 +107,7 @@ void WindowServices::connectTree() const
 
 void WindowServices::connectRuns() const
 {
-    new RunActions(*actions, *redrives, &window);
+    new PlanController(*actions, *redrives, &window);
     redrives->setNotes(notes);
     runCard->setUnfinishedAction(letterActions->unfinished());
     QObject::connect(actions->history, &QAction::triggered, history, &HistoryController::show);

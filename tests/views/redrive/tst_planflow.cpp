@@ -7,6 +7,7 @@
 #include "messages/exchange/letterline.h"
 #include "redrive/plan/planreader.h"
 #include "redrive/plan/planwriter.h"
+#include "views/common/windowactions.h"
 #include "views/redrive/plancontroller.h"
 #include "views/redrive/saveplandialog.h"
 
@@ -246,8 +247,7 @@ private:
     void start(int letters)
     {
         begin(letters);
-        m_plans = new PlanController(*m_flow, m_window.get());
-        m_plans->setSession(m_session.get());
+        m_plans = new PlanController(*new WindowActions(m_window.get()), *m_flow, m_window.get());
     }
     QString path() const { return m_dir->filePath(u"plan.jsonl"_s); }
     void write(const PlanHead &head)
