@@ -177,12 +177,6 @@ void BulkRedriveController::openQuestion(PlanReview *review, const LetterList &l
     dialog->open();
 }
 
-void BulkRedriveController::begin(const SavedPlan &plan, std::optional<EpochMs> at)
-{
-    if (m_session)
-        beginOn(*m_session, plan, at);
-}
-
 RedriveRunner *BulkRedriveController::beginOn(Session &session, const SavedPlan &plan, std::optional<EpochMs> at,
                                               Recorder record)
 {

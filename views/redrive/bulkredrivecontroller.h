@@ -55,11 +55,10 @@ public:
     //! Opens a review that the caller has prepared, and runs its plan like ask(). Takes ownership; deletes it unseen
     //! while a run or another question is open. \a listed: its messages, for exportRequested().
     void review(PlanReview *review, const LetterList &listed = {});
-    //! Saves a plan that has been confirmed, then runs it now or \a at a time.
-    void begin(const SavedPlan &plan, std::optional<EpochMs> at = std::nullopt);
     using Recorder = std::function<void(qint64 run)>; //!< PlanReview::recorder()
-    //! The same on any connection.
-    RedriveRunner *beginOn(Session &session, const SavedPlan &plan, std::optional<EpochMs> at, Recorder record = {});
+    //! Saves a plan that has been confirmed, then runs it now or \a at a time.
+    RedriveRunner *beginOn(Session &session, const SavedPlan &plan, std::optional<EpochMs> at = std::nullopt,
+                           Recorder record = {});
     //! Gives the notes on causes, "Remember" and "Save plan" to a review that the caller opens itself.
     void equip(PlanReview *review);
     [[nodiscard]] ProgressList *progressOf(const Session *session) const; //!< null: nothing was begun there yet

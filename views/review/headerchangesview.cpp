@@ -41,16 +41,14 @@ QString listed(const QStringList &names)
 
 } // namespace
 
-HeaderChangesView::HeaderChangesView(const std::vector<Header> &own, const std::optional<std::vector<Header>> &edited,
+HeaderChangesView::HeaderChangesView(const std::vector<Header> &own, const std::vector<Header> &sent,
                                      const HeaderRules &rules, QWidget *parent)
     : QWidget(parent)
 {
     setObjectName("sendHeaders"_L1);
-    const auto sent = edited.value_or(own);
     const auto changes = headers::difference(own, sent);
     const auto lines = sentences::headerChanges(own, sent, changes);
     const auto behind = leftBehind(own, rules);
-    m_says = !own.empty() || !sent.empty();
 
     QString summary;
     if (!rules.carried && rules.neverDropped)

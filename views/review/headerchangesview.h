@@ -7,7 +7,7 @@
 
 #include <QWidget>
 
-#include <optional>
+#include <vector>
 
 namespace dlo {
 
@@ -17,14 +17,8 @@ class HeaderChangesView : public QWidget
 {
     Q_OBJECT
 public:
-    //! \a edited: what is sent in the place of \a own; none: those.
-    HeaderChangesView(const std::vector<Header> &own, const std::optional<std::vector<Header>> &edited,
-                      const HeaderRules &rules, QWidget *parent);
-    //! False: the letter has no headers and gets none.
-    [[nodiscard]] bool hasSomethingToSay() const { return m_says; }
-
-private:
-    bool m_says = false;
+    HeaderChangesView(const std::vector<Header> &own, const std::vector<Header> &sent, const HeaderRules &rules,
+                      QWidget *parent);
 };
 
 } // namespace dlo

@@ -48,7 +48,7 @@ void MessageDiffView::addHeaders(const std::vector<Header> &sent, const Capabili
     const bool isLeftToEffects
         = can.pushed.of(Trait::Headers).why == FateReason::RedriveHeaders && sent == m_plan.letter.headers;
     m_dialog->fields().addWidget(changes);
-    changes->setVisible(changes->hasSomethingToSay() && !isLeftToEffects);
+    changes->setVisible((!m_plan.letter.headers.empty() || !sent.empty()) && !isLeftToEffects);
 }
 
 void MessageDiffView::addDiff(const Session &session, QSettings *settings)

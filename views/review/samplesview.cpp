@@ -229,11 +229,8 @@ void SamplesView::showChosen()
         m_change = own.isNone() ? std::nullopt : std::optional(own);
     }
     const auto whyNot = m_whyNot(*letter);
-    if (!m_showsPayload) {
-        showLine(m_words, whyNot);
-        Q_EMIT shown();
-        return;
-    }
+    if (!m_showsPayload)
+        return showLine(m_words, whyNot);
     const auto check = m_session->payloadCheck();
     const auto rules = RepublishRules::of(m_session->client(), m_ids);
     const bool isInFile = m_whole && !letter->payload.isPresent();
@@ -280,7 +277,6 @@ void SamplesView::showPreview(const SamplePreview &preview, const QString &whyNo
                          .wrapper = preview.wrapper,
                          .connection = m_session->profile().id});
     }
-    Q_EMIT shown();
 }
 
 QString SamplesView::words(const SamplePreview &preview) const

@@ -53,9 +53,6 @@ public:
     //! A change is being typed: what is shown is of the one before.
     void setStale();
 
-Q_SIGNALS:
-    void shown(); //!< of the chosen one all is there
-
 private:
     void fillList(const std::vector<qsizetype> &samples);
     void showNamesAndErrors();

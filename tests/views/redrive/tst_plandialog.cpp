@@ -518,10 +518,9 @@ private Q_SLOTS:
         const auto changeTo = [](const QByteArray &value) {
             return Change::of({.steps = {step::Merge{"{\"a\":" + value + '}'}}}).value();
         };
-        const QSignalSpy shown(samples, &SamplesView::shown);
         samples->setChange(changeTo("2"));
         samples->setChange(changeTo("1")); // the same as it was
-        QTRY_VERIFY(shown.count() > 0);
+        QTRY_VERIFY(!text("planSampleWords").isEmpty());
         QThreadPool::globalInstance()->waitForDone();
         QCoreApplication::sendPostedEvents();
         QTRY_VERIFY2(text("planSampleWords").startsWith(u"The change has no effect"_s),

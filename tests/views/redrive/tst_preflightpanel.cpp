@@ -161,7 +161,7 @@ private Q_SLOTS:
     {
         begin(3);
         m_flow->ask(RedriveAction::Replay, entries());
-        m_flow->begin(review()->confirmedPlan(), QDateTime::currentMSecsSinceEpoch() + 3'600'000);
+        m_flow->beginOn(*m_flow->session(), review()->confirmedPlan(), QDateTime::currentMSecsSinceEpoch() + 3'600'000);
         RedriveRunner *run = shownRun()->run();
         QTRY_VERIFY(run->startsAt());
         m_broker->setGroups({{.name = u"billing"_s, .queue = u"orders"_s}, {.name = u"mail"_s, .queue = u"orders"_s}});
@@ -178,7 +178,7 @@ private Q_SLOTS:
         SavedPlan plan = review()->confirmedPlan();
         plan.head.pace = {.concurrency = 1, .keepOrder = true};
         m_broker->replays.hold();
-        m_flow->begin(plan);
+        m_flow->beginOn(*m_flow->session(), plan);
         QTRY_COMPARE(m_broker->replays.waiting(), 1);
         RunPane *pane = shownRun();
         pane->toggle();

@@ -56,7 +56,7 @@ class RunCardTest : public QObject, protected WatchFixture
         m_window.reset();
         close();
     }
-    void start(const PlanHead &head) { m_flow->begin({.head = head, .letters = m_planned}); }
+    void start(const PlanHead &head) { m_flow->beginOn(*m_flow->session(), {.head = head, .letters = m_planned}); }
     [[nodiscard]] QString text() const { return m_card->findChild<PlainLabel *>(u"runCardText"_s)->fullText(); }
     [[nodiscard]] QToolButton *button(const char *name) const
     {

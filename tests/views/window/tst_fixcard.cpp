@@ -4,6 +4,7 @@
 #include "fullwindow.h"
 #include "messages/exchange/letterline.h"
 #include "payload/masking/displaymask.h"
+#include "showntext.h"
 #include "views/common/plainlabel.h"
 #include "views/redrive/fixes/fixcard.h"
 
@@ -60,7 +61,7 @@ class TestFixCard : public QObject
         Q_EMIT dialog->fileSelected(file.fileName());
     }
     QPlainTextEdit *editor() const { return m_fixture->editor(); }
-    QString card() const { return m_fixture->find<FixCard>("fixCard")->text(); }
+    QString card() const { return test::shownText(m_fixture->find<FixCard>("fixCard")); }
     QString text(const char *name) const { return m_fixture->find<PlainLabel>(name)->fullText(); }
     bool isShown(const char *name) const
     {

@@ -8,6 +8,7 @@
 #include "payload/masking/displaymask.h"
 #include "session/profilestore.h"
 #include "session/secretstore.h"
+#include "showntext.h"
 #include "triage/workspace/workspace.h"
 #include "views/messages/message/letteractions.h"
 #include "views/messages/message/letterpane.h"
@@ -96,7 +97,7 @@ class TestFixFlow : public QObject
         auto *notes = &m_world->workspace.decisions();
         many->setNotes(notes);
         m_flow = new FixController(FixActions(window), m_world->workspace, *m_pane, *many, *notes, window);
-        window->addAction(m_flow->applyAction());
+        window->addAction(find<QAction>("actionApplyFix"));
         window->resize(520, 620);
         window->show();
         QVERIFY(QTest::qWaitForWindowActive(window));
@@ -167,7 +168,7 @@ class TestFixFlow : public QObject
         const auto *button = find<QPushButton>("fixReviewAll");
         return button->isVisible() ? button->text() : QString();
     }
-    QString card() const { return find<FixCard>("fixCard")->text(); }
+    QString card() const { return test::shownText(find<FixCard>("fixCard")); }
     QString note() const { return find<QLabel>("fixEvidence")->isVisible() ? text("fixEvidence") : QString(); }
     ReviewDialog *sheet() const { return find<ReviewDialog>("planDialog"); }
     QList<QByteArray> published(const QString &queue)
@@ -208,7 +209,7 @@ private Q_SLOTS:
         list(u"orders"_s, u"billing"_s);
         const int before = broker().deadLetters(u"orders"_s, u"billing"_s);
         show(u"order-8268-v7"_s);
-        QVERIFY(!m_flow->applyAction()->isEnabled());
+        QVERIFY(!find<QAction>("actionApplyFix")->isEnabled());
         editVersion();
         QTRY_COMPARE(offer(), u"Review for all 68…"_s);
         sendEdit();
@@ -427,7 +428,7 @@ private Q_SLOTS:
         editVersion();
         QTRY_VERIFY(!offer().isEmpty());
         click("fixDismiss");
-        QVERIFY(offer().isEmpty() && !m_flow->applyAction()->isEnabled());
+        QVERIFY(offer().isEmpty() && !find<QAction>("actionApplyFix")->isEnabled());
         sendEdit();
         QTRY_COMPARE(m_session->letters().total(), 3);
         show(u"job-2"_s);
@@ -455,7 +456,7 @@ private Q_SLOTS:
         show(u"job-1"_s);
         replaceText(u"7"_s, u"3"_s);
         QTRY_VERIFY2(card().startsWith(u"No fix for similar messages"_s), qPrintable(card()));
-        QVERIFY(offer().isEmpty() && !m_flow->applyAction()->isEnabled());
+        QVERIFY(offer().isEmpty() && !find<QAction>("actionApplyFix")->isEnabled());
     }
 
     void anIncompleteListIsMentioned()
@@ -480,7 +481,7 @@ private Q_SLOTS:
         QVERIFY(m_session->writeLock().unlock(u"practice"_s));
         show(u"job-1"_s);
         editVersion();
-        QTRY_VERIFY(m_flow->applyAction()->isEnabled());
+        QTRY_VERIFY(find<QAction>("actionApplyFix")->isEnabled());
         m_session->writeLock().lock();
         QCOMPARE(offer(), u"Unlock and review…"_s);
         click("fixReviewAll");

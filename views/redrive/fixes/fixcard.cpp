@@ -224,20 +224,6 @@ void FixCard::focusAnswers()
         m_answers.first().button->setFocus(Qt::ShortcutFocusReason);
 }
 
-QString FixCard::text() const
-{
-    QStringList lines;
-    for (const auto *label : findChildren<PlainLabel *>()) {
-        if (label->isVisible())
-            lines.append(label->fullText());
-    }
-    for (const auto *button : findChildren<QPushButton *>()) {
-        if (button->isVisible())
-            lines.append(button->text());
-    }
-    return lines.join(u'\n');
-}
-
 void FixCard::paintEvent(QPaintEvent *)
 {
     paintCard(this, rect().adjusted(0, 0, 0, -style::smallGap),

@@ -39,7 +39,6 @@ public:
 
     void showOffer(const FixOffer &offer, const Context &context); //!< enable the actions first
     void focusAnswers();
-    [[nodiscard]] QString text() const; //!< of its visible labels and buttons
 
 Q_SIGNALS:
     void answered(int index); //!< into FixQuestion::answers

@@ -33,7 +33,6 @@ public:
     FixController(const FixActions &actions, Workspace &workspace, LetterPane &pane, BulkRedriveController &many,
                   DecisionStore &saved, QWidget *window);
 
-    [[nodiscard]] QAction *applyAction() const { return m_actions.review; }
     [[nodiscard]] DecisionStore &saved() { return m_saved; }
     //! The rules, and the saved, remembered and held fixes that were not dismissed.
     [[nodiscard]] FixSources storedSources(Session &session) const;

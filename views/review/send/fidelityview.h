@@ -25,7 +25,6 @@ public:
     explicit FidelityView(QWidget *parent = nullptr);
 
     void showFidelity(const Fidelity &fidelity);
-    [[nodiscard]] const Fidelity &fidelity() const { return m_fidelity; }
 
 private:
     void openTable();

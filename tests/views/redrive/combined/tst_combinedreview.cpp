@@ -196,7 +196,7 @@ private Q_SLOTS:
         add(u"Closing"_s);
         FakeBroker *moved = add(u"Moved"_s);
         add(u"Busy"_s)->replays.hold();
-        m_window->redrives->begin({.letters = {sampleLetter(4)}});
+        m_window->redrives->beginOn(*m_window->redrives->session(), {.letters = {sampleLetter(4)}});
         add(u"Slow"_s)->pages.hold();
         add(u"Refusing"_s)->addressableAnswer = [](const DeadLetter &) { return Permission{Reason::NotOfThisBroker}; };
         const FakeBroker *shop = add(u"Shop"_s);
