@@ -76,7 +76,7 @@ void BulkRedriveController::ask(RedriveAction action, const LetterList &letters)
 {
     if (letters.empty() || !isFree(m_session))
         return;
-    auto *review = new PlanReview(action, PlannedLetters::of(letters), m_session, m_window);
+    auto *review = new PlanReview(PlanChoices{.action = action}, PlannedLetters::of(letters), m_session, m_window);
     QStringList notices;
     if (action != RedriveAction::Push && m_session->loader().canHaveMore())
         notices.append(tr("The list is not fully loaded. The broker may have more dead letters."));

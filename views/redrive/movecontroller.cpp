@@ -5,6 +5,7 @@
 
 #include "views/redrive/movedialog.h"
 #include "views/common/windowactions.h"
+#include "views/redrive/purgecontroller.h"
 
 #include <QAction>
 
@@ -62,17 +63,13 @@ QCoro::Task<void> MoveController::move(MoveRequest request)
     const auto verdict = co_await session->redriver().moveAll(std::move(request));
     if (!self)
         co_return;
-    const bool done = verdict.outcome == Outcome::Done;
-    if (done && session == m_session) {
+    if (verdict.outcome == Outcome::Done && session == m_session) {
         Q_EMIT started();
         if (verdict.move && verdict.move->joined) // not the redrive that was asked for, which the dialog explains
             Q_EMIT progressRequested(from);
         co_return;
     }
-    Q_EMIT notified(done                                     ? Banner::Kind::Success
-                        : verdict.outcome == Outcome::Failed ? Banner::Kind::Error
-                                                             : Banner::Kind::Warning,
-                    sentences::ofVerdict(verdict));
+    Q_EMIT notified(bannerKindOfQueueAction(verdict.outcome), sentences::ofVerdict(verdict));
 }
 
 } // namespace dlo

@@ -174,7 +174,8 @@ void PlanController::takeEditedExport(FileWorkDialog *dialog, const EditedExport
         return dialog->end(Banner::Kind::Warning,
                            {tr("The file changes none of the listed messages."), lines.join(u'\n')});
     dialog->deleteLater();
-    auto *review = new PlanReview(fix.change, PlannedLetters(fix.letters), m_session, m_window);
+    auto *review = new PlanReview(PlanChoices{.action = RedriveAction::Republish, .change = fix.change},
+                                  PlannedLetters(fix.letters), m_session, m_window);
     review->dialog()->setNotice(lines.join(u'\n'));
     m_flow.review(review);
 }

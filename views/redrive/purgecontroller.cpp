@@ -12,26 +12,12 @@
 
 namespace dlo {
 
-namespace {
-
-Banner::Kind kindOf(Outcome outcome)
+Banner::Kind bannerKindOfQueueAction(Outcome outcome)
 {
-    switch (outcome) {
-    case Outcome::Done:
+    if (outcome == Outcome::Done)
         return Banner::Kind::Success;
-    case Outcome::Failed:
-        return Banner::Kind::Error;
-    case Outcome::Refused:
-    case Outcome::Gone:
-    case Outcome::Duplicate:
-    case Outcome::SentNotRemoved:
-    case Outcome::Unknown:
-        break;
-    }
-    return Banner::Kind::Warning;
+    return outcome == Outcome::Failed ? Banner::Kind::Error : Banner::Kind::Warning;
 }
-
-} // namespace
 
 PurgeController::PurgeController(QAction *action, ExportController &exports, QWidget *window)
     : SessionController(window)
@@ -93,7 +79,7 @@ QCoro::Task<void> PurgeController::purge(QString queue, QString group)
     if (session && session != m_session)
         message.what
             = tr("%1: %2", "a connection, and what happened").arg(visible(session->profile().name), message.what);
-    Q_EMIT notified(kindOf(verdict.outcome), message);
+    Q_EMIT notified(bannerKindOfQueueAction(verdict.outcome), message);
 }
 
 } // namespace dlo

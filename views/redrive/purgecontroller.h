@@ -15,6 +15,9 @@ namespace dlo {
 class ExportController;
 class PurgeDialog;
 
+//! Of a purge or a server-side redrive.
+[[nodiscard]] Banner::Kind bannerKindOfQueueAction(Outcome outcome);
+
 //! "Purge dead letters…", of the queue whose letters are shown: enables the action or says why not, and asks. It has
 //! the broker's own purge done, and tells what became of it.
 class PurgeController final : public SessionController

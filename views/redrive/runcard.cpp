@@ -109,12 +109,6 @@ RunPane *RunCard::latestRun() const
     return progress() ? progress()->run() : nullptr;
 }
 
-void RunCard::makeCurrent()
-{
-    if (m_ownSession && *m_ownSession && m_workspace)
-        m_workspace->setCurrent(*m_ownSession);
-}
-
 void RunCard::watch(Session *session)
 {
     connect(session, &Session::brokerChanged, this, &RunCard::refresh);
@@ -160,7 +154,8 @@ void RunCard::connectButtons()
             pane->stop();
     });
     connect(m_resolve, &QToolButton::clicked, this, [this] {
-        makeCurrent();
+        if (m_ownSession && *m_ownSession && m_workspace) // the action is for the current connection
+            m_workspace->setCurrent(*m_ownSession);
         if (m_unfinished)
             m_unfinished->trigger();
     });

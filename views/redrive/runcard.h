@@ -58,7 +58,6 @@ private:
     [[nodiscard]] Session *shownSession() const;
     [[nodiscard]] ProgressList *progress() const; //!< may be null
     [[nodiscard]] RunPane *latestRun() const; //!< may be null
-    void makeCurrent(); //!< for the windows that show only the current connection
     void buildLayout();
     void connectButtons();
     [[nodiscard]] RepeatFailureTracker *follower() const;

@@ -6,9 +6,10 @@
 #include "base/core/errorcode.h"
 #include "base/core/job.h"
 #include "messages/exchange/letterline.h"
+#include "messages/list/manyletters.h"
+#include "redrive/plannedletters.h"
 #include "views/common/dialogparts.h"
 #include "views/common/fieldlimit.h"
-#include "views/review/lookthrough.h"
 #include "views/common/text/planfiletexts.h"
 #include "base/core/typedvalue.h"
 
@@ -92,12 +93,12 @@ void SavePlanDialog::build(const QString &folder)
         m_decrypted->setVisible(inChange || count > 0);
     };
     tell(0);
-    lookThrough(
-        m_plan.letters,
-        [](const PlannedLetters &all) {
-            return qint64(std::ranges::count_if(all, isDecrypted, &DeadLetter::protection));
-        },
-        this, tell);
+    const auto countDecrypted
+        = [all = m_plan.letters] { return qint64(std::ranges::count_if(all, isDecrypted, &DeadLetter::protection)); };
+    if (m_plan.letters.size() <= fewLetters)
+        tell(countDecrypted());
+    else
+        onWorker(countDecrypted).then(this, tell);
     form()->addWidget(note);
     form()->addLayout(fields);
     form()->addWidget(ofDecrypted);

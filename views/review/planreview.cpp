@@ -82,20 +82,12 @@ PlanReview::PlanReview(const QString &name, PlanDraft draft, Session *session, Q
     , m_draft(std::move(draft))
 { }
 
-PlanReview::PlanReview(RedriveAction action, PlannedLetters letters, Session *session, QWidget *window)
-    : PlanReview(PlanChoices{.action = action}, std::move(letters), session, window)
-{ }
-
 PlanReview::PlanReview(const SavedPlan &plan, Session *session, QWidget *window)
     : PlanReview(u"plan"_s, reopenedDraft(*session, plan), session, window)
 {
     buildRun(false);
     m_samples->setShowsExcerpt(action() == RedriveAction::Push);
 }
-
-PlanReview::PlanReview(const Change &change, PlannedLetters letters, Session *session, QWidget *window)
-    : PlanReview(PlanChoices{.action = RedriveAction::Republish, .change = change}, std::move(letters), session, window)
-{ }
 
 PlanReview::PlanReview(const SavedFix &fix, PlannedLetters similar, Session *session, QWidget *window)
     : PlanReview(
@@ -209,8 +201,7 @@ void PlanReview::addChoices()
         m_onlyFirst->hide();
         fields.addWidget(m_onlyFirst);
         connect(m_onlyFirst, &QCheckBox::toggled, this, [this] { showLetters(false); });
-    }
-    if (isSingle()) {
+    } else {
         fields.addWidget(m_envelope = checkBox("sendEnvelope"_L1, tr("Send the encrypted &envelope as is"), m_dialog));
         m_envelope->setVisible(m_draft.pushes() && m_draft.message()->isEnvelope);
         connect(m_envelope, &QCheckBox::toggled, this, &PlanReview::updateButtons);

@@ -36,14 +36,11 @@ class PlanReview final : public QObject
 {
     Q_OBJECT
 public:
-    //! \a letters as the broker listed them; at least one.
-    PlanReview(RedriveAction action, PlannedLetters letters, Session *session, QWidget *window);
     //! With the settings of \a plan, which has at least one message.
     PlanReview(const SavedPlan &plan, Session *session, QWidget *window);
-    //! Republishes \a letters with \a change.
-    PlanReview(const Change &change, PlannedLetters letters, Session *session, QWidget *window);
     //! Republishes those of \a similar that \a fix matches.
     PlanReview(const SavedFix &fix, PlannedLetters similar, Session *session, QWidget *window);
+    //! \a letters as the broker listed them; at least one.
     PlanReview(const PlanChoices &choices, PlannedLetters letters, Session *session, QWidget *window);
     //! A single action. \a settings remembers how the diff is shown, unless it is null.
     PlanReview(const SendPlan &message, const DeadLetter &listed, QSettings *settings, Session *session,

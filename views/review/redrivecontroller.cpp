@@ -34,12 +34,6 @@ bool RedriveController::isAsking() const
     return m_dialog && m_dialog->isVisible(); // a closed one lives until the event loop turns
 }
 
-void RedriveController::open(QDialog *dialog)
-{
-    m_dialog = dialog;
-    dialog->open();
-}
-
 void RedriveController::askToSend(const SendPlan &plan, const DeadLetter &row)
 {
     if (!m_session || isAsking())
@@ -47,10 +41,15 @@ void RedriveController::askToSend(const SendPlan &plan, const DeadLetter &row)
     const auto *review = new PlanReview(plan, row, m_settings, m_session, m_window);
     ReviewDialog *dialog = review->dialog(); // deletes itself and the review when closed
     dialog->causes().setNotes(m_notes);
-    connect(dialog, &ReviewDialog::confirmed, this, [this, review] { send(review->confirmedRequest()); });
+    connect(dialog, &ReviewDialog::confirmed, this, [this, review] {
+        const RedriveRequest request = review->confirmedRequest();
+        if (m_session)
+            follow(m_session->redriver().execute(request), request.letter.key(), request.payload, request.headers);
+    });
     connect(dialog, &ReviewDialog::switchRequested, this, &RedriveController::switchRequested);
     connect(dialog, &ReviewDialog::exportRequested, this, &RedriveController::exportRequested);
-    open(dialog);
+    m_dialog = dialog;
+    dialog->open();
 }
 
 void RedriveController::askToDelete(const DeadLetter &shown, const DeadLetter &row)
@@ -58,14 +57,15 @@ void RedriveController::askToDelete(const DeadLetter &shown, const DeadLetter &r
     askToSend({.action = RedriveAction::Remove, .letter = shown}, row);
 }
 
-ConfirmationDialog *RedriveController::ask(const CarefulQuestion &question, QWidget *over)
+ConfirmationDialog *RedriveController::ask(const CarefulQuestion &question)
 {
-    auto *dialog = new QuestionDialog(question, m_session, over ? over : m_window); // deletes itself when closed
-    open(dialog);
+    auto *dialog = new QuestionDialog(question, m_session, m_window); // deletes itself when closed
+    m_dialog = dialog;
+    dialog->open();
     return dialog;
 }
 
-void RedriveController::askToResolve(const JournalEntry &entry, QWidget *over)
+void RedriveController::askToResolve(const JournalEntry &entry)
 {
     if (!m_session || isAsking())
         return;
@@ -76,15 +76,14 @@ void RedriveController::askToResolve(const JournalEntry &entry, QWidget *over)
          .subject = tr("%1: %2").arg(entrytexts::action(entry), entrytexts::letterNameIn(m_session, entry.letter)),
          .lines = entrytexts::findingOut(entry, mayResend),
          .confirm = tr("&Resolve"),
-         .whyNot = [this, key = entry.letter] { return entrytexts::whyNotFindOut(m_session, key); }},
-        over);
+         .whyNot = [this, key = entry.letter] { return entrytexts::whyNotFindOut(m_session, key); }});
     connect(dialog, &ConfirmationDialog::confirmed, this, [this, entry] {
         if (m_session)
             follow(m_session->redriver().resolve(entry), entry.letter);
     });
 }
 
-void RedriveController::askToSettle(const JournalEntry &entry, bool happened, QWidget *over)
+void RedriveController::askToSettle(const JournalEntry &entry, bool happened)
 {
     if (!m_session || isAsking())
         return;
@@ -107,31 +106,19 @@ void RedriveController::askToSettle(const JournalEntry &entry, bool happened, QW
          .subject = tr("%1: %2").arg(entrytexts::action(entry), entrytexts::letterNameIn(m_session, entry.letter)),
          .lines = entrytexts::settling(entry, happened),
          .confirm = confirm,
-         .whyNot = busy},
-        over);
+         .whyNot = busy});
     connect(dialog, &ConfirmationDialog::confirmed, this, [this, entry, happened] {
         if (m_session)
             follow(m_session->redriver().settle(entry, happened), entry.letter);
     });
 }
 
-void RedriveController::send(const RedriveRequest &request)
-{
-    if (m_session)
-        follow(m_session->redriver().execute(request), request.letter.key(), request.payload, request.headers);
-}
-
-void RedriveController::follow(QCoro::Task<Verdict> task, const LetterKey &letter, const QByteArray &payload,
-                               const std::optional<std::vector<Header>> &headers)
-{
-    const auto connection = m_session->profile().id;
-    Q_EMIT begun(letter, payload, headers);
-    awaitVerdict(std::move(task), connection);
-}
-
-QCoro::Task<void> RedriveController::awaitVerdict(QCoro::Task<Verdict> task, QString connection)
+QCoro::Task<> RedriveController::follow(QCoro::Task<Verdict> task, LetterKey letter, QByteArray payload,
+                                        std::optional<std::vector<Header>> headers)
 {
     const QPointer self(this);
+    const QString connection = m_session->profile().id;
+    Q_EMIT begun(letter, payload, headers);
     const auto verdict = co_await std::move(task);
     if (self)
         Q_EMIT ended(verdict, connection);

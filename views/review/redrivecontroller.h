@@ -38,11 +38,10 @@ public:
 
     void askToSend(const SendPlan &plan, const DeadLetter &row);
     void askToDelete(const DeadLetter &shown, const DeadLetter &row);
-    //! Says what finding out does (it may send and remove), then does it. \a over: the window that asks, when it is
-    //! another one.
-    void askToResolve(const JournalEntry &entry, QWidget *over = nullptr);
+    //! Says what finding out does (it may send and remove), then does it.
+    void askToResolve(const JournalEntry &entry);
     //! The person's own word on how it ended.
-    void askToSettle(const JournalEntry &entry, bool happened, QWidget *over = nullptr);
+    void askToSettle(const JournalEntry &entry, bool happened);
     [[nodiscard]] bool isAsking() const;
 
 Q_SIGNALS:
@@ -55,12 +54,9 @@ Q_SIGNALS:
     void exportRequested(); //!< of the letter, before an action that cannot be undone
 
 private:
-    void open(QDialog *dialog);
-    [[nodiscard]] ConfirmationDialog *ask(const CarefulQuestion &question, QWidget *over);
-    void follow(QCoro::Task<Verdict> task, const LetterKey &letter, const QByteArray &payload = {},
-                const std::optional<std::vector<Header>> &headers = std::nullopt);
-    QCoro::Task<void> awaitVerdict(QCoro::Task<Verdict> task, QString connection);
-    void send(const RedriveRequest &request);
+    [[nodiscard]] ConfirmationDialog *ask(const CarefulQuestion &question);
+    QCoro::Task<> follow(QCoro::Task<Verdict> task, LetterKey letter, QByteArray payload = {},
+                         std::optional<std::vector<Header>> headers = std::nullopt);
 
     QWidget *m_window;
     QPointer<Session> m_session;

@@ -13,7 +13,6 @@
 #include "views/common/dialogparts.h"
 #include "views/common/style.h"
 #include "views/editor/payload/diffview.h"
-#include "views/review/lookthrough.h"
 #include "views/review/samplepreview.h"
 #include "views/common/text/changesentences.h"
 #include "views/common/text/decodersentences.h"

@@ -82,8 +82,8 @@ private Q_SLOTS:
     void aPreparedDialogIsCarriedOut()
     {
         begin(5);
-        m_flow->review(
-            new PlanReview(RedriveAction::Replay, {m_letters[0], m_letters[3]}, m_session.get(), m_window.get()));
+        m_flow->review(new PlanReview(PlanChoices{.action = RedriveAction::Replay}, {m_letters[0], m_letters[3]},
+                                      m_session.get(), m_window.get()));
         confirm();
         QTRY_VERIFY(shownRun());
         finish();
@@ -264,7 +264,8 @@ private Q_SLOTS:
         m_flow->ask(RedriveAction::Replay, entries());
         QVERIFY(!question());
         QVERIFY(shownRun()->isVisible());
-        m_flow->review(new PlanReview(RedriveAction::Replay, m_letters, m_session.get(), m_window.get()));
+        m_flow->review(
+            new PlanReview(PlanChoices{.action = RedriveAction::Replay}, m_letters, m_session.get(), m_window.get()));
         QVERIFY(!question() || !question()->isVisible());
         QTRY_VERIFY(!question());
         m_broker->openAll();

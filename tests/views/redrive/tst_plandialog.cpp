@@ -232,7 +232,7 @@ private Q_SLOTS:
         QFETCH(const bool, isFix);
         begin(3);
         const auto *made = isFix ? new PlanReview(SavedFix(), m_letters, m_session.get(), nullptr)
-                                 : new PlanReview(action, m_letters, m_session.get(), nullptr);
+                                 : new PlanReview(PlanChoices{.action = action}, m_letters, m_session.get(), nullptr);
         const std::unique_ptr<QDialog> sheet(made->dialog());
         QStringList texts;
         for (const auto *button : sheet->findChildren<QAbstractButton *>())

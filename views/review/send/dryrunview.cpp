@@ -79,7 +79,7 @@ QStringList dryRunReasons(const PreflightReport &report)
 
 } // namespace
 
-DryRunView::DryRunView(QWidget *parent)
+DryRunView::DryRunView(NameCache &names, QWidget *parent)
     : QWidget(parent)
     , m_leftOut(new LeftOutModel(this))
     , m_result(wrappedLabel("dryRunResult"_L1, this))
@@ -96,6 +96,7 @@ DryRunView::DryRunView(QWidget *parent)
     m_destinations->setAlignment(Qt::AlignTrailing | Qt::AlignTop);
     m_table->setObjectName("dryRunTable"_L1);
     m_table->setAccessibleName(tr("Messages that are left out"));
+    m_leftOut->setNames(names);
     m_table->setModel(m_leftOut);
     m_table->setItemDelegate(new VisibleDelegate(m_table));
     m_table->setRootIsDecorated(false);
@@ -114,11 +115,6 @@ DryRunView::DryRunView(QWidget *parent)
     m_progress.setInterval(100);
     connect(&m_progress, &QTimer::timeout, this, &DryRunView::showResult);
     showDryRun(nullptr);
-}
-
-void DryRunView::setNames(NameCache &names)
-{
-    m_leftOut->setNames(names);
 }
 
 void DryRunView::showDryRun(const PlanCheck *dryRun)

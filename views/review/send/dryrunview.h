@@ -23,9 +23,8 @@ class DryRunView final : public QWidget
 {
     Q_OBJECT
 public:
-    explicit DryRunView(QWidget *parent);
+    DryRunView(NameCache &names, QWidget *parent);
 
-    void setNames(NameCache &names);
     void showDryRun(const PlanCheck *dryRun); //!< whenever its state changes; null: none is running
     void setLeftAlone(const PlannedLetters &messages) { m_leftAlone = messages; } //!< that a fix does not match
 

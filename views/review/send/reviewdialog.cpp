@@ -145,8 +145,7 @@ void ReviewDialog::buildHead(QVBoxLayout *column)
     column->addLayout(head);
 
     column->addWidget(m_causes = new CauseNotesView(m_session->decisionScope(), this));
-    column->addWidget(m_dryRun = new DryRunView(this));
-    m_dryRun->setNames(m_session->names());
+    column->addWidget(m_dryRun = new DryRunView(m_session->names(), this));
     m_lost = addHiddenLine(column, m_name + u"Lost"_s);
     column->addWidget(m_preflight = new PreflightPanel(m_session, m_action, m_name + u"Effects"_s, this));
 }
