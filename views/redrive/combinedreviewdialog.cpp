@@ -4,6 +4,7 @@
 #include "views/redrive/combinedreviewdialog.h"
 
 #include "views/common/dialogparts.h"
+#include "views/common/namedparts.h"
 #include "views/common/pill.h"
 #include "views/common/style.h"
 #include "views/common/theme.h"
@@ -45,7 +46,7 @@ CombinedReviewDialog::CombinedReviewDialog(const std::vector<ConnectionReview *>
                                            QWidget *parent)
     : ConfirmationDialog(parent)
     , m_model(new QStandardItemModel(this))
-    , m_list(new QListView(this))
+    , m_list(namedWidget<QListView>("combinedConnections"_L1, tr("Parts of the review"), this))
     , m_pages(new QStackedWidget(this))
     , m_reason(wrappedLabel("combinedReason"_L1, m_pages))
     , m_counts(elidedLabel("combinedCounts"_L1, this))
@@ -79,8 +80,6 @@ void CombinedReviewDialog::buildLayout()
 {
     constexpr QSize preferredSize(1260, 660);
     constexpr QSize windowFrame(0, 48);
-    m_list->setObjectName("combinedConnections"_L1);
-    m_list->setAccessibleName(tr("Parts of the review"));
     m_list->setModel(m_model);
     m_list->setItemDelegate(new ConnectionReviewDelegate(m_list));
     m_list->setEditTriggers(QAbstractItemView::NoEditTriggers);

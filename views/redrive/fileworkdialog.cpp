@@ -4,6 +4,7 @@
 #include "views/redrive/fileworkdialog.h"
 
 #include "views/common/dialogparts.h"
+#include "views/common/namedparts.h"
 
 #include <QHBoxLayout>
 #include <QProgressBar>
@@ -26,9 +27,7 @@ FileWorkDialog::FileWorkDialog(const QString &title, QWidget *parent)
     , m_close(plainButton("fileWorkClose"_L1, {}, this))
     , m_buttons(new QHBoxLayout)
 {
-    setObjectName("fileWorkDialog"_L1);
-    setAttribute(Qt::WA_DeleteOnClose);
-    setWindowTitle(title);
+    setUpDialog(this, "fileWorkDialog"_L1, title);
     m_banner->setClosable(false);
     m_bar->setRange(0, 1000);
     m_buttons->addStretch(1);

@@ -8,6 +8,7 @@
 #include "messages/exchange/letterline.h"
 #include "session/session.h"
 #include "views/common/dialogparts.h"
+#include "views/common/namedparts.h"
 #include "views/common/text/planfiletexts.h"
 #include "views/common/text/visibletext.h"
 #include "views/common/theme.h"
@@ -30,8 +31,8 @@ ImportDialog::ImportDialog(QString file, Session *session, QWidget *parent)
     , m_file(std::move(file))
     , m_session(session)
     , m_fields(new QFormLayout)
-    , m_format(new QComboBox(this))
-    , m_queue(new QComboBox(this))
+    , m_format(namedWidget<QComboBox>("importFormat"_L1, this))
+    , m_queue(namedWidget<QComboBox>("importQueue"_L1, this))
     , m_queueNote(wrappedLabel("importQueueNote"_L1, this))
     , m_lines(readOnlyTextBox("importLines"_L1, tr("Changed and rejected lines"), this))
     , m_acceptChanges(checkBox("importAcceptChanges"_L1, tr("Import the changed &payloads"), this))
@@ -54,11 +55,9 @@ ImportDialog::ImportDialog(QString file, Session *session, QWidget *parent)
 
 void ImportDialog::build()
 {
-    m_format->setObjectName("importFormat"_L1);
     m_format->addItem(tr("Detect automatically"));
     for (const ImportFormat &format : ImportFormat::all())
         m_format->addItem(format.name(), format.id());
-    m_queue->setObjectName("importQueue"_L1);
     m_queue->setEditable(true);
     m_queue->setInsertPolicy(QComboBox::NoInsert);
     m_queue->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);

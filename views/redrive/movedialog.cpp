@@ -10,6 +10,7 @@
 #include "views/common/colours.h"
 #include "views/common/dialogparts.h"
 #include "views/common/growtofit.h"
+#include "views/common/namedparts.h"
 #include "views/common/visibledelegate.h"
 #include "views/redrive/purgedialog.h"
 #include "views/common/text/sentences.h"
@@ -35,7 +36,7 @@ MoveDialog::MoveDialog(const QString &queue, Session *session, QWidget *parent)
     : ConfirmationDialog(parent)
     , m_queue(queue)
     , m_session(session)
-    , m_destination(new QComboBox(this))
+    , m_destination(namedWidget<QComboBox>("moveDestination"_L1, this))
     , m_count(wrappedLabel("moveCount"_L1, this))
     , m_expiry(wrappedLabel("moveExpiry"_L1, this))
     , m_repeats(wrappedLabel("moveRepeats"_L1, this))
@@ -146,7 +147,6 @@ void MoveDialog::buildLayout()
     auto *what = wrappedLabel(
         "moveText"_L1, this,
         tr("The broker redrives all dead letters in %1 at its maximum rate.").arg(visible(m_queue)) + u' ' + limits());
-    m_destination->setObjectName("moveDestination"_L1);
     m_destination->setItemDelegate(new VisibleDelegate(m_destination));
     for (auto *label : {m_expiry, m_repeats, m_irreversible})
         setTextColour(label, colours::accent(colours::State::Warning, palette()));
@@ -188,10 +188,10 @@ void MoveDialog::countExpiring()
     if (!mayExpire)
         return;
     if (!listed) {
-        m_expiry->setText(u"⚠ "_s
-                          + tr("Messages older than the destination's retention period expire on arrival. Load the "
-                               "list to count them."));
-        m_expiry->show();
+        showLine(m_expiry,
+                 u"⚠ "_s
+                     + tr("Messages older than the destination's retention period expire on arrival. Load the "
+                          "list to count them."));
         return;
     }
     const auto now = m_session->brokerClock().now();

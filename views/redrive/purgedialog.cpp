@@ -8,6 +8,7 @@
 #include "views/common/colours.h"
 #include "views/common/dialogparts.h"
 #include "views/common/growtofit.h"
+#include "views/common/namedparts.h"
 #include "views/common/visibledelegate.h"
 #include "views/common/text/sentences.h"
 #include "views/common/text/visibletext.h"
@@ -32,13 +33,13 @@ PurgeDialog::PurgeDialog(const QString &queue, const QString &group, Session *se
     , m_queue(queue)
     , m_session(session)
     , m_scope(wrappedLabel("purgeText"_L1, this))
-    , m_group(new QComboBox(this))
+    , m_group(namedWidget<QComboBox>("purgeGroup"_L1, this))
     , m_count(wrappedLabel("purgeCount"_L1, this))
     , m_noCopy(checkBox("purgeNoCopy"_L1, tr("Have the &broker delete them, without a copy"), this))
     , m_noCopyPart(new QWidget(this))
     , m_ofExport(wrappedLabel("purgeOfExport"_L1, this))
     , m_export(plainButton("purgeExport"_L1, tr("E&xport first…"), this))
-    , m_name(new QLineEdit(this))
+    , m_name(namedWidget<QLineEdit>("purgeName"_L1, this))
     , m_why(wrappedLabel("purgeWhyNot"_L1, this))
     , m_confirm(new QPushButton(this))
 {
@@ -100,9 +101,7 @@ void PurgeDialog::buildLayout()
                               u"⚠ "_s + tr("This cannot be undone.") + u' '
                                   + tr("Nothing is kept in the trash, and the journal records only the purge."));
     setTextColour(kept, colours::accent(colours::State::Warning, palette()));
-    m_group->setObjectName("purgeGroup"_L1);
     m_group->setItemDelegate(new VisibleDelegate(m_group));
-    m_name->setObjectName("purgeName"_L1);
     m_name->setPlaceholderText(visible(m_queue));
 
     auto *form = new QFormLayout;

@@ -10,6 +10,7 @@
 #include "triage/repeats/repeatfailuretracker.h"
 #include "triage/workspace/workspace.h"
 #include "views/common/dialogparts.h"
+#include "views/common/namedparts.h"
 #include "views/redrive/bulkredrivecontroller.h"
 #include "views/redrive/progresslist.h"
 #include "views/redrive/restorecontroller.h"
@@ -62,7 +63,7 @@ RunCard::RunCard(Workspace &workspace, BulkRedriveController &flow, QWidget *par
     , m_workspace(&workspace)
     , m_flow(&flow)
     , m_latest(new LatestRedrive(workspace.journal(), this))
-    , m_icon(new QLabel(this))
+    , m_icon(namedWidget<QLabel>("runCardIcon"_L1, this))
     , m_text(elidedLabel("runCardText"_L1, this))
     , m_bar(progressBar("runCardBar"_L1, tr("Redrive progress"), this))
 {
@@ -117,7 +118,6 @@ void RunCard::watch(Session *session)
 void RunCard::buildLayout()
 {
     setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
-    m_icon->setObjectName("runCardIcon"_L1);
     m_bar->setFixedSize(14 * fontMetrics().averageCharWidth(), fontMetrics().ascent());
     auto *row = new QHBoxLayout(this);
     row->setContentsMargins(8, 0, 2, 0);

@@ -10,6 +10,7 @@
 #include "redrive/plannedletters.h"
 #include "views/common/dialogparts.h"
 #include "views/common/fieldlimit.h"
+#include "views/common/namedparts.h"
 #include "views/common/text/planfiletexts.h"
 #include "base/core/typedvalue.h"
 
@@ -39,7 +40,7 @@ SavePlanDialog::SavePlanDialog(SavedPlan plan, const QString &folder, QWidget *p
     , m_plan(std::move(plan))
     , m_decoder(std::move(decoder))
     , m_name(new QLineEdit(m_plan.head.name, this))
-    , m_file(new QLineEdit(this))
+    , m_file(namedWidget<QLineEdit>("savePlanFile"_L1, this))
     , m_decrypted(checkBox("savePlanDecrypted"_L1, tr("Include &decrypted payloads"), this))
     , m_replace(checkBox("savePlanReplace"_L1, tr("&Replace the existing file"), this))
     , m_why(wrappedLabel("savePlanWhyNot"_L1, this))
@@ -65,7 +66,6 @@ void SavePlanDialog::build(const QString &folder)
     m_name->setObjectName("savePlanName"_L1);
     m_name->setPlaceholderText(tr("For example: new currency, ticket 4711"));
     fieldlimit::guard(m_name, mostPlanName);
-    m_file->setObjectName("savePlanFile"_L1);
     m_file->setText(QDir::toNativeSeparators(
         QDir(folder).filePath(u"redrive-%1.plan.jsonl"_s.arg(QDate::currentDate().toString(Qt::ISODate)))));
     m_replace->hide();

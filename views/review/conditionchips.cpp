@@ -4,6 +4,7 @@
 #include "views/review/conditionchips.h"
 
 #include "views/common/filterchip.h"
+#include "views/common/namedparts.h"
 #include "views/common/plainlabel.h"
 #include "views/common/style.h"
 #include "views/common/text/conditiontexts.h"
@@ -64,8 +65,7 @@ void ConditionChips::addCaption(const QString &text)
 
 void ConditionChips::addChip(const QString &name, const QString &text)
 {
-    auto *const chip = new FilterChip(widget());
-    chip->setObjectName("planCondition"_L1);
+    auto *const chip = namedWidget<FilterChip>("planCondition"_L1, widget());
     chip->setCondition(text);
     chip->setAccessibleDescription(tr("Remove this condition"));
     chip->setToolTip(chip->accessibleDescription());

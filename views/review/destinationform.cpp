@@ -8,6 +8,7 @@
 #include "session/session.h"
 #include "views/common/dialogparts.h"
 #include "views/common/fieldlimit.h"
+#include "views/common/namedparts.h"
 #include "views/common/visibledelegate.h"
 #include "views/review/routeform.h"
 #include "views/common/text/visibletext.h"
@@ -27,9 +28,7 @@ namespace {
 
 QComboBox *nameField(const QString &objectName, const QString &spoken, QStringList offered, QWidget *parent)
 {
-    auto *combo = new QComboBox(parent);
-    combo->setObjectName(objectName);
-    combo->setAccessibleName(spoken);
+    auto *combo = namedWidget<QComboBox>(objectName, spoken, parent);
     combo->setEditable(true);
     combo->setInsertPolicy(QComboBox::NoInsert);
     combo->completer()->setCompletionMode(QCompleter::PopupCompletion);

@@ -60,9 +60,8 @@ HeaderChangesView::HeaderChangesView(const std::vector<Header> &own, const std::
     else
         summary = tr("Headers: %1").arg(sentences::headerSummary(changes));
     auto *title = wrappedLabel("sendHeadersSummary"_L1, this, summary);
-    auto *column = new QVBoxLayout(this);
+    auto *column = innerColumn(this, 4);
     column->setContentsMargins(0, 4, 0, 4);
-    column->setSpacing(4);
     column->addWidget(title);
     if (rules.carried && !lines.isEmpty()) {
         auto *text = readOnlyTextBox("sendHeaderChanges"_L1, tr("Header changes"), this);

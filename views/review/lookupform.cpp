@@ -9,6 +9,7 @@
 #include "redrive/plan/lookuptemplate.h"
 #include "views/common/dialogparts.h"
 #include "views/common/filefield.h"
+#include "views/common/namedparts.h"
 #include "views/common/text/changesentences.h"
 
 #include <QFileDialog>
@@ -38,16 +39,14 @@ std::expected<FixStep, QString> readLookup(const QString &file, const step::Look
 
 LookupForm::LookupForm(QWidget *parent)
     : QWidget(parent)
-    , m_match(new QLineEdit(this))
-    , m_set(new QLineEdit(this))
+    , m_match(namedWidget<QLineEdit>("lookupMatch"_L1, this))
+    , m_set(namedWidget<QLineEdit>("lookupSet"_L1, this))
     , m_file(new FileField(u"lookupFile"_s, tr("CSV file"), tr("CSV files (*.csv *.tsv *.txt);;All files (*)"), this))
     , m_reload(plainButton("lookupReload"_L1, tr("Reload"), this))
     , m_template(plainButton("lookupTemplate"_L1, tr("Save template…"), this))
     , m_status(wrappedLabel("lookupStatus"_L1, this))
 {
-    m_match->setObjectName("lookupMatch"_L1);
     m_match->setPlaceholderText(tr("orderId, key or header:NAME. For another heading: orderId=Order no."));
-    m_set->setObjectName("lookupSet"_L1);
     m_set->setPlaceholderText(u"customer.id, amount:number"_s);
     m_template->setToolTip(
         tr("Write a CSV file with the matched field and current values of each message, even if they were decrypted"));

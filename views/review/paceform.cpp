@@ -4,6 +4,7 @@
 #include "views/review/paceform.h"
 
 #include "views/common/dialogparts.h"
+#include "views/common/namedparts.h"
 
 #include <QCheckBox>
 #include <QHBoxLayout>
@@ -22,8 +23,7 @@ namespace {
 
 QSpinBox *spinBox(QWidget *parent, const char *name, int least, int most, int value)
 {
-    auto *box = new QSpinBox(parent);
-    box->setObjectName(QLatin1StringView(name));
+    auto *box = namedWidget<QSpinBox>(QLatin1StringView(name), parent);
     box->setRange(least, most);
     box->setValue(value);
     box->setGroupSeparatorShown(true);

@@ -3,6 +3,7 @@
 
 #include "views/review/routeform.h"
 
+#include "views/common/namedparts.h"
 #include "views/common/text/visibletext.h"
 
 #include <QHBoxLayout>
@@ -34,9 +35,7 @@ QLineEdit *RouteForm::addField(const QString &name, QLatin1StringView objectName
                                std::optional<QString> RouteChoice::*member)
 {
     auto *label = new QLabel(name, this);
-    auto *edit = new QLineEdit(this);
-    edit->setObjectName(objectName);
-    edit->setAccessibleName(name);
+    auto *edit = namedWidget<QLineEdit>(objectName, name, this);
     label->setBuddy(edit);
     layout()->addWidget(label);
     layout()->addWidget(edit);

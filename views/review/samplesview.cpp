@@ -11,6 +11,7 @@
 #include "redrive/plantotals.h"
 #include "session/session.h"
 #include "views/common/dialogparts.h"
+#include "views/common/namedparts.h"
 #include "views/common/style.h"
 #include "views/editor/payload/diffview.h"
 #include "views/review/samplepreview.h"
@@ -65,11 +66,10 @@ SamplesView::SamplesView(bool showsPayload, WhyNot whyNot, Session *session, QWi
     , m_whyNot(std::move(whyNot))
     , m_session(session)
     , m_layout(new QBoxLayout(QBoxLayout::TopToBottom, this))
-    , m_list(new QTreeWidget(this))
+    , m_list(namedWidget<QTreeWidget>("planSamples"_L1, this))
     , m_words(wrappedLabel("planSampleWords"_L1, this))
     , m_diff(new DiffView(nullptr, this))
 {
-    m_list->setObjectName("planSamples"_L1);
     m_list->setHeaderLabels({tr("Message"), descriptorFor(session->profile().kind).vocabulary().partition,
                              tr("Consumer group"), tr("Size"), tr("Error")});
     m_list->setRootIsDecorated(false);

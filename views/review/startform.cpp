@@ -5,6 +5,7 @@
 
 #include "base/core/displaytime.h"
 #include "views/common/dialogparts.h"
+#include "views/common/namedparts.h"
 #include "views/common/timefield.h"
 #include "views/common/text/runtexts.h"
 
@@ -32,7 +33,7 @@ QDateTime proposal(EpochMs now)
 StartForm::StartForm(QWidget *parent)
     : QWidget(parent)
     , m_later(checkBox("startLater"_L1, tr("Sc&hedule for"), this))
-    , m_at(new TimeField(this))
+    , m_at(namedWidget<TimeField>("startAt"_L1, tr("Start date and time"), this))
     , m_zone(new PlainLabel(PlainLabel::Fit::Wrap, this))
     , m_away(elidedLabel("startAway"_L1, this))
     , m_clock(&QDateTime::currentMSecsSinceEpoch)
@@ -40,8 +41,6 @@ StartForm::StartForm(QWidget *parent)
     setObjectName("startForm"_L1);
     m_later->setToolTip(tr("The run starts only if Dead Letter Office is still running, in its window or in the tray. "
                            "Otherwise it is offered again at the next start."));
-    m_at->setObjectName("startAt"_L1);
-    m_at->setAccessibleName(tr("Start date and time"));
     m_at->setCalendarPopup(true);
     m_at->setDisplayFormat(u"yyyy-MM-dd HH:mm"_s);
     m_zone->setWordWrap(false);

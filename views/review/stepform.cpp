@@ -6,6 +6,7 @@
 #include "payload/fix/values/conversionargument.h"
 #include "payload/fields/headerchanges.h"
 #include "views/common/dialogparts.h"
+#include "views/common/namedparts.h"
 #include "views/common/style.h"
 #include "views/review/lookupform.h"
 #include "views/common/text/changesentences.h"
@@ -87,8 +88,7 @@ void StepForm::focusSetting()
 
 QLineEdit *StepForm::addLine(QLatin1StringView name, const QString &label, const QString &text, const QString &hint)
 {
-    auto *line = new QLineEdit(this);
-    line->setObjectName(name);
+    auto *line = namedWidget<QLineEdit>(name, this);
     line->setMaxLength(std::numeric_limits<int>::max()); // Change::of() reports what is too long
     line->setText(text);
     line->setPlaceholderText(hint);
@@ -120,11 +120,9 @@ QLineEdit *StepForm::addCondition(const std::optional<QByteArray> &json)
 
 std::function<QByteArray()> StepForm::addPatch(const QByteArray &text, const QString &example)
 {
-    auto *editor = new QPlainTextEdit(QString::fromUtf8(text), this);
-    editor->setObjectName("changePatch"_L1);
-    editor->setAccessibleName(tr("Patch"));
+    QPlainTextEdit *editor = textBox("changePatch"_L1, tr("Patch"), this);
+    editor->setPlainText(QString::fromUtf8(text));
     editor->setPlaceholderText(example);
-    editor->setTabChangesFocus(true);
     editor->setFixedHeight(5 * editor->fontMetrics().lineSpacing() + 12);
     editor->setFont(QFontDatabase::systemFont(QFontDatabase::FixedFont));
     m_form->addRow(editor);
@@ -199,8 +197,7 @@ void StepForm::build(const step::Convert &given)
 {
     using To = step::Convert::To;
     const auto *place = addPlace(given.place);
-    auto *target = new QComboBox(this);
-    target->setObjectName("changeConversion"_L1);
+    auto *target = namedWidget<QComboBox>("changeConversion"_L1, this);
     for (const ConversionChoice &choice : conversionChoices())
         target->addItem(choice.name);
     target->setCurrentIndex(int(given.to));
@@ -236,8 +233,7 @@ void StepForm::build(const step::Convert &given)
 
 void StepForm::build(const step::Mend &given)
 {
-    auto *defect = new QComboBox(this);
-    defect->setObjectName("changeDefect"_L1);
+    auto *defect = namedWidget<QComboBox>("changeDefect"_L1, this);
     for (int each = 0; each <= int(JsonDefect::Padding); ++each)
         defect->addItem(describeStep(step::Mend{JsonDefect(each)}));
     defect->setCurrentIndex(int(given.defect));

@@ -7,6 +7,7 @@
 #include "session/profilestore.h"
 #include "triage/workspace/workspace.h"
 #include "views/common/dialogparts.h"
+#include "views/common/namedparts.h"
 #include "views/common/plaintextdelegate.h"
 #include "views/common/rowtable.h"
 #include "views/common/theme.h"
@@ -34,7 +35,7 @@ ActionPane::ActionPane(JournalArchive &archive, Workspace &workspace, QWidget *p
     , m_messages(new HistoryMessageModel(archive, workspace, this))
     , m_title(elidedLabel("historyTitle"_L1, this))
     , m_subtitle(elidedLabel("historySubtitle"_L1, this))
-    , m_outcomes(new QComboBox(this))
+    , m_outcomes(namedWidget<QComboBox>("historyOutcomes"_L1, tr("Outcome"), this))
     , m_export(new RunExportButton([this] { return m_messages->results(m_action.value_or(ActionRow()).run()); }, this))
     , m_connect(plainButton("historyConnect"_L1, {}, this))
     , m_abandon(plainButton("historyAbandon"_L1, tr("Abandon…"), this))
@@ -44,15 +45,11 @@ ActionPane::ActionPane(JournalArchive &archive, Workspace &workspace, QWidget *p
     , m_details(wrappedLabel("historyDetails"_L1, this))
     , m_progressSlot(new QVBoxLayout)
     , m_resolve(new ResolveBar(this))
-    , m_table(new QTableView(this))
+    , m_table(namedWidget<QTableView>("historyMessages"_L1, tr("Messages of the action"), this))
     , m_view(new TrashLetterView(archive, this))
 {
     m_messages->setParent(m_table); // It has to outlive the view.
-    m_outcomes->setObjectName("historyOutcomes"_L1);
-    m_outcomes->setAccessibleName(tr("Outcome"));
     m_outcomes->addItems({tr("All messages"), tr("Problems"), tr("Failed again"), tr("Unfinished")}); // as in Outcomes
-    m_table->setObjectName("historyMessages"_L1);
-    m_table->setAccessibleName(tr("Messages of the action"));
     setUpPageTable(m_table); // first, because a new row height resizes every row
     m_table->setModel(m_messages);
     m_table->setItemDelegate(new PlainTextDelegate(m_table));
@@ -97,8 +94,7 @@ void ActionPane::buildLayout()
     for (QWidget *control :
          std::initializer_list<QWidget *>{m_outcomes, m_export, m_connect, m_abandon, m_resume, m_redrive, m_restore})
         heading->addWidget(control);
-    auto *splitter = new QSplitter(this);
-    splitter->setObjectName("historyMessageSplitter"_L1);
+    auto *splitter = namedWidget<QSplitter>("historyMessageSplitter"_L1, this);
     splitter->setChildrenCollapsible(false);
     splitter->addWidget(m_table);
     splitter->addWidget(m_view);

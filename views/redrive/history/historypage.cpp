@@ -10,6 +10,7 @@
 #include "session/profilestore.h"
 #include "triage/workspace/workspace.h"
 #include "views/common/dialogparts.h"
+#include "views/common/namedparts.h"
 #include "views/common/plaintextdelegate.h"
 #include "views/common/rowtable.h"
 #include "views/redrive/history/actionmodel.h"
@@ -63,23 +64,21 @@ HistoryPage::HistoryPage(Workspace &workspace, JournalArchive &archive, TrashKee
     : QWidget(parent)
     , m_workspace(&workspace)
     , m_actions(new ActionModel(archive, redrives, this))
-    , m_filter(new SearchLine(this))
-    , m_scope(new QComboBox(this))
-    , m_connection(new QComboBox(this))
-    , m_time(new QComboBox(this))
+    , m_filter(namedWidget<SearchLine>("historyFilter"_L1, this))
+    , m_scope(namedWidget<QComboBox>("historyScope"_L1, tr("Kind of action"), this))
+    , m_connection(namedWidget<QComboBox>("historyConnection"_L1, tr("Connection"), this))
+    , m_time(namedWidget<QComboBox>("historyTime"_L1, tr("Time range"), this))
     , m_hint(new SearchHint(this))
     , m_banner(hiddenBanner("historyBanner"_L1, this))
     , m_maintenance(new MaintenanceBar(
           archive, keeper, [this] { return m_pane->selectedKeys(); }, this))
     , m_empty(wrappedLabel("historyEmpty"_L1, this))
-    , m_table(new QTableView(this))
+    , m_table(namedWidget<QTableView>("historyActions"_L1, tr("Actions"), this))
     , m_pane(new ActionPane(archive, workspace, this))
 {
     setObjectName("historyPage"_L1);
     setAccessibleName(tr("History"));
     m_actions->setParent(m_table); // It has to outlive the view.
-    m_table->setObjectName("historyActions"_L1);
-    m_table->setAccessibleName(tr("Actions"));
     setUpPageTable(m_table);
     m_table->setModel(m_actions);
     m_table->setItemDelegate(new PlainTextDelegate(m_table));
@@ -110,22 +109,15 @@ HistoryPage::HistoryPage(Workspace &workspace, JournalArchive &archive, TrashKee
 
 void HistoryPage::buildFilters()
 {
-    m_filter->setObjectName("historyFilter"_L1);
     m_filter->setListsAsTerms(true);
     m_filter->setClearButtonEnabled(true);
     m_filter->setPlaceholderText(tr("Filter messages"));
     m_filter->setAccessibleName(tr("Filter messages"));
     m_filter->setToolTip(tr("Text, reason, user, a filter such as /orderId = 17, or pasted IDs"));
-    m_scope->setObjectName("historyScope"_L1);
-    m_scope->setAccessibleName(tr("Kind of action"));
     m_scope->addItems({tr("All actions"), tr("Redrives"), tr("Deletes"), tr("Unfinished"), tr("Failed again"),
                        tr("Trash")}); // as in HistoryScope
-    m_connection->setObjectName("historyConnection"_L1);
-    m_connection->setAccessibleName(tr("Connection"));
     m_connection->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
     m_connection->setMinimumContentsLength(14);
-    m_time->setObjectName("historyTime"_L1);
-    m_time->setAccessibleName(tr("Time range"));
     m_time->addItem(tr("Any time"), 0);
     m_time->addItem(tr("Last 24 hours"), 1);
     m_time->addItem(tr("Last 7 days"), 7);

@@ -34,7 +34,6 @@ MaintenanceBar::MaintenanceBar(JournalArchive &archive, TrashKeeper &keeper, Sel
     , m_empty(plainButton("trashEmptyNow"_L1, tr("Empty trash…"), this))
 {
     style::setMuted(m_amount);
-    m_progress->setTextVisible(false);
     m_progress->setFixedSize(12 * style::gap, style::gap);
     auto *row = innerRow(this, style::gap);
     row->addWidget(m_amount, 3);

@@ -5,6 +5,7 @@
 
 #include "journal/trash/trashkeeper.h"
 #include "views/common/dialogparts.h"
+#include "views/common/namedparts.h"
 
 #include <QGridLayout>
 #include <QSpinBox>
@@ -24,21 +25,17 @@ RetentionForm::RetentionForm(TrashKeeper &keeper, QWidget *parent)
     : QWidget(parent)
     , m_keeper(&keeper)
     , m_byAge(checkBox("trashRuleByAge"_L1, tr("Delete messages &older than"), this))
-    , m_days(new QSpinBox(this))
+    , m_days(namedWidget<QSpinBox>("trashRuleDays"_L1, tr("Days"), this))
     , m_bySize(checkBox("trashRuleBySize"_L1, tr("Delete the oldest when the trash &exceeds"), this))
-    , m_size(new QSpinBox(this))
+    , m_size(namedWidget<QSpinBox>("trashRuleSize"_L1, tr("Size in mebibytes"), this))
 {
     setObjectName("retentionForm"_L1);
     const TrashRule &rule = keeper.rule();
     m_byAge->setChecked(rule.days.has_value());
-    m_days->setObjectName("trashRuleDays"_L1);
-    m_days->setAccessibleName(tr("Days"));
     m_days->setRange(1, 36'500);
     m_days->setSuffix(tr(" days"));
     m_days->setValue(rule.days.value_or(usualDays));
     m_bySize->setChecked(rule.bytes.has_value());
-    m_size->setObjectName("trashRuleSize"_L1);
-    m_size->setAccessibleName(tr("Size in mebibytes"));
     m_size->setRange(1, 10'000'000);
     m_size->setSuffix(tr(" MiB"));
     m_size->setValue(int(rule.bytes.value_or(usualSize * mebibyte) / mebibyte));

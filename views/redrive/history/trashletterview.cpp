@@ -6,6 +6,7 @@
 #include "journal/trash/journalarchive.h"
 #include "payload/masking/displaymask.h"
 #include "views/common/dialogparts.h"
+#include "views/common/namedparts.h"
 #include "views/editor/text/editorpane.h"
 #include "views/messages/message/detailsview.h"
 #include "views/messages/message/historytexts.h"
@@ -33,7 +34,7 @@ TrashLetterView::TrashLetterView(JournalArchive &archive, QWidget *parent)
     , m_what(wrappedLabel("trashLetterWhat"_L1, this))
     , m_error(elidedLabel("trashLetterError"_L1, this))
     , m_note(wrappedLabel("trashLetterNote"_L1, this))
-    , m_tabs(new QTabWidget(this))
+    , m_tabs(namedWidget<QTabWidget>("trashLetterTabs"_L1, this))
     , m_headers(new HeadersView(m_tabs))
     , m_details(new DetailsView(m_tabs))
     , m_history(new HistoryView(m_tabs))
@@ -64,7 +65,6 @@ void TrashLetterView::buildLayout()
 {
     setFontWeight(m_heading, QFont::DemiBold);
     m_note->setMargin(8);
-    m_tabs->setObjectName("trashLetterTabs"_L1);
     m_tabs->setDocumentMode(true);
     m_headers->setBlocked(tr("Headers in the trash are read-only."));
     auto *column = new QVBoxLayout(this);
@@ -135,8 +135,7 @@ QCoro::Task<void> TrashLetterView::readPayload(TrashedLetter letter, quint64 gen
     if (!self || generation != m_generation)
         co_return;
     if (!whole) {
-        m_note->setText(tr("Cannot read the payload. %1").arg(sentences::ofError(whole.error()).what));
-        m_note->show();
+        showLine(m_note, tr("Cannot read the payload. %1").arg(sentences::ofError(whole.error()).what));
         m_payload->hide();
         co_return;
     }

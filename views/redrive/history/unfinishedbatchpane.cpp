@@ -5,6 +5,7 @@
 
 #include "session/session.h"
 #include "views/common/dialogparts.h"
+#include "views/common/namedparts.h"
 #include "views/review/send/questiondialog.h"
 #include "views/common/text/entrytexts.h"
 
@@ -22,11 +23,9 @@ namespace dlo {
 UnfinishedBatchPane::UnfinishedBatchPane(Session *session, QWidget *parent)
     : QWidget(parent)
     , m_session(session)
-    , m_progress(new QProgressBar(this))
+    , m_progress(namedWidget<QProgressBar>("batchProgress"_L1, tr("Progress"), this))
     , m_stop(plainButton("batchStop"_L1, tr("Stop"), this))
 {
-    m_progress->setObjectName("batchProgress"_L1);
-    m_progress->setAccessibleName(tr("Progress"));
     m_progress->setFormat(u"%v / %m"_s);
     auto *row = innerRow(this);
     row->addWidget(m_progress, 1);

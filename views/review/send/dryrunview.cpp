@@ -5,6 +5,7 @@
 
 #include "views/common/colours.h"
 #include "views/common/dialogparts.h"
+#include "views/common/namedparts.h"
 #include "views/common/style.h"
 #include "views/common/visibledelegate.h"
 #include "views/review/send/leftoutmodel.h"
@@ -85,7 +86,7 @@ DryRunView::DryRunView(NameCache &names, QWidget *parent)
     , m_result(wrappedLabel("dryRunResult"_L1, this))
     , m_destinations(wrappedLabel("planDestinations"_L1, this))
     , m_reasons(wrappedLabel("planRefusals"_L1, this))
-    , m_table(new QTreeView(this))
+    , m_table(namedWidget<QTreeView>("dryRunTable"_L1, tr("Messages that are left out"), this))
 {
     m_result->setToolTip(tr("Nothing was sent. The broker may still reject messages in the real run."));
     m_result->setAutoFillBackground(true);
@@ -94,8 +95,6 @@ DryRunView::DryRunView(NameCache &names, QWidget *parent)
     m_destinations->setAutoFillBackground(true);
     m_destinations->setMargin(style::gap);
     m_destinations->setAlignment(Qt::AlignTrailing | Qt::AlignTop);
-    m_table->setObjectName("dryRunTable"_L1);
-    m_table->setAccessibleName(tr("Messages that are left out"));
     m_leftOut->setNames(names);
     m_table->setModel(m_leftOut);
     m_table->setItemDelegate(new VisibleDelegate(m_table));

@@ -32,8 +32,7 @@ EffectsView::EffectsView(QWidget *parent)
 
 QToolButton *EffectsView::addButton(QLatin1StringView name)
 {
-    auto *button = new QToolButton(m_rows);
-    button->setObjectName(name);
+    QToolButton *button = toolButton(name, {}, m_rows);
     insertTabStop(button, m_end);
     return button;
 }

@@ -4,6 +4,7 @@
 #include "views/review/send/fidelityview.h"
 
 #include "views/common/dialogparts.h"
+#include "views/common/namedparts.h"
 #include "views/common/text/fidelitysentences.h"
 
 #include <QDialog>
@@ -94,9 +95,7 @@ void FidelityView::openTable()
     }
     auto *dialog = new QDialog(this);
     m_table = dialog;
-    dialog->setObjectName("fidelityDialog"_L1);
-    dialog->setAttribute(Qt::WA_DeleteOnClose);
-    dialog->setWindowTitle(tr("Differences from the original"));
+    setUpDialog(dialog, "fidelityDialog"_L1, tr("Differences from the original"));
     auto *column = dialogColumn(dialog);
     column->addWidget(new PlainLabel(tr("Consumers receive a new message, not the dead letter itself."),
                                      PlainLabel::Fit::Wrap, dialog));

@@ -4,6 +4,7 @@
 #include "views/review/send/harmcard.h"
 
 #include "views/common/dialogparts.h"
+#include "views/common/namedparts.h"
 #include "views/common/style.h"
 #include "views/common/visibledelegate.h"
 #include "views/review/send/leftoutmodel.h"
@@ -47,13 +48,11 @@ HarmCard::HarmCard(RedriveAction action, NameCache &names, QWidget *parent)
     , m_heading(wrappedLabel("harmHeading"_L1, this))
     , m_column(new QVBoxLayout(this))
     , m_model(new LeftOutModel(this))
-    , m_messages(new QTreeView(this))
+    , m_messages(namedWidget<QTreeView>("harmMessages"_L1, tr("Affected messages"), this))
 {
     setObjectName("harmCard"_L1);
     setFontWeight(m_heading, QFont::Bold);
     m_model->setNames(names);
-    m_messages->setObjectName("harmMessages"_L1);
-    m_messages->setAccessibleName(tr("Affected messages"));
     m_messages->setModel(m_model);
     m_messages->setItemDelegate(new VisibleDelegate(m_messages));
     m_messages->setRootIsDecorated(false);

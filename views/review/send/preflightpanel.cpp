@@ -25,35 +25,31 @@ PreflightPanel::PreflightPanel(Session *session, RedriveAction action, const QSt
     , m_session(session)
     , m_harms(new HarmCard(action, session->names(), this))
     , m_effects(new EffectsView(this))
-    , m_outcome(new PlainLabel(PlainLabel::Fit::Wrap, this))
-    , m_reset(new QCheckBox(tr("Reset the retry count in the payload"), this))
-    , m_plainText(new QCheckBox(tr("Send as plain text instead of encrypted"), this))
-    , m_export(new QPushButton(tr("E&xport first…"), this))
-    , m_retry(new QPushButton(tr("Check &again"), this))
-    , m_read(new QPushButton(tr("Read the DLQ again"), this))
+    , m_outcome(wrappedLabel("preflightOutcome"_L1, this))
+    , m_reset(checkBox("preflightReset"_L1, tr("Reset the retry count in the payload"), this))
+    , m_plainText(checkBox("preflightPlainText"_L1, tr("Send as plain text instead of encrypted"), this))
+    , m_export(plainButton("preflightExport"_L1, tr("E&xport first…"), this))
+    , m_retry(plainButton("preflightRetry"_L1, tr("Check &again"), this))
+    , m_read(plainButton("preflightRead"_L1, tr("Read the DLQ again"), this))
 {
     setObjectName("preflightPanel"_L1);
     m_effects->setObjectName(effectsName);
     auto *column = innerColumn(this, 4);
     column->addWidget(m_harms);
     column->addWidget(m_effects);
-    const auto add = [column](QWidget *widget, QLatin1StringView name, Qt::Alignment alignment = {}) {
-        widget->setObjectName(name);
-        widget->hide();
-        column->addWidget(widget, 0, alignment);
-    };
-    add(m_outcome, "preflightOutcome"_L1);
-    add(m_reset, "preflightReset"_L1);
+    for (QWidget *line : QWidgetList{m_outcome, m_reset, m_plainText}) {
+        line->hide();
+        column->addWidget(line);
+    }
+    for (QPushButton *button : {m_export, m_retry, m_read}) {
+        button->hide();
+        column->addWidget(button, 0, Qt::AlignLeading);
+    }
     m_reset->setChecked(true);
-    connect(m_reset, &QCheckBox::clicked, this, &PreflightPanel::restart);
-    add(m_plainText, "preflightPlainText"_L1);
-    connect(m_plainText, &QCheckBox::clicked, this, &PreflightPanel::restart);
-    add(m_export, "preflightExport"_L1, Qt::AlignLeading);
-    add(m_retry, "preflightRetry"_L1, Qt::AlignLeading);
-    add(m_read, "preflightRead"_L1, Qt::AlignLeading);
     m_read->setToolTip(tr("On some brokers, reading is audited or counts as receiving."));
-    for (auto *button : {m_export, m_retry, m_read})
-        button->setAutoDefault(false);
+
+    connect(m_reset, &QCheckBox::clicked, this, &PreflightPanel::restart);
+    connect(m_plainText, &QCheckBox::clicked, this, &PreflightPanel::restart);
 
     connect(m_harms, &HarmCard::allowed, this, [this](const QString &code, bool isAllowed) {
         m_consent.setAllowed(code, isAllowed);
@@ -129,12 +125,10 @@ void PreflightPanel::acceptMapping()
     QString problem = FailureRules::mappingProblem(mapping);
     if (const auto saved = problem.isEmpty() ? m_session->setFailureMapping(mapping) : Result<void>(); !saved)
         problem = sentences::ofError(saved.error()).what;
-    if (dialog && problem.isEmpty()) {
+    if (dialog && problem.isEmpty())
         dialog->close();
-    } else if (dialog) {
-        m_outcome->setText(u"⚠ "_s + problem);
-        m_outcome->show();
-    }
+    else if (dialog)
+        showLine(m_outcome, u"⚠ "_s + problem);
 }
 
 void PreflightPanel::invalidate()

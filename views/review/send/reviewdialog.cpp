@@ -6,6 +6,7 @@
 #include "session/session.h"
 #include "views/common/dialogparts.h"
 #include "views/common/fieldlimit.h"
+#include "views/common/namedparts.h"
 #include "views/common/style.h"
 #include "views/common/theme.h"
 #include "views/review/send/causenotesview.h"
@@ -153,8 +154,7 @@ void ReviewDialog::buildHead(QVBoxLayout *column)
 //! It scrolls only if the screen is too low.
 void ReviewDialog::buildBody()
 {
-    m_body = new QScrollArea(this);
-    m_body->setObjectName(m_name + u"Body"_s);
+    m_body = namedWidget<QScrollArea>(m_name + u"Body"_s, this);
     m_body->setWidgetResizable(true);
     m_body->setFrameShape(QFrame::NoFrame);
     m_body->setFocusPolicy(Qt::NoFocus);
@@ -166,8 +166,7 @@ void ReviewDialog::buildBody()
 
     auto *reasonRow = new QWidget(inside);
     reasonRow->setVisible(m_action == RedriveAction::Remove);
-    m_reason = new QLineEdit(reasonRow);
-    m_reason->setObjectName(m_name + u"Reason"_s);
+    m_reason = namedWidget<QLineEdit>(m_name + u"Reason"_s, reasonRow);
     m_reason->setPlaceholderText(tr("For example: test data, handled manually, ticket 4711"));
     m_reason->setToolTip(tr("Saved in the journal"));
     fieldlimit::guard(m_reason, longestReason);

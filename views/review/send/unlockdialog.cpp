@@ -5,6 +5,7 @@
 
 #include "session/session.h"
 #include "views/common/dialogparts.h"
+#include "views/common/namedparts.h"
 #include "views/common/text/sentences.h"
 #include "views/common/text/visibletext.h"
 
@@ -20,12 +21,10 @@ namespace dlo {
 UnlockDialog::UnlockDialog(Session *session, QWidget *parent)
     : QDialog(parent)
     , m_session(session)
-    , m_name(new QLineEdit(this))
+    , m_name(namedWidget<QLineEdit>("unlockName"_L1, tr("Connection name"), this))
     , m_confirm(new QPushButton(tr("&Unlock for %Ln minute(s)", nullptr, int(WriteLock::unlockTime.count())), this))
 {
-    setAttribute(Qt::WA_DeleteOnClose);
-    setObjectName("unlockDialog"_L1);
-    setWindowTitle(tr("Unlock connection"));
+    setUpDialog(this, "unlockDialog"_L1, tr("Unlock connection"));
     const auto &profile = session->profile();
     auto *text = wrappedLabel(
         "unlockText"_L1, this,
@@ -37,8 +36,6 @@ UnlockDialog::UnlockDialog(Session *session, QWidget *parent)
                          "minute(s), enter that connection's name.",
                          nullptr, int(WriteLock::unlockTime.count()))
                           .arg(visible(profile.name), visible(other)));
-    m_name->setObjectName("unlockName"_L1);
-    m_name->setAccessibleName(tr("Connection name"));
     m_name->setPlaceholderText(session->writeLock().unlockName());
     m_confirm->setObjectName("unlockConfirm"_L1);
     m_confirm->setEnabled(false);
