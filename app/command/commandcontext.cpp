@@ -14,7 +14,6 @@
 #include "command/commandfiles.h"
 #include "command/connectionchoice.h"
 #include "command/namedsecretsources.h"
-#include "command/origin.h"
 #include "command/queuecheck.h"
 #include "command/readwarnings.h"
 #include "command/repeatedoptions.h"

@@ -8,6 +8,7 @@
 #include "command/commandarguments.h"
 #include "command/commandoutput.h"
 #include "command/environmentcredential.h"
+#include "redrive/redriver.h"
 #include "session/brokermatcher.h"
 #include "session/connectionprofile.h"
 #include "redrive/redriveplan.h"
@@ -52,6 +53,12 @@ struct CommandConnection
     std::optional<QString> lock = std::nullopt; //!< why nothing may be sent, see connectionchoice::lockOf()
     std::shared_ptr<const LoadedList> listed = nullptr; //!< the DLQ, if the command has just read it for its plan
 };
+
+//! Under which names the journal knows what is done through this connection.
+[[nodiscard]] inline Redriver::Origin originOf(const CommandConnection &connection)
+{
+    return {.broker = *connection.key, .connection = connection.profile.id, .connectionName = connection.profile.name};
+}
 
 /*! What a command works with: its arguments, what it says, the saved connections, their secrets, the journal and the
    brokers. No display is needed. Main thread; lives until the event loop has ended. What goes wrong here is said here:

@@ -9,7 +9,6 @@
 #include "command/repeatedoptions.h"
 #include "command/jsonrecord.h"
 #include "journal/journal.h"
-#include "command/origin.h"
 #include "command/progressline.h"
 #include "redrive/plan/checkedplan.h"
 #include "redrive/pacing/runpacer.h"

@@ -9,7 +9,6 @@
 #include "command/planreport.h"
 #include "command/stoponinterrupt.h"
 #include "journal/journal.h"
-#include "command/origin.h"
 #include "command/preflightoutput.h"
 #include "command/progressline.h"
 #include "payload/fields/decodedmessage.h"

@@ -6,7 +6,6 @@
 #include "command/counted.h"
 #include "command/draft/planselection.h"
 #include "command/jsonrecord.h"
-#include "command/origin.h"
 #include "command/overrideoptions.h"
 #include "command/planexecution.h"
 #include "command/queuecheck.h"

@@ -3,7 +3,6 @@
 
 #include "command/queuecheck.h"
 
-#include "command/origin.h"
 #include "command/commandpage.h"
 #include "base/core/typedtime.h"
 #include "base/core/typedvalue.h"

@@ -5,7 +5,6 @@
 
 #include "command/commandcontext.h"
 #include "command/jsonrecord.h"
-#include "command/origin.h"
 #include "command/counted.h"
 #include "redrive/recoverypass.h"
 #include "views/common/text/sentences.h"

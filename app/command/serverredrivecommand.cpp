@@ -6,7 +6,6 @@
 #include "command/preflightoutput.h"
 #include "command/jsonrecord.h"
 #include "command/movefollowing.h"
-#include "command/origin.h"
 #include "command/overrideoptions.h"
 #include "command/progressline.h"
 #include "command/queuecheck.h"
