@@ -230,10 +230,11 @@ QByteArray State::sealed(const QByteArray &plain)
 
 std::optional<QByteArray> State::opened(const QByteArray &envelope)
 {
-    auto plain = envelope::open(envelope, Secret(practiceKey));
-    if (!plain)
+    const Secret key(practiceKey);
+    auto opened = envelope::openWithAny(envelope, {&key, 1});
+    if (!opened)
         return std::nullopt;
-    return std::move(*plain);
+    return std::move(opened->plain);
 }
 
 QByteArray State::readable(const Message &message) const

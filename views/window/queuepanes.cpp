@@ -59,7 +59,7 @@ QueuePanes::QueuePanes(const WindowServices &services, LinkController &links, Co
     , m_causes(new CausesPane(services.settings, nullptr))
     , m_footer(new SummaryFooter(services.workspace.journal(), *services.runCard))
     , m_list(new LettersPane(services.settings))
-    , m_message(new LetterPane(services.letterActions, nullptr))
+    , m_message(new LetterPane(nullptr, services.letterActions))
     , m_page(new QueuePage({.heading = m_heading,
                             .chartTools = m_chart->tools(),
                             .chart = m_chart,

@@ -101,21 +101,6 @@ bool looksLikeOne(QByteArrayView json)
     return members(json).has_value();
 }
 
-std::expected<QByteArray, Problem> open(QByteArrayView json, const Secret &key)
-{
-    if (!looksLikeOne(json)) {
-        return std::unexpected(Problem::NotAnEnvelope);
-    }
-    if (!isBrokerKey(key)) {
-        return std::unexpected(Problem::BadKeyLength);
-    }
-    auto opened = openWithAny(json, {&key, 1});
-    if (!opened) {
-        return std::unexpected(opened.error());
-    }
-    return std::move(opened->plain);
-}
-
 std::expected<Opened, Problem> openWithAny(QByteArrayView json, std::span<const Secret> keys)
 {
     const auto parts = partsOf(json);

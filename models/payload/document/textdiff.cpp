@@ -178,11 +178,10 @@ private:
                 grown = true;
             }
         }
-        auto left
-            = besides(m_change, m_before, firstChange, from, end, false, m_result.changes, &m_result.spacingChanges);
+        auto left = besides(m_change, m_before, firstChange, from, end, false);
         std::vector<Beside> right;
         if (m_result.hasStored) {
-            right = besides(m_storing, m_stored, firstStoring, from, end, true, m_result.storedChanges, nullptr);
+            right = besides(m_storing, m_stored, firstStoring, from, end, true);
         }
         join(left, right, from, end);
         return end;
@@ -191,7 +190,7 @@ private:
     /*! Lines [from, end) of after beside those of the other text: the changes from \a first on, and between them lines
        that are the same. Once there are rows enough, only counts. */
     std::vector<Beside> besides(Pass &pass, LineReader &other, size_t first, qsizetype from, qsizetype end,
-                                bool sharedIsLeft, qsizetype &changes, qsizetype *spacing)
+                                bool sharedIsLeft)
     {
         std::vector<Beside> result;
         auto at = from;
@@ -208,10 +207,8 @@ private:
             const auto tokens = tokenDiff(
                 pass.left.sliced(change.before.offset, change.before.size), change.before.count,
                 pass.right.sliced(change.after.offset, change.after.size), change.after.count, m_options.language);
-            if (!tokens.spacingOnly()) {
-                ++changes;
-            } else if (spacing != nullptr) {
-                ++*spacing;
+            if (!sharedIsLeft) { // what is stored differently is no edit
+                ++(tokens.spacingOnly() ? m_result.spacingChanges : m_result.changes);
             }
             addChange(pass, change, tokens, sharedIsLeft, result);
             at += pass.shared(change, sharedIsLeft).count;

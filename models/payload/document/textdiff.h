@@ -55,7 +55,6 @@ struct TextDiff
     std::vector<DiffRow> rows = {}; //!< empty when nothing differs
     qsizetype changes = 0; //!< places where before and after differ in more than white space
     qsizetype spacingChanges = 0; //!< places where they differ in white space only
-    qsizetype storedChanges = 0; //!< places where after and stored differ in more than white space
     bool hasStored = false;
     bool gaveUp = false; //!< too different to compare: shown as all removed, all added
     bool isCut = false; //!< more rows than were wanted follow

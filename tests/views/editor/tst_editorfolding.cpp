@@ -144,7 +144,8 @@ private Q_SLOTS:
         press(Qt::Key_B);
         QTRY_VERIFY(editor()->isComposedCurrent());
         QCOMPARE(hidden(), (QList{3, 4, 5}));
-        QCOMPARE(editor()->composed().bytes, QByteArray(R"({"ba":{"x":1,"y":2},"b":[1,2]})"));
+        QCOMPARE(editor()->base().compose(editor()->typedText()).bytes,
+                 QByteArray(R"({"ba":{"x":1,"y":2},"b":[1,2]})"));
     }
 
     void whatCannotBeFolded()

@@ -110,7 +110,8 @@ private Q_SLOTS:
         putCursor(u"\"c\""_s);
         press(Qt::Key_Up, Qt::AltModifier);
         QCOMPARE(visibleLines(), uR"({ "b": [ "a": { "c": 3, "a": { "d": 4 })"_s);
-        QCOMPARE(editor()->composed().bytes, R"({"b":[2],"a":{"x":1},"c":3,"a":{"x":1},"d":4})");
+        QCOMPARE(editor()->base().compose(editor()->typedText()).bytes,
+                 R"({"b":[2],"a":{"x":1},"c":3,"a":{"x":1},"d":4})");
         for (int step = 0; step < 3; ++step)
             editor()->undo();
         QCOMPARE(editor()->typedText(), editor()->base().shown());

@@ -152,7 +152,7 @@ private Q_SLOTS:
         load("\"" + QByteArray(500, 'x') + "\"");
         QCOMPARE(editor()->horizontalScrollBar()->maximum(), 0);
         m_pane->actions()->wrap->trigger();
-        QVERIFY(!editor()->isWrapped());
+        QCOMPARE(editor()->lineWrapMode(), QPlainTextEdit::NoWrap);
         QTRY_VERIFY(editor()->horizontalScrollBar()->maximum() > 0);
         load("\"" + QByteArray(TextEditor::maxUnwrappedLine + 1, 'x') + "\"");
         QCOMPARE(editor()->lineWrapMode(), QPlainTextEdit::WidgetWidth); // drawing it would take too long

@@ -238,8 +238,11 @@ private Q_SLOTS:
         m_broker->mark(letters[1].key(), m_byAda);
         m_session->refresh();
         const auto *details = m_window->find<DetailsView>("detailsView");
-        QTRY_COMPARE(details->value(u"handledBy"_s), u"ada"_s);
-        QCOMPARE(details->value(u"handledReason"_s), m_byAda.reason);
+        const auto shown = [details](const QString &name) {
+            return details->findChild<PlainLabel *>(name)->fullText().remove(QChar(0x2068)).remove(QChar(0x2069));
+        };
+        QTRY_COMPARE(shown(u"details_handledBy"_s), u"ada"_s);
+        QCOMPARE(shown(u"details_handledReason"_s), m_byAda.reason);
         QCOMPARE(m_session->letters().entry(1).letter().handling, m_byAda);
         QVERIFY(m_session->letters().entry(0).handling().isOpen() && m_session->letters().entry(2).handling().isOpen());
         QVERIFY(

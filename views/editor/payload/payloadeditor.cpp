@@ -130,13 +130,6 @@ void PayloadEditor::setViolations(const std::vector<TextProblem> &violations)
     problems()->setViolations(violations);
 }
 
-EditableText::Composed PayloadEditor::composed() const
-{
-    if (!m_edited)
-        return {.bytes = m_base.original(), .identicalBytes = m_base.original().size()};
-    return m_base.compose(typedText());
-}
-
 void PayloadEditor::revert()
 {
     if (!m_edited || isLoading())

@@ -44,8 +44,6 @@ public:
     [[nodiscard]] bool isLoading() const { return !m_rest.isEmpty(); }
     //! False with highlighting switched off because the text is too large or has too long a line.
     [[nodiscard]] bool isHighlighted() const { return m_highlighted; }
-    //! What would be sent, computed now: on the thread that paints, so for short texts and tests.
-    [[nodiscard]] EditableText::Composed composed() const;
     //! What the last validation found; up to 200 ms old, of long texts more. Exactly what is shown when
     //! isComposedCurrent().
     [[nodiscard]] const EditableText::Composed &lastComposed() const { return m_lastComposed; }

@@ -211,7 +211,6 @@ void SchemaView::setMarks(std::vector<TextProblem> marks)
                            + std::clamp(m_list->count(), 1, shown) * std::max(1, m_list->sizeHintForRow(0)));
     updateState();
     m_editor->setViolations(m_marks);
-    Q_EMIT marksChanged();
 }
 
 void SchemaView::say(const QString &text, bool warns)

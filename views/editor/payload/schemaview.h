@@ -40,9 +40,6 @@ public:
     [[nodiscard]] std::optional<QString> sample() const;
     [[nodiscard]] const std::vector<TextProblem> &marks() const { return m_marks; }
 
-Q_SIGNALS:
-    void marksChanged();
-
 private:
     using Compiled = std::expected<JsonSchemaCheck, JsonSchemaCheck::Trouble>;
     struct Checked

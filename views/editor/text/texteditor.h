@@ -74,7 +74,6 @@ public:
 
     //! Lines longer than maxUnwrappedLine are always wrapped.
     void setWrapped(bool wrapped);
-    [[nodiscard]] bool isWrapped() const { return m_wrapped; }
     void setHiddenShown(bool shown);
     [[nodiscard]] bool isHiddenShown() const { return m_hiddenShown; }
     //! On top of the size that setFont() gave; setFont() starts anew.

@@ -31,7 +31,6 @@ public:
 
     void mark(const SearchError &error); //!< in fullText()
     void unmark();
-    [[nodiscard]] bool isMarked() const { return m_marked; }
 
 Q_SIGNALS:
     void fullTextChanged(); //!< also when a list has been read or refused

@@ -237,12 +237,6 @@ void DetailsView::showLetter(const DeadLetter &letter)
         updateHash();
 }
 
-QString DetailsView::value(const QString &row) const
-{
-    const auto found = std::ranges::find(m_rows, row, &Row::id);
-    return found == m_rows.end() ? QString() : found->copied;
-}
-
 void DetailsView::showEvent(QShowEvent *event)
 {
     QScrollArea::showEvent(event);

@@ -30,9 +30,6 @@ public:
     void setCountsReceives(bool counts); //!< instead of retries
     void showSiblings(const SiblingGroups &siblings);
 
-    //! For tests and copying: the value of a row as it would be copied; empty when it is not known.
-    [[nodiscard]] QString value(const QString &row) const;
-
 protected:
     void showEvent(QShowEvent *event) override;
 

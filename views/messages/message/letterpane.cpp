@@ -47,11 +47,7 @@ using namespace Qt::StringLiterals;
 
 namespace dlo {
 
-LetterPane::LetterPane(QWidget *parent)
-    : LetterPane(nullptr, parent)
-{ }
-
-LetterPane::LetterPane(LetterActions *actions, QWidget *parent)
+LetterPane::LetterPane(QWidget *parent, LetterActions *actions)
     : QWidget(parent)
     , m_actions(actions ? actions : new LetterActions(this))
     , m_flow(new RedriveController(this))

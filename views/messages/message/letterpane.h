@@ -63,9 +63,8 @@ class LetterPane : public QWidget
 {
     Q_OBJECT
 public:
-    explicit LetterPane(QWidget *parent = nullptr);
     //! Uses \a actions, which can exist in menus before the pane does. Null: it creates its own.
-    LetterPane(LetterActions *actions, QWidget *parent);
+    explicit LetterPane(QWidget *parent = nullptr, LetterActions *actions = nullptr);
     ~LetterPane() override;
 
     void setSession(Session *session);

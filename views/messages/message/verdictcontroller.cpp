@@ -64,7 +64,6 @@ VerdictController::VerdictController(const CurrentLetter &current, const LetterA
                                      RedriveController &flow, VerdictBanner &banner)
     : m_current(current)
     , m_actions(actions)
-    , m_flow(flow)
     , m_banner(banner)
     , m_showLetter(new QAction(tr("Sho&w message"), &banner))
     , m_undo(new QAction(&banner))

@@ -61,7 +61,6 @@ private:
 
     const CurrentLetter &m_current;
     const LetterActions &m_actions;
-    RedriveController &m_flow;
     VerdictBanner &m_banner;
     QAction *m_showLetter;
     QAction *m_undo;

@@ -273,11 +273,6 @@ const DepthDrawing &DepthPane::drawing() const
     return *m_loader->drawing();
 }
 
-QList<DepthKey> DepthPane::shownKeys() const
-{
-    return drawing().keys;
-}
-
 QList<QByteArray> DepthPane::shownCauses() const
 {
     QList<QByteArray> keys;

@@ -47,7 +47,6 @@ public:
     [[nodiscard]] QColor causeColour(const QByteArray &key) const; //!< grey if the cause has no band of its own
     [[nodiscard]] DepthChartView *view() { return m_view; }
     [[nodiscard]] const DepthDrawing &drawing() const;
-    [[nodiscard]] QList<DepthKey> shownKeys() const; //!< that add up to the total; sorted
     [[nodiscard]] QList<QByteArray> shownCauses() const; //!< oldest first
     [[nodiscard]] std::optional<qint64> latestDepth() const; //!< empty if the current depth is not in the chart
     [[nodiscard]] DepthSpan span() const { return m_span; }

@@ -56,23 +56,6 @@ Rate rateOf(const Forecast &forecast)
             .perMinute = perMinute};
 }
 
-} // namespace
-
-QString word(Kind kind)
-{
-    switch (kind) {
-    case Kind::Growing:
-        return Tr::tr("growing");
-    case Kind::Shrinking:
-        return Tr::tr("shrinking");
-    case Kind::Steady:
-        return Tr::tr("steady");
-    case Kind::Unknown:
-        break;
-    }
-    return {};
-}
-
 QString rate(const Forecast &forecast)
 {
     const auto [count, perMinute] = rateOf(forecast);
@@ -82,7 +65,7 @@ QString rate(const Forecast &forecast)
     if (forecast.kind == Kind::Shrinking)
         return perMinute ? Tr::tr("shrinking by about %Ln/min", nullptr, count)
                          : Tr::tr("shrinking by about %Ln/h", nullptr, count);
-    return word(forecast.kind);
+    return forecast.kind == Kind::Steady ? Tr::tr("steady") : QString();
 }
 
 QString ahead(const Forecast &forecast)
@@ -93,6 +76,8 @@ QString ahead(const Forecast &forecast)
         return Tr::tr("empty in about %1", "a time, as in 40 min").arg(duration(*forecast.emptyIn));
     return {};
 }
+
+} // namespace
 
 QString sentence(const Forecast &forecast)
 {

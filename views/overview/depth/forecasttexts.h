@@ -13,13 +13,7 @@ namespace dlo {
    nothing is known. Pure functions, GUI thread (they translate). */
 namespace forecasttexts {
 
-//! "growing", "shrinking", "steady".
-[[nodiscard]] QString word(Forecast::Kind kind);
-//! "growing by about 12 an hour", "shrinking by about 130 a minute", "steady".
-[[nodiscard]] QString rate(const Forecast &forecast);
-//! "doubles in about 11 min", "empty in about 3 h"; empty where no time is told.
-[[nodiscard]] QString ahead(const Forecast &forecast);
-//! Both: "growing by about 12 an hour, doubles in about 11 min".
+//! "growing by about 12 an hour, doubles in about 11 min".
 [[nodiscard]] QString sentence(const Forecast &forecast);
 //! "1 min", "11 min", "40 min", "3 h", "2 days".
 [[nodiscard]] QString duration(const Forecast::Span &span);

@@ -5,6 +5,8 @@
 
 #include <QTest>
 
+#include <array>
+
 using namespace dlo;
 using envelope::Problem;
 
@@ -58,8 +60,8 @@ void EnvelopeTest::vectors()
     QFETCH(QByteArray, plain);
     QFETCH(QByteArray, sealed);
     QCOMPARE(envelope::seal(plain, Secret(key), iv).value(), sealed);
-    QCOMPARE(envelope::open(sealed, Secret(key)).value(), plain);
-    QCOMPARE(envelope::open(sealed, Secret(key.toUpper())).value(), plain);
+    QCOMPARE(envelope::openWithAny(sealed, std::array{Secret(key)}).value().plain, plain);
+    QCOMPARE(envelope::openWithAny(sealed, std::array{Secret(key.toUpper())}).value().plain, plain);
 }
 
 void EnvelopeTest::looksLikeOne_data()
@@ -96,10 +98,10 @@ void EnvelopeTest::problems_data()
     QTest::addColumn<Problem>("problem");
     const auto with = [](const char *from, const char *to) { return QByteArray(order).replace(from, to); };
     QTest::newRow("plain") << QByteArray("{}") << countingKey << Problem::NotAnEnvelope;
-    QTest::newRow("short key") << order << countingKey.chopped(1) << Problem::BadKeyLength;
-    QTest::newRow("key with newline") << order << countingKey + "\n" << Problem::BadKeyLength;
-    QTest::newRow("key not hex") << order << QByteArray(64, 'g') << Problem::BadKeyLength;
-    QTest::newRow("no key") << order << QByteArray() << Problem::BadKeyLength;
+    QTest::newRow("short key") << order << countingKey.chopped(1) << Problem::WrongKeyOrDamaged;
+    QTest::newRow("key with newline") << order << countingKey + "\n" << Problem::WrongKeyOrDamaged;
+    QTest::newRow("key not hex") << order << QByteArray(64, 'g') << Problem::WrongKeyOrDamaged;
+    QTest::newRow("no key") << order << QByteArray() << Problem::WrongKeyOrDamaged;
     QTest::newRow("not base64") << with("Btz3", "B*z3") << countingKey << Problem::BadBase64;
     QTest::newRow("iv of 12") << with("EBESExQVFhcYGRobHB0eHw==", "EBESExQVFhcYGRob") << countingKey
                               << Problem::BadSizes;
@@ -116,7 +118,7 @@ void EnvelopeTest::problems()
 {
     QFETCH(QByteArray, json);
     QFETCH(QByteArray, key);
-    const auto result = envelope::open(json, Secret(key));
+    const auto result = envelope::openWithAny(json, std::array{Secret(key)});
     QVERIFY(!result);
     QTEST(result.error(), "problem");
 }
@@ -142,9 +144,11 @@ void EnvelopeTest::opensHoweverItIsWritten()
     // The last four bytes of the iv are stored, but not used.
     const auto otherTail = QByteArray(order).replace("GRobHB0eHw==", "GRobAAAAAA==");
     QVERIFY(otherTail != order);
-    QCOMPARE(envelope::open(otherTail, Secret(countingKey)).value(), QByteArray(R"({"orderId":8812,"total":41})"));
-    QCOMPARE(envelope::open(QByteArray(order).replace("/", "\\/"), Secret(countingKey)).value(),
+    QCOMPARE(envelope::openWithAny(otherTail, std::array{Secret(countingKey)}).value().plain,
              QByteArray(R"({"orderId":8812,"total":41})"));
+    QCOMPARE(
+        envelope::openWithAny(QByteArray(order).replace("/", "\\/"), std::array{Secret(countingKey)}).value().plain,
+        QByteArray(R"({"orderId":8812,"total":41})"));
 }
 
 void EnvelopeTest::sealsAnySize()
@@ -152,7 +156,7 @@ void EnvelopeTest::sealsAnySize()
     for (const qsizetype size : {0, 1, 15, 16, 17, 100'000}) {
         const QByteArray plain(size, 'x');
         const auto sealed = envelope::seal(plain, Secret(countingKey), QByteArray(16, '\x01'));
-        QCOMPARE(envelope::open(sealed.value(), Secret(countingKey)).value(), plain);
+        QCOMPARE(envelope::openWithAny(sealed.value(), std::array{Secret(countingKey)}).value().plain, plain);
     }
     QCOMPARE(envelope::seal("x", Secret(countingKey), QByteArray(12, '\x01')).error(), Problem::BadSizes);
     QCOMPARE(envelope::seal("x", Secret(QByteArray("00")), QByteArray(16, '\x01')).error(), Problem::BadKeyLength);

@@ -149,7 +149,7 @@ void TextDiffTest::showsWhatIsStored()
     const auto diff = textDiff(before, after, stored, {.language = DiffLanguage::Json});
     QVERIFY(diff.hasStored);
     QCOMPARE(diff.changes, 1);
-    QCOMPARE(diff.storedChanges, 1);
+    QCOMPARE(std::ranges::count(diff.rows, true, &DiffRow::startsStored), 1);
     QCOMPARE(printed(diff),
              u"=1{ # =1{ # =1{\n"
              "=2  \"b\": 1.10, # =2  \"b\": 1.10, # -\n"
@@ -206,7 +206,7 @@ void TextDiffTest::nothingChanged()
     QVERIFY(textDiff("", "").rows.empty());
     const auto stored = textDiff("1.10", "1.10", "1.1");
     QCOMPARE(stored.changes, 0);
-    QCOMPARE(stored.storedChanges, 1);
+    QCOMPARE(std::ranges::count(stored.rows, true, &DiffRow::startsStored), 1);
     QCOMPARE(stored.rows.size(), 1U);
 }
 

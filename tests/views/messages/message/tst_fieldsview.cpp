@@ -108,7 +108,7 @@ void TestFieldsView::editingTouchesNothingElse()
 {
     show("{\"\xf0\x9f\x98\x80\":1 , \"a\":1.10,\"a\":2,\t\"b\":\"\u0041\"}");
     change(2, u"{\"new\": [3]}"_s);
-    QCOMPARE(m_editor->composed().bytes,
+    QCOMPARE(m_editor->base().compose(m_editor->typedText()).bytes,
              QByteArray("{\"\xf0\x9f\x98\x80\":1 , \"a\":1.10,\"a\":{\"new\":[3]},\t\"b\":\"\u0041\"}"));
     QCOMPARE(cell(2, 0), u"/a/new/0"_s);
     QSignalSpy refused(m_view.get(), &FieldsView::refused);
@@ -117,17 +117,17 @@ void TestFieldsView::editingTouchesNothingElse()
     change(1, u"1.10"_s); // the same
     QCOMPARE(cell(1, 2), u"1.10"_s);
     change(1, u"\"a\u2028b\""_s);
-    QVERIFY(m_editor->composed().bytes.contains("\"a\\u2028b\""));
+    QVERIFY(m_editor->base().compose(m_editor->typedText()).bytes.contains("\"a\\u2028b\""));
 }
 
 void TestFieldsView::undoing()
 {
     show(R"({"a":1})");
     change(0, u"2"_s);
-    QCOMPARE(m_editor->composed().bytes, QByteArray(R"({"a":2})"));
+    QCOMPARE(m_editor->base().compose(m_editor->typedText()).bytes, QByteArray(R"({"a":2})"));
     QTest::keyClick(m_table, Qt::Key_Z, Qt::ControlModifier);
     m_view->refresh();
-    QCOMPARE(m_editor->composed().bytes, QByteArray(R"({"a":1})"));
+    QCOMPARE(m_editor->base().compose(m_editor->typedText()).bytes, QByteArray(R"({"a":1})"));
     QCOMPARE(cell(0, 2), u"1"_s);
 }
 

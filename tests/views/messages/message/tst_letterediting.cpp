@@ -114,7 +114,7 @@ void TestLetterEditing::aLargePayloadDoesNotStopTheLoop()
     QVERIFY(!m_pane->actions()->republish()->isEnabled());
     QTRY_VERIFY(m_pane->actions()->republish()->isEnabled());
     watch.report();
-    QCOMPARE(editor()->composed().bytes, large);
+    QCOMPARE(editor()->lastComposed().bytes, large);
 }
 
 QByteArray TestLetterEditing::largeJson(qsizetype bytes)

@@ -181,7 +181,7 @@ void TestLetterSchema::whileTyping()
     openWithSchemas();
     QVERIFY(m_schemas->attach(u"one"_s, u"orders"_s, R"({"properties":{"version":{"maximum":9}}})"));
     QTRY_COMPARE(state(), u"The payload matches the schema."_s);
-    QSignalSpy marks(view(), &SchemaView::marksChanged);
+    QSignalSpy marks(view()->findChild<QListWidget *>()->model(), &QAbstractItemModel::rowsInserted);
     type(u": 7"_s, Qt::Key_End);
     QTest::keyClicks(editor(), u"0"_s);
     QTRY_COMPARE(state(), u"1 schema violation."_s);

@@ -4,14 +4,22 @@
 #include "letterfixture.h"
 #include "payload/masking/displaymask.h"
 #include "payload/fields/maskmarker.h"
-#include "views/messages/message/detailsview.h"
 #include "views/messages/message/linkbar.h"
 
+#include <QClipboard>
 #include <QDesktopServices>
+#include <QGuiApplication>
 #include <QToolButton>
 
 using namespace Qt::StringLiterals;
 using namespace dlo;
+
+static QString copiedTraceId(const QWidget &pane)
+{
+    QGuiApplication::clipboard()->clear();
+    pane.findChild<QToolButton *>(u"detailsCopy_trace"_s)->click();
+    return QGuiApplication::clipboard()->text();
+}
 
 //! The links of the message pane. The browser is replaced by a slot.
 class LinkBarTest : public test::LetterFixture
@@ -65,7 +73,7 @@ private Q_SLOTS:
         QVERIFY(first->focusPolicy() & Qt::TabFocus);
         QTest::keyClick(first, Qt::Key_Space);
         QCOMPARE(m_opened, QList{QUrl(u"https://a.example/trace/"_s + m_trace)});
-        QCOMPARE(m_pane->findChild<DetailsView *>()->value(u"trace"_s), m_trace);
+        QCOMPARE(copiedTraceId(*m_pane), m_trace);
 
         show(2);
         bar()->actions().constFirst()->trigger(); // it must not lead to the previous message
@@ -81,7 +89,7 @@ private Q_SLOTS:
         DisplayMask::instance().setConnection(u"one"_s);
         DisplayMask::instance().setRules({{u"one"_s, MaskRules({}, {u"traceparent"_s})}});
         QTRY_COMPARE(names(), QStringList{u"R&&D"_s});
-        QCOMPARE(m_pane->findChild<DetailsView *>()->value(u"trace"_s), maskmarker::text);
+        QCOMPARE(copiedTraceId(*m_pane), maskmarker::text);
         DisplayMask::instance().setRevealed(true);
         QTRY_COMPARE(names().size(), 2);
 

@@ -62,7 +62,7 @@ private Q_SLOTS:
     {
         QFETCH(QByteArray, bytes);
         m_editor->setContent(EditableText(bytes), true);
-        QCOMPARE(m_editor->composed().bytes, bytes);
+        QCOMPARE(m_editor->lastComposed().bytes, bytes);
         // Not by a short cut: what is in the document gives the same bytes.
         QCOMPARE(m_editor->base().compose(m_editor->typedText()).bytes, bytes);
         QVERIFY(!m_editor->isEdited());
@@ -98,13 +98,13 @@ private Q_SLOTS:
         replaceDigit(u"7"_s, Qt::Key_1);
         QVERIFY(m_editor->isEdited());
         QCOMPARE(edited.count(), 1);
-        QCOMPARE(m_editor->composed().bytes, after);
+        QCOMPARE(m_editor->base().compose(m_editor->typedText()).bytes, after);
         QTRY_COMPARE(m_editor->lastComposed().bytes, after);
         m_editor->revert();
         QVERIFY(!m_editor->isEdited());
-        QCOMPARE(m_editor->composed().bytes, before);
+        QCOMPARE(m_editor->base().compose(m_editor->typedText()).bytes, before);
         m_editor->undo();
-        QCOMPARE(m_editor->composed().bytes, after);
+        QCOMPARE(m_editor->base().compose(m_editor->typedText()).bytes, after);
     }
 
     void anErrorIsUnderlinedAndNamed()
@@ -215,10 +215,10 @@ private Q_SLOTS:
     {
         m_editor->setContent(EditableText(R"({"a":1})"), true, u"{\"a\":2}"_s);
         QVERIFY(m_editor->isEdited());
-        QCOMPARE(m_editor->composed().bytes, QByteArray(R"({"a":2})"));
+        QCOMPARE(m_editor->base().compose(m_editor->typedText()).bytes, QByteArray(R"({"a":2})"));
         m_editor->undo();
         QVERIFY(!m_editor->isEdited());
-        QCOMPARE(m_editor->composed().bytes, QByteArray(R"({"a":1})"));
+        QCOMPARE(m_editor->base().compose(m_editor->typedText()).bytes, QByteArray(R"({"a":1})"));
     }
 
     void notEditableIsReadOnly()
@@ -247,7 +247,7 @@ private Q_SLOTS:
         QTRY_COMPARE(loaded.count(), 1);
         watch.report();
         QCOMPARE(m_editor->typedText(), text.shown());
-        QCOMPARE(m_editor->composed().bytes, large);
+        QCOMPARE(m_editor->lastComposed().bytes, large);
         QVERIFY(!m_editor->isReadOnly());
     }
 
@@ -265,7 +265,7 @@ private Q_SLOTS:
             QVERIFY(m_editor->isLoading());
             m_editor->setContent(EditableText("{\"a\":1}"), true);
             QVERIFY(!m_editor->isLoading());
-            QCOMPARE(m_editor->composed().bytes, QByteArray("{\"a\":1}"));
+            QCOMPARE(m_editor->base().compose(m_editor->typedText()).bytes, QByteArray("{\"a\":1}"));
         }
         QSignalSpy loaded(m_editor.get(), &PayloadEditor::loaded);
         m_editor->setContent(longText, true, u"{\n}"_s);

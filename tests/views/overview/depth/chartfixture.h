@@ -16,6 +16,7 @@
 #include "views/overview/depth/depthlayer.h"
 #include "views/overview/depth/depthpane.h"
 #include "triage/watch/depthrecorder.h"
+#include "views/overview/depth/depthdrawing.h"
 
 #include <QAction>
 #include <QFileDialog>
@@ -65,7 +66,7 @@ public:
         for (const auto &[at, samples] : polls)
             workspace.depths().keep(session->addressKey(), at, samples);
         pane.setSession(session); // The history answers after it has stored the samples.
-        QTRY_VERIFY(!pane.shownKeys().isEmpty());
+        QTRY_VERIFY(!pane.drawing().keys.isEmpty());
     }
 
     //! Adds \a count dead letters to "orders", evenly spread over \a period.

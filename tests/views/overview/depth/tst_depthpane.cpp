@@ -8,6 +8,7 @@
 #include "views/common/colours.h"
 #include "views/common/plainlabel.h"
 #include "views/overview/depth/depthchartview.h"
+#include "views/overview/depth/depthdrawing.h"
 #include "views/overview/depth/depthframe.h"
 #include "views/overview/depth/depthlayer.h"
 #include "views/overview/depth/depthloader.h"
@@ -447,7 +448,7 @@ private Q_SLOTS:
         }
         find<QAction>("depthWindow129600")->trigger();
         m_chart->workspace.depths().addArchive(m_chart->session->addressKey(), past);
-        QTRY_COMPARE(m_pane->shownKeys().size(), 50);
+        QTRY_COMPARE(m_pane->drawing().keys.size(), 50);
         test::LoopWatch watch;
         const auto before = view()->grab().toImage();
         for (int i = 0; i < 20; ++i) {
