@@ -11,6 +11,7 @@
 #include "views/overview/depth/runmarks.h"
 #include "views/messages/list/letterspane.h"
 #include "triage/watch/alertwatch.h"
+#include "views/messages/list/filterbar.h"
 
 namespace dlo {
 
@@ -23,7 +24,8 @@ DepthController::DepthController(Workspace &workspace, DepthPane &pane, LettersP
 {
     connect(&pane, &DepthPane::rangeChosen, this, &DepthController::filterList);
     connect(&pane, &DepthPane::messagesRequested, this, &DepthController::messagesRequested);
-    connect(pane.view(), &DepthChartView::brushDismissed, this, [this] { m_letters.clearFailedBetween(); });
+    connect(pane.view(), &DepthChartView::brushDismissed, this,
+            [this] { m_letters.filterBar().setFailedBetween(std::nullopt); });
     connect(&workspace, &Workspace::currentChanged, this, &DepthController::follow);
     follow(workspace.current());
 }

@@ -50,6 +50,7 @@
 #include "views/window/sharing/incidentcontroller.h"
 #include "views/window/sharing/linkcontroller.h"
 #include "views/common/text/visibletext.h"
+#include "views/messages/message/draftcontroller.h"
 #include "views/redrive/history/historycontroller.h"
 #include "views/redrive/history/historypage.h"
 #include "views/window/tray/alerttray.h"
@@ -144,7 +145,7 @@ MainWindow::MainWindow(Workspace &workspace, QSettings &settings, QWidget *paren
 MainWindow::~MainWindow()
 {
     if (m_queuePanes)
-        m_queuePanes->message().keepDrafts();
+        m_queuePanes->message().draftController().flush();
     // The panes look at sessions of the workspace until they are gone; nothing of it may reach a half destroyed window.
     m_workspace.disconnect(this);
     m_services.tree->disconnect(this);
@@ -198,7 +199,7 @@ QWidget *MainWindow::createQueuePage()
 {
     m_queuePanes = new QueuePanes(m_services, *m_links, *m_consumers, *m_causes, m_overview->createConnectionList());
     m_queueSettings->setLetterPane(m_queuePanes->message());
-    m_queuePanes->list().readNotice()->setMarkAction(m_queueSettings->markListedAction());
+    m_queuePanes->list().notices()->readNotice()->setMarkAction(m_queueSettings->markListedAction());
     m_queuePanes->list().notices()->lossNotice()->setResolveAction(m_services.letterActions->unfinished());
     connect(m_queuePanes->list().findChild<FilterBar *>(), &FilterBar::searchEverywhereRequested, this,
             &MainWindow::search);
@@ -389,7 +390,7 @@ void MainWindow::connectQueueActions()
             return;
         if (m_layout->page() == Page::Queue) {
             showPane(Pane::Messages);
-            queuePanes().list().focusFilter();
+            queuePanes().list().filterBar().focusLine();
         } else if (m_layout->page() == Page::Find) {
             m_actions->findQueue->trigger();
         } else if (m_layout->page() == Page::History) {

@@ -40,6 +40,10 @@
 #include "views/window/windownotice.h"
 #include "views/window/causerouter.h"
 #include "messages/groups/searchline.h"
+#include "views/messages/list/filterbar.h"
+#include "views/messages/list/liststatus.h"
+#include "views/messages/message/decryptioncontroller.h"
+#include "views/review/redrivecontroller.h"
 
 #include <QLineEdit>
 #include <QMainWindow>
@@ -97,7 +101,7 @@ void QueuePanes::connectList()
     table->insertAction(letterActions->resolve(), actions.reopen);
     table->addActions({actions.copyLink, actions.copyForTicket, actions.copyAsLetters, actions.copyAsTable,
                        actions.exportLetters, table->columns().menuAction()});
-    m_services.statusLine->addLeading(m_list->statusWidget(), 400);
+    m_services.statusLine->addLeading(m_list->status(), 400);
 
     // These depend on the list's filter or selection, which must be visible before they act.
     for (const QAction *action : {actions.exportLetters, actions.readRange})
@@ -125,9 +129,9 @@ void QueuePanes::connectMessage()
 {
     Workspace &workspace = m_services.workspace;
     m_message->setAccessibleName(WindowLayout::title(Pane::Message));
-    m_message->setSettings(&m_services.settings);
-    m_message->setDecryptionKeys(m_services.keys);
-    m_message->setNotes(m_services.notes);
+    m_message->redriveController().setSettings(&m_services.settings);
+    m_message->decryption().setKeys(m_services.keys);
+    m_message->redriveController().setNotes(m_services.notes);
     m_message->setArchive(&m_services.history->archive());
     m_services.masking->setLetterPane(*m_message);
     m_services.closeGuard->setLetterPane(*m_message);
@@ -141,7 +145,8 @@ void QueuePanes::connectMessage()
         if (Session *session = workspace.current())
             session->depth().sampleNow(); // so that the chart shows what the action did
     });
-    connect(m_services.actions->decryptionKeys, &QAction::triggered, m_message, &LetterPane::openKeys);
+    connect(m_services.actions->decryptionKeys, &QAction::triggered, &m_message->decryption(),
+            &DecryptionController::openKeysDialog);
 
     auto *drafts
         = new DraftsNotice(workspace, *m_list, *m_message, m_services.dataFile(u"drafts.sqlite"_s), &m_services.window);
@@ -163,7 +168,8 @@ void QueuePanes::connectSummary(CauseRouter &router, CauseList *allQueues)
         connect(m_chart, &DepthPane::causeColoursChanged, list->viewport(), qOverload<>(&QWidget::update));
     }
     m_services.redrives->setListFilter([this] {
-        return searchline::without(m_list->filterText(), m_causes->causeClause()).value_or(m_list->filterText());
+        return searchline::without(m_list->filterBar().text(), m_causes->causeClause())
+            .value_or(m_list->filterBar().text());
     });
     m_causes->list().menu()->addActions({m_services.actions->copyCauseLink, m_services.actions->copyForTicket});
     auto *causes = new CausesController(m_services.workspace, *m_causes, *m_list, *m_services.notes, this);
@@ -224,7 +230,7 @@ void QueuePanes::updateForTab()
 {
     const bool isOnMessages = m_services.layout->isShown(Pane::Messages);
     m_heading->setFiguresVisible(!isOnMessages); // The status bar has the count there.
-    m_list->statusWidget()->setVisible(isOnMessages || m_services.layout->isShown(Pane::Causes));
+    m_list->status()->setVisible(isOnMessages || m_services.layout->isShown(Pane::Causes));
 }
 
 } // namespace dlo

@@ -4,6 +4,7 @@
 #include "views/editor/text/editoractions.h"
 #include "views/editor/editorfixture.h"
 #include "views/editor/text/hiddencharacters.h"
+#include "views/editor/text/problems.h"
 
 #include <QAction>
 #include <QScrollBar>
@@ -30,8 +31,8 @@ private Q_SLOTS:
         const auto text = editor()->typedText();
         const auto a = int(text.indexOf(u'1'));
         const auto c = int(text.indexOf(u'3'));
-        editor()->setViolations({{.from = a, .to = a + 1, .message = u"<b>too small</b>"_s},
-                                 {.from = c, .to = c + 1, .message = u"too large"_s}});
+        editor()->problems()->setViolations({{.from = a, .to = a + 1, .message = u"<b>too small</b>"_s},
+                                             {.from = c, .to = c + 1, .message = u"too large"_s}});
         QTRY_COMPARE(underlined(), (QList{a, c}));
         QCOMPARE(editor()->problems()->messageAt(a), u"<b>too small</b>"_s);
         QVERIFY(editor()->problems()->severityAt(editor()->document()->findBlock(c)));
@@ -44,14 +45,14 @@ private Q_SLOTS:
         QCOMPARE(selected(), u"1"_s);
         press(Qt::Key_F8, Qt::ShiftModifier);
         QCOMPARE(selected(), u"3"_s);
-        editor()->setViolations({});
+        editor()->problems()->setViolations({});
         QTRY_VERIFY(underlined().isEmpty());
     }
 
     void problemsMoveWithTheText()
     {
         const auto c = int(editor()->typedText().indexOf(u'3'));
-        editor()->setViolations({{.from = c, .to = c + 1, .message = u"too large"_s}});
+        editor()->problems()->setViolations({{.from = c, .to = c + 1, .message = u"too large"_s}});
         putCursor(u"1"_s);
         QTest::keyClicks(editor(), u"23"_s);
         QTRY_COMPARE(underlined(), QList{c + 2});
@@ -60,7 +61,7 @@ private Q_SLOTS:
     void theSyntaxErrorIsOneOfThem()
     {
         const auto comma = int(editor()->typedText().indexOf(u','));
-        editor()->setViolations({{.from = 2, .to = 3, .message = u"first"_s}});
+        editor()->problems()->setViolations({{.from = 2, .to = 3, .message = u"first"_s}});
         editor()->goTo(comma);
         press(Qt::Key_Delete);
         QTRY_COMPARE(underlined().size(), 2);
@@ -75,10 +76,10 @@ private Q_SLOTS:
     void atTheEndOfALineTheCharacterBeforeIsMarked()
     {
         load("x");
-        editor()->setViolations({{.from = 1, .to = 1, .message = u"more"_s}});
+        editor()->problems()->setViolations({{.from = 1, .to = 1, .message = u"more"_s}});
         QTRY_COMPARE(underlined(), QList{0});
         load("");
-        editor()->setViolations({{.from = 0, .to = 5, .message = u"empty"_s}});
+        editor()->problems()->setViolations({{.from = 0, .to = 5, .message = u"empty"_s}});
         QCOMPARE(editor()->problems()->messageAt(0), u"empty"_s);
     }
 
@@ -101,7 +102,7 @@ private Q_SLOTS:
         for (const auto &run : HiddenCharacters::runs(text))
             names.append(run.names.join(u'+'));
         QTEST(names, "names");
-        QCOMPARE(HiddenCharacters::isAny(text), !names.isEmpty());
+        QCOMPARE(HiddenCharacters::runs(text).isEmpty(), names.isEmpty());
     }
 
     void hiddenCharactersCanBeSeen()

@@ -7,6 +7,7 @@
 #include "views/overview/causes/causespane.h"
 #include "views/messages/list/lettertableview.h"
 #include "views/messages/list/causescontroller.h"
+#include "views/messages/list/filterbar.h"
 #include "views/messages/list/letterspane.h"
 #include "session/trashchoice.h"
 #include "windowfixture.h"
@@ -35,7 +36,7 @@ class TestGroupsFlow : public QObject
 
     QTableView *groups() const { return m_fixture->find<QTableView>("groupsTable"); }
     LetterTableView *letters() const { return m_fixture->find<LetterTableView>("letterTable"); }
-    QString line() const { return m_fixture->find<LettersPane>("lettersPane")->filterText(); }
+    QString line() const { return m_fixture->find<LettersPane>("lettersPane")->filterBar().text(); }
     QString typed() const { return m_fixture->find<QLineEdit>("letterFilter")->text(); }
     QComboBox *choice() const { return m_fixture->find<QComboBox>("lettersCause"); }
     void chooseAllCauses() const { QTest::keyClick(choice(), Qt::Key_Home); }

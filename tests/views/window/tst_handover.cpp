@@ -8,8 +8,10 @@
 #include "triage/sharing/filebroker.h"
 #include "support/await.h"
 #include "views/common/banner.h"
+#include "views/messages/list/filterbar.h"
 #include "views/redrive/fixes/fixcontroller.h"
 #include "views/messages/list/letterspane.h"
+#include "views/messages/message/draftcontroller.h"
 
 #include <QCheckBox>
 #include <QClipboard>
@@ -116,7 +118,7 @@ private Q_SLOTS:
         list->showLetter(letters().at(2).key());
         m_ours->trigger("actionCopyLink");
         m_ours->session->loader().load({.queue = u"payments"_s});
-        list->setFilterText(u"hides everything"_s);
+        list->filterBar().setText(u"hides everything"_s);
         if (field == "paletteSearch")
             m_ours->trigger("actionCommandPalette");
         auto *line = m_ours->find<QLineEdit>(field.constData());
@@ -130,7 +132,7 @@ private Q_SLOTS:
         QTRY_COMPARE(m_ours->session->loader().query().queue, u"orders"_s);
         QTRY_COMPARE(m_ours->table()->selectedCount(), 1);
         QCOMPARE(m_ours->table()->selectedLetters().front().rowId(), u"row-4"_s);
-        QCOMPARE(list->filterText(), QString());
+        QCOMPARE(list->filterBar().text(), QString());
     }
 
     void theTicketLinksToTheCause()
@@ -152,7 +154,7 @@ private Q_SLOTS:
     void aFilterIsLinkedUnlessItMayBePrivate()
     {
         auto *list = m_ours->window->findChild<LettersPane *>();
-        list->setFilterText(u"ana@example.org"_s);
+        list->filterBar().setText(u"ana@example.org"_s);
         m_ours->trigger("actionCopyLink");
         QCOMPARE(DeepLink::parse(QGuiApplication::clipboard()->text())->filter, u"ana@example.org"_s);
         DisplayMask::instance().setRules({{m_ours->session->profile().id, MaskRules({u"/email"_s}, {})}});
@@ -252,7 +254,7 @@ private Q_SLOTS:
             QTRY_VERIFY(theirs.find<QPushButton>("fixReviewAll")->text().startsWith(u"Save fix for 5 message"_s));
             theirs.find<QPushButton>("fixReviewAll")->click();
             finishSaving(theirs, reply);
-            QTRY_VERIFY(!theirs.window->letterPane()->hasUnsavedEdits());
+            QTRY_VERIFY(!theirs.window->letterPane()->draftController().hasUnsavedEdits());
             QVERIFY(!QFile::exists(theirs.dir.filePath(u"connections.json"_s)));
             QVERIFY(!QFile::exists(theirs.dir.filePath(u"decoders"_s)));
             QVERIFY(theirs.workspace.close(id));

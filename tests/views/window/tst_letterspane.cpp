@@ -6,9 +6,11 @@
 #include "support/scale.h"
 #include "views/common/banner.h"
 #include "views/common/plainlabel.h"
+#include "views/messages/list/filterbar.h"
 #include "views/messages/message/letterpane.h"
 #include "views/messages/list/letterspane.h"
 #include "views/messages/list/lettertableview.h"
+#include "views/messages/list/liststatus.h"
 #include "windowfixture.h"
 
 #include <QHeaderView>
@@ -243,7 +245,7 @@ private Q_SLOTS:
         openWith(test::sampleLetters(40));
         LettersPane pane(m_fixture->settings);
         pane.setSession(m_session);
-        pane.statusWidget()->hide(); // It belongs in the status bar.
+        pane.status()->hide(); // It belongs in the status bar.
         pane.setFixedSize(524, 604); // Its size in a window of 1366×768.
         pane.show();
         const int top = pane.table()->y();
@@ -263,7 +265,7 @@ private Q_SLOTS:
         pane.setSession(m_session);
         pane.resize(400, 10);
         pane.show();
-        pane.setFilterText(u"no-such-words-anywhere"_s);
+        pane.filterBar().setText(u"no-such-words-anywhere"_s);
         pane.showFailedBetween(0, 1);
         auto *clear = pane.findChild<QPushButton *>(u"lettersClearFilter"_s);
         const auto *text = pane.findChild<QLabel *>(u"lettersEmpty"_s);

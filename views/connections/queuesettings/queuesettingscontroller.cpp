@@ -18,6 +18,7 @@
 #include "views/connections/queuesettings/schemasection.h"
 #include "views/common/text/sentences.h"
 #include "views/common/text/visibletext.h"
+#include "views/editor/payload/schemaview.h"
 
 #include <QApplication>
 
@@ -64,7 +65,7 @@ QueueSettingsController::QueueSettingsController(Workspace &workspace, const Win
 void QueueSettingsController::setLetterPane(LetterPane &pane)
 {
     m_letterPane = &pane;
-    pane.setSchemaStore(m_schemas);
+    pane.schemaView().setStore(m_schemas);
     connect(&pane, &LetterPane::decodersRequested, this, [this](const QString &queue) {
         openDecoders(m_workspace.current(), queue, m_letterPane->shownDecoders());
     });
@@ -143,8 +144,8 @@ void QueueSettingsController::openSettings(Session *session, const QString &queu
                                             shown, *session));
         first = start == Start::Decoders ? sections.last() : nullptr;
     }
-    sections.append(
-        new SchemaSection(queue, showsMessage ? m_letterPane->schemaSample() : std::nullopt, *m_schemas, *session));
+    sections.append(new SchemaSection(queue, showsMessage ? m_letterPane->schemaView().sample() : std::nullopt,
+                                      *m_schemas, *session));
     open(tr("Queue settings"), visible(queue) + u" · "_s + sentences::connection(session->profile()), *session,
          sections, first ? first : sections.first());
 }

@@ -216,11 +216,6 @@ bool HeadersView::commit()
     return !m_delegate->isEditing();
 }
 
-void HeadersView::revert()
-{
-    m_model->revertAll();
-}
-
 void HeadersView::onModelChanged()
 {
     m_refused.clear();
@@ -398,7 +393,7 @@ void HeadersView::makeActions()
     m_revertCurrent = add("headersRevertCurrent", tr("Revert header"), tr("Revert the selected header to the original"),
                           QKeySequence(Qt::CTRL | Qt::Key_R), [this] { m_model->revertHeader(currentRow()); });
     m_revert = add("headersRevert", tr("Revert all"), tr("Restore the message's original headers"), QKeySequence(),
-                   &HeadersView::revert);
+                   [this] { m_model->revertAll(); });
 }
 
 void HeadersView::updateActions()

@@ -46,7 +46,6 @@ public:
     void goToProblem();
     //! Takes over what is being typed, as Enter does. False: it cannot be taken, and is still being typed.
     bool commit();
-    void revert(); //!< all of them; can be undone
 
 Q_SIGNALS:
     void changed(); //!< by the person, or taken back

@@ -125,11 +125,6 @@ bool PayloadEditor::looksLikeJson() const
     return m_base.isJson() || (m_edited && !m_lastComposed.error);
 }
 
-void PayloadEditor::setViolations(const std::vector<TextProblem> &violations)
-{
-    problems()->setViolations(violations);
-}
-
 void PayloadEditor::revert()
 {
     if (!m_edited || isLoading())
@@ -331,7 +326,7 @@ void PayloadEditor::showHidden()
         return;
     m_highlighter->setHidden(isHiddenShown() ? &hiddenCharacters() : nullptr);
     for (auto block = document()->firstBlock(); block.isValid(); block = block.next()) {
-        if (HiddenCharacters::isAny(block.text()))
+        if (!HiddenCharacters::runs(block.text()).isEmpty())
             m_highlighter->rehighlightBlock(block);
     }
 }

@@ -56,9 +56,6 @@ public:
 
     void revert(); //!< can be undone
 
-    //! What else than its syntax is wrong with the text; marked until the next call.
-    void setViolations(const std::vector<TextProblem> &violations);
-
     [[nodiscard]] std::optional<QString> snapshot() const override;
     [[nodiscard]] bool looksLikeJson() const override;
 

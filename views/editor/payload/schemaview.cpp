@@ -12,6 +12,7 @@
 #include "views/editor/payload/payloadeditor.h"
 #include "base/json/utf8.h"
 #include "views/common/dialogparts.h"
+#include "views/editor/text/problems.h"
 
 #include <QHBoxLayout>
 #include <QListWidget>
@@ -210,7 +211,7 @@ void SchemaView::setMarks(std::vector<TextProblem> marks)
     m_list->setFixedHeight(2 * m_list->frameWidth()
                            + std::clamp(m_list->count(), 1, shown) * std::max(1, m_list->sizeHintForRow(0)));
     updateState();
-    m_editor->setViolations(m_marks);
+    m_editor->problems()->setViolations(m_marks);
 }
 
 void SchemaView::say(const QString &text, bool warns)

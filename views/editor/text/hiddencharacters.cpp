@@ -103,11 +103,6 @@ QList<HiddenCharacters::Run> HiddenCharacters::runs(QStringView text)
     return result;
 }
 
-bool HiddenCharacters::isAny(QStringView text)
-{
-    return !runs(text).isEmpty();
-}
-
 qreal HiddenCharacters::width(const Run &run) const
 {
     const QFontMetricsF metrics(m_font);

@@ -31,7 +31,6 @@ public:
         QStringList names = {};
     };
     [[nodiscard]] static QList<Run> runs(QStringView text);
-    [[nodiscard]] static bool isAny(QStringView text);
     //! "NBSP", "ZWSP" …, or "U+2066" where there is no common short name.
     [[nodiscard]] static QString name(char32_t character);
 

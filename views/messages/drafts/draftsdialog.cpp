@@ -22,6 +22,7 @@
 #include "views/common/text/sentences.h"
 #include "views/common/text/visibletext.h"
 #include "base/core/savefile.h"
+#include "views/messages/message/draftcontroller.h"
 
 #include <QClipboard>
 #include <QDialogButtonBox>
@@ -64,7 +65,10 @@ DraftsDialog::DraftsDialog(Workspace &workspace, DraftStore &store, LetterPane &
     };
     connect(m_list, &QTreeWidget::itemActivated, this, open);
     connect(m_open, &QPushButton::clicked, this, open);
-    connect(m_copy, &QPushButton::clicked, this, &DraftsDialog::copy);
+    connect(m_copy, &QPushButton::clicked, this, [this] {
+        if (const auto row = current())
+            copyPayload(*row);
+    });
     connect(m_save, &QPushButton::clicked, this, &DraftsDialog::chooseFile);
     connect(m_delete, &QPushButton::clicked, this, &DraftsDialog::askToDelete);
     connect(&store, &DraftStore::changed, this, &DraftsDialog::fill);
@@ -115,9 +119,9 @@ void DraftsDialog::buildLayout()
     column->addLayout(buttons);
 }
 
-std::vector<DraftsDialog::Row> DraftsDialog::rows() const
+QList<DraftsDialog::Row> DraftsDialog::rows() const
 {
-    std::vector<Row> rows;
+    QList<Row> rows;
     if (!m_store || !m_letter)
         return rows;
     for (const auto &entry : m_store->entries())
@@ -140,13 +144,12 @@ std::optional<DraftsDialog::Row> DraftsDialog::current() const
 //! Only a list that was read to its end and would show the letter tells that it is gone.
 DraftsDialog::Letter DraftsDialog::stateOf(const Row &row) const
 {
-    const auto *session = m_workspace.session(row.connection);
+    Session *session = m_workspace.session(row.connection);
     if (!session)
         return Letter::Unknown;
-    auto &open = *m_workspace.session(row.connection);
-    if (open.letters().store().find(row.letter) >= 0)
+    if (session->letters().store().find(row.letter) >= 0)
         return Letter::There;
-    const auto &loader = open.loader();
+    const auto &loader = session->loader();
     DeadLetter letter;
     letter.address.queue = row.letter.queue;
     letter.address.group = row.letter.group;
@@ -177,8 +180,7 @@ void DraftsDialog::fill()
 {
     const auto before = current();
     const int place = m_list->indexOfTopLevelItem(m_list->currentItem());
-    const auto found = rows();
-    m_rows = QList<Row>(found.begin(), found.end());
+    m_rows = rows();
     {
         const QSignalBlocker quiet(m_list);
         const bool first = m_list->topLevelItemCount() == 0;
@@ -243,12 +245,6 @@ QCoro::Task<Result<QByteArray>> DraftsDialog::payload(Row row)
             return record.text->typed.toUtf8();
         return record.bytes ? *record.bytes : record.document.present.value_or(record.document.payload);
     });
-}
-
-void DraftsDialog::copy()
-{
-    if (const auto row = current())
-        copyPayload(*row);
 }
 
 QCoro::Task<void> DraftsDialog::copyPayload(Row row)
@@ -326,7 +322,7 @@ void DraftsDialog::askToDelete()
     auto *remove = addAnswer(box, "draftsDeleteConfirm", tr("&Delete draft"));
     connect(remove, &QPushButton::clicked, this, [this, row = *row] {
         if (m_letter)
-            m_letter->deleteDraft(row.connection, row.letter);
+            m_letter->draftController().remove({row.connection, row.letter});
     });
     box->open();
 }

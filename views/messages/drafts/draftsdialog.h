@@ -55,8 +55,7 @@ private:
     void updateButtons();
     void askToDelete();
     void chooseFile();
-    void copy();
-    [[nodiscard]] std::vector<Row> rows() const;
+    [[nodiscard]] QList<Row> rows() const;
     [[nodiscard]] std::optional<Row> current() const;
     [[nodiscard]] Letter stateOf(const Row &row) const;
     [[nodiscard]] QString stateText(const Row &row) const;

@@ -14,6 +14,7 @@
 #include "views/messages/list/letterspane.h"
 #include "views/messages/list/lettertableview.h"
 #include "base/core/errorcode.h"
+#include "views/messages/message/draftcontroller.h"
 
 #include <QDir>
 
@@ -36,7 +37,7 @@ DraftsNotice::DraftsNotice(Workspace &workspace, LettersPane &letters, LetterPan
     connectStore();
     workspace.forEachSession(this, &DraftsNotice::watch);
     connect(&letter, &LetterPane::draftsChanged, this, &DraftsNotice::mark);
-    letter.setDraftStore(m_store);
+    letter.draftController().setStore(m_store);
 }
 
 void DraftsNotice::connectStore()
@@ -100,7 +101,7 @@ void DraftsNotice::mark()
 
 void DraftsNotice::openDialog()
 {
-    m_letter.keepDrafts();
+    m_letter.draftController().flush();
     if (!m_dialog) {
         m_dialog = new DraftsDialog(m_workspace, *m_store, m_letter, window()); // deletes itself when closed
         connect(m_dialog, &DraftsDialog::openRequested, this, &DraftsNotice::openLetter);

@@ -20,6 +20,7 @@
 #include "views/messages/list/liststatus.h"
 #include "triage/watch/changetracker.h"
 #include "session/fileconnection.h"
+#include "views/messages/list/filterbar.h"
 
 #include <QAction>
 
@@ -59,7 +60,7 @@ CausesController::CausesController(Workspace &workspace, CausesPane &pane, Lette
     , m_resume(new QAction(tr("Resume loading"), this))
     , m_load(new QAction(tr("Load messages"), this))
 {
-    letters.setCauseChoice(pane.createChoice(&letters));
+    letters.filterBar().prepend(pane.createChoice(&letters), 5);
     pane.setListNotices(letters.notices());
     connect(m_refresh, &QAction::triggered, this, [this] {
         if (m_session)
@@ -116,13 +117,13 @@ void CausesController::filter(const QString &clause, CausesPane::Then then)
 {
     if (!m_session)
         return;
-    QString line = m_letters.filterText();
+    QString line = m_letters.filterBar().text();
     line = searchline::without(line, m_pane.causeClause()).value_or(line);
     if (!clause.isEmpty() && !searchline::without(line, clause))
         line = searchline::narrowed(line, {}, clause);
     m_then = CausesPane::Then::Nothing;
     m_findingOldest.cancel();
-    m_letters.setFilterText(line);
+    m_letters.filterBar().setText(line);
     if (then == CausesPane::Then::FocusList || then == CausesPane::Then::SelectAll) {
         Q_EMIT messagesRequested();
         m_letters.table()->setFocus(Qt::OtherFocusReason);
@@ -136,7 +137,7 @@ void CausesController::filter(const QString &clause, CausesPane::Then then)
 void CausesController::followCause()
 {
     const QString clause = m_pane.causeClause();
-    m_letters.hideFilterTerm(clause);
+    m_letters.filterBar().hideTerm(clause);
     if (!clause.isEmpty() && m_pane.rows().hasCauses() && std::exchange(m_causeClause, clause) != clause)
         showFaultField();
 }

@@ -97,7 +97,8 @@ LetterColumns::LetterColumns(QTableView *view)
     head->setContextMenuPolicy(Qt::CustomContextMenu);
     head->setAccessibleName(tr("Message list columns"));
     head->setToolTip(tr("Click to sort, drag to reorder, right-click to choose columns"));
-    connect(head, &QWidget::customContextMenuRequested, this, &LetterColumns::showMenu);
+    connect(head, &QWidget::customContextMenuRequested, this,
+            [this](const QPoint &at) { m_menu->popup(header()->mapToGlobal(at)); });
     connect(head, &QHeaderView::sectionMoved, this, &LetterColumns::note);
     connect(head, &QHeaderView::sortIndicatorChanged, this, &LetterColumns::note);
     connect(head, &QHeaderView::sectionResized, this, [this](int column, int before, int after) {
@@ -558,11 +559,6 @@ void LetterColumns::removePath(int at)
     usePaths(std::move(paths));
     arrange();
     Q_EMIT changed();
-}
-
-void LetterColumns::showMenu(const QPoint &at)
-{
-    m_menu->popup(header()->mapToGlobal(at));
 }
 
 void LetterColumns::fillMenu()

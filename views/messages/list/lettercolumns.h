@@ -87,7 +87,6 @@ private:
     [[nodiscard]] int widthOf(int column); //!< also of a hidden one
     [[nodiscard]] int leastWidth(int column) const;
     void usePaths(std::vector<FieldPath> paths);
-    void showMenu(const QPoint &at);
     void fillMenu();
     void addColumnAction(int column);
     void addPathActions();

@@ -79,7 +79,7 @@ LettersPane::LettersPane(QSettings &settings, QWidget *parent)
             chooseLetter();
     });
     connect(m_table, &LetterTableView::columnsChanged, this, &LettersPane::saveColumns);
-    connect(m_table, &LetterTableView::filterRequested, this, &LettersPane::focusFilter);
+    connect(m_table, &LetterTableView::filterRequested, m_filter, &FilterBar::focusLine);
     connect(m_clear, &QPushButton::clicked, this, [this] {
         clearFilter();
         focusList();
@@ -132,21 +132,6 @@ void LettersPane::build()
     column->addWidget(m_status);
 }
 
-QWidget *LettersPane::statusWidget() const
-{
-    return m_status;
-}
-
-ReadNotice *LettersPane::readNotice() const
-{
-    return m_notices->readNotice();
-}
-
-void LettersPane::setCauseChoice(QWidget *choice)
-{
-    m_filter->prepend(choice, 5);
-}
-
 void LettersPane::showEvent(QShowEvent *event)
 {
     QWidget::showEvent(event);
@@ -195,11 +180,6 @@ void LettersPane::setSession(Session *session)
     m_summaryDelay.start();
 }
 
-void LettersPane::focusFilter()
-{
-    m_filter->focusLine();
-}
-
 void LettersPane::focusList()
 {
     m_filter->apply();
@@ -239,30 +219,10 @@ void LettersPane::showFailedBetween(qint64 from, qint64 to, qint64 arrivals)
         focusList();
 }
 
-void LettersPane::clearFailedBetween()
-{
-    m_filter->setFailedBetween(std::nullopt);
-}
-
 void LettersPane::filterBy(const QString &line)
 {
     m_filter->setLine(line);
     focusList();
-}
-
-QString LettersPane::filterText() const
-{
-    return m_filter->text();
-}
-
-void LettersPane::setFilterText(const QString &line)
-{
-    m_filter->setText(line);
-}
-
-void LettersPane::hideFilterTerm(const QString &clause)
-{
-    m_filter->hideTerm(clause);
 }
 
 void LettersPane::clearFilter()

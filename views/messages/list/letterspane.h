@@ -24,7 +24,6 @@ class ListNotices;
 class ListStatus;
 class PlainLabel;
 class RangeButton;
-class ReadNotice;
 class Session;
 class UntimedOffer;
 
@@ -37,29 +36,22 @@ public:
 
     void setSession(Session *session); //!< null: none
     [[nodiscard]] LetterTableView *table() { return m_table; }
-    [[nodiscard]] ReadNotice *readNotice() const;
+    [[nodiscard]] FilterBar &filterBar() const { return *m_filter; }
     [[nodiscard]] ListNotices *notices() const
     {
         return m_notices;
     } //!< another pane may show them while this is hidden
-    [[nodiscard]] ListStatus *status() const { return m_status; }
-    [[nodiscard]] QWidget *statusWidget() const; //!< below the table until it is moved to the status bar
+    [[nodiscard]] ListStatus *status() const { return m_status; } //!< below the table until the status bar takes it
     [[nodiscard]] QString emptyText() const; //!< why no message is shown
-    void setCauseChoice(QWidget *choice);
     void openRangeChoices(); //!< the states and the time range to read
-    void focusFilter();
     void focusList();
     void selectFirst(); //!< only the first message, without taking the focus
     void showLetter(const LetterKey &key); //!< selects it, if it is in the list
     //! Only letters that failed in this time, as is said above the table until it is taken back there.
     //! \a arrivals: by how many the DLQ grew in it, if that is known.
     void showFailedBetween(qint64 from, qint64 to, qint64 arrivals = 0);
-    void clearFailedBetween();
     //! \a line as if it had been typed.
     void filterBy(const QString &line);
-    [[nodiscard]] QString filterText() const; //!< the whole filter with its hidden term, even if it is not applied yet
-    void setFilterText(const QString &line); //!< applies it at once and leaves the focus where it is
-    void hideFilterTerm(const QString &clause); //!< see FilterBar::hideTerm()
     void clearFilter(); //!< the filter text and the time range
 
 Q_SIGNALS:

@@ -244,36 +244,6 @@ void LetterPane::setSession(Session *session)
     showLetter(std::nullopt);
 }
 
-void LetterPane::setSettings(QSettings *settings)
-{
-    m_flow->setSettings(settings);
-}
-
-void LetterPane::setNotes(DecisionStore *notes)
-{
-    m_flow->setNotes(notes);
-}
-
-void LetterPane::setDecryptionKeys(DecryptionKeys *keys)
-{
-    m_decryption->setKeys(keys);
-}
-
-void LetterPane::openKeys()
-{
-    m_decryption->openKeysDialog();
-}
-
-void LetterPane::setSchemaStore(SchemaStore *schemas)
-{
-    m_schema->setStore(schemas);
-}
-
-std::optional<QString> LetterPane::schemaSample() const
-{
-    return m_schema->sample();
-}
-
 std::vector<DecoderId> LetterPane::shownDecoders() const
 {
     return m_payload->views()->controller().decoders();
@@ -283,11 +253,6 @@ void LetterPane::setArchive(JournalArchive *archive)
 {
     m_history->setArchive(archive);
     m_sentBefore->setArchive(archive);
-}
-
-void LetterPane::setDraftStore(DraftStore *store)
-{
-    m_drafts->setStore(store);
 }
 
 void LetterPane::setOffer(QWidget *offer)
@@ -372,24 +337,9 @@ const Drafts &LetterPane::drafts() const
     return m_drafts->drafts();
 }
 
-void LetterPane::keepDrafts()
-{
-    m_drafts->flush();
-}
-
-void LetterPane::deleteDraft(const QString &connection, const LetterKey &key)
-{
-    m_drafts->remove({connection, key});
-}
-
 bool LetterPane::hasUnsentEdits() const
 {
     return !drafts().isEmpty() || isEdited();
-}
-
-bool LetterPane::hasUnsavedEdits() const
-{
-    return m_drafts->hasUnsavedEdits();
 }
 
 void LetterPane::showVerdict(const Verdict &verdict, const QString &connection)

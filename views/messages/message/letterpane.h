@@ -68,13 +68,7 @@ public:
     ~LetterPane() override;
 
     void setSession(Session *session);
-    void setSettings(QSettings *settings); //!< remembers the diff layout; must outlive the pane
-    void setNotes(DecisionStore *notes); //!< on failure causes, for the review
-    void setDecryptionKeys(DecryptionKeys *keys);
-    void openKeys(); //!< their dialog
-    void setSchemaStore(SchemaStore *schemas);
     void setArchive(JournalArchive *archive); //!< for the history
-    void setDraftStore(DraftStore *store);
     //! Places a widget above the buttons, whatever is selected. Takes ownership. The widget shows and hides itself.
     void setOffer(QWidget *offer);
 
@@ -82,18 +76,18 @@ public:
     void showSeveral(qsizetype count); //!< until the next showLetter()
     [[nodiscard]] std::optional<DeadLetter> letter() const; //!< as shown, with its details
     [[nodiscard]] std::vector<DecoderId> shownDecoders() const;
-    [[nodiscard]] std::optional<QString> schemaSample() const; //!< the payload, if a schema may be inferred from it
     [[nodiscard]] LetterActions *actions() const { return m_actions; }
     [[nodiscard]] FixApplier &fixApplier() const { return *m_fixApplier; }
+    [[nodiscard]] DraftController &draftController() const { return *m_drafts; }
+    [[nodiscard]] DecryptionController &decryption() const { return *m_decryption; }
+    [[nodiscard]] RedriveController &redriveController() const { return *m_flow; }
+    [[nodiscard]] SchemaView &schemaView() const { return *m_schema; }
 
     [[nodiscard]] bool isEdited() const; //!< the payload or the headers
     //! None while nothing is edited, or the payload is invalid or still being composed.
     [[nodiscard]] std::optional<MessageEdit> edit() const;
-    [[nodiscard]] const Drafts &drafts() const; //!< in memory; includes the current edit after keepDrafts()
-    void keepDrafts(); //!< captures and saves the current edit
-    void deleteDraft(const QString &connection, const LetterKey &key); //!< from memory and disk
+    [[nodiscard]] const Drafts &drafts() const; //!< in memory; includes the current edit after DraftController::flush()
     [[nodiscard]] bool hasUnsentEdits() const; //!< of any message
-    [[nodiscard]] bool hasUnsavedEdits() const; //!< that would be lost on exit
     //! An action on a message of \a connection has ended, here or on the History page.
     void showVerdict(const Verdict &verdict, const QString &connection);
 

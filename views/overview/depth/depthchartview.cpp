@@ -81,11 +81,6 @@ void DepthChartView::setTooltip(DepthTooltip tooltip)
         viewport()->update();
 }
 
-void DepthChartView::setZone(const QTimeZone &zone)
-{
-    m_frame->setZone(zone);
-}
-
 void DepthChartView::applyLook()
 {
     const QPalette palette = QGuiApplication::palette();

@@ -37,12 +37,11 @@ public:
     };
     void show(const Scale &scale);
     using QChartView::show;
-    void setZone(const QTimeZone &zone); //!< of the time axis, from the next show()
     void applyLook();
 
     [[nodiscard]] const DepthPlot &plot() const;
     [[nodiscard]] DepthLayer &layer() { return *m_layer; }
-    [[nodiscard]] const DepthFrame &frame() const { return *m_frame; }
+    [[nodiscard]] DepthFrame &frame() { return *m_frame; }
     //! None: nothing is pointed at.
     [[nodiscard]] std::optional<EpochMs> pointedTime() const;
     [[nodiscard]] const DepthMark *pointedMark() const;

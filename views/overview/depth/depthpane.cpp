@@ -23,6 +23,7 @@
 #include "views/common/text/causetexts.h"
 #include "views/common/text/timerange.h"
 #include "views/common/text/visibletext.h"
+#include "views/overview/depth/depthframe.h"
 
 #include <QAccessible>
 #include <QEvent>
@@ -81,7 +82,7 @@ DepthPane::DepthPane(DepthKeeper &keeper, QSettings &settings, QWidget *parent)
     connect(&keeper, &DepthKeeper::troubleChanged, this, showTrouble);
     connect(&DisplayMask::instance(), &DisplayMask::changed, this, &DepthPane::updateTexts);
     connect(DisplayTime::notifier(), &DisplayTime::zoneChanged, this, [this] {
-        m_view->setZone(DisplayTime::timeZone());
+        m_view->frame().setZone(DisplayTime::timeZone());
         updateChart();
     });
     showTrouble();

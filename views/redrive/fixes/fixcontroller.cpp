@@ -22,6 +22,7 @@
 #include "views/review/send/unlockdialog.h"
 #include "views/common/text/sentences.h"
 #include "triage/notes/decisionstore.h"
+#include "views/messages/message/draftcontroller.h"
 
 #include <QAction>
 
@@ -188,7 +189,7 @@ void FixController::onActed(const Verdict &verdict)
     const bool isUnchanged = m_pane && !hasChangedSince(*m_editInRun, *m_pane);
     m_editInRun.reset();
     if (isUnchanged && verdict.action == RedriveAction::Republish && verdict.outcome == Outcome::Done)
-        m_pane->deleteDraft(m_session->profile().id, verdict.letter);
+        m_pane->draftController().remove({m_session->profile().id, verdict.letter});
 }
 
 //! A fix may reach the disk only where a draft of its message could.
@@ -328,7 +329,7 @@ QCoro::Task<std::optional<SavedFix>> FixController::currentFix()
 void FixController::discardEditOfFix()
 {
     if (m_session && m_pane && m_editOfFix && isSameEdit(m_editOfFix, m_latestEdit))
-        m_pane->deleteDraft(m_session->profile().id, m_editOfFix->letter.key());
+        m_pane->draftController().remove({m_session->profile().id, m_editOfFix->letter.key()});
 }
 
 bool FixController::needsUnlock() const

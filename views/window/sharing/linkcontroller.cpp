@@ -18,6 +18,7 @@
 #include "views/messages/list/lettertableview.h"
 #include "views/common/text/fatetexts.h"
 #include "views/common/text/visibletext.h"
+#include "views/messages/list/filterbar.h"
 
 #include <QAction>
 #include <QApplication>
@@ -300,7 +301,7 @@ bool LinkController::selectList(Session &session)
     m_pending->list = session.loader().query();
     m_letters().table()->clearSelection();
     m_letters().clearFilter();
-    m_letters().setFilterText(link.filterLine());
+    m_letters().filterBar().setText(link.filterLine());
     Q_EMIT listRequested();
     return true;
 }

@@ -7,6 +7,7 @@
 #include "views/common/dialogparts.h"
 #include "views/messages/message/letterpane.h"
 #include "views/connections/busyquestion.h"
+#include "views/messages/message/draftcontroller.h"
 #include "views/window/tray/closingcontroller.h"
 
 #include <QMainWindow>
@@ -35,7 +36,7 @@ CloseGuard::CloseGuard(Workspace &workspace, ClosingController &runs, QMainWindo
 bool CloseGuard::allowsClosing()
 {
     if (m_letter)
-        m_letter->keepDrafts(); // written while the program ends
+        m_letter->draftController().flush(); // written while the program ends
     if (m_runs.holdsBack())
         return false;
     const bool busy = m_workspace.isBusy() && !std::exchange(m_mayCutShort, false);
@@ -67,7 +68,7 @@ void CloseGuard::askWhileBusy()
 QStringList CloseGuard::losses() const
 {
     QStringList sentences;
-    if (m_letter && m_letter->hasUnsavedEdits())
+    if (m_letter && m_letter->draftController().hasUnsavedEdits())
         sentences << tr("A payload has unsent edits. They are lost if you close the window.");
     if (m_hasUnsavedIncident())
         sentences << tr("An opened file has new notes or fixes. They are lost unless you save an incident file.");

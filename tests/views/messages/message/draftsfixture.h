@@ -7,6 +7,7 @@
 #include "letterfixture.h"
 #include "support/await.h"
 #include "views/editor/payload/payloadpanel.h"
+#include "views/messages/message/draftcontroller.h"
 
 #include <QDir>
 #include <QFile>
@@ -41,11 +42,11 @@ protected:
         open();
         m_store = std::make_unique<DraftStore>(file());
         QTRY_VERIFY(m_store->isListed());
-        m_pane->setDraftStore(m_store.get());
+        m_pane->draftController().setStore(m_store.get());
     }
     void stop()
     {
-        m_pane->keepDrafts();
+        m_pane->draftController().flush();
         end();
         m_store.reset();
     }

@@ -3,6 +3,7 @@
 
 #include "draftsfixture.h"
 #include "views/common/banner.h"
+#include "views/messages/message/draftcontroller.h"
 #include "views/messages/message/letterheading.h"
 #include "views/review/planreview.h"
 
@@ -67,10 +68,10 @@ private Q_SLOTS:
         QTRY_COMPARE(m_session->loader().state(), LetterLoader::State::Complete);
         ready(1);
         typeWords(u"confidential "_s);
-        m_pane->keepDrafts();
+        m_pane->draftController().flush();
         QCOMPARE(status().isEmpty(), why.isEmpty());
         QVERIFY2(status().contains(why), qPrintable(status()));
-        QCOMPARE(m_pane->hasUnsavedEdits(), !why.isEmpty());
+        QCOMPARE(m_pane->draftController().hasUnsavedEdits(), !why.isEmpty());
         stop();
         const auto bytes = bytesOnDisk();
         QVERIFY(!bytes.isEmpty());
@@ -95,7 +96,7 @@ private Q_SLOTS:
         QTRY_COMPARE(taken.size(), 1);
         QTRY_VERIFY(!m_store->isKept(id(1)));
         QTRY_VERIFY(!bytesOnDisk().contains("confidential"));
-        QVERIFY(m_pane->hasUnsavedEdits());
+        QVERIFY(m_pane->draftController().hasUnsavedEdits());
         show(1);
         QTRY_VERIFY(editor()->toPlainText().startsWith(u"confidential"_s)); // not lost while the program runs
     }
@@ -121,7 +122,7 @@ private Q_SLOTS:
         m_store->refresh();
         QTRY_VERIFY(m_store->find(id(3)));
         ready(2);
-        m_pane->keepDrafts();
+        m_pane->draftController().flush();
         QVERIFY(m_store->find(id(3)));
         QVERIFY(await(other.read(id(3))));
     }

@@ -11,6 +11,7 @@
 #include "views/editor/payload/payloadpanel.h"
 #include "views/review/planreview.h"
 #include "views/editor/payload/payloadviews.h"
+#include "views/messages/message/draftcontroller.h"
 
 #include <QSignalSpy>
 #include <QToolButton>
@@ -54,7 +55,7 @@ private Q_SLOTS:
         QTRY_COMPARE(editor()->toPlainText(), text);
         QCOMPARE(editor()->textCursor().position(), 6);
         QVERIFY(m_pane->hasUnsentEdits());
-        QVERIFY(!m_pane->hasUnsavedEdits());
+        QVERIFY(!m_pane->draftController().hasUnsavedEdits());
         QVERIFY(status().isEmpty());
         const auto typedAt = m_store->find(id(1))->savedAt;
         show(2); // looking at it is not typing
@@ -136,7 +137,7 @@ private Q_SLOTS:
             QTRY_VERIFY(hasDraftNotice() && shown->isVisible() && shown->bytes() == edited);
             QCOMPARE(shown->cursor(), 3);
             QVERIFY(m_pane->hasUnsentEdits());
-            m_pane->keepDrafts();
+            m_pane->draftController().flush();
         }
         QTRY_VERIFY(m_pane->actions()->republish()->isEnabled());
         m_pane->actions()->republish()->trigger();
@@ -308,7 +309,7 @@ private Q_SLOTS:
         QTRY_VERIFY(editor()->isComposedCurrent());
         QTest::keyClick(editor(), Qt::Key_X);
         test::LoopWatch watch;
-        m_pane->keepDrafts(); // what leaving does besides showing another one
+        m_pane->draftController().flush(); // what leaving does besides showing another one
         watch.report();
         QTRY_VERIFY(m_store->find(id(1)));
     }

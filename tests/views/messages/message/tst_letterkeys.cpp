@@ -8,6 +8,7 @@
 #include "session/secretstore.h"
 #include "views/review/send/effectsview.h"
 #include "views/editor/payload/keysdialog.h"
+#include "views/messages/message/decryptioncontroller.h"
 
 #include <QCheckBox>
 #include <QComboBox>
@@ -93,7 +94,7 @@ void TestLetterKeys::cleanup()
 void TestLetterKeys::openWithKeys(bool brokerDecrypts)
 {
     open();
-    m_pane->setDecryptionKeys(m_keys.get());
+    m_pane->decryption().setKeys(m_keys.get());
     if (brokerDecrypts)
         return;
     auto info = m_broker->info();
@@ -354,7 +355,7 @@ void TestLetterKeys::dialogAddsAndChecks()
 {
     openWithKeys();
     show(1);
-    m_pane->openKeys();
+    m_pane->decryption().openKeysDialog();
     auto *dialog = keysDialog();
     auto *name = dialog->findChild<QLineEdit *>(u"keysName"_s);
     auto *value = dialog->findChild<QLineEdit *>(u"keysValue"_s);
@@ -388,7 +389,7 @@ void TestLetterKeys::dialogRenamesMovesAndRemoves()
     QVERIFY(m_keys->add(u"one"_s, Secret(sevens)));
     QVERIFY(m_keys->add(u"two"_s, Secret(countingKey)));
     openWithKeys();
-    m_pane->openKeys();
+    m_pane->decryption().openKeysDialog();
     auto *dialog = keysDialog();
     auto *list = dialog->findChild<QTreeWidget *>(u"keysList"_s);
     auto *up = dialog->findChild<QPushButton *>(u"keysUp"_s);
@@ -416,7 +417,7 @@ void TestLetterKeys::dialogTests()
     QVERIFY(m_keys->add(u"two"_s, Secret(countingKey)));
     openWithKeys();
     show(1); // opened with "two"
-    m_pane->openKeys();
+    m_pane->decryption().openKeysDialog();
     auto *dialog = keysDialog();
     auto *test = dialog->findChild<QPushButton *>(u"keysTest"_s);
     auto *list = dialog->findChild<QTreeWidget *>(u"keysList"_s);

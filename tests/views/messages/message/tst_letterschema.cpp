@@ -59,7 +59,8 @@ private:
     {
         if (!m_settings || !m_settings->isVisible()) {
             m_settings = new QueueDialog({}, {}, *m_session, m_pane.get());
-            m_settings->addSection(new SchemaSection(u"orders"_s, m_pane->schemaSample(), *m_schemas, *m_session));
+            m_settings->addSection(
+                new SchemaSection(u"orders"_s, m_pane->schemaView().sample(), *m_schemas, *m_session));
             m_settings->open();
         }
         return m_settings;
@@ -99,7 +100,7 @@ void TestLetterSchema::openWithSchemas()
 {
     open();
     m_schemas = std::make_unique<SchemaStore>(m_dir->filePath(u"schemas"_s));
-    m_pane->setSchemaStore(m_schemas.get());
+    m_pane->schemaView().setStore(m_schemas.get());
     show(1);
 }
 

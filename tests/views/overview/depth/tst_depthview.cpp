@@ -61,7 +61,7 @@ private Q_SLOTS:
     {
         QLocale::setDefault(QLocale::c());
         m_view = std::make_unique<DepthChartView>();
-        m_view->setZone(QTimeZone::utc());
+        m_view->frame().setZone(QTimeZone::utc());
         m_view->resize(1000, 300);
         static_cast<QWidget *>(m_view.get())->show();
         QVERIFY(QTest::qWaitForWindowExposed(m_view.get()));
@@ -117,7 +117,7 @@ private Q_SLOTS:
             });
         };
         QVERIFY(isPainted(u"50"_s) && isPainted(u"10:00"_s));
-        m_view->setZone(QTimeZone::fromSecondsAheadOfUtc(8 * 3600));
+        m_view->frame().setZone(QTimeZone::fromSecondsAheadOfUtc(8 * 3600));
         m_view->show({.span = {from, from + 6 * hour}, .largest = 452});
         QVERIFY(isPainted(u"500"_s) && !isPainted(u"50"_s));
         QVERIFY(isPainted(u"18:00"_s) && !isPainted(u"10:00"_s));
@@ -125,7 +125,7 @@ private Q_SLOTS:
 
     void labelsThatComeTwiceAreBothThere()
     {
-        m_view->setZone(QTimeZone("Europe/Berlin"));
+        m_view->frame().setZone(QTimeZone("Europe/Berlin"));
         m_view->show({.span = {1'792'879'200'000, 1'792'879'200'000 + 12 * hour}, .largest = 1}); // the longest night
         const auto ticks = m_view->frame().ticks();
         QCOMPARE(axis(Qt::Horizontal)->categoriesLabels().size(), ticks.size());
