@@ -54,11 +54,7 @@ private Q_SLOTS:
 
     void foldsByTriangle()
     {
-        auto *numbers = editor()->findChild<QWidget *>(QString(), Qt::FindDirectChildrenOnly);
-        for (auto *child : editor()->findChildren<QWidget *>(Qt::FindDirectChildrenOnly)) {
-            if (child->inherits("dlo::LineNumberArea"))
-                numbers = child;
-        }
+        QWidget *numbers = editor()->childAt(2, 2);
         const auto y = editor()->cursorRect(QTextCursor(block(6))).center().y();
         QTest::mouseClick(numbers, Qt::LeftButton, Qt::NoModifier, QPoint(numbers->width() - 6, y));
         QCOMPARE(hidden(), (QList{7, 8, 9}));

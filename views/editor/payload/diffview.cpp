@@ -12,7 +12,6 @@
 #include "views/common/plainlabel.h"
 #include "views/editor/payload/diffcolumn.h"
 #include "views/editor/payload/payloadtext.h"
-#include "views/editor/payload/storedsentence.h"
 #include "views/common/dialogparts.h"
 
 #include <QHBoxLayout>
@@ -44,6 +43,33 @@ QToolButton *diffButton(const QString &name, const QString &text, QWidget *paren
     result->setAutoRaise(true);
     result->setFocusPolicy(Qt::TabFocus);
     return result;
+}
+
+//! A number of any length, for a sentence.
+QString shortened(const QByteArray &number)
+{
+    constexpr qsizetype longest = 40;
+    return QString::fromUtf8(number.left(longest)) + (number.size() > longest ? u"…"_s : QString());
+}
+
+//! In what a payload that \a broker stores will differ from what is sent, in plain words.
+QString storedSentence(const QString &broker, const Broker::Normalised &stored)
+{
+    QStringList parts{DiffView::tr("%1 does not store payloads exactly as sent.").arg(broker)};
+    if (stored.keysMoved)
+        parts.append(DiffView::tr("Object keys are sorted."));
+    if (stored.keysDropped > 0)
+        parts.append(DiffView::tr("%Ln duplicate key(s) will be dropped; the last occurrence is kept.", nullptr,
+                                  int(stored.keysDropped)));
+    if (stored.numbersChanged > 0)
+        parts.append(
+            DiffView::tr("%1 is stored as %2.").arg(shortened(stored.numberSent), shortened(stored.numberStored)));
+    if (stored.numbersChanged > 1)
+        parts.append(DiffView::tr("%Ln more number(s) will be rewritten.", nullptr, int(stored.numbersChanged - 1)));
+    if (stored.stringsRewritten > 0)
+        parts.append(DiffView::tr("%Ln string(s) will be escaped differently, with the same characters.", nullptr,
+                                  int(stored.stringsRewritten)));
+    return parts.join(u' ');
 }
 
 //! A value that is masked on one side is masked on all, also where the edit moved it.

@@ -7,7 +7,6 @@
 #include "views/editor/text/cursorplace.h"
 #include "views/editor/text/folding.h"
 #include "views/editor/text/hiddencharacters.h"
-#include "views/editor/text/linenumberarea.h"
 #include "views/editor/text/problems.h"
 #include "views/common/colours.h"
 #include "views/common/dialogparts.h"
@@ -15,6 +14,7 @@
 #include <QFontDatabase>
 #include <QHelpEvent>
 #include <QKeyEvent>
+#include <QMouseEvent>
 #include <QScrollBar>
 #include <QTextBlock>
 #include <QToolTip>
@@ -32,7 +32,7 @@ namespace dlo {
 
 TextEditor::TextEditor(QWidget *parent)
     : QPlainTextEdit(parent)
-    , m_lineNumbers(new LineNumberArea(this))
+    , m_lineNumbers(new QWidget(this))
     , m_folding(new Folding(this))
     , m_problems(new Problems(this))
     , m_place(new CursorPlace(this))
@@ -59,6 +59,7 @@ TextEditor::TextEditor(QWidget *parent)
     connect(m_folding, &Folding::changed, this, moved);
     connect(this, &QPlainTextEdit::blockCountChanged, this, &TextEditor::placeLineNumbers);
     connect(this, &QPlainTextEdit::cursorPositionChanged, this, &TextEditor::onCursorMoved);
+    m_lineNumbers->installEventFilter(this);
     connect(m_problems, &Problems::changed, m_lineNumbers, qOverload<>(&QWidget::update));
     connect(this, &QPlainTextEdit::updateRequest, m_lineNumbers, [this](const QRect &rect, int dy) {
         if (dy != 0)
@@ -303,27 +304,23 @@ constexpr int foldWidth = 14; // the column of triangles, right of the numbers
 constexpr int markWidth = 12; // the column of problems, left of them
 } // namespace
 
-int TextEditor::lineNumberWidth() const
-{
-    const auto digits = std::max<qsizetype>(3, QString::number(blockCount()).size());
-    return markWidth + foldWidth + 4 + fontMetrics().horizontalAdvance(u'9') * int(digits);
-}
-
 void TextEditor::placeLineNumbers()
 {
-    if (const auto width = lineNumberWidth(); viewportMargins().left() != width)
+    const auto digits = std::max<qsizetype>(3, QString::number(blockCount()).size());
+    const int width = markWidth + foldWidth + 4 + fontMetrics().horizontalAdvance(u'9') * int(digits);
+    if (viewportMargins().left() != width)
         setViewportMargins(width, 0, 0, 0);
     const auto rect = contentsRect();
-    m_lineNumbers->setGeometry(rect.left(), rect.top(), lineNumberWidth(), rect.height());
+    m_lineNumbers->setGeometry(rect.left(), rect.top(), width, rect.height());
 }
 
-void TextEditor::paintLineNumbers(QWidget *area, QPaintEvent *event)
+void TextEditor::paintLineNumbers(const QRect &clip)
 {
-    QPainter painter(area);
+    QPainter painter(m_lineNumbers);
     painter.setRenderHint(QPainter::Antialiasing);
-    painter.fillRect(event->rect(), palette().base());
-    for (const auto &[block, origin] : blocksIn(event->rect()))
-        paintNumber(painter, block, QRectF(0, origin.y(), area->width(), fontMetrics().height()));
+    painter.fillRect(clip, palette().base());
+    for (const auto &[block, origin] : blocksIn(clip))
+        paintNumber(painter, block, QRectF(0, origin.y(), m_lineNumbers->width(), fontMetrics().height()));
 }
 
 void TextEditor::paintNumber(QPainter &painter, const QTextBlock &block, const QRectF &row) const
@@ -354,11 +351,20 @@ void TextEditor::paintNumber(QPainter &painter, const QTextBlock &block, const Q
         painter.drawPolygon(QPolygonF{{centre + QPointF(-4, -2), centre + QPointF(4, -2), centre + QPointF(0, 3)}});
 }
 
-void TextEditor::pressLineNumbers(const QPoint &point)
+bool TextEditor::eventFilter(QObject *watched, QEvent *event)
 {
-    const auto block = cursorForPosition(QPoint(0, point.y())).block();
-    if (point.x() >= m_lineNumbers->width() - foldWidth - 2)
-        m_folding->toggle(block);
+    const bool isPress = event->type() == QEvent::MouseButtonPress || event->type() == QEvent::MouseButtonDblClick;
+    if ((!isPress && event->type() != QEvent::Paint) || watched != m_lineNumbers)
+        return QPlainTextEdit::eventFilter(watched, event);
+    if (!isPress) {
+        paintLineNumbers(static_cast<QPaintEvent *>(event)->rect());
+        return true;
+    }
+    const auto *press = static_cast<QMouseEvent *>(event);
+    const QPoint point = press->position().toPoint();
+    if (press->button() == Qt::LeftButton && point.x() >= m_lineNumbers->width() - foldWidth - 2)
+        m_folding->toggle(cursorForPosition(QPoint(0, point.y())).block());
+    return true;
 }
 
 void TextEditor::paintEvent(QPaintEvent *event)

@@ -80,10 +80,6 @@ public:
     void zoomBy(int steps);
     void resetZoom();
 
-    [[nodiscard]] int lineNumberWidth() const;
-    void paintLineNumbers(QWidget *area, QPaintEvent *event);
-    void pressLineNumbers(const QPoint &point);
-
 Q_SIGNALS:
     void snapshotChanged();
     void viewMoved(); //!< visibleRange() is another
@@ -97,6 +93,7 @@ protected:
     void resizeEvent(QResizeEvent *event) override;
     void wheelEvent(QWheelEvent *event) override;
     bool viewportEvent(QEvent *event) override;
+    bool eventFilter(QObject *watched, QEvent *event) override;
     void showCurrentLine();
     //! Wraps or not, as wanted and as the longest line allows.
     void applyWrapping();
@@ -105,6 +102,7 @@ private:
     void onCursorMoved();
     void settle();
     void placeLineNumbers();
+    void paintLineNumbers(const QRect &clip);
     //! The blocks that reach into \a clip and are not folded away, each with its top left corner.
     [[nodiscard]] QList<std::pair<QTextBlock, QPointF>> blocksIn(const QRect &clip) const;
     [[nodiscard]] QRectF foldMarkerRect(const QTextBlock &block) const;
