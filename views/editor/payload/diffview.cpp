@@ -3,7 +3,6 @@
 
 #include "views/editor/payload/diffview.h"
 
-#include "base/core/job.h"
 #include "payload/masking/displaymask.h"
 #include "payload/masking/maskedmessage.h"
 #include "payload/fields/maskmarker.h"
@@ -233,7 +232,7 @@ DiffView::Outcome DiffView::outcomeOf(const Input &input, const MaskRules &masks
 
 void DiffView::compare(const Input &input)
 {
-    const auto generation = ++m_generation;
+    m_comparing.cancel();
     m_input = input;
     const MaskRules masks
         = input.connection.isEmpty() ? DisplayMask::active() : DisplayMask::activeFor(input.connection);
@@ -243,17 +242,14 @@ void DiffView::compare(const Input &input)
         showOutcome(outcomeOf(input, masks));
         return;
     }
-    m_isComparing = true;
+    m_comparing.start(
+        this, [input, masks](const std::atomic_bool &) { return outcomeOf(input, masks); },
+        [this](const Outcome &outcome) { showOutcome(outcome); });
     updateSummary();
-    onWorker(outcomeOf, input, masks).then(this, [this, generation](const Outcome &outcome) {
-        if (generation == m_generation)
-            showOutcome(outcome);
-    });
 }
 
 void DiffView::showOutcome(const Outcome &outcome)
 {
-    m_isComparing = false;
     m_diff = outcome.diff;
     const bool third = m_diff.hasStored;
     m_headings.back()->setText(tr("As stored by %1").arg(m_input.broker));
@@ -338,15 +334,15 @@ void DiffView::updateSummary()
     const auto behind = std::ranges::upper_bound(all, here);
     const auto current = int(behind - all.begin());
     m_summary->setText(summary(all, current));
-    m_next->setEnabled(!m_isComparing && behind != all.end());
-    m_previous->setEnabled(!m_isComparing && std::ranges::lower_bound(all, here) != all.begin());
+    m_next->setEnabled(!m_comparing.isRunning() && behind != all.end());
+    m_previous->setEnabled(!m_comparing.isRunning() && std::ranges::lower_bound(all, here) != all.begin());
     for (auto *mode : {m_sideBySide, m_inline})
-        mode->setEnabled(!m_isComparing && !m_diff.rows.empty());
+        mode->setEnabled(!m_comparing.isRunning() && !m_diff.rows.empty());
 }
 
 QString DiffView::summary(const std::vector<int> &stops, int current) const
 {
-    if (m_isComparing)
+    if (m_comparing.isRunning())
         return tr("Comparing…");
     const auto places = m_diff.changes + m_diff.spacingChanges;
     if (places == 0 && !m_masked->isHidden() && m_input.before != m_input.after)

@@ -3,6 +3,7 @@
 
 #pragma once
 
+#include "base/core/job.h"
 #include "brokers/broker.h"
 #include "payload/document/textdiff.h"
 #include "views/editor/payload/difflines.h"
@@ -78,8 +79,7 @@ private:
     QPointer<QSettings> m_settings;
     TextDiff m_diff;
     Input m_input;
-    quint64 m_generation = 0;
-    bool m_isComparing = false;
+    LatestJob<Outcome> m_comparing;
     PlainLabel *m_summary;
     PlainLabel *m_why;
     MaskNotice *m_masked;

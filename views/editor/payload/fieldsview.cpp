@@ -3,7 +3,6 @@
 
 #include "views/editor/payload/fieldsview.h"
 
-#include "base/core/job.h"
 #include "base/json/utf8.h"
 #include "views/common/fieldlimit.h"
 #include "views/common/plainlabel.h"
@@ -104,8 +103,7 @@ void FieldsView::offerNaming()
 
 void FieldsView::clear()
 {
-    ++m_generation;
-    m_reading = false;
+    m_reading.cancel();
     m_text.clear();
     m_model->setFields(std::make_shared<const JsonFields>());
     m_note->hide();
@@ -118,24 +116,20 @@ void FieldsView::refresh()
         clear();
         return updateNote();
     }
-    const auto generation = ++m_generation;
+    m_reading.cancel();
     const auto text = m_editor->isLoading() ? m_editor->base().shown() : m_editor->lastTyped();
     const auto filter = m_filter->text().trimmed();
-    m_reading = text.size() > PayloadEditor::syncLimit;
-    if (!m_reading)
-        return took(std::make_shared<const JsonFields>(JsonFields::of(text.toUtf8(), filter)), text);
-    updateNote();
-    onWorker([text, filter] {
+    const auto read = [text, filter](const std::atomic_bool &) {
         return std::make_shared<const JsonFields>(JsonFields::of(text.toUtf8(), filter));
-    }).then(this, [this, generation, text](const std::shared_ptr<const JsonFields> &fields) {
-        if (generation == m_generation)
-            took(fields, text);
-    });
+    };
+    if (text.size() <= PayloadEditor::syncLimit)
+        return took(read(false), text);
+    m_reading.start(this, read, [this, text](const std::shared_ptr<const JsonFields> &fields) { took(fields, text); });
+    updateNote();
 }
 
 void FieldsView::took(const std::shared_ptr<const JsonFields> &fields, const QString &text)
 {
-    m_reading = false;
     m_text = text;
     const auto row = currentRow();
     const auto pointer = row >= 0 ? m_model->field(row).pointer : QString();
@@ -156,7 +150,7 @@ void FieldsView::updateNote()
     const QLocale locale;
     const auto shown = qsizetype(fields.fields.size());
     QString note;
-    if (m_reading)
+    if (isReading())
         note = tr("Loading fields…");
     else if (m_editor->isSteppedBack())
         note = tr("The payload is too large to list its fields. Use the JSON or Hex view.");
@@ -198,7 +192,7 @@ void FieldsView::change(int row, const QString &json)
                            .arg(valid ? QString() : sentences::jsonError(valid.error())));
         return;
     }
-    if (m_editor->isReadOnly() || m_reading || !m_editor->isComposedCurrent() || m_editor->lastTyped() != m_text) {
+    if (m_editor->isReadOnly() || isReading() || !m_editor->isComposedCurrent() || m_editor->lastTyped() != m_text) {
         Q_EMIT refused(tr("Not changed: the payload is still loading. Try again in a moment."));
         return;
     }

@@ -3,6 +3,7 @@
 
 #pragma once
 
+#include "base/core/job.h"
 #include "base/json/jsonfields.h"
 
 #include <QTimer>
@@ -33,7 +34,7 @@ public:
     //! Forgets what it shows.
     void clear();
     void offerNaming(); //!< in the context menu
-    [[nodiscard]] bool isReading() const { return m_reading; }
+    [[nodiscard]] bool isReading() const { return m_reading.isRunning(); }
 
 Q_SIGNALS:
     void showRequested(qsizetype position); //!< in the text of the editor
@@ -63,8 +64,7 @@ private:
     QAction *m_show;
     QTimer m_filterTimer;
     QString m_text; //!< that the fields are of
-    quint64 m_generation = 0;
-    bool m_reading = false;
+    LatestJob<std::shared_ptr<const JsonFields>> m_reading;
 };
 
 } // namespace dlo

@@ -4,7 +4,6 @@
 #include "views/editor/payload/schemaview.h"
 
 #include "base/core/userfile.h"
-#include "base/core/job.h"
 #include "session/schemastore.h"
 #include "views/common/colours.h"
 #include "views/common/plainlabel.h"
@@ -107,12 +106,12 @@ void SchemaView::setEditorShown(bool shown)
 //! Reads and compiles the schema of the queue, on a worker.
 void SchemaView::reload()
 {
-    const auto place = ++m_place;
     m_schema.reset();
-    m_checking = false;
+    m_checking.cancel();
+    m_compiling.cancel();
     setMarks({});
     if (m_store && !m_queue.isEmpty() && m_store->has(m_connection, m_queue)) {
-        onWorker([file = m_store->fileOf(m_connection, m_queue)] {
+        const auto compile = [file = m_store->fileOf(m_connection, m_queue)](const std::atomic_bool &) {
             const auto text = userfile::read(file, {.limit = JsonSchemaCheck::maxSchema, .mayBeEmpty = true});
             if (!text)
                 return Compiled(std::unexpect, JsonSchemaCheck::Trouble{.detail = text.error().reason()});
@@ -121,9 +120,8 @@ void SchemaView::reload()
                 compiled
                     = std::unexpected(JsonSchemaCheck::Trouble{.code = JsonSchemaCheck::Trouble::Code::ChecksNothing});
             return compiled;
-        }).then(this, [this, place](const Compiled &schema) {
-            if (place != m_place)
-                return;
+        };
+        m_compiling.start(this, compile, [this](const Compiled &schema) {
             m_schema = schema;
             checkSoon();
         });
@@ -147,11 +145,11 @@ void SchemaView::checkSoon()
         setMarks({});
         return say(tr("Not validated against the schema. Switch to the JSON view to validate."));
     }
-    m_again = std::exchange(m_checking, true); // one at a time: a long one must not fill the pool
+    m_again = m_checking.isRunning(); // one at a time: a long one must not fill the pool
     if (m_again)
         return;
     const auto text = m_editor->isComposedCurrent() ? m_editor->lastTyped() : m_editor->typedText();
-    onWorker([schema = **m_schema, text] {
+    const auto check = [schema = **m_schema, text](const std::atomic_bool &) {
         const auto bytes = text.toUtf8();
         Checked checked{.report = schema.validate(bytes)};
         if (!checked.report)
@@ -168,10 +166,8 @@ void SchemaView::checkSoon()
             checked.places.push_back(
                 {.from = moveTo(violation.offset), .to = moveTo(violation.offset + violation.size)});
         return checked;
-    }).then(this, [this, place = m_place](const Checked &checked) {
-        if (place != m_place)
-            return;
-        m_checking = false;
+    };
+    m_checking.start(this, check, [this](const Checked &checked) {
         if (std::exchange(m_again, false) || m_protection == Protection::Envelope || !m_editorShown
             || m_editor->isSteppedBack())
             checkSoon(); // the text is another by now

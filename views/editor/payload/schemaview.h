@@ -3,6 +3,7 @@
 
 #pragma once
 
+#include "base/core/job.h"
 #include "brokers/values.h"
 #include "payload/schema/jsonschemacheck.h"
 #include "views/editor/text/problems.h"
@@ -65,8 +66,8 @@ private:
     bool m_editorShown = true;
     std::optional<Compiled> m_schema;
     std::vector<TextProblem> m_marks;
-    quint64 m_place = 0; //!< another for each schema: answers of an older one are dropped
-    bool m_checking = false; //!< on a worker
+    LatestJob<Compiled> m_compiling;
+    LatestJob<Checked> m_checking;
     bool m_again = false;
 };
 

@@ -3,7 +3,6 @@
 
 #include "views/messages/list/searchsuggester.h"
 
-#include "base/core/job.h"
 #include "payload/masking/displaymask.h"
 #include "views/common/visibledelegate.h"
 
@@ -89,14 +88,13 @@ void SearchSuggester::setLetters(LetterTableModel *letters)
     m_letters = letters;
     m_vocabulary = {};
     m_learned = 0;
-    m_learning = false;
-    ++m_generation;
+    m_learning.cancel();
 }
 
 void SearchSuggester::suggest(bool asked)
 {
     learn();
-    m_waiting = m_learning;
+    m_waiting = m_learning.isRunning();
     m_asked = asked;
     const auto context = SearchContext::at(m_line->text(), m_line->cursorPosition());
     m_offered = SearchSuggestion::of(context, m_vocabulary, QDate::currentDate(), asked);
@@ -117,16 +115,13 @@ void SearchSuggester::suggest(bool asked)
 void SearchSuggester::learn()
 {
     const quint64 mark = markOf(m_letters);
-    if (!m_letters || m_learning || mark == m_learned)
+    if (!m_letters || m_learning.isRunning() || mark == m_learned)
         return;
-    m_learning = true;
-    onWorker([sample = SearchVocabulary::sample(m_letters->store()), masks = DisplayMask::active(),
-              decoder = m_letters->decoder()] {
+    const auto read = [sample = SearchVocabulary::sample(m_letters->store()), masks = DisplayMask::active(),
+                       decoder = m_letters->decoder()](const std::atomic_bool &) {
         return SearchVocabulary::of(sample, masks, decoder);
-    }).then(this, [this, mark, generation = m_generation](const SearchVocabulary &vocabulary) {
-        if (generation != m_generation)
-            return;
-        m_learning = false;
+    };
+    m_learning.start(this, read, [this, mark](const SearchVocabulary &vocabulary) {
         m_learned = mark;
         m_vocabulary = vocabulary;
         if (m_waiting && m_line && m_line->hasFocus() && chosen() < 0)

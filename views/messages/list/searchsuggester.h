@@ -3,6 +3,7 @@
 
 #pragma once
 
+#include "base/core/job.h"
 #include "messages/list/lettertablemodel.h"
 #include "messages/search/searchsuggestion.h"
 
@@ -49,8 +50,7 @@ private:
     SearchVocabulary m_vocabulary;
     std::vector<SearchSuggestion> m_offered;
     quint64 m_learned = 0; //!< the letters of which the vocabulary is, by number and last serial
-    quint64 m_generation = 0; //!< answers about other letters are late
-    bool m_learning = false;
+    LatestJob<SearchVocabulary> m_learning;
     bool m_asked = false; //!< what is offered was asked for
     bool m_waiting = false; //!< for what is being found out
     bool m_accepting = false;
