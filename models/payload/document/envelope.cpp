@@ -18,7 +18,6 @@ namespace {
 
 constexpr qsizetype ivSize = 16;
 constexpr int nonceSize = 12; // of the 16 stored bytes of the iv only these are used: queen-http.md section 9
-constexpr qsizetype tagSize = 16;
 constexpr qsizetype keySize = 32;
 
 bool isBrokerKey(const Secret &key)
@@ -37,15 +36,7 @@ struct Members
 //! Most payloads are no envelope: find that out without reading them twice.
 bool mayBeOne(QByteArrayView json)
 {
-    for (const char c : json) {
-        if (c == '{') {
-            return json.contains("\"authTag\"") || json.contains('\\');
-        }
-        if (c != ' ' && c != '\t' && c != '\n' && c != '\r') {
-            return false;
-        }
-    }
-    return false;
+    return json.trimmed().startsWith('{') && (json.contains("\"authTag\"") || json.contains('\\'));
 }
 
 std::optional<Members> members(QByteArrayView json)
@@ -88,7 +79,7 @@ std::expected<AesGcmMessage, Problem> partsOf(QByteArrayView json)
     if (!cipherText || !iv || !tag) {
         return std::unexpected(Problem::BadBase64);
     }
-    if (iv->size() != ivSize || tag->size() != tagSize || cipherText->size() > INT_MAX - ivSize) {
+    if (iv->size() != ivSize || tag->size() != AesGcmMessage::tagSize || cipherText->size() > INT_MAX - ivSize) {
         return std::unexpected(Problem::BadSizes);
     }
     return AesGcmMessage{iv->first(nonceSize), std::move(*cipherText), std::move(*tag)};

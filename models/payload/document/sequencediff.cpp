@@ -47,11 +47,17 @@ public:
 private:
     [[nodiscard]] bool equal(int x, int y) const { return m_before[size_t(x)] == m_after[size_t(y)]; }
 
-    bool match(Box box, int maxEdits)
+    //! Takes the equal elements off the beginning of \a box.
+    void matchHead(Box &box)
     {
         while (box.width() > 0 && box.height() > 0 && equal(box.first.x, box.first.y)) {
             m_match[size_t(box.first.y++)] = box.first.x++;
         }
+    }
+
+    bool match(Box box, int maxEdits)
+    {
+        matchHead(box);
         while (box.width() > 0 && box.height() > 0 && equal(box.last.x - 1, box.last.y - 1)) {
             m_match[size_t(--box.last.y)] = --box.last.x;
         }
@@ -66,18 +72,13 @@ private:
 
     bool walk(Box snake)
     {
-        const auto diagonal = [&] {
-            while (snake.width() > 0 && snake.height() > 0 && equal(snake.first.x, snake.first.y)) {
-                m_match[size_t(snake.first.y++)] = snake.first.x++;
-            }
-        };
-        diagonal();
+        matchHead(snake);
         if (snake.width() > snake.height()) {
             ++snake.first.x;
         } else if (snake.height() > snake.width()) {
             ++snake.first.y;
         }
-        diagonal();
+        matchHead(snake);
         return true;
     }
 

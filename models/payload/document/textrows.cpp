@@ -6,6 +6,8 @@
 #include "base/json/utf8.h"
 
 #include <QChar>
+#include <QList>
+#include <QString>
 
 #include <algorithm>
 
@@ -15,21 +17,6 @@ namespace {
 
 constexpr qsizetype longestCharacter = 4;
 constexpr qsizetype mostMarks = 16; // bytes; no line is broken farther behind its place
-
-char32_t codePoint(const char *at, int length)
-{
-    const auto byte = [at](int i) { return char32_t(static_cast<unsigned char>(at[i])); };
-    switch (length) {
-    case 2:
-        return (byte(0) & 0x1fU) << 6U | (byte(1) & 0x3fU);
-    case 3:
-        return (byte(0) & 0x0fU) << 12U | (byte(1) & 0x3fU) << 6U | (byte(2) & 0x3fU);
-    case 4:
-        return (byte(0) & 0x07U) << 18U | (byte(1) & 0x3fU) << 12U | (byte(2) & 0x3fU) << 6U | (byte(3) & 0x3fU);
-    default:
-        return byte(0);
-    }
-}
 
 } // namespace
 
@@ -92,7 +79,7 @@ qsizetype TextRows::characterAt(qsizetype offset) const
     while (at < bytes.size() && at - (offset - from) < mostMarks) {
         const char *const here = bytes.constData() + at;
         const int length = utf8::sequenceLength(here, end);
-        if (length < 2 || !QChar::isMark(codePoint(here, length))) {
+        if (length < 2 || !QChar::isMark(QString::fromUtf8(here, length).toUcs4().value(0))) {
             break;
         }
         at += length;

@@ -199,9 +199,7 @@ void FieldsView::change(int row, const QString &json)
     const auto &field = m_model->field(row);
     const auto from = positionOf(field);
     const auto size = utf8::utf16Units(m_model->fields().token(field));
-    QTextCursor cursor(m_editor->document());
-    cursor.setPosition(int(from));
-    cursor.setPosition(int(from + size), QTextCursor::KeepAnchor);
+    QTextCursor cursor = m_editor->cursorOver(from, from + size);
     // Line separators would break the line in the editor.
     cursor.insertText(QString(text)
                           .replace(QChar(QChar::LineSeparator), u"\\u2028"_s)

@@ -30,7 +30,7 @@ void PayloadController::run(bool atOnce, const Work &work)
     const auto complete = [work](qsizetype limit) {
         Done done = work(limit);
         done.looks = payloadtext::looksOf(done.document.before());
-        done.composed = composedOf(done.document);
+        done.composed = {done.document.composed()};
         // No editor validates a draft that is shown in hex, or that is too large for it.
         if (done.looks.isJson && done.document.isEdited()) {
             if (const auto valid = jsontext::validate(done.document.present()); !valid)
@@ -80,16 +80,6 @@ void PayloadController::took(const Done &done)
     suggest();
 }
 
-ComposedPayload PayloadController::composedOf(const PayloadDocument &document)
-{
-    auto composed = document.composed();
-    return {.bytes = std::move(composed.bytes),
-            .changedBytes = composed.changedBytes,
-            .identicalBytes = composed.identicalBytes,
-            .rewriting = std::move(composed.rewriting),
-            .problem = std::move(composed.problem)};
-}
-
 void PayloadController::setDocument(const PayloadDocument &document)
 {
     m_document = document;
@@ -97,7 +87,7 @@ void PayloadController::setDocument(const PayloadDocument &document)
     m_problem.reset();
     m_lookingAtPart = false;
     m_composing = false;
-    m_composed = {.bytes = document.payload(), .identicalBytes = document.payload().size()};
+    m_composed = ComposedPayload{{.bytes = document.payload(), .identicalBytes = document.payload().size()}};
     m_looks = {};
     ++m_edition;
     m_next.reset();
@@ -260,13 +250,13 @@ PayloadController::Edited PayloadController::composed(PayloadDocument document, 
     Edited result{.composed = {}};
     // Token by token the editor knows better what was taken over.
     if (edit.counted && document.options().empty() && !unwritable && edit.charset == TextCharset::Utf8) {
-        result.composed
-            = {.bytes = document.present(),
-               .changedBytes = edit.counted->first,
-               .identicalBytes = edit.counted->second,
-               .rewriting = document.isEdited() ? composedOf(document).rewriting : std::vector<DecoderId>()};
+        result.composed = ComposedPayload{
+            {.bytes = document.present(),
+             .changedBytes = edit.counted->first,
+             .identicalBytes = edit.counted->second,
+             .rewriting = document.isEdited() ? document.composed().rewriting : std::vector<DecoderId>()}};
     } else {
-        result.composed = composedOf(document);
+        result.composed = {document.composed()};
     }
     result.composed.unwritable = unwritable.value_or(-1);
     result.composed.error = edit.error;

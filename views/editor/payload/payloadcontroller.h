@@ -12,14 +12,9 @@
 namespace dlo {
 
 //! What would be sent, and why it perhaps cannot be.
-struct ComposedPayload
+struct ComposedPayload : PayloadDocument::Composed
 {
-    QByteArray bytes = {}; //!< as it came when there is a problem
-    qsizetype changedBytes = 0;
-    qsizetype identicalBytes = 0;
-    std::vector<DecoderId> rewriting = {}; //!< see PayloadDocument::Composed
     std::optional<JsonError> error = std::nullopt; //!< what is on top is not JSON; offset as the view counts
-    std::optional<DecoderStack::LayerProblem> problem = std::nullopt; //!< cannot be encoded
     qsizetype unwritable = -1; //!< the UTF-16 unit that the character set does not have
 };
 
@@ -124,7 +119,6 @@ private:
     [[nodiscard]] static Done pushed(PayloadDocument document, const std::vector<DecoderLayer> &layers,
                                      qsizetype limit);
     [[nodiscard]] static Edited composed(PayloadDocument document, const ViewEdit &edit);
-    [[nodiscard]] static ComposedPayload composedOf(const PayloadDocument &document);
 
     PayloadDocument m_document;
     payloadtext::Looks m_looks;

@@ -143,10 +143,6 @@ void PayloadPanel::addBelow(QWidget *widget)
 
 void PayloadPanel::showPayload(const DeadLetter &letter, bool decrypting)
 {
-    m_protection = letter.protection;
-    m_protectionAssumed = letter.protectionAssumed;
-    m_keyName = letter.keyName;
-    m_decrypting = decrypting;
     m_hasPayload = letter.payload.isPresent() && !decrypting;
     describe(letter, decrypting);
     m_views->showPayload(letter.payload, m_hasPayload);
@@ -160,14 +156,12 @@ bool PayloadPanel::isLoading() const
 
 void PayloadPanel::showDraft(const Draft &draft, bool protectionAssumed)
 {
-    m_protectionAssumed = protectionAssumed;
-    m_protection = draft.protection;
-    m_keyName = draft.keyName;
-    m_decrypting = false;
     m_hasPayload = true;
     DeadLetter shown;
     shown.payload = Slice::of(draft.document.payload());
     shown.protection = draft.protection;
+    shown.protectionAssumed = protectionAssumed;
+    shown.keyName = draft.keyName;
     describe(shown, false);
     m_views->showDraft(draft);
     updateNote();
@@ -175,13 +169,9 @@ void PayloadPanel::showDraft(const Draft &draft, bool protectionAssumed)
 
 void PayloadPanel::clear()
 {
-    m_protection = Protection::Plain;
-    m_protectionAssumed = false;
-    m_keyName.clear();
-    m_decrypting = false;
     m_hasPayload = false;
+    describe({}, false);
     m_shape.clear();
-    m_editor->setPlaceholderText({});
     m_views->clear();
     updateNote();
 }
@@ -203,6 +193,10 @@ std::optional<Draft> PayloadPanel::draft() const
 
 void PayloadPanel::describe(const DeadLetter &letter, bool decrypting)
 {
+    m_protection = letter.protection;
+    m_protectionAssumed = letter.protectionAssumed;
+    m_keyName = letter.keyName;
+    m_decrypting = decrypting;
     m_editor->setPlaceholderText({});
     if (!letter.payload.isPresent() && letter.bodyNotKept) {
         m_shape = tr("The broker did not keep this dead letter's payload. It can be republished only while the "

@@ -94,9 +94,7 @@ void CursorPlace::mark()
         const auto colour = colours::state(colours::State::Info, m_editor->palette());
         for (const auto at : {m_found.brackets->opening, m_found.brackets->closing}) {
             QTextEdit::ExtraSelection mark;
-            mark.cursor = QTextCursor(m_editor->document());
-            mark.cursor.setPosition(int(at));
-            mark.cursor.setPosition(int(at) + 1, QTextCursor::KeepAnchor);
+            mark.cursor = m_editor->cursorOver(at, at + 1);
             mark.format.setBackground(colour.background);
             mark.format.setForeground(colour.text);
             mark.format.setFontWeight(QFont::Bold);

@@ -29,15 +29,6 @@ namespace dlo {
 namespace {
 constexpr int degreesPerStep = 120; // eighths, one notch of a wheel
 
-//! fromUtf8() takes a byte order mark away.
-QString textOf(const QByteArray &bytes)
-{
-    auto text = QString::fromUtf8(bytes);
-    if (bytes.startsWith("\xef\xbb\xbf") && !text.startsWith(QChar::ByteOrderMark))
-        text.prepend(QChar(QChar::ByteOrderMark));
-    return text;
-}
-
 constexpr qsizetype oneCharacter = 64; // bytes that any but a freak fits in
 constexpr qsizetype longestWord = 4096;
 
@@ -342,7 +333,7 @@ void LargeTextView::copy()
     if (!mayCopy())
         return;
     const auto bytes = selectedBytes();
-    QGuiApplication::clipboard()->setText(textOf(bytes));
+    QGuiApplication::clipboard()->setText(utf8::toString(bytes));
     if (utf8::firstInvalid(bytes) >= 0)
         Q_EMIT refused(tr("Bytes that are not valid UTF-8 were not copied. Use the Hex view to copy all bytes."));
 }

@@ -54,15 +54,6 @@ void refold(TextEditor &editor, const Lines &lines, int position)
         editor.folding()->fold(editor.document()->findBlock(position + offset));
 }
 
-QTextCursor cursorOver(const TextEditor &editor, int anchor, int position)
-{
-    const int end = editor.document()->characterCount() - 1;
-    QTextCursor cursor(editor.document());
-    cursor.setPosition(std::min(anchor, end));
-    cursor.setPosition(std::min(position, end), QTextCursor::KeepAnchor);
-    return cursor;
-}
-
 //! The line break comes last, so that what is typed next does not join the undo step.
 void insertLines(TextEditor &editor, int position, const QString &text, int selectionShift, QTextCursor replaced = {})
 {
@@ -74,7 +65,7 @@ void insertLines(TextEditor &editor, int position, const QString &text, int sele
     cursor.setPosition(position);
     cursor.insertText(text + u'\n');
     cursor.endEditBlock();
-    editor.setTextCursor(cursorOver(editor, anchor + selectionShift, current + selectionShift));
+    editor.setTextCursor(editor.cursorOver(anchor + selectionShift, current + selectionShift));
 }
 
 } // namespace
@@ -89,8 +80,8 @@ void move(TextEditor &editor, Direction direction)
     const Lines other = openLines(editor, beside, beside);
     const Lines &upper = isUp ? other : selected;
     const Lines &lower = isUp ? selected : other;
-    insertLines(editor, upper.from, cursorOver(editor, lower.from, lower.to).selectedText(),
-                isUp ? -other.sizeWithBreak() : other.sizeWithBreak(), cursorOver(editor, upper.to, lower.to));
+    insertLines(editor, upper.from, editor.cursorOver(lower.from, lower.to).selectedText(),
+                isUp ? -other.sizeWithBreak() : other.sizeWithBreak(), editor.cursorOver(upper.to, lower.to));
     refold(editor, lower, upper.from);
     refold(editor, upper, upper.from + lower.sizeWithBreak());
 }
@@ -98,7 +89,7 @@ void move(TextEditor &editor, Direction direction)
 void copy(TextEditor &editor, Direction direction)
 {
     const Lines lines = openSelectedLines(editor);
-    insertLines(editor, lines.from, cursorOver(editor, lines.from, lines.to).selectedText(),
+    insertLines(editor, lines.from, editor.cursorOver(lines.from, lines.to).selectedText(),
                 direction == Direction::Up ? 0 : lines.sizeWithBreak());
     refold(editor, lines, lines.from);
     refold(editor, lines, lines.from + lines.sizeWithBreak());

@@ -62,12 +62,7 @@ void Problems::replace(std::vector<Problem> &list, const std::vector<TextProblem
 
 void Problems::setSyntaxError(const std::optional<TextProblem> &error)
 {
-    if (!error && m_syntax.empty())
-        return;
-    m_syntax.clear();
-    if (error)
-        m_syntax.push_back(placed(*error));
-    update();
+    replace(m_syntax, error ? std::vector{*error} : std::vector<TextProblem>());
 }
 
 //! Something has to be seen of it: at a line's end it is the character before.
@@ -83,10 +78,7 @@ Problems::Problem Problems::placed(const TextProblem &violation) const
         --from;
     if (to <= from)
         to = std::min(from + 1, int(last));
-    QTextCursor place(m_editor->document());
-    place.setPosition(from);
-    place.setPosition(to, QTextCursor::KeepAnchor);
-    return {.place = place, .message = violation.message, .severity = violation.severity};
+    return {.place = m_editor->cursorOver(from, to), .message = violation.message, .severity = violation.severity};
 }
 
 std::vector<const Problems::Problem *> Problems::sorted() const

@@ -105,6 +105,15 @@ void TextEditor::select(qsizetype position, qsizetype size)
     ensureCursorVisible();
 }
 
+QTextCursor TextEditor::cursorOver(qsizetype anchor, qsizetype position) const
+{
+    const qsizetype end = document()->characterCount() - 1;
+    QTextCursor cursor(document());
+    cursor.setPosition(int(std::min(anchor, end)));
+    cursor.setPosition(int(std::min(position, end)), QTextCursor::KeepAnchor);
+    return cursor;
+}
+
 int TextEditor::line() const
 {
     return textCursor().blockNumber() + 1;

@@ -56,6 +56,7 @@ public:
 
     void goTo(qsizetype position); //!< opens what is folded there
     void select(qsizetype position, qsizetype size); //!< the same, without taking the focus
+    [[nodiscard]] QTextCursor cursorOver(qsizetype anchor, qsizetype position) const;
     [[nodiscard]] int line() const;
     [[nodiscard]] int column() const;
 

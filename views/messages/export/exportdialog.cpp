@@ -53,11 +53,6 @@ QString defaultFolder(const QSettings &settings)
     return kept.isEmpty() ? documentsFolder() : kept;
 }
 
-QString countText(size_t number)
-{
-    return QLocale().toString(qint64(number));
-}
-
 } // namespace
 
 struct ExportDialog::Writing
@@ -189,14 +184,15 @@ void ExportDialog::addChoices(QVBoxLayout *column)
     const auto shown = m_offer.shown.size();
     m_takeSelected->setObjectName(u"exportSelected"_s);
     m_takeSelected->setText(selected == 0 ? tr("&Selected messages (none)")
-                                          : tr("&Selected messages (%1)").arg(countText(selected)));
+                                          : tr("&Selected messages (%1)").arg(QLocale().toString(selected)));
     m_takeSelected->setEnabled(selected > 0);
     m_takeShown->setObjectName(u"exportShown"_s);
     const auto all = m_offer.head.filter.isEmpty() ? tr("&All messages in the list (%1)")
                                                    : tr("&All messages matching the filter (%1)");
-    m_takeShown->setText(m_offer.place.isEmpty()
-                             ? all.arg(countText(shown))
-                             : tr("&All dead letters of %1 (%2)").arg(actionText(m_offer.place), countText(shown)));
+    m_takeShown->setText(
+        m_offer.place.isEmpty()
+            ? all.arg(QLocale().toString(shown))
+            : tr("&All dead letters of %1 (%2)").arg(actionText(m_offer.place), QLocale().toString(shown)));
     m_asLetters->setObjectName(u"exportAsLetters"_s);
     m_asCsv->setObjectName(u"exportAsCsv"_s);
     m_asIncident->setObjectName(u"exportAsIncident"_s);
