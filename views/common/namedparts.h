@@ -28,11 +28,17 @@ template <typename Widget>
     return widget;
 }
 
-[[nodiscard]] inline QAction *namedAction(QAnyStringView name, const QString &text, const QString &toolTip,
-                                          QObject *parent)
+[[nodiscard]] inline QAction *namedAction(QAnyStringView name, const QString &text, QObject *parent)
 {
     auto *action = new QAction(text, parent);
     action->setObjectName(name);
+    return action;
+}
+
+[[nodiscard]] inline QAction *namedAction(QAnyStringView name, const QString &text, const QString &toolTip,
+                                          QObject *parent)
+{
+    QAction *action = namedAction(name, text, parent);
     action->setToolTip(toolTip);
     return action;
 }

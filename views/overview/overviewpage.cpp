@@ -31,7 +31,7 @@ OverviewPage::OverviewPage(OverviewSource &source, QSettings &settings, QWidget 
     , m_source(source)
     , m_headline(elidedLabel("overviewHeadline"_L1, this))
     , m_details(elidedLabel("overviewDetails"_L1, this))
-    , m_read(new QPushButton(this))
+    , m_read(plainButton("overviewRead", {}, this))
     , m_period(new QComboBox(this))
     , m_tabs(new QTabWidget(this))
     , m_chart(new DepthPane(source.changes().workspace().depths(), settings, this))
@@ -46,7 +46,6 @@ OverviewPage::OverviewPage(OverviewSource &source, QSettings &settings, QWidget 
     style::setPageBackground(this);
     style::setFont(m_headline, style::Text::PageTitle);
     style::setMuted(m_details);
-    m_read->setObjectName(u"overviewRead"_s);
     m_read->setToolTip(tr("Find the causes in the DLQs where reading counts as a delivery"));
     m_read->hide();
     m_period->setObjectName(u"overviewPeriod"_s);

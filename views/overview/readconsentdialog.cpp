@@ -6,6 +6,7 @@
 #include "monitoring/dlq/dlqindex.h"
 #include "session/session.h"
 #include "views/common/dialogparts.h"
+#include "views/common/namedparts.h"
 #include "views/common/text/sentences.h"
 #include "views/common/text/visibletext.h"
 
@@ -23,18 +24,15 @@ namespace dlo {
 ReadConsentDialog::ReadConsentDialog(QList<QPointer<Session>> sessions, QWidget *parent)
     : QDialog(parent)
     , m_sessions(std::move(sessions))
-    , m_remember(new QCheckBox(this))
+    , m_remember(checkBox("readConsentRemember", {}, this))
     , m_error(wrappedLabel(u"readConsentError"_s, this))
 {
-    setObjectName(u"readConsentDialog"_s);
-    setWindowTitle(tr("Read changed DLQs"));
-    setAttribute(Qt::WA_DeleteOnClose);
+    setUpDialog(this, "readConsentDialog", tr("Read changed DLQs"));
     QStringList lines{tr("Reading receives the messages, which briefly hides them from other consumers and counts as a "
                          "delivery of each. They are released immediately, and nothing is read again until you ask.")};
     for (const auto &session : std::as_const(m_sessions))
         lines += tr("%1: %Ln DLQ(s)", nullptr, int(session->index().changedQueues().size()))
                      .arg(visible(session->profile().name));
-    m_remember->setObjectName(u"readConsentRemember"_s);
     m_remember->setText(m_sessions.size() == 1 ? tr("&Always read on this connection")
                                                : tr("&Always read on these connections"));
     m_error->hide();

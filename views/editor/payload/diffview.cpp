@@ -256,8 +256,7 @@ void DiffView::showOutcome(const Outcome &outcome)
     m_sides.back()->parentWidget()->setVisible(third);
     m_sides[1]->setVerticalScrollBarPolicy(third ? Qt::ScrollBarAlwaysOff : Qt::ScrollBarAsNeeded);
     m_sides.back()->setVerticalScrollBarPolicy(Qt::ScrollBarAsNeeded);
-    m_why->setText(outcome.stored ? storedSentence(m_input.broker, *outcome.stored) : QString());
-    m_why->setVisible(outcome.stored.has_value());
+    showLine(m_why, outcome.stored ? storedSentence(m_input.broker, *outcome.stored) : QString());
     m_pages->setVisible(!m_diff.rows.empty());
     fill();
     Q_EMIT compared();

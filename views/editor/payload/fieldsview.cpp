@@ -11,6 +11,7 @@
 #include "views/editor/payload/payloadeditor.h"
 #include "views/common/rowtable.h"
 #include "views/common/dialogparts.h"
+#include "views/common/namedparts.h"
 
 #include <QAction>
 #include <QFontDatabase>
@@ -33,15 +34,13 @@ FieldsView::FieldsView(PayloadEditor *editor, QWidget *parent)
     : QWidget(parent)
     , m_editor(editor)
     , m_model(new FieldsModel(this))
-    , m_filter(new QLineEdit(this))
+    , m_filter(namedWidget<QLineEdit>("fieldsFilter", tr("Filter fields"), this))
     , m_table(new QTableView(this))
     , m_note(wrappedLabel("fieldsNote", this))
-    , m_copyPointer(new QAction(tr("Copy &pointer"), this))
-    , m_copyValue(new QAction(tr("&Copy value"), this))
-    , m_show(new QAction(tr("&Show in JSON"), this))
+    , m_copyPointer(namedAction("fieldsCopyPointer", tr("Copy &pointer"), this))
+    , m_copyValue(namedAction("fieldsCopyValue", tr("&Copy value"), this))
+    , m_show(namedAction("fieldsShow", tr("&Show in JSON"), this))
 {
-    m_filter->setObjectName("fieldsFilter"_L1);
-    m_filter->setAccessibleName(tr("Filter fields"));
     m_filter->setPlaceholderText(tr("Filter by pointer or value"));
     m_filter->setClearButtonEnabled(true);
     fieldlimit::guard(m_filter);
@@ -59,11 +58,8 @@ FieldsView::FieldsView(PayloadEditor *editor, QWidget *parent)
     m_table->setContextMenuPolicy(Qt::ActionsContextMenu);
     m_table->installEventFilter(this);
 
-    m_copyPointer->setObjectName("fieldsCopyPointer"_L1);
     m_copyPointer->setShortcut(QKeySequence(Qt::CTRL | Qt::ALT | Qt::Key_J));
-    m_copyValue->setObjectName("fieldsCopyValue"_L1);
     m_copyValue->setShortcut(QKeySequence::Copy);
-    m_show->setObjectName("fieldsShow"_L1);
     for (auto *action : {m_copyPointer, m_copyValue, m_show}) {
         action->setShortcutContext(Qt::WidgetShortcut);
         m_table->addAction(action);

@@ -5,6 +5,7 @@
 
 #include "views/common/colours.h"
 #include "views/common/fieldlimit.h"
+#include "views/common/namedparts.h"
 #include "views/common/text/headersentences.h"
 #include "views/common/plainlabel.h"
 #include "views/common/visiblelines.h"
@@ -134,9 +135,7 @@ QWidget *HeaderDelegate::createEditor(QWidget *parent, const QStyleOptionViewIte
     } else if (type && !type->names.isEmpty()) {
         editor = createCombo(parent, type->names, true);
     } else {
-        auto *line = new QLineEdit(parent);
-        line->setObjectName("headerNameEditor"_L1);
-        line->setAccessibleName(tr("Header name"));
+        auto *line = namedWidget<QLineEdit>("headerNameEditor", tr("Header name"), parent);
         line->setFrame(false);
         fieldlimit::guard(line);
         editor = line;

@@ -12,6 +12,7 @@
 #include "views/editor/payload/headerdelegate.h"
 #include "views/common/rowtable.h"
 #include "views/common/dialogparts.h"
+#include "views/common/namedparts.h"
 
 #include <QAction>
 #include <QEvent>
@@ -357,8 +358,7 @@ template <typename Slot>
 QAction *HeadersView::add(const char *name, const QString &text, const QString &tip, const QKeySequence &keys,
                           Slot what)
 {
-    auto *action = new QAction(text, this);
-    action->setObjectName(QLatin1StringView(name));
+    auto *action = namedAction(name, text, this);
     action->setShortcut(keys);
     action->setShortcutContext(Qt::WidgetShortcut);
     const auto shown = keys.toString(QKeySequence::NativeText);

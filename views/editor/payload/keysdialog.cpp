@@ -13,6 +13,7 @@
 #include "views/editor/payload/payloadeditor.h"
 #include "base/core/errorcode.h"
 #include "views/common/dialogparts.h"
+#include "views/common/namedparts.h"
 
 #include <QDialogButtonBox>
 #include <QFormLayout>
@@ -64,14 +65,12 @@ KeysDialog::KeysDialog(DecryptionKeys &keys, QWidget *parent)
     , m_rename(button(tr("Re&name"), u"keysRename"_s, tr("Rename the selected key"), this))
     , m_remove(button(tr("&Remove…"), u"keysRemove"_s, tr("Remove the selected key"), this))
     , m_test(button(tr("&Test"), u"keysTest"_s, {}, this))
-    , m_name(new QLineEdit(this))
-    , m_value(new QLineEdit(this))
+    , m_name(namedWidget<QLineEdit>("keysName", tr("Name of the new key"), this))
+    , m_value(namedWidget<QLineEdit>("keysValue", tr("New key"), this))
     , m_problem(wrappedLabel("keysProblem", this))
     , m_add(button(tr("&Add"), u"keysAdd"_s, {}, this))
 {
-    setObjectName("keysDialog"_L1);
-    setAttribute(Qt::WA_DeleteOnClose);
-    setWindowTitle(tr("Decryption keys"));
+    setUpDialog(this, "keysDialog", tr("Decryption keys"));
     buildLayout();
     connectAll();
     m_keys.read(true);
@@ -128,11 +127,7 @@ QHBoxLayout *KeysDialog::listRow()
 
 QWidget *KeysDialog::addingRow()
 {
-    m_name->setObjectName("keysName"_L1);
-    m_name->setAccessibleName(tr("Name of the new key"));
     m_name->setPlaceholderText(tr("Example: orders, before March"));
-    m_value->setObjectName("keysValue"_L1);
-    m_value->setAccessibleName(tr("New key"));
     m_value->setEchoMode(QLineEdit::Password);
     m_value->setPlaceholderText(tr("AES key in hex or base64"));
     fieldlimit::guard(m_name, DecryptionKeys::maxName);

@@ -30,7 +30,7 @@ PayloadBar::PayloadBar(QWidget *parent)
     , m_view(new QComboBox(this))
     , m_charset(new QComboBox(this))
     , m_crumbs(new QWidget(this))
-    , m_crumbRow(new QHBoxLayout(m_crumbs))
+    , m_crumbRow(innerRow(m_crumbs, 0))
     , m_decode(toolButton("payloadDecode"_L1, tr("Decode"), this))
     , m_menu(new QMenu(this))
 {
@@ -48,8 +48,6 @@ PayloadBar::PayloadBar(QWidget *parent)
         m_charset->addItem(charset::name(charset), int(charset));
     m_charset->hide();
     m_crumbs->setObjectName("payloadLayers"_L1);
-    m_crumbRow->setContentsMargins(0, 0, 0, 0);
-    m_crumbRow->setSpacing(0);
     m_decode->setToolTip(tr("View the payload through a decoder without changing it"));
     m_decode->setPopupMode(QToolButton::InstantPopup);
     m_decode->setAutoRaise(true);
@@ -145,9 +143,8 @@ void PayloadBar::setDecodable(bool decodable)
 
 void PayloadBar::addDecoder(DecoderId id, QMenu *menu)
 {
-    auto *action = menu->addAction(sentences::decoderName(id));
+    auto *action = menu->addAction(sentences::decoderName(id), this, [this, id] { Q_EMIT decodeChosen(id); });
     action->setObjectName(u"decode_%1"_s.arg(int(id)));
-    connect(action, &QAction::triggered, this, [this, id] { Q_EMIT decodeChosen(id); });
 }
 
 void PayloadBar::fillMenu()

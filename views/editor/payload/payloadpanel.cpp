@@ -70,11 +70,10 @@ PayloadPanel::PayloadPanel(QWidget *parent)
     , m_goToError(toolButton("payloadGoToError"_L1, tr("Go to error"), this))
     , m_badge(new Badge(this))
     , m_pointerArea(new QWidget(this))
-    , m_revert(new QToolButton(this))
+    , m_revert(toolButton("payloadRevert", {}, this))
     , m_status(elidedLabel("payloadStatus", this))
 {
     m_badge->setObjectName("payloadProtection"_L1);
-    m_revert->setObjectName("payloadRevert"_L1);
     m_goToError->setToolTip(tr("Move the cursor to the JSON syntax error"));
     m_revert->setAutoRaise(true);
     m_revert->setIcon(lineIcon(u"revert"_s));

@@ -15,6 +15,7 @@
 #include "views/editor/payload/payloadeditor.h"
 #include "views/common/text/sentences.h"
 #include "views/common/dialogparts.h"
+#include "views/common/namedparts.h"
 
 #include <QAction>
 #include <QFileDialog>
@@ -47,13 +48,10 @@ PayloadViews::PayloadViews(PayloadEditor *editor, QWidget *editorPage, QWidget *
     , m_bar(new PayloadBar(this))
     , m_hint(hiddenBanner("payloadHint", this))
     , m_stack(new QStackedWidget(this))
-    , m_decodeSuggested(new QAction(tr("Decode"), this))
-    , m_decodeMore(new QAction(tr("Decode more"), this))
-    , m_lookAtPart(new QAction(tr("Show partial result"), this))
+    , m_decodeSuggested(namedAction("payloadDecodeSuggested", tr("Decode"), this))
+    , m_decodeMore(namedAction("payloadDecodeMore", tr("Decode more"), this))
+    , m_lookAtPart(namedAction("payloadLookAtPart", tr("Show partial result"), this))
 {
-    m_decodeSuggested->setObjectName("payloadDecodeSuggested"_L1);
-    m_decodeMore->setObjectName("payloadDecodeMore"_L1);
-    m_lookAtPart->setObjectName("payloadLookAtPart"_L1);
     m_stack->addWidget(editorPage);
     m_stack->addWidget(m_large);
     m_stack->addWidget(m_hex);

@@ -7,6 +7,7 @@
 #include "views/common/plainlabel.h"
 #include "views/editor/text/finder.h"
 #include "views/common/dialogparts.h"
+#include "views/common/namedparts.h"
 
 #include <QEvent>
 #include <QHBoxLayout>
@@ -25,8 +26,8 @@ FindBar::FindBar(MatchFinder *finder, QWidget *parent)
     : QWidget(parent)
     , m_finder(finder)
     , m_replacer(qobject_cast<Finder *>(finder))
-    , m_find(new QLineEdit(this))
-    , m_replace(new QLineEdit(this))
+    , m_find(namedWidget<QLineEdit>("findText", tr("Find in text"), this))
+    , m_replace(namedWidget<QLineEdit>("replaceText", tr("Replace with"), this))
     , m_case(symbolButton("findCase", u"Aa"_s, tr("Case sensitive"), this))
     , m_word(symbolButton("findWord", u"W"_s, tr("Whole words only"), this))
     , m_expression(symbolButton("findExpression", u".*"_s,
@@ -62,12 +63,8 @@ FindBar::FindBar(MatchFinder *finder, QWidget *parent)
 
 void FindBar::build()
 {
-    m_find->setObjectName("findText"_L1);
-    m_find->setAccessibleName(tr("Find in text"));
     m_find->setPlaceholderText(tr("Find"));
     m_find->setClearButtonEnabled(true);
-    m_replace->setObjectName("replaceText"_L1);
-    m_replace->setAccessibleName(tr("Replace with"));
     m_replace->setPlaceholderText(tr("Replace with"));
     m_count->setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Preferred);
     m_count->setFixedWidth(fontMetrics().horizontalAdvance(u"888,888 of 888,888+"_s));

@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
+#include "views/common/dialogparts.h"
 #include "views/editor/text/matchfinder.h"
 
 #include <algorithm>
@@ -10,9 +11,7 @@ namespace dlo {
 MatchFinder::MatchFinder(QObject *view)
     : QObject(view)
 {
-    m_again.setSingleShot(true);
-    m_again.setInterval(100);
-    connect(&m_again, &QTimer::timeout, this, [this] { search(Then::Nothing); });
+    setUpDelay(m_again, std::chrono::milliseconds(100), this, [this] { search(Then::Nothing); });
 }
 
 void MatchFinder::setQuery(const TextQuery &query)

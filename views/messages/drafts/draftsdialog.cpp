@@ -22,6 +22,7 @@
 #include "views/common/text/sentences.h"
 #include "views/common/text/visibletext.h"
 #include "base/core/savefile.h"
+#include "views/common/namedparts.h"
 #include "views/messages/message/draftcontroller.h"
 
 #include <QClipboard>
@@ -54,9 +55,7 @@ DraftsDialog::DraftsDialog(Workspace &workspace, DraftStore &store, LetterPane &
     , m_save(plainButton("draftsSave"_L1, tr("&Save to file…"), this))
     , m_delete(plainButton("draftsDelete"_L1, tr("&Delete…"), this))
 {
-    setAttribute(Qt::WA_DeleteOnClose);
-    setObjectName("draftsDialog"_L1);
-    setWindowTitle(tr("Drafts"));
+    setUpDialog(this, "draftsDialog", tr("Drafts"));
     buildLayout();
     connect(m_list, &QTreeWidget::currentItemChanged, this, &DraftsDialog::updateButtons);
     const auto open = [this] {

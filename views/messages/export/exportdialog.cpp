@@ -19,6 +19,7 @@
 #include "views/common/theme.h"
 #include "views/common/dialogparts.h"
 #include "base/core/typedvalue.h"
+#include "views/common/namedparts.h"
 
 #include <QCheckBox>
 #include <QDateTime>
@@ -91,9 +92,7 @@ ExportDialog::ExportDialog(Offer offer, QSettings &settings, QWidget *parent)
     , m_export(new QPushButton(tr("E&xport"), this))
     , m_cancel(plainButton("exportCancel", tr("Cancel"), this))
 {
-    setObjectName(u"exportDialog"_s);
-    setAttribute(Qt::WA_DeleteOnClose);
-    setWindowTitle(tr("Export messages"));
+    setUpDialog(this, "exportDialog", tr("Export messages"));
     build();
     m_progressTimer.setInterval(100ms);
     // when the layouts know what was shown and hidden
@@ -211,14 +210,12 @@ void ExportDialog::addFile(QVBoxLayout *column)
     m_file->setObjectName(u"exportFile"_s);
     fieldlimit::guard(m_file);
     m_replace->hide();
-    auto *label = new QLabel(tr("&File:"), m_form);
-    label->setBuddy(m_file);
     auto *browseButton = toolButton(u"exportBrowse"_s, tr("…"), m_form);
     browseButton->setToolTip(tr("Choose where to save the file"));
     browseButton->setAccessibleName(tr("Choose a file"));
     connect(browseButton, &QToolButton::clicked, this, &ExportDialog::browse);
     auto *row = new QHBoxLayout;
-    row->addWidget(label);
+    row->addWidget(labelFor(m_file, tr("&File:")));
     row->addWidget(m_file, 1);
     row->addWidget(browseButton);
     column->addLayout(row);

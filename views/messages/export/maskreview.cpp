@@ -4,6 +4,7 @@
 #include "views/messages/export/maskreview.h"
 
 #include "views/common/dialogparts.h"
+#include "views/common/namedparts.h"
 #include "views/common/plainlabel.h"
 #include "views/common/style.h"
 
@@ -23,7 +24,7 @@ MaskReview::MaskReview(const MaskRules &fixed, const MaskRules &chosen, MessageD
     , m_decoder(std::move(decoder))
     , m_model(new MaskReviewModel(fixed, chosen, this))
     , m_table(new QTreeView(this))
-    , m_field(new QLineEdit(this))
+    , m_field(namedWidget<QLineEdit>("maskReviewField", tr("Another field to hide"), this))
     , m_summary(wrappedLabel("maskReviewSummary", this))
 {
     m_table->setObjectName("maskReviewRules"_L1);
@@ -34,8 +35,6 @@ MaskReview::MaskReview(const MaskRules &fixed, const MaskRules &chosen, MessageD
     m_table->setColumnWidth(MaskReviewModel::Rule, 17 * fontMetrics().height());
     m_table->setColumnWidth(MaskReviewModel::Result, 8 * fontMetrics().height());
     m_summary->setMinimumHeight(2 * fontMetrics().lineSpacing()); // so that the dialog keeps its size
-    m_field->setObjectName("maskReviewField"_L1);
-    m_field->setAccessibleName(tr("Another field to hide"));
     m_field->setPlaceholderText(tr("Another field, such as notes, /customer/city or header:user"));
     auto *add = plainButton("maskReviewAdd", tr("&Hide"), this);
     add->setEnabled(false);

@@ -41,9 +41,8 @@ void FilterMenu::setLine(const QString &line, bool readable)
 
 QMenu *FilterMenu::addInner(const QString &title, const QString &name)
 {
-    auto *inner = new QMenu(title, m_menu);
+    QMenu *inner = m_menu->addMenu(title);
     inner->setObjectName(name);
-    m_menu->addMenu(inner);
     return inner;
 }
 
@@ -63,10 +62,8 @@ void FilterMenu::addNamed()
         m_menu->addAction(tr("No saved filters"))->setEnabled(false);
         return;
     }
-    for (const auto &[name, line] : m_memory.named()) {
-        connect(m_menu->addAction(actionText(name)), &QAction::triggered, this,
-                [this, wanted = line] { Q_EMIT chosen(wanted); });
-    }
+    for (const auto &[name, line] : m_memory.named())
+        m_menu->addAction(actionText(name), this, [this, wanted = line] { Q_EMIT chosen(wanted); });
     m_menu->addSeparator();
 }
 
@@ -83,10 +80,8 @@ void FilterMenu::addChanges()
     QMenu *rename = addInner(tr("Re&name"), u"filterRename"_s);
     QMenu *remove = addInner(tr("&Remove"), u"filterDelete"_s);
     for (const auto &[name, line] : m_memory.named()) {
-        connect(rename->addAction(actionText(name)), &QAction::triggered, this,
-                [this, which = name] { askToRename(which); });
-        connect(remove->addAction(actionText(name)), &QAction::triggered, this,
-                [this, which = name] { askToRemove(which); });
+        rename->addAction(actionText(name), this, [this, which = name] { askToRename(which); });
+        remove->addAction(actionText(name), this, [this, which = name] { askToRemove(which); });
     }
 }
 
@@ -95,11 +90,10 @@ void FilterMenu::addHistory()
     QMenu *history = addInner(tr("Recent &filters"), u"filterHistory"_s);
     history->setEnabled(!m_memory.lines().isEmpty());
     for (const QString &line : m_memory.lines())
-        connect(history->addAction(actionText(line)), &QAction::triggered, this, [this, line] { Q_EMIT chosen(line); });
-    QAction *forget = m_menu->addAction(tr("&Clear history"));
+        history->addAction(actionText(line), this, [this, line] { Q_EMIT chosen(line); });
+    QAction *forget = m_menu->addAction(tr("&Clear history"), &m_memory, &SearchMemory::forget);
     forget->setObjectName(u"filterForget"_s);
     forget->setEnabled(!m_memory.lines().isEmpty());
-    connect(forget, &QAction::triggered, &m_memory, &SearchMemory::forget);
 }
 
 void FilterMenu::askToSave()

@@ -5,6 +5,7 @@
 
 #include "messages/search/searchmemory.h"
 #include "views/common/dialogparts.h"
+#include "views/common/namedparts.h"
 #include "views/common/text/visibletext.h"
 
 #include <QDialogButtonBox>
@@ -24,9 +25,7 @@ FilterNameDialog::FilterNameDialog(const SearchMemory &memory, const QString &pr
     , m_name(new QLineEdit(present, this))
     , m_note(wrappedLabel("filterNameNote"_L1, this))
 {
-    setObjectName(u"filterNameDialog"_s);
-    setAttribute(Qt::WA_DeleteOnClose);
-    setWindowTitle(present.isEmpty() ? tr("Save filter") : tr("Rename filter"));
+    setUpDialog(this, "filterNameDialog", present.isEmpty() ? tr("Save filter") : tr("Rename filter"));
     build();
     connect(m_name, &QLineEdit::textChanged, this, &FilterNameDialog::reflect);
     m_name->selectAll();

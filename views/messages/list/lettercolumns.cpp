@@ -579,8 +579,7 @@ void LetterColumns::fillMenu()
     }
     addPathActions();
     m_menu->addSeparator();
-    connect(m_menu->addAction(tr("Restore &default columns")), &QAction::triggered, this,
-            &LetterColumns::resetToDefaults);
+    m_menu->addAction(tr("Restore &default columns"), this, &LetterColumns::resetToDefaults);
 }
 
 void LetterColumns::addColumnAction(int column)
@@ -605,13 +604,10 @@ void LetterColumns::addPathActions()
     connect(add, &QAction::triggered, this, &LetterColumns::askForPath);
     if (m_paths.empty())
         return;
-    auto *remove = new QMenu(tr("&Remove column"), m_menu);
+    QMenu *remove = m_menu->addMenu(tr("&Remove column"));
     remove->setObjectName(u"removePayloadColumn"_s);
-    m_menu->addMenu(remove);
-    for (int at = 0; at < int(m_paths.size()); ++at) {
-        connect(remove->addAction(actionText(m_paths[size_t(at)].text())), &QAction::triggered, this,
-                [this, at] { removePath(at); });
-    }
+    for (int at = 0; at < int(m_paths.size()); ++at)
+        remove->addAction(actionText(m_paths[size_t(at)].text()), this, [this, at] { removePath(at); });
 }
 
 void LetterColumns::askForPath()

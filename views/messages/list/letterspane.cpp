@@ -45,15 +45,13 @@ LettersPane::LettersPane(QSettings &settings, QWidget *parent)
     , m_table(new LetterTableView(this))
     , m_empty(wrappedLabel("lettersEmpty"_L1, this))
     , m_untimed(new UntimedOffer(this))
-    , m_clear(new QPushButton(tr("Clear fil&ter"), this))
+    , m_clear(plainButton("lettersClearFilter", tr("Clear fil&ter"), this))
     , m_notices(new ListNotices(this))
     , m_status(new ListStatus(this))
 {
     setObjectName(u"lettersPane"_s);
-    m_summaryDelay.setSingleShot(true);
-    m_summaryDelay.setInterval(0);
     build();
-    connect(&m_summaryDelay, &QTimer::timeout, this, [this] {
+    setUpDelay(m_summaryDelay, std::chrono::milliseconds(0), this, [this] {
         updateEmptyText();
         countSelection();
         m_status->setFilterTooLong(m_filter->isTooLong());
@@ -94,7 +92,6 @@ void LettersPane::build()
 {
     m_filter->prepend(m_range, 0);
     m_empty->setAlignment(Qt::AlignCenter);
-    m_clear->setObjectName(u"lettersClearFilter"_s);
     m_clear->setAccessibleName(tr("Clear filter"));
     m_clear->hide();
     QPushButton *everywhere = plainButton("lettersSearchEverywhere"_L1, tr("Search everywhere"), this);

@@ -6,6 +6,7 @@
 #include "brokers/descriptor.h"
 #include "session/session.h"
 #include "views/common/dialogparts.h"
+#include "views/common/namedparts.h"
 #include "views/common/style.h"
 #include "views/messages/list/expirynotice.h"
 #include "views/messages/list/lossnotice.h"
@@ -24,13 +25,10 @@ ListNotices::ListNotices(QWidget *parent)
     , m_expiry(new ExpiryNotice(this))
     , m_loss(new LossNotice(this))
     , m_reading(new ReadNotice(this))
-    , m_retry(new QAction(tr("Retry"), this))
-    , m_rebind(new QAction(tr("Rebind…"), this))
-    , m_refresh(new QAction(tr("Refresh"), this))
+    , m_retry(namedAction("lettersRetry", tr("Retry"), this))
+    , m_rebind(namedAction("lettersRebind", tr("Rebind…"), this))
+    , m_refresh(namedAction("lettersRefresh", tr("Refresh"), this))
 {
-    m_refresh->setObjectName(u"lettersRefresh"_s);
-    m_rebind->setObjectName(u"lettersRebind"_s);
-    m_retry->setObjectName(u"lettersRetry"_s);
     m_retry->setToolTip(tr("Try again"));
     auto *column = innerColumn(this, style::smallGap);
     column->addWidget(m_banner);

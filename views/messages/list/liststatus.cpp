@@ -63,8 +63,8 @@ ListStatus::ListStatus(QWidget *parent)
     : QWidget(parent)
     , m_tally(new SelectionTally(this))
     , m_summary(elidedLabel("lettersSummary"_L1, this))
-    , m_news(new QToolButton(this))
-    , m_progress(new QProgressBar(this))
+    , m_news(toolButton("lettersNews", {}, this))
+    , m_progress(progressBar("lettersProgress", tr("Loading messages"), this))
     , m_stop(toolButton(u"lettersStop"_s, tr("Stop"), this))
     , m_resume(toolButton(u"lettersGoOn"_s, tr("Resume loading"), this))
 {
@@ -89,14 +89,10 @@ ListStatus::ListStatus(QWidget *parent)
 void ListStatus::build()
 {
     style::setMuted(m_summary);
-    m_news->setObjectName(u"lettersNews"_s);
     m_news->setAutoRaise(true);
     m_news->setCursor(Qt::PointingHandCursor);
     m_news->setToolTip(tr("Refresh the list"));
     m_summary->setAccessibleDescription(tr("Message list summary"));
-    m_progress->setObjectName(u"lettersProgress"_s);
-    m_progress->setAccessibleName(tr("Loading messages"));
-    m_progress->setTextVisible(false);
     m_progress->setMaximumWidth(120);
     m_progress->setMaximumHeight(fontMetrics().height());
     m_stop->setIcon(lineIcon(u"stop"_s));

@@ -6,6 +6,7 @@
 #include "brokers/deliverystore.h"
 #include "journal/entries/journalrescues.h"
 #include "session/session.h"
+#include "views/common/namedparts.h"
 
 #include <QAction>
 
@@ -17,12 +18,11 @@ namespace dlo {
 
 LossNotice::LossNotice(QWidget *parent)
     : Banner(parent)
-    , m_acknowledge(new QAction(tr("Dismiss"), this))
+    , m_acknowledge(namedAction("lettersDismissLoss", tr("Dismiss"), this))
 {
     setObjectName(u"lettersLoss"_s);
     setClosable(false);
     dismiss();
-    m_acknowledge->setObjectName(u"lettersDismissLoss"_s);
     connect(m_acknowledge, &QAction::triggered, this, [this] {
         if (m_log)
             m_log->dismiss();

@@ -7,6 +7,7 @@
 #include "base/core/job.h"
 #include "payload/masking/displaymask.h"
 #include "views/common/dialogparts.h"
+#include "views/common/namedparts.h"
 #include "views/common/visibledelegate.h"
 
 #include <QDialogButtonBox>
@@ -32,9 +33,7 @@ PayloadColumnDialog::PayloadColumnDialog(const LetterStore &letters, const Messa
     , m_offered(new QStringListModel(this))
     , m_note(wrappedLabel("payloadColumnNote"_L1, this))
 {
-    setObjectName(u"payloadColumnDialog"_s);
-    setAttribute(Qt::WA_DeleteOnClose);
-    setWindowTitle(tr("Add column"));
+    setUpDialog(this, "payloadColumnDialog", tr("Add column"));
     build();
     connect(m_path, &QLineEdit::textChanged, this, &PayloadColumnDialog::reflect);
     connect(m_list, &QListView::clicked, this,

@@ -4,6 +4,7 @@
 #include "views/messages/list/rangedialog.h"
 
 #include "base/core/displaytime.h"
+#include "views/common/namedparts.h"
 #include "views/common/plainlabel.h"
 #include "views/common/timefield.h"
 
@@ -19,9 +20,7 @@ namespace dlo {
 RangeDialog::RangeDialog(const ReadRange &range, QWidget *parent)
     : QDialog(parent)
 {
-    setObjectName(u"rangeDialog"_s);
-    setAttribute(Qt::WA_DeleteOnClose);
-    setWindowTitle(tr("Time range (%1)", "a time zone").arg(DisplayTime::zoneName()));
+    setUpDialog(this, "rangeDialog", tr("Time range (%1)", "a time zone").arg(DisplayTime::zoneName()));
     auto *form = new QFormLayout(this);
     const qint64 now = QDateTime::currentMSecsSinceEpoch();
     m_since = addBound(form, u"rangeSince"_s, tr("Failed &since"), range.since.value_or(now - 3'600'000),

@@ -4,6 +4,7 @@
 #include "views/messages/list/readnotice.h"
 
 #include "session/session.h"
+#include "views/common/namedparts.h"
 #include "views/common/text/sentences.h"
 
 #include <QAction>
@@ -17,24 +18,21 @@ namespace dlo {
 
 ReadNotice::ReadNotice(QWidget *parent)
     : Banner(parent)
-    , m_read(new QAction(tr("Read messa&ges"), this))
-    , m_readAlways(new QAction(tr("Always read on this connection"), this))
-    , m_allowRenewal(new QAction(tr("Allow renewal"), this))
+    , m_read(namedAction("lettersReadAllTheSame", tr("Read messa&ges"), this))
+    , m_readAlways(namedAction("lettersReadAlways", tr("Always read on this connection"), this))
+    , m_allowRenewal(namedAction("lettersAllowRenewal", tr("Allow renewal"), this))
 {
     setObjectName(u"lettersReading"_s);
-    m_read->setObjectName(u"lettersReadAllTheSame"_s);
     connect(m_read, &QAction::triggered, this, [this] {
         if (m_session)
             m_session->loader().readAllTheSame();
     });
-    m_readAlways->setObjectName(u"lettersReadAlways"_s);
     connect(m_readAlways, &QAction::triggered, this, [this] {
         if (const auto saved = m_session ? m_session->rememberReadConsent() : Result<void>(); !saved)
             show(Kind::Error, sentences::ofError(saved.error()), m_read);
         else
             m_read->trigger();
     });
-    m_allowRenewal->setObjectName(u"lettersAllowRenewal"_s);
     connect(m_allowRenewal, &QAction::triggered, this, [this] {
         if (!m_session)
             return;

@@ -22,12 +22,10 @@ SearchHint::SearchHint(QWidget *parent)
     : QWidget(parent)
     , m_problem(wrappedLabel("filterProblem"_L1, this))
     , m_reading(elidedLabel("filterReading"_L1, this))
-    , m_correct(new QPushButton(tr("Use suggestion"), this))
-    , m_phrase(new QPushButton(tr("Search as phrase"), this))
+    , m_correct(plainButton("filterCorrect", tr("Use suggestion"), this))
+    , m_phrase(plainButton("filterPhrase", tr("Search as phrase"), this))
 {
     setObjectName(u"filterHint"_s);
-    m_correct->setObjectName(u"filterCorrect"_s);
-    m_phrase->setObjectName(u"filterPhrase"_s);
     m_phrase->setToolTip(tr("Search for the text exactly as typed (Shift+Enter in the filter field)"));
     auto *row = new QHBoxLayout(this);
     row->setContentsMargins(8, 0, 8, 4);

@@ -7,6 +7,7 @@
 #include "payload/masking/maskstore.h"
 #include "session/profilestore.h"
 #include "triage/workspace/workspace.h"
+#include "views/common/dialogparts.h"
 #include "views/common/icons.h"
 #include "views/messages/message/letterpane.h"
 #include "views/messages/masking/maskrulesdialog.h"
@@ -26,7 +27,7 @@ MaskingController::MaskingController(Workspace &workspace, QSettings &settings, 
     , m_window(window)
     , m_rules(new QAction(lineIcon(u"masked"_s), tr("&Masking rules…"), this))
     , m_reveal(new QAction(lineIcon(u"revealed"_s), tr("Revea&l masked data"), this))
-    , m_indicator(new QToolButton(window))
+    , m_indicator(toolButton("bandMasking", {}, window))
 {
     m_rules->setObjectName("actionMaskingRules"_L1);
     m_rules->setShortcut(QKeySequence(u"Ctrl+Alt+M"_s));
@@ -36,7 +37,6 @@ MaskingController::MaskingController(Workspace &workspace, QSettings &settings, 
     m_reveal->setAutoRepeat(false);
     m_reveal->setCheckable(true);
     WindowActions::describe(m_reveal, tr("Show masked data until you mask it again or switch connections"));
-    m_indicator->setObjectName("bandMasking"_L1);
     m_indicator->setToolButtonStyle(Qt::ToolButtonTextOnly);
     m_indicator->setAutoRaise(true);
 

@@ -8,6 +8,7 @@
 #include "views/common/plainlabel.h"
 #include "views/common/visiblelines.h"
 #include "views/common/dialogparts.h"
+#include "views/common/namedparts.h"
 
 #include <QDialogButtonBox>
 #include <QFontDatabase>
@@ -26,14 +27,14 @@ MaskRulesDialog::MaskRulesDialog(const QString &connectionName, const MaskRules 
     : QDialog(parent)
     , m_enforced(isMasked ? rules : MaskRules())
     , m_sample(std::move(sample))
-    , m_paths(new QPlainTextEdit(rules.paths().join(u'\n'), this))
-    , m_headers(new QPlainTextEdit(rules.headers().join(u'\n'), this))
+    , m_paths(textBox("maskPaths", tr("Payload fields"), this))
+    , m_headers(textBox("maskHeaders", tr("Header names"), this))
     , m_problem(wrappedLabel("maskProblem", this))
-    , m_preview(new QPlainTextEdit(this))
+    , m_preview(readOnlyTextBox("maskPreview", tr("Preview"), this))
 {
-    setObjectName("maskRulesDialog"_L1);
-    setAttribute(Qt::WA_DeleteOnClose);
-    setWindowTitle(tr("Masking rules"));
+    setUpDialog(this, "maskRulesDialog", tr("Masking rules"));
+    m_paths->setPlainText(rules.paths().join(u'\n'));
+    m_headers->setPlainText(rules.headers().join(u'\n'));
     buildLayout(connectionName);
     connect(m_paths, &QPlainTextEdit::textChanged, this, &MaskRulesDialog::validate);
     connect(m_headers, &QPlainTextEdit::textChanged, this, &MaskRulesDialog::validate);
@@ -45,20 +46,11 @@ MaskRulesDialog::MaskRulesDialog(const QString &connectionName, const MaskRules 
 
 void MaskRulesDialog::buildLayout(const QString &connectionName)
 {
-    m_paths->setObjectName("maskPaths"_L1);
-    m_paths->setAccessibleName(tr("Payload fields"));
     m_paths->setPlaceholderText(tr("For example email or /customer/name"));
-    m_headers->setObjectName("maskHeaders"_L1);
-    m_headers->setAccessibleName(tr("Header names"));
     m_headers->setPlaceholderText(tr("For example Authorization"));
-    m_preview->setObjectName("maskPreview"_L1);
-    m_preview->setAccessibleName(tr("Preview"));
     m_preview->setPlaceholderText(m_sample ? QString() : tr("Select a message to preview the rules."));
-    m_preview->setReadOnly(true);
-    for (auto *field : {m_paths, m_headers, m_preview}) {
-        field->setTabChangesFocus(true);
+    for (auto *field : {m_paths, m_headers, m_preview})
         field->setFont(QFontDatabase::systemFont(QFontDatabase::FixedFont));
-    }
     auto *scope = new PlainLabel(
         tr("These rules hide data of “%1” on screen, in tickets and in incident files. Sent messages, exports "
            "and the command line are not masked.")

@@ -12,6 +12,7 @@
 #include "views/editor/payload/payloadeditor.h"
 #include "views/editor/payload/payloadpanel.h"
 #include "payload/chain/decryption.h"
+#include "views/common/namedparts.h"
 
 #include <QAction>
 
@@ -28,13 +29,11 @@ DecryptionController::DecryptionController(CurrentLetter &current, const Payload
     , m_drafts(drafts)
     , m_banner(banner)
     , m_dialogParent(dialogParent)
-    , m_openKeys(new QAction(tr("Decryption &keys…"), &banner))
-    , m_showPlainText(new QAction(tr("Show p&lain text"), &banner))
+    , m_openKeys(namedAction("actionLetterKeys", tr("Decryption &keys…"), &banner))
+    , m_showPlainText(namedAction("actionShowOpened", tr("Show p&lain text"), &banner))
 {
     banner.setClosable(false);
-    m_openKeys->setObjectName("actionLetterKeys"_L1);
     m_openKeys->setEnabled(false);
-    m_showPlainText->setObjectName("actionShowOpened"_L1);
     connect(m_openKeys, &QAction::triggered, this, &DecryptionController::openKeysDialog);
     connect(m_showPlainText, &QAction::triggered, this, &DecryptionController::showPlainText);
     connect(&drafts, &DraftController::originalRestored, this, &DecryptionController::decrypt);

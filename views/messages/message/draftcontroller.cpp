@@ -14,6 +14,7 @@
 #include "views/editor/payload/headersview.h"
 #include "views/editor/payload/payloadpanel.h"
 #include "base/core/errorcode.h"
+#include "views/common/namedparts.h"
 
 #include <QAction>
 
@@ -57,13 +58,10 @@ DraftController::DraftController(CurrentLetter &current, PayloadPanel &payload, 
     , m_notice(notice)
     , m_viewMemory(current, payload)
     , m_schemaLoader(current, *payload.views())
-    , m_discard(new QAction(&banner))
-    , m_rebase(new QAction(tr("Keep draft &on current payload"), &banner))
-    , m_openEarlier(new QAction(tr("&Open draft"), &banner))
+    , m_discard(namedAction("actionDiscardDraft", {}, &banner))
+    , m_rebase(namedAction("actionMoveDraft", tr("Keep draft &on current payload"), &banner))
+    , m_openEarlier(namedAction("actionShowEarlierDraft", tr("&Open draft"), &banner))
 {
-    m_discard->setObjectName("actionDiscardDraft"_L1);
-    m_rebase->setObjectName("actionMoveDraft"_L1);
-    m_openEarlier->setObjectName("actionShowEarlierDraft"_L1);
     connect(m_discard, &QAction::triggered, this, &DraftController::discard);
     connect(m_rebase, &QAction::triggered, this, &DraftController::rebase);
     connect(m_openEarlier, &QAction::triggered, this, &DraftController::openEarlierDraft);

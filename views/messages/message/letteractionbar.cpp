@@ -34,12 +34,11 @@ LetterActionBar::LetterActionBar(const LetterActions *actions, QWidget *parent)
     , m_actions(actions)
     , m_progress(progressBar("letterProgress", tr("Action in progress"), this))
     , m_reason(wrappedLabel("actionReason", this))
-    , m_unlock(new QPushButton(tr("&Unlock…"), this))
+    , m_unlock(plainButton("letterUnlock", tr("&Unlock…"), this))
 {
     style::setMuted(m_reason);
     m_progress->setRange(0, 0);
     m_progress->setMaximumHeight(4);
-    m_unlock->setObjectName("letterUnlock"_L1);
 
     auto *buttons = new QHBoxLayout;
     buttons->setSpacing(6);

@@ -63,7 +63,7 @@ LetterHeading::LetterHeading(QWidget *parent)
     , m_name(elidedLabel("letterName", this))
     , m_error(wrappedLabel("letterError", this))
     , m_whole(readOnlyTextBox("letterErrorWhole"_L1, tr("Full error text"), this))
-    , m_more(new QToolButton(this))
+    , m_more(toolButton("letterErrorMore", {}, this))
     , m_healthyFile(symbolButton("letterHealthyFile"_L1, tr("Compare…"),
                                  tr("Compare with healthy messages from a file to find the faulty field"), this))
     , m_hint(elidedLabel("letterHint", this))
@@ -81,7 +81,6 @@ LetterHeading::LetterHeading(QWidget *parent)
         label->installEventFilter(this);
     }
     m_whole->setMaximumHeight(160);
-    m_more->setObjectName("letterErrorMore"_L1);
     m_more->setCheckable(true);
     m_more->setAutoRaise(true);
     m_healthyFile->hide();

@@ -23,14 +23,13 @@ VerdictBanner::VerdictBanner(QWidget *parent)
     : QWidget(parent)
     , m_line(new QWidget(this))
     , m_summary(wrappedLabel("verdictSummary", m_line))
-    , m_action(new QToolButton(m_line))
+    , m_action(toolButton("verdictAction", {}, m_line))
     , m_details(toolButton("verdictDetails"_L1, tr("Details"), m_line))
     , m_full(new Banner(this))
     , m_verification(wrappedLabel("verdictVerification"_L1, this))
 {
     setObjectName("verdictBanner"_L1);
     setBackgroundRole(QPalette::Window); // A page would pass on its own role.
-    m_action->setObjectName("verdictAction"_L1);
     m_action->setToolButtonStyle(Qt::ToolButtonTextOnly);
     m_details->setAccessibleName(tr("Details of the result"));
     m_details->setCheckable(true);

@@ -9,6 +9,7 @@
 #include "session/brokerkey.h"
 #include "session/session.h"
 #include "views/common/dialogparts.h"
+#include "views/common/namedparts.h"
 #include "views/common/text/restoretexts.h"
 #include "views/common/text/visibletext.h"
 #include "views/messages/message/currentletter.h"
@@ -65,11 +66,9 @@ VerdictController::VerdictController(const CurrentLetter &current, const LetterA
     : m_current(current)
     , m_actions(actions)
     , m_banner(banner)
-    , m_showLetter(new QAction(tr("Sho&w message"), &banner))
-    , m_undo(new QAction(&banner))
+    , m_showLetter(namedAction("actionShowThatLetter", tr("Sho&w message"), &banner))
+    , m_undo(namedAction("actionUndoDelete", {}, &banner))
 {
-    m_showLetter->setObjectName("actionShowThatLetter"_L1);
-    m_undo->setObjectName("actionUndoDelete"_L1);
     setUpDelay(m_later, std::chrono::milliseconds(100), this, &VerdictController::readVerification);
     connect(m_showLetter, &QAction::triggered, this, [this] { Q_EMIT letterRequested(LetterKey(m_subject)); });
     connect(m_undo, &QAction::triggered, this, [this] { Q_EMIT undoRequested(LetterKey(m_subject)); });

@@ -30,7 +30,7 @@ CauseList::CauseList(const QString &prefix, LetterGroupsModel *groups, QWidget *
     : QTableView(parent)
     , m_rows(new CauseListModel(groups, this))
     , m_delegate(new GroupDelegate(*m_rows, this))
-    , m_empty(wrappedLabel({}, this))
+    , m_empty(wrappedLabel(QString(prefix + "Empty"_L1), this))
     , m_menu(new QMenu(this))
 {
     setAccessibleName(tr("Failure causes"));
@@ -50,7 +50,6 @@ CauseList::CauseList(const QString &prefix, LetterGroupsModel *groups, QWidget *
     } else {
         horizontalHeader()->moveSection(CauseListModel::Where, CauseListModel::Count);
     }
-    m_empty->setObjectName(prefix + "Empty"_L1);
     m_empty->setAlignment(Qt::AlignCenter);
     m_empty->setAttribute(Qt::WA_TransparentForMouseEvents);
     (new QVBoxLayout(viewport()))->addWidget(m_empty);
@@ -154,8 +153,7 @@ void CauseList::followLayout()
 
 void CauseList::setEmptyText(const QString &text)
 {
-    m_empty->setText(text);
-    m_empty->setVisible(!text.isEmpty());
+    showLine(m_empty, text);
     setAccessibleDescription(text);
 }
 

@@ -5,6 +5,7 @@
 
 #include "views/common/dialogparts.h"
 #include "views/common/growtofit.h"
+#include "views/common/namedparts.h"
 #include "views/common/style.h"
 #include "views/common/text/causetexts.h"
 #include "views/common/text/visibletext.h"
@@ -50,9 +51,7 @@ CauseNoteDialog::CauseNoteDialog(const QString &cause, const NotesByQueue &notes
           tr("This note is from an earlier release and may be about another queue. Saving ties it to this queue.")))
     , m_removesUntied(checkBox("causeRemovesUntied"_L1, tr("&Remove it from the other queues"), this))
 {
-    setObjectName(u"causeNoteDialog"_s);
-    setAttribute(Qt::WA_DeleteOnClose);
-    setWindowTitle(tr("Decision and note"));
+    setUpDialog(this, "causeNoteDialog", tr("Decision and note"));
     auto *title = elidedLabel("causeNoteTitle"_L1, this, cause);
     title->setAccessibleDescription(tr("Failure cause"));
     style::setFont(title, style::Text::PaneTitle);

@@ -13,6 +13,7 @@
 #include "views/common/dialogparts.h"
 #include "views/common/style.h"
 #include "messages/diagnosis/cause/causekey.h"
+#include "views/common/namedparts.h"
 
 #include <QAction>
 #include <QHBoxLayout>
@@ -44,7 +45,7 @@ CausesPane::CausesPane(QSettings &settings, QWidget *parent)
     , m_table(new CauseList(u"groups"_s, m_groups, this))
     , m_amount(elidedLabel("groupsAmount"_L1, this))
     , m_remark(elidedLabel("groupsRemark"_L1, this))
-    , m_remedy(new QToolButton(this))
+    , m_remedy(toolButton("groupsRemedy", {}, this))
     , m_choice(new GroupByChoice(this))
     , m_actions(menuButton(u"groupsActions"_s, this))
     , m_column(innerColumn(this, style::smallGap))
@@ -79,8 +80,7 @@ CausesPane::CausesPane(QSettings &settings, QWidget *parent)
 
 QAction *CausesPane::add(const char *name, const QString &text, const QString &tip)
 {
-    auto *action = new QAction(text, this);
-    action->setObjectName(QString::fromLatin1(name));
+    auto *action = namedAction(name, text, this);
     action->setToolTip(tip);
     return action;
 }
@@ -123,7 +123,6 @@ void CausesPane::build()
     m_remark->setAlignment(Qt::AlignTrailing | Qt::AlignVCenter);
     m_remark->setAccessibleDescription(tr("What the table leaves out"));
     m_remark->hide();
-    m_remedy->setObjectName(u"groupsRemedy"_s);
     m_remedy->setToolButtonStyle(Qt::ToolButtonTextOnly);
     m_remedy->hide();
     m_actions->setText(tr("Actions"));
@@ -145,11 +144,7 @@ void CausesPane::build()
 
 QToolButton *CausesPane::menuButton(const QString &name, QWidget *parent)
 {
-    auto *button = new QToolButton(parent);
-    button->setObjectName(name);
-    button->setAccessibleName(tr("Failure cause actions"));
-    button->setToolTip(button->accessibleName());
-    button->setAutoRaise(true);
+    auto *button = symbolButton(name, {}, tr("Failure cause actions"), parent);
     button->setFocusPolicy(Qt::StrongFocus);
     return button;
 }
@@ -158,9 +153,7 @@ QWidget *CausesPane::createChoice(QWidget *parent)
 {
     auto *box = new QWidget(parent);
     m_dropDown = new CauseChoice(rows(), box);
-    auto *row = new QHBoxLayout(box);
-    row->setContentsMargins({});
-    row->setSpacing(0);
+    auto *row = innerRow(box, 0);
     row->addWidget(m_dropDown, 1);
     QToolButton *button = menuButton(u"lettersCauseActions"_s, box);
     button->setText(u"···"_s);

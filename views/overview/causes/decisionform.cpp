@@ -10,6 +10,7 @@
 #include "views/common/dialogparts.h"
 #include "views/common/text/decisiontexts.h"
 #include "messages/diagnosis/cause/causekey.h"
+#include "views/common/namedparts.h"
 
 #include <QComboBox>
 #include <QHBoxLayout>
@@ -24,20 +25,16 @@ namespace dlo {
 DecisionForm::DecisionForm(QWidget *parent)
     : QWidget(parent)
     , m_choice(new QComboBox(this))
-    , m_awaited(new QLineEdit(this))
+    , m_awaited(namedWidget<QLineEdit>("causeAwaited", tr("What to wait for"), this))
     , m_until(new TimeField(this))
-    , m_fixName(new QLineEdit(this))
+    , m_fixName(namedWidget<QLineEdit>("causeFixName", tr("Name of the fix"), this))
     , m_hint(wrappedLabel("causeDecisionHint"_L1, this))
 {
     setFocusProxy(m_choice);
     m_choice->setObjectName("causeDecision"_L1);
     m_choice->setAccessibleName(tr("Decision"));
     m_choice->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
-    m_awaited->setObjectName("causeAwaited"_L1);
-    m_awaited->setAccessibleName(tr("What to wait for"));
     m_awaited->setPlaceholderText(tr("release 4.2"));
-    m_fixName->setObjectName("causeFixName"_L1);
-    m_fixName->setAccessibleName(tr("Name of the fix"));
     m_fixName->setToolTip(m_fixName->accessibleName());
     m_until->setObjectName("causeUntil"_L1);
     m_until->setAccessibleName(tr("Date and time to wait for"));

@@ -3,7 +3,9 @@
 
 #include "views/overview/causes/groupbychoice.h"
 
+#include "views/common/dialogparts.h"
 #include "views/common/fieldlimit.h"
+#include "views/common/namedparts.h"
 
 #include <QComboBox>
 #include <QLineEdit>
@@ -27,7 +29,7 @@ constexpr int routingKeyIndex = fieldIndex + 1;
 GroupByChoice::GroupByChoice(QWidget *parent)
     : QWidget(parent)
     , m_kind(new QComboBox(this))
-    , m_field(new QLineEdit(this))
+    , m_field(namedWidget<QLineEdit>("groupByField", tr("Payload field to group by"), this))
 {
     setObjectName(u"groupBy"_s);
     m_kind->setObjectName(u"groupByKind"_s);
@@ -36,14 +38,11 @@ GroupByChoice::GroupByChoice(QWidget *parent)
     m_kind->setAccessibleName(tr("Group by"));
     m_kind->setToolTip(
         tr("The field to group messages by. IDs, dates, numbers and e-mail addresses in errors are ignored"));
-    m_field->setObjectName(u"groupByField"_s);
     m_field->setPlaceholderText(tr("/customer/country or header:tenant"));
-    m_field->setAccessibleName(tr("Payload field to group by"));
     m_field->setToolTip(tr("JSON Pointer (/customer/country) or JSONPath ($.items[0].sku). Press Enter to apply"));
     fieldlimit::guard(m_field);
     m_field->hide();
-    auto *row = new QHBoxLayout(this);
-    row->setContentsMargins(0, 0, 0, 0);
+    auto *row = innerRow(this);
     row->addWidget(m_kind);
     row->addWidget(m_field);
     connect(m_kind, &QComboBox::currentIndexChanged, this, &GroupByChoice::choose);
