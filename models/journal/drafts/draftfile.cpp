@@ -159,13 +159,13 @@ Result<std::vector<DraftEntry>> DraftFile::makeRoom(const DraftRecord &kept)
             auto query = m_db.query(
                 u"SELECT %1 FROM drafts WHERE NOT (connection=? AND letter_key=?) ORDER BY saved_at"_s.arg(columns),
                 {kept.connection, kept.letter.toString()});
-            if (auto done = query.result(); !done)
-                return fail(done.error());
             while (!oldest && query.next()) {
                 const auto owner = query.value(10).toString();
                 if (owner == m_lock->id() || !m_lock->isAlive(owner))
                     oldest = entryOf(query.row());
             }
+            if (auto done = query.result(); !done)
+                return fail(done.error());
         }
         if (!oldest)
             return fail(
@@ -233,13 +233,7 @@ Result<std::vector<DraftEntry>> DraftFile::entries()
         return fail(opened.error());
     if (m_logIsToBeEmptied)
         emptyLog();
-    auto query = m_db.query(u"SELECT %1 FROM drafts ORDER BY saved_at DESC"_s.arg(columns));
-    if (auto done = query.result(); !done)
-        return fail(done.error());
-    std::vector<DraftEntry> found;
-    while (query.next())
-        found.push_back(entryOf(query.row()));
-    return found;
+    return m_db.query(u"SELECT %1 FROM drafts ORDER BY saved_at DESC"_s.arg(columns)).list(entryOf);
 }
 
 Result<DraftRecord> DraftFile::read(const QString &connection, const LetterKey &letter)

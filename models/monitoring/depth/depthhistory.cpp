@@ -203,11 +203,9 @@ Result<void> DepthHistory::loadSeries(Broker &broker, qint64 id)
     broker.id = id;
     broker.series.clear();
     auto query = m_file.query(u"SELECT id, queue, consumer_group FROM series WHERE broker = ?"_s, {id});
-    if (auto done = query.result(); !done)
-        return done;
     while (query.next())
         broker.series.insert({query.value(1).toString(), query.value(2).toString()}, query.value(0).toLongLong());
-    return {};
+    return query.result();
 }
 
 Result<qint64> DepthHistory::seriesOf(Broker &broker, const DepthKey &key)

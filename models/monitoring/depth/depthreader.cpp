@@ -35,23 +35,19 @@ Result<std::vector<DepthFileReader::Series>> DepthFileReader::series(const QList
 {
     std::vector<Series> found;
     auto broker = m_file.query(u"SELECT id, gap_limit FROM brokers WHERE name = ?"_s, {m_broker});
-    if (const auto done = broker.result(); !done)
-        return fail(done.error());
     if (!broker.next())
-        return found;
+        return broker.result(std::move(found));
     m_id = broker.value(0).toLongLong();
     m_gapLimit = broker.value(1).toLongLong();
     const QSet<DepthKey> wanted(keys.begin(), keys.end());
     auto query = m_file.query(u"SELECT id, queue, consumer_group FROM series WHERE broker = ?"_s, {m_id});
-    if (const auto done = query.result(); !done)
-        return fail(done.error());
     while (query.next()) {
         DepthKey key(query.value(1).toString(), query.value(2).toString());
         if (wanted.isEmpty() || wanted.contains(key))
             found.push_back({.id = query.value(0).toLongLong(), .key = std::move(key)});
     }
     std::ranges::sort(found, {}, &Series::key);
-    return found;
+    return query.result(std::move(found));
 }
 
 Result<std::vector<DepthFileReader::Series>> DepthFileReader::seriesWithBackfill(const QList<DepthKey> &keys)
@@ -100,8 +96,6 @@ Result<KeptPoints> DepthFileReader::tierPoints(qint64 series, DepthTier tier, Ra
     auto query = m_file.query(u"SELECT begin, points FROM chunks "
                               "WHERE tier = ? AND series = ? AND begin > ? AND begin <= ? ORDER BY begin"_s,
                               {int(tier), series, range.from - spanOf(tier), range.to});
-    if (const auto done = query.result(); !done)
-        return fail(done.error());
     const EpochMs unit = tier == DepthTier::Days ? depthDay : depthHour;
     KeptPoints found;
     QSet<EpochMs> here;
@@ -129,7 +123,7 @@ Result<KeptPoints> DepthFileReader::tierPoints(qint64 series, DepthTier tier, Ra
         }
     }
     covered.unite(here);
-    return found;
+    return query.result(std::move(found));
 }
 
 Result<KeptPoints> DepthFileReader::points(qint64 series, DepthTier finest, Range range)

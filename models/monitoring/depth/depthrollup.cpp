@@ -53,21 +53,18 @@ DepthTier finestOf(const Chunks &chunks, EpochMs hour)
 
 Result<void> DepthRollUp::run(EpochMs now)
 {
-    std::vector<std::pair<qint64, EpochMs>> over;
-    {
-        auto query = m_file.query(
-            u"SELECT DISTINCT broker, at - at % 3600000 AS hour FROM readings WHERE at < ? ORDER BY hour, broker"_s,
-            {stretchOf(now, depthHour)});
-        if (const auto done = query.result(); !done)
-            return fail(done.error());
-        while (query.next())
-            over.emplace_back(query.value(0).toLongLong(), query.value(1).toLongLong());
-    }
-    for (const auto &[broker, hour] : over) {
+    const QString sql
+        = u"SELECT DISTINCT broker, at - at % 3600000 AS hour FROM readings WHERE at < ? ORDER BY hour, broker"_s;
+    const auto over = m_file.query(sql, {stretchOf(now, depthHour)}).list([](const QSqlQuery &row) {
+        return std::pair(row.value(0).toLongLong(), row.value(1).toLongLong());
+    });
+    if (!over)
+        return fail(over.error());
+    for (const auto &[broker, hour] : *over) {
         if (auto rolled = rollHour(broker, hour); !rolled)
             return rolled;
     }
-    if (over.empty())
+    if (over->empty())
         return {};
     if (auto removed = removeOld(now); !removed)
         return removed;
@@ -82,15 +79,13 @@ Result<DepthRuns> DepthRollUp::runsOf(DepthFile &file, qint64 broker)
         return fail(found.error());
     DepthRuns runs(limit.value(0).toLongLong());
     auto states = file.query(u"SELECT id, last_at, known FROM series WHERE broker = ?"_s, {broker});
-    if (const auto done = states.result(); !done)
-        return fail(done.error());
     while (states.next()) {
         const QVariant last = states.value(1);
         runs.set(states.value(0).toLongLong(),
                  {.lastKnown = last.isNull() ? std::nullopt : std::optional(last.toLongLong()),
                   .known = states.value(2).toBool()});
     }
-    return runs;
+    return states.result(std::move(runs));
 }
 
 //! Readings of \a broker in [from, to) that are not rolled up.
@@ -98,14 +93,12 @@ Result<void> DepthRollUp::take(DepthFile &file, qint64 broker, EpochMs from, Epo
 {
     auto readings = file.query(
         u"SELECT at, samples FROM readings WHERE broker = ? AND at >= ? AND at < ? ORDER BY at"_s, {broker, from, to});
-    if (const auto done = readings.result(); !done)
-        return fail(done.error());
     while (readings.next()) {
         const EpochMs at = readings.value(0).toLongLong();
         if (const auto samples = depthpack::unpackReading(readings.value(1).toByteArray(), at))
             runs.take(at, *samples);
     }
-    return {};
+    return readings.result();
 }
 
 Result<void> DepthRollUp::rollHour(qint64 broker, EpochMs hour)

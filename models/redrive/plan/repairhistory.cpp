@@ -119,6 +119,8 @@ Result<HeldCopies> heldCopies(JournalFile &file, const QString &broker, const QS
                 (isRepaired ? held.repaired : held.unchanged).emplace_back(*letter).payload
                     = Slice::of(rows.value(1).toByteArray());
         }
+        if (const auto read = rows.result(); !read)
+            return fail(read.error());
     }
     return held;
 }
