@@ -12,6 +12,7 @@ option(DLO_BUILD_BENCHMARKS "Build the benchmarks (./dev bench)" OFF)
 option(DLO_UNITY_BUILD "Compile the files of a library together" ON)
 set(DLO_UNITY_BATCH 32 CACHE STRING "Files compiled together: more is faster from scratch, fewer after an edit")
 option(DLO_OPTIMISE_HOT_PATHS "In an unoptimised build, optimise the sources that a library lists under OPTIMISE" OFF)
+option(DLO_IGNORE_EXCEPTIONS "With Clang, compile no clean-up code for exceptions where nothing catches them" OFF)
 option(DLO_FUZZ "Build the fuzz targets for libFuzzer; needs clang with its runtime library" OFF)
 set(DLO_SANITIZE "" CACHE STRING "Sanitizers for -fsanitize=, for example address,undefined")
 
@@ -133,12 +134,15 @@ function(dlo_add_precompiled name)
     target_link_libraries(${target} PRIVATE dlo_options Qt6::Network Qt6::Sql Qt6::Widgets QCoro6::Core)
     target_precompile_headers(${target} PRIVATE <QtCore> <QtWidgets> <QTcpServer> <QTcpSocket>
         <QtTest/QSignalSpy> <QtTest/QTest> <QCoroFuture> <QCoroTask> <deque> <expected> <mutex> <ranges> <span> <stop_token>
-        models/base/core/job.h models/brokers/broker.h models/brokers/blocks/letterentry.h ${ARGN})
+        models/base/core/job.h models/base/core/userfile.h models/brokers/broker.h models/brokers/blocks/letterentry.h
+        models/brokers/descriptor.h models/brokers/progress/progressreader.h ${ARGN})
     target_include_directories(${target} PRIVATE models)
     target_compile_options(${target} PRIVATE "SHELL:-Xclang -fno-pch-timestamp") # else ccache keeps nothing
 endfunction()
 dlo_add_precompiled(lower)
 dlo_add_precompiled(upper
+    models/messages/exchange/lettersreader.h models/messages/groups/lettersnapshot.h models/monitoring/alerts/alertrule.h
+    models/messages/diagnosis/validation/violation.h models/redrive/preflight/preflight.h models/redrive/redriverunner.h
     models/monitoring/dlq/dlqindex.h models/redrive/plan/savedplan.h models/redrive/verification/verification.h
     models/session/profilestore.h models/session/session.h models/triage/decisions/causeshare.h
     models/triage/notes/decisionstore.h models/triage/workspace/workspace.h)
@@ -151,6 +155,10 @@ function(dlo_use_precompiled target)
     endif()
     if(TARGET dlo_precompiled_${name})
         target_precompile_headers(${target} REUSE_FROM dlo_precompiled_${name})
+        # Only the schema check throws and catches. The option changes nothing in a precompiled header.
+        if(DLO_IGNORE_EXCEPTIONS AND NOT target STREQUAL "dlo_payload")
+            target_compile_options(${target} PRIVATE -fignore-exceptions "SHELL:-Xclang -fno-validate-pch")
+        endif()
     endif()
 endfunction()
 
@@ -190,7 +198,7 @@ function(dlo_compile_together target)
     endforeach()
 endfunction()
 
-# Compiles the given sources as one unit, with -O2.
+# Compiles the given sources as one unit, with -O1.
 function(dlo_optimise target)
     set_source_files_properties(${ARGN} PROPERTIES HEADER_FILE_ONLY ON)
     list(TRANSFORM ARGN REPLACE "^(.+)$" "#include \"${CMAKE_CURRENT_SOURCE_DIR}/\\1\" // NOLINT(bugprone-suspicious-include)\n")
@@ -198,8 +206,8 @@ function(dlo_optimise target)
     set(unit ${CMAKE_CURRENT_BINARY_DIR}/${target}_optimised.cpp)
     file(CONFIGURE OUTPUT ${unit} CONTENT "${text}")
     target_sources(${target} PRIVATE ${unit})
-    # The precompiled header was made without -O2, which changes only the macros __OPTIMIZE__ and __NO_INLINE__.
-    set_source_files_properties(${unit} PROPERTIES COMPILE_OPTIONS "-O2;$<$<CXX_COMPILER_ID:Clang>:-Xclang;-fno-validate-pch>")
+    # The precompiled header was made without -O1, which changes only the macros __OPTIMIZE__ and __NO_INLINE__.
+    set_source_files_properties(${unit} PROPERTIES COMPILE_OPTIONS "-O1;$<$<CXX_COMPILER_ID:Clang>:-Xclang;-fno-validate-pch>")
 endfunction()
 
 # The sources in and below the current folder, as a library that links only what it may know, so that a wrong include does not
