@@ -47,8 +47,9 @@ private Q_SLOTS:
     void onlyEarlierAlertsMayHaveSignatures()
     {
         const bool hasAlerts = m_version != "4"_L1;
-        if (hasAlerts)
-            peek(m_file, u"INSERT INTO alerts VALUES (1,1,'','','','q','','','','depth',1,0,'old',NULL,NULL,'','')"_s);
+        const QString old
+            = u"INSERT INTO alerts VALUES (1,1,'','','','q','','','','depth',1,0,'old',NULL,NULL,'','')"_s;
+        QVERIFY(!hasAlerts || peek(m_file, old).isEmpty());
         Journal journal(m_file);
         QVERIFY(await(journal.addAlert({.detail = u"new"_s})));
         const auto alerts = await(journal.alerts(9)).value();

@@ -84,7 +84,7 @@ class TestLostLink : public QObject
         SavedPlan plan{.head = {.action = RedriveAction::Republish}, .letters = std::move(letters)};
         plan.head.pace.keepOrder = keepOrder;
         plan.head.pace.concurrency = 8;
-        controller->begin(plan);
+        controller->beginOn(*session(), plan);
         RedriveRunner *run = controller->current()->run();
         [run] { QTRY_COMPARE(run->state(), RedriveRunner::State::Paused); }();
         return run;

@@ -131,7 +131,9 @@ void TestHeaderDifference::anyLists()
             for (size_t i = 0; i < size; ++i)
                 QCOMPARE(rows[i], int(i));
         }
-        const bool same = std::ranges::all_of(changes, &HeaderChange::isSame);
+        const bool same = std::ranges::all_of(changes, [](const HeaderChange &change) {
+            return !change.isAdded() && !change.isRemoved() && !change.changed && !change.moved;
+        });
         QCOMPARE(same, before == after);
     }
 }

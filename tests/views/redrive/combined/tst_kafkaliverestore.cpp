@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 
 #include "restorefixture.h"
+#include "journal/marks/journalmarks.h"
 #include "brokers/kafka/kafkaledger.h"
 #include "support/kafkaserver.h"
 
@@ -39,7 +40,9 @@ private Q_SLOTS:
         // A colleague, who has a journal of their own, reopens one record and redrives it.
         const QTemporaryDir folder;
         Journal journal(folder.filePath(u"journal.sqlite"_s));
-        const auto colleague = makeBroker(session()->profile(), endpoint.credential, journal).value();
+        BrokerEndpoint theirs = session()->profile().endpoint(endpoint.credential);
+        theirs.marks = handledMarks(journal, session()->broker());
+        const auto colleague = makeBroker(theirs).value();
         QVERIFY(await(colleague->probe()));
         const auto isLast = [](const LetterEntry &entry) { return entry.letter().payload.bytes() == order(4); };
         const DeadLetter taken = (*std::ranges::find_if(m_found.front().letters, isLast)).letter();
