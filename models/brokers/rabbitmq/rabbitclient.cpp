@@ -164,13 +164,6 @@ QCoro::Task<Result<std::vector<Queue>>> RabbitClient::queuesNamed(QStringList na
     co_return listed;
 }
 
-QCoro::Task<Result<std::vector<ConsumerGroup>>> RabbitClient::groups()
-{
-    if (m_rabbit->isClosed())
-        co_return fail(closedError());
-    co_return std::vector<ConsumerGroup>();
-}
-
 QCoro::Task<Result<QueueRole>> RabbitClient::role(QString queue)
 {
     return m_rabbit->catalogue()->role(std::move(queue));
@@ -205,14 +198,6 @@ std::shared_ptr<LetterReader> RabbitClient::read(LetterQuery query, [[maybe_unus
 {
     return makeRabbitReader(m_queues, std::move(query),
                             std::bind_front(&RabbitCatalogue::cachedQueue, m_rabbit->catalogue()));
-}
-
-//! A delivery has everything, and another one would count against the delivery limit.
-QCoro::Task<Result<DeadLetter>> RabbitClient::details(DeadLetter letter)
-{
-    if (m_rabbit->isClosed())
-        co_return fail(closedError());
-    co_return letter;
 }
 
 QCoro::Task<Result<PushReceipt>> RabbitClient::push(PushItem item)

@@ -12,7 +12,8 @@ namespace dlo::rabbitmq {
 
 /*! One vhost of a RabbitMQ broker: AMQP 0-9-1 for messages, the management API for everything else. Of a letter:
     Address::queue is the DLQ, sourceQueue the queue that rejected it, rowId a RowId, and
-   transactionId the ID of the redrive that last sent it. */
+   transactionId the ID of the redrive that last sent it.
+    details() reads nothing: a delivery has everything, and another one would count against the delivery limit. */
 class RabbitClient final : public Broker, public Purger
 {
     Q_OBJECT
@@ -29,14 +30,12 @@ public:
     [[nodiscard]] const BrokerInfo &info() const override { return m_rabbit->info.get(); }
     QCoro::Task<Result<std::vector<Queue>>> queues() override;
     QCoro::Task<Result<std::vector<Queue>>> queuesNamed(QStringList names) override;
-    QCoro::Task<Result<std::vector<ConsumerGroup>>> groups() override;
     QCoro::Task<Result<QueueRole>> role(QString queue) override;
     QCoro::Task<Result<bool>> mayDropFailures(QString queue) override;
     [[nodiscard]] std::shared_ptr<ProgressReader> progressReader() override;
     [[nodiscard]] std::shared_ptr<FailureFinder> failureFinder() override;
     [[nodiscard]] Result<QString> canonicalName(const QString &queue) const override;
     [[nodiscard]] std::shared_ptr<LetterReader> read(LetterQuery query, ReadAhead ahead) override;
-    QCoro::Task<Result<DeadLetter>> details(DeadLetter letter) override;
     QCoro::Task<Result<PushReceipt>> push(PushItem item) override;
     QCoro::Task<Result<void>> accepts(Destination to, qsizetype bytes) override;
     [[nodiscard]] std::shared_ptr<ActionPreview> preview() override;
@@ -55,6 +54,8 @@ public:
     [[nodiscard]] DepthArchive *depthArchive() override;
 
 private:
+    [[nodiscard]] bool isClosed() const override { return m_rabbit->isClosed(); }
+
     const BrokerEndpoint m_endpoint;
     //! A coroutine works on copies of these pointers, because the client may be destroyed while it waits.
     const std::shared_ptr<RabbitConnection> m_rabbit;

@@ -240,11 +240,6 @@ std::shared_ptr<LetterReader> FileBroker::read(LetterQuery query, ReadAhead /*ah
                              query = std::move(query)](const LetterCursor &) { return readFilePage(pass, query); });
 }
 
-QCoro::Task<Result<DeadLetter>> FileBroker::details(DeadLetter letter)
-{
-    co_return letter;
-}
-
 QCoro::Task<Result<PushReceipt>> FileBroker::push(PushItem /*item*/)
 {
     co_return fail(missingAbilityError());

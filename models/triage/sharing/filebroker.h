@@ -50,7 +50,6 @@ public:
     QCoro::Task<Result<std::vector<ConsumerGroup>>> groups() override;
     QCoro::Task<Result<QueueRole>> role(QString queue) override;
     [[nodiscard]] std::shared_ptr<LetterReader> read(LetterQuery query, ReadAhead ahead) override;
-    QCoro::Task<Result<DeadLetter>> details(DeadLetter letter) override;
     QCoro::Task<Result<PushReceipt>> push(PushItem item) override;
     [[nodiscard]] std::shared_ptr<Lease> lease() override;
     QCoro::Task<Result<std::vector<DepthReading>>> depth() override;
