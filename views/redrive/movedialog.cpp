@@ -4,7 +4,6 @@
 #include "views/redrive/movedialog.h"
 
 #include "brokers/expiry.h"
-#include "base/core/job.h"
 #include "redrive/moverules.h"
 #include "session/session.h"
 #include "views/common/colours.h"
@@ -181,7 +180,7 @@ void MoveDialog::countExpiring()
     const bool mayExpire = moverules::mayExpire(m_session->info().capabilities);
     const bool listed = m_session->loader().query().queue == m_queue && m_session->letters().total() > 0;
     const bool isWhole = m_session->loader().state() == LetterLoader::State::Complete;
-    const auto number = ++m_counting;
+    m_counting.cancel();
     m_expiry->hide();
     m_acceptLoss->setChecked(false);
     m_acceptLoss->setVisible(mayExpire);
@@ -206,10 +205,7 @@ void MoveDialog::countExpiring()
         }
         return result;
     };
-    onWorker(count).then(this, [this, number, isWhole](const ExpiryCount &result) {
-        if (number == m_counting)
-            tellExpiring(result, isWhole);
-    });
+    m_counting.start(this, count, [this, isWhole](const ExpiryCount &result) { tellExpiring(result, isWhole); });
 }
 
 QCoro::Task<> MoveDialog::countRepeats()

@@ -3,6 +3,7 @@
 
 #pragma once
 
+#include "base/core/job.h"
 #include "brokers/moves.h"
 #include "views/review/send/confirmationdialog.h"
 
@@ -54,7 +55,7 @@ private:
     QPushButton *m_export;
     PlainLabel *m_whyNoExport;
     QCheckBox *m_acceptLoss; //!< hidden where none would be lost
-    quint64 m_counting = 0;
+    LatestJob<ExpiryCount> m_counting;
     PlainLabel *m_why;
     QPushButton *m_confirm;
 };

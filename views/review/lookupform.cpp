@@ -5,7 +5,6 @@
 
 #include "payload/fix/values/valuelookup.h"
 #include "base/core/userfile.h"
-#include "base/core/job.h"
 #include "redrive/plan/lookuptemplate.h"
 #include "views/common/dialogparts.h"
 #include "views/common/filefield.h"
@@ -89,7 +88,7 @@ void LookupForm::setStep(const step::Lookup &lookup)
 
 void LookupForm::invalidate()
 {
-    ++m_reading;
+    m_reading.cancel();
     m_typing.stop();
     const auto fields = ValueLookup::fieldsOf(specification());
     m_template->setEnabled(fields.has_value());
@@ -110,13 +109,11 @@ void LookupForm::invalidate()
 
 void LookupForm::read()
 {
-    onWorker(readLookup, m_file->file(), specification())
-        .then(this, [this, reading = m_reading](const std::expected<FixStep, QString> &step) {
-            if (reading != m_reading)
-                return;
-            m_step = step;
-            Q_EMIT changed();
-        });
+    const auto work = [file = m_file->file(), given = specification()] { return readLookup(file, given); };
+    m_reading.start(this, work, [this](const std::expected<FixStep, QString> &step) {
+        m_step = step;
+        Q_EMIT changed();
+    });
 }
 
 void LookupForm::askForTemplate()

@@ -3,6 +3,7 @@
 
 #pragma once
 
+#include "base/core/job.h"
 #include "payload/fix/change.h"
 #include "redrive/redriveplan.h"
 
@@ -48,7 +49,7 @@ private:
     QPushButton *m_template;
     PlainLabel *m_status;
     QTimer m_typing;
-    quint64 m_reading = 0;
+    LatestJob<std::expected<FixStep, QString>> m_reading;
     QByteArray m_table; //!< of setStep()
     std::expected<FixStep, QString> m_step;
 };

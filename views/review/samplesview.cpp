@@ -4,7 +4,6 @@
 #include "views/review/samplesview.h"
 
 #include "brokers/descriptor.h"
-#include "base/core/job.h"
 #include "payload/masking/displaymask.h"
 #include "payload/masking/maskedmessage.h"
 #include "redrive/plannames.h"
@@ -140,12 +139,8 @@ void SamplesView::setLetters(const PlannedLetters &letters)
     m_list->clear(); // its rows index the previous messages
     m_letters = letters;
     m_list->setHidden(letters.size() == 1);
-    const auto listing = ++m_listing;
-    onWorker(spreadSamples, letters, mostSamples, m_session->letters().decoder())
-        .then(this, [this, listing](const std::vector<qsizetype> &samples) {
-            if (listing == m_listing)
-                fillList(samples);
-        });
+    m_listing.start(this, std::bind_front(spreadSamples, letters, mostSamples, m_session->letters().decoder()),
+                    std::bind_front(&SamplesView::fillList, this));
 }
 
 void SamplesView::fillList(const std::vector<qsizetype> &samples)
@@ -193,7 +188,7 @@ void SamplesView::setKeepsRetryState(bool keeps)
 
 void SamplesView::setStale()
 {
-    ++m_preview; // what is under way is of the change before
+    m_preview.cancel(); // what is under way is of the change before
     if (m_diff->isVisibleTo(this))
         m_words->setText(tr("Preview is out of date. Updating…"));
 }
@@ -216,7 +211,7 @@ void SamplesView::setRecovered(const QHash<LetterKey, DeadLetter> &letters)
 
 void SamplesView::showChosen()
 {
-    const auto preview = ++m_preview;
+    m_preview.cancel();
     const auto letter = chosen();
     if (!letter) {
         m_words->hide();
@@ -240,17 +235,15 @@ void SamplesView::showChosen()
         showPreview(previewOf(*letter, m_change, check, rules, m_keepsRetryState), whyNot);
         return;
     }
-    onWorker([letter = *letter, change = m_change, check, rules, keeps = m_keepsRetryState,
-              whole = isInFile ? m_whole : nullptr] {
+    const auto make = [letter = *letter, change = m_change, check, rules, keeps = m_keepsRetryState,
+                       whole = isInFile ? m_whole : nullptr] {
         if (!whole)
             return previewOf(letter, change, check, rules, keeps);
         const auto read = whole(letter);
         return read ? previewOf(*read, change, check, rules, keeps)
                     : SamplePreview{.trouble = SamplePreview::Trouble::NotRead};
-    }).then(this, [this, preview, whyNot](const SamplePreview &made) {
-        if (preview == m_preview)
-            showPreview(made, whyNot);
-    });
+    };
+    m_preview.start(this, make, [this, whyNot](const SamplePreview &made) { showPreview(made, whyNot); });
 }
 
 void SamplesView::showPreview(const SamplePreview &preview, const QString &whyNot)

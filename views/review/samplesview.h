@@ -3,6 +3,7 @@
 
 #pragma once
 
+#include "base/core/job.h"
 #include "brokers/broker.h"
 #include "redrive/plan/savedplan.h"
 
@@ -77,8 +78,8 @@ private:
     QTreeWidget *m_list;
     PlainLabel *m_words;
     DiffView *m_diff;
-    quint64 m_listing = 0; //!< number of the latest list
-    quint64 m_preview = 0; //!< and preview
+    LatestJob<std::vector<qsizetype>> m_listing;
+    LatestJob<SamplePreview> m_preview;
 };
 
 } // namespace dlo

@@ -5,7 +5,6 @@
 
 #include "payload/fix/headerstep.h"
 #include "payload/fields/headerchanges.h"
-#include "base/core/job.h"
 #include "payload/masking/displaymask.h"
 #include "views/common/dialogparts.h"
 #include "views/common/masknotice.h"
@@ -183,7 +182,7 @@ void StepList::readForm(Row &row)
 
 void StepList::invalidate()
 {
-    ++m_revision;
+    m_parsing.cancel();
     m_change = std::unexpected(QString());
     m_typing.start();
     Q_EMIT edited();
@@ -195,11 +194,7 @@ void StepList::parse()
     specification.steps.clear();
     for (const auto &row : m_rows)
         specification.steps.push_back(row->step);
-    onWorker(Change::of, specification)
-        .then(this, [this, revision = m_revision](const std::expected<Change, ChangeError> &change) {
-            if (revision == m_revision)
-                take(change);
-        });
+    m_parsing.start(this, std::bind_front(&Change::of, specification), std::bind_front(&StepList::take, this));
 }
 
 void StepList::take(const std::expected<Change, ChangeError> &change)

@@ -3,6 +3,7 @@
 
 #pragma once
 
+#include "base/core/job.h"
 #include "payload/fix/change.h"
 
 #include <QTimer>
@@ -72,7 +73,7 @@ private:
     Change m_given;
     std::expected<Change, QString> m_change;
     QTimer m_typing;
-    quint64 m_revision = 0;
+    LatestJob<std::expected<Change, ChangeError>> m_parsing;
 };
 
 } // namespace dlo

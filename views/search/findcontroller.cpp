@@ -122,9 +122,7 @@ void FindController::parse(const Request &request)
 {
     m_parsing.start(
         this,
-        [text = request.text](const std::atomic_bool &) {
-            return std::make_optional(FindQuery::parse(text, QDateTime::currentDateTime(DisplayTime::timeZone())));
-        },
+        [text = request.text] { return FindQuery::parse(text, QDateTime::currentDateTime(DisplayTime::timeZone())); },
         [this, request](const std::expected<FindQuery, SearchError> &query) {
             if (query) {
                 m_request = request;
@@ -224,10 +222,7 @@ void FindController::collectOpenMessages()
 {
     const FindLines::Ranges selection = m_page.table().selectedLines();
     m_collecting.start(
-        this,
-        [lines = m_page.model().lines(), selection](const std::atomic_bool &) {
-            return lines->openMessages(selection);
-        },
+        this, [lines = m_page.model().lines(), selection] { return lines->openMessages(selection); },
         [this, isSelection = !selection.empty()](std::vector<FoundLetters> found) {
             m_openCount = 0;
             for (FoundLetters &part : found) {

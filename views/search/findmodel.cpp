@@ -112,7 +112,7 @@ void FindModel::arrange()
         return;
     m_job.start(
         this,
-        [latest = m_latest, previous = m_lines, expanded = m_expanded, held = m_isOrderHeld](const std::atomic_bool &) {
+        [latest = m_latest, previous = m_lines, expanded = m_expanded, held = m_isOrderHeld] {
             return std::make_shared<const FindLines>(FindLines::arrange(latest, *previous, expanded, held));
         },
         [this](std::shared_ptr<const FindLines> lines) {

@@ -169,8 +169,7 @@ void FindTable::copySelection()
     if (selection.empty())
         selection.emplace_back(0, m_model.rowCount() - 1);
     m_copy.start(
-        this,
-        [lines = m_model.lines(), selection](const std::atomic_bool &) { return FindModel::toText(*lines, selection); },
+        this, [lines = m_model.lines(), selection] { return FindModel::toText(*lines, selection); },
         [](const QString &text) {
             if (!text.isEmpty())
                 QGuiApplication::clipboard()->setText(text);

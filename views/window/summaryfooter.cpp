@@ -132,7 +132,7 @@ void SummaryFooter::findNextExpiry()
             = all && all->isComplete && !all->expiries.empty() ? std::optional(all->expiries.front()) : std::nullopt;
         return;
     }
-    const auto find = [letters = m_session->letters().store().snapshot()](const std::atomic_bool &) {
+    const auto find = [letters = m_session->letters().store().snapshot()] {
         std::optional<EpochMs> first;
         for (const LetterEntry &letter : *letters) {
             if (const auto deadline = letter.deadline(); deadline && (!first || deadline < first))

@@ -8,6 +8,7 @@
 #include <QThreadPool>
 
 #include <atomic>
+#include <concepts>
 #include <coroutine>
 #include <functional>
 #include <memory>
@@ -130,6 +131,13 @@ public:
             if (result)
                 receive(*std::move(result));
         });
+    }
+
+    //! For \a work that runs to its end once it has started.
+    template <std::invocable Work>
+    void start(QObject *context, Work work, std::move_only_function<void(Result)> done)
+    {
+        start(context, [todo = std::move(work)](const std::atomic_bool &) { return todo(); }, std::move(done));
     }
 
 private:

@@ -243,7 +243,7 @@ void DiffView::compare(const Input &input)
         return;
     }
     m_comparing.start(
-        this, [input, masks](const std::atomic_bool &) { return outcomeOf(input, masks); },
+        this, [input, masks] { return outcomeOf(input, masks); },
         [this](const Outcome &outcome) { showOutcome(outcome); });
     updateSummary();
 }

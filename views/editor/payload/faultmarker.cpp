@@ -35,9 +35,7 @@ void FaultMarker::locate()
     m_job.start(
         this,
         [places = m_payload.suggestions().chain.empty() ? m_places : m_places.valuesOnly(), text = m_editor.lastTyped(),
-         original = m_editor.base().shown()](const std::atomic_bool &) {
-            return std::optional(places.in(text, original));
-        },
+         original = m_editor.base().shown()] { return places.in(text, original); },
         [this](const std::vector<TextProblem> &problems) { mark(problems); });
 }
 

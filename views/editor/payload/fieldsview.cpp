@@ -115,11 +115,10 @@ void FieldsView::refresh()
     m_reading.cancel();
     const auto text = m_editor->isLoading() ? m_editor->base().shown() : m_editor->lastTyped();
     const auto filter = m_filter->text().trimmed();
-    const auto read = [text, filter](const std::atomic_bool &) {
-        return std::make_shared<const JsonFields>(JsonFields::of(text.toUtf8(), filter));
-    };
+    const auto read
+        = [text, filter] { return std::make_shared<const JsonFields>(JsonFields::of(text.toUtf8(), filter)); };
     if (text.size() <= PayloadEditor::syncLimit)
-        return took(read(false), text);
+        return took(read(), text);
     m_reading.start(this, read, [this, text](const std::shared_ptr<const JsonFields> &fields) { took(fields, text); });
     updateNote();
 }

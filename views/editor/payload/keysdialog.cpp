@@ -3,7 +3,6 @@
 
 #include "views/editor/payload/keysdialog.h"
 
-#include "base/core/job.h"
 #include "payload/document/envelope.h"
 #include "views/common/banner.h"
 #include "views/common/fieldlimit.h"
@@ -181,7 +180,7 @@ void KeysDialog::setEnvelope(const QByteArray &envelope)
     if (envelope == m_envelope)
         return;
     m_envelope = envelope;
-    ++m_tests;
+    m_testing.cancel();
     m_result->dismiss(); // it was about another letter
     reflect();
 }
@@ -329,10 +328,7 @@ void KeysDialog::test()
     };
     if (m_envelope.size() <= PayloadEditor::syncLimit)
         return sayTest(key->name, tryKey());
-    onWorker(tryKey).then(this, [this, name = key->name, test = ++m_tests](bool opens) {
-        if (test == m_tests)
-            sayTest(name, opens);
-    });
+    m_testing.start(this, tryKey, [this, name = key->name](bool opens) { sayTest(name, opens); });
 }
 
 void KeysDialog::sayTest(const QString &name, bool opens)

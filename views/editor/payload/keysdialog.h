@@ -3,6 +3,7 @@
 
 #pragma once
 
+#include "base/core/job.h"
 #include "session/decryptionkeys.h"
 
 #include <QDialog>
@@ -59,7 +60,7 @@ private:
     QLineEdit *m_value;
     PlainLabel *m_problem;
     QPushButton *m_add;
-    quint64 m_tests = 0;
+    LatestJob<bool> m_testing;
 };
 
 } // namespace dlo

@@ -111,7 +111,7 @@ void SchemaView::reload()
     m_compiling.cancel();
     setMarks({});
     if (m_store && !m_queue.isEmpty() && m_store->has(m_connection, m_queue)) {
-        const auto compile = [file = m_store->fileOf(m_connection, m_queue)](const std::atomic_bool &) {
+        const auto compile = [file = m_store->fileOf(m_connection, m_queue)] {
             const auto text = userfile::read(file, {.limit = JsonSchemaCheck::maxSchema, .mayBeEmpty = true});
             if (!text)
                 return Compiled(std::unexpect, JsonSchemaCheck::Trouble{.detail = text.error().reason()});
@@ -149,7 +149,7 @@ void SchemaView::checkSoon()
     if (m_again)
         return;
     const auto text = m_editor->isComposedCurrent() ? m_editor->lastTyped() : m_editor->typedText();
-    const auto check = [schema = **m_schema, text](const std::atomic_bool &) {
+    const auto check = [schema = **m_schema, text] {
         const auto bytes = text.toUtf8();
         Checked checked{.report = schema.validate(bytes)};
         if (!checked.report)

@@ -3,7 +3,6 @@
 
 #include "views/editor/text/lineplace.h"
 
-#include "base/core/job.h"
 #include "base/json/utf8.h"
 #include "views/editor/text/largetextview.h"
 #include "views/common/dialogparts.h"
@@ -34,7 +33,7 @@ LinePlace::LinePlace(LargeTextView *view)
 void LinePlace::onMoved()
 {
     const auto cursor = m_view->cursor();
-    ++m_generation;
+    m_counting.cancel();
     if (std::abs(cursor - m_known) > nearby) {
         m_timer.start();
         return;
@@ -49,11 +48,9 @@ void LinePlace::onMoved()
 void LinePlace::count()
 {
     const auto cursor = m_view->cursor();
-    onWorker([bytes = m_view->bytes(), cursor] {
-        return QByteArrayView(bytes).first(cursor).count('\n') + 1;
-    }).then(this, [this, cursor, generation = m_generation](qsizetype line) {
-        if (generation != m_generation)
-            return;
+    const auto lineOfCursor
+        = [bytes = m_view->bytes(), cursor] { return QByteArrayView(bytes).first(cursor).count('\n') + 1; };
+    m_counting.start(this, lineOfCursor, [this, cursor](qsizetype line) {
         m_known = cursor;
         m_line = line;
         Q_EMIT changed();

@@ -3,6 +3,8 @@
 
 #pragma once
 
+#include "base/core/job.h"
+
 #include <QObject>
 #include <QTimer>
 
@@ -35,7 +37,7 @@ private:
     QTimer m_timer;
     qsizetype m_known = 0; //!< an offset
     qsizetype m_line = 1; //!< of m_known
-    quint64 m_generation = 0;
+    LatestJob<qsizetype> m_counting;
 };
 
 } // namespace dlo

@@ -3,7 +3,6 @@
 
 #include "views/messages/export/lettercopy.h"
 
-#include "base/core/job.h"
 #include "payload/masking/displaymask.h"
 #include "views/common/text/masktexts.h"
 #include "views/common/text/sentences.h"
@@ -40,7 +39,7 @@ LetterCopy::LetterCopy(QAction *asLetters, QAction *asTable, LettersPane &pane, 
 
 void LetterCopy::sessionChanged()
 {
-    ++m_generation;
+    m_copying.cancel();
 }
 
 void LetterCopy::updateUi()
@@ -67,12 +66,9 @@ void LetterCopy::copy(ExportFormat format)
                        .letters = some ? m_pane.table()->selectedLetters() : m_pane.table()->shownLetters(),
                        .columns = ExportController::columnsOf(m_pane, *m_session)};
     what.head.exportedAt = QDateTime::currentMSecsSinceEpoch();
-    onWorker([what = std::move(what)] {
-        return copyLetters(what, most);
-    }).then(this, [this, generation = ++m_generation](const CopyOutcome &outcome) {
-        if (generation == m_generation)
-            finish(outcome);
-    });
+    m_copying.start(
+        this, [what = std::move(what)] { return copyLetters(what, most); },
+        [this](const CopyOutcome &outcome) { finish(outcome); });
 }
 
 void LetterCopy::finish(const CopyOutcome &copy)

@@ -3,6 +3,7 @@
 
 #pragma once
 
+#include "base/core/job.h"
 #include "messages/exchange/letterexport.h"
 #include "views/common/sessioncontroller.h"
 
@@ -34,7 +35,7 @@ private:
     QAction *m_asLetters;
     QAction *m_asTable;
     LettersPane &m_pane;
-    quint64 m_generation = 0; //!< a later copy takes the place of one that is being made
+    LatestJob<CopyOutcome> m_copying;
 };
 
 } // namespace dlo

@@ -246,7 +246,7 @@ void CausesController::selectOldest()
         return m_letters.showLetter(oldestLetter(shown).key());
     m_letters.table()->clearSelection();
     m_findingOldest.start(
-        this, [shown](const std::atomic_bool &) { return std::optional(oldestLetter(shown)); },
+        this, [shown] { return oldestLetter(shown); },
         [this](const LetterEntry &oldest) {
             if (m_letters.table()->selectedCount() == 0) // The user may have been quicker.
                 m_letters.showLetter(oldest.key());
@@ -264,10 +264,7 @@ void CausesController::showFaultField()
     if (letters.isBusy() || letters.rowCount() == 0)
         return;
     m_findingField.start(
-        this,
-        [first = letters.entry(0), decoder = letters.decoder()](const std::atomic_bool &) {
-            return std::optional(faultFieldOf(first, decoder));
-        },
+        this, [first = letters.entry(0), decoder = letters.decoder()] { return faultFieldOf(first, decoder); },
         [this](const QString &field) {
             if (m_session)
                 m_session->letters().setFaultField(field);

@@ -192,14 +192,14 @@ void SearchLine::startReading(const QString &pasted, const QString &before, cons
 {
     static const QRegularExpression typedField(uR"((?i)([/$][^\s=!]+)\s*(?:!?=|(?:not )?in)?\s*\(?\s*\z)"_s);
     const QString placeholder = addFold({.summary = tr("Reading the list…"), .values = pasted});
-    const auto read = [pasted, field = typedField.match(before).captured(1)](const std::atomic_bool &) {
-        return std::optional(ValueList::parse(pasted, field).transform([&pasted](const ValueList &list) {
+    const auto read = [pasted, field = typedField.match(before).captured(1)] {
+        return ValueList::parse(pasted, field).transform([&pasted](const ValueList &list) {
             const auto values = ValueSet::of(list.values);
             return PastedList{
                 .fold = {.summary = sentences::ofValues(list.values), .values = values->text(), .pasted = pasted},
                 .scope = ListScope::ofHeader(list.header).text(),
                 .isShort = isShortList(*values)};
-        }));
+        });
     };
     m_reading.start(this, read,
                     [this, placeholder, pasted](const ReadList &list) { finishReading(placeholder, pasted, list); });

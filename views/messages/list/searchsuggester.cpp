@@ -118,9 +118,7 @@ void SearchSuggester::learn()
     if (!m_letters || m_learning.isRunning() || mark == m_learned)
         return;
     const auto read = [sample = SearchVocabulary::sample(m_letters->store()), masks = DisplayMask::active(),
-                       decoder = m_letters->decoder()](const std::atomic_bool &) {
-        return SearchVocabulary::of(sample, masks, decoder);
-    };
+                       decoder = m_letters->decoder()] { return SearchVocabulary::of(sample, masks, decoder); };
     m_learning.start(this, read, [this, mark](const SearchVocabulary &vocabulary) {
         m_learned = mark;
         m_vocabulary = vocabulary;

@@ -80,9 +80,7 @@ void UntimedOffer::showTail()
         return;
     m_finding.start(
         this,
-        [letters = m_session->letters().store().snapshot(), count = arrivals()](const std::atomic_bool &) {
-            return std::optional(QueueTail(*letters, count));
-        },
+        [letters = m_session->letters().store().snapshot(), count = arrivals()] { return QueueTail(*letters, count); },
         [this](const QueueTail &tail) {
             if (!m_session || arrivals() == 0) // the range has changed meanwhile
                 return;

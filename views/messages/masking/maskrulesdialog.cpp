@@ -112,15 +112,14 @@ void MaskRulesDialog::preview(const MaskRules &rules)
 {
     m_job.start(
         this,
-        [rules, decoder = DisplayMask::decoderFor(),
-         sample = m_sample.value_or(DeadLetter())](const std::atomic_bool &) {
+        [rules, decoder = DisplayMask::decoderFor(), sample = m_sample.value_or(DeadLetter())] {
             constexpr qsizetype longest = 20'000;
             const MaskedMessage masked = maskMessage(rules, sample, decoder);
             QStringList parts{masked.error.left(longest), masktexts::headers(masked.headers).left(longest),
                               masked.payload.isHidden() ? masktexts::whyHidden(masked.payload)
                                                         : masked.payload.text(longest)};
             parts.removeAll(QString());
-            return std::optional(visibleLines(parts.join("\n\n"_L1)));
+            return visibleLines(parts.join("\n\n"_L1));
         },
         [this](const QString &text) {
             if (text != m_preview->toPlainText())

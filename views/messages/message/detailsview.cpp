@@ -4,7 +4,6 @@
 #include "views/messages/message/detailsview.h"
 
 #include "base/core/displaytime.h"
-#include "base/core/job.h"
 #include "monitoring/dlq/dlqindex.h"
 #include "messages/list/lettercell.h"
 #include "messages/list/traceid.h"
@@ -230,7 +229,7 @@ void DetailsView::showLetter(const DeadLetter &letter)
     } else {
         setOrNotTold(u"size"_s, {});
     }
-    ++m_generation;
+    m_hashing.cancel();
     m_hashWanted = true;
     set(u"sha256"_s, {}, {});
     if (isVisible())
@@ -284,10 +283,7 @@ void DetailsView::updateHash()
     if (m_letter.payload.size() <= hashedAtOnce)
         return showHash(sha256(m_letter.payload));
     set(u"sha256"_s, tr("Calculating…"), {});
-    onWorker(sha256, m_letter.payload).then(this, [this, generation = m_generation](const QByteArray &hash) {
-        if (generation == m_generation)
-            showHash(hash);
-    });
+    m_hashing.start(this, std::bind_front(sha256, m_letter.payload), std::bind_front(&DetailsView::showHash, this));
 }
 
 void DetailsView::showHash(const QByteArray &sha256)

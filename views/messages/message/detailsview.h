@@ -3,6 +3,7 @@
 
 #pragma once
 
+#include "base/core/job.h"
 #include "brokers/values.h"
 
 #include <QScrollArea>
@@ -59,7 +60,7 @@ private:
     std::vector<Row> m_rows;
     DeadLetter m_letter;
     bool m_hashWanted = false;
-    quint64 m_generation = 0; //!< of the letter
+    LatestJob<QByteArray> m_hashing;
 };
 
 } // namespace dlo

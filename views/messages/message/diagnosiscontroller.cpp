@@ -84,9 +84,7 @@ void DiagnosisController::update()
     m_job.start(
         this,
         [letter = m_current.whole(), decoder = MessageDecoder::of(session->client()),
-         masks = DisplayMask::activeFor(m_current.connection())](const std::atomic_bool &) {
-            return std::optional(diagnoseMasked(letter, decoder, masks));
-        },
+         masks = DisplayMask::activeFor(m_current.connection())] { return diagnoseMasked(letter, decoder, masks); },
         [this](const Diagnosis &diagnosis) {
             show(diagnosis);
             m_heading.offerHealthyFile(lacksEvidence(diagnosis));

@@ -4,7 +4,6 @@
 #include "views/messages/message/draftcontroller.h"
 
 #include "base/core/displaytime.h"
-#include "base/core/job.h"
 #include "journal/drafts/draftstore.h"
 #include "session/fileconnection.h"
 #include "session/session.h"
@@ -74,7 +73,7 @@ DraftController::DraftController(CurrentLetter &current, PayloadPanel &payload, 
         scheduleSave();
     });
     connect(&payload, &PayloadPanel::typed, this, [this] {
-        ++m_revision;
+        m_rebasing.cancel();
         if (!m_payload.views()->isRestoring())
             m_editedAt = QDateTime::currentMSecsSinceEpoch();
         scheduleSave();
@@ -463,7 +462,7 @@ void DraftController::updateBanner()
 
 void DraftController::dismissBanner()
 {
-    ++m_revision;
+    m_rebasing.cancel();
     m_restoredAt.reset();
     m_banner.dismiss();
 }
@@ -492,11 +491,8 @@ void DraftController::rebase()
     const auto draft = m_payload.draft();
     if (!m_current.key() || !draft)
         return;
-    onWorker([draft = *draft, payload = m_current.latest()->payload] {
-        return draft.on(payload.bytes());
-    }).then(this, [this, revision = ++m_revision](const std::optional<Draft> &rebased) {
-        if (revision != m_revision)
-            return;
+    const auto onLatest = [draft = *draft, payload = m_current.latest()->payload] { return draft.on(payload.bytes()); };
+    m_rebasing.start(this, onLatest, [this](const std::optional<Draft> &rebased) {
         if (!rebased) {
             m_notice.post(
                 LetterNotice::Topic::Other, Banner::Kind::Error,

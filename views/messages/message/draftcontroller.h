@@ -3,6 +3,7 @@
 
 #pragma once
 
+#include "base/core/job.h"
 #include "views/messages/message/currentletter.h"
 #include "views/messages/message/schemaloader.h"
 #include "views/messages/message/viewmemory.h"
@@ -92,7 +93,7 @@ private:
     std::optional<LetterId> m_earlier; //!< the draft of an earlier failure of the same message
     std::optional<EpochMs> m_restoredAt; //!< when the draft that was read from disk was last edited
     EpochMs m_editedAt = 0;
-    quint64 m_revision = 0; //!< of the editor's content
+    LatestJob<std::optional<Draft>> m_rebasing;
     bool m_loading = false;
     bool m_dirty = false;
     bool m_hadDraft = false; //!< the current message

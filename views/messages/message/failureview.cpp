@@ -157,9 +157,7 @@ void FailureView::showLetter(const DeadLetter &letter, const FailureRules &rules
     m_masks = masks;
     m_job.start(
         this,
-        [letter, rules, masks, decoder = DisplayMask::decoderFor()](const std::atomic_bool &) {
-            return std::optional(textsOf(letter, rules, masks, decoder));
-        },
+        [letter, rules, masks, decoder = DisplayMask::decoderFor()] { return textsOf(letter, rules, masks, decoder); },
         [this](const Texts &texts) {
             showTexts(texts);
             Q_EMIT failureRead(!texts.isEmpty());

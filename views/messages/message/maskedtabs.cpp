@@ -50,8 +50,7 @@ void MaskedTabs::showLetter(const DeadLetter &letter, const MaskRules &rules, co
         return showTexts(textsOf(letter, rules, decoder));
     showTexts({.remark = tr("Masking…"), .error = letter.error.isEmpty() ? QString() : QString(maskmarker::text)});
     m_job.start(
-        this,
-        [letter, rules, decoder](const std::atomic_bool &) { return std::optional(textsOf(letter, rules, decoder)); },
+        this, [letter, rules, decoder] { return textsOf(letter, rules, decoder); },
         [this](const Texts &texts) { showTexts(texts); });
 }
 
@@ -67,10 +66,7 @@ void MaskedTabs::markFaults()
     if (!view)
         return;
     m_marking.start(
-        this,
-        [faults = m_faults, text = view->toPlainText()](const std::atomic_bool &) {
-            return std::optional(faults.in(text, text));
-        },
+        this, [faults = m_faults, text = view->toPlainText()] { return faults.in(text, text); },
         [view](const std::vector<TextProblem> &problems) {
             QList<QTextEdit::ExtraSelection> marks;
             for (const TextProblem &problem : problems) {

@@ -4,7 +4,6 @@
 #include "views/messages/message/schemaloader.h"
 
 #include "payload/fields/decodedmessage.h"
-#include "base/core/job.h"
 #include "payload/decode/registrycodec.h"
 #include "redrive/republishrules.h"
 #include "session/session.h"
@@ -38,7 +37,7 @@ SchemaLoader::SchemaLoader(const CurrentLetter &current, PayloadViews &views)
 
 void SchemaLoader::clear()
 {
-    ++m_lookup;
+    m_lookup.cancel();
     m_views.setQueueDecoding({}, false);
 }
 
@@ -52,11 +51,8 @@ void SchemaLoader::load(bool decode)
     m_views.setBase64Style(schemas.spelling.payload);
     if (letter->protection == Protection::Envelope || !DecodedMessage::isConfigured(letter->payload.view(), schemas))
         return;
-    onWorker(queueDecodingOf, letter->payload, schemas)
-        .then(this, [this, lookup = m_lookup, decode](const PayloadViews::QueueDecoding &decoding) {
-            if (lookup == m_lookup)
-                m_views.setQueueDecoding(decoding, decode);
-        });
+    m_lookup.start(this, std::bind_front(queueDecodingOf, letter->payload, schemas),
+                   [this, decode](const auto &decoding) { m_views.setQueueDecoding(decoding, decode); });
 }
 
 } // namespace dlo

@@ -3,6 +3,7 @@
 
 #pragma once
 
+#include "base/core/job.h"
 #include "payload/fields/decodedmessage.h"
 #include "views/editor/payload/payloadviews.h"
 
@@ -29,7 +30,7 @@ public:
 private:
     const CurrentLetter &m_current;
     PayloadViews &m_views;
-    quint64 m_lookup = 0;
+    LatestJob<PayloadViews::QueueDecoding> m_lookup;
 };
 
 } // namespace dlo

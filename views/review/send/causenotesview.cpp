@@ -4,7 +4,6 @@
 #include "views/review/send/causenotesview.h"
 
 #include "messages/diagnosis/cause.h"
-#include "base/core/job.h"
 #include "payload/masking/displaymask.h"
 #include "triage/notes/decisionstore.h"
 #include "views/common/dialogparts.h"
@@ -78,18 +77,17 @@ void CauseNotesView::setMessages(const PlannedLetters &messages)
 
 void CauseNotesView::findCauses()
 {
-    const auto search = ++m_search;
+    m_search.cancel();
     const auto notes = m_notes ? m_notes->causeNotes(m_scope) : ConnectionNotes();
-    const auto take = [this, search](std::vector<Cause> causes) {
-        if (search != m_search)
-            return;
+    const auto take = [this](std::vector<Cause> causes) {
         m_causes = std::move(causes);
         showCauses();
     };
     if (notes.isEmpty())
         take({});
     else
-        onWorker(causesWithNotes, m_messages, notes, DisplayMask::decoderFor(m_connection)).then(this, take);
+        m_search.start(this, std::bind_front(causesWithNotes, m_messages, notes, DisplayMask::decoderFor(m_connection)),
+                       take);
 }
 
 void CauseNotesView::showCauses()

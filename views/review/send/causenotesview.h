@@ -3,6 +3,7 @@
 
 #pragma once
 
+#include "base/core/job.h"
 #include "redrive/plannedletters.h"
 #include "triage/notes/causenote.h"
 #include "triage/notes/decisionstore.h"
@@ -45,7 +46,7 @@ private:
     QPointer<DecisionStore> m_notes;
     PlannedLetters m_messages;
     std::vector<Cause> m_causes;
-    quint64 m_search = 0; //!< number of the latest
+    LatestJob<std::vector<Cause>> m_search;
 };
 
 } // namespace dlo
