@@ -43,6 +43,15 @@ template <typename Widget>
     return action;
 }
 
+[[nodiscard]] inline QAction *iconAction(QAnyStringView name, const QIcon &icon, const QString &text,
+                                         const QKeySequence &keys, QObject *parent)
+{
+    QAction *action = namedAction(name, text, parent);
+    action->setIcon(icon);
+    action->setShortcut(keys);
+    return action;
+}
+
 //! Shows the text of \a action without its icon, and is named after it: "<name>Button".
 [[nodiscard]] inline QToolButton *textButtonFor(QAction *action, QWidget *parent)
 {

@@ -4,6 +4,7 @@
 #include "views/common/windowactions.h"
 
 #include "views/common/icons.h"
+#include "views/common/namedparts.h"
 
 namespace dlo {
 
@@ -116,9 +117,7 @@ WindowActions::WindowActions(QObject *parent)
 QAction *WindowActions::add(const char *name, const char *icon, const QString &text, const QKeySequence &sequence,
                             const QString &tip)
 {
-    auto *action = new QAction(lineIcon(QString::fromLatin1(icon)), text, this);
-    action->setObjectName(QString::fromLatin1(name));
-    action->setShortcut(sequence);
+    QAction *action = iconAction(name, lineIcon(QString::fromLatin1(icon)), text, sequence, this);
     describe(action, tip);
     return action;
 }

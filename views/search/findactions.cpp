@@ -4,6 +4,7 @@
 #include "views/search/findactions.h"
 
 #include "views/common/icons.h"
+#include "views/common/namedparts.h"
 #include "views/common/windowactions.h"
 
 using namespace Qt::StringLiterals;
@@ -14,9 +15,8 @@ FindActions::FindActions(QObject *parent)
 {
     const auto add = [parent](const char *name, const QString &icon, const QString &text, const QString &keys,
                               const QString &tip) {
-        auto *action = new QAction(lineIcon(icon), text, parent);
-        action->setObjectName(name);
-        action->setShortcut(QKeySequence(keys, QKeySequence::PortableText));
+        QAction *action
+            = iconAction(name, lineIcon(icon), text, QKeySequence(keys, QKeySequence::PortableText), parent);
         action->setAutoRepeat(false);
         action->setStatusTip(tip);
         return action;

@@ -40,14 +40,11 @@ ActivityPane::ActivityPane(QWidget *parent)
     , m_table(namedWidget<QTableView>("activityTable", tr("Requests and responses"), this))
     , m_detail(readOnlyTextBox(u"activityDetail"_s, tr("Request and response details"), this))
     , m_empty(wrappedLabel("activityEmpty"_L1, this))
-    , m_clear(new QAction(lineIcon(u"clear"_s), tr("Clear"), this))
-    , m_copy(new QAction(lineIcon(u"copy"_s), tr("Copy"), this))
+    , m_clear(iconAction("activityClear", lineIcon(u"clear"_s), tr("Clear"), {}, this))
+    , m_copy(iconAction("activityCopy", lineIcon(u"copy"_s), tr("Copy"), QKeySequence::Copy, this))
 {
     setObjectName(u"activityPane"_s);
-    m_clear->setObjectName(u"activityClear"_s);
     m_clear->setToolTip(tr("Clear the activity log"));
-    m_copy->setObjectName(u"activityCopy"_s);
-    m_copy->setShortcut(QKeySequence::Copy);
     m_copy->setShortcutContext(Qt::WidgetShortcut);
     m_copy->setToolTip(tr("Copy the selected request and response as text"));
     build();

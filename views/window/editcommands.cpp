@@ -4,6 +4,7 @@
 #include "views/window/editcommands.h"
 
 #include "views/common/icons.h"
+#include "views/common/namedparts.h"
 #include "views/common/windowactions.h"
 
 #include <QAbstractItemView>
@@ -122,9 +123,7 @@ EditCommands::EditCommands(QWidget *window)
 void EditCommands::add(const char *name, const char *icon, const QString &text, StandardKey key, const QString &tip,
                        const QString &whyNot)
 {
-    auto *action = new QAction(lineIcon(QString::fromLatin1(icon)), text, this);
-    action->setObjectName(QLatin1StringView(name));
-    action->setShortcut(key);
+    QAction *action = iconAction(name, lineIcon(QString::fromLatin1(icon)), text, key, this);
     action->setShortcutContext(Qt::WidgetShortcut);
     action->setData(int(key));
     action->setProperty(whyNotProperty, whyNot);

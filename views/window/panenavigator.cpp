@@ -4,6 +4,7 @@
 #include "views/window/panenavigator.h"
 
 #include "views/common/icons.h"
+#include "views/common/namedparts.h"
 #include "views/common/windowactions.h"
 
 #include <QApplication>
@@ -70,9 +71,7 @@ PaneNavigator::PaneNavigator(WindowLayout &layout, QMainWindow &window)
 QAction *PaneNavigator::add(const QString &name, const QIcon &icon, const QString &text, const QString &keys,
                             const QString &tip)
 {
-    auto *action = new QAction(icon, text, this);
-    action->setObjectName(name);
-    action->setShortcut(QKeySequence(keys, QKeySequence::PortableText));
+    QAction *action = iconAction(name, icon, text, QKeySequence(keys, QKeySequence::PortableText), this);
     WindowActions::describe(action, tip);
     m_actions.append(action);
     return action;

@@ -9,6 +9,7 @@
 #include "triage/workspace/workspace.h"
 #include "views/common/dialogparts.h"
 #include "views/common/icons.h"
+#include "views/common/namedparts.h"
 #include "views/messages/message/letterpane.h"
 #include "views/messages/masking/maskrulesdialog.h"
 #include "views/common/windowactions.h"
@@ -25,15 +26,13 @@ MaskingController::MaskingController(Workspace &workspace, QSettings &settings, 
     , m_workspace(workspace)
     , m_settings(settings)
     , m_window(window)
-    , m_rules(new QAction(lineIcon(u"masked"_s), tr("&Masking rules…"), this))
-    , m_reveal(new QAction(lineIcon(u"revealed"_s), tr("Revea&l masked data"), this))
+    , m_rules(iconAction("actionMaskingRules", lineIcon(u"masked"_s), tr("&Masking rules…"),
+                         QKeySequence(u"Ctrl+Alt+M"_s), this))
+    , m_reveal(iconAction("actionReveal", lineIcon(u"revealed"_s), tr("Revea&l masked data"),
+                          QKeySequence(u"Ctrl+Alt+R"_s), this))
     , m_indicator(toolButton("bandMasking", {}, window))
 {
-    m_rules->setObjectName("actionMaskingRules"_L1);
-    m_rules->setShortcut(QKeySequence(u"Ctrl+Alt+M"_s));
     WindowActions::describe(m_rules, tr("Choose the payload fields and headers to hide on this connection"));
-    m_reveal->setObjectName("actionReveal"_L1);
-    m_reveal->setShortcut(QKeySequence(u"Ctrl+Alt+R"_s));
     m_reveal->setAutoRepeat(false);
     m_reveal->setCheckable(true);
     WindowActions::describe(m_reveal, tr("Show masked data until you mask it again or switch connections"));

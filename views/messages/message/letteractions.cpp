@@ -7,6 +7,7 @@
 #include "base/core/job.h"
 #include "redrive/plan/methodchoice.h"
 #include "session/session.h"
+#include "views/common/namedparts.h"
 #include "views/common/windowactions.h"
 #include "views/common/text/masktexts.h"
 #include "views/common/text/runtexts.h"
@@ -95,10 +96,7 @@ LetterActions::~LetterActions() = default;
 QAction *LetterActions::add(const char *name, const char *icon, const QString &text, const QString &tip,
                             const QString &keys)
 {
-    auto *action = new QAction(text, this);
-    action->setObjectName(QLatin1StringView(name));
-    action->setIcon(lineIcon(QLatin1StringView(icon)));
-    action->setShortcut(QKeySequence(keys));
+    QAction *action = iconAction(name, lineIcon(QLatin1StringView(icon)), text, QKeySequence(keys), this);
     action->setAutoRepeat(false); // a held key acts once
     action->setStatusTip(tip);
     return action;

@@ -49,8 +49,9 @@ CausesPane::CausesPane(QSettings &settings, QWidget *parent)
     , m_choice(new GroupByChoice(this))
     , m_actions(menuButton(u"groupsActions"_s, this))
     , m_column(innerColumn(this, style::smallGap))
-    , m_onlyFiltered(add("groupsOf", tr("&Group only filtered messages"),
-                         tr("Group all loaded messages, or only those that match the filter and time range")))
+    , m_onlyFiltered(namedAction("groupsOf", tr("&Group only filtered messages"),
+                                 tr("Group all loaded messages, or only those that match the filter and time range"),
+                                 this))
 {
     setObjectName(u"groupsPane"_s);
     m_groups->setParent(this); // after the table, which it must outlive
@@ -78,13 +79,6 @@ CausesPane::CausesPane(QSettings &settings, QWidget *parent)
     updateUi();
 }
 
-QAction *CausesPane::add(const char *name, const QString &text, const QString &tip)
-{
-    auto *action = namedAction(name, text, this);
-    action->setToolTip(tip);
-    return action;
-}
-
 void CausesPane::setBroker(const Session &session)
 {
     m_choice->offerFor(session.policy());
@@ -100,8 +94,8 @@ void CausesPane::setBroker(const Session &session)
 //! The entries that need a message list.
 void CausesPane::extendMenu()
 {
-    QAction *select
-        = add("groupsSelect", tr("&Select these messages"), tr("Show only these messages and select them all"));
+    QAction *select = namedAction("groupsSelect", tr("&Select these messages"),
+                                  tr("Show only these messages and select them all"), this);
     const QAction *show = m_table->action(CauseRequest::Kind::ShowMessages);
     connect(show, &QAction::enabledChanged, select, &QAction::setEnabled);
     connect(select, &QAction::triggered, this, [this] { choose(m_table->menuRow(), Then::SelectAll); });

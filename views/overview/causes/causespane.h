@@ -102,7 +102,6 @@ private:
         QString label = {};
     };
 
-    QAction *add(const char *name, const QString &text, const QString &tip);
     void extendMenu();
     void build();
     [[nodiscard]] static QToolButton *menuButton(const QString &name, QWidget *parent);

@@ -32,7 +32,7 @@ ManualWindow::ManualWindow(QWidget *parent)
     , m_list(namedWidget<QListWidget>("manualPages", tr("Pages and search results"), this))
     , m_text(namedWidget<QTextBrowser>("manualText", tr("Manual page"), this))
     , m_notice(hiddenBanner("manualNotice", this))
-    , m_back(new QAction(tr("&Back"), this))
+    , m_back(namedAction("manualBack", tr("&Back"), this))
 {
     setObjectName(u"manualWindow"_s);
     setWindowTitle(tr("Manual – Dead Letter Office"));
@@ -44,7 +44,6 @@ ManualWindow::ManualWindow(QWidget *parent)
     m_list->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     m_text->setOpenLinks(false);
     m_notice->dismiss();
-    m_back->setObjectName(u"manualBack"_s);
     m_back->setShortcut(QKeySequence::Back);
     m_back->setEnabled(false);
     addAction(m_back);

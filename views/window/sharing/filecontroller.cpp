@@ -8,6 +8,7 @@
 #include "triage/workspace/workspace.h"
 #include "views/common/dialogparts.h"
 #include "views/common/icons.h"
+#include "views/common/namedparts.h"
 #include "views/common/windowactions.h"
 #include "views/common/text/visibletext.h"
 
@@ -23,10 +24,9 @@ FileController::FileController(Workspace &workspace, QWidget *window)
     : QObject(window)
     , m_workspace(workspace)
     , m_window(window)
-    , m_action(new QAction(lineIcon(u"open"_s), tr("Open incident or e&xport…"), this))
+    , m_action(iconAction("actionOpenFile", lineIcon(u"open"_s), tr("Open incident or e&xport…"),
+                          QKeySequence(u"Ctrl+Alt+Shift+O"_s), this))
 {
-    m_action->setObjectName("actionOpenFile"_L1);
-    m_action->setShortcut(QKeySequence(u"Ctrl+Alt+Shift+O"_s));
     WindowActions::describe(m_action, tr("Search, group and edit the messages of a file, without a broker"));
     connect(m_action, &QAction::triggered, this, &FileController::choose);
     connect(&workspace, &Workspace::sessionClosing, this, [this](const Session *session) {
