@@ -4,6 +4,7 @@
 #include "views/common/dialogparts.h"
 
 #include "views/common/icons.h"
+#include "views/common/namedparts.h"
 #include "views/common/style.h"
 #include "views/common/text/sentences.h"
 #include "views/common/banner.h"
@@ -58,9 +59,7 @@ void setFormRowVisible(QWidget *field, bool visible)
 
 Banner *hiddenBanner(QAnyStringView name, QWidget *parent)
 {
-    auto *banner = new Banner(parent);
-    banner->setObjectName(name);
-    return banner;
+    return namedWidget<Banner>(name, parent);
 }
 
 PlainLabel *connectionLabel(QAnyStringView name, const ConnectionProfile &profile, QWidget *parent)
@@ -87,9 +86,7 @@ QCheckBox *checkBox(QAnyStringView name, const QString &text, QWidget *parent)
 
 QProgressBar *progressBar(QAnyStringView name, const QString &accessibleName, QWidget *parent)
 {
-    auto *bar = new QProgressBar(parent);
-    bar->setObjectName(name);
-    bar->setAccessibleName(accessibleName);
+    auto *bar = namedWidget<QProgressBar>(name, accessibleName, parent);
     bar->setTextVisible(false);
     return bar;
 }
@@ -179,8 +176,7 @@ QFileDialog *openFileDialog(QAnyStringView name, QWidget *parent, const QString 
 
 QToolButton *toolButton(QAnyStringView name, const QString &text, QWidget *parent)
 {
-    auto *button = new QToolButton(parent);
-    button->setObjectName(name);
+    auto *button = namedWidget<QToolButton>(name, parent);
     button->setText(text);
     return button;
 }
@@ -203,9 +199,7 @@ QToolButton *iconButton(QAnyStringView name, const QString &icon, const QString 
 
 QPlainTextEdit *textBox(QAnyStringView name, const QString &accessibleName, QWidget *parent)
 {
-    auto *box = new QPlainTextEdit(parent);
-    box->setObjectName(name);
-    box->setAccessibleName(accessibleName);
+    auto *box = namedWidget<QPlainTextEdit>(name, accessibleName, parent);
     box->setTabChangesFocus(true);
     return box;
 }

@@ -6,6 +6,7 @@
 #include "base/core/displaytime.h"
 #include "payload/masking/displaymask.h"
 #include "views/common/dialogparts.h"
+#include "views/common/namedparts.h"
 #include "views/common/pointerhold.h"
 #include "views/common/style.h"
 #include "views/overview/overviewtable.h"
@@ -32,8 +33,8 @@ OverviewPage::OverviewPage(OverviewSource &source, QSettings &settings, QWidget 
     , m_headline(elidedLabel("overviewHeadline"_L1, this))
     , m_details(elidedLabel("overviewDetails"_L1, this))
     , m_read(plainButton("overviewRead", {}, this))
-    , m_period(new QComboBox(this))
-    , m_tabs(new QTabWidget(this))
+    , m_period(namedWidget<QComboBox>("overviewPeriod", tr("Period"), this))
+    , m_tabs(namedWidget<QTabWidget>("overviewTabs", this))
     , m_chart(new DepthPane(source.changes().workspace().depths(), settings, this))
     , m_causes(new OverviewCauses(u"overviewCauses"_s, source, this))
     , m_model(new OverviewModel(this))
@@ -48,13 +49,10 @@ OverviewPage::OverviewPage(OverviewSource &source, QSettings &settings, QWidget 
     style::setMuted(m_details);
     m_read->setToolTip(tr("Find the causes in the DLQs where reading counts as a delivery"));
     m_read->hide();
-    m_period->setObjectName(u"overviewPeriod"_s);
-    m_period->setAccessibleName(tr("Period"));
     m_period->setSizeAdjustPolicy(QComboBox::AdjustToContents);
     // In the order of ChangeTracker::Period.
     m_period->addItems({tr("Since I last looked"), tr("Last hour"), tr("Last 24 hours"), tr("Last 7 days")});
 
-    m_tabs->setObjectName(u"overviewTabs"_s);
     m_tabs->setDocumentMode(true);
     m_tabs->tabBar()->setAccessibleName(tr("Views of the overview"));
     m_tabs->addTab(buildCausesTab(), tr("Causes"));

@@ -36,10 +36,8 @@ ReadConsentDialog::ReadConsentDialog(QList<QPointer<Session>> sessions, QWidget 
     m_remember->setText(m_sessions.size() == 1 ? tr("&Always read on this connection")
                                                : tr("&Always read on these connections"));
     m_error->hide();
-    auto *buttons = new QDialogButtonBox(QDialogButtonBox::Cancel, this);
+    auto *buttons = dialogButtons(this, QDialogButtonBox::Cancel, &QDialog::accept);
     buttons->addButton(tr("&Read"), QDialogButtonBox::AcceptRole)->setObjectName(u"readConsentConfirm"_s);
-    connect(buttons, &QDialogButtonBox::accepted, this, &QDialog::accept);
-    connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
     auto *column = dialogColumn(this);
     column->addWidget(wrappedLabel(u"readConsentText"_s, this, lines.join(u"\n\n"_s)));
     column->addWidget(m_remember);

@@ -8,6 +8,7 @@
 #include "payload/fields/maskmarker.h"
 #include "payload/document/editabletext.h"
 #include "views/common/masknotice.h"
+#include "views/common/namedparts.h"
 #include "views/common/plainlabel.h"
 #include "views/editor/payload/diffcolumn.h"
 #include "views/editor/payload/payloadtext.h"
@@ -176,9 +177,7 @@ void DiffView::buildColumns()
     }
     m_sides.back()->parentWidget()->hide();
     joinScrollBars();
-    m_text = new DiffColumn(m_pages);
-    m_text->setObjectName("diffText"_L1);
-    m_text->setAccessibleName(tr("Inline diff"));
+    m_text = namedWidget<DiffColumn>("diffText", tr("Inline diff"), m_pages);
     connect(m_text, &QPlainTextEdit::cursorPositionChanged, this, &DiffView::updateSummary);
     m_pages->addWidget(m_columns);
     m_pages->addWidget(m_text);

@@ -35,7 +35,7 @@ FieldsView::FieldsView(PayloadEditor *editor, QWidget *parent)
     , m_editor(editor)
     , m_model(new FieldsModel(this))
     , m_filter(namedWidget<QLineEdit>("fieldsFilter", tr("Filter fields"), this))
-    , m_table(new QTableView(this))
+    , m_table(namedWidget<QTableView>("fieldsTable", tr("Payload fields"), this))
     , m_note(wrappedLabel("fieldsNote", this))
     , m_copyPointer(namedAction("fieldsCopyPointer", tr("Copy &pointer"), this))
     , m_copyValue(namedAction("fieldsCopyValue", tr("&Copy value"), this))
@@ -44,8 +44,6 @@ FieldsView::FieldsView(PayloadEditor *editor, QWidget *parent)
     m_filter->setPlaceholderText(tr("Filter by pointer or value"));
     m_filter->setClearButtonEnabled(true);
     fieldlimit::guard(m_filter);
-    m_table->setObjectName("fieldsTable"_L1);
-    m_table->setAccessibleName(tr("Payload fields"));
     m_table->setModel(m_model);
     m_table->setFont(QFontDatabase::systemFont(QFontDatabase::FixedFont));
     m_table->horizontalHeader()->setStretchLastSection(true);

@@ -86,8 +86,7 @@ void HeaderDelegate::paint(QPainter *painter, const QStyleOptionViewItem &option
 
 QWidget *HeaderDelegate::createCombo(QWidget *parent, const QStringList &choices, bool editable) const
 {
-    auto *combo = new QComboBox(parent);
-    combo->setObjectName("headerCombo"_L1);
+    auto *combo = namedWidget<QComboBox>("headerCombo", parent);
     combo->setEditable(editable);
     combo->setInsertPolicy(QComboBox::NoInsert);
     combo->addItems(choices);

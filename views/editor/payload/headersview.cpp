@@ -37,13 +37,13 @@ HeadersView::HeadersView(QWidget *parent)
     : QWidget(parent)
     , m_model(new HeadersModel(this))
     , m_delegate(new HeaderDelegate(m_model, this))
-    , m_bar(new QWidget(this))
+    , m_bar(namedWidget<QWidget>("headersBar", this))
     , m_revertButton(new QToolButton(this))
     , m_pages(new QStackedWidget(this))
-    , m_table(new QTableView(this))
+    , m_table(namedWidget<QTableView>("headersTable", tr("Headers"), this))
     , m_empty(wrappedLabel("headersEmpty", this))
     , m_value(readOnlyTextBox("headersValue"_L1, tr("Full value"), this))
-    , m_edited(new Badge(this))
+    , m_edited(namedWidget<Badge>("headersEdited", this))
     , m_problem(wrappedLabel("headersProblem", this))
     , m_status(wrappedLabel("headersStatus", this))
 {
@@ -74,7 +74,6 @@ HeadersView::HeadersView(QWidget *parent)
 
 void HeadersView::buildBar()
 {
-    m_bar->setObjectName("headersBar"_L1);
     auto *row = innerRow(m_bar, 2);
     const auto addButton = [&](QAction *action) {
         auto *button = new QToolButton(m_bar);
@@ -111,8 +110,6 @@ void HeadersView::buildBar()
 
 void HeadersView::buildTable()
 {
-    m_table->setObjectName("headersTable"_L1);
-    m_table->setAccessibleName(tr("Headers"));
     m_table->setModel(m_model);
     m_table->setItemDelegate(m_delegate);
     m_table->horizontalHeader()->setStretchLastSection(true);
@@ -136,7 +133,6 @@ void HeadersView::buildLayout()
     m_value->setFont(QFontDatabase::systemFont(QFontDatabase::FixedFont));
     m_value->setTabStopDistance(4 * m_value->fontMetrics().horizontalAdvance(u' '));
     m_value->setMaximumHeight(7 * m_value->fontMetrics().lineSpacing());
-    m_edited->setObjectName("headersEdited"_L1);
     m_pages->addWidget(m_empty);
     m_pages->addWidget(m_table);
 

@@ -57,7 +57,7 @@ KeysDialog::KeysDialog(DecryptionKeys &keys, QWidget *parent)
     : QDialog(parent)
     , m_keys(keys)
     , m_result(hiddenBanner("keysResult", this))
-    , m_list(new QTreeWidget(this))
+    , m_list(namedWidget<QTreeWidget>("keysList", tr("Decryption keys, in the order they are tried"), this))
     , m_about(wrappedLabel("keysSelected", this))
     , m_up(button(tr("Move &up"), u"keysUp"_s, tr("Try the selected key earlier"), this))
     , m_down(button(tr("Move &down"), u"keysDown"_s, tr("Try the selected key later"), this))
@@ -101,8 +101,6 @@ void KeysDialog::buildLayout()
 
 QHBoxLayout *KeysDialog::listRow()
 {
-    m_list->setObjectName("keysList"_L1);
-    m_list->setAccessibleName(tr("Decryption keys, in the order they are tried"));
     m_list->setHeaderLabels({tr("Key"), tr("Storage")});
     m_list->setRootIsDecorated(false);
     m_list->setUniformRowHeights(true);

@@ -4,6 +4,7 @@
 #include "views/editor/payload/payloadbar.h"
 
 #include "views/common/dialogparts.h"
+#include "views/common/namedparts.h"
 #include "views/common/text/decodersentences.h"
 
 #include <QComboBox>
@@ -27,32 +28,26 @@ bool takesSchema(DecoderId id)
 
 PayloadBar::PayloadBar(QWidget *parent)
     : QWidget(parent)
-    , m_view(new QComboBox(this))
-    , m_charset(new QComboBox(this))
-    , m_crumbs(new QWidget(this))
+    , m_view(namedWidget<QComboBox>("payloadView", tr("Payload view"), this))
+    , m_charset(namedWidget<QComboBox>("payloadCharset", tr("Character set"), this))
+    , m_crumbs(namedWidget<QWidget>("payloadLayers", this))
     , m_crumbRow(innerRow(m_crumbs, 0))
     , m_decode(toolButton("payloadDecode"_L1, tr("Decode"), this))
-    , m_menu(new QMenu(this))
+    , m_menu(namedWidget<QMenu>("payloadDecodeMenu", this))
 {
-    m_view->setObjectName("payloadView"_L1);
-    m_view->setAccessibleName(tr("Payload view"));
     m_view->setToolTip(m_view->accessibleName());
     m_view->setFrame(false);
     m_view->addItem(tr("JSON"), int(PayloadView::Json));
     m_view->addItem(tr("Text"), int(PayloadView::Text));
     m_view->addItem(tr("Hex"), int(PayloadView::Hex));
     m_view->addItem(tr("Fields"), int(PayloadView::Fields));
-    m_charset->setObjectName("payloadCharset"_L1);
-    m_charset->setAccessibleName(tr("Character set"));
     for (const auto charset : charset::available())
         m_charset->addItem(charset::name(charset), int(charset));
     m_charset->hide();
-    m_crumbs->setObjectName("payloadLayers"_L1);
     m_decode->setToolTip(tr("View the payload through a decoder without changing it"));
     m_decode->setPopupMode(QToolButton::InstantPopup);
     m_decode->setAutoRaise(true);
     m_decode->setFocusPolicy(Qt::TabFocus);
-    m_menu->setObjectName("payloadDecodeMenu"_L1);
     m_decode->setMenu(m_menu);
     fillMenu();
 

@@ -6,6 +6,7 @@
 #include "base/core/userfile.h"
 #include "session/schemastore.h"
 #include "views/common/colours.h"
+#include "views/common/namedparts.h"
 #include "views/common/plainlabel.h"
 #include "views/common/text/sentences.h"
 #include "views/editor/payload/payloadeditor.h"
@@ -31,14 +32,12 @@ SchemaView::SchemaView(PayloadEditor *editor, QWidget *parent)
     , m_editor(editor)
     , m_state(wrappedLabel("schemaState", this))
     , m_showList(toolButton("schemaShowList"_L1, tr("Vi&olations"), this))
-    , m_list(new QListWidget(this))
+    , m_list(namedWidget<QListWidget>("schemaPlaces", tr("Schema violations"), this))
 {
     setObjectName("schemaView"_L1);
     m_showList->setCheckable(true);
     m_showList->setChecked(true);
     m_showList->setToolTip(tr("Show schema violations"));
-    m_list->setObjectName("schemaPlaces"_L1);
-    m_list->setAccessibleName(tr("Schema violations"));
     m_list->setUniformItemSizes(true);
     auto *row = new QHBoxLayout;
     row->setSpacing(8);

@@ -48,7 +48,7 @@ DraftsDialog::DraftsDialog(Workspace &workspace, DraftStore &store, LetterPane &
     , m_store(&store)
     , m_letter(&letter)
     , m_banner(hiddenBanner("draftsBanner"_L1, this))
-    , m_list(new QTreeWidget(this))
+    , m_list(namedWidget<QTreeWidget>("draftsList", tr("Drafts"), this))
     , m_empty(wrappedLabel("draftsEmpty"_L1, this))
     , m_open(plainButton("draftsOpen"_L1, tr("&Open"), this))
     , m_copy(plainButton("draftsCopy"_L1, tr("Copy &payload"), this))
@@ -92,8 +92,6 @@ DraftsDialog::DraftsDialog(Workspace &workspace, DraftStore &store, LetterPane &
 
 void DraftsDialog::buildLayout()
 {
-    m_list->setObjectName("draftsList"_L1);
-    m_list->setAccessibleName(tr("Drafts"));
     m_list->setHeaderLabels({QString(), tr("Connection"), tr("Queue"), tr("Message"), tr("Still in DLQ")});
     m_list->setRootIsDecorated(false);
     m_list->setFrameShape(QFrame::NoFrame);

@@ -67,10 +67,10 @@ ExportDialog::ExportDialog(Offer offer, QSettings &settings, QWidget *parent)
     : QDialog(parent)
     , m_offer(std::move(offer))
     , m_settings(settings)
-    , m_scroll(new QScrollArea(this))
+    , m_scroll(namedWidget<QScrollArea>("exportScroll", this))
     , m_form(new QWidget(this))
-    , m_takeSelected(new QRadioButton(this))
-    , m_takeShown(new QRadioButton(this))
+    , m_takeSelected(namedWidget<QRadioButton>("exportSelected", this))
+    , m_takeShown(namedWidget<QRadioButton>("exportShown", this))
     , m_note(wrappedLabel("exportNote", this))
     , m_asLetters(new QRadioButton(tr("Complete messages (&JSONL)"), this))
     , m_asCsv(new QRadioButton(tr("&Table (CSV)"), this))
@@ -83,10 +83,10 @@ ExportDialog::ExportDialog(Offer offer, QSettings &settings, QWidget *parent)
     , m_ofPayloads(wrappedLabel("exportOfPayloads", this))
     , m_decrypted(checkBox("exportDecrypted", tr("&Include decrypted payloads"), this))
     , m_ofDecrypted(wrappedLabel("exportOfDecrypted", this))
-    , m_file(new QLineEdit(this))
+    , m_file(namedWidget<QLineEdit>("exportFile", this))
     , m_replace(checkBox("exportReplace", tr("&Replace the existing file"), this))
     , m_banner(hiddenBanner("exportBanner", this))
-    , m_progress(new QProgressBar(this))
+    , m_progress(namedWidget<QProgressBar>("exportProgress", tr("Export progress"), this))
     , m_ofProgress(wrappedLabel("exportOfProgress", this))
     , m_whyNot(wrappedLabel("exportWhyNot", this))
     , m_export(new QPushButton(tr("E&xport"), this))
@@ -152,7 +152,6 @@ void ExportDialog::build()
 {
     auto *column = pageColumn(this, elidedLabel("exportConnection", this, sentences::connection(m_offer.connection)));
     // A small screen at 200 % has less height than the form wants.
-    m_scroll->setObjectName(u"exportScroll"_s);
     m_scroll->setWidgetResizable(true);
     m_scroll->setFrameShape(QFrame::NoFrame);
     m_scroll->setFocusPolicy(Qt::NoFocus);
@@ -181,11 +180,9 @@ void ExportDialog::addChoices(QVBoxLayout *column)
 {
     const auto selected = m_offer.selected.size();
     const auto shown = m_offer.shown.size();
-    m_takeSelected->setObjectName(u"exportSelected"_s);
     m_takeSelected->setText(selected == 0 ? tr("&Selected messages (none)")
                                           : tr("&Selected messages (%1)").arg(QLocale().toString(selected)));
     m_takeSelected->setEnabled(selected > 0);
-    m_takeShown->setObjectName(u"exportShown"_s);
     const auto all = m_offer.head.filter.isEmpty() ? tr("&All messages in the list (%1)")
                                                    : tr("&All messages matching the filter (%1)");
     m_takeShown->setText(
@@ -207,7 +204,6 @@ void ExportDialog::addChoices(QVBoxLayout *column)
 
 void ExportDialog::addFile(QVBoxLayout *column)
 {
-    m_file->setObjectName(u"exportFile"_s);
     fieldlimit::guard(m_file);
     m_replace->hide();
     auto *browseButton = toolButton(u"exportBrowse"_s, tr("…"), m_form);
@@ -224,8 +220,6 @@ void ExportDialog::addFile(QVBoxLayout *column)
 
 void ExportDialog::buildProgress()
 {
-    m_progress->setObjectName(u"exportProgress"_s);
-    m_progress->setAccessibleName(tr("Export progress"));
     m_progress->setRange(0, 1000); // per mille, so that no count is too large for an int
     m_progress->hide();
     m_ofProgress->hide();

@@ -23,12 +23,10 @@ MaskReview::MaskReview(const MaskRules &fixed, const MaskRules &chosen, MessageD
     : QWidget(parent)
     , m_decoder(std::move(decoder))
     , m_model(new MaskReviewModel(fixed, chosen, this))
-    , m_table(new QTreeView(this))
+    , m_table(namedWidget<QTreeView>("maskReviewRules", tr("Masking rules"), this))
     , m_field(namedWidget<QLineEdit>("maskReviewField", tr("Another field to hide"), this))
     , m_summary(wrappedLabel("maskReviewSummary", this))
 {
-    m_table->setObjectName("maskReviewRules"_L1);
-    m_table->setAccessibleName(tr("Masking rules"));
     m_table->setModel(m_model);
     m_table->setRootIsDecorated(false);
     m_table->setFixedHeight(8 * style::rowHeight(font()) + style::smallGap / 2); // the header and the built-in rules

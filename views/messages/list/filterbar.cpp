@@ -9,6 +9,7 @@
 #include "messages/search/valuelist.h"
 #include "views/common/dialogparts.h"
 #include "views/common/fieldlimit.h"
+#include "views/common/namedparts.h"
 #include "views/common/style.h"
 #include "views/messages/list/failedchip.h"
 #include "views/messages/list/filterlistrow.h"
@@ -30,7 +31,7 @@ using namespace std::chrono_literals;
 FilterBar::FilterBar(QSettings &settings, QWidget *parent)
     : QWidget(parent)
     , m_failed(new FailedChip(this))
-    , m_line(new SearchLine(this))
+    , m_line(namedWidget<SearchLine>("letterFilter", tr("Message filter"), this))
     , m_memory(new SearchMemory(settings, this))
     , m_menu(new FilterMenu(*m_memory, this))
     , m_suggester(new SearchSuggester(m_line))
@@ -79,7 +80,6 @@ bool FilterBar::hasUnreadList() const
 
 void FilterBar::buildLine()
 {
-    m_line->setObjectName(u"letterFilter"_s);
     m_line->setPlaceholderText(tr("Filter"));
     m_line->setToolTip(
         tr("Filter messages (Ctrl+F or /). Plain text matches errors, IDs, names, headers and payloads.\nqueue:  "
@@ -87,7 +87,6 @@ void FilterBar::buildLine()
            "partition:  error:  header:  payload:  id:  trace:  size:>1MB  retries:>=3  failed:today  failed:2h  "
            "expires:24h\n/customer/id = 17  $.items[*].sku = \"A\"  ~\"regular expression\"  and  or  not  ( )")
         + u'\n' + tr("queue:a,b matches either; -queue:a excludes. Put pasted text in quotes, or press Shift+Enter."));
-    m_line->setAccessibleName(tr("Message filter"));
     m_line->setClearButtonEnabled(true);
     fieldlimit::guard(m_line);
     auto *escape = new QShortcut(Qt::Key_Escape, m_line, this, [this] {

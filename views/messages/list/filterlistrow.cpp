@@ -5,6 +5,7 @@
 
 #include "messages/search/searchnode.h"
 #include "views/common/dialogparts.h"
+#include "views/common/namedparts.h"
 #include "views/common/style.h"
 #include "views/common/text/searchsentences.h"
 #include "views/common/text/visibletext.h"
@@ -38,13 +39,11 @@ const SearchNode *requiredList(const SearchNode &node)
 
 FilterListRow::FilterListRow(QWidget *parent)
     : QWidget(parent)
-    , m_field(new QComboBox(this))
+    , m_field(namedWidget<QComboBox>("filterListField", tr("Field of the listed values"), this))
     , m_counts(elidedLabel("filterListCounts"_L1, this))
     , m_everywhere(plainButton("filterListEverywhere"_L1, tr("Search everywhere"), this))
 {
     setObjectName(u"filterList"_s);
-    m_field->setObjectName(u"filterListField"_s);
-    m_field->setAccessibleName(tr("Field of the listed values"));
     m_field->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
     m_field->setMinimumContentsLength(14);
     m_everywhere->setToolTip(tr("Look for each value in all DLQs, the journal and the trash"));

@@ -36,12 +36,10 @@ void FilterNameDialog::build()
 {
     m_name->setObjectName(u"filterName"_s);
     m_name->setMaxLength(int(SearchMemory::longestName));
-    auto *buttons = new QDialogButtonBox(this);
+    auto *buttons = dialogButtons(this, QDialogButtonBox::NoButton, &FilterNameDialog::choose);
     m_save = buttons->addButton(tr("&Save"), QDialogButtonBox::AcceptRole);
     m_save->setObjectName(u"filterNameSave"_s);
     m_cancel = buttons->addButton(QDialogButtonBox::Cancel);
-    connect(buttons, &QDialogButtonBox::accepted, this, &FilterNameDialog::choose);
-    connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
     auto *column = new QVBoxLayout(this);
     column->addWidget(labelFor(m_name, tr("&Name:")));
     column->addWidget(m_name);

@@ -28,8 +28,8 @@ PayloadColumnDialog::PayloadColumnDialog(const LetterStore &letters, const Messa
                                          QWidget *parent)
     : QDialog(parent)
     , m_hasHeaders(hasHeaders)
-    , m_path(new QLineEdit(this))
-    , m_list(new QListView(this))
+    , m_path(namedWidget<QLineEdit>("payloadColumnPath", this))
+    , m_list(namedWidget<QListView>("payloadColumnPlaces", tr("Paths found in these messages"), this))
     , m_offered(new QStringListModel(this))
     , m_note(wrappedLabel("payloadColumnNote"_L1, this))
 {
@@ -64,25 +64,20 @@ void PayloadColumnDialog::setTexts(const QString &title, const QString &button, 
 
 void PayloadColumnDialog::build()
 {
-    m_path->setObjectName(u"payloadColumnPath"_s);
     m_path->setPlaceholderText(m_hasHeaders ? tr("/customer/id, $.items[0].sku or header:tenant")
                                             : tr("/customer/id or $.items[0].sku"));
     m_path->setMaxLength(int(longestColumnPath));
     m_path->setClearButtonEnabled(true);
     m_path->installEventFilter(this);
-    m_list->setObjectName(u"payloadColumnPlaces"_s);
-    m_list->setAccessibleName(tr("Paths found in these messages"));
     m_list->setModel(m_offered);
     m_list->setItemDelegate(new VisibleDelegate(m_list));
     m_list->setEditTriggers(QAbstractItemView::NoEditTriggers);
     m_list->setUniformItemSizes(true);
-    auto *buttons = new QDialogButtonBox(this);
+    auto *buttons = dialogButtons(this, QDialogButtonBox::NoButton, &PayloadColumnDialog::choose);
     m_add = buttons->addButton(tr("&Add column"), QDialogButtonBox::AcceptRole);
     m_add->setObjectName(u"payloadColumnAdd"_s);
     m_add->setDefault(true);
     buttons->addButton(QDialogButtonBox::Cancel);
-    connect(buttons, &QDialogButtonBox::accepted, this, &PayloadColumnDialog::choose);
-    connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
     auto *column = new QVBoxLayout(this);
     column->addWidget(labelFor(m_path, tr("&Path:")));
     column->addWidget(m_path);

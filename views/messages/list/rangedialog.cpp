@@ -28,11 +28,9 @@ RangeDialog::RangeDialog(const ReadRange &range, QWidget *parent)
     m_until = addBound(form, u"rangeUntil"_s, tr("Failed &before"), range.until.value_or(now), range.until.has_value());
     auto *problem = new PlainLabel(PlainLabel::Fit::Wrap, this);
     form->addRow(problem);
-    auto *buttons = new QDialogButtonBox(QDialogButtonBox::Ok | QDialogButtonBox::Cancel, this);
+    auto *buttons = dialogButtons(this, QDialogButtonBox::Ok | QDialogButtonBox::Cancel, &QDialog::accept);
     buttons->button(QDialogButtonBox::Ok)->setObjectName(u"rangeConfirm"_s);
     form->addRow(buttons);
-    connect(buttons, &QDialogButtonBox::accepted, this, &QDialog::accept);
-    connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
     const auto check = [this, problem, buttons] {
         const bool isEmpty = since() && until() && since() >= until();
         problem->setText(isEmpty ? tr("The end must be after the start.") : QString());

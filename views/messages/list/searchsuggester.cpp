@@ -4,6 +4,7 @@
 #include "views/messages/list/searchsuggester.h"
 
 #include "payload/masking/displaymask.h"
+#include "views/common/namedparts.h"
 #include "views/common/visibledelegate.h"
 
 #include <QAccessible>
@@ -39,7 +40,7 @@ quint64 markOf(const LetterTableModel *letters)
 SearchSuggester::SearchSuggester(QLineEdit *line)
     : QFrame(line)
     , m_line(line)
-    , m_list(new QListView(this))
+    , m_list(namedWidget<QListView>("searchSuggestionList", tr("Filter suggestions"), this))
     , m_shown(new QStringListModel(this))
 {
     setObjectName(u"searchSuggestions"_s);
@@ -67,8 +68,6 @@ void SearchSuggester::build()
     setFrameShape(QFrame::StyledPanel);
     setAutoFillBackground(true);
     setFocusPolicy(Qt::NoFocus);
-    m_list->setObjectName(u"searchSuggestionList"_s);
-    m_list->setAccessibleName(tr("Filter suggestions"));
     m_list->setFocusPolicy(Qt::NoFocus);
     m_list->setFrameShape(QFrame::NoFrame);
     m_list->setModel(m_shown);

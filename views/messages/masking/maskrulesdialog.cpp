@@ -56,11 +56,9 @@ void MaskRulesDialog::buildLayout(const QString &connectionName)
            "and the command line are not masked.")
             .arg(visible(connectionName)),
         PlainLabel::Fit::Wrap, this);
-    auto *buttons = new QDialogButtonBox(QDialogButtonBox::Save | QDialogButtonBox::Cancel, this);
+    auto *buttons = dialogButtons(this, QDialogButtonBox::Save | QDialogButtonBox::Cancel, &QDialog::accept);
     m_save = buttons->button(QDialogButtonBox::Save);
     m_save->setObjectName("maskSave"_L1);
-    connect(buttons, &QDialogButtonBox::accepted, this, &QDialog::accept);
-    connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
 
     auto *grid = new QGridLayout(this);
     grid->addWidget(scope, 0, 0, 1, 2);

@@ -7,6 +7,7 @@
 #include "payload/masking/displaymask.h"
 #include "session/schemastore.h"
 #include "session/session.h"
+#include "views/common/namedparts.h"
 #include "views/common/plainlabel.h"
 #include "views/common/style.h"
 #include "views/messages/message/decryptioncontroller.h"
@@ -55,7 +56,7 @@ LetterPane::LetterPane(QWidget *parent, LetterActions *actions)
     , m_empty(wrappedLabel("letterEmpty", m_pages))
     , m_page(new QWidget(m_pages))
     , m_heading(new LetterHeading(m_page))
-    , m_tabs(new QTabWidget(m_page))
+    , m_tabs(namedWidget<QTabWidget>("letterTabs", m_page))
     , m_payload(new PayloadPanel(m_tabs))
     , m_schema(new SchemaView(m_payload->editor(), m_payload))
     , m_headers(new HeadersView(m_tabs))
@@ -66,7 +67,7 @@ LetterPane::LetterPane(QWidget *parent, LetterActions *actions)
     , m_masked(new MaskedTabs(*m_tabs, *m_payload, *m_headers))
     , m_links(new LinkBar(m_page))
     , m_sentBefore(new SentBefore(m_page))
-    , m_notice(new LetterNotice(m_page))
+    , m_notice(namedWidget<LetterNotice>("letterNotice", m_page))
     , m_keysBanner(hiddenBanner("letterKeysNotice", m_page))
     , m_draftBanner(hiddenBanner("letterDraftNotice", m_page))
     , m_draftWarning(wrappedLabel("letterDraftStatus", m_page))
@@ -103,7 +104,6 @@ LetterPane::~LetterPane()
 
 void LetterPane::buildTabs()
 {
-    m_tabs->setObjectName("letterTabs"_L1);
     m_tabs->setDocumentMode(true);
     m_payload->setRevertAction(m_actions->revert());
     m_payload->addBelow(m_schema);
@@ -122,7 +122,6 @@ void LetterPane::buildLayout()
 {
     m_empty->setAlignment(Qt::AlignCenter);
     m_empty->setMargin(24);
-    m_notice->setObjectName("letterNotice"_L1);
 
     style::setMuted(m_empty);
     style::setPageBackground(this);

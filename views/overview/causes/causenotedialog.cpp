@@ -27,8 +27,7 @@ namespace {
 
 QLineEdit *noteField(QLatin1StringView name, qsizetype longest, QWidget *parent)
 {
-    auto *field = new QLineEdit(parent);
-    field->setObjectName(name);
+    auto *field = namedWidget<QLineEdit>(name, parent);
     field->setMaxLength(int(longest));
     return field;
 }
@@ -40,7 +39,7 @@ CauseNoteDialog::CauseNoteDialog(const QString &cause, const NotesByQueue &notes
     : QDialog(parent)
     , m_stored(notes)
     , m_subjects(std::move(subjects))
-    , m_queue(new QComboBox(this))
+    , m_queue(namedWidget<QComboBox>("causeQueue", this))
     , m_decision(new DecisionForm(this))
     , m_owner(noteField("causeOwner"_L1, CauseNote::longestOwner, this))
     , m_ticket(noteField("causeTicket"_L1, CauseNote::longestTicket, this))
@@ -68,7 +67,7 @@ CauseNoteDialog::CauseNoteDialog(const QString &cause, const NotesByQueue &notes
     form->addRow(tr("T&icket:"), m_ticket);
     form->addRow(QString(), m_ticketHint);
     form->addRow(tr("&Note:"), m_text);
-    auto *buttons = new QDialogButtonBox(this);
+    auto *buttons = dialogButtons(this, QDialogButtonBox::NoButton, &QDialog::accept);
     QPushButton *save = buttons->addButton(tr("&Save"), QDialogButtonBox::AcceptRole);
     save->setDefault(true);
     connect(m_decision, &DecisionForm::changed, save, [this, save] {
@@ -77,8 +76,6 @@ CauseNoteDialog::CauseNoteDialog(const QString &cause, const NotesByQueue &notes
         growToFit(*this);
     });
     buttons->addButton(QDialogButtonBox::Cancel);
-    connect(buttons, &QDialogButtonBox::accepted, this, &QDialog::accept);
-    connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
     auto *column = dialogColumn(this);
     column->addWidget(title);
     column->addLayout(form);
@@ -93,7 +90,6 @@ CauseNoteDialog::CauseNoteDialog(const QString &cause, const NotesByQueue &notes
 //! Starts with all queues if they have one note, and otherwise with the first that has a note of its own.
 void CauseNoteDialog::listQueues()
 {
-    m_queue->setObjectName(u"causeQueue"_s);
     m_queue->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
     std::optional<int> first;
     const auto isLikeFirst = [this](const CauseNote &other) { return !other.isUntied && other == m_stored.first(); };

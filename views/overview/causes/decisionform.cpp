@@ -24,20 +24,16 @@ namespace dlo {
 
 DecisionForm::DecisionForm(QWidget *parent)
     : QWidget(parent)
-    , m_choice(new QComboBox(this))
+    , m_choice(namedWidget<QComboBox>("causeDecision", tr("Decision"), this))
     , m_awaited(namedWidget<QLineEdit>("causeAwaited", tr("What to wait for"), this))
-    , m_until(new TimeField(this))
+    , m_until(namedWidget<TimeField>("causeUntil", tr("Date and time to wait for"), this))
     , m_fixName(namedWidget<QLineEdit>("causeFixName", tr("Name of the fix"), this))
     , m_hint(wrappedLabel("causeDecisionHint"_L1, this))
 {
     setFocusProxy(m_choice);
-    m_choice->setObjectName("causeDecision"_L1);
-    m_choice->setAccessibleName(tr("Decision"));
     m_choice->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
     m_awaited->setPlaceholderText(tr("release 4.2"));
     m_fixName->setToolTip(m_fixName->accessibleName());
-    m_until->setObjectName("causeUntil"_L1);
-    m_until->setAccessibleName(tr("Date and time to wait for"));
     m_until->setCalendarPopup(true);
     m_until->setDisplayFormat(u"yyyy-MM-dd HH:mm"_s);
     m_until->setTimeZone(DisplayTime::timeZone());

@@ -28,14 +28,12 @@ constexpr int routingKeyIndex = fieldIndex + 1;
 
 GroupByChoice::GroupByChoice(QWidget *parent)
     : QWidget(parent)
-    , m_kind(new QComboBox(this))
+    , m_kind(namedWidget<QComboBox>("groupByKind", tr("Group by"), this))
     , m_field(namedWidget<QLineEdit>("groupByField", tr("Payload field to group by"), this))
 {
     setObjectName(u"groupBy"_s);
-    m_kind->setObjectName(u"groupByKind"_s);
     m_kind->addItems({tr("By error"), tr("By queue"), tr("By consumer group"), tr("By partition"),
                       tr("By field or header…"), tr("By routing key")});
-    m_kind->setAccessibleName(tr("Group by"));
     m_kind->setToolTip(
         tr("The field to group messages by. IDs, dates, numbers and e-mail addresses in errors are ignored"));
     m_field->setPlaceholderText(tr("/customer/country or header:tenant"));

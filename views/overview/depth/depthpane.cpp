@@ -11,6 +11,7 @@
 #include "session/session.h"
 #include "views/common/banner.h"
 #include "views/common/dialogparts.h"
+#include "views/common/namedparts.h"
 #include "views/common/style.h"
 #include "views/overview/depth/brushbar.h"
 #include "views/overview/depth/depthchartview.h"
@@ -49,7 +50,7 @@ DepthPane::DepthPane(DepthKeeper &keeper, QSettings &settings, QWidget *parent)
     , m_loader(new DepthLoader(keeper, this))
     , m_forecasts(new ForecastCache(keeper, this))
     , m_tools(new DepthTools(settings, this))
-    , m_view(new DepthChartView(this))
+    , m_view(namedWidget<DepthChartView>("depthChart", tr("DLQ depth over time"), this))
     , m_empty(wrappedLabel("depthEmpty"_L1, this))
     , m_notice(hiddenBanner("depthNotice"_L1, this))
     , m_footer(new QStackedWidget(this))
@@ -93,8 +94,6 @@ DepthPane::DepthPane(DepthKeeper &keeper, QSettings &settings, QWidget *parent)
 //! Messages lie on top of the chart or share one line below it, so the chart never changes its size.
 void DepthPane::buildLayout()
 {
-    m_view->setObjectName(u"depthChart"_s);
-    m_view->setAccessibleName(tr("DLQ depth over time"));
     m_view->setMinimumHeight(100);
     setFocusProxy(m_view);
     m_empty->setAlignment(Qt::AlignCenter);
