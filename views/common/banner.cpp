@@ -39,15 +39,12 @@ Banner::Banner(QWidget *parent)
         button->setToolButtonStyle(Qt::ToolButtonTextOnly);
     connect(m_close, &QToolButton::clicked, this, &Banner::dismiss);
 
-    auto *words = new QVBoxLayout;
-    words->setSpacing(style::smallGap);
+    auto *words = nestedColumn(style::smallGap);
     words->addWidget(m_text);
     words->addWidget(m_next);
     words->addWidget(m_action, 0, Qt::AlignLeft); // below one another: panes are narrow
     words->addWidget(m_other, 0, Qt::AlignLeft);
-    auto *row = new QHBoxLayout(this);
-    row->setContentsMargins(style::largeGap, style::gap, style::gap, style::gap);
-    row->setSpacing(style::gap);
+    auto *row = paddedRow(this, {style::largeGap, style::gap, style::gap, style::gap}, style::gap);
     row->addLayout(words, 1);
     row->addWidget(m_close, 0, Qt::AlignTop);
     setBackgroundRole(QPalette::Window); // A page would pass on its own role.

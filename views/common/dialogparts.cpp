@@ -91,20 +91,49 @@ QProgressBar *progressBar(QAnyStringView name, const QString &accessibleName, QW
     return bar;
 }
 
-QVBoxLayout *innerColumn(QWidget *part, int spacing)
+QVBoxLayout *paddedColumn(QWidget *part, const QMargins &margins, int spacing)
 {
     auto *column = new QVBoxLayout(part);
-    column->setContentsMargins(0, 0, 0, 0);
+    column->setContentsMargins(margins);
     column->setSpacing(spacing);
     return column;
 }
 
+QVBoxLayout *innerColumn(QWidget *part, int spacing)
+{
+    return paddedColumn(part, {}, spacing);
+}
+
+QVBoxLayout *nestedColumn(int spacing)
+{
+    auto *column = new QVBoxLayout;
+    column->setSpacing(spacing);
+    return column;
+}
+
+QHBoxLayout *paddedRow(QWidget *part, const QMargins &margins, int spacing)
+{
+    auto *row = new QHBoxLayout(part);
+    row->setContentsMargins(margins);
+    row->setSpacing(spacing);
+    return row;
+}
+
+QHBoxLayout *innerRow(QWidget *part, int spacing)
+{
+    return paddedRow(part, {}, spacing);
+}
+
+QHBoxLayout *nestedRow(int spacing)
+{
+    auto *row = new QHBoxLayout;
+    row->setSpacing(spacing);
+    return row;
+}
+
 QVBoxLayout *dialogColumn(QDialog *dialog)
 {
-    auto *column = new QVBoxLayout(dialog);
-    column->setContentsMargins(style::dialogMargins);
-    column->setSpacing(style::gap);
-    return column;
+    return paddedColumn(dialog, style::dialogMargins, style::gap);
 }
 
 QWidget *closeButtonRow(QAnyStringView name, QDialog *dialog)
@@ -209,14 +238,6 @@ QPlainTextEdit *readOnlyTextBox(QAnyStringView name, const QString &accessibleNa
     QPlainTextEdit *box = textBox(name, accessibleName, parent);
     box->setReadOnly(true);
     return box;
-}
-
-QHBoxLayout *innerRow(QWidget *part, int spacing)
-{
-    auto *row = new QHBoxLayout(part);
-    row->setContentsMargins(0, 0, 0, 0);
-    row->setSpacing(spacing);
-    return row;
 }
 
 QPushButton *actionButton(QAnyStringView name, const QString &text, QAction *action, QWidget *parent)

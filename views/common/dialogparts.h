@@ -53,6 +53,12 @@ void setFormRowVisible(QWidget *field, bool visible);
 //! The layout of a part of a dialog: without margins. A \a spacing of -1 is the style's.
 [[nodiscard]] QVBoxLayout *innerColumn(QWidget *part, int spacing = -1);
 [[nodiscard]] QHBoxLayout *innerRow(QWidget *part, int spacing = -1);
+//! The layout of \a part, with \a margins.
+[[nodiscard]] QVBoxLayout *paddedColumn(QWidget *part, const QMargins &margins, int spacing);
+[[nodiscard]] QHBoxLayout *paddedRow(QWidget *part, const QMargins &margins, int spacing);
+//! A layout to be added to another one.
+[[nodiscard]] QVBoxLayout *nestedColumn(int spacing);
+[[nodiscard]] QHBoxLayout *nestedRow(int spacing);
 //! The outer layout of \a dialog.
 [[nodiscard]] QVBoxLayout *dialogColumn(QDialog *dialog);
 [[nodiscard]] QWidget *closeButtonRow(QAnyStringView name, QDialog *dialog);

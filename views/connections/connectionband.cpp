@@ -155,9 +155,8 @@ void ConnectionBand::buildLayout()
     m_search->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
     m_search->setMaximumWidth(maxSearchWidth);
     m_stateArea->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
-    auto *row = new QHBoxLayout(this);
-    row->setContentsMargins(bandMargin, style::smallGap, style::pageMargins.right(), style::gap + stripeHeight);
-    row->setSpacing(style::gap);
+    auto *row = paddedRow(this, {bandMargin, style::smallGap, style::pageMargins.right(), style::gap + stripeHeight},
+                          style::gap);
     row->addWidget(m_identity);
     row->addWidget(m_search, 2);
     row->addWidget(m_stateArea, 3);

@@ -101,9 +101,7 @@ ConnectionTreePane::ConnectionTreePane(Workspace &workspace, QWidget *parent)
     buildTree();
     followSelectedPlace();
 
-    auto *column = new QVBoxLayout(this);
-    column->setContentsMargins(style::gap, style::pageMargins.top(), style::gap, style::gap);
-    column->setSpacing(style::smallGap);
+    auto *column = paddedColumn(this, {style::gap, style::pageMargins.top(), style::gap, style::gap}, style::smallGap);
     column->addWidget(m_overview);
     column->addWidget(m_history);
     column->addLayout(m_stack, 1);

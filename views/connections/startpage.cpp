@@ -5,6 +5,7 @@
 
 #include "brokers/descriptor.h"
 #include "session/profilestore.h"
+#include "views/common/dialogparts.h"
 #include "views/common/plainlabel.h"
 #include "views/common/style.h"
 #include "views/common/text/sentences.h"
@@ -72,8 +73,7 @@ void StartPage::build(QAction *newConnection, QAction *practice)
         = new PlainLabel(tr("See which queues and consumer groups are failing, find the cause, then repair and redrive "
                             "their messages. A redrive deletes nothing until its replacement is accepted."),
                          PlainLabel::Fit::Wrap, this);
-    auto *head = new QHBoxLayout;
-    head->setSpacing(style::largeGap);
+    auto *head = nestedRow(style::largeGap);
     head->addWidget(picture, 0, Qt::AlignTop);
     auto *headText = new QVBoxLayout;
     headText->addWidget(title);
@@ -83,8 +83,7 @@ void StartPage::build(QAction *newConnection, QAction *practice)
     QStringList brokers;
     for (const BrokerDescriptor *broker : brokerDescriptors())
         brokers.append(broker->name());
-    auto *column = new QVBoxLayout;
-    column->setSpacing(style::gap);
+    auto *column = nestedColumn(style::gap);
     column->addStretch(2);
     column->addLayout(head);
     column->addSpacing(style::largeGap);

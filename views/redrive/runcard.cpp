@@ -119,9 +119,7 @@ void RunCard::buildLayout()
 {
     setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
     m_bar->setFixedSize(14 * fontMetrics().averageCharWidth(), fontMetrics().ascent());
-    auto *row = new QHBoxLayout(this);
-    row->setContentsMargins(8, 0, 2, 0);
-    row->setSpacing(6);
+    auto *row = paddedRow(this, {8, 0, 2, 0}, 6);
     row->addWidget(m_icon);
     row->addWidget(m_text, 1);
     row->addWidget(m_bar);

@@ -81,8 +81,7 @@ void RunPane::buildLayout()
 {
     m_banner->setClosable(false);
     m_bar->setFixedSize(12 * style::gap, style::gap);
-    auto *row = new QHBoxLayout;
-    row->setSpacing(style::gap);
+    auto *row = nestedRow(style::gap);
     row->addWidget(m_bar);
     row->addWidget(m_state, 1);
     for (QPushButton *button : {m_pause, m_retry, m_rest, m_stop, m_again})

@@ -33,8 +33,7 @@ QSpinBox *spinBox(QWidget *parent, const char *name, int least, int most, int va
 //! "At most [10] a second": words around fields, one line.
 void addLine(QVBoxLayout *to, const QList<QWidget *> &widgets)
 {
-    auto *line = new QHBoxLayout;
-    line->setSpacing(6);
+    auto *line = nestedRow(6);
     for (auto *widget : widgets)
         line->addWidget(widget);
     line->addStretch(1);

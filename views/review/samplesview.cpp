@@ -77,8 +77,7 @@ SamplesView::SamplesView(bool showsPayload, WhyNot whyNot, Session *session, QWi
     m_diff->setObjectName("planSampleDiff"_L1);
     m_diff->setMinimumHeight(120);
     m_diff->hide();
-    auto *preview = new QVBoxLayout;
-    preview->setSpacing(4);
+    auto *preview = nestedColumn(4);
     preview->addWidget(m_words);
     preview->addWidget(m_diff, 1);
     preview->addStretch();

@@ -40,8 +40,7 @@ CoverageNotice::CoverageNotice(const FindActions &actions, QWidget *parent)
     m_details->hide();
     connect(actions.details, &QAction::toggled, m_details, &QWidget::setVisible);
 
-    auto *texts = new QVBoxLayout;
-    texts->setSpacing(0);
+    auto *texts = nestedColumn(0);
     texts->addWidget(m_text);
     texts->addWidget(m_note);
     auto *row = innerRow(m_summary);

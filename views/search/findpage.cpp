@@ -82,8 +82,7 @@ void FindPage::buildLayout()
     setRedriveCount(999, true); // The usual texts then move no other button.
     m_redrive->setMinimumWidth(m_redrive->sizeHint().width());
 
-    auto *top = new QHBoxLayout;
-    top->setSpacing(style::gap);
+    auto *top = nestedRow(style::gap);
     top->addWidget(m_heading, 1);
     for (QWidget *control : std::initializer_list<QWidget *>{m_progress, m_cancel, m_field, m_export, m_redrive})
         top->addWidget(control);

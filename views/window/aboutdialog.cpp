@@ -55,8 +55,7 @@ void openAboutDialog(QWidget *window)
     text->addWidget(words);
     text->addSpacing(8);
     text->addWidget(libraries);
-    auto *row = new QHBoxLayout;
-    row->setSpacing(16);
+    auto *row = nestedRow(16);
     row->addWidget(picture, 0, Qt::AlignTop);
     row->addLayout(text, 1);
     auto *column = new QVBoxLayout(dialog);

@@ -130,9 +130,7 @@ AlertRuleForm::AlertRuleForm(AlertWatch &watch, QWidget *parent)
     for (const auto *field : {m_age, m_clearAge, m_hold, m_quiet})
         connect(field, &DurationField::changed, this, &AlertRuleForm::note);
     setTabOrder({m_clearAge->findChild<QComboBox *>(), m_connection, m_queue, m_group});
-    auto *column = new QVBoxLayout(this);
-    column->setContentsMargins(0, 0, 8, 0);
-    column->setSpacing(12);
+    auto *column = paddedColumn(this, {0, 0, 8, 0}, 12);
     column->addWidget(m_sentence);
     column->addLayout(m_form);
     column->addStretch(1);

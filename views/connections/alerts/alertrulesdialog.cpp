@@ -90,8 +90,7 @@ QWidget *AlertRulesDialog::buildList()
     connect(remove, &QAction::triggered, this, &AlertRulesDialog::removeRule);
     m_list->addAction(remove);
     auto *side = new QWidget(this);
-    auto *ways = new QHBoxLayout;
-    ways->setSpacing(style::gap);
+    auto *ways = nestedRow(style::gap);
     ways->addWidget(m_add);
     ways->addWidget(m_remove);
     auto *column = innerColumn(side, style::gap);
@@ -116,8 +115,7 @@ void AlertRulesDialog::buildLayout()
     m_save = buttons->button(QDialogButtonBox::Save);
     m_save->setObjectName("alertSave"_L1);
     auto *side = buildList();
-    auto *right = new QVBoxLayout;
-    right->setSpacing(style::gap);
+    auto *right = nestedColumn(style::gap);
     style::setMuted(m_empty);
     m_empty->setAlignment(Qt::AlignTop | Qt::AlignLeft);
     right->addWidget(m_empty, 1);

@@ -45,8 +45,7 @@ AlertsPane::AlertsPane(AlertWatch &watch, QWidget *parent)
 {
     setObjectName("alertsPane"_L1);
     buildTable();
-    auto *row = new QHBoxLayout;
-    row->setSpacing(style::gap);
+    auto *row = nestedRow(style::gap);
     for (auto *action : {m_acknowledge, m_letters, m_chart})
         row->addWidget(textButtonFor(action, this));
     row->addStretch(1);
@@ -54,9 +53,7 @@ AlertsPane::AlertsPane(AlertWatch &watch, QWidget *parent)
     m_empty->setAlignment(Qt::AlignCenter);
     style::setMuted(m_empty);
     style::setPageBackground(this);
-    auto *column = new QVBoxLayout(this);
-    column->setContentsMargins(style::paneMargins);
-    column->setSpacing(style::smallGap);
+    auto *column = paddedColumn(this, style::paneMargins, style::smallGap);
     column->addLayout(row);
     column->addWidget(m_banner);
     column->addWidget(m_elsewhere);

@@ -53,9 +53,7 @@ ConsumerGroupsPane::ConsumerGroupsPane(QWidget *parent)
     for (QAction *action : m_actions.all())
         buttons->addWidget(textButtonFor(action, this));
     buttons->addStretch(1);
-    auto *column = new QVBoxLayout(this);
-    column->setContentsMargins(0, 8, 0, 8);
-    column->setSpacing(4);
+    auto *column = paddedColumn(this, {0, 8, 0, 8}, 4);
     column->addLayout(m_stack, 1);
     column->addLayout(status);
     column->addLayout(buttons);

@@ -149,8 +149,7 @@ void DiffView::buildBar()
     connect(m_inline, &QToolButton::clicked, this, [this] { setInline(true); });
     connect(new QShortcut(Qt::Key_F7, this), &QShortcut::activated, this, [this] { go(1); });
     connect(new QShortcut(Qt::SHIFT | Qt::Key_F7, this), &QShortcut::activated, this, [this] { go(-1); });
-    auto *bar = new QHBoxLayout;
-    bar->setSpacing(2);
+    auto *bar = nestedRow(2);
     bar->addWidget(m_summary, 1);
     for (auto *item : {m_previous, m_next, m_sideBySide, m_inline})
         bar->addWidget(item);

@@ -136,14 +136,11 @@ void HeadersView::buildLayout()
     m_pages->addWidget(m_empty);
     m_pages->addWidget(m_table);
 
-    auto *statusRow = new QHBoxLayout;
-    statusRow->setSpacing(8);
+    auto *statusRow = nestedRow(8);
     statusRow->addWidget(m_edited, 0, Qt::AlignTop);
     statusRow->addWidget(m_status, 1);
     statusRow->addWidget(m_revertButton, 0, Qt::AlignTop);
-    auto *column = new QVBoxLayout(this);
-    column->setContentsMargins(0, 3, 0, 0);
-    column->setSpacing(6);
+    auto *column = paddedColumn(this, {0, 3, 0, 0}, 6);
     column->addWidget(m_bar);
     column->addWidget(m_pages, 1);
     column->addWidget(m_value);

@@ -110,13 +110,11 @@ QHBoxLayout *KeysDialog::listRow()
     m_list->header()->setStretchLastSection(false);
     m_list->header()->setSectionResizeMode(0, QHeaderView::Stretch);
     m_list->header()->setSectionResizeMode(1, QHeaderView::ResizeToContents);
-    auto *side = new QVBoxLayout;
-    side->setSpacing(8);
+    auto *side = nestedColumn(8);
     for (auto *one : {m_up, m_down, m_rename, m_remove, m_test})
         side->addWidget(one);
     side->addStretch(1);
-    auto *row = new QHBoxLayout;
-    row->setSpacing(8);
+    auto *row = nestedRow(8);
     row->addWidget(m_list, 1);
     row->addLayout(side);
     return row;
@@ -134,8 +132,7 @@ QWidget *KeysDialog::addingRow()
     form->setFieldGrowthPolicy(QFormLayout::AllNonFixedFieldsGrow);
     form->addRow(tr("Na&me:"), m_name);
     form->addRow(tr("&Key:"), m_value);
-    auto *last = new QHBoxLayout;
-    last->setSpacing(8);
+    auto *last = nestedRow(8);
     last->addWidget(m_problem, 1);
     last->addWidget(m_add, 0, Qt::AlignTop);
     form->addRow(last);

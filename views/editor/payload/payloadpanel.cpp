@@ -81,8 +81,7 @@ PayloadPanel::PayloadPanel(QWidget *parent)
     m_status->setMinimumHeight(m_revert->sizeHint().height()); // the editor keeps its height when a button appears
     m_views->bar()->addBadge(m_badge);
 
-    auto *errorRow = new QHBoxLayout;
-    errorRow->setSpacing(8);
+    auto *errorRow = nestedRow(8);
     errorRow->addWidget(m_error, 1);
     errorRow->addWidget(m_goToError, 0, Qt::AlignTop);
     auto *pointerRow = innerRow(m_pointerArea);
@@ -90,15 +89,12 @@ PayloadPanel::PayloadPanel(QWidget *parent)
     pointerRow->addWidget(m_editorPane->pointerLine());
     m_pointerArea->setMinimumWidth(80);
     // The status gets the width of its text, which is its maximum, and the pointer gets the rest.
-    auto *statusRow = new QHBoxLayout;
-    statusRow->setSpacing(4);
+    auto *statusRow = nestedRow(4);
     statusRow->addWidget(m_pointerArea, 1);
     statusRow->addStretch();
     statusRow->addWidget(m_status, 100);
     statusRow->addWidget(m_revert);
-    auto *column = new QVBoxLayout(this);
-    column->setContentsMargins(0, 3, 0, 0);
-    column->setSpacing(2);
+    auto *column = paddedColumn(this, {0, 3, 0, 0}, 2);
     column->addWidget(m_note);
     column->addWidget(m_views, 1);
     column->addLayout(errorRow);

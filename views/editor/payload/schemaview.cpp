@@ -39,8 +39,7 @@ SchemaView::SchemaView(PayloadEditor *editor, QWidget *parent)
     m_showList->setChecked(true);
     m_showList->setToolTip(tr("Show schema violations"));
     m_list->setUniformItemSizes(true);
-    auto *row = new QHBoxLayout;
-    row->setSpacing(8);
+    auto *row = nestedRow(8);
     row->addWidget(m_state, 1);
     row->addWidget(m_showList, 0, Qt::AlignTop);
     auto *column = innerColumn(this, 4);

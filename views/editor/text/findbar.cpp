@@ -71,8 +71,7 @@ void FindBar::build()
     m_replaceOne->setObjectName("replaceOne"_L1);
     m_replaceAll->setObjectName("replaceAll"_L1);
 
-    auto *findRow = new QHBoxLayout;
-    findRow->setSpacing(4);
+    auto *findRow = nestedRow(4);
     findRow->addWidget(m_find, 1);
     for (auto *button : {m_case, m_word, m_expression})
         findRow->addWidget(button);

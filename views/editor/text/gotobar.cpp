@@ -35,8 +35,7 @@ GoToBar::GoToBar(QWidget *view, QWidget *parent)
     m_where->setObjectName("goToText"_L1);
     m_where->setAccessibleName(m_large ? tr("Go to line or byte") : tr("Go to line or JSON Pointer"));
     m_where->setPlaceholderText(m_large ? tr("Go to: 12 (line) or @4096 (byte)") : tr("Go to: 12, 12:5 or /items/0"));
-    auto *row = new QHBoxLayout;
-    row->setSpacing(4);
+    auto *row = nestedRow(4);
     row->addWidget(m_where, 1);
     row->addWidget(m_close);
     auto *column = innerColumn(this, 4);

@@ -47,9 +47,7 @@ FilterListRow::FilterListRow(QWidget *parent)
     m_field->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
     m_field->setMinimumContentsLength(14);
     m_everywhere->setToolTip(tr("Look for each value in all DLQs, the journal and the trash"));
-    auto *row = new QHBoxLayout(this);
-    row->setContentsMargins(0, 0, 0, style::gap);
-    row->setSpacing(style::gap);
+    auto *row = paddedRow(this, {0, 0, 0, style::gap}, style::gap);
     row->addWidget(m_field);
     row->addWidget(m_counts, 1);
     row->addWidget(m_everywhere);

@@ -331,9 +331,7 @@ void HistoryView::fill()
         return say(tr("No history yet. Actions on this message appear here."));
     const int place = verticalScrollBar() ? verticalScrollBar()->value() : 0;
     auto *content = new QWidget;
-    auto *column = new QVBoxLayout(content);
-    column->setContentsMargins(8, 8, 8, 8);
-    column->setSpacing(2);
+    auto *column = paddedColumn(content, {8, 8, 8, 8}, 2);
     int number = 0;
     for (const Fact &fact : shown)
         addFact(column, number++, fact);

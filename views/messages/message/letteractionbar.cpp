@@ -40,16 +40,14 @@ LetterActionBar::LetterActionBar(const LetterActions *actions, QWidget *parent)
     m_progress->setRange(0, 0);
     m_progress->setMaximumHeight(4);
 
-    auto *buttons = new QHBoxLayout;
-    buttons->setSpacing(6);
+    auto *buttons = nestedRow(6);
     auto *redrive = buttonFor(actions->redrive(), u"buttonRedrive"_s, this);
     buttons->addWidget(redrive);
     buttons->addStretch(1);
     auto *remove = buttonFor(actions->remove(), u"buttonDelete"_s, this);
     buttons->addWidget(remove);
     setTabOrder(remove, m_unlock);
-    auto *reasons = new QHBoxLayout;
-    reasons->setSpacing(8);
+    auto *reasons = nestedRow(8);
     reasons->addWidget(m_reason, 1);
     reasons->addWidget(m_unlock, 0, Qt::AlignTop);
     auto *column = innerColumn(this, 4);

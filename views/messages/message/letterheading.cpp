@@ -89,17 +89,14 @@ LetterHeading::LetterHeading(QWidget *parent)
     m_siblings->setObjectName("letterSiblings"_L1);
     style::setFont(m_siblings, style::Text::Caption);
 
-    auto *title = new QHBoxLayout;
-    title->setSpacing(style::gap);
+    auto *title = nestedRow(style::gap);
     title->addWidget(m_name, 1);
     title->addWidget(m_facts, 1);
-    auto *errorLines = new QVBoxLayout;
-    errorLines->setSpacing(0);
+    auto *errorLines = nestedColumn(0);
     errorLines->addWidget(m_error);
     errorLines->addWidget(m_hint);
     errorLines->addStretch(1);
-    auto *error = new QHBoxLayout;
-    error->setSpacing(style::smallGap);
+    auto *error = nestedRow(style::smallGap);
     error->addLayout(errorLines, 1);
     for (QWidget *trailing : std::initializer_list<QWidget *>{m_siblings, m_more, m_healthyFile})
         error->addWidget(trailing, 0, Qt::AlignTop);

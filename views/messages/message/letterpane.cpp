@@ -138,8 +138,7 @@ void LetterPane::buildLayout()
     page->addWidget(m_draftWarning);
     m_pages->addWidget(m_empty);
     m_pages->addWidget(m_page);
-    m_footer = new QVBoxLayout;
-    m_footer->setSpacing(style::gap);
+    m_footer = nestedColumn(style::gap);
     m_footer->addWidget(m_actionBar);
     auto *column = innerColumn(this, style::smallGap);
     column->setContentsMargins(style::pageMargins - QMargins(0, 0, 0, style::smallGap));

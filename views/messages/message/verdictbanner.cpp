@@ -35,9 +35,7 @@ VerdictBanner::VerdictBanner(QWidget *parent)
     m_details->setCheckable(true);
     auto *close = symbolButton("verdictClose"_L1, u"✕"_s, tr("Dismiss"), m_line);
 
-    auto *row = new QHBoxLayout(m_line);
-    row->setContentsMargins(8, 1, 4, 1);
-    row->setSpacing(2);
+    auto *row = paddedRow(m_line, {8, 1, 4, 1}, 2);
     row->addWidget(m_summary, 1);
     for (auto *button : {m_action, m_details, close}) {
         button->setAutoRaise(true);

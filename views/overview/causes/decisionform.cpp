@@ -39,8 +39,7 @@ DecisionForm::DecisionForm(QWidget *parent)
     m_until->setTimeZone(DisplayTime::timeZone());
     m_until->setDateTime(QDateTime::currentDateTime(DisplayTime::timeZone()).addDays(1));
     style::setMuted(m_hint);
-    auto *row = new QHBoxLayout;
-    row->setSpacing(style::gap);
+    auto *row = nestedRow(style::gap);
     for (QWidget *field : std::initializer_list<QWidget *>{m_choice, m_awaited, m_until, m_fixName})
         row->addWidget(field, 1);
     QVBoxLayout *column = innerColumn(this, style::smallGap);

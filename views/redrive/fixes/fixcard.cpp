@@ -83,8 +83,7 @@ FixCard::FixCard(const FixActions &actions, QWidget *parent)
     auto *top = new QHBoxLayout;
     top->addWidget(m_title, 1);
     top->addWidget(m_dismiss, 0, Qt::AlignTop);
-    auto *buttons = new QHBoxLayout;
-    buttons->setSpacing(style::gap);
+    auto *buttons = nestedRow(style::gap);
     buttons->addWidget(m_evidence, 1);
     buttons->addStretch();
     for (auto *button : {m_chooseAgain, m_leftover, m_applyHere, m_template, m_review})

@@ -84,12 +84,10 @@ void ActionPane::buildLayout()
     style::setMuted(m_subtitle);
     m_resume->setProperty(theme::primary, true);
     m_restore->setProperty(theme::primary, true);
-    auto *titles = new QVBoxLayout;
-    titles->setSpacing(0);
+    auto *titles = nestedColumn(0);
     titles->addWidget(m_title);
     titles->addWidget(m_subtitle);
-    auto *heading = new QHBoxLayout;
-    heading->setSpacing(style::gap);
+    auto *heading = nestedRow(style::gap);
     heading->addLayout(titles, 1);
     for (QWidget *control :
          std::initializer_list<QWidget *>{m_outcomes, m_export, m_connect, m_abandon, m_resume, m_redrive, m_restore})

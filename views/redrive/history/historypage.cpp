@@ -153,8 +153,7 @@ void HistoryPage::buildLayout()
     m_empty->setAlignment(Qt::AlignCenter);
     m_empty->hide();
     style::setMuted(m_empty);
-    auto *top = new QHBoxLayout;
-    top->setSpacing(style::gap);
+    auto *top = nestedRow(style::gap);
     top->addWidget(heading, 1);
     top->addWidget(m_filter, 2);
     for (QWidget *control : std::initializer_list<QWidget *>{m_scope, m_connection, m_time, exportJournal})
@@ -165,9 +164,7 @@ void HistoryPage::buildLayout()
     splitter->addWidget(m_table);
     splitter->addWidget(m_pane);
     splitter->setSizes({3500, 6500}); // in proportion
-    auto *column = new QVBoxLayout(this);
-    column->setContentsMargins(style::pageMargins);
-    column->setSpacing(style::smallGap);
+    auto *column = paddedColumn(this, style::pageMargins, style::smallGap);
     column->addLayout(top);
     for (QWidget *part : std::initializer_list<QWidget *>{m_hint, m_banner, m_maintenance})
         column->addWidget(part);

@@ -31,8 +31,7 @@ ResolveBar::ResolveBar(QWidget *parent)
     , m_arrivedUpTo(plainButton("unfinishedArrivedUpTo"_L1, tr("Arrived up to this one…"), this))
 {
     setObjectName("resolveBar"_L1);
-    auto *buttons = new QHBoxLayout;
-    buttons->setSpacing(style::gap);
+    auto *buttons = nestedRow(style::gap);
     for (QPushButton *button : {m_findOut, m_arrived, m_notArrived, m_arrivedUpTo})
         buttons->addWidget(button);
     buttons->addWidget(m_reason, 1);

@@ -67,9 +67,7 @@ void TrashLetterView::buildLayout()
     m_note->setMargin(8);
     m_tabs->setDocumentMode(true);
     m_headers->setBlocked(tr("Headers in the trash are read-only."));
-    auto *column = new QVBoxLayout(this);
-    column->setContentsMargins(8, 0, 0, 0);
-    column->setSpacing(6);
+    auto *column = paddedColumn(this, {8, 0, 0, 0}, 6);
     column->addWidget(m_heading);
     column->addWidget(m_what);
     column->addWidget(m_error);

@@ -103,8 +103,7 @@ DryRunView::DryRunView(NameCache &names, QWidget *parent)
     m_table->setAllColumnsShowFocus(true);
     m_table->header()->setResizeContentsPrecision(50);
 
-    auto *band = new QHBoxLayout;
-    band->setSpacing(0);
+    auto *band = nestedRow(0);
     band->addWidget(m_result, 3);
     band->addWidget(m_destinations, 2);
     auto *column = innerColumn(this, 4);

@@ -79,8 +79,7 @@ HarmCard::Row HarmCard::addRow(const QString &code)
                   = checkBox(u"allow:"_s + code,
                              m_action == RedriveAction::Remove ? tr("Delete anyway") : tr("Send anyway"), widget)};
     row.show->setCheckable(true);
-    auto *words = new QVBoxLayout;
-    words->setSpacing(style::smallGap);
+    auto *words = nestedColumn(style::smallGap);
     words->addWidget(row.text);
     words->addWidget(row.answer);
     auto *line = innerRow(widget);

@@ -132,12 +132,10 @@ void ReviewDialog::buildHead(QVBoxLayout *column)
         reject();
         Q_EMIT switchRequested(replays ? RedriveAction::Republish : RedriveAction::Replay);
     });
-    auto *subtitle = new QHBoxLayout;
-    subtitle->setSpacing(style::gap);
+    auto *subtitle = nestedRow(style::gap);
     subtitle->addWidget(m_method);
     subtitle->addWidget(m_facts, 1);
-    auto *titles = new QVBoxLayout;
-    titles->setSpacing(style::smallGap / 2);
+    auto *titles = nestedColumn(style::smallGap / 2);
     titles->addWidget(m_headline);
     titles->addLayout(subtitle);
     auto *head = new QHBoxLayout;
