@@ -291,9 +291,7 @@ void ConnectionBand::updateConnection()
     m_details->setText(details());
     m_unlock->setVisible(isLocked);
     m_lock->setVisible(m_session && !isLocked && m_session->writeLock().unlockedFor().count() > 0);
-    QStringList parts{m_name->fullText(), m_environment->text(), m_details->fullText()};
-    parts.removeAll(QString());
-    setAccessibleName(parts.join(u" · "_s));
+    setAccessibleName(sentences::dotted({m_name->fullText(), m_environment->text(), m_details->fullText()}));
     reserveWidths();
     updateStatus();
     update();

@@ -6,6 +6,7 @@
 #include "views/common/icons.h"
 #include "session/brokerkey.h"
 #include "views/common/text/runtexts.h"
+#include "views/common/text/sentences.h"
 #include "views/common/text/visibletext.h"
 
 #include <QCoreApplication>
@@ -27,12 +28,6 @@ struct Tr
 };
 
 using Kind = RunStatus::Kind;
-
-QString dotted(QStringList parts)
-{
-    parts.removeAll(QString());
-    return parts.join(u" · "_s);
-}
 
 bool isInProgress(const RunRecord &run)
 {
@@ -100,7 +95,7 @@ void addUnsettled(RunStatus &status, const RedriveSummary &latest, std::span<con
         return each.verdict().transform(&Verification::state) == Verification::State::Waiting;
     };
     if (!isWaiting(latest) || !std::ranges::all_of(unsettled, isWaiting))
-        status.text = dotted(
+        status.text = sentences::dotted(
             {status.text, earlierText(unsettled.front()), more > 0 ? Tr::tr("%1 more not held").arg(more) : QString()});
     for (const RedriveSummary &each : unsettled.first(std::min(unsettled.size(), mostInHint)))
         status.hint
@@ -149,7 +144,7 @@ QString outcome(const RedriveSummary &summary)
         counts.set(state, left);
     }
     const bool hasUncounted = open > 0 && !isInProgress(run);
-    return dotted(
+    return sentences::dotted(
         {runtexts::results(counts, run.action, settlementOf(run.broker, run.firstLetter), run.isRestore),
          resolved > 0 ? Tr::tr("%Ln resolved later", nullptr, int(resolved)) : QString(),
          hasUncounted ? Tr::tr("%Ln unresolved", nullptr, int(summary.unresolved)) : QString(),
@@ -169,7 +164,7 @@ QString verification(const RedriveSummary &summary, qint64 now)
     if (!result)
         return {};
     const bool isComplete = result->reason == Verification::Reason::None && result->failedAgain < summary.sentCount();
-    return dotted({visible(result->text()), isComplete ? checkedAgo(now - result->at) : QString()});
+    return sentences::dotted({visible(result->text()), isComplete ? checkedAgo(now - result->at) : QString()});
 }
 
 RunStatus of(const RedriveSummary &summary, qint64 now, std::span<const RedriveSummary> unsettled)
@@ -178,9 +173,9 @@ RunStatus of(const RedriveSummary &summary, qint64 now, std::span<const RedriveS
     RedriveSummary selected = summary; // side effects come last, so that the verification is never elided for them
     const auto alsoDeleted = int(std::exchange(selected.run.counts.alsoRemoved, 0));
     RunStatus status{.kind = kindOf(summary),
-                     .text
-                     = dotted({outcome(selected), unsettled.empty() ? verification(summary, now) : verdictText(summary),
-                               alsoDeleted > 0 ? Tr::tr("%Ln also deleted", nullptr, alsoDeleted) : QString()})};
+                     .text = sentences::dotted(
+                         {outcome(selected), unsettled.empty() ? verification(summary, now) : verdictText(summary),
+                          alsoDeleted > 0 ? Tr::tr("%Ln also deleted", nullptr, alsoDeleted) : QString()})};
     if (run.state != RunRecord::State::Ended && summary.entry == 0)
         status.text = Tr::tr("%1: %2", "the state of a run, and its counts").arg(runtexts::state(run), status.text);
     if (status.kind == Kind::Unknown)

@@ -124,6 +124,12 @@ QString minuteOrDate(EpochMs time, EpochMs now)
     return isToday ? DisplayTime::minute(time) : DisplayTime::dateAndMinute(time);
 }
 
+QString dotted(QStringList parts)
+{
+    parts.removeAll(QString());
+    return parts.join(u" · "_s);
+}
+
 QString utcTime(EpochMs time)
 {
     return QDateTime::fromMSecsSinceEpoch(time, QTimeZone::UTC).toString(Qt::ISODateWithMs);

@@ -219,8 +219,7 @@ QString counts(const RedriveCounts &counts, Settlement settlement)
     QStringList parts{joined(counts, settlement, counted, Tr::tr("%1 deleted as a side effect"))};
     if (counts.overtaken > 0)
         parts << Tr::tr("%1 possibly out of order").arg(number(counts.overtaken));
-    parts.removeAll(QString());
-    return parts.join(u" · "_s);
+    return sentences::dotted(parts);
 }
 
 QString prospects(RedriveCounts counts, Settlement settlement, const RedriveCounts &withOthers)
@@ -254,8 +253,7 @@ QString results(const RedriveCounts &counts, RedriveAction action, Settlement se
         parts.prepend(action == RedriveAction::Replay       ? Tr::tr("%Ln replayed", nullptr, done)
                           : action == RedriveAction::Remove ? Tr::tr("%Ln deleted", nullptr, done)
                                                             : Tr::tr("%Ln republished", nullptr, done));
-    parts.removeAll(QString());
-    return parts.join(u" · "_s);
+    return sentences::dotted(parts);
 }
 
 QString counts(const RedriveCounts &counts, qint64 diedAgain, Settlement settlement)

@@ -67,6 +67,8 @@ struct Message
 [[nodiscard]] QString groupName(const QString &group);
 //! "a, b or c".
 [[nodiscard]] QString anyOf(QStringList choices);
+//! "a · b", without the empty \a parts.
+[[nodiscard]] QString dotted(QStringList parts);
 //! "orders, partition 8812", as it is to be shown.
 [[nodiscard]] QString destination(const Destination &to);
 [[nodiscard]] QString environment(Environment environment);

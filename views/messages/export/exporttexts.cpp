@@ -4,12 +4,12 @@
 #include "views/messages/export/exporttexts.h"
 
 #include "triage/sharing/incidentwriter.h"
+#include "views/common/text/plantexts.h"
 #include "views/common/text/visibletext.h"
 #include "base/core/errorcode.h"
 
 #include <QCoreApplication>
 #include <QDir>
-#include <QLocale>
 
 using namespace Qt::StringLiterals;
 
@@ -22,10 +22,7 @@ struct Tr
     Q_DECLARE_TR_FUNCTIONS(Tr)
 };
 
-QString number(qint64 value)
-{
-    return QLocale().toString(value);
-}
+using plantexts::number;
 
 QString letters(qint64 count)
 {

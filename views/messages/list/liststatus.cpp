@@ -10,6 +10,7 @@
 #include "views/common/fieldlimit.h"
 #include "views/common/icons.h"
 #include "views/common/style.h"
+#include "views/common/text/plantexts.h"
 #include "views/common/text/sentences.h"
 #include "views/common/text/timerange.h"
 #include "views/common/text/visibletext.h"
@@ -36,10 +37,7 @@ QString placesOf(const std::vector<qint64> &places)
     return texts.join(u", "_s) + (places.size() > limit ? u", …"_s : QString());
 }
 
-QString number(qint64 value)
-{
-    return QLocale().toString(value);
-}
+using plantexts::number;
 
 //! "12 selected", "4.0 KiB", "failed 09:40 to 09:55": what is known of them so far.
 QStringList selectionSummary(qint64 selected, const SelectionTally &tally, EpochMs now)

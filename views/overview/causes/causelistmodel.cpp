@@ -23,16 +23,6 @@ using namespace Qt::StringLiterals;
 
 namespace dlo {
 
-namespace {
-
-QString dottedText(QStringList parts)
-{
-    parts.removeAll(QString());
-    return parts.join(u" · "_s);
-}
-
-} // namespace
-
 CauseListModel::CauseListModel(LetterGroupsModel *groups, QObject *parent)
     : QAbstractTableModel(parent)
     , m_groups(groups)
@@ -206,8 +196,8 @@ QString CauseListModel::stepText(const OverviewCause &cause)
             return std::pair(part.share.judgedRuns - part.share.heldRuns, part.share.judgedRuns);
         };
         const CauseShare &worst = std::ranges::max_element(cause.parts, {}, misses)->share;
-        return dottedText({decisiontexts::summary(*share.decision),
-                           decisiontexts::detail(*share.decision, worst.heldRuns, worst.judgedRuns)});
+        return sentences::dotted({decisiontexts::summary(*share.decision),
+                                  decisiontexts::detail(*share.decision, worst.heldRuns, worst.judgedRuns)});
     }
     switch (nextStep(cause)) {
     case CauseRequest::Kind::Forget:
@@ -311,7 +301,7 @@ QString CauseListModel::text(int row, int column) const
         QStringList parts;
         for (const Pill &each : pillsAt(row))
             parts.append(each.text);
-        return dottedText(parts << visible(noteAt(row).ticket));
+        return sentences::dotted(parts << visible(noteAt(row).ticket));
     }
     default:
         if (m_groups)

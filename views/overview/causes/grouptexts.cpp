@@ -6,12 +6,12 @@
 #include "views/common/text/causetexts.h"
 #include "views/common/text/diagnosistexts.h"
 #include "views/common/text/fixtexts.h"
+#include "views/common/text/plantexts.h"
 #include "views/common/text/sentences.h"
 #include "views/common/text/steptexts.h"
 #include "views/common/text/visibletext.h"
 
 #include <QCoreApplication>
-#include <QLocale>
 
 #include <cmath>
 
@@ -27,10 +27,7 @@ struct Groups
     Q_DECLARE_TR_FUNCTIONS(dlo::Groups)
 };
 
-QString number(qint64 value)
-{
-    return QLocale().toString(value);
-}
+using plantexts::number;
 
 //! A string of a payload that would be taken for something else without its quotes.
 bool needsQuotes(const QString &text)

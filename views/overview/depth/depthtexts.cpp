@@ -4,12 +4,12 @@
 #include "views/overview/depth/depthtexts.h"
 
 #include "base/core/displaytime.h"
+#include "views/common/text/plantexts.h"
 #include "views/common/text/visibletext.h"
 #include "base/core/errorcode.h"
 
 #include <QCoreApplication>
 #include <QDateTime>
-#include <QLocale>
 
 #include <numeric>
 #include <ranges>
@@ -25,10 +25,7 @@ struct Tr
     Q_DECLARE_TR_FUNCTIONS(Tr)
 };
 
-QString number(qint64 value)
-{
-    return QLocale().toString(value);
-}
+using plantexts::number;
 
 //! What became of the file from before.
 sentences::Message aside(const QString &what, const QString &file)
