@@ -3,8 +3,6 @@
 
 #include "brokers/expiry.h"
 
-#include <QHash>
-
 #include <algorithm>
 
 namespace dlo {
@@ -13,11 +11,6 @@ namespace {
 
 //! Whatever its unit, no retention is longer: keeps the milliseconds of it far from where they overflow.
 constexpr qint64 longestSeconds = qint64(100) * 366 * 24 * 3600;
-
-QString targetOf(const DeadLetter &letter, const std::optional<QString> &destination)
-{
-    return destination ? *destination : letter.sourceQueue;
-}
 
 std::optional<bool> olderThan(const DeadLetter &letter, std::optional<qint64> retentionSeconds, EpochMs now)
 {
@@ -30,29 +23,19 @@ std::optional<bool> olderThan(const DeadLetter &letter, std::optional<qint64> re
 
 } // namespace
 
-std::optional<bool> expiresOnArrival(const DeadLetter &letter, std::span<const Queue> queues,
-                                     const std::optional<QString> &destination, EpochMs now)
+ExpiryCounter::ExpiryCounter(std::span<const Queue> queues, std::optional<QString> destination)
+    : m_destination(std::move(destination))
 {
-    const auto queue = std::ranges::find(queues, targetOf(letter, destination), &Queue::name);
-    if (queue == queues.end())
-        return std::nullopt;
-    return olderThan(letter, queue->retentionSeconds, now);
+    for (const auto &queue : queues)
+        m_retentions.insert(queue.name, queue.retentionSeconds);
 }
 
-ExpiryCount countExpiring(std::span<const DeadLetter> letters, std::span<const Queue> queues,
-                          const std::optional<QString> &destination, EpochMs now)
+void ExpiryCounter::add(const DeadLetter &letter, EpochMs now)
 {
-    QHash<QString, std::optional<qint64>> retentions;
-    for (const auto &queue : queues)
-        retentions.insert(queue.name, queue.retentionSeconds);
-    ExpiryCount count;
-    for (const auto &letter : letters) {
-        ++count.letters;
-        const auto expires = olderThan(letter, retentions.value(targetOf(letter, destination)), now);
-        count.unknown += expires ? 0 : 1;
-        count.expiring += expires.value_or(false) ? 1 : 0;
-    }
-    return count;
+    const auto expires = olderThan(letter, m_retentions.value(m_destination.value_or(letter.sourceQueue)), now);
+    ++m_count.letters;
+    m_count.unknown += expires ? 0 : 1;
+    m_count.expiring += expires.value_or(false) ? 1 : 0;
 }
 
 } // namespace dlo

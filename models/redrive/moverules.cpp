@@ -127,13 +127,13 @@ QCoro::Task<MoveLoss> countLoss(Broker *broker, MoveRequest request)
     if (broker->info().capabilities.reading == ReadEffect::Received)
         co_return loss;
     const auto queues = (co_await broker->queues()).value_or(std::vector<Queue>());
+    ExpiryCounter counter(queues, request.destination);
     DlqScan scan(broker, {.query = {.queue = request.queue}});
     while (const auto letters = co_await scan.next()) {
-        const auto more = countExpiring(*letters, queues, request.destination, clock.now());
-        loss.count.letters += more.letters;
-        loss.count.expiring += more.expiring;
-        loss.count.unknown += more.unknown;
+        for (const DeadLetter &letter : *letters)
+            counter.add(letter, clock.now());
     }
+    loss.count = counter.count();
     loss.isWhole = scan.outcome().isComplete();
     co_return loss;
 }

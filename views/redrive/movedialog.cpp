@@ -196,14 +196,10 @@ void MoveDialog::countExpiring()
     const auto now = m_session->brokerClock().now();
     const auto count = [letters = m_session->letters().store().snapshot(), queues = m_session->queues(),
                         to = request().destination, now] {
-        ExpiryCount result;
-        for (const auto &entry : *letters) {
-            const auto gone = expiresOnArrival(entry.letter(), queues, to, now);
-            ++result.letters;
-            result.expiring += gone.value_or(false) ? 1 : 0;
-            result.unknown += gone ? 0 : 1;
-        }
-        return result;
+        ExpiryCounter counter(queues, to);
+        for (const auto &entry : *letters)
+            counter.add(entry.letter(), now);
+        return counter.count();
     };
     m_counting.start(this, count, [this, isWhole](const ExpiryCount &result) { tellExpiring(result, isWhole); });
 }

@@ -33,6 +33,14 @@ std::vector<Queue> queues()
             {.name = u"dead"_s, .retentionSeconds = 10}};
 }
 
+ExpiryCount countExpiring(std::span<const DeadLetter> letters, const std::optional<QString> &destination)
+{
+    ExpiryCounter counter(queues(), destination);
+    for (const auto &letter : letters)
+        counter.add(letter, now);
+    return counter.count();
+}
+
 } // namespace
 
 class TestExpiry : public QObject
@@ -80,9 +88,8 @@ void TestExpiry::one()
     QFETCH(const std::optional<QString>, destination);
     QFETCH(const std::optional<bool>, expires);
     const auto letter = letterFrom(source, sent);
-    QCOMPARE(expiresOnArrival(letter, queues(), destination, now), expires);
     const ExpiryCount expected{1, expires == true ? 1 : 0, expires ? 0 : 1};
-    QCOMPARE(countExpiring({&letter, 1}, queues(), destination, now), expected);
+    QCOMPARE(countExpiring({&letter, 1}, destination), expected);
 }
 
 void TestExpiry::many()
@@ -90,9 +97,9 @@ void TestExpiry::many()
     const std::vector<DeadLetter> letters{letterFrom(u"orders"_s, now - 2 * hour), letterFrom(u"orders"_s, now),
                                           letterFrom(u"emails"_s, now - 3 * hour), letterFrom(u"silent"_s, now),
                                           letterFrom(u"orders"_s, std::nullopt)};
-    QCOMPARE(countExpiring(letters, queues(), std::nullopt, now), (ExpiryCount{5, 2, 2}));
-    QCOMPARE(countExpiring(letters, queues(), u"emails"_s, now), (ExpiryCount{5, 1, 1}));
-    QCOMPARE(countExpiring({}, queues(), std::nullopt, now), ExpiryCount());
+    QCOMPARE(countExpiring(letters, std::nullopt), (ExpiryCount{5, 2, 2}));
+    QCOMPARE(countExpiring(letters, u"emails"_s), (ExpiryCount{5, 1, 1}));
+    QCOMPARE(countExpiring({}, std::nullopt), ExpiryCount());
 }
 
 QTEST_GUILESS_MAIN(TestExpiry)

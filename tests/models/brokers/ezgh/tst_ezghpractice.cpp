@@ -313,7 +313,10 @@ void TestEzghPractice::expiringIsForetold()
         return letter.state != LetterState::InFlight
             && (letter.sourceQueue == u"orders" || letter.sourceQueue == u"emails");
     });
-    const auto foretold = countExpiring(moving, *queues, std::nullopt, practice.now());
+    ExpiryCounter counter(*queues, std::nullopt);
+    for (const auto &moved : moving)
+        counter.add(moved, practice.now());
+    const auto foretold = counter.count();
     QVERIFY(foretold.expiring > 0 && foretold.expiring < foretold.letters);
     QCOMPARE(foretold.unknown, 0);
     const auto started = await(practice.client->mover()->startMove({.queue = dead}));
