@@ -28,6 +28,33 @@
 
 namespace dlo {
 
+namespace {
+
+struct EventReaction final : QObject
+{
+    using QObject::QObject;
+
+    bool eventFilter(QObject * /*watched*/, QEvent *event) override
+    {
+        if (event->type() == type)
+            react();
+        return false;
+    }
+
+    QEvent::Type type = QEvent::None;
+    std::function<void()> react;
+};
+
+} // namespace
+
+void onEvent(QWidget *widget, QEvent::Type type, std::function<void()> react)
+{
+    auto *filter = new EventReaction(widget);
+    filter->type = type;
+    filter->react = std::move(react);
+    widget->installEventFilter(filter);
+}
+
 PlainLabel *wrappedLabel(QAnyStringView name, QWidget *parent, const QString &text)
 {
     auto *label = new PlainLabel(text, PlainLabel::Fit::Wrap, parent);

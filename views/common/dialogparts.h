@@ -6,8 +6,11 @@
 #include "views/common/plainlabel.h"
 
 #include <QAnyStringView>
+#include <QEvent>
 #include <QMessageBox>
 #include <QTimer>
+
+#include <functional>
 
 class QAction;
 class QCheckBox;
@@ -81,6 +84,9 @@ void paintCard(QWidget *card, const QRect &rect, const QBrush &fill);
                                        const QString &text, QWidget *parent);
 [[nodiscard]] QPushButton *addAnswer(QMessageBox *box, QAnyStringView name, const QString &text,
                                      QMessageBox::ButtonRole role = QMessageBox::DestructiveRole);
+
+//! Calls \a react whenever \a widget gets an event of this \a type, just before the widget handles it.
+void onEvent(QWidget *widget, QEvent::Type type, std::function<void()> react);
 
 //! Makes \a timer call \a slot once, \a delay after it was last started.
 template <typename Receiver, typename Slot>

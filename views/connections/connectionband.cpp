@@ -19,7 +19,6 @@
 #include <QAccessible>
 #include <QAction>
 #include <QDateTime>
-#include <QEvent>
 #include <QHBoxLayout>
 #include <QLocale>
 #include <QStyleOption>
@@ -109,6 +108,7 @@ ConnectionBand::ConnectionBand(QAction *refresh, QAction *unlock, QAction *lock,
     , m_lock(bandButton(lock, u"bandLock"_s, m_stateArea))
     , m_refresh(bandButton(refresh, u"bandRefresh"_s, this))
 {
+    onEvent(this, QEvent::FontChange, [this] { reserveWidths(); });
     setObjectName(u"connectionBand"_s);
     setBackgroundRole(QPalette::Window);
     setAutoFillBackground(true);
@@ -315,13 +315,6 @@ void ConnectionBand::updateStatus()
     m_status->show(m_session->isUnreachable() ? colours::State::Warning : colours::State::Success, text);
     if (!m_tick.isActive())
         m_tick.start();
-}
-
-void ConnectionBand::changeEvent(QEvent *event)
-{
-    QWidget::changeEvent(event);
-    if (event->type() == QEvent::FontChange)
-        reserveWidths();
 }
 
 void ConnectionBand::paintEvent(QPaintEvent * /*event*/)

@@ -38,7 +38,6 @@ Q_SIGNALS:
     void alertsRequested();
 
 protected:
-    void changeEvent(QEvent *event) override;
     void paintEvent(QPaintEvent *event) override;
 
 private:

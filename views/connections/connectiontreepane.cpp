@@ -92,6 +92,7 @@ ConnectionTreePane::ConnectionTreePane(Workspace &workspace, QWidget *parent)
     , m_newConnection(namedWidget<SidebarButton>("sidebarNewConnection", this))
     , m_showFind(iconButton(u"sidebarFilter"_s, u"find"_s, tr("Filter the sidebar by name"), this))
 {
+    onEvent(this, QEvent::FontChange, [this] { sizeColumns(); });
     setBackgroundRole(QPalette::Window);
     setAutoFillBackground(true);
     addPageButton(m_overview, u"sidebarOverview"_s, tr("Overview"));
@@ -297,13 +298,6 @@ void ConnectionTreePane::sizeColumns()
         if (spans != m_tree->isFirstColumnSpanned(row, {}))
             m_tree->setFirstColumnSpanned(row, {}, spans);
     }
-}
-
-void ConnectionTreePane::changeEvent(QEvent *event)
-{
-    QWidget::changeEvent(event);
-    if (event->type() == QEvent::FontChange)
-        sizeColumns();
 }
 
 void ConnectionTreePane::setActions(const QList<QAction *> &contextMenu)

@@ -82,7 +82,6 @@ Q_SIGNALS:
 
 protected:
     bool eventFilter(QObject *watched, QEvent *event) override;
-    void changeEvent(QEvent *event) override;
 
 private:
     void addPageButton(QToolButton *button, const QString &name, const QString &text);

@@ -47,6 +47,7 @@ HeadersView::HeadersView(QWidget *parent)
     , m_problem(wrappedLabel("headersProblem", this))
     , m_status(wrappedLabel("headersStatus", this))
 {
+    onEvent(this, QEvent::PaletteChange, [this] { reflectStatus(); });
     makeActions();
     buildLayout();
     connect(m_model, &HeadersModel::changed, this, &HeadersView::onModelChanged);
@@ -319,13 +320,6 @@ int HeadersView::currentRow() const
 {
     const auto row = m_table->currentIndex().row();
     return row < m_model->rowCount() ? row : -1;
-}
-
-void HeadersView::changeEvent(QEvent *event)
-{
-    QWidget::changeEvent(event);
-    if (event->type() == QEvent::PaletteChange)
-        reflectStatus();
 }
 
 bool HeadersView::eventFilter(QObject *watched, QEvent *event)

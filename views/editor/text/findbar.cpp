@@ -9,7 +9,6 @@
 #include "views/common/dialogparts.h"
 #include "views/common/namedparts.h"
 
-#include <QEvent>
 #include <QHBoxLayout>
 #include <QKeyEvent>
 #include <QLineEdit>
@@ -41,6 +40,8 @@ FindBar::FindBar(MatchFinder *finder, QWidget *parent)
     , m_replaceAll(new QPushButton(tr("Replace all"), m_replaceRow))
     , m_message(wrappedLabel("findMessage", this))
 {
+    onEvent(this, QEvent::FontChange,
+            [this] { m_count->setFixedWidth(fontMetrics().horizontalAdvance(u"888,888 of 888,888+"_s)); });
     setObjectName("findBar"_L1);
     build();
     connect(m_find, &QLineEdit::textChanged, this, &FindBar::search);
@@ -200,13 +201,6 @@ void FindBar::keyPressEvent(QKeyEvent *event)
         m_replacer->replaceOne(m_replace->text());
     else
         QWidget::keyPressEvent(event);
-}
-
-void FindBar::changeEvent(QEvent *event)
-{
-    QWidget::changeEvent(event);
-    if (event->type() == QEvent::FontChange)
-        m_count->setFixedWidth(fontMetrics().horizontalAdvance(u"888,888 of 888,888+"_s));
 }
 
 } // namespace dlo

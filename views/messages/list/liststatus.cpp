@@ -66,6 +66,7 @@ ListStatus::ListStatus(QWidget *parent)
     , m_stop(toolButton(u"lettersStop"_s, tr("Stop"), this))
     , m_resume(toolButton(u"lettersGoOn"_s, tr("Resume loading"), this))
 {
+    onEvent(this, QEvent::FontChange, [this] { fitSummary(); });
     setObjectName(u"lettersStatus"_s);
     build();
     connect(m_tally, &SelectionTally::completed, this, &ListStatus::updateUi);
@@ -163,13 +164,6 @@ void ListStatus::updateUi()
 void ListStatus::fitSummary()
 {
     m_summary->setMaximumWidth(fontMetrics().horizontalAdvance(m_summary->fullText()) + style::gap);
-}
-
-void ListStatus::changeEvent(QEvent *event)
-{
-    QWidget::changeEvent(event);
-    if (event->type() == QEvent::FontChange)
-        fitSummary();
 }
 
 void ListStatus::updateProgress()

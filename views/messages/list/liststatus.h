@@ -33,9 +33,6 @@ public:
 Q_SIGNALS:
     void updated();
 
-protected:
-    void changeEvent(QEvent *event) override;
-
 private:
     void build();
     void fitSummary();

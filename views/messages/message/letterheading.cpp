@@ -70,6 +70,7 @@ LetterHeading::LetterHeading(QWidget *parent)
     , m_facts(wrappedLabel("letterFacts", this))
     , m_siblings(new Badge(this))
 {
+    onEvent(this, QEvent::FontChange, [this] { updateSizes(); });
     m_error->setAccessibleDescription(tr("Error message"));
     m_name->setAccessibleDescription(tr("Message"));
     style::setFont(m_name, style::Text::PageTitle);
@@ -245,13 +246,6 @@ void LetterHeading::showEvent(QShowEvent *event)
     QWidget::showEvent(event);
     updateTitle(); // the widths are known only now
     updateFacts();
-}
-
-void LetterHeading::changeEvent(QEvent *event)
-{
-    QWidget::changeEvent(event);
-    if (event->type() == QEvent::FontChange)
-        updateSizes();
 }
 
 } // namespace dlo

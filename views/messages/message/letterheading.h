@@ -36,7 +36,6 @@ Q_SIGNALS:
     void healthyFileRequested();
 
 protected:
-    void changeEvent(QEvent *event) override;
     void showEvent(QShowEvent *event) override;
     bool eventFilter(QObject *watched, QEvent *event) override;
 

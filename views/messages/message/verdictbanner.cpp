@@ -10,7 +10,6 @@
 #include "views/common/text/visibletext.h"
 
 #include <QAction>
-#include <QEvent>
 #include <QHBoxLayout>
 #include <QToolButton>
 #include <QVBoxLayout>
@@ -28,6 +27,7 @@ VerdictBanner::VerdictBanner(QWidget *parent)
     , m_full(new Banner(this))
     , m_verification(wrappedLabel("verdictVerification"_L1, this))
 {
+    onEvent(this, QEvent::PaletteChange, [this] { applyColours(); });
     setObjectName("verdictBanner"_L1);
     setBackgroundRole(QPalette::Window); // A page would pass on its own role.
     m_action->setToolButtonStyle(Qt::ToolButtonTextOnly);
@@ -91,13 +91,6 @@ void VerdictBanner::dismiss()
 {
     m_full->dismiss();
     hide();
-}
-
-void VerdictBanner::changeEvent(QEvent *event)
-{
-    QWidget::changeEvent(event);
-    if (event->type() == QEvent::PaletteChange)
-        applyColours();
 }
 
 void VerdictBanner::paintEvent(QPaintEvent * /*event*/)

@@ -28,7 +28,6 @@ public:
     void dismiss();
 
 protected:
-    void changeEvent(QEvent *event) override;
     void paintEvent(QPaintEvent *event) override;
 
 private:

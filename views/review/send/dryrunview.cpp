@@ -13,7 +13,6 @@
 #include "views/common/text/preflightsentences.h"
 #include "views/common/text/runtexts.h"
 
-#include <QEvent>
 #include <QHBoxLayout>
 #include <QHeaderView>
 #include <QTreeView>
@@ -88,6 +87,7 @@ DryRunView::DryRunView(NameCache &names, QWidget *parent)
     , m_reasons(wrappedLabel("planRefusals"_L1, this))
     , m_table(namedWidget<QTreeView>("dryRunTable"_L1, tr("Messages that are left out"), this))
 {
+    onEvent(this, QEvent::PaletteChange, [this] { showResult(); });
     m_result->setToolTip(tr("Nothing was sent. The broker may still reject messages in the real run."));
     m_result->setAutoFillBackground(true);
     m_result->setMargin(style::gap);
@@ -159,13 +159,6 @@ void DryRunView::showResult()
     band.setColor(QPalette::WindowText, pair.text);
     for (auto *label : {m_result, m_destinations})
         label->setPalette(band);
-}
-
-void DryRunView::changeEvent(QEvent *event)
-{
-    if (event->type() == QEvent::PaletteChange)
-        showResult();
-    QWidget::changeEvent(event);
 }
 
 } // namespace dlo

@@ -28,9 +28,6 @@ public:
     void showDryRun(const PlanCheck *dryRun); //!< whenever its state changes; null: none is running
     void setLeftAlone(const PlannedLetters &messages) { m_leftAlone = messages; } //!< that a fix does not match
 
-protected:
-    void changeEvent(QEvent *event) override;
-
 private:
     void showResult();
 
