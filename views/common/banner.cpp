@@ -64,8 +64,7 @@ void Banner::show(Kind kind, const sentences::Message &message, QAction *action,
 {
     m_kind = kind;
     m_text->setText(message.what);
-    m_next->setText(message.next);
-    m_next->setVisible(!message.next.isEmpty());
+    showLine(m_next, message.next);
     give(m_action, action);
     give(m_other, other);
     applyColours();

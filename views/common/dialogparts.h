@@ -57,8 +57,8 @@ void setFormRowVisible(QWidget *field, bool visible);
 [[nodiscard]] QVBoxLayout *innerColumn(QWidget *part, int spacing = -1);
 [[nodiscard]] QHBoxLayout *innerRow(QWidget *part, int spacing = -1);
 //! The layout of \a part, with \a margins.
-[[nodiscard]] QVBoxLayout *paddedColumn(QWidget *part, const QMargins &margins, int spacing);
-[[nodiscard]] QHBoxLayout *paddedRow(QWidget *part, const QMargins &margins, int spacing);
+[[nodiscard]] QVBoxLayout *paddedColumn(QWidget *part, const QMargins &margins, int spacing = -1);
+[[nodiscard]] QHBoxLayout *paddedRow(QWidget *part, const QMargins &margins, int spacing = -1);
 //! A layout to be added to another one.
 [[nodiscard]] QVBoxLayout *nestedColumn(int spacing);
 [[nodiscard]] QHBoxLayout *nestedRow(int spacing);

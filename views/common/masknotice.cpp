@@ -27,8 +27,7 @@ MaskNotice::MaskNotice(const QString &text, QWidget *parent)
     reveal->setToolTip(tr("Show masked data everywhere until you mask it again or switch connections"));
     connect(reveal, &QPushButton::clicked, this, [] { DisplayMask::instance().setRevealed(true); });
 
-    auto *line = new QHBoxLayout(this);
-    line->setContentsMargins(0, 2, 0, 2);
+    auto *line = paddedRow(this, {0, 2, 0, 2});
     line->addWidget(badge, 0, Qt::AlignVCenter);
     line->addWidget(m_text, 1);
     line->addWidget(reveal);

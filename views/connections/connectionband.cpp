@@ -143,8 +143,7 @@ void ConnectionBand::buildLayout()
     reserved.setRetainSizeWhenHidden(true);
     m_alerts->setSizePolicy(reserved);
     m_status->setMinimumWidth(1); // In a narrow window, it shrinks before the buttons do.
-    auto *state = new QHBoxLayout(m_stateArea);
-    state->setContentsMargins(style::smallGap, 0, 0, 0);
+    auto *state = paddedRow(m_stateArea, {style::smallGap, 0, 0, 0});
     state->addWidget(m_details, 1);
     state->addWidget(m_status);
     state->addStretch();

@@ -357,8 +357,7 @@ QWidget *ConnectionTreePane::buildEmptyState()
     words->setTextFormat(Qt::PlainText);
     words->setWordWrap(true);
     style::setMuted(words);
-    auto *column = new QVBoxLayout(page);
-    column->setContentsMargins(style::dialogMargins);
+    auto *column = paddedColumn(page, style::dialogMargins);
     column->addWidget(words);
     column->addStretch(1);
     return page;

@@ -93,8 +93,7 @@ void ActivityPane::build()
 QWidget *ActivityPane::buildButtons()
 {
     auto *buttons = new QWidget(this);
-    auto *column = new QVBoxLayout(buttons);
-    column->setContentsMargins(2, 2, 2, 2);
+    auto *column = paddedColumn(buttons, {2, 2, 2, 2});
     for (QAction *action : {m_copy, m_clear}) {
         auto *button = new QToolButton(buttons);
         button->setDefaultAction(action);

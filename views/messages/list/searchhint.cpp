@@ -27,8 +27,7 @@ SearchHint::SearchHint(QWidget *parent)
 {
     setObjectName(u"filterHint"_s);
     m_phrase->setToolTip(tr("Search for the text exactly as typed (Shift+Enter in the filter field)"));
-    auto *row = new QHBoxLayout(this);
-    row->setContentsMargins(8, 0, 8, 4);
+    auto *row = paddedRow(this, {8, 0, 8, 4});
     row->addWidget(m_problem, 1);
     row->addWidget(m_reading, 1);
     row->addWidget(m_correct);

@@ -14,6 +14,7 @@
 #include "views/editor/payload/payloadpanel.h"
 #include "base/core/errorcode.h"
 #include "views/common/namedparts.h"
+#include "brokers/messageidentity.h"
 
 #include <QAction>
 
@@ -37,13 +38,6 @@ std::chrono::milliseconds saveDelay(qint64 lastWrite)
 bool needsTransform(const DecoderStack &stack)
 {
     return stack.has(DecoderId::Decrypt) || stack.has(DecoderId::Codec);
-}
-
-//! Two failures of one message in one consumer group.
-bool isSameMessage(const LetterKey &one, const LetterKey &other)
-{
-    return one.queue == other.queue && one.partitionId == other.partitionId && one.group == other.group
-        && one.transactionId == other.transactionId && !one.transactionId.isEmpty();
 }
 
 } // namespace
@@ -362,7 +356,8 @@ void DraftController::offerEarlierDraft()
     const auto &key = *m_current.key();
     for (const auto &entry : m_store->entries()) {
         const bool other = entry.connection == m_current.connection() && entry.letter != key;
-        if (!other || !isSameMessage(entry.letter, key) || session->letters().store().find(entry.letter) >= 0)
+        const bool isSameMessage = shareAddress(entry.letter, key) && entry.letter.group == key.group;
+        if (!other || !isSameMessage || session->letters().store().find(entry.letter) >= 0)
             continue;
         m_earlier = {entry.connection, entry.letter};
         m_banner.show(Banner::Kind::Info,

@@ -78,8 +78,7 @@ FailureView::FailureView(QWidget *parent)
     trace->addLayout(title);
     trace->addWidget(m_trace, 1);
     auto *content = new QWidget;
-    auto *column = new QVBoxLayout(content);
-    column->setContentsMargins(8, 8, 2, 4);
+    auto *column = paddedColumn(content, {8, 8, 2, 4});
     column->addLayout(m_form);
     column->addWidget(m_traceArea, 1);
     column->addStretch(0);

@@ -3,7 +3,6 @@
 
 #include "views/messages/message/sendcontroller.h"
 
-#include "base/core/job.h"
 #include "payload/document/envelope.h"
 #include "session/session.h"
 #include "views/messages/message/draftcontroller.h"
@@ -174,7 +173,7 @@ void SendController::refusePayload(const QString &why)
 void SendController::revalidatePayload()
 {
     constexpr auto topic = LetterNotice::Topic::InvalidPayload;
-    ++m_validation;
+    m_validation.cancel();
     const auto *session = m_current.session();
     if (!m_notice.isAbout(topic) || !session || !m_views.whyNotSendable().isEmpty())
         return;
@@ -185,10 +184,9 @@ void SendController::revalidatePayload()
             m_notice.withdraw(topic);
         return;
     }
-    onWorker([check, payload] {
-        return check(payload).has_value();
-    }).then(this, [this, validation = m_validation](bool refused) {
-        if (!refused && validation == m_validation)
+    const auto isRefused = [check, payload] { return check(payload).has_value(); };
+    m_validation.start(this, isRefused, [this](bool refused) {
+        if (!refused)
             m_notice.withdraw(topic);
     });
 }

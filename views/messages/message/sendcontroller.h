@@ -3,6 +3,7 @@
 
 #pragma once
 
+#include "base/core/job.h"
 #include "brokers/broker.h"
 #include "journal/verdict.h"
 #include "views/messages/message/currentletter.h"
@@ -76,7 +77,7 @@ private:
     std::optional<MessageEdit> m_confirming; //!< the edit that the last republish dialog showed
     QHash<LetterId, Sent> m_sent; //!< confirmed republishes that have not succeeded yet
     quint64 m_preparation = 0;
-    quint64 m_validation = 0;
+    LatestJob<bool> m_validation;
     bool m_preparing = false;
 };
 
