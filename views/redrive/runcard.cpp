@@ -67,6 +67,8 @@ RunCard::RunCard(Workspace &workspace, BulkRedriveController &flow, QWidget *par
     , m_text(elidedLabel("runCardText"_L1, this))
     , m_bar(progressBar("runCardBar"_L1, tr("Redrive progress"), this))
 {
+    for (const auto type : {QEvent::PaletteChange, QEvent::FontChange})
+        onEvent(this, type, [this] { applyColours(); });
     setObjectName("runCard"_L1);
     setAccessibleDescription(tr("Latest redrive"));
     buildLayout();
@@ -330,13 +332,6 @@ QSize RunCard::sizeHint() const
 {
     // An eliding label asks for no width.
     return QFrame::sizeHint() + QSize(m_text->fontMetrics().horizontalAdvance(m_text->fullText()) + 4, 0);
-}
-
-void RunCard::changeEvent(QEvent *event)
-{
-    QFrame::changeEvent(event);
-    if (event->type() == QEvent::PaletteChange || event->type() == QEvent::FontChange)
-        applyColours();
 }
 
 void RunCard::paintEvent(QPaintEvent * /*event*/)

@@ -43,6 +43,11 @@ ActivityPane::ActivityPane(QWidget *parent)
     , m_clear(iconAction("activityClear", lineIcon(u"clear"_s), tr("Clear"), {}, this))
     , m_copy(iconAction("activityCopy", lineIcon(u"copy"_s), tr("Copy"), QKeySequence::Copy, this))
 {
+    onEvent(this, QEvent::FontChange, [this] {
+        m_table->verticalHeader()->setDefaultSectionSize(style::rowHeight(font()));
+        if (m_session)
+            sizeColumns();
+    });
     setObjectName(u"activityPane"_s);
     m_clear->setToolTip(tr("Clear the activity log"));
     m_copy->setShortcutContext(Qt::WidgetShortcut);
@@ -158,16 +163,6 @@ void ActivityPane::fitStatus(int firstRow, int lastRow)
         width = qMax(width, fontMetrics().horizontalAdvance(status) + cellPadding);
     }
     m_table->setColumnWidth(ActivityModel::Status, width);
-}
-
-void ActivityPane::changeEvent(QEvent *event)
-{
-    if (event->type() == QEvent::FontChange) {
-        m_table->verticalHeader()->setDefaultSectionSize(style::rowHeight(font()));
-        if (m_session)
-            sizeColumns();
-    }
-    QWidget::changeEvent(event);
 }
 
 void ActivityPane::reflectEmptiness()

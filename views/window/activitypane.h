@@ -25,9 +25,6 @@ public:
 
     void setSession(Session *session);
 
-protected:
-    void changeEvent(QEvent *event) override;
-
 private:
     void build();
     QWidget *buildButtons();

@@ -34,6 +34,10 @@ ManualWindow::ManualWindow(QWidget *parent)
     , m_notice(hiddenBanner("manualNotice", this))
     , m_back(namedAction("manualBack", tr("&Back"), this))
 {
+    onEvent(this, QEvent::PaletteChange, [this] {
+        if (!page().isEmpty()) // link colours are part of the document
+            load({m_shown.location, m_text->verticalScrollBar()->value()});
+    });
     setObjectName(u"manualWindow"_s);
     setWindowTitle(tr("Manual – Dead Letter Office"));
     setAttribute(Qt::WA_WindowPropagation); // the main window's text size
@@ -223,13 +227,6 @@ void ManualWindow::highlightWords()
             marks.append({at, format});
     }
     m_text->setExtraSelections(marks);
-}
-
-void ManualWindow::changeEvent(QEvent *event)
-{
-    if (event->type() == QEvent::PaletteChange && !page().isEmpty()) // link colours are part of the document
-        load({m_shown.location, m_text->verticalScrollBar()->value()});
-    QWidget::changeEvent(event);
 }
 
 } // namespace dlo

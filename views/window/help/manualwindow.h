@@ -33,9 +33,6 @@ public:
     void goTo(const manual::Location &location);
     [[nodiscard]] QString page() const { return m_shown.location.page; } //!< that is on the screen
 
-protected:
-    void changeEvent(QEvent *event) override;
-
 private:
     struct Visit
     {
