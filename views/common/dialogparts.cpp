@@ -192,6 +192,12 @@ void setTextColour(QWidget *widget, const QColor &colour)
     widget->setPalette(palette);
 }
 
+void raiseWindow(QWidget *window)
+{
+    window->raise();
+    window->activateWindow();
+}
+
 QFileDialog *saveFileDialog(QAnyStringView name, const QString &title, QWidget *parent)
 {
     auto *dialog = new QFileDialog(parent, title);

@@ -70,6 +70,8 @@ void setFormRowVisible(QWidget *field, bool visible);
 void showLine(PlainLabel *label, const QString &text);
 void setFontWeight(QWidget *widget, QFont::Weight weight);
 void setTextColour(QWidget *widget, const QColor &colour);
+//! Puts \a window in front of the others and activates it.
+void raiseWindow(QWidget *window);
 //! The rounded background of \a card, from its paintEvent().
 void paintCard(QWidget *card, const QRect &rect, const QBrush &fill);
 //! Where a file is saved unless the user has chosen a folder.

@@ -72,8 +72,7 @@ void BusyQuestion::raise()
 {
     if (!m_box)
         return;
-    m_box->raise();
-    m_box->activateWindow();
+    raiseWindow(m_box);
 }
 
 void BusyQuestion::noteVerdict(const Verdict &verdict)

@@ -291,11 +291,8 @@ bool ConnectionController::isToBeAsked(const QString &profileId) const
 
 void ConnectionController::askNextSecret()
 {
-    if (m_credentialDialog) {
-        m_credentialDialog->raise();
-        m_credentialDialog->activateWindow();
-        return;
-    }
+    if (m_credentialDialog)
+        return raiseWindow(m_credentialDialog);
     const auto next
         = std::ranges::find_if(m_needed, [this](const Needed &needed) { return isToBeAsked(needed.profileId); });
     if (next == m_needed.end())

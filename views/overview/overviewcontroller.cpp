@@ -5,6 +5,7 @@
 
 #include "monitoring/dlq/dlqindex.h"
 #include "triage/workspace/workspace.h"
+#include "views/common/dialogparts.h"
 #include "views/overview/overviewpage.h"
 #include "views/overview/overviewwindow.h"
 #include "views/overview/readconsentdialog.h"
@@ -61,8 +62,7 @@ void OverviewController::showWindow()
         m_window->restoreGeometry(m_settings.value(geometryKey).toByteArray());
     }
     m_window->show();
-    m_window->raise();
-    m_window->activateWindow();
+    raiseWindow(m_window.get());
 }
 
 template <typename Sender>
@@ -144,8 +144,7 @@ void OverviewController::raiseMainWindow()
 {
     m_mainWindow->setWindowState(m_mainWindow->windowState() & ~Qt::WindowMinimized);
     m_mainWindow->show();
-    m_mainWindow->raise();
-    m_mainWindow->activateWindow();
+    raiseWindow(m_mainWindow);
 }
 
 } // namespace dlo

@@ -5,6 +5,7 @@
 
 #include "payload/masking/displaymask.h"
 #include "triage/workspace/workspace.h"
+#include "views/common/dialogparts.h"
 #include "views/connections/alerts/alertrulesdialog.h"
 #include "views/connections/alerts/alertspane.h"
 #include "views/connections/alerts/alerttexts.h"
@@ -72,8 +73,7 @@ AlertRulesDialog *AlertsController::openRules()
         m_dialog = new AlertRulesDialog(m_watch, m_window); // deletes itself
         m_dialog->open();
     }
-    m_dialog->raise();
-    m_dialog->activateWindow();
+    raiseWindow(m_dialog);
     return m_dialog;
 }
 

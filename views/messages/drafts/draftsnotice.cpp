@@ -7,6 +7,7 @@
 #include "journal/drafts/draftstore.h"
 #include "session/profilestore.h"
 #include "triage/workspace/workspace.h"
+#include "views/common/dialogparts.h"
 #include "views/common/text/visibletext.h"
 #include "views/editor/payload/drafts.h"
 #include "views/messages/message/letterpane.h"
@@ -107,8 +108,7 @@ void DraftsNotice::openDialog()
         connect(m_dialog, &DraftsDialog::openRequested, this, &DraftsNotice::openLetter);
     }
     m_dialog->show();
-    m_dialog->raise();
-    m_dialog->activateWindow();
+    raiseWindow(m_dialog);
 }
 
 void DraftsNotice::openLetter(const QString &connection, const LetterKey &letter)

@@ -6,6 +6,7 @@
 #include "messages/exchange/letterline.h"
 #include "messages/exchange/handledcolumns.h"
 #include "triage/sharing/filebroker.h"
+#include "views/common/dialogparts.h"
 #include "views/messages/export/exportdialog.h"
 #include "views/messages/list/lettercolumns.h"
 #include "views/messages/export/lettercsvcolumns.h"
@@ -61,11 +62,8 @@ void ExportController::openForPlace(const QString &place, const LetterList &lett
 
 void ExportController::open(const LetterList &selected, const LetterList &all, const QString &place)
 {
-    if (m_dialog && m_dialog->isExporting()) {
-        m_dialog->raise();
-        m_dialog->activateWindow();
-        return;
-    }
+    if (m_dialog && m_dialog->isExporting())
+        return raiseWindow(m_dialog);
     delete m_dialog;
     if (!m_session || !m_pane || all.empty())
         return;

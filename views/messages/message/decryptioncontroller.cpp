@@ -6,6 +6,7 @@
 #include "base/core/job.h"
 #include "session/decryptionkeys.h"
 #include "views/common/banner.h"
+#include "views/common/dialogparts.h"
 #include "views/common/text/visibletext.h"
 #include "views/messages/message/draftcontroller.h"
 #include "views/editor/payload/keysdialog.h"
@@ -63,8 +64,7 @@ void DecryptionController::openKeysDialog()
         m_dialog->setEnvelope(envelopeBytes());
     }
     m_dialog->show();
-    m_dialog->raise();
-    m_dialog->activateWindow();
+    raiseWindow(m_dialog);
 }
 
 bool DecryptionController::showsEnvelope() const

@@ -88,11 +88,8 @@ void FidelityView::showFidelity(const Fidelity &fidelity)
 
 void FidelityView::openTable()
 {
-    if (m_table) {
-        m_table->raise();
-        m_table->activateWindow();
-        return;
-    }
+    if (m_table)
+        return raiseWindow(m_table);
     auto *dialog = new QDialog(this);
     m_table = dialog;
     setUpDialog(dialog, "fidelityDialog"_L1, tr("Differences from the original"));

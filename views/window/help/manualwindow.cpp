@@ -86,8 +86,7 @@ ManualWindow *ManualWindow::open(QWidget *owner)
         window = new ManualWindow(owner);
     window->setWindowState(window->windowState() & ~Qt::WindowMinimized);
     window->show();
-    window->raise();
-    window->activateWindow();
+    raiseWindow(window);
     window->m_search->setFocus();
     return window;
 }

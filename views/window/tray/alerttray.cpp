@@ -247,8 +247,7 @@ void AlertTray::showWindow()
     if (m_closing.isInTray())
         return; // it shows it itself
     m_window->show();
-    m_window->raise();
-    m_window->activateWindow();
+    raiseWindow(m_window);
 }
 
 void AlertTray::quit()

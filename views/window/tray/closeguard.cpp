@@ -77,11 +77,8 @@ QStringList CloseGuard::losses() const
 
 void CloseGuard::askAboutEdits()
 {
-    if (m_question) {
-        m_question->raise();
-        m_question->activateWindow();
-        return;
-    }
+    if (m_question)
+        return raiseWindow(m_question);
     auto *box = questionBox("closeQuestion", QMessageBox::Warning, tr("Close the window?"), tr("Close the window?"),
                             m_window);
     box->setInformativeText(losses().join(u'\n'));

@@ -5,6 +5,7 @@
 
 #include "redrive/pacing/runpacer.h"
 #include "triage/workspace/workspace.h"
+#include "views/common/dialogparts.h"
 #include "views/common/text/visibletext.h"
 #include "views/common/text/runtexts.h"
 #include "views/window/tray/closingquestion.h"
@@ -84,8 +85,7 @@ bool ClosingController::holdsBack()
     if (!isOpen())
         return false;
     if (m_question) {
-        m_question->raise();
-        m_question->activateWindow();
+        raiseWindow(m_question);
         return true;
     }
     m_question = new ClosingQuestion(m_around.hasTray(), m_window); // deletes itself
@@ -203,8 +203,7 @@ void ClosingController::showWindow()
         if (dialog)
             dialog->show();
     }
-    m_window->raise();
-    m_window->activateWindow();
+    raiseWindow(m_window);
 }
 
 //! The window is closed as always, with all its questions; and without it the program is to end.
