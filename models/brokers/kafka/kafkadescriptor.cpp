@@ -12,8 +12,8 @@
 #include "brokers/kafka/kafkaledger.h"
 #include "brokers/kafka/kafkaoptions.h"
 #include "brokers/kafka/kafkasender.h"
+#include "brokers/kafka/oauthtokens.h"
 #include "brokers/kafka/rdtransport.h"
-#include "brokers/sqs/awspartitions.h"
 #include "brokers/kafka/topicroles.h"
 #include "brokers/signin/signinoptions.h"
 #include "brokers/tlssettings.h"
@@ -281,7 +281,7 @@ private:
 
     static QString validateRegion(const QString &region)
     {
-        return sqs::isRegionName(region) ? QString() : tr("Invalid region. Example: eu-central-1.");
+        return isAwsRegion(region) ? QString() : tr("Invalid region. Example: eu-central-1.");
     }
 
     static QString validatePem(const QString &text)

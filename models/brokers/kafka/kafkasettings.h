@@ -4,7 +4,6 @@
 #pragma once
 
 #include "brokers/credential.h"
-#include "brokers/sqs/awssource.h"
 #include "base/core/httpclient.h"
 
 #include <QMap>
@@ -33,6 +32,13 @@ enum class SaslMode : std::uint8_t
 //! How long produce() retries a record before it reports a timeout.
 inline constexpr std::chrono::milliseconds deliveryTimeout = std::chrono::seconds(30);
 
+struct MskRole
+{
+    QByteArray arn = {};
+    QByteArray sessionName = {};
+    QByteArray externalId = {};
+};
+
 struct KafkaSettings
 {
     QStringList bootstrap = {}; //!< host:port
@@ -48,7 +54,7 @@ struct KafkaSettings
     TlsOptions tokenTls = {}; //!< for the token URL and for AWS
     QMap<QString, QString> extensions = {}; //!< SASL extensions of Token and Oidc, such as logicalCluster
     QString awsProfile = {};
-    sqs::AwsRole awsRole = {}; //!< assumed if it has an ARN
+    MskRole awsRole = {}; //!< assumed if it has an ARN
     QString stsRegion = {}; //!< for that role; empty: the cluster's
     QString awsRegion = {}; //!< empty: from the first bootstrap host, else from the AWS settings
     QString clientId = QStringLiteral("dead-letter-office");

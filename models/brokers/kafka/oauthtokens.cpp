@@ -59,6 +59,11 @@ QString mskRegion(const QString &address)
     return isMsk ? labels.last() : QString();
 }
 
+bool isAwsRegion(const QString &name)
+{
+    return sqs::isRegionName(name);
+}
+
 OAuthTokens::OAuthTokens(KafkaSettings settings, std::shared_ptr<HiddenSecrets> hidden, sqs::AwsClock::Source clock)
     : m_settings(std::move(settings))
     , m_hidden(std::move(hidden))
@@ -212,7 +217,9 @@ QCoro::Task<Result<OAuthToken>> OAuthTokens::presign()
                                                                            : m_settings.awsRegion);
     if (!sqs::isRegionName(QString::fromLatin1(region)))
         co_return fail(transportError(ErrorKind::Rejected, errors::noRegion));
-    m_aws->setRole(m_settings.awsRole, m_settings.stsRegion.isEmpty() ? region : m_settings.stsRegion.toLatin1());
+    const MskRole &role = m_settings.awsRole;
+    m_aws->setRole({.arn = role.arn, .sessionName = role.sessionName, .externalId = role.externalId},
+                   m_settings.stsRegion.isEmpty() ? region : m_settings.stsRegion.toLatin1());
     const auto keys = co_await m_aws->keys();
     if (!keys)
         co_return fail(keys.error());

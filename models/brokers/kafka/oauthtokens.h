@@ -20,6 +20,7 @@ struct OAuthToken
 [[nodiscard]] Secret mskToken(const sqs::AwsKeys &keys, const QByteArray &region, EpochMs now);
 //! The region in the host name of an MSK broker; empty for other hosts.
 [[nodiscard]] QString mskRegion(const QString &address);
+[[nodiscard]] bool isAwsRegion(const QString &name);
 
 //! The token for SASL OAUTHBEARER or the password from a command, renewed before it expires. GUI thread; made by
 //! std::make_shared.
