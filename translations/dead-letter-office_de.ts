@@ -2647,14 +2647,6 @@
         <translation>Wählen Sie eine vorhandene Partition oder geben Sie das Topic ohne Partition an, um nach Schlüssel zu verteilen.</translation>
     </message>
     <message>
-        <source>The topic already exists.</source>
-        <translation>Das Topic existiert bereits.</translation>
-    </message>
-    <message>
-        <source>Choose another name.</source>
-        <translation>Wählen Sie einen anderen Namen.</translation>
-    </message>
-    <message>
         <source>This broker does not support the request.</source>
         <translation>Dieser Broker unterstützt die Anfrage nicht.</translation>
     </message>
@@ -4085,14 +4077,6 @@
     <message>
         <source>Check the port and the path prefix, and that the plugin rabbitmq_management is enabled.</source>
         <translation>Prüfen Sie Port und Pfadpräfix und ob das Plugin rabbitmq_management aktiviert ist.</translation>
-    </message>
-    <message>
-        <source>The management API would change the type of header %1. Nothing was sent.</source>
-        <translation>Die Management-API würde den Typ des Headers %1 ändern. Es wurde nichts gesendet.</translation>
-    </message>
-    <message>
-        <source>Make the AMQP port reachable.</source>
-        <translation>Machen Sie den AMQP-Port erreichbar.</translation>
     </message>
     <message>
         <source>RabbitMQ needs a username and password (with --url: DLO_USER and DLO_PASSWORD), or a client certificate with amqps://.</source>
@@ -7333,14 +7317,6 @@
             <numerusform>%n Tag</numerusform>
             <numerusform>%n Tagen</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>growing</source>
-        <translation>steigend</translation>
-    </message>
-    <message>
-        <source>shrinking</source>
-        <translation>sinkend</translation>
     </message>
     <message>
         <source>steady</source>
@@ -21448,6 +21424,14 @@ Schlüssel liegen im Schlüsselbund des Systems und im Speicher, nie in einer Da
         <source>Edits of failure headers are not applied, because a redrive leaves those out: %1</source>
         <translation>Änderungen an Fehler-Headern werden nicht angewendet, weil ein Redrive diese auslässt: %1</translation>
     </message>
+    <message>
+        <source>This connection has no run or server-side redrive.</source>
+        <translation>Diese Verbindung hat keinen Lauf und keinen serverseitigen Redrive.</translation>
+    </message>
+    <message>
+        <source>No connection is open.</source>
+        <translation>Keine Verbindung geöffnet.</translation>
+    </message>
 </context>
 <context>
     <name>dlo::PlanReview</name>
@@ -22892,17 +22876,6 @@ Schlüssel liegen im Schlüsselbund des Systems und im Speicher, nie in einer Da
     <message>
         <source>Invalid JSON: %1</source>
         <translation>Ungültiges JSON: %1</translation>
-    </message>
-</context>
-<context>
-    <name>dlo::RunActions</name>
-    <message>
-        <source>No connection is open.</source>
-        <translation>Keine Verbindung geöffnet.</translation>
-    </message>
-    <message>
-        <source>This connection has no run or server-side redrive.</source>
-        <translation>Diese Verbindung hat keinen Lauf und keinen serverseitigen Redrive.</translation>
     </message>
 </context>
 <context>
