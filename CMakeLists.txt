@@ -198,7 +198,7 @@ function(dlo_compile_together target)
     endforeach()
 endfunction()
 
-# Compiles the given sources as one unit, with -O1.
+# Compiles the given sources as one unit, with -O2.
 function(dlo_optimise target)
     set_source_files_properties(${ARGN} PROPERTIES HEADER_FILE_ONLY ON)
     list(TRANSFORM ARGN REPLACE "^(.+)$" "#include \"${CMAKE_CURRENT_SOURCE_DIR}/\\1\" // NOLINT(bugprone-suspicious-include)\n")
@@ -206,8 +206,8 @@ function(dlo_optimise target)
     set(unit ${CMAKE_CURRENT_BINARY_DIR}/${target}_optimised.cpp)
     file(CONFIGURE OUTPUT ${unit} CONTENT "${text}")
     target_sources(${target} PRIVATE ${unit})
-    # The precompiled header was made without -O1, which changes only the macros __OPTIMIZE__ and __NO_INLINE__.
-    set_source_files_properties(${unit} PROPERTIES COMPILE_OPTIONS "-O1;$<$<CXX_COMPILER_ID:Clang>:-Xclang;-fno-validate-pch>")
+    # The precompiled header was made without -O2, which changes only the macros __OPTIMIZE__ and __NO_INLINE__.
+    set_source_files_properties(${unit} PROPERTIES COMPILE_OPTIONS "-O2;$<$<CXX_COMPILER_ID:Clang>:-Xclang;-fno-validate-pch>")
 endfunction()
 
 # The sources in and below the current folder, as a library that links only what it may know, so that a wrong include does not
