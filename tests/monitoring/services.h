@@ -4,6 +4,7 @@
 #pragma once
 
 #include "brokers/brokerregistry.h"
+#include "brokers/values.h"
 
 #include <functional>
 #include <memory>

@@ -17,6 +17,8 @@
 #include <QTest>
 #include <QThreadPool>
 
+#include <ranges>
+
 using namespace Qt::StringLiterals;
 using namespace dlo;
 using namespace dlo::test;

@@ -4,6 +4,7 @@
 #include "brokers/failures/writerencoding.h"
 
 #include "brokers/failures/messagefields.h"
+#include "brokers/headerrules.h"
 
 #include <algorithm>
 #include <ranges>

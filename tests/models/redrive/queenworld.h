@@ -71,7 +71,8 @@ struct Operator
     [[nodiscard]] QHash<LetterKey, DeadLetter> trash()
     {
         QHash<LetterKey, DeadLetter> kept;
-        for (const JournalEntry &entry : await(journal.entries(100'000)).value()) {
+        const auto entries = await(journal.entries(100'000));
+        for (const JournalEntry &entry : entries.value()) {
             if (fateOf(entry))
                 kept.insert(entry.letter, await(journal.kept(entry.id)).value());
         }

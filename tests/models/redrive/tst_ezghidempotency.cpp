@@ -8,6 +8,7 @@
 
 #include "models/brokers/ezgh/ezghpractice.h"
 
+#include "models/redrive/journalpeek.h"
 #include "support/pushrequest.h"
 
 #include <QTemporaryDir>

@@ -17,6 +17,8 @@
 #include <QDateTime>
 #include <QTest>
 
+#include <ranges>
+
 using namespace dlo;
 using namespace dlo::test;
 using namespace dlo::test::redrive;

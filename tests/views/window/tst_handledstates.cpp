@@ -20,6 +20,8 @@
 #include <QScopeGuard>
 #include <QToolButton>
 
+#include <ranges>
+
 using namespace Qt::StringLiterals;
 using namespace dlo;
 using namespace dlo::test;

@@ -5,6 +5,7 @@
 #include "fullwindow.h"
 #include "legibility.h"
 #include "practice/practicebroker.h"
+#include "redrive/redriverunner.h"
 #include "views/connections/connectiontreepane.h"
 #include "triage/repeats/repeatfailuremonitor.h"
 

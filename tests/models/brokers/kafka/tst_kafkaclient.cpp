@@ -45,7 +45,8 @@ class TestKafkaClient : public QObject
     QString roles()
     {
         QStringList all;
-        for (const Queue &queue : await(m_client->queues()).value()) {
+        const auto queues = await(m_client->queues());
+        for (const Queue &queue : queues.value()) {
             all += queue.name + (queue.isDeadLetterQueue() ? u'<' + queue.sources.join(u',') : QString())
                 + (queue.isRetryStage ? u'~' + queue.retriesTo.join(u',') : QString())
                 + (queue.policy ? u'>' + queue.policy->deadLetterQueue : QString());

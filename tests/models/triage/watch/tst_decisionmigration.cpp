@@ -12,6 +12,7 @@
 #include <QTest>
 
 #include <memory>
+#include <ranges>
 
 using namespace Qt::StringLiterals;
 using namespace dlo;

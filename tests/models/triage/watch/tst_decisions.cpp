@@ -13,6 +13,8 @@
 #include <QTest>
 #include <QJsonDocument>
 
+#include <ranges>
+
 using namespace Qt::StringLiterals;
 using namespace dlo;
 

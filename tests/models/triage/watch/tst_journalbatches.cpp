@@ -43,7 +43,8 @@ private Q_SLOTS:
         QVERIFY(await(colleague.claimAll({claims[2]})).value().front());
 
         QList<bool> claimed;
-        for (const auto &id : await(journal.claimAll(claims)).value())
+        const auto ids = await(journal.claimAll(claims));
+        for (const auto &id : ids.value())
             claimed += id.has_value();
         QCOMPARE(claimed, (QList{true, true, false, true, false, true}));
         QVERIFY(await(colleague.claimAll({claims[4]})).value().front());

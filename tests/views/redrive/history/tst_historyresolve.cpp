@@ -5,6 +5,7 @@
 
 #include <QProgressBar>
 #include <QSignalSpy>
+#include <QStandardPaths>
 
 using namespace Qt::StringLiterals;
 using namespace dlo;
