@@ -10,14 +10,13 @@
 
 namespace dlo::queen {
 
-// GCC 14 crashes on a coroutine that uses this type if it is in the unnamed namespace.
+namespace {
+
 struct ReportedRange
 {
     EpochMs from = 0; //!< the request's, in the database's zone
     EpochMs to = 0; //!< the database's present time
 };
-
-namespace {
 
 constexpr std::chrono::minutes clockRefreshInterval{10};
 

@@ -20,7 +20,8 @@ using namespace std::chrono_literals;
 
 namespace dlo::queen {
 
-// GCC 14 crashes on a coroutine that uses this type if it is in the unnamed namespace.
+namespace {
+
 struct HistoryPage
 {
     std::vector<SourceEvent> events = {}; //!< the rank of the page's first row is 0
@@ -30,8 +31,6 @@ struct HistoryPage
     qint64 lastMinute = 0; //!< of the last row, since 1970
     qint64 rowsInLastMinute = 0;
 };
-
-namespace {
 
 constexpr EpochMs historyMinuteMs = 60'000;
 

@@ -86,8 +86,7 @@ public:
             co_return fail(closedError());
         if (!body)
             co_return fail(body.error());
-        const auto parsing = onWorker(poolFor(body->size(), few), parse, std::move(*body), m_generation);
-        auto parsed = co_await parsing; // GCC 14 crashes if this is one statement
+        auto parsed = co_await onWorker(poolFor(body->size(), few), parse, std::move(*body), m_generation);
         if (!isOpen(self))
             co_return fail(closedError());
         co_return parsed;

@@ -16,7 +16,8 @@ using namespace std::chrono_literals;
 
 namespace dlo::queen {
 
-// GCC 14 crashes on a coroutine that uses these types if they are in the unnamed namespace.
+namespace {
+
 //! Some consumer group has processed it, and another has not.
 struct PartlyConsumed
 {
@@ -31,8 +32,6 @@ struct SampledPage
     std::vector<PartlyConsumed> partlyConsumed = {};
     int waiting = 0;
 };
-
-namespace {
 
 constexpr int sampledRows = 100;
 constexpr std::size_t enoughSamples = 20;

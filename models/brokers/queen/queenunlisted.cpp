@@ -11,14 +11,13 @@ using namespace Qt::StringLiterals;
 
 namespace dlo::queen {
 
-// GCC 14 crashes on a coroutine that uses this type if it is in the unnamed namespace.
+namespace {
+
 struct UnlistedPage
 {
     qsizetype rows = 0;
     QMap<QString, QString> transactionIds = {}; //!< by message ID
 };
-
-namespace {
 
 Result<UnlistedPage> readUnlisted(const QByteArray &body, Generation /*generation*/)
 {
