@@ -10,16 +10,19 @@ import fcntl
 import hashlib
 import http.client
 import os
+import re
 import shutil
 import sys
 import time
 import urllib.request
 from concurrent.futures import ThreadPoolExecutor
+from functools import cache
 from pathlib import Path
 
 from local_server import ServerError, run
 
 SUPPORT = Path(__file__).resolve().parent
+JAVA = 25
 MAVEN_CENTRAL = "https://repo.maven.apache.org/maven2"
 # Most of a short run goes into loading and compiling classes.
 LEAST_CPU = [
@@ -30,6 +33,15 @@ LEAST_CPU = [
     "-Xms256m",
     "-Xmx768m",
 ]
+
+
+@cache
+def java_version() -> int:
+    """The major version, or 0 without Java."""
+    if not shutil.which("java"):
+        return 0
+    found = re.match(r"\S+ (\d+)", run("java", "--version"))
+    return int(found[1]) if found else 0
 
 
 class JavaProgram:
@@ -90,9 +102,9 @@ class JavaProgram:
     def class_path(self) -> str:
         """The jars and the classes, which are compiled once for each version of their sources."""
         self.install()
-        if not shutil.which("java"):
+        if java_version() < JAVA:
             raise ServerError(
-                f"{self.name} needs Java 17 or newer (Debian: default-jre-headless)"
+                f"{self.name} needs Java {JAVA} or newer on the PATH (Debian: openjdk-{JAVA}-jre-headless)"
             )
         jars = ":".join(
             str(self.installed / Path(path).name) for path in self.pinned_jars()
