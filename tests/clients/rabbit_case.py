@@ -27,11 +27,11 @@ class Field:
 
 def keep_wire_format(test):
     """Lets pika write a Field, and makes it keep the encoded properties of what it receives."""
-    encode, decode = pika.data.encode_value, pika.BasicProperties.decode
+    encode, decode = pika.data._encode_value, pika.BasicProperties.decode
 
-    def encode_field(pieces, value):
+    def encode_field(pieces, value, depth):
         if not isinstance(value, Field):
-            return encode(pieces, value)
+            return encode(pieces, value, depth)
         pieces.append(value.wire)
         return len(value.wire)
 
@@ -39,7 +39,7 @@ def keep_wire_format(test):
         properties.encoded = encoded[offset:]
         return decode(properties, encoded, offset)
 
-    test.enterContext(mock.patch.object(pika.data, "encode_value", encode_field))
+    test.enterContext(mock.patch.object(pika.data, "_encode_value", encode_field))
     test.enterContext(
         mock.patch.object(pika.BasicProperties, "decode", decode_and_keep)
     )
@@ -47,15 +47,15 @@ def keep_wire_format(test):
 
 def fields_of(received):
     """The headers of a received message, with a Field for every value that is not a table or an array."""
-    decode = pika.data.decode_value
+    decode = pika.data._decode_value
 
-    def decode_field(encoded, offset):
-        value, end = decode(encoded, offset)
+    def decode_field(encoded, offset, depth):
+        value, end = decode(encoded, offset, depth)
         return value if isinstance(value, dict | list) else Field(
             encoded[offset:end]
         ), end
 
-    with mock.patch.object(pika.data, "decode_value", decode_field):
+    with mock.patch.object(pika.data, "_decode_value", decode_field):
         return pika.BasicProperties().decode(received.properties.encoded).headers
 
 

@@ -97,7 +97,7 @@ def run_pika(url):
         try:
             handlers[delivery.routing_key](json.loads(body))
             channel.basic_ack(delivery.delivery_tag)
-        except (KeyError, ValueError):
+        except KeyError, ValueError:
             channel.basic_reject(delivery.delivery_tag, requeue=False)
 
 

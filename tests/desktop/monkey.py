@@ -387,7 +387,7 @@ def main(seed, steps, seconds, evidence):
         monkey = Monkey(app, chance)
         try:
             monkey.play(steps, seconds)
-        except (AssertionError, Gone):
+        except AssertionError, Gone:
             traceback.print_exc(file=sys.stdout)
             hung = app.running()
             pack_evidence(app, evidence)

@@ -11,7 +11,8 @@ from pathlib import Path
 
 TESTS = Path(__file__).resolve().parents[1]
 NOBODY = "65534"
-SYSTEM = ("/usr", "/etc", "/bin", "/lib", "/lib64", "/var/cache/fontconfig")
+# /opt may hold the compiler's runtime libraries.
+SYSTEM = ("/usr", "/opt", "/etc", "/bin", "/lib", "/lib64", "/var/cache/fontconfig")
 REQUIREMENT = (
     "The sandbox needs bubblewrap, and either root with the right to create namespaces "
     "or unprivileged user namespaces. Random input is never sent without it."
@@ -26,7 +27,8 @@ def command(*arguments):
     words = ["bwrap", "--die-with-parent", "--new-session", "--clearenv"]
     words += ["--unshare-net", "--unshare-pid", "--unshare-ipc"]
     words += ["--proc", "/proc", "--dev", "/dev", "--perms", "1777", "--tmpfs", "/tmp"]
-    for folder in (*map(Path, SYSTEM), TESTS, next(builds, program)):
+    python = (sys.base_prefix, sys.prefix)
+    for folder in (*map(Path, SYSTEM + python), TESTS, next(builds, program)):
         words += ["--dir", folder.parent, "--ro-bind-try", folder, folder]
     words += ["--remount-ro", "/", "--chdir", "/tmp"]
     variables = {"PATH": "/usr/bin", "LC_ALL": "C.UTF-8", "DLO_PROGRAM": program}

@@ -38,9 +38,9 @@ class Server(LocalServer):
         folder: Path,
         owner: int | None = None,
         full_speed: bool = False,
-        cluster: list["Server"] | None = None,
+        cluster: list[Server] | None = None,
         sasl_tls: bool = True,
-    ) -> "Server":
+    ) -> Server:
         """Starts an empty broker, which exits by itself when the process `owner` has gone.
 
         For a node of a cluster, `cluster` has the nodes so far. The first is the only controller.
@@ -66,7 +66,7 @@ class Server(LocalServer):
         server.resume()
         return server
 
-    def _configure(self, others: list["Server"], sasl_tls: bool) -> None:
+    def _configure(self, others: list[Server], sasl_tls: bool) -> None:
         s, folder = self.settings, self.folder
         make_certificates(
             folder, f"IP:{HOST}"

@@ -61,7 +61,7 @@ class Database:
     def _is_running(self) -> bool:
         try:
             self._run("pg_ctl", "status")
-        except (ServerError, OSError):
+        except ServerError, OSError:
             return False
         return True
 

@@ -6,11 +6,9 @@ As a script, it rewrites the errors in tests/data/pydantic-orders.jsonl, with wh
 """
 
 import json
-import sys
 from pathlib import Path
 from typing import Literal
 
-sys.path.insert(0, str(Path(__file__).resolve().parents[2] / "build/test-clients"))
 from pydantic import AwareDatetime, BaseModel, StrictInt, ValidationError
 
 

@@ -17,7 +17,6 @@ from pathlib import Path
 from typing import Any, Self
 from unittest import mock
 
-sys.path.insert(0, str(Path(__file__).resolve().parents[2] / "build/test-clients"))
 import httpx
 from local_server import ServerError
 from queen import Queen

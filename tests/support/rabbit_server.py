@@ -102,7 +102,7 @@ class Server(LocalServer):
         owner: int | None = None,
         fsync: bool = False,
         statistics: Statistics | None = None,
-    ) -> "Server":
+    ) -> Server:
         """Starts an empty server, which exits by itself when the process `owner` has gone.
 
         Without `statistics`, it reports every half second, which keeps tests short.
