@@ -37,7 +37,8 @@ class Application(contextlib.ExitStack):
         self.config = self.home / ".config" / FOLDER
         self.data = self.home / ".local/share" / FOLDER
         # Without a name, so that a random click in a file dialog cannot delete it.
-        descriptor = os.memfd_create("output")
+        descriptor, name = tempfile.mkstemp(dir=folder)
+        os.unlink(name)
         self.callback(os.close, descriptor)
         self.output_file = Path(f"/proc/self/fd/{descriptor}")
         self.env = desktop.env | SANITIZER_OPTIONS

@@ -19,6 +19,8 @@ import time
 from pathlib import Path
 from typing import Any, Self
 
+import pidfd
+
 HOST = "127.0.0.1"
 CERTIFICATE_USER = "certificate-user"
 START_TIMEOUT = 180
@@ -213,7 +215,7 @@ class LocalServer:
             pid = int((self.folder / "server.pid").read_text())
             # The number may have gone to another process since.
             variables = Path(f"/proc/{pid}/environ").read_bytes().split(b"\0")
-        except (OSError, ValueError):
+        except OSError, ValueError:
             return None
         return (
             pid
@@ -226,12 +228,12 @@ class LocalServer:
         if pid is None:
             return
         with contextlib.suppress(ProcessLookupError):
-            handle = os.pidfd_open(pid)
+            handle = pidfd.open_process(pid)
             try:
                 if not kill:
-                    signal.pidfd_send_signal(handle, signal.SIGTERM)
+                    pidfd.send_signal(handle, signal.SIGTERM)
                 if kill or not select.select([handle], [], [], 60)[0]:
-                    signal.pidfd_send_signal(handle, signal.SIGKILL)
+                    pidfd.send_signal(handle, signal.SIGKILL)
                     select.select([handle], [], [], 60)
             finally:
                 os.close(handle)
