@@ -14,6 +14,7 @@ import hmac
 import http.client
 import json
 import os
+import re
 import secrets
 import select
 import shutil
@@ -24,6 +25,7 @@ import time
 from pathlib import Path
 from typing import Any
 
+import pidfd
 import postgres_server
 from local_server import (
     HOST,
@@ -35,10 +37,22 @@ from local_server import (
 )
 
 VERSION = "1.3.0"
+RUST = (1, 100)
 CACHE = (
     Path(os.environ.get("XDG_CACHE_HOME") or Path.home() / ".cache")
     / "dead-letter-office"
 )
+
+
+def require_rust() -> None:
+    needed = f"building Queen needs Rust {RUST[0]}.{RUST[1]} or newer"
+    if not shutil.which("cargo"):
+        raise ServerError(f"{needed}, but cargo is not on the PATH")
+    found = subprocess.run(
+        ["cargo", "--version"], stdout=subprocess.PIPE, text=True, check=False
+    ).stdout.strip()
+    if tuple(map(int, re.findall(r"\d+", found)[:2])) < RUST:
+        raise ServerError(f"{needed}, but found {found or 'no toolchain'}")
 
 
 def unpack(folder: Path) -> Path:
@@ -61,10 +75,7 @@ def build(full_speed: bool = False) -> Path:
     with open(root / "lock", "w") as lock:
         fcntl.flock(lock, fcntl.LOCK_EX)
         if not (root / "bin/queen").exists():
-            if not shutil.which("cargo"):
-                raise ServerError(
-                    "building Queen needs Rust 1.88 or newer (Debian 13: cargo-web)"
-                )
+            require_rust()
             print(
                 f"queen_server: building Queen {VERSION} into {root}, once (several minutes)",
                 file=sys.stderr,
@@ -97,7 +108,7 @@ class Server(LocalServer):
         owner: int | None = None,
         full_speed: bool = False,
         environment: dict[str, str] | None = None,
-    ) -> "Server":
+    ) -> Server:
         """Starts an empty broker, which is removed when the process `owner` has gone.
 
         `environment` overrides the broker's settings. With JWT_ENABLED=true, it accepts the tokens of token().
@@ -222,8 +233,7 @@ class Server(LocalServer):
 
 def main() -> None:
     parser, verbs = command_line(__doc__)
-    verbs.add_parser("build", help="build only the broker, without its database")
-    for verb in ("build", "install", "start"):
+    for verb in ("install", "start"):
         verbs.choices[verb].add_argument(
             "--full-speed",
             action="store_true",
@@ -243,9 +253,7 @@ def main() -> None:
     )
     arguments = parser.parse_args()
 
-    if arguments.verb == "build":
-        build(arguments.full_speed)
-    elif arguments.verb == "install":
+    if arguments.verb == "install":
         install(arguments.full_speed)
     elif arguments.verb == "start":
         environment = dict(setting.split("=", 1) for setting in arguments.set)
@@ -256,7 +264,7 @@ def main() -> None:
         server = Server(arguments.folder)
         if arguments.after:
             with contextlib.suppress(ProcessLookupError):
-                select.select([os.pidfd_open(arguments.after)], [], [])
+                select.select([pidfd.open_process(arguments.after)], [], [])
         # Otherwise it was removed already, and its folder may hold another server.
         if server.database.folder.exists():
             server.remove()
