@@ -72,7 +72,8 @@ QCoro::Task<ExitCode> runJournal(CommandContext *context)
     const qint64 wanted = typedvalue::count(context->arguments().value(u"limit"_s)).value_or(500);
     const int limit = int(std::min<qint64>(wanted, std::numeric_limits<int>::max()));
     Journal &journal = context->journalForReading();
-    const auto entries = unfinished ? co_await journal.unfinished() : co_await journal.entries(limit);
+    auto reading = unfinished ? journal.unfinished() : journal.entries(limit);
+    const auto entries = co_await reading;
     if (!entries)
         co_return context->out().fail(entries.error(), context->journalFile());
     QList<QStringList> rows{u"ENTRY,BEGUN (UTC),ACTION,STEP,CONNECTION,QUEUE,GROUP,ID"_s.split(u',')};

@@ -109,7 +109,9 @@ QCoro::Task<ExitCode> PlanExecution::review(SavedPlan *plan, bool asks)
         if (asks && m_check->state() == PlanCheck::State::Finished)
             co_await trial->showPreview();
         co_await trial->showFindings();
-    } while (asks && co_await askOverrides(plan, &asked));
+        if (!asks)
+            break;
+    } while (co_await askOverrides(plan, &asked));
     ExitCode code = co_await trial->refusal();
     if (code == ExitCode::Done && m_connection.listed)
         code = checkSchemaIds(m_context.out(), *plan, m_connection.broker.get());
@@ -138,7 +140,9 @@ QCoro::Task<bool> PlanExecution::askOverrides(SavedPlan *plan, QSet<QString> *as
         plan->head.overrides.allowed += code;
         hasChanged = true;
         const QString answers = answersText(harms);
-        if (!answers.isEmpty() && co_await out.confirm(answers + u". Save that, and do not ask again?"_s)) {
+        if (answers.isEmpty())
+            continue;
+        if (co_await out.confirm(answers + u". Save that, and do not ask again?"_s)) {
             answeroptions::save(m_context, m_connection, harms);
             co_await m_context.syncDecisions(); // it reports an error itself
         }
@@ -168,7 +172,8 @@ QCoro::Task<ExitCode> PlanExecution::run(SavedPlan plan)
     QList<qint64> awaited;
     ExitCode code = ExitCode::Done;
     while (true) {
-        if (code = co_await review(&plan, m_mode == Mode::Ask && !m_check); code != ExitCode::Done)
+        const bool asks = m_mode == Mode::Ask && !m_check;
+        if (code = co_await review(&plan, asks); code != ExitCode::Done)
             break;
         m_connection.listed = nullptr;
         PlanRun &run = m_context.keep(std::make_unique<PlanRun>(m_context, m_connection, *m_check, plan));

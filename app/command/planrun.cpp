@@ -125,8 +125,11 @@ QCoro::Task<ExitCode> PlanRun::run()
         m_context.out().warn(u"canary-skipped"_s, sentences::finishedWithinCanary());
     m_report.sum(m_runner->run(), counts(), m_runner->haltReason(), m_runner->alsoRemoved());
     ExitCode code = m_report.result(counts(), m_runner->haltReason(), m_runner->haltError(), haltDetails(), hasRest());
-    if (m_runner->pacer().isPaced() && co_await warnOfFailedCopies() && code == ExitCode::Done)
-        code = ExitCode::Incomplete;
+    if (m_runner->pacer().isPaced()) {
+        const bool hasFailedCopies = co_await warnOfFailedCopies();
+        if (hasFailedCopies && code == ExitCode::Done)
+            code = ExitCode::Incomplete;
+    }
     printNextSteps();
     co_return code;
 }

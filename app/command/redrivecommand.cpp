@@ -87,8 +87,8 @@ QCoro::Task<ExitCode> redrivePlanFile(CommandContext *context, PlanExecution::Mo
     PlanChoices choices = PlanChoices::of(plan->head);
     if (const ExitCode read = planoptions::readRunOptions(*context, choices); read != ExitCode::Done)
         co_return read;
-    const auto opened = co_await openBrokerOf(context, plan->head,
-                                              mode == PlanExecution::Mode::DryRun ? PlanUse::Read : PlanUse::Run);
+    const auto use = mode == PlanExecution::Mode::DryRun ? PlanUse::Read : PlanUse::Run;
+    const auto opened = co_await openBrokerOf(context, plan->head, use);
     if (!opened)
         co_return opened.error();
     Broker *broker = (*opened)->broker.get();

@@ -121,7 +121,9 @@ void RememberOption::record(qint64 run, const PlanCheck &check)
 
 QCoro::Task<ExitCode> RememberOption::result()
 {
-    co_return m_causes.empty() ? ExitCode::Done : co_await m_context.syncDecisions();
+    if (m_causes.empty())
+        co_return ExitCode::Done;
+    co_return co_await m_context.syncDecisions();
 }
 
 } // namespace dlo

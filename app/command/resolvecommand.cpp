@@ -299,11 +299,13 @@ QCoro::Task<ExitCode> resolveAt(CommandContext *context, std::vector<JournalEntr
                                               : batch.run(entries, mode);
     const auto summary = co_await working;
     job.reportDeleted(summary);
-    if (undecided > 1
-        && (co_await ArrivalSplit::at(&context->journal(), entries.front(), {}, can)).value_or(std::nullopt))
-        context->out().note(u"The unknown outcomes are listed in the order of sending. Find the last of these IDs that "
-                            "the consumer has logged, then use: dead-letter-office resolve --all --arrived-up-to ID"_s
-                            + repeatedConnection(arguments) + repeatedOptions(arguments, {u"unlock"_s}));
+    if (undecided > 1) {
+        if ((co_await ArrivalSplit::at(&context->journal(), entries.front(), {}, can)).value_or(std::nullopt))
+            context->out().note(
+                u"The unknown outcomes are listed in the order of sending. Find the last of these IDs that "
+                "the consumer has logged, then use: dead-letter-office resolve --all --arrived-up-to ID"_s
+                + repeatedConnection(arguments) + repeatedOptions(arguments, {u"unlock"_s}));
+    }
     total->closed += summary.closed;
     total->stillOpen += summary.stillOpen;
     total->knownSent += summary.knownSent;

@@ -96,8 +96,8 @@ QCoro::Task<ExitCode> resumeRun(CommandContext *context, qint64 id)
         co_return opened.error();
     const bool staysPaced
         = paceoptions::apply(context->arguments(), {.isPaced = true}).value_or(RunOptions{.isPaced = true}).isPaced;
-    auto rest = co_await RunKeeper::take(&context->journal(), id,
-                                         staysPaced ? RunKeeper::Returned::SendAgain : RunKeeper::Returned::Leave);
+    const auto returned = staysPaced ? RunKeeper::Returned::SendAgain : RunKeeper::Returned::Leave;
+    auto rest = co_await RunKeeper::take(&context->journal(), id, returned);
     if (!rest)
         co_return failRunNotTaken(context, id, rest.error());
     if (rest->plan.letters.empty()) { // it died between its last letter and its own line

@@ -101,7 +101,8 @@ QCoro::Task<ExitCode> runRuns(CommandContext *context)
 {
     const bool unfinished = context->arguments().has(u"unfinished"_s);
     Journal &journal = context->journalForReading();
-    const auto runs = unfinished ? co_await journal.interruptedRuns() : co_await journal.runs();
+    auto reading = unfinished ? journal.interruptedRuns() : journal.runs();
+    const auto runs = co_await reading;
     if (!runs)
         co_return context->out().fail(runs.error(), context->journalFile());
     const auto summaries = co_await redrivesummary::runs(&journal);

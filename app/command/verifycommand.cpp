@@ -85,9 +85,10 @@ QCoro::Task<Result<void>> awaitVerification(CommandContext *context, Broker *bro
         const std::chrono::milliseconds pause(
             std::max(waited.elapsed() - before, std::clamp<qint64>(before / 10, 1000, 15'000)));
         const bool isLast = limit.hasExpired() || redrive.progress.state() != Verification::State::Waiting;
-        if (checked)
-            checked = co_await verifier->conclude(
-                broker, isLast ? Verifier::Reading::All : searches.take(std::chrono::milliseconds(before)));
+        if (checked) {
+            const auto reading = isLast ? Verifier::Reading::All : searches.take(std::chrono::milliseconds(before));
+            checked = co_await verifier->conclude(broker, reading);
+        }
         if (!checked || isLast || redrive.latest.state() != Verification::State::Waiting || redrive.failures > 0
             || redrive.record.isInDoubt)
             co_return checked;
@@ -219,9 +220,9 @@ QCoro::Task<ExitCode> verifyRun(CommandContext *context, Broker *broker, qint64 
                                 .rechecksHeld = true};
     auto checked = co_await verifier.load(broker, scope);
     const bool isTracked = checked && !verifier.redrives().empty();
+    const auto deadline = wait ? QDeadlineTimer(*wait) : QDeadlineTimer(QDeadlineTimer::Forever);
     if (isTracked)
-        checked = co_await awaitVerification(context, broker, &verifier,
-                                             wait ? QDeadlineTimer(*wait) : QDeadlineTimer(QDeadlineTimer::Forever));
+        checked = co_await awaitVerification(context, broker, &verifier, deadline);
     if (!wait && context->isInterrupted())
         co_return ExitCode::Waiting;
     if (!checked && verifier.failures().empty())

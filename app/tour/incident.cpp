@@ -229,8 +229,8 @@ QCoro::Task<> Incident::reviewSuggestion()
     const qsizetype words = wordsIn(*m_driver.shown("planDialog"));
     Driver::say(u"review_warnings: %1"_s.arg(warnings));
     Driver::say(u"review_words: %1"_s.arg(words));
-    co_await m_driver.require(warnings == 0 && m_driver.text("dryRunResult").startsWith("Dry run passed"_L1),
-                              u"it is green, with no warning"_s);
+    const bool isGreen = warnings == 0 && m_driver.text("dryRunResult").startsWith("Dry run passed"_L1);
+    co_await m_driver.require(isGreen, u"it is green, with no warning"_s);
     co_await m_driver.require(words <= mostReviewWords, u"at most %1 words"_s.arg(mostReviewWords));
 }
 

@@ -202,9 +202,9 @@ QCoro::Task<> Stations::find()
     co_await m_driver.screenshot(u"find"_s);
     const QString shown = m_driver.text("findCounts");
     Driver::say(u"  It says: "_s + shown);
-    co_await m_driver.require(m_driver.text("findHeading").endsWith(" of orderId"_L1) && shown.startsWith(counts)
-                                  && shown.contains("1 not found"_L1),
-                              u"it proposes the field, and each order has the state that the broker shows"_s);
+    const bool isFound = m_driver.text("findHeading").endsWith(" of orderId"_L1) && shown.startsWith(counts)
+        && shown.contains("1 not found"_L1);
+    co_await m_driver.require(isFound, u"it proposes the field, and each order has the state that the broker shows"_s);
     co_await m_driver.shortcut(Qt::Key_Return);
     const auto isOpened = [this, order = orders.first()] {
         const auto *editor = m_driver.shown<QPlainTextEdit>("payloadEditor");
@@ -236,8 +236,8 @@ QCoro::Task<> Stations::commandPalette()
     Driver::press(Qt::CTRL | Qt::Key_A);
     Driver::type("prefer"_L1);
     const auto *list = m_driver.shown<QTreeWidget>("paletteList");
-    co_await m_driver.require(list && list->currentIndex().data().toString().startsWith("Preferences"_L1),
-                              u"typing finds a command"_s);
+    const bool isFound = list && list->currentIndex().data().toString().startsWith("Preferences"_L1);
+    co_await m_driver.require(isFound, u"typing finds a command"_s);
     Driver::press(Qt::Key_Return);
     co_await m_driver.until([this] { return m_driver.shown("preferencesDialog"); }, u"Enter runs it"_s);
 }
@@ -250,8 +250,8 @@ QCoro::Task<> Stations::preferences()
         const auto *box = m_driver.shown<QComboBox>(name);
         return box && box->count() > 1;
     };
-    co_await m_driver.require(offers("preferencesTheme") && offers("preferencesLanguage") && offers("preferencesZone"),
-                              u"they offer themes, languages and time zones"_s);
+    const bool offersAll = offers("preferencesTheme") && offers("preferencesLanguage") && offers("preferencesZone");
+    co_await m_driver.require(offersAll, u"they offer themes, languages and time zones"_s);
     co_await m_driver.screenshot(u"preferences"_s);
     co_await closeWindow("preferencesDialog");
 }
@@ -293,8 +293,8 @@ QCoro::Task<> Stations::overview()
     co_await overviewPictures(flow->window());
     co_await m_driver.activate(flow->window());
     Driver::press(Qt::Key_Down);
-    co_await m_driver.require(table()->hasFocus() && table()->currentIndex().isValid(),
-                              u"the arrow keys lead to its queues"_s);
+    const bool isOnQueue = table()->hasFocus() && table()->currentIndex().isValid();
+    co_await m_driver.require(isOnQueue, u"the arrow keys lead to its queues"_s);
     const QString queue = table()->currentIndex().siblingAtColumn(0).data().toString();
     Driver::press(Qt::Key_Return);
     const auto isSelected = [this, queue] {

@@ -24,7 +24,9 @@ public:
 private:
     QCoro::Task<Result<LetterPage>> fetch() override
     {
-        auto page = m_unfiltered ? *std::exchange(m_unfiltered, std::nullopt) : co_await m_reader->next();
+        if (!m_unfiltered)
+            m_unfiltered = co_await m_reader->next();
+        auto page = *std::exchange(m_unfiltered, std::nullopt);
         if (!page)
             co_return page;
         auto keys = page->unreadable;

@@ -50,8 +50,10 @@ QCoro::Task<Result<std::vector<Queue>>> readNamedQueues(Broker *broker, QStringL
     // With fewer permissions, only the policies of all queues show which one is a DLQ. role() reads them then.
     bool foundMore = false;
     for (const Queue &queue : *queues) {
-        if (!queue.isDeadLetterQueue())
-            foundMore = (co_await broker->role(queue.name)) == QueueRole::DeadLetter || foundMore;
+        if (queue.isDeadLetterQueue())
+            continue;
+        if (co_await broker->role(queue.name) == QueueRole::DeadLetter)
+            foundMore = true;
     }
     if (foundMore)
         queues = co_await broker->queuesNamed(names);

@@ -235,7 +235,10 @@ QCoro::Task<SchemaLookup> SchemaRegistry::fetch(SchemaId id)
     }
     // Registries without contexts use the subject as a filter, and it may be named after the record instead.
     if (isBySubject && (root ? !isWanted(root->subject) : root.error().kind == ErrorKind::NotFound)) {
-        if (!hasFixedContext && co_await mayHaveSeveralContexts()) // then the ID alone may name another schema
+        bool isAmbiguous = false; // the ID alone may name another schema
+        if (!hasFixedContext)
+            isAmbiguous = co_await mayHaveSeveralContexts();
+        if (isAmbiguous)
             co_return fail(
                 {.kind = ErrorKind::Rejected,
                  .serverText = u"The topic's subject is not registered. Add /contexts/NAME to the registry URL."_s,
@@ -252,7 +255,8 @@ QCoro::Task<SchemaLookup> SchemaRegistry::fetch(SchemaId id)
     // Asked for separately, because registries may reject the parameter for other types, or altogether.
     bool serialized = false;
     if (root->type == RegisteredSchema::Type::Protobuf && !id.wantsSource) {
-        auto descriptor = co_await get(path + (path.contains('?') ? '&' : '?') + "format=serialized");
+        const char separator = path.contains('?') ? '&' : '?';
+        auto descriptor = co_await get(path + separator + "format=serialized");
         serialized = descriptor.has_value();
         if (descriptor)
             root->text = descriptor->text;
@@ -290,7 +294,8 @@ QCoro::Task<SchemaLookup> SchemaRegistry::fetch(SchemaId id)
             co_return fail({.kind = ErrorKind::TooLarge,
                             .code = ErrorCode::TooManyReferences,
                             .component = Component::SchemaRegistry});
-        auto document = co_await get(serialized ? QByteArray(linkPath + "&format=serialized") : linkPath);
+        const QByteArray documentPath = serialized ? QByteArray(linkPath + "&format=serialized") : linkPath;
+        auto document = co_await get(documentPath);
         if (!document)
             co_return fail(document.error());
         document->subject = subject;

@@ -64,7 +64,8 @@ QCoro::Task<Journal::BatchResult> Journal::claimAll(std::vector<EntryClaim> clai
             || !encryption.encrypts(connection))
             continue;
         using enum TrashEncryption::Purpose;
-        const auto key = co_await encryption.writeKey(claim.entry->action == RedriveAction::Remove ? Delete : Send);
+        const auto purpose = claim.entry->action == RedriveAction::Remove ? Delete : Send;
+        const auto key = co_await encryption.writeKey(purpose);
         if (!key)
             co_return fail(key.error());
         keys.insert(connection, *key);

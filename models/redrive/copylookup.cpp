@@ -24,7 +24,9 @@ QCoro::Task<bool> findsOlderMessages(const Action *action)
     if (!earlier || !context->journal)
         co_return false;
     const auto other = co_await context->journal->kept(earlier->id);
-    if (!other || co_await lookUpMessage(context, other->address, earlier->newTransactionId) != CopyPresence::Found)
+    if (!other)
+        co_return false;
+    if (co_await lookUpMessage(context, other->address, earlier->newTransactionId) != CopyPresence::Found)
         co_return false;
     const DeadLetter &letter = action->request.letter;
     if (other->address.partitionId == letter.address.partitionId)
@@ -74,8 +76,10 @@ QCoro::Task<CopyPresence> lookUpCopy(const Action *action, RecoveryPass *pass)
         if (presence != CopyPresence::Absent)
             co_return presence;
         pass->firstLookup = pass->firstLookup.value_or(LookupClock::now());
-        if (mayHaveHiddenCopy(entry) || !co_await findsOlderMessages(action)
-            || context->stopReason() != VerdictCode::None)
+        if (mayHaveHiddenCopy(entry))
+            co_return CopyPresence::Unknown;
+        const bool findsOlder = co_await findsOlderMessages(action);
+        if (!findsOlder || context->stopReason() != VerdictCode::None)
             co_return CopyPresence::Unknown;
         const auto due = settledAt(entry, *pass, context->redriver->copySearch()->settleLimit());
         if (askedAt >= due)

@@ -164,10 +164,13 @@ QCoro::Task<> Recovery::finishRemoval()
     const bool only = m_entry.action == RedriveAction::Remove;
     const bool reachesOthers = m_context.can.removal != RemovalReach::RowOnly;
     Result<std::optional<RemovalDecision>> decision;
-    if (reachesOthers)
+    Result<bool> listed;
+    if (reachesOthers) {
         decision = co_await m_context.decideRemoval(&m_action);
-    const auto listed = reachesOthers ? decision.transform([](const auto &made) { return made.has_value(); })
-                                      : co_await isLetterThere();
+        listed = decision.transform([](const auto &made) { return made.has_value(); });
+    } else {
+        listed = co_await isLetterThere();
+    }
     if (!listed)
         co_return m_action.conclude(only ? Outcome::Unknown : Outcome::SentNotRemoved, {}, listed.error());
     m_verdict.letterGone = !*listed;
@@ -269,10 +272,10 @@ QCoro::Task<std::optional<PushItem>> Recovery::pushedMessage()
     const auto again = co_await m_context.broker()->details(m_letter);
     if (!again || !again->payload.isPresent() || !journal)
         co_return std::nullopt;
-    if (m_context.can.pushed.of(Trait::Payload).why == FateReason::BrokerReprints
-        && co_await onWorker(poolFor(again->payload.size()), &hasInexactNumbers,
-                             again->payload.bytes())) // the stored bytes were sent, not these
-        co_return std::nullopt;
+    if (m_context.can.pushed.of(Trait::Payload).why == FateReason::BrokerReprints) {
+        if (co_await onWorker(poolFor(again->payload.size()), &hasInexactNumbers, again->payload.bytes()))
+            co_return std::nullopt; // the stored bytes were sent, not these
+    }
     if (!journal || !m_context.broker())
         co_return std::nullopt;
     const auto isSame
@@ -299,8 +302,10 @@ QCoro::Task<> Recovery::resolvePush()
             co_return m_action.conclude(Outcome::Unknown, VerdictCode::RowGone);
     }
     const bool remembered = co_await isRemembered();
-    if (const auto message = remembered ? co_await pushedMessage() : std::nullopt)
-        co_return co_await pushAgain(*message);
+    if (remembered) {
+        if (const auto message = co_await pushedMessage())
+            co_return co_await pushAgain(*message);
+    }
     // It cannot be pushed again, but it may be found.
     const CopyPresence copy = co_await lookUpCopy(&m_action, &m_pass);
     if (copy == CopyPresence::Absent) // the run sends it when it is resumed, which keeps the order

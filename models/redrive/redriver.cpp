@@ -302,7 +302,8 @@ QCoro::Task<> Redriver::prepare(Batch batch, SendOptions options)
             for (const auto &action : batch)
                 attach(*action);
         };
-        co_await onWorker(hasChain ? QThreadPool::globalInstance() : poolFor(cost), work);
+        QThreadPool *pool = hasChain ? QThreadPool::globalInstance() : poolFor(cost);
+        co_await onWorker(pool, work);
     }
     bool hasRefusals = false;
     for (const auto &action : batch) {
@@ -424,8 +425,9 @@ QCoro::Task<Verdict> Redriver::resolve(JournalEntry entry, std::shared_ptr<Recov
     const auto twins = m_broker->twinsOf(entry.letter);
     const bool sharesLease = m_broker->info().capabilities.settlement == Settlement::Acknowledge;
     const bool waitsForOthers = verdictCodeOf(entry.note) == VerdictCode::RemovalDeferred; // so it needs a new list
-    const auto action = co_await takeOver(entry, sharesLease ? pass->lease(*m_broker) : nullptr,
-                                          waitsForOthers ? nullptr : pass->presence);
+    auto lease = sharesLease ? pass->lease(*m_broker) : nullptr;
+    auto presence = waitsForOthers ? nullptr : pass->presence;
+    const auto action = co_await takeOver(entry, std::move(lease), std::move(presence));
     if (action->entry.action == RedriveAction::Purge)
         co_await queueactions::resolvePurge(action.get());
     else if (action->entry.action == RedriveAction::MoveAll)

@@ -81,7 +81,8 @@ QCoro::Task<ReturnedOriginals> ReturnedOriginals::find(QPointer<Redriver> redriv
         co_return {};
     ReturnSearch search{redriver->broker(), journal, redriver->origin().broker, std::move(pass)};
     const auto isInScope = [&scope](const QString &queue) { return !scope.queues || scope.queues->contains(queue); };
-    if ((co_await callJournal(journal, removalchecks::hasRemovals, search.brokerKey)).value_or(false) && journal) {
+    const auto hasRemovals = co_await callJournal(journal, removalchecks::hasRemovals, search.brokerKey);
+    if (hasRemovals.value_or(false) && journal) {
         search.startedAt = co_await finder->startedAt();
         const auto doubts = co_await callJournal(journal, removalchecks::doubts, search.brokerKey, search.startedAt);
         std::map<QString, std::vector<RemovalDoubt>> byQueue;

@@ -62,8 +62,8 @@ QCoro::Task<Result<TransactionState>> examineTransaction(const SendContext *cont
         holds = co_await sender->acceptsAll(transaction.routes, transaction.at);
     if (!holds)
         co_return fail(holds.error());
-    co_return co_await brokertransactions::decide(context->journal, transaction.id,
-                                                  *holds ? state : TransactionState::Unprovable);
+    const auto proven = *holds ? state : TransactionState::Unprovable;
+    co_return co_await brokertransactions::decide(context->journal, transaction.id, proven);
 }
 
 } // namespace

@@ -66,7 +66,8 @@ QCoro::Task<void> AutoRefresh::look()
     } else if (hasHead) {
         const QPointer self(this);
         m_catchingUp = true;
-        co_await loader.catchUp(depth ? std::max<qint64>(*depth - listed, 1) : 0);
+        const qint64 missing = depth ? std::max<qint64>(*depth - listed, 1) : 0;
+        co_await loader.catchUp(missing);
         if (self)
             m_catchingUp = false;
     }

@@ -141,7 +141,10 @@ QCoro::Task<void> live(World *world)
         probed = co_await world->broker.probe();
     world->redriver = std::make_unique<Redriver>(Redriver::Origin{.broker = u"broker"_s}, *world->journal);
     world->redriver->setBroker(&world->broker);
-    if (!probed || !co_await resolveAll(world)) {
+    bool resolved = false;
+    if (probed)
+        resolved = co_await resolveAll(world);
+    if (!resolved) {
         say("trouble");
         co_return;
     }

@@ -55,7 +55,8 @@ QCoro::Task<> connectOneForSearch(CommandContext *context, MessageFinder *finder
 {
     using enum CommandContext::Credentials;
     finder->setSource({.profile = profile, .broker = brokerKey(profile), .isConnecting = true});
-    const auto opened = co_await context->open(profile, usesEnvironment ? OfEnvironment : Kept);
+    const auto source = usesEnvironment ? OfEnvironment : Kept;
+    const auto opened = co_await context->open(profile, source);
     if (context->isInterrupted())
         co_return;
     if (opened)

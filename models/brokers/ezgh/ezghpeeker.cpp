@@ -56,7 +56,8 @@ QCoro::Task<Result<LetterPage>> EzghPeeker::letters(LetterQuery query, LetterCur
 QCoro::Task<Result<LetterPage>> EzghPeeker::pageOfAll(LetterCursor cursor)
 {
     // At the beginning the list is read anew: a queue may have become one for dead letters.
-    const auto listed = co_await (cursor.token.isEmpty() ? m_ezgh->readDirectory() : m_ezgh->directory());
+    auto listing = cursor.token.isEmpty() ? m_ezgh->readDirectory() : m_ezgh->directory();
+    const auto listed = co_await listing;
     if (!listed && (!m_ezgh->isUnlisted(listed.error()) || m_ezgh->addedIds().isEmpty()))
         co_return fail(listed.error());
     const bool unlisted = !listed || !m_ezgh->info.can(Ability::ListQueues);
@@ -87,7 +88,8 @@ QCoro::Task<Result<LetterPage>> EzghPeeker::pageOf(QString queueId, QString at, 
     const auto known = co_await m_ezgh->directory();
     if (!known)
         co_return fail(known.error());
-    auto response = co_await peek(queueId, at, rows > 0 ? std::min(rows, rowsOfAPage) : rowsOfAPage);
+    const auto limit = rows > 0 ? std::min(rows, rowsOfAPage) : rowsOfAPage;
+    auto response = co_await peek(queueId, at, limit);
     if (!response)
         co_return fail(response.error());
     constexpr qsizetype few = qsizetype(64) * 1024; // there may be thousands of pages

@@ -93,7 +93,9 @@ QCoro::Task<bool> delegateRead(std::shared_ptr<KafkaConnection> connection, std:
         census().awaitedUntil.setRemainingTime(longestWait);
         reader->requestRead(log.topic.name, added > 0 ? std::min(added, unscanned) : unscanned, isRewritten);
     }
-    co_return unscanned == 0 || co_await reader->awaitRead(log.topic.name, census().awaitedUntil);
+    if (unscanned == 0)
+        co_return true;
+    co_return co_await reader->awaitRead(log.topic.name, census().awaitedUntil);
 }
 
 QCoro::Task<Result<DepthReading>> depthOfLog(std::shared_ptr<KafkaConnection> connection, QDeadlineTimer deadline,
@@ -109,7 +111,9 @@ QCoro::Task<Result<DepthReading>> depthOfLog(std::shared_ptr<KafkaConnection> co
         census().trustedUntil.setRemainingTime(compactionInterval);
     }
     const auto reader = connection->depthReader();
-    const bool isRead = !reader || co_await delegateRead(connection, reader, log, isRewritten);
+    bool isRead = true;
+    if (reader)
+        isRead = co_await delegateRead(connection, reader, log, isRewritten);
     qint64 allowance = reader ? 0 : enoughOpenRecords;
     bool askedForFirst = false;
     for (;;) {

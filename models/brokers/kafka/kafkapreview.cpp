@@ -124,8 +124,8 @@ QCoro::Task<Result<void>> KafkaPreview::addPush(PreviewedPush push)
         co_return fail(record.error());
     const bool isCompressed = needsCompression(*record, config);
     const auto check = [&](const QByteArray &) { return checkCopy(*record, topic, config); };
-    if (auto accepted = co_await onWorker(isCompressed ? QThreadPool::globalInstance() : nullptr, check, QByteArray());
-        !accepted)
+    QThreadPool *pool = isCompressed ? QThreadPool::globalInstance() : nullptr;
+    if (auto accepted = co_await onWorker(pool, check, QByteArray()); !accepted)
         co_return accepted;
     sends.compressed += isCompressed ? 1 : 0;
     if (item.origin.partition.isEmpty())

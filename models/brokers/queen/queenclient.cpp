@@ -368,7 +368,9 @@ QCoro::Task<Result<ReplayReceipt>> QueenClient::replay(DeadLetter letter, std::o
     if (receipt || namesQueue || receipt.error().code != u"reading_queue" || !QueenLink::isOpen(link))
         co_return receipt;
     // Nothing was done. The group may have a filter that no list has shown yet.
-    if (!co_await m_catalogue.list() || !m_catalogue.isFiltered(letter.address))
+    if (!co_await m_catalogue.list())
+        co_return receipt;
+    if (!m_catalogue.isFiltered(letter.address))
         co_return receipt;
     co_return co_await replayOnce(letter, to);
 }

@@ -33,9 +33,10 @@ QueenPreview::QueenPreview(Broker *broker)
 
 QCoro::Task<Result<void>> QueenPreview::addPush(PreviewedPush push)
 {
-    if (push.item.payload.startsWith('"')
-        && co_await onWorker(poolFor(push.item.payload.size()), &mayBeQuotedByBroker, push.item.payload))
-        m_quotedPayloads.push_back(push.row);
+    if (push.item.payload.startsWith('"')) {
+        if (co_await onWorker(poolFor(push.item.payload.size()), &mayBeQuotedByBroker, push.item.payload))
+            m_quotedPayloads.push_back(push.row);
+    }
     co_return co_await addReplay(std::move(push));
 }
 

@@ -65,7 +65,8 @@ QCoro::Task<Result<Front>> knock(QueenLink *link)
     const bool node = health && !health->generation;
     if (link->auth().credential().kind == CredentialKind::UserLogin) {
         const Door own = node ? Door::NodeProxy : Door::RustProxy;
-        if (const auto in = co_await logInAt(link, gateway ? Door::Basic : own); !in)
+        const Door door = gateway ? Door::Basic : own;
+        if (const auto in = co_await logInAt(link, door); !in)
             co_return fail(in.error());
     }
     if (!health) {

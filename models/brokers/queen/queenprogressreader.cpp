@@ -150,7 +150,9 @@ QCoro::Task<bool> QueenProgressReader::followsOffsets(QString queue)
     if (reading.isFollowed || m_generation != Generation::Raft || wide == reading.groups.cend())
         co_return bool(reading.isFollowed);
     // Reading positions takes the permission to write.
-    if (!co_await fetchPositions(*wide, {}) || !co_await readStorageOf(queue, false))
+    if (!co_await fetchPositions(*wide, {}))
+        co_return false;
+    if (!co_await readStorageOf(queue, false))
         co_return false;
     reading.isFollowed = m_link && reading.storage->lifetimeSeconds;
     if (reading.isFollowed)

@@ -76,7 +76,9 @@ public:
     void noteRemoved(const QString &queue) override { m_rabbit->catalogue()->noteRemoved(queue, 1); }
     QCoro::Task<QStringList> readers(QString queue) override
     {
-        co_return m_rabbit->hasManagement() ? co_await m_rabbit->management->readers(queue) : QStringList();
+        if (!m_rabbit->hasManagement())
+            co_return QStringList();
+        co_return co_await m_rabbit->management->readers(queue);
     }
     QCoro::Task<Result<bool>> hasAmqp10Clients() override { return m_rabbit->hasAmqp10Clients(); }
     QCoro::Task<std::optional<bool>> mayPublishCopy(QString queue) override { return m_rabbit->mayWrite({}, {queue}); }

@@ -139,8 +139,10 @@ QCoro::Task<std::optional<Queue>> RabbitCatalogue::cachedQueue(QString name)
 {
     const auto self = shared_from_this();
     co_await Turns::enter(m_cacheTurns);
-    if (m_management && m_cacheExpiry.hasExpired() && !co_await read(Refresh::Counts))
-        m_cacheExpiry.setRemainingTime(statisticsLag);
+    if (m_management && m_cacheExpiry.hasExpired()) {
+        if (!co_await read(Refresh::Counts))
+            m_cacheExpiry.setRemainingTime(statisticsLag);
+    }
     Turns::leave(m_cacheTurns);
     if (const auto found = std::ranges::find(m_cached, name, &Queue::name); found != m_cached.end())
         co_return std::as_const(*found);
@@ -235,8 +237,8 @@ QCoro::Task<Result<std::vector<Queue>>> RabbitCatalogue::read(Refresh refresh, s
             && queue.unacknowledged > reportedHeld)
             co_await awaitStatistics(&queue, patience);
     }
-    changed = co_await findReaders(&*facts, &described, &ifIdle) || changed;
-    if (changed)
+    const bool readersChanged = co_await findReaders(&*facts, &described, &ifIdle);
+    if (changed || readersChanged)
         described = co_await classify(std::move(*facts));
     if (isCancelled || api->http().isClosed())
         co_return fail(closedError());
@@ -374,7 +376,9 @@ QCoro::Task<Result<bool>> RabbitCatalogue::recount(QueueFacts *facts)
 QCoro::Task<> RabbitCatalogue::awaitStatistics(QueueFacts *facts, QDeadlineTimer deadline)
 {
     const auto api = m_management;
-    while (api && !deadline.hasExpired() && co_await api->http().wait(250ms)) {
+    while (api && !deadline.hasExpired()) {
+        if (!co_await api->http().wait(250ms))
+            break;
         auto later = co_await api->queue(facts->name);
         if (!later)
             co_return;

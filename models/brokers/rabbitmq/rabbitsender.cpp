@@ -54,7 +54,10 @@ QCoro::Task<Result<void>> publishCounted(std::shared_ptr<RabbitConnection> rabbi
     if (!rabbit->isClosed())
         rabbit->catalogue()->noteChanged(queue);
     targets->notePublished(scope, result);
-    if (!result && result.error().code == amqperror::nacked && !co_await reachesOnly(rabbit, queue, route)) {
+    bool mayHaveReachedOthers = false;
+    if (!result && result.error().code == amqperror::nacked)
+        mayHaveReachedOthers = !co_await reachesOnly(rabbit, queue, route);
+    if (mayHaveReachedOthers) {
         Error error = destinationFullError({});
         error.mayHaveHappened = true; // one queue's refusal does not take it back from the others
         co_return fail(error);

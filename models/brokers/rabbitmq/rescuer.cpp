@@ -89,7 +89,8 @@ QCoro::Task<> Rescuer::renewOne(std::shared_ptr<Rescue> rescue, std::shared_ptr<
         ++m_report.renewed;
     else
         noteError(acknowledged.error());
-    co_await finish(rescue, acknowledged ? RescueLog::Outcome::Renewed : RescueLog::Outcome::Doubled);
+    const auto outcome = acknowledged ? RescueLog::Outcome::Renewed : RescueLog::Outcome::Doubled;
+    co_await finish(rescue, outcome);
 }
 
 QCoro::Task<> Rescuer::finish(std::shared_ptr<Rescue> rescue, RescueLog::Outcome outcome)

@@ -242,7 +242,9 @@ QCoro::Task<Result<void>> SqsClient::setPolicy(QString queue, std::optional<Redr
     if (policy && (policy->maxReceiveCount < 1 || policy->maxReceiveCount > mostReceives))
         co_return fail(rejected(ErrorCode::ReceiveCount));
     const auto source = co_await catalogue->knownFacts(queue);
-    const auto target = source && policy ? co_await catalogue->knownFacts(policy->deadLetterQueue) : source;
+    auto target = source;
+    if (source && policy)
+        target = co_await catalogue->knownFacts(policy->deadLetterQueue);
     if (!target) {
         const bool unknown
             = target.error().kind == ErrorKind::NotFound || target.error().code == ErrorCode::CannotBeAddressed;

@@ -146,7 +146,8 @@ QCoro::Task<Result<std::optional<SqsDrain::End>>> SqsDrain::run(std::function<bo
             co_return co_await stop(*reason);
         const auto round = std::make_shared<Round>(enough);
         const auto wait = patience == 0 ? usualWait() : m_hold->patience().poll * patience;
-        co_await receiveRound(round, patience == 0 ? concurrency() : finalPolls, wait);
+        const auto polls = patience == 0 ? concurrency() : finalPolls;
+        co_await receiveRound(round, polls, wait);
         if (round->error)
             co_return fail(*round->error);
         if (round->isEnough)

@@ -191,7 +191,9 @@ QCoro::Task<> SqsHold::keepHidden()
     const auto self = shared_from_this();
     const auto interval
         = std::max<std::chrono::milliseconds>(std::chrono::milliseconds(patience().visibility) / 8, 50ms);
-    while (co_await m_link->http().wait(interval) && !m_visibilityDenied && heldCount() > 0) {
+    while (co_await m_link->http().wait(interval)) {
+        if (m_visibilityDenied || heldCount() <= 0)
+            break;
         const QDeadlineTimer soon(std::chrono::milliseconds(visibility()) / 2);
         QStringList due;
         for (const auto &[number, rowId] : m_order) {

@@ -80,7 +80,9 @@ QCoro::Task<Result<MoveTask>> SqsMover::startMove(MoveRequest request)
     const auto source = co_await catalogue->knownFacts(request.queue);
     if (!source)
         co_return fail(source.error());
-    const auto target = request.destination ? co_await catalogue->destination(*request.destination) : source;
+    auto target = source;
+    if (request.destination)
+        target = co_await catalogue->destination(*request.destination);
     if (!target)
         co_return fail(target.error());
     if (target->fifo != source->fifo)

@@ -373,8 +373,9 @@ QCoro::Task<void> LetterLoader::run()
 {
     const auto generation = m_generation;
     const QPointer<LetterLoader> self = this;
-    if (!m_pass->resumable && mayBeLive() && !co_await confirmRole()) {
-        co_return;
+    if (!m_pass->resumable && mayBeLive()) {
+        if (!co_await confirmRole())
+            co_return;
     }
     if (!co_await readPages()) {
         co_return;

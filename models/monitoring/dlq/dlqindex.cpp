@@ -144,7 +144,8 @@ QCoro::Task<> DlqIndex::addMessages(QString queue, std::vector<LetterEntry> lett
             return seen.size() == before;
         });
     });
-    co_await recordWithCauses(self ? &m_context : nullptr, true, std::move(letters), &read.records);
+    auto *context = self ? &m_context : nullptr;
+    co_await recordWithCauses(context, true, std::move(letters), &read.records);
     if (self)
         addListed(std::move(read));
 }

@@ -22,7 +22,9 @@ QCoro::Task<> FailedCopies::search(QPointer<Broker> broker, QPointer<Journal> jo
     const Verifier::Scope scope{.since = run.at,
                                 .includes = [id = run.id](const JournalEntry &entry) { return entry.run == id; },
                                 .isWhileSending = true};
-    if (co_await verifier.load(broker, scope) && co_await verifier.readProgress(broker))
+    if (!co_await verifier.load(broker, scope))
+        co_return;
+    if (co_await verifier.readProgress(broker))
         co_await verifier.conclude(broker, Verifier::Reading::All);
 }
 

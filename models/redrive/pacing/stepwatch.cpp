@@ -27,8 +27,10 @@ QCoro::Task<bool> StepWatch::begin(QPointer<Broker> broker, std::shared_ptr<cons
             && (!copies.failedHere || copies.origins.contains(copies.queue));
         const std::chrono::milliseconds retryTime(
             retryTimeMsOf(broker->retryTimes(), copies.queue).value_or(copies.shownRetryTime.milliseconds()));
-        if (mayBeDlq && (co_await broker->role(copies.queue)).value_or(QueueRole::Unknown) == QueueRole::DeadLetter)
-            continue;
+        if (mayBeDlq) {
+            if ((co_await broker->role(copies.queue)).value_or(QueueRole::Unknown) == QueueRole::DeadLetter)
+                continue;
+        }
         m_retryTime = std::max<Time>(m_retryTime, retryTime);
         watched.push_back(copies);
     }

@@ -195,7 +195,11 @@ std::vector<Preflight::Row> Preflight::takeRows()
 QCoro::Task<> Preflight::run()
 {
     const QPointer<Preflight> self(this);
-    if (!co_await readContext() || !co_await prepare() || !co_await checkOtherRedrives())
+    if (!co_await readContext())
+        co_return;
+    if (!co_await prepare())
+        co_return;
+    if (!co_await checkOtherRedrives())
         co_return;
     const Rules rules{can(),
                       broker() ? broker()->payloadCheck() : nullptr,
@@ -227,7 +231,9 @@ QCoro::Task<> Preflight::run()
                 co_await QCoro::sleepFor(std::chrono::milliseconds(0));
             checked = co_await ahead.front();
             ahead.pop_front();
-            if (!self || !isRunning() || !co_await checkBatch(checked, rules))
+            if (!self || !isRunning())
+                co_return;
+            if (!co_await checkBatch(checked, rules))
                 co_return;
         }
         Q_EMIT progressed(m_tally.takeChanges());
@@ -367,8 +373,11 @@ QCoro::Task<bool> Preflight::prepare()
     const auto due = co_await m_journal.dueRemovals(m_context->origin.broker); // which also loads its key
     if (!self || !isRunning())
         co_return false;
-    auto known = due ? co_await journalqueries::knownMessages(&m_journal, m_context->origin.broker, letters.size())
-                     : fail(due.error());
+    if (!due) {
+        halt(HaltReason::Journal, due.error());
+        co_return false;
+    }
+    auto known = co_await journalqueries::knownMessages(&m_journal, m_context->origin.broker, letters.size());
     if (!self || !isRunning())
         co_return false;
     if (!known || !broker()) {
@@ -386,7 +395,11 @@ QCoro::Task<bool> Preflight::prepare()
 
 QCoro::Task<bool> Preflight::checkBatch(Batch batch, Rules rules)
 {
-    if (!co_await recoverPayloads(batch, rules) || !co_await askJournal(batch) || !co_await askForCopies(batch))
+    if (!co_await recoverPayloads(batch, rules))
+        co_return false;
+    if (!co_await askJournal(batch))
+        co_return false;
+    if (!co_await askForCopies(batch))
         co_return false;
     for (CheckedMessage &each : *batch) {
         if (m_lanes.isStopped(each.row)) {
@@ -395,16 +408,23 @@ QCoro::Task<bool> Preflight::checkBatch(Batch batch, Rules rules)
         }
         if (!m_removed.isEmpty() && m_removed.contains(addressOf(each.verdict.letter).value_or(LetterKey())))
             each.close(Outcome::Gone, {VerdictCode::TakenAlong});
-        if (each.isOpen && !lookUpAtOnce(each) && !co_await lookUp(&each))
-            co_return false;
+        if (each.isOpen && !lookUpAtOnce(each)) {
+            if (!co_await lookUp(&each))
+                co_return false;
+        }
         if (each.isOpen && m_context->preview && can().deadLetterQueues && plan().action != RedriveAction::Push
-            && (m_context->isDryRun || !m_context->listed.isCurrent) // that read has shown the access
-            && !co_await askAccess(&each))
-            co_return false;
-        if (each.isOpen && !isAccepted(each) && !co_await askDestination(&each))
-            co_return false;
-        if (each.isOpen && m_context->preview && plan().action != RedriveAction::Remove && !co_await askPreview(&each))
-            co_return false;
+            && (m_context->isDryRun || !m_context->listed.isCurrent)) { // that read has shown the access
+            if (!co_await askAccess(&each))
+                co_return false;
+        }
+        if (each.isOpen && !isAccepted(each)) {
+            if (!co_await askDestination(&each))
+                co_return false;
+        }
+        if (each.isOpen && m_context->preview && plan().action != RedriveAction::Remove) {
+            if (!co_await askPreview(&each))
+                co_return false;
+        }
         // The letters of several groups are pushed under one id there.
         if (each.isOpen && plan().pushes() && can().deduplication == Deduplication::Forever) {
             const QStringList push{each.verdict.to.queue, each.verdict.to.partition, each.message.item.transactionId};

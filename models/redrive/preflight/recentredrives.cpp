@@ -209,7 +209,8 @@ QCoro::Task<RecentRedrives> RecentRedrives::read(QPointer<Journal> journal, Quer
         DestinationHistory history = std::move(stored).value_or(DestinationHistory());
         if (history.copies.empty() && query.redriven.isEmpty())
             continue;
-        co_await onWorker([&, key = journal ? journal->idKey() : Secret()] {
+        const Secret key = journal ? journal->idKey() : Secret();
+        co_await onWorker([&] {
             for (DestinationHistory::Copy &copy : history.copies) {
                 copy.cause = RedrivenCause::of(copy.original, query.rules.decoder());
                 copy.isEdited = copy.hasHeld && wasSentEdited(copy, query.rules, key);

@@ -76,7 +76,8 @@ QCoro::Task<> RepeatFailureCheck::searchForCopies(std::set<RedriveId> redrives)
         });
         return Result<void>();
     };
-    if (!co_await callJournal(context().journal, leaveOutActiveRuns) || !context().journal || redrives.empty())
+    const auto filtered = co_await callJournal(context().journal, leaveOutActiveRuns);
+    if (!filtered || !context().journal || redrives.empty())
         co_return;
     Verifier verifier(*context().journal, context().origin.broker);
     const Verifier::Scope scope{.since = m_recent.now - RecentRedrives::periodMs,

@@ -107,7 +107,8 @@ QCoro::Task<> apply(Batch batch, RepublishRules rules, AttachMessage attach)
     const auto select = [&batch] { std::erase_if(batch, [](const auto &each) { return !needsStoredBytes(*each); }); };
     const auto isLong
         = [](const auto &each) { return each->request.letter.payload.size() > largestOnThisThread / 256; };
-    co_await onWorker(std::ranges::any_of(batch, isLong) ? QThreadPool::globalInstance() : nullptr, select);
+    QThreadPool *pool = std::ranges::any_of(batch, isLong) ? QThreadPool::globalInstance() : nullptr;
+    co_await onWorker(pool, select);
 
     std::vector<QCoro::Task<DeadLetter>> lookups;
     std::ranges::transform(batch, std::back_inserter(lookups), [](const auto &each) { return asListed(each.get()); });

@@ -33,7 +33,9 @@ QCoro::Task<> Verifier::takeBaseline(QPointer<Broker> broker, QSet<failurequeues
     m_settings = {.takesAnyOrigin = true, .baselineAt = m_now()};
     m_search = std::make_shared<DlqSearch>();
     const auto finder = broker ? broker->failureFinder() : nullptr;
-    if (!finder || !co_await finder->load(routes))
+    if (!finder)
+        co_return;
+    if (!co_await finder->load(routes))
         co_return;
     for (const Queue &queue : finder->listing().queues)
         m_settings.baselineDepths.insert(queue.name, queue.deadLetters.value_or(failurequeues::readyIn(queue)));

@@ -249,7 +249,8 @@ QCoro::Task<> VerificationWatch::serve(Request request)
         co_await verifier->search(std::move(request.letters));
         verifier->noteRead(request.dlq, request.beganAt, false);
     }
-    std::ignore = co_await verifier->conclude(broker, isList ? Verifier::Reading::Harmless : Verifier::Reading::All);
+    const auto reading = isList ? Verifier::Reading::Harmless : Verifier::Reading::All;
+    std::ignore = co_await verifier->conclude(broker, reading);
     if (!self)
         co_return;
     m_waiting.reset();
@@ -289,9 +290,9 @@ QCoro::Task<> VerificationWatch::poll()
     } else {
         result = co_await verifier->readProgress(broker);
         searches = searches || std::ranges::any_of(redrives, needsSearch);
+        const auto reading = searches ? Verifier::Reading::Harmless : Verifier::Reading::None;
         if (result)
-            result
-                = co_await verifier->conclude(broker, searches ? Verifier::Reading::Harmless : Verifier::Reading::None);
+            result = co_await verifier->conclude(broker, reading);
         else if (searches) // a user who may not see the consumers can still find failures
             std::ignore = co_await verifier->findFailures(broker);
     }

@@ -101,7 +101,8 @@ QCoro::Task<void> AlertLog::write()
         });
         if (next == m_lines.rend())
             break;
-        written = co_await (next->added ? writeChange(*next) : writeNew(next->alert));
+        auto writing = next->added ? writeChange(*next) : writeNew(next->alert);
+        written = co_await writing;
         if (!self)
             co_return;
     }
@@ -128,9 +129,9 @@ QCoro::Task<Result<void>> AlertLog::writeChange(Line next)
 {
     const QPointer self(this);
     const AlertRecord &alert = next.alert;
-    const auto written
-        = co_await (next.needsEnd() ? m_journal.endAlert(alert.id, *alert.endedAt)
-                                    : m_journal.acknowledgeAlert(alert.id, alert.note, *alert.acknowledgedAt));
+    auto writing = next.needsEnd() ? m_journal.endAlert(alert.id, *alert.endedAt)
+                                   : m_journal.acknowledgeAlert(alert.id, alert.note, *alert.acknowledgedAt);
+    const auto written = co_await writing;
     // Somebody else was first, or it is in a journal that was put aside: trying again changes nothing.
     if (!written && written.error().kind != ErrorKind::Conflict && written.error().kind != ErrorKind::NotFound)
         co_return written;

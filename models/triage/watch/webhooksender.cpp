@@ -84,7 +84,8 @@ QCoro::Task<void> WebhookSender::post(Delivery delivery)
         if (!isWorthAnother(response) || tries == mostTries)
             break;
         const auto asked = response ? response->retryAfter().value_or(wait) : wait;
-        if (!co_await m_http.wait(std::max(wait, std::min(asked, longestRetryAfter))) || !self)
+        const bool hasWaited = co_await m_http.wait(std::max(wait, std::min(asked, longestRetryAfter)));
+        if (!hasWaited || !self)
             co_return;
         wait *= 4;
     }

@@ -122,9 +122,10 @@ QCoro::Task<QString> MarkSection::save()
             m_profiles, [this](Options &options) { queuemarking::unmark(options, m_session->client(), m_queue); });
     else if (fieldlimit::exceeds(value.second))
         problem = fieldlimit::sentence();
+    else if (value.first == Mark::Live)
+        problem = co_await saveQueue(&m_profiles, m_queue, value.second, +markLive);
     else
-        problem = co_await saveQueue(&m_profiles, m_queue, value.second,
-                                     value.first == Mark::Live ? +markLive : &queuemarking::mark);
+        problem = co_await saveQueue(&m_profiles, m_queue, value.second, &queuemarking::mark);
     if (self && problem.isEmpty())
         m_saved = value;
     co_return problem;

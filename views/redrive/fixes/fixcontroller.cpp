@@ -322,7 +322,8 @@ QCoro::Task<std::optional<SavedFix>> FixController::currentFix()
                            .cause = offered.cause,
                            .change = offered.change.marked(edit->payload.decrypted, false)};
     }
-    const auto fix = co_await onWorker(fixOfEdit, *edit, MessageDecoder::of(m_session ? m_session->client() : nullptr));
+    const auto decoder = MessageDecoder::of(m_session ? m_session->client() : nullptr);
+    const auto fix = co_await onWorker(fixOfEdit, *edit, decoder);
     co_return fix ? std::optional(*fix) : std::nullopt;
 }
 

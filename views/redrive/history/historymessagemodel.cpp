@@ -306,7 +306,8 @@ QCoro::Task<HistoryMessageModel::Messages> HistoryMessageModel::readWithPayloads
     const auto entries = co_await lookUpEntries(keys);
     if (!entries || !archive)
         co_return fail(entries.error_or(closedError()));
-    auto stored = co_await actionhistory::messages(archive->journal(), *entries, isLive ? 0 : largestPayload);
+    const auto payloadLimit = isLive ? 0 : largestPayload;
+    auto stored = co_await actionhistory::messages(archive->journal(), *entries, payloadLimit);
     if (!stored || (isLive && !run))
         co_return fail(stored.error_or(closedError()));
     std::vector<HistoryMessage> messages;

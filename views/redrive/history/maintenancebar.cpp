@@ -122,8 +122,9 @@ QCoro::Task<> MaintenanceBar::empty(std::optional<QList<qint64>> entries)
         co_return;
     const QPointer self(this);
     setWork(tr("Emptying the trash…"));
-    const auto done = entries ? co_await m_archive->empty({entries->cbegin(), entries->cend()}, m_stop.get_token())
-                              : co_await m_archive->emptyAll(m_stop.get_token());
+    auto emptying = entries ? m_archive->empty({entries->cbegin(), entries->cend()}, m_stop.get_token())
+                            : m_archive->emptyAll(m_stop.get_token());
+    const auto done = co_await emptying;
     if (!self)
         co_return;
     setWork({});
@@ -162,13 +163,13 @@ QCoro::Task<> MaintenanceBar::exportTo(QString file)
         }
     };
     const bool isTable = file.endsWith(".csv"_L1, Qt::CaseInsensitive);
-    const auto outcome
-        = co_await m_archive->exportJournal({.file = file,
-                                             .format = isTable ? JournalFormat::Csv : JournalFormat::Lines,
-                                             .replace = true,
-                                             .program = QCoreApplication::applicationVersion(),
-                                             .at = QDateTime::currentMSecsSinceEpoch()},
-                                            m_stop.get_token(), showProgress);
+    const auto format = isTable ? JournalFormat::Csv : JournalFormat::Lines;
+    const auto outcome = co_await m_archive->exportJournal({.file = file,
+                                                            .format = format,
+                                                            .replace = true,
+                                                            .program = QCoreApplication::applicationVersion(),
+                                                            .at = QDateTime::currentMSecsSinceEpoch()},
+                                                           m_stop.get_token(), showProgress);
     if (!self)
         co_return;
     setWork({});

@@ -158,7 +158,8 @@ QCoro::Task<void> RunsController::resume(RunKeeper::Rest rest, bool outlastsUnlo
         rest = *std::move(again);
     }
     const QPointer<RunsController> self(this);
-    auto whole = co_await RunKeeper::withReturned(&m_journal, m_session ? m_session->client() : nullptr, rest);
+    Broker *broker = m_session ? m_session->client() : nullptr;
+    auto whole = co_await RunKeeper::withReturned(&m_journal, broker, rest);
     if (!self)
         co_return;
     if (!whole)

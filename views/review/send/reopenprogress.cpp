@@ -58,8 +58,8 @@ QCoro::Task<std::pair<Banner::Kind, sentences::Message>> reopenWithProgress(QPoi
         queues.insert(key.queue);
         return key;
     };
-    const ReopenReport report
-        = co_await reopenLetters(session ? session->client() : nullptr, count, takeKey, proceed, which);
+    Broker *broker = session ? session->client() : nullptr;
+    const ReopenReport report = co_await reopenLetters(broker, count, takeKey, proceed, which);
     delete progress;
     if (session) {
         for (const QString &queue : std::as_const(queues))
