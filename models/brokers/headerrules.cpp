@@ -185,9 +185,9 @@ std::vector<HeaderProblem> problems(const HeaderRules &rules, const std::vector<
                                     const std::vector<Header> &own)
 {
     if (!rules.carried) {
-        const bool fine = rules.neverDropped ? headers.empty() : headers == own;
-        return fine ? std::vector<HeaderProblem>()
-                    : std::vector<HeaderProblem>{{.code = codeName(ErrorCode::HeadersNotCarried)}};
+        if (rules.neverDropped ? headers.empty() : headers == own)
+            return {};
+        return {{.code = codeName(ErrorCode::HeadersNotCarried)}};
     }
     std::vector<HeaderProblem> found;
     Checker checker(rules, own);

@@ -14,7 +14,7 @@ namespace {
 QStringList expressionsOf(QString source)
 {
     static const QRegularExpression commentOrLiteral(
-        uR"re((?s)/{2}[^\n]*|/\*.*?\*/|R"(\w*)\(.*?\)\1"|"(?:\\.|[^"\\\n])*"|'(?:\\.|[^'\\\n])')re"_s);
+        u"(?s)//[^\\n]*|/\\*.*?\\*/|R\"(\\w*)\\(.*?\\)\\1\"|\"(?:\\\\.|[^\"\\\\\\n])*\"|'(?:\\\\.|[^'\\\\\\n])'"_s);
     static const QRegularExpression control(uR"(^\s*(else\s+)?(if|while|for|switch)\b)"_s);
     source.remove(commentOrLiteral);
 

@@ -221,7 +221,8 @@ QCoro::Task<Result<void>> EzghClient::setPolicy(QString queue, std::optional<Red
     if (!source || !target)
         co_return fail(source ? target.error() : source.error());
     // Without a list, the names are ids, and the broker checks that they exist and are of one type.
-    const Directory known = listed ? **listed : Directory({{.id = *source}, {.id = *target}});
+    const Directory named({{.id = *source}, {.id = *target}});
+    const Directory known = listed ? **listed : named;
     const auto *row = known.find(*source);
     if (!row)
         co_return fail(rejected(ErrorCode::UnknownQueue));

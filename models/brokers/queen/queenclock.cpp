@@ -10,13 +10,14 @@
 
 namespace dlo::queen {
 
-namespace {
-
+// GCC 16 crashes on a coroutine that uses this type if it is in the unnamed namespace.
 struct ReportedRange
 {
     EpochMs from = 0; //!< the request's, in the database's zone
     EpochMs to = 0; //!< the database's present time
 };
+
+namespace {
 
 constexpr std::chrono::minutes clockRefreshInterval{10};
 

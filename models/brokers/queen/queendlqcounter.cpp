@@ -14,14 +14,15 @@
 
 namespace dlo::queen {
 
-namespace {
-
+// GCC 16 crashes on a coroutine that uses this type if it is in the unnamed namespace.
 struct ListedCounts
 {
     QHash<QString, QHash<QString, qint64>> queues = {}; //!< the rows of the page, by queue and group
     qint64 rows = 0;
     std::optional<qint64> total = std::nullopt;
 };
+
+namespace {
 
 constexpr qint64 fewDeadLetters = 100;
 //! Each takes a request, so more of them take turns.

@@ -20,8 +20,7 @@ using namespace std::chrono_literals;
 
 namespace dlo::queen {
 
-namespace {
-
+// GCC 16 crashes on a coroutine that uses this type if it is in the unnamed namespace.
 struct HistoryPage
 {
     std::vector<SourceEvent> events = {}; //!< the rank of the page's first row is 0
@@ -31,6 +30,8 @@ struct HistoryPage
     qint64 lastMinute = 0; //!< of the last row, since 1970
     qint64 rowsInLastMinute = 0;
 };
+
+namespace {
 
 constexpr EpochMs historyMinuteMs = 60'000;
 

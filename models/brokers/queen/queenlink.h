@@ -86,7 +86,8 @@ public:
             co_return fail(closedError());
         if (!body)
             co_return fail(body.error());
-        auto parsed = co_await onWorker(poolFor(body->size(), few), parse, std::move(*body), m_generation);
+        const auto parsing = onWorker(poolFor(body->size(), few), parse, std::move(*body), m_generation);
+        auto parsed = co_await parsing; // GCC 16 crashes if this is one statement
         if (!isOpen(self))
             co_return fail(closedError());
         co_return parsed;

@@ -16,8 +16,7 @@ using namespace std::chrono_literals;
 
 namespace dlo::queen {
 
-namespace {
-
+// GCC 16 crashes on a coroutine that uses these types if they are in the unnamed namespace.
 //! Some consumer group has processed it, and another has not.
 struct PartlyConsumed
 {
@@ -32,6 +31,8 @@ struct SampledPage
     std::vector<PartlyConsumed> partlyConsumed = {};
     int waiting = 0;
 };
+
+namespace {
 
 constexpr int sampledRows = 100;
 constexpr std::size_t enoughSamples = 20;

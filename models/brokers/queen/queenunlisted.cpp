@@ -11,13 +11,14 @@ using namespace Qt::StringLiterals;
 
 namespace dlo::queen {
 
-namespace {
-
+// GCC 16 crashes on a coroutine that uses this type if it is in the unnamed namespace.
 struct UnlistedPage
 {
     qsizetype rows = 0;
     QMap<QString, QString> transactionIds = {}; //!< by message ID
 };
+
+namespace {
 
 Result<UnlistedPage> readUnlisted(const QByteArray &body, Generation /*generation*/)
 {

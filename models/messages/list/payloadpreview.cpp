@@ -33,7 +33,9 @@ PayloadPreview previewOf(QByteArrayView payload)
                 fields.append({.name = std::exchange(name, {}), .value = match.captured(1)});
         }
     }
-    return fields.isEmpty() ? PayloadPreview{{.value = start}} : fields;
+    if (fields.isEmpty())
+        fields.append({.value = start});
+    return fields;
 }
 
 QString previewText(const PayloadPreview &preview)

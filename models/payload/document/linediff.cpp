@@ -198,7 +198,7 @@ LineRun runOf(const Lines &lines, qsizetype first, qsizetype count, qsizetype fi
 }
 
 //! Lines [left, leftEnd) of the middle of before went, [right, rightEnd) came.
-struct Change
+struct ChangedLines
 {
     qsizetype left = 0;
     qsizetype leftEnd = 0;
@@ -214,10 +214,10 @@ struct Change
     }
 };
 
-std::vector<Change> changesOf(const Lines &before, const Lines &after, const std::vector<int> &match)
+std::vector<ChangedLines> changesOf(const Lines &before, const Lines &after, const std::vector<int> &match)
 {
-    std::vector<Change> changes;
-    Change change;
+    std::vector<ChangedLines> changes;
+    ChangedLines change;
     const auto changeUntil = [&](qsizetype leftEnd, qsizetype rightEnd) {
         change.leftEnd = leftEnd;
         change.rightEnd = rightEnd;
@@ -251,7 +251,7 @@ qsizetype unfitness(QByteArrayView line)
 /*! Lines that only came (or only went) can often be told from their neighbours in several ways: "{ b }, { c }" can have
    "b }, { c" put in before the last bracket. Of these the one that begins where something begins, the last of equals.
  */
-void settle(const Lines &lines, qsizetype first, qsizetype end, qsizetype least, qsizetype most, Change &change)
+void settle(const Lines &lines, qsizetype first, qsizetype end, qsizetype least, qsizetype most, ChangedLines &change)
 {
     const auto same = [&lines](qsizetype a, qsizetype b) {
         return lines.hashes[size_t(a)] == lines.hashes[size_t(b)] && lines.run(a, 1) == lines.run(b, 1);
@@ -273,7 +273,7 @@ void settle(const Lines &lines, qsizetype first, qsizetype end, qsizetype least,
     change.move(best - original);
 }
 
-void settle(const Lines &before, const Lines &after, std::vector<Change> &changes)
+void settle(const Lines &before, const Lines &after, std::vector<ChangedLines> &changes)
 {
     for (size_t i = 0; i < changes.size(); ++i) {
         auto &change = changes[i];

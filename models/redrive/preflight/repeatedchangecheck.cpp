@@ -21,12 +21,12 @@ void RepeatedChangeCheck::add(const CheckedMessage &message)
 
 bool RepeatedChangeCheck::mayHaveChange(const Facts &facts, const EarlierChanges::Message &traced) const
 {
-    using Change = EarlierChanges::Change;
+    using enum EarlierChanges::Change;
     // Without headers, the ID of a copy does not say what was changed.
-    if (facts.evidence.recordsChange || traced.change == Change::Unknown
+    if (facts.evidence.recordsChange || traced.change == Unknown
         || (traced.isFromForeignCopy && !can().deadLetterQueues))
         return true;
-    return plan().followsDecisions && (facts.isCopy || traced.change != Change::None || !facts.evidence.isUntouched);
+    return plan().followsDecisions && (facts.isCopy || traced.change != None || !facts.evidence.isUntouched);
 }
 
 QCoro::Task<> RepeatedChangeCheck::finish()

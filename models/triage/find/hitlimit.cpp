@@ -21,8 +21,9 @@ HitLimit::Allowance &HitLimit::allowanceFor(const FieldMatch &match)
     const std::pair key(isPerField ? match.field : QString(), match.isNear ? MatchRank::Part : match.rank);
     if (const auto known = m_allowances.find(key); known != m_allowances.end())
         return *known;
-    const bool isWanted = isPerField ? !proposeField(m_query.header(), {{match.field, 1}}).isEmpty()
-                                     : match.isExact || m_query.isList();
+    bool isWanted = match.isExact || m_query.isList();
+    if (isPerField)
+        isWanted = !proposeField(m_query.header(), {{match.field, 1}}).isEmpty();
     return *m_allowances.insert(key, {.left = isWanted ? maxExactMatches : m_maxPartialMatches});
 }
 

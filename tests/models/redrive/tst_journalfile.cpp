@@ -156,7 +156,8 @@ void JournalFileTest::upgradesAFileOfVersion10()
     QVERIFY(await(journal.sentPayload(1))->value().contains(R"("qty":101)"));
     QCOMPARE(await(journal.entry(3))->reason, u"test order"_s);
     const auto id = await(test::claimEntry(&journal, entry(), sampleLetter(1)));
-    QVERIFY(id && await(journal.prepareRemoval(*id, {{.letter = sampleLetter(2)}})));
+    QVERIFY(id);
+    QVERIFY(await(journal.prepareRemoval(*id, {{.letter = sampleLetter(2)}})));
     QCOMPARE(peek(m_file, u"PRAGMA user_version"_s), QStringList{u"15"_s});
 }
 

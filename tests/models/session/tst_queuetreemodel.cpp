@@ -255,7 +255,7 @@ void QueueTreeModelTest::closingEmptiesTheConnection()
 {
     open({{.name = u"orders"_s}}, {}, {sampleLetter(1)});
     QTRY_COMPARE(drawing(), u"connection 1 1\n orders 1\n  billing 1\n"_s);
-    m_workspace->close(u"1"_s);
+    QVERIFY(m_workspace->close(u"1"_s));
     QCOMPARE(drawing(), u"connection 1 –\n"_s);
     QCOMPARE(m_model->find(u"1"_s).data(QueueTreeModel::StateRole).toInt(), int(Session::State::Closed));
 }

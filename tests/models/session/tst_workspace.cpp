@@ -88,7 +88,7 @@ void WorkspaceTest::cleanup()
     QCoreApplication::sendPostedEvents(nullptr, QEvent::DeferredDelete);
     m_profiles.reset();
     m_journal.reset();
-    await(m_secrets.remove(u"1"_s));
+    QVERIFY(await(m_secrets.remove(u"1"_s)));
 }
 
 void WorkspaceTest::makeWorkspace(SecretStore &secrets)
@@ -126,7 +126,7 @@ void WorkspaceTest::opensWithoutCredential()
 void WorkspaceTest::opensWithKeptSecret()
 {
     put(u"1"_s);
-    await(m_secrets.write(u"1"_s, Secret("token")));
+    QVERIFY(await(m_secrets.write(u"1"_s, Secret("token"))));
     QSignalSpy needed(m_workspace.get(), &Workspace::secretNeeded);
     m_workspace->open(u"1"_s);
     QTRY_VERIFY(m_workspace->session(u"1"_s));
@@ -226,13 +226,13 @@ void WorkspaceTest::currentFollows()
     m_workspace->open(u"2"_s);
     QCOMPARE(m_workspace->current(), m_workspace->session(u"1"_s)); // opening another one does not take the view away
     m_workspace->setCurrent(m_workspace->session(u"2"_s));
-    m_workspace->close(u"2"_s);
+    QVERIFY(m_workspace->close(u"2"_s));
     QCOMPARE(closing.count(), 1);
     QCOMPARE(m_workspace->current(), m_workspace->session(u"1"_s));
-    m_workspace->close(u"1"_s);
+    QVERIFY(m_workspace->close(u"1"_s));
     QCOMPARE(m_workspace->current(), nullptr);
     QCOMPARE(current.count(), 4);
-    m_workspace->close(u"1"_s);
+    QVERIFY(m_workspace->close(u"1"_s));
     QCOMPARE(closing.count(), 2);
 }
 
@@ -242,7 +242,7 @@ void WorkspaceTest::closesInsideItsOwnSignal()
     m_workspace->open(u"1"_s);
     Session *session = m_workspace->session(u"1"_s);
     auto broker = std::make_unique<test::FakeBroker>();
-    connect(session, &Session::dataChanged, m_workspace.get(), [this] { m_workspace->close(u"1"_s); });
+    connect(session, &Session::dataChanged, m_workspace.get(), [this] { QVERIFY(m_workspace->close(u"1"_s)); });
     session->open(std::unique_ptr<Broker>(std::move(broker)));
     QTRY_VERIFY(!m_workspace->session(u"1"_s));
 }
@@ -385,7 +385,7 @@ void WorkspaceTest::journalIsNotMovedWhileBusy()
 void WorkspaceTest::removeForgetsTheSecret()
 {
     put(u"1"_s);
-    await(m_secrets.write(u"1"_s, Secret("token")));
+    QVERIFY(await(m_secrets.write(u"1"_s, Secret("token"))));
     m_workspace->open(u"1"_s);
     QTRY_VERIFY(m_workspace->session(u"1"_s));
     QVERIFY(m_workspace->remove(u"1"_s));

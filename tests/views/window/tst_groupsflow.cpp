@@ -519,7 +519,7 @@ private Q_SLOTS:
     void outlivesItsSession()
     {
         openWith(40);
-        m_fixture->workspace.close(m_session->profile().id);
+        QVERIFY(m_fixture->workspace.close(m_session->profile().id));
         QTRY_COMPARE(groups()->model()->rowCount(), 0);
     }
 };
