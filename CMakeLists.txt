@@ -1,16 +1,13 @@
 # SPDX-FileCopyrightText: The Dead Letter Office authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-cmake_minimum_required(VERSION 3.25)
+cmake_minimum_required(VERSION 4.4)
 
-if(NOT DEFINED ENV{CXX})
-    set(ENV{CXX} clang++)
-endif()
 project(dead-letter-office VERSION 0.4.0 LANGUAGES CXX
         DESCRIPTION "Inspect, repair and redrive messages in dead-letter queues")
-if(NOT CMAKE_CXX_COMPILER_ID STREQUAL "Clang")
-    # GCC 14 evaluates a co_await that &&, || or ?: must skip, and moves out of a member that co_return names.
-    message(FATAL_ERROR "Only Clang is supported, because GCC 14 compiles this program's coroutines wrongly. "
-        "Install clang, and run cmake again with --fresh and CXX=clang++.")
+if((CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND CMAKE_CXX_COMPILER_VERSION VERSION_LESS 16)
+   OR (CMAKE_CXX_COMPILER_ID STREQUAL "Clang" AND CMAKE_CXX_COMPILER_VERSION VERSION_LESS 22))
+    message(FATAL_ERROR "The build needs GCC 16 or Clang 22, but ${CMAKE_CXX_COMPILER} is version ${CMAKE_CXX_COMPILER_VERSION}. "
+        "Set CXX to a newer compiler, and run cmake again with --fresh.")
 endif()
 
 option(DLO_WARNINGS_AS_ERRORS "Stop on any warning (as in CI)" OFF)
@@ -20,7 +17,7 @@ option(DLO_BUILD_BENCHMARKS "Build the benchmarks (./dev bench)" OFF)
 option(DLO_UNITY_BUILD "Compile the files of a library together" ON)
 set(DLO_UNITY_BATCH 32 CACHE STRING "Files compiled together: more is faster from scratch, fewer after an edit")
 option(DLO_OPTIMISE_HOT_PATHS "In an unoptimised build, optimise the sources that a library lists under OPTIMISE" OFF)
-option(DLO_IGNORE_EXCEPTIONS "Compile no clean-up code for exceptions where nothing catches them" OFF)
+option(DLO_IGNORE_EXCEPTIONS "With Clang, compile no clean-up code for exceptions where nothing catches them" OFF)
 option(DLO_FUZZ "Build the fuzz targets for libFuzzer; needs clang with its runtime library" OFF)
 set(DLO_SANITIZE "" CACHE STRING "Sanitizers for -fsanitize=, for example address,undefined")
 
@@ -41,6 +38,9 @@ if(BUILD_SHARED_LIBS)
     string(APPEND CMAKE_EXE_LINKER_FLAGS " -Wl,--no-allow-shlib-undefined") # else what is missing shows when it is called
 else()
     set(CMAKE_CXX_VISIBILITY_PRESET hidden)
+endif()
+if(LINUX)
+    include(packaging/libstdcxx.cmake)
 endif()
 set(CMAKE_EXPORT_COMPILE_COMMANDS ON)
 
@@ -92,10 +92,13 @@ set(CMAKE_AUTOUIC OFF)
 # Everything of ours links this: warnings, sanitizers, and the Qt switches that forbid silent conversions.
 add_library(dlo_options INTERFACE)
 target_compile_options(dlo_options INTERFACE -Wall -Wextra -Wpedantic -Wshadow -Wnon-virtual-dtor -Woverloaded-virtual)
+# GCC takes the sources of a unity batch for headers, and warns of every file-local type in a class or coroutine.
+target_compile_options(dlo_options INTERFACE $<$<CXX_COMPILER_ID:GNU>:-Wno-subobject-linkage>)
 if(WIN32)
     enable_language(RC)
     # The headers of OpenSSL and librdkafka include windows.h.
     target_compile_definitions(dlo_options INTERFACE WIN32_LEAN_AND_MEAN NOGDI NOMINMAX=1)
+    target_compile_options(dlo_options INTERFACE $<$<COMPILE_LANG_AND_ID:CXX,GNU>:-Wa,-mbig-obj>)
     # The parsers' nesting limits assume the 8 MiB that each thread has on Linux.
     target_link_options(dlo_options INTERFACE LINKER:--stack,8388608)
 else()
@@ -113,7 +116,7 @@ if(DLO_SANITIZE)
     # Where UBSan would describe each check in the program, which makes it four times as large, it only stops: ASan then
     # tells where (handle_sigill).
     target_compile_options(dlo_options INTERFACE $<$<NOT:$<BOOL:${DLO_FUZZ}>>:-fsanitize-trap=undefined>)
-    if(NOT DLO_FUZZ)
+    if(CMAKE_CXX_COMPILER_ID STREQUAL "Clang" AND NOT DLO_FUZZ)
         target_compile_options(dlo_options INTERFACE -fsanitize-ignorelist=${PROJECT_SOURCE_DIR}/tests/support/ubsan-ignore.txt)
     endif()
     target_compile_definitions(dlo_options INTERFACE DLO_SANITIZED)
@@ -125,11 +128,16 @@ find_program(DLO_MOLD mold)
 if(DLO_MOLD AND NOT WIN32)
     # The index takes the place of name tables that are three times as large as all else in a program.
     target_link_options(dlo_options INTERFACE -fuse-ld=mold $<$<CONFIG:Debug>:-Wl,--gdb-index>)
+    # Debian 13's mold cannot read the script with which GCC 16 adds that library, and nothing needs it.
+    target_link_options(dlo_options INTERFACE $<$<CXX_COMPILER_ID:GNU>:-fno-link-libatomic>)
 endif()
 
 # Qt's headers and our most used ones, compiled once with their templates instantiated: Clang then takes half the time for a
-# file. CMAKE_DISABLE_PRECOMPILE_HEADERS shows a missing include, and tst_layering a forbidden one.
+# file. GCC gains nothing by so large a one. GCC builds show a missing include, and tst_layering a forbidden one.
 function(dlo_add_precompiled name)
+    if(NOT CMAKE_CXX_COMPILER_ID STREQUAL "Clang")
+        return()
+    endif()
     set(target dlo_precompiled_${name})
     file(CONFIGURE OUTPUT ${PROJECT_BINARY_DIR}/${target}.cpp CONTENT "")
     add_library(${target} STATIC ${PROJECT_BINARY_DIR}/${target}.cpp)
@@ -155,10 +163,12 @@ function(dlo_use_precompiled target)
     if(target MATCHES "^dlo_(base|brokers|payload|messages|practice)$")
         set(name lower)
     endif()
-    target_precompile_headers(${target} REUSE_FROM dlo_precompiled_${name})
-    # Only the schema check throws and catches. The option changes nothing in a precompiled header.
-    if(DLO_IGNORE_EXCEPTIONS AND NOT target STREQUAL "dlo_payload")
-        target_compile_options(${target} PRIVATE -fignore-exceptions "SHELL:-Xclang -fno-validate-pch")
+    if(TARGET dlo_precompiled_${name})
+        target_precompile_headers(${target} REUSE_FROM dlo_precompiled_${name})
+        # Only the schema check throws and catches. The option changes nothing in a precompiled header.
+        if(DLO_IGNORE_EXCEPTIONS AND NOT target STREQUAL "dlo_payload")
+            target_compile_options(${target} PRIVATE -fignore-exceptions "SHELL:-Xclang -fno-validate-pch")
+        endif()
     endif()
 endfunction()
 
@@ -207,7 +217,7 @@ function(dlo_optimise target)
     file(CONFIGURE OUTPUT ${unit} CONTENT "${text}")
     target_sources(${target} PRIVATE ${unit})
     # The precompiled header was made without -O2, which changes only the macros __OPTIMIZE__ and __NO_INLINE__.
-    set_source_files_properties(${unit} PROPERTIES COMPILE_OPTIONS "-O2;-Xclang;-fno-validate-pch")
+    set_source_files_properties(${unit} PROPERTIES COMPILE_OPTIONS "-O2;$<$<CXX_COMPILER_ID:Clang>:-Xclang;-fno-validate-pch>")
 endfunction()
 
 # The sources in and below the current folder, as a library that links only what it may know, so that a wrong include does not

@@ -4,7 +4,7 @@
 # Runs MOC on those of the HEADERS (separated by "|") that need it, and writes all its code to OUTPUT.
 # Unlike AUTOMOC, this gives moc no include folders, so it reads one file instead of most of Qt. A signal, slot or property
 # must therefore not depend on a macro from another header.
-cmake_minimum_required(VERSION 3.25)
+cmake_minimum_required(VERSION 4.4)
 string(REPLACE "|" ";" HEADERS "${HEADERS}")
 
 set(all "")

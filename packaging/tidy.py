@@ -118,7 +118,7 @@ def header_of(unit: Unit) -> Path:
 
 
 def precompile(original: Unit, output: Path) -> None:
-    """The build's own precompiled header is for another Clang version."""
+    """The build's own precompiled header has the sanitizers' options."""
     text, flags = original.file.with_suffix("").read_text(), original.flags
     if output.stem == "core":
         text = text.replace("#include <QtWidgets>", "")

@@ -111,10 +111,6 @@ if(NOT DLO_SCALE_TESTS)
     dlo_add_test(tst_tidy ${DLO_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/house/tst_tidy.py -v)
     set_tests_properties(tst_tidy PROPERTIES LABELS live ENVIRONMENT PYTHONPATH=${PROJECT_SOURCE_DIR}/packaging) # it needs git
 
-    add_test(NAME gcc_is_refused
-        COMMAND ${CMAKE_COMMAND} --fresh -G Ninja -S ${PROJECT_SOURCE_DIR} -B gcc -DCMAKE_CXX_COMPILER=g++)
-    set_tests_properties(gcc_is_refused PROPERTIES PASS_REGULAR_EXPRESSION "Only Clang is supported")
-
     find_program(DLO_DESKTOP_FILE_VALIDATE desktop-file-validate REQUIRED)
     find_program(DLO_APPSTREAMCLI appstreamcli REQUIRED)
     set(app_files ${PROJECT_SOURCE_DIR}/packaging/io.github.deadletteroffice.DeadLetterOffice)

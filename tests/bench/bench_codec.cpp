@@ -37,7 +37,7 @@ std::vector<DeadLetter> encryptedLetters(const CodecCommand &command, const QStr
     for (int i = 0; i < messages; ++i) {
         const QByteArray json = R"({"id":)" + QByteArray::number(i) + R"(,"note":")" + QByteArray(1000, 'x') + R"("})";
         const auto answer = codec.ask({json, {}, QByteArrayView()});
-        require(answer && !answer->error, "the example codec, which needs python3-cryptography,");
+        require(answer && !answer->error, "the example codec, which needs Python's cryptography,");
         requests += CodecRequest{answer->payload}.toLine(i);
         letters.push_back(
             {.rowId = QString::number(i), .address = {.queue = u"orders"_s}, .payload = Slice::of(answer->payload)});

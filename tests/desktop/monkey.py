@@ -382,7 +382,7 @@ def main(seed, steps, seconds, evidence):
     print(f"seed {seed}; screen width, height and scale {screen}")
     with Desktop(*screen) as desktop, Application(desktop) as app:
         app.env["PATH"] = "/nonexistent"  # no browser and no alert command
-        if symbolizer := shutil.which("llvm-symbolizer"):
+        if symbolizer := shutil.which("llvm-symbolizer-22"):
             app.env["ASAN_SYMBOLIZER_PATH"] = symbolizer
         monkey = Monkey(app, chance)
         try:

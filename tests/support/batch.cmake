@@ -3,7 +3,7 @@
 #
 # Writes OUTPUT, one translation unit of the test SOURCES (separated by "|"), and runs MOC on them. Headers and fixtures come
 # first and are compiled once. Each source follows in a namespace named after it, so that tests do not see each other's names.
-cmake_minimum_required(VERSION 3.25)
+cmake_minimum_required(VERSION 4.4)
 string(REPLACE "|" ";" SOURCES "${SOURCES}")
 cmake_path(GET OUTPUT PARENT_PATH output_folder)
 file(MAKE_DIRECTORY ${output_folder})

@@ -8,7 +8,7 @@
 
 namespace dlo::test {
 
-/*! moto, a server for tests that speaks the protocols of AWS (Debian's python3-moto), on a free port of loopback. It
+/*! moto, a server for tests that speaks the protocols of AWS, on a free port of loopback. It
    checks no signature, has no move tasks and does not name the queue a message died in. Ends with this object, and with
    this process whatever becomes of it. */
 class MotoServer

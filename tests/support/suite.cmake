@@ -6,7 +6,7 @@ add_library(dlo_sanitized_tests INTERFACE)
 target_compile_options(dlo_sanitized_tests INTERFACE -fno-sanitize=undefined -g0)
 add_compile_definitions($<$<BOOL:${DLO_SCALE_TESTS}>:DLO_SCALE_TESTS>)
 
-find_program(DLO_PYTHON python3 REQUIRED)
+set(DLO_PYTHON python3) # ./dev puts the one of build/venv first on the path
 
 # Servers that CTest starts only for the tests that need them. RabbitMQ's alarms and restarts have one to themselves.
 foreach(server rabbitmq_shared rabbitmq_faults kafka queen)
