@@ -45,7 +45,7 @@ QCoro::Task<void> stopAt(Journal *journal, Step last)
     const auto id = co_await test::claimEntry(journal, entry, sampleLetter(1));
     for (const Step step : {Step::Sending, Step::Sent}) {
         if (id && step <= last)
-            co_await test::advanceEntry(journal, *id, step);
+            std::ignore = co_await test::advanceEntry(journal, *id, step);
     }
     say("stopped");
 }

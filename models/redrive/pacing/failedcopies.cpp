@@ -25,7 +25,7 @@ QCoro::Task<> FailedCopies::search(QPointer<Broker> broker, QPointer<Journal> jo
     if (!co_await verifier.load(broker, scope))
         co_return;
     if (co_await verifier.readProgress(broker))
-        co_await verifier.conclude(broker, Verifier::Reading::All);
+        std::ignore = co_await verifier.conclude(broker, Verifier::Reading::All);
 }
 
 QCoro::Task<Result<void>> FailedCopies::readMissing(QPointer<Broker> broker, QSet<LetterKey> missing)

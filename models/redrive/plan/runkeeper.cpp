@@ -170,7 +170,7 @@ QCoro::Task<Result<void>> RunKeeper::begin(SavedPlan plan)
             co_return Result<void>();
         }
         if (journal)
-            co_await journal->noteRun(*id, RunRecord::State::Stopped, counts);
+            std::ignore = co_await journal->noteRun(*id, RunRecord::State::Stopped, counts);
     }
     keptplan::forget(file, folder);
     co_return runStopped();
@@ -318,18 +318,18 @@ QCoro::Task<Result<RunKeeper::Rest>> RunKeeper::take(QPointer<Journal> journal, 
             if (!journal)
                 co_return runStopped();
             if (!keepsOrder) {
-                co_await journal->leaveRun(id);
+                std::ignore = co_await journal->leaveRun(id);
                 co_return fail(
                     {.kind = ErrorKind::Conflict, .code = ErrorCode::OrderInDoubt, .component = Component::Program});
             }
             if (rest.plan.letters.empty() && rest.before.of(RowState::Unknown) == 0)
-                co_await close(journal, *taken, RunRecord::State::Ended, rest.before);
+                std::ignore = co_await close(journal, *taken, RunRecord::State::Ended, rest.before);
             co_return rest;
         }
         error = plan ? steps.error_or(toResend.error_or(unfinished.error_or(closedError()))) : plan.error().error;
     }
     if (journal)
-        co_await journal->leaveRun(id);
+        std::ignore = co_await journal->leaveRun(id);
     co_return fail(error);
 }
 
@@ -341,7 +341,7 @@ QCoro::Task<Result<RunKeeper::Rest>> RunKeeper::withReturned(QPointer<Journal> j
     if (rest.before.of(RowState::Done) > 0) {
         co_await FailedCopies::search(broker, journal, rest.run);
         if (journal)
-            co_await journal->leaveRun(rest.run.id);
+            std::ignore = co_await journal->leaveRun(rest.run.id);
         if (!journal)
             co_return runStopped();
         auto again = co_await take(journal, rest.run.id);

@@ -56,7 +56,7 @@ QCoro::Task<QueueReading> readQueues(QPointer<Session> session, QPointer<Decisio
         co_await read;
     if (!session || !notes)
         co_return reading;
-    co_await notes->sync(); // a command may have decided something
+    std::ignore = co_await notes->sync(); // a command may have decided something
     if (!session || !notes)
         co_return reading;
     DecisionSources sources{.decisions = notes->decisions(session->decisionScope()),

@@ -65,7 +65,7 @@ QCoro::Task<Result<void>> WebhookSecrets::put(AlertRule rule)
     rule.webhook.url.clear();
     const auto saved = m_rules.put(rule);
     if (!saved)
-        co_await m_keychain.remove(*id);
+        std::ignore = co_await m_keychain.remove(*id);
     co_return saved;
 }
 
@@ -82,7 +82,7 @@ QCoro::Task<Result<QString>> WebhookSecrets::store(WebhookTarget target)
     if (!self)
         co_return fail(closedError());
     if (!read || read->reveal() != entry.reveal()) {
-        co_await m_keychain.remove(id);
+        std::ignore = co_await m_keychain.remove(id);
         co_return fail(read.error_or(Error{.kind = ErrorKind::Malformed, .component = Component::Keychain}));
     }
     m_targets.insert(id, target);
@@ -98,7 +98,7 @@ QCoro::Task<std::optional<Error>> WebhookSecrets::syncRule(AlertRule rule)
         if (self && id && m_rules.moveUrlToKeychain(rule.id, webhook.url, *id))
             co_return std::nullopt;
         if (self && id)
-            co_await m_keychain.remove(*id);
+            std::ignore = co_await m_keychain.remove(*id);
         co_return Error{.kind = ErrorKind::Unavailable,
                         .code = ErrorCode::WebhookNotMigrated,
                         .serverText = rule.name,

@@ -19,22 +19,22 @@ QCoro::Task<void> callOf(JournalArchive *archive, int call)
 {
     switch (call) {
     case 0:
-        co_await archive->trash({});
+        std::ignore = co_await archive->trash({});
         break;
     case 1:
-        co_await archive->survey();
+        std::ignore = co_await archive->survey();
         break;
     case 2:
-        co_await archive->emptyAll();
+        std::ignore = co_await archive->emptyAll();
         break;
     case 3:
-        co_await archive->emptyBy({.days = 1, .bytes = 1}, 0);
+        std::ignore = co_await archive->emptyBy({.days = 1, .bytes = 1}, 0);
         break;
     case 4:
-        co_await archive->history(u"broker"_s, sampleLetter(1));
+        std::ignore = co_await archive->history(u"broker"_s, sampleLetter(1));
         break;
     default:
-        co_await archive->noteSeen(u"broker"_s, sampleLetter(1).key(), 1);
+        std::ignore = co_await archive->noteSeen(u"broker"_s, sampleLetter(1).key(), 1);
         break;
     }
 }

@@ -132,7 +132,7 @@ QCoro::Task<void> HistoryView::read()
     const auto broker = m_broker;
     if (m_notesSeen && m_noted != letter.key()) {
         m_noted = letter.key();
-        co_await m_archive->noteSeen(broker, letter.key(), QDateTime::currentMSecsSinceEpoch());
+        std::ignore = co_await m_archive->noteSeen(broker, letter.key(), QDateTime::currentMSecsSinceEpoch());
     }
     if (!self || generation != m_generation || !isVisible() || !m_archive)
         co_return;

@@ -75,7 +75,7 @@ QCoro::Task<void> RunsController::take(RunRecord run)
     const auto rest = co_await RunKeeper::take(journal, run.id);
     if (!self) {
         if (rest && journal)
-            co_await journal->leaveRun(run.id);
+            std::ignore = co_await journal->leaveRun(run.id);
         co_return;
     }
     m_taking = false;
@@ -85,7 +85,7 @@ QCoro::Task<void> RunsController::take(RunRecord run)
              && rest->before.of(RowState::Unknown) == 0) // it died between its last letter and its own line
         Q_EMIT failed({.kind = ErrorKind::Conflict, .code = ErrorCode::Settled, .component = Component::Journal});
     else if (!m_session || m_session->broker() != run.broker)
-        co_await m_journal.leaveRun(run.id);
+        std::ignore = co_await m_journal.leaveRun(run.id);
     else
         askToResume(*rest);
 }
@@ -147,7 +147,7 @@ QCoro::Task<void> RunsController::resume(RunKeeper::Rest rest, bool outlastsUnlo
         const QPointer<Journal> journal(&m_journal);
         const auto recovered = co_await LinkRecovery::resolve(m_session, rest.run.id);
         if (journal)
-            co_await journal->leaveRun(rest.run.id);
+            std::ignore = co_await journal->leaveRun(rest.run.id);
         Result<RunKeeper::Rest> again = fail(recovered.error_or(closedError()));
         if (self && journal && recovered)
             again = co_await RunKeeper::take(journal, rest.run.id);
