@@ -403,8 +403,8 @@ QCoro::Task<Result<QString>> SqsCatalogue::urlOf(QString name)
         co_return *found;
     const auto arn = Arn::parse(name);
     const auto bare = arn ? arn->name : name;
-    const auto answer = co_await m_link->send(
-        {.operation = operation::getQueueUrl, .body = writeGetQueueUrl(bare, arn ? arn->account : QString())});
+    const QByteArray query = writeGetQueueUrl(bare, arn ? arn->account : QString());
+    const auto answer = co_await m_link->send({.operation = operation::getQueueUrl, .body = query});
     auto url = answer.and_then(readQueueUrl);
     // AWS reports a denied GetQueueUrl as a missing queue. The next call tells the two apart.
     if (!url && (url.error().kind == ErrorKind::Forbidden || url.error().kind == ErrorKind::NotFound)
