@@ -78,14 +78,15 @@ def flags_of(command: str) -> list[str]:
 
 def read_units(build: Path) -> list[Unit]:
     absolute = functools.cache(lambda name: Path(os.path.abspath(build / name)))
-    inputs: dict[str, set[Path]] = {}
+    inputs: dict[Path, set[Path]] = {}
     for block in output_of("ninja", "-C", str(build), "-t", "deps").split("\n\n"):
         head, *lines = block.split("\n")
-        inputs[head.partition(": ")[0]] = {absolute(line.strip()) for line in lines}
+        output = absolute(head.partition(": ")[0])
+        inputs[output] = {absolute(line.strip()) for line in lines}
     return [
-        Unit(Path(entry["file"]), flags_of(entry["command"]), inputs[entry["output"]])
+        Unit(Path(entry["file"]), flags_of(entry["command"]), inputs[output])
         for entry in json.loads((build / "compile_commands.json").read_text())
-        if entry["output"] in inputs
+        if (output := absolute(entry["output"])) in inputs
     ]
 
 
