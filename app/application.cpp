@@ -42,7 +42,7 @@ namespace dlo {
 
 namespace {
 
-const auto practiceId = u"practice"_s;
+const QString practiceId = practiceConnectionId;
 //! The practice broker is ours and near: ask it often, so that a newcomer sees the chart move.
 constexpr auto practicePace = 1s;
 

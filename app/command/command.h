@@ -72,6 +72,9 @@ QCoro::Task<ExitCode> runResume(CommandContext *context);
 [[nodiscard]] CommandPage resolvePage();
 QCoro::Task<ExitCode> runResolve(CommandContext *context);
 
+[[nodiscard]] CommandPage teamPage();
+QCoro::Task<ExitCode> runTeam(CommandContext *context);
+
 //! The headings of the help.
 enum class CommandTask : std::uint8_t
 {

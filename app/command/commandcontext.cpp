@@ -38,6 +38,8 @@
 #include "base/core/errorcode.h"
 #include "triage/decisions/conditions/conditionkey.h"
 #include "triage/notes/decisionstore.h"
+#include "command/commandteam.h"
+#include "payload/masking/maskstore.h"
 
 #include <QDir>
 #include <QTemporaryDir>
@@ -283,6 +285,13 @@ QStringList CommandContext::savedIdsOf(const ConnectionProfile &profile)
     return ids;
 }
 
+CommandTeam &CommandContext::team()
+{
+    if (!m_team)
+        m_team = std::make_unique<CommandTeam>(*this);
+    return *m_team;
+}
+
 DecisionStore &CommandContext::decisions()
 {
     if (!m_decisions)
@@ -329,6 +338,18 @@ const Result<void> &CommandContext::loadProfiles()
             m_out.warn(u"connection-faulty"_s, fault.sentence);
     }
     return m_profilesLoaded;
+}
+
+ProfileStore &CommandContext::loadedProfiles()
+{
+    std::ignore = loadProfiles();
+    return *m_profiles;
+}
+
+MaskRules CommandContext::savedMasks(const QString &connection) const
+{
+    QSettings settings(m_folders.config + u"/window.ini"_s, QSettings::IniFormat);
+    return maskstore::load(settings).value(connection);
 }
 
 ExitCode CommandContext::failProfiles(const Error &error)
@@ -611,6 +632,7 @@ QCoro::Task<CommandContext::Opened> CommandContext::open(ConnectionProfile profi
     }
     if (const auto bound = bind(connection->profile, *info); !bound)
         co_return std::unexpected(m_out.fail(bound.error()));
+    co_await team().attach(connection);
     co_return connection;
 }
 

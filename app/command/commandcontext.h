@@ -31,8 +31,10 @@ class DecisionStore;
 class DecryptionKeys;
 class Journal;
 class KeyRing;
+class MaskRules;
 class ProfileStore;
 class SecretStore;
+class CommandTeam;
 class Verifier;
 struct DecisionScope;
 struct LoadedList;
@@ -100,6 +102,7 @@ public:
     //! The same for a command that goes on without them: it warns, once.
     QCoro::Task<> loadDecisions();
     [[nodiscard]] DecisionScope decisionScope(const CommandConnection &connection);
+    [[nodiscard]] CommandTeam &team(); //!< made at the first call
     //! \a plan with the decryption keys that were entered in the window.
     [[nodiscard]] RedrivePlan withKeys(RedrivePlan plan);
     //! Those keys, or the ones in the environment. The keychain is asked when a payload needs them.
@@ -109,6 +112,8 @@ public:
 
     //! The saved connections, read once. Their faults have been reported.
     [[nodiscard]] std::expected<ProfileStore *, ExitCode> profileStore();
+    [[nodiscard]] ProfileStore &loadedProfiles(); //!< empty if they cannot be read
+    [[nodiscard]] MaskRules savedMasks(const QString &connection) const; //!< as set in the window
     [[nodiscard]] std::expected<std::vector<ConnectionProfile>, ExitCode> profiles();
     //! For an error of the ProfileStore.
     ExitCode failProfiles(const Error &error);
@@ -189,6 +194,7 @@ private:
     Result<void> m_profilesLoaded;
     std::optional<ClientConfig> m_clientConfig; //!< read once, because the file may be a pipe
     std::vector<std::unique_ptr<CommandConnection>> m_connections;
+    std::unique_ptr<CommandTeam> m_team;
     std::vector<std::unique_ptr<QObject>> m_jobs;
     bool m_leavesFilesAlone = false;
     bool m_hasLoadedDecisions = false;

@@ -35,6 +35,7 @@ const std::vector<CommandEntry> &commandList()
         {FollowUp, resolvePage(), runResolve},
         {FollowUp, trashPage(), runTrash},
         {SetUp, connectionsPage(), runConnections},
+        {SetUp, teamPage(), runTeam},
         {SetUp, markPage(), runMark},
         {SetUp, mappingPage(), runMapping},
         {SetUp, decodersPage(), runDecoders},

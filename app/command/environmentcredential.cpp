@@ -8,6 +8,7 @@
 #include "brokers/typedcredential.h"
 #include "base/core/typedvalue.h"
 #include "base/platform/processes.h"
+#include "triage/team/team.h"
 
 #include <QProcessEnvironment>
 
@@ -36,7 +37,8 @@ EnvironmentCredential EnvironmentCredential::take(const BrokerDescriptors &broke
                 result.m_users.insert(type.userVariable, QString::fromUtf8(user));
         }
     }
-    QByteArrayList variables{proxyPasswordVariable, registryPasswordVariable, decryptionKeysVariable};
+    QByteArrayList variables{proxyPasswordVariable, registryPasswordVariable, decryptionKeysVariable,
+                             Team::passwordVariable};
     for (const QString &name : namedsecrets::tlsNames())
         variables << namedsecrets::variable(name);
     for (const QString &name : QProcessEnvironment::systemEnvironment().keys()) {

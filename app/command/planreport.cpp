@@ -88,6 +88,8 @@ ExitCode codeOf(HaltReason halt)
     case HaltReason::RetryUnsafe:
     case HaltReason::FailureLimit:
     case HaltReason::SecondOperator:
+    case HaltReason::ClaimedByColleague:
+    case HaltReason::TeamUnreachable:
     case HaltReason::OrderInDoubt:
     case HaltReason::DestinationFull:
         return ExitCode::Incomplete;

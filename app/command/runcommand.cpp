@@ -12,6 +12,7 @@
 #include "session/secretstore.h"
 #include "base/platform/interruption.h"
 #include "base/platform/user.h"
+#include "command/commandteam.h"
 
 #include <QCoreApplication>
 #include <QTimer>
@@ -31,8 +32,13 @@ CommandFolders userFolders()
 
 QCoro::Task<void> drive(const CommandEntry *command, CommandContext *context)
 {
+    if (command->task != CommandTask::SetUp)
+        context->team().start();
+    if (command->task == CommandTask::FollowUp || command->run == runFind) // they may read the journal first
+        co_await context->team().catchUp();
     const ExitCode code = co_await command->run(context);
     co_await context->giveBack();
+    co_await context->team().finish();
     QCoreApplication::exit(int(code));
 }
 

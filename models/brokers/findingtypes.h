@@ -453,6 +453,27 @@ inline constexpr FindingType waiting{
     .text = QT_TRANSLATE_N_NOOP("Finding", "It was decided that %Ln message(s) wait until %1."),
     .remedy = QT_TRANSLATE_NOOP("Finding", "If the wait is over, forget that decision.")};
 
+// Team
+inline constexpr FindingType teamUnreachable{
+    .code = "team-unreachable",
+    .level = FindingLevel::Harm,
+    .text = QT_TRANSLATE_NOOP("Finding",
+                              "The team database cannot be reached. A colleague may have sent these messages, "
+                              "or decided otherwise."),
+    .remedy = QT_TRANSLATE_NOOP("Finding", "Wait until it is back, or agree with your colleagues who sends.")};
+inline constexpr FindingType colleagueSending{
+    .code = "colleague-sending",
+    .level = FindingLevel::Harm,
+    .text = QT_TRANSLATE_N_NOOP("Finding", "%1 on %2 is working on %Ln of these message(s) now."),
+    .remedy = QT_TRANSLATE_NOOP("Finding", "Wait for that run to end.")};
+inline constexpr FindingType colleagueUnfinished{
+    .code = "colleague-unfinished",
+    .level = FindingLevel::Harm,
+    .text = QT_TRANSLATE_N_NOOP("Finding", "%1 may already have sent %Ln message(s): an action on %2 is unfinished."),
+    .remedy = QT_TRANSLATE_NOOP("Finding",
+                                "Ask them to start the program and resolve it. If you allow this, you take the "
+                                "messages over, and some may arrive twice.")};
+
 // Consumer groups
 inline constexpr FindingType blockedPartition{
     .code = "blocked-partition",
@@ -582,6 +603,9 @@ inline constexpr std::array all{&liveQueue,
                                 &damagedEdit,
                                 &changedPaths,
                                 &waiting,
+                                &teamUnreachable,
+                                &colleagueSending,
+                                &colleagueUnfinished,
                                 &blockedPartition,
                                 &conflatingGroup,
                                 &groupMissing,

@@ -56,7 +56,7 @@ struct JournalEntry
     Destination to = {};
     QString newTransactionId = {}; //!< of the copy; for a replay, as the broker reported it afterwards
     QString newMessageId = {}; //!< as the broker reported it
-    QString who = {}; //!< the operating system user; set by a claim
+    QString who = {}; //!< JournalFile::who(); set by a claim
     qint64 run = 0; //!< RunRecord::id, or 0 outside a run
     //! The server's text or a code. For a Remove, always the user's reason. For a completed Purge, the number removed,
     //! followed by "; reason: " and the user's reason if one was given.
@@ -95,6 +95,7 @@ struct JournalEntry
     Slice listedPayload = {};
     Protection listedProtection = Protection::Plain;
     bool mayRecur = false; //!< for a claim only: PreparedMessage::mayRecur
+    QString computer = {}; //!< of a colleague's action: where its trash is. Empty for our own.
 };
 
 //! A dead letter that is deleted together with another.

@@ -9,6 +9,7 @@
 #include "journal/journalschema.h"
 #include "base/core/errorcode.h"
 #include "base/platform/files.h"
+#include "journal/entries/journalrow.h"
 
 #include <QDir>
 #include <QFileInfo>
@@ -97,6 +98,11 @@ Result<QString> JournalFile::keepAside()
     m_isDamaged = false;
     m_lostEntries.clear();
     return open().transform([&name] { return *name; });
+}
+
+QString JournalFile::who() const
+{
+    return m_teamRole.isEmpty() ? journalrow::userName() : m_teamRole;
 }
 
 bool JournalFile::isWorkedOn(const QString &owner, qint64 entry) const

@@ -36,6 +36,10 @@ public:
     //! See Journal::idKey(). Stays when the file is closed.
     [[nodiscard]] const Secret &idKey() const { return m_idKey; }
 
+    //! Who is recorded for new actions: the team's database role, or else the operating system's user.
+    [[nodiscard]] QString who() const;
+    void setTeamRole(const QString &role) { m_teamRole = role; }
+
     // The rest needs an open file.
     [[nodiscard]] Database &database() { return m_database; }
     [[nodiscard]] SqlQuery query(const QString &sql, const QVariantList &values = {})
@@ -68,6 +72,7 @@ private:
     [[nodiscard]] Result<void> connect();
 
     QString m_path;
+    QString m_teamRole;
     std::unique_ptr<InstanceLock> m_lock;
     Database m_database;
     QByteArray m_identity; //!< of the open file

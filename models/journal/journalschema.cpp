@@ -179,10 +179,33 @@ QStringList version15()
     return {u"ALTER TABLE alerts ADD COLUMN may_have_signature INTEGER NOT NULL DEFAULT 1"_s};
 }
 
+//! A colleague's rows have an origin and a computer. The team's own tables are described in teamjournal.h.
+QStringList version16()
+{
+    return {addColumn("origin TEXT"_L1),
+            addColumn("computer TEXT"_L1),
+            addColumn("cause TEXT"_L1),
+            u"ALTER TABLE runs ADD COLUMN origin TEXT"_s,
+            u"ALTER TABLE runs ADD COLUMN computer TEXT"_s,
+            u"ALTER TABLE reopens ADD COLUMN origin TEXT"_s,
+            u"CREATE INDEX own_entries ON entries(id) WHERE origin IS NULL"_s,
+            u"CREATE UNIQUE INDEX team_entries ON entries(origin) WHERE origin IS NOT NULL"_s,
+            u"CREATE UNIQUE INDEX team_runs ON runs(origin) WHERE origin IS NOT NULL"_s,
+            u"CREATE UNIQUE INDEX team_reopens ON reopens(origin) WHERE origin IS NOT NULL"_s,
+            u"CREATE TABLE team (journal TEXT NOT NULL, team TEXT NOT NULL, epoch TEXT NOT NULL, "
+            "cursor INTEGER NOT NULL, synced_at INTEGER NOT NULL, actions INTEGER NOT NULL)"_s,
+            u"CREATE TABLE team_outbox (seq INTEGER PRIMARY KEY AUTOINCREMENT, kind TEXT NOT NULL, item NOT NULL)"_s,
+            u"CREATE TABLE team_brokers (broker TEXT PRIMARY KEY, key TEXT NOT NULL, connection TEXT NOT NULL)"_s,
+            u"CREATE TABLE team_records (broker TEXT NOT NULL, topic TEXT NOT NULL, seq INTEGER NOT NULL, "
+            "who TEXT NOT NULL, body TEXT NOT NULL, PRIMARY KEY (broker, topic))"_s,
+            u"CREATE TABLE team_terms (term TEXT NOT NULL, entry INTEGER NOT NULL, PRIMARY KEY (term, entry)) "
+            "WITHOUT ROWID"_s};
+}
+
 //! Version 1 was never released. Its entries do not name their broker, so they could not guard anything.
 constexpr int oldestVersion = 2;
-constexpr std::array versions = {version2, version3,  version4,  version5,  version6,  version7,  version8,
-                                 version9, version10, version11, version12, version13, version14, version15};
+constexpr std::array versions = {version2,  version3,  version4,  version5,  version6,  version7,  version8, version9,
+                                 version10, version11, version12, version13, version14, version15, version16};
 
 QStringList migrationFrom(int stored)
 {

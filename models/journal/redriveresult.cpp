@@ -50,6 +50,10 @@ HaltReason haltFor(const Verdict &verdict)
         return HaltReason::PlanFileNotRead;
     case VerdictCode::GoneMeanwhile:
         return HaltReason::SecondOperator;
+    case VerdictCode::ClaimedByColleague:
+        return HaltReason::ClaimedByColleague;
+    case VerdictCode::TeamUnreachable:
+        return HaltReason::TeamUnreachable;
     case VerdictCode::Buffered:
         return HaltReason::Buffering;
     default:

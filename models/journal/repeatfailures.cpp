@@ -22,7 +22,8 @@ namespace dlo::repeatfailures {
 Result<std::vector<JournalEntry>> followed(JournalFile &file, const QString &broker, EpochMs since, FollowedPlace after)
 {
     static const QString sql
-        = u"SELECT %1, CASE action WHEN 'replay' THEN letter_hash ELSE sent_hash END AS content_hash FROM entries "
+        = u"SELECT %1, CASE WHEN action='replay' OR origin IS NOT NULL THEN letter_hash ELSE sent_hash END AS "
+          u"content_hash FROM entries "
           "WHERE broker=? AND (changed_at, id)>(?, ?) AND at>=? AND %2 AND NOT %3 ORDER BY changed_at, id LIMIT ?"_s
               .arg(journalrow::columns, journalrow::isFollowed, isRestoreRow());
     // What began since then also changed since then, which lets the index limit the search.

@@ -30,7 +30,7 @@ struct RunRecord
     QString broker = {}; //!< as JournalEntry::broker
     QString connection = {};
     QString connectionName = {};
-    QString who = {}; //!< name of the user of the operating system; filled in by the journal
+    QString who = {}; //!< JournalFile::who(); filled in by the journal
     QString name = {}; //!< of the plan, as the person called it
     RedriveAction action = RedriveAction::Replay;
     State state = State::Open;
@@ -44,6 +44,7 @@ struct RunRecord
     bool isWorkedOn = false; //!< by a living process; not written
     LetterKey firstLetter = {}; //!< of its first entry, if it has one; looked up when it is read
     bool isRestore = false; //!< that entry puts its message back into the DLQ
+    QString computer = {}; //!< as JournalEntry::computer
 };
 
 } // namespace dlo

@@ -141,6 +141,7 @@ Result<std::vector<RunRecord>> selectRuns(JournalFile &file, QLatin1StringView c
         run.firstLetter = readLetterKey(row.value(15).toString()).value_or(LetterKey());
         run.isRestore = row.value(16).toBool();
         run.counts.possibleDuplicates = row.value(17).toLongLong();
+        run.computer = row.value(18).toString();
         return run;
     };
     const auto sql
@@ -150,8 +151,8 @@ Result<std::vector<RunRecord>> selectRuns(JournalFile &file, QLatin1StringView c
           "(SELECT count(*) FROM entries WHERE run=runs.id AND side_effect), "
           "(SELECT letter_key FROM entries WHERE run=runs.id AND run<>0 LIMIT 1), "
           "(SELECT %2 FROM entries WHERE run=runs.id AND run<>0 LIMIT 1), "
-          "(SELECT count(*) FROM entries INDEXED BY possible_duplicates WHERE run=runs.id AND %3) FROM runs "_s.arg(
-              journalrow::fromOpenFailuresOf("runs.id"_L1), isRestoreRow(), isPossibleDuplicateRow);
+          "(SELECT count(*) FROM entries INDEXED BY possible_duplicates WHERE run=runs.id AND %3), computer FROM runs "_s
+              .arg(journalrow::fromOpenFailuresOf("runs.id"_L1), isRestoreRow(), isPossibleDuplicateRow);
     auto runs = file.query(sql + clauses, values).list(runOf);
     if (!runs)
         return runs;
@@ -179,9 +180,9 @@ Result<qint64> begin(JournalFile &file, const RunRecord &run)
     return file
         .query(u"INSERT INTO runs (at, changed_at, broker, connection, connection_name, who, name, action, state, "
                "counts, plan_file, owner) VALUES (?,?,?,?,?,?,?,?,?,?,?,?)"_s,
-               {run.at > 0 ? run.at : now, now, run.broker, run.connection, run.connectionName, journalrow::userName(),
-                run.name, journalrow::nameOf(run.action), runStateName(RunRecord::State::Open), textOf(run),
-                run.planFile, file.owner()})
+               {run.at > 0 ? run.at : now, now, run.broker, run.connection, run.connectionName, file.who(), run.name,
+                journalrow::nameOf(run.action), runStateName(RunRecord::State::Open), textOf(run), run.planFile,
+                file.owner()})
         .insertedId();
 }
 
@@ -226,7 +227,7 @@ Result<std::optional<RunRecord>> find(JournalFile &file, qint64 id)
 
 Result<std::vector<RunRecord>> newest(JournalFile &file, int limit)
 {
-    return selectRuns(file, "ORDER BY id DESC LIMIT ?"_L1, {limit});
+    return selectRuns(file, "ORDER BY at DESC, id DESC LIMIT ?"_L1, {limit});
 }
 
 Result<std::vector<RunRecord>> interrupted(JournalFile &file)

@@ -23,6 +23,8 @@ enum class VerdictCode : std::uint8_t
     Busy, //!< an action on this letter is under way
     Claimed, //!< another process works on it
     Unresolved, //!< an earlier action on it has an unknown outcome
+    ClaimedByColleague, //!< a colleague is sending it, or has left its outcome unknown
+    TeamUnreachable,
     NotConnected,
     ReadOnly,
     NotPermitted,
@@ -127,6 +129,8 @@ enum class HaltReason : std::uint8_t
     ConsumerStalled, //!< it does not take the copies of a paced run
     PacingUnchecked, //!< a DLQ of a paced run cannot be counted or read
     RetryUnsafe, //!< a message that tries whether the consumer has recovered could be lost
+    ClaimedByColleague,
+    TeamUnreachable,
 };
 Q_ENUM_NS(HaltReason)
 

@@ -21,6 +21,7 @@
 #include "redrive/removalguard.h"
 #include "journal/outcometable.h"
 #include "redrive/verification/progressbaselines.h"
+#include "redrive/team/teamclaims.h"
 
 #include <QDateTime>
 
@@ -107,6 +108,15 @@ QCoro::Task<> skipIfRemoved(Action *action)
     }
 }
 
+QCoro::Task<Result<void>> claimFromTeam(const SendContext *context, const Batch &batch)
+{
+    std::vector<LetterKey> messages;
+    for (const auto &action : batch)
+        messages.push_back(action->verdict.letter);
+    return context->options.teamClaims->add(context->journal, batch.front()->entry.broker, context->can,
+                                            std::move(messages), batch.front()->request.overrides);
+}
+
 //! For a single action. A run records its own.
 QCoro::Task<> recordBaseline(const Action *action)
 {
@@ -182,6 +192,8 @@ void Redriver::noteFinished(const Verdict &verdict)
 
 std::shared_ptr<const SendContext> Redriver::context(SendOptions options, std::shared_ptr<Lease> lease)
 {
+    if (!options.teamClaims)
+        options.teamClaims = std::make_shared<TeamClaims>();
     if (options.window)
         lease = m_runLease;
     if (!lease && m_broker)
@@ -283,9 +295,11 @@ QCoro::Task<> Redriver::prepare(Batch batch, SendOptions options)
 
     const bool pushes = batch.front()->request.pushes();
     Result<void> ready;
+    if (self)
+        ready = co_await claimFromTeam(shared.get(), batch);
     const bool mayPush
         = pushes || (self && batch.front()->request.action == RedriveAction::Replay && StoredPayloads::of(m_broker));
-    if (self && mayPush && m_journal.idKey().isEmpty())
+    if (self && ready && mayPush && m_journal.idKey().isEmpty())
         ready = co_await m_journal.ready();
     if (self && pushes)
         co_await markParking(batch);
@@ -375,6 +389,9 @@ QCoro::Task<Verdict> Redriver::actOnQueue(Address address, std::optional<MoveReq
                                                         .verdict = verdict,
                                                         .context = context()});
     enter(verdict.letter);
+    const Batch batch{action};
+    if (const auto claimed = co_await claimFromTeam(action->context.get(), batch); !claimed)
+        action->abort(claimed.error());
     co_return co_await BatchSender::send(action);
 }
 

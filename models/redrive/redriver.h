@@ -24,6 +24,7 @@ class CopySearch;
 class PresenceCheck;
 class RecoveryPass;
 class SendWindow;
+class TeamClaims;
 struct Action;
 struct SendContext;
 
@@ -38,6 +39,7 @@ struct SendOptions
     std::chrono::milliseconds listAge{0}; //!< how old a cached list of dead letters may be
     qint64 run = 0; //!< JournalEntry::run
     EpochMs plannedAt = 0; //!< RedrivePlan::madeAt
+    std::shared_ptr<TeamClaims> teamClaims = nullptr; //!< null: the batch gets its own
 };
 
 /*! The entry point for actions on dead letters: it checks and prepares them for the BatchSender. A second action on a

@@ -26,6 +26,7 @@
 #include "redrive/ordertracker.h"
 #include "redrive/outcomes.h"
 #include "redrive/verification/progressbaselines.h"
+#include "redrive/team/teamclaims.h"
 
 #include <QDateTime>
 #include <QPointer>
@@ -132,6 +133,10 @@ RedriveRunner::RedriveRunner(RedrivePlan plan, const Redriver::Origin &origin, J
     , m_lastProgress(m_clock->now() - progressInterval)
     , m_chosenAt(m_plan->madeAt > 0 ? m_plan->madeAt : QDateTime::currentMSecsSinceEpoch())
 {
+    connect(this, &RedriveRunner::stateChanged, this, [this] {
+        if (m_state != State::Running && m_state != State::Watching)
+            m_teamClaims.reset();
+    });
     const auto flow = [this] {
         if (!isSending() || heldFor() > longestHold)
             return SendWindow::Flow::Closed;
@@ -586,7 +591,11 @@ QCoro::Task<> RedriveRunner::launch(Batch batch)
         co_await recovery;
     if (!self)
         co_return;
-    const SendOptions options{.window = m_window, .listAge = listAge, .run = m_run, .plannedAt = m_plan->madeAt};
+    const bool isSending = m_state == State::Running || m_state == State::Watching;
+    if (!m_teamClaims && isSending)
+        m_teamClaims = std::make_shared<TeamClaims>(m_plan);
+    const SendOptions options{
+        .window = m_window, .listAge = listAge, .run = m_run, .plannedAt = m_plan->madeAt, .teamClaims = m_teamClaims};
     co_await m_redriver.prepare(batch, options);
     if (!self)
         co_return;

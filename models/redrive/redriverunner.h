@@ -194,6 +194,7 @@ private:
     std::shared_ptr<SendWindow> m_window;
     std::shared_ptr<BatchSender> m_sender;
     std::shared_ptr<ForeignCopies> m_foreignCopies; //!< null until the first batch
+    std::shared_ptr<TeamClaims> m_teamClaims; //!< while it sends
     QMap<qint64, Row> m_openEntries; //!< by JournalEntry::id; the user can resolve them
     QTimer m_resolutionTimer;
     int m_resolutionReads = 0; //!< in progress

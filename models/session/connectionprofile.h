@@ -17,6 +17,8 @@ enum class Environment : std::uint8_t
     Production
 };
 
+inline constexpr QLatin1StringView practiceConnectionId{"practice"};
+
 //! How to reach one broker; kept in a file, so it holds no secret.
 struct ConnectionProfile
 {

@@ -47,6 +47,7 @@ enum class Component : std::uint8_t
     SchemaRegistry,
     AwsSignIn, //!< STS, IAM Identity Center, the AWS files or a credential process
     IdentityProvider, //!< issues OAuth tokens
+    TeamDatabase,
 };
 
 //! Why a call has no result. A plain value; any thread.

@@ -30,7 +30,7 @@ struct CauseSearch
     qint64 read = 0;
     bool hasMore = true;
     std::map<std::tuple<qint64, RedriveAction, QString, bool, QString, QString>, CauseAction> found = {};
-    std::vector<std::pair<JournalEntry, DeadLetter>> unsorted = {};
+    std::vector<std::tuple<JournalEntry, DeadLetter, QString>> unsorted = {}; //!< with the cause of a colleague's
 
     void add(const JournalEntry &entry, const QString &signature, bool lacksPayload)
     {
@@ -53,9 +53,10 @@ struct CauseSearch
     //! May wait for a decoder, so not on the journal's worker.
     void sortPiece()
     {
-        for (const auto &[entry, letter] : std::exchange(unsorted, {})) {
-            if (const QString signature = causeOf(letter, decoder); !cause || matchesMaskedKey(signature, *cause))
-                add(entry, signature, !letter.payload.isPresent());
+        for (const auto &[entry, letter, shared] : std::exchange(unsorted, {})) {
+            const QString signature = shared.isEmpty() ? causeOf(letter, decoder) : shared;
+            if (!cause || matchesMaskedKey(signature, *cause))
+                add(entry, signature, shared.isEmpty() && !letter.payload.isPresent());
         }
     }
 
@@ -63,10 +64,10 @@ struct CauseSearch
     {
         constexpr int piece = 500;
         constexpr int largestPayload = 256 * 1024;
-        auto rows
-            = file.query(u"SELECT %1, CASE WHEN length(payload)<=? THEN payload END AS small_payload FROM entries "
-                         "WHERE id<? ORDER BY id DESC LIMIT ?"_s.arg(journalrow::columns),
-                         {largestPayload, below, piece});
+        auto rows = file.query(
+            u"SELECT %1, CASE WHEN length(payload)<=? THEN payload END AS small_payload, cause FROM entries "
+            "WHERE id<? ORDER BY id DESC LIMIT ?"_s.arg(journalrow::columns),
+            {largestPayload, below, piece});
         int count = 0;
         for (; rows.next(); ++count) {
             const JournalEntry entry = journalrow::entryOf(rows.row());
@@ -79,7 +80,7 @@ struct CauseSearch
                 continue;
             if (const QVariant payload = rows.value(u"small_payload"_s); !payload.isNull())
                 letter->payload = Slice::of(payload.toByteArray());
-            unsorted.emplace_back(entry, *std::move(letter));
+            unsorted.emplace_back(entry, *std::move(letter), rows.value(u"cause"_s).toString());
         }
         read += count;
         hasMore = count == piece;

@@ -64,12 +64,13 @@ enum Column : std::uint8_t
     range of the index. A purge concerns every open entry; "+broker" makes SQLite read only those. */
 SqlQuery related(JournalFile &file, const JournalEntry &entry, const QString &key)
 {
-    static const QString select = u"SELECT id, letter_key, step, owner, may_have_been_sent, "
-                                  "new_transaction_id, NOT removes_original OR step='duplicate', run, "
-                                  "EXISTS (SELECT 1 FROM reopens WHERE reopens.letter_key=entries.letter_key "
-                                  "AND last_entry>=entries.id), action<>'remove', "
-                                  "step='sent' AND note='removal-deferred' AND owner IS NULL, letter, "
-                                  "iif(action='push', NULL, letter_hash) FROM entries "_s;
+    static const QString select
+        = u"SELECT id, letter_key, iif(step LIKE 'team-%', 'done', step), owner, may_have_been_sent, "
+          "new_transaction_id, NOT removes_original OR step='duplicate' OR step LIKE 'team-%', run, "
+          "EXISTS (SELECT 1 FROM reopens WHERE reopens.letter_key=entries.letter_key "
+          "AND last_entry>=entries.id), action<>'remove', "
+          "step='sent' AND note='removal-deferred' AND owner IS NULL, letter, "
+          "iif(action='push', NULL, letter_hash) FROM entries "_s;
     static const QString allOpen = select + u"WHERE +broker=? AND step IN %1"_s.arg(journalrow::openSteps);
     static const QString inRange = select
         + u"INDEXED BY by_message WHERE broker=? AND %1 BETWEEN ? AND ? AND (may_have_been_sent OR step IN %2)"_s.arg(
@@ -142,7 +143,9 @@ Result<void> noteSameOrigin(Findings &found, JournalFile &file, const JournalEnt
 {
     static const QString sql
         = u"SELECT id, letter_key, step, owner, may_have_been_sent, new_transaction_id FROM entries WHERE broker=? "
-          "AND new_transaction_id<>'' AND new_transaction_id BETWEEN ? AND ? AND letter_key<>? AND to_queue=? AND (run=0 OR run<>?)"_s;
+          "AND new_transaction_id<>'' AND new_transaction_id BETWEEN ? AND ? AND letter_key<>? AND to_queue=? AND "
+          "(run=0 OR run<>?) "
+          "AND step<>'team-unknown'"_s;
     auto rows = file.query(
         sql, {entry.broker, entry.originPrefix, QString(entry.originPrefix + u'\x7f'), key, entry.to.queue, entry.run});
     while (rows.next()) {

@@ -85,6 +85,7 @@ EntryFate fateOfRow(const FateRow &row)
                          || rescueCodeOf(entry) != VerdictCode::None,
                      .at = entry.at,
                      .who = entry.who,
+                     .computer = entry.computer,
                      .run = entry.run,
                      .reason = entry.reason};
     if (entry.action == RedriveAction::Remove) {

@@ -24,6 +24,7 @@ struct EntryFate
     bool isBackInDlq = false; //!< it was deleted, and then restored or reopened
     EpochMs at = 0;
     QString who = {};
+    QString computer = {}; //!< JournalEntry::computer
     qint64 run = 0;
     QString reason = {};
     QString destination = {};

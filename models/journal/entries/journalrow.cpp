@@ -140,7 +140,7 @@ Result<QVariantList> valuesOf(JournalFile &file, const JournalEntry &entry, cons
                         storedSent == Kept ? *entry.payload : QVariant(),
                         int(kept.sentHeaders),
                         kept.sentHeaders == Kept ? headers : QVariant(),
-                        userName(),
+                        file.who(),
                         entry.run,
                         hash,
                         sentHash,
@@ -225,7 +225,8 @@ QString nameOf(RedriveAction action)
 
 Step stepOf(QStringView name)
 {
-    return fromName(stepNames, name, Step::Unknown);
+    return fromName(stepNames, name.startsWith(teamStepPrefix) ? name.sliced(teamStepPrefix.size()) : name,
+                    Step::Unknown);
 }
 
 RedriveAction actionOf(QStringView name)
@@ -305,6 +306,7 @@ JournalEntry entryOf(const QSqlQuery &query)
     entry.account = query.value(20).toString();
     entry.sentHash = query.value(21).toByteArray();
     entry.reason = query.value(22).toString();
+    entry.computer = query.value(23).toString();
     if (const QVariant diedAt = query.value(17); !diedAt.isNull()) {
         entry.diedAgainAt = diedAt.toLongLong();
         entry.diedAs = readLetterKey(query.value(18).toString()).value_or(LetterKey());

@@ -18,11 +18,13 @@ class JournalFile;
 namespace dlo::journalrow {
 
 inline constexpr QLatin1StringView openSteps{"('planned','sending','sent','removing','unknown')"};
+//! Before a colleague's open step, which is not ours to resolve. The team's claims guard its message.
+inline constexpr QLatin1StringView teamStepPrefix{"team-"};
 //! For SELECT, in the order entryOf() reads.
 inline constexpr QLatin1StringView columns{"id, at, changed_at, connection, connection_name, action, step, letter, "
                                            "to_queue, to_partition, new_transaction_id, note, "
                                            "removes_original, broker, who, run, new_message_id, died_at, died_as, "
-                                           "died_by, account, sent_hash, reason"};
+                                           "died_by, account, sent_hash, reason, computer"};
 //! Of an entry that sent something, and of which it is not known that that died again. The condition of an index, too.
 inline constexpr QLatin1StringView isFollowed{"died_at IS NULL AND ((step IN ('sent','done') AND action IN "
                                               "('replay','republish','push')) OR (step='removing' AND "

@@ -18,12 +18,15 @@ namespace {
 //! Reads one entry of each run, which may have a million.
 Result<std::vector<KnownBroker>> selectKnownBrokers(Database &database)
 {
+    const bool hasTeamRows
+        = database.query(u"SELECT 1 FROM sqlite_master WHERE name='team'"_s).hasRow().value_or(false);
     const auto sql = u"SELECT broker, account, connection, "
                      "EXISTS (SELECT 1 FROM entries INDEXED BY one_open_entry WHERE broker=e.broker AND step IN %1) "
                      "OR EXISTS (SELECT 1 FROM runs WHERE broker=e.broker AND state='open') "
                      "FROM entries e WHERE id IN (SELECT id FROM entries WHERE run=0 UNION ALL "
                      "SELECT (SELECT max(id) FROM entries WHERE run=runs.id AND run<>0) FROM runs) "
-                     "GROUP BY +broker, account, connection ORDER BY max(id) DESC"_s.arg(journalrow::openSteps);
+                     "%2 GROUP BY +broker, account, connection ORDER BY max(id) DESC"_s.arg(
+                         journalrow::openSteps, hasTeamRows ? "AND origin IS NULL"_L1 : ""_L1);
     return database.query(sql).list([](const QSqlQuery &row) {
         return KnownBroker{row.value(0).toString(), row.value(1).toString(), row.value(2).toString(),
                            row.value(3).toBool()};

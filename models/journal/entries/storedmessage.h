@@ -29,6 +29,7 @@ struct StoredMessage
     SentAs sentAs = {};
     bool isCopyDecrypted = false; //!< what was sent is stored encrypted
     bool isCopyLocked = false; //!< and could not be decrypted
+    bool isColleagues = false; //!< so only its IDs, name and cause are known
 
     //! Nothing if the record is damaged.
     [[nodiscard]] std::optional<DeadLetter> original(const MessageDecoder &decoder) const;
@@ -51,9 +52,13 @@ struct StoredPage
     EntryRange rest = {};
 };
 
-//! Reads from the end of \a range for a few milliseconds. For the journal's worker.
+//! Reads our own entries from the end of \a range for a few milliseconds. For the journal's worker.
 [[nodiscard]] Result<StoredPage> readStoredPage(JournalFile &file, TrashKeyring &keyring, EntryRange range,
                                                 const std::optional<QSet<QString>> &brokers);
+
+//! The colleagues' entries in \a range that have one of these sharedname::termsOf(). For the journal's worker.
+[[nodiscard]] Result<StoredPage> readTeamMessages(JournalFile &file, EntryRange range, const QStringList &terms,
+                                                  const std::optional<QSet<QString>> &brokers);
 
 //! Adds the failure details that a list has and the journal does not store. It may parse the payload.
 void restoreFailureDetails(DeadLetter &letter, const MessageDecoder &decoder);

@@ -56,7 +56,7 @@ Result<bool> flipLogMark(JournalFile &file, const QString &cluster, const LogMar
 
 Result<bool> reopenLogMark(JournalFile &file, const QString &cluster, LogMark mark, const LetterKey &letter)
 {
-    mark.handling = {.who = journalrow::userName(), .at = QDateTime::currentMSecsSinceEpoch()};
+    mark.handling = {.who = file.who(), .at = QDateTime::currentMSecsSinceEpoch()};
     const auto logged = file.query(u"INSERT INTO reopens (letter_key, at, who, last_entry) "
                                    "SELECT ?, ?, ?, ifnull(max(id), 0) FROM entries"_s,
                                    {letter.toString(), mark.handling.at, mark.handling.who})
@@ -118,7 +118,7 @@ Result<LogMarks::Changes> readLogChanges(const QString &cluster, qint64 cursor, 
                                               .who = rows.value(6).toString(),
                                               .at = rows.value(7).toLongLong(),
                                               .reason = rows.value(8).toString()},
-                                 .isShared = rows.value(9).toBool(),
+                                 .isShared = rows.value(9).toInt() == 1, // 2: a colleague's, from the team
                                  .stamp = state.value(1).toULongLong(nullptr, 16)});
     }
     changes.hasMore = count == atOnce;

@@ -83,7 +83,7 @@ QString conditionOf(HistoryScope scope)
     case HistoryScope::Trash:
         break;
     }
-    return journalrow::isTrash;
+    return "origin IS NULL AND "_L1 + journalrow::isTrash;
 }
 
 TrashKept keptOf(int kept, bool hasKey)

@@ -12,6 +12,7 @@
 #include "messages/names/namevalue.h"
 #include "payload/masking/maskedmessage.h"
 #include "messages/exchange/letterline.h"
+#include "messages/names/sharedname.h"
 
 #include <QCoreApplication>
 
@@ -95,6 +96,8 @@ std::optional<FieldPath> MessageNamer::fieldOf(const LetterEntry &letter) const
 
 MessageName MessageNamer::nameOf(const LetterEntry &letter) const
 {
+    if (const DeadLetter message = letter.payload() ? DeadLetter() : letter.letter(); sharedname::of(message))
+        return nameOf(message);
     if (const auto field = fieldOf(letter); field && mayRead(letter)) {
         FieldReader message(letter, m_decoder);
         const QString text = m_masks.isEmpty() ? nameValue(message, *field).shown()
@@ -113,6 +116,15 @@ MessageName MessageNamer::nameOf(const LetterEntry &letter) const
 
 MessageName MessageNamer::nameOf(const DeadLetter &letter) const
 {
+    if (const auto shared = sharedname::of(letter)) {
+        const LetterEntry entry = LetterEntry::of(sharedname::withField(letter));
+        const MessageDecoder plain;
+        FieldReader message(entry, plain);
+        const FieldPath field = FieldPath::parse(shared->field).value_or(FieldPath());
+        const bool isMasked
+            = !m_masks.isEmpty() && nameText(message, *ShownMessage(entry, plain, m_masks), field).isEmpty();
+        return isMasked ? MessageName{letter.name()} : *shared;
+    }
     if (knownField(letter.address.queue, letter.sourceQueue) == FieldPath())
         return {letter.name()};
     return nameOf(LetterEntry::of(letter));

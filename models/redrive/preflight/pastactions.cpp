@@ -24,7 +24,8 @@ QCoro::Task<PastActions> PastActions::read(QPointer<Journal> journal, QString br
         auto rows = file.query(
             u"SELECT at, broker=? AND step IN ('sent','removing','done') AND NOT side_effect AND NOT %2, %1, "
             "to_queue, new_transaction_id, new_message_id, letter, iif(action<>'remove', payload, NULL), id "
-            "FROM entries ORDER BY id DESC LIMIT ?"_s.arg(journalrow::isFollowed, isRestoreRow()),
+            "FROM entries INDEXED BY own_entries WHERE origin IS NULL ORDER BY id DESC LIMIT ?"_s.arg(
+                journalrow::isFollowed, isRestoreRow()),
             {broker, mostEntries});
         PastActions found;
         int read = 0;

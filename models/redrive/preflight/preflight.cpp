@@ -32,6 +32,8 @@
 #include "redrive/serverredrivecheck.h"
 #include "redrive/preflight/restorecheck.h"
 #include "redrive/preflight/waitcheck.h"
+#include "redrive/preflight/teamcheck.h"
+#include "redrive/team/teamguard.h"
 
 #include <QCoroTimer>
 #include <QDateTime>
@@ -195,6 +197,11 @@ std::vector<Preflight::Row> Preflight::takeRows()
 QCoro::Task<> Preflight::run()
 {
     const QPointer<Preflight> self(this);
+    if (TeamGuard *team = TeamGuard::of(&m_journal, m_context->origin.broker)) {
+        std::ignore = co_await team->refresh(); // TeamCheck reports a failure
+        if (!self || !isRunning())
+            co_return;
+    }
     if (!co_await readContext())
         co_return;
     if (!co_await prepare())
@@ -345,10 +352,11 @@ QCoro::Task<bool> Preflight::prepare()
             lanes.interleave();
         return lanes;
     });
-    m_checks = makeChecks<OrderCheck, DestinationCheck, ConsumerGroupCheck, BlockageCheck, ContentCheck, EditCheck,
-                          RoundingCheck, FrameworkCheck, DuplicateCheck, EventCheck, RepeatedChangeCheck, RemovalCheck,
-                          RestoreCheck, SideEffectCheck, RepeatFailureCheck, PacingCheck, WaitCheck, BrokerCheck>(
-        *m_context);
+    m_checks
+        = makeChecks<OrderCheck, DestinationCheck, ConsumerGroupCheck, BlockageCheck, ContentCheck, EditCheck,
+                     RoundingCheck, FrameworkCheck, DuplicateCheck, EventCheck, RepeatedChangeCheck, RemovalCheck,
+                     RestoreCheck, SideEffectCheck, RepeatFailureCheck, PacingCheck, WaitCheck, TeamCheck, BrokerCheck>(
+            *m_context);
     m_foreignCopies = std::make_shared<ForeignCopyCheck>(*m_context);
     m_checks.push_back(m_foreignCopies);
     if (!presence->hasSelection()) {

@@ -25,6 +25,7 @@ struct FindAction
     qint64 run = 0;
     EpochMs at = 0;
     QString who = {};
+    QString computer = {}; //!< JournalEntry::computer
     QString reason = {}; //!< as the user gave it
     QString fix = {}; //!< the run's change in words, if any
     QString destination = {};

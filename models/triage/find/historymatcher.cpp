@@ -4,8 +4,13 @@
 #include "triage/find/historymatcher.h"
 
 #include "messages/groups/maskedgroups.h"
+#include "journal/entries/letterrecord.h"
+#include "messages/names/sharedname.h"
 
 #include <algorithm>
+#include <QRegularExpression>
+
+using namespace Qt::StringLiterals;
 
 namespace dlo {
 
@@ -39,6 +44,42 @@ void HistoryMatcher::addMatchesOfCopy(MatchOutcome &outcome, DeadLetter copy, co
     }
 }
 
+QStringList HistoryMatcher::teamTerms() const
+{
+    static const QRegularExpression separator(uR"([\s"'=(),]+)"_s);
+    QStringList terms;
+    for (const QString &value : m_query.values()) {
+        terms += sharedname::termsOf(value);
+        for (const QString &word : m_query.isList() ? QStringList() : value.split(separator))
+            terms += sharedname::termsOf(word) + sharedname::termsOf(word.section(u':', 1));
+    }
+    for (const FindHit &hit : m_followed)
+        terms += hit.key.rowId.toCaseFolded();
+    return terms;
+}
+
+std::optional<FindHit> HistoryMatcher::matchColleagues(const StoredMessage &message, const Reading &reading) const
+{
+    const auto original = readLetterRecord(message.record);
+    if (!original)
+        return std::nullopt;
+    const DeadLetter named = sharedname::withField(*original);
+    const Reading plain{.masks = reading.masks};
+    MatchOutcome outcome = m_query.match(LetterEntry::of(named), plain.decoder, plain.masks);
+    if (auto copy = message.copyOf(named))
+        addMatchesOfCopy(outcome, *std::move(copy), plain);
+    FindHit hit = m_followed.value({message.broker, original->key()},
+                                   {.broker = message.broker,
+                                    .key = original->key(),
+                                    .matches = std::move(outcome.matches),
+                                    .failedAt = original->failureTime(),
+                                    .cause = original->error,
+                                    .name = m_query.field() ? MessageName() : reading.namer.nameOf(*original)});
+    hit.connection = message.connection;
+    hit.connectionName = message.connectionName;
+    return hit.matches.empty() ? std::nullopt : std::optional(hit);
+}
+
 std::optional<FindHit> HistoryMatcher::match(const StoredMessage &message, const Reading &reading,
                                              HistoryMatches &page) const
 {
@@ -47,6 +88,8 @@ std::optional<FindHit> HistoryMatcher::match(const StoredMessage &message, const
         ++(message.action == RedriveAction::Purge ? coverage.purges : coverage.serverSideRedrives);
         return std::nullopt;
     }
+    if (message.isColleagues)
+        return matchColleagues(message, reading);
     ++coverage.searched;
     const auto original = message.original(reading.decoder);
     if (!original) {

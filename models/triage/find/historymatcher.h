@@ -26,8 +26,11 @@ public:
     //! The hit has no state or action yet. Counts \a message in \a page.
     [[nodiscard]] std::optional<FindHit> match(const StoredMessage &message, const Reading &reading,
                                                HistoryMatches &page) const;
+    //! For readTeamMessages(). A colleague's message is found only by its name or an ID.
+    [[nodiscard]] QStringList teamTerms() const;
 
 private:
+    [[nodiscard]] std::optional<FindHit> matchColleagues(const StoredMessage &message, const Reading &reading) const;
     void addMatchesOfCopy(MatchOutcome &outcome, DeadLetter copy, const Reading &reading) const;
 
     FindQuery m_query;

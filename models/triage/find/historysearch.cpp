@@ -45,17 +45,18 @@ struct JournalRevision
     qint64 newestEntry = 0;
     qint64 ownChanges = 0;
     qint64 dataVersion = 0;
+    qint64 teamActions = 0;
 
     bool operator==(const JournalRevision &) const = default;
 };
 
 Result<JournalRevision> readJournalRevision(JournalFile &file)
 {
-    auto row
-        = file.query(u"SELECT (SELECT max(id) FROM entries), total_changes(), data_version FROM pragma_data_version"_s);
-    return row.result(
-        row.next() ? JournalRevision{row.value(0).toLongLong(), row.value(1).toLongLong(), row.value(2).toLongLong()}
-                   : JournalRevision());
+    auto row = file.query(u"SELECT (SELECT max(id) FROM entries), total_changes(), data_version, "
+                          "(SELECT actions FROM team) FROM pragma_data_version"_s);
+    return row.result(row.next() ? JournalRevision{row.value(0).toLongLong(), row.value(1).toLongLong(),
+                                                   row.value(2).toLongLong(), row.value(3).toLongLong()}
+                                 : JournalRevision());
 }
 
 RedriveId redriveOfFate(const EntryFate &fate)
@@ -92,6 +93,8 @@ public:
         auto done = co_await searchUnread();
         if (done) {
             m_unread = {.after = std::exchange(m_newest, revision->newestEntry), .last = revision->newestEntry};
+            m_totals.coverage.ofColleagues = revision->teamActions;
+            m_unreadOfTeam = revision->teamActions > 0 ? m_unread : EntryRange();
             done = co_await searchUnread();
         }
         if (done)
@@ -135,11 +138,11 @@ private:
     }
 
     //! For a worker. Returns the entries that remain, which after a stop include the rest of \a page.
-    EntryRange matchPage(const StoredPage &page)
+    EntryRange matchPage(const StoredPage &page, qint64 after)
     {
         for (const StoredMessage &message : page.messages) {
             if (isStopped())
-                return {page.rest.after, message.entry};
+                return {after, message.entry};
             if (auto hit = m_matcher.match(message, m_readings[{message.broker, message.connection}], m_totals))
                 m_matches.push_back({message.entry, *std::move(hit)});
         }
@@ -148,19 +151,23 @@ private:
 
     QCoro::Task<Result<void>> searchUnread()
     {
-        while (!m_unread.isEmpty()) {
-            const auto page = co_await callJournalWithKeys(m_journal, readStoredPage, m_unread, m_options.brokers);
+        while (!m_unread.isEmpty() || !m_unreadOfTeam.isEmpty()) {
+            for (auto &hits : std::exchange(m_toFollow, {}))
+                co_await onWorker([&] { m_matcher.follow(std::move(hits)); });
+            const bool isOwn = !m_unread.isEmpty();
+            auto reading = isOwn
+                ? callJournalWithKeys(m_journal, readStoredPage, m_unread, m_options.brokers)
+                : callJournal(m_journal, [this](JournalFile &file) {
+                      return readTeamMessages(file, m_unreadOfTeam, m_matcher.teamTerms(), m_options.brokers);
+                  });
+            const auto page = co_await reading;
             if (!page || isStopped())
                 co_return page ? cancelled() : fail(page.error());
             for (const StoredMessage &message : page->messages)
                 addReading(message);
             const size_t first = m_matches.size();
-            auto followed = std::exchange(m_toFollow, {});
-            m_unread = co_await onWorker([&] {
-                for (auto &hits : followed)
-                    m_matcher.follow(std::move(hits));
-                return matchPage(*page);
-            });
+            EntryRange &unread = isOwn ? m_unread : m_unreadOfTeam;
+            unread = co_await onWorker([&] { return matchPage(*page, unread.after); });
             if (const auto reported = co_await reportChanges(first, m_matches.size()); !reported || isStopped())
                 co_return reported ? cancelled() : reported;
             const auto dropped = std::remove_if(m_matches.begin() + std::ptrdiff_t(first), m_matches.end(),
@@ -251,6 +258,7 @@ private:
                                 .run = fate.run,
                                 .at = fate.at,
                                 .who = fate.who,
+                                .computer = fate.computer,
                                 .reason = fate.reason,
                                 .fix = status.fix,
                                 .destination = fate.destination,
@@ -269,6 +277,7 @@ private:
     std::vector<std::vector<FindHit>> m_toFollow;
     qint64 m_newest = 0;
     EntryRange m_unread;
+    EntryRange m_unreadOfTeam;
     std::optional<JournalRevision> m_revision; //!< at the start of the latest complete read
     QSet<qint64> m_dropped;
     std::deque<Match> m_matches;

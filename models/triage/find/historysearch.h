@@ -30,6 +30,7 @@ struct HistoryCoverage
     qint64 serverSideRedrives = 0;
 
     qint64 locked = 0; //!< messages that are stored encrypted, without their key; not part of untested()
+    qint64 ofColleagues = 0; //!< searched by name and ID only; not part of the others
 
     [[nodiscard]] qint64 untested() const { return emptied + encrypted + undecodable; }
     bool operator==(const HistoryCoverage &) const = default;

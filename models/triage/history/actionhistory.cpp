@@ -62,7 +62,7 @@ Result<std::vector<RedriveId>> selectNewest(JournalFile &file, const TrashQuery 
     std::vector<TimedAction> found;
     const auto collect = [&](const QString &select, const QVariantList &values) {
         auto rows
-            = file.query(select + " AND (? OR connection=?) ORDER BY id DESC LIMIT ?"_L1,
+            = file.query(select + " AND (? OR connection=?) ORDER BY at DESC, id DESC LIMIT ?"_L1,
                          values + QVariantList{!query.connection, query.connection.value_or(u""_s), qint64(limit)});
         while (rows.next() && firstNumber(rows.row()) >= query.from.value_or(0))
             found.push_back({firstNumber(rows.row()), {rows.value(1).toLongLong(), rows.value(2).toLongLong()}});
@@ -109,10 +109,11 @@ Result<std::vector<Action>> readActions(JournalFile &file, const std::vector<Red
         auto samples = id.run != 0 ? sampleEntries(file, id.run) : std::vector{id.entry};
         if (!summary || !samples)
             return fail(summary ? samples.error() : summary.error());
-        const auto hasOtherBytes = file.query("SELECT 1 FROM entries WHERE id=? AND letter_hash IS NOT NULL AND "_L1
-                                                  + journalrow::sentOtherBytes,
-                                              {samples->empty() ? 0 : samples->front()})
-                                       .hasRow();
+        const auto hasOtherBytes
+            = file.query("SELECT 1 FROM entries WHERE id=? AND ifnull(letter_hash, origin) IS NOT NULL AND "_L1
+                             + journalrow::sentOtherBytes,
+                         {samples->empty() ? 0 : samples->front()})
+                  .hasRow();
         if (!hasOtherBytes)
             return fail(hasOtherBytes.error());
         Action action{.summary = summary->value_or(RedriveSummary{.run = {.id = id.run}, .entry = id.entry}),

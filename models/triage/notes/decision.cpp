@@ -185,6 +185,7 @@ Decision Decision::fromJson(const QJsonObject &object)
                   .plan = object["plan"_L1].toString().toUtf8(),
                   .awaitsRecovery = object["awaitsRecovery"_L1].toBool(),
                   .decidedAt = object["decidedAtMs"_L1].toInteger(),
+                  .by = object["by"_L1].toString(),
                   .dailyCounts = numbersIn(object["dailyCounts"_L1]),
                   .runs = numbersIn(object["runs"_L1])};
     read.setConditions(Conditions::fromJson(object["conditions"_L1].toObject()));
@@ -210,22 +211,25 @@ QJsonObject Decision::toJson() const
 {
     if (!unreadable.isEmpty())
         return QJsonDocument::fromJson(unreadable).object();
-    return {{"cause"_L1, cause},
-            {"broker"_L1, broker},
-            {"account"_L1, account},
-            {"eventTypes"_L1, QJsonArray::fromStringList(eventTypes)},
-            {"groups"_L1, QJsonArray::fromStringList(groups)},
-            {"conditions"_L1, conditions().toJson()},
-            {"filter"_L1, filter},
-            {"filterZone"_L1, QString::fromUtf8(filterZone)},
-            {"kind"_L1, storedName(kind)},
-            {"label"_L1, label},
-            {"plan"_L1, QString::fromUtf8(plan)}, // as text, which keeps the digits of its numbers
-            {"untilMs"_L1, until ? QJsonValue(*until) : QJsonValue()},
-            {"awaitsRecovery"_L1, awaitsRecovery},
-            {"decidedAtMs"_L1, decidedAt},
-            {"dailyCounts"_L1, arrayOfNumbers(dailyCounts)},
-            {"runs"_L1, arrayOfNumbers(runs)}};
+    QJsonObject object{{"cause"_L1, cause},
+                       {"broker"_L1, broker},
+                       {"account"_L1, account},
+                       {"eventTypes"_L1, QJsonArray::fromStringList(eventTypes)},
+                       {"groups"_L1, QJsonArray::fromStringList(groups)},
+                       {"conditions"_L1, conditions().toJson()},
+                       {"filter"_L1, filter},
+                       {"filterZone"_L1, QString::fromUtf8(filterZone)},
+                       {"kind"_L1, storedName(kind)},
+                       {"label"_L1, label},
+                       {"plan"_L1, QString::fromUtf8(plan)}, // as text, which keeps the digits of its numbers
+                       {"untilMs"_L1, until ? QJsonValue(*until) : QJsonValue()},
+                       {"awaitsRecovery"_L1, awaitsRecovery},
+                       {"decidedAtMs"_L1, decidedAt},
+                       {"dailyCounts"_L1, arrayOfNumbers(dailyCounts)},
+                       {"runs"_L1, arrayOfNumbers(runs)}};
+    if (!by.isEmpty())
+        object.insert("by"_L1, by);
+    return object;
 }
 
 void addDecision(Decisions &decisions, Decision decision, const Decisions &replaces)
@@ -258,6 +262,7 @@ void addDecision(Decisions &decisions, Decision decision, const Decisions &repla
             = (decision.kind == Decision::Kind::Wait ? QList<qint64>() : *same.*history) + decision.*history;
         decision.*history = all.last(std::min(all.size(), Decision::historyLength));
     }
+    decision.by = same->by;
     *same = std::move(decision);
 }
 

@@ -48,6 +48,7 @@ struct Decision
 
     // What has come of it.
     EpochMs decidedAt = 0;
+    QString by = {}; //!< the role of the colleague who made it; empty for our own
     QList<qint64> dailyCounts = {}; //!< KindCount::perDay at each review, oldest first
     QList<qint64> runs = {}; //!< RunRecord::id, oldest first
 
@@ -60,7 +61,7 @@ struct Decision
     [[nodiscard]] bool hasConditions() const { return kind == Kind::Fix || kind == Kind::Delete; }
     [[nodiscard]] const Conditions &conditions() const { return digestedConditions.first; }
     void setConditions(Conditions conditions);
-    //! A delete or a fix of release 0.4.0, which covers nothing until it is reviewed again.
+    //! A delete or a fix of a colleague or of release 0.4.0, which covers nothing until it is reviewed.
     [[nodiscard]] bool needsReview() const { return hasConditions() && conditions().likenesses.empty(); }
     //! Names its filter and its fix, which mark messages as its own even outside its conditions. Empty without either.
     [[nodiscard]] QString claim() const { return filterTest() + fixTest; }

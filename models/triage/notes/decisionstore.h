@@ -55,6 +55,10 @@ public:
     void setCauseOfFix(const SavedFix &fix, const QString &cause); //!< unless it has changed meanwhile
     void removeFix(const QString &name);
 
+    // For the team.
+    [[nodiscard]] const DecisionRows &rows() const { return m_rows; }
+    void changeRows(const DecisionTable::Edit &edit) { apply(edit, true); }
+
 Q_SIGNALS:
     void changed();
     //! The store could not be read or written. A change stays in effect, and is written with the next one.

@@ -19,6 +19,10 @@
 #include "base/core/errorcode.h"
 #include "monitoring/depth/depthkeeper.h"
 #include "triage/notes/decisionstore.h"
+#include "payload/masking/displaymask.h"
+#include "triage/history/historydecoder.h"
+#include "triage/team/team.h"
+#include "session/fileconnection.h"
 
 #include <QDir>
 #include <QFileInfo>
@@ -72,6 +76,17 @@ Workspace::Workspace(ProfileStore &profiles, SecretStore &secrets, Journal &jour
 {
     m_decisions->sync();
     setUpTrashEncryption(journal, profiles, secrets);
+    const auto readingFor = [this](const QString &broker, const QString &connection) {
+        const ConnectionProfile *profile = m_profiles.find(connection);
+        return teamoutbox::Reading{profile ? std::optional(*profile) : std::nullopt,
+                                   historyDecoder(*this, broker, connection, nullptr),
+                                   DisplayMask::instance().rules(connection)};
+    };
+    m_team = std::make_unique<Team>(journal, *m_decisions, profiles,
+                                    Team::Options{Secret(qgetenv(Team::passwordVariable)),
+                                                  std::bind_front(&SecretStore::read, &secrets), readingFor});
+    qunsetenv(Team::passwordVariable); // alert commands must not see it
+    QTimer::singleShot(0, m_team.get(), &Team::start); // once the masks are loaded
     connect(&profiles, &ProfileStore::changed, this, &Workspace::applyQueueOptions);
     connect(&secrets, &SecretStore::failed, this, &Workspace::keychainFailed);
 }
@@ -121,7 +136,11 @@ Session *Workspace::sessionFor(const ConnectionProfile &profile)
     Session *opened = made.get();
     connect(opened, &Session::credentialNeeded, this,
             [this, opened] { Q_EMIT secretNeeded(opened->profile().id, opened->error()); });
-    connect(opened, &Session::stateChanged, this, [this, opened] { bind(opened); });
+    connect(opened, &Session::stateChanged, this, [this, opened] {
+        if (opened->isReady() && !isFileConnection(opened->profile()))
+            m_team->attach(opened->profile(), opened->decisionScope());
+        bind(opened);
+    });
     opened->setSavedConnections(m_profiles);
     opened->setAnswerStore(m_decisions.get());
     opened->setOptionWriter([this, id = profile.id](const QString &key, const QString &value) {

@@ -16,6 +16,7 @@ namespace dlo {
 class DecisionStore;
 class DepthKeeper;
 class ProfileStore;
+class Team;
 
 //! All connections of the window: profiles, their secrets, and the open sessions. GUI thread.
 class Workspace : public QObject
@@ -33,6 +34,7 @@ public:
     [[nodiscard]] NamedSecretStore &namedSecrets() { return m_namedSecrets; }
     [[nodiscard]] Journal &journal() { return m_journal; }
     [[nodiscard]] DecisionStore &decisions() { return *m_decisions; }
+    [[nodiscard]] Team &team() { return *m_team; }
     [[nodiscard]] DecisionScope decisionScope(const QString &profileId) const; //!< also of a closed connection
     [[nodiscard]] DepthKeeper &depths(); //!< its file lies beside the journal, and is opened at the first call
     [[nodiscard]] Session *session(const QString &profileId) const; //!< null: not open
@@ -112,6 +114,7 @@ private:
     Journal &m_journal;
     QThreadPool *m_pool;
     std::unique_ptr<DecisionStore> m_decisions;
+    std::unique_ptr<Team> m_team;
     std::unique_ptr<DepthKeeper> m_depths;
     std::map<QString, std::unique_ptr<Session>> m_sessions;
     Session *m_current = nullptr;

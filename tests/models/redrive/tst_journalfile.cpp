@@ -70,7 +70,7 @@ void JournalFileTest::settingsOfTheFile()
     Journal journal(m_file);
     QVERIFY(await(journal.ready()));
     QCOMPARE(peek(m_file, u"PRAGMA journal_mode"_s), QStringList{u"wal"_s});
-    QCOMPARE(peek(m_file, u"PRAGMA user_version"_s), QStringList{u"15"_s});
+    QCOMPARE(peek(m_file, u"PRAGMA user_version"_s), QStringList{u"16"_s});
 }
 
 //! A file of an earlier version is brought up to date and keeps what it remembers.
@@ -141,7 +141,7 @@ void JournalFileTest::upgrades()
     QCOMPARE(await(journal.followed(entry().broker, 0))->size(), size_t(1));
     QCOMPARE(await(journal.noteDiedAgain(*next, sampleLetter(3).key(), 7)), true);
     QVERIFY(await(journal.addAlert({.queue = u"orders"_s})));
-    QCOMPARE(peek(m_file, u"PRAGMA user_version"_s), QStringList{u"15"_s});
+    QCOMPARE(peek(m_file, u"PRAGMA user_version"_s), QStringList{u"16"_s});
 }
 
 void JournalFileTest::upgradesAFileOfVersion10()
@@ -158,7 +158,7 @@ void JournalFileTest::upgradesAFileOfVersion10()
     const auto id = await(test::claimEntry(&journal, entry(), sampleLetter(1)));
     QVERIFY(id);
     QVERIFY(await(journal.prepareRemoval(*id, {{.letter = sampleLetter(2)}})));
-    QCOMPARE(peek(m_file, u"PRAGMA user_version"_s), QStringList{u"15"_s});
+    QCOMPARE(peek(m_file, u"PRAGMA user_version"_s), QStringList{u"16"_s});
 }
 
 void JournalFileTest::survivesReopening()

@@ -119,7 +119,7 @@ void JournalUpgradeTest::verifyWhole()
     const auto entries = await(journal.entries());
     QVERIFY(entries);
     QCOMPARE(entries->size(), size_t(3));
-    QCOMPARE(peek(m_file, u"PRAGMA user_version"_s), QStringList{u"15"_s});
+    QCOMPARE(peek(m_file, u"PRAGMA user_version"_s), QStringList{u"16"_s});
     const JournalEntry &sent = entries->at(2);
     QCOMPARE(sent.id, 1);
     QCOMPARE(sent.letter, sampleLetter(1).key());

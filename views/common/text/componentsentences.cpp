@@ -44,6 +44,8 @@ ComponentText componentText(Component component)
     case Component::AwsSignIn:
         return {Tr::tr("The AWS sign-in service"),
                 Tr::tr("Check the AWS profile, and that AWS STS and SSO can be reached from this computer.")};
+    case Component::TeamDatabase:
+        return {Tr::tr("The team database"), Tr::tr("Check its address, your role and your password.")};
     case Component::IdentityProvider:
         return {Tr::tr("The identity provider"),
                 Tr::tr("Check the token URL, the client ID, the client secret and the scope.")};

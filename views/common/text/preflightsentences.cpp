@@ -184,6 +184,12 @@ Message ofHalt(HaltReason reason, int failedAgain)
     case HaltReason::SecondOperator:
         return {Tr::tr("Paused: someone else appears to be redriving the same messages."),
                 Tr::tr("Agree who will continue. %1").arg(resume)};
+    case HaltReason::ClaimedByColleague:
+        return {Tr::tr("Paused: a colleague has claimed some of these messages."),
+                Tr::tr("Wait for their run to end. %1").arg(resume)};
+    case HaltReason::TeamUnreachable:
+        return {Tr::tr("Paused: the team database cannot be reached, so a colleague could send the same messages."),
+                Tr::tr("Wait until it is back. %1").arg(resume)};
     case HaltReason::OrderInDoubt:
         return {Tr::tr("Paused: the remaining messages would overtake one whose outcome is unknown."),
                 Tr::tr("Resolve it first in “History”.") + u' ' + resume};

@@ -51,6 +51,11 @@ Message queueActionRefused(const Verdict &verdict)
         return {Tr::tr("%1: an action on a message in this queue is in progress, here or in another window or process.")
                     .arg(lead),
                 Tr::tr("Wait for it to finish, then try again.")};
+    if (code == VerdictCode::ClaimedByColleague)
+        return {Tr::tr("%1: a colleague has claimed messages of this queue.").arg(lead),
+                Tr::tr("Wait for them to finish, then try again.")};
+    if (code == VerdictCode::TeamUnreachable)
+        return {Tr::tr("%1: the team database cannot be reached.").arg(lead), Tr::tr("Try again.")};
     if (code == VerdictCode::Unresolved)
         return {Tr::tr("%1: an earlier action on this queue has an unknown outcome.").arg(lead),
                 Tr::tr("Resolve it first under “History”.")};

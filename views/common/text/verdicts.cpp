@@ -77,6 +77,11 @@ std::optional<Message> refusedHere(VerdictCode code)
     if (code == VerdictCode::Claimed)
         return Message{Tr::tr("Nothing was sent: another window is processing this message."),
                        Tr::tr("Wait for it to finish, then refresh.")};
+    if (code == VerdictCode::ClaimedByColleague)
+        return Message{Tr::tr("Nothing was sent: a colleague has claimed this message."),
+                       Tr::tr("Wait for them to finish, then refresh.")};
+    if (code == VerdictCode::TeamUnreachable)
+        return Message{Tr::tr("Nothing was sent: the team database cannot be reached."), Tr::tr("Try again.")};
     if (code == VerdictCode::Unresolved)
         return Message{Tr::tr("Nothing was sent: an earlier action on this message has an unknown outcome."),
                        Tr::tr("Resolve it first.")};

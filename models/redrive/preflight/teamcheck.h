@@ -1,0 +1,23 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#pragma once
+
+#include "redrive/preflight/preflightcheck.h"
+
+namespace dlo {
+
+//! Whether colleagues have claimed the messages, and whether that can be known.
+class TeamCheck final : public PreflightCheck
+{
+public:
+    using PreflightCheck::PreflightCheck;
+
+    void add(const CheckedMessage &message) override { m_rows.push_back(message.row); }
+    QCoro::Task<> finish() override;
+
+private:
+    Finding::Rows m_rows;
+};
+
+} // namespace dlo

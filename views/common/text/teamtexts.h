@@ -1,0 +1,17 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#pragma once
+
+#include "triage/team/team.h"
+
+//! What the window and the commands say about the team. All of it is plain text.
+namespace dlo::teamtexts {
+
+[[nodiscard]] QString failure(const Error &error); //!< one or two sentences
+//! Why the team's state is not current, and how old it is.
+[[nodiscard]] QString outage(const Team::Status &status);
+//! One side of a TeamConflict, in one line.
+[[nodiscard]] QString version(const DecisionRows &rows);
+
+} // namespace dlo::teamtexts
