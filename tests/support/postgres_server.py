@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: The Dead Letter Office authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Runs Debian's PostgreSQL on loopback, as the database of queen_server.py."""
+"""Runs Debian's PostgreSQL on loopback, for queen_server.py and team_server.py."""
 
 import os
 import shutil
@@ -26,12 +26,15 @@ class Database:
     That user may have no access to the checkout. `folder` is therefore a temporary one, with a copy of the programs.
     """
 
-    def __init__(self, folder: Path, port: int, password: str) -> None:
+    def __init__(
+        self, folder: Path, port: int, password: str, name: str = "postgres"
+    ) -> None:
         self.folder = folder
         self.port = port
         self.password = password
+        self.name = name
 
-    def create(self, fsync: bool) -> None:
+    def create(self, fsync: bool, auth: str = "password", **more: str) -> None:
         unused = shutil.ignore_patterns("bitcode", "doc", "locale", "man")
         shutil.copytree(
             INSTALLED / "usr", self.folder / "usr", symlinks=True, ignore=unused
@@ -47,11 +50,12 @@ class Database:
             "timezone": "UTC",
             "jit": "off",
             "fsync": "on" if fsync else "off",
+            **more,
         }
         self._run(
             "initdb",
             f"--username={USER}",
-            "--auth=password",
+            f"--auth={auth}",
             "--pwfile=password",
             "--encoding=UTF8",
             "--no-sync",
@@ -81,6 +85,9 @@ class Database:
         )
         return output.split("\0")[:-1]
 
+    def dump(self) -> str:
+        return self._run("pg_dump")
+
     def _run(self, program: str, *arguments: str, text: str = "") -> str:
         root = os.geteuid() == 0
         done = subprocess.run(
@@ -91,6 +98,7 @@ class Database:
                 "PGDATA": str(self.folder / "data"),
                 "PGHOST": HOST,
                 "PGPORT": str(self.port),
+                "PGDATABASE": self.name,
                 "PGUSER": USER,
                 "PGPASSWORD": self.password,
             },
