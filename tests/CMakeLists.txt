@@ -56,7 +56,7 @@ if(NOT DLO_SCALE_TESTS)
     set_property(TEST tst_queenlivepreflight APPEND PROPERTY LABELS slow)
 endif()
 dlo_add_suite(models/session LINK dlo_triage dlo_practice dlo_sqsstub dlo_fakebroker)
-dlo_add_suite(models/triage WITH find sharing watch LINK dlo_triage dlo_practice dlo_fakebroker)
+dlo_add_suite(models/triage WITH find sharing team watch LINK dlo_triage dlo_practice dlo_fakebroker)
 
 if(WIN32)
     return() # the remaining tests drive the program with POSIX signals, terminals and desktops

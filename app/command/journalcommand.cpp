@@ -34,6 +34,7 @@ QStringList rowOf(const JournalEntry &entry, const MessageName &name, bool hasRe
             nameoutput::afterId(entry.letter.rowId, name) + (entry.diedAgainAt ? u"  failed again"_s : QString())
                 + (mayHaveArrivedTwice(entry) ? u"  may have arrived twice"_s : QString())
                 + (hasReturned ? u"  original returned"_s : QString())
+                + (entry.computer.isEmpty() ? QString() : u"  by "_s + entry.who)
                 + (isRescued ? u"  "_s + codeName(rescue) : QString())};
 }
 
@@ -45,14 +46,16 @@ CommandPage journalPage()
             .summary = u"List journal entries, newest first."_s,
             .examples = {u"--limit 20"_s, u"--unfinished"_s},
             .description
-            = u"The journal records this user's actions on all brokers, from both the window and the command line. "
+            = u"The journal records this user's actions on all brokers, from both the window and the command line, and "
+              u"those of a team. "
               "--unfinished lists only open entries that no process is working on: the outcome is unknown, or the "
               "message was sent but its dead letter was not deleted or marked. The exit code is then 7 if there are "
               "any.\n\n"
               "JSON: one object per entry with entry (its ID), atMs, changedAtMs, action (replay, republish, remove, "
               "push), step (planned, sending, sent, removing, done, refused, failed, gone, duplicate, unknown), open, "
               "broker, connection, connectionId, letter (rowId, queue, partitionId, group, transactionId, "
-              "failedAtMs), to (queue, partition), newTransactionId, newMessageId, who, run (the run it belongs to), "
+              "failedAtMs), to (queue, partition), newTransactionId, newMessageId, who, computer (of a colleague), run "
+              "(the run it belongs to), "
               "note, mayHaveArrivedTwice, originalReturned (the broker lost its delete), diedAgain and, as for `list`, "
               "name and nameField. A message that was saved on its last delivery "
               "has the action remove and the note "

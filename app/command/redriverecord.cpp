@@ -66,6 +66,8 @@ QString nameOf(const RunRecord &run)
     case RunRecord::State::Open:
         break;
     }
+    if (!run.computer.isEmpty())
+        return u"open"_s;
     return run.isWorkedOn ? u"running"_s : u"interrupted"_s;
 }
 
@@ -113,6 +115,7 @@ QByteArray ofEntry(const JournalEntry &entry, std::optional<bool> hasReturned)
         .text("newTransactionId", entry.newTransactionId)
         .text("newMessageId", entry.newMessageId)
         .text("who", entry.who)
+        .textOrNull("computer", entry.computer)
         .number("run", entry.run == 0 ? std::nullopt : std::optional(entry.run))
         .text("note", entry.note)
         .flag("mayHaveArrivedTwice", mayHaveArrivedTwice(entry))
@@ -202,6 +205,7 @@ QByteArray ofRun(const RunRecord &run, const RedriveSummary &summary, const QByt
         .text("connection", run.connectionName)
         .text("connectionId", run.connection)
         .text("who", run.who)
+        .textOrNull("computer", run.computer)
         .text("planFile", run.planFile)
         .raw("counts", counts.take())
         .number("diedAgain", run.diedAgain)

@@ -76,7 +76,7 @@ QStringList runRow(const RunRecord &run, const RedriveSummary &summary, const QS
             journalrow::nameOf(run.action),
             progress,
             run.connectionName,
-            run.name};
+            run.computer.isEmpty() ? run.name : u"%1  by %2"_s.arg(run.name, run.who).trimmed()};
 }
 
 } // namespace
@@ -93,7 +93,7 @@ CommandPage runsPage()
           "out of "
           "date; `journal` is authoritative.\n\n"
           "JSON: one object per run with run (its ID), atMs, changedAtMs, state (running, interrupted, ended, "
-          "stopped), action, name, broker, connection, connectionId, who, planFile, counts, possibleDuplicateMessages (entry, letter and name of each that may have arrived twice), originalsReturned (deletes that the broker lost), diedAgain (the number of messages that were seen to fail again), diedAgainCheckedAtMs (when the DLQs were last searched after the consumers had passed the copies; null until then) and verification (the latest result of `verify` or of another check; null if nothing was sent)."_s,
+          "stopped; open for a colleague's unfinished run), action, name, broker, connection, connectionId, who, computer (of a colleague), planFile, counts, possibleDuplicateMessages (entry, letter and name of each that may have arrived twice), originalsReturned (deletes that the broker lost), diedAgain (the number of messages that were seen to fail again), diedAgainCheckedAtMs (when the DLQs were last searched after the consumers had passed the copies; null until then) and verification (the latest result of `verify` or of another check; null if nothing was sent)."_s,
         .options = std::vector<CommandOption>{{u"unfinished"_s, {}, u"List only resumable runs."_s}} + commonOptions()};
 }
 

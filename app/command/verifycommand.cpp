@@ -41,7 +41,7 @@ QCoro::Task<std::expected<RedriveSummary, ExitCode>> summaryToVerify(CommandCont
         co_return std::unexpected(context->out().fail(runs.error(), context->journalFile()));
     const auto found = std::ranges::find_if(*runs, [id](const RedriveSummary &each) {
         const bool maySend = each.run.state == RunRecord::State::Open && each.run.action != RedriveAction::Remove;
-        return id.value_or(each.run.id) == each.run.id && (each.sentCount() > 0 || (id && maySend));
+        return (id ? *id == each.run.id : each.run.computer.isEmpty()) && (each.sentCount() > 0 || (id && maySend));
     });
     if (found != runs->end())
         co_return *found;

@@ -41,7 +41,7 @@ struct RunRecord
     qint64 diedAgain
         = 0; //!< entries of it of which it is known that what they sent died again; counted when it is read
     bool keepsOrder = false; //!< RunOptions::keepOrder; false if an earlier release began the run
-    bool isWorkedOn = false; //!< by a living process; not written
+    bool isWorkedOn = false; //!< by a living process, or it is a colleague's open run; not written
     LetterKey firstLetter = {}; //!< of its first entry, if it has one; looked up when it is read
     bool isRestore = false; //!< that entry puts its message back into the DLQ
     QString computer = {}; //!< as JournalEntry::computer

@@ -47,9 +47,9 @@ QString runStateName(RunRecord::State state)
 //! A state not known here is of a newer version and no business of this one's: never Open.
 RunRecord::State runStateOf(QStringView name)
 {
-    return name == stateNames[0] ? RunRecord::State::Open
-        : name == stateNames[2]  ? RunRecord::State::Stopped
-                                 : RunRecord::State::Ended;
+    return name == stateNames[0] || name == u"team-open" ? RunRecord::State::Open
+        : name == stateNames[2]                          ? RunRecord::State::Stopped
+                                                         : RunRecord::State::Ended;
 }
 
 //! "done=12 failed=1": words, as more may come.
@@ -142,6 +142,7 @@ Result<std::vector<RunRecord>> selectRuns(JournalFile &file, QLatin1StringView c
         run.isRestore = row.value(16).toBool();
         run.counts.possibleDuplicates = row.value(17).toLongLong();
         run.computer = row.value(18).toString();
+        run.isWorkedOn = run.isWorkedOn || (run.state == RunRecord::State::Open && !run.computer.isEmpty());
         return run;
     };
     const auto sql

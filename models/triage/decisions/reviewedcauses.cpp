@@ -235,10 +235,11 @@ std::expected<ReviewedCauses, RememberObstacle> reviewedCauses(const ReviewedMes
         if (!found.contains(place)) {
             if (found.size() == mostCauses)
                 return std::unexpected(RememberObstacle::TooManyCauses);
-            if ((letter.protection() != Protection::Plain || decoder.hasDecrypted())
-                && mayQuotePayload(letter, failure.key, decoder))
+            const bool isEncrypted = letter.protection() != Protection::Plain || decoder.hasDecrypted();
+            if (isEncrypted && mayQuotePayload(letter, failure.key, decoder))
                 return std::unexpected(RememberObstacle::DecryptedCause);
-            const Decision decision = scopeOf(place, filter, messages, head);
+            Decision decision = scopeOf(place, filter, messages, head);
+            decision.isFilterPlain = !filter.isEmpty() && !isEncrypted;
             found.emplace(
                 place,
                 CauseInReview{{.queue = place.first, .decision = decision, .defaultPace = messages.defaultPace},

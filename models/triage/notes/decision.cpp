@@ -181,6 +181,7 @@ Decision Decision::fromJson(const QJsonObject &object)
                   .groups = object["groups"_L1].toVariant().toStringList(),
                   .filter = object["filter"_L1].toString(),
                   .filterZone = object["filterZone"_L1].toString().toUtf8(),
+                  .isFilterPlain = object["filterIsPlain"_L1].toBool(),
                   .label = object["label"_L1].toString().left(longestLabel),
                   .plan = object["plan"_L1].toString().toUtf8(),
                   .awaitsRecovery = object["awaitsRecovery"_L1].toBool(),
@@ -227,6 +228,8 @@ QJsonObject Decision::toJson() const
                        {"decidedAtMs"_L1, decidedAt},
                        {"dailyCounts"_L1, arrayOfNumbers(dailyCounts)},
                        {"runs"_L1, arrayOfNumbers(runs)}};
+    if (isFilterPlain)
+        object.insert("filterIsPlain"_L1, true);
     if (!by.isEmpty())
         object.insert("by"_L1, by);
     return object;

@@ -37,6 +37,7 @@ struct Decision
     std::pair<Conditions, QString> digestedConditions = {};
     QString filter = {};
     QByteArray filterZone = {}; //!< the ID of the time zone that the filter's times are in
+    bool isFilterPlain = false; //!< it was made for unencrypted messages, so a team may see it
 
     // What it does.
     Kind kind = Kind::Wait;

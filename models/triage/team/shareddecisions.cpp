@@ -44,8 +44,8 @@ bool isPrivateDecision(const Decision &decision)
 {
     const Change change = decision.head().change;
     const ChangeSpecification &fix = change.specification();
-    return !decision.unreadable.isEmpty() || fix.decrypted || fix.has<step::Payload>() || fix.has<step::Payloads>()
-        || fix.has<step::Lookup>();
+    return !decision.unreadable.isEmpty() || (!decision.filter.isEmpty() && !decision.isFilterPlain) || fix.decrypted
+        || fix.has<step::Payload>() || fix.has<step::Payloads>() || fix.has<step::Lookup>();
 }
 
 Decision decisionAt(Decision decision, const QString &broker, const QString &account)

@@ -26,8 +26,7 @@ struct TeamConflict
     queue, its note, or one answer. Further rows remember the team's version that ours is based on, and the conflicts.
 
     Conditions hold values of payloads, so they are not shared. A colleague's delete or fix therefore covers nothing
-   until it has been reviewed here. A fix with decrypted values, a payload or a lookup table is not shared at all. Pure.
- */
+    until it has been reviewed here. A decision that may have decrypted values is not shared at all. Pure. */
 class SharedDecisions
 {
 public:

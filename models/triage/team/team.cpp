@@ -297,8 +297,11 @@ void Team::noteOutcome(const Result<TeamSync::Outcome> &outcome)
     m_status.unsent = m_sync->state().unsent;
     m_colleagues.clear();
     if (!outcome) {
-        if (m_isStarted && outcome.error().kind == ErrorKind::Auth) // a server may lock the role after many failures
-            m_timer.start(1min);
+        if (outcome.error().kind == ErrorKind::Auth) {
+            m_database.reset(); // so that the keychain is asked again
+            if (m_isStarted) // a server may lock the role after many failures
+                m_timer.start(1min);
+        }
         return;
     }
     m_latest->conflicts = {};

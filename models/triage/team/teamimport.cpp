@@ -106,7 +106,7 @@ private:
             [&] { return m_brokers[broker] = {row.value(0).toString(), row.value(1).toString()}; });
     }
 
-    //! An open run is not ours to resume, so it gets a state that reads as ended.
+    //! An open run is not ours to resume, so it gets a state of its own.
     Result<void> addRun(const LocalBroker &broker)
     {
         using teamjournal::runColumns;

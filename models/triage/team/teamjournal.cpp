@@ -63,6 +63,9 @@ QString triggerOf(const Source &source, bool isUpdate)
 Result<void> join(JournalFile &file, const QString &role)
 {
     file.setTeamRole(role);
+    const auto joined = state(file);
+    if (!joined || !joined->journal.isEmpty())
+        return joined.transform([](const State &) { });
     QStringList statements{
         u"INSERT INTO team SELECT lower(hex(randomblob(8))), '', '', 0, 0, 0 WHERE NOT EXISTS (SELECT 1 FROM team)"_s};
     for (const Source &source : outboxSources) {
@@ -70,9 +73,6 @@ Result<void> join(JournalFile &file, const QString &role)
         if (!source.updates.isEmpty())
             statements += triggerOf(source, true);
     }
-    const auto joined = state(file);
-    if (!joined || !joined->journal.isEmpty())
-        return joined.transform([](const State &) { });
     return file.transact([&] { return runTeamStatements(file, statements); });
 }
 

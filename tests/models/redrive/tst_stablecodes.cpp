@@ -29,6 +29,7 @@ private Q_SLOTS:
     {
         compareCodes<VerdictCode>(
             "already-handled already-there ambiguous-identity body-not-kept buffered busy cancelled claimed "
+            "claimed-by-colleague "
             "copy-hidden copy-unprovable destination-is-dlq does-not-apply gone-by-us gone-meanwhile "
             "gone-unproven invalid-destination journal journal-behind known-sent move-found move-joined "
             "no-destination no-entry no-move no-original no-payload no-source not-addressable not-connected "
@@ -37,16 +38,17 @@ private Q_SLOTS:
             "plan-outdated purge-unproven read-only receiving-moves-letters removal-deferred replay-found "
             "rescue-doubled rescue-failed rescue-unknown row-gone same-id saved-copy scan-failed sent-before "
             "sent-now sent-with-other settled settled-by-hand shared-id side-effects side-effects-unknown "
-            "still-there taken-along too-early too-late unresolved was-gone");
+            "still-there taken-along team-unreachable too-early too-late unresolved was-gone");
     }
 
     void haltReasons()
     {
         compareCodes<HaltReason>(
-            "auth buffering canary-died canary-failed canary-unchecked cannot-remove consumer-stalled destination-full "
+            "auth buffering canary-died canary-failed canary-unchecked cannot-remove claimed-by-colleague "
+            "consumer-stalled destination-full "
             "failed-again failure-limit held-by-another journal lease-lost network not-connected order-in-doubt "
             "other-account pacing-unchecked plan-file-changed plan-file-not-read rate-limited read-only retry-unsafe "
-            "second-operator server-redrive-running tls unavailable");
+            "second-operator server-redrive-running team-unreachable tls unavailable");
     }
 
     void findingCodes()

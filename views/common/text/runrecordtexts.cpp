@@ -20,6 +20,8 @@ QString state(const RunRecord &run)
 {
     switch (run.state) {
     case RunRecord::State::Open:
+        if (!run.computer.isEmpty())
+            return Tr::tr("Open on %1", "a run, on a computer").arg(run.computer);
         return run.isWorkedOn ? Tr::tr("In progress") : Tr::tr("Interrupted");
     case RunRecord::State::Stopped:
         return Tr::tr("Stopped");
