@@ -17,6 +17,7 @@
 #include "views/common/namedparts.h"
 #include "views/common/windowactions.h"
 #include "views/messages/list/searchline.h"
+#include "views/common/text/findtexts.h"
 #include "views/common/text/searchsentences.h"
 #include "views/common/text/sentences.h"
 #include "views/common/text/visibletext.h"
@@ -220,7 +221,7 @@ QList<QTreeWidgetItem *> CommandPalette::searchOffers() const
         items.append(item);
     };
     const QString text = m_search->fullText();
-    const QString scope = tr("Searches the DLQs of all connections, and the history.");
+    const QString scope = tr("Searches the DLQs of all connections, and %1.").arg(findtexts::searchedHistory());
     if (const auto error = m_search->listError()) {
         offer(m_search->text(), {}, sentences::ofSearchError(*error));
         return items;

@@ -323,7 +323,7 @@ private Q_SLOTS:
         QTest::keyClick(QApplication::focusWidget(), Qt::Key_Return);
         QVERIFY(palette()->isVisible());
         QTest::keyClicks(QApplication::focusWidget(), u" xyzzy"_s);
-        QCOMPARE(detail->fullText(), u"Searches the DLQs of all connections, and the history."_s);
+        QCOMPARE(detail->fullText(), u"Searches the DLQs of all connections, and this computer's history."_s);
         QTest::keyClick(QApplication::focusWidget(), Qt::Key_Return);
         QTRY_VERIFY(focusIsIn("findPage"));
     }

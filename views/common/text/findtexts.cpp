@@ -243,6 +243,11 @@ QString summary(const FindResults &results, const FindCoverage &coverage)
     return parts.join(u" · ");
 }
 
+QString searchedHistory()
+{
+    return Tr::tr("this computer's history", "the object of “Searched … and %1”");
+}
+
 QString progress(const FindCoverage &coverage)
 {
     const int messages = int(coverage.messages);
@@ -251,8 +256,9 @@ QString progress(const FindCoverage &coverage)
     if (coverage.isRunning)
         return Tr::tr("Searching %1… %Ln message(s) so far", nullptr, messages)
             .arg(visible(coverage.busyConnections.join(u", ")));
-    return coverage.isHistorySearched ? Tr::tr("Searched %Ln message(s) and the history", nullptr, messages)
-                                      : Tr::tr("Searched %Ln message(s)", nullptr, messages);
+    return coverage.isHistorySearched
+        ? Tr::tr("Searched %Ln message(s) and %1", nullptr, messages).arg(searchedHistory())
+        : Tr::tr("Searched %Ln message(s)", nullptr, messages);
 }
 
 QString state(const FindRow &row, bool isPending)

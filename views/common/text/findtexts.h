@@ -13,7 +13,8 @@ namespace dlo::findtexts {
 [[nodiscard]] QString title(const FindQuery &query, const FindResults &results); //!< "200 values of orderId"
 //! "173 open · 10 redriven · 2 deleted · 15 not found in 27 of 30 DLQs"
 [[nodiscard]] QString summary(const FindResults &results, const FindCoverage &coverage);
-[[nodiscard]] QString progress(const FindCoverage &coverage); //!< "Searched 1,255 messages and the history"
+[[nodiscard]] QString searchedHistory(); //!< whose actions a search sees: "this computer's history"
+[[nodiscard]] QString progress(const FindCoverage &coverage); //!< "Searched 1,255 messages and this computer's history"
 
 //! "Open", "Open, failed again", "Redriven, held", "Near match", "Not found", or "Searching…" while \a isPending.
 [[nodiscard]] QString state(const FindRow &row, bool isPending = false);
