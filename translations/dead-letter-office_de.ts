@@ -10758,13 +10758,6 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>Searched %Ln message(s) and the history</source>
-        <translation>
-            <numerusform>%Ln Nachricht und den Verlauf durchsucht</numerusform>
-            <numerusform>%Ln Nachrichten und den Verlauf durchsucht</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>Searched %Ln message(s)</source>
         <translation>
             <numerusform>%Ln Nachricht durchsucht</numerusform>
@@ -11627,6 +11620,18 @@
     <message>
         <source>&quot;signature:&quot; is not supported. Use &quot;cause:&quot;, or put text in quotes to search for it.</source>
         <translation>„signature:“ wird nicht unterstützt. Verwenden Sie „cause:“, oder setzen Sie Text in Anführungszeichen, um danach zu suchen.</translation>
+    </message>
+    <message>
+        <source>this computer&apos;s history</source>
+        <comment>the object of “Searched … and %1”</comment>
+        <translation>der Verlauf dieses Computers</translation>
+    </message>
+    <message numerus="yes">
+        <source>Searched %Ln message(s) and %1</source>
+        <translation>
+            <numerusform>%Ln Nachricht und %1 wurden durchsucht</numerusform>
+            <numerusform>%Ln Nachrichten und %1 wurden durchsucht</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -13884,16 +13889,16 @@ Wenn Sie trotzdem schließen, bleibt das Ergebnis unbekannt. Sie können es spä
         <translation>Alle Nachrichten nach %1 durchsuchen</translation>
     </message>
     <message>
-        <source>Searches the DLQs of all connections, and the history.</source>
-        <translation>Durchsucht die DLQs aller Verbindungen und den Verlauf.</translation>
-    </message>
-    <message>
         <source>%1 Press Enter to use this correction.</source>
         <translation>%1 Die Eingabetaste übernimmt diese Korrektur.</translation>
     </message>
     <message>
         <source>Searches for the text exactly as typed.</source>
         <translation>Sucht den Text genau wie eingegeben.</translation>
+    </message>
+    <message>
+        <source>Searches the DLQs of all connections, and %1.</source>
+        <translation>Durchsucht werden die DLQs aller Verbindungen und %1.</translation>
     </message>
 </context>
 <context>
@@ -18282,6 +18287,10 @@ queue:  group:  partition:  error:  header:  payload:  id:  trace:  size:&gt;1MB
         <source>The original returned to the DLQ after its delete, and was deleted again.</source>
         <translation>Das Original kehrte nach dem Löschen in die DLQ zurück und wurde erneut gelöscht.</translation>
     </message>
+    <message>
+        <source>Failed again</source>
+        <translation>Erneut fehlgeschlagen</translation>
+    </message>
 </context>
 <context>
     <name>dlo::HistoryPage</name>
@@ -18296,10 +18305,6 @@ queue:  group:  partition:  error:  header:  payload:  id:  trace:  size:&gt;1MB
     <message>
         <source>Filter messages</source>
         <translation>Nachrichten filtern</translation>
-    </message>
-    <message>
-        <source>Text, reason, user, a filter such as /orderId = 17, or pasted IDs</source>
-        <translation>Text, Grund, Benutzer, ein Filter wie /orderId = 17 oder eingefügte IDs</translation>
     </message>
     <message>
         <source>Kind of action</source>
@@ -18372,6 +18377,18 @@ queue:  group:  partition:  error:  header:  payload:  id:  trace:  size:&gt;1MB
     <message>
         <source>Redrives and deletes are listed here, with their messages.</source>
         <translation>Hier stehen Redrives und Löschungen mit ihren Nachrichten.</translation>
+    </message>
+    <message>
+        <source>Text, reason, user, “Run 12”, a filter such as /orderId = 17, or pasted IDs</source>
+        <translation>Text, Grund, Benutzer, „Lauf 12“, ein Filter wie /orderId = 17 oder eingefügte IDs</translation>
+    </message>
+    <message>
+        <source>Export CSV…</source>
+        <translation>CSV exportieren…</translation>
+    </message>
+    <message>
+        <source>Save the messages of the listed actions, or of several selected ones</source>
+        <translation>Die Nachrichten der aufgelisteten oder mehrerer ausgewählter Aktionen speichern</translation>
     </message>
 </context>
 <context>
@@ -20111,6 +20128,17 @@ Schlüssel liegen im Schlüsselbund des Systems und im Speicher, nie in einer Da
     <message>
         <source>Exporting…</source>
         <translation>Wird exportiert…</translation>
+    </message>
+    <message>
+        <source>Export history</source>
+        <translation>Verlauf exportieren</translation>
+    </message>
+    <message numerus="yes">
+        <source>Exported %Ln row(s) to %1.</source>
+        <translation>
+            <numerusform>%Ln Zeile nach %1 exportiert.</numerusform>
+            <numerusform>%Ln Zeilen nach %1 exportiert.</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -22933,36 +22961,6 @@ Schlüssel liegen im Schlüsselbund des Systems und im Speicher, nie in einer Da
     </message>
 </context>
 <context>
-    <name>dlo::RunExportButton</name>
-    <message>
-        <source>Export run results</source>
-        <translation>Ergebnisse des Laufs exportieren</translation>
-    </message>
-    <message>
-        <source>CSV table (*.csv)</source>
-        <translation>CSV-Tabelle (*.csv)</translation>
-    </message>
-    <message numerus="yes">
-        <source>Exported %Ln result(s) to %1.</source>
-        <translation>
-            <numerusform>%Ln Ergebnis nach %1 exportiert.</numerusform>
-            <numerusform>%Ln Ergebnisse nach %1 exportiert.</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Could not export to %1: %2</source>
-        <translation>Export nach %1 fehlgeschlagen: %2</translation>
-    </message>
-    <message>
-        <source>Export CSV…</source>
-        <translation>CSV exportieren…</translation>
-    </message>
-    <message>
-        <source>Cancel export (%1%)</source>
-        <translation>Export abbrechen (%1 %)</translation>
-    </message>
-</context>
-<context>
     <name>dlo::RunMarks</name>
     <message numerus="yes">
         <source>Run started: %Ln message(s)</source>
@@ -24116,6 +24114,40 @@ Schlüssel liegen im Schlüsselbund des Systems und im Speicher, nie in einer Da
     <message>
         <source>Verification</source>
         <translation>Überprüfung</translation>
+    </message>
+</context>
+<context>
+    <name>dlo::TotalsLabel</name>
+    <message>
+        <source>Totals</source>
+        <translation>Summen</translation>
+    </message>
+    <message>
+        <source>Counting…</source>
+        <translation>Wird gezählt…</translation>
+    </message>
+    <message>
+        <source>The messages could not be counted.</source>
+        <translation>Die Nachrichten konnten nicht gezählt werden.</translation>
+    </message>
+    <message>
+        <source>%1 redriven · %2 deleted · %3 failed again · %4 unknown</source>
+        <translation>%1 zurückgeführt · %2 gelöscht · %3 erneut fehlgeschlagen · %4 unbekannt</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln action(s) on a whole queue</source>
+        <translation>
+            <numerusform>%Ln Aktion für eine ganze Queue</numerusform>
+            <numerusform>%Ln Aktionen für ganze Queues</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Messages of the selected actions: %1</source>
+        <translation>Nachrichten der ausgewählten Aktionen: %1</translation>
+    </message>
+    <message>
+        <source>Messages: %1</source>
+        <translation>Nachrichten: %1</translation>
     </message>
 </context>
 <context>

@@ -1305,13 +1305,6 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>Searched %Ln message(s) and the history</source>
-        <translation>
-            <numerusform>Searched %Ln message and the history</numerusform>
-            <numerusform>Searched %Ln messages and the history</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>Searched %Ln message(s)</source>
         <translation>
             <numerusform>Searched %Ln message</numerusform>
@@ -1491,6 +1484,13 @@
         <translation>
             <numerusform>%Ln may have arrived twice</numerusform>
             <numerusform>%Ln may have arrived twice</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Searched %Ln message(s) and %1</source>
+        <translation>
+            <numerusform>Searched %Ln message and %1</numerusform>
+            <numerusform>Searched %Ln messages and %1</numerusform>
         </translation>
     </message>
 </context>
@@ -2318,6 +2318,13 @@
             <numerusform>%Ln messages with an unfinished action will be kept.</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>Exported %Ln row(s) to %1.</source>
+        <translation>
+            <numerusform>Exported %Ln row to %1.</numerusform>
+            <numerusform>Exported %Ln rows to %1.</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>dlo::MessageDiffView</name>
@@ -2564,16 +2571,6 @@
     </message>
 </context>
 <context>
-    <name>dlo::RunExportButton</name>
-    <message numerus="yes">
-        <source>Exported %Ln result(s) to %1.</source>
-        <translation>
-            <numerusform>Exported %Ln result to %1.</numerusform>
-            <numerusform>Exported %Ln results to %1.</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
     <name>dlo::RunMarks</name>
     <message numerus="yes">
         <source>Run started: %Ln message(s)</source>
@@ -2672,6 +2669,16 @@
         <translation>
             <numerusform>%Ln schema violation.</numerusform>
             <numerusform>%Ln schema violations.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>dlo::TotalsLabel</name>
+    <message numerus="yes">
+        <source>%Ln action(s) on a whole queue</source>
+        <translation>
+            <numerusform>%Ln action on a whole queue</numerusform>
+            <numerusform>%Ln actions on a whole queue</numerusform>
         </translation>
     </message>
 </context>

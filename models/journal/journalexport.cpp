@@ -21,16 +21,13 @@ Result<void> JournalExportFile::begin()
     m_file = std::make_unique<SaveFile>(m_what.file, FileAccess::Folder);
     if (auto opened = openForExport(*m_file, m_what.replace); !opened)
         return opened;
-    return put(m_what.format == JournalFormat::Csv ? journalline::csvHeader()
-                                                   : journalline::writeHead(m_what.program, m_what.at) + '\n');
+    return put(journalline::writeHead(m_what.program, m_what.at) + '\n');
 }
 
 Result<void> JournalExportFile::add(const std::vector<ExportedEntry> &rows)
 {
     for (const ExportedEntry &row : rows) {
-        const QByteArray line = m_what.format == JournalFormat::Csv ? journalline::csvRow(row).bytes()
-                                                                    : QByteArray(journalline::write(row) + '\n');
-        if (auto written = put(line); !written)
+        if (auto written = put(journalline::write(row) + '\n'); !written)
             return written;
         ++m_outcome.entries;
         m_outcome.leftOut += row.kept == TrashKept::LeftOut || row.sentKept == TrashKept::LeftOut ? 1 : 0;
@@ -50,11 +47,9 @@ Result<void> JournalExportFile::addAlerts(const std::vector<AlertRecord> &alerts
 
 Result<void> JournalExportFile::end()
 {
-    if (m_what.format == JournalFormat::Lines) {
-        const auto sum = m_hash.result().toHex();
-        if (auto written = put(journalline::writeEnd(m_outcome.entries, m_outcome.alerts, sum) + '\n'); !written)
-            return written;
-    }
+    const auto sum = m_hash.result().toHex();
+    if (auto written = put(journalline::writeEnd(m_outcome.entries, m_outcome.alerts, sum) + '\n'); !written)
+        return written;
     if (!m_file->commit())
         return fail(notWritten(writeTrouble(*m_file)));
     return {};

@@ -19,17 +19,10 @@ namespace dlo {
 
 class JournalFile;
 
-enum class JournalFormat : std::uint8_t
-{
-    Lines, //!< JSONL, everything
-    Csv
-};
-
 //! What is to be written. A value.
 struct JournalExport
 {
     QString file = {};
-    JournalFormat format = JournalFormat::Lines;
     bool replace = false; //!< a file that is there
     QString program = {}; //!< version of this one
     EpochMs at = 0; //!< now
@@ -40,7 +33,7 @@ struct JournalExportOutcome
     //! Nothing: the file is there and whole. Otherwise no file was left, and one that was there is as it was.
     std::optional<Error> error = std::nullopt;
     qint64 entries = 0;
-    qint64 alerts = 0; //!< none in a table
+    qint64 alerts = 0;
     qint64 bytes = 0; //!< of the file
     qint64 leftOut = 0; //!< payloads that the journal does not keep, because they were encrypted
 };
@@ -55,7 +48,6 @@ public:
 
     [[nodiscard]] Result<void> begin();
     [[nodiscard]] Result<void> add(const std::vector<ExportedEntry> &rows);
-    [[nodiscard]] bool takesAlerts() const { return m_what.format == JournalFormat::Lines; }
     [[nodiscard]] Result<void> addAlerts(const std::vector<AlertRecord> &alerts); //!< when all entries are written
     [[nodiscard]] Result<void> end();
     [[nodiscard]] const JournalExportOutcome &outcome() const { return m_outcome; }

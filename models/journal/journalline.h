@@ -4,7 +4,6 @@
 #pragma once
 
 #include "journal/trash/trashquery.h"
-#include "messages/exchange/csvrow.h"
 #include "journal/journal.h"
 
 #include <QByteArray>
@@ -38,10 +37,6 @@ inline constexpr int version = 2;
 [[nodiscard]] QByteArray write(const ExportedEntry &row);
 [[nodiscard]] QByteArray write(const AlertRecord &alert);
 [[nodiscard]] QByteArray writeEnd(qint64 entries, qint64 alerts, const QByteArray &sha256);
-
-//! As a table for spreadsheets: what is known of the entries, without payloads and headers.
-[[nodiscard]] QByteArray csvHeader();
-[[nodiscard]] CsvRow csvRow(const ExportedEntry &row);
 
 } // namespace journalline
 

@@ -287,7 +287,7 @@ QCoro::Task<JournalExportOutcome> JournalArchive::exportJournal(JournalExport wh
         if (self && told && !stop.stop_requested())
             told(file->outcome().entries, *all);
     }
-    for (last = 0; written && file->takesAlerts();) {
+    for (last = 0; written;) {
         if (!self || stop.stop_requested())
             co_return failed(stopped());
         auto alerts = co_await callJournal(journal, alerttable::select, u"WHERE id>? ORDER BY id LIMIT 500"_s, last);

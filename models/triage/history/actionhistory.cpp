@@ -57,7 +57,8 @@ Result<QStringList> brokersWithSingleActions(JournalFile &file)
     }
 }
 
-Result<std::vector<RedriveId>> selectNewest(JournalFile &file, const TrashQuery &query, qsizetype limit)
+Result<std::vector<RedriveId>> selectNewest(JournalFile &file, const TrashQuery &query, qsizetype limit,
+                                            std::optional<qint64> onlyRun)
 {
     std::vector<TimedAction> found;
     const auto collect = [&](const QString &select, const QVariantList &values) {
@@ -68,10 +69,11 @@ Result<std::vector<RedriveId>> selectNewest(JournalFile &file, const TrashQuery 
             found.push_back({firstNumber(rows.row()), {rows.value(1).toLongLong(), rows.value(2).toLongLong()}});
         return rows.result();
     };
-    const auto brokers = brokersWithSingleActions(file);
+    const auto brokers = onlyRun ? QStringList() : brokersWithSingleActions(file);
     if (!brokers)
         return fail(brokers.error());
-    auto collected = collect("SELECT at, id, 0 FROM runs WHERE "_L1 + runCondition(query.scope), {});
+    const QString runs = "SELECT at, id, 0 FROM runs WHERE "_L1 + runCondition(query.scope);
+    auto collected = onlyRun ? collect(runs + " AND id=?"_L1, {*onlyRun}) : collect(runs, {});
     const QLatin1StringView index = query.scope == HistoryScope::Unfinished ? "one_open_entry"_L1
         : query.scope == HistoryScope::FailedAgain                          ? "died_of_run"_L1
                                                                             : "single_actions"_L1;
@@ -165,9 +167,10 @@ Result<std::vector<Message>> readMessages(JournalFile &file, TrashKeyring &keyri
 
 } // namespace
 
-QCoro::Task<Result<std::vector<RedriveId>>> newest(Journal *journal, const TrashQuery &query, qsizetype limit)
+QCoro::Task<Result<std::vector<RedriveId>>> newest(Journal *journal, const TrashQuery &query, qsizetype limit,
+                                                   std::optional<qint64> onlyRun)
 {
-    return callJournal(journal, selectNewest, query, limit);
+    return callJournal(journal, selectNewest, query, limit, onlyRun);
 }
 
 QCoro::Task<Result<std::vector<Action>>> read(Journal *journal, const std::vector<RedriveId> &actions)
@@ -194,6 +197,45 @@ QCoro::Task<Result<QList<qint64>>> entries(Journal *journal, const std::vector<R
         }
         return ids;
     });
+}
+
+QCoro::Task<Result<QList<qint64>>> allEntries(QPointer<Journal> journal, TrashQuery query, Outcomes which,
+                                              std::stop_token stop)
+{
+    constexpr qint64 idsAtOnce = 2000;
+    const auto isListed = "(? OR connection=?) AND at>=?"_L1;
+    // A run does not try a message again once it is done.
+    const QString isLatest
+        = u"(run=0 OR step='done' OR NOT EXISTS (SELECT 1 FROM entries INDEXED BY by_message "
+          "WHERE broker=e.broker AND %1=%2 AND run=e.run AND id>e.id))"_s.arg(
+              journalrow::messageKey, QString(journalrow::messageKey).replace("letter_key"_L1, "e.letter_key"_L1));
+    const QString ofRun
+        = u"run IN (SELECT id FROM runs WHERE id IN (SELECT run FROM entries WHERE id<=? AND id>?) AND %1 AND %2)"_s
+              .arg(runCondition(query.scope), isListed);
+    const QString select
+        = u"SELECT id FROM entries e NOT INDEXED WHERE id<=? AND id>? AND %1 AND iif(run=0, %2 AND %3, %4) "
+          "AND %5 ORDER BY id DESC"_s.arg(outcomeCondition(which), trashfile::conditionOf(query.scope), isListed, ofRun,
+                                          isLatest);
+    const QVariantList listed{!query.connection, query.connection.value_or(u""_s), query.from.value_or(0)};
+    const auto last = co_await callJournal(
+        journal, [](JournalFile &file) { return file.query(u"SELECT max(id) FROM entries"_s).number(); });
+    if (!last)
+        co_return fail(last.error());
+    QList<qint64> ids;
+    for (qint64 top = *last; top > 0; top -= idsAtOnce) {
+        if (stop.stop_requested())
+            co_return fail({.kind = ErrorKind::Cancelled});
+        const auto read = co_await callJournal(journal, [&](JournalFile &file) {
+            const QVariantList values = QVariantList{top, top - idsAtOnce} + listed;
+            auto rows = file.query(select, values + values);
+            while (rows.next())
+                ids += firstNumber(rows.row());
+            return rows.result();
+        });
+        if (!read)
+            co_return fail(read.error());
+    }
+    co_return ids;
 }
 
 QCoro::Task<Result<QList<qint64>>> entriesOf(Journal *journal, qint64 run, const std::vector<LetterKey> &letters)

@@ -7,12 +7,16 @@
 #include "triage/history/redrivesummary.h"
 #include "journal/entries/entryfate.h"
 
+#include <stop_token>
+
 /*! The journal as one list of actions: runs, and single actions outside any run. The cost of a call depends on what it
     returns, not on the size of the journal. Errors are those of Journal. GUI thread. */
 namespace dlo::actionhistory {
 
 //! Up to \a limit actions, newest first. It ignores TrashQuery::words, and needs a scope other than Trash.
-QCoro::Task<Result<std::vector<RedriveId>>> newest(Journal *journal, const TrashQuery &query, qsizetype limit);
+//! With \a onlyRun, it lists no other action.
+QCoro::Task<Result<std::vector<RedriveId>>> newest(Journal *journal, const TrashQuery &query, qsizetype limit,
+                                                   std::optional<qint64> onlyRun = std::nullopt);
 
 struct Action
 {
@@ -31,6 +35,9 @@ enum class Outcomes : std::uint8_t
 };
 //! The latest entry of each message of \a actions, side effects included. A run's are in the order of sending.
 QCoro::Task<Result<QList<qint64>>> entries(Journal *journal, const std::vector<RedriveId> &actions, Outcomes which);
+//! The same for all actions that newest() lists, newest first. It reads the whole journal, in short pieces.
+QCoro::Task<Result<QList<qint64>>> allEntries(QPointer<Journal> journal, TrashQuery query, Outcomes which,
+                                              std::stop_token stop);
 //! The latest entry of \a run for each of \a letters, or 0.
 QCoro::Task<Result<QList<qint64>>> entriesOf(Journal *journal, qint64 run, const std::vector<LetterKey> &letters);
 

@@ -31,7 +31,6 @@ private Q_SLOTS:
     void emptied();
     void whatDiedAgain();
     void alertsFollowTheEntries();
-    void table();
     void anEmptyJournal();
     void doesNotReplaceUnasked();
     void whereItCannotBeWritten();
@@ -39,10 +38,9 @@ private Q_SLOTS:
     void manyEntries();
 
 private:
-    JournalExportOutcome write(JournalFormat format = JournalFormat::Lines, bool replace = false)
+    JournalExportOutcome write(bool replace = false)
     {
-        return await(m_archive->exportJournal(
-            {.file = target(), .format = format, .replace = replace, .program = u"1.2"_s, .at = 5}));
+        return await(m_archive->exportJournal({.file = target(), .replace = replace, .program = u"1.2"_s, .at = 5}));
     }
     [[nodiscard]] QString target() const { return m_dir->filePath(u"journal.jsonl"_s); }
     [[nodiscard]] QByteArray all() const
@@ -159,10 +157,6 @@ void JournalExportTest::whatDiedAgain()
     QCOMPARE(member(member(lines()[1], "diedAs"), "group"), '"' + again.address.group.toUtf8() + '"');
     QCOMPARE(member(lines()[2], "diedAgainAtMs"), "null");
     QCOMPARE(member(lines()[2], "diedAs"), "null");
-    QVERIFY(!write(JournalFormat::Csv, true).error);
-    QVERIFY(lines()[1].contains("2026-11-30T"));
-    QVERIFY(lines()[1].trimmed().endsWith(",\"fix/1 \"\"x\"\"\",content"));
-    QVERIFY(lines()[2].trimmed().endsWith(R"(,,"","",)"));
 }
 
 void JournalExportTest::alertsFollowTheEntries()
@@ -195,24 +189,6 @@ void JournalExportTest::alertsFollowTheEntries()
                                       {"note", R"("seen\u000a")"}})
         QCOMPARE(member(alert, name), value);
     QCOMPARE(member(member(lines()[602], "end"), "alerts"), "600");
-    QVERIFY(!write(JournalFormat::Csv, true).error);
-    QCOMPARE(lines().size(), 2);
-}
-
-void JournalExportTest::table()
-{
-    DeadLetter letter = sampleLetter(1);
-    letter.error = u"=HYPERLINK(\"http://x\")"_s;
-    QVERIFY(removed(letter, u"+1, \"two\"\nlines"_s) > 0);
-    const auto outcome = write(JournalFormat::Csv);
-    QVERIFY(!outcome.error);
-    QCOMPARE(outcome.entries, 1);
-    QVERIFY(all().startsWith("\xEF\xBB\xBFid,at,"));
-    QVERIFY(all().endsWith("\r\n"));
-    QVERIFY(all().contains("\"'+1, \"\"two\"\"\nlines\""));
-    QVERIFY(all().contains("\"'=HYPERLINK(\"\"http://x\"\")\""));
-    const auto header = all().left(all().indexOf("\r\n"));
-    QVERIFY(header.endsWith(",payload size,kept,died again at,died again in group,died again as,found by"));
 }
 
 void JournalExportTest::anEmptyJournal()
@@ -230,7 +206,7 @@ void JournalExportTest::doesNotReplaceUnasked()
     QVERIFY(removed(sampleLetter(1)) > 0);
     QCOMPARE(write().error.value().code, u"file-exists"_s);
     QCOMPARE(all(), before);
-    QVERIFY(!write(JournalFormat::Lines, true).error);
+    QVERIFY(!write(true).error);
     QVERIFY(all() != before);
 }
 

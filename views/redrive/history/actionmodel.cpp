@@ -68,10 +68,11 @@ ActionModel::ActionModel(JournalArchive &archive, BulkRedriveController &redrive
     });
 }
 
-void ActionModel::setQuery(const TrashQuery &query, std::optional<RedriveId> included)
+void ActionModel::setQuery(const TrashQuery &query, std::optional<RedriveId> included, std::optional<qint64> onlyRun)
 {
     m_query = query;
     m_included = included;
+    m_onlyRun = onlyRun;
     m_limit = pageSize;
     m_isListed = false;
     refresh();
@@ -83,14 +84,14 @@ QCoro::Task<> ActionModel::refresh()
         co_return;
     const QPointer self(this);
     const quint64 request = ++m_request;
-    const auto ids = co_await actionhistory::newest(m_archive->journal(), m_query, m_limit);
+    const auto ids = co_await actionhistory::newest(m_archive->journal(), m_query, m_limit, m_onlyRun);
     if (!self || request != m_request || !m_redrives)
         co_return;
     if (!ids)
         Q_EMIT failed(ids.error());
     QList<qint64> keys;
     for (ProgressPane *pane : m_redrives->panes()) {
-        if (recordedRun(pane) != 0 || m_query.scope != HistoryScope::All
+        if (recordedRun(pane) != 0 || m_onlyRun || m_query.scope != HistoryScope::All
             || m_query.connection.value_or(pane->connection()) != pane->connection())
             continue;
         if (!m_unrecorded.contains(pane))

@@ -32,8 +32,9 @@ public:
 
     ActionModel(JournalArchive &archive, BulkRedriveController &redrives, QObject *parent);
 
-    //! \a included is listed too, however old it is.
-    void setQuery(const TrashQuery &query, std::optional<RedriveId> included = std::nullopt);
+    //! \a included is listed too, however old it is. See actionhistory::newest() for \a onlyRun.
+    void setQuery(const TrashQuery &query, std::optional<RedriveId> included = std::nullopt,
+                  std::optional<qint64> onlyRun = std::nullopt);
     QCoro::Task<> refresh();
     [[nodiscard]] bool isListed() const { return m_isListed; } //!< the rows are those of the latest query
 
@@ -61,6 +62,7 @@ private:
     QPointer<BulkRedriveController> m_redrives;
     TrashQuery m_query;
     std::optional<RedriveId> m_included;
+    std::optional<qint64> m_onlyRun;
     QList<QPointer<ProgressPane>> m_unrecorded; //!< only grows, because the index is part of the key
     qsizetype m_limit = pageSize;
     quint64 m_request = 0;

@@ -23,6 +23,7 @@
 #include <QBoxLayout>
 #include <QComboBox>
 #include <QDateTime>
+#include <QPushButton>
 #include <QSplitter>
 
 using namespace Qt::StringLiterals;
@@ -36,7 +37,6 @@ ActionPane::ActionPane(JournalArchive &archive, Workspace &workspace, QWidget *p
     , m_title(elidedLabel("historyTitle"_L1, this))
     , m_subtitle(elidedLabel("historySubtitle"_L1, this))
     , m_outcomes(namedWidget<QComboBox>("historyOutcomes"_L1, tr("Outcome"), this))
-    , m_export(new RunExportButton([this] { return m_messages->results(m_action.value_or(ActionRow()).run()); }, this))
     , m_connect(plainButton("historyConnect"_L1, {}, this))
     , m_abandon(plainButton("historyAbandon"_L1, tr("Abandon…"), this))
     , m_resume(plainButton("historyResume"_L1, tr("Resume…"), this))
@@ -60,6 +60,7 @@ ActionPane::ActionPane(JournalArchive &archive, Workspace &workspace, QWidget *p
     connectButtons();
 
     connect(m_outcomes, &QComboBox::currentIndexChanged, this, &ActionPane::listMessages);
+    connect(m_outcomes, &QComboBox::currentIndexChanged, this, &ActionPane::outcomesChanged);
     connect(m_view, &TrashLetterView::keptRequested, this, &ActionPane::entryRequested);
     connect(m_messages, &HistoryMessageModel::failed, this,
             [this](const Error &error) { Q_EMIT notified(Banner::Kind::Error, sentences::ofError(error)); });
@@ -90,7 +91,7 @@ void ActionPane::buildLayout()
     auto *heading = nestedRow(style::gap);
     heading->addLayout(titles, 1);
     for (QWidget *control :
-         std::initializer_list<QWidget *>{m_outcomes, m_export, m_connect, m_abandon, m_resume, m_redrive, m_restore})
+         std::initializer_list<QWidget *>{m_outcomes, m_connect, m_abandon, m_resume, m_redrive, m_restore})
         heading->addWidget(control);
     auto *splitter = namedWidget<QSplitter>("historyMessageSplitter"_L1, this);
     splitter->setChildrenCollapsible(false);
@@ -116,9 +117,6 @@ void ActionPane::connectButtons()
             [this] { Q_EMIT resumeRequested(m_action.value_or(ActionRow()).run()); });
     connect(m_abandon, &QPushButton::clicked, this,
             [this] { Q_EMIT abandonRequested(m_action.value_or(ActionRow()).run()); });
-    connect(m_export, &RunExportButton::finished, this, [this](const QString &sentence, bool isSaved) {
-        Q_EMIT notified(isSaved ? Banner::Kind::Info : Banner::Kind::Error, {sentence, {}});
-    });
     connect(m_resolve, &ResolveBar::notified, this, &ActionPane::notified);
     connect(m_resolve, &ResolveBar::resolved, this, &ActionPane::resolved);
 }
@@ -168,6 +166,11 @@ void ActionPane::setOutcomes(actionhistory::Outcomes which)
     m_outcomes->setCurrentIndex(int(which));
 }
 
+actionhistory::Outcomes ActionPane::outcomes() const
+{
+    return actionhistory::Outcomes(m_outcomes->currentIndex());
+}
+
 void ActionPane::setProgress(ProgressPane *progress)
 {
     if (m_progress && m_progress != progress) {
@@ -191,7 +194,7 @@ HistoryMessageModel::Source ActionPane::sourceOfActions() const
 
 void ActionPane::listMessages()
 {
-    m_messages->setSource(sourceOfActions(), actionhistory::Outcomes(m_outcomes->currentIndex()), m_entry);
+    m_messages->setSource(sourceOfActions(), outcomes(), m_entry);
 }
 
 QList<qint64> ActionPane::selectedKeys() const
@@ -291,8 +294,6 @@ void ActionPane::updateButtons()
     const HistoryMessage *message = currentMessage();
     const TrashedLetter stored = message ? message->stored : TrashedLetter();
     m_outcomes->setVisible(!isSearch && (m_actions.size() > 1 || (m_action && m_action->run().id != 0)));
-    m_export->setVisible(m_action && m_action->run().id != 0);
-    m_export->setEnabled(m_messages->rowCount() > 0);
     m_abandon->setVisible(isInterrupted);
     m_resume->setVisible(isInterrupted);
     m_resume->setEnabled(whyNotResume().isEmpty());

@@ -9,6 +9,7 @@
 
 class QBoxLayout;
 class QComboBox;
+class QPushButton;
 class QTableView;
 
 namespace dlo {
@@ -33,10 +34,12 @@ public:
     //! What is known of the action, if there is exactly one.
     void setAction(const ActionRow *action);
     void setOutcomes(actionhistory::Outcomes which);
+    [[nodiscard]] actionhistory::Outcomes outcomes() const;
     [[nodiscard]] HistoryMessageModel &messages() const { return *m_messages; }
     [[nodiscard]] QList<qint64> selectedKeys() const;
 
 Q_SIGNALS:
+    void outcomesChanged();
     void restoreRequested(const std::vector<qint64> &entries);
     void redriveRequested(const std::vector<qint64> &entries);
     void resumeRequested(const dlo::RunRecord &run);
@@ -81,7 +84,6 @@ private:
     PlainLabel *m_title;
     PlainLabel *m_subtitle;
     QComboBox *m_outcomes;
-    RunExportButton *m_export;
     QPushButton *m_connect;
     QPushButton *m_abandon;
     QPushButton *m_resume;

@@ -13,6 +13,7 @@
 
 #include <QCoreApplication>
 #include <QDateTime>
+#include <QRegularExpression>
 
 using namespace Qt::StringLiterals;
 
@@ -69,14 +70,21 @@ QString title(const ActionRow &row)
     return verb.done.arg(done < all ? Tr::tr("%1 of %2").arg(locale.toString(done), messages) : messages);
 }
 
+QString givenReason(const JournalEntry &entry)
+{
+    // Before journal 9, only the note held the reason of a delete.
+    const bool isInNote = entry.reason.isEmpty() && entry.action == RedriveAction::Remove
+        && verdictCodeOf(entry.note) == VerdictCode::None;
+    return isInNote ? entry.note : entry.reason;
+}
+
 QString reason(const JournalEntry &entry)
 {
     if (wasTakenAlong(entry))
         return Tr::tr("Deleted as a side effect");
     if (rescueCodeOf(entry) != VerdictCode::None)
         return Tr::tr("Saved on its last delivery");
-    // Before journal 9, only the note held the reason of a delete.
-    const QString text = entry.reason.isEmpty() && entry.action == RedriveAction::Remove ? entry.note : entry.reason;
+    const QString text = givenReason(entry);
     return text.isEmpty() ? text : Tr::tr("“%1”").arg(visible(text.simplified()));
 }
 
@@ -112,6 +120,16 @@ QString when(EpochMs at)
     if (days == 0)
         return DisplayTime::minute(at);
     return days == 1 ? Tr::tr("Yesterday %1").arg(DisplayTime::minute(at)) : DisplayTime::dateAndMinute(at);
+}
+
+std::optional<qint64> namedRun(const QString &filter)
+{
+    static const QRegularExpression digits(u"[0-9]{1,18}"_s);
+    const QString number = digits.match(filter).captured();
+    const QString typed = QString(filter).remove(u'#').simplified();
+    const QStringList forms{u"Run %1"_s.arg(number), Tr::tr("Run %1").arg(number)};
+    return !number.isEmpty() && forms.contains(typed, Qt::CaseInsensitive) ? std::optional(number.toLongLong())
+                                                                           : std::nullopt;
 }
 
 pill::Tone toneOf(RunStatus::Kind kind)

@@ -28,11 +28,13 @@ struct ActionRow
 namespace actiontexts {
 
 [[nodiscard]] QString title(const ActionRow &row); //!< "Redrove 5 of 38", "Deleted ORD-8812"
-[[nodiscard]] QString reason(
-    const JournalEntry &entry); //!< the user's in quotes, or that of a side effect; may be empty
+[[nodiscard]] QString givenReason(const JournalEntry &entry); //!< as the user typed it; may be empty
+[[nodiscard]] QString reason(const JournalEntry &entry); //!< that in quotes, or the reason of a side effect
 [[nodiscard]] QString causeOrReason(const ActionRow &row);
 [[nodiscard]] QString place(const ActionRow &row); //!< "Shop › orders", "Shop › 4 queues"
 [[nodiscard]] QString when(EpochMs at); //!< "09:04", "Yesterday 16:20", or with the date
+//! The run that a filter text such as "Run 12" names, in English or the user's language.
+[[nodiscard]] std::optional<qint64> namedRun(const QString &filter);
 
 struct ResultLabel
 {

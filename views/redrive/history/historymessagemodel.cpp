@@ -108,7 +108,27 @@ QString whereText(const TrashedLetter &stored)
     return address.group.isEmpty() ? place : u"%1 › %2"_s.arg(place, sentences::groupName(address.group));
 }
 
+HistoryMessage withLaterFate(HistoryMessage message, const actionhistory::Message &recorded)
+{
+    message.isRecovered = recorded.isRecovered;
+    message.since = recorded.since;
+    if (message.isRecovered)
+        message.outcome = message.since.isBackInDlq ? HistoryMessageModel::tr("Deleted, restored")
+                                                    : HistoryMessageModel::tr("Deleted, redriven");
+    return message;
+}
+
 } // namespace
+
+HistoryMessage HistoryMessage::of(actionhistory::Message recorded)
+{
+    return withLaterFate(recordedMessage(std::move(recorded.stored), recorded.hasReturned), recorded);
+}
+
+HistoryMessage HistoryMessage::of(actionhistory::Message recorded, const RedriveRunner &run, qsizetype index)
+{
+    return withLaterFate(liveMessage(std::move(recorded.stored), run, index), recorded);
+}
 
 HistoryMessageModel::HistoryMessageModel(JournalArchive &archive, Workspace &workspace, QObject *parent)
     : LazyRowModel(parent)
@@ -297,8 +317,7 @@ std::vector<JournalEntry> HistoryMessageModel::among(const QList<JournalEntry> &
     return found;
 }
 
-QCoro::Task<HistoryMessageModel::Messages> HistoryMessageModel::readWithPayloads(QList<qint64> keys,
-                                                                                 qint64 largestPayload)
+QCoro::Task<HistoryMessageModel::Messages> HistoryMessageModel::readWithPayloads(QList<qint64> keys)
 {
     const bool isLive = std::holds_alternative<LiveRun>(m_source);
     const LiveRun run = liveRun();
@@ -306,19 +325,15 @@ QCoro::Task<HistoryMessageModel::Messages> HistoryMessageModel::readWithPayloads
     const auto entries = co_await lookUpEntries(keys);
     if (!entries || !archive)
         co_return fail(entries.error_or(closedError()));
-    const auto payloadLimit = isLive ? 0 : largestPayload;
+    const auto payloadLimit = isLive ? 0 : MessageLabel::largestPayload;
     auto stored = co_await actionhistory::messages(archive->journal(), *entries, payloadLimit);
     if (!stored || (isLive && !run))
         co_return fail(stored.error_or(closedError()));
     std::vector<HistoryMessage> messages;
-    for (auto &[each, isRecovered, since, hasReturned] : *stored) {
+    for (actionhistory::Message &each : *stored) {
         const qint64 key = keys.at(std::ssize(messages));
-        messages.push_back(isLive ? liveMessage(std::move(each), *run, key)
-                                  : recordedMessage(std::move(each), hasReturned));
-        messages.back().isRecovered = isRecovered;
-        if (isRecovered)
-            messages.back().outcome = since.isBackInDlq ? tr("Deleted, restored") : tr("Deleted, redriven");
-        messages.back().since = std::move(since);
+        messages.push_back(isLive ? HistoryMessage::of(std::move(each), *run, key)
+                                  : HistoryMessage::of(std::move(each)));
     }
     co_return messages;
 }
@@ -327,7 +342,7 @@ QCoro::Task<std::vector<HistoryMessage>> HistoryMessageModel::read(QList<qint64>
 {
     const QPointer self(this);
     const auto load = liveRun() ? payloadLoader(liveRun()->plan().whole) : NameCache::PayloadLoader();
-    auto messages = co_await readWithPayloads(keys, MessageLabel::largestPayload);
+    auto messages = co_await readWithPayloads(keys);
     if (self && !messages && messages.error().kind != ErrorKind::Cancelled)
         Q_EMIT failed(messages.error());
     if (!self || !messages || !m_archive)
@@ -342,34 +357,6 @@ QCoro::Task<std::vector<HistoryMessage>> HistoryMessageModel::read(QList<qint64>
             message.stored.letter.payload = {};
     }
     co_return *std::move(messages);
-}
-
-RunResults HistoryMessageModel::results(const RunRecord &run)
-{
-    return {.run = run.id,
-            .count = keys().size(),
-            .page = [model = QPointer(this), source = m_source, all = keys()](
-                        qsizetype first) { return readResults(model, source, all.mid(first, RunResults::pageSize)); },
-            .connection = run.connection,
-            .decoder = m_archive->decoderFor({.broker = run.broker, .connection = run.connection}),
-            .whole = liveRun() ? liveRun()->plan().whole : RedrivePlan::LetterFor()};
-}
-
-QCoro::Task<RunResults::Page> HistoryMessageModel::readResults(QPointer<HistoryMessageModel> model, Source source,
-                                                               QList<qint64> keys)
-{
-    if (!model || !model->m_archive)
-        co_return fail(closedError());
-    // The user may select another action while the export goes on.
-    HistoryMessageModel reader(*model->m_archive, *model->m_workspace, nullptr);
-    reader.m_source = std::move(source);
-    const auto messages = co_await reader.readWithPayloads(std::move(keys), std::numeric_limits<qint64>::max());
-    if (!messages)
-        co_return fail(messages.error());
-    std::vector<RunResultRow> rows;
-    for (const HistoryMessage &message : *messages)
-        rows.push_back({message.stored.letter, message.outcome, message.details});
-    co_return rows;
 }
 
 QString HistoryMessageModel::copyIdOf(const TrashedLetter &stored) const

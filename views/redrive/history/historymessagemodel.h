@@ -6,7 +6,6 @@
 #include "triage/history/actionhistory.h"
 #include "base/core/lazyrowmodel.h"
 #include "triage/find/messagelabels.h"
-#include "views/redrive/history/runexportbutton.h"
 
 #include <QDeadlineTimer>
 
@@ -28,6 +27,11 @@ struct HistoryMessage
     MessageLabel label = {};
     bool isRecovered = false; //!< see actionhistory::Message
     EntryFate since = {};
+
+    // These leave out the label.
+    [[nodiscard]] static HistoryMessage of(actionhistory::Message recorded);
+    //! Message \a index of \a run, whose entry, if it has one, is \a recorded.
+    [[nodiscard]] static HistoryMessage of(actionhistory::Message recorded, const RedriveRunner &run, qsizetype index);
 };
 
 //! The messages on the History page. A key is the ID of a journal entry, or an index into a live run. GUI thread.
@@ -68,7 +72,6 @@ public:
     //! Those of the \a unfinished entries that are among \a keys.
     [[nodiscard]] std::vector<JournalEntry> among(const QList<JournalEntry> &unfinished,
                                                   const QList<qint64> &keys) const;
-    [[nodiscard]] RunResults results(const RunRecord &run); //!< of the listed messages
 
     int columnCount(const QModelIndex &parent = {}) const override;
     QVariant data(const QModelIndex &index, int role) const override;
@@ -88,10 +91,8 @@ private:
     QCoro::Task<Result<QList<qint64>>> listLiveRun();
     QCoro::Task<Result<QList<qint64>>> listMatches(std::stop_token stop);
     QCoro::Task<Result<QList<qint64>>> lookUpEntries(QList<qint64> keys); //!< 0 for a message without one
-    QCoro::Task<Messages> readWithPayloads(QList<qint64> keys, qint64 largestPayload);
+    QCoro::Task<Messages> readWithPayloads(QList<qint64> keys);
     QCoro::Task<std::vector<HistoryMessage>> read(QList<qint64> keys) override;
-    static QCoro::Task<RunResults::Page> readResults(QPointer<HistoryMessageModel> model, Source source,
-                                                     QList<qint64> keys);
     [[nodiscard]] QString copyIdOf(const TrashedLetter &stored) const;
 
     QPointer<JournalArchive> m_archive;

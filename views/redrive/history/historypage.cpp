@@ -20,7 +20,8 @@
 #include "views/messages/list/searchline.h"
 #include "views/redrive/bulkredrivecontroller.h"
 #include "views/redrive/history/columnshares.h"
-#include "views/redrive/progresspane.h"
+#include "views/redrive/history/totalslabel.h"
+#include "views/redrive/runpane.h"
 #include "views/common/text/visibletext.h"
 #include "payload/masking/displaymask.h"
 
@@ -36,6 +37,12 @@ using namespace std::chrono_literals;
 namespace dlo {
 
 namespace {
+
+actionhistory::Outcomes outcomesOfScope(HistoryScope scope)
+{
+    using enum actionhistory::Outcomes;
+    return scope == HistoryScope::Unfinished ? Unfinished : scope == HistoryScope::FailedAgain ? FailedAgain : All;
+}
 
 class ResultDelegate final : public PlainTextDelegate
 {
@@ -68,6 +75,7 @@ HistoryPage::HistoryPage(Workspace &workspace, JournalArchive &archive, TrashKee
     , m_scope(namedWidget<QComboBox>("historyScope"_L1, tr("Kind of action"), this))
     , m_connection(namedWidget<QComboBox>("historyConnection"_L1, tr("Connection"), this))
     , m_time(namedWidget<QComboBox>("historyTime"_L1, tr("Time range"), this))
+    , m_totals(new TotalsLabel(archive, this))
     , m_hint(new SearchHint(this))
     , m_banner(hiddenBanner("historyBanner"_L1, this))
     , m_maintenance(new MaintenanceBar(
@@ -101,6 +109,7 @@ HistoryPage::HistoryPage(Workspace &workspace, JournalArchive &archive, TrashKee
     connect(m_actions, &ActionModel::failed, this,
             [this](const Error &error) { notify(Banner::Kind::Error, sentences::ofError(error)); });
     connect(m_table->selectionModel(), &QItemSelectionModel::selectionChanged, this, [this] { showSelection(); });
+    connect(m_pane, &ActionPane::outcomesChanged, this, &HistoryPage::updateTotals);
     connect(m_pane, &ActionPane::notified, this, &HistoryPage::notify);
     connect(m_maintenance, &MaintenanceBar::notified, this, &HistoryPage::notify);
     connect(&DisplayMask::instance(), &DisplayMask::changed, m_banner, &Banner::dismiss); // It may quote a value.
@@ -113,7 +122,7 @@ void HistoryPage::buildFilters()
     m_filter->setClearButtonEnabled(true);
     m_filter->setPlaceholderText(tr("Filter messages"));
     m_filter->setAccessibleName(tr("Filter messages"));
-    m_filter->setToolTip(tr("Text, reason, user, a filter such as /orderId = 17, or pasted IDs"));
+    m_filter->setToolTip(tr("Text, reason, user, “Run 12”, a filter such as /orderId = 17, or pasted IDs"));
     m_scope->addItems({tr("All actions"), tr("Redrives"), tr("Deletes"), tr("Unfinished"), tr("Failed again"),
                        tr("Trash")}); // as in HistoryScope
     m_connection->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
@@ -147,17 +156,25 @@ void HistoryPage::buildLayout()
     style::setPageBackground(this);
     PlainLabel *heading = elidedLabel("historyHeading"_L1, this, tr("History"));
     style::setFont(heading, style::Text::PageTitle);
+    QPushButton *exportCsv = plainButton("historyExportCsv"_L1, tr("Export CSV…"), this);
+    exportCsv->setToolTip(tr("Save the messages of the listed actions, or of several selected ones"));
+    connect(exportCsv, &QPushButton::clicked, this, [this] { m_maintenance->askToExportCsv(shownForExport()); });
     QPushButton *exportJournal = plainButton("historyExport"_L1, tr("Export journal…"), this);
-    connect(exportJournal, &QPushButton::clicked, m_maintenance, &MaintenanceBar::askToExport);
-    setTabOrder(m_time, exportJournal);
+    connect(exportJournal, &QPushButton::clicked, m_maintenance, &MaintenanceBar::askToExportJournal);
+    setTabOrder(m_time, exportCsv);
+    setTabOrder(exportCsv, exportJournal);
     m_empty->setAlignment(Qt::AlignCenter);
     m_empty->hide();
     style::setMuted(m_empty);
     auto *top = nestedRow(style::gap);
     top->addWidget(heading, 1);
     top->addWidget(m_filter, 2);
-    for (QWidget *control : std::initializer_list<QWidget *>{m_scope, m_connection, m_time, exportJournal})
+    for (QWidget *control : std::initializer_list<QWidget *>{m_scope, m_connection, m_time})
         top->addWidget(control);
+    auto *summary = nestedRow(style::gap);
+    summary->addWidget(m_totals, 1);
+    summary->addWidget(exportCsv);
+    summary->addWidget(exportJournal);
     auto *splitter = new QSplitter(Qt::Vertical, this);
     splitter->setObjectName("historySplitter"_L1);
     splitter->setChildrenCollapsible(false);
@@ -166,8 +183,10 @@ void HistoryPage::buildLayout()
     splitter->setSizes({3500, 6500}); // in proportion
     auto *column = paddedColumn(this, style::pageMargins, style::smallGap);
     column->addLayout(top);
-    for (QWidget *part : std::initializer_list<QWidget *>{m_hint, m_banner, m_maintenance})
-        column->addWidget(part);
+    column->addWidget(m_hint);
+    column->addLayout(summary);
+    column->addWidget(m_banner);
+    column->addWidget(m_maintenance);
     column->addWidget(m_empty, 1);
     column->addWidget(splitter, 1);
 }
@@ -190,6 +209,7 @@ void HistoryPage::showEvent(QShowEvent *event)
         return refresh();
     listConnections();
     applyFilters();
+    m_totals->refresh();
 }
 
 void HistoryPage::showScope(HistoryScope scope)
@@ -247,6 +267,10 @@ QCoro::Task<> HistoryPage::applyFilters()
     TrashQuery query{.words = m_filter->fullText().trimmed().isEmpty() ? QString() : m_filter->fullText(),
                      .zone = DisplayTime::timeZone(),
                      .scope = scope()};
+    const std::optional<qint64> run
+        = query.scope == HistoryScope::Trash ? std::nullopt : actiontexts::namedRun(query.words);
+    if (run)
+        query.words.clear();
     std::optional<SearchError> error = m_filter->listError();
     if (!error && !query.words.isEmpty()) {
         error = co_await onWorker([text = query.words, now = QDateTime::currentDateTime(query.zone)] {
@@ -268,20 +292,27 @@ QCoro::Task<> HistoryPage::applyFilters()
     if (const int days = m_time->currentData().toInt(); days > 0)
         query.from = QDateTime::currentMSecsSinceEpoch() - days * std::chrono::milliseconds(24h).count();
 
+    m_query = query;
+    m_onlyRun = run;
     m_listsActions = query.words.isEmpty() && query.scope != HistoryScope::Trash;
     m_maintenance->setTrashShown(query.scope == HistoryScope::Trash);
     m_table->setVisible(m_listsActions);
     if (m_listsActions)
-        co_return m_actions->setQuery(query, m_wanted.and_then([](const Wanted &wanted) { return wanted.action; }));
+        co_return m_actions->setQuery(query, m_wanted.and_then([](const Wanted &wanted) { return wanted.action; }),
+                                      run);
     m_empty->hide();
     m_pane->parentWidget()->show();
     m_pane->showMatches(query);
+    updateTotals();
+    m_totals->refresh(); // The same search may have other matches by now.
 }
 
 void HistoryPage::refresh()
 {
     if (m_listsActions && m_actions->isListed())
         m_actions->refresh();
+    if (m_listsActions) // The matches of a search stay the same.
+        m_totals->refresh();
     m_pane->messages().refresh();
 }
 
@@ -291,9 +322,9 @@ void HistoryPage::selectWanted()
         return;
     const bool isEmpty = m_actions->rowCount() == 0;
     const bool isFiltered
-        = scope() != HistoryScope::All || m_connection->currentIndex() > 0 || m_time->currentIndex() > 0;
-    m_empty->setText(scope() == HistoryScope::Unfinished ? tr("No unfinished actions.")
-                         : isFiltered                    ? tr("No matches.")
+        = m_onlyRun || scope() != HistoryScope::All || m_connection->currentIndex() > 0 || m_time->currentIndex() > 0;
+    m_empty->setText(scope() == HistoryScope::Unfinished && !m_onlyRun ? tr("No unfinished actions.")
+                         : isFiltered                                  ? tr("No matches.")
                                       : tr("Redrives and deletes are listed here, with their messages."));
     m_empty->setVisible(isEmpty);
     m_pane->parentWidget()->setVisible(!isEmpty);
@@ -314,9 +345,7 @@ void HistoryPage::selectWanted()
     m_wanted.reset();
     showSelection(wanted.entry);
     if (isChosen)
-        m_pane->setOutcomes(scope() == HistoryScope::Unfinished        ? actionhistory::Outcomes::Unfinished
-                                : scope() == HistoryScope::FailedAgain ? actionhistory::Outcomes::FailedAgain
-                                                                       : actionhistory::Outcomes::All);
+        m_pane->setOutcomes(outcomesOfScope(scope()));
 }
 
 std::vector<int> HistoryPage::selectedRows() const
@@ -335,14 +364,57 @@ void HistoryPage::showSelection(qint64 entry)
     if (!m_listsActions || m_wanted)
         return;
     const std::vector<int> rows = selectedRows();
+    const std::vector<RedriveId> ids = actionsAt(rows);
+    const bool isOne = rows.size() == 1;
+    m_pane->showActions(ids, isOne ? m_actions->paneAt(rows.front()) : nullptr, entry);
+    m_pane->setAction(isOne && !ids.empty() ? m_actions->rowAt(rows.front()) : nullptr);
+    updateTotals();
+}
+
+std::vector<RedriveId> HistoryPage::actionsAt(const std::vector<int> &rows) const
+{
     std::vector<RedriveId> ids;
     for (const int row : rows) {
         if (const auto id = m_actions->idAt(row))
             ids.push_back(*id);
     }
-    const bool isOne = rows.size() == 1;
-    m_pane->showActions(ids, isOne ? m_actions->paneAt(rows.front()) : nullptr, entry);
-    m_pane->setAction(isOne && !ids.empty() ? m_actions->rowAt(rows.front()) : nullptr);
+    return ids;
+}
+
+ShownHistory HistoryPage::shown() const
+{
+    ShownHistory shown{.query = m_query, .outcomes = outcomesOfScope(m_query.scope)};
+    if (!m_listsActions)
+        return shown;
+    const std::vector<int> rows = selectedRows();
+    if (m_onlyRun) {
+        shown.actions = actionsAt({0});
+        shown.outcomes = m_pane->outcomes();
+    } else if (rows.size() > 1) {
+        // Selecting all rows also means those that are not loaded yet.
+        if (std::ssize(rows) < m_actions->rowCount() || m_actions->rowCount() < ActionModel::pageSize)
+            shown.actions = actionsAt(rows);
+        shown.outcomes = m_pane->outcomes();
+    }
+    return shown;
+}
+
+HistoryExport HistoryPage::shownForExport() const
+{
+    HistoryExport what{.shown = shown()};
+    for (int row = 0; m_listsActions && row < m_actions->rowCount(); ++row) {
+        const auto *pane = qobject_cast<RunPane *>(m_actions->paneAt(row));
+        const RedriveId id{.run = pane && pane->run() ? pane->run()->run() : 0};
+        if (id.run != 0 && (!what.shown.actions || std::ranges::contains(*what.shown.actions, id)))
+            what.liveRuns += pane->run();
+    }
+    return what;
+}
+
+void HistoryPage::updateTotals()
+{
+    if (isVisible())
+        m_totals->setShown(shown());
 }
 
 } // namespace dlo

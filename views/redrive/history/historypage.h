@@ -6,6 +6,7 @@
 #include "journal/trash/trashquery.h"
 #include "redrive/verification/verification.h"
 #include "views/common/banner.h"
+#include "views/redrive/history/historyexport.h"
 
 #include <QTimer>
 
@@ -23,11 +24,13 @@ class PlainLabel;
 class ProgressPane;
 class SearchHint;
 class SearchLine;
+class TotalsLabel;
 class TrashKeeper;
 class Workspace;
 
 /*! Every action of every connection, running or past, with its messages below. A filter text, or the trash, lists
-    messages across actions instead. It reads the journal only while it is visible. objectName "historyPage". */
+    messages across actions instead, unless the text names a run. It reads the journal only while it is visible.
+   objectName "historyPage". */
 class HistoryPage final : public QWidget
 {
     Q_OBJECT
@@ -44,6 +47,9 @@ public:
     void notify(Banner::Kind kind, const sentences::Message &message);
     [[nodiscard]] ActionPane &actionPane() const { return *m_pane; }
     [[nodiscard]] MaintenanceBar &maintenanceBar() const { return *m_maintenance; }
+    //! What the filters select, also beyond the rows that are loaded. If several actions are selected, only those.
+    [[nodiscard]] ShownHistory shown() const;
+    [[nodiscard]] HistoryExport shownForExport() const;
 
 protected:
     void showEvent(QShowEvent *event) override;
@@ -67,6 +73,8 @@ private:
     void selectWanted();
     void showSelection(qint64 entry = 0);
     [[nodiscard]] std::vector<int> selectedRows() const;
+    [[nodiscard]] std::vector<RedriveId> actionsAt(const std::vector<int> &rows) const;
+    void updateTotals();
 
     QPointer<Workspace> m_workspace;
     ActionModel *m_actions;
@@ -74,6 +82,7 @@ private:
     QComboBox *m_scope;
     QComboBox *m_connection;
     QComboBox *m_time;
+    TotalsLabel *m_totals;
     SearchHint *m_hint;
     Banner *m_banner;
     MaintenanceBar *m_maintenance;
@@ -84,6 +93,8 @@ private:
     QTimer m_refreshSoon;
     QTimer m_poll; //!< for checks and other processes, which the journal does not signal
     std::optional<Wanted> m_wanted;
+    TrashQuery m_query; //!< the one that is applied
+    std::optional<qint64> m_onlyRun;
     quint64 m_filterNumber = 0;
     bool m_listsActions = true;
 };

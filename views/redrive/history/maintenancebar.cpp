@@ -8,6 +8,7 @@
 #include "views/common/dialogparts.h"
 #include "views/common/style.h"
 #include "views/common/text/trashtexts.h"
+#include "views/common/text/visibletext.h"
 
 #include <QCoreApplication>
 #include <QDateTime>
@@ -20,6 +21,25 @@
 using namespace Qt::StringLiterals;
 
 namespace dlo {
+
+namespace {
+
+QFileDialog *exportDialog(const QString &title, const QString &filter, const QString &name, const QString &suffix,
+                          QWidget *parent)
+{
+    auto *dialog = saveFileDialog("trashFileDialog"_L1, title, parent);
+    dialog->setNameFilter(filter);
+    dialog->setDefaultSuffix(suffix);
+    dialog->selectFile(u"%1-%2.%3"_s.arg(name, QDate::currentDate().toString(Qt::ISODate), suffix));
+    return dialog;
+}
+
+Banner::Kind bannerKindOfExport(const Error &error)
+{
+    return error.kind == ErrorKind::Cancelled ? Banner::Kind::Info : Banner::Kind::Error;
+}
+
+} // namespace
 
 MaintenanceBar::MaintenanceBar(JournalArchive &archive, TrashKeeper &keeper, Selection selection, QWidget *parent)
     : QWidget(parent)
@@ -134,49 +154,70 @@ QCoro::Task<> MaintenanceBar::empty(std::optional<QList<qint64>> entries)
         Q_EMIT notified(Banner::Kind::Error, sentences::ofError(done.error()));
 }
 
-void MaintenanceBar::askToExport()
+void MaintenanceBar::askToExportJournal()
 {
     if (m_isWorking)
         return;
-    auto *dialog = saveFileDialog("trashFileDialog"_L1, tr("Export journal"), this);
-    dialog->setNameFilters({tr("Full journal, JSON Lines (*.jsonl)"), tr("CSV table (*.csv)")});
-    dialog->setDefaultSuffix(u"jsonl"_s);
-    connect(dialog, &QFileDialog::filterSelected, dialog, [dialog](const QString &filter) {
-        dialog->setDefaultSuffix(filter.contains("*.csv"_L1) ? u"csv"_s : u"jsonl"_s);
-    });
-    dialog->selectFile(u"journal-%1"_s.arg(QDate::currentDate().toString(Qt::ISODate)));
-    connect(dialog, &QFileDialog::fileSelected, this, &MaintenanceBar::exportTo);
+    auto *dialog
+        = exportDialog(tr("Export journal"), tr("Full journal, JSON Lines (*.jsonl)"), u"journal"_s, u"jsonl"_s, this);
+    connect(dialog, &QFileDialog::fileSelected, this, &MaintenanceBar::exportJournal);
     dialog->open();
 }
 
-QCoro::Task<> MaintenanceBar::exportTo(QString file)
+void MaintenanceBar::askToExportCsv(const HistoryExport &what)
+{
+    if (m_isWorking)
+        return;
+    auto *dialog = exportDialog(tr("Export history"), tr("CSV table (*.csv)"), u"history"_s, u"csv"_s, this);
+    connect(dialog, &QFileDialog::fileSelected, this, [this, what](const QString &file) { exportCsv(what, file); });
+    dialog->open();
+}
+
+QCoro::Task<> MaintenanceBar::exportJournal(QString file)
 {
     if (m_isWorking || !m_archive)
         co_return;
     const QPointer self(this);
     setWork(tr("Exporting…"));
-    const auto showProgress = [self](qint64 done, qint64 all) {
+    const auto outcome = co_await m_archive->exportJournal({.file = file,
+                                                            .replace = true,
+                                                            .program = QCoreApplication::applicationVersion(),
+                                                            .at = QDateTime::currentMSecsSinceEpoch()},
+                                                           m_stop.get_token(), progressSlot());
+    if (!self)
+        co_return;
+    setWork({});
+    Q_EMIT notified(outcome.error ? bannerKindOfExport(*outcome.error) : Banner::Kind::Success,
+                    trashtexts::ofExport(outcome, file));
+}
+
+QCoro::Task<> MaintenanceBar::exportCsv(HistoryExport what, QString file)
+{
+    if (m_isWorking)
+        co_return;
+    const QPointer self(this);
+    setWork(tr("Exporting…"));
+    const auto rows = co_await exportHistory(m_archive, what, file, m_stop.get_token(), progressSlot());
+    if (!self)
+        co_return;
+    setWork({});
+    if (rows)
+        Q_EMIT notified(
+            Banner::Kind::Success,
+            {tr("Exported %Ln row(s) to %1.", nullptr, int(*rows)).arg(visible(QDir::toNativeSeparators(file))), {}});
+    else
+        Q_EMIT notified(bannerKindOfExport(rows.error()), trashtexts::ofExport({.error = rows.error()}, file));
+}
+
+std::function<void(qint64, qint64)> MaintenanceBar::progressSlot()
+{
+    return [self = QPointer(this)](qint64 done, qint64 all) {
         constexpr int whole = 1000;
         if (self && all > 0) {
             self->m_progress->setRange(0, whole);
             self->m_progress->setValue(int(done * whole / all));
         }
     };
-    const bool isTable = file.endsWith(".csv"_L1, Qt::CaseInsensitive);
-    const auto format = isTable ? JournalFormat::Csv : JournalFormat::Lines;
-    const auto outcome = co_await m_archive->exportJournal({.file = file,
-                                                            .format = format,
-                                                            .replace = true,
-                                                            .program = QCoreApplication::applicationVersion(),
-                                                            .at = QDateTime::currentMSecsSinceEpoch()},
-                                                           m_stop.get_token(), showProgress);
-    if (!self)
-        co_return;
-    setWork({});
-    const Banner::Kind kind = !outcome.error          ? Banner::Kind::Success
-        : outcome.error->kind == ErrorKind::Cancelled ? Banner::Kind::Info
-                                                      : Banner::Kind::Error;
-    Q_EMIT notified(kind, trashtexts::ofExport(outcome, file));
 }
 
 void MaintenanceBar::setWork(const QString &text)

@@ -3,8 +3,8 @@
 
 #pragma once
 
-#include "journal/trash/trashquery.h"
 #include "views/common/banner.h"
+#include "views/redrive/history/historyexport.h"
 
 #include <QPointer>
 #include <QTimer>
@@ -20,7 +20,7 @@ class JournalArchive;
 class PlainLabel;
 class TrashKeeper;
 
-//! The size and retention of the trash, emptying it, and exporting the journal, with the progress of either.
+//! The size and retention of the trash, emptying it, and the exports, with their progress.
 class MaintenanceBar final : public QWidget
 {
     Q_OBJECT
@@ -32,9 +32,11 @@ public:
 
     //! Counting reads all of the trash, so that waits for this.
     void setTrashShown(bool shown);
-    void askToExport();
-    //! Writes CSV if the name ends with ".csv". Replaces the file.
-    QCoro::Task<> exportTo(QString file);
+    void askToExportJournal();
+    void askToExportCsv(const HistoryExport &what);
+    // These replace the file.
+    QCoro::Task<> exportJournal(QString file);
+    QCoro::Task<> exportCsv(HistoryExport what, QString file);
 
 Q_SIGNALS:
     void retentionRequested(); //!< it is set in the preferences
@@ -44,6 +46,7 @@ private:
     QCoro::Task<> count();
     void askToEmpty();
     QCoro::Task<> empty(std::optional<QList<qint64>> entries); //!< nothing: all
+    [[nodiscard]] std::function<void(qint64 done, qint64 all)> progressSlot();
     void setWork(const QString &text); //!< empty: there is none
     void updateControls();
 

@@ -123,11 +123,7 @@ private Q_SLOTS:
         DeadLetter plain = test::sampleLetter(5);
         plain.payload = Slice::of(QByteArray("in-the-open"));
         QVERIFY(removed(plain));
-        for (const auto format : {JournalFormat::Lines, JournalFormat::Csv}) {
-            const auto exported = await(
-                m_archive->exportJournal({.file = m_dir->filePath(u"export%1"_s.arg(int(format))), .format = format}));
-            QCOMPARE(exported.leftOut, 4);
-        }
+        QCOMPARE(await(m_archive->exportJournal({.file = m_dir->filePath(u"export"_s)})).leftOut, 4);
         QVERIFY(filesWith("in-the-open").contains(u"journal.sqlite-wal"_s));
         QCOMPARE(filesWith("planted"), QStringList());
         QCOMPARE(filesWith(*m_keychain->entries.cbegin()), QStringList());

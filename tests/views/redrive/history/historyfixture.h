@@ -16,6 +16,7 @@
 #include "views/redrive/history/actionpane.h"
 #include "views/redrive/history/historycontroller.h"
 #include "views/redrive/history/historypage.h"
+#include "views/redrive/history/maintenancebar.h"
 #include "views/redrive/history/runscontroller.h"
 #include "views/redrive/bulkredrivecontroller.h"
 #include "views/redrive/restorecontroller.h"
@@ -32,6 +33,7 @@
 #include <QVBoxLayout>
 
 #include <memory>
+#include <ranges>
 
 namespace dlo::test {
 
@@ -154,6 +156,31 @@ protected:
         return cells(actions(), column).value(row);
     }
     [[nodiscard]] int messageCount() const { return messages()->model()->rowCount(); }
+    //! The rows of the page's CSV export. No cell may have a quote or a line break.
+    [[nodiscard]] QList<QMap<QString, QString>> exported() const
+    {
+        QFile file(m_dir->filePath(QStringLiteral("history.csv")));
+        file.remove();
+        HistoryPage &page = m_history->page();
+        QCoro::waitFor(page.maintenanceBar().exportCsv(page.shownForExport(), file.fileName()));
+        const QString text = file.open(QFile::ReadOnly) ? QString::fromUtf8(file.readAll()) : QString();
+        const QStringList lines = QString(text).remove(u'\uFEFF').split(QStringLiteral("\r\n"), Qt::SkipEmptyParts);
+        static const QRegularExpression comma(QStringLiteral(R"(,(?=(?:[^"]*"[^"]*")*[^"]*$))")); // outside quotes
+        QList<QMap<QString, QString>> rows;
+        for (const QString &line : lines.mid(1)) {
+            auto &row = rows.emplace_back();
+            for (const auto &[name, cell] : std::views::zip(lines.first().split(u','), line.split(comma)))
+                row.insert(name, QString(cell).remove(u'"'));
+        }
+        return rows;
+    }
+    [[nodiscard]] QStringList exported(const char *column) const
+    {
+        QStringList texts;
+        for (const auto &row : exported())
+            texts += row.value(QString::fromLatin1(column));
+        return texts;
+    }
     [[nodiscard]] RunPane *shownRun() const { return find<RunPane>("runPane"); }
     [[nodiscard]] std::vector<LetterStore::Entry> entries() const
     {

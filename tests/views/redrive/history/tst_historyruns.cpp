@@ -65,12 +65,6 @@ class HistoryRunsTest : public test::HistoryFixture
         m_history->show();
         QTRY_VERIFY(isOffered("historyAbandon"));
     }
-    QByteArray exported()
-    {
-        QFile file(m_dir->filePath(u"run.csv"_s));
-        QCoro::waitFor(find<RunExportButton>("runExport")->save(file.fileName()));
-        return file.open(QFile::ReadOnly) ? file.readAll().replace("\"", "") : QByteArray();
-    }
 
 private Q_SLOTS:
     void initTestCase() { QStandardPaths::setTestModeEnabled(true); }
@@ -216,11 +210,15 @@ private Q_SLOTS:
         choose("historyScope", HistoryScope::FailedAgain);
         QTRY_COMPARE(actions()->model()->rowCount(), 1);
         QTRY_COMPARE(cells(messages(), Column::Outcome), QStringList(3, u"Done, failed again"_s));
+        choose("historyScope", HistoryScope::All);
+        const QStringList verdicts = exported("verdict");
+        QCOMPARE(verdicts.filter(u"Failed again"_s).size(), 3); // not the rest of their run
+        QVERIFY(!verdicts.filter(u"Waiting"_s).isEmpty());
     }
 
     void resultsAreNamedAndExportedAlsoWithoutTheConnection()
     {
-        constexpr int count = RunResults::pageSize + 2;
+        constexpr int count = 66;
         begin(count);
         replayAll();
         for (const bool isClosed : {false, true}) {
@@ -229,16 +227,13 @@ private Q_SLOTS:
                 openWindow();
             }
             QTRY_COMPARE(cells(messages(), Column::Message).count(u"66"_s), 1);
-            QTRY_VERIFY(isOffered("runExport"));
-            QCOMPARE(exported().count(",Done,"), count);
-            QVERIFY(exported().contains("\n66,/orderId,tx-66,orders,billing,Done,"));
+            QCOMPARE(exported("result"), QStringList(count, u"Done"_s));
+            QCOMPARE(exported("name").first(), u"66"_s);
+            QCOMPARE(exported("name field").first(), u"/orderId"_s);
         }
         DisplayMask::instance().setRules({{u"one"_s, MaskRules({u"/orderId"_s}, {})}});
         QTRY_COMPARE(cells(messages(), Column::Message).count(u"tx-66"_s), 1);
-        QTRY_VERIFY(isOffered("runExport"));
-        QVERIFY(exported().contains("\ntx-66,,tx-66,"));
-        QCoro::waitFor(find<RunExportButton>("runExport")->save(m_dir->filePath(u"missing/run.csv"_s)));
-        QVERIFY(bannerText().startsWith(u"Could not export"));
+        QCOMPARE(exported("name").first(), u"tx-66"_s);
     }
 
     void aDecryptedNameIsShownButNotExported()
@@ -251,8 +246,27 @@ private Q_SLOTS:
         QTRY_COMPARE(entries().front().protection(), Protection::DecryptedByBroker);
         replayAll();
         QTRY_COMPARE(cells(messages(), Column::Message), (QStringList{u"1"_s, u"2"_s}));
-        QTRY_VERIFY(isOffered("runExport"));
-        QVERIFY(exported().contains("\ntx-1,,tx-1,orders,billing,Done,"));
+        QCOMPARE(exported("name"), (QStringList{u"tx-2"_s, u"tx-1"_s}));
+    }
+
+    void theExportHasTheMessagesThatARunDidNotStart()
+    {
+        begin(4);
+        m_broker->replays.hold();
+        m_flow->ask(RedriveAction::Replay, entries());
+        find<QSpinBox>("paceAtOnce")->setValue(1);
+        click("planConfirm");
+        QTRY_VERIFY(shownRun() && m_broker->replays.waiting() > 0);
+        shownRun()->run()->cancel();
+        m_broker->openAll();
+        QTRY_COMPARE(shownRun()->run()->state(), RedriveRunner::State::Cancelled);
+        QTRY_COMPARE(messageCount(), 4);
+        QStringList names = exported("name");
+        names.sort();
+        QCOMPARE(names, (QStringList{u"1"_s, u"2"_s, u"3"_s, u"4"_s}));
+        QCOMPARE(exported("result").count(u"Done"_s), 1);
+        QCOMPARE(exported("run"), QStringList(4, u"1"_s));
+        QTRY_VERIFY(text("historyTotals").startsWith(u"Messages: 1 redriven"));
     }
 
     void anInterruptedRunIsResumed()

@@ -327,15 +327,12 @@ private Q_SLOTS:
     void exportsTheJournal()
     {
         QVERIFY(removed(sampleLetter(1)) > 0);
-        for (const auto &[name, head] :
-             {std::pair(u"j.jsonl"_s, "{\"format\""_ba), {u"j.CSV"_s, "\xEF\xBB\xBFid,"_ba}}) {
-            QFile file(m_dir->filePath(name));
-            QCoro::waitFor(m_history->page().maintenanceBar().exportTo(file.fileName()));
-            QVERIFY(bannerText().startsWith(u"Exported 1 journal record"));
-            QVERIFY(file.open(QIODevice::ReadOnly));
-            const QByteArray all = file.readAll();
-            QVERIFY(all.startsWith(head) && all.contains("tx-1"));
-        }
+        QFile file(m_dir->filePath(u"j.jsonl"_s));
+        QCoro::waitFor(m_history->page().maintenanceBar().exportJournal(file.fileName()));
+        QVERIFY(bannerText().startsWith(u"Exported 1 journal record"));
+        QVERIFY(file.open(QIODevice::ReadOnly));
+        const QByteArray all = file.readAll();
+        QVERIFY(all.startsWith("{\"format\"") && all.contains("tx-1"));
     }
 
     void longListsAreReadWhenScrolledAndAnyEntryIsShown()
@@ -390,8 +387,9 @@ private Q_SLOTS:
             reached.insert(m_window->focusWidget()->objectName());
             QTest::keyClick(m_window->focusWidget(), Qt::Key_Tab);
         }
-        for (const auto *name : {"historyFilter", "historyScope", "historyConnection", "historyTime", "historyExport",
-                                 "historyMessages", "historyRedrive", "trashRule", "trashEmptyNow"})
+        for (const auto *name :
+             {"historyFilter", "historyScope", "historyConnection", "historyTime", "historyExportCsv", "historyExport",
+              "historyMessages", "historyRedrive", "trashRule", "trashEmptyNow"})
             QVERIFY2(reached.contains(QLatin1StringView(name)), name);
     }
 };
