@@ -15,6 +15,19 @@
 
 namespace dlo {
 
+qint64 DecidedReading::undecided() const
+{
+    qint64 count = 0;
+    for (const SortedMessages &messages : sorted)
+        count += messages.share.state == CauseShare::State::Undecided ? messages.share.count : 0;
+    return count;
+}
+
+bool mayReadUnattended(const CommandConnection &connection)
+{
+    return connection.broker->info().capabilities.reading != ReadEffect::Received || hasReadConsent(connection.profile);
+}
+
 QCoro::Task<std::expected<DecidedReading, ExitCode>> readDecided(CommandContext *context, CommandConnection *connection,
                                                                  LetterQuery query, Returned returned)
 {

@@ -15,6 +15,8 @@ struct DecidedReading
     std::vector<SortedMessages> sorted = {};
     LoadedList list = {};
     bool isComplete = false;
+
+    [[nodiscard]] qint64 undecided() const;
 };
 
 enum class Returned : std::uint8_t
@@ -22,6 +24,9 @@ enum class Returned : std::uint8_t
     AreUndecided,
     AreTriedAgain, //!< the preflight finds out what has become of their harm
 };
+
+//! Reading does not count as a delivery, or the user has allowed that.
+[[nodiscard]] bool mayReadUnattended(const CommandConnection &connection);
 
 //! Errors have been reported when they are returned.
 QCoro::Task<std::expected<DecidedReading, ExitCode>> readDecided(CommandContext *context, CommandConnection *connection,

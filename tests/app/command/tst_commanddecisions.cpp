@@ -375,6 +375,9 @@ private Q_SLOTS:
         QCOMPARE(run(check + QStringList{u"--ignore-decided"_s}).code, 0);
         fail(1, R"("type":"order.refunded")", u"not supported"_s);
         QCOMPARE(run(check + QStringList{u"--ignore-decided"_s}).code, 2);
+        const QByteArray metrics = run({u"check"_s, u"refunds"_s, u"--format=prometheus"_s}).out;
+        QVERIFY2(metrics.contains("queue=\"refunds\"} 6\n# HELP dlo_undecided"), metrics.constData());
+        QVERIFY2(metrics.contains("queue=\"refunds\"} 1\n# HELP dlo_oldest"), metrics.constData());
     }
 };
 
