@@ -51,6 +51,26 @@ private Q_SLOTS:
         QCOMPARE(await(m_journal->diedOfRun(1)).value_or(QHash<LetterKey, LetterKey>{{}}).size(), 0);
     }
 
+    void theFailuresOfALargerStepAfterAProbeAreSentToo()
+    {
+        fill(80);
+        m_plan.pace.retryFor = 4h;
+        failAfter(0);
+        startChecked();
+        QVERIFY(runsUntil(State::Paused));
+        redriveElsewhere({11, 12, 13, 14, 15, 16, 17, 18, 19, 20}, replayed);
+        const int before = m_failures;
+        QVERIFY(runsUntil([this] { return m_runner->pacer().probes() == 3 && m_runner->retries().due(); }));
+        QCOMPARE(m_failures - before, 3); // a try is one message
+        // The consumer recovers for a probe, and then fails the first half of the next step.
+        int tries = 0;
+        m_accepts = [&tries](int) { return ++tries == 1 || tries > 1 + PaceRule::firstSize / 2; };
+        QVERIFY(runsUntil(State::Finished));
+        QCOMPARE(count(RowState::Done), 80);
+        QCOMPARE(m_processed.size(), 80);
+        QVERIFY(m_broker->lettersThere().empty());
+    }
+
     void aMessageThatAnotherChangedStaysAndOneThatPassedIsGone()
     {
         fill(30, 30);
