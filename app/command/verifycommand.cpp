@@ -33,7 +33,7 @@ std::optional<std::chrono::milliseconds> verifyWaitOf(const QString &text)
     return wait && *wait <= 24h ? wait : std::nullopt;
 }
 
-//! Without an ID, the latest run that has sent messages.
+//! Without an ID, our own latest run that has sent messages.
 QCoro::Task<std::expected<RedriveSummary, ExitCode>> summaryToVerify(CommandContext *context, std::optional<qint64> id)
 {
     const auto runs = co_await redrivesummary::runs(&context->journalForReading());
@@ -172,7 +172,7 @@ CommandPage verifyPage()
         .summary = u"Wait until it is known whether a redrive has held."_s,
         .examples = {QString(), u"12 --wait 10m"_s},
         .description
-        = u"RUN is a number from `runs`; the default is the latest run that has sent messages. The command waits "
+        = u"RUN is a number from `runs`; the default is your latest run that has sent messages. The command waits "
           "until the consumers have passed the run's copies, and then searches the DLQs for them. It sends "
           "nothing. Reading a DLQ has the same side effects as `list`. Originals that have returned after a crash of "
           "the broker are deleted again, as by `resolve`, unless the connection is locked.\n\n"

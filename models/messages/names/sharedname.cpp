@@ -3,12 +3,10 @@
 
 #include "messages/names/sharedname.h"
 
-#include <QJsonDocument>
-#include <QJsonObject>
+#include "base/json/jsonwrite.h"
+
 #include <QRegularExpression>
 #include <QUuid>
-
-#include <ranges>
 
 using namespace Qt::StringLiterals;
 
@@ -42,10 +40,14 @@ DeadLetter withField(DeadLetter message)
     message.headers.clear();
     if (!path.header().isEmpty())
         message.headers.push_back({.name = path.header(), .value = name->text.toUtf8()});
-    QJsonValue value = name ? name->text : QString();
-    for (const auto &segment : FieldPath::singleField(path.text()) | std::views::reverse)
-        value = QJsonObject{{QString::fromUtf8(segment), value}};
-    message.payload = Slice::of(QJsonDocument(value.toObject()).toJson(QJsonDocument::Compact));
+    const auto segments = FieldPath::singleField(path.text());
+    QByteArray payload;
+    for (const QByteArray &segment : segments) {
+        jsonwrite::appendString(payload += '{', segment);
+        payload += ':';
+    }
+    jsonwrite::appendString(payload, name ? name->text : QString());
+    message.payload = Slice::of(payload + QByteArray(std::ssize(segments), '}'));
     message.protection = Protection::Plain;
     return message;
 }

@@ -112,7 +112,13 @@ void JournalFileTest::upgrades()
                               u"DROP TABLE removal_checks"_s,
                               u"DROP INDEX possible_duplicates"_s,
                               u"CREATE INDEX by_letter ON entries(broker, letter_key, new_transaction_id)"_s};
-    QStringList columns{u"died_at"_s, u"died_as"_s, u"died_by"_s, u"account"_s, u"side_effect"_s, u"reason"_s};
+    for (const char *index : {"own_entries", "team_entries", "team_runs"})
+        statements += u"DROP INDEX "_s + QLatin1StringView(index);
+    for (const char *table : {"team", "team_outbox", "team_brokers", "team_records", "team_terms"})
+        statements += u"DROP TABLE "_s + QLatin1StringView(table);
+    statements += {u"ALTER TABLE runs DROP COLUMN origin"_s, u"ALTER TABLE runs DROP COLUMN computer"_s};
+    QStringList columns{u"origin"_s,  u"computer"_s, u"cause"_s,       u"died_at"_s, u"died_as"_s,
+                        u"died_by"_s, u"account"_s,  u"side_effect"_s, u"reason"_s};
     columns += {u"key_id"_s, u"encrypted_payload"_s, u"encrypted_sent_payload"_s, u"encrypted_sent_headers"_s};
     if (version < 4) {
         statements += QStringList{u"DROP INDEX by_run"_s, u"DROP TABLE runs"_s};

@@ -444,7 +444,8 @@ private Q_SLOTS:
     void aDamagedOrNewerDecisionBlocksItsCause()
     {
         QVERIFY(!decide(fail(1, "{}"), deleting(), u"supported"_s));
-        const QJsonObject whole = m_decisions.front().toJson();
+        QJsonObject whole = m_decisions.front().toJson();
+        QVERIFY(whole.take("filterIsPlain"_L1).toBool()); // optional: it does not change what is covered
         const Decision deleteAll = m_decisions.front();
         std::vector<QJsonObject> variants{whole};
         variants.front().insert("onlyOnSundays"_L1, true);
