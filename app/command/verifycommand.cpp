@@ -33,7 +33,7 @@ std::optional<std::chrono::milliseconds> verifyWaitOf(const QString &text)
     return wait && *wait <= 24h ? wait : std::nullopt;
 }
 
-//! Without an ID, the latest run that has sent messages.
+//! Without an ID, our own latest run that has sent messages.
 QCoro::Task<std::expected<RedriveSummary, ExitCode>> summaryToVerify(CommandContext *context, std::optional<qint64> id)
 {
     const auto runs = co_await redrivesummary::runs(&context->journalForReading());
@@ -41,7 +41,7 @@ QCoro::Task<std::expected<RedriveSummary, ExitCode>> summaryToVerify(CommandCont
         co_return std::unexpected(context->out().fail(runs.error(), context->journalFile()));
     const auto found = std::ranges::find_if(*runs, [id](const RedriveSummary &each) {
         const bool maySend = each.run.state == RunRecord::State::Open && each.run.action != RedriveAction::Remove;
-        return id.value_or(each.run.id) == each.run.id && (each.sentCount() > 0 || (id && maySend));
+        return (id ? *id == each.run.id : each.run.computer.isEmpty()) && (each.sentCount() > 0 || (id && maySend));
     });
     if (found != runs->end())
         co_return *found;
@@ -172,7 +172,7 @@ CommandPage verifyPage()
         .summary = u"Wait until it is known whether a redrive has held."_s,
         .examples = {QString(), u"12 --wait 10m"_s},
         .description
-        = u"RUN is a number from `runs`; the default is the latest run that has sent messages. The command waits "
+        = u"RUN is a number from `runs`; the default is your latest run that has sent messages. The command waits "
           "until the consumers have passed the run's copies, and then searches the DLQs for them. It sends "
           "nothing. Reading a DLQ has the same side effects as `list`. Originals that have returned after a crash of "
           "the broker are deleted again, as by `resolve`, unless the connection is locked.\n\n"
