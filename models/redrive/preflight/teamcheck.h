@@ -14,6 +14,8 @@ public:
     using PreflightCheck::PreflightCheck;
 
     void add(const CheckedMessage &message) override { m_rows.push_back(message.row); }
+    //! The run would claim these too, such as those that the colleague has just sent.
+    void addRefused(const CheckedMessage &message) override { add(message); }
     QCoro::Task<> finish() override;
 
 private:
