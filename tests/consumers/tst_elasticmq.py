@@ -56,7 +56,8 @@ class SqsCase(ProgramCase):
             "AWS_DEFAULT_REGION": "us-east-1",
         }
         self.connection = ("--kind", "sqs", "--url", self.url)
-        self.enterContext(mock.patch.dict(os.environ, self.program.env, clear=True))
+        environment = self.program.env | {"DLO_PROGRAM": self.program.path}
+        self.enterContext(mock.patch.dict(os.environ, environment, clear=True))
         self.sqs = boto3.Session().resource("sqs", endpoint_url=self.url)
         self.addCleanup(self.sqs.meta.client.close)
         name = f"orders-{unique_name()}"

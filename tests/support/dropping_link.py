@@ -20,6 +20,8 @@ class End:
 
     def sendall(self, data):
         link = self.link
+        if link.responses is not None and not self.is_broker:
+            link.responses.append(data)
         while self.is_broker and link.markers:
             marker = link.markers[0]
             start = (self.tail + data).find(marker)
@@ -63,6 +65,7 @@ class DroppingLink(contextlib.ExitStack):
         self.is_cut = self.loses_responses = False
         self.reached, self.released = threading.Event(), threading.Event()
         self.is_forgotten = threading.Event()
+        self.responses = None  # a list here collects what the broker sends
         self.callback(self.cut)
 
     def to(self, target):

@@ -58,10 +58,12 @@ class ExactPayloads(httpx.AsyncHTTPTransport):
 
 
 class Tenant:
-    """Without `server`: a new tenant on the broker of $DLO_TEST_QUEEN. With it: that broker's default tenant."""
+    """Without `server`: a new tenant on the broker of $DLO_TEST_QUEEN. With it: `tenant` on that broker."""
 
-    def __init__(self, server: Server | None = None) -> None:
-        self.id = DEFAULT_TENANT if server else str(uuid.uuid4())
+    def __init__(
+        self, server: Server | None = None, tenant: str = DEFAULT_TENANT
+    ) -> None:
+        self.id = tenant if server else str(uuid.uuid4())
         self.server = server or Server(Path(os.environ["DLO_TEST_QUEEN"]).parent)
         self._headers = {"x-queen-tenant": self.id}
         self._runner = asyncio.Runner()
