@@ -28,8 +28,11 @@ def save_connection(connection, folder):
     }
 
 
-def show_commands(program, environment, folder, to_list, to_repair, plan_options):
-    wrapper = folder / "dlo"
+def has_display():
+    return bool(os.environ.get("DISPLAY") or os.environ.get("WAYLAND_DISPLAY"))
+
+
+def write_wrapper(wrapper, environment):
     variables = [f"{name}={value}" for name, value in environment.items()]
     # Through ./dev, because the program may run only in the Debian 13 tree.
     dev = Path(__file__).resolve().parents[2] / "dev"
@@ -37,17 +40,15 @@ def show_commands(program, environment, folder, to_list, to_repair, plan_options
         f'#!/bin/sh\nexec {shlex.join(["env", *variables, str(dev), "run"])} "$@"\n'
     )
     wrapper.chmod(0o700)
-    subprocess.run([program, "queues"], env=os.environ | environment, check=True)
+
+
+def suggest(folder, commands):
     print(
         f"""
 There is no display. Try these in another terminal:
 
     cd {folder}
-    ./dlo list {to_list}
-    echo '{{"version": 3}}' > fix.json
-    ./dlo plan {to_repair} fix.plan.jsonl --action republish --merge-patch fix.json {plan_options}
-    ./dlo redrive fix.plan.jsonl --dry-run
-    ./dlo redrive fix.plan.jsonl --run
+{commands}
 
 Press Enter or Ctrl+C to stop the server.""",
         flush=True,
@@ -55,30 +56,38 @@ Press Enter or Ctrl+C to stop the server.""",
     sys.stdin.readline()
 
 
-def run(program, seeded, to_list, to_repair, plan_options):
-    with tempfile.TemporaryDirectory(prefix="dlo-demo-") as temporary:
-        folder = Path(temporary)
-        with seeded(folder / "server") as (connection, login):
-            environment = save_connection(connection, folder) | login
-            if os.environ.get("DISPLAY") or os.environ.get("WAYLAND_DISPLAY"):
-                return subprocess.run(
-                    [program, "--open", "demo"],
-                    env=os.environ | environment,
-                    check=False,
-                ).returncode
-            show_commands(
-                program, environment, folder, to_list, to_repair, plan_options
-            )
-            return 0
-
-
-def main(seeded, to_list, to_repair, plan_options=""):
-    """`seeded(folder)` is a context manager that runs the server, and gives its connection and login variables."""
+def exit_after(run):
+    """Calls run(program, folder), which returns the exit code. The folder is temporary."""
     for number in (signal.SIGTERM, signal.SIGHUP):
         signal.signal(number, signal.default_int_handler)
     try:
-        sys.exit(run(sys.argv[1], seeded, to_list, to_repair, plan_options))
+        with tempfile.TemporaryDirectory(prefix="dlo-demo-") as temporary:
+            sys.exit(run(sys.argv[1], Path(temporary)))
     except KeyboardInterrupt:
         sys.exit(130)
     except (ServerError, subprocess.CalledProcessError) as failure:
         sys.exit(f"demo: {failure}")
+
+
+def main(seeded, to_list, to_repair, plan_options=""):
+    """`seeded(folder)` is a context manager that runs the server, and gives its connection and login variables."""
+    commands = f"""\
+    ./dlo list {to_list}
+    echo '{{"version": 3}}' > fix.json
+    ./dlo plan {to_repair} fix.plan.jsonl --action republish --merge-patch fix.json {plan_options}
+    ./dlo redrive fix.plan.jsonl --dry-run
+    ./dlo redrive fix.plan.jsonl --run"""
+
+    def run(program, folder):
+        with seeded(folder / "server") as (connection, login):
+            environment = save_connection(connection, folder) | login
+            env = os.environ | environment
+            if has_display():
+                window = [program, "--open", "demo"]
+                return subprocess.run(window, env=env, check=False).returncode
+            write_wrapper(folder / "dlo", environment)
+            subprocess.run([program, "queues"], env=env, check=True)
+            suggest(folder, commands)
+            return 0
+
+    exit_after(run)
