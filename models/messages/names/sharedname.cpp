@@ -43,7 +43,7 @@ DeadLetter withField(DeadLetter message)
     const auto segments = FieldPath::singleField(path.text());
     QByteArray payload;
     for (const QByteArray &segment : segments) {
-        jsonwrite::appendString(payload += '{', segment);
+        jsonwrite::appendString(payload += '{', QByteArrayView(segment));
         payload += ':';
     }
     jsonwrite::appendString(payload, name ? name->text : QString());
