@@ -3,6 +3,7 @@
 
 #include "triage/team/shareddecisions.h"
 
+#include "messages/diagnosis/cause/causekey.h"
 #include "messages/groups/groupby.h"
 #include "redrive/plan/planhead.h"
 #include "triage/notes/decision.h"
@@ -285,14 +286,16 @@ std::vector<TeamConflict> SharedDecisions::conflicts(const DecisionRows &rows) c
         if (topic.conflict.isEmpty())
             continue;
         const DecisionRow about = rowFor(name, {}, {});
-        TeamConflict &conflict = found.emplace_back(TeamConflict{
-            .connection = m_attachment.profile.id,
-            .topic = name,
-            .kind = about.kind,
-            .queue = about.queue,
-            .cause = about.kind == DecisionRow::noteKind ? QString::fromUtf8(about.noteId().key) : about.subject,
-            .who = topic.conflict["who"_L1].toString(),
-            .theirs = localForm(name, topic.conflict["theirs"_L1].toArray(), {})});
+        TeamConflict &conflict
+            = found.emplace_back(TeamConflict{.connection = m_attachment.profile.id,
+                                              .topic = name,
+                                              .kind = about.kind,
+                                              .queue = about.queue,
+                                              .cause = about.kind == DecisionRow::noteKind
+                                                  ? CauseKey::unversioned(QString::fromUtf8(about.noteId().key.mid(1)))
+                                                  : about.subject,
+                                              .who = topic.conflict["who"_L1].toString(),
+                                              .theirs = localForm(name, topic.conflict["theirs"_L1].toArray(), {})});
         for (const auto &body : topic.conflict["ours"_L1].toArray())
             conflict.ours.emplace_back(about).body = body.toString().toUtf8();
     }
