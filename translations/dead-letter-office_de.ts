@@ -665,6 +665,23 @@
         <source>A decision for this cause filters by &quot;signature:&quot;, so none is carried out. Forget it in the overview, and decide again with &quot;cause:&quot;.</source>
         <translation>Eine Entscheidung für diese Ursache filtert nach „signature:“, daher wird keine ausgeführt. Vergessen Sie sie in der Übersicht, und entscheiden Sie erneut mit „cause:“.</translation>
     </message>
+    <message>
+        <source>by %1</source>
+        <comment>a colleague</comment>
+        <translation>von %1</translation>
+    </message>
+    <message>
+        <source>by %1, not yet reviewed by you</source>
+        <translation>von %1, von Ihnen noch nicht geprüft</translation>
+    </message>
+    <message>
+        <source>Covers nothing until you have reviewed it</source>
+        <translation>Gilt erst, wenn Sie sie geprüft haben</translation>
+    </message>
+    <message>
+        <source>%1 has decided on “%2”. That applies to you once you have reviewed and remembered it.</source>
+        <translation>%1 hat „%2“ entschieden. Das gilt für Sie, sobald Sie es geprüft und gespeichert haben.</translation>
+    </message>
 </context>
 <context>
     <name>Decryption</name>
@@ -2073,6 +2090,47 @@
     <message>
         <source>Let this user read the source topic, or restore the value and key that the producer sent.</source>
         <translation>Erlauben Sie diesem Benutzer, das Quell-Topic zu lesen, oder stellen Sie Wert und Schlüssel so wieder her, wie der Producer sie gesendet hat.</translation>
+    </message>
+    <message>
+        <source>The team database cannot be reached. A colleague may have sent these messages, or decided otherwise.</source>
+        <translation>Die Team-Datenbank ist nicht erreichbar. Jemand im Team hat diese Nachrichten vielleicht gesendet oder anders entschieden.</translation>
+    </message>
+    <message>
+        <source>Wait until it is back, or agree with your colleagues who sends.</source>
+        <translation>Warten Sie, bis sie wieder erreichbar ist, oder sprechen Sie im Team ab, wer sendet.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 on %2 is working on %Ln of these message(s) now.</source>
+        <translation>
+            <numerusform>%1 auf %2 bearbeitet gerade %Ln dieser Nachrichten.</numerusform>
+            <numerusform>%1 auf %2 bearbeitet gerade %Ln dieser Nachrichten.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Wait for that run to end.</source>
+        <translation>Warten Sie, bis dieser Lauf beendet ist.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 on %2 has a paused or waiting run for the failure cause of %Ln message(s).</source>
+        <translation>
+            <numerusform>%1 auf %2 hat einen pausierten oder wartenden Lauf für die Fehlerursache von %Ln Nachricht.</numerusform>
+            <numerusform>%1 auf %2 hat einen pausierten oder wartenden Lauf für die Fehlerursache von %Ln Nachrichten.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Leave them to that run, or ask for it to be stopped.</source>
+        <translation>Überlassen Sie sie diesem Lauf, oder bitten Sie darum, ihn zu stoppen.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 may already have sent %Ln message(s): an action on %2 is unfinished.</source>
+        <translation>
+            <numerusform>%1 hat vielleicht schon %Ln Nachricht gesendet: Eine Aktion auf %2 ist nicht abgeschlossen.</numerusform>
+            <numerusform>%1 hat vielleicht schon %Ln Nachrichten gesendet: Eine Aktion auf %2 ist nicht abgeschlossen.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Ask them to start the program and resolve it. If you allow this, you take the messages over, and some may arrive twice.</source>
+        <translation>Bitten Sie darum, das Programm dort zu starten und die Aktion zu klären. Wenn Sie dies erlauben, übernehmen Sie die Nachrichten, und manche kommen vielleicht doppelt an.</translation>
     </message>
 </context>
 <context>
@@ -5001,6 +5059,162 @@
     <message>
         <source>Take each message&apos;s changes from the edited export</source>
         <translation>Die Änderungen jeder Nachricht aus dem bearbeiteten Export übernehmen</translation>
+    </message>
+</context>
+<context>
+    <name>TeamAddress</name>
+    <message>
+        <source>Leave the password out of the address. It is kept in the keychain.</source>
+        <translation>Lassen Sie das Passwort in der Adresse weg. Es wird im Schlüsselbund gespeichert.</translation>
+    </message>
+    <message>
+        <source>The address must have the form postgresql://USER@HOST/DATABASE.</source>
+        <translation>Die Adresse muss die Form postgresql://BENUTZER@HOST/DATENBANK haben.</translation>
+    </message>
+    <message>
+        <source>TLS is always verified, except on loopback. Remove sslmode from the address.</source>
+        <translation>TLS wird außer auf Loopback immer geprüft. Entfernen Sie sslmode aus der Adresse.</translation>
+    </message>
+    <message>
+        <source>The address may have only the parameters sslrootcert, sslcert and sslkey.</source>
+        <translation>Die Adresse darf nur die Parameter sslrootcert, sslcert und sslkey haben.</translation>
+    </message>
+    <message>
+        <source>The path of a certificate or key cannot contain a semicolon.</source>
+        <translation>Der Pfad eines Zertifikats oder Schlüssels darf kein Semikolon enthalten.</translation>
+    </message>
+    <message>
+        <source>team.json was written by a newer version of this program.</source>
+        <translation>team.json stammt von einer neueren Version dieses Programms.</translation>
+    </message>
+</context>
+<context>
+    <name>TeamDatabase</name>
+    <message>
+        <source>The role %1 must be a member of the role %2, which owns the database.</source>
+        <translation>Die Rolle %1 muss Mitglied der Rolle %2 sein, der die Datenbank gehört.</translation>
+    </message>
+    <message>
+        <source>It has schema version %1, and this program knows only version %2. Upgrade the program.</source>
+        <translation>Sie hat die Schemaversion %1, und dieses Programm kennt nur Version %2. Aktualisieren Sie das Programm.</translation>
+    </message>
+    <message>
+        <source>Qt&apos;s PostgreSQL driver is not installed.</source>
+        <translation>Der PostgreSQL-Treiber von Qt ist nicht installiert.</translation>
+    </message>
+    <message>
+        <source>It did not respond in time.</source>
+        <translation>Sie hat nicht rechtzeitig geantwortet.</translation>
+    </message>
+</context>
+<context>
+    <name>TeamTexts</name>
+    <message>
+        <source>The team database cannot be reached: %1</source>
+        <translation>Die Team-Datenbank ist nicht erreichbar: %1</translation>
+    </message>
+    <message>
+        <source>The team database cannot be used: %1</source>
+        <translation>Die Team-Datenbank kann nicht verwendet werden: %1</translation>
+    </message>
+    <message>
+        <source>What your colleagues have done is not known.</source>
+        <translation>Was Ihr Team getan hat, ist nicht bekannt.</translation>
+    </message>
+    <message numerus="yes">
+        <source>What your colleagues have done is known up to %Ln minute(s) ago.</source>
+        <translation>
+            <numerusform>Was Ihr Team getan hat, ist bis vor %Ln Minute bekannt.</numerusform>
+            <numerusform>Was Ihr Team getan hat, ist bis vor %Ln Minuten bekannt.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Team: %1</source>
+        <translation>Team: %1</translation>
+    </message>
+    <message>
+        <source>Team</source>
+        <translation>Team</translation>
+    </message>
+    <message>
+        <source>up to date</source>
+        <translation>aktuell</translation>
+    </message>
+    <message>
+        <source>connecting…</source>
+        <translation>wird verbunden…</translation>
+    </message>
+    <message>
+        <source>password needed</source>
+        <translation>Passwort nötig</translation>
+    </message>
+    <message>
+        <source>unreachable</source>
+        <translation>nicht erreichbar</translation>
+    </message>
+    <message>
+        <source>not available</source>
+        <translation>nicht verfügbar</translation>
+    </message>
+    <message>
+        <source>last updated %1</source>
+        <comment>5 min ago</comment>
+        <translation>zuletzt aktualisiert %1</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; (%2) from %3</source>
+        <comment>a connection, its addresses and a colleague</comment>
+        <translation>„%1“ (%2) von %3</translation>
+    </message>
+    <message>
+        <source>%1 of %2</source>
+        <translation>%1 von %2</translation>
+    </message>
+    <message>
+        <source>You are deleting</source>
+        <translation>Sie löschen</translation>
+    </message>
+    <message>
+        <source>%1 is deleting</source>
+        <translation>%1 löscht</translation>
+    </message>
+    <message>
+        <source>You are redriving</source>
+        <translation>Sie führen zurück</translation>
+    </message>
+    <message>
+        <source>%1 is redriving</source>
+        <translation>%1 führt zurück</translation>
+    </message>
+    <message>
+        <source>paused at %1</source>
+        <comment>3 of 80</comment>
+        <translation>pausiert bei %1</translation>
+    </message>
+    <message>
+        <source>starts %1</source>
+        <comment>a time</comment>
+        <translation>beginnt %1</translation>
+    </message>
+    <message>
+        <source>You await recovery</source>
+        <translation>Sie warten auf Erholung</translation>
+    </message>
+    <message>
+        <source>%1 awaits recovery</source>
+        <translation>%1 wartet auf Erholung</translation>
+    </message>
+    <message>
+        <source>next try %1</source>
+        <translation>nächster Versuch %1</translation>
+    </message>
+    <message>
+        <source>trying now</source>
+        <translation>Versuch läuft</translation>
+    </message>
+    <message>
+        <source>(removed)</source>
+        <translation>(entfernt)</translation>
     </message>
 </context>
 <context>
@@ -11633,6 +11847,90 @@
             <numerusform>%Ln Nachrichten und %1 wurden durchsucht</numerusform>
         </translation>
     </message>
+    <message>
+        <source>The team database</source>
+        <translation>Die Team-Datenbank</translation>
+    </message>
+    <message>
+        <source>Check its address, your role and your password.</source>
+        <translation>Prüfen Sie ihre Adresse, Ihre Rolle und Ihr Passwort.</translation>
+    </message>
+    <message>
+        <source>It is in the trash on %1.</source>
+        <comment>a computer</comment>
+        <translation>Sie liegt im Papierkorb auf %1.</translation>
+    </message>
+    <message>
+        <source>in the trash on %1</source>
+        <comment>a computer</comment>
+        <translation>im Papierkorb auf %1</translation>
+    </message>
+    <message>
+        <source>%1, and colleagues&apos; actions by name and ID only</source>
+        <translation>%1, die Aktionen des Teams nur nach Name und ID</translation>
+    </message>
+    <message>
+        <source>Paused: a colleague has claimed some of these messages.</source>
+        <translation>Pausiert: Jemand im Team hat einige dieser Nachrichten reserviert.</translation>
+    </message>
+    <message>
+        <source>Wait for their run to end. %1</source>
+        <translation>Warten Sie, bis der andere Lauf beendet ist. %1</translation>
+    </message>
+    <message>
+        <source>Paused: the team database cannot be reached, so a colleague could send the same messages.</source>
+        <translation>Pausiert: Die Team-Datenbank ist nicht erreichbar, daher könnte jemand im Team dieselben Nachrichten senden.</translation>
+    </message>
+    <message>
+        <source>Wait until it is back. %1</source>
+        <translation>Warten Sie, bis sie wieder erreichbar ist. %1</translation>
+    </message>
+    <message>
+        <source>%1: a colleague has claimed messages of this queue.</source>
+        <translation>%1: Jemand im Team hat Nachrichten dieser Queue reserviert.</translation>
+    </message>
+    <message>
+        <source>Wait for them to finish, then try again.</source>
+        <translation>Warten Sie, bis das erledigt ist, und versuchen Sie es dann erneut.</translation>
+    </message>
+    <message>
+        <source>%1: the team database cannot be reached.</source>
+        <translation>%1: Die Team-Datenbank ist nicht erreichbar.</translation>
+    </message>
+    <message>
+        <source>Open on %1</source>
+        <comment>a run, on a computer</comment>
+        <translation>Offen auf %1</translation>
+    </message>
+    <message>
+        <source>In the trash on %1</source>
+        <comment>a computer</comment>
+        <translation>Im Papierkorb auf %1</translation>
+    </message>
+    <message>
+        <source>%1 did this on %2. Only that computer has the payload, and can resolve the action.</source>
+        <translation>%1 hat dies auf %2 getan. Nur dieser Computer hat die Payload und kann die Aktion klären.</translation>
+    </message>
+    <message>
+        <source>%1 did this on %2. Only the trash on that computer has the payload.</source>
+        <translation>%1 hat dies auf %2 getan. Nur der Papierkorb auf diesem Computer hat die Payload.</translation>
+    </message>
+    <message>
+        <source>Nothing was sent: a colleague has claimed this message.</source>
+        <translation>Es wurde nichts gesendet: Jemand im Team hat diese Nachricht reserviert.</translation>
+    </message>
+    <message>
+        <source>Wait for them to finish, then refresh.</source>
+        <translation>Warten Sie, bis das erledigt ist, und aktualisieren Sie dann.</translation>
+    </message>
+    <message>
+        <source>Nothing was sent: the team database cannot be reached.</source>
+        <translation>Es wurde nichts gesendet: Die Team-Datenbank ist nicht erreichbar.</translation>
+    </message>
+    <message>
+        <source>%1 can resolve this on %2.</source>
+        <translation>%1 kann dies auf %2 klären.</translation>
+    </message>
 </context>
 <context>
     <name>UrlTr</name>
@@ -13324,6 +13622,15 @@ Wenn Sie trotzdem schließen, bleibt das Ergebnis unbekannt. Sie können es spä
         <comment>failure</comment>
         <translation>Zuerst</translation>
     </message>
+    <message>
+        <source>On %1</source>
+        <comment>a computer</comment>
+        <translation>Auf %1</translation>
+    </message>
+    <message>
+        <source>In progress</source>
+        <translation>In Arbeit</translation>
+    </message>
 </context>
 <context>
     <name>dlo::CauseNoteDialog</name>
@@ -13381,6 +13688,26 @@ Wenn Sie trotzdem schließen, bleibt das Ergebnis unbekannt. Sie können es spä
             <numerusform>%Ln Queue</numerusform>
             <numerusform>Alle %Ln Queues</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>Last changed by %1</source>
+        <translation>Zuletzt geändert von %1</translation>
+    </message>
+    <message>
+        <source>Someone has removed the decision or note meanwhile.</source>
+        <translation>Jemand hat die Entscheidung oder Notiz inzwischen entfernt.</translation>
+    </message>
+    <message>
+        <source>Someone has changed this meanwhile. It is now: %1</source>
+        <translation>Jemand hat dies inzwischen geändert. Es lautet jetzt: %1</translation>
+    </message>
+    <message>
+        <source>Cancel keeps their version.</source>
+        <translation>„Abbrechen“ behält diese Fassung.</translation>
+    </message>
+    <message>
+        <source>Over&amp;write</source>
+        <translation>Übersc&amp;hreiben</translation>
     </message>
 </context>
 <context>
@@ -23916,6 +24243,213 @@ Schlüssel liegen im Schlüsselbund des Systems und im Speicher, nie in einer Da
     </message>
 </context>
 <context>
+    <name>dlo::Team</name>
+    <message>
+        <source>You are in the team at %1. Leave it first.</source>
+        <translation>Sie gehören zum Team unter %1. Verlassen Sie es zuerst.</translation>
+    </message>
+</context>
+<context>
+    <name>dlo::TeamController</name>
+    <message>
+        <source>Show…</source>
+        <translation>Anzeigen…</translation>
+    </message>
+    <message>
+        <source>Team</source>
+        <translation>Team</translation>
+    </message>
+    <message numerus="yes">
+        <source>Your team offers %Ln connection(s).</source>
+        <translation>
+            <numerusform>Ihr Team bietet %Ln Verbindung an.</numerusform>
+            <numerusform>Ihr Team bietet %Ln Verbindungen an.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln of your edit(s) conflict with a colleague&apos;s.</source>
+        <translation>
+            <numerusform>%Ln Ihrer Änderungen widerspricht einer aus dem Team.</numerusform>
+            <numerusform>%Ln Ihrer Änderungen widersprechen denen aus dem Team.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Theirs is in effect until you choose.</source>
+        <translation>Bis Sie wählen, gilt die Fassung aus dem Team.</translation>
+    </message>
+</context>
+<context>
+    <name>dlo::TeamDialog</name>
+    <message>
+        <source>&amp;Upload my earlier history</source>
+        <translation>Meinen bisherigen Verlauf &amp;hochladen</translation>
+    </message>
+    <message>
+        <source>Upload earlier &amp;history…</source>
+        <translation>Bisherigen Verlauf h&amp;ochladen…</translation>
+    </message>
+    <message>
+        <source>&amp;Leave team…</source>
+        <translation>Team &amp;verlassen…</translation>
+    </message>
+    <message>
+        <source>Team</source>
+        <translation>Team</translation>
+    </message>
+    <message>
+        <source>Kept in the keychain</source>
+        <translation>Wird im Schlüsselbund gespeichert</translation>
+    </message>
+    <message>
+        <source>&amp;Database:</source>
+        <translation>&amp;Datenbank:</translation>
+    </message>
+    <message>
+        <source>&amp;Password:</source>
+        <translation>&amp;Passwort:</translation>
+    </message>
+    <message>
+        <source>A team shares its decisions, notes and history in a PostgreSQL database. Payloads and credentials stay on this computer.</source>
+        <translation>Ein Team teilt Entscheidungen, Notizen und Verlauf in einer PostgreSQL-Datenbank. Payloads und Zugangsdaten bleiben auf diesem Computer.</translation>
+    </message>
+    <message numerus="yes">
+        <source>The team does not have %Ln of your change(s) yet.</source>
+        <translation>
+            <numerusform>Dem Team fehlt noch %Ln Ihrer Änderungen.</numerusform>
+            <numerusform>Dem Team fehlen noch %Ln Ihrer Änderungen.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 on %2</source>
+        <comment>a person and a computer</comment>
+        <translation>%1 auf %2</translation>
+    </message>
+    <message>
+        <source>Nobody else is online.</source>
+        <translation>Sonst ist niemand online.</translation>
+    </message>
+    <message>
+        <source>Online: %1</source>
+        <translation>Online: %1</translation>
+    </message>
+    <message>
+        <source>&amp;Reconnect</source>
+        <translation>&amp;Erneut verbinden</translation>
+    </message>
+    <message>
+        <source>&amp;Join</source>
+        <translation>&amp;Beitreten</translation>
+    </message>
+    <message>
+        <source>Check the user name and the password.</source>
+        <translation>Prüfen Sie den Benutzernamen und das Passwort.</translation>
+    </message>
+    <message>
+        <source>Connecting…</source>
+        <translation>Verbindung wird hergestellt…</translation>
+    </message>
+    <message>
+        <source>The keychain did not take the password.</source>
+        <translation>Der Schlüsselbund hat das Passwort nicht gespeichert.</translation>
+    </message>
+    <message>
+        <source>Enter it here after each start, or set DLO_TEAM_PASSWORD.</source>
+        <translation>Geben Sie es nach jedem Start hier ein, oder setzen Sie DLO_TEAM_PASSWORD.</translation>
+    </message>
+    <message>
+        <source>Upload earlier history</source>
+        <translation>Bisherigen Verlauf hochladen</translation>
+    </message>
+    <message>
+        <source>Your team gets your actions from before you joined, with the names of the messages and your reasons, but no payloads. You cannot take this back.</source>
+        <translation>Ihr Team erhält Ihre Aktionen von vor dem Beitritt, mit den Namen der Nachrichten und Ihren Gründen, aber ohne Payloads. Das lässt sich nicht rückgängig machen.</translation>
+    </message>
+    <message>
+        <source>&amp;Upload</source>
+        <translation>&amp;Hochladen</translation>
+    </message>
+    <message>
+        <source>Uploading…</source>
+        <translation>Wird hochgeladen…</translation>
+    </message>
+    <message>
+        <source>Your team has your earlier history.</source>
+        <translation>Ihr Team hat Ihren bisherigen Verlauf.</translation>
+    </message>
+    <message>
+        <source>Leave team</source>
+        <translation>Team verlassen</translation>
+    </message>
+    <message>
+        <source>You and your colleagues no longer see each other&apos;s work, and can send the same messages twice.</source>
+        <translation>Sie und Ihr Team sehen die Arbeit der anderen nicht mehr und können dieselben Nachrichten doppelt senden.</translation>
+    </message>
+    <message>
+        <source>What has been shared stays with the team and on this computer.</source>
+        <translation>Was geteilt wurde, bleibt beim Team und auf diesem Computer.</translation>
+    </message>
+    <message>
+        <source>&amp;Leave</source>
+        <translation>&amp;Verlassen</translation>
+    </message>
+    <message>
+        <source>Leaving…</source>
+        <translation>Team wird verlassen…</translation>
+    </message>
+    <message>
+        <source>The team could not be given your latest actions. They stay in your history.</source>
+        <translation>Ihre letzten Aktionen konnten nicht an das Team übergeben werden. Sie bleiben in Ihrem Verlauf.</translation>
+    </message>
+</context>
+<context>
+    <name>dlo::TeamItems</name>
+    <message>
+        <source>The note on “%1” in %2</source>
+        <translation>Die Notiz zu „%1“ in %2</translation>
+    </message>
+    <message>
+        <source>The decision on “%1” in %2</source>
+        <translation>Die Entscheidung zu „%1“ in %2</translation>
+    </message>
+    <message>
+        <source>The answer to “%1” in %2</source>
+        <translation>Die Antwort auf „%1“ in %2</translation>
+    </message>
+    <message>
+        <source>Mine: %1</source>
+        <translation>Meine: %1</translation>
+    </message>
+    <message>
+        <source>%1, in effect: %2</source>
+        <comment>a colleague and their version</comment>
+        <translation>%1, gilt derzeit: %2</translation>
+    </message>
+    <message>
+        <source>Conflicts and offered connections</source>
+        <translation>Konflikte und angebotene Verbindungen</translation>
+    </message>
+    <message>
+        <source>Conflicting edits</source>
+        <translation>Widersprüchliche Änderungen</translation>
+    </message>
+    <message>
+        <source>Keep mine</source>
+        <translation>Meine behalten</translation>
+    </message>
+    <message>
+        <source>Keep theirs</source>
+        <translation>Andere behalten</translation>
+    </message>
+    <message>
+        <source>Offered connections, without credentials</source>
+        <translation>Angebotene Verbindungen, ohne Zugangsdaten</translation>
+    </message>
+    <message>
+        <source>Add connection</source>
+        <translation>Verbindung hinzufügen</translation>
+    </message>
+</context>
+<context>
     <name>dlo::TextZoom</name>
     <message>
         <source>The text already has this size.</source>
@@ -24901,6 +25435,14 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Move all dead letters of a queue or consumer group to the trash</source>
         <translation>Alle Dead Letters einer Queue oder Consumer-Gruppe in den Papierkorb verschieben</translation>
+    </message>
+    <message>
+        <source>Tea&amp;m…</source>
+        <translation>&amp;Team…</translation>
+    </message>
+    <message>
+        <source>Share decisions and history with your colleagues</source>
+        <translation>Entscheidungen und Verlauf mit Ihrem Team teilen</translation>
     </message>
 </context>
 <context>

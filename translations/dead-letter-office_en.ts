@@ -467,6 +467,27 @@
             <numerusform>The dead-letter writer may have encoded %Ln records, and their source records cannot be read to check.</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>%1 on %2 is working on %Ln of these message(s) now.</source>
+        <translation>
+            <numerusform>%1 on %2 is working on %Ln of these messages now.</numerusform>
+            <numerusform>%1 on %2 is working on %Ln of these messages now.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 on %2 has a paused or waiting run for the failure cause of %Ln message(s).</source>
+        <translation>
+            <numerusform>%1 on %2 has a paused or waiting run for the failure cause of %Ln message.</numerusform>
+            <numerusform>%1 on %2 has a paused or waiting run for the failure cause of %Ln messages.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 may already have sent %Ln message(s): an action on %2 is unfinished.</source>
+        <translation>
+            <numerusform>%1 may already have sent %Ln message: an action on %2 is unfinished.</numerusform>
+            <numerusform>%1 may already have sent %Ln messages: an action on %2 is unfinished.</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>KafkaPreview</name>
@@ -583,6 +604,16 @@
         <translation>
             <numerusform>Cut %1 to %n character</numerusform>
             <numerusform>Cut %1 to %n characters</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>TeamTexts</name>
+    <message numerus="yes">
+        <source>What your colleagues have done is known up to %Ln minute(s) ago.</source>
+        <translation>
+            <numerusform>What your colleagues have done is known up to %Ln minute ago.</numerusform>
+            <numerusform>What your colleagues have done is known up to %Ln minutes ago.</numerusform>
         </translation>
     </message>
 </context>
@@ -2669,6 +2700,33 @@
         <translation>
             <numerusform>%Ln schema violation.</numerusform>
             <numerusform>%Ln schema violations.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>dlo::TeamController</name>
+    <message numerus="yes">
+        <source>Your team offers %Ln connection(s).</source>
+        <translation>
+            <numerusform>Your team offers %Ln connection.</numerusform>
+            <numerusform>Your team offers %Ln connections.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln of your edit(s) conflict with a colleague&apos;s.</source>
+        <translation>
+            <numerusform>%Ln of your edits conflicts with a colleague&apos;s.</numerusform>
+            <numerusform>%Ln of your edits conflict with a colleague&apos;s.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>dlo::TeamDialog</name>
+    <message numerus="yes">
+        <source>The team does not have %Ln of your change(s) yet.</source>
+        <translation>
+            <numerusform>The team does not have %Ln of your changes yet.</numerusform>
+            <numerusform>The team does not have %Ln of your changes yet.</numerusform>
         </translation>
     </message>
 </context>

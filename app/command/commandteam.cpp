@@ -13,6 +13,14 @@ using namespace Qt::StringLiterals;
 
 namespace dlo {
 
+ExitCode failOnOtherComputer(CommandOutput &out, const QString &who, const QString &computer)
+{
+    return out.fail(
+        ExitCode::Refused,
+        u"%1 did this on %2. Only that computer has its trash, and can resume or resolve it."_s.arg(who, computer),
+        {.code = u"other-computer"_s});
+}
+
 CommandTeam::CommandTeam(CommandContext &context)
     : m_context(context)
 { }

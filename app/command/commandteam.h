@@ -3,6 +3,8 @@
 
 #pragma once
 
+#include "command/commandoutput.h"
+
 #include <QCoroTask>
 
 #include <memory>
@@ -36,5 +38,8 @@ private:
     bool m_isStarted = false;
     bool m_hasWarned = false;
 };
+
+//! Refuses to resume, resolve or restore what a colleague has done.
+ExitCode failOnOtherComputer(CommandOutput &out, const QString &who, const QString &computer);
 
 } // namespace dlo

@@ -18,6 +18,7 @@
 #include "brokers/descriptor.h"
 #include "journal/entries/removalchecks.h"
 #include "journal/journalworker.h"
+#include "command/commandteam.h"
 
 #include <algorithm>
 #include <limits>
@@ -93,6 +94,8 @@ QCoro::Task<std::expected<std::optional<qint64>, ExitCode>> wantedRun(CommandCon
     if (!std::ranges::contains(*runs, id, &RunRecord::id))
         co_return std::unexpected(
             context->out().fail(ExitCode::NotFound, u"The journal has no run %1."_s.arg(id), {.code = u"no-run"_s}));
+    if (const RunRecord &run = *std::ranges::find(*runs, id, &RunRecord::id); !run.computer.isEmpty())
+        co_return std::unexpected(failOnOtherComputer(context->out(), run.who, run.computer));
     co_return id;
 }
 
@@ -121,9 +124,12 @@ QCoro::Task<std::expected<EntriesByBroker, ExitCode>> wantedEntries(CommandConte
     }
     EntriesByBroker entries;
     for (const qint64 id : *ids) {
-        if (!std::ranges::contains(*unfinished, id, &JournalEntry::id))
-            co_return std::unexpected(context->out().fail(
-                ExitCode::NotFound, u"%1 has no unfinished entry %2."_s.arg(scope).arg(id), {.code = u"no-entry"_s}));
+        if (std::ranges::contains(*unfinished, id, &JournalEntry::id))
+            continue;
+        if (const auto entry = co_await context->journal().entry(id); entry && !entry->computer.isEmpty())
+            co_return std::unexpected(failOnOtherComputer(context->out(), entry->who, entry->computer));
+        co_return std::unexpected(context->out().fail(
+            ExitCode::NotFound, u"%1 has no unfinished entry %2."_s.arg(scope).arg(id), {.code = u"no-entry"_s}));
     }
     for (const JournalEntry &entry : *unfinished) {
         if (all ? !only || only->mayMatch(entry.broker, entry.account) : std::ranges::contains(*ids, entry.id))

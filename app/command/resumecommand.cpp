@@ -13,6 +13,9 @@
 #include "journal/journal.h"
 #include "base/core/errorcode.h"
 #include "command/planrun.h"
+#include "journal/journalworker.h"
+#include "journal/runtable.h"
+#include "command/commandteam.h"
 
 using namespace Qt::StringLiterals;
 
@@ -91,6 +94,9 @@ QCoro::Task<CommandContext::Opened> resolveBeforeResuming(CommandContext *contex
 
 QCoro::Task<ExitCode> resumeRun(CommandContext *context, qint64 id)
 {
+    const auto known = co_await callJournal(&context->journal(), runtable::find, id);
+    if (const RunRecord run = known.value_or(std::nullopt).value_or(RunRecord()); !run.computer.isEmpty())
+        co_return failOnOtherComputer(context->out(), run.who, run.computer);
     auto opened = co_await resolveBeforeResuming(context, id);
     if (!opened)
         co_return opened.error();

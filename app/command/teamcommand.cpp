@@ -5,7 +5,6 @@
 #include "command/commandteam.h"
 #include "command/jsonrecord.h"
 #include "views/common/text/teamtexts.h"
-#include "session/profileentry.h"
 #include "triage/notes/decisionstore.h"
 #include "triage/team/team.h"
 
@@ -21,18 +20,6 @@ ExitCode failTeam(CommandOutput &out, const Error &error)
         return out.fail(error);
     const QString advice = error.kind == ErrorKind::Auth ? u" Set DLO_TEAM_PASSWORD in the environment."_s : QString();
     return out.fail(exitCodeOf(error), teamtexts::failure(error) + advice, error);
-}
-
-QString offerText(const ConnectionOffer &offer)
-{
-    const ConnectionProfile &profile = offer.profile;
-    QStringList addresses{profile.url.toString()};
-    for (const auto &[name, value] : profile.options.asKeyValueRange()) {
-        if (name.endsWith("Url"_L1))
-            addresses += value;
-    }
-    return u"\"%1\" (%2, %3, %4) from %5"_s.arg(profile.name, profile.kind, addresses.join(", "_L1),
-                                                profileentry::environments.at(size_t(profile.environment)), offer.who);
 }
 
 QByteArray teamStatusJson(Team &team)
@@ -90,7 +77,8 @@ void printTeamStatus(CommandOutput &out, Team &team)
         out.line(u"Online: %1 on %2. Runs in progress: %3"_s.arg(each.who, each.computer,
                                                                  QString::number(each.runs.size())));
     for (const ConnectionOffer &offer : team.records().offers())
-        out.line(u"Offered: connection %1. Add it with: dead-letter-office team accept NAME"_s.arg(offerText(offer)));
+        out.line(
+            u"Offered: connection %1. Add it with: dead-letter-office team accept NAME"_s.arg(teamtexts::offer(offer)));
     for (int number = 0; const TeamConflict &each : team.records().conflicts()) {
         out.line(u"Conflict %1: the %2 for \"%3\" in %4"_s.arg(QString::number(++number), each.kind, each.cause,
                                                                each.queue));
@@ -124,7 +112,7 @@ QCoro::Task<ExitCode> joinTeam(CommandContext *context, QString url)
             out.note(u"The keychain did not take the password, so keep DLO_TEAM_PASSWORD set."_s);
     }
     for (const ConnectionOffer &offer : out.canAsk() ? team.records().offers() : std::vector<ConnectionOffer>()) {
-        if (co_await out.confirm(u"Add the connection %1?"_s.arg(offerText(offer))))
+        if (co_await out.confirm(u"Add the connection %1?"_s.arg(teamtexts::offer(offer))))
             acceptOffer(out, team, offer);
     }
     out.note(u"Your actions are shared from now on. To share the earlier ones: dead-letter-office team upload"_s);

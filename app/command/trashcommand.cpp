@@ -19,6 +19,7 @@
 #include "views/common/text/sentences.h"
 #include "views/common/text/trashtexts.h"
 #include "redrive/republishrules.h"
+#include "command/commandteam.h"
 
 #include <array>
 
@@ -132,6 +133,8 @@ QCoro::Task<std::expected<DeadLetter, ExitCode>> restorable(CommandContext *cont
         co_return std::unexpected(context->out().fail(entry.error(), context->journalFile()));
     if (!entry || !fateOf(*entry))
         co_return fails(ExitCode::NotFound, u"The trash has no entry %1."_s, u"no-entry"_s);
+    if (!entry->computer.isEmpty())
+        co_return std::unexpected(failOnOtherComputer(context->out(), entry->who, entry->computer));
     if (!isOfBroker(*entry))
         co_return fails(ExitCode::Refused, u"Entry %1 belongs to another broker."_s, u"other-broker"_s);
     if (isOpen(entry->step))
@@ -142,7 +145,7 @@ QCoro::Task<std::expected<DeadLetter, ExitCode>> restorable(CommandContext *cont
     if (!letter->payload.isPresent()) {
         JournalArchive archive(context->journalForReading());
         if (const auto stored = co_await archive.entry(id); stored && stored->kept == TrashKept::Locked)
-            co_return fails(ExitCode::Refused, u"Entry %1: "_s + trashtexts::whyNoPayload(stored->kept),
+            co_return fails(ExitCode::Refused, u"Entry %1: "_s + trashtexts::whyNoPayload(*stored),
                             u"payload-locked"_s);
         co_return fails(ExitCode::Refused, u"The trash does not have the payload of entry %1."_s,
                         u"payload-not-kept"_s);

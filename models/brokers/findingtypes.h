@@ -466,6 +466,12 @@ inline constexpr FindingType colleagueSending{
     .level = FindingLevel::Harm,
     .text = QT_TRANSLATE_N_NOOP("Finding", "%1 on %2 is working on %Ln of these message(s) now."),
     .remedy = QT_TRANSLATE_NOOP("Finding", "Wait for that run to end.")};
+inline constexpr FindingType colleagueWaiting{
+    .code = "colleague-waiting",
+    .level = FindingLevel::Harm,
+    .text
+    = QT_TRANSLATE_N_NOOP("Finding", "%1 on %2 has a paused or waiting run for the failure cause of %Ln message(s)."),
+    .remedy = QT_TRANSLATE_NOOP("Finding", "Leave them to that run, or ask for it to be stopped.")};
 inline constexpr FindingType colleagueUnfinished{
     .code = "colleague-unfinished",
     .level = FindingLevel::Harm,
@@ -605,6 +611,7 @@ inline constexpr std::array all{&liveQueue,
                                 &waiting,
                                 &teamUnreachable,
                                 &colleagueSending,
+                                &colleagueWaiting,
                                 &colleagueUnfinished,
                                 &blockedPartition,
                                 &conflatingGroup,

@@ -17,6 +17,8 @@ Overrides withoutOwnGuards(Overrides overrides, bool checksOrder)
 {
     overrides.add(Overrides::ofSideEffects(u"force").value_or(Overrides()));
     overrides.add({.allowed = {QLatin1StringView(finding::redriveLoop.code)}});
+    // Two waiting runs would leave their messages to each other.
+    overrides.add({.allowed = {QLatin1StringView(finding::colleagueWaiting.code)}});
     for (const FindingType *type : findingTypes()) {
         if (type->needsList && !checksOrder)
             overrides.add({.allowed = {QLatin1StringView(type->code)}});

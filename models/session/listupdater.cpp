@@ -7,6 +7,7 @@
 #include "redrive/preconditions.h"
 #include "session/lostrecordwatch.h"
 #include "session/session.h"
+#include "session/colleaguewatch.h"
 
 #include <QDateTime>
 
@@ -19,6 +20,7 @@ ListUpdater::ListUpdater(Session &session)
     : m_session(session)
 {
     new LostRecordWatch(session, this);
+    new ColleagueWatch(session, this);
     m_recount.setSingleShot(true);
     connect(&m_recount, &QTimer::timeout, &session.catalogue(), &QueueCatalogue::refreshChanged);
     connect(&session.loader(), &LetterLoader::changed, this, &ListUpdater::onList);

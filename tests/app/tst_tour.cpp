@@ -66,7 +66,7 @@ private Q_SLOTS:
             QCOMPARE(figure(output, u"routine_clicks"_s), 2);
             QCOMPARE(figure(output, u"routine_dialogs"_s), 1);
         }
-        QCOMPARE_LE(figure(output, u"menu_items"_s), 65);
+        QCOMPARE_LE(figure(output, u"menu_items"_s), 66);
         QCOMPARE_GE(figure(output, u"visible_rows"_s), 15);
         QCOMPARE_GE(figure(output, u"editor_lines"_s), 25);
 

@@ -31,6 +31,8 @@ WindowActions::WindowActions(QObject *parent)
           add("actionDisconnect", "disconnect", tr("&Disconnect"), keys("Ctrl+W"), tr("Close the selected connection")))
     , decryptionKeys(add("actionKeys", "key", tr("Decryption &keys…"), keys("Ctrl+Shift+K"),
                          tr("Manage the keys that decrypt payloads")))
+    , team(add("actionTeam", "group", tr("Tea&m…"), keys("Ctrl+Alt+G"),
+               tr("Share decisions and history with your colleagues")))
     , drafts(add("actionDrafts", "edit", tr("&Drafts…"), keys("Ctrl+Shift+D"), tr("Show unsent payload edits")))
     , copyAsLetters(add("actionCopyAsLetters", "copy", tr("Copy as &JSONL"), keys("Ctrl+Alt+C"),
                         tr("Copy the selected messages, or all shown, with their metadata")))

@@ -22,6 +22,7 @@ public:
     QAction *connectNow;
     QAction *disconnectNow;
     QAction *decryptionKeys;
+    QAction *team;
     QAction *drafts;
     QAction *copyAsLetters;
     QAction *copyAsTable;

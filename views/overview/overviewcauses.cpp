@@ -10,6 +10,7 @@
 #include "views/overview/overviewtexts.h"
 #include "views/common/text/visibletext.h"
 #include "triage/watch/overviewsource.h"
+#include "views/overview/causes/editwatch.h"
 
 using namespace Qt::StringLiterals;
 
@@ -99,6 +100,8 @@ void addCauses(std::vector<ListRow> &rows, std::vector<OverviewCause> causes, bo
         if (cause.count == 0)
             begin(ListRow::Kind::Fold, CauseListModel::tr("%Ln decision(s) without messages", nullptr, unused),
                   showsUnused ? CauseListModel::tr("Hide") : CauseListModel::tr("Show"));
+        else if (cause.run())
+            begin(ListRow::Kind::InProgressHeading, CauseListModel::tr("In progress"), {});
         else if (cause.state() == CauseShare::State::Decided)
             begin(ListRow::Kind::DecidedHeading, CauseListModel::tr("Decided"),
                   CauseListModel::tr("Review all %1…").arg(QLocale().toString(decided)));
@@ -130,6 +133,8 @@ OverviewCauses::OverviewCauses(const QString &name, OverviewSource &source, QWid
     , m_source(source)
 {
     setObjectName(name);
+    rows().setNoteAuthors(
+        [&source](const CausePart &part) { return noteAuthorOf(source.changes().workspace(), part.profileId, part); });
     connect(this, &CauseList::rowRequested, this, &CauseList::setHighlighted);
     connect(this, &CauseList::rowEntered, this, &OverviewCauses::open);
     connect(this, &CauseList::stepRequested, this, &OverviewCauses::takeStep);
@@ -211,6 +216,7 @@ void OverviewCauses::takeStep(int row)
         m_showsUnused = !m_showsUnused;
         return refresh();
     case Group:
+    case InProgressHeading:
     case WaitingHeading:
         break;
     }

@@ -9,9 +9,9 @@ namespace dlo {
 
 class OverviewSource;
 
-/*! Lists the causes of an Overview in three parts: those that need a decision, below what could not be checked, then
-    the decided and the waiting ones. Decisions without messages follow a row that folds them. It computes nothing while
-    it is hidden. */
+/*! Lists the causes of an Overview in four parts: those that need a decision, below what could not be checked, then
+    those in progress, the decided and the waiting ones. Decisions without messages follow a row that folds them. It
+   computes nothing while it is hidden. */
 class OverviewCauses final : public CauseList
 {
     Q_OBJECT

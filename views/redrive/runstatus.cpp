@@ -178,7 +178,9 @@ RunStatus of(const RedriveSummary &summary, qint64 now, std::span<const RedriveS
                           alsoDeleted > 0 ? Tr::tr("%Ln also deleted", nullptr, alsoDeleted) : QString()})};
     if (run.state != RunRecord::State::Ended && summary.entry == 0)
         status.text = Tr::tr("%1: %2", "the state of a run, and its counts").arg(runtexts::state(run), status.text);
-    if (status.kind == Kind::Unknown)
+    if (status.kind == Kind::Unknown && !run.computer.isEmpty())
+        status.hint = Tr::tr("%1 can resolve this on %2.").arg(visible(run.who), visible(run.computer));
+    else if (status.kind == Kind::Unknown)
         status.hint = Tr::tr("Resolve before you send again.");
     else if (run.state == RunRecord::State::Open && !run.isWorkedOn)
         status.hint = Tr::tr("These are the last recorded counts. You can resume or abandon the run.");

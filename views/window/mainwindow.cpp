@@ -75,6 +75,7 @@
 #include "views/window/windownotice.h"
 #include "views/window/causerouter.h"
 #include "views/overview/overviewpage.h"
+#include "views/window/team/teamcontroller.h"
 
 #include <QApplication>
 #include <QCloseEvent>
@@ -121,6 +122,7 @@ MainWindow::MainWindow(Workspace &workspace, QSettings &settings, QWidget *paren
     addPages();
     addNotices();
     addBars();
+    new TeamController(m_services);
     gateActions();
     connectTree();
     connectOverview();

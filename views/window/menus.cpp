@@ -65,7 +65,7 @@ void buildMenus(QMainWindow &window, const WindowActions &actions, const LetterA
                        {{parts.fixes.review, parts.fixes.lookUp, actions.applyEditedExport, letter.healthyFile()}});
     window.menuBar()->addActions({
         sub(Menus::tr("&File"), u"menuFile"_s,
-            {{actions.newConnection, connection, actions.decryptionKeys},
+            {{actions.newConnection, connection, actions.decryptionKeys, actions.team},
              {parts.openFile, actions.openPlan, actions.importLetters},
              {actions.practice},
              {actions.quit}}),

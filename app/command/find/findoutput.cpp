@@ -40,6 +40,7 @@ JsonRecord &addFoundMessage(JsonRecord &record, const FindRow &row)
         .number("run", idOrNull(action.run))
         .number("entry", idOrNull(action.entry))
         .textOrNull("who", action.who)
+        .textOrNull("computer", action.computer)
         .textOrNull("reason", action.reason)
         .textOrNull("verification", action.verification ? codeName(*action.verification) : QString())
         .textOrNull("details", findtexts::why(row));

@@ -8,6 +8,7 @@
 #include "redrive/plan/brokerpayloads.h"
 #include "redrive/plan/keptplan.h"
 #include "base/core/errorcode.h"
+#include "redrive/team/teamguard.h"
 
 #include <QCoreApplication>
 #include <QDateTime>
@@ -26,6 +27,7 @@ RunLauncher::RunLauncher(const SavedPlan &plan, const MakeRunner &make, Journal 
     m_keeper = new RunKeeper(
         m_runner, journal,
         {.broker = origin.broker, .connection = origin.connection, .connectionName = origin.connectionName}, attended);
+    TeamGuard::announce(&journal, *m_runner);
 }
 
 RunLauncher *RunLauncher::create(const SavedPlan &plan, const MakeRunner &make, Journal &journal,

@@ -6,6 +6,7 @@
 #include "base/core/job.h"
 #include "brokers/findingtypes.h"
 #include "redrive/team/teamclaims.h"
+#include "messages/diagnosis/cause.h"
 
 namespace dlo {
 
@@ -33,6 +34,36 @@ QCoro::Task<> TeamCheck::finish()
             std::ranges::copy(rowsByKey.value(key), std::back_inserter(rows));
         findings().addRows(claim.isUnfinished ? finding::colleagueUnfinished : finding::colleagueSending, rows,
                            {claim.who, claim.computer});
+    }
+    if (guard)
+        co_await findWaitingRuns(guard->colleagueRuns());
+}
+
+//! A run that is not sending holds no claims, so only its causes are known.
+QCoro::Task<> TeamCheck::findWaitingRuns(std::vector<RunProgress> runs)
+{
+    std::erase_if(runs, [this](const RunProgress &run) {
+        return run.broker != context().origin.broker || run.state == RunProgress::State::Running;
+    });
+    if (runs.empty() || plan().action == RedriveAction::Push)
+        co_return;
+    const auto sort = [this, decoder = MessageDecoder::of(context().broker)] {
+        QHash<RunProgress::Place, Finding::Rows> found;
+        for (const auto row : m_rows) {
+            const LetterEntry message = plan().letters.entry(row);
+            found[{message.queue(), causeOf(message, decoder)}].push_back(row);
+        }
+        return found;
+    };
+    const auto rowsByCause = co_await onWorker(sort);
+    for (const RunProgress &run : runs) {
+        Finding::Rows rows;
+        for (const auto &[place, ofCause] : rowsByCause.asKeyValueRange()) {
+            if (run.countOf(place.first, place.second) > 0)
+                std::ranges::copy(ofCause, std::back_inserter(rows));
+        }
+        std::ranges::sort(rows);
+        findings().addRows(finding::colleagueWaiting, rows, {run.who, run.computer});
     }
 }
 

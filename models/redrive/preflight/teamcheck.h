@@ -4,10 +4,11 @@
 #pragma once
 
 #include "redrive/preflight/preflightcheck.h"
+#include "redrive/team/runprogress.h"
 
 namespace dlo {
 
-//! Whether colleagues have claimed the messages, and whether that can be known.
+//! Whether colleagues have claimed the messages or wait to send them, and whether that can be known.
 class TeamCheck final : public PreflightCheck
 {
 public:
@@ -17,6 +18,8 @@ public:
     QCoro::Task<> finish() override;
 
 private:
+    QCoro::Task<> findWaitingRuns(std::vector<RunProgress> runs);
+
     Finding::Rows m_rows;
 };
 

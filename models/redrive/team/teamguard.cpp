@@ -19,4 +19,10 @@ TeamGuard *TeamGuard::of(Journal *journal, const QString &broker)
     return guard && guard->guards(broker) ? guard : nullptr;
 }
 
+void TeamGuard::announce(Journal *journal, RedriveRunner &run)
+{
+    if (auto *guard = journal ? journal->findChild<TeamGuard *>(Qt::FindDirectChildrenOnly) : nullptr)
+        guard->follow(run);
+}
+
 } // namespace dlo

@@ -4,10 +4,13 @@
 #pragma once
 
 #include "journal/journal.h"
+#include "redrive/team/runprogress.h"
 
 #include <QCoroTask>
 
 namespace dlo {
+
+class RedriveRunner;
 
 //! What a member claims: one message, in all consumer groups, or a whole queue.
 struct ClaimKey
@@ -56,7 +59,12 @@ public:
     //! Takes effect once the team has all finished actions.
     virtual void release(const QString &holder) = 0;
 
+    //! Makes the progress of \a run known, to the overview also without a team.
+    static void announce(Journal *journal, RedriveRunner &run);
+    [[nodiscard]] virtual std::vector<RunProgress> colleagueRuns() const { return {}; }
+
 private:
+    virtual void follow(RedriveRunner & /*run*/) { }
     [[nodiscard]] virtual bool guards(const QString &broker) = 0;
 };
 

@@ -57,6 +57,9 @@ CauseShare coverageOf(const MessageKind &kind, const DecisionEvidence &evidence)
         share.reason = ShareReason::Unreadable;
     } else if (const Decision *decision = decisionFor(kind, decisions)) {
         share.decision = *decision;
+    } else if (const Decision *unreviewed = unreviewedFor(kind, decisions)) {
+        share.decision = *unreviewed;
+        share.reason = ShareReason::NotReviewed;
     } else {
         for (const Decision &other : decisions)
             share.reason = std::max(share.reason, gapIn(other, kind));
@@ -70,8 +73,8 @@ std::map<ShareReason, qint64> countReturned(const CauseShare &share, const KindC
 {
     const UnhandledMessages &returned = evidence.returned;
     const auto &decision = share.decision;
-    if (!decision || decision->kind == Decision::Kind::Wait || decision->until > evidence.now
-        || (returned.leftBehind.isEmpty() && returned.failedCopies.isEmpty()))
+    if (!decision || awaitsFirstReview(share) || decision->kind == Decision::Kind::Wait
+        || decision->until > evidence.now || (returned.leftBehind.isEmpty() && returned.failedCopies.isEmpty()))
         return {{share.reason, kind.count}};
     std::map<ShareReason, qint64> counts;
     for (const quint64 message : kind.messages) {

@@ -54,6 +54,11 @@ private:
     MessageValues m_values;
 };
 
+bool awaitsReview(const Decision &decision)
+{
+    return decision.needsReview() && !decision.by.isEmpty();
+}
+
 auto filterTestOf(const Decision &decision, const MessageDecoder &decoder)
 {
     const QTimeZone zone(decision.filterZone);
@@ -68,7 +73,8 @@ auto likenessTestOf(const Decision &decision, const std::shared_ptr<ConditionTes
 {
     return [decision, tester, fix = decision.head().change](const LetterEntry &letter) {
         return (decision.groups.isEmpty() || decision.groups.contains(letter.failedGroup()))
-            && (!decision.hasConditions() || tester->passes(letter, decision.conditions(), fix));
+            && (!decision.hasConditions() || awaitsReview(decision)
+                || tester->passes(letter, decision.conditions(), fix));
     };
 }
 
@@ -87,7 +93,21 @@ CauseShare::Reason gapIn(const Decision &decision, const MessageKind &kind)
         if (const auto result = test.isEmpty() ? std::optional(true) : kind.resultOf(test); result != true)
             return result ? gap : NotChecked;
     }
-    return None;
+    return decision.needsReview() ? NotReviewed : None;
+}
+
+const Decision *unreviewedFor(const MessageKind &kind, const Decisions &decisions)
+{
+    const auto found = std::ranges::find_if(decisions, [&kind](const Decision &each) {
+        return awaitsReview(each) && gapIn(each, kind) == CauseShare::Reason::NotReviewed
+            && kind.resultOf(each.likenessTest()) == true;
+    });
+    return found == decisions.end() ? nullptr : &*found;
+}
+
+bool awaitsFirstReview(const CauseShare &share)
+{
+    return share.decision && share.reason == CauseShare::Reason::NotReviewed;
 }
 
 const Decision *decisionFor(const MessageKind &kind, const Decisions &decisions)

@@ -76,6 +76,7 @@ struct FindCoverage
     qsizetype searchedDlqs = 0; //!< read to their end
     qint64 messages = 0;
     bool isHistorySearched = false;
+    qint64 colleagueActions = 0; //!< HistoryCoverage::ofColleagues
     bool isRunning = true;
     QStringList busyConnections = {}; //!< names of those that are connecting or being read
     std::vector<FindGap> gaps = {}; //!< ordered by reason

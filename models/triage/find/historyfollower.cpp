@@ -116,6 +116,7 @@ void HistoryFollower::addTo(FindCoverage &coverage) const
 {
     using enum FindGap::Reason;
     coverage.isHistorySearched = m_isSearched;
+    coverage.colleagueActions = m_coverage.ofColleagues;
     if (m_isRunning)
         return;
     if (!m_isSearched)

@@ -25,6 +25,12 @@ struct LabelSource
 
 MessageLabel failureLabel(const LetterEntry &letter, const LabelSource &source, const TrashedLetter &stored)
 {
+    if (!stored.entry.computer.isEmpty()) { // only its cause is known, which our masks cannot be checked against
+        const QString cause = source.masks.masksPayloads() && !stored.letter.error.isEmpty()
+            ? maskmarker::text
+            : CauseKey::parse(stored.letter.error).statement.simplified();
+        return {.error = cause, .cause = cause};
+    }
     if (stored.kept == TrashKept::Emptied || isOfAll(stored.entry.action))
         return {};
     MessageLabel plain{.error = shortFailureText(letter, source.decoder).simplified(),

@@ -238,7 +238,8 @@ RedriveSummary summariseSingle(Sql &sql, const JournalEntry &entry, bool isOwned
                                    .state = isInFlight ? RunRecord::State::Open : RunRecord::State::Ended,
                                    .diedAgain = entry.diedAgainAt ? 1 : 0,
                                    .isWorkedOn = isInFlight,
-                                   .firstLetter = entry.letter},
+                                   .firstLetter = entry.letter,
+                                   .computer = entry.computer},
                            .entry = entry.id,
                            .note = {.queues = {repeatmatch::destinationOf(entry)}},
                            .unresolved = isOpen(entry.step) ? 1 : 0};
@@ -256,7 +257,7 @@ std::optional<RedriveSummary> latestSingle(Sql &sql, const QString &broker, Serv
     auto query = sql.file.query(u"SELECT %1, owner IS NOT NULL AS is_owned FROM entries INDEXED BY single_actions "
                                 "WHERE broker=? AND run=0 AND (action IN ('replay','republish','push') "
                                 "OR (? AND action='move-all' AND step='done')) AND NOT "
-                                "side_effect ORDER BY id DESC LIMIT 1000"_s.arg(journalrow::columns),
+                                "side_effect AND origin IS NULL ORDER BY id DESC LIMIT 1000"_s.arg(journalrow::columns),
                                 {broker, serverSide == ServerSide::Included});
     sql.result = query.result();
     while (query.next()) {
@@ -314,8 +315,10 @@ Result<std::vector<RedriveSummary>> findUnsettled(JournalFile &file, const QStri
     static const QString notHeld
         = u"SELECT run, entry FROM (SELECT id AS run, 0 AS entry, changed_at, EXISTS (SELECT 1 FROM entries "
           "INDEXED BY died_of_run WHERE run=runs.id AND died_at IS NOT NULL) AS failed FROM runs "
-          "WHERE broker=? AND action<>'remove' UNION ALL SELECT * FROM (SELECT 0, id, changed_at, died_at IS NOT NULL "
+          "WHERE broker=? AND action<>'remove' AND origin IS NULL UNION ALL SELECT * FROM (SELECT 0, id, changed_at, "
+          "died_at IS NOT NULL "
           "FROM entries INDEXED BY single_actions WHERE broker=? AND run=0 AND action IN ('replay','republish','push') "
+          "AND origin IS NULL "
           "ORDER BY id DESC LIMIT 1000)) sent WHERE changed_at>=? AND (failed OR NOT EXISTS (SELECT 1 FROM "
           "verifications WHERE run=sent.run AND entry=sent.entry AND reason='' AND at>=sent.changed_at)) "
           "ORDER BY changed_at DESC LIMIT 50"_s;
@@ -343,7 +346,7 @@ Result<std::optional<RedriveSummary>> findLatest(JournalFile &file, const QStrin
         = latestSingle(sql, broker, serverSide, [&queue](const JournalEntry &entry) { return concerns(entry, queue); });
     for (
         const auto &row : sql.rows(
-            u"SELECT id, changed_at FROM runs WHERE broker=? AND changed_at>=? ORDER BY changed_at DESC, id DESC LIMIT 50"_s,
+            u"SELECT id, changed_at FROM runs WHERE broker=? AND changed_at>=? AND origin IS NULL ORDER BY changed_at DESC, id DESC LIMIT 50"_s,
             {broker, summary ? summary->run.at : 0})) {
         const qint64 id = row.value(0).toLongLong();
         if (!queue.isEmpty() && !concerns(sql, id, queue))

@@ -7,6 +7,8 @@
 #include "journal/journalworker.h"
 #include "session/profilestore.h"
 #include "triage/notes/decisionstore.h"
+#include "redrive/redriverunner.h"
+#include "triage/team/activeruns.h"
 
 #include <QFileInfo>
 #include <QJsonDocument>
@@ -24,6 +26,7 @@ Team::Team(Journal &journal, DecisionStore &decisions, ProfileStore &profiles, O
     , m_folder(QFileInfo(journal.file()).absolutePath())
     , m_records(std::make_shared<TeamRecords>(decisions, profiles))
     , m_turns(std::make_shared<Turns>())
+    , m_activeRuns(new ActiveRuns(*this))
 {
     m_timer.setSingleShot(true);
     m_timer.callOnTimeout(this, [this] {
@@ -99,6 +102,20 @@ void Team::attach(const ConnectionProfile &profile, const DecisionScope &scope)
         m_sync->noteConnectionsChanged();
         syncSoon();
     }
+}
+
+void Team::follow(RedriveRunner &run)
+{
+    const Redriver::Origin &origin = run.redriver().origin();
+    m_activeRuns->follow(
+        run, m_options.readingFor ? m_options.readingFor(origin.broker, origin.connection).masks : MaskRules());
+}
+
+std::vector<RunProgress> Team::colleagueRuns() const
+{
+    std::vector<RunProgress> runs = m_activeRuns->all();
+    std::erase_if(runs, [](const RunProgress &run) { return run.who.isEmpty(); });
+    return runs;
 }
 
 void Team::setRuns(const QJsonArray &runs)

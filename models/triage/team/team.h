@@ -13,6 +13,7 @@
 
 namespace dlo {
 
+class ActiveRuns;
 class Turns;
 
 /*! The user's membership of a team, for the window and the commands. Without one it does nothing. It is a child of the
@@ -59,6 +60,8 @@ public:
     [[nodiscard]] const Status &status() const { return m_status; }
     [[nodiscard]] TeamRecords &records() { return *m_records; } //!< conflicts, authors and offered connections
     [[nodiscard]] const std::vector<Presence> &colleagues() const { return m_colleagues; }
+    [[nodiscard]] const ActiveRuns &activeRuns() const { return *m_activeRuns; }
+    [[nodiscard]] std::vector<RunProgress> colleagueRuns() const override;
 
     /*! Creates the tables if this is the first member. The caller saves \a password, under
        TeamAddress::keychainEntry(); an empty one is looked up. Conflict "team-joined" if the user is in another team.
@@ -86,6 +89,7 @@ Q_SIGNALS:
 
 private:
     [[nodiscard]] bool guards(const QString &broker) override;
+    void follow(RedriveRunner &run) override;
     void readMembership();
     void syncSoon();
     [[nodiscard]] bool isFresh() const { return !m_freshUntil.hasExpired(); }
@@ -103,6 +107,7 @@ private:
     std::shared_ptr<TeamSync> m_sync;
     std::shared_ptr<TeamDatabase> m_database;
     std::shared_ptr<Turns> m_turns;
+    ActiveRuns *m_activeRuns;
     Status m_status;
     Result<TeamSync::Outcome> m_latest;
     QDeadlineTimer m_freshUntil{0};

@@ -17,22 +17,49 @@ QString rowIdOf(const CausePart &part)
 {
     CauseKey key = CauseKey::parse(part.cause.text);
     key.source.clear();
+    if (part.run)
+        return QStringList{key.text(), part.run->who, part.run->computer, QString::number(part.run->run)}.join(u'\t');
     const CauseShare &share = part.share;
     return QStringList{key.text(), share.id(), QString::number(int(share.state)), QString::number(int(share.reason)),
                        QString::number(int(share.count > 0))}
         .join(u'\n');
 }
 
+//! Moves up to \a count messages out of \a shares. A run knows only its causes, so this takes those that fit best.
+CauseShare takeCovered(std::vector<CauseShare> &shares, qint64 count)
+{
+    std::ranges::stable_sort(shares, {}, [count](const CauseShare &share) {
+        return std::tuple(share.count != count, share.state != CauseShare::State::Decided, share.state);
+    });
+    CauseShare covered{.state = CauseShare::State::Waiting};
+    for (CauseShare &share : shares) {
+        const qint64 taken = std::min(share.count, count - covered.count);
+        share.count -= taken;
+        covered.count += taken;
+        covered.last = taken > 0 ? std::max(covered.last, share.last) : covered.last;
+    }
+    std::erase_if(shares, [](const CauseShare &share) { return share.count == 0; });
+    return covered;
+}
+
 //! Also one without messages for each decision that covers none now.
-std::vector<CausePart> partsOf(const OverviewRow &row)
+std::vector<CausePart> partsOf(const OverviewRow &row, const std::vector<RunProgress> &runs)
 {
     std::vector<CausePart> parts;
     for (CauseChange cause : row.change.causes) {
-        for (const CauseShare &share : std::exchange(cause.shares, {}))
+        std::vector<CauseShare> shares = std::exchange(cause.shares, {});
+        for (const RunProgress &run : runs) {
+            const qint64 count = run.broker == row.broker ? run.countOf(row.queue, cause.text) : 0;
+            if (const CauseShare covered = count > 0 ? takeCovered(shares, count) : CauseShare(); covered.count > 0)
+                parts.emplace_back(row.profileId, row.connectionName, row.queue, cause, covered, run)
+                    .run->messages.clear();
+        }
+        for (const CauseShare &share : shares)
             parts.push_back({row.profileId, row.connectionName, row.queue, cause, share});
     }
     for (const Decision &decision : row.decisions | std::views::join) {
-        if (std::ranges::none_of(parts, [&decision](const CausePart &part) { return part.share.decision == decision; }))
+        if (!std::ranges::contains(row.change.causes | std::views::transform(&CauseChange::shares) | std::views::join,
+                                   decision, &CauseShare::decision))
             parts.push_back(
                 {row.profileId,
                  row.connectionName,
@@ -55,7 +82,8 @@ std::optional<SavedFix> fixFor(const CausePart &part, const std::vector<SavedFix
 
 } // namespace
 
-std::vector<OverviewCause> causesOf(const std::vector<OverviewRow> &rows, const KnownFixes &fixes)
+std::vector<OverviewCause> causesOf(const std::vector<OverviewRow> &rows, const KnownFixes &fixes,
+                                    const std::vector<RunProgress> &runs)
 {
     QMap<std::pair<QString, QString>, const OverviewRow *> queues;
     for (const OverviewRow &row : rows) {
@@ -65,7 +93,7 @@ std::vector<OverviewCause> causesOf(const std::vector<OverviewRow> &rows, const 
     }
     std::map<QString, OverviewCause> byId;
     for (const OverviewRow *row : std::as_const(queues)) {
-        for (CausePart &part : partsOf(*row)) {
+        for (CausePart &part : partsOf(*row, runs)) {
             OverviewCause &cause = byId[rowIdOf(part)];
             cause.count += part.share.count;
             cause.last = std::max(cause.last, part.share.last);
@@ -86,7 +114,8 @@ std::vector<OverviewCause> causesOf(const std::vector<OverviewRow> &rows, const 
         const CauseShare &share = cause.parts.front().share;
         const bool isNews = share.state == CauseShare::State::Undecided
             && (cause.change != CauseChange::Kind::Known || share.reason != CauseShare::Reason::None);
-        return std::tuple(cause.count == 0, share.state, !isNews, -cause.count);
+        return std::tuple(cause.count == 0, share.state != CauseShare::State::Undecided, !cause.run(), share.state,
+                          !isNews, -cause.count);
     });
     return causes;
 }

@@ -5,6 +5,7 @@
 
 #include "redrive/plan/savedfix.h"
 #include "triage/watch/overview.h"
+#include "redrive/team/runprogress.h"
 
 #include <algorithm>
 
@@ -18,6 +19,8 @@ struct CausePart
     QString queue = {};
     CauseChange cause = {}; //!< without its shares
     CauseShare share = {};
+    std::optional<RunProgress> run
+        = std::nullopt; //!< that covers them, without its messages; they then count as waiting
 };
 
 //! One failure cause, in all the queues where the same is to be done about it.
@@ -34,6 +37,10 @@ struct OverviewCause
     {
         return parts.empty() ? CauseShare::State::Decided : parts.front().share.state;
     }
+    [[nodiscard]] const RunProgress *run() const
+    {
+        return parts.empty() || !parts.front().run ? nullptr : &*parts.front().run;
+    }
     [[nodiscard]] bool has(CauseShare::State state) const
     {
         return std::ranges::contains(parts, state, [](const CausePart &part) { return part.share.state; });
@@ -43,8 +50,9 @@ struct OverviewCause
 //! The fixes that may be proposed on a connection, by profile ID. The later ones are preferred.
 using KnownFixes = std::function<std::vector<SavedFix>(const QString &profileId)>;
 
-/*! The causes of the \a rows of an Overview: the undecided ones with their news first, then by size. A queue that two
-    connections reach counts once. Pure; its cost depends on the number of causes. */
-[[nodiscard]] std::vector<OverviewCause> causesOf(const std::vector<OverviewRow> &rows, const KnownFixes &fixes = {});
+/*! The causes of the \a rows of an Overview: the undecided ones with their news first, then those that \a runs cover,
+   each by size. A queue that two connections reach counts once. Pure; its cost depends on the number of causes. */
+[[nodiscard]] std::vector<OverviewCause> causesOf(const std::vector<OverviewRow> &rows, const KnownFixes &fixes = {},
+                                                  const std::vector<RunProgress> &runs = {});
 
 } // namespace dlo

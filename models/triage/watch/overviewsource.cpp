@@ -12,6 +12,8 @@
 #include "triage/workspace/workspace.h"
 #include "triage/watch/alertwatch.h"
 #include "session/heldfixes.h"
+#include "triage/team/activeruns.h"
+#include "triage/team/team.h"
 
 #include <algorithm>
 #include <ranges>
@@ -69,6 +71,7 @@ OverviewSource::OverviewSource(ChangeTracker &changes, QObject *parent)
     });
     connect(&changes, &ChangeTracker::changed, this, &OverviewSource::scheduleChange);
     connect(&changes.noteStore(), &DecisionStore::changed, this, &OverviewSource::scheduleChange);
+    connect(&m_workspace.team().activeRuns(), &ActiveRuns::changed, this, &OverviewSource::scheduleChange);
     connect(&m_workspace.profiles(), &ProfileStore::changed, this, &OverviewSource::scheduleChange);
     connect(&m_workspace, &Workspace::sessionClosing, this, [this](Session *session) {
         session->disconnectFrom(this);
@@ -256,12 +259,13 @@ void OverviewSource::describeDeadLetters(OverviewRow &row, Session &session)
 std::vector<OverviewCause> OverviewSource::causes(const std::vector<OverviewRow> &rows) const
 {
     const std::vector<SavedFix> saved = m_changes.noteStore().fixes();
-    auto found = causesOf(rows, [&](const QString &profileId) {
+    const auto knownFixes = [&](const QString &profileId) {
         const Session *session = m_workspace.session(profileId);
         std::vector<SavedFix> fixes = session ? session->heldFixes().fixes() : std::vector<SavedFix>();
         fixes.insert(fixes.end(), saved.begin(), saved.end());
         return fixes;
-    });
+    };
+    auto found = causesOf(rows, knownFixes, m_workspace.team().activeRuns().all());
     const auto isDecided = [&rows](const SavedFix &fix) {
         return std::ranges::any_of(rows, [&fix](const OverviewRow &row) {
             return row.queue == fix.queue

@@ -90,7 +90,7 @@ private Q_SLOTS:
     void theMenusStayShort()
     {
         const int commands = countCommands(*window().menuBar());
-        QCOMPARE_LE(commands, 65);
+        QCOMPARE_LE(commands, 66);
         QCOMPARE_GT(commands, 55); // the submenus are counted
         for (const char *name : {"actionStartPage", "actionNextPane", "actionGoToPane3", "actionShowResults"}) {
             auto *action = m_fixture->find<QAction>(name);

@@ -146,6 +146,11 @@ class TestRoutine : public QObject
         QTRY_VERIFY(shown<PlainLabel>("combinedCounts"));
         QTRY_COMPARE(shown<PlainLabel>("combinedCounts")->fullText(), u"4 of 4 ready"_s);
     }
+    [[nodiscard]] PlannedLetters listed() const
+    {
+        const auto all = m_session->letters().store().snapshot();
+        return PlannedLetters::of(std::vector<LetterEntry>(all->begin(), all->end()));
+    }
     [[nodiscard]] QString headline() const { return m_fixture->find<PlainLabel>("overviewHeadline")->fullText(); }
 
 private Q_SLOTS:
@@ -203,6 +208,107 @@ private Q_SLOTS:
         QCOMPARE(shown<QAbstractButton>("planConfirm")->isEnabled(), shown<QLabel>("planRememberScope") != nullptr);
         click("planConfirm");
         QTRY_COMPARE(m_broker->deadLetters(), 3);
+    }
+
+    void aScheduledRunIsInProgressWithoutATeam()
+    {
+        decide();
+        night();
+        start();
+        QTRY_VERIFY(column(Column::Step).contains(u"Review all 7…"_s));
+        m_session->select({.queue = u"mail"_s});
+        QTRY_COMPARE(m_session->letters().total(), 2);
+        const SavedPlan plan{.head = {.broker = m_session->broker()}, .letters = listed()};
+        auto *launcher = RunLauncher::create(plan, std::bind_front(&RunRegistry::make, &m_session->runs()),
+                                             m_fixture->journal, RunKeeper::Attended::Yes);
+        QVERIFY(test::await(launcher->launch(QDateTime::currentMSecsSinceEpoch() + 3'600'000)));
+        m_fixture->window->showPane(Pane::Overview);
+        QTRY_COMPARE(column(Column::Value),
+                     u"In progress|Connection timed out|Decided|not supported|Connection timed out"_s);
+        QVERIFY(column(Column::Step).startsWith(u"|You are redriving · starts "));
+        QVERIFY(column(Column::Step).contains(u"Review all 5…"_s));
+
+        // It does not cover what arrives later.
+        fail(u"mail"_s, 4, R"("type":"order.paid")", u"Connection timed out"_s);
+        m_session->refresh();
+        QTRY_COMPARE(column(Column::Count), u"|2||6|3"_s);
+
+        launcher->runner().cancel();
+        QTRY_VERIFY(column(Column::Step).startsWith(u"Review all 11…"_s));
+    }
+
+    void aColleaguesDeleteNeedsOneReview()
+    {
+        decide();
+        DecisionStore &store = m_fixture->workspace.decisions();
+        store.changeDecisions(m_session->decisionScope(), u"stock"_s, [](DecisionsByCause &decisions) {
+            for (Decision &decision : decisions | std::views::join) {
+                decision.by = u"night-shift"_s;
+                decision.setConditions({});
+            }
+        });
+        night();
+        start();
+        QTRY_COMPARE(column(Column::Value), u"not supported|Decided|Connection timed out"_s);
+        QTRY_VERIFY2(column(Column::Step).startsWith(u"Review decision…|Review all 4…"_s),
+                     qPrintable(column(Column::Step)));
+        QCOMPARE(table()->rows().remarkAt(0, false),
+                 u"Delete · by night-shift, not yet reviewed by you · “health checks”"_s);
+
+        // Messages that the last run has left behind are counted separately, which must not make the others decided.
+        store.setLeftBehind(m_session->decisionScope(), u"stock"_s, {1});
+        start();
+        QTRY_VERIFY(column(Column::Step).startsWith(u"Review decision…|Review all 4…"_s));
+
+        step(u"not supported"_s);
+        click("planConfirm");
+        QTRY_VERIFY(m_broker->deadLetters() == 4 && !m_session->isBusy());
+        fail(u"stock"_s, 1, R"("type":"ping")", u"not supported"_s);
+        start();
+        QTRY_VERIFY2(column(Column::Step).startsWith(u"Review all 5…"_s), qPrintable(column(Column::Step)));
+        QVERIFY(column(Column::Step).endsWith(u"|Delete · by night-shift · “health checks”"_s));
+    }
+
+    void aNoteThatChangesInTheBackgroundIsNotOverwrittenByEnter()
+    {
+        night();
+        start();
+        choose(u"not supported"_s, "causeListNote");
+        QTRY_VERIFY(shown<QLineEdit>("causeNote"));
+        QTest::keyClicks(shown<QLineEdit>("causeNote"), u"mine"_s);
+        QVERIFY(!shown<QWidget>("causeChangedElsewhere"));
+        DecisionStore &store = m_fixture->workspace.decisions();
+        const NoteId id{GroupBy().id(), GroupReader::valueOfCause(u"not supported"_s).key, u"stock"_s};
+        store.setNotes(m_session->decisionScope(), {{id, {.text = u"<b>theirs</b>"_s}}});
+        QTRY_VERIFY(shows(u"It is now: <b>theirs</b>"_s));
+        QTest::keyClick(shown<QLineEdit>("causeNote"), Qt::Key_Return);
+        QCOMPARE(store.causeNotes(m_session->decisionScope()).ofQueue(id.queue).value(id.key).text, u"<b>theirs</b>"_s);
+    }
+
+    void aRunTellsTheTeamNoMaskedValue()
+    {
+        fail(u"stock"_s, 2, R"("customer":"zoltan")", u"Nobody knows zoltan here"_s);
+        start();
+        QTRY_COMPARE(column(Column::Count), u"2"_s);
+        m_session->select({.queue = u"stock"_s});
+        QTRY_COMPARE(m_session->letters().total(), 2);
+        RedriveRunner *run = m_session->runs().make({.letters = listed()});
+        const auto *followed = new FollowedRun(*run, MaskRules({u"/customer"_s}, {}));
+        QVERIFY(!followed->progress(FollowedRun::Causes::Shared));
+        run->startAt(QDateTime::currentMSecsSinceEpoch() + 3'600'000);
+        const auto shared
+            = [followed] { return followed->progress(FollowedRun::Causes::Shared).value_or(RunProgress()); };
+        QTRY_VERIFY(!shared().messages.isEmpty());
+        QVERIFY(!QJsonDocument(runannouncement::write(shared())).toJson().contains("zoltan"));
+
+        const RunProgress received = runannouncement::read(runannouncement::write(shared()));
+        QCOMPARE(received, shared());
+        const QString cause = followed->progress(FollowedRun::Causes::Plain)->messages.firstKey().second;
+        QVERIFY2(cause.contains(u"zoltan"), qPrintable(cause));
+        QVERIFY2(received.countOf(u"stock"_s, cause) == 2, qPrintable(received.messages.firstKey().second));
+        QCOMPARE(received.countOf(u"stock"_s, cause + u" and now"_s), 0);
+        QCOMPARE(received.countOf(u"mail"_s, cause), 0);
+        run->cancel();
     }
 
     void tomorrowIsOneReview()
@@ -381,3 +487,6 @@ private Q_SLOTS:
 QTEST_MAIN(TestRoutine)
 #include "tst_routine.moc"
 #include "support/loadedstore.h"
+#include "redrive/plan/runlauncher.h"
+#include "triage/team/followedrun.h"
+#include "triage/team/runannouncement.h"

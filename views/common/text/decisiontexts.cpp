@@ -9,6 +9,8 @@
 #include "payload/fix/stepvalues.h"
 #include "payload/masking/displaymask.h"
 #include "views/common/text/conditiontexts.h"
+#include "triage/decisions/coverage.h"
+#include "views/common/text/sentences.h"
 
 #include <QCoreApplication>
 #include <QLocale>
@@ -64,11 +66,21 @@ QString summary(const Decision &decision)
         : action;
 }
 
+QString author(const QString &colleague)
+{
+    return colleague.isEmpty() ? QString() : DecisionTexts::tr("by %1", "a colleague").arg(visible(colleague));
+}
+
 QString detail(const Decision &decision, int heldRuns, int judgedRuns)
 {
+    QStringList parts{decision.needsReview() && !decision.by.isEmpty()
+                          ? DecisionTexts::tr("by %1, not yet reviewed by you").arg(visible(decision.by))
+                          : author(decision.by)};
     if (decision.kind == Decision::Kind::Delete)
-        return DecisionTexts::tr("“%1”", "a quoted reason").arg(visible(decision.label));
-    return judgedRuns > 0 ? DecisionTexts::tr("held %1 of %Ln time(s)", nullptr, judgedRuns).arg(heldRuns) : QString();
+        parts += DecisionTexts::tr("“%1”", "a quoted reason").arg(visible(decision.label));
+    else if (judgedRuns > 0)
+        parts += DecisionTexts::tr("held %1 of %Ln time(s)", nullptr, judgedRuns).arg(heldRuns);
+    return sentences::dotted(parts);
 }
 
 QString line(const Decision &decision)
@@ -94,7 +106,8 @@ QString scope(const Decision &decision)
     // Masking rules may have been added since the values were stored.
     const bool showsValues = !DisplayMask::instance().hasRules() || DisplayMask::instance().isRevealed();
     if (decision.needsReview())
-        parts += DecisionTexts::tr("Covers nothing until it is reviewed again");
+        parts += decision.by.isEmpty() ? DecisionTexts::tr("Covers nothing until it is reviewed again")
+                                       : DecisionTexts::tr("Covers nothing until you have reviewed it");
     else if (decision.hasConditions())
         parts += DecisionTexts::tr("Conditions: %1").arg(conditiontexts::line(decision.conditions(), showsValues));
     return parts.join(u" · "_s);
@@ -141,6 +154,10 @@ QString explanation(const CauseShare &share)
     case CauseShare::Reason::OutsideFilter:
         return DecisionTexts::tr("These messages do not match the filter of the decision for this cause.");
     case CauseShare::Reason::NotReviewed:
+        if (share.decision)
+            return DecisionTexts::tr(
+                       "%1 has decided on “%2”. That applies to you once you have reviewed and remembered it.")
+                .arg(visible(share.decision->by), summary(*share.decision));
         return DecisionTexts::tr(
             "These messages differ from the reviewed ones in their consumer group, routing key or content.");
     case CauseShare::Reason::NotChecked:

@@ -10,7 +10,8 @@ namespace dlo::decisiontexts {
 
 //! "Redrive", "Delete", the name of a fix, "Until release 4.2".
 [[nodiscard]] QString summary(const Decision &decision);
-//! "held 6 of 6 times", or the reason for a delete. May be empty.
+[[nodiscard]] QString author(const QString &colleague); //!< "by night-shift"; empty without one
+//! Its author, and "held 6 of 6 times" or the reason for a delete. May be empty.
 [[nodiscard]] QString detail(const Decision &decision, int heldRuns = 0, int judgedRuns = 0);
 [[nodiscard]] QString line(const Decision &decision); //!< both
 //! The event types and the filter that it is limited to. May be empty.

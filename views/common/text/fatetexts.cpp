@@ -83,7 +83,9 @@ QString ofMissing(const MissingMessage &missing, TimeFormat format)
         if (action->failedAgainAs)
             sentences << Tr::tr("Its copy failed again and went to the dead letters of %1.")
                              .arg(visible(action->failedAgainAs->queue));
-        if (action->isInTrash)
+        if (!action->computer.isEmpty() && action->fate == LetterFate::Deleted)
+            sentences << Tr::tr("It is in the trash on %1.", "a computer").arg(visible(action->computer));
+        else if (action->isInTrash)
             sentences << Tr::tr("It is in the trash.");
     } else if (const auto &entry = missing.queueAction) {
         sentences << (entry->action == RedriveAction::Purge

@@ -95,12 +95,16 @@ QStringList actionParts(const FindHit &hit)
     else if (action.reason.isEmpty())
         parts += Tr::tr("Run %1").arg(action.run);
     parts.removeAll(QString());
-    if (!action.who.isEmpty() && (action.entry == 0 || parts.isEmpty()))
+    if (!action.who.isEmpty() && (action.entry == 0 || parts.isEmpty() || !action.computer.isEmpty()))
         parts += Tr::tr("By %1").arg(oneLine(action.who));
     if (action.verification == Verification::State::CannotTell)
         parts += Tr::tr("cannot tell whether it held");
-    if (hit.state == FindState::Deleted && action.isInTrash && !action.isOutcomeUnknown)
-        parts += Tr::tr("in the trash");
+    if (hit.state == FindState::Deleted && !action.isOutcomeUnknown) {
+        if (!action.computer.isEmpty())
+            parts += Tr::tr("in the trash on %1", "a computer").arg(oneLine(action.computer));
+        else if (action.isInTrash)
+            parts += Tr::tr("in the trash");
+    }
     return parts;
 }
 
@@ -256,9 +260,11 @@ QString progress(const FindCoverage &coverage)
     if (coverage.isRunning)
         return Tr::tr("Searching %1… %Ln message(s) so far", nullptr, messages)
             .arg(visible(coverage.busyConnections.join(u", ")));
-    return coverage.isHistorySearched
-        ? Tr::tr("Searched %Ln message(s) and %1", nullptr, messages).arg(searchedHistory())
-        : Tr::tr("Searched %Ln message(s)", nullptr, messages);
+    if (!coverage.isHistorySearched)
+        return Tr::tr("Searched %Ln message(s)", nullptr, messages);
+    const QString searched = Tr::tr("Searched %Ln message(s) and %1", nullptr, messages).arg(searchedHistory());
+    return coverage.colleagueActions > 0 ? Tr::tr("%1, and colleagues' actions by name and ID only").arg(searched)
+                                         : searched;
 }
 
 QString state(const FindRow &row, bool isPending)

@@ -49,9 +49,20 @@ QString fate(const TrashedLetter &letter)
     return Tr::tr("May have been replayed");
 }
 
-QString whyNoPayload(TrashKept kept)
+QString elsewhere(const QString &computer)
 {
-    switch (kept) {
+    return Tr::tr("In the trash on %1", "a computer").arg(visible(computer));
+}
+
+QString whyNoPayload(const TrashedLetter &letter)
+{
+    if (const JournalEntry &entry = letter.entry; !entry.computer.isEmpty()) {
+        const QString text = isOpen(entry.step)
+            ? Tr::tr("%1 did this on %2. Only that computer has the payload, and can resolve the action.")
+            : Tr::tr("%1 did this on %2. Only the trash on that computer has the payload.");
+        return text.arg(visible(entry.who), visible(entry.computer));
+    }
+    switch (letter.kept) {
     case TrashKept::Whole:
         return {};
     case TrashKept::LeftOut:
@@ -77,6 +88,8 @@ QString keyUnavailable(const Error &error)
 
 QString whyNotPutBack(const TrashedLetter &letter)
 {
+    if (!letter.entry.computer.isEmpty())
+        return whyNoPayload(letter);
     switch (letter.fate) {
     case TrashFate::Moved:
         return Tr::tr("The message was replayed. Republishing it would create a duplicate.");
@@ -87,7 +100,7 @@ QString whyNotPutBack(const TrashedLetter &letter)
     case TrashFate::Removed:
         break;
     }
-    return letter.kept == TrashKept::Whole ? QString() : whyNoPayload(letter.kept);
+    return whyNoPayload(letter);
 }
 
 QString amount(const TrashSurvey &survey)

@@ -14,8 +14,10 @@ namespace dlo::trashtexts {
 
 //! "Deleted", "Moved by a replay", "May have been deleted".
 [[nodiscard]] QString fate(const TrashedLetter &letter);
+//! "In the trash on LAPTOP-7", for an action of a colleague.
+[[nodiscard]] QString elsewhere(const QString &computer);
 //! Why there is no payload to look at; empty: there is one.
-[[nodiscard]] QString whyNoPayload(TrashKept kept);
+[[nodiscard]] QString whyNoPayload(const TrashedLetter &letter);
 //! Why nothing is deleted after an isTrashKeyError(), and what to do.
 [[nodiscard]] QString keyUnavailable(const Error &error);
 //! Why a letter cannot be put back; empty: nothing in the letter itself is against it.

@@ -21,6 +21,7 @@
 #include "triage/watch/changetracker.h"
 #include "session/fileconnection.h"
 #include "views/messages/list/filterbar.h"
+#include "views/overview/causes/editwatch.h"
 
 #include <QAction>
 
@@ -84,6 +85,15 @@ CausesController::CausesController(Workspace &workspace, CausesPane &pane, Lette
     connect(&pane, &CausesPane::redriveRequested, this, &CausesController::collect);
     connect(&pane, &CausesPane::requested, this, &CausesController::forward);
     connect(&pane, &CausesPane::causeChanged, this, &CausesController::followCause);
+    connect(&pane, &CausesPane::noteOpened, this,
+            [this, &workspace](CauseNoteDialog *dialog, std::vector<CausePart> parts) {
+                for (CausePart &part : parts)
+                    part.profileId = m_session ? m_session->profile().id : QString();
+                watchEdits(*dialog, workspace, parts, m_pane.groups().groupBy().id());
+            });
+    pane.rows().setNoteAuthors([self = QPointer(this), &workspace](const CausePart &part) {
+        return self && self->m_session ? noteAuthorOf(workspace, self->m_session->profile().id, part) : QString();
+    });
     connect(&pane, &CausesPane::noteEdited, this, &CausesController::keepNote);
     connect(&pane.groups(), &LetterGroupsModel::computed, this, &CausesController::findAliasNotes);
     connect(&pane.groups(), &LetterGroupsModel::computed, this, &CausesController::dropEmptiedCause);

@@ -6,6 +6,7 @@
 #include "views/common/text/sentences.h"
 #include "views/common/text/visibletext.h"
 #include "views/common/text/entrytexts.h"
+#include "views/common/text/trashtexts.h"
 
 #include <QCoreApplication>
 
@@ -46,6 +47,8 @@ QString action(const JournalEntry &entry)
         if (entry.action == RedriveAction::Remove)
             bare.note.clear(); // the person's reason, and no code
         parts << entrytexts::known(bare);
+    } else if (!entry.computer.isEmpty() && entry.action == RedriveAction::Remove && entry.step == Step::Done) {
+        parts << trashtexts::elsewhere(entry.computer) + u'.';
     } else if (entry.action == RedriveAction::Remove || entry.note.isEmpty()) {
         parts << entrytexts::outcome(entry, {});
     } else {

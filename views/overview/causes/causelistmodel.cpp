@@ -15,6 +15,8 @@
 #include "views/common/text/visibletext.h"
 #include "payload/masking/displaymask.h"
 #include "views/common/text/steptexts.h"
+#include "views/common/text/teamtexts.h"
+#include "triage/decisions/coverage.h"
 
 #include <QDateTime>
 #include <QLocale>
@@ -152,7 +154,8 @@ OverviewCause CauseListModel::causeAt(int row) const
 std::optional<CauseStep> CauseListModel::stepAt(int row) const
 {
     const OverviewCause cause = causeAt(row);
-    if (cause.has(CauseShare::State::Decided) && !cause.has(CauseShare::State::Undecided))
+    if ((cause.has(CauseShare::State::Decided) && !cause.has(CauseShare::State::Undecided))
+        || std::ranges::any_of(cause.parts, &awaitsFirstReview, &CausePart::share))
         return CauseStep{.kind = CauseStep::Kind::Decided};
     if (!hasCauses())
         return CauseStep();
@@ -170,6 +173,8 @@ CauseRequest::Kind CauseListModel::nextStep(const OverviewCause &cause)
     using enum CauseRequest::Kind;
     if (cause.count == 0)
         return cause.parts.empty() ? Forget : EditNote;
+    if (cause.run())
+        return ShowMessages;
     const CausePart &part = cause.parts.front();
     const auto &decision = part.share.decision;
     if (part.share.reason == CauseShare::Reason::Unreadable)
@@ -189,6 +194,8 @@ QString CauseListModel::stepText(const OverviewCause &cause)
 {
     if (cause.parts.empty())
         return tr("Forget the fix “%1”…").arg(visible(cause.knownFix.value_or(SavedFix()).name));
+    if (cause.run())
+        return teamtexts::progress(*cause.run());
     const CauseShare &share = cause.parts.front().share;
     if (share.decision && cause.state() != CauseShare::State::Undecided) {
         // The queue with the worst record speaks for all.
@@ -243,6 +250,24 @@ CauseNote CauseListModel::noteAt(int row) const
     for (const CausePart &part : cause.parts)
         notes.insert(part.queue, part.cause.note);
     return notes.isEmpty() ? CauseNote() : causetexts::combined(notes);
+}
+
+QString CauseListModel::remarkAt(int row, bool withTicket) const
+{
+    CauseNote note = noteAt(row);
+    if (!withTicket)
+        note.ticket.clear();
+    QStringList decisions;
+    QStringList authors;
+    for (const CausePart &part : causeAt(row).parts) {
+        if (awaitsFirstReview(part.share))
+            decisions += decisiontexts::line(part.share.decision.value_or(Decision()));
+        if (m_noteAuthors && !note.isEmpty() && !part.cause.note.isEmpty())
+            authors += decisiontexts::author(m_noteAuthors(part));
+    }
+    QStringList parts = decisions + QStringList{causetexts::line(note)} + authors;
+    parts.removeDuplicates();
+    return sentences::dotted(parts);
 }
 
 QList<CauseListModel::Pill> CauseListModel::pillsAt(int row) const
@@ -331,7 +356,7 @@ QString CauseListModel::details(int row, int column) const
     const OverviewCause cause = causeAt(row);
     QStringList lines{text(row, column)};
     if (column == Value)
-        lines += causetexts::line(noteAt(row));
+        lines += remarkAt(row, true);
     else if (column == Step && m_groups)
         lines += stepAt(row).transform(grouptexts::stepReason).value_or(QString());
     for (const CausePart &part : cause.parts) {
@@ -339,6 +364,8 @@ QString CauseListModel::details(int row, int column) const
             lines += u"%1: %2"_s.arg(overviewcausetexts::place(part), QLocale().toString(part.share.count));
         else if (column == Status)
             lines += decisiontexts::explanation(part.share);
+        else if (column == Step && part.run && !part.run->computer.isEmpty())
+            lines += tr("On %1", "a computer").arg(visible(part.run->computer));
         else if (column == Step && part.share.decision)
             lines << decisiontexts::summary(*part.share.decision) << decisiontexts::scope(*part.share.decision);
     }

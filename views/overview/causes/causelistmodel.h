@@ -31,6 +31,7 @@ public:
         Step,
         ColumnCount
     };
+    using NoteAuthors = std::function<QString(const CausePart &part)>;
     using Colours = std::function<QColor(const QByteArray &key)>;
     struct Pill
     {
@@ -54,6 +55,7 @@ public:
             Queue, //!< its causes are not all known
             Cause,
             Group, //!< of the listed messages
+            InProgressHeading,
             DecidedHeading,
             WaitingHeading,
             Fold,
@@ -80,6 +82,7 @@ public:
     //! While the order is held, rows keep their places. Groups that are new are appended.
     void setOrderHeld(bool held);
     void setColours(Colours colours) { m_colours = std::move(colours); }
+    void setNoteAuthors(NoteAuthors authors) { m_noteAuthors = std::move(authors); }
 
     // What is known about the groups.
     void setNotes(const ConnectionNotes &notes); //!< for the current grouping
@@ -100,6 +103,7 @@ public:
     [[nodiscard]] StepStyle stepStyleAt(int row) const;
     [[nodiscard]] QColor colourAt(int row) const; //!< may be invalid
     [[nodiscard]] CauseNote noteAt(int row) const; //!< of all its queues, for display
+    [[nodiscard]] QString remarkAt(int row, bool withTicket) const; //!< the line below the cause
     [[nodiscard]] QList<Pill> pillsAt(int row) const;
     [[nodiscard]] bool isFilterable(int row) const; //!< a filter can select its messages
 
@@ -121,6 +125,7 @@ private:
     std::vector<Row> m_rows;
     QHash<QByteArray, int> m_positions; //!< by Row::id
     Colours m_colours;
+    NoteAuthors m_noteAuthors;
     ConnectionNotes m_notes;
     QHash<std::pair<QString, QByteArray>, CauseChange> m_changes; //!< by queue and key
     CauseSteps m_steps;

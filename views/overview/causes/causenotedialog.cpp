@@ -3,6 +3,7 @@
 
 #include "views/overview/causes/causenotedialog.h"
 
+#include "views/common/banner.h"
 #include "views/common/dialogparts.h"
 #include "views/common/growtofit.h"
 #include "views/common/namedparts.h"
@@ -49,6 +50,8 @@ CauseNoteDialog::CauseNoteDialog(const QString &cause, const NotesByQueue &notes
           "causeUntiedHint"_L1, this,
           tr("This note is from an earlier release and may be about another queue. Saving ties it to this queue.")))
     , m_removesUntied(checkBox("causeRemovesUntied"_L1, tr("&Remove it from the other queues"), this))
+    , m_authors(wrappedLabel("causeNoteAuthors"_L1, this))
+    , m_changedElsewhere(hiddenBanner("causeChangedElsewhere"_L1, this))
 {
     setUpDialog(this, "causeNoteDialog", tr("Decision and note"));
     auto *title = elidedLabel("causeNoteTitle"_L1, this, cause);
@@ -67,11 +70,15 @@ CauseNoteDialog::CauseNoteDialog(const QString &cause, const NotesByQueue &notes
     form->addRow(tr("T&icket:"), m_ticket);
     form->addRow(QString(), m_ticketHint);
     form->addRow(tr("&Note:"), m_text);
+    form->addRow(QString(), m_authors);
+    style::setMuted(m_authors);
+    setAuthors({});
+    m_changedElsewhere->setClosable(false);
     auto *buttons = dialogButtons(this, QDialogButtonBox::NoButton, &QDialog::accept);
-    QPushButton *save = buttons->addButton(tr("&Save"), QDialogButtonBox::AcceptRole);
-    save->setDefault(true);
-    connect(m_decision, &DecisionForm::changed, save, [this, save] {
-        save->setEnabled(m_decision->isComplete());
+    m_save = buttons->addButton(tr("&Save"), QDialogButtonBox::AcceptRole);
+    m_save->setDefault(true);
+    connect(m_decision, &DecisionForm::changed, m_save, [this] {
+        m_save->setEnabled(m_decision->isComplete());
         m_queue->setEnabled(m_decision->isComplete());
         growToFit(*this);
     });
@@ -81,10 +88,29 @@ CauseNoteDialog::CauseNoteDialog(const QString &cause, const NotesByQueue &notes
     column->addLayout(form);
     column->addWidget(m_untiedHint);
     column->addWidget(m_removesUntied);
+    column->addWidget(m_changedElsewhere);
     column->addStretch();
     column->addWidget(buttons);
     setMinimumWidth(84 * fontMetrics().averageCharWidth());
     m_text->setFocus();
+}
+
+void CauseNoteDialog::setAuthors(const QStringList &colleagues)
+{
+    showLine(m_authors,
+             colleagues.isEmpty() ? QString() : tr("Last changed by %1").arg(visible(colleagues.join(u", "))));
+}
+
+void CauseNoteDialog::showChangedElsewhere(const QString &version)
+{
+    m_changedElsewhere->show(Banner::Kind::Warning,
+                             {version.isEmpty() ? tr("Someone has removed the decision or note meanwhile.")
+                                                : tr("Someone has changed this meanwhile. It is now: %1").arg(version),
+                              tr("Cancel keeps their version.")});
+    m_save->setText(tr("Over&write"));
+    m_save->setAutoDefault(false);
+    m_save->setDefault(false);
+    growToFit(*this);
 }
 
 //! Starts with all queues if they have one note, and otherwise with the first that has a note of its own.

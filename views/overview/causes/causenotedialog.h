@@ -14,6 +14,7 @@ class QLineEdit;
 
 namespace dlo {
 
+class Banner;
 class PlainLabel;
 
 //! What a CauseNoteDialog has changed.
@@ -37,6 +38,10 @@ public:
 
     [[nodiscard]] CauseEdit edit() const;
 
+    void setAuthors(const QStringList &colleagues); //!< of the stored note
+    //! Someone else has stored \a version meanwhile. Enter then no longer saves.
+    void showChangedElsewhere(const QString &version);
+
 private:
     [[nodiscard]] CauseNote note() const; //!< the text fields
     [[nodiscard]] QStringList shownQueues() const;
@@ -58,6 +63,9 @@ private:
     QLineEdit *m_text;
     PlainLabel *m_untiedHint;
     QCheckBox *m_removesUntied;
+    PlainLabel *m_authors;
+    Banner *m_changedElsewhere;
+    QPushButton *m_save = nullptr;
 };
 
 } // namespace dlo

@@ -14,6 +14,7 @@
 #include "views/common/style.h"
 #include "messages/diagnosis/cause/causekey.h"
 #include "views/common/namedparts.h"
+#include "triage/decisions/coverage.h"
 
 #include <QAction>
 #include <QHBoxLayout>
@@ -190,7 +191,10 @@ void CausesPane::takeStep(int row)
     if (step != CauseStep::Kind::Decided)
         return Q_EMIT stepRequested(QByteArray(rows().at(row).id));
     OverviewCause cause = rows().causeAt(row);
-    std::erase_if(cause.parts, [](const CausePart &part) { return part.share.state != CauseShare::State::Decided; });
+    const bool isFirstReview = std::ranges::any_of(cause.parts, &awaitsFirstReview, &CausePart::share);
+    std::erase_if(cause.parts, [isFirstReview](const CausePart &part) {
+        return isFirstReview ? !awaitsFirstReview(part.share) : part.share.state != CauseShare::State::Decided;
+    });
     Q_EMIT requested({CauseRequest::Kind::Review, {cause}});
 }
 
@@ -439,6 +443,10 @@ void CausesPane::editNote(int row, bool waits)
     m_noteDialog = new CauseNoteDialog(rows().index(row, 0).data().toString(), notes, subjects, this);
     connect(m_noteDialog, &QDialog::accepted, this,
             [this, value] { Q_EMIT noteEdited(value.key, m_noteDialog->edit()); });
+    std::vector<CausePart> parts = cause.parts;
+    for (CausePart &part : parts)
+        part.cause.text = subject.cause;
+    Q_EMIT noteOpened(m_noteDialog, parts);
     m_noteDialog->open();
     if (waits)
         m_noteDialog->decision().choose(DecisionForm::Choice::WaitForEvent);

@@ -88,6 +88,7 @@ Q_SIGNALS:
     void causeChanged(); //!< causeClause() may have changed
     void stepRequested(const QByteArray &key); //!< one that leads to a review
     void notified(dlo::Banner::Kind kind, const dlo::sentences::Message &message); //!< while the pane is hidden
+    void noteOpened(dlo::CauseNoteDialog *dialog, const std::vector<dlo::CausePart> &parts);
     void noteEdited(const QByteArray &key, const dlo::CauseEdit &edit);
 
 protected:

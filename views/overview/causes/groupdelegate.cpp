@@ -6,7 +6,6 @@
 #include "views/overview/causes/causetext.h"
 #include "views/overview/causes/causelistmodel.h"
 #include "views/common/style.h"
-#include "views/common/text/causetexts.h"
 #include "views/common/text/visibletext.h"
 
 #include <QApplication>
@@ -144,7 +143,7 @@ void GroupDelegate::paintCause(QPainter &painter, const QStyleOptionViewItem &op
     QRect content = causeCellContent(option.rect, option.font);
     using enum CauseListModel::Row::Kind;
     const auto kind = m_rows.at(index.row()).kind;
-    if (kind == DecidedHeading || kind == WaitingHeading) {
+    if (kind == InProgressHeading || kind == DecidedHeading || kind == WaitingHeading) {
         painter.setFont(style::font(style::Text::PaneTitle, option.font));
         return paintElided(painter, content, index.data().toString());
     }
@@ -154,9 +153,7 @@ void GroupDelegate::paintCause(QPainter &painter, const QStyleOptionViewItem &op
         painter.fillRect(content.left(), content.center().y() - side / 2 + 1, side, side, colour);
         content.setLeft(content.left() + side + style::gap);
     }
-    const CauseNote note = m_rows.noteAt(index.row());
-    const QString remark
-        = causetexts::line({.text = note.text, .owner = note.owner, .isUntied = note.isUntied, .tag = note.tag});
+    const QString remark = m_rows.remarkAt(index.row(), false);
     const int remarkLines = remark.isEmpty() ? 0 : 1;
     const QStringList lines = causetext::wrap(index.data().toString(), option.font, content.width(), 2 - remarkLines);
     const QColor muted = unlessSelected(option, colours::muted(option.palette));

@@ -69,6 +69,8 @@ DepthMark RunMarks::markOf(const RunRecord &run) const
                        ? tr("Run started: %Ln message(s)", nullptr, letters)
                        : tr("Run “%1” started: %Ln message(s)", nullptr, letters).arg(visible(run.name)),
                    .keys = m_scopes.value(run.id).keys};
+    if (!run.computer.isEmpty())
+        mark.text += QStringLiteral(" · ") + visible(run.who);
     if (run.diedAgain > 0) {
         mark.kind = DepthMark::Kind::RunFailedAgain;
         mark.text += QStringLiteral(" · ") + tr("%Ln failed again", nullptr, int(run.diedAgain));

@@ -13,6 +13,7 @@
 #include "views/redrive/combinedredrivecontroller.h"
 #include "views/review/send/questiondialog.h"
 #include "views/common/text/visibletext.h"
+#include "triage/decisions/coverage.h"
 
 using namespace Qt::StringLiterals;
 
@@ -116,6 +117,7 @@ std::vector<FoundLetters> decidedLinesOf(const std::vector<OverviewCause> &cause
             FoundLetters &line = lines.emplace_back(connection.base);
             line.all = all;
             line.letters = plan.letters();
+            line.remembers = std::ranges::any_of(plan.decided(), &awaitsFirstReview, &SortedMessages::share);
             line.decided = std::move(plan);
         }
     }

@@ -14,6 +14,7 @@
 #include "views/common/text/visibletext.h"
 #include "messages/groups/groupby.h"
 #include "base/core/errorcode.h"
+#include "views/overview/causes/editwatch.h"
 
 using namespace Qt::StringLiterals;
 
@@ -75,6 +76,7 @@ void DecisionController::edit(const OverviewCause &cause, bool waits)
         for (const CausePart &part : cause.parts)
             store(part, dialog->edit());
     });
+    watchEdits(*dialog, m_workspace, cause.parts, GroupBy().id());
     dialog->open();
     if (waits)
         dialog->decision().choose(DecisionForm::Choice::WaitForEvent);

@@ -302,7 +302,9 @@ void ActionPane::updateButtons()
     // The review names what it leaves out, so the current message stands for a selection.
     const bool hasSelection = m_table->selectionModel()->hasSelection();
     const bool isDelete = stored.entry.action == RedriveAction::Remove || wasTakenAlong(stored.entry);
-    const bool isOffered = hasSelection || (isDelete && !isInterrupted && !(m_action && m_action->isRecovered));
+    const bool isOurs = stored.entry.computer.isEmpty();
+    const bool isOffered
+        = isOurs && (hasSelection || (isDelete && !isInterrupted && !(m_action && m_action->isRecovered)));
     const QString whyNot
         = hasSelection || !isSearch ? trashtexts::whyNotPutBack(stored) : tr("No message is selected.");
     m_redrive->setVisible(isOffered && fateOf(stored.entry));
@@ -312,7 +314,7 @@ void ActionPane::updateButtons()
         button->setToolTip(PlainLabel::literalToolTip(whyNot));
     }
 
-    const bool isUnfinished = stored.entry.id != 0 && isOpen(stored.entry.step);
+    const bool isUnfinished = isOurs && stored.entry.id != 0 && isOpen(stored.entry.step);
     const QString broker = isInterrupted ? m_action->run().broker : stored.entry.broker;
     m_otherConnection = isInterrupted ? m_action->run().connection : stored.entry.connection;
     const auto profile = m_workspace && (isInterrupted || isUnfinished) && (!m_session || m_session->broker() != broker)

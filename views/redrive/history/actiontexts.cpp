@@ -10,6 +10,7 @@
 #include "views/common/text/entrytexts.h"
 #include "views/common/text/runtexts.h"
 #include "views/common/text/visibletext.h"
+#include "views/common/text/trashtexts.h"
 
 #include <QCoreApplication>
 #include <QDateTime>
@@ -160,7 +161,10 @@ ResultLabel result(const ActionRow &row)
     const bool isDone = run.state == RunRecord::State::Ended && run.counts.of(RowState::Done) == run.counts.matched();
     if (row.isRecovered && !row.isInterrupted())
         return {Tr::tr("Recovered")};
-    if (wasTakenAlong(row.first) || (isDone && run.action == RedriveAction::Remove))
+    const bool isDeleted = wasTakenAlong(row.first) || (isDone && run.action == RedriveAction::Remove);
+    if (isDeleted && !row.first.computer.isEmpty())
+        return {trashtexts::elsewhere(row.first.computer)};
+    if (isDeleted)
         return {row.kept == TrashKept::Whole || row.kept == TrashKept::Locked ? Tr::tr("In the trash")
                                                                               : Tr::tr("Payload not kept")};
     if (isDone && verdict)

@@ -395,7 +395,7 @@ QVariant HistoryMessageModel::data(const QModelIndex &index, int role) const
     default:
         if (const EntryFate &since = message->since; since.fate == LetterFate::Reopened)
             return tr("Reopened by %1: %2").arg(visible(since.who), actiontexts::when(since.at));
-        if (stored.kept == TrashKept::Emptied && message->isRoutine)
+        if (stored.kept == TrashKept::Emptied && stored.entry.computer.isEmpty() && message->isRoutine)
             return tr("Erased", "in the place of a payload's size");
         if (const QString reason = actiontexts::reason(stored.entry);
             spansActions() && message->isRoutine && !reason.isEmpty())

@@ -110,12 +110,13 @@ void TrashLetterView::showLetter(const TrashedLetter &letter, const QString &nam
     m_error->setVisible(!letter.letter.error.isEmpty());
     m_tabs->show();
     m_headers->showHeaders(letter.letter.headers);
-    m_tabs->setTabVisible(m_masked->indexOf(m_headers), !letter.letter.headers.empty());
+    m_tabs->setTabVisible(m_masked->indexOf(m_headers),
+                          !letter.letter.headers.empty() && letter.entry.computer.isEmpty());
     m_details->setNumbersPartitions(letter.letter.isLogRecord());
     m_details->showLetter(letter.letter);
     m_history->showLetter(letter.entry.broker, letter.letter);
     m_payload->clear();
-    const auto why = trashtexts::whyNoPayload(letter.kept);
+    const auto why = trashtexts::whyNoPayload(letter);
     showLine(m_note, why);
     m_payload->setVisible(why.isEmpty());
     if (!isRecorded)
