@@ -22,9 +22,9 @@ set_property(TEST tst_desktopqueen tst_desktoptrashkey APPEND PROPERTY
 # The overview ranks every DLQ of the cluster, so no other test may fail records meanwhile.
 get_property(kafka_tests GLOBAL PROPERTY DLO_KAFKA_TESTS)
 list(FILTER kafka_tests EXCLUDE REGEX "^tst_kafkalivefault")
-set_tests_properties(tst_desktopabsence tst_desktopfind tst_desktoproutine
+set_tests_properties(tst_desktopabsence tst_desktopfind tst_desktoproutine tst_desktopteam
     PROPERTIES FIXTURES_REQUIRED "queen;kafka" RESOURCE_LOCK kafka DEPENDS "${kafka_tests}")
-set_property(TEST tst_desktopabsence tst_desktopfind tst_desktoproutine APPEND PROPERTY
+set_property(TEST tst_desktopabsence tst_desktopfind tst_desktoproutine tst_desktopteam APPEND PROPERTY
     ENVIRONMENT DLO_TEST_QUEEN=${PROJECT_BINARY_DIR}/queen/server.json DLO_TEST_KAFKA=${PROJECT_BINARY_DIR}/kafka/server.json)
 set_property(TEST tst_desktopfind tst_desktoproutine APPEND PROPERTY FIXTURES_REQUIRED rabbitmq_shared)
 set_property(TEST tst_desktopfind tst_desktoproutine APPEND PROPERTY
