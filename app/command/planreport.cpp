@@ -283,6 +283,8 @@ ExitCode PlanReport::result(const RedriveCounts &counts, HaltReason halt, const 
     if (halt != HaltReason::None) {
         if (why.isEmpty() && error && halt != HaltReason::LeaseLost)
             why = sentences::ofError(*error).what;
+        if (error && halt == HaltReason::ClaimedByColleague)
+            why = u"The claim is that of %1."_s.arg(error->serverText);
         if (error && isTrashKeyError(*error))
             why = trashtexts::keyUnavailable(*error);
         const bool isElsewhere = error

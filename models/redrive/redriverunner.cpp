@@ -550,6 +550,21 @@ Batch RedriveRunner::takeBatch()
     return batch;
 }
 
+//! Not those that are left out, which a colleague may be sending.
+std::vector<RedriveRunner::Row> RedriveRunner::rowsToClaim() const
+{
+    std::vector<Row> rows;
+    if (!TeamGuard::of(&m_journal, m_redriver.origin().broker))
+        return rows;
+    for (Row row = 0; row < m_plan->letters.size(); ++row) {
+        const RowState state = m_tally->row(row).state;
+        if ((state == RowState::NotStarted || state == RowState::UnderWay)
+            && (!m_restCheck || m_restCheck->harmOf(row).isEmpty()))
+            rows.push_back(row);
+    }
+    return rows;
+}
+
 //! Prepares \a batch and hands it to the sender.
 QCoro::Task<> RedriveRunner::launch(Batch batch)
 {
@@ -593,7 +608,7 @@ QCoro::Task<> RedriveRunner::launch(Batch batch)
         co_return;
     const bool isSending = m_state == State::Running || m_state == State::Watching;
     if (!m_teamClaims && isSending)
-        m_teamClaims = std::make_shared<TeamClaims>(m_plan);
+        m_teamClaims = std::make_shared<TeamClaims>(m_plan, rowsToClaim());
     const SendOptions options{
         .window = m_window, .listAge = listAge, .run = m_run, .plannedAt = m_plan->madeAt, .teamClaims = m_teamClaims};
     co_await m_redriver.prepare(batch, options);

@@ -160,6 +160,7 @@ private:
     void pump();
     [[nodiscard]] int maxUnsent() const;
     [[nodiscard]] std::vector<std::shared_ptr<Action>> takeBatch();
+    [[nodiscard]] std::vector<Row> rowsToClaim() const;
     QCoro::Task<> launch(std::vector<std::shared_ptr<Action>> batch);
     void releaseLane(Row row);
     void onFinished(const std::vector<std::shared_ptr<Action>> &batch);

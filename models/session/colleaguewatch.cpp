@@ -9,6 +9,7 @@
 #include "messages/list/manyletters.h"
 #include "redrive/team/teamguard.h"
 #include "session/session.h"
+#include "monitoring/dlq/dlqindex.h"
 
 using namespace Qt::StringLiterals;
 

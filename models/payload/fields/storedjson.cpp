@@ -9,8 +9,11 @@
 #include "payload/fields/exactstring.h"
 #include "payload/fields/jsonsplice.h"
 
+#include <QSet>
+
 #include <algorithm>
 #include <cmath>
+#include <ranges>
 
 namespace dlo {
 

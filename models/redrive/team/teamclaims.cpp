@@ -13,8 +13,9 @@ using namespace Qt::StringLiterals;
 
 namespace dlo {
 
-TeamClaims::TeamClaims(std::shared_ptr<const RedrivePlan> plan)
+TeamClaims::TeamClaims(std::shared_ptr<const RedrivePlan> plan, std::vector<quint32> rows)
     : m_plan(std::move(plan))
+    , m_rows(std::move(rows))
 { }
 
 TeamClaims::~TeamClaims()
@@ -44,10 +45,10 @@ QCoro::Task<Result<void>> TeamClaims::add(Journal *journal, QString broker, cons
     const bool isWhole = claimsQueues(can, m_plan ? m_plan->letters.size() : messages.size());
     QSet<ClaimKey> wanted;
     if (m_plan && m_held.isEmpty()) {
-        wanted = co_await onWorker([plan = m_plan, isWhole] {
+        wanted = co_await onWorker([this, isWhole] {
             QSet<ClaimKey> keys;
-            for (size_t row = 0; row < plan->letters.size(); ++row)
-                keys += keyOf(plan->letters.key(row), isWhole);
+            for (const quint32 row : m_rows)
+                keys += keyOf(m_plan->letters.key(row), isWhole);
             return keys;
         });
     }
@@ -77,7 +78,7 @@ QCoro::Task<Result<void>> TeamClaims::add(Journal *journal, QString broker, cons
     if (!conflicts->empty()) {
         co_return fail({.kind = ErrorKind::Conflict,
                         .code = codeName(VerdictCode::ClaimedByColleague),
-                        .serverText = u"%1@%2"_s.arg(conflicts->front().who, conflicts->front().computer),
+                        .serverText = u"%1 (%2)"_s.arg(conflicts->front().who, conflicts->front().computer),
                         .component = Component::Program});
     }
     m_held += wanted;

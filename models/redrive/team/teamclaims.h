@@ -18,8 +18,8 @@ struct RedrivePlan;
 class TeamClaims : public std::enable_shared_from_this<TeamClaims>
 {
 public:
-    //! All messages of \a plan are claimed with the first ones, so that a run waits for the database once.
-    explicit TeamClaims(std::shared_ptr<const RedrivePlan> plan = nullptr);
+    //! These \a rows of \a plan are claimed with the first messages, so that a run waits for the database once.
+    explicit TeamClaims(std::shared_ptr<const RedrivePlan> plan = nullptr, std::vector<quint32> rows = {});
     ~TeamClaims();
     Q_DISABLE_COPY_MOVE(TeamClaims)
 
@@ -33,6 +33,7 @@ public:
 
 private:
     std::shared_ptr<const RedrivePlan> m_plan;
+    std::vector<quint32> m_rows;
     QPointer<TeamGuard> m_guard;
     QString m_holder;
     QSet<ClaimKey> m_held;

@@ -91,6 +91,25 @@ private Q_SLOTS:
         QCOMPARE(m_broker->replays.count(), 40);
     }
 
+    void aPausedRunReleasesAllAndClaimsOnlyItsRestAgain()
+    {
+        m_plan.pace.ratePerSecond = 1;
+        makeManual().start();
+        QTRY_COMPARE(count(RowState::Done), 1);
+        m_runner->pause();
+        QVERIFY(reaches(RedriveRunner::State::Paused));
+        QTRY_VERIFY(m_team->held.isEmpty());
+
+        for (size_t row = 0; row < m_plan.letters.size(); ++row) {
+            if (m_runner->row(qsizetype(row)).state == RowState::Done)
+                m_team->theirs.keys += ClaimKey::of(m_plan.letters.key(row));
+        }
+        m_runner->resume();
+        m_clock->advance(std::chrono::seconds(2));
+        QTRY_COMPARE(m_team->claims, 2);
+        QCOMPARE(m_team->held.cbegin()->size(), 39);
+    }
+
     void onlyItsOwnOverrideLetsARunPass_data()
     {
         QTest::addColumn<QString>("harm");
