@@ -287,7 +287,7 @@ private Q_SLOTS:
 
     void aRunTellsTheTeamNoMaskedValue()
     {
-        fail(u"stock"_s, 2, R"("customer":"zoltan")", u"Nobody knows zoltan here"_s);
+        fail(u"stock"_s, 2, R"("customer":"zoltan","type":"zoltan")", u"zoltan was refused"_s);
         start();
         QTRY_COMPARE(column(Column::Count), u"2"_s);
         m_session->select({.queue = u"stock"_s});
