@@ -93,7 +93,7 @@ private Q_SLOTS:
 
     void aPausedRunReleasesAllAndClaimsOnlyItsRestAgain()
     {
-        m_plan.pace.ratePerSecond = 1;
+        m_plan.pace.perSecond = 1;
         makeManual().start();
         QTRY_COMPARE(count(RowState::Done), 1);
         m_runner->pause();

@@ -10,6 +10,7 @@
 #include "views/redrive/bulkredrivecontroller.h"
 #include "views/redrive/runpane.h"
 #include "views/common/text/visibletext.h"
+#include "views/common/text/sentences.h"
 
 using namespace Qt::StringLiterals;
 
@@ -238,7 +239,8 @@ QString ActionModel::text(int row, int column) const
     case When:
         return actiontexts::when(action->run().at);
     case Action:
-        return actiontexts::title(*action);
+        return sentences::dotted(
+            {actiontexts::title(*action), action->run().computer.isEmpty() ? QString() : visible(action->run().who)});
     case Cause:
         return actiontexts::causeOrReason(*action).left(PlainLabel::maxShown);
     default:
