@@ -16,6 +16,8 @@
 #include <QRegularExpression>
 #include <QSqlRecord>
 
+#include <ranges>
+
 using namespace Qt::StringLiterals;
 
 namespace dlo::teamoutbox {
