@@ -236,7 +236,9 @@ QCoro::Task<ExitCode> redriveDecided(CommandContext *context, PlanExecution::Mod
             return queue != name;
         });
     }
-    if (queues.isEmpty())
+    if (queues.isEmpty() && !decisions.isEmpty())
+        context->out().note(u"No decision sends or deletes anything here, so no DLQ was read or counted."_s);
+    else if (queues.isEmpty())
         context->out().note(
             u"Nothing is decided here. Use `redrive --queue QUEUE --remember`, or a review in the window."_s);
     else if (const ExitCode may = mayList(*context, connection); may != ExitCode::Done)

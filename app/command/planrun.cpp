@@ -246,6 +246,12 @@ void PlanRun::onState()
 {
     if (m_runner->retries().due())
         return noteWaiting(QString(pacingtexts::cause(*m_runner) + u' ' + pacingtexts::waiting(*m_runner)).trimmed());
+    // A colleague was first by a moment, so there is nothing to resume.
+    if (m_runner->state() == RedriveRunner::State::Paused && m_runner->haltReason() == HaltReason::ClaimedByColleague
+        && counts().of(RowState::NotStarted) == counts().matched()) {
+        QMetaObject::invokeMethod(m_runner, &RedriveRunner::cancel, Qt::QueuedConnection);
+        return;
+    }
     switch (m_runner->state()) {
     case RedriveRunner::State::Paused:
     case RedriveRunner::State::Cancelled:

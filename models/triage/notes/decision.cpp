@@ -241,6 +241,10 @@ void addDecision(Decisions &decisions, Decision decision, const Decisions &repla
     const auto isSame = [&decision](const Decision &other) { return decision.doesTheSameAs(other); };
     // It takes the place of what it replaces, or a later decision would get those messages.
     size_t position = decision.filter.isEmpty() ? decisions.size() : 0;
+    if (decision.kind == Decision::Kind::Wait) { // a colleague's decision runs for them, whatever it covers here
+        const auto isForeign = [](const Decision &other) { return !other.by.isEmpty() || other.needsReview(); };
+        position = std::min(position, size_t(std::ranges::find_if(decisions, isForeign) - decisions.begin()));
+    }
     for (size_t at = decisions.size(); at-- > 0;) {
         Decision &other = decisions[at];
         if (isSame(other) || std::ranges::none_of(replaces, std::bind_front(&Decision::doesTheSameAs, &other)))

@@ -28,10 +28,10 @@ std::optional<RunProgress::State> progressStateOf(const RedriveRunner &run)
 
 } // namespace
 
-FollowedRun::FollowedRun(RedriveRunner &run, MaskRules masks)
+FollowedRun::FollowedRun(RedriveRunner &run, const MaskRules &masks)
     : QObject(&run)
     , m_run(run)
-    , m_masks(std::move(masks))
+    , m_masks(masks + MaskRules::builtIn())
 {
     connect(&run, &RedriveRunner::stateChanged, this, [this] { count({}); });
     connect(&run, &RedriveRunner::progressed, this, &FollowedRun::count);

@@ -24,7 +24,7 @@ public:
         Shared, //!< without masked or decrypted values
     };
 
-    FollowedRun(RedriveRunner &run, MaskRules masks);
+    FollowedRun(RedriveRunner &run, const MaskRules &masks);
 
     //! Nothing before it is started or scheduled, and once it has ended.
     [[nodiscard]] std::optional<RunProgress> progress(Causes causes) const;

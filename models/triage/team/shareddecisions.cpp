@@ -7,9 +7,11 @@
 #include "messages/groups/groupby.h"
 #include "redrive/plan/planhead.h"
 #include "triage/notes/decision.h"
+#include "payload/masking/maskscan.h"
 
 #include <QJsonArray>
 #include <QJsonDocument>
+#include <QRegularExpression>
 
 #include <ranges>
 
@@ -36,11 +38,29 @@ DecisionRow rowAbout(const QString &topic)
     return {.kind = part(0), .queue = part(1), .subject = part(2)};
 }
 
+bool hasSecret(const QString &text)
+{
+    return !MaskScan::find(MaskRules::builtIn(), text).empty();
+}
+
+//! A patch has the name of a field apart from its value.
+bool setsSecret(const Change &fix)
+{
+    static const QRegularExpression word(uR"([\w-]+)"_s);
+    const QString text = QString::fromUtf8(fix.toJson());
+    for (const auto &match : word.globalMatch(text)) {
+        if (MaskRules::builtIn().ruleForName(match.captured(), u"a1b2c3d4e5f6"))
+            return true;
+    }
+    return hasSecret(text);
+}
+
 //! The key of any other note is a value from a payload.
 bool isSharedKind(const DecisionRow &row)
 {
-    return row.kind == DecisionRow::decisionKind || row.kind == DecisionRow::answerKind
-        || (row.kind == DecisionRow::noteKind && row.noteId().by == GroupBy().id());
+    if (row.kind == DecisionRow::noteKind)
+        return row.noteId().by == GroupBy().id() && !hasSecret(QString::fromUtf8(row.noteId().key));
+    return row.kind == DecisionRow::answerKind || (row.kind == DecisionRow::decisionKind && !hasSecret(row.subject));
 }
 
 bool isPrivateDecision(const Decision &decision)
@@ -48,7 +68,8 @@ bool isPrivateDecision(const Decision &decision)
     const Change change = decision.head().change;
     const ChangeSpecification &fix = change.specification();
     return !decision.unreadable.isEmpty() || (!decision.filter.isEmpty() && !decision.isFilterPlain) || fix.decrypted
-        || fix.has<step::Payload>() || fix.has<step::Payloads>() || fix.has<step::Lookup>();
+        || fix.has<step::Payload>() || fix.has<step::Payloads>() || fix.has<step::Lookup>()
+        || hasSecret(decision.filter) || (!change.isNone() && setsSecret(change));
 }
 
 Decision decisionAt(Decision decision, const QString &broker, const QString &account)

@@ -202,8 +202,9 @@ QCoro::Task<Result<void>> Team::signOff()
     m_timer.stop();
     if (m_sync)
         m_sync->signOff();
-    // Nobody waits a second time for a database that has just failed.
-    co_return (co_await exchange({}, m_status.error.has_value())).transform([](const TeamSync::Outcome &) { });
+    // Nobody waits a second time for a database that is silent. One that has refused us may be back.
+    const bool isSilent = m_status.error && m_duration > pollInterval;
+    co_return (co_await exchange({}, isSilent)).transform([](const TeamSync::Outcome &) { });
 }
 
 void Team::release(const QString &holder)
@@ -297,16 +298,19 @@ QCoro::Task<Result<TeamSync::Outcome>> Team::exchangeInTurn(QJsonObject claim)
         m_database = std::make_shared<TeamDatabase>(address, password);
     }
     const QString runs = QString::fromUtf8(QJsonDocument(m_runs).toJson(QJsonDocument::Compact));
+    const auto begun = std::chrono::steady_clock::now();
     const auto outcome = co_await sync->exchange(m_database, claim, runs);
-    if (self && sync == m_sync)
+    if (self && sync == m_sync) {
+        m_duration = std::chrono::steady_clock::now() - begun;
         noteOutcome(outcome);
+    }
     co_return outcome;
 }
 
 void Team::noteOutcome(const Result<TeamSync::Outcome> &outcome)
 {
     m_latest = outcome;
-    m_freshUntil.setRemainingTime(outcome ? pollInterval + 1s : 10s);
+    m_freshUntil.setRemainingTime(outcome || m_duration <= pollInterval ? pollInterval + 1s : 10s);
     m_status.isCurrent = outcome.has_value();
     m_status.error = outcome ? std::nullopt : std::optional(outcome.error());
     m_status.syncedAt

@@ -110,6 +110,7 @@ private:
     ActiveRuns *m_activeRuns;
     Status m_status;
     Result<TeamSync::Outcome> m_latest;
+    std::chrono::steady_clock::duration m_duration{0}; //!< of that exchange
     QDeadlineTimer m_freshUntil{0};
     std::vector<Presence> m_colleagues;
     QJsonArray m_runs;

@@ -119,7 +119,7 @@ void describeMessage(QJsonObject &body, const DeadLetter &message, const Reading
     body["name"_L1] = name.value();
     body["field"_L1] = name.field;
     if (!isOfAll(journalrow::actionOf(body["action"_L1].toString())))
-        body["cause"_L1] = maskedCause(entry, reading.masks, reading.decoder);
+        body["cause"_L1] = maskedCause(entry, reading.masks + MaskRules::builtIn(), reading.decoder);
 }
 
 } // namespace

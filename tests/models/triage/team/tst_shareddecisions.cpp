@@ -148,6 +148,51 @@ private Q_SLOTS:
         QVERIFY(!textOf(m_log).contains("4111"));
     }
 
+    void aSecretStaysHere_data()
+    {
+        QTest::addColumn<QString>("cause");
+        QTest::addColumn<QByteArray>("patch");
+        QTest::addColumn<bool>("isShared");
+        const auto replacing = [](const QByteArray &path, const QByteArray &value) {
+            return QByteArray("[{\"op\":\"replace\",\"path\":\"" + path + "\",\"value\":\"" + value + "\"}]");
+        };
+        QTest::newRow("none") << u"timeout"_s << replacing("/currency", "EUR") << true;
+        QTest::newRow("cause") << u"Rejected: Bearer sk_live_abcdefghijklmnopqrstuvwx"_s
+                               << replacing("/currency", "EUR") << false;
+        QTest::newRow("field") << u"timeout"_s << replacing("/login/password", "hunter") << false;
+        QTest::newRow("value") << u"timeout"_s << replacing("/to", "anna@example.com") << false;
+    }
+
+    void aSecretStaysHere()
+    {
+        QFETCH(QString, cause);
+        QFETCH(QByteArray, patch);
+        QFETCH(bool, isShared);
+        Decision fix{.cause = cause, .eventTypes = {u"ping"_s}};
+        fix.setPlan({.broker = m_night.key(),
+                     .action = RedriveAction::Republish,
+                     .change = Change::of({.steps = {step::Patch{patch}}}).value()});
+        m_night.decide(fix);
+        settle();
+        QCOMPARE(m_log.size(), isShared ? 1U : 0U);
+        QCOMPARE(m_night.decisions(), Decisions{fix});
+        QVERIFY(!isShared || (m_day.decisions().at(0).needsReview() && m_day.decisions().at(0).fixTest == fix.fixTest));
+    }
+
+    void aWaitStopsAColleaguesDelete()
+    {
+        m_night.decide(m_night.deletion());
+        settle();
+        Decisions ours = m_day.decisions();
+        addDecision(ours, {.cause = u"timeout"_s, .label = u"release"_s});
+        std::erase_if(m_day.rows, [](const DecisionRow &row) { return row.kind == DecisionRow::decisionKind; });
+        for (qint64 position = 0; const Decision &each : ours)
+            m_day.rows.emplace_back(DecisionRow::of(m_day.key(), queue, each)).position = position++;
+        settle();
+        QCOMPARE(m_night.decisions().at(0).kind, Decision::Kind::Wait);
+        QVERIFY(!m_night.decisions().at(1).needsReview());
+    }
+
     void aRemovalReachesTheColleague()
     {
         m_night.write(u"Do NOT delete"_s);
