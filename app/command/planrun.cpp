@@ -249,7 +249,7 @@ void PlanRun::onState()
     // A colleague was first by a moment, so there is nothing to resume.
     if (m_runner->state() == RedriveRunner::State::Paused && m_runner->haltReason() == HaltReason::ClaimedByColleague
         && counts().of(RowState::NotStarted) == counts().matched()) {
-        QMetaObject::invokeMethod(m_runner, &RedriveRunner::cancel, Qt::QueuedConnection);
+        QMetaObject::invokeMethod(m_runner.get(), &RedriveRunner::cancel, Qt::QueuedConnection);
         return;
     }
     switch (m_runner->state()) {
