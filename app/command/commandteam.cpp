@@ -75,6 +75,14 @@ QCoro::Task<> CommandTeam::attach(const CommandConnection *connection)
         m_connections.push_back(connection);
         team->attach(connection->profile, m_context.decisionScope(*connection));
         co_await catchUp();
+        for (const RunProgress &run : team->colleagueRuns()) {
+            if (run.broker == *connection->key && run.state == RunProgress::State::Running
+                && connection->broker->info().capabilities.reading != ReadEffect::None)
+                m_context.out().warn(
+                    u"colleague-holds"_s,
+                    u"%1 on %2 has a run in progress. Messages that it holds are not listed or matched."_s.arg(
+                        run.who, run.computer));
+        }
         if (const auto conflicts = team->records().conflicts(); !conflicts.empty() && m_connections.size() == 1)
             m_context.out().warn(
                 u"team-conflict"_s,

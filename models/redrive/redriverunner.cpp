@@ -607,7 +607,7 @@ QCoro::Task<> RedriveRunner::launch(Batch batch)
     if (!self)
         co_return;
     const bool isSending = m_state == State::Running || m_state == State::Watching;
-    if (!m_teamClaims && isSending)
+    if ((!m_teamClaims || m_teamClaims->isLapsed()) && isSending)
         m_teamClaims = std::make_shared<TeamClaims>(m_plan, rowsToClaim());
     const SendOptions options{
         .window = m_window, .listAge = listAge, .run = m_run, .plannedAt = m_plan->madeAt, .teamClaims = m_teamClaims};

@@ -27,7 +27,10 @@ QCoro::Task<> TeamCheck::finish()
     const TeamGuard::Request request{.broker = context().origin.broker, .keys = rowsByKey.keys()};
     const auto claims = co_await guard->claim(request);
     if (!claims)
-        co_return findings().add(Finding(finding::teamUnreachable).because(claims.error().serverText));
+        co_return findings().add(Finding(finding::teamUnreachable)
+                                     .because(claims.error().serverText.endsWith(u'.')
+                                                  ? claims.error().serverText
+                                                  : QString(claims.error().serverText + u'.')));
     for (const ColleagueClaim &claim : *claims) {
         Finding::Rows rows;
         for (const ClaimKey &key : claim.keys)

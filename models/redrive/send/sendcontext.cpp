@@ -9,6 +9,7 @@
 #include "journal/entries/priorremoval.h"
 #include "redrive/preflight/presencecheck.h"
 #include "redrive/send/sendwindow.h"
+#include "redrive/team/teamclaims.h"
 
 namespace dlo {
 
@@ -32,6 +33,8 @@ VerdictCode SendContext::stopReason() const
         return VerdictCode::NotConnected;
     if (redriver->isLocked())
         return VerdictCode::ReadOnly;
+    if (options.teamClaims && options.teamClaims->isLapsed()) // a run claims them again
+        return VerdictCode::Cancelled;
     return options.window && options.window->flow() == SendWindow::Flow::Closed ? VerdictCode::Cancelled
                                                                                 : VerdictCode::None;
 }

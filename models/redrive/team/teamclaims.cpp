@@ -60,8 +60,10 @@ QCoro::Task<Result<void>> TeamClaims::add(Journal *journal, QString broker, cons
         co_return {};
     if (!guard)
         co_return fail(closedError());
-    if (!std::exchange(m_guard, guard))
+    if (!std::exchange(m_guard, guard)) {
         m_holder = QUuid::createUuid().toString(QUuid::WithoutBraces);
+        m_suspensions = guard->suspensions();
+    }
     const TeamGuard::Request request{.broker = broker,
                                      .holder = m_holder,
                                      .keys = wanted.values(),

@@ -30,12 +30,15 @@ public:
     //! Fails with the name of VerdictCode::ClaimedByColleague or TeamUnreachable.
     QCoro::Task<Result<void>> add(Journal *journal, QString broker, const Capabilities &can,
                                   std::vector<LetterKey> messages, Overrides overrides);
+    //! Nothing more may be sent under these claims: see TeamGuard::suspensions().
+    [[nodiscard]] bool isLapsed() const { return m_guard && m_guard->suspensions() != m_suspensions; }
 
 private:
     std::shared_ptr<const RedrivePlan> m_plan;
     std::vector<quint32> m_rows;
     QPointer<TeamGuard> m_guard;
     QString m_holder;
+    int m_suspensions = 0;
     QSet<ClaimKey> m_held;
     bool m_goesWithout = false; //!< the database is unreachable, and the user has allowed that
 };

@@ -59,6 +59,9 @@ public:
     //! Takes effect once the team has all finished actions.
     virtual void release(const QString &holder) = 0;
 
+    //! Grows when this process has been suspended for so long that a colleague may have taken its claims over.
+    [[nodiscard]] virtual int suspensions() = 0;
+
     //! Makes the progress of \a run known, to the overview also without a team.
     static void announce(Journal *journal, RedriveRunner &run);
     [[nodiscard]] virtual std::vector<RunProgress> colleagueRuns() const { return {}; }

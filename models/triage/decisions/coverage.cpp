@@ -91,7 +91,7 @@ CauseShare::Reason gapIn(const Decision &decision, const MessageKind &kind)
          {std::pair(decision.filterTest(), OutsideFilter), std::pair(decision.fixTest, FixDoesNotFit),
           std::pair(decision.likenessTest(), NotReviewed)}) {
         if (const auto result = test.isEmpty() ? std::optional(true) : kind.resultOf(test); result != true)
-            return result ? gap : NotChecked;
+            return result ? gap : awaitsReview(decision) ? NotReviewed : NotChecked;
     }
     return decision.needsReview() ? NotReviewed : None;
 }
@@ -100,7 +100,7 @@ const Decision *unreviewedFor(const MessageKind &kind, const Decisions &decision
 {
     const auto found = std::ranges::find_if(decisions, [&kind](const Decision &each) {
         return awaitsReview(each) && gapIn(each, kind) == CauseShare::Reason::NotReviewed
-            && kind.resultOf(each.likenessTest()) == true;
+            && kind.resultOf(each.likenessTest()) != false;
     });
     return found == decisions.end() ? nullptr : &*found;
 }

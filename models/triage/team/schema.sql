@@ -20,6 +20,7 @@ CREATE TABLE dlo.events (
     key text NOT NULL,
     body text NOT NULL);
 CREATE INDEX ON dlo.events (seq) WHERE kind = 'record';
+CREATE INDEX ON dlo.events (key) WHERE kind = 'takeover';
 
 CREATE FUNCTION dlo.refuse_change() RETURNS trigger LANGUAGE plpgsql AS $$
 BEGIN
@@ -52,7 +53,7 @@ CREATE TABLE dlo.claims (
     PRIMARY KEY (queue, message, holder));
 CREATE INDEX ON dlo.claims (holder);
 
--- Adds the events of a member's outbox, each once. An unfinished action keeps its message claimed.
+-- Adds the events of a member's outbox, each once. An unfinished action keeps its message claimed, until it is taken over.
 CREATE FUNCTION dlo.receive(me text, here text, events jsonb) RETURNS void LANGUAGE sql AS $$
     WITH fresh AS MATERIALIZED (
         SELECT * FROM jsonb_to_recordset(events)
@@ -65,7 +66,8 @@ CREATE FUNCTION dlo.receive(me text, here text, events jsonb) RETURNS void LANGU
         DELETE FROM dlo.claims WHERE holder IN (SELECT key FROM fresh WHERE kind = 'action' AND queue IS NULL)),
     unfinished AS (
         INSERT INTO dlo.claims (queue, message, broker, holder, member, process, computer)
-        SELECT queue, message, broker, key, me, '', here FROM fresh WHERE queue IS NOT NULL ON CONFLICT DO NOTHING)
+        SELECT queue, message, broker, key, me, '', here FROM fresh
+        WHERE queue IS NOT NULL AND key NOT IN (SELECT key FROM dlo.events WHERE kind = 'takeover') ON CONFLICT DO NOTHING)
     INSERT INTO dlo.members SELECT me, max(seq) FROM fresh HAVING count(*) > 0
     ON CONFLICT (member) DO UPDATE SET received = excluded.received;
 $$;
@@ -94,8 +96,8 @@ BEGIN
         RETURNING c.*),
     noted AS (
         INSERT INTO dlo.events (member, computer, kind, broker, key, body)
-        SELECT me, here, 'takeover', broker, queue || '/' || message,
-               jsonb_build_object('from', who, 'computer', computer) FROM taken),
+        SELECT me, here, 'takeover', broker, holder,
+               jsonb_build_object('from', who, 'computer', computer, 'queue', queue, 'message', message) FROM taken),
     claimed AS (
         INSERT INTO dlo.claims (queue, message, broker, holder, member, process, computer)
         SELECT queue, message, request->>'broker', request->>'holder', me, program, here FROM wanted

@@ -31,6 +31,7 @@ Team::Team(Journal &journal, DecisionStore &decisions, ProfileStore &profiles, O
     m_timer.setSingleShot(true);
     m_timer.callOnTimeout(this, [this] {
         m_timer.start(pollInterval);
+        std::ignore = suspensions(); // notes that we are awake
         if (m_exchanges == 0)
             exchange();
     });
@@ -205,6 +206,14 @@ QCoro::Task<Result<void>> Team::signOff()
     // Nobody waits a second time for a database that is silent. One that has refused us may be back.
     const bool isSilent = m_status.error && m_duration > pollInterval;
     co_return (co_await exchange({}, isSilent)).transform([](const TeamSync::Outcome &) { });
+}
+
+//! By the wall clock, because the steady one stands still while the computer sleeps.
+int Team::suspensions()
+{
+    constexpr EpochMs longestGap = 15'000; // half of what schema.sql grants a silent program
+    const EpochMs now = QDateTime::currentMSecsSinceEpoch();
+    return m_suspensions += now - std::exchange(m_awakeAt, now) > longestGap ? 1 : 0;
 }
 
 void Team::release(const QString &holder)

@@ -83,6 +83,7 @@ public:
     QCoro::Task<Result<void>> refresh() override;
     QCoro::Task<Result<std::vector<ColleagueClaim>>> claim(Request request) override;
     void release(const QString &holder) override;
+    [[nodiscard]] int suspensions() override;
 
 Q_SIGNALS:
     void changed(); //!< status(), records() or colleagues() may have
@@ -116,6 +117,8 @@ private:
     QJsonArray m_runs;
     QSet<QString> m_seenBrokers; //!< in the colleagues' claims
     QTimer m_timer;
+    EpochMs m_awakeAt = 0;
+    int m_suspensions = 0;
     int m_exchanges = 0; //!< running or waiting
     bool m_isStarted = false;
 };

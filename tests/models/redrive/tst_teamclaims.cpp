@@ -38,6 +38,9 @@ public:
 
     void release(const QString &holder) override { held.remove(holder); }
 
+    int suspensions() override { return suspended; }
+
+    int suspended = 0;
     ColleagueClaim theirs{u"night-shift"_s, u"laptop"_s};
     QHash<QString, QList<ClaimKey>> held;
     int claims = 0;
@@ -108,6 +111,18 @@ private Q_SLOTS:
         m_clock->advance(std::chrono::seconds(2));
         QTRY_COMPARE(m_team->claims, 2);
         QCOMPARE(m_team->held.cbegin()->size(), 39);
+    }
+
+    void aSuspendedRunSendsNothingThatWasTakenOver()
+    {
+        m_plan.pace.perSecond = 1;
+        makeManual().start();
+        QTRY_COMPARE(count(RowState::Done), 1);
+        ++m_team->suspended;
+        m_team->theirs.keys = {ClaimKey::of(m_plan.letters.key(39))};
+        QTRY_VERIFY((m_clock->advance(std::chrono::seconds(1)), m_runner->state() == RedriveRunner::State::Paused));
+        QCOMPARE(m_runner->haltReason(), HaltReason::ClaimedByColleague);
+        QCOMPARE(m_broker->replays.count(), 1);
     }
 
     void onlyItsOwnOverrideLetsARunPass_data()
