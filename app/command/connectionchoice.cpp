@@ -48,12 +48,10 @@ QString optionProblem(const BrokerDescriptor &broker, const QString &key, const 
         return AddressMap::problem(value);
     if (key == retryTimesOption && retryTimes({{key, value}}).size() != value.split(u'\n', Qt::SkipEmptyParts).size())
         return u"It needs one line for each queue: the name, a tab and a duration of up to 14 days."_s;
-    if (key == encryptTrashOption)
+    if (key == encryptTrashOption || key == readConsentOption)
         return value == "yes"_L1 || value == "no"_L1 ? QString() : u"It must be yes or no."_s;
     QStringList keys{deadLetterQueuesOption, liveQueuesOption,      retryTimesOption,
                      failureMappingOption,   keepFailureDataOption, addressMapOption};
-    if (key == readConsentOption) // the window asks for it in a dialog of its own
-        return value == "yes"_L1 || value == "no"_L1 ? QString() : u"It must be yes or no."_s;
     for (const BrokerOption &option : broker.options()) {
         if (option.type == BrokerOption::Type::Settings && option.validate
             && option.validate(key + u'=' + value).isEmpty())
