@@ -64,7 +64,10 @@ private Q_SLOTS:
         QCOMPARE(m_failures - before, 3); // a try is one message
         // The consumer recovers for a probe, and then fails the first half of the next step.
         int tries = 0;
-        m_accepts = [&tries](int) { return ++tries == 1 || tries > 1 + PaceRule::firstSize / 2; };
+        m_accepts = [&tries](int) {
+            ++tries;
+            return tries == 1 || tries > 1 + PaceRule::firstSize / 2;
+        };
         QVERIFY(runsUntil(State::Finished));
         QCOMPARE(count(RowState::Done), 80);
         QCOMPARE(m_processed.size(), 80);
