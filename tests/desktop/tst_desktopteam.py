@@ -340,6 +340,24 @@ class QueenTeamTest(TeamCase):
         day.quit()
         night.quit()
 
+    def test_wait_stops_a_colleagues_filtered_delete(self):
+        day, night = self.day, self.night
+        self.start_day_as_member()
+        delete = ("--action", "delete", "--reason", "pings", "--remember")
+        self.redrive(night, "error:handler", *delete)
+        self.fail_tonight(events("ping", 2))
+        day.key("F5")
+        day.expect_step(UNSUPPORTED, "^Review decision…$")
+        day.choose_for(UNSUPPORTED, "w")
+        day.enter("What to wait for", "the audit", day.dialog("Decision and note"))
+        day.key("Return")
+        night.expect_step(UNSUPPORTED, f"^Until the audit.* by {DAY}")
+
+        night.run("redrive", "--connection", "Shop", "--decided", "--run")
+        self.assertEqual(len(self.shop.dead(QUEUE)), 13)
+        day.quit()
+        night.quit()
+
     def test_rejected_password_is_entered_again(self):
         night = self.night
         night.find(f"Team: {NIGHT} · up to date", "label")

@@ -219,9 +219,19 @@ DecisionRows SharedDecisions::localForm(const QString &topic, const QJsonArray &
         }
         row = DecisionRow::of(row.scope, row.queue, theirs);
     }
+    // Our private decisions keep their places, but none goes before a colleague's wait.
+    const auto isTheirWait = [](const DecisionRow &row) {
+        const Decision decision = row.decision();
+        return decision.kind == Decision::Kind::Wait && !decision.by.isEmpty();
+    };
+    const auto lastWait = std::ranges::find_last_if(rows, isTheirWait);
+    std::ptrdiff_t earliest = lastWait.empty() ? 0 : lastWait.begin() - rows.begin() + 1;
     for (std::ptrdiff_t at = 0; const DecisionRow &own : ours) {
-        if (own.decision().unreadable.isEmpty() && isPrivateDecision(own.decision()))
-            rows.insert(rows.begin() + std::min(at, std::ssize(rows)), own);
+        if (own.decision().unreadable.isEmpty() && isPrivateDecision(own.decision())) {
+            const std::ptrdiff_t place = std::clamp(at, earliest, std::ssize(rows));
+            rows.insert(rows.begin() + place, own);
+            earliest = place + 1;
+        }
         ++at;
     }
     return rows;

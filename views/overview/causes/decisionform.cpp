@@ -172,6 +172,7 @@ Decision DecisionForm::waitFor(const DecisionSubject &subject, const CauseShare 
     } else if (share.decision) {
         next.filter = share.decision->filter;
         next.filterZone = share.decision->filterZone;
+        next.isFilterPlain = share.decision->isFilterPlain;
     }
     if (choice() == Choice::WaitForEvent)
         next.label = m_awaited->text().trimmed();

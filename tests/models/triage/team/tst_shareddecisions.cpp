@@ -144,7 +144,8 @@ private Q_SLOTS:
         m_day.decide({.cause = u"timeout"_s, .label = u"release"_s});
         settle();
         QCOMPARE(m_night.decisions().size(), 2U);
-        QVERIFY(std::ranges::contains(m_night.decisions(), filtered));
+        QCOMPARE(m_night.decisions().at(0).kind, Decision::Kind::Wait); // or the delete would still run
+        QVERIFY(m_night.decisions().at(1) == filtered);
         QVERIFY(!textOf(m_log).contains("4111"));
     }
 
