@@ -34,7 +34,7 @@ struct MenuParts
 //! button where they apply, become the window's own actions instead, which the palette lists too.
 void buildMenus(QMainWindow &window, const WindowActions &actions, const LetterActions &letter, const MenuParts &parts);
 
-inline constexpr int maxMenuCommands = 65;
+inline constexpr int maxMenuCommands = 66;
 //! In a menu or menu bar and its submenus, including those that the current broker hides.
 [[nodiscard]] int countCommands(const QWidget &menu);
 
