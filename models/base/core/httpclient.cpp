@@ -12,6 +12,7 @@
 #include "base/core/tlsfiles.h"
 #include "base/core/tlssessions.h"
 #include "base/core/wakeup.h"
+#include "base/core/writeconnections.h"
 
 #include <QNetworkAccessManager>
 #include <QPointer>
@@ -114,6 +115,7 @@ public:
     std::unique_ptr<QObject> managers = std::make_unique<QObject>();
     //! One for each proxy: a manager reads its proxy some time after a request was handed to it.
     std::vector<QNetworkAccessManager *> shared;
+    WriteConnections *writes = new WriteConnections(managers.get());
     ProxyResolver proxies;
     //! Replaced together with tls; a running transfer keeps the one that it started with.
     std::shared_ptr<TlsSessions> sessions = std::make_shared<TlsSessions>();
@@ -136,12 +138,21 @@ QNetworkAccessManager &HttpClient::Private::managerFor(HttpTransfer &transfer, O
         proxy.setUser({});
         proxy.setPassword({});
     }
-    if (!transfer.request().idempotent || origin == Origin::Foreign) {
-        // A manager of its own is a connection of its own: a kept one may be closed by the server at the very moment it
-        // is used, and was made with the client's certificate.
+    if (origin == Origin::Foreign) { // the other connections were made with the client's certificate
         QNetworkAccessManager *own = makeAccessManager(proxy, managers.get()).release();
         connect(&transfer, &HttpTransfer::ended, own, &QObject::deleteLater);
         return *own;
+    }
+    if (!transfer.request().idempotent) {
+        const auto taken = writes->take(transfer.request(), proxy);
+        transfer.setConnectionState(taken.state);
+        connect(&transfer, &HttpTransfer::ending, writes, [&transfer, pool = writes, taken] {
+            if (const auto &response = transfer.result())
+                pool->giveBack(taken, transfer.request(), transfer.sentRequest(), *response);
+            else
+                taken.manager->deleteLater();
+        });
+        return *taken.manager;
     }
     const auto found = std::ranges::find(shared, proxy, &QNetworkAccessManager::proxy);
     return found != shared.end() ? **found : *shared.emplace_back(makeAccessManager(proxy, managers.get()).release());
@@ -221,6 +232,12 @@ QCoro::Task<Result<HttpResponse>> HttpClient::Private::exchange(HttpRequest requ
         const std::stop_callback abort(request.stop, [running = transfer.get()] { running->cancel(); });
         co_await transfer->done();
         auto result = transfer->takeResult();
+        if (self && transfer->isWorthRepeating() && !request.withdrawal.stop_requested()) {
+            // A refusal would not tell whether the first attempt has caused it.
+            auto again = co_await exchange(unrepeatable(request));
+            if (again && again->status / 100 == 2)
+                co_return again;
+        }
         if (!result)
             co_return result;
         auto next = redirected(request, *result, followed);
@@ -277,6 +294,7 @@ Result<void> HttpClient::setTls(const TlsOptions &options)
     }
     // Kept connections and sessions were made under the old rules.
     d->sessions = std::make_shared<TlsSessions>();
+    std::exchange(d->writes, new WriteConnections(d->managers.get()))->retire();
     for (QNetworkAccessManager *old : std::exchange(d->shared, {})) {
         if (d->transfers.empty())
             old->deleteLater();
@@ -336,6 +354,7 @@ QCoro::Task<bool> HttpClient::wait(std::chrono::milliseconds duration)
 void HttpClient::close()
 {
     d->closed = true;
+    d->writes->retire();
     // Whoever is resumed may call us again or delete us. So each is taken out before it is resumed, and the next is
     // looked for afterwards: a close() within this one then resumes the rest while their owner still lives.
     const QPointer<HttpClient> self(this);

@@ -50,9 +50,9 @@ struct TlsOptions
    and secret headers, cookies and the client's certificate never go to another origin; no cookies are kept unless a
    caller sends them; TLS errors carry the reason and the certificate in Error::serverText; gzip is asked for and
    unpacked, and what is cut short in it, or has something behind it, is Network too. Only throttle() repeats
-   requests. QNetworkAccessManager itself re-sends a request when a kept connection turns out to be closed, so a
-   request that is not idempotent goes out on a connection of its own
-   ("Connection: close"), which resumes the TLS session of the previous one. */
+   requests, apart from repeatable() ones. QNetworkAccessManager itself re-sends a request when a kept connection turns
+   out to be closed, so a request that is not idempotent has a body that Qt cannot rewind, and one of the
+   WriteConnections. */
 class HttpClient : public QObject
 {
     Q_OBJECT

@@ -96,7 +96,9 @@ void HttpTransfer::start(QNetworkAccessManager &manager, const std::optional<QSs
         connect(&manager, &QNetworkAccessManager::proxyAuthenticationRequired, this,
                 [this] { m_proxyChallenged = true; });
     restartTimeout();
-    sendThrough(manager, networkRequest(tls));
+    m_encrypted = m_connection != WriteConnections::Connection::State::New;
+    m_sentRequest = networkRequest(tls);
+    sendThrough(manager, m_sentRequest);
     m_reply->setReadBufferSize(replyBuffer);
     connect(m_reply, &QNetworkReply::requestSent, this, [this] {
         m_sent = true;
@@ -135,6 +137,12 @@ void HttpTransfer::rejectLogin(const QNetworkProxy &proxy)
     useProxy(proxy);
     m_loginRejected = true;
     finish();
+}
+
+bool HttpTransfer::isWorthRepeating() const
+{
+    return m_connection == WriteConnections::Connection::State::Used && m_exchange.error
+        && m_exchange.error->code == u"connection-closed"_s;
 }
 
 void HttpTransfer::cancel()
@@ -317,7 +325,8 @@ void HttpTransfer::conclude()
     m_result = evaluate();
     if (!m_result)
         m_result.error().component = m_request.component;
-    if (m_result && !m_request.idempotent && m_request.url.scheme() == "https"_L1)
+    if (m_result && !m_request.idempotent && m_connection != WriteConnections::Connection::State::Used
+        && m_request.url.scheme() == "https"_L1)
         m_tlsSession = m_reply->sslConfiguration().sessionTicket();
     describe();
     release();

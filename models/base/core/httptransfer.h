@@ -9,6 +9,7 @@
 #include "base/core/redactor.h"
 #include "base/core/result.h"
 #include "base/core/wakeup.h"
+#include "base/core/writeconnections.h"
 
 #include <QCoroTask>
 #include <QElapsedTimer>
@@ -45,6 +46,7 @@ public:
     //! construction.
     void start(QNetworkAccessManager &manager, const std::optional<QSslConfiguration> &tls, const QNetworkProxy &proxy,
                const AddressMap &map);
+    void setConnectionState(WriteConnections::Connection::State state) { m_connection = state; } //!< before start()
     //! Instead of start(): ends as if \a proxy had rejected its login.
     void rejectLogin(const QNetworkProxy &proxy);
     void cancel();
@@ -53,11 +55,15 @@ public:
     [[nodiscard]] bool hasEnded() const { return m_finished; }
     //! After the end.
     [[nodiscard]] bool isLoginRejected() const { return m_loginRejected; }
+    //! After the end: the server has closed a used connection without a response, as it may at any moment.
+    [[nodiscard]] bool isWorthRepeating() const;
+    [[nodiscard]] const QNetworkRequest &sentRequest() const { return m_sentRequest; }
     //! After a response: the TLS session, if the configuration asked for it.
     [[nodiscard]] const QByteArray &tlsSession() const { return m_tlsSession; }
 
     //! Open after ended() was handled: \c co_await transfer->done().
     Wakeup &done() { return m_done; }
+    [[nodiscard]] const Result<HttpResponse> &result() const { return m_result; }
     //! Once, after the end.
     Result<HttpResponse> takeResult() { return std::move(m_result); }
     //! What happened, without secrets; after the end.
@@ -97,6 +103,8 @@ private:
 
     HttpRequest m_request;
     Redactor m_redactor;
+    QNetworkRequest m_sentRequest;
+    WriteConnections::Connection::State m_connection = WriteConnections::Connection::State::New;
     QPointer<QNetworkReply> m_reply;
     QPointer<UploadDevice> m_upload;
     ProxyRoute m_route = ProxyRoute::Direct;

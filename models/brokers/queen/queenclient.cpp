@@ -3,6 +3,7 @@
 
 #include "brokers/queen/queenclient.h"
 
+#include "base/core/writeconnections.h"
 #include "brokers/dlqscan.h"
 #include "brokers/queen/queenblockages.h"
 #include "brokers/curlcommand.h"
@@ -320,7 +321,10 @@ QCoro::Task<Result<RemoveReceipt>> QueenClient::remove(DeadLetter letter)
         co_return fail(notAddressable(permission));
     const auto readReceipt
         = [&](const HttpResponse &response) { return readRemove(response, letter, m_link.generation()); };
-    const auto send = [&] { return m_link.change(Ability::Remove, changeRequest("DELETE", *url), readReceipt); };
+    HttpRequest request = changeRequest("DELETE", *url);
+    if (m_link.generation() != Generation::Cpp015) // which reports a missing row with status 200
+        request = repeatable(std::move(request));
+    const auto send = [&] { return m_link.change(Ability::Remove, request, readReceipt); };
     co_return co_await removeInTurn(letter.address.queue, send);
 }
 
@@ -357,7 +361,7 @@ Result<HttpRequest> QueenClient::replayRequest(const DeadLetter &letter, const s
         whole->partition = letter.address.partition.value_or(QString());
     if (whole && (whole->queue.isEmpty() || whole->partition.isEmpty()))
         return fail(rejected(u"half-a-destination"_s));
-    return changeRequest("POST", *url, writeReplay(whole));
+    return repeatable(changeRequest("POST", *url, writeReplay(whole)));
 }
 
 QCoro::Task<Result<ReplayReceipt>> QueenClient::replay(DeadLetter letter, std::optional<Destination> to)

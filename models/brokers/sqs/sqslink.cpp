@@ -3,6 +3,7 @@
 
 #include "brokers/sqs/sqslink.h"
 
+#include "base/core/writeconnections.h"
 #include "brokers/endpointoptions.h"
 #include "brokers/sqs/sqspermissions.h"
 #include "brokers/sqs/sqsqueues.h"
@@ -124,7 +125,7 @@ HttpRequest SqsLink::signedRequest(const Call &call, const AwsKeys &keys)
     }
     // Asks for the code of the older protocol beside the newer type (brokers-http.md section 2.1).
     request.headers.emplace_back("x-amzn-query-mode", "true");
-    return request;
+    return call.operation.startsWith(operation::deleteMessage) ? repeatable(std::move(request)) : request;
 }
 
 std::unexpected<Error> SqsLink::redacted(const Error &error) const
