@@ -197,11 +197,11 @@ void RedriveLanes::fill(const PlannedLetters &letters, bool apart, Order order)
 void RedriveLanes::offer(std::uint32_t lane)
 {
     Lane &offered = m_lanes[lane];
-    if (!offered.stopped && offered.next < offered.rows.size() && !std::exchange(offered.isOffered, true))
-        m_ready.emplace(lane == m_firstLane    ? 0
-                            : m_isLastRowFirst ? ~offered.rows[offered.next]
-                                               : offered.rows[offered.next] + 1,
-                        lane);
+    if (offered.stopped || offered.next >= offered.rows.size() || std::exchange(offered.isOffered, true))
+        return;
+    const Row row = offered.rows[offered.next];
+    const std::uint64_t turn = m_depth > 0 ? std::uint64_t(offered.next) << std::numeric_limits<Row>::digits : 0;
+    m_ready.emplace(lane == m_firstLane ? 0 : turn + (m_isLastRowFirst ? ~row : row + 1), lane);
 }
 
 void RedriveLanes::offerAll()
@@ -308,14 +308,14 @@ RedriveLanes::Row RedriveLanes::next()
     const bool wasInterrupted = lane.isInterrupted && *lane.isInterrupted;
     if (lane.inProgress++ == 0 && m_isPipelined)
         lane.isInterrupted = std::make_shared<bool>(false);
-    if (!m_keepOrder || (m_isPipelined && !wasInterrupted))
+    if (!m_keepOrder || (m_isPipelined && !wasInterrupted && lane.inProgress != m_depth))
         offer(index);
     return row;
 }
 
 void RedriveLanes::ended(Row row)
 {
-    if (--m_lanes[m_laneOf[row]].inProgress == 0)
+    if (const int left = --m_lanes[m_laneOf[row]].inProgress; left == 0 || left == m_depth - 1)
         offer(m_laneOf[row]);
 }
 

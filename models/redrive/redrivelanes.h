@@ -60,6 +60,9 @@ public:
     //! From now on, a lane gives its rows without waiting for the earlier ones to end, until it is interrupted.
     //! With \a startsAlone, the first row of each lane must end first.
     void enablePipelining(bool startsAlone);
+    //! With pipelining, where only one row of each lane is sent at a time: the lanes take turns, and each has at most
+    //! \a depth rows in progress.
+    void takeTurns(int depth) { m_depth = depth; }
     [[nodiscard]] bool isPipelined() const { return m_isPipelined; }
     //! Action::isLaneInterrupted for a row that next() has just given. Null without pipelining.
     [[nodiscard]] std::shared_ptr<bool> interruptionOf(Row row) const { return m_lanes[m_laneOf[row]].isInterrupted; }
@@ -93,7 +96,7 @@ private:
         std::shared_ptr<bool> isInterrupted = nullptr;
         std::optional<Row> waitsFor = std::nullopt;
     };
-    using Head = std::pair<Row, std::uint32_t>; //!< and its lane
+    using Head = std::pair<std::uint64_t, std::uint32_t>; //!< its priority and its lane
     void fill(const PlannedLetters &letters, bool apart, Order order);
     void offer(std::uint32_t lane);
     void offerAll();
@@ -101,6 +104,7 @@ private:
     std::optional<std::uint32_t> m_firstLane;
     bool m_keepOrder = false;
     bool m_isPipelined = false;
+    int m_depth = 0; //!< 0: no limit
     bool m_isLastRowFirst = false; //!< among the heads of the lanes
     std::vector<Lane> m_lanes;
     std::vector<std::uint32_t> m_laneOf; //!< by row

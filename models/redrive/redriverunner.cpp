@@ -244,6 +244,11 @@ QCoro::Task<> RedriveRunner::prepare()
         && !m_plan->pace.stopPartition) {
         // Where nothing is held, only the first delete can show that a colleague is sending the same messages.
         lanes.enablePipelining(broker->info().capabilities.settlement == Settlement::Delete && m_plan->removeOriginal);
+    } else if (broker && m_plan->pace.keepOrder && !m_plan->pace.stopPartition && m_plan->pace.isAutomatic
+               && SendWindow::replaysAhead(broker->info().capabilities, m_plan->action)) {
+        constexpr int replaysPerLane = 16;
+        lanes.enablePipelining(false);
+        lanes.takeTurns(replaysPerLane);
     }
     m_scheduler = std::make_unique<RunScheduler>(std::move(lanes));
     m_order = std::make_unique<OrderTracker>(*m_plan, m_scheduler->lanes(), *m_tally);

@@ -54,6 +54,7 @@ struct Action
     bool hasSeenOutage = false; //!< another action had an isOutage() error, so this one is not sent
     std::optional<Error> outage = std::nullopt; //!< a lasting one, so its original is not removed either
 
+    EpochMs intentAt = 0; //!< when it was admitted, by SendWindow::wallClock()
     quint32 row = 0; //!< in its plan
     quint64 number = 0; //!< rises in the order of sending
     //! Shared by the actions that must arrive in order, and set when one of them may be sent again. May be null.

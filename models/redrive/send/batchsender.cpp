@@ -11,6 +11,7 @@
 
 #include <QCoreApplication>
 #include <QElapsedTimer>
+#include <QVarLengthArray>
 
 #include <algorithm>
 
@@ -127,13 +128,18 @@ void BatchSender::cancelUnsent()
     bool isStopped = false;
     // Otherwise the journal would say that a message is being sent for as long as the back-off lasts.
     const bool revokesIntents = m_window->isResolvedManually() && m_window->flow() == SendWindow::Flow::Held;
+    // Recovery counts from the intent how long a replay may still take effect.
+    const EpochMs staleBefore = m_window->sendsLanesInTurn() && m_window->isJournalledAhead()
+        ? m_window->wallClock() - std::chrono::milliseconds(Redriver::replaySettles).count() / 4
+        : 0;
     for (const auto &action : m_actions) {
         if (action->stage > ActionStage::Requested)
             continue;
         if (std::exchange(context, action->context.get()) != action->context.get())
             reason = context->stopReason();
         isStopped = isStopped || reason != VerdictCode::None;
-        const bool isPutBack = action->isInterrupted() || (revokesIntents && action->isIntentJournalled);
+        const bool isPutBack = action->isInterrupted()
+            || (action->isIntentJournalled && (revokesIntents || action->intentAt < staleBefore));
         if (isUnsent(action) && !action->isWaiting && (reason != VerdictCode::None || isPutBack))
             action->cancel(reason == VerdictCode::None ? VerdictCode::Cancelled : reason);
     }
@@ -182,8 +188,12 @@ void BatchSender::startSettlements()
 void BatchSender::startRequests()
 {
     int places = m_window->concurrency() - inFlight();
+    QVarLengthArray<const bool *> busyLanes;
     for (const auto &action : m_actions) {
-        if (!isUnsent(action))
+        const bool *lane = m_window->sendsLanesInTurn() ? action->isLaneInterrupted.get() : nullptr;
+        if (lane && action->stage == ActionStage::Requested)
+            busyLanes += lane;
+        if (!isUnsent(action) || busyLanes.contains(lane))
             continue;
         const bool isReady = isReadyAt(*action, ActionStage::Checked) && action->isIntentJournalled;
         if (action->isLaneInterrupted && (!isReady || m_rechecking > 0))
@@ -192,6 +202,8 @@ void BatchSender::startRequests()
             continue;
         if (places-- <= 0 || !(action->hasPassedRateLimit || m_window->tryTake()))
             return;
+        if (lane)
+            busyLanes += lane;
         request(action);
     }
 }
@@ -199,9 +211,12 @@ void BatchSender::startRequests()
 //! A commit costs as much as many messages, so it waits a little while the broker has enough to do.
 bool BatchSender::isCommitDue()
 {
-    constexpr std::chrono::milliseconds longestWait{5};
-    const bool isBrokerBusy
-        = inFlight() > 0 && m_window->room(journalledAhead(), inFlight()) < m_window->batchSize() * 3 / 4;
+    const std::chrono::milliseconds longestWait{m_window->isJournalledAhead() ? 100 : 5};
+    const int journalled = journalledAhead();
+    const int requests = inFlight();
+    const bool isBrokerBusy = requests > 0
+        && (m_window->room(journalled, requests) < m_window->batchSize() * 3 / 4
+            || (m_window->isJournalledAhead() && journalled > std::ssize(m_actions) / 4));
     if (m_window->flow() != SendWindow::Flow::Open || m_commitsAtOnce
         || (m_writes == 0 && (!isBrokerBusy || m_hasWaited))) {
         m_hasWaited = m_commitsAtOnce = false;
@@ -264,6 +279,7 @@ Batch BatchSender::admit()
         } else if (room-- > 0 && (action->hasPassedRateLimit || m_window->isDueSoon(journalled++))
                    && takeSlot(*action, std::exchange(isFirst, false))) {
             action->isIntentJournalled = true;
+            action->intentAt = m_window->wallClock();
         } else if (action->stage == ActionStage::Prepared) {
             break;
         } else {

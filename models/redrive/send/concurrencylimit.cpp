@@ -22,6 +22,7 @@ void ConcurrencyLimit::setBroker(const Capabilities &can, RedriveAction action)
         m_ceiling = m_mostDeletes;
     else
         m_ceiling = action == RedriveAction::Replay ? removals : messagesIn(mostRequests, can.pushed.perRequest);
+    m_ignoresDistance = can.pushed.isFindable;
     if (m_isAutomatic && can.removalsAtOnce > 0) {
         m_start = std::min(m_start, m_ceiling);
         m_size = std::min<double>(m_size, m_ceiling);
@@ -41,7 +42,7 @@ void ConcurrencyLimit::noteResponse(std::chrono::microseconds duration, const st
         m_fastest = std::min(m_fastest, duration);
         const double wanted = std::clamp<double>(std::chrono::duration<double>(m_fastest).count() * messagesPerSecond,
                                                  m_start, ceiling());
-        m_size = std::min(wanted, m_size + (m_wasThrottled ? 1 / m_size : growth));
+        m_size = std::min(m_ignoresDistance ? ceiling() : wanted, m_size + (m_wasThrottled ? 1 / m_size : growth));
     } else if (error->kind == ErrorKind::RateLimited || error->kind == ErrorKind::Unavailable
                || error->kind == ErrorKind::Timeout) {
         m_staleResponses = messages() - 1;

@@ -11,7 +11,8 @@
 namespace dlo {
 
 /*! How many messages a run has in flight. An automatic limit grows towards what the broker's response time calls for,
- * and is halved when the broker throttles. A near broker therefore gets few, and a crash leaves few in doubt. */
+ * and is halved when the broker throttles. A near broker therefore gets few, and a crash leaves few in doubt. Where one
+ * scan resolves any number of them, the limit grows to its ceiling. */
 class ConcurrencyLimit
 {
 public:
@@ -38,6 +39,7 @@ private:
     std::chrono::microseconds m_fastest = std::chrono::hours(1);
     int m_staleResponses = 0; //!< to requests from before the last reduction
     bool m_wasThrottled = false;
+    bool m_ignoresDistance = false;
 };
 
 } // namespace dlo

@@ -20,16 +20,24 @@ SendWindow::SendWindow(const RunOptions &pace, const RedriveClock &clock, std::f
 
 void SendWindow::setRate(std::optional<double> perSecond, const RedriveClock &clock)
 {
-    m_clock = perSecond > 0 ? &clock : nullptr;
-    m_interval = m_clock ? 1e6 / perSecond.value_or(1) : 0;
+    m_clock = &clock;
+    m_interval = perSecond > 0 ? 1e6 / perSecond.value_or(1) : 0;
+}
+
+bool SendWindow::replaysAhead(const Capabilities &can, RedriveAction action)
+{
+    return action == RedriveAction::Replay && can.replay == ReplayKind::AtomicMove;
 }
 
 void SendWindow::setBroker(const Capabilities &can, RedriveAction action)
 {
-    if (can.pushed.isFindable)
-        m_mode = RecoveryMode::OneScan;
-    else
-        m_mode = preconditions::isDoubtResolvable(can, action) ? RecoveryMode::OneByOne : RecoveryMode::Manual;
+    constexpr int windowsPerScan = 4;
+    constexpr int windowsOfReplays = 16;
+    m_isResolvedManually = !can.pushed.isFindable && !preconditions::isDoubtResolvable(can, action);
+    m_sendsLanesInTurn = action == RedriveAction::Replay;
+    m_windowsAhead = can.pushed.isFindable ? windowsPerScan : 1;
+    if (isAutomatic() && replaysAhead(can, action) && !m_isResolvedManually)
+        m_windowsAhead = windowsOfReplays;
     m_limit.setBroker(can, action);
 }
 
@@ -59,6 +67,13 @@ int SendWindow::concurrency() const
     return rate ? std::min(m_limit.messages(), int(std::ceil(*rate))) : m_limit.messages();
 }
 
+int SendWindow::batchSize() const
+{
+    constexpr int mostReplays = 128; // a recovery looks them up one by one
+    const int size = concurrency() * m_windowsAhead;
+    return m_sendsLanesInTurn ? std::max(concurrency(), std::min(size, mostReplays)) : size;
+}
+
 std::shared_ptr<RequestThrottle> SendWindow::throttleToAwait() const
 {
     return isResolvedManually() ? m_throttle.lock() : nullptr;
@@ -75,7 +90,7 @@ void SendWindow::close()
 
 int SendWindow::room(int journalled, int inFlight) const
 {
-    return flow() == Flow::Open ? batchSize() - journalled - (m_mode == RecoveryMode::Manual ? inFlight : 0) : 0;
+    return flow() == Flow::Open ? batchSize() - journalled - (m_isResolvedManually ? inFlight : 0) : 0;
 }
 
 bool SendWindow::isDueSoon(int journalled)
@@ -93,7 +108,7 @@ bool SendWindow::tryTake()
 
 bool SendWindow::isDue(int others, Time lead)
 {
-    if (!m_clock)
+    if (!m_clock || m_interval == 0)
         return true;
     const Time now = m_clock->now();
     // Only a late timer is made up for, so any two seconds exceed the rate by at most 5%.
