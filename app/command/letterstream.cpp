@@ -53,9 +53,11 @@ bool LetterStream::isWholeList() const
 //! Every read records the repeat failures that it sees. A whole list also verifies the redrives from its DLQ.
 QCoro::Task<> LetterStream::beginVerification()
 {
+    const QString queue = m_query.queue.value_or(QString());
     const Verifier::Scope scope{.since = QDateTime::currentMSecsSinceEpoch()
                                     - std::chrono::milliseconds(trackingPeriod).count(),
-                                .origin = m_query.queue.value_or(QString())};
+                                .origins = queue.isEmpty() ? QSet<QString>() : QSet{queue},
+                                .onlySearches = !isWholeList()};
     if (!co_await m_verifier->load(&m_broker, scope))
         m_verifier.reset();
     else if (isWholeList())

@@ -216,7 +216,7 @@ QCoro::Task<ExitCode> verifyRun(CommandContext *context, Broker *broker, qint64 
     Verifier verifier(context->journal(), summary->run.broker);
     const Verifier::Scope scope{.since = QDateTime::currentMSecsSinceEpoch()
                                     - std::chrono::milliseconds(trackingPeriod).count(),
-                                .includes = [run](const JournalEntry &entry) { return entry.run == run; },
+                                .redrives = {{.run = run}},
                                 .rechecksHeld = true};
     auto checked = co_await verifier.load(broker, scope);
     const bool isTracked = checked && !verifier.redrives().empty();

@@ -7,6 +7,7 @@
 #include "journal/entries/claimcheck.h"
 #include "journal/entries/entryreader.h"
 #include "journal/entries/entrywriter.h"
+#include "journal/entries/followedentries.h"
 #include "journal/journalworker.h"
 #include "journal/entries/pendingremovals.h"
 #include "journal/repeatfailures.h"
@@ -45,7 +46,7 @@ void Journal::note(const std::optional<Error> &error, const Secret &idKey)
 
 QCoro::Task<Result<void>> Journal::ready()
 {
-    return callJournal(this, [](JournalFile &) { return Result<void>(); });
+    return callJournal(this, &JournalFile::checkIntegrity);
 }
 
 QCoro::Task<Result<QString>> Journal::keepAside()
@@ -120,7 +121,7 @@ QCoro::Task<Result<JournalEntry>> Journal::entry(qint64 id)
 
 QCoro::Task<Result<std::vector<JournalEntry>>> Journal::followed(QString broker, EpochMs since, FollowedPlace after)
 {
-    return callJournal(this, repeatfailures::followed, std::move(broker), since, after);
+    return callJournal(this, followedentries::after, std::move(broker), since, after);
 }
 
 QCoro::Task<Result<bool>> Journal::noteDiedAgain(qint64 id, LetterKey letter, EpochMs failedAt, MatchedBy by)

@@ -54,7 +54,7 @@ Result<void> JournalFile::connect()
     // Each side takes its own lock before it looks for the other's, so that one of the two sees the other.
     if (InstanceLock(journalaside::markerFile(m_path)).hasOthers())
         return fail(journalError(u"another instance is renaming the file"_s));
-    if (auto opened = m_database.open(m_path); !opened)
+    if (auto opened = m_database.open(m_path, std::nullopt, m_lock->hasOthers()); !opened)
         return opened;
     auto key = journalkey::load(*this);
     if (!key)
@@ -63,7 +63,14 @@ Result<void> JournalFile::connect()
     std::ignore = errormigration::finish(*this); // the journal works without it, and the next start tries again
     m_lock->removeStale();
     m_identity = platform::fileIdentity(m_path);
+    const qint64 size = QFileInfo(m_path).size();
+    m_isCheckDue = size > m_database.format().alwaysCheckedBytes && size <= DatabaseFormat().alwaysCheckedBytes;
     return {};
+}
+
+Result<void> JournalFile::checkIntegrity()
+{
+    return m_isCheckDue ? m_database.checkIntegrity().transform([this] { m_isCheckDue = false; }) : Result<void>();
 }
 
 void JournalFile::close()

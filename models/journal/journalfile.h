@@ -41,6 +41,9 @@ public:
     void setTeamRole(const QString &role) { m_teamRole = role; }
 
     // The rest needs an open file.
+    //! Before the first action, because damage could hide that a message was sent. open() checks only a small file, or
+    //! one that was not closed cleanly, so that a command that only reads does not pay for the whole journal.
+    [[nodiscard]] Result<void> checkIntegrity();
     [[nodiscard]] Database &database() { return m_database; }
     [[nodiscard]] SqlQuery query(const QString &sql, const QVariantList &values = {})
     {
@@ -78,6 +81,7 @@ private:
     QByteArray m_identity; //!< of the open file
     std::optional<Error> m_trouble;
     bool m_isDamaged = false;
+    bool m_isCheckDue = false;
     Secret m_idKey;
     QSet<qint64> m_lostEntries;
 };

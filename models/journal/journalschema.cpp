@@ -3,6 +3,7 @@
 
 #include "journal/journalschema.h"
 
+#include "journal/entries/followedentries.h"
 #include "journal/entries/journalrow.h"
 
 #include <array>
@@ -202,10 +203,17 @@ QStringList version16()
             "WITHOUT ROWID"_s};
 }
 
+QStringList version17()
+{
+    return {u"CREATE INDEX followed_segments ON entries(broker, %1, changed_at) WHERE %2"_s.arg(
+        followedentries::segmentKey(), journalrow::isFollowed)};
+}
+
 //! Version 1 was never released. Its entries do not name their broker, so they could not guard anything.
 constexpr int oldestVersion = 2;
-constexpr std::array versions = {version2,  version3,  version4,  version5,  version6,  version7,  version8, version9,
-                                 version10, version11, version12, version13, version14, version15, version16};
+constexpr std::array versions
+    = {version2,  version3,  version4,  version5,  version6,  version7,  version8,  version9,
+       version10, version11, version12, version13, version14, version15, version16, version17};
 
 QStringList migrationFrom(int stored)
 {
@@ -231,6 +239,7 @@ const DatabaseFormat &format()
                                         .incrementalVacuum = true,
                                         // Another process's commit to a slow disk must not halt a run.
                                         .busyTimeout = std::chrono::seconds(15),
+                                        .alwaysCheckedBytes = qint64(2) << 20, // see JournalFile::checkIntegrity()
                                         .pragmas = {u"synchronous=FULL"_s, u"fullfsync=ON"_s, u"cache_size=-32000"_s,
                                                     u"wal_autocheckpoint=8000"_s, u"temp_store=MEMORY"_s},
                                         .migration = migrationFrom};

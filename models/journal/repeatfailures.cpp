@@ -7,7 +7,6 @@
 #include "journal/entries/entryreader.h"
 #include "journal/entries/journalrow.h"
 #include "journal/entries/letterrecord.h"
-#include "journal/entries/restores.h"
 #include "journal/journalworker.h"
 
 #include <QSet>
@@ -17,23 +16,6 @@
 using namespace Qt::StringLiterals;
 
 namespace dlo::repeatfailures {
-
-//! A replay sends the letter's own bytes.
-Result<std::vector<JournalEntry>> followed(JournalFile &file, const QString &broker, EpochMs since, FollowedPlace after)
-{
-    static const QString sql
-        = u"SELECT %1, CASE WHEN action='replay' OR origin IS NOT NULL THEN letter_hash ELSE sent_hash END AS "
-          u"content_hash FROM entries "
-          "WHERE broker=? AND (changed_at, id)>(?, ?) AND at>=? AND %2 AND NOT %3 ORDER BY changed_at, id LIMIT ?"_s
-              .arg(journalrow::columns, journalrow::isFollowed, isRestoreRow());
-    // What began since then also changed since then, which lets the index limit the search.
-    return file.query(sql, {broker, std::max(after.changedAt, since - 1), after.id, since, Journal::followedAtOnce})
-        .list([](const QSqlQuery &row) {
-            JournalEntry entry = journalrow::entryOf(row);
-            entry.contentHash = row.value("content_hash"_L1).toByteArray();
-            return entry;
-        });
-}
 
 //! However often it is read, a dead letter stands for only one of several equal messages.
 Result<bool> note(JournalFile &file, qint64 id, const LetterKey &letter, EpochMs failedAt, MatchedBy by)
@@ -175,20 +157,6 @@ QCoro::Task<Result<std::vector<JournalEntry>>> takeUnannounced(QPointer<Journal>
     if (!waiting || waiting->empty() || !journal)
         co_return waiting;
     co_return co_await callJournal<JournalAccess::Write>(journal, take);
-}
-
-QCoro::Task<Result<std::vector<JournalEntry>>> allFollowed(QPointer<Journal> journal, QString broker, EpochMs since)
-{
-    std::vector<JournalEntry> all;
-    for (FollowedPlace place; journal; place = {all.back().changedAt, all.back().id}) {
-        auto page = co_await journal->followed(broker, since, place);
-        if (!page)
-            co_return page;
-        std::ranges::move(*page, std::back_inserter(all));
-        if (std::ssize(*page) < Journal::followedAtOnce)
-            co_return all;
-    }
-    co_return fail(closedError());
 }
 
 QCoro::Task<Result<QHash<LetterKey, int>>> redriveCounts(Journal *journal, const QString &broker)

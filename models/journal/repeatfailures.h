@@ -10,8 +10,6 @@
 //! Which sent messages are watched, and which failed again. See the functions of Journal.
 namespace dlo::repeatfailures {
 
-[[nodiscard]] Result<std::vector<JournalEntry>> followed(JournalFile &file, const QString &broker, EpochMs since,
-                                                         FollowedPlace after);
 [[nodiscard]] Result<bool> note(JournalFile &file, qint64 id, const LetterKey &letter, EpochMs failedAt, MatchedBy by);
 [[nodiscard]] Result<std::optional<JournalEntry>> cameOf(JournalFile &file, const QString &broker,
                                                          const LetterKey &letter);
@@ -44,8 +42,6 @@ struct Found
 QCoro::Task<Result<void>> noteUnannounced(Journal *journal, std::vector<Found> failures);
 //! Gives each entry to one caller only.
 QCoro::Task<Result<std::vector<JournalEntry>>> takeUnannounced(QPointer<Journal> journal, QString broker);
-//! All pages of Journal::followed().
-QCoro::Task<Result<std::vector<JournalEntry>>> allFollowed(QPointer<Journal> journal, QString broker, EpochMs since);
 //! After how many redrives in a row each dead letter is back, by addressOf() or else by key.
 QCoro::Task<Result<QHash<LetterKey, int>>> redriveCounts(Journal *journal, const QString &broker);
 //! A copy may fail unseen, so no check can find that the redrive has held. \a entry counts only outside a run.

@@ -188,7 +188,7 @@ Result<void> Database::checkHeader(const QString &file) const
     return checkOrigin(application.value(0).toLongLong(), version->toLongLong());
 }
 
-Result<void> Database::open(const QString &file, std::optional<FileSystem> fileSystem)
+Result<void> Database::open(const QString &file, std::optional<FileSystem> fileSystem, bool isInUse)
 {
     close();
     const bool inMemory = file.isEmpty();
@@ -197,7 +197,8 @@ Result<void> Database::open(const QString &file, std::optional<FileSystem> fileS
         fileSystem.reset();
     else if (opened && !fileSystem)
         fileSystem = fileSystemOfType(platform::fileSystemType(QFileInfo(file).canonicalPath()));
-    const bool checksIntegrity = QFileInfo(file).size() <= m_format.alwaysCheckedBytes || !wasClosedCleanly(file);
+    const bool checksIntegrity
+        = QFileInfo(file).size() <= m_format.alwaysCheckedBytes || (!isInUse && !wasClosedCleanly(file));
     if (opened)
         opened
             = connect(inMemory ? u":memory:"_s : file, u"QSQLITE_BUSY_TIMEOUT=%1"_s.arg(m_format.busyTimeout.count()));
@@ -298,6 +299,14 @@ Result<bool> Database::checkIsNew()
     return checkOrigin(application, version).transform([] { return false; });
 }
 
+Result<void> Database::checkIntegrity()
+{
+    return value(u"PRAGMA quick_check(1)"_s).and_then([this](const QVariant &check) {
+        return check.toString() == "ok"_L1 ? Result<void>()
+                                           : fail(m_format.error(check.toString(), StorageFault::Corrupt));
+    });
+}
+
 //! Without \a fileSystem, the database is in memory.
 Result<void> Database::configure(std::optional<FileSystem> fileSystem, bool checksIntegrity)
 {
@@ -305,12 +314,8 @@ Result<void> Database::configure(std::optional<FileSystem> fileSystem, bool chec
     if (!isNew)
         return fail(isNew.error());
     if (!*isNew) {
-        // Damage would otherwise show only later, perhaps as a row that is not found.
-        const auto check = checksIntegrity ? value(u"PRAGMA quick_check(1)"_s) : Result<QVariant>(u"ok"_s);
-        if (!check)
-            return fail(check.error());
-        if (check->toString() != "ok"_L1)
-            return fail(m_format.error(check->toString(), StorageFault::Corrupt));
+        if (auto checked = checksIntegrity ? checkIntegrity() : Result<void>(); !checked)
+            return checked;
     } else if (m_format.incrementalVacuum) { // possible only in an empty file
         if (auto set = run(u"PRAGMA auto_vacuum=INCREMENTAL"_s); !set)
             return set;

@@ -127,7 +127,11 @@ public:
     //! open() does this too; call it earlier if a lock file needs the folder.
     [[nodiscard]] Result<void> prepare(const QString &file) const;
     //! An empty \a file gives a database in memory. \a fileSystem is detected unless it is given.
-    [[nodiscard]] Result<void> open(const QString &file, std::optional<FileSystem> fileSystem = std::nullopt);
+    //! \a isInUse: another process has the file open, so its log is no sign of a crash.
+    [[nodiscard]] Result<void> open(const QString &file, std::optional<FileSystem> fileSystem = std::nullopt,
+                                    bool isInUse = false);
+    //! Reads the whole file. Damage would otherwise show only later, perhaps as a row that is not found.
+    [[nodiscard]] Result<void> checkIntegrity();
     //! Refuses every write. The file must exist; it is neither migrated nor checked for damage, so its version may be
     //! older.
     [[nodiscard]] Result<void> openForReading(const QString &file);

@@ -150,6 +150,8 @@ Result<void> settleAbandoned(JournalFile &file)
 
 Journal::BatchResult claimAll(JournalFile &file, const std::vector<EntryClaim> &claims, const TrashWriteKeys &writeKeys)
 {
+    if (const auto checked = file.checkIntegrity(); !checked)
+        return fail(checked.error());
     if (std::ranges::any_of(claims, [](const EntryClaim &each) { return !each.entry->originPrefix.isEmpty(); })) {
         static const QString sql = u"CREATE INDEX IF NOT EXISTS "_s + journalschema::sentAsIndex;
         if (const auto created = file.query(sql).result(); !created)

@@ -19,9 +19,7 @@ QCoro::Task<> FailedCopies::search(QPointer<Broker> broker, QPointer<Journal> jo
     if (!journal)
         co_return;
     Verifier verifier(*journal, run.broker);
-    const Verifier::Scope scope{.since = run.at,
-                                .includes = [id = run.id](const JournalEntry &entry) { return entry.run == id; },
-                                .isWhileSending = true};
+    const Verifier::Scope scope{.since = run.at, .redrives = {{.run = run.id}}, .isWhileSending = true};
     if (!co_await verifier.load(broker, scope))
         co_return;
     if (co_await verifier.readProgress(broker))

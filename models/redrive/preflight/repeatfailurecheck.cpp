@@ -31,9 +31,9 @@ QCoro::Task<Result<void>> RepeatFailureCheck::recordFailures(std::shared_ptr<Pre
         co_return fail(closedError());
     Verifier verifier(*context->journal, context->origin.broker);
     const Verifier::Scope scope{.since = context->startedAt - std::chrono::milliseconds(trackingPeriod).count(),
-                                .includes
-                                = [&dlqs](const JournalEntry &entry) { return dlqs.contains(entry.letter.queue); },
-                                .rechecksHeld = true};
+                                .origins = dlqs,
+                                .rechecksHeld = true,
+                                .onlySearches = true};
     const auto loaded = co_await verifier.load(context->broker, scope);
     if (loaded && !verifier.redrives().empty())
         co_await verifier.search(std::move(letters));
@@ -80,12 +80,8 @@ QCoro::Task<> RepeatFailureCheck::searchForCopies(std::set<RedriveId> redrives)
     if (!filtered || !context().journal || redrives.empty())
         co_return;
     Verifier verifier(*context().journal, context().origin.broker);
-    const Verifier::Scope scope{.since = m_recent.now - RecentRedrives::periodMs,
-                                .includes =
-                                    [&redrives](const JournalEntry &entry) {
-                                        return redrives.contains({entry.run, entry.run == 0 ? entry.id : 0});
-                                    },
-                                .rechecksHeld = true};
+    const Verifier::Scope scope{
+        .since = m_recent.now - RecentRedrives::periodMs, .redrives = std::move(redrives), .rechecksHeld = true};
     if (!co_await verifier.load(broker(), scope))
         co_return;
     if (can().reading == ReadEffect::None) {

@@ -236,7 +236,6 @@ CopyMatcher::Match CopyMatcher::matchContent(const DeadLetter &letter, Arrival a
     const bool mayRecur
         = !candidates.isEmpty() && !m_rules.isWhileSending && identity.id() == 0 && wouldKeepMarks(letter, m_rules.can);
 
-    constexpr int mostCompared = 100; // among more equal messages, one more proves nothing
     bool hasEqual = false;
     for (int compared = 0; const qint64 id : std::as_const(candidates)) {
         if (++compared > mostCompared)

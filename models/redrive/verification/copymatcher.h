@@ -31,6 +31,8 @@ public:
         [[nodiscard]] static Rules of(const Broker *broker, const Secret &key);
     };
 
+    static constexpr int mostCompared = 100; //!< among more equal messages, one more proves nothing
+
     enum class Arrival : std::uint8_t
     {
         ByItsTime,

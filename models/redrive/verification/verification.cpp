@@ -4,6 +4,7 @@
 #include "redrive/verification/verification.h"
 
 #include "brokers/brokerregistry.h"
+#include "journal/journal.h"
 
 #include <QDateTime>
 
@@ -272,6 +273,11 @@ std::optional<Verification::Reason> verificationReason(const QString &name)
     if (found == verificationReasonNames.end())
         return std::nullopt;
     return Verification::Reason(found - verificationReasonNames.begin());
+}
+
+RedriveId redriveOf(const JournalEntry &entry)
+{
+    return {.run = entry.run, .entry = entry.run == 0 ? entry.id : 0};
 }
 
 } // namespace dlo

@@ -14,6 +14,8 @@
 
 namespace dlo {
 
+struct JournalEntry;
+
 //! A run, or a single redrive outside any run.
 struct RedriveId
 {
@@ -22,6 +24,8 @@ struct RedriveId
 
     auto operator<=>(const RedriveId &) const = default;
 };
+
+[[nodiscard]] RedriveId redriveOf(const JournalEntry &entry);
 
 //! For so long, a redriven message is looked for in the DLQs.
 inline constexpr std::chrono::days trackingPeriod{7};

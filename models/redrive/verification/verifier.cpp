@@ -56,9 +56,12 @@ QCoro::Task<Result<void>> Verifier::load(QPointer<Broker> broker, Scope scope,
                                          std::function<bool(const JournalEntry &)> isNew)
 {
     m_settings.takesAnyOrigin = m_settings.baselineAt || (broker && broker->acceptsReadRisks());
-    RedriveLoader loader(m_journal, m_brokerKey, m_search);
-    auto loaded = co_await loader.load(broker, std::move(scope), std::move(isNew), m_now());
-    co_return std::move(loaded).transform([this](TrackedRedrives all) { m_redrives = std::move(all); });
+    m_redrives.clear();
+    m_loader = std::make_unique<RedriveLoader>(m_journal, m_brokerKey, m_search, &m_redrives);
+    const auto loaded = co_await m_loader->load(broker, std::move(scope), std::move(isNew), m_now());
+    if (!loaded)
+        m_redrives.clear();
+    co_return loaded;
 }
 
 void Verifier::requireGroups(const QString &destination, const QSet<QString> &groups)
@@ -156,23 +159,35 @@ QCoro::Task<> Verifier::updateProgress(ProgressReader *reader, Redrive *redrive,
     redrive->updateNeedsProgress(m_now());
 }
 
+QCoro::Task<> Verifier::visit(std::span<const DeadLetter> letters)
+{
+    std::ignore = co_await m_loader->lookUp(letters); // it serves no verdict, and the next read tries again
+    co_await onWorker([&] {
+        for (const DeadLetter &letter : letters)
+            m_search->visit(letter, DlqSearch::Place::OwnDlq);
+    });
+}
+
 QCoro::Task<> Verifier::search(const std::vector<DeadLetter> *page)
 {
     if (m_redrives.empty())
         co_return;
-    co_await onWorker([&] {
-        for (const DeadLetter &letter : *page)
-            m_search->visit(letter, DlqSearch::Place::OwnDlq);
-    });
+    co_await visit(*page);
     std::ignore = co_await recordFailures(); // conclude() tries again
 }
 
 QCoro::Task<> Verifier::search(EntryList letters)
 {
-    co_await onWorker([&] {
-        for (const LetterEntry &entry : letters)
-            m_search->visit(entry.letter(), DlqSearch::Place::OwnDlq);
-    });
+    constexpr size_t pageSize = 2000;
+    for (size_t first = 0; first < letters.size() && !m_redrives.empty(); first += pageSize) {
+        const auto page = co_await onWorker([&] {
+            std::vector<DeadLetter> some;
+            for (size_t index = first; index < std::min(first + pageSize, letters.size()); ++index)
+                some.push_back(letters[index].letter());
+            return some;
+        });
+        co_await visit(page);
+    }
     std::ignore = co_await recordFailures();
 }
 

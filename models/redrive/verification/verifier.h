@@ -56,6 +56,7 @@ public:
 private:
     [[nodiscard]] QSet<failurequeues::Route> routes() const;
     QCoro::Task<> updateProgress(ProgressReader *reader, Redrive *redrive, EpochMs readAt);
+    QCoro::Task<> visit(std::span<const DeadLetter> letters);
     QCoro::Task<Result<void>> recordFailures();
     QCoro::Task<Result<void>> checkRoutes(QPointer<Broker> broker);
     QCoro::Task<Result<Verification>> lostFailures(const Redrive *redrive);
@@ -69,7 +70,9 @@ private:
     DlqCheck::Clock m_now;
     std::shared_ptr<DlqSearch> m_search = std::make_shared<DlqSearch>();
     FailureFinder::Search m_settings;
-    TrackedRedrives m_redrives;
+    std::unique_ptr<TrackedRedrives> m_tracked = std::make_unique<TrackedRedrives>(); //!< stays where it is in a move
+    TrackedRedrives &m_redrives = *m_tracked;
+    std::unique_ptr<RedriveLoader> m_loader;
     std::vector<DlqSearch::Failure> m_failures;
     std::vector<repeatfailures::Found> m_unrecorded;
 

@@ -48,11 +48,6 @@ std::optional<dlo::Verification> dlo::RedriveSummary::verdict() const
     return result;
 }
 
-dlo::RedriveId dlo::redriveOf(const JournalEntry &entry)
-{
-    return {.run = entry.run, .entry = entry.run == 0 ? entry.id : 0};
-}
-
 namespace dlo::redrivesummary {
 
 namespace {

@@ -22,8 +22,6 @@ class JournalFile;
 struct CauseActions;
 struct JournalEntry;
 
-[[nodiscard]] RedriveId redriveOf(const JournalEntry &entry);
-
 //! What the journal knows about a run, or about a single redrive presented as a run of one message with the id 0.
 struct RedriveSummary
 {

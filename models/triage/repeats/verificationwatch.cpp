@@ -236,11 +236,9 @@ QCoro::Task<> VerificationWatch::serve(Request request)
     const QPointer self(this);
     const QPointer<Broker> broker = m_session.client();
     const bool isList = request.redrives.empty();
-    Verifier::Scope scope{.origin = request.dlq, .rechecksHeld = !isList};
-    if (!isList)
-        scope.includes = [ids = request.redrives](const JournalEntry &entry) {
-            return std::ranges::contains(ids, redriveOf(entry));
-        };
+    const Verifier::Scope scope{.redrives = {request.redrives.begin(), request.redrives.end()},
+                                .origins = request.dlq.isEmpty() ? QSet<QString>() : QSet{request.dlq},
+                                .rechecksHeld = !isList};
     const VerifierPtr verifier = co_await activate(nullptr, scope);
     if (!verifier || std::ranges::none_of(verifier->redrives() | std::views::values, &Verifier::Redrive::isChecked))
         co_return;

@@ -70,7 +70,7 @@ void JournalFileTest::settingsOfTheFile()
     Journal journal(m_file);
     QVERIFY(await(journal.ready()));
     QCOMPARE(peek(m_file, u"PRAGMA journal_mode"_s), QStringList{u"wal"_s});
-    QCOMPARE(peek(m_file, u"PRAGMA user_version"_s), QStringList{u"16"_s});
+    QCOMPARE(peek(m_file, u"PRAGMA user_version"_s), QStringList{u"17"_s});
 }
 
 //! A file of an earlier version is brought up to date and keeps what it remembers.
@@ -112,7 +112,7 @@ void JournalFileTest::upgrades()
                               u"DROP TABLE removal_checks"_s,
                               u"DROP INDEX possible_duplicates"_s,
                               u"CREATE INDEX by_letter ON entries(broker, letter_key, new_transaction_id)"_s};
-    for (const char *index : {"own_entries", "team_entries", "team_runs"})
+    for (const char *index : {"own_entries", "team_entries", "team_runs", "followed_segments"})
         statements += u"DROP INDEX "_s + QLatin1StringView(index);
     for (const char *table : {"team", "team_outbox", "team_brokers", "team_records", "team_terms"})
         statements += u"DROP TABLE "_s + QLatin1StringView(table);
@@ -147,7 +147,7 @@ void JournalFileTest::upgrades()
     QCOMPARE(await(journal.followed(entry().broker, 0))->size(), size_t(1));
     QCOMPARE(await(journal.noteDiedAgain(*next, sampleLetter(3).key(), 7)), true);
     QVERIFY(await(journal.addAlert({.queue = u"orders"_s})));
-    QCOMPARE(peek(m_file, u"PRAGMA user_version"_s), QStringList{u"16"_s});
+    QCOMPARE(peek(m_file, u"PRAGMA user_version"_s), QStringList{u"17"_s});
 }
 
 void JournalFileTest::upgradesAFileOfVersion10()
@@ -164,7 +164,7 @@ void JournalFileTest::upgradesAFileOfVersion10()
     const auto id = await(test::claimEntry(&journal, entry(), sampleLetter(1)));
     QVERIFY(id);
     QVERIFY(await(journal.prepareRemoval(*id, {{.letter = sampleLetter(2)}})));
-    QCOMPARE(peek(m_file, u"PRAGMA user_version"_s), QStringList{u"16"_s});
+    QCOMPARE(peek(m_file, u"PRAGMA user_version"_s), QStringList{u"17"_s});
 }
 
 void JournalFileTest::survivesReopening()

@@ -3,6 +3,9 @@
 
 #include "journalfixture.h"
 
+#include "journal/entries/followedentries.h"
+#include "journal/journalworker.h"
+
 #include "journal/trash/journalarchive.h"
 #include "journal/marks/journalmarks.h"
 #include "support/journalsteps.h"
@@ -67,6 +70,28 @@ private Q_SLOTS:
         QCOMPARE(await(journal.entry(2))->reason, QString());
         QCOMPARE(await(journal.entry(3))->reason, u"why"_s);
     }
+    void earlierCopiesAreFoundThroughTheIndexes()
+    {
+        Journal journal(m_file);
+        const JournalEntry sent = await(journal.entry(1)).value();
+        const auto segments = await(callJournal(&journal, followedentries::segments, sent.broker, 0)).value();
+        QCOMPARE(segments.size(), 1U);
+        QCOMPARE(segments.front().run, 1);
+        QCOMPARE(segments.front().origin, sent.letter.queue);
+        QCOMPARE(segments.front().changedAt, sent.changedAt);
+        QVERIFY(await(callJournal(&journal, followedentries::segments, sent.broker, sent.changedAt + 1))->empty());
+        const auto entries = await(
+            callJournal(&journal, followedentries::ofSegment, sent.broker, 0, segments.front().key, FollowedPlace()));
+        QCOMPARE(entries.value().size(), 1U);
+
+        const auto found = [&](const followedentries::Clues &clues) {
+            return await(callJournal(&journal, followedentries::matching, sent.broker, 0, clues, 1)).value().size();
+        };
+        QCOMPARE(found({.transactionIds = {u"fix-1"_s, u"\"other"_s}}), 1U);
+        QCOMPARE(found({.messageIds = {u"m-1"_s}}), 1U);
+        QCOMPARE(found({.contentHashes = {entries->front().contentHash}}), 1U);
+        QCOMPARE(found({.transactionIds = {u"m-1"_s}, .messageIds = {QString()}, .contentHashes = {"12345678"}}), 0U);
+    }
     void stillGuardsAgainstSendingTwice();
     void keepsTheTablesMadeOnFirstUse();
     void isTheSameAsANewOne();
@@ -119,7 +144,7 @@ void JournalUpgradeTest::verifyWhole()
     const auto entries = await(journal.entries());
     QVERIFY(entries);
     QCOMPARE(entries->size(), size_t(3));
-    QCOMPARE(peek(m_file, u"PRAGMA user_version"_s), QStringList{u"16"_s});
+    QCOMPARE(peek(m_file, u"PRAGMA user_version"_s), QStringList{u"17"_s});
     const JournalEntry &sent = entries->at(2);
     QCOMPARE(sent.id, 1);
     QCOMPARE(sent.letter, sampleLetter(1).key());

@@ -135,6 +135,38 @@ private Q_SLOTS:
         QVERIFY(!loaded(*m_broker).redrives().begin()->second.isChecked);
     }
 
+    void aHeldRunIsLookedUpAndNotLoaded_data()
+    {
+        QTest::addColumn<QString>("origin");
+        QTest::newRow("its own DLQ") << u"orders"_s;
+        QTest::newRow("another DLQ") << u"invoices"_s;
+        QTest::newRow("all DLQs") << QString();
+    }
+    void aHeldRunIsLookedUpAndNotLoaded()
+    {
+        QFETCH(const QString, origin);
+        sendAll();
+        check({});
+        m_elapsed = 3'600'000;
+        Verifier verifier = loaded(*m_broker, {.origins = origin.isEmpty() ? QSet<QString>() : QSet{origin}});
+        const Verifier::Redrive &run = verifier.redrives().begin()->second;
+        QCOMPARE(verifier.dlqs(), QSet{u"orders"_s});
+        QVERIFY(!run.isChecked);
+
+        std::vector page{sampleLetter(3), sampleLetter(4)};
+        await(verifier.search(&page));
+        QCOMPARE(run.entries.size(), 0);
+
+        page[1].transactionId = m_broker->stored().back().transactionId;
+        page[1].failedAt = QDateTime::currentMSecsSinceEpoch();
+        for (int read = 0; read < 2; ++read) {
+            await(verifier.search(&page));
+            QCOMPARE(run.entries.size(), 1);
+            QCOMPARE(verifier.failures().size(), 1U);
+        }
+        QCOMPARE(await(m_who->journal.entry(run.entries.front()))->diedAs, page[1].key());
+    }
+
     void anEstimateWithoutSamplesStays()
     {
         const auto stored = TrackedProgress::fromJson({{u"passedAt"_s, 7}, {u"estimated"_s, true}, {u"depth"_s, 0}});

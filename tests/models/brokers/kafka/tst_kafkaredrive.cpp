@@ -633,7 +633,7 @@ private Q_SLOTS:
 
         addGroupThatHasRead(m_pay);
         Verifier verifier(*m_journal, m_origin.broker);
-        QVERIFY(await(verifier.load(m_client.get(), {.origin = m_dlt}))
+        QVERIFY(await(verifier.load(m_client.get(), {.origins = {m_dlt}}))
                 && await(verifier.readProgress(m_client.get())));
         const EpochMs beganAt = QDateTime::currentMSecsSinceEpoch();
         const std::vector<DeadLetter> page = letters();
