@@ -154,7 +154,7 @@ CommandPage redrivePage()
               "cleanly: nothing new is sent, pending deletes are completed, and the journal is updated. A second "
               "signal exits immediately; use `journal --unfinished` and `resolve` for the requests that were in "
               "flight. Use `resume` for the messages that were not started.\n\n"
-              "A paced run sends growing steps, waits for the consumer after each, and counts its copies that come "
+              "A paced run sends growing steps, keeps pace with the consumer, and counts its copies that come "
               "back. Above the failure limit it slows down or stops. It exits with 6 if it has seen any come back.\n\n"
               "A message that would do harm is left out and stays in the DLQ; the others are sent. The warning on "
               "standard error names the harm's code, which --allow takes. Its row has the outcome skipped, that code, "

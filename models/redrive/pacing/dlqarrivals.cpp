@@ -85,9 +85,11 @@ QCoro::Task<Result<std::vector<DeadLetter>>> DlqArrivals::read()
         if (!dlq.latest.messages)
             target.since = std::max(m_beganAt, dlq.readUpTo + 1);
         EpochMs newest = dlq.readUpTo;
+        QSet<LetterKey> keys;
         const auto visit = [&](const DeadLetter &letter) {
             newest = std::max(newest, letter.failedAt.value_or(0));
-            arrived.push_back(letter);
+            if (dlq.latest.messages || !dlq.lastRead.contains(*keys.insert(letter.key())))
+                arrived.push_back(letter);
         };
         const auto visited = co_await m_finder->read(name, target, visit);
         if (!visited && visited.error().code != ErrorCode::NotSeen)
@@ -95,6 +97,7 @@ QCoro::Task<Result<std::vector<DeadLetter>>> DlqArrivals::read()
         dlq.base = dlq.latest;
         dlq.removed = 0;
         dlq.readUpTo = newest;
+        dlq.lastRead = std::move(keys);
     }
     co_return arrived;
 }

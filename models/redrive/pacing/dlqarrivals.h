@@ -36,6 +36,7 @@ private:
         FailureFinder::Level latest = {};
         qint64 removed = 0; //!< by the run, since \c base
         EpochMs readUpTo = 0; //!< by the broker's clock
+        QSet<LetterKey> lastRead = {}; //!< without a count, each read begins with the same newest messages
 
         [[nodiscard]] std::optional<qint64> growth() const;
     };

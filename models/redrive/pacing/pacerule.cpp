@@ -4,10 +4,14 @@
 #include "redrive/pacing/pacerule.h"
 
 #include <algorithm>
+#include <ranges>
 
 namespace dlo {
 
 namespace {
+
+constexpr qsizetype mostWatched = 5000; // beside the latest step
+constexpr std::chrono::seconds longestStep{30};
 
 double perSecondOf(qsizetype messages, RedriveClock::Time duration)
 {
@@ -24,11 +28,11 @@ PaceRule::PaceRule(const RunOptions &pace, qsizetype planned)
 
 void PaceRule::addStep(const Step &step)
 {
-    constexpr qsizetype mostWatched = 5000; // beside the latest step
     qsizetype watched = 0;
     const auto isOld = [&watched](const Step &each) { return (watched += each.sent) > mostWatched; };
     m_steps.erase(m_steps.begin(), std::find_if(m_steps.rbegin(), m_steps.rend(), isOld).base());
     m_steps.push_back(step);
+    m_unconfirmed += step.sent;
 }
 
 void PaceRule::setReturned(std::span<const qint64> entries)
@@ -40,6 +44,11 @@ void PaceRule::setReturned(std::span<const qint64> entries)
             later != m_steps.begin())
             ++std::prev(later)->returned;
     }
+}
+
+qsizetype PaceRule::returned() const
+{
+    return std::ranges::fold_left(m_steps | std::views::transform(&Step::returned), qsizetype(0), std::plus());
 }
 
 //! A small step is judged as part of FailureLimit::among messages, but some of it must get through.
@@ -59,13 +68,26 @@ bool PaceRule::isAboveLimit() const
                                [this](const Step &step) { return !step.wasJudged && step.returned > allowedIn(step); });
 }
 
-PaceRule::Decision PaceRule::decide(Time now)
+//! Late counts can hide a consumer that has stopped, so a full wait still follows 500 messages, then 5,000, and so on.
+bool PaceRule::allowsBriefWait() const
+{
+    const qsizetype most = std::clamp(10 * m_confirmed, 50 * firstSize, std::max(mostWatched, m_largestSize));
+    return isSteady() && m_unconfirmed < most && m_steps.back().endedAt - m_confirmedAt < longestStep;
+}
+
+PaceRule::Decision PaceRule::decide(Time now, Evidence evidence)
 {
     constexpr int mostStepsAboveLimit = 3;
     constexpr double slowest = 0.5;
+    const bool wasSteady = isSteady();
+    if (evidence != Evidence::Brief) {
+        m_cleanSteps = evidence == Evidence::Clean ? m_cleanSteps + 1 : 0;
+        m_confirmed = std::exchange(m_unconfirmed, 0);
+        m_confirmedAt = now;
+    }
     if (!isAboveLimit()) {
         m_stepsAboveLimit = 0;
-        grow();
+        grow(wasSteady && !isSteady() ? 1 : 3); // an outage may just have begun
         return Decision::Continue;
     }
     for (Step &step : m_steps) {
@@ -82,9 +104,8 @@ PaceRule::Decision PaceRule::decide(Time now)
     return Decision::SlowDown;
 }
 
-void PaceRule::grow()
+void PaceRule::grow(qsizetype factor)
 {
-    constexpr double longestStepSeconds = 30;
     const Step &latest = m_steps.back();
     const double reached = perSecondOf(latest.sent, latest.endedAt - latest.begunAt);
     if (m_slowedTo && latest.returned <= allowedIn(latest) / 4) {
@@ -93,8 +114,9 @@ void PaceRule::grow()
         if (*m_slowedTo >= m_perSecond.value_or(2 * reached)) // it limits nothing any more
             m_slowedTo.reset();
     }
-    const double inTime = longestStepSeconds * std::min(reached, perSecond().value_or(reached));
-    m_size = std::max(firstSize, std::min({3 * latest.sent, m_largestSize, qsizetype(inTime)}));
+    const double inTime = double(longestStep.count()) * std::min(reached, perSecond().value_or(reached));
+    const qsizetype largest = isSteady() ? std::max(5 * firstSize, m_largestSize / 4) : m_largestSize;
+    m_size = std::max(firstSize, std::min({factor * latest.sent, largest, qsizetype(inTime)}));
 }
 
 void PaceRule::restart()
@@ -103,6 +125,7 @@ void PaceRule::restart()
     m_size = firstSize;
     m_slowedTo.reset();
     m_stepsAboveLimit = 0;
+    m_cleanSteps = 0;
 }
 
 } // namespace dlo

@@ -14,7 +14,9 @@ namespace dlo {
 
     Steps triple until they reach the failure limit's share of the plan or half a minute of sending, so that a new
     outage costs no more than that. After a step above the limit, the run tries a small one at half the rate that got
-    through. It pauses if nothing gets through, or if three steps in a row are above the limit. */
+    through. It pauses if nothing gets through, or if three steps in a row are above the limit.
+
+    After two clean steps, the run is steady: its steps are a quarter as large, and most of their waits are brief. */
 class PaceRule
 {
 public:
@@ -26,6 +28,13 @@ public:
         Continue,
         SlowDown,
         Pause,
+    };
+    //! What the wait after a step has shown.
+    enum class Evidence : std::uint8_t
+    {
+        Doubtful, //!< a copy may have failed, or the consumers were slow or invisible
+        Brief, //!< nothing, in a brief wait
+        Clean,
     };
     struct Step
     {
@@ -49,17 +58,21 @@ public:
     [[nodiscard]] Step oldestWatched() const { return m_steps.empty() ? Step() : m_steps.front(); }
     //! All entries since oldestWatched() whose copies have failed again.
     void setReturned(std::span<const qint64> entries);
+    [[nodiscard]] qsizetype returned() const; //!< of the watched steps
     //! How many more copies can fail before the latest step is above the limit.
     [[nodiscard]] qsizetype allowance() const;
     [[nodiscard]] bool isAboveLimit() const;
+    //! The run need not see the consumers take the latest step before it sends the next.
+    [[nodiscard]] bool allowsBriefWait() const;
 
-    Decision decide(Time now);
+    Decision decide(Time now, Evidence evidence);
     [[nodiscard]] const Step &cause() const { return m_cause; } //!< of the latest SlowDown or Pause
     void restart();
 
 private:
     [[nodiscard]] qsizetype allowedIn(const Step &step) const;
-    void grow();
+    [[nodiscard]] bool isSteady() const { return m_cleanSteps >= 2 && !m_slowedTo; }
+    void grow(qsizetype factor);
 
     FailureLimit m_limit;
     std::optional<double> m_perSecond;
@@ -70,6 +83,11 @@ private:
     std::vector<Step> m_steps;
     Step m_cause;
     int m_stepsAboveLimit = 0; //!< in a row
+    int m_cleanSteps = 0; //!< likewise
+    // Of the latest full wait:
+    Time m_confirmedAt{0};
+    qsizetype m_confirmed = 0; //!< messages that it was for
+    qsizetype m_unconfirmed = 0; //!< sent since
 };
 
 } // namespace dlo

@@ -33,13 +33,14 @@ RunPacer::RunPacer(const RedrivePlan &plan, Journal &journal, const QString &bro
     beginStep(m_canary ? Step::Canary : Step::Growing);
 }
 
-void RunPacer::beginStep(Step step)
+void RunPacer::beginStep(Step step, PaceRule::Evidence ofLast)
 {
     m_step = step == Step::Canary || m_isPaced ? step : Step::Rest;
     m_phase = Phase::Sending;
     m_current = {};
     m_notSent = 0;
-    m_watch.beginStep();
+    if (ofLast != PaceRule::Evidence::Brief)
+        m_watch.beginStep();
 }
 
 void RunPacer::setPaced(bool isPaced)
@@ -121,10 +122,12 @@ RunPacer::Halt RunPacer::endStep(Time now, bool isLast, bool findsAll)
     m_current.endedAt = now;
     m_watch.setFindsAll(findsAll);
     m_rule.addStep(m_current);
+    const StepWait::Brief brief{.begunAt = m_current.begunAt, .sent = m_current.sent, .commitLag = m_commitLag};
     m_wait = StepWait({.sentAt = now,
                        .tolerance = m_rule.allowance() / 2,
                        .retryTime = m_watch.retryTime(),
-                       .awaitsRetryTime = m_step == Step::Probe});
+                       .awaitsRetryTime = m_step == Step::Probe,
+                       .brief = !isLast && m_rule.allowsBriefWait() ? std::optional(brief) : std::nullopt});
     m_due = m_wait.nextLook(now);
     return {};
 }
@@ -170,7 +173,14 @@ QCoro::Task<std::optional<RunPacer::Halt>> RunPacer::check(QPointer<Broker> brok
         co_return Halt();
     }
     const auto state = co_await m_watch.look(broker, &m_wait, &m_rule, now);
-    co_return isCurrent() ? std::optional(concludeStep(state, clock())) : std::nullopt;
+    if (!isCurrent())
+        co_return std::nullopt;
+    // The consumers of a log show their progress only when they commit, which many do by a timer.
+    const bool isLog = broker && broker->info().capabilities.settlement == Settlement::MarkHandled;
+    if (const Time waited = now - m_wait.sentAt(); isLog && state == StepWait::State::Passed
+        && m_wait.evidence(now) == PaceRule::Evidence::Clean && waited > std::chrono::seconds(1))
+        m_commitLag = std::max(m_commitLag, waited);
+    co_return concludeStep(state, clock());
 }
 
 RunPacer::Halt RunPacer::concludeCanary(const Result<int> &failures)
@@ -193,17 +203,18 @@ RunPacer::Halt RunPacer::concludeStep(const Result<StepWait::State> &state, Time
         return {};
     if (*state == StepWait::State::Stalled && !m_rule.isAboveLimit())
         return {HaltReason::ConsumerStalled};
+    const PaceRule::Evidence evidence = m_wait.evidence(now);
     if (m_step == Step::Probe) { // it leaves the cause of the pause as it was
         m_hasFailed = m_rule.isAboveLimit();
         m_rule.restart();
     } else if (!m_isLastRound) {
-        const PaceRule::Decision decision = m_rule.decide(now);
+        const PaceRule::Decision decision = m_rule.decide(now, evidence);
         m_hasFailed = decision == PaceRule::Decision::Pause;
         if (decision == PaceRule::Decision::SlowDown)
             m_takeBack = FailedCopies::Occasion::SlowDown;
     }
     m_hasProbeFailed = m_hasFailed && m_step == Step::Probe;
-    beginStep(Step::Growing);
+    beginStep(Step::Growing, evidence);
     return {m_hasFailed ? HaltReason::FailedAgain : HaltReason::None};
 }
 

@@ -91,7 +91,7 @@ public:
 
 private:
     [[nodiscard]] qsizetype size() const;
-    void beginStep(Step step);
+    void beginStep(Step step, PaceRule::Evidence ofLast = PaceRule::Evidence::Doubtful);
     Halt concludeCanary(const Result<int> &failures);
     Halt concludeStep(const Result<StepWait::State> &state, Time now);
 
@@ -104,6 +104,7 @@ private:
     Phase m_phase = Phase::Sending;
     Step m_step = Step::Rest;
     Time m_due{0};
+    Time m_commitLag{0}; //!< StepWait::Brief::commitLag
     int m_canaryFailures = 0;
     std::size_t m_probes = 0;
     quint64 m_interruptions = 0;

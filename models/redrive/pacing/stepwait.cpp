@@ -12,15 +12,18 @@ namespace dlo {
 
 StepWait::StepWait(const Terms &terms)
     : m_terms(terms)
-    , m_earliestEnd(terms.sentAt + (terms.awaitsRetryTime ? terms.retryTime : Time(0)))
+    , m_minimum(terms.awaitsRetryTime ? terms.retryTime : Time(0))
     , m_advancedAt(terms.sentAt)
 { }
 
 void StepWait::noteBacklog(const QString &queue, const ConsumerBacklog &backlog, qint64 usual, Time now)
 {
     Destination &own = m_destinations[queue];
-    const Time countedAt = m_terms.sentAt + (backlog.isVisible() ? Time(backlog.lagMs * 1ms) : Time(blindWait));
-    m_earliestEnd = std::max(m_earliestEnd, countedAt);
+    const Time lag = backlog.isVisible() ? Time(backlog.lagMs * 1ms) : Time(blindWait);
+    const Time countedAt = m_terms.sentAt + lag;
+    m_minimum = std::max(m_minimum, lag);
+    if (backlog.status != ConsumerProgress::Status::Passed)
+        noteDoubt();
     m_terms.retryTime = std::max<Time>(m_terms.retryTime, backlog.retryTimeMs * 1ms);
     const ConsumerBacklog before = std::exchange(own.latest, backlog);
     // A depth does not tell the copies from other messages, so only what exceeds the usual one counts.
@@ -64,13 +67,25 @@ bool StepWait::hasNoConsumer() const
     });
 }
 
+StepWait::Time StepWait::earliestEnd() const
+{
+    const auto &brief = m_terms.brief;
+    if (!brief)
+        return m_terms.sentAt + m_minimum;
+    // Failures are slow to reach the DLQ, so only the counts show them. Four steps are the failure limit's share.
+    if (m_terms.retryTime >= 1s)
+        return brief->begunAt + std::max(m_minimum, brief->commitLag) / 4;
+    return brief->begunAt + (brief->commitLag > 0s ? 250ms : 0ms); // for a failure to reach the DLQ
+}
+
 StepWait::State StepWait::state(Time now) const
 {
-    if (now < m_earliestEnd)
+    if (now < earliestEnd())
         return State::Waiting;
     if (m_latestEnd)
         return remaining() == 0 || now >= *m_latestEnd ? State::Passed : State::Waiting;
-    if (remaining() <= m_terms.tolerance)
+    const auto &brief = m_terms.brief;
+    if (brief ? brief->commitLag > 0s || remaining() <= brief->sent : remaining() <= m_terms.tolerance)
         return State::Passed;
     const Time patience = std::max<Time>(m_terms.retryTime + 1min, hasNoConsumer() ? 0min : 5min);
     return now - m_advancedAt >= patience ? State::Stalled : State::Waiting;
@@ -78,7 +93,23 @@ StepWait::State StepWait::state(Time now) const
 
 StepWait::Time StepWait::nextLook(Time now) const
 {
-    return std::max(m_earliestEnd, now + std::clamp<Time>((now - m_terms.sentAt) / 4, 200ms, 5s));
+    if (m_terms.brief && (m_destinations.empty() || now < earliestEnd()))
+        return std::max(earliestEnd(), now);
+    return std::max(earliestEnd(), now + std::clamp<Time>((now - m_terms.sentAt) / 10, 200ms, 5s));
+}
+
+PaceRule::Evidence StepWait::evidence(Time now) const
+{
+    constexpr std::chrono::seconds slowest{10}; // twice the usual interval of commits and statistics
+    if (m_isInDoubt || now - m_terms.sentAt > slowest)
+        return PaceRule::Evidence::Doubtful;
+    return m_terms.brief ? PaceRule::Evidence::Brief : PaceRule::Evidence::Clean;
+}
+
+bool StepWait::noteDoubt()
+{
+    m_isInDoubt = true;
+    return std::exchange(m_terms.brief, std::nullopt).has_value();
 }
 
 bool StepWait::awaitLast(Time now)

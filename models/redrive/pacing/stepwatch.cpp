@@ -79,19 +79,26 @@ QCoro::Task<Result<StepWait::State>> StepWatch::look(QPointer<Broker> broker, St
     const auto growth = co_await m_arrivals.growth(broker);
     if (!growth)
         co_return fail(growth.error());
+    const qint64 unread = growth->messages.value_or(0);
+    if (unread > std::exchange(m_unread, unread) && wait->noteDoubt())
+        co_return StepWait::State::Waiting;
     Result<std::vector<DeadLetter>> arrived;
     if (!growth->messages || *growth->messages > (m_findsAll ? 0 : rule->allowance())) {
         if (now < wait->sentAt() + std::chrono::milliseconds(growth->lagMs))
             co_return StepWait::State::Waiting;
         arrived = co_await m_arrivals.read();
+        m_unread = 0;
     }
     if (!arrived)
         co_return fail(arrived.error());
+    const qsizetype returned = rule->returned();
     auto counted = co_await search(broker, rule->oldestWatched(), &*arrived);
     if (counted)
         counted = co_await countReturned(rule, &*arrived);
     if (!counted)
         co_return fail(counted.error());
+    if (rule->returned() > returned && wait->noteDoubt())
+        co_return StepWait::State::Waiting;
     // The last copies of a step that fails are probably failing too, and must be known to keep their place.
     co_return state == StepWait::State::Passed && (m_findsAll || rule->isAboveLimit()) && wait->awaitLast(now)
         ? StepWait::State::Waiting

@@ -23,7 +23,7 @@ public:
 
     //! Before the first step. False: everything goes into DLQs, so there is no consumer to watch.
     QCoro::Task<bool> begin(QPointer<Broker> broker, std::shared_ptr<const RedrivePlan> plan, qint64 run);
-    void beginStep() { m_step.clear(); }
+    void beginStep() { m_step.clear(); } //!< not after a brief wait, which leaves its step to the next
     //! Whether look() also searches for failures that are too few to exceed the limit.
     void setFindsAll(bool findsAll) { m_findsAll = findsAll; }
     void noteSent(const JournalEntry &entry, const Verdict &verdict, const DeadLetter &original);
@@ -45,6 +45,7 @@ private:
     QString m_brokerKey;
     qint64 m_run = 0;
     bool m_findsAll = false;
+    qint64 m_unread = 0; //!< of the DLQs' growth, at the latest count
     Time m_retryTime{0};
     QPointer<Broker> m_broker; //!< of m_reader
     std::shared_ptr<ProgressReader> m_reader;

@@ -30,7 +30,7 @@ private Q_SLOTS:
         start();
         QVERIFY(runsUntil(State::Finished));
         QVERIFY(areAllProcessed(200));
-        QCOMPARE_LT(m_clock->now(), 2s);
+        QCOMPARE(m_clock->now(), RedriveClock::Time(400ms)); // only the first two steps wait
     }
 
     void anOutagePausesTheRunAndResumeSendsTheFailedCopiesFirst()
@@ -46,6 +46,43 @@ private Q_SLOTS:
         QVERIFY(runsUntil(State::Finished));
         QVERIFY(areAllProcessed(200));
         QCOMPARE(count(RowState::Done), 200);
+    }
+
+    void anOutageStopsASteadyRun_data()
+    {
+        QTest::addColumn<int>("healthy");
+        QTest::addColumn<int>("failures");
+        QTest::newRow("right after the clean steps") << 40 << 50;
+        QTest::newRow("within a step") << 110 << 30 + 20;
+        QTest::newRow("at the end of a step") << 135 << 5 + 50;
+    }
+
+    void anOutageStopsASteadyRun()
+    {
+        QFETCH(const int, healthy);
+        fill(200);
+        failAfter(healthy);
+        start();
+        QVERIFY(runsUntil(State::Paused));
+        QCOMPARE(m_runner->haltReason(), HaltReason::FailedAgain);
+        QTEST(m_failures, "failures");
+        recover();
+        m_runner->resume();
+        QVERIFY(runsUntil(State::Finished));
+        QVERIFY(areAllProcessed(200));
+    }
+
+    void aConsumerThatStopsHoldsUpASteadyRun()
+    {
+        fill(200);
+        m_accepts = [this](int) {
+            setLag(std::max<qint64>(0, m_processed.size() + 1 - 40));
+            return true;
+        };
+        start();
+        QVERIFY(runsUntil(State::Paused));
+        QCOMPARE(m_runner->haltReason(), HaltReason::ConsumerStalled);
+        QCOMPARE(m_processed.size(), 40 + 2 * 50);
     }
 
     void failedCopiesAreCheckedBeforeAProbe_data()

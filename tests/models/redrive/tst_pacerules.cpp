@@ -19,6 +19,7 @@ class PaceRulesTest : public QObject
     Q_OBJECT
     using Time = RedriveClock::Time;
     using Decision = PaceRule::Decision;
+    using Evidence = PaceRule::Evidence;
     using State = StepWait::State;
     using Status = ConsumerProgress::Status;
 
@@ -29,6 +30,8 @@ class PaceRulesTest : public QObject
         Time now{0};
         qint64 nextEntry = 1;
         std::vector<qint64> returned = {};
+        bool isObserved = false; //!< so that a step can be clean
+        QList<qint64> fullWaits = {}; //!< after so many messages
 
         //! Sends one step, of which the last \a failing come back.
         Decision step(qsizetype failing, double perSecond = 1000)
@@ -43,7 +46,10 @@ class PaceRulesTest : public QObject
                 returned.push_back(entry);
             rule.setReturned(returned);
             now += 1s;
-            return rule.decide(now);
+            if (isObserved && failing == 0 && rule.allowsBriefWait())
+                return rule.decide(now, Evidence::Brief);
+            fullWaits += nextEntry - 1;
+            return rule.decide(now, isObserved && failing == 0 ? Evidence::Clean : Evidence::Doubtful);
         }
         QList<qsizetype> healthySizes(int steps, double perSecond = 1000)
         {
@@ -69,6 +75,30 @@ private Q_SLOTS:
         QCOMPARE(Run{PaceRule({}, 1000)}.healthySizes(5), (QList<qsizetype>{10, 30, 90, 200, 200}));
         QCOMPARE(Run{PaceRule({}, 100)}.healthySizes(4), (QList<qsizetype>{10, 30, 50, 50}));
         QCOMPARE(Run{PaceRule({.failureLimit = FailureLimit{.share = 0.1}}, 1000)}.healthySizes(4).last(), 100);
+    }
+
+    void afterTwoCleanStepsFullWaitsAreRare()
+    {
+        Run small{.rule = PaceRule({}, 1000), .isObserved = true};
+        QCOMPARE(small.healthySizes(21).first(5), (QList<qsizetype>{10, 30, 50, 50, 50}));
+        QCOMPARE(small.fullWaits, (QList<qint64>{10, 40, 540}));
+
+        Run large{.rule = PaceRule({}, 20'000), .isObserved = true};
+        QCOMPARE(large.healthySizes(16, 5000).last(), 1000);
+        QCOMPARE(large.fullWaits, (QList<qint64>{10, 40, 1210, 6210, 11'210}));
+
+        Run slow{.rule = PaceRule({}, 1000), .isObserved = true};
+        slow.healthySizes(6, 3); // 18 s for each steady step
+        QCOMPARE(slow.fullWaits, (QList<qint64>{10, 40, 140, 240}));
+    }
+
+    void oneFailureEndsTheSteadyPhase()
+    {
+        Run run{.rule = PaceRule({}, 1000), .isObserved = true};
+        run.healthySizes(3);
+        QCOMPARE(run.step(1), Decision::Continue);
+        QCOMPARE(run.healthySizes(4), (QList<qsizetype>{50, 150, 50, 50}));
+        QCOMPARE(run.fullWaits, (QList<qint64>{10, 40, 140, 190, 340}));
     }
 
     void aStepTakesHalfAMinuteAtMost()
@@ -176,6 +206,41 @@ private Q_SLOTS:
         QCOMPARE(wait.nextLook(0s), Time(5s));
         wait.noteBacklog(u"orders"_s, {.messages = 10, .lagMs = 5000}, 0, 5s);
         QCOMPARE(wait.state(5s), State::Waiting);
+    }
+
+    void aBriefWaitLetsOnlyTheLatestStepStayOpen()
+    {
+        const StepWait::Terms terms{.brief = StepWait::Brief{.sent = 50}};
+        QCOMPARE(StepWait(terms).nextLook(0s), Time(0s));
+        QCOMPARE(waitFor({.messages = 50, .lagMs = 6000}, terms).state(0s), State::Passed);
+        QCOMPARE(waitFor({.messages = 50}, terms).evidence(0s), Evidence::Brief);
+        QCOMPARE(waitFor({.messages = 51}, terms).state(0s), State::Waiting);
+        QCOMPARE(waitFor({.messages = 51}, terms).state(5min), State::Stalled);
+    }
+
+    void lateCommitsDoNotHoldUpABriefWait()
+    {
+        const StepWait::Terms terms{.brief = StepWait::Brief{.sent = 50, .commitLag = 5s}};
+        StepWait wait = waitFor({.messages = 400, .consumed = 0}, terms);
+        QCOMPARE(wait.nextLook(0s), Time(250ms));
+        QCOMPARE(wait.state(250ms), State::Passed);
+        QVERIFY(wait.noteDoubt());
+        QCOMPARE(wait.state(250ms), State::Waiting);
+        QCOMPARE(waitFor({.status = Status::NoConsumer, .messages = 400}, terms).state(1s), State::Waiting);
+    }
+
+    void slowFailuresSpreadTheStepsOverTheLagOfTheCounts()
+    {
+        const StepWait wait = waitFor({.lagMs = 2000, .retryTimeMs = 90'000}, {.brief = StepWait::Brief{.sent = 50}});
+        QCOMPARE(wait.state(499ms), State::Waiting);
+        QCOMPARE(wait.state(500ms), State::Passed);
+    }
+
+    void onlyPromptVisibleConsumersMakeAStepClean()
+    {
+        QCOMPARE(waitFor({}).evidence(6s), Evidence::Clean);
+        QCOMPARE(waitFor({}).evidence(11s), Evidence::Doubtful);
+        QCOMPARE(waitFor({.status = Status::NoCounts}).evidence(5s), Evidence::Doubtful);
     }
 
     void invisibleConsumersGetAFixedWait()
