@@ -53,6 +53,7 @@ QCoro::Task<std::expected<RedriveSummary, ExitCode>> summaryToVerify(CommandCont
 class SearchSchedule
 {
 public:
+    void setDue() { m_nextHarmless = 0ms; }
     Verifier::Reading take(std::chrono::milliseconds waited)
     {
         if (waited < std::min(m_nextHarmless, m_nextAll))
@@ -79,12 +80,16 @@ QCoro::Task<Result<void>> awaitVerification(CommandContext *context, Broker *bro
     waited.start();
     QDeadlineTimer nextNote(0);
     SearchSchedule searches;
+    bool wereConsumed = false;
     while (true) {
         const qint64 before = waited.elapsed();
         auto checked = co_await verifier->readProgress(broker);
-        const std::chrono::milliseconds pause(
+        std::chrono::milliseconds pause(
             std::max(waited.elapsed() - before, std::clamp<qint64>(before / 10, 1000, 15'000)));
         const bool isLast = limit.hasExpired() || redrive.progress.state() != Verification::State::Waiting;
+        const bool areJustConsumed = redrive.progress.ahead == 0 && !std::exchange(wereConsumed, true);
+        if (areJustConsumed)
+            searches.setDue();
         if (checked) {
             const auto reading = isLast ? Verifier::Reading::All : searches.take(std::chrono::milliseconds(before));
             checked = co_await verifier->conclude(broker, reading);
@@ -93,11 +98,15 @@ QCoro::Task<Result<void>> awaitVerification(CommandContext *context, Broker *bro
             || redrive.record.isInDoubt)
             co_return checked;
         line.show(redrive.latest.text());
-        if (!line.isShown() && nextNote.hasExpired()) {
-            context->out().note(redrive.latest.text(),
+        if (areJustConsumed || (!line.isShown() && nextNote.hasExpired())) {
+            const QString advice = areJustConsumed ? redrive.latest.advice() : QString();
+            context->out().note(redrive.latest.text() + (advice.isEmpty() ? advice : u". "_s + advice),
                                 JsonRecord().raw("verification", redriverecord::ofVerification(redrive.latest)).take());
             nextNote.setRemainingTime(10s);
         }
+        if (const auto until = redrive.progress.until; until > redrive.progress.at)
+            pause = std::clamp<std::chrono::milliseconds>(
+                (until.value_or(0) - QDateTime::currentMSecsSinceEpoch()) * 1ms + 50ms, 200ms, pause);
         const auto left = limit.isForever() ? pause : std::chrono::milliseconds(limit.remainingTime());
         if (!context->isInterrupted())
             co_await qCoro(context, &CommandContext::interrupted, std::clamp(left, 1ms, pause));

@@ -79,7 +79,7 @@ ConsumerProgress CommitProgress::update(const CommitSample &sample, const Partit
     // A retry time may have been given for one check only, so the default does not withdraw its result.
     if (const EpochMs end = graceEnd(copies, now); now < end && (!m_hasPassed || copies.retryTimeMs)) {
         m_hasPassed = false;
-        return {.status = InFlight, .until = end};
+        return {.status = InFlight, .ahead = 0, .until = end};
     }
     if (sample.hasWaitingRecords && mayBeBusy(sample, copies, now))
         return {.status = InFlight, .until = *m_reachedAt + longestBatchMs};

@@ -162,7 +162,7 @@ QCoro::Task<Result<ConsumerProgress>> KafkaProgress::progressOfGroup(Check *chec
             sample.hasWaitingRecords = *hasRecords;
         }
         const ConsumerProgress progress = rule.update(sample, copies, check->now);
-        if (progress.ahead)
+        if (progress.ahead > 0)
             ahead += std::min(*progress.ahead, copies.last + 1 - check->log->firstOffset(partition));
         slowest.combine(progress);
     }

@@ -47,7 +47,11 @@ private:
 
     [[nodiscard]] ConsumerProgress answer(Status status, std::optional<EpochMs> until = std::nullopt) const
     {
-        return {.status = status, .queue = m_copies.queue, .until = until > m_now ? until : std::nullopt};
+        const bool areConsumed = status == Status::InFlight && m_state.trip.endedAt > 0 && m_state.isAccountedFor;
+        return {.status = status,
+                .queue = m_copies.queue,
+                .ahead = areConsumed ? std::optional<qint64>(0) : std::nullopt,
+                .until = until > m_now ? until : std::nullopt};
     }
     [[nodiscard]] EpochMs retryTime() const { return retryTimeOf(m_copies); }
     [[nodiscard]] EpochMs gracePeriod() const

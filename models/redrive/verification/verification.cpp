@@ -70,6 +70,12 @@ Verification::Reason reasonOfProgress(ConsumerProgress::Status status)
     return Verification::Reason::NoGroup;
 }
 
+//! Only the time in which they can still fail is left.
+bool areCopiesConsumed(const Verification &result)
+{
+    return result.reason == Verification::Reason::InFlight && result.ahead == 0;
+}
+
 } // namespace
 
 Verification Verification::of(const ConsumerProgress &progress)
@@ -104,7 +110,9 @@ Verification Verification::ofQueue(const QString &name) const
 void Verification::combine(const Verification &other)
 {
     const bool isEitherEstimated = isEstimated || other.isEstimated;
-    if (std::tie(other.reason, other.ahead, other.until) > std::tie(reason, ahead, until))
+    const auto rank
+        = [](const Verification &of) { return std::tuple(of.reason, !areCopiesConsumed(of), of.ahead, of.until); };
+    if (rank(other) > rank(*this))
         *this = other;
     isEstimated = isEitherEstimated;
 }
@@ -142,7 +150,8 @@ QString Verification::reasonText() const
     case Reason::NotChecked:
         return tr("not checked yet");
     case Reason::InFlight:
-        return withTimeLeft(tr("the copies may still be in flight in “%1”").arg(queue));
+        return withTimeLeft(areCopiesConsumed(*this) ? tr("consumed, none seen back yet")
+                                                     : tr("the copies may still be in flight in “%1”").arg(queue));
     case Reason::InRetryQueue:
         return withTimeLeft(tr("the copies may be waiting for a retry in “%1”").arg(queue));
     case Reason::Backlog:
@@ -203,7 +212,7 @@ QString Verification::reasonText() const
 
 QString Verification::advice() const
 {
-    constexpr EpochMs longWait = 300'000;
+    const EpochMs longWait = areCopiesConsumed(*this) ? 10'000 : 300'000;
     switch (failedAgain > 0 ? Reason::None : reason) {
     case Reason::InFlight:
         return at > 0 && until > at + longWait ? tr("If its consumer gives up sooner, set the queue's retry time.")

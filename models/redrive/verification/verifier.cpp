@@ -139,7 +139,7 @@ QCoro::Task<> Verifier::updateProgress(ProgressReader *reader, Redrive *redrive,
             if (answer && answer->status == ConsumerProgress::Status::Passed && !tracked.hasPassed
                 && !copies.retryTimeMs && std::max(readAt, copies.lastSentAt) < retriedUntil)
                 answer = ConsumerProgress{
-                    .status = ConsumerProgress::Status::InFlight, .queue = queue, .until = retriedUntil};
+                    .status = ConsumerProgress::Status::InFlight, .queue = queue, .ahead = 0, .until = retriedUntil};
             if (answer)
                 slowest.combine(Verification::of(tracked.update(*answer, m_now())));
             else if (!redrive->wasHeld)

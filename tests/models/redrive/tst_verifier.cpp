@@ -84,6 +84,17 @@ private Q_SLOTS:
         QCOMPARE(check(with(Status::NoConsumer)).text(), u"Held (observed)"_s);
     }
 
+    void consumedCopiesAreReportedBeforeTheyHaveHeld()
+    {
+        sendAll();
+        const EpochMs until = QDateTime::currentMSecsSinceEpoch() + 200'000;
+        Verification result = check(ConsumerProgress{.status = Status::InFlight, .ahead = 0, .until = until});
+        QVERIFY2(result.text().startsWith(u"Waiting: consumed, none seen back yet ("_s), qPrintable(result.text()));
+        QVERIFY(result.advice().contains(u"retry time"_s));
+        result.combine(Verification::of(with(Status::InFlight))); // in another destination
+        QVERIFY(result.text().contains(u"may still be in flight"_s));
+    }
+
     void heldWaitsForTheRetryTimeThatTheOriginalsShow_data()
     {
         QTest::addColumn<bool>("isSetByUser");
