@@ -3,6 +3,7 @@
 
 #include "redrive/preparedmessage.h"
 
+#include "base/core/messagememo.h"
 #include "brokers/failures/failureformats.h"
 #include "brokers/restore.h"
 #include "payload/fields/headerchanges.h"
@@ -288,6 +289,7 @@ PushItem pushItemOf(const Verdict &verdict, const DeadLetter &letter, QByteArray
 PreparedMessage prepareMessage(const RedriveRequest &request, const Capabilities &can,
                                const Broker::PayloadCheck &check, const Secret &key, const RepublishRules &republish)
 {
+    const MessageMemo memo;
     PreparedMessage message{.content = republish.messageOf(request)};
     OutgoingMessage &content = message.content;
     message.refusal = applyDecoders(content, request, can, republish);

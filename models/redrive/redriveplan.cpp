@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 
 #include "redrive/redriveplan.h"
+#include "base/core/messagememo.h"
 #include "payload/fields/headerchanges.h"
 #include "journal/plannedmessage.h"
 #include "redrive/plantotals.h"
@@ -73,6 +74,7 @@ std::expected<RedriveRequest, LetterRefusal> RedrivePlan::requestFor(const DeadL
         unchanged.copy.sendsPlainText = false;
         return unchanged.requestFor(letter, rules, readable);
     }
+    const MessageMemo memo;
     // An envelope stays one in the journal, from where it can be put back.
     auto kept
         = readable && (letter.protection != Protection::Envelope || readable->payload.view() == letter.payload.view())

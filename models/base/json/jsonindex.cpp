@@ -3,6 +3,7 @@
 
 #include "base/json/jsonindex.h"
 
+#include "base/core/messagememo.h"
 #include "base/json/jsonpointer.h"
 #include "base/json/jsonscanner.h"
 
@@ -17,34 +18,41 @@ std::expected<JsonIndex, JsonError> JsonIndex::of(QByteArray text, int levels)
     if (constexpr auto longest = std::numeric_limits<quint32>::max(); std::cmp_greater(text.size(), longest)) {
         return std::unexpected(JsonError{.code = JsonError::Code::UnexpectedEnd, .offset = qsizetype(longest)});
     }
-    JsonIndex result;
-    result.m_text = std::move(text);
-    auto &tokens = result.m_tokens;
-    tokens.reserve(size_t(result.m_text.size() / 8 + 4));
-    int depth = 0;
-    Token open = 0; // the innermost open bracket; until it closes, its size links to the one around it
-    const auto add = [&](JsonTokenKind kind, qsizetype offset, qsizetype size) {
-        if (opensContainer(kind)) {
-            size = std::exchange(open, result.count());
-        } else if (closesContainer(kind)) {
-            open = std::exchange(tokens[open].size, result.count());
+    const auto scan = [levels](const QByteArray &json) -> std::expected<JsonIndex, JsonError> {
+        JsonIndex result;
+        auto &tokens = result.m_tokens;
+        constexpr qsizetype mostOfDenseText = 4096; // tokens; compact JSON has one in three bytes or so
+        tokens.reserve(size_t(std::max(json.size() / 8, std::min(json.size() / 2, mostOfDenseText)) + 4));
+        int depth = 0;
+        Token open = 0; // the innermost open bracket; until it closes, its size links to the one around it
+        const auto add = [&](JsonTokenKind kind, qsizetype offset, qsizetype size) __attribute__((always_inline)) {
+            if (opensContainer(kind)) {
+                size = std::exchange(open, result.count());
+            } else if (closesContainer(kind)) {
+                open = std::exchange(tokens[open].size, result.count());
+            }
+            tokens.push_back({.offset = quint32(offset), .size = quint32(size)});
+        };
+        // Inlined, the tests of the kind fold away.
+        auto sink = [&](JsonTokenKind kind, qsizetype offset, qsizetype size) __attribute__((always_inline)) {
+            depth -= closesContainer(kind) ? 1 : 0;
+            if (depth <= levels) {
+                add(kind, offset, size);
+            }
+            if (opensContainer(kind)) {
+                result.m_depth = std::max(result.m_depth, ++depth);
+            }
+        };
+        if (!JsonScanner(json, sink).run().result) {
+            return std::unexpected(jsontext::validate(json).error()); // with line and column
         }
-        tokens.push_back({.offset = quint32(offset), .size = quint32(size)});
+        return result;
     };
-    // Inlined, the tests of the kind fold away.
-    auto sink = [&](JsonTokenKind kind, qsizetype offset, qsizetype size) __attribute__((always_inline)) {
-        depth -= closesContainer(kind) ? 1 : 0;
-        if (depth <= levels) {
-            add(kind, offset, size);
-        }
-        if (opensContainer(kind)) {
-            result.m_depth = std::max(result.m_depth, ++depth);
-        }
-    };
-    if (!JsonScanner(result.m_text, sink).run().result) {
-        return std::unexpected(jsontext::validate(result.m_text).error()); // with line and column
+    auto index = MessageMemo::get(text, levels, scan);
+    if (index) {
+        index->m_text = std::move(text);
     }
-    return result;
+    return index;
 }
 
 JsonTokenKind JsonIndex::kind(Token token) const

@@ -191,14 +191,18 @@ std::optional<std::vector<QString>> parse(QStringView pointer)
             if (i + 1 == segment.size() || (segment[i + 1] != u'0' && segment[i + 1] != u'1'))
                 return std::nullopt;
         }
-        segments.push_back(segment.toString().replace("~1"_L1, "/"_L1).replace("~0"_L1, "~"_L1));
+        segments.push_back(segment.toString());
+        if (segment.contains(u'~'))
+            segments.back().replace("~1"_L1, "/"_L1).replace("~0"_L1, "~"_L1);
     }
     return segments;
 }
 
 QString step(QString name)
 {
-    return u'/' + name.replace(u'~', "~0"_L1).replace(u'/', "~1"_L1);
+    if (name.contains(u'~') || name.contains(u'/')) // replace() takes long to find nothing
+        name.replace(u'~', "~0"_L1).replace(u'/', "~1"_L1);
+    return u'/' + name;
 }
 
 std::vector<JsonRange> find(QStringView text, QStringView pointer)

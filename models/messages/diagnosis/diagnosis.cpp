@@ -3,6 +3,7 @@
 
 #include "messages/diagnosis/diagnosis.h"
 
+#include "base/core/messagememo.h"
 #include "payload/fields/maskmarker.h"
 #include "payload/fields/plainwords.h"
 #include "payload/fields/pointerpattern.h"
@@ -19,6 +20,8 @@
 namespace dlo {
 
 namespace {
+
+using ProfileSource = ViolationCheck::ProfileSource;
 
 //! Settles what the words of some validators leave open.
 void fitToValue(Violation &violation, QByteArrayView value)
@@ -57,7 +60,7 @@ void placeMissingMember(PayloadFault &fault, const JsonIndex &document, const Pa
 
 //! \a places are those of each violation.
 std::vector<PayloadFault> faultsNamedBy(const ErrorReading &error, const QList<QStringList> &places,
-                                        const JsonIndex &document, const Expectations &expected)
+                                        const JsonIndex &document, const ProfileSource &profile)
 {
     using Rule = Violation::Rule;
     constexpr qsizetype mostPlaces = 100;
@@ -76,7 +79,7 @@ std::vector<PayloadFault> faultsNamedBy(const ErrorReading &error, const QList<Q
     }
     for (PayloadFault &fault : faults) {
         if (fault.violation.rule == Rule::Missing)
-            placeMissingMember(fault, document, expected.profileFor(document));
+            placeMissingMember(fault, document, profile());
     }
     return faults;
 }
@@ -143,10 +146,10 @@ std::optional<PayloadFault::Basis> basisAgainstQuotes(const ErrorReading &error,
 }
 
 //! Gives the places of each violation, and may set the verdict.
-using ViolationPlacer = QList<QStringList> (*)(Diagnosis &, QStringView, const JsonIndex &, const Expectations &);
+using ViolationPlacer = QList<QStringList> (*)(Diagnosis &, QStringView, const JsonIndex &, const ProfileSource &);
 
 QList<QStringList> believeError(Diagnosis &diagnosis, QStringView /*errorText*/, const JsonIndex &document,
-                                const Expectations & /*expected*/)
+                                const ProfileSource & /*profile*/)
 {
     QList<QStringList> places;
     for (const Violation &violation : diagnosis.error.violations)
@@ -155,11 +158,10 @@ QList<QStringList> believeError(Diagnosis &diagnosis, QStringView /*errorText*/,
 }
 
 QList<QStringList> checkError(Diagnosis &diagnosis, QStringView errorText, const JsonIndex &document,
-                              const Expectations &expected)
+                              const ProfileSource &profile)
 {
     using enum ViolationCheck::Outcome;
     const std::vector<Violation> &violations = diagnosis.error.violations;
-    const PayloadProfile *profile = violations.empty() ? nullptr : expected.profileFor(document);
     QList<QStringList> places;
     QList<ViolationCheck::Outcome> outcomes;
     for (const Violation &violation : violations) {
@@ -217,8 +219,11 @@ Diagnosis diagnoseBy(ViolationPlacer place, const ErrorReading &error, QStringVi
                              .pointers = {QString()}}};
         return diagnosis;
     }
-    diagnosis.faults = faultsNamedBy(error, place(diagnosis, errorText, *document, expected), *document, expected);
-    if (const PayloadProfile *profile = diagnosis.faults.empty() ? expected.profileFor(*document) : nullptr) {
+    std::optional<const PayloadProfile *> known;
+    const ProfileSource findProfile = [&] { return known ? *known : known.emplace(expected.profileFor(*document)); };
+    diagnosis.faults
+        = faultsNamedBy(error, place(diagnosis, errorText, *document, findProfile), *document, findProfile);
+    if (const PayloadProfile *profile = diagnosis.faults.empty() ? findProfile() : nullptr) {
         const bool isBlamed = diagnosis.verdict == Diagnosis::Verdict::Blamed;
         diagnosis.faults
             = faultsByComparison(isBlamed ? error : ErrorReading{error.kind}, errorText, *document, *profile);
@@ -227,12 +232,15 @@ Diagnosis diagnoseBy(ViolationPlacer place, const ErrorReading &error, QStringVi
     return diagnosis;
 }
 
+bool lacksMarkedField(const Diagnosis &diagnosis)
+{
+    const auto isHint = [](const PayloadFault &fault) { return fault.basis == PayloadFault::Basis::Hint; };
+    return diagnosis.verdict == Diagnosis::Verdict::Blamed && std::ranges::all_of(diagnosis.faults, isHint);
+}
+
 //! For a database's error that has marked no field.
 void checkRow(Diagnosis &diagnosis, const QString &error, const QByteArray &text)
 {
-    const auto isHint = [](const PayloadFault &fault) { return fault.basis == PayloadFault::Basis::Hint; };
-    if (diagnosis.verdict != Diagnosis::Verdict::Blamed || !std::ranges::all_of(diagnosis.faults, isHint))
-        return;
     if (const auto document = JsonIndex::of(text); document && mayBeAboutAnotherRow(error, *document))
         diagnosis.verdict = Diagnosis::Verdict::Unclear;
 }
@@ -283,6 +291,7 @@ Diagnosis diagnoseChecked(const ErrorReading &error, QStringView errorText, cons
 
 Diagnosis diagnose(const LetterEntry &letter, const MessageDecoder &decoder)
 {
+    const MessageMemo memo;
     const FailureCause &cause = failureCauseOf(letter, decoder);
     const FailureReading failure = cause.kind == ErrorReading::Kind::Validation
         ? FailureReading::of(letter, decoder)
@@ -292,7 +301,7 @@ Diagnosis diagnose(const LetterEntry &letter, const MessageDecoder &decoder)
     Diagnosis diagnosis
         = diagnoseChecked(failure.error, failure.errorText, payload ? payload->text : QByteArray(), expected);
     diagnosis.doubtNulls(expected);
-    if (payload && isTestable(cause))
+    if (payload && isTestable(cause) && lacksMarkedField(diagnosis))
         checkRow(diagnosis, letter.error() + u'\n' + FailureReading::of(letter, decoder).errorText, payload->text);
     return diagnosis;
 }

@@ -28,8 +28,9 @@ struct Outline
 Outline outlineOf(const JsonIndex &document, const QSet<QString> &tagFields)
 {
     Outline outline;
+    QSet<QString> seen{QString()}; // the elements of an array repeat their names
     for (const FieldValue &part : fieldValues(document)) {
-        if (!part.name.isEmpty())
+        if (const qsizetype before = seen.size(); (seen += part.name).size() > before)
             outline.names.insert(withoutStyle(part.name));
         if (outline.tag.isEmpty() && tagFields.contains(part.field) && document.isString(part.value))
             outline.tag = withoutStyle(textOfValue(document.token(part.value)));

@@ -3,6 +3,7 @@
 
 #include "messages/diagnosis/remainingfault.h"
 
+#include "base/core/messagememo.h"
 #include "payload/fields/plainwords.h"
 #include "payload/fields/pointerpattern.h"
 #include "messages/diagnosis/cause.h"
@@ -77,25 +78,34 @@ bool hasOtherMapValue(const PayloadFault &fault, const JsonIndex &after)
 
 } // namespace
 
+QByteArray readableText(const DeadLetter &letter, const MessageDecoder &decoder)
+{
+    return readPayload(letter, decoder).value_or(ReadablePayload()).text;
+}
+
 std::optional<PayloadFault> remainingFault(const LetterEntry &letter, const QByteArray &repaired,
                                            const MessageDecoder &decoder)
 {
     if (failureCauseOf(letter, decoder).failureClass != FailureClass::BadData)
         return std::nullopt;
-    const Diagnosis diagnosis = diagnose(letter, decoder);
+    const MessageMemo memo;
+    DeadLetter message = decoder.unwrapped(letter.letter());
+    const QByteArray text = readableText(message, decoder);
+    message.payload = Slice::of(repaired);
+    return remainingFault(diagnose(letter, decoder), text, readableText(message, decoder));
+}
+
+std::optional<PayloadFault> remainingFault(const Diagnosis &diagnosis, const QByteArray &text,
+                                           const QByteArray &repaired)
+{
     std::vector<PayloadFault> faults = diagnosis.faults;
     std::erase_if(faults, [](const PayloadFault &fault) { return fault.basis == PayloadFault::Basis::Hint; });
     // Of the differences from healthy messages, only the first is the cause.
     if (!faults.empty() && faults.front().basis == PayloadFault::Basis::Comparison)
         faults.resize(1);
 
-    DeadLetter message = decoder.unwrapped(letter.letter());
-    const auto documentOf = [&decoder](const DeadLetter &of) {
-        return JsonIndex::of(readPayload(of, decoder).value_or(ReadablePayload()).text);
-    };
-    const auto before = documentOf(message);
-    message.payload = Slice::of(repaired);
-    const auto after = documentOf(message);
+    const auto before = JsonIndex::of(text);
+    const auto after = JsonIndex::of(repaired);
     if (!before || !after || !before->isContainer(0))
         return std::nullopt;
 

@@ -12,5 +12,10 @@ namespace dlo {
     concerns none of the faults, because the consumer may have changed instead. For a worker. */
 [[nodiscard]] std::optional<PayloadFault> remainingFault(const LetterEntry &letter, const QByteArray &repaired,
                                                          const MessageDecoder &decoder);
+//! The same for a message whose cause is FailureClass::BadData, from its readableText() before and after the repair.
+[[nodiscard]] std::optional<PayloadFault> remainingFault(const Diagnosis &diagnosis, const QByteArray &text,
+                                                         const QByteArray &repaired);
+//! That of readPayload(), or nothing.
+[[nodiscard]] QByteArray readableText(const DeadLetter &letter, const MessageDecoder &decoder);
 
 } // namespace dlo

@@ -28,12 +28,11 @@ class ViolationChecker
 
 public:
     ViolationChecker(const Violation &violation, QStringView errorText, const JsonIndex &document,
-                     const PayloadProfile *profile)
+                     const ViolationCheck::ProfileSource &profile)
         : m_violation(violation)
         , m_error(errorText)
         , m_document(document)
-        , m_field(valuesNamedBy(violation, document))
-        , m_profile(profile && profile->isOfHealthy() ? profile : nullptr)
+        , m_profile(profile)
     { }
 
     [[nodiscard]] ViolationCheck run() const
@@ -42,28 +41,39 @@ public:
             return {};
         // placesOf() would go on to the elements of a container that has the right type.
         const bool wantsContainer = m_violation.expected == Type::Array || m_violation.expected == Type::Object;
-        if (m_violation.rule == Rule::Type && wantsContainer && m_field.isCertain
-            && worstOf(m_field.pointers).outcome == Outcome::Kept)
+        if (m_violation.rule == Rule::Type && wantsContainer && namedValues().isCertain
+            && worstOf(namedValues().pointers).outcome == Outcome::Kept)
             return {Outcome::Kept};
         ViolationCheck named = worstOf(placesOf(m_violation, m_document));
         if (named.outcome == Outcome::Broken)
             return named;
         // The indexes in the path may be those of another message.
-        ViolationCheck anywhere = worstOf(m_field.pointers + placesOf(m_violation, m_document, Indexes::Any));
+        ViolationCheck anywhere = worstOf(namedValues().pointers + placesOf(m_violation, m_document, Indexes::Any));
         if (anywhere.outcome == Outcome::Broken)
             return anywhere;
         if (anywhere.places.isEmpty())
             return {withoutPlace()};
         if (anywhere.outcome == Outcome::Kept)
-            return {!m_violation.path                                            ? withoutPlace()
-                        : m_field.isCertain || m_violation.rule == Rule::Unknown ? Outcome::Kept
-                                                                                 : Outcome::Foreign};
+            return {!m_violation.path                                                  ? withoutPlace()
+                        : namedValues().isCertain || m_violation.rule == Rule::Unknown ? Outcome::Kept
+                                                                                       : Outcome::Foreign};
         if (anywhere.outcome == Outcome::Foreign || isOfLaterMessage())
             return {Outcome::Foreign};
         return {Outcome::Untested, named.outcome == Outcome::Untested ? named.places : QStringList()};
     }
 
 private:
+    [[nodiscard]] const NamedValues &namedValues() const
+    {
+        return m_named ? *m_named : m_named.emplace(valuesNamedBy(m_violation, m_document));
+    }
+
+    [[nodiscard]] const PayloadProfile *healthyProfile() const
+    {
+        const PayloadProfile *profile = m_profile();
+        return profile && profile->isOfHealthy() ? profile : nullptr;
+    }
+
     //! With the places that have this outcome.
     [[nodiscard]] ViolationCheck worstOf(QStringList pointers) const
     {
@@ -129,9 +139,9 @@ private:
         if (!pointerpattern::nameOf(field).endsWith(m_violation.path->constLast()))
             return false;
         if (!m_violation.isPathPartial)
-            return m_field.pointers.contains(pointer);
+            return namedValues().pointers.contains(pointer);
         const bool isNested = !pointerpattern::parentOf(field).isEmpty();
-        return !m_profile || !isNested || m_profile->isForeign(field);
+        return !isNested || !healthyProfile() || healthyProfile()->isForeign(field);
     }
 
     //! Go reports a wrong element of a list or a map of scalars at the container.
@@ -154,10 +164,10 @@ private:
         become stricter. */
     [[nodiscard]] bool resemblesHealthy(Token value) const
     {
-        if (!m_profile)
+        if (m_violation.rule == Rule::Type || m_violation.rule == Rule::Invalid || !healthyProfile())
             return false;
-        const FieldProfile *healthy = m_profile->at(pointerpattern::of(m_document, m_document.pointerOf(value)));
-        if (!healthy || m_violation.rule == Rule::Type || m_violation.rule == Rule::Invalid)
+        const FieldProfile *healthy = healthyProfile()->at(pointerpattern::of(m_document, m_document.pointerOf(value)));
+        if (!healthy)
             return false;
         const QByteArray json = m_document.value(value).toByteArray();
         const QByteArrayList accepted = healthy->values.keys();
@@ -196,9 +206,10 @@ private:
         };
         // The error may give a name without its parents, or as the consumer's code spells it.
         const auto spelt = findMisplacedMember(m_document, pointer, nullptr);
-        const bool hasMember = spelt || (m_violation.isPathPartial && m_field.isCertain);
-        if (hasMember && m_profile && !m_profile->at(pointerpattern::of(m_document, pointer))
-            && std::ranges::none_of(differencesFrom(*m_profile, m_document), isAlsoMissing))
+        const bool hasMember = spelt || (m_violation.isPathPartial && namedValues().isCertain);
+        if (const PayloadProfile *profile = hasMember ? healthyProfile() : nullptr; profile
+            && !profile->at(pointerpattern::of(m_document, pointer))
+            && std::ranges::none_of(differencesFrom(*profile, m_document), isAlsoMissing))
             return Outcome::Kept;
         const QString wanted = pointerpattern::nameOf(pointer);
         if (spelt && !wanted.isEmpty() && wanted.front().isUpper()) { // a property of a Go or C# class
@@ -270,14 +281,14 @@ private:
     const Violation &m_violation;
     QStringView m_error;
     const JsonIndex &m_document;
-    NamedValues m_field;
-    const PayloadProfile *m_profile;
+    mutable std::optional<NamedValues> m_named; //!< of every element of an array, and rarely needed
+    const ViolationCheck::ProfileSource &m_profile;
 };
 
 } // namespace
 
 ViolationCheck ViolationCheck::of(const Violation &violation, QStringView errorText, const JsonIndex &document,
-                                  const PayloadProfile *profile)
+                                  const ProfileSource &profile)
 {
     return ViolationChecker(violation, errorText, document, profile).run();
 }

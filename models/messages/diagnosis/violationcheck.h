@@ -6,6 +6,8 @@
 #include "messages/diagnosis/payloadprofile.h"
 #include "base/json/jsonindex.h"
 
+#include <functional>
+
 namespace dlo {
 
 //! Whether a payload has the fault that a violation states. A batch consumer gives one error to all its messages.
@@ -21,9 +23,12 @@ struct ViolationCheck
     Outcome outcome = Outcome::Untested;
     QStringList places = {}; //!< as placesOf(); none if Foreign or Kept
 
-    //! \a profile may be null. Pure; any thread.
+    //! Finding the profile reads the whole payload, and few rules need it. It may be null.
+    using ProfileSource = std::function<const PayloadProfile *()>;
+
+    //! Pure; any thread.
     [[nodiscard]] static ViolationCheck of(const Violation &violation, QStringView errorText, const JsonIndex &document,
-                                           const PayloadProfile *profile);
+                                           const ProfileSource &profile);
 };
 
 } // namespace dlo

@@ -7,6 +7,7 @@
 #include "messages/diagnosis/fieldrole.h"
 #include "messages/diagnosis/valuecheck.h"
 #include "base/json/jsonpointer.h"
+#include "base/json/jsonstring.h"
 
 #include <algorithm>
 #include <ranges>
@@ -102,7 +103,11 @@ private:
 
     bool hasName(Token value, const QString &name) const
     {
-        return value >= 2 && m_document.isName(value - 2) && textOf(value - 2) == name;
+        if (value < 2 || !m_document.isName(value - 2))
+            return false;
+        const QByteArrayView own = jsonstring::content(m_document.token(value - 2));
+        const bool isPlain = std::ranges::all_of(own, [](char c) { return uchar(c) < 0x80 && c != '\\'; });
+        return isPlain ? QLatin1StringView(own) == name : textOf(value - 2) == name;
     }
 
     //! The member called \a name, or else the only one that is called so in another naming style.

@@ -5,6 +5,8 @@
 
 #include "payload/decode/codec.h"
 
+#include <QtEndian>
+
 #include <array>
 
 namespace dlo::codec {
@@ -55,6 +57,23 @@ std::expected<void, DecodeProblem> checkPadding(QByteArrayView text, qsizetype a
     return wanted == 0 ? std::expected<void, DecodeProblem>() : problem(Code::Truncated, text.size());
 }
 
+//! The groups of four letters at the start of \a text, into \a bytes. Returns the number of letters.
+qsizetype decodeWholeGroups(QByteArrayView text, const std::array<qint8, 256> &values, QByteArray &bytes)
+{
+    const auto valueAt = [&](qsizetype at) { return quint32(qint32(values[quint8(text[at])])); };
+    qsizetype at = 0;
+    bytes.resizeForOverwrite(text.size() / 4 * 3 + 3);
+    for (char *to = bytes.data(); at < text.size(); at += 4, to += 3) {
+        const quint32 group = valueAt(at) << 18U | valueAt(at + 1) << 12U | valueAt(at + 2) << 6U | valueAt(at + 3);
+        if (group >> 24U != 0) { // the bits of none
+            break;
+        }
+        qToBigEndian(group << 8U, to);
+    }
+    bytes.truncate(at / 4 * 3);
+    return at;
+}
+
 } // namespace
 
 DecodeResult decodeBase64(QByteArrayView text, Base64Alphabet alphabet, qsizetype limit)
@@ -62,10 +81,11 @@ DecodeResult decodeBase64(QByteArrayView text, Base64Alphabet alphabet, qsizetyp
     static constexpr std::array tables{valuesOf(Base64Alphabet::Standard), valuesOf(Base64Alphabet::Url)};
     const auto &values = tables[std::size_t(alphabet)];
     Decoded decoded;
-    decoded.bytes.reserve(std::min(text.size() / 4 * 3 + 3, limit + 1));
+    const qsizetype whole
+        = decodeWholeGroups(text.first(std::min(text.size() / 4, limit / 3) * 4), values, decoded.bytes);
     quint32 group = 0;
-    int letters = 0;
-    qsizetype at = skipSpace(text, 0);
+    qsizetype letters = whole;
+    qsizetype at = skipSpace(text, whole);
     for (; at < text.size() && text[at] != '='; at = skipSpace(text, at + 1)) {
         const auto value = values[quint8(text[at])];
         if (value == none) {
@@ -83,11 +103,15 @@ DecodeResult decodeBase64(QByteArrayView text, Base64Alphabet alphabet, qsizetyp
         return problem(Code::Truncated, text.size(), decoded.bytes);
     }
     if (at < text.size()) {
-        if (auto padding = checkPadding(text, at, letters % 4); !padding) {
+        if (auto padding = checkPadding(text, at, int(letters % 4)); !padding) {
             return problem(padding.error().code, padding.error().offset, decoded.bytes);
         }
     }
-    decoded.reversal = encodeBase64(decoded.bytes, alphabet, text) == text ? Reversal::Exact : Reversal::SameContent;
+    // Without white space, only the last group can be spelled in another way.
+    const qsizetype same = std::ranges::any_of(text.sliced(whole), isSpace) ? 0 : whole;
+    if (encodeBase64(QByteArrayView(decoded.bytes).sliced(same / 4 * 3), alphabet, text.sliced(same))
+        != text.sliced(same))
+        decoded.reversal = Reversal::SameContent;
     return decoded;
 }
 

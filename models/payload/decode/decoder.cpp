@@ -3,6 +3,7 @@
 
 #include "payload/decode/decoder.h"
 
+#include "base/core/messagememo.h"
 #include "payload/decode/avrocodec.h"
 #include "payload/decode/avrocontainer.h"
 #include "payload/decode/base64codec.h"
@@ -53,29 +54,7 @@ constexpr auto decoderNames = std::to_array<DecoderName>({{"decrypt", DecoderId:
                                                           {"confluent", DecoderId::Confluent},
                                                           {"wrappedBody", DecoderId::WrappedBody}});
 
-} // namespace
-
-QLatin1StringView nameOf(DecoderId id)
-{
-    const auto found = std::ranges::find(decoderNames, id, &DecoderName::id);
-    return QLatin1StringView(found == decoderNames.end() ? "" : found->name);
-}
-
-std::optional<DecoderId> named(const QString &name)
-{
-    for (const DecoderName &each : decoderNames) {
-        if (name == QLatin1StringView(each.name))
-            return each.id;
-    }
-    return std::nullopt;
-}
-
-std::vector<DecoderId> allNamed()
-{
-    return decoderNames | std::views::transform(&DecoderName::id) | std::ranges::to<std::vector>();
-}
-
-DecodeResult decode(DecoderId id, QByteArrayView bytes, const DecodeOptions &options)
+DecodeResult decodeAnew(DecoderId id, QByteArrayView bytes, const DecodeOptions &options)
 {
     using namespace codec;
     const auto limit = options.limit;
@@ -128,6 +107,37 @@ DecodeResult decode(DecoderId id, QByteArrayView bytes, const DecodeOptions &opt
         return decodeAvroContainer(bytes, limit);
     }
     return problem(Code::NotThis, 0);
+}
+
+} // namespace
+
+QLatin1StringView nameOf(DecoderId id)
+{
+    const auto found = std::ranges::find(decoderNames, id, &DecoderName::id);
+    return QLatin1StringView(found == decoderNames.end() ? "" : found->name);
+}
+
+std::optional<DecoderId> named(const QString &name)
+{
+    for (const DecoderName &each : decoderNames) {
+        if (name == QLatin1StringView(each.name))
+            return each.id;
+    }
+    return std::nullopt;
+}
+
+std::vector<DecoderId> allNamed()
+{
+    return decoderNames | std::views::transform(&DecoderName::id) | std::ranges::to<std::vector>();
+}
+
+DecodeResult decode(DecoderId id, QByteArrayView bytes, const DecodeOptions &options)
+{
+    if (options.transform || !options.schema.isEmpty()) // see DecodedMessage::configured()
+        return decodeAnew(id, bytes, options);
+    return MessageMemo::get(QByteArray::fromRawData(bytes.data(), bytes.size()),
+                            std::tuple(id, options.limit, options.values),
+                            [&](const QByteArray &input) { return decodeAnew(id, input, options); });
 }
 
 EncodeResult encode(DecoderId id, QByteArrayView edited, QByteArrayView original, const QByteArray &schema,

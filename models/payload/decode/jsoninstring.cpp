@@ -10,9 +10,8 @@
 #include "base/json/jsonwrite.h"
 #include "base/json/utf8.h"
 
-#include <QMap>
-
 #include <array>
+#include <functional>
 
 namespace dlo::codec {
 
@@ -41,52 +40,58 @@ QByteArray unicodeEscaped(QByteArrayView character, bool upper)
 class Spelling
 {
 public:
-    Spelling(QByteArrayView inner, QByteArrayView decoded)
+    explicit Spelling(QByteArrayView inner)
     {
-        for (SpelledUnit at{}; at.spelled < inner.size();) {
-            const auto unit = unitAt(inner, at.spelled);
-            const auto spelled = inner.sliced(at.spelled, unit.spelled).toByteArray();
-            if (unit.meant == 1 && unit.spelled > 1) {
-                const char meant = decoded[at.meant];
-                if (!m_escapes.contains(meant)) {
-                    m_escapes.insert(meant, spelled);
-                }
+        for (qsizetype at = inner.indexOf('\\'); at >= 0;) {
+            const auto escape = jsonstring::readEscape(inner.sliced(at));
+            const auto spelled = inner.sliced(at, escape.size);
+            if (escape.code >= 0x80) {
+                m_escapesOthers = true;
+            } else if (m_escapes[escape.code].isEmpty()) {
+                m_escapes[escape.code] = spelled;
             }
-            m_escapesOthers = m_escapesOthers || (unit.meant > 1 && unit.spelled > unit.meant);
-            const auto digits = QByteArrayView(spelled).sliced(std::min<qsizetype>(2, spelled.size()));
-            m_upper = m_upper
-                || (unit.spelled >= 6 && std::ranges::any_of(digits, [](char c) { return c >= 'A' && c <= 'F'; }));
-            at = {.spelled = at.spelled + unit.spelled, .meant = at.meant + unit.meant};
+            m_upper = m_upper || std::ranges::any_of(spelled.sliced(2), [](char c) { return c >= 'A' && c <= 'F'; });
+            at = inner.indexOf('\\', at + escape.size);
         }
     }
 
     [[nodiscard]] QByteArray spell(QByteArrayView text) const
     {
         QByteArray spelled;
-        for (qsizetype at = 0; at < text.size();) {
+        qsizetype copied = 0;
+        for (qsizetype at = 0; at < text.size(); ++at) {
+            if (isVerbatim(quint8(text[at]))) {
+                continue;
+            }
             const int length = std::max(utf8::sequenceLength(text.begin() + at, text.end()), 1);
-            spelled += one(text.sliced(at, length));
-            at += length;
+            spelled.append(text.sliced(copied, at - copied)).append(escaped(text.sliced(at, length)));
+            copied = at + length;
+            at = copied - 1;
         }
-        return spelled;
+        return spelled.append(text.sliced(copied));
     }
 
 private:
-    [[nodiscard]] QByteArray one(QByteArrayView character) const
+    [[nodiscard]] bool isVerbatim(quint8 byte) const
     {
-        if (character.size() > 1) {
-            return m_escapesOthers ? unicodeEscaped(character, m_upper) : character.toByteArray();
-        }
-        const char c = character[0];
-        if (const auto known = m_escapes.constFind(c); known != m_escapes.constEnd()) {
-            return *known;
-        }
-        QByteArray escaped;
-        jsonwrite::appendEscaped(escaped, character, jsonwrite::ShortEscapes::WhiteSpace);
-        return escaped.startsWith("\\u") ? unicodeEscaped(character, m_upper) : escaped;
+        return byte >= 0x80 ? !m_escapesOthers
+                            : byte >= ' ' && byte != '"' && byte != '\\' && m_escapes[byte].isEmpty();
     }
 
-    QMap<char, QByteArray> m_escapes; //!< of ASCII
+    [[nodiscard]] QByteArray escaped(QByteArrayView character) const
+    {
+        if (character.size() > 1) {
+            return unicodeEscaped(character, m_upper);
+        }
+        if (const QByteArrayView known = m_escapes[quint8(character[0]) & 0x7fU]; !known.isEmpty()) {
+            return known.toByteArray();
+        }
+        QByteArray usual;
+        jsonwrite::appendEscaped(usual, character, jsonwrite::ShortEscapes::WhiteSpace);
+        return usual.startsWith("\\u") ? unicodeEscaped(character, m_upper) : usual;
+    }
+
+    std::array<QByteArrayView, 0x80> m_escapes = {}; //!< of ASCII
     bool m_escapesOthers = false;
     bool m_upper = false;
 };
@@ -135,12 +140,12 @@ EncodeResult encodeJsonString(QByteArrayView text, QByteArrayView original)
         return problem(Code::BadValue, bad);
     }
     const auto inner = original.sliced(token->offset + 1, token->size - 2);
-    const Spelling spelling(inner, decoded->bytes);
-    return original.first(token->offset + 1).toByteArray()
-        + respell(
-               inner, decoded->bytes, text, [&](qsizetype at) { return unitAt(inner, at); },
-               [&](QByteArrayView part) { return spelling.spell(part); })
-        + original.sliced(token->offset + token->size - 1).toByteArray();
+    const Spelling spelling(inner);
+    const auto spell = [&spelling](QByteArrayView part) { return spelling.spell(part); };
+    const QByteArray spelled = inner.contains('\\')
+        ? respell(inner, decoded->bytes, text, std::bind_front(unitAt, inner), spell)
+        : spell(text);
+    return original.toByteArray().replace(token->offset + 1, inner.size(), spelled);
 }
 
 } // namespace dlo::codec

@@ -3,6 +3,7 @@
 
 #include "payload/decode/decoder.h"
 
+#include "base/core/messagememo.h"
 #include "base/json/jsonmend.h"
 #include "base/json/jsontext.h"
 #include "payload/decode/avrocontainer.h"
@@ -88,7 +89,7 @@ bool isBase64Like(QByteArrayView bytes, DecoderId id)
         return false;
     }
     // The plain word that happens to be base64 decodes to noise; so does an id in hex.
-    const auto decoded = decode(id, text, {.limit = mostLookedAt});
+    const auto decoded = decode(id, text);
     return decoded && looksLikeSomething(decoded->bytes);
 }
 
@@ -165,7 +166,7 @@ bool isStringWithMore(QByteArrayView bytes, int depth)
     if (!text.startsWith('"') || !text.endsWith('"') || depth >= mostNested) {
         return false;
     }
-    const auto inner = decode(DecoderId::JsonInString, bytes, {.limit = mostLookedAt});
+    const auto inner = decode(DecoderId::JsonInString, bytes);
     return inner && (isJsonContainer(inner->bytes) || !suggestFor(inner->bytes, depth + 1).empty());
 }
 
@@ -177,7 +178,7 @@ void suggestText(QByteArrayView bytes, int depth, std::vector<DecoderId> &likely
         }
     };
     add(DecoderId::JsonInString, isStringWithMore(bytes, depth));
-    add(DecoderId::WrappedBody, decode(DecoderId::WrappedBody, bytes, {.limit = mostLookedAt}).has_value());
+    add(DecoderId::WrappedBody, decode(DecoderId::WrappedBody, bytes).has_value());
     if (!likely.empty() || jsontext::validate(bytes)) {
         return;
     }
@@ -236,7 +237,8 @@ std::vector<DecoderId> suggestFor(QByteArrayView bytes, int depth)
 
 std::vector<DecoderId> suggest(QByteArrayView bytes)
 {
-    return suggestFor(bytes, 0);
+    return MessageMemo::get(QByteArray::fromRawData(bytes.data(), bytes.size()), 0,
+                            [](const QByteArray &input) { return suggestFor(input, 0); });
 }
 
 } // namespace dlo::decoder

@@ -3,6 +3,7 @@
 
 #include "payload/fields/decodedmessage.h"
 
+#include "base/core/messagememo.h"
 #include "base/json/jsonindex.h"
 #include "payload/decode/registrycodec.h"
 #include "payload/chain/decoderchain.h"
@@ -152,17 +153,25 @@ bool DecodedMessage::isConfigured(QByteArrayView payload, const SchemaContext &s
 std::expected<DecodedMessage, Refusal> DecodedMessage::configured(const QByteArray &payload,
                                                                   const SchemaContext &schemas)
 {
-    DecodedMessage result;
-    result.m_outer = DecoderStack(payload);
-    using Pushed = std::expected<void, Refusal>;
-    const auto byRegistry = [&] { return result.pushRegistry(schemas); };
-    const auto byChain = [&] { return schemas.chain ? schemas.chain->pushOnto(result.m_outer, schemas) : Pushed(); };
-    // An encrypted field is inside the schema; the queue's decoders are around it.
-    const Pushed first = schemas.chain && schemas.chain->isAutomatic() ? byRegistry() : Pushed();
-    return first.and_then(byChain).and_then(byRegistry).transform([&result] {
-        result.m_inner = DecoderStack(result.m_outer.bytes());
-        return std::move(result);
-    });
+    const auto decode = [&schemas](const QByteArray &bytes) {
+        DecodedMessage result;
+        result.m_outer = DecoderStack(bytes);
+        using Pushed = std::expected<void, Refusal>;
+        const auto byRegistry = [&] { return result.pushRegistry(schemas); };
+        const auto byChain
+            = [&] { return schemas.chain ? schemas.chain->pushOnto(result.m_outer, schemas) : Pushed(); };
+        // An encrypted field is inside the schema; the queue's decoders are around it.
+        const Pushed first = schemas.chain && schemas.chain->isAutomatic() ? byRegistry() : Pushed();
+        return first.and_then(byChain).and_then(byRegistry).transform([&result] {
+            result.m_inner = DecoderStack(result.m_outer.bytes());
+            return std::move(result);
+        });
+    };
+    if (!isConfigured(payload, schemas))
+        return decode(payload);
+    const std::tuple key(schemas.chain, bool(schemas.source), schemas.header, schemas.subject, schemas.headers,
+                         schemas.spelling);
+    return MessageMemo::get(payload, key, decode);
 }
 
 DecodedMessage::Outcome DecodedMessage::of(const QByteArray &payload, const SchemaContext &schemas)

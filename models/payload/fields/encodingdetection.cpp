@@ -3,6 +3,7 @@
 
 #include "payload/fields/encodingdetection.h"
 
+#include "base/core/messagememo.h"
 #include "payload/chain/encryptedvalue.h"
 #include "base/core/needle.h"
 #include "payload/decode/recordenvelope.h"
@@ -65,6 +66,7 @@ bool detection::pushOnto(DecoderStack &stack, Depth depth, qsizetype limit)
 {
     using enum DecoderId;
     constexpr int mostLayers = 6;
+    const MessageMemo memo; // a suggestion has decoded its layer already
     if (const auto record = depth == Depth::Message ? RecordEnvelope::of(stack.bytes()) : std::nullopt;
         record && record->value && stack.push(WrappedBody) && !stack.bytes().isEmpty() && !stack.push(Base64))
         return false;

@@ -4,7 +4,8 @@
 #include "payload/fields/maskmarker.h"
 
 #include "payload/decode/decoderstack.h"
-#include "base/json/jsontext.h"
+#include "base/core/needle.h"
+#include "base/json/jsonindex.h"
 
 #include <QSet>
 
@@ -18,11 +19,17 @@ namespace {
 qsizetype markersIn(QByteArrayView content)
 {
     // Inside a Base64 field, the marker has one spelling for each position in a group of three bytes.
-    static const std::array encoded{bytes.toByteArray().toBase64(), bytes.sliced(1, 9).toByteArray().toBase64(),
-                                    bytes.sliced(2, 9).toByteArray().toBase64()};
-    qsizetype count = content.count(bytes);
-    for (const QByteArray &spelling : encoded)
-        count += content.count(spelling);
+    static const auto spellings = [] {
+        std::vector<std::pair<QByteArray, Needle>> all;
+        for (const QByteArray &each :
+             {bytes.toByteArray(), bytes.toByteArray().toBase64(), bytes.sliced(1, 9).toByteArray().toBase64(),
+              bytes.sliced(2, 9).toByteArray().toBase64()})
+            all.emplace_back(each, Needle(each, Needle::Case::Exact));
+        return all;
+    }();
+    qsizetype count = 0;
+    for (const auto &[spelling, needle] : spellings)
+        count += needle.isIn(content) ? content.count(spelling) : 0;
     return count;
 }
 
@@ -33,7 +40,7 @@ qsizetype markersInAnyLayer(const QByteArray &content, std::size_t depth, QSet<Q
     static constexpr std::array opaque{Base64, Base64Url, UrlEncoding, Gzip,         Zlib,       Deflate,
                                        Zstd,   Lz4,       Snappy,      JsonInString, WrappedBody};
     qsizetype most = markersIn(content);
-    const bool isJsonContainer = (content.startsWith('{') || content.startsWith('[')) && jsontext::validate(content);
+    const bool isJsonContainer = (content.startsWith('{') || content.startsWith('[')) && JsonIndex::of(content);
     if (depth == DecoderStack::maxLayers)
         return most;
     seen.insert(content);

@@ -12,6 +12,13 @@ namespace dlo::pointerpath {
 
 std::optional<Segments> parse(QByteArrayView pointer)
 {
+    if (pointer.startsWith('/') && !pointer.contains('~')) {
+        Segments segments;
+        segments.reserve(size_t(pointer.count('/')));
+        for (const QLatin1StringView name : QLatin1StringView(pointer.sliced(1)).tokenize(QLatin1Char('/')))
+            segments.emplace_back(name.data(), name.size());
+        return segments;
+    }
     // Latin-1 carries any bytes through a QString unchanged.
     return jsonpointer::parse(QString::fromLatin1(pointer)).transform([](const std::vector<QString> &names) {
         Segments result(names.size());

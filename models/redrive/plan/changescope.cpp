@@ -3,10 +3,12 @@
 
 #include "redrive/plan/changescope.h"
 
+#include "base/core/messagememo.h"
+#include "redrive/foreachmessage.h"
+#include "payload/decode/recordenvelope.h"
 #include "payload/fields/decodedmessage.h"
 #include "payload/fields/pointerpattern.h"
 #include "messages/diagnosis/cause.h"
-#include "messages/diagnosis/readablepayload.h"
 #include "messages/diagnosis/remainingfault.h"
 #include "payload/decode/registrycodec.h"
 #include "payload/chain/decoderchain.h"
@@ -16,22 +18,57 @@ namespace dlo {
 
 namespace {
 
-//! \a isStillInvalid is asked about the changed payload, or about nothing if the fix cannot convert a value.
-FixEffect tryFix(const Change &fix, const DeadLetter &letter, const RepublishRules &rules, const auto &isStillInvalid)
+//! \a fix without its decoders, if they end in a compression that takes longer than the rest of a trial. Otherwise
+//! none.
+Change forUncompressedText(const Change &fix)
 {
-    const DeadLetter unwrapped = rules.decoder().unwrapped(letter);
-    const auto payload = RedrivePlan::ownPayload(unwrapped);
-    if (!payload || fix.isNone())
+    using enum DecoderId;
+    ChangeSpecification specification = fix.specification();
+    const std::vector<DecoderId> decoders = std::exchange(specification.decoders, {});
+    if (decoders.empty() || !std::ranges::contains(std::array{Gzip, Zlib, Deflate, Zstd}, decoders.back())
+        || fix.changesHeaders() || specification.needsQueueDecoders)
+        return {};
+    return Change::of(specification).value_or(Change());
+}
+
+//! The JSON behind the decoders of \a fix, if any change of it is certain to be encoded again.
+std::optional<QByteArray> uncompressedText(const Change &fix, const DeadLetter &message, const SchemaContext &context)
+{
+    if (DecodedMessage::isConfigured(message.payload.view(), context) || message.protection == Protection::Envelope)
+        return std::nullopt;
+    const auto decoded = DecodedMessage::of(message.payload.bytes());
+    if (!decoded || decoded->decoders() != fix.specification().decoders || !startsLikeJson(decoded->text())
+        || decoded->text().size() > Change::maxPayload / 64 || RecordEnvelope::of(decoded->text()))
+        return std::nullopt;
+    const auto isExact = [](const DecoderStack::Layer &layer) { return layer.decoded.reversal == Reversal::Exact; };
+    const auto &layers = decoded->inner().layers();
+    return std::all_of(layers.begin(), layers.end() - 1, isExact) ? std::optional(decoded->text()) : std::nullopt;
+}
+
+/*! \a blame is the diagnosis if the payload is known to be bad data, and otherwise null. \a textFix is none or
+    forUncompressedText(), which spares compressing a result that is not sent. */
+FixEffect tryFix(const Change &fix, const Change &textFix, const DeadLetter &letter, const RepublishRules &rules,
+                 const Diagnosis *blame)
+{
+    DeadLetter message = rules.decoder().unwrapped(letter);
+    if (!RedrivePlan::ownPayload(message) || fix.isNone())
         return FixEffect::Repaired;
-    const auto changed = applyChange(fix, unwrapped, rules);
+    const auto text
+        = textFix.isNone() ? std::nullopt : uncompressedText(fix, message, rules.decoder().contextOf(message));
+    const auto changed = text ? textFix.apply(*text, rules.changeContextOf(message)) : applyChange(fix, message, rules);
     if (!changed && changed.error().code == Refusal::Code::NotConvertible && !fix.specification().has<step::Lookup>()
-        && isStillInvalid(nullptr))
+        && blame)
         return FixEffect::StillInvalid;
     if (!changed) // A schema problem stays in the plan, so that the dry run names it.
         return changed.error().concernsSchema() ? FixEffect::Repaired : FixEffect::None;
     if (changed->unchanged) // other headers may select another consumer or class, whose rules are not known
         return changed->headers ? FixEffect::Repaired : FixEffect::None;
-    return isStillInvalid(&changed->bytes) ? FixEffect::StillInvalid : FixEffect::Repaired;
+    if (!blame)
+        return FixEffect::Repaired;
+    const QByteArray before = text ? *text : readableText(message, rules.decoder());
+    message.payload = Slice::of(changed->bytes);
+    const QByteArray after = text ? changed->bytes : readableText(message, rules.decoder());
+    return remainingFault(*blame, before, after) ? FixEffect::StillInvalid : FixEffect::Repaired;
 }
 
 FixEffect effectOnValid(const Change &fix, const DeadLetter &letter, const QStringList &checkedFields,
@@ -43,7 +80,7 @@ FixEffect effectOnValid(const Change &fix, const DeadLetter &letter, const QStri
         return changed ? FixEffect::Unneeded : FixEffect::Spared;
     const auto checkedValues = [&] {
         QByteArrayList values;
-        const auto document = JsonIndex::of(readPayload(message, rules.decoder()).value_or(ReadablePayload()).text);
+        const auto document = JsonIndex::of(readableText(message, rules.decoder()));
         for (const QString &pointer : document ? checkedFields : QStringList()) {
             for (const JsonIndex::Token value : pointerpattern::values(*document, pointer))
                 values += document->value(value).toByteArray();
@@ -55,26 +92,45 @@ FixEffect effectOnValid(const Change &fix, const DeadLetter &letter, const QStri
     return checkedValues() == before ? FixEffect::Repaired : FixEffect::Spared; // a fix may be about something else
 }
 
+FixEffect effectOn(const LetterEntry &letter, const Change &fix, const Change &textFix, const RepublishRules &rules)
+{
+    const MessageMemo memo;
+    const FailureCause &cause = failureCauseOf(letter, rules.decoder());
+    const bool isValidation = cause.kind == ErrorReading::Kind::Validation;
+    const bool isBadData = cause.failureClass == FailureClass::BadData;
+    const Diagnosis diagnosis
+        = (isValidation || isBadData) && !fix.isNone() ? diagnose(letter, rules.decoder()) : Diagnosis();
+    const auto verdict = isValidation ? diagnosis.verdict : Diagnosis::Verdict::Blamed;
+    if (verdict == Diagnosis::Verdict::LooksValid)
+        return effectOnValid(fix, letter.letter(), diagnosis.checkedFields, rules);
+    const bool isBlamed = isBadData && verdict == Diagnosis::Verdict::Blamed;
+    return tryFix(fix, textFix, letter.letter(), rules, isBlamed ? &diagnosis : nullptr);
+}
+
 } // namespace
 
 bool fixMayMatch(const Change &fix, const DeadLetter &letter, const RepublishRules &rules)
 {
-    return tryFix(fix, letter, rules, [](const QByteArray *) { return false; }) != FixEffect::None;
+    return tryFix(fix, Change(), letter, rules, nullptr) != FixEffect::None;
 }
 
 FixEffect effectOfFix(const Change &fix, const LetterEntry &letter, const RepublishRules &rules)
 {
-    const MessageDecoder &decoder = rules.decoder();
-    const FailureCause &cause = failureCauseOf(letter, decoder);
-    const Diagnosis diagnosis
-        = cause.kind == ErrorReading::Kind::Validation && !fix.isNone() ? diagnose(letter, decoder) : Diagnosis();
-    if (diagnosis.verdict == Diagnosis::Verdict::LooksValid)
-        return effectOnValid(fix, letter.letter(), diagnosis.checkedFields, rules);
-    return tryFix(fix, letter.letter(), rules, [&](const QByteArray *changed) {
-        return diagnosis.verdict == Diagnosis::Verdict::Blamed
-            && (changed ? remainingFault(letter, *changed, decoder).has_value()
-                        : cause.failureClass == FailureClass::BadData);
+    return effectOn(letter, fix, Change(), rules);
+}
+
+std::vector<std::optional<FixEffect>> effectsOfFix(const Change &fix, size_t count,
+                                                   const std::function<LetterEntry(size_t)> &entryAt,
+                                                   const RepublishRules &rules)
+{
+    const Change textFix = forUncompressedText(fix);
+    std::vector<std::optional<FixEffect>> effects(count);
+    forEachMessage(count, [&](size_t at) {
+        const MessageMemo memo; // entryAt may derive the cause
+        if (const LetterEntry entry = entryAt(at))
+            effects[at] = effectOn(entry, fix, textFix, rules);
     });
+    return effects;
 }
 
 bool rewritesUneditedFields(const RedrivePlan &plan, const RepublishRules &rules, const std::stop_token &stop)

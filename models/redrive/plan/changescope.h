@@ -25,6 +25,11 @@ enum class FixEffect : std::uint8_t
     Spared //!< the fix does not fit it, or would change a value that keeps the rule
 };
 [[nodiscard]] FixEffect effectOfFix(const Change &fix, const LetterEntry &letter, const RepublishRules &rules);
+/*! The same for \a count messages, on all cores. \a entryAt is called on several threads, and gives a null entry for a
+    message that is to have no result. */
+[[nodiscard]] std::vector<std::optional<FixEffect>> effectsOfFix(const Change &fix, size_t count,
+                                                                 const std::function<LetterEntry(size_t)> &entryAt,
+                                                                 const RepublishRules &rules);
 
 //! Whether \a plan changes any payload for which DecodedMessage::rewrites().
 [[nodiscard]] bool rewritesUneditedFields(const RedrivePlan &plan, const RepublishRules &rules,

@@ -26,14 +26,17 @@ void keepRepaired(PlanScope &scope, const PlanChoices &choices, const RepublishR
         const LetterEntry entry = scope.letters.entry(row);
         return QStringList{entry.queue(), entry.failedGroup(), causeOf(entry, rules.decoder())};
     };
+    const auto entryOfCause = [&](size_t row) {
+        const LetterEntry entry = stop.stop_requested() ? LetterEntry() : scope.letters.entry(row);
+        return entry && (!choices.cause || hasCause(entry, *choices.cause, rules.decoder())) ? entry : LetterEntry();
+    };
     std::vector<std::pair<quint32, FixEffect>> effects;
-    QSet<QStringList> repairedCauses;
-    for (quint32 row = 0; row < scope.letters.size() && !stop.stop_requested(); ++row) {
-        const LetterEntry entry = scope.letters.entry(row);
-        if (choices.cause && !hasCause(entry, *choices.cause, rules.decoder()))
-            continue;
-        effects.emplace_back(row, effectOfFix(choices.change, entry, rules));
+    for (quint32 row = 0; const auto effect : effectsOfFix(choices.change, scope.letters.size(), entryOfCause, rules)) {
+        if (effect)
+            effects.emplace_back(row, *effect);
+        ++row;
     }
+    QSet<QStringList> repairedCauses;
     if (std::ranges::any_of(effects, [](const auto &each) { return each.second >= FixEffect::Unneeded; })) {
         for (const auto &[row, effect] : effects) {
             if (effect == FixEffect::Repaired)

@@ -3,6 +3,7 @@
 
 #include "redrive/preflight/checkedmessage.h"
 
+#include "base/core/messagememo.h"
 #include "brokers/failures/retrystate.h"
 #include "brokers/findingtypes.h"
 #include "payload/fields/bodylayers.h"
@@ -19,8 +20,26 @@
 
 namespace dlo {
 
+namespace {
+
+//! The list's own entry knows the failure cause already. It lacks a payload that was recovered or decrypted since.
+LetterEntry entryOfChecked(const CheckedMessage &message, const PlannedLetters &letters)
+{
+    const Slice &payload = message.letter().payload;
+    return letters.visit(message.row, [&]<typename Stored>(const Stored &stored) {
+        if constexpr (std::is_same_v<Stored, LetterEntry>) {
+            if (stored.payload() && stored.payload()->data() == payload.view().data())
+                return stored;
+        }
+        return LetterEntry::of(message.letter());
+    });
+}
+
+} // namespace
+
 void CheckedMessage::prepare(const RedrivePlan &plan, const Rules &rules)
 {
+    const MessageMemo memo;
     const DeadLetter planned = plan.letters[row];
     auto made = plan.requestFor(planned, rules.republish);
     if (made)
@@ -32,8 +51,10 @@ void CheckedMessage::prepare(const RedrivePlan &plan, const Rules &rules)
 
 void CheckedMessage::prepare(RedriveRequest made, const Rules &rules)
 {
+    const MessageMemo memo;
     request = std::move(made);
     const RedrivePlan &part = rules.plan->partFor(row);
+    const auto entry = [&] { return entryOfChecked(*this, rules.plan->letters); };
     request.isParking = part.to && rules.roles.value(part.to->queue, QueueRole::Unknown) == QueueRole::DeadLetter
         && request.mayPark(rules.can);
     verdict = request.verdict();
@@ -43,7 +64,7 @@ void CheckedMessage::prepare(RedriveRequest made, const Rules &rules)
         inspectCopy(rules.can);
         cautions
             = failures::cautionsFor(request.headers ? *request.headers : letter().headers, letter().payload.view());
-    } else if (verdictOn(LetterEntry::of(letter()), rules.republish.decoder()) != Diagnosis::Verdict::Blamed) {
+    } else if (verdictOn(entry(), rules.republish.decoder()) != Diagnosis::Verdict::Blamed) {
         cautions = {&finding::looksValid};
     }
     if (request.action == RedriveAction::Replay) {
@@ -64,14 +85,14 @@ void CheckedMessage::prepare(RedriveRequest made, const Rules &rules)
     dropsSecondFailure = failures::dropsSecondFailure(content.payload);
     checkSchema(content.isSentDecrypted ? request.payload : content.payload, rules);
     isMissed = part.change && request.payload == content.unedited && !request.headers
-        && verdictOn(LetterEntry::of(letter()), rules.republish.decoder()) != Diagnosis::Verdict::LooksValid;
+        && verdictOn(entry(), rules.republish.decoder()) != Diagnosis::Verdict::LooksValid;
     const auto chain = rules.republish.decoder().chainOf(letter());
     mayBeDecrypted = chain && chain->mayDecrypt() && letter().protection != Protection::Envelope;
     changesEnvelope = isChanged && request.payload != content.unedited && !chain
         && changesOnlyEnvelope(content.unedited, content.payload);
     isStillInvalid = isChanged && request.payload != content.unedited
         && request.destination().queue == letter().home().queue
-        && remainingFault(LetterEntry::of(letter()), request.payload, rules.republish.decoder());
+        && remainingFault(entry(), request.payload, rules.republish.decoder());
     inspectEdit(part, rules);
     constexpr RedriveLanes::Row allCompared = 2000; // then a sample
     isNotCompared = isChanged && row >= allCompared && row % 97 != 0;

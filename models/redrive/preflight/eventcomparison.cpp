@@ -3,7 +3,7 @@
 
 #include "redrive/preflight/eventcomparison.h"
 
-#include "messages/groups/chunks.h"
+#include "redrive/foreachmessage.h"
 #include "brokers/messageidentity.h"
 
 #include <algorithm>
@@ -141,9 +141,11 @@ std::vector<EventFacts> NewestEvents::of(Slot slot, size_t value, bool areCopies
 EventComparison::EventComparison(Input input)
     : m_input(std::move(input))
 {
-    m_planned.reserve(m_input.planned.size());
-    for (std::size_t at = 0; at < m_input.planned.size() && !m_input.stop.stop_requested(); ++at)
-        m_planned.push_back(EventFacts::of(m_input.planned[at], m_input.queue, m_input.places));
+    m_planned.resize(m_input.planned.size());
+    forEachMessage(m_planned.size(), [this](std::size_t at) {
+        if (!m_input.stop.stop_requested())
+            m_planned[at] = EventFacts::of(m_input.planned[at], m_input.queue, m_input.places);
+    });
     readJournal();
     findRepeatsInPlan();
     if (!m_input.hasSource && std::ranges::none_of(m_handled, &Handled::isProcessed))
@@ -160,13 +162,9 @@ EventComparison::EventComparison(Input input)
 
 void EventComparison::identify(const std::vector<std::size_t> &indexes)
 {
-    // This runs on the pool itself, where blockingMap() never returns once all threads wait in it.
-    QThreadPool &pool = *QThreadPool::globalInstance();
-    forEachChunk(pool, chunksOf(indexes.size(), pool), [&](const Chunk &chunk) {
-        for (std::size_t next = chunk.from; next < chunk.to && !m_input.stop.stop_requested(); ++next) {
-            const std::size_t at = indexes[next];
-            m_planned[at].identify(m_input.planned[at], m_input.field, m_input.decoder);
-        }
+    forEachMessage(indexes.size(), [&](std::size_t next) {
+        if (const std::size_t at = indexes[next]; !m_input.stop.stop_requested())
+            m_planned[at].identify(m_input.planned.entry(at), m_input.field, m_input.decoder);
     });
 }
 
@@ -208,7 +206,7 @@ void EventComparison::readJournal()
             && !plannedMessages.contains(addressOf(key).value_or(key))
             && !plannedIds.contains(action.copy.transactionId) && !plannedIds.contains(action.copy.messageId);
         if (handled.isProcessed && !m_input.stop.stop_requested())
-            handled.original.identify(action.letter, m_input.field, m_input.decoder);
+            handled.original.identify(LetterEntry::of(action.letter), m_input.field, m_input.decoder);
         noteOriginal(handled.original);
     }
     m_copies.remove(0);
@@ -267,7 +265,7 @@ void EventComparison::keep(const std::vector<SourceEvent> &page, SourceEvents &s
         EventFacts facts = EventFacts::of(*event);
         facts.isCopy = facts.isCopy || m_copies.contains(facts.transaction);
         if (!facts.hasFailed)
-            facts.identify(event->message, m_input.field, m_input.decoder);
+            facts.identify(LetterEntry::of(event->message), m_input.field, m_input.decoder);
         if (mayBeOriginal(facts))
             source.originals.push_back(facts);
         else if (!facts.hasFailed)

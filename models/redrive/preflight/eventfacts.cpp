@@ -99,13 +99,12 @@ EventFacts EventFacts::of(const SourceEvent &event)
             .hasFailed = event.hasFailed};
 }
 
-void EventFacts::identify(const DeadLetter &message, const FieldPath &field, const MessageDecoder &decoder)
+void EventFacts::identify(const LetterEntry &message, const FieldPath &field, const MessageDecoder &decoder)
 {
-    const LetterEntry entry = LetterEntry::of(message);
-    FieldReader reader(entry, decoder);
-    const QByteArray value = message.payload.isPresent() ? nameValue(reader, field).bytes : QByteArray();
+    FieldReader reader(message, decoder);
+    const QByteArray value = message.payload() ? nameValue(reader, field).bytes : QByteArray();
     subject = hashUnlessEmpty(value);
-    isNamedByKey = key != 0 && keyNames(recordKeyOf(message), value);
+    isNamedByKey = key != 0 && keyNames(recordKeyOf({.headers = message.headers()}), value);
     eventId = hashUnlessEmpty(eventIdOf(reader));
 }
 

@@ -54,7 +54,7 @@ struct EventFacts
     [[nodiscard]] static EventFacts of(const DeadLetter &failed, const QString &queue, const OriginalPlaces &places);
     [[nodiscard]] static EventFacts of(const SourceEvent &event);
     //! Decodes the message. \a field may be empty.
-    void identify(const DeadLetter &message, const FieldPath &field, const MessageDecoder &decoder);
+    void identify(const LetterEntry &message, const FieldPath &field, const MessageDecoder &decoder);
 };
 
 [[nodiscard]] QByteArray recordKeyOf(const DeadLetter &message);

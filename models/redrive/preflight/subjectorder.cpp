@@ -5,6 +5,7 @@
 
 #include "messages/list/entrylist.h"
 #include "messages/names/namevalue.h"
+#include "redrive/foreachmessage.h"
 
 #include <algorithm>
 
@@ -32,18 +33,28 @@ void SubjectOrder::readSubjects(const QString &source, const Finding::Rows &rows
     if (field == FieldPath())
         return;
     m_fields.insert(source, field);
-    for (auto row = rows.begin(); row != rows.end() && !m_input.stop.stop_requested(); ++row) {
-        const LetterEntry entry = m_input.messages.entry(*row);
+    std::vector<std::optional<size_t>> namingKeys(rows.size());
+    forEachMessage(rows.size(), [&](size_t at) {
+        if (m_input.stop.stop_requested())
+            return;
+        const LetterEntry entry = m_input.messages.entry(rows[at]);
         FieldReader reader(entry, m_input.decoder);
         const QByteArray value = nameValue(reader, field).bytes;
         if (value.isEmpty())
-            continue;
-        m_sentSubjects.insert(m_subjects[*row] = qHashMulti(0, source, value));
-        m_dlqs.insert(entry.queue());
+            return;
+        m_subjects[rows[at]] = qHashMulti(0, source, value);
         const DeadLetter letter = entry.letter();
-        const QByteArray keyText = letter.isLogRecord() ? recordKeyOf(letter) : letter.home().partition.toUtf8();
-        if (const auto key = orderKeyOf(letter); key && keyNames(keyText, value))
-            m_subjectOfKey.insert(*key, m_subjects[*row]);
+        if (keyNames(letter.isLogRecord() ? recordKeyOf(letter) : letter.home().partition.toUtf8(), value))
+            namingKeys[at] = orderKeyOf(letter);
+    });
+    for (size_t at = 0; at < rows.size(); ++at) {
+        const size_t subject = m_subjects[rows[at]];
+        if (subject == 0)
+            continue;
+        m_sentSubjects.insert(subject);
+        m_dlqs.insert(m_input.messages.letters.columns(rows[at]).queue);
+        if (const auto key = namingKeys[at])
+            m_subjectOfKey.insert(*key, subject);
     }
 }
 

@@ -3,24 +3,36 @@
 
 #include "redrive/verification/eventid.h"
 
+#include "base/core/needle.h"
+
 #include <algorithm>
+#include <array>
 #include <ranges>
+#include <span>
+#include <string_view>
 
 namespace dlo {
 
 namespace {
 
 //! "event_id", "eventId" and "Event-ID" are one name.
-bool isNamedOneOf(QByteArrayView name, QLatin1StringView names)
+bool isNamedOneOf(QByteArrayView name, std::span<const std::string_view> names)
 {
-    constexpr qsizetype longestName = 40;
-    QByteArray plain = name.left(longestName).toByteArray().toLower();
-    plain.removeIf([](char c) { return c < 'a' || c > 'z'; });
-    return std::ranges::contains(names.tokenize(QLatin1Char(' ')), QLatin1StringView(plain));
+    std::array<char, 40> plain{};
+    size_t size = 0;
+    for (const char c : name.left(plain.size())) {
+        plain[size] = asciiLower(c);
+        size += plain[size] >= 'a' && plain[size] <= 'z' ? 1 : 0;
+    }
+    return std::ranges::contains(names, std::string_view(plain.data(), size));
 }
 
-constexpr QLatin1StringView eventIdNames("eventid eventuuid messageid msgid idempotencykey deduplicationid ceid "
-                                         "nservicebusmessageid rbsmsgid");
+constexpr auto eventIdNames
+    = std::to_array<std::string_view>({"eventid", "eventuuid", "messageid", "msgid", "idempotencykey",
+                                       "deduplicationid", "ceid", "nservicebusmessageid", "rbsmsgid"});
+constexpr auto eventMetadataNames
+    = std::to_array<std::string_view>({"metadata", "meta", "header", "headers", "envelope", "event"});
+constexpr auto generalIdNames = std::to_array<std::string_view>({"id", "uuid", "guid"});
 
 QByteArray eventIdIn(const JsonIndex &json, JsonIndex::Token object, EventIdFields fields, bool isOutermost)
 {
@@ -29,13 +41,12 @@ QByteArray eventIdIn(const JsonIndex &json, JsonIndex::Token object, EventIdFiel
     QByteArray found;
     json.forEach(object, [&](JsonIndex::Token nameToken, JsonIndex::Token value) {
         const QByteArrayView name = json.token(nameToken);
-        if (json.isObject(value) && isOutermost
-            && isNamedOneOf(name, QLatin1StringView("metadata meta header headers envelope event"))) {
+        if (json.isObject(value) && isOutermost && isNamedOneOf(name, eventMetadataNames)) {
             found = eventIdIn(json, value, fields, false);
         } else if (json.isString(value) || json.kind(value) == JsonTokenKind::Number) {
             const QByteArrayView text = json.token(value);
             if ((isNamedOneOf(name, eventIdNames) && text != R"("")")
-                || (fields == EventIdFields::Any && isNamedOneOf(name, QLatin1StringView("id uuid guid"))
+                || (fields == EventIdFields::Any && isNamedOneOf(name, generalIdNames)
                     && text.size() >= shortestGenerated))
                 found = text.toByteArray();
         }

@@ -365,8 +365,10 @@ std::pair<qsizetype, Leftovers> countMatching(const FixOffer &offer, const Repub
     qsizetype count = 0;
     Leftovers leftovers;
     const size_t edited = offer.source == FixOffer::Source::Edit && offer.includesShown ? 1 : 0;
-    for (size_t at = edited; at < offer.candidates.size() && !cancelled; ++at) {
-        const FixEffect effect = effectOfFix(offer.fix.change, offer.candidates[at], rules);
+    const auto entryAt = [&](size_t at) { return at < edited || cancelled ? LetterEntry() : offer.candidates[at]; };
+    const auto effects = effectsOfFix(offer.fix.change, offer.candidates.size(), entryAt, rules);
+    for (size_t at = 0; at < effects.size(); ++at) {
+        const std::optional<FixEffect> effect = effects[at];
         count += effect == FixEffect::Repaired ? 1 : 0;
         leftovers.unneeded += effect == FixEffect::Unneeded ? 1 : 0;
         leftovers.spared += effect == FixEffect::Spared ? 1 : 0;

@@ -236,7 +236,7 @@ private Q_SLOTS:
         QCOMPARE(found.outdated, Rows{0});
         QCOMPARE(m_kept.originals.size(), 1U);
         EventFacts facts;
-        facts.identify(m_planned[0], FieldPath::parse(u"/orderId"_s).value_or(FieldPath()), {});
+        facts.identify(LetterEntry::of(m_planned[0]), FieldPath::parse(u"/orderId"_s).value_or(FieldPath()), {});
         QCOMPARE(m_kept.others.of(NewestEvents::Slot::Subject, facts.subject).size(), 2U);
     }
 

@@ -3,7 +3,9 @@
 
 #include "decodetests.h"
 
+#include "base/core/messagememo.h"
 #include "payload/decode/decoderstack.h"
+#include "payload/fields/decodedmessage.h"
 
 using namespace dlo;
 using namespace dlo::test;
@@ -25,7 +27,66 @@ private Q_SLOTS:
     void oneWay();
     void limits();
     void nothing();
+    void aMemoDecodesOnce();
+    void aMemoAsksTheRegistryOnce();
+    void aMemoOwnsItsInputAndIsBounded();
 };
+
+void DecoderStackTest::aMemoDecodesOnce()
+{
+    const QByteArray payload = decoder::encode(DecoderId::Gzip, order, QByteArray()).value().toBase64();
+    const auto decode = [&payload] { return DecodedMessage::of(QByteArrayView(payload).toByteArray()).value().text(); };
+    QByteArray first;
+    {
+        const MessageMemo memo;
+        first = decode();
+        QCOMPARE(first, order);
+        QVERIFY(decode().isSharedWith(first));
+        const std::array decoders{DecoderId::Base64, DecoderId::Gzip};
+        QVERIFY(DecodedMessage::through(payload, decoders).value().text().isSharedWith(first));
+        QVERIFY(decoder::decode(DecoderId::Base64, payload, {.limit = 4}).value().cutAtLimit);
+    }
+    QVERIFY(!decode().isSharedWith(first));
+}
+
+void DecoderStackTest::aMemoAsksTheRegistryOnce()
+{
+    int lookups = 0;
+    SchemaContext context{.source = [&lookups](const SchemaId &) -> SchemaLookup {
+        ++lookups;
+        return std::make_shared<const RegisteredSchema>(RegisteredSchema{.text = R"("string")"});
+    }};
+    const QByteArray payload = QByteArray(4, '\0').append("\1\4UK");
+    const MessageMemo memo;
+    QCOMPARE(decodedText(payload, context), R"("UK")");
+    const int once = lookups;
+    QCOMPARE(decodedText(payload, context), R"("UK")");
+    QCOMPARE(lookups, once);
+    context.subject = QStringLiteral("other-value");
+    QCOMPARE(decodedText(payload, context), R"("UK")");
+    QCOMPARE(lookups, 2 * once);
+}
+
+void DecoderStackTest::aMemoOwnsItsInputAndIsBounded()
+{
+    const MessageMemo memo;
+    auto buffer = std::to_array("[1,2]");
+    const QByteArrayView view(buffer.data());
+    QCOMPARE(JsonIndex::ofView(view).value().count(), 5U);
+    QVERIFY(JsonIndex::ofView(view).value().text().constData() == buffer.data());
+    buffer[2] = '0';
+    QCOMPARE(JsonIndex::ofView(view).value().count(), 3U);
+
+    int calls = 0;
+    const auto callsFor = [&calls](const QByteArray &input) {
+        return MessageMemo::get(input, 0, [&calls](const QByteArray &) { return ++calls; });
+    };
+    QCOMPARE(callsFor(order), 1);
+    QCOMPARE(callsFor(order), 1);
+    const QByteArray large(MessageMemo::mostBytes, 'x');
+    QCOMPARE(callsFor(large), 2);
+    QCOMPARE(callsFor(large), 3);
+}
 
 void DecoderStackTest::three()
 {

@@ -7,6 +7,8 @@
 
 #include <QTest>
 
+#include <ranges>
+
 using namespace Qt::StringLiterals;
 using namespace dlo;
 
@@ -135,6 +137,41 @@ private Q_SLOTS:
         QVERIFY(!draft.needsScope());
         draft.setChoices({.change = Change::of({.steps = {step::Set{u"/v"_s, "4"}}}).value(), .onlyRepaired = true});
         QVERIFY(draft.needsScope());
+    }
+
+    void compressionDoesNotChangeTheEffectOfAFix_data()
+    {
+        using enum DecoderId;
+        QTest::addColumn<std::vector<DecoderId>>("decoders");
+        QTest::newRow("plain") << std::vector<DecoderId>();
+        QTest::newRow("Base64") << std::vector{Base64};
+        QTest::newRow("zstd") << std::vector{Zstd};
+        QTest::newRow("gzip in Base64") << std::vector{Base64, Gzip};
+    }
+    void compressionDoesNotChangeTheEffectOfAFix()
+    {
+        using enum FixEffect;
+        QFETCH(const std::vector<DecoderId>, decoders);
+        const std::vector<std::pair<QByteArray, FixEffect>> cases{{R"({"qty":"2","to":"K\u00f6ln"})", Repaired},
+                                                                  {R"({"qty":"2.5","to":"Köln"})", StillInvalid},
+                                                                  {R"({"qty":"many","to":"Bonn"})", StillInvalid},
+                                                                  {R"({"qty":2,"to":"Bonn"})", Unneeded}};
+        std::vector<LetterEntry> entries;
+        for (QByteArray payload : cases | std::views::keys) {
+            for (const DecoderId id : decoders | std::views::reverse)
+                payload = decoder::encode(id, payload, {}).value();
+            entries.push_back(LetterEntry::of({.error = u"data/qty must be integer"_s, .payload = Slice::of(payload)}));
+        }
+        const step::Convert toNumber{.place = u"/qty"_s, .to = step::Convert::To::Number};
+        const Change fix = Change::of({.steps = {toNumber}, .decoders = decoders}).value();
+        constexpr size_t count = 2100; // more than one round
+        const auto entryAt = [&](size_t at) { return at % 5 < entries.size() ? entries[at % 5] : LetterEntry(); };
+        const auto effects = effectsOfFix(fix, count, entryAt, {});
+        QCOMPARE(effects.size(), count);
+        for (size_t at = 0; at < count; ++at)
+            QCOMPARE(effects[at], entryAt(at) ? std::optional(cases[at % 5].second) : std::nullopt);
+        for (size_t at = 0; at < cases.size(); ++at)
+            QCOMPARE(effectOfFix(fix, entries[at], {}), cases[at].second);
     }
 
     void aStoredPlanKeepsItsHead()
