@@ -444,7 +444,7 @@ void CommandContext::interrupt()
 {
     m_interrupted = true;
     Q_EMIT interrupted();
-    if (m_sending)
+    if (m_senders > 0)
         return;
     for (const auto &connection : m_connections) {
         if (connection->broker)

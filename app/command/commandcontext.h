@@ -159,7 +159,7 @@ public:
     //! A signal came. While something is sent (setSending()) the command sees to it by itself; otherwise its brokers
     //! are closed, so that what it waits for ends.
     void interrupt();
-    void setSending(bool sending) { m_sending = sending; }
+    void setSending(bool sending) { m_senders += sending ? 1 : -1; } //!< in pairs
     [[nodiscard]] bool isInterrupted() const { return m_interrupted; }
 
     //! How long a keychain may take, which may ask somebody who is not there.
@@ -196,10 +196,10 @@ private:
     std::vector<std::unique_ptr<CommandConnection>> m_connections;
     std::unique_ptr<CommandTeam> m_team;
     std::vector<std::unique_ptr<QObject>> m_jobs;
+    int m_senders = 0;
     bool m_leavesFilesAlone = false;
     bool m_hasLoadedDecisions = false;
     bool m_claimedCaFile = false;
-    bool m_sending = false;
     bool m_interrupted = false;
 };
 

@@ -30,21 +30,38 @@ CommandOutput::CommandOutput(Form form, bool quiet, bool verbose)
     , m_error(platform::standardError)
 { }
 
-void CommandOutput::line(const QString &text)
+void CommandOutput::line(const QString &text, std::optional<size_t> section)
 {
     if (m_areResultsAside)
         return note(text);
     qsizetype size = text.size();
     while (size > 0 && text.at(size - 1) == u' ')
         --size;
-    raw(visible(text.left(size)).toUtf8() + '\n');
+    write(visible(text.left(size)).toUtf8() + '\n', section.value_or(m_section));
 }
 
-void CommandOutput::record(const QByteArray &json)
+void CommandOutput::record(const QByteArray &json, std::optional<size_t> section)
 {
     if (m_areResultsAside)
         return note({}, terminalSafe(json));
-    raw(terminalSafe(json) + '\n');
+    write(terminalSafe(json) + '\n', section.value_or(m_section));
+}
+
+void CommandOutput::write(const QByteArray &results, size_t section)
+{
+    if (section > m_firstOpenSection)
+        m_heldResults[section] += results;
+    else
+        raw(results);
+}
+
+void CommandOutput::endSection(size_t section)
+{
+    m_endedSections += section;
+    while (m_endedSections.remove(m_firstOpenSection)) {
+        if (const QByteArray held = m_heldResults.take(++m_firstOpenSection); !held.isEmpty())
+            raw(held);
+    }
 }
 
 void CommandOutput::raw(const QByteArray &bytes)

@@ -8,9 +8,12 @@
 #include "base/core/secret.h"
 #include "base/platform/console.h"
 
+#include <QHash>
+#include <QSet>
 #include <QString>
 
 #include <functional>
+#include <optional>
 #include <vector>
 
 #include <QCoroTask>
@@ -36,15 +39,19 @@ public:
     void guard(const Secret &secret) { m_secrets.push_back(secret); }
 
     //! A line on standard output, for text. Characters that are not shown are escaped, see visible(); blanks at the end
-    //! are left out.
-    void line(const QString &text);
+    //! are left out. \a section: by default the current one.
+    void line(const QString &text, std::optional<size_t> section = std::nullopt);
     //! A line on standard output, for JSON: one JSON text.
-    void record(const QByteArray &json);
+    void record(const QByteArray &json, std::optional<size_t> section = std::nullopt);
     //! Whichever of the two the form asks for.
     void result(const QString &text, const QByteArray &json) { isJson() ? record(json) : line(text); }
     //! While it is set, line() and record() write a note() instead: for a step of a command that has its own result.
     void setResultsAside(bool areAside) { m_areResultsAside = areAside; }
     [[nodiscard]] bool areResultsAside() const { return m_areResultsAside; }
+    //! For jobs that run side by side, numbered from 0: the results of each are held until all earlier ones have ended.
+    void setSection(size_t section) { m_section = section; }
+    [[nodiscard]] size_t section() const { return m_section; }
+    void endSection(size_t section);
     //! Bytes as they are.
     void raw(const QByteArray &bytes);
     //! Call it before writing to standard output by other means than this object.
@@ -90,6 +97,7 @@ public:
 
 private:
     [[nodiscard]] QByteArray redacted(QByteArray text) const;
+    void write(const QByteArray &results, size_t section);
     void tell(const QByteArray &line);
     [[nodiscard]] OutputPipe &errorPipe();
 
@@ -100,6 +108,10 @@ private:
     bool m_areResultsAside = false;
     platform::OutputPlace m_outputPlace;
     QString m_progress; //!< on the terminal now
+    size_t m_section = 0;
+    size_t m_firstOpenSection = 0;
+    QSet<size_t> m_endedSections;
+    QHash<size_t, QByteArray> m_heldResults; //!< by section
     QString m_queue;
     FailureHandler m_failureHandler;
     std::vector<Secret> m_secrets;

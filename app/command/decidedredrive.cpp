@@ -3,12 +3,14 @@
 
 #include "command/decidedredrive.h"
 
+#include "base/core/turns.h"
 #include "command/causejson.h"
 #include "command/counted.h"
 #include "command/draft/draftcompletion.h"
 #include "command/jsonrecord.h"
 #include "command/queuecheck.h"
 #include "triage/notes/decisionstore.h"
+#include "redrive/pacing/runreach.h"
 #include "redrive/preflight/plancheck.h"
 #include "views/common/text/causetexts.h"
 #include "views/common/text/decisiontexts.h"
@@ -17,6 +19,7 @@
 #include "command/decidedreading.h"
 #include "triage/decisions/reviewedcauses.h"
 
+#include <deque>
 #include <ranges>
 
 using namespace Qt::StringLiterals;
@@ -25,7 +28,8 @@ namespace dlo {
 
 namespace {
 
-//! Carries out the decisions of one connection, a queue at a time. Errors have been reported when they are returned.
+/*! Carries out the decisions of one connection. The runs of independent queues go side by side, but their results are
+    printed a queue at a time. Errors have been reported when they are returned. */
 class DecidedRedrive
 {
 public:
@@ -37,18 +41,31 @@ public:
 
     QCoro::Task<ExitCode> run(QStringList queues)
     {
+        const CommandArguments &arguments = m_context.arguments();
+        const bool isSideBySide = m_mode == PlanExecution::Mode::Run && queues.size() > 1 && !arguments.has(u"rate"_s)
+            && !arguments.has(u"at-once"_s);
         for (const QString &queue : std::as_const(queues)) {
+            RunReach reach{.queues = {queue}, .isKnown = isSideBySide};
+            co_await awaitRuns(&reach);
             if (mustStop()) {
                 m_context.out().warn(u"not-started"_s,
                                      u"%1 was not read, and its decisions were not carried out."_s.arg(queue));
                 continue;
             }
-            const LetterQuery query{.queue = queue, .whateverItDoes = m_context.arguments().has(u"read-anyway"_s)};
+            const LetterQuery query{.queue = queue, .whateverItDoes = arguments.has(u"read-anyway"_s)};
             auto reading = co_await readDecided(&m_context, &m_connection, query, Returned::AreTriedAgain);
             note(reading ? reading->isComplete ? ExitCode::Done : ExitCode::Incomplete : reading.error());
-            if (reading)
-                co_await runQueue(queue, *std::move(reading));
+            if (!reading)
+                continue;
+            Work work{.queue = queue, .section = m_started.size(), .reading = *std::move(reading)};
+            work.plans = DecidedPlan::ofQueue(work.reading.sorted);
+            if (isSideBySide)
+                reach.unite(co_await reachOf(&work.plans));
+            co_await awaitRuns(&reach);
+            m_started.push_back({reach, runQueue(std::move(work))});
         }
+        for (Started &each : m_started)
+            co_await each.task;
         note(co_await m_context.syncDecisions());
         JsonRecord json;
         json.number("decided", m_decided)
@@ -65,6 +82,22 @@ public:
     }
 
 private:
+    //! For one queue.
+    struct Work
+    {
+        QString queue = {};
+        size_t section = 0; //!< of the output
+        DecidedReading reading = {}; //!< its list is without \c deleted
+        std::vector<DecidedPlan> plans = {};
+        QSet<LetterKey> deleted = {};
+        QSet<LetterKey> handled = {};
+    };
+    struct Started
+    {
+        RunReach reach;
+        QCoro::Task<> task;
+    };
+
     void note(ExitCode code) { m_code = worse(m_code, code); }
 
     [[nodiscard]] bool mustStop() const
@@ -72,14 +105,39 @@ private:
         return m_context.isInterrupted() || m_code == ExitCode::Unknown || m_context.out().isBroken();
     }
 
-    QCoro::Task<> runQueue(QString queue, DecidedReading reading)
+    QCoro::Task<RunReach> reachOf(const std::vector<DecidedPlan> *plans)
     {
-        for (const SortedMessages &messages : reading.sorted)
+        RunReach reach;
+        for (const DecidedPlan &each : *plans) {
+            const PlanChoices &choices = each.choices();
+            const SavedPlan plan{.head = {.action = choices.action.value_or(RedriveAction::Republish),
+                                          .to = choices.to,
+                                          .copy = choices.copy,
+                                          .parts = choices.parts},
+                                 .letters = PlannedLetters::of(each.letters())};
+            reach.unite(co_await RunReach::of(m_connection.broker.get(), plan));
+        }
+        co_return reach;
+    }
+
+    //! Until there is room for a queue with this \a reach.
+    QCoro::Task<> awaitRuns(const RunReach *reach)
+    {
+        for (size_t at = 0; at < m_started.size(); ++at) {
+            if (at + RunReach::mostRuns <= m_started.size() || m_started[at].reach.overlaps(*reach))
+                co_await m_started[at].task;
+        }
+    }
+
+    QCoro::Task<> runQueue(Work given)
+    {
+        Work work = std::move(given); // a parameter would last as long as the task
+        const QString &queue = work.queue;
+        for (const SortedMessages &messages : work.reading.sorted)
             count(queue, messages);
-        m_list = reading.list;
-        m_deleted.clear();
-        m_handled.clear();
-        for (const DecidedPlan &plan : DecidedPlan::ofQueue(reading.sorted)) {
+        for (const DecidedPlan &plan : work.plans) {
+            co_await Turns::enter(m_checks);
+            m_context.out().setSection(work.section);
             const bool starts = !mustStop();
             for (const SortedMessages &messages : plan.decided()) {
                 if (starts)
@@ -88,10 +146,13 @@ private:
                     warn(u"not-started"_s, queue, messages, u"not started."_s);
             }
             if (starts)
-                note(co_await carryOut(queue, &plan));
+                note(co_await carryOut(&work, &plan));
+            else
+                Turns::leave(m_checks);
         }
         if (m_mode != PlanExecution::Mode::DryRun)
-            recordLeftBehind(queue, reading.sorted);
+            recordLeftBehind(work);
+        m_context.out().endSection(work.section);
     }
 
     void count(const QString &queue, const SortedMessages &messages)
@@ -132,70 +193,73 @@ private:
                                json.takeAs("decided"));
     }
 
-    QCoro::Task<ExitCode> carryOut(QString queue, const DecidedPlan *decided)
+    //! Leaves m_checks when the run starts, or else at its end.
+    QCoro::Task<ExitCode> carryOut(Work *work, const DecidedPlan *decided)
     {
+        auto leaving = [turns = m_checks] { Turns::leave(turns); };
+        std::optional<QScopeGuard<decltype(leaving)>> turn(leaving);
         Broker *broker = m_connection.broker.get();
         PlanDraft draft(planConnectionOf(m_connection), broker,
-                        {.letters = PlannedLetters::of(decided->letters()).withSentEarlier(m_deleted)},
+                        {.letters = PlannedLetters::of(decided->letters()).withSentEarlier(work->deleted)},
                         decided->choices());
         co_await completeDraft(&m_context, broker, &draft);
         const SavedPlan plan = draft.plan();
         PlanExecution execution(m_context, m_connection, m_mode);
         if (const ExitCode may = co_await execution.checkAllowed(plan.head); may != ExitCode::Done)
             co_return may;
-        m_connection.listed = std::make_shared<const LoadedList>(m_list);
+        m_connection.listed = std::make_shared<const LoadedList>(work->reading.list);
         execution.setRecorder([&](qint64 run) {
-            m_context.decisions().changeDecisions(m_context.decisionScope(m_connection), queue,
+            m_context.decisions().changeDecisions(m_context.decisionScope(m_connection), work->queue,
                                                   std::bind_front(addRun, decided->continued(), run));
+            turn.reset();
         });
         const ExitCode code = co_await execution.execute(plan);
-        m_handled += execution.handled();
+        work->handled += execution.handled();
         const PlanCheck *check = execution.check();
         if (!check || check->state() != PlanCheck::State::Finished)
             co_return code;
         const QHash<LetterKey, QString> leftOut = decided->leftOut(*check);
         m_leftOut += leftOut.size();
         if (decided->deletes() && (code == ExitCode::Done || code == ExitCode::Incomplete))
-            dropFromList(decided->letters(), leftOut);
+            dropFromList(*work, decided->letters(), leftOut);
         // Another plan may well be carried out.
         co_return !leftOut.isEmpty() && (code == ExitCode::Done || code == ExitCode::Refused) ? ExitCode::Incomplete
                                                                                               : code;
     }
 
     //! Stores which decided messages are still in the DLQ, so that they count as undecided until the next run.
-    void recordLeftBehind(const QString &queue, const std::vector<SortedMessages> &sorted)
+    void recordLeftBehind(const Work &work)
     {
         QSet<quint64> left;
-        for (const SortedMessages &messages : sorted) {
+        for (const SortedMessages &messages : work.reading.sorted) {
             for (const LetterEntry &entry : messages.letters) {
-                if (messages.share.state == CauseShare::State::Decided && !m_handled.contains(entry.key()))
+                if (messages.share.state == CauseShare::State::Decided && !work.handled.contains(entry.key()))
                     left += FailureRecord::idOf(entry);
             }
         }
-        m_context.decisions().setLeftBehind(m_context.decisionScope(m_connection), queue, left);
+        m_context.decisions().setLeftBehind(m_context.decisionScope(m_connection), work.queue, left);
         if (!left.isEmpty())
             note(ExitCode::Incomplete);
     }
 
     //! Also in a dry run, so that no redrive counts as overtaking them.
-    void dropFromList(const LetterList &deleted, const QHash<LetterKey, QString> &leftOut)
+    static void dropFromList(Work &work, const LetterList &deleted, const QHash<LetterKey, QString> &leftOut)
     {
         for (const LetterEntry &entry : deleted) {
             if (const LetterKey key = entry.key(); !leftOut.contains(key))
-                m_deleted += key;
+                work.deleted += key;
         }
         std::vector<LetterEntry> rest;
-        std::ranges::copy_if(*m_list.entries, std::back_inserter(rest),
-                             [this](const LetterEntry &each) { return !m_deleted.contains(each.key()); });
-        m_list.entries = std::make_shared<const EntryList>(std::move(rest));
+        std::ranges::copy_if(*work.reading.list.entries, std::back_inserter(rest),
+                             [&work](const LetterEntry &each) { return !work.deleted.contains(each.key()); });
+        work.reading.list.entries = std::make_shared<const EntryList>(std::move(rest));
     }
 
     CommandContext &m_context;
     CommandConnection &m_connection;
     PlanExecution::Mode m_mode;
-    LoadedList m_list; //!< of the current queue, without m_deleted
-    QSet<LetterKey> m_deleted;
-    QSet<LetterKey> m_handled; //!< by the runs of the current queue
+    std::deque<Started> m_started;
+    std::shared_ptr<Turns> m_checks = std::make_shared<Turns>(); //!< they share CommandConnection::listed
     ExitCode m_code = ExitCode::Done;
     qint64 m_decided = 0;
     qint64 m_leftOut = 0;

@@ -104,6 +104,7 @@ ExitCode codeOf(HaltReason halt)
 
 PlanReport::PlanReport(CommandContext &context, qsizetype letters)
     : m_out(context.out())
+    , m_section(m_out.section())
     , m_connectionOptions(repeatedConnection(context.arguments()) + repeatedOptions(context.arguments(), {u"unlock"_s}))
     , m_told(std::size_t(letters))
     , m_skipped(context.arguments().values(u"skip"_s))
@@ -159,10 +160,12 @@ void PlanReport::leftOut(const PlanCheck &check)
         const DeadLetter letter = check.plan().letters[row];
         const qsizetype index = std::ssize(m_told) + m_leftOut++;
         if (m_out.isJson())
-            m_out.record(nameoutput::withName(redriverecord::ofLeftOut(index, letter.key(), code), nameOf(letter)));
+            m_out.record(nameoutput::withName(redriverecord::ofLeftOut(index, letter.key(), code), nameOf(letter)),
+                         m_section);
         else
             m_out.line(u"left out"_s.leftJustified(18) + nameoutput::afterId(letter.rowId, nameOf(letter)) + u"  "_s
-                       + code);
+                           + code,
+                       m_section);
     }
 }
 
@@ -190,11 +193,12 @@ void PlanReport::print(qsizetype index, const DeadLetter &letter, const RedriveR
     const LetterKey key = letter.key();
     const MessageName name = nameOf(letter);
     if (m_out.isJson()) {
-        m_out.record(nameoutput::withName(redriverecord::ofRow(index, key, row), name));
+        m_out.record(nameoutput::withName(redriverecord::ofRow(index, key, row), name), m_section);
         return;
     }
     m_out.line(redriverecord::nameOf(row.state).leftJustified(18) + nameoutput::afterId(letter.rowId, name) + u"  "_s
-               + sentenceOf(row, isDryRun));
+                   + sentenceOf(row, isDryRun),
+               m_section);
 }
 
 void PlanReport::preview(const PreflightReport &report)
@@ -254,7 +258,7 @@ void PlanReport::sum(std::optional<qint64> run, const RedriveCounts &processed, 
                      .take());
         if (preflight)
             last.raw("preflight", preflightoutput::json(*preflight));
-        m_out.record(last.take());
+        m_out.record(last.take(), m_section);
         return;
     }
     if (preflight)
@@ -262,7 +266,7 @@ void PlanReport::sum(std::optional<qint64> run, const RedriveCounts &processed, 
     if (preflight && counts.alsoRemoved > 0)
         m_out.line(u"Would also delete: %1"_s.arg(sentences::groupCounts(alsoRemoved)));
     else if (const QString besides = sentences::sideEffects(counts, alsoRemoved); !besides.isEmpty())
-        m_out.line(besides);
+        m_out.line(besides, m_section);
     QStringList parts;
     for (const RowState state : countedStates) {
         if (const auto count = counts.of(state); count > 0)
@@ -272,7 +276,8 @@ void PlanReport::sum(std::optional<qint64> run, const RedriveCounts &processed, 
         : preflight          ? u"Dry run, nothing was sent"_s
                              : u"Nothing was sent"_s;
     m_out.line(u"%1: %2 = %3"_s.arg(what, counted(counts.matched(), u"message", u"messages"),
-                                    parts.isEmpty() ? u"0"_s : parts.join(u" + "_s)));
+                                    parts.isEmpty() ? u"0"_s : parts.join(u" + "_s)),
+               m_section);
 }
 
 ExitCode PlanReport::result(const RedriveCounts &counts, HaltReason halt, const std::optional<Error> &error,

@@ -54,6 +54,7 @@ private:
     QMap<qsizetype, std::pair<DeadLetter, RedriveRow>>
         m_deferred; //!< may still become Done; otherwise sum() prints them
     CommandOutput &m_out;
+    size_t m_section; //!< of m_out
     QString m_connectionOptions; //!< for the commands that it suggests
     MessageNamer m_namer;
     QHash<LetterKey, MessageName> m_names;

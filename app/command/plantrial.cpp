@@ -50,11 +50,6 @@ Preflight *preflightOn(CommandContext &context, CommandConnection &connection, R
     pass->setSchemaFiles(SchemaStore::filesOf(context.journalFile(), context.savedIdsOf(connection.profile)));
     pass->setWaits(
         waitsIn(context.decisions(), context.decisionScope(connection), RepublishRules::of(connection.broker.get())));
-    if (const auto &list = connection.listed) {
-        pass->setListed(*list);
-        if (!connection.broker->info().capabilities.deadLetterQueues)
-            pass->setUnlistedSiblings(siblingsIn(list->entries));
-    }
     return pass;
 }
 
@@ -81,6 +76,11 @@ PlanCheck *PlanTrial::makeCheck(CommandContext &context, CommandConnection &conn
 Preflight *PlanTrial::makePreflight(RedrivePlan plan, QObject *parent)
 {
     Preflight *pass = preflightOn(m_context, m_connection, std::move(plan), parent);
+    if (const auto &list = m_connection.listed) {
+        pass->setListed(*list);
+        if (!m_broker->info().capabilities.deadLetterQueues)
+            pass->setUnlistedSiblings(siblingsIn(list->entries));
+    }
     m_checkedRows.clear();
     connect(pass, &Preflight::progressed, this, [this](const QList<qsizetype> &rows) { m_checkedRows += rows; });
     return pass;

@@ -9,11 +9,17 @@
 
 namespace dlo {
 
+namespace {
+
+const ProgressLine *drawingLine = nullptr; //!< of jobs that run side by side, one has the terminal
+
+} // namespace
+
 ProgressLine::ProgressLine(CommandOutput &out)
     : m_out(out)
 {
     m_redraw.setInterval(100);
-    m_redraw.callOnTimeout([this] { m_out.setProgress(m_text()); });
+    m_redraw.callOnTimeout([this] { draw(); });
 }
 
 ProgressLine::~ProgressLine()
@@ -36,15 +42,24 @@ void ProgressLine::follow(std::function<QString()> text)
     m_text = std::move(text);
     if (!isShown() || m_redraw.isActive())
         return;
-    m_out.setProgress(m_text());
+    draw();
     m_redraw.start();
+}
+
+void ProgressLine::draw()
+{
+    if (drawingLine && drawingLine != this)
+        return;
+    drawingLine = this;
+    m_out.setProgress(m_text());
 }
 
 void ProgressLine::clear()
 {
-    if (!m_redraw.isActive())
-        return;
     m_redraw.stop();
+    if (drawingLine != this)
+        return;
+    drawingLine = nullptr;
     m_out.setProgress({});
 }
 

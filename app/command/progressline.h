@@ -31,6 +31,8 @@ public:
     void clear();
 
 private:
+    void draw();
+
     CommandOutput &m_out;
     std::function<QString()> m_text;
     QTimer m_redraw;

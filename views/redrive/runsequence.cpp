@@ -14,55 +14,84 @@ RunSequence::RunSequence(Session &session, BulkRedriveController &redrives, std:
     : QObject(&session)
     , m_session(session)
     , m_redrives(&redrives)
-    , m_steps(std::move(steps))
-{ }
-
-void RunSequence::start()
 {
     // Scheduled runs and deletes wait for no consumer.
-    std::ranges::stable_sort(m_steps, {}, [](const Step &step) {
+    std::ranges::stable_sort(steps, {}, [](const Step &step) {
         return std::pair(!step.at, step.plan.head.action != RedriveAction::Remove);
     });
-    startNext();
+    for (Step &step : steps)
+        m_entries.push_back({.step = std::move(step)});
 }
 
-void RunSequence::startNext()
+QCoro::Task<> RunSequence::start()
 {
-    while (m_redrives && !m_steps.empty()) {
-        const Step step = std::move(m_steps.front());
-        m_steps.pop_front();
-        m_totals.notDone += step.plan.skipped;
-        m_run = m_redrives->beginOn(m_session, step.plan, step.at, step.record);
-        if (step.at)
-            continue;
-        connect(m_run, &RedriveRunner::stateChanged, this, &RunSequence::onState, Qt::QueuedConnection);
-        connect(m_run, &QObject::destroyed, this, &RunSequence::onState, Qt::QueuedConnection);
-        return onState();
+    const QPointer<RunSequence> self(this);
+    advance();
+    for (size_t at = 0; m_entries.size() > 1 && at < m_entries.size() && !m_isOver; ++at) {
+        const RunReach reach = co_await RunReach::of(m_session.client(), m_entries[at].step.plan);
+        if (!self)
+            co_return;
+        m_entries[at].reach = reach;
+        advance();
     }
-    Q_EMIT ended(m_totals);
-    deleteLater();
 }
 
-void RunSequence::onState()
+void RunSequence::advance()
+{
+    for (Entry &entry : m_entries)
+        noteState(entry);
+    std::vector<const Entry *> open;
+    for (Entry &entry : m_entries) {
+        const auto isInTheWay = [&entry](const Entry *earlier) {
+            const bool isPaused = earlier->run && earlier->run->state() == RedriveRunner::State::Paused;
+            return isPaused || earlier->reach.overlaps(entry.reach);
+        };
+        if (entry.isOver)
+            continue;
+        if (!entry.isStarted && (m_isStopped || !m_redrives)) {
+            m_totals.notDone += std::ssize(entry.step.plan.letters);
+            entry.isOver = true;
+        } else if (m_isStopped && entry.run) {
+            entry.run->cancel();
+        } else if (!entry.isStarted && open.size() < RunReach::mostRuns && std::ranges::none_of(open, isInTheWay)) {
+            begin(entry);
+        }
+        if (!entry.isOver)
+            open.push_back(&entry);
+    }
+    if (open.empty() && !std::exchange(m_isOver, true)) {
+        Q_EMIT ended(m_totals);
+        deleteLater();
+    }
+}
+
+void RunSequence::begin(Entry &entry)
+{
+    const Step &step = entry.step;
+    m_totals.notDone += step.plan.skipped;
+    entry.run = m_redrives->beginOn(m_session, step.plan, step.at, step.record);
+    entry.isStarted = true;
+    entry.isOver = step.at.has_value();
+    connect(entry.run, &RedriveRunner::stateChanged, this, &RunSequence::advance, Qt::QueuedConnection);
+    connect(entry.run, &QObject::destroyed, this, &RunSequence::advance, Qt::QueuedConnection);
+    QMetaObject::invokeMethod(this, &RunSequence::advance, Qt::QueuedConnection); // it may have ended already
+}
+
+void RunSequence::noteState(Entry &entry)
 {
     using State = RedriveRunner::State;
-    const State state = m_run ? m_run->state() : State::Cancelled;
-    const bool hasHalted = state == State::Paused && m_run->haltReason() != HaltReason::None; // not by the user
-    if (m_isOver || (state != State::Finished && state != State::Cancelled && !hasHalted))
+    if (!entry.isStarted || entry.isOver)
         return;
-    if (m_run) {
-        m_run->disconnect(this);
-        (m_run->plan().action == RedriveAction::Remove ? m_totals.deleted : m_totals.redriven)
-            += m_run->counts().of(RowState::Done);
-        m_totals.notDone
-            += m_run->counts().matched() - m_run->counts().of(RowState::Done) - m_run->counts().of(RowState::Gone);
-    }
-    if (state == State::Cancelled) {
-        for (const Step &step : std::exchange(m_steps, {}))
-            m_totals.notDone += std::ssize(step.plan.letters);
-    }
-    m_isOver = m_steps.empty();
-    startNext();
+    const RedriveRunner *run = entry.run;
+    const State state = run ? run->state() : State::Cancelled;
+    const bool hasHalted = state == State::Paused && run->haltReason() != HaltReason::None; // not by the user
+    m_isStopped = m_isStopped || state == State::Cancelling || state == State::Cancelled;
+    entry.isOver = state == State::Finished || state == State::Cancelled || hasHalted;
+    if (!entry.isOver || !run)
+        return;
+    const RedriveCounts &counts = run->counts();
+    (run->plan().action == RedriveAction::Remove ? m_totals.deleted : m_totals.redriven) += counts.of(RowState::Done);
+    m_totals.notDone += counts.matched() - counts.of(RowState::Done) - counts.of(RowState::Gone);
 }
 
 } // namespace dlo

@@ -220,6 +220,40 @@ private Q_SLOTS:
         QCOMPARE(partitions.value(4), u"own"_s);
     }
 
+    void independentQueuesRunSideBySideAndAreReportedInTurn()
+    {
+        const auto failIn = [this](const QString &queue) {
+            const QString id = u"letter-%1"_s.arg(++m_number);
+            m_broker->addDeadLetter(queue, id, u"g"_s, id, "{\"n\":" + QByteArray::number(m_number) + '}', u"down"_s);
+        };
+        for (const QString &queue : {u"a"_s, u"b"_s, u"c"_s}) {
+            failIn(queue);
+            QStringList words{u"redrive"_s, u"--queue"_s, queue, u"--remember"_s, u"--run"_s};
+            if (queue == u"c")
+                words += {u"--action=republish"_s, u"--to-queue=a"_s};
+            const Ended remembered = run(words);
+            QVERIFY2(remembered.code == 0, remembered.error.constData());
+            failIn(queue);
+        }
+        failIn(u"a"_s); // nobody consumes its canary, so this one waits
+        const auto process = m_program->start(
+            QStringList{u"redrive"_s, u"--decided"_s, u"--run"_s, u"--json"_s, u"--canary=1"_s, u"--canary-wait=600"_s}
+            + m_url);
+        QTRY_COMPARE(m_broker->deadLetters(u"b"_s), 0);
+        QTRY_COMPARE(m_broker->deadLetters(u"a"_s), 1);
+        process->terminate();
+        const Ended ended = test::Program::ended(*process);
+        QCOMPARE(m_broker->deadLetters(u"c"_s), 1);
+
+        QStringList printed;
+        for (const QByteArray &line : ended.lines()) {
+            if (const QJsonObject record = object(line); record.contains("decided"_L1))
+                printed += record["decided"_L1]["queue"_L1].toString();
+            else if (record.contains("sum"_L1))
+                printed += QString::number(record["sum"_L1]["matched"_L1].toInt());
+        }
+        QCOMPARE(printed, (QStringList{u"a"_s, u"2"_s, u"b"_s, u"1"_s}));
+    }
     void aDryRunRemembersNothing()
     {
         night();

@@ -106,6 +106,41 @@ private Q_SLOTS:
         QCOMPARE(shop->replays.count(), 3);
     }
 
+    void onlyRunsThatShareAQueueWaitForEachOther_data()
+    {
+        QTest::addColumn<bool>("isStopped");
+        QTest::newRow("to the end") << false;
+        QTest::newRow("stopping one stops all") << true;
+    }
+
+    void onlyRunsThatShareAQueueWaitForEachOther()
+    {
+        QFETCH(const bool, isStopped);
+        FakeBroker *shop = add(u"Shop"_s);
+        shop->replays.hold();
+        std::deque<RunSequence::Step> steps;
+        for (const DeadLetter &letter : shop->lettersThere() | std::views::take(3)) // two of orders, one of emails
+            steps.push_back({.plan = {.letters = std::vector{letter}}});
+        auto *sequence = new RunSequence(*session(u"Shop"_s), *m_window->redrives, std::move(steps));
+        QList<RedriveRunner *> runs;
+        std::optional<RunSequence::Totals> totals;
+        const QObject scope;
+        connect(m_window->redrives, &BulkRedriveController::runStarted, &scope, [&](auto *run) { runs += run; });
+        connect(sequence, &RunSequence::ended, &scope, [&](const RunSequence::Totals &all) { totals = all; });
+        sequence->start();
+        QTRY_COMPARE(shop->replays.waiting(), 2);
+        QCOMPARE(runs.size(), 2);
+        QCOMPARE(runs.last()->plan().letters.anyKey().queue, u"emails"_s);
+        if (isStopped) {
+            runs.last()->cancel();
+            QTRY_COMPARE(runs.first()->state(), RedriveRunner::State::Cancelling);
+        }
+        shop->openAll();
+        QTRY_VERIFY(totals);
+        QCOMPARE(totals.value_or(RunSequence::Totals()).redriven, isStopped ? 2 : 3);
+        QCOMPARE(totals.value_or(RunSequence::Totals()).notDone, isStopped ? 1 : 0);
+    }
+
     void enterAndEscapeCancelAlsoWithinAReview()
     {
         const FakeBroker *shop = add(u"Shop"_s);
