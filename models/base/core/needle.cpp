@@ -3,6 +3,8 @@
 
 #include "base/core/needle.h"
 
+#include "base/core/byteblock.h"
+
 #include <algorithm>
 #include <string_view>
 
@@ -58,61 +60,39 @@ bool Needle::isAt(const char *place) const
                       [](char wanted, char there) { return wanted == asciiLower(there); });
 }
 
-bool Needle::isBetween(QByteArrayView bytes, qsizetype from, qsizetype to) const
-{
-    for (qsizetype at = from; at < to; ++at) {
-        const auto there = static_cast<unsigned char>(bytes[at + m_first.at]);
-        if ((there | m_first.mask) == m_first.byte && isAt(bytes.data() + at))
-            return true;
-    }
-    return false;
-}
-
 bool Needle::isIn(QByteArrayView bytes) const
 {
     if (m_text.isEmpty())
         return true;
-    const qsizetype places = bytes.size() - m_text.size() + 1;
-    if (places <= 0)
-        return false;
-    const auto *first = reinterpret_cast<const unsigned char *>(bytes.data()) + m_first.at;
-    const auto *second = reinterpret_cast<const unsigned char *>(bytes.data()) + m_second.at;
-    const Probe one = m_first;
-    const Probe other = m_second;
-    constexpr qsizetype block = 64; // without a way out in it, so that a compiler takes many bytes at once
-    if (places < block)
-        return isBetween(bytes, 0, places);
-    for (qsizetype next = 0; next < places; next += block) {
-        const qsizetype at = std::min(next, places - block); // the last block overlaps
-        unsigned char any = 0;
-        for (qsizetype i = at; i < at + block; ++i) {
-            any |= static_cast<unsigned char>(static_cast<unsigned char>((first[i] | one.mask) == one.byte)
-                                              & static_cast<unsigned char>((second[i] | other.mask) == other.byte));
-        }
-        if (any != 0 && isBetween(bytes, at, at + block))
-            return true;
-    }
-    return false;
+    const auto marks = [data = bytes.data(), one = m_first, other = m_second](qsizetype at) {
+        return ((byteblock::at(data + at + one.at) | one.mask) == one.byte)
+            & ((byteblock::at(data + at + other.at) | other.mask) == other.byte);
+    };
+    return byteblock::anyPlace(bytes.size() - m_text.size() + 1, marks,
+                               [&](qsizetype at) { return isAt(bytes.data() + at); });
 }
 
 bool Needle::isIn(QStringView text) const
 {
-    const qsizetype places = text.size() - m_text.size() + 1;
-    const auto folded = [this](char16_t c) -> char16_t {
-        if (!m_folds)
-            return c;
-        if (c >= u'A' && c <= u'Z')
-            return char16_t(c - u'A' + u'a');
-        return c < 0x80 || !m_hasFoldedFromAfar ? c : c == 0x212A ? u'k' : c == 0x17F ? u's' : c;
+    if (m_text.isEmpty())
+        return true;
+    const auto isSame = [this](char wanted, QChar there) {
+        const char16_t c = there.unicode();
+        if (c < 0x80)
+            return wanted == (m_folds ? asciiLower(char(c)) : char(c));
+        return m_hasFoldedFromAfar && ((wanted == 'k' && c == 0x212A) || (wanted == 's' && c == 0x17F));
     };
-    for (qsizetype at = 0; at < places; ++at) {
-        qsizetype same = 0;
-        while (same < m_text.size() && folded(text[at + same].unicode()) == char16_t(uchar(m_text[same])))
-            ++same;
-        if (same == m_text.size())
-            return true;
-    }
-    return false;
+    // A character beyond one byte passes the probes, because it may fold to ASCII.
+    using Units = char16_t __attribute__((vector_size(2 * byteblock::size)));
+    const auto passes = [text](qsizetype at, const Probe &probe) {
+        Units units;
+        std::memcpy(&units, text.data() + at + probe.at, sizeof units);
+        return ((__builtin_convertvector(units, byteblock::Bytes) | probe.mask) == probe.byte)
+            | (__builtin_convertvector(units >> 8, byteblock::Bytes) != 0);
+    };
+    return byteblock::anyPlace(
+        text.size() - m_text.size() + 1, [&](qsizetype at) { return passes(at, m_first) & passes(at, m_second); },
+        [&](qsizetype at) { return std::equal(m_text.begin(), m_text.end(), text.begin() + at, isSame); });
 }
 
 } // namespace dlo

@@ -3,6 +3,7 @@
 
 #include "messages/search/textpattern.h"
 
+#include "base/core/byteblock.h"
 #include "base/core/typedvalue.h"
 #include "base/json/jsonstring.h"
 
@@ -21,12 +22,18 @@ constexpr auto matchLimit = "(*LIMIT_MATCH=1000000)"_L1;
 
 bool isAscii(QByteArrayView bytes)
 {
-    return std::ranges::all_of(bytes, [](char c) { return static_cast<unsigned char>(c) < 0x80; });
+    uchar bits = 0;
+    for (const char c : bytes) // without a way out, so that the compiler takes many at once
+        bits |= uchar(c);
+    return bits < 0x80;
 }
 
 bool isAscii(QStringView text)
 {
-    return std::ranges::all_of(text, [](QChar c) { return c.unicode() < 0x80; });
+    char16_t bits = 0;
+    for (const QChar c : text)
+        bits |= c.unicode();
+    return bits < 0x80;
 }
 
 //! What may keep a text from standing in bytes as it was typed.
@@ -36,10 +43,16 @@ struct Disguises
     bool invisible = false;
 };
 
-void findDisguises(QByteArrayView bytes, qsizetype from, qsizetype to, Disguises &found)
+//! Runs for every payload that does not match, so both are looked for in one pass.
+Disguises disguisesIn(QByteArrayView bytes)
 {
+    Disguises found;
+    const auto marks = [data = bytes.data()](qsizetype at) {
+        const byteblock::Bytes lead = byteblock::at(data + at);
+        return ((lead == '\\') & (byteblock::at(data + at + 1) == 'u')) | ((lead | 0x20) == 0xE2) | (lead == 0xEF);
+    };
     const auto low = [bytes](qsizetype at) { return at < bytes.size() ? uchar(bytes[at]) & 0x3FU : 0U; };
-    for (qsizetype at = from; at < to; ++at) {
+    const auto findsBoth = [&](qsizetype at) {
         const auto lead = uchar(bytes[at]);
         if (lead == '\\')
             found.unicodeEscape |= bytes[at + 1] == 'u';
@@ -48,31 +61,9 @@ void findDisguises(QByteArrayView bytes, qsizetype from, qsizetype to, Disguises
         else if (lead == 0xE2 || lead == 0xEF)
             found.invisible
                 |= typedvalue::isInvisible(QChar(char16_t((lead & 0xFU) << 12U | low(at + 1) << 6U | low(at + 2))));
-    }
-}
-
-//! Runs for every payload that does not match, so both are looked for in one pass that the compiler vectorises.
-Disguises disguisesIn(QByteArrayView bytes)
-{
-    constexpr qsizetype block = 64;
-    const auto *data = reinterpret_cast<const uchar *>(bytes.data());
-    const qsizetype places = bytes.size() - 1;
-    Disguises found;
-    if (places < block) {
-        findDisguises(bytes, 0, places, found);
-        return found;
-    }
-    for (qsizetype next = 0; next < places; next += block) {
-        const qsizetype from = std::min(next, places - block);
-        const uchar *part = data + from;
-        uchar any = 0;
-        for (qsizetype i = 0; i < block; ++i) {
-            any |= uchar((uchar(part[i] == '\\') & uchar(part[i + 1] == 'u')) | uchar((part[i] | 0x20U) == 0xE2)
-                         | uchar(part[i] == 0xEF));
-        }
-        if (any != 0)
-            findDisguises(bytes, from, from + block, found);
-    }
+        return found.unicodeEscape && found.invisible;
+    };
+    std::ignore = byteblock::anyPlace(bytes.size() - 1, marks, findsBoth);
     return found;
 }
 
@@ -157,11 +148,11 @@ bool TextPattern::isInCleaned(QStringView text) const
     const auto mayHide = [this](QChar c) {
         return c.unicode() >= 0x80 && ((!m_ascii && c.unicode() >= 0x300) || typedvalue::isInvisible(c));
     };
-    if (std::ranges::none_of(text, mayHide))
+    if (isAscii(text) || std::ranges::none_of(text, mayHide))
         return false;
     QString cleaned = text.toString();
     if (m_kind == Kind::Contains)
-        cleaned.removeIf(typedvalue::isInvisible);
+        cleaned.removeIf([](QChar c) { return c.unicode() >= 0x80 && typedvalue::isInvisible(c); });
     if (!m_ascii)
         cleaned = cleaned.normalized(QString::NormalizationForm_C);
     return cleaned != text && isIn(cleaned);

@@ -3,6 +3,7 @@
 
 #include "payload/fields/documentopener.h"
 
+#include "base/core/byteblock.h"
 #include "payload/chain/encryptedvalue.h"
 #include "payload/fields/encodingdetection.h"
 #include "payload/fields/exactstring.h"
@@ -31,7 +32,7 @@ constexpr unsigned lowerByte = 2;
 constexpr unsigned otherBase64Byte = 4;
 constexpr unsigned base64Byte = upperByte | lowerByte | otherBase64Byte;
 constexpr unsigned syntaxByte = 8; //!< every document that is not in Base64 has one
-constexpr unsigned stringEndByte = 16;
+constexpr unsigned escapeByte = 16;
 
 constexpr auto byteClasses = [] {
     std::array<std::uint8_t, 256> classes{};
@@ -42,14 +43,35 @@ constexpr auto byteClasses = [] {
     set("ABCDEFGHIJKLMNOPQRSTUVWXYZ", upperByte);
     set("abcdefghijklmnopqrstuvwxyz", lowerByte);
     set("0123456789+/-_", otherBase64Byte);
-    set("{[<%=", syntaxByte);
-    set("\"\\", syntaxByte | stringEndByte);
     return classes;
 }();
 
 unsigned classOfByte(char c)
 {
     return byteClasses[uchar(c)];
+}
+
+//! Moves \a at to the closing quote of its string, or to \a end. Returns the classes on the way, but otherBase64Byte.
+unsigned skipString(const char *&at, const char *end)
+{
+    using byteblock::bitsOf;
+    unsigned classes = 0;
+    while (true) {
+        const byteblock::Bytes bytes = byteblock::startOf({at, end}, '"');
+        const int length = std::countr_zero(quint16(bitsOf((bytes == '"') | (bytes == '\\'))));
+        const auto has = [length](byteblock::Marks marks) { return unsigned(bitsOf(marks) % (1U << length) != 0); };
+        classes |= upperByte * has(bytes - 'A' < 26) | lowerByte * has(bytes - 'a' < 26)
+            | syntaxByte * has(((bytes | ' ') == '{') | ((bytes | 1) == '=') | (bytes == '%')); // {[ and <=
+        if (length == byteblock::size) { // a branch, so that the next block need not wait for this one
+            at += byteblock::size;
+            continue;
+        }
+        at += length;
+        if (at == end || *at == '"')
+            return classes;
+        classes |= escapeByte;
+        at += end - at > 1 ? 2 : 1;
+    }
 }
 
 bool isPlainValueByte(char c)
@@ -219,15 +241,7 @@ QByteArray DocumentOpener::inStrings(QByteArrayView json, int depth)
     const char *const end = json.end();
     for (const char *at = std::find(copied, end, '"'); at != end; at = std::find(at, end, '"')) {
         const char *const begin = ++at;
-        unsigned classes = 0;
-        while (true) {
-            for (; at != end && (classOfByte(*at) & stringEndByte) == 0; ++at)
-                classes |= classOfByte(*at);
-            if (at == end || *at == '"')
-                break;
-            classes |= syntaxByte | stringEndByte;
-            at += end - at > 1 ? 2 : 1;
-        }
+        const unsigned classes = skipString(at, end);
         const QByteArrayView content(begin, at);
         const bool isCut = at == end;
         at += isCut ? 0 : 1;
@@ -241,7 +255,7 @@ QByteArray DocumentOpener::inStrings(QByteArrayView json, int depth)
                 document = ofNumbers(array.bytes, depth);
                 replaced = array.json;
             }
-        } else if ((classes & stringEndByte) != 0) {
+        } else if ((classes & escapeByte) != 0) {
             document = inText(jsonstring::resolveEscapes(content, jsonstring::LoneSurrogate::Replace), depth);
         } else if ((classes & syntaxByte) != 0 || content.startsWith("vault:v")) {
             document = inText(content, depth);

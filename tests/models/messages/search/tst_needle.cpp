@@ -87,6 +87,9 @@ private Q_SLOTS:
         QFETCH(QString, wanted);
         QCOMPARE(TextPattern(wanted, TextPattern::Kind::Contains).matches(text),
                  text.contains(wanted, Qt::CaseInsensitive));
+        const QString padding(70, u'я');
+        QCOMPARE(TextPattern(wanted, TextPattern::Kind::Contains).matches(QString(padding + text + padding)),
+                 text.contains(wanted, Qt::CaseInsensitive));
     }
 
     //! Payloads with escapes: what they mean is looked into only where that can make a difference, and it must not.
