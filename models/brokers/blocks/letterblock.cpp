@@ -214,7 +214,7 @@ private:
         row.texts = quint32(m_block.m_texts.size());
         for (const auto id : ids)
             packedtext::append(m_block.m_texts, letter.*id);
-        if (letter.error.isEmpty() || m_errors[qHash(letter.error)]++ > 0) {
+        if (letter.error.isEmpty() || m_errors[qHash(letter.error, QHashSeed::globalSeed())]++ > 0) {
             row.error = name(letter.error);
         } else {
             row.flags |= HasOwnError;
@@ -269,7 +269,7 @@ private:
     QHash<QString, quint16> m_places; //!< of names
     QHash<std::pair<QString, QString>, size_t> m_headerPlaces;
     std::vector<size_t> m_lastPlaces; //!< by position among the headers of earlier letters
-    QHash<size_t, int> m_errors; //!< how often each hash has occurred
+    QHash<size_t, int> m_errors; //!< how often each hash has occurred; Qt hashes much faster with a seed
     QSet<QString> m_handlingTexts;
     QByteArray m_payloads;
     bool m_canSpill = true;

@@ -45,7 +45,10 @@ qsizetype takeLength(const QByteArray &from, qsizetype &at)
 bool fits(const QString &text)
 {
     constexpr qsizetype longest = qsizetype(16) * 1024 * 1024;
-    return text.size() <= longest && text.isValidUtf16() && !text.startsWith(QChar::ByteOrderMark);
+    char16_t bits = 0; // the compiler takes many characters at once, but Qt validates one at a time
+    for (const QChar c : text)
+        bits |= c.unicode();
+    return text.size() <= longest && (bits < 0xD800 || text.isValidUtf16()) && !text.startsWith(QChar::ByteOrderMark);
 }
 
 void append(QByteArray &to, const QString &text)

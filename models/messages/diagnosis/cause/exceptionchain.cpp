@@ -24,6 +24,7 @@ struct TraceSection
     QString text = {};
     QString function = {};
     bool hasFrames = false;
+    std::vector<QStringView> frames = {}; //!< that have not been searched for \c function
 
     void addLine(QStringView line) { text.append(text.isEmpty() ? QStringView() : u"\n").append(line); }
 };
@@ -98,8 +99,8 @@ ReadChain atFramesChain(const QString &trace)
         TraceSection &last = sections.back();
         if (isIndented && content.startsWith(u"at ") && !content.startsWith(u"at [")) {
             last.hasFrames = true;
-            if (last.function.isEmpty() && !isSuppressed)
-                last.function = stackframe::ofAtLine(content.sliced(3));
+            if (!isSuppressed)
+                last.frames.push_back(content.sliced(3));
             continue;
         }
         isSuppressed = content.startsWith(u"Suppressed: ") || (isSuppressed && !line.startsWith(u"Caused by: "));
@@ -115,6 +116,10 @@ ReadChain atFramesChain(const QString &trace)
     static const QRegularExpression preamble(
         uR"(\A(?:Exception in thread ".*?" |Unhandled [Ee]xception[.:] |\(Inner Exception #\d+\) |(?s:.*\n *\^+\n)))"_s);
     ExceptionChain chain = chainOfSections(sections | std::views::reverse);
+    for (const TraceSection &section : sections | std::views::reverse) {
+        for (auto frame = section.frames.begin(); frame != section.frames.end() && chain.function.isEmpty(); ++frame)
+            chain.function = stackframe::ofAtLine(*frame);
+    }
     if (!chain.exceptions.isEmpty()) {
         QString &root = chain.exceptions.first();
         if (const qsizetype inner = root.lastIndexOf(u" ---> "); inner > 0) // .NET Framework

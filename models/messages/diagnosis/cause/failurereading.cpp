@@ -141,11 +141,12 @@ FailureReading FailureReading::of(const LetterEntry &letter, const MessageDecode
     }
     // The messages of a list mostly have the same few errors.
     constexpr qsizetype mostCharacters = 100'000;
-    thread_local QCache<std::pair<QString, QString>, FailureReading> recent(mostCharacters);
-    if (const FailureReading *known = recent.object({error, type}))
+    thread_local QCache<QString, FailureReading> recent(mostCharacters); // Qt hashes a pair much more slowly
+    const QString key = QString::number(type.size()) + u':' + type + error;
+    if (const FailureReading *known = recent.object(key))
         return *known;
     FailureReading reading = of(error, type);
-    recent.insert({error, type}, new FailureReading(reading), error.size() + 100);
+    recent.insert(key, new FailureReading(reading), error.size() + 100);
     return reading;
 }
 

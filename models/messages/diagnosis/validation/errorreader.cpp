@@ -48,6 +48,18 @@ QString withoutStackFrames(QStringView text)
     return rest;
 }
 
+bool needsCleaning(QStringView text)
+{
+    return text.size() > longestErrorRead || text.contains(u'\n') || !text.isValidUtf16();
+}
+
+//! All that is read of a text that needsCleaning().
+QString cleanedError(QStringView text)
+{
+    const QString cleaned = bothEndsOf(withoutStackFrames(bothEndsOf(text, longestTraceRead)), longestErrorRead);
+    return cleaned.isValidUtf16() ? cleaned : QString::fromUtf8(cleaned.toUtf8()); // else no expression would match
+}
+
 //! Whether a quotation after \a before is an error, as in "errorMessage": "…" or ValueError('…'), and not a value.
 bool introducesError(QStringView before)
 {
@@ -103,10 +115,8 @@ ErrorReading readErrorAtDepth(QStringView text, int depth)
     using enum ErrorReading::Kind;
     using namespace validation;
     QString cleaned;
-    if (text.size() > longestErrorRead || text.contains(u'\n') || !text.isValidUtf16()) {
-        cleaned = bothEndsOf(withoutStackFrames(bothEndsOf(text, longestTraceRead)), longestErrorRead);
-        if (!cleaned.isValidUtf16()) // no expression would match
-            cleaned = QString::fromUtf8(cleaned.toUtf8());
+    if (needsCleaning(text)) {
+        cleaned = cleanedError(text);
         text = cleaned;
         // Python also prints the exceptions that were handled on the way, such as the KeyError of a cache.
         const qsizetype last = text.lastIndexOf(u"another exception occurred:\n");
@@ -191,19 +201,16 @@ ErrorReading readError(QStringView error)
 
 ErrorReading readErrorCached(QStringView error)
 {
-    constexpr qsizetype longestCached = 16'384;
     constexpr qsizetype mostCharacters = 1'000'000;
     static std::mutex mutex;
     static QCache<QString, ErrorReading::Kind> kinds(mostCharacters);
-    if (error.size() > longestCached)
-        return readError(error);
-    const QString shape = shapeOfError(error);
+    const QString shape = shapeOfError(needsCleaning(error) ? cleanedError(error) : error);
     if (const std::scoped_lock lock(mutex); const auto *kind = kinds.object(shape))
         return {.kind = *kind};
     ErrorReading reading = readError(error);
     if (reading.kind != ErrorReading::Kind::Validation) {
         const std::scoped_lock lock(mutex);
-        kinds.insert(shape, new ErrorReading::Kind(reading.kind), error.size());
+        kinds.insert(shape, new ErrorReading::Kind(reading.kind), shape.size() + 100);
     }
     return reading;
 }

@@ -190,6 +190,18 @@ private Q_SLOTS:
         QCOMPARE(placesNamedBy(reading, cells.value(2)).join(u' '), cells.value(3));
     }
 
+    void theCacheIgnoresOnlyFrames()
+    {
+        using enum ErrorReading::Kind;
+        for (const int count : {1, 2000}) {
+            const QString frames = u"\n\tat a.SocketTimeoutException.c(B.java:1)"_s.repeated(count);
+            QCOMPARE(readErrorCached(u"It is closed"_s + frames).kind, Other);
+            QCOMPARE(readErrorCached(u"It is closed"_s + frames + u"\nCaused by: Connection refused"_s).kind,
+                     Unrelated);
+            QCOMPARE(readErrorCached(u"It is closed"_s + frames + u"\nKeyError: 'id'"_s).kind, Validation);
+        }
+    }
+
     void oddTextsAreBounded()
     {
         QCOMPARE(readError({}).kind, ErrorReading::Kind::Silent);
