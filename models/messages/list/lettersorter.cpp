@@ -12,8 +12,11 @@
 #include <QHash>
 
 #include <algorithm>
+#include <charconv>
+#include <cmath>
 #include <functional>
 #include <limits>
+#include <ranges>
 #include <utility>
 
 namespace dlo {
@@ -100,6 +103,23 @@ bool isValueBefore(const PayloadValue &a, const PayloadValue &b, Qt::SortOrder o
     }
     const auto result = PayloadValue::compare(a, b);
     return order == Qt::AscendingOrder ? result < 0 : result > 0;
+}
+
+//! Sorts \a numbers, which are indexes into \a values. The decimals are compared only where their doubles are equal.
+void sortNumbers(std::span<quint32> numbers, const std::vector<PayloadValue> &values, Qt::SortOrder order)
+{
+    std::vector<std::pair<double, quint32>> keyed;
+    keyed.reserve(numbers.size());
+    for (const quint32 at : numbers) {
+        double key = std::numeric_limits<double>::quiet_NaN(); // stays if it is out of range
+        std::from_chars(values[at].bytes.begin(), values[at].bytes.end(), key);
+        keyed.emplace_back(order == Qt::AscendingOrder ? key : -key, at);
+    }
+    std::ranges::stable_sort(keyed, [&](const auto &a, const auto &b) {
+        return std::islessgreater(a.first, b.first) ? a.first < b.first
+                                                    : isValueBefore(values[a.second], values[b.second], order);
+    });
+    std::ranges::copy(keyed | std::views::values, numbers.begin());
 }
 
 } // namespace
@@ -227,8 +247,7 @@ void LetterSorter::sortByField(Rows &rows, const Letters &letters, const std::at
         }
         const auto ofKind = std::span(sorted).subspan(first);
         if (kind == Number && !cancelled)
-            std::ranges::stable_sort(ofKind,
-                                     [&](quint32 a, quint32 b) { return isValueBefore(values[a], values[b], order); });
+            sortNumbers(ofKind, values, order);
         else if (kind != Missing)
             texts.sort(ofKind);
     }

@@ -167,6 +167,27 @@ private Q_SLOTS:
         }
     }
 
+    void numbersAreSortedExactly()
+    {
+        const QByteArrayList ascending{
+            "-1e999", "-9007199254740993",   "-9007199254740992", "-1e-999",          "0",     "1e-999",
+            "0.1",    "0.10000000000000001", "9007199254740992",  "9007199254740993", "1e308", "1e400",
+            "2e400"};
+        auto list = letters(1, int(ascending.size()));
+        Rows expected(list.size());
+        for (quint32 row = 0; row < list.size(); ++row) {
+            const size_t rank = size_t(row) * 5 % list.size();
+            list[row].payload = Slice::of(R"({"a":)" + ascending[qsizetype(rank)] + '}');
+            expected[rank] = row;
+        }
+        const auto store = storeOf(std::move(list));
+        const std::optional path = *FieldPath::parse(u"/a"_s);
+        for (const auto order : {Qt::AscendingOrder, Qt::DescendingOrder}) {
+            QCOMPARE(orderOf(sorterFor({}, LetterTableModel::ColumnCount, order, path), store), expected);
+            std::ranges::reverse(expected);
+        }
+    }
+
     void missingValuesAreLastInBothOrders()
     {
         auto list = letters(1, 4);
