@@ -10,11 +10,12 @@
 // column, the slowest of all. group_ms: by error signature, queue or consumer group, the slowest of them. stall_ms: the
 // longest time the event loop stood still meanwhile, and how much of it was work (stall_cpu_ms).
 //
-// That is the PART "window"; "load" ends after the load, and "plan" then only plans a replay. The other parts, each of
-// which needs a process of its own: wan: wan_load_ratio is load_ratio for a tenth of the letters, with 50 ms added to
-// every response, for curl as well. headers: headers_rss_ratio is the growth of the resident memory divided by the
-// bytes of payloads and headers (names and values), for letters with ten headers each. limit: headers_limit_ratio is
-// that growth divided by a memory limit of 512 bytes a letter, about a third of their size.
+// That is the PART "window"; "load" ends after the load, "list" after sorting, and "plan" only loads and plans a
+// replay. The other parts, each of which needs a process of its own: wan: wan_load_ratio is load_ratio for a tenth of
+// the letters, with 50 ms added to every response, for curl as well. headers: headers_rss_ratio is the growth of the
+// resident memory divided by the bytes of payloads and headers (names and values), for letters with ten headers each.
+// limit: headers_limit_ratio is that growth divided by a memory limit of 512 bytes a letter, about a third of their
+// size.
 
 #include "messages/groups/lettergroups.h"
 #include "monitoring/dlq/dlqindex.h"
@@ -581,6 +582,7 @@ enum class Part : std::uint8_t
 {
     Window,
     Load,
+    List,
     Plan
 };
 
@@ -624,13 +626,15 @@ int run(const QString &program, int letters, Part part)
                 loaded->seconds, loaded->seconds / curl, loaded->seconds / (10 * tenth), loaded->firstRows,
                 double(grown) / double(bytes));
     std::fflush(stdout);
-    if (part != Part::Window)
+    if (part == Part::Load || part == Part::Plan)
         return part == Part::Load || plan(*window.window, session->letters()) ? 0 : 1;
     const int wrong = searches(*session, file, stalls);
     groups(*session);
     stalls.begin("sort");
     sorts(*session);
     stalls.end();
+    if (part == Part::List)
+        return wrong;
     stalls.begin("remove");
     removals(session->letters());
     stalls.end();
@@ -653,10 +657,12 @@ int main(int argc, char *argv[])
         return run(program, letters, Part::Load);
     if (part == "window" || part == "plan")
         return run(program, letters, part == "plan" ? Part::Plan : Part::Window);
+    if (part == "list")
+        return run(program, letters, Part::List);
     if (part == "wan")
         return wan(program, letters / 10);
     if (part == "headers" || part == "limit")
         return headers(letters, part == "limit" ? std::optional(qint64(letters) * 512) : std::nullopt);
-    std::fputs("bench_letters: the parts are window, load, plan, wan, headers and limit\n", stderr);
+    std::fputs("bench_letters: the parts are window, load, list, plan, wan, headers and limit\n", stderr);
     return 2;
 }
