@@ -34,7 +34,6 @@ private:
         unsigned char mask = 0;
     };
     [[nodiscard]] Probe probe(qsizetype at) const;
-    [[nodiscard]] bool isBetween(QByteArrayView bytes, qsizetype from, qsizetype to) const;
     [[nodiscard]] bool isAt(const char *place) const;
 
     QByteArray m_text; //!< in lower case with Case::Ascii

@@ -70,6 +70,8 @@ public:
     [[nodiscard]] QString error(quint32 at) const;
     [[nodiscard]] RowCache<FailureCause> &causes() const { return m_causes; }
     [[nodiscard]] RowCache<QStringList> &signatures() const { return m_signatures; }
+    //! 1 if a payload is text with nothing to decode, in it or around it.
+    [[nodiscard]] RowCache<quint8> &bareTexts() const { return m_bareTexts; }
     //! Name and type of the headers of all packed letters.
     [[nodiscard]] const std::vector<std::pair<QString, QString>> &headerNames() const { return m_headerNames; }
     [[nodiscard]] bool isPacked(quint32 at) const { return whole(at) == nullptr; }
@@ -148,6 +150,7 @@ private:
     mutable RowCache<FailureCause> m_causes;
     mutable RowCache<QStringList> m_signatures;
     qsizetype m_memory = 0;
+    mutable RowCache<quint8> m_bareTexts;
 };
 
 } // namespace dlo

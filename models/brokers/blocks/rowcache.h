@@ -48,7 +48,7 @@ private:
     using Rows = std::vector<const Value *>;
     struct Hash
     {
-        size_t operator()(const Value &value) const { return qHash(value); }
+        size_t operator()(const Value &value) const { return qHashMulti(0, value); }
     };
 
     static const Value *&slot(Rows &rows, quint32 row)

@@ -186,9 +186,11 @@ void LetterTableModel::setFilter(const QString &line)
 
 void LetterTableModel::setDecoder(MessageDecoder decoder)
 {
+    // Without rows, the same decoders may still have read the lists that the loader has cached.
+    const bool isReload = decoder.settings().decoders && decoder.settings().decoders == m_decoder.settings().decoders;
     m_decoder = std::move(decoder);
     m_search.setDecoder(m_decoder);
-    if (total() > 0)
+    if (total() > 0 || isReload)
         forgetCauses();
     refreshCauses();
 }

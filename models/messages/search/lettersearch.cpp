@@ -5,6 +5,7 @@
 
 #include "brokers/failures/writerencoding.h"
 #include "messages/diagnosis/cause.h"
+#include "messages/diagnosis/cause/cachecontext.h"
 #include "messages/diagnosis/migration/signatures.h"
 #include "messages/search/searchnode.h"
 #include "messages/search/searchparser.h"
@@ -176,11 +177,23 @@ public:
 
 private:
     //! Cipher text contains short words by chance, so it is not searched.
-    QByteArray plainPart()
+    bool isInPlainMembers(const TextPattern &pattern)
     {
-        const QByteArrayView stored = m_message.stored();
-        return m_message.hasChain() ? EncryptedValue::plainMembers(stored)
-                                    : QByteArray::fromRawData(stored.data(), stored.size());
+        const QByteArray plain = EncryptedValue::plainMembers(m_message.stored());
+        return !plain.isEmpty() && hasPayload(plain, pattern);
+    }
+
+    //! The stored text is all that there is to search. Finding that out takes longer than a search, so it is cached.
+    bool isBareText()
+    {
+        const auto compute = [this] {
+            return quint8(m_message.isPlain() && m_message.text().isValidUtf8()
+                          && m_message.decoded()->binaryValues().isEmpty()
+                          && m_message.decoded()->unreadFields().isEmpty() && m_message.embedded().texts.isEmpty()
+                          && m_message.embedded().isComplete);
+        };
+        const auto context = cacheContextOf(m_decoder, CacheInput::Message);
+        return m_letter.block().bareTexts().get(context, m_letter.at(), compute) != 0;
     }
 
     SearchMatch testOperands(const SearchNode &node, Observed decisive)
@@ -222,8 +235,10 @@ private:
         }
         if (isFound || (field != SearchField::Payload && field != SearchField::Anywhere))
             return SearchMatch(isFound);
-        if (const QByteArray plain = plainPart();
-            (!m_message.hasChain() || !plain.isEmpty()) && hasPayload(plain, pattern))
+        const bool isInStored = hasPayload(m_message.stored(), pattern);
+        if (!isInStored && isBareText())
+            return SearchMatch(false);
+        if (m_message.hasChain() ? isInPlainMembers(pattern) : isInStored)
             return SearchMatch(true);
         const bool isPlain = m_message.isPlain();
         if (!isPlain && isInEnvelope(pattern))

@@ -3,6 +3,7 @@
 
 #include "payload/chain/queuedecoders.h"
 #include "messages/diagnosis/cause.h"
+#include "messages/list/lettertablemodel.h"
 #include "messages/names/messagenamer.h"
 #include "messages/search/lettersearch.h"
 #include "support/envelopes.h"
@@ -91,6 +92,36 @@ private Q_SLOTS:
             QVERIFY(decoders->save(u"jobs-dlq"_s, {.steps = steps}));
             checkTaskFilters(messageWith(inZlib(CeleryTask().envelope()).toBase64()),
                              MessageDecoder({.decoders = decoders}));
+        }
+    }
+
+    //! The list is empty, as when the message is in a cached list of another queue.
+    void aSearchedMessageIsDecodedOnceItsQueueHasADecoder()
+    {
+        const QTemporaryDir folder;
+        const auto decoders = std::make_shared<QueueDecoders>(folder.filePath(u"journal"_s), QString(), nullptr);
+        LetterTableModel list(nullptr);
+        list.setDecoder(MessageDecoder({.decoders = decoders}));
+        LetterSearch search = LetterSearch::read(u"A-1"_s, QDateTime::currentDateTimeUtc()).value();
+        search.setDecoder(list.decoder());
+        const LetterEntry entry = LetterEntry::of(messageWith("A-1"_ba.toBase64()));
+        QCOMPARE(search.test(entry).value(), Observed::No);
+        QVERIFY(decoders->save(u"jobs-dlq"_s, {.steps = {DecoderId::Base64}}));
+        list.setDecoder(list.decoder());
+        QCOMPARE(search.test(entry).value(), Observed::Yes);
+    }
+
+    //! Strings are read sixteen bytes at a time.
+    void filtersSeeADocumentAtAnyOffset()
+    {
+        const QByteArray encoded = R"({"ref":"A-100"})"_ba.toBase64();
+        for (int size = 0; size < 40; ++size) {
+            const QByteArray padding(size, ' ');
+            for (const QByteArray &payload :
+                 {withData(padding + encoded), withData(encoded + padding), withData(padding + '"' + encoded),
+                  QByteArray(R"({"a":")" + padding + R"(\\","b":")" + encoded + R"("})"),
+                  withData(padding + "<a>&lt;b&gt;</a>" + padding)})
+                QVERIFY2(outcome(uR"(A-100 or "<b>")"_s, messageWith(payload)) == Observed::Yes, payload.constData());
         }
     }
 
