@@ -165,13 +165,14 @@ private Q_SLOTS:
         QVERIFY(!run.isChecked);
 
         std::vector page{sampleLetter(3), sampleLetter(4)};
-        await(verifier.search(&page));
+        const auto search = [&] { await(verifier.search(&page).then([] { return true; })); };
+        search();
         QCOMPARE(run.entries.size(), 0);
 
         page[1].transactionId = m_broker->stored().back().transactionId;
         page[1].failedAt = QDateTime::currentMSecsSinceEpoch();
         for (int read = 0; read < 2; ++read) {
-            await(verifier.search(&page));
+            search();
             QCOMPARE(run.entries.size(), 1);
             QCOMPARE(verifier.failures().size(), 1U);
         }
