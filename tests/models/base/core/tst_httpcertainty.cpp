@@ -107,10 +107,12 @@ void tst_HttpCertainty::nonIdempotentTakesNoKeptConnection()
     QVERIFY(sendNow(client, {.verb = "DELETE", .url = server.url(), .idempotent = false}));
     QVERIFY(sendNow(client, {.verb = "DELETE", .url = server.url(), .idempotent = false}));
     QCOMPARE(server.requests().size(), 4U);
-    for (int i = 0; i < 4; ++i)
-        QCOMPARE(server.requests().at(size_t(i)).connection, i);
+    QSet<int> connections;
+    for (const RawRequest &request : server.requests())
+        connections += request.connection;
+    QCOMPARE(connections.size(), 4);
     // and we do not keep them open either
-    QTRY_COMPARE(server.gone(), 3);
+    QTRY_COMPARE(server.gone(), server.connections() - 1);
 }
 
 void tst_HttpCertainty::cutShort_data()

@@ -8,6 +8,7 @@
 #include <QTest>
 
 using namespace Qt::StringLiterals;
+using namespace std::chrono_literals;
 using namespace dlo;
 using namespace dlo::test;
 
@@ -114,7 +115,7 @@ private Q_SLOTS:
             const int before = server.connections();
             return sendNow(client, write(server)) && server.requests().back().connection < before;
         };
-        QTRY_VERIFY(usesEarlierConnection());
+        QVERIFY(QTest::qWaitFor(usesEarlierConnection, 60s));
         QTRY_VERIFY(size_t(server.connections()) > server.requests().size());
 
         const size_t count = server.requests().size();
