@@ -56,8 +56,12 @@ std::optional<std::chrono::milliseconds> HttpResponse::retryAfter() const
 
 std::optional<qint64> HttpResponse::date() const
 {
-    const QDateTime time = fromHttpDate(header("date"));
-    return time.isValid() ? std::optional(time.toMSecsSinceEpoch()) : std::nullopt;
+    thread_local std::pair<QByteArray, std::optional<qint64>> latest; // all responses of a second have the same
+    if (const QByteArray text = header("date"); text != latest.first) {
+        const QDateTime time = fromHttpDate(text);
+        latest = {text, time.isValid() ? std::optional(time.toMSecsSinceEpoch()) : std::nullopt};
+    }
+    return latest.second;
 }
 
 } // namespace dlo

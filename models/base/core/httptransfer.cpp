@@ -99,7 +99,8 @@ void HttpTransfer::start(QNetworkAccessManager &manager, const std::optional<QSs
     m_encrypted = m_connection != WriteConnections::Connection::State::New;
     m_sentRequest = networkRequest(tls);
     sendThrough(manager, m_sentRequest);
-    m_reply->setReadBufferSize(replyBuffer);
+    if (m_request.idempotent) // for a write, readHeaders() decides: a limit costs further signals between threads
+        m_reply->setReadBufferSize(replyBuffer);
     connect(m_reply, &QNetworkReply::requestSent, this, [this] {
         m_sent = true;
         restartTimeout();
@@ -141,7 +142,7 @@ void HttpTransfer::rejectLogin(const QNetworkProxy &proxy)
 
 bool HttpTransfer::isWorthRepeating() const
 {
-    return m_connection == WriteConnections::Connection::State::Used && m_exchange.error
+    return m_connection != WriteConnections::Connection::State::New && isRepeatable(m_request) && m_exchange.error
         && m_exchange.error->code == u"connection-closed"_s;
 }
 
@@ -213,6 +214,8 @@ void HttpTransfer::readHeaders()
     restartTimeout();
     const QByteArray length = m_reply->headers().combinedValue(QHttpHeaders::WellKnownHeader::ContentLength);
     const qint64 announced = m_request.verb == "HEAD" ? 0 : length.toLongLong();
+    if (!m_request.idempotent && (length.isEmpty() || announced > replyBuffer))
+        m_reply->setReadBufferSize(replyBuffer);
     if (announced > m_request.maxBody)
         stop(ErrorKind::TooLarge);
     else if (announced > m_body.capacity())

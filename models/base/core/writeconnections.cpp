@@ -16,6 +16,8 @@ namespace dlo {
 namespace {
 
 constexpr std::chrono::seconds longestIdleTime{1};
+//! Far below any server's idle timeout, because a write on such a connection cannot be repeated.
+constexpr std::chrono::milliseconds longestTimeAhead{150};
 constexpr std::chrono::seconds longestHandshake{10};
 
 HttpHeaders::value_type keepAliveHeader()
@@ -68,13 +70,14 @@ WriteConnections::Connection WriteConnections::take(const HttpRequest &write, co
         taken = std::move(*found);
         m_waiting.erase(found);
     }
-    taken.followsWrite = !std::exchange(m_lastWrite, QDeadlineTimer(longestIdleTime)).hasExpired();
+    taken.followsWrite = !std::exchange(m_lastWrite, QDeadlineTimer(longestTimeAhead)).hasExpired();
     return taken;
 }
 
 void WriteConnections::giveBack(Connection connection, const HttpRequest &write, const QNetworkRequest &sent,
                                 const HttpResponse &response)
 {
+    m_lastWrite.setRemainingTime(longestTimeAhead);
     const bool isClosed = response.header("connection").toLower().contains("close");
     if (!isClosed && isRepeatable(write))
         return keep(std::move(connection), Connection::State::Used);
@@ -109,7 +112,7 @@ void WriteConnections::keep(Connection connection, Connection::State state)
     if (m_isRetired)
         return connection.manager->deleteLater();
     connection.state = state;
-    connection.expiry.setRemainingTime(longestIdleTime);
+    connection.expiry.setRemainingTime(state == Connection::State::Used ? longestIdleTime : longestTimeAhead);
     m_waiting.push_back(std::move(connection));
     if (!m_timer.isActive())
         m_timer.start();
@@ -117,10 +120,12 @@ void WriteConnections::keep(Connection connection, Connection::State state)
 
 void WriteConnections::closeExpired()
 {
-    while (!m_waiting.empty() && (m_isRetired || m_waiting.front().expiry.hasExpired())) {
-        m_waiting.front().manager->deleteLater();
-        m_waiting.erase(m_waiting.begin());
-    }
+    std::erase_if(m_waiting, [this](const Connection &each) {
+        const bool isOver = m_isRetired || each.expiry.hasExpired();
+        if (isOver)
+            each.manager->deleteLater();
+        return isOver;
+    });
 }
 
 void WriteConnections::retire()

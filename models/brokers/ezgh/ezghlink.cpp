@@ -3,7 +3,6 @@
 
 #include "brokers/ezgh/ezghlink.h"
 
-#include "base/core/writeconnections.h"
 #include "base/core/typedvalue.h"
 #include "base/core/errorcode.h"
 #include "base/core/requestthrottle.h"
@@ -75,10 +74,8 @@ QCoro::Task<Result<HttpResponse>> EzghLink::send(Route route, Ids ids, Query que
                         .idempotent = !change};
     if (!request.body.isNull())
         request.headers.emplace_back("Content-Type", "application/json");
-    if (!idempotencyKey.isEmpty()) {
+    if (!idempotencyKey.isEmpty())
         request.headers.emplace_back("Idempotency-Key", std::move(idempotencyKey));
-        request = repeatable(std::move(request));
-    }
     if (m_patience)
         request.timeout = std::min(request.timeout, *m_patience);
     auto response = accepted(co_await m_signIn->send(&m_http, std::move(request), HttpSignIn::Scheme::Bearer), intent);
