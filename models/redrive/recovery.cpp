@@ -217,8 +217,10 @@ QCoro::Task<> Recovery::resolveReplay()
         const QString id = atomic && m_entry.to == m_letter.home()
             ? m_context.broker()->replayTransactionId(m_letter.key())
             : QString();
-        if (co_await isMessageThere(id))
+        if (co_await isMessageThere(id)) {
+            m_verdict.newTransactionId = id; // so that the copy can be verified
             co_return m_action.conclude(Outcome::Done, VerdictCode::ReplayFound);
+        }
         co_return m_action.conclude(Outcome::Gone, VerdictCode::GoneUnproven);
     }
     if (atomic && ageOf(m_entry) < Redriver::replaySettles)

@@ -136,6 +136,8 @@ void ResolveRowsTest::replayIsNeverRepeated()
     QTEST(verdict.outcome, "outcome");
     QTEST(codeName(verdict), "code");
     QCOMPARE(verdict.letterGone, !there && !buffered);
+    if (verdict.outcome == Outcome::Done && !buffered) // without it, the copy could not be verified
+        QCOMPARE(test::peek(m_file, u"SELECT new_transaction_id FROM entries"_s), QStringList{u"dlq:row-1"_s});
     QCOMPARE(test::peek(m_file, u"SELECT entry FROM verifications WHERE checked_at=-1"_s).size(),
              verdict.outcome == Outcome::Gone ? 1 : 0);
     QCOMPARE(m_broker->replays.count(), 1);
