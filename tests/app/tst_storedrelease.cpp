@@ -320,7 +320,7 @@ private Q_SLOTS:
                 {.run = 2}, {.reason = Verification::Reason::None, .at = checkedAt}, checkedAt};
             QVERIFY(await(callJournal(&journal, verificationstore::write, held)));
         }
-        QCOMPARE(storedVersion(), 16);
+        QCOMPARE(storedVersion(), 17);
         Journal journal(path);
         QCOMPARE(await(redrivesummary::runs(&journal)).value()[1].checkedAt, std::optional(checkedAt));
     }

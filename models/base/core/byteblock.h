@@ -4,14 +4,11 @@
 #pragma once
 
 #include <QByteArrayView>
+#include <QtEndian>
 
 #include <algorithm>
 #include <bit>
 #include <cstring>
-
-#ifdef __SSE2__
-#include <emmintrin.h>
-#endif
 
 //! Tests sixteen bytes at once, for loops that run over every payload of a list. Pure functions; any thread.
 namespace dlo::byteblock {
@@ -20,6 +17,7 @@ constexpr qsizetype size = 16;
 //! Operators work on each byte, and a comparison gives Marks.
 using Bytes = uchar __attribute__((vector_size(size)));
 using Marks = decltype(Bytes() == Bytes());
+using Halves = quint64 __attribute__((vector_size(size)));
 
 [[nodiscard]] inline Bytes at(const char *first)
 {
@@ -41,14 +39,17 @@ using Marks = decltype(Bytes() == Bytes());
 //! A bit for each byte, the lowest for the first.
 [[nodiscard]] inline quint32 bitsOf(Marks marks)
 {
-#ifdef __SSE2__
-    return quint32(_mm_movemask_epi8(std::bit_cast<__m128i>(marks)));
-#else
-    quint32 bits = 0;
-    for (int i = 0; i < size; ++i)
-        bits |= quint32(marks[i] & 1) << i;
-    return bits;
-#endif
+    const auto gather = [](quint64 half) { // the product has the lowest bit of each byte in its highest byte
+        return quint32((qFromLittleEndian(half) & 0x0101'0101'0101'0101U) * 0x0102'0408'1020'4080U >> 56U);
+    };
+    const auto halves = std::bit_cast<Halves>(marks);
+    return gather(halves[0]) | gather(halves[1]) << 8U;
+}
+
+[[nodiscard]] inline bool isAny(Marks marks)
+{
+    const auto halves = std::bit_cast<Halves>(marks);
+    return (halves[0] | halves[1]) != 0;
 }
 
 /*! Whether \a accepts is true for one of the places from 0 to before \a count. It is asked in ascending order, and may
@@ -70,8 +71,7 @@ template <typename Mark, typename Accept>
         const Marks b = marks(next + size);
         const Marks c = marks(next + 2 * size);
         const Marks d = marks(next + 3 * size);
-        if (bitsOf(a | b | c | d) != 0
-            && anyOf(next, wide(a, 0) | wide(b, size) | wide(c, 2 * size) | wide(d, 3 * size)))
+        if (isAny(a | b | c | d) && anyOf(next, wide(a, 0) | wide(b, size) | wide(c, 2 * size) | wide(d, 3 * size)))
             return true;
     }
     for (; next < count; next += size) {

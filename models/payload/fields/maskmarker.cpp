@@ -45,7 +45,7 @@ qsizetype markersInAnyLayer(const QByteArray &content, std::size_t depth, QSet<Q
         return most;
     seen.insert(content);
     for (const DecoderId id : opaque) {
-        if (isJsonContainer != (id == WrappedBody))
+        if (isJsonContainer != (id == WrappedBody) || (id == UrlEncoding && !content.contains('%')))
             continue;
         if (const auto decoded = decoder::decode(id, content); decoded && !seen.contains(decoded->bytes))
             most = std::max(most, markersInAnyLayer(decoded->bytes, depth + 1, seen));
