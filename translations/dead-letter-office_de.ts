@@ -12207,6 +12207,10 @@
         <source>Do not redrive them. Resolve deletes those that are certain to be the same messages.</source>
         <translation>Führen Sie für sie keinen Redrive aus. Das Klären löscht diejenigen, die sicher dieselben Nachrichten sind.</translation>
     </message>
+    <message>
+        <source>consumed, none seen back yet</source>
+        <translation>verarbeitet, bisher kein Rückläufer gesehen</translation>
+    </message>
 </context>
 <context>
     <name>WaitTexts</name>
