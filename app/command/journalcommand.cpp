@@ -8,6 +8,7 @@
 #include "command/texttable.h"
 #include "base/core/typedvalue.h"
 #include "journal/entries/journalrescues.h"
+#include "journal/entries/entryreader.h"
 #include "journal/entries/journalrow.h"
 #include "views/common/text/sentences.h"
 #include "journal/entries/possibleduplicates.h"
@@ -75,7 +76,10 @@ QCoro::Task<ExitCode> runJournal(CommandContext *context)
     const qint64 wanted = typedvalue::count(context->arguments().value(u"limit"_s)).value_or(500);
     const int limit = int(std::min<qint64>(wanted, std::numeric_limits<int>::max()));
     Journal &journal = context->journalForReading();
-    auto reading = unfinished ? journal.unfinished() : journal.entries(limit);
+    // A run journals messages ahead, and puts them back when it stops. Nothing has happened to those.
+    const QString attempted = u"NOT (run<>0 AND step='failed' AND note='cancelled') ORDER BY id DESC LIMIT ?"_s;
+    auto reading = unfinished ? journal.unfinished()
+                              : callJournal(&journal, entryreader::select, attempted, QVariantList{limit});
     const auto entries = co_await reading;
     if (!entries)
         co_return context->out().fail(entries.error(), context->journalFile());

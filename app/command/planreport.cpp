@@ -225,13 +225,15 @@ QString PlanReport::progressText(const RedriveCounts &counts, double perSecond,
     return text;
 }
 
-void PlanReport::progress(const RedriveCounts &counts, double perSecond, std::optional<std::chrono::seconds> left)
+void PlanReport::progress(qint64 run, const RedriveCounts &counts, double perSecond,
+                          std::optional<std::chrono::seconds> left)
 {
     if (m_out.showsProgress())
         return;
     JsonRecord json;
     json.number("ended", counts.ended()).number("matched", counts.matched());
     json.number("secondsLeft", left ? std::optional<qint64>(left->count()) : std::nullopt);
+    json.number("run", run);
     m_out.note(progressText(counts, perSecond, left), json.takeAs("progress"));
 }
 

@@ -37,7 +37,7 @@ public:
     [[nodiscard]] static QString progressText(const RedriveCounts &counts, double perSecond,
                                               std::optional<std::chrono::seconds> left);
     //! How many of how many, on standard error, unless a ProgressLine shows it.
-    void progress(const RedriveCounts &counts, double perSecond, std::optional<std::chrono::seconds> left);
+    void progress(qint64 run, const RedriveCounts &counts, double perSecond, std::optional<std::chrono::seconds> left);
     //! \a run: of the journal; none for one that only tries.
     void sum(std::optional<qint64> run, const RedriveCounts &counts, HaltReason halt,
              const QMap<QString, qsizetype> &alsoRemoved = {}, const PreflightReport *preflight = nullptr);

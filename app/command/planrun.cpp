@@ -207,7 +207,7 @@ void PlanRun::reportProgress()
     if (m_runner->isThrottled() && !std::exchange(m_hasNotedThrottling, true))
         out.warn(u"throttled"_s, u"The broker is throttling requests. The run waits, and stays below its limit."_s);
     if (!isWaiting() || out.isJson())
-        m_report.progress(counts(), m_runner->rate(), m_runner->timeLeft());
+        m_report.progress(id(), counts(), m_runner->rate(), m_runner->timeLeft());
     if (m_runner->state() == RedriveRunner::State::Watching && !out.showsProgress())
         noteWaiting(waitingText());
 }
@@ -215,7 +215,8 @@ void PlanRun::reportProgress()
 void PlanRun::noteWaiting(const QString &text)
 {
     const bool isCanary = m_runner->pacer().step() == RunPacer::Step::Canary;
-    m_context.out().note(text, JsonRecord().text("message", text).takeAs(isCanary ? "canary" : "waiting"));
+    m_context.out().note(
+        text, JsonRecord().text("message", text).number("run", id()).takeAs(isCanary ? "canary" : "waiting"));
 }
 
 //! The commands repeat the options without which they would not work.

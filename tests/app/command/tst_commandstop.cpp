@@ -105,6 +105,18 @@ private Q_SLOTS:
         QCOMPARE(resume(id).code, 10); // there is nothing left of it
     }
 
+    void whatWasOnlyJournalledAheadIsNotListed()
+    {
+        bury(letters);
+        QCOMPARE(plan(u"replay"_s, {u"--unpaced"_s}).code, 0);
+        m_broker->arm(Fault::Slow, 0, 100);
+        const auto process = m_program->start(endlessRun(m_plan));
+        QVERIFY(process->waitForReadyRead(test::tryTimeout()));
+        process->terminate();
+        const int done = sumOf(Program::ended(*process))["done"_L1].toInt();
+        QCOMPARE(m_program->run({u"journal"_s, u"--json"_s}).lines().size(), done);
+    }
+
     void anotherPlanUnderTheSameName()
     {
         const auto process = underWay();
