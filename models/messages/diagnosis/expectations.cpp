@@ -30,8 +30,10 @@ Outline outlineOf(const JsonIndex &document, const QSet<QString> &tagFields)
     Outline outline;
     QSet<QString> seen{QString()}; // the elements of an array repeat their names
     for (const FieldValue &part : fieldValues(document)) {
-        if (const qsizetype before = seen.size(); (seen += part.name).size() > before)
+        if (!seen.contains(part.name)) {
+            seen += part.name;
             outline.names.insert(withoutStyle(part.name));
+        }
         if (outline.tag.isEmpty() && tagFields.contains(part.field) && document.isString(part.value))
             outline.tag = withoutStyle(textOfValue(document.token(part.value)));
     }

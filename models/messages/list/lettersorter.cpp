@@ -102,7 +102,7 @@ bool isValueBefore(const PayloadValue &a, const PayloadValue &b, Qt::SortOrder o
         return !aMissing && bMissing;
     }
     const auto result = PayloadValue::compare(a, b);
-    return order == Qt::AscendingOrder ? result < 0 : result > 0;
+    return order == Qt::AscendingOrder ? std::is_lt(result) : std::is_gt(result);
 }
 
 //! Sorts \a numbers, which are indexes into \a values. The decimals are compared only where their doubles are equal.
@@ -166,7 +166,7 @@ bool LetterSorter::isBefore(const LetterEntry &a, const LetterEntry &b) const
     const int column = m_column.column;
     const auto result = isNumberColumn(column) ? numberOf(a, column) <=> numberOf(b, column)
                                                : compareTexts(sortTextOf(a, column), sortTextOf(b, column), column);
-    return m_column.order == Qt::AscendingOrder ? result < 0 : result > 0;
+    return m_column.order == Qt::AscendingOrder ? std::is_lt(result) : std::is_gt(result);
 }
 
 //! By keys that are made once for each row: a letter is far away in memory, and to look into a payload takes its time.
@@ -192,7 +192,7 @@ void LetterSorter::sortBy(Rows &rows, const Letters &letters, const std::atomic_
 void LetterSorter::sortByText(Rows &rows, const Letters &letters, const std::atomic_bool &cancelled) const
 {
     const int column = m_column.column;
-    const auto before = [column](const QString &a, const QString &b) { return compareTexts(a, b, column) < 0; };
+    const auto before = [column](const QString &a, const QString &b) { return std::is_lt(compareTexts(a, b, column)); };
     if (!repeats(column)) {
         TextOrder([&](quint32 row) { return sortTextOf(letters[row], column); }, m_column.order, cancelled).sort(rows);
         return;
