@@ -8,7 +8,6 @@
 #include "command/texttable.h"
 #include "base/core/typedvalue.h"
 #include "journal/entries/journalrescues.h"
-#include "journal/entries/entryreader.h"
 #include "journal/entries/journalrow.h"
 #include "views/common/text/sentences.h"
 #include "journal/entries/possibleduplicates.h"
@@ -25,10 +24,12 @@ QStringList rowOf(const JournalEntry &entry, const MessageName &name, bool hasRe
 {
     const VerdictCode rescue = rescueCodeOf(entry);
     const bool isRescued = rescue != VerdictCode::None;
+    // A run journals messages ahead, and puts them back when it stops.
+    const bool wasPutBack = entry.step == Step::Failed && verdictCodeOf(entry.note) == VerdictCode::Cancelled;
     return {QString::number(entry.id),
             sentences::utcTime(entry.at),
             isRescued ? u"rescue"_s : QString(journalrow::nameOf(entry.action)),
-            journalrow::nameOf(entry.step),
+            wasPutBack ? u"not sent"_s : journalrow::nameOf(entry.step),
             entry.connectionName,
             entry.letter.queue,
             entry.letter.group,
@@ -76,10 +77,7 @@ QCoro::Task<ExitCode> runJournal(CommandContext *context)
     const qint64 wanted = typedvalue::count(context->arguments().value(u"limit"_s)).value_or(500);
     const int limit = int(std::min<qint64>(wanted, std::numeric_limits<int>::max()));
     Journal &journal = context->journalForReading();
-    // A run journals messages ahead, and puts them back when it stops. Nothing has happened to those.
-    const QString attempted = u"NOT (run<>0 AND step='failed' AND note='cancelled') ORDER BY id DESC LIMIT ?"_s;
-    auto reading = unfinished ? journal.unfinished()
-                              : callJournal(&journal, entryreader::select, attempted, QVariantList{limit});
+    auto reading = unfinished ? journal.unfinished() : journal.entries(limit);
     const auto entries = co_await reading;
     if (!entries)
         co_return context->out().fail(entries.error(), context->journalFile());

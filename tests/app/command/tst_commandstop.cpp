@@ -105,7 +105,7 @@ private Q_SLOTS:
         QCOMPARE(resume(id).code, 10); // there is nothing left of it
     }
 
-    void whatWasOnlyJournalledAheadIsNotListed()
+    void whatWasOnlyJournalledAheadHasNotFailed()
     {
         bury(letters);
         QCOMPARE(plan(u"replay"_s, {u"--unpaced"_s}).code, 0);
@@ -114,7 +114,9 @@ private Q_SLOTS:
         QVERIFY(process->waitForReadyRead(test::tryTimeout()));
         process->terminate();
         const int done = sumOf(Program::ended(*process))["done"_L1].toInt();
-        QCOMPARE(m_program->run({u"journal"_s, u"--json"_s}).lines().size(), done);
+        const QByteArray listed = m_program->run({u"journal"_s}).out;
+        QCOMPARE(listed.count(" done "), done);
+        QVERIFY2(!listed.contains(" failed "), listed.constData());
     }
 
     void anotherPlanUnderTheSameName()
