@@ -142,7 +142,7 @@ void HttpTransfer::rejectLogin(const QNetworkProxy &proxy)
 
 bool HttpTransfer::isWorthRepeating() const
 {
-    return m_connection != WriteConnections::Connection::State::New && isRepeatable(m_request) && m_exchange.error
+    return m_connection == WriteConnections::Connection::State::Used && m_exchange.error
         && m_exchange.error->code == u"connection-closed"_s;
 }
 
