@@ -321,10 +321,8 @@ QCoro::Task<Result<RemoveReceipt>> QueenClient::remove(DeadLetter letter)
         co_return fail(notAddressable(permission));
     const auto readReceipt
         = [&](const HttpResponse &response) { return readRemove(response, letter, m_link.generation()); };
-    HttpRequest request = changeRequest("DELETE", *url);
-    if (m_link.generation() != Generation::Cpp015) // which reports a missing row with status 200
-        request = repeatable(std::move(request));
-    const auto send = [&] { return m_link.change(Ability::Remove, request, readReceipt); };
+    // Not repeatable(): a second delete could remove a row that another group has added at this address meanwhile.
+    const auto send = [&] { return m_link.change(Ability::Remove, changeRequest("DELETE", *url), readReceipt); };
     co_return co_await removeInTurn(letter.address.queue, send);
 }
 
