@@ -11,6 +11,7 @@
 #include "base/core/userfile.h"
 #include "practice/serve.h"
 #include "session/secretstore.h"
+#include "triage/team/team.h"
 #include "triage/workspace/workspace.h"
 #include "startguard.h"
 #include "tour/tour.h"
@@ -81,8 +82,9 @@ void applyPreferences()
     dlo::Preferences(settings).applyAtStart();
 }
 
-QCoro::Task<> giveBack(dlo::Workspace *workspace)
+QCoro::Task<> windDown(dlo::Workspace *workspace)
 {
+    auto stoppingTeam = workspace->team().stop();
     std::vector<QCoro::Task<dlo::Unreleased>> givingBack;
     for (const dlo::Session *session : workspace->sessions()) {
         if (session->client() && !session->isBusy())
@@ -90,17 +92,19 @@ QCoro::Task<> giveBack(dlo::Workspace *workspace)
     }
     for (auto &each : givingBack)
         co_await each;
+    co_await stoppingTeam;
 }
 
-//! After the window has closed: runs the event loop until the brokers have back what reads and actions still hold.
-void releaseHeldMessages(dlo::Workspace &workspace)
+/*! After the window has closed: runs the event loop until the brokers have back what reads and actions still hold, and
+    the team's database has answered. */
+void finishRequests(dlo::Workspace &workspace)
 {
-    auto givingBack = giveBack(&workspace);
-    if (givingBack.isReady())
+    auto windingDown = windDown(&workspace);
+    if (windingDown.isReady())
         return;
     QObject context;
     const auto stop = [] { QCoreApplication::exit(); };
-    QCoro::connect(std::move(givingBack), &context, stop);
+    QCoro::connect(std::move(windingDown), &context, stop);
     QTimer::singleShot(std::chrono::seconds(10), &context, stop);
     QCoreApplication::exec();
 }
@@ -152,7 +156,7 @@ int showWindow(QApplication &app, const CommandLine &wanted, const dlo::Environm
         office.window().openLinkOrFile(wanted.target);
     const int code = app.exec();
     channel.reset();
-    releaseHeldMessages(office.workspace());
+    finishRequests(office.workspace());
     return code;
 }
 

@@ -62,6 +62,15 @@ void Team::start()
     exchange();
 }
 
+QCoro::Task<> Team::stop()
+{
+    m_isStarted = false;
+    m_timer.stop();
+    const auto turns = m_turns;
+    co_await Turns::enter(turns);
+    Turns::leave(turns);
+}
+
 void Team::syncSoon()
 {
     constexpr auto delay = 300ms;

@@ -57,6 +57,8 @@ public:
 
     //! Exchanges now, every pollInterval, and soon after a change. It notices when another process joins or leaves.
     void start();
+    //! Ends that, and waits for the exchanges that are under way.
+    QCoro::Task<> stop();
     [[nodiscard]] const Status &status() const { return m_status; }
     [[nodiscard]] TeamRecords &records() { return *m_records; } //!< conflicts, authors and offered connections
     [[nodiscard]] const std::vector<Presence> &colleagues() const { return m_colleagues; }
