@@ -24,31 +24,53 @@ void keepOpenSslAtExit()
     OPENSSL_init_crypto(OPENSSL_INIT_NO_ATEXIT, nullptr);
 }
 Q_CONSTRUCTOR_FUNCTION(keepOpenSslAtExit)
+
+void startDigest(EVP_MD_CTX *context)
+{
+    static const EVP_MD *const algorithm = EVP_MD_fetch(nullptr, "SHA256", nullptr); // the look-up takes a lock
+    requireDigest(context ? EVP_DigestInit_ex(context, algorithm, nullptr) : 0);
+}
+
+QByteArray finishDigestAsHex(EVP_MD_CTX *context)
+{
+    std::array<unsigned char, 32> digest{};
+    requireDigest(context ? EVP_DigestFinal_ex(context, digest.data(), nullptr) : 0);
+    return QByteArray::fromRawData(reinterpret_cast<const char *>(digest.data()), digest.size()).toHex();
+}
+
+using HmacContext = std::unique_ptr<EVP_MAC_CTX, void (*)(EVP_MAC_CTX *)>;
+
+HmacContext newHmacContext()
+{
+    static EVP_MAC *const algorithm = EVP_MAC_fetch(nullptr, "HMAC", nullptr);
+    HmacContext context(EVP_MAC_CTX_new(algorithm), EVP_MAC_CTX_free);
+    auto name = std::to_array("SHA256");
+    const std::array settings{OSSL_PARAM_construct_utf8_string("digest", name.data(), 0), OSSL_PARAM_construct_end()};
+    requireDigest(context ? EVP_MAC_CTX_set_params(context.get(), settings.data()) : 0);
+    return context;
+}
 } // namespace
 
 Sha256::Sha256()
     : m_context(EVP_MD_CTX_new(), EVP_MD_CTX_free)
 {
-    static const EVP_MD *const algorithm = EVP_MD_fetch(nullptr, "SHA256", nullptr); // the look-up takes a lock
-    requireDigest(m_context ? EVP_DigestInit_ex(m_context.get(), algorithm, nullptr) : 0);
+    startDigest(m_context.get());
 }
 
 QByteArray Sha256::hexOf(QByteArrayView bytes)
 {
-    Sha256 hash;
+    thread_local Sha256 hash; // making a context takes longer than hashing a message
+    startDigest(hash.m_context.get());
     hash.add(bytes);
-    return hash.hex();
+    return finishDigestAsHex(hash.m_context.get());
 }
 
 QByteArray Sha256::hmac(QByteArrayView key, std::initializer_list<QByteArrayView> message)
 {
-    static EVP_MAC *const algorithm = EVP_MAC_fetch(nullptr, "HMAC", nullptr);
-    const std::unique_ptr<EVP_MAC_CTX, void (*)(EVP_MAC_CTX *)> context(EVP_MAC_CTX_new(algorithm), EVP_MAC_CTX_free);
-    auto name = std::to_array("SHA256");
-    const std::array settings{OSSL_PARAM_construct_utf8_string("digest", name.data(), 0), OSSL_PARAM_construct_end()};
+    thread_local const HmacContext context = newHmacContext();
     const auto bytesOf
         = [](QByteArrayView view) { return reinterpret_cast<const unsigned char *>(view.isNull() ? "" : view.data()); };
-    requireDigest(context ? EVP_MAC_init(context.get(), bytesOf(key), std::size_t(key.size()), settings.data()) : 0);
+    requireDigest(EVP_MAC_init(context.get(), bytesOf(key), std::size_t(key.size()), nullptr));
     for (const QByteArrayView part : message)
         requireDigest(EVP_MAC_update(context.get(), bytesOf(part), std::size_t(part.size())));
     std::array<unsigned char, 32> code{};
@@ -64,9 +86,7 @@ void Sha256::add(QByteArrayView bytes)
 QByteArray Sha256::hex() const
 {
     const decltype(m_context) copy(EVP_MD_CTX_dup(m_context.get()), EVP_MD_CTX_free);
-    std::array<unsigned char, 32> digest{};
-    requireDigest(copy ? EVP_DigestFinal_ex(copy.get(), digest.data(), nullptr) : 0);
-    return QByteArrayView(digest).toByteArray().toHex();
+    return finishDigestAsHex(copy.get());
 }
 
 } // namespace dlo

@@ -34,7 +34,12 @@ public:
     {
         return m_page ? QByteArrayView(*m_page).sliced(m_offset, m_size) : QByteArrayView();
     }
-    [[nodiscard]] QByteArray bytes() const { return view().toByteArray(); }
+    //! They outlive the page.
+    [[nodiscard]] QByteArray bytes() const
+    {
+        const bool isOwnPage = m_size > 0 && m_size == m_page->size() && m_page->capacity() > 0; // no raw data
+        return isOwnPage ? *m_page : view().toByteArray();
+    }
     [[nodiscard]] qsizetype size() const { return m_size; }
     //! False for a slice that was never set: *absent*, which is not the same as empty.
     [[nodiscard]] bool isPresent() const { return m_page != nullptr; }

@@ -151,6 +151,7 @@ public:
     void finish(SpillFile *spill)
     {
         m_block.m_texts.squeeze();
+        m_block.m_traits.resize(m_block.m_rows.size());
         m_block.m_memory = qsizetype(m_block.m_rows.size() * sizeof(Row)) + m_block.m_texts.size();
         for (const QString &text : m_block.m_names)
             m_block.m_memory += text.size() * qsizetype(sizeof(QChar)) + qsizetype(sizeof(QString));

@@ -10,6 +10,7 @@
 #include <QByteArray>
 #include <QString>
 
+#include <atomic>
 #include <limits>
 #include <memory>
 #include <vector>
@@ -72,6 +73,25 @@ public:
     [[nodiscard]] RowCache<QStringList> &signatures() const { return m_signatures; }
     //! 1 if a payload is text with nothing to decode, in it or around it.
     [[nodiscard]] RowCache<quint8> &bareTexts() const { return m_bareTexts; }
+    //! What follows from the bytes of a payload alone.
+    enum class Trait : std::uint8_t
+    {
+        LooksEncrypted,
+        IsUnencoded
+    };
+    //! Calls \a test unless the answer is known.
+    template <typename Test>
+    [[nodiscard]] bool has(quint32 at, Trait trait, const Test &test) const
+    {
+        const std::atomic_ref known(m_traits[at]);
+        const unsigned yes = 1U << (2U * unsigned(trait));
+        const unsigned no = yes << 1U;
+        if (const unsigned bits = known.load(std::memory_order_relaxed); (bits & (yes | no)) != 0)
+            return (bits & yes) != 0;
+        const bool result = test();
+        known.fetch_or(quint8(result ? yes : no), std::memory_order_relaxed);
+        return result;
+    }
     //! Name and type of the headers of all packed letters.
     [[nodiscard]] const std::vector<std::pair<QString, QString>> &headerNames() const { return m_headerNames; }
     [[nodiscard]] bool isPacked(quint32 at) const { return whole(at) == nullptr; }
@@ -151,6 +171,7 @@ private:
     mutable RowCache<QStringList> m_signatures;
     qsizetype m_memory = 0;
     mutable RowCache<quint8> m_bareTexts;
+    mutable std::vector<quint8> m_traits; //!< by row, two bits for each Trait
 };
 
 } // namespace dlo

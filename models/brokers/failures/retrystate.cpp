@@ -177,8 +177,10 @@ std::vector<const FindingType *> cautionsFor(const std::vector<Header> &headers,
     MessageFields fields(headers, payload);
     std::vector<const FindingType *> types;
     for (const Format &format : builtInFormats()) {
+        if (format.cautions.empty() || !fields.matches(format))
+            continue;
         for (const Caution &caution : format.cautions) {
-            if (fields.matches(format) && (!caution.holds || caution.holds(fields)))
+            if (!caution.holds || caution.holds(fields))
                 types.push_back(caution.type);
         }
     }
