@@ -54,6 +54,7 @@ public:
     void endSection(size_t section);
     //! Bytes as they are.
     void raw(const QByteArray &bytes);
+    void gather(const std::function<void()> &printMany) { m_out.gather(printMany); } //!< OutputPipe::gather()
     //! Call it before writing to standard output by other means than this object.
     void handOverOutput();
 

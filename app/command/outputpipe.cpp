@@ -20,6 +20,7 @@ struct OutputPipe::State
     QByteArray waiting = {};
     bool writing = false;
     int error = 0;
+    bool isGathering = false;
     bool closing = false;
     bool abandoned = false; //!< drain() has waited for the reader in vain
 
@@ -61,13 +62,29 @@ void OutputPipe::put(const QByteArray &bytes)
     const std::lock_guard lock(m_state->mutex);
     if (m_state->error != 0)
         return;
+    constexpr qsizetype mostGathered = qsizetype(64) * 1024;
     m_state->waiting += bytes;
-    m_state->changed.notify_all();
+    if (!m_state->isGathering || m_state->waiting.size() >= mostGathered)
+        m_state->changed.notify_all();
+}
+
+void OutputPipe::gather(const std::function<void()> &putMany)
+{
+    const auto setGathering = [this](bool isOn) {
+        const std::lock_guard lock(m_state->mutex);
+        m_state->isGathering = isOn;
+        if (!isOn && !m_state->waiting.isEmpty())
+            m_state->changed.notify_all();
+    };
+    setGathering(true);
+    putMany();
+    setGathering(false);
 }
 
 bool OutputPipe::drain(const std::function<bool()> &giveUp)
 {
     std::unique_lock lock(m_state->mutex);
+    m_state->changed.notify_all(); // it may be gathering
     while (m_state->hasMore()) {
         if (giveUp && giveUp()) {
             // The last lines report what was done, so a reader that still reads must get them.

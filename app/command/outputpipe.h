@@ -23,6 +23,8 @@ public:
 
     //! Never waits.
     void put(const QByteArray &bytes);
+    //! Calls \a putMany, and writes its bytes in large pieces: waking the thread costs more than making a line.
+    void gather(const std::function<void()> &putMany);
     //! Waits until all is written. False: it was not, because nobody reads any more or the disk is full (isBroken()),
     //! or because \a giveUp, asked several times a second, said so and three more seconds have passed.
     bool drain(const std::function<bool()> &giveUp = {});

@@ -3,6 +3,7 @@
 
 #include "command/planreport.h"
 
+#include "base/core/job.h"
 #include "journal/trash/trashencryption.h"
 #include "redrive/preflight/plancheck.h"
 #include "views/common/text/trashtexts.h"
@@ -100,6 +101,23 @@ ExitCode codeOf(HaltReason halt)
         return ExitCode::Broker;
     }
 }
+
+//! For a worker.
+std::vector<MessageName> namesOfRows(const MessageNamer &namer, const PlannedLetters &letters, size_t first,
+                                     size_t count)
+{
+    std::vector<LetterEntry> entries(count);
+    for (size_t at = 0; at < count; ++at)
+        entries[at] = letters.entry(first + at);
+    namer.learn(entries);
+    std::vector<MessageName> names(count);
+    for (size_t at = 0; at < count; ++at) {
+        const MessageMemo memo(letters.memoOf(first + at));
+        names[at] = namer.nameOf(entries[at]);
+    }
+    return names;
+}
+
 } // namespace
 
 PlanReport::PlanReport(CommandContext &context, qsizetype letters)
@@ -117,16 +135,13 @@ QCoro::Task<> PlanReport::loadNames(const Broker *broker, PlannedLetters letters
     const size_t count = std::min(letters.size(), namedInAdvance);
     const QDeadlineTimer deadline(std::chrono::seconds(5)); // A slow decoder must not hold up the run.
     for (size_t first = 0; first < count && !deadline.hasExpired(); first += pageSize) {
-        std::vector<DeadLetter> page;
-        for (size_t at = first; at < std::min(count, first + pageSize); ++at)
-            page.push_back(letters[at]);
-        const auto names = co_await nameOnWorker(m_namer, std::move(page));
+        const auto names = co_await onWorker(namesOfRows, m_namer, letters, first, std::min(pageSize, count - first));
         for (size_t at = 0; at < names.size(); ++at)
             m_names.insert(letters.key(first + at), names[at]);
     }
 }
 
-void PlanReport::row(qsizetype index, const DeadLetter &letter, const RedriveRow &row, bool isDryRun)
+void PlanReport::row(qsizetype index, const LetterEntry &letter, const RedriveRow &row, bool isDryRun)
 {
     if (m_told[std::size_t(index)] || !hasEnded(row.state))
         return;
@@ -137,10 +152,11 @@ void PlanReport::row(qsizetype index, const DeadLetter &letter, const RedriveRow
         print(index, letter, row, isDryRun);
 }
 
-MessageName PlanReport::nameOf(const DeadLetter &letter) const
+MessageName PlanReport::nameOf(const LetterEntry &letter, const LetterKey &key) const
 {
-    const LetterKey key = letter.key();
-    return !m_names.contains(key) && m_namer.isQuick(letter) ? m_namer.nameOf(letter) : m_names.value(key);
+    if (const auto known = m_names.constFind(key); known != m_names.cend())
+        return *known;
+    return m_namer.isQuick(letter) ? m_namer.nameOf(letter) : MessageName();
 }
 
 void PlanReport::leftOut(const PlanCheck &check)
@@ -157,14 +173,15 @@ void PlanReport::leftOut(const PlanCheck &check)
         m_out.note(u"--skip leaves %1 in the DLQ."_s.arg(counted(skipped, u"message", u"messages")),
                    JsonRecord().number("messages", skipped).takeAs("skip"));
     for (const auto &[row, code] : codes) {
-        const DeadLetter letter = check.plan().letters[row];
+        const LetterEntry letter = check.plan().letters.entry(row);
+        const LetterKey key = letter.key();
         const qsizetype index = std::ssize(m_told) + m_leftOut++;
         if (m_out.isJson())
-            m_out.record(nameoutput::withName(redriverecord::ofLeftOut(index, letter.key(), code), nameOf(letter)),
+            m_out.record(nameoutput::withName(redriverecord::ofLeftOut(index, key, code), nameOf(letter, key)),
                          m_section);
         else
-            m_out.line(u"left out"_s.leftJustified(18) + nameoutput::afterId(letter.rowId, nameOf(letter)) + u"  "_s
-                           + code,
+            m_out.line(u"left out"_s.leftJustified(18) + nameoutput::afterId(letter.rowId(), nameOf(letter, key))
+                           + u"  "_s + code,
                        m_section);
     }
 }
@@ -181,7 +198,7 @@ void PlanReport::reopen(qsizetype index, const LetterKey &copy)
         m_told[std::size_t(index)] = false;
 }
 
-void PlanReport::print(qsizetype index, const DeadLetter &letter, const RedriveRow &row, bool isDryRun)
+void PlanReport::print(qsizetype index, const LetterEntry &letter, const RedriveRow &row, bool isDryRun)
 {
     m_told[std::size_t(index)] = true;
     m_withOthers += row.code == VerdictCode::TakenAlong || row.code == VerdictCode::SentWithOther ? 1 : 0;
@@ -191,12 +208,12 @@ void PlanReport::print(qsizetype index, const DeadLetter &letter, const RedriveR
     if (m_omitsDone && row.state == RowState::Done && row.code == VerdictCode::None)
         return;
     const LetterKey key = letter.key();
-    const MessageName name = nameOf(letter);
+    const MessageName name = nameOf(letter, key);
     if (m_out.isJson()) {
         m_out.record(nameoutput::withName(redriverecord::ofRow(index, key, row), name), m_section);
         return;
     }
-    m_out.line(redriverecord::nameOf(row.state).leftJustified(18) + nameoutput::afterId(letter.rowId, name) + u"  "_s
+    m_out.line(redriverecord::nameOf(row.state).leftJustified(18) + nameoutput::afterId(letter.rowId(), name) + u"  "_s
                    + sentenceOf(row, isDryRun),
                m_section);
 }

@@ -27,7 +27,7 @@ public:
     QCoro::Task<> loadNames(const Broker *broker, PlannedLetters letters);
     static constexpr size_t namedInAdvance = 10'000;
     //! Where a letter stands; told when it has come to its end and was not told before.
-    void row(qsizetype index, const DeadLetter &letter, const RedriveRow &row, bool isDryRun = false);
+    void row(qsizetype index, const LetterEntry &letter, const RedriveRow &row, bool isDryRun = false);
     //! A row for each message that \a check leaves out, numbered after the others. sum() and result() count them.
     void leftOut(const PlanCheck &check);
     void reopen(qsizetype index, const LetterKey &copy); //!< the run sends that row again, as its failed \a copy
@@ -48,10 +48,10 @@ public:
 
 private:
     [[nodiscard]] RedriveCounts withLeftOut(RedriveCounts counts) const;
-    [[nodiscard]] MessageName nameOf(const DeadLetter &letter) const;
-    void print(qsizetype index, const DeadLetter &letter, const RedriveRow &row, bool isDryRun);
+    [[nodiscard]] MessageName nameOf(const LetterEntry &letter, const LetterKey &key) const;
+    void print(qsizetype index, const LetterEntry &letter, const RedriveRow &row, bool isDryRun);
 
-    QMap<qsizetype, std::pair<DeadLetter, RedriveRow>>
+    QMap<qsizetype, std::pair<LetterEntry, RedriveRow>>
         m_deferred; //!< may still become Done; otherwise sum() prints them
     CommandOutput &m_out;
     size_t m_section; //!< of m_out

@@ -269,12 +269,15 @@ void PlanRun::onState()
 
 void PlanRun::onProgress(const QList<qsizetype> &rows)
 {
-    for (const qsizetype row : rows) {
-        const DeadLetter letter = m_runner->plan().letters[std::size_t(row)];
-        if (m_runner->plan().failedCopies.contains(letter.key()))
-            m_report.reopen(row, letter.key());
-        m_report.row(row, letter, m_runner->row(row));
-    }
+    const RedrivePlan &plan = m_runner->plan();
+    m_context.out().gather([&] {
+        for (const qsizetype row : rows) {
+            const LetterEntry letter = plan.letters.entry(std::size_t(row));
+            if (!plan.failedCopies.isEmpty() && plan.failedCopies.contains(letter.key()))
+                m_report.reopen(row, letter.key());
+            m_report.row(row, letter, m_runner->row(row));
+        }
+    });
     if (m_context.out().isBroken())
         QMetaObject::invokeMethod(m_runner.get(), &RedriveRunner::cancel, Qt::QueuedConnection);
 }

@@ -187,7 +187,7 @@ QCoro::Task<ExitCode> PlanTrial::refusal()
     if (isFinished) {
         co_await output.loadNames(m_broker, m_check.plan().letters);
         for (const qsizetype row : std::as_const(m_checkedRows))
-            output.row(row, m_check.letters()[std::size_t(row)], pass.row(row));
+            output.row(row, m_check.letters().entry(std::size_t(row)), pass.row(row));
         output.leftOut(m_check);
     } else {
         counts = {};
@@ -204,11 +204,13 @@ QCoro::Task<ExitCode> PlanTrial::run()
     const Preflight &pass = m_check.preflight();
     PlanReport output(m_context, std::ssize(m_check.letters()));
     co_await output.loadNames(m_broker, m_check.plan().letters);
-    for (const qsizetype row : std::as_const(m_checkedRows)) {
-        if (!m_context.out().isBroken() && !m_context.isInterrupted())
-            output.row(row, m_check.letters()[std::size_t(row)], pass.row(row), true);
-    }
-    output.leftOut(m_check);
+    m_context.out().gather([&] {
+        for (const qsizetype row : std::as_const(m_checkedRows)) {
+            if (!m_context.out().isBroken() && !m_context.isInterrupted())
+                output.row(row, m_check.letters().entry(std::size_t(row)), pass.row(row), true);
+        }
+        output.leftOut(m_check);
+    });
     co_await warn();
     if (m_context.out().isJson()) // as text, the notes are part of the report
         showNotes();

@@ -7,7 +7,7 @@ else()
     set(system_libraries Qt6::DBus)
 endif()
 dlo_add_library(NAME base ROOT ${PROJECT_SOURCE_DIR}/models WITHOUT platform/${other_system}
-    OPTIMISE core/base64style.cpp core/needle.cpp json/*.cpp
+    OPTIMISE core/base64style.cpp core/messagememo.cpp core/needle.cpp json/*.cpp
     LINK Qt6::Core Qt6::Concurrent Qt6::Network Qt6::Sql QCoro6::Core OpenSSL::Crypto ZLIB::ZLIB jsoncons)
 target_link_libraries(dlo_base PRIVATE ${system_libraries})
 # For the User-Agent.

@@ -3,6 +3,7 @@
 
 #include "redrive/plannedletters.h"
 
+#include "base/core/memostore.h"
 #include "messages/list/manyletters.h"
 
 #include <map>
@@ -29,6 +30,14 @@ public:
 private:
     LetterList m_letters;
     std::once_flag m_sorted;
+};
+
+struct MemosOfLetters
+{
+    size_t letters = 0;
+    std::unique_ptr<MemoStore> store = std::make_unique<MemoStore>();
+
+    [[nodiscard]] size_t size() const { return letters; } //!< for sharedList()
 };
 
 } // namespace
@@ -79,6 +88,11 @@ LetterEntry PlannedLetters::entry(size_t at) const
         else
             return LetterEntry::of(stored);
     });
+}
+
+MessageMemo::Place PlannedLetters::memoOf(size_t at) const
+{
+    return {m_memos, visit(at, [](const auto &stored) -> const void * { return &stored; })};
 }
 
 PlannedLetters PlannedLetters::without(const QSet<quint32> &rows) const
@@ -199,6 +213,10 @@ void PlannedLetters::setSize(size_t size)
 {
     m_size = size;
     m_cache = size > fewLetters ? sharedList(Cache{size}) : nullptr;
+    if (!m_memos) {
+        const auto owner = sharedList(MemosOfLetters{size});
+        m_memos = {owner, owner->store.get()};
+    }
 }
 
 PlannedLetters::Cached PlannedLetters::cached(CacheKey key, const std::function<Cached()> &make) const

@@ -3,6 +3,7 @@
 
 #pragma once
 
+#include "base/core/messagememo.h"
 #include "messages/list/letterlist.h"
 
 #include <QSet>
@@ -56,6 +57,8 @@ public:
     {
         return std::visit([&](const auto *stored) { return read(*stored); }, m_storedAt(at));
     }
+    //! For the MessageMemo of each stage that reads its payload. The same in all copies and subsets of these letters.
+    [[nodiscard]] MessageMemo::Place memoOf(size_t at) const;
     //! Cheaper than making the letter.
     [[nodiscard]] LetterKey key(size_t at) const;
     [[nodiscard]] quint32 keyHash(size_t at) const;
@@ -118,6 +121,7 @@ private:
     QSet<LetterKey> m_sentEarlier;
     std::function<std::variant<const LetterEntry *, const DeadLetter *>(size_t)> m_storedAt;
     std::shared_ptr<const Cache> m_cache; //!< null for few letters
+    std::shared_ptr<MemoStore> m_memos;
 };
 
 } // namespace dlo

@@ -309,6 +309,9 @@ QCoro::Task<> Redriver::prepare(Batch batch, SendOptions options)
     if (hasChain)
         co_await onWorker([&] { maskFailures(batch, republish.decoder()); });
     const auto attach = [&, key = self ? m_journal.idKey() : Secret()](Action &action) {
+        const auto place = action.plan ? action.plan->letters.memoOf(action.row) : MessageMemo::Place();
+        const auto clear = qScopeGuard([&place] { place.clear(); });
+        const MessageMemo memo(place);
         attachMessage(action, prepareMessage(action.request, shared->can, check, key, republish), shared->can);
     };
     if (self && pushes && ready) {

@@ -88,6 +88,7 @@ bool wasTakenByAnother(const RedriveRow &row)
 //! Any thread.
 void makeRequest(Action &action, const RedrivePlan &plan, const RepublishRules &rules)
 {
+    const MessageMemo memo(plan.letters.memoOf(action.row));
     auto request = plan.requestFor(action.request.letter, rules);
     action.lacksRequest = !request;
     if (request)

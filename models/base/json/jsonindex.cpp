@@ -13,42 +13,49 @@
 
 namespace dlo {
 
+// Inlined into the scanner, the sink's tests of the kind fold away.
+[[gnu::flatten]] std::expected<JsonIndex, JsonError> JsonIndex::scan(const QByteArray &json, int levels)
+{
+    std::vector<Place> tokens;
+    constexpr qsizetype mostOfDenseText = 4096; // tokens; compact JSON has one in three bytes or so
+    tokens.reserve(size_t(std::max(json.size() / 8, std::min(json.size() / 2, mostOfDenseText)) + 4));
+    int depth = 0;
+    int deepest = 0;
+    Token open = 0; // the innermost open bracket; until it closes, its size links to the one around it
+    const auto add = [&](JsonTokenKind kind, qsizetype offset, qsizetype size) {
+        if (opensContainer(kind)) {
+            size = std::exchange(open, Token(tokens.size()));
+        } else if (closesContainer(kind)) {
+            open = std::exchange(tokens[open].size, Token(tokens.size()));
+        }
+        tokens.push_back({.offset = quint32(offset), .size = quint32(size)});
+    };
+    auto sink = [&](JsonTokenKind kind, qsizetype offset, qsizetype size) {
+        depth -= closesContainer(kind) ? 1 : 0;
+        if (depth <= levels) {
+            add(kind, offset, size);
+        }
+        if (opensContainer(kind)) {
+            deepest = std::max(deepest, ++depth);
+        }
+    };
+    if (!JsonScanner(json, sink).run().result) {
+        return std::unexpected(jsontext::validate(json).error()); // with line and column
+    }
+    const auto shared = std::make_shared<const std::vector<Place>>(std::move(tokens));
+    JsonIndex result;
+    result.m_tokens = {shared, shared->data()};
+    result.m_count = Token(shared->size());
+    result.m_depth = deepest;
+    return result;
+}
+
 std::expected<JsonIndex, JsonError> JsonIndex::of(QByteArray text, int levels)
 {
     if (constexpr auto longest = std::numeric_limits<quint32>::max(); std::cmp_greater(text.size(), longest)) {
         return std::unexpected(JsonError{.code = JsonError::Code::UnexpectedEnd, .offset = qsizetype(longest)});
     }
-    const auto scan = [levels](const QByteArray &json) -> std::expected<JsonIndex, JsonError> {
-        JsonIndex result;
-        auto &tokens = result.m_tokens;
-        constexpr qsizetype mostOfDenseText = 4096; // tokens; compact JSON has one in three bytes or so
-        tokens.reserve(size_t(std::max(json.size() / 8, std::min(json.size() / 2, mostOfDenseText)) + 4));
-        int depth = 0;
-        Token open = 0; // the innermost open bracket; until it closes, its size links to the one around it
-        const auto add = [&](JsonTokenKind kind, qsizetype offset, qsizetype size) __attribute__((always_inline)) {
-            if (opensContainer(kind)) {
-                size = std::exchange(open, result.count());
-            } else if (closesContainer(kind)) {
-                open = std::exchange(tokens[open].size, result.count());
-            }
-            tokens.push_back({.offset = quint32(offset), .size = quint32(size)});
-        };
-        // Inlined, the tests of the kind fold away.
-        auto sink = [&](JsonTokenKind kind, qsizetype offset, qsizetype size) __attribute__((always_inline)) {
-            depth -= closesContainer(kind) ? 1 : 0;
-            if (depth <= levels) {
-                add(kind, offset, size);
-            }
-            if (opensContainer(kind)) {
-                result.m_depth = std::max(result.m_depth, ++depth);
-            }
-        };
-        if (!JsonScanner(json, sink).run().result) {
-            return std::unexpected(jsontext::validate(json).error()); // with line and column
-        }
-        return result;
-    };
-    auto index = MessageMemo::get(text, levels, scan);
+    auto index = MessageMemo::get(text, levels, [levels](const QByteArray &json) { return scan(json, levels); });
     if (index) {
         index->m_text = std::move(text);
     }

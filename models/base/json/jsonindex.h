@@ -9,13 +9,14 @@
 #include <QByteArrayView>
 
 #include <expected>
+#include <memory>
 #include <optional>
 #include <vector>
 
 namespace dlo {
 
 /*! A JSON text with the places of its tokens, eight bytes each, so that one steps over a value of any size at once. A
-   value is named by its first token. Nothing is changed or decoded. Cheap to move; any thread. */
+   value is named by its first token. Nothing is changed or decoded. Cheap to copy; any thread. */
 class JsonIndex
 {
 public:
@@ -32,7 +33,7 @@ public:
     }
 
     [[nodiscard]] const QByteArray &text() const { return m_text; }
-    [[nodiscard]] Token count() const { return Token(m_tokens.size()); }
+    [[nodiscard]] Token count() const { return m_count; }
     //! Levels of containers around the innermost one, that one counted; 0 for a text without containers.
     [[nodiscard]] int depth() const { return m_depth; }
 
@@ -94,11 +95,13 @@ private:
         quint32 offset;
         quint32 size; //!< of an opening bracket: the token that closes
     };
+    [[nodiscard]] static std::expected<JsonIndex, JsonError> scan(const QByteArray &json, int levels);
     [[nodiscard]] char byteAt(Token token) const { return m_text.constData()[m_tokens[token].offset]; }
     [[nodiscard]] qsizetype size(Token token) const { return isContainer(token) ? 1 : m_tokens[token].size; }
 
     QByteArray m_text;
-    std::vector<Place> m_tokens;
+    std::shared_ptr<const Place[]> m_tokens;
+    Token m_count = 0;
     int m_depth = 0;
 };
 

@@ -34,7 +34,7 @@ public:
         , m_sink(sink)
     { }
 
-    [[nodiscard]] JsonScan run()
+    [[nodiscard, gnu::flatten]] JsonScan run()
     {
         const char *at = skipWhite(m_begin);
         if (at == m_end)
@@ -193,15 +193,20 @@ private:
             // A line break in a string is nearly always a forgotten quote: point at where the string begins.
             if (at == m_end || *at == '\n' || *at == '\r')
                 return fail(Code::UnclosedString, at, begin);
-            at = *at == '\\' ? escape(at) : character(at);
+            at = *at == '\\' ? escape(at) : characters(at);
         }
         return nullptr;
     }
 
-    const char *character(const char *at)
+    const char *characters(const char *at)
     {
-        const int length = utf8::sequenceLength(at, m_end);
-        return length > 1 ? at + length : fail(length == 0 ? Code::InvalidUtf8 : Code::ControlInString, at);
+        do { // other scripts have long runs of these
+            const int length = utf8::sequenceLength(at, m_end);
+            if (length <= 1)
+                return fail(length == 0 ? Code::InvalidUtf8 : Code::ControlInString, at);
+            at += length;
+        } while (uchar(peek(at)) >= 0x80);
+        return at;
     }
 
     const char *escape(const char *at)

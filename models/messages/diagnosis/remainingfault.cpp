@@ -7,6 +7,7 @@
 #include "payload/fields/plainwords.h"
 #include "payload/fields/pointerpattern.h"
 #include "messages/diagnosis/cause.h"
+#include "messages/diagnosis/cause/cachecontext.h"
 #include "messages/diagnosis/readablepayload.h"
 #include "messages/diagnosis/ruletest.h"
 #include "messages/diagnosis/valueform.h"
@@ -14,21 +15,21 @@
 
 #include <algorithm>
 #include <array>
+#include <ranges>
 
 namespace dlo {
 
 namespace {
 
-QByteArrayList valuesAt(const JsonIndex &document, const QString &field)
+std::vector<QByteArrayView> valuesAt(const JsonIndex &document, const QString &field)
 {
-    QByteArrayList values;
-    for (const JsonIndex::Token token : pointerpattern::values(document, field))
-        values += document.value(token).toByteArray();
-    return values;
+    return pointerpattern::values(document, field)
+        | std::views::transform([&document](JsonIndex::Token token) { return document.value(token); })
+        | std::ranges::to<std::vector>();
 }
 
 //! Only by what the error states in full.
-bool breaksStatedRule(const Violation &violation, const QByteArray &json)
+bool breaksStatedRule(const Violation &violation, QByteArrayView json)
 {
     using enum Violation::Rule;
     const bool isFraction
@@ -44,11 +45,11 @@ bool breaksStatedRule(const Violation &violation, const QByteArray &json)
    unless it breaks a rule that is stated in full. */
 bool stillHas(const PayloadFault &fault, const JsonIndex &before, const JsonIndex &after)
 {
-    const auto breaks = [&fault](const QByteArray &json) { return breaksStatedRule(fault.violation, json); };
+    const auto breaks = [&fault](QByteArrayView json) { return breaksStatedRule(fault.violation, json); };
     const auto isUnchanged = [&](const QString &pointer) {
-        const QByteArrayList old = valuesAt(before, pointer);
+        const auto old = valuesAt(before, pointer);
         return old == valuesAt(after, pointer)
-            && (!old.isEmpty() || !valuesAt(after, pointerpattern::parentOf(pointer)).isEmpty());
+            && (!old.empty() || !valuesAt(after, pointerpattern::parentOf(pointer)).empty());
     };
     return std::ranges::any_of(fault.pointers, isUnchanged)
         || std::ranges::any_of(valuesAt(after, fault.field), breaks);
@@ -76,27 +77,7 @@ bool hasOtherMapValue(const PayloadFault &fault, const JsonIndex &after)
     });
 }
 
-} // namespace
-
-QByteArray readableText(const DeadLetter &letter, const MessageDecoder &decoder)
-{
-    return readPayload(letter, decoder).value_or(ReadablePayload()).text;
-}
-
-std::optional<PayloadFault> remainingFault(const LetterEntry &letter, const QByteArray &repaired,
-                                           const MessageDecoder &decoder)
-{
-    if (failureCauseOf(letter, decoder).failureClass != FailureClass::BadData)
-        return std::nullopt;
-    const MessageMemo memo;
-    DeadLetter message = decoder.unwrapped(letter.letter());
-    const QByteArray text = readableText(message, decoder);
-    message.payload = Slice::of(repaired);
-    return remainingFault(diagnose(letter, decoder), text, readableText(message, decoder));
-}
-
-std::optional<PayloadFault> remainingFault(const Diagnosis &diagnosis, const QByteArray &text,
-                                           const QByteArray &repaired)
+std::optional<PayloadFault> faultLeftBy(const Diagnosis &diagnosis, const QByteArray &text, const QByteArray &repaired)
 {
     std::vector<PayloadFault> faults = diagnosis.faults;
     std::erase_if(faults, [](const PayloadFault &fault) { return fault.basis == PayloadFault::Basis::Hint; });
@@ -129,6 +110,36 @@ std::optional<PayloadFault> remainingFault(const Diagnosis &diagnosis, const QBy
     const bool concernsError = std::ranges::any_of(faults, isTouched)
         || (violations.size() > 1 && std::ranges::any_of(violations, isFieldTouched));
     return concernsError ? std::optional(*found) : std::nullopt;
+}
+
+} // namespace
+
+QByteArray readableText(const DeadLetter &letter, const MessageDecoder &decoder)
+{
+    return readPayload(letter, decoder).value_or(ReadablePayload()).text;
+}
+
+std::optional<PayloadFault> remainingFault(const LetterEntry &letter, const QByteArray &repaired,
+                                           const MessageDecoder &decoder)
+{
+    if (failureCauseOf(letter, decoder).failureClass != FailureClass::BadData)
+        return std::nullopt;
+    const MessageMemo memo;
+    DeadLetter message = decoder.unwrapped(letter.letter());
+    message.payload = Slice::of(repaired);
+    return remainingFaultInText(letter, readableText(message, decoder), decoder, nullptr);
+}
+
+std::optional<PayloadFault> remainingFaultInText(const LetterEntry &letter, const QByteArray &repaired,
+                                                 const MessageDecoder &decoder, const Diagnosis *diagnosis)
+{
+    const auto find = [&](const QByteArray &after) {
+        const QByteArray before = readableText(decoder.unwrapped(letter.letter()), decoder);
+        return diagnosis ? faultLeftBy(*diagnosis, before, after)
+                         : faultLeftBy(diagnose(letter, decoder), before, after);
+    };
+    return MessageMemo::keep(repaired, std::pair(letter, cacheContextOf(decoder, CacheInput::HealthyMessages)), find,
+                             MessageMemo::holdsLittle);
 }
 
 } // namespace dlo

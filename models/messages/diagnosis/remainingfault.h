@@ -12,9 +12,11 @@ namespace dlo {
     concerns none of the faults, because the consumer may have changed instead. For a worker. */
 [[nodiscard]] std::optional<PayloadFault> remainingFault(const LetterEntry &letter, const QByteArray &repaired,
                                                          const MessageDecoder &decoder);
-//! The same for a message whose cause is FailureClass::BadData, from its readableText() before and after the repair.
-[[nodiscard]] std::optional<PayloadFault> remainingFault(const Diagnosis &diagnosis, const QByteArray &text,
-                                                         const QByteArray &repaired);
+/*! The same for a message whose cause is FailureClass::BadData, from its readableText() after the repair.
+    \a diagnosis is that of \a letter, or null if the caller has none. */
+[[nodiscard]] std::optional<PayloadFault> remainingFaultInText(const LetterEntry &letter, const QByteArray &repaired,
+                                                               const MessageDecoder &decoder,
+                                                               const Diagnosis *diagnosis);
 //! That of readPayload(), or nothing.
 [[nodiscard]] QByteArray readableText(const DeadLetter &letter, const MessageDecoder &decoder);
 

@@ -55,8 +55,11 @@ Fit fitOfType(const Violation &violation, const CheckedValue &value)
         return Fit::No;
     if (value.type != String)
         return likelyIf(violation.actual != Any, Fit::Possible);
-    const bool isQuoted
-        = ((violation.expected == Integer || violation.expected == Number) && value.text.contains(numeric))
+    const auto isNumeric = [&text = value.text] {
+        const auto isDigit = [](QChar c) { return c >= u'0' && c <= u'9'; };
+        return (!text.isEmpty() && std::ranges::all_of(text, isDigit)) || text.contains(numeric);
+    };
+    const bool isQuoted = ((violation.expected == Integer || violation.expected == Number) && isNumeric())
         || (violation.expected == Object && value.text.startsWith(u'{'))
         || (violation.expected == Array && value.text.startsWith(u'['))
         || (violation.expected == Boolean && (value.text == u"true" || value.text == u"false"));

@@ -136,6 +136,14 @@ bool MessageNamer::isQuick(const DeadLetter &letter) const
     return field && (*field == FieldPath() || isQuickToMask(letter, m_decoder));
 }
 
+bool MessageNamer::isQuick(const LetterEntry &letter) const
+{
+    const auto field = knownField(letter.queue(), letter.sourceQueue());
+    return field
+        && (*field == FieldPath()
+            || (isQuickToMask(letter.payload().value_or(QByteArrayView())) && m_decoder.isQuick(letter)));
+}
+
 QString MessageNamer::titleOf(const QString &field)
 {
     const FieldPath path = FieldPath::parse(field).value_or(FieldPath());

@@ -51,6 +51,7 @@ public:
     [[nodiscard]] bool mayRead(const LetterEntry &letter) const;
     //! Naming \a letter needs no guess and no slow decoder, so the GUI thread may do it.
     [[nodiscard]] bool isQuick(const DeadLetter &letter) const;
+    [[nodiscard]] bool isQuick(const LetterEntry &letter) const;
 
     //! A short heading for a FieldPath text: "orderId" for "/data/orderId", and "order.id" for "/data/order/id".
     [[nodiscard]] static QString titleOf(const QString &field);

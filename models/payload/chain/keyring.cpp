@@ -14,6 +14,7 @@ KeyRing::KeyRing(std::function<void()> request)
 void KeyRing::setKeys(std::vector<Secret> keys)
 {
     const QMutexLocker lock(&m_mutex);
+    m_hasNone = keys.empty();
     m_keys = std::move(keys);
     m_arrived.wakeAll();
 }
@@ -23,8 +24,10 @@ std::vector<Secret> KeyRing::keys()
     const QMutexLocker lock(&m_mutex);
     if (!m_keys) {
         m_request();
-        if (!QThread::isMainThread() && !m_arrived.wait(&m_mutex, QDeadlineTimer(std::chrono::minutes(1))) && !m_keys)
+        if (!QThread::isMainThread() && !m_arrived.wait(&m_mutex, QDeadlineTimer(std::chrono::minutes(1))) && !m_keys) {
             m_keys.emplace();
+            m_hasNone = true;
+        }
     }
     return m_keys.value_or(std::vector<Secret>());
 }

@@ -8,6 +8,7 @@
 #include <QMutex>
 #include <QWaitCondition>
 
+#include <atomic>
 #include <functional>
 #include <optional>
 #include <vector>
@@ -26,12 +27,15 @@ public:
     [[nodiscard]] std::vector<Secret> keys();
     //! Without waiting or asking. Nothing: they have not been read.
     [[nodiscard]] std::optional<std::vector<Secret>> loadedKeys();
+    //! They have been read, and there are none. Takes no lock, because it is asked for each message.
+    [[nodiscard]] bool hasNone() const { return m_hasNone; }
 
 private:
     std::function<void()> m_request;
     QMutex m_mutex;
     QWaitCondition m_arrived;
     std::optional<std::vector<Secret>> m_keys;
+    std::atomic_bool m_hasNone = false;
 };
 
 } // namespace dlo

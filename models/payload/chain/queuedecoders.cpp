@@ -3,6 +3,8 @@
 
 #include "payload/chain/queuedecoders.h"
 
+#include "base/core/messagememo.h"
+#include "brokers/blocks/letterentry.h"
 #include "payload/chain/decryption.h"
 #include "payload/chain/encryptedvalue.h"
 #include "payload/chain/keyring.h"
@@ -75,22 +77,37 @@ QueueDecoders::Chain QueueDecoders::chainOf(const QString &queue) const
 
 QueueDecoders::Chain QueueDecoders::chainFor(const QString &dlq, const QString &source, QByteArrayView payload) const
 {
-    for (const QString *queue : {&source, &dlq}) {
-        if (auto chain = chainOf(*queue))
-            return chain;
-    }
-    if (payload.size() > JsonIndex::maxText)
-        return nullptr;
-    return EncryptedValue::mayBeIn(payload) || mayOpenUnmarked(payload) ? m_automatic : nullptr;
+    if (auto chain = configuredChain(dlq, source); chain || payload.size() > JsonIndex::maxText)
+        return chain;
+    const auto isEncrypted
+        = [this](const QByteArray &bytes) { return EncryptedValue::mayBeIn(bytes) || mayOpenUnmarked(bytes); };
+    const QByteArray raw = QByteArray::fromRawData(payload.data(), payload.size());
+    return MessageMemo::get(raw, this, isEncrypted) ? m_automatic : nullptr;
+}
+
+QueueDecoders::Chain QueueDecoders::chainFor(const LetterEntry &message) const
+{
+    const QByteArrayView payload = message.payload().value_or(QByteArrayView());
+    if (auto chain = configuredChain(message.queue(), message.sourceQueue());
+        chain || payload.size() > JsonIndex::maxText)
+        return chain;
+    const bool isMarked = message.block().has(message.at(), LetterBlock::Trait::LooksEncrypted,
+                                              [payload] { return EncryptedValue::mayBeIn(payload); });
+    return isMarked || mayOpenUnmarked(payload) ? m_automatic : nullptr;
+}
+
+QueueDecoders::Chain QueueDecoders::configuredChain(const QString &dlq, const QString &source) const
+{
+    const Chain chain = chainOf(source);
+    return chain ? chain : chainOf(dlq);
 }
 
 bool QueueDecoders::mayOpenUnmarked(QByteArrayView payload) const
 {
     constexpr qsizetype quickToTry = qsizetype(16) * 1024;
-    const auto loaded = m_keys ? m_keys->loadedKeys() : std::vector<Secret>();
-    if ((loaded && loaded->empty()) || !EncryptedValue::mayBeUnmarkedIn(payload))
+    if (!m_keys || m_keys->hasNone() || !EncryptedValue::mayBeUnmarkedIn(payload))
         return false;
-    if (QThread::isMainThread() && (!loaded || payload.size() > quickToTry))
+    if (QThread::isMainThread() && (!m_keys->loadedKeys() || payload.size() > quickToTry))
         return true;
     return Decryption(m_keys->keys()).opensAnyOf(payload);
 }

@@ -11,6 +11,7 @@
 
 namespace dlo {
 
+class LetterEntry;
 class NameFields;
 
 /*! The decoder chains of one broker's queues. Each is a file in the user's data folder, read when it is first needed.
@@ -34,6 +35,7 @@ public:
     [[nodiscard]] Chain chainOf(const QString &queue) const;
     //! That of the message's source, else of its DLQ, else an automatic one if \a payload looks encrypted.
     [[nodiscard]] Chain chainFor(const QString &dlq, const QString &source, QByteArrayView payload) const;
+    [[nodiscard]] Chain chainFor(const LetterEntry &message) const; //!< the same, for one that has a payload
     //! Without steps, removes the chain.
     [[nodiscard]] Result<void> save(const QString &queue, const ChainSettings &settings);
 
@@ -51,6 +53,7 @@ public:
 
 private:
     [[nodiscard]] QString fileOf(const QString &queue) const;
+    [[nodiscard]] Chain configuredChain(const QString &dlq, const QString &source) const;
     [[nodiscard]] bool mayOpenUnmarked(QByteArrayView payload) const;
     [[nodiscard]] Chain load(const QString &queue) const;
 

@@ -135,9 +135,12 @@ DecodeResult decode(DecoderId id, QByteArrayView bytes, const DecodeOptions &opt
 {
     if (options.transform || !options.schema.isEmpty()) // see DecodedMessage::configured()
         return decodeAnew(id, bytes, options);
-    return MessageMemo::get(QByteArray::fromRawData(bytes.data(), bytes.size()),
-                            std::tuple(id, options.limit, options.values),
-                            [&](const QByteArray &input) { return decodeAnew(id, input, options); });
+    return MessageMemo::keep(
+        QByteArray::fromRawData(bytes.data(), bytes.size()), std::tuple(id, options.limit, options.values),
+        [&](const QByteArray &input) { return decodeAnew(id, input, options); },
+        [](const DecodeResult &result) {
+            return result ? std::optional(QByteArrayView(result->bytes)) : std::nullopt;
+        });
 }
 
 EncodeResult encode(DecoderId id, QByteArrayView edited, QByteArrayView original, const QByteArray &schema,

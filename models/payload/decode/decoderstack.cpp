@@ -3,9 +3,29 @@
 
 #include "payload/decode/decoderstack.h"
 
+#include "base/core/messagememo.h"
+
 #include <algorithm>
 
 namespace dlo {
+
+namespace {
+
+EncodeResult encodedLayer(const DecoderStack::Layer &layer, const QByteArray &edited, const QByteArray &original)
+{
+    const DecodeOptions &options = layer.options;
+    const auto encode = [&](const QByteArray &bytes) {
+        return decoder::encode(layer.id, bytes, original, options.schema, options.transform.get(), options.base64);
+    };
+    // Each encryption has a nonce of its own, and raw data does not last.
+    if (options.transform || original.capacity() == 0)
+        return encode(edited);
+    return MessageMemo::keep(
+        edited, std::tuple(layer.id, original, options.schema, options.base64), encode,
+        [](const EncodeResult &result) { return result ? std::optional(QByteArrayView(*result)) : std::nullopt; });
+}
+
+} // namespace
 
 DecoderStack::DecoderStack(QByteArray payload)
     : m_payload(std::move(payload))
@@ -68,7 +88,7 @@ std::expected<DecoderStack::Composed, DecoderStack::LayerProblem> DecoderStack::
 {
     Composed result{.bytes = edited, .reversal = reversal()};
     for (auto layer = m_layers.size(); layer-- > 0;) {
-        const auto &[id, decoded, options] = m_layers[layer];
+        const Decoded &decoded = m_layers[layer].decoded;
         if (result.bytes == decoded.bytes) {
             result.bytes = m_payload;
             result.rewriting.clear();
@@ -77,8 +97,7 @@ std::expected<DecoderStack::Composed, DecoderStack::LayerProblem> DecoderStack::
         if (decoded.reversal == Reversal::None) {
             return std::unexpected(LayerProblem{layer, {.code = DecodeProblem::Code::OneWay}});
         }
-        auto encoded
-            = decoder::encode(id, result.bytes, under(layer), options.schema, options.transform.get(), options.base64);
+        auto encoded = encodedLayer(m_layers[layer], result.bytes, under(layer));
         if (!encoded) {
             return std::unexpected(LayerProblem{layer, std::move(encoded.error())});
         }

@@ -3,12 +3,14 @@
 
 #include "payload/decode/wrappedbody.h"
 
+#include "base/core/needle.h"
 #include "base/json/jsonindex.h"
 #include "payload/decode/codec.h"
 #include "payload/decode/jsoninstring.h"
 #include "payload/decode/recordenvelope.h"
 
 #include <array>
+#include <ranges>
 
 namespace dlo::codec {
 
@@ -29,8 +31,11 @@ std::optional<QByteArrayView> wrappedString(QByteArrayView envelope)
 {
     if (const auto record = RecordEnvelope::of(envelope); record && record->value)
         return record->valueToken;
-    const auto mayFit = [envelope](const BodyEnvelope &form) { return envelope.contains(form.beside); };
-    if (!envelope.trimmed().startsWith('{') || std::ranges::none_of(bodyEnvelopes, mayFit))
+    static const auto signs = bodyEnvelopes
+        | std::views::transform([](const BodyEnvelope &form) { return Needle(form.beside, Needle::Case::Exact); })
+        | std::ranges::to<std::vector>();
+    const auto isThere = [envelope](const Needle &sign) { return sign.isIn(envelope); };
+    if (!envelope.trimmed().startsWith('{') || std::ranges::none_of(signs, isThere))
         return std::nullopt;
     const auto index = JsonIndex::of(QByteArray::fromRawData(envelope.data(), envelope.size()), 1);
     if (!index)

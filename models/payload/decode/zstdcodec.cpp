@@ -87,6 +87,11 @@ DecodeResult decodeZstdInSteps(QByteArrayView bytes, qsizetype limit, qsizetype 
 
 DecodeResult decodeZstd(QByteArrayView bytes, qsizetype limit)
 {
+    // Making a context takes longer than decoding a small payload.
+    if (ZSTD_getErrorCode(ZSTD_findFrameCompressedSize(bytes.data(), std::size_t(bytes.size())))
+        == ZSTD_error_prefix_unknown) {
+        return problem(Code::NotThis, 0);
+    }
     auto decoded = decodeZstdInSteps(bytes, limit, std::max<qsizetype>(bytes.size(), 1));
     if (decoded || decoded.error().code == Code::NotThis) {
         return decoded;

@@ -85,7 +85,8 @@ private:
     {
         const qsizetype size = m_path.size();
         m_path += '/';
-        m_path += exactstring::unescape(name).replace('~', "~0").replace('/', "~1");
+        for (const char c : exactstring::unescape(name))
+            m_path += c == '~' ? QByteArrayView("~0") : c == '/' ? QByteArrayView("~1") : QByteArrayView(&c, 1);
         visit();
         m_path.truncate(size);
     }

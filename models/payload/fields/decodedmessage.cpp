@@ -171,7 +171,12 @@ std::expected<DecodedMessage, Refusal> DecodedMessage::configured(const QByteArr
         return decode(payload);
     const std::tuple key(schemas.chain, bool(schemas.source), schemas.header, schemas.subject, schemas.headers,
                          schemas.spelling);
-    return MessageMemo::get(payload, key, decode);
+    // A registry may come back, and the user may add a key.
+    return MessageMemo::keep(payload, key, decode, [](const Outcome &result) {
+        const bool isFinal
+            = result && (result->isDecrypted() || result->schemaLayer()) && result->encryptedFields().isEmpty();
+        return isFinal ? std::optional(QByteArrayView(result->text())) : std::nullopt;
+    });
 }
 
 DecodedMessage::Outcome DecodedMessage::of(const QByteArray &payload, const SchemaContext &schemas)

@@ -3,6 +3,7 @@
 
 #include "payload/fields/encodingdetection.h"
 
+#include "base/core/byteblock.h"
 #include "base/core/messagememo.h"
 #include "payload/chain/encryptedvalue.h"
 #include "base/core/needle.h"
@@ -23,7 +24,10 @@ bool mayWrapJson(QByteArrayView json)
     using enum Needle::Case;
     static const std::array signs{Needle("\"eyJ", Exact), Needle("TopicArn", Exact), Needle("body\"", Ascii),
                                   Needle("base64\"", Exact)};
-    return json.contains('\\') || std::ranges::any_of(signs, [json](const Needle &sign) { return sign.isIn(json); });
+    const auto hasSign = [](const QByteArray &text) {
+        return std::ranges::any_of(signs, [&text](const Needle &sign) { return sign.isIn(QByteArrayView(text)); });
+    };
+    return json.contains('\\') || MessageMemo::get(QByteArray::fromRawData(json.data(), json.size()), 0, hasSign);
 }
 
 //! The extended clients of SQS and SNS keep the payload in S3.
@@ -43,27 +47,9 @@ bool isStillEncoded(QByteArrayView text)
             || QString::fromLatin1(text.left(4096)).contains(base64);
 }
 
-} // namespace
-
-bool isTextPayload(QByteArrayView payload)
+bool pushDetectedLayers(DecoderStack &stack, detection::Depth depth, qsizetype limit)
 {
-    return payload.isValidUtf8()
-        && std::ranges::all_of(payload, [](char c) { return quint8(c) >= ' ' || c == '\n' || c == '\r' || c == '\t'; });
-}
-
-bool startsLikeJson(QByteArrayView payload)
-{
-    const QByteArrayView text = (payload.startsWith("\xef\xbb\xbf") ? payload.sliced(3) : payload).trimmed();
-    return text.startsWith('{') || text.startsWith('[');
-}
-
-bool detection::isBareJson(QByteArrayView payload)
-{
-    return payload.startsWith("{\"") && !mayWrapJson(payload) && !RecordEnvelope::of(payload);
-}
-
-bool detection::pushOnto(DecoderStack &stack, Depth depth, qsizetype limit)
-{
+    using detection::Depth;
     using enum DecoderId;
     constexpr int mostLayers = 6;
     const MessageMemo memo; // a suggestion has decoded its layer already
@@ -90,6 +76,44 @@ bool detection::pushOnto(DecoderStack &stack, Depth depth, qsizetype limit)
         }
     }
     return false;
+}
+
+} // namespace
+
+bool isTextPayload(QByteArrayView payload)
+{
+    const auto marksControls = [payload](qsizetype at) { return byteblock::at(payload.data() + at) < ' '; };
+    const auto isBinary = [payload](qsizetype at) {
+        const char c = payload[at];
+        return quint8(c) < ' ' && c != '\n' && c != '\r' && c != '\t';
+    };
+    return payload.isValidUtf8() && !byteblock::anyPlace(payload.size(), marksControls, isBinary);
+}
+
+bool startsLikeJson(QByteArrayView payload)
+{
+    const QByteArrayView text = (payload.startsWith("\xef\xbb\xbf") ? payload.sliced(3) : payload).trimmed();
+    return text.startsWith('{') || text.startsWith('[');
+}
+
+bool detection::isBareJson(QByteArrayView payload)
+{
+    return payload.startsWith("{\"") && !mayWrapJson(payload) && !RecordEnvelope::of(payload);
+}
+
+bool detection::pushOnto(DecoderStack &stack, Depth depth, qsizetype limit)
+{
+    if (!stack.layers().empty() || !MessageMemo::isOpen())
+        return pushDetectedLayers(stack, depth, limit);
+    const auto detect = [depth, limit](const QByteArray &payload) {
+        DecoderStack found(payload);
+        const bool isReadable = pushDetectedLayers(found, depth, limit);
+        return std::pair(isReadable, std::move(found));
+    };
+    bool isReadable = false;
+    std::tie(isReadable, stack)
+        = MessageMemo::keep(stack.payload(), std::pair(depth, limit), detect, MessageMemo::holdsLittle);
+    return isReadable;
 }
 
 std::optional<DecoderId> detection::outermostOf(QByteArrayView bytes)

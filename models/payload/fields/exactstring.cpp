@@ -31,6 +31,9 @@ QByteArray quoted(QByteArrayView text)
 bool means(QByteArrayView token, QByteArrayView text)
 {
     const auto inside = jsonstring::content(token);
+    if (!inside.isEmpty() && inside.front() != '\\' && !text.startsWith(inside.front())) {
+        return false;
+    }
     if (inside == text) {
         return !inside.contains('\\');
     }

@@ -8,7 +8,11 @@ namespace dlo {
 QByteArray spliced(const JsonIndex &document, const Splices &values)
 {
     const QByteArrayView text = document.text();
+    qsizetype size = text.size();
+    for (const auto &[token, value] : values)
+        size += value.size() - document.value(token).size();
     QByteArray result;
+    result.reserve(size);
     qsizetype copied = 0;
     for (const auto &[token, value] : values) {
         result.append(text.sliced(copied, document.begin(token) - copied)).append(value);

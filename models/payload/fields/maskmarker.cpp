@@ -4,10 +4,9 @@
 #include "payload/fields/maskmarker.h"
 
 #include "payload/decode/decoderstack.h"
+#include "base/core/messagememo.h"
 #include "base/core/needle.h"
 #include "base/json/jsonindex.h"
-
-#include <QSet>
 
 #include <algorithm>
 #include <array>
@@ -34,7 +33,7 @@ qsizetype markersIn(QByteArrayView content)
 }
 
 //! The most markers in any decoding. Tries every decoder that hides ASCII text: decoder::suggest() may omit one.
-qsizetype markersInAnyLayer(const QByteArray &content, std::size_t depth, QSet<QByteArray> &seen)
+qsizetype markersInAnyLayer(const QByteArray &content, std::size_t depth, QByteArrayList &seen)
 {
     using enum DecoderId;
     static constexpr std::array opaque{Base64, Base64Url, UrlEncoding, Gzip,         Zlib,       Deflate,
@@ -43,7 +42,7 @@ qsizetype markersInAnyLayer(const QByteArray &content, std::size_t depth, QSet<Q
     const bool isJsonContainer = (content.startsWith('{') || content.startsWith('[')) && JsonIndex::of(content);
     if (depth == DecoderStack::maxLayers)
         return most;
-    seen.insert(content);
+    seen += content;
     for (const DecoderId id : opaque) {
         if (isJsonContainer != (id == WrappedBody) || (id == UrlEncoding && !content.contains('%')))
             continue;
@@ -55,8 +54,11 @@ qsizetype markersInAnyLayer(const QByteArray &content, std::size_t depth, QSet<Q
 
 qsizetype markersInPayload(const QByteArray &payload)
 {
-    QSet<QByteArray> seen;
-    return markersInAnyLayer(payload, 0, seen);
+    const auto count = [](const QByteArray &content) {
+        QByteArrayList seen;
+        return markersInAnyLayer(content, 0, seen);
+    };
+    return MessageMemo::keep(payload, 0, count, MessageMemo::holdsLittle);
 }
 
 qsizetype markersInHeaders(std::span<const Header> headers)

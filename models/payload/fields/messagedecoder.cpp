@@ -89,7 +89,15 @@ DecodedMessage::Outcome MessageDecoder::decode(const LetterEntry &letter, bool h
         return undecodable();
     if (hasChain || settings().schemas || mayUnwrap())
         return decode(letter.letter());
-    return DecodedMessage::of(QByteArray::fromRawData(stored->data(), stored->size()));
+    const QByteArray payload = QByteArray::fromRawData(stored->data(), stored->size());
+    std::optional<DecodedMessage::Outcome> detected;
+    const bool isUnencoded = letter.block().has(letter.at(), LetterBlock::Trait::IsUnencoded, [&] {
+        detected = DecodedMessage::of(payload);
+        return *detected && (*detected)->inner().layers().empty() && payload.size() <= JsonIndex::maxText;
+    });
+    if (detected)
+        return *std::move(detected);
+    return isUnencoded ? DecodedMessage::through(payload, {}) : DecodedMessage::of(payload);
 }
 
 bool MessageDecoder::isQuick(const LetterEntry &letter) const
@@ -138,9 +146,7 @@ MessageDecoder MessageDecoder::forPortable() const
 
 bool MessageDecoder::hasChain(const LetterEntry &letter) const
 {
-    const auto payload = letter.payload();
-    return settings().decoders && payload
-        && settings().decoders->chainFor(letter.queue(), letter.sourceQueue(), *payload);
+    return settings().decoders && letter.payload() && settings().decoders->chainFor(letter);
 }
 
 bool MessageDecoder::hasDecrypted() const

@@ -6,7 +6,7 @@
 #include "payload/fields/exactstring.h"
 #include "base/json/jsonpointer.h"
 
-#include <ranges>
+#include <QVarLengthArray>
 
 namespace dlo::pointerpattern {
 
@@ -14,8 +14,8 @@ std::expected<std::vector<JsonIndex::Token>, Refusal::Code> select(const JsonInd
                                                                    std::span<const QByteArray> pattern,
                                                                    JsonIndex::Token from)
 {
-    std::vector<JsonIndex::Token> found{from};
-    std::vector<JsonIndex::Token> next;
+    QVarLengthArray<JsonIndex::Token, 64> found{from};
+    QVarLengthArray<JsonIndex::Token, 64> next;
     for (const QByteArray &segment : pattern) {
         next.clear();
         for (const JsonIndex::Token container : found) {
@@ -23,10 +23,11 @@ std::expected<std::vector<JsonIndex::Token>, Refusal::Code> select(const JsonInd
                 continue;
             const bool isObject = document.isObject(container);
             const auto wanted = isObject ? std::nullopt : pointerpath::index(segment);
-            const size_t earlier = next.size();
+            const qsizetype earlier = next.size();
+            const bool takesAll = !isObject && segment == "*";
             size_t position = 0;
             document.forEach(container, [&](JsonIndex::Token name, JsonIndex::Token value) {
-                if (isObject ? exactstring::means(document.token(name), segment) : segment == "*" || wanted == position)
+                if (isObject ? exactstring::means(document.token(name), segment) : takesAll || wanted == position)
                     next.push_back(value);
                 ++position;
                 return true;
@@ -34,9 +35,9 @@ std::expected<std::vector<JsonIndex::Token>, Refusal::Code> select(const JsonInd
             if (isObject && next.size() > earlier + 1)
                 return std::unexpected(Refusal::Code::Ambiguous);
         }
-        found.swap(next);
+        found = next;
     }
-    return found;
+    return std::vector(found.cbegin(), found.cend());
 }
 
 std::vector<JsonIndex::Token> values(const JsonIndex &document, const QString &pattern)
@@ -70,12 +71,11 @@ QString parentOf(const QString &pattern)
 
 QString nameOf(const QString &pattern)
 {
-    const auto names = jsonpointer::parse(pattern).value_or(std::vector<QString>());
-    for (const QString &name : std::views::reverse(names)) {
-        if (name != u"*")
-            return name;
-    }
-    return {};
+    QStringView rest = pattern;
+    while (rest.endsWith(u"/*"))
+        rest.chop(2);
+    const auto last = rest.startsWith(u'/') ? jsonpointer::parse(rest.sliced(rest.lastIndexOf(u'/'))) : std::nullopt;
+    return last ? last->front() : QString();
 }
 
 } // namespace dlo::pointerpattern

@@ -8,6 +8,7 @@
 #include "payload/fix/headerstep.h"
 #include "payload/fix/specificationtext.h"
 #include "payload/fix/stepsequence.h"
+#include "base/core/messagememo.h"
 #include "base/core/overloaded.h"
 #include "payload/decode/registrycodec.h"
 #include "payload/decode/recordenvelope.h"
@@ -110,6 +111,8 @@ struct Change::Made
     ValueForm values = ValueForm::Encoded;
     std::shared_ptr<const StepSequence> steps = std::make_shared<const StepSequence>();
 
+    [[nodiscard]] std::expected<Changed, Refusal> applySteps(const QByteArray &text,
+                                                             const SchemaContext &schemas) const;
     [[nodiscard]] std::vector<DecoderId> detectDecoders(const QByteArray &payload) const;
     [[nodiscard]] std::expected<Changed, Refusal> apply(const QByteArray &payload, const SchemaContext &schemas) const;
     [[nodiscard]] std::expected<Changed, Refusal> applyThrough(const std::vector<DecoderId> &decoders,
@@ -120,6 +123,16 @@ struct Change::Made
     [[nodiscard]] std::expected<Changed, Refusal> applyBySchema(const QByteArray &payload,
                                                                 const SchemaContext &schemas) const;
 };
+
+std::expected<Changed, Refusal> Change::Made::applySteps(const QByteArray &text, const SchemaContext &schemas) const
+{
+    const auto run = [&](const QByteArray &input) { return steps->apply(input, schemas); };
+    if (steps->readsContext())
+        return run(text);
+    return MessageMemo::keep(text, steps, run, [](const std::expected<Changed, Refusal> &result) {
+        return result ? QByteArrayView(result->bytes) : QByteArrayView();
+    });
+}
 
 //! The decoders that lead to JSON, or to what the steps make JSON of.
 std::vector<DecoderId> Change::Made::detectDecoders(const QByteArray &payload) const
@@ -195,13 +208,13 @@ std::expected<Changed, Refusal> Change::Made::applyThrough(const std::vector<Dec
                                                            const SchemaContext &schemas) const
 {
     if (decoders.empty() && payload.size() <= maxPayload) {
-        return steps->apply(payload, schemas);
+        return applySteps(payload, schemas);
     }
     const auto decoded = DecodedMessage::through(payload, decoders, values, schemas.spelling.payload);
     if (!decoded) {
         return std::unexpected(decoded.error());
     }
-    const auto changed = steps->apply(decoded->text(), schemas);
+    const auto changed = applySteps(decoded->text(), schemas);
     if (!changed) {
         return std::unexpected(changed.error());
     }
@@ -358,6 +371,15 @@ Change Change::marked(bool isDecrypted, bool needsQueueDecoders, const Spelling 
     made->specification.decrypted |= isDecrypted;
     made->specification.needsQueueDecoders |= needsQueueDecoders;
     made->specification.spelling = spelling.orElse(specification().spelling);
+    Change change;
+    change.m_made = std::move(made);
+    return change;
+}
+
+Change Change::withoutDecoders() const
+{
+    auto made = std::make_shared<Made>(*m_made);
+    made->specification.decoders.clear();
     Change change;
     change.m_made = std::move(made);
     return change;

@@ -85,6 +85,7 @@ public:
     [[nodiscard]] const QSet<QByteArray> &constants() const;
     //! The same change with these marks of ChangeSpecification added.
     [[nodiscard]] Change marked(bool isDecrypted, bool needsQueueDecoders, const Spelling &spelling = {}) const;
+    [[nodiscard]] Change withoutDecoders() const; //!< for a text that has been through them
     //! Without the header steps. See applyChange() for a dead letter.
     [[nodiscard]] std::expected<Changed, Refusal> apply(const QByteArray &payload,
                                                         const SchemaContext &schemas = {}) const;

@@ -109,9 +109,10 @@ private:
     {
         if (result.bytes.size() > Change::maxPayload)
             return std::unexpected(Refusal{.code = Refusal::Code::ResultTooLarge});
-        if (result.bytes != m_result.bytes)
+        if (result.bytes != m_result.bytes) {
             m_index.reset();
-        m_result.bytes = std::move(result.bytes);
+            m_result.bytes = std::move(result.bytes);
+        }
         m_result.places += result.places;
         return {};
     }
@@ -193,6 +194,7 @@ std::expected<StepSequence, ChangeError> StepSequence::of(FixSteps &steps)
         const auto *own = std::get_if<step::Payloads>(&steps[i]);
         sequence.m_changesHeaders |= isHeaderStep(steps[i]) || (own && !own->headersByMessage.isEmpty());
         sequence.m_changesPayloads |= !isHeaderStep(steps[i]);
+        sequence.m_readsContext |= own || std::holds_alternative<step::Lookup>(steps[i]);
     }
     return sequence;
 }

@@ -28,6 +28,7 @@ public:
 
     [[nodiscard]] bool changesPayloads() const { return m_changesPayloads; }
     [[nodiscard]] bool changesHeaders() const { return m_changesHeaders; }
+    [[nodiscard]] bool readsContext() const { return m_readsContext; } //!< apply() depends on more than the text
 
     [[nodiscard]] std::expected<Changed, Refusal> apply(const QByteArray &text, const SchemaContext &schemas) const;
     //! \a message: SchemaContext::message.
@@ -49,6 +50,7 @@ private:
     QSet<QByteArray> m_constants;
     bool m_changesPayloads = false;
     bool m_changesHeaders = false;
+    bool m_readsContext = false;
 };
 
 } // namespace dlo

@@ -23,12 +23,12 @@ namespace {
 Change forUncompressedText(const Change &fix)
 {
     using enum DecoderId;
-    ChangeSpecification specification = fix.specification();
-    const std::vector<DecoderId> decoders = std::exchange(specification.decoders, {});
+    const ChangeSpecification &specification = fix.specification();
+    const std::vector<DecoderId> &decoders = specification.decoders;
     if (decoders.empty() || !std::ranges::contains(std::array{Gzip, Zlib, Deflate, Zstd}, decoders.back())
         || fix.changesHeaders() || specification.needsQueueDecoders)
         return {};
-    return Change::of(specification).value_or(Change());
+    return fix.withoutDecoders();
 }
 
 //! The JSON behind the decoders of \a fix, if any change of it is certain to be encoded again.
@@ -45,10 +45,16 @@ std::optional<QByteArray> uncompressedText(const Change &fix, const DeadLetter &
     return std::all_of(layers.begin(), layers.end() - 1, isExact) ? std::optional(decoded->text()) : std::nullopt;
 }
 
-/*! \a blame is the diagnosis if the payload is known to be bad data, and otherwise null. \a textFix is none or
+struct Blame
+{
+    const LetterEntry &letter;
+    const Diagnosis &diagnosis;
+};
+
+/*! \a blame is set if the payload is known to be bad data. \a textFix is none or
     forUncompressedText(), which spares compressing a result that is not sent. */
 FixEffect tryFix(const Change &fix, const Change &textFix, const DeadLetter &letter, const RepublishRules &rules,
-                 const Diagnosis *blame)
+                 const std::optional<Blame> &blame)
 {
     DeadLetter message = rules.decoder().unwrapped(letter);
     if (!RedrivePlan::ownPayload(message) || fix.isNone())
@@ -65,10 +71,10 @@ FixEffect tryFix(const Change &fix, const Change &textFix, const DeadLetter &let
         return changed->headers ? FixEffect::Repaired : FixEffect::None;
     if (!blame)
         return FixEffect::Repaired;
-    const QByteArray before = text ? *text : readableText(message, rules.decoder());
     message.payload = Slice::of(changed->bytes);
     const QByteArray after = text ? changed->bytes : readableText(message, rules.decoder());
-    return remainingFault(*blame, before, after) ? FixEffect::StillInvalid : FixEffect::Repaired;
+    return remainingFaultInText(blame->letter, after, rules.decoder(), &blame->diagnosis) ? FixEffect::StillInvalid
+                                                                                          : FixEffect::Repaired;
 }
 
 FixEffect effectOnValid(const Change &fix, const DeadLetter &letter, const QStringList &checkedFields,
@@ -104,14 +110,15 @@ FixEffect effectOn(const LetterEntry &letter, const Change &fix, const Change &t
     if (verdict == Diagnosis::Verdict::LooksValid)
         return effectOnValid(fix, letter.letter(), diagnosis.checkedFields, rules);
     const bool isBlamed = isBadData && verdict == Diagnosis::Verdict::Blamed;
-    return tryFix(fix, textFix, letter.letter(), rules, isBlamed ? &diagnosis : nullptr);
+    return tryFix(fix, textFix, letter.letter(), rules,
+                  isBlamed ? std::optional(Blame{letter, diagnosis}) : std::nullopt);
 }
 
 } // namespace
 
 bool fixMayMatch(const Change &fix, const DeadLetter &letter, const RepublishRules &rules)
 {
-    return tryFix(fix, Change(), letter, rules, nullptr) != FixEffect::None;
+    return tryFix(fix, Change(), letter, rules, std::nullopt) != FixEffect::None;
 }
 
 FixEffect effectOfFix(const Change &fix, const LetterEntry &letter, const RepublishRules &rules)
@@ -121,12 +128,12 @@ FixEffect effectOfFix(const Change &fix, const LetterEntry &letter, const Republ
 
 std::vector<std::optional<FixEffect>> effectsOfFix(const Change &fix, size_t count,
                                                    const std::function<LetterEntry(size_t)> &entryAt,
-                                                   const RepublishRules &rules)
+                                                   const RepublishRules &rules, const PlannedLetters *plan)
 {
     const Change textFix = forUncompressedText(fix);
     std::vector<std::optional<FixEffect>> effects(count);
     forEachMessage(count, [&](size_t at) {
-        const MessageMemo memo; // entryAt may derive the cause
+        const MessageMemo memo(plan ? plan->memoOf(at) : MessageMemo::Place()); // entryAt may derive the cause
         if (const LetterEntry entry = entryAt(at))
             effects[at] = effectOn(entry, fix, textFix, rules);
     });
@@ -140,6 +147,7 @@ bool rewritesUneditedFields(const RedrivePlan &plan, const RepublishRules &rules
         if (const auto context = rules.decoder().contextOf(letter);
             !context.source && !(context.chain && context.chain->settings().has(DecoderId::LocalSchema)))
             continue;
+        const MessageMemo memo(plan.letters.memoOf(row));
         const auto request = plan.requestFor(letter, rules);
         if (!request)
             continue;

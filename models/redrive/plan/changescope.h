@@ -26,10 +26,11 @@ enum class FixEffect : std::uint8_t
 };
 [[nodiscard]] FixEffect effectOfFix(const Change &fix, const LetterEntry &letter, const RepublishRules &rules);
 /*! The same for \a count messages, on all cores. \a entryAt is called on several threads, and gives a null entry for a
-    message that is to have no result. */
+    message that is to have no result. If the messages are those of a \a plan, its later stages reuse the work. */
 [[nodiscard]] std::vector<std::optional<FixEffect>> effectsOfFix(const Change &fix, size_t count,
                                                                  const std::function<LetterEntry(size_t)> &entryAt,
-                                                                 const RepublishRules &rules);
+                                                                 const RepublishRules &rules,
+                                                                 const PlannedLetters *plan = nullptr);
 
 //! Whether \a plan changes any payload for which DecodedMessage::rewrites().
 [[nodiscard]] bool rewritesUneditedFields(const RedrivePlan &plan, const RepublishRules &rules,

@@ -31,7 +31,8 @@ void keepRepaired(PlanScope &scope, const PlanChoices &choices, const RepublishR
         return entry && (!choices.cause || hasCause(entry, *choices.cause, rules.decoder())) ? entry : LetterEntry();
     };
     std::vector<std::pair<quint32, FixEffect>> effects;
-    for (quint32 row = 0; const auto effect : effectsOfFix(choices.change, scope.letters.size(), entryOfCause, rules)) {
+    const auto found = effectsOfFix(choices.change, scope.letters.size(), entryOfCause, rules, &scope.letters);
+    for (quint32 row = 0; const auto effect : found) {
         if (effect)
             effects.emplace_back(row, *effect);
         ++row;

@@ -39,7 +39,7 @@ LetterEntry entryOfChecked(const CheckedMessage &message, const PlannedLetters &
 
 void CheckedMessage::prepare(const RedrivePlan &plan, const Rules &rules)
 {
-    const MessageMemo memo;
+    const MessageMemo memo(plan.letters.memoOf(row));
     const DeadLetter planned = plan.letters[row];
     auto made = plan.requestFor(planned, rules.republish);
     if (made)
@@ -51,7 +51,7 @@ void CheckedMessage::prepare(const RedrivePlan &plan, const Rules &rules)
 
 void CheckedMessage::prepare(RedriveRequest made, const Rules &rules)
 {
-    const MessageMemo memo;
+    const MessageMemo memo(rules.plan->letters.memoOf(row));
     request = std::move(made);
     const RedrivePlan &part = rules.plan->partFor(row);
     const auto entry = [&] { return entryOfChecked(*this, rules.plan->letters); };

@@ -163,7 +163,9 @@ EventComparison::EventComparison(Input input)
 void EventComparison::identify(const std::vector<std::size_t> &indexes)
 {
     forEachMessage(indexes.size(), [&](std::size_t next) {
-        if (const std::size_t at = indexes[next]; !m_input.stop.stop_requested())
+        const std::size_t at = indexes[next];
+        const MessageMemo memo(m_input.planned.letters.memoOf(at));
+        if (!m_input.stop.stop_requested())
             m_planned[at].identify(m_input.planned.entry(at), m_input.field, m_input.decoder);
     });
 }

@@ -37,6 +37,7 @@ void SubjectOrder::readSubjects(const QString &source, const Finding::Rows &rows
     forEachMessage(rows.size(), [&](size_t at) {
         if (m_input.stop.stop_requested())
             return;
+        const MessageMemo memo(m_input.messages.letters.memoOf(rows[at]));
         const LetterEntry entry = m_input.messages.entry(rows[at]);
         FieldReader reader(entry, m_input.decoder);
         const QByteArray value = nameValue(reader, field).bytes;
