@@ -40,7 +40,12 @@ void ObjectWriter::appendTo(QByteArray &out)
 
 QByteArray ObjectWriter::take()
 {
+    constexpr qsizetype punctuation = 4;
+    qsizetype size = punctuation;
+    for (const auto &[key, json] : m_members)
+        size += key.size() + json.size() + punctuation;
     QByteArray out;
+    out.reserve(size);
     appendTo(out);
     return out;
 }

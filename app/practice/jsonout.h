@@ -25,7 +25,10 @@ class ObjectWriter
 public:
     explicit ObjectWriter(bool sorted)
         : m_sorted(sorted)
-    { }
+    {
+        constexpr size_t usual = 16;
+        m_members.reserve(usual);
+    }
 
     //! \a json must be JSON already. Keys are literals and need no escaping.
     ObjectWriter &raw(const char *key, QByteArray json)

@@ -93,7 +93,7 @@ struct Found
 {
     const Partition *partition;
     const Message *message;
-    QByteArray status;
+    decltype(Message::serial) serial = message->serial; //!< so that sorting need not follow the pointer
 };
 
 //! Newest first; a message that is dead several times is listed as often (observed, section Q).
@@ -111,19 +111,17 @@ std::vector<Found> search(const Context &context, const QByteArray &status, qint
             for (const Message &message : partition->log) {
                 if (message.deleted || message.createdUs < fromUs || message.createdUs >= toUs)
                     continue;
-                QByteArray its = statusOf(context, *partition, message);
-                if (!status.isEmpty() && its != status)
+                if (!status.isEmpty() && statusOf(context, *partition, message) != status)
                     continue;
                 const auto times = context.rust()
                     ? 1
                     : std::max<std::size_t>(1, partition->dead.value(message.transactionId).size());
                 for (std::size_t i = 0; i < times; ++i)
-                    found.push_back({partition.get(), &message, its});
+                    found.push_back({partition.get(), &message});
             }
         }
     }
-    std::ranges::stable_sort(found,
-                             [](const Found &a, const Found &b) { return a.message->serial > b.message->serial; });
+    std::ranges::sort(found, std::greater(), &Found::serial);
     return found;
 }
 
@@ -187,7 +185,7 @@ Reply listMessages(Context &context)
     qint64 count = 0;
     for (qint64 i = offset; i < std::ssize(found) && count < limit; ++i, ++count) {
         const Found &one = found[std::size_t(i)];
-        messages.add(listItem(context, *one.partition, *one.message, one.status));
+        messages.add(listItem(context, *one.partition, *one.message, statusOf(context, *one.partition, *one.message)));
     }
     ObjectWriter body = context.object();
     body.raw("messages", messages.take());
