@@ -74,6 +74,9 @@ if(WIN32) # its pkg-config file gives the name that the library has on Linux
 endif()
 pkg_check_modules(RdKafka REQUIRED IMPORTED_TARGET rdkafka>=2.8)
 pkg_check_modules(Protobuf REQUIRED IMPORTED_TARGET protobuf>=3.21)
+if(LINUX AND CMAKE_BUILD_TYPE STREQUAL "Release") # it would hide errors from the sanitizers
+    pkg_check_modules(Tcmalloc REQUIRED libtcmalloc_minimal>=2.15)
+endif()
 include(FeatureSummary)
 set_package_properties(KF6SyntaxHighlighting PROPERTIES PURPOSE "Highlights payloads in the editor")
 set_package_properties(QCoro6 PROPERTIES PURPOSE "Coroutines: push-then-delete reads as it happens")

@@ -22,6 +22,7 @@
 #include "triage/watch/depthrecorder.h"
 #include "triage/repeats/repeatfailuremonitor.h"
 #include "base/core/errorcode.h"
+#include "base/platform/memory.h"
 #include "base/platform/user.h"
 #include "triage/decisions/conditions/conditionkey.h"
 #include "messages/diagnosis/cause/causekey.h"
@@ -152,6 +153,9 @@ Application::Application(const Folders &folders, std::unique_ptr<SecretStore> se
     else if (!m_profiles->faults().empty())
         m_window->showError(m_profiles->faultsError());
     m_journal->ready(); // so that a journal that cannot be used is told before anybody wants to send
+    auto *trimming = new QTimer(this); // so that a large list takes no memory once it is closed
+    trimming->callOnTimeout(this, [] { QThreadPool::globalInstance()->start(platform::releaseFreeMemory); });
+    trimming->start(20s);
     connect(m_window.get(), &MainWindow::practiceRequested, this, &Application::openPractice);
     connect(m_workspace.get(), &Workspace::sessionOpened, this, [this](Session *session) {
         if (session->profile().id != practiceId || !m_practiceOptions.hasRoutine)
