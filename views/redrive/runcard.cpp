@@ -308,9 +308,7 @@ void RunCard::applyColours()
     if (m_status.isUrgent()) // nothing else in the window is a solid bar, and the contrast stays the same
         std::swap(pair.background, pair.text);
     m_fill = pair.background;
-    QPalette text;
-    text.setColor(QPalette::WindowText, pair.text);
-    m_text->setPalette(text);
+    setTextColour(m_text, pair.text);
     QFont weight;
     weight.setBold(m_status.isUrgent() || m_status.kind == RunStatus::Kind::FailedAgain);
     m_text->setFont(weight);

@@ -7,6 +7,7 @@
 #include "redrive/plan/savedplan.h"
 #include "views/common/banner.h"
 #include "views/common/plainlabel.h"
+#include "views/common/theme.h"
 #include "views/redrive/bulkredrivecontroller.h"
 #include "views/redrive/runpane.h"
 #include "triage/history/redrivesummary.h"
@@ -40,6 +41,7 @@ class RunCardTest : public QObject, protected WatchFixture
         using namespace std::chrono_literals;
         begin({.betweenScans = 1h, .settling = 1h, .reading = 1ms});
         m_window = std::make_unique<QWidget>();
+        m_window->setBackgroundRole(QPalette::Base); // as the pages have it
         m_flow = new BulkRedriveController(*m_journal, m_window.get());
         m_card = new RunCard(*m_workspace, *m_flow, m_window.get());
         m_card->setWatch(*m_watch);
@@ -67,6 +69,19 @@ class RunCardTest : public QObject, protected WatchFixture
         QTRY_VERIFY2(button(name)->isVisible() && button(name)->isEnabled(), name);
         QTest::keyClick(button(name), Qt::Key_Space);
     }
+    //! Of the text on the card as it is painted, in the worse theme.
+    [[nodiscard]] double contrast() const
+    {
+        const auto *label = m_card->findChild<PlainLabel *>(u"runCardText"_s);
+        double least = 21;
+        for (const QPalette &palette : {theme::darkPalette(), theme::lightPalette()}) {
+            m_window->setPalette(palette);
+            const QColor fill
+                = m_window->grab().toImage().pixelColor(m_card->x() + m_card->width() / 2, m_card->y() + 2);
+            least = std::min(least, colours::contrast(label->palette().color(label->foregroundRole()), fill));
+        }
+        return least;
+    }
     [[nodiscard]] bool isRunShown() const { return m_requests > 0; }
     void republishAndCheck()
     {
@@ -78,6 +93,7 @@ class RunCardTest : public QObject, protected WatchFixture
         press("runCardCheck");
         QTRY_VERIFY2(text().startsWith(u"3 republished · Held (observed) · checked "_s), qPrintable(text()));
         QTRY_COMPARE(m_card->status().kind, Kind::Clean);
+        QCOMPARE_GE(contrast(), 4.5);
     }
 
     std::unique_ptr<QWidget> m_window;
@@ -241,6 +257,7 @@ private Q_SLOTS:
         m_broker->openAll();
         QTRY_COMPARE(m_card->status().kind, Kind::Halted);
         QCOMPARE(text(), u"Paused: 1 canary message failed again."_s);
+        QCOMPARE_GE(contrast(), 4.5);
         QVERIFY(m_card->toolTip().contains(u"Fix the cause before you send more."_s));
         QVERIFY(!button("runCardPause")->isVisible()); // Resume is beside the errors, in History
         QCOMPARE(button("runCardDetails")->text(), u"Review…"_s);
@@ -272,6 +289,7 @@ private Q_SLOTS:
         QVERIFY(await(m_journal->noteRun(run.id, RunRecord::State::Ended, run.counts)));
         QTRY_COMPARE(text(), u"1 unknown"_s);
         QVERIFY(m_card->status().isUrgent());
+        QCOMPARE_GE(contrast(), 4.5);
         press("runCardResolve");
         QCOMPARE(opened.count(), 1);
         QVERIFY(await(m_journal->takeOver(entry)));

@@ -211,10 +211,7 @@ void SchemaView::setMarks(std::vector<TextProblem> marks)
 void SchemaView::say(const QString &text, bool warns)
 {
     m_state->setText(text);
-    auto own = palette();
-    if (warns)
-        own.setColor(QPalette::WindowText, colours::state(colours::State::Warning, palette()).text);
-    m_state->setPalette(own);
+    setTextColour(m_state, warns ? colours::state(colours::State::Warning, palette()).text : palette().text().color());
     setVisible(!text.isEmpty() || !m_marks.empty());
 }
 
