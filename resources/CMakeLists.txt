@@ -73,3 +73,5 @@ qt_add_resources(dlo_resources icons PREFIX / FILES
     icons/zoom-out.svg
     icons/zoom-reset.svg
 )
+# KSyntaxHighlighting looks for an application's definitions under this prefix.
+qt_add_resources(dlo_resources syntax PREFIX /org.kde.syntax-highlighting/syntax-addons BASE syntax FILES syntax/payload-json.xml)

@@ -16566,6 +16566,26 @@ Wenn Sie trotzdem schließen, bleibt das Ergebnis unbekannt. Sie können es spä
         <translation>Zeilen nach unten kopieren</translation>
     </message>
     <message>
+        <source>Delete lines</source>
+        <translation>Zeilen löschen</translation>
+    </message>
+    <message>
+        <source>Add next match</source>
+        <translation>Nächsten Treffer hinzufügen</translation>
+    </message>
+    <message>
+        <source>Expand selection</source>
+        <translation>Auswahl erweitern</translation>
+    </message>
+    <message>
+        <source>Shrink selection</source>
+        <translation>Auswahl verkleinern</translation>
+    </message>
+    <message>
+        <source>Selection</source>
+        <translation>Auswahl</translation>
+    </message>
+    <message>
         <source>Lines</source>
         <translation>Zeilen</translation>
     </message>

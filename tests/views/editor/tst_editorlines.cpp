@@ -10,7 +10,7 @@
 using namespace dlo;
 using namespace Qt::StringLiterals;
 
-//! Moving and copying lines, and the marks on duplicate keys.
+//! The keys that edit lines and selections, and the marks on duplicate keys.
 class TestEditorLines : public dlo::test::EditorFixture
 {
     Q_OBJECT
@@ -86,6 +86,97 @@ private Q_SLOTS:
         QVERIFY(!editor()->document()->isUndoAvailable());
     }
 
+    void keysEditAndSelect_data()
+    {
+        QTest::addColumn<QString>("before");
+        QTest::addColumn<QString>("keys");
+        QTest::addColumn<QString>("after");
+        const auto row = [](const char *name, const char *before, const char *keys, const char *after) {
+            QTest::newRow(name) << before << keys << after;
+        };
+        row("no Emacs keys", "a|b <cd\ne", "Ctrl+K Ctrl+U", "a|b <cd\ne");
+        row("no Emacs keys at a cursor", "ab |cd\ne", "Ctrl+K Ctrl+U", "ab |cd\ne");
+        row("delete a line", "a\nb|b\nccc", "Ctrl+Shift+K", "a\nc|cc");
+        row("delete the last lines", "a\n<b\ncc|", "Ctrl+Shift+K", "a|");
+        row("delete the only line", "a|b", "Ctrl+Shift+K", "|");
+        row("cut a line", "a|a\nbb\ncc", "Ctrl+X Down Ctrl+V", "bb\naa\nc|c");
+        row("copy a line", "a|a\nb", "Ctrl+C Ctrl+V", "aa\na|a\nb");
+        row("cut a selection", "<a|b\nc", "Ctrl+X Right Ctrl+V", "ba|\nc");
+        row("Tab keeps a selection", "a<a\nb|b\nc", "Tab", "  a<a\n  b|b\nc");
+        row("Enter between brackets", "[\n  {|},", "Return", "[\n  {\n    |\n  },");
+        row("Enter after a bracket", "[|\n  1", "Return", "[\n  |\n  1");
+        row("Enter after a bracket in a string", "[\n  \"[|]", "Return", "[\n  \"[\n  |]");
+        row("Shift+Enter", "[\n  1,|", "Shift+Return", "[\n  1,\n  |");
+        row("select a word", "x \"gi|ft\"", "Ctrl+D", "x \"<gift|\"");
+        row("a single match stays", "x \"<gift|\"", "Ctrl+D", "x \"<gift|\"");
+        row("type into words", "i|d idx id id", "Ctrl+D Ctrl+D N O", "no idx no| id");
+        row("type into parts of words", "<id| idx", "Ctrl+D N", "n n|x");
+        row("matches wrap around", "ab <ab|", "Ctrl+D Ctrl+D Ctrl+D Right Backspace", "a| a");
+        row("paste into matches", "<z| a a", "Ctrl+C Right Right Ctrl+D Ctrl+D Ctrl+V", "z z z|");
+        row("Esc leaves one cursor", "<a| a", "Ctrl+D Esc B", "a b|");
+        row("moving leaves one cursor", "<a| a", "Ctrl+D Home B", "b|a a");
+        row("neighbours merge", "x<a|a", "Ctrl+D Backspace B", "xb|");
+        row("expand to a string's text", R"({"a": ["x y|y", 1],})", "Alt+Shift+Right Alt+Shift+Right",
+            R"({"a": ["<x yy|", 1],})");
+        row("expand to an array", R"({"a": [<"x yy"|, 1],})", "Alt+Shift+Right", R"({"a": <["x yy", 1]|,})");
+        row("expand to a member", R"({"a": <[1]|,})", "Alt+Shift+Right", R"({<"a": [1]|,})");
+        row("shrink", R"({"a": [1|2],})", "Alt+Shift+Right Alt+Shift+Right Alt+Shift+Left", R"({"a": [<12|],})");
+    }
+
+    void keysEditAndSelect()
+    {
+        QFETCH(const QString, before);
+        QFETCH(const QString, keys);
+        loadState(before);
+        const QString original = editor()->typedText();
+        for (const QString &name : keys.split(u' ')) {
+            const QKeyCombination key = QKeySequence(name)[0];
+            press(key.key(), key.keyboardModifiers());
+        }
+        QTEST(state(), "after");
+        while (editor()->document()->isUndoAvailable())
+            editor()->undo();
+        QCOMPARE(editor()->typedText(), original);
+    }
+
+    void selectsInALongText()
+    {
+        load(longText());
+        QVERIFY(!editor()->isShort());
+        putCursor(u"8812"_s, 1);
+        press(Qt::Key_Right, Qt::AltModifier | Qt::ShiftModifier);
+        QTRY_COMPARE(selected(), u"8812"_s);
+        press(Qt::Key_D, Qt::ControlModifier);
+        QTRY_COMPARE(editor()->extraCursors().size(), 1);
+        press(Qt::Key_7);
+        QCOMPARE(editor()->typedText().count(u": 7,"_s), 2);
+    }
+
+    void anUnclosedQuoteColoursOnlyItsLine()
+    {
+        load(R"({"a":"gift","b":[1,"x"],"c":true})");
+        const auto formatsBelow = [this] {
+            QList<QTextLayout::FormatRange> all;
+            for (auto block = editor()->document()->findBlockByNumber(2); block.isValid(); block = block.next())
+                all += block.layout()->formats();
+            return all;
+        };
+        const auto colourAt = [this](int line, int column) {
+            const auto formats = editor()->document()->findBlockByNumber(line).layout()->formats();
+            const auto range = std::ranges::find_if(
+                formats, [column](const auto &each) { return each.start + each.length > column; });
+            return range == formats.end() ? QColor() : range->format.foreground().color();
+        };
+        QTRY_VERIFY(!editor()->document()->lastBlock().layout()->formats().isEmpty());
+        QCOMPARE_NE(colourAt(1, 3), colourAt(1, 8)); // a name and a value
+        const auto before = formatsBelow();
+        putCursor(u"gift"_s, 4);
+        press(Qt::Key_Delete);
+        QTRY_COMPARE(colourAt(1, 12), colourAt(1, 8)); // the comma
+        QCoreApplication::sendPostedEvents(); // the highlighter posts itself the next lines
+        QVERIFY(formatsBelow() == before);
+    }
+
     void typingIsAnotherUndoStep()
     {
         loadState(u"a|\nb"_s);
@@ -123,6 +214,8 @@ private Q_SLOTS:
         load("a\nb", false);
         press(Qt::Key_Down, Qt::AltModifier);
         press(Qt::Key_Down, Qt::AltModifier | Qt::ShiftModifier);
+        press(Qt::Key_K, Qt::ControlModifier | Qt::ShiftModifier);
+        press(Qt::Key_X, Qt::ControlModifier);
         QCOMPARE(editor()->typedText(), u"a\nb"_s);
     }
 

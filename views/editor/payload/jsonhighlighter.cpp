@@ -48,7 +48,7 @@ void JsonHighlighter::setPalette(const QPalette &palette)
 
 void JsonHighlighter::colourAsJson()
 {
-    setDefinition(syntaxRepository().definitionForName(u"JSON"_s));
+    setDefinition(syntaxRepository().definitionForName(u"Payload JSON"_s));
 }
 
 void JsonHighlighter::highlightBlock(const QString &text)

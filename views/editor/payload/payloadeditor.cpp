@@ -7,6 +7,7 @@
 #include "base/json/jsonduplicates.h"
 #include "base/json/utf8.h"
 #include "views/common/text/sentences.h"
+#include "views/editor/text/lineedits.h"
 #include "views/editor/text/hiddencharacters.h"
 #include "views/editor/payload/jsonhighlighter.h"
 #include "views/editor/payload/payloadtext.h"
@@ -356,17 +357,17 @@ void PayloadEditor::keyPressEvent(QKeyEvent *event)
         QWidget::focusNextPrevChild(true); // NOLINT(bugprone-parent-virtual-call)
         return;
     }
-    if (event->key() == Qt::Key_Tab && modifiers == Qt::NoModifier) {
-        insertPlainText(u"  "_s);
-        return;
-    }
-    if (!isReadOnly() && modifiers == Qt::NoModifier
-        && (event->key() == Qt::Key_Return || event->key() == Qt::Key_Enter)) {
-        const auto text = textCursor().block().text().left(textCursor().positionInBlock());
-        const auto indent
-            = std::find_if_not(text.cbegin(), text.cend(), [](QChar c) { return c == u' '; }) - text.cbegin();
-        insertPlainText(u'\n' + QString(indent, u' '));
-        ensureCursorVisible();
+    if (event->key() == Qt::Key_Tab && modifiers == Qt::NoModifier)
+        return lineedits::indent(*this);
+    // With Shift, Qt would insert U+2028.
+    if (!isReadOnly() && (modifiers & ~Qt::ShiftModifier) == Qt::NoModifier
+        && (event->key() == Qt::Key_Return || event->key() == Qt::Key_Enter))
+        return lineedits::breakLine(*this);
+    if (const bool cuts = event->matches(QKeySequence::Cut);
+        !isReadOnly() && !textCursor().hasSelection() && (cuts || event->matches(QKeySequence::Copy))) {
+        lineedits::copyToClipboard(*this);
+        if (cuts)
+            lineedits::remove(*this);
         return;
     }
     TextEditor::keyPressEvent(event);
@@ -380,7 +381,7 @@ bool PayloadEditor::canInsertFromMimeData(const QMimeData *source) const
 void PayloadEditor::insertFromMimeData(const QMimeData *source)
 {
     if (!isReadOnly() && source->hasText())
-        insertPlainText(source->text());
+        lineedits::paste(*this, *source);
 }
 
 QMimeData *PayloadEditor::createMimeDataFromSelection() const

@@ -26,6 +26,10 @@ EditorActions::EditorActions(QObject *parent)
     , moveDown(add("editorMoveDown", tr("Move lines down"), {u"Alt+Down"_s}))
     , copyUp(add("editorCopyUp", tr("Copy lines up"), {u"Alt+Shift+Up"_s}))
     , copyDown(add("editorCopyDown", tr("Copy lines down"), {u"Alt+Shift+Down"_s}))
+    , deleteLines(add("editorDeleteLines", tr("Delete lines"), {u"Ctrl+Shift+K"_s}))
+    , addNextMatch(add("editorAddNextMatch", tr("Add next match"), {u"Ctrl+D"_s}))
+    , expand(add("editorExpand", tr("Expand selection"), {u"Alt+Shift+Right"_s}))
+    , shrink(add("editorShrink", tr("Shrink selection"), {u"Alt+Shift+Left"_s}))
     , bracket(add("editorBracket", tr("Go to &matching bracket"), {u"Ctrl+M"_s}))
     , copyPointer(add("editorCopyPointer", tr("Copy &JSON Pointer")))
     , nextProblem(add("editorNextProblem", tr("Next pro&blem"), {u"F8"_s}))
@@ -80,8 +84,10 @@ void EditorActions::addTo(QMenu *menu) const
     for (const auto &group : groups) {
         menu->addSeparator();
         menu->addActions(group);
-        if (group.contains(format) && format->isVisible())
-            menu->addMenu(tr("Lines"))->addActions({moveUp, moveDown, copyUp, copyDown});
+        if (group.contains(format) && format->isVisible()) {
+            menu->addMenu(tr("Lines"))->addActions({moveUp, moveDown, copyUp, copyDown, deleteLines});
+            menu->addMenu(tr("Selection"))->addActions({addNextMatch, expand, shrink});
+        }
     }
 }
 

@@ -37,6 +37,10 @@ public:
     QAction *moveDown;
     QAction *copyUp;
     QAction *copyDown;
+    QAction *deleteLines;
+    QAction *addNextMatch;
+    QAction *expand;
+    QAction *shrink;
     QAction *bracket;
     QAction *copyPointer;
     QAction *nextProblem;

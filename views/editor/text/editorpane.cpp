@@ -9,8 +9,10 @@
 #include "views/editor/text/folding.h"
 #include "views/editor/text/jsontyping.h"
 #include "views/editor/text/lineedits.h"
+#include "views/editor/text/multiselection.h"
 #include "views/editor/text/pointerline.h"
 #include "views/editor/text/problems.h"
+#include "views/editor/text/selectionexpander.h"
 #include "views/editor/text/texteditor.h"
 
 #include <QLayout>
@@ -36,6 +38,14 @@ EditorPane::EditorPane(TextEditor *editor, QWidget *parent)
     on(m_actions->moveDown, [editor] { lineedits::move(*editor, lineedits::Direction::Down); });
     on(m_actions->copyUp, [editor] { lineedits::copy(*editor, lineedits::Direction::Up); });
     on(m_actions->copyDown, [editor] { lineedits::copy(*editor, lineedits::Direction::Down); });
+    on(m_actions->deleteLines, [this] {
+        if (focusWidget() == m_editor) // the find bar passes on the keys that it does not know
+            lineedits::remove(*m_editor);
+    });
+    on(m_actions->addNextMatch, [matches = new MultiSelection(editor)] { matches->addNextMatch(); });
+    auto *expander = new SelectionExpander(editor);
+    on(m_actions->expand, [expander] { expander->expand(); });
+    on(m_actions->shrink, [expander] { expander->shrink(); });
     on(m_actions->bracket, [this] { m_editor->place()->jumpToBracket(); });
     on(m_actions->copyPointer, [this] { m_pointer->copy(); });
     on(m_actions->nextProblem, [this] { m_editor->problems()->goToNext(); });
@@ -68,7 +78,7 @@ void EditorPane::followReadOnly()
 {
     m_findBar->setReadOnly(m_editor->isReadOnly());
     for (QAction *action : {m_actions->replace, m_actions->format, m_actions->moveUp, m_actions->moveDown,
-                            m_actions->copyUp, m_actions->copyDown})
+                            m_actions->copyUp, m_actions->copyDown, m_actions->deleteLines})
         action->setEnabled(!m_editor->isReadOnly());
 }
 

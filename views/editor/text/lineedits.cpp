@@ -3,9 +3,13 @@
 
 #include "views/editor/text/lineedits.h"
 
+#include "base/json/jsonpieces.h"
 #include "views/editor/text/folding.h"
 #include "views/editor/text/texteditor.h"
 
+#include <QClipboard>
+#include <QGuiApplication>
+#include <QMimeData>
 #include <QTextBlock>
 
 #include <algorithm>
@@ -13,6 +17,9 @@
 namespace dlo::lineedits {
 
 namespace {
+
+constexpr QLatin1StringView indentation("  ");
+constexpr QLatin1StringView wholeLinesFormat("application/x-dead-letter-office-lines");
 
 //! Whole lines, without the last line break.
 struct Lines
@@ -93,6 +100,74 @@ void copy(TextEditor &editor, Direction direction)
                 direction == Direction::Up ? 0 : lines.sizeWithBreak());
     refold(editor, lines, lines.from);
     refold(editor, lines, lines.from + lines.sizeWithBreak());
+}
+
+void remove(TextEditor &editor)
+{
+    const int column = editor.textCursor().positionInBlock();
+    const Lines lines = openSelectedLines(editor);
+    const bool isLast = lines.to + 1 == editor.document()->characterCount();
+    QTextCursor cursor = isLast ? editor.cursorOver(std::max(lines.from - 1, 0), lines.to)
+                                : editor.cursorOver(lines.from, lines.to + 1);
+    cursor.beginEditBlock();
+    cursor.removeSelectedText();
+    cursor.endEditBlock();
+    editor.select(cursor.block().position() + std::min(column, cursor.block().length() - 1), 0);
+}
+
+void indent(TextEditor &editor)
+{
+    QTextCursor cursor = editor.textCursor();
+    if (!cursor.hasSelection())
+        return editor.insertPlainText(indentation);
+    const Lines lines = openSelectedLines(editor);
+    cursor.beginEditBlock();
+    for (auto block = editor.document()->findBlock(lines.to); block.isValid() && block.position() >= lines.from;
+         block = block.previous())
+        QTextCursor(block).insertText(indentation);
+    cursor.endEditBlock();
+}
+
+void breakLine(TextEditor &editor)
+{
+    QTextCursor cursor = editor.textCursor();
+    const QTextBlock block = editor.document()->findBlock(cursor.selectionStart());
+    const QString before = block.text().left(cursor.selectionStart() - block.position());
+    const qsizetype depth = std::ranges::find_if_not(before, [](QChar c) { return c == u' '; }) - before.begin();
+    const QString lineBreak = u'\n' + QString(depth, u' ');
+    bool opens = false;
+    walkJson(before, [&opens](JsonPiece piece, qsizetype, qsizetype) {
+        opens = piece == JsonPiece::Open;
+        return true;
+    });
+    opens = opens && editor.looksLikeJson();
+    const QChar next = editor.document()->characterAt(cursor.selectionEnd());
+    const QString inner = opens ? QString(lineBreak + indentation) : lineBreak;
+    const qsizetype position = cursor.selectionStart() + inner.size();
+    cursor.insertText(opens && (next == u'}' || next == u']') ? QString(inner + lineBreak) : inner);
+    editor.select(position, 0);
+}
+
+void copyToClipboard(TextEditor &editor)
+{
+    const Lines lines = openSelectedLines(editor);
+    auto *mime = new QMimeData; // the clipboard owns it
+    mime->setText(editor.cursorOver(lines.from, lines.to).selectedText().replace(QChar::ParagraphSeparator, u'\n')
+                  + u'\n');
+    mime->setData(wholeLinesFormat, "1");
+    QGuiApplication::clipboard()->setMimeData(mime);
+    refold(editor, lines, lines.from);
+}
+
+void paste(TextEditor &editor, const QMimeData &source)
+{
+    const QTextCursor cursor = editor.textCursor();
+    const QString text = source.text();
+    if (cursor.hasSelection() || !source.hasFormat(wholeLinesFormat) || !text.endsWith(u'\n'))
+        return editor.insertPlainText(text);
+    const Lines lines = openSelectedLines(editor);
+    insertLines(editor, lines.from, text.chopped(1), int(text.size()));
+    refold(editor, lines, lines.from + int(text.size()));
 }
 
 } // namespace dlo::lineedits

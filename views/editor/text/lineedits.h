@@ -5,6 +5,8 @@
 
 #include <cstdint>
 
+class QMimeData;
+
 namespace dlo {
 
 class TextEditor;
@@ -20,6 +22,14 @@ enum class Direction : std::uint8_t
 
 void move(TextEditor &editor, Direction direction);
 void copy(TextEditor &editor, Direction direction); //!< the selection ends up in the copy
+void remove(TextEditor &editor);
+void indent(TextEditor &editor); //!< without a selection, at the cursor
+//! Starts a new line with the same indentation, or with more after an opening bracket.
+void breakLine(TextEditor &editor);
+
+void copyToClipboard(TextEditor &editor);
+//! Lines from copyToClipboard() go above the current one, unless there is a selection to replace.
+void paste(TextEditor &editor, const QMimeData &source);
 
 } // namespace lineedits
 

@@ -114,6 +114,29 @@ QTextCursor TextEditor::cursorOver(qsizetype anchor, qsizetype position) const
     return cursor;
 }
 
+JsonRange TextEditor::wordAtCursor() const
+{
+    const auto isInWord = [this](qsizetype at) {
+        const QChar c = document()->characterAt(int(at));
+        return c.isLetterOrNumber() || c == u'_';
+    };
+    JsonRange word{.from = textCursor().position(), .to = textCursor().position()};
+    while (isInWord(word.from - 1))
+        --word.from;
+    while (isInWord(word.to))
+        ++word.to;
+    return word;
+}
+
+void TextEditor::setExtraCursors(const QList<QTextCursor> &cursors)
+{
+    if (m_extraCursors.isEmpty() && cursors.isEmpty())
+        return;
+    m_extraCursors = cursors;
+    m_settle.start();
+    viewport()->update();
+}
+
 int TextEditor::line() const
 {
     return textCursor().blockNumber() + 1;
@@ -173,6 +196,12 @@ void TextEditor::settle()
     }
     for (const auto &marks : m_marks)
         all.append(marks);
+    for (const QTextCursor &cursor : std::as_const(m_extraCursors)) {
+        QTextEdit::ExtraSelection selected{.cursor = cursor, .format = {}};
+        selected.format.setBackground(palette().highlight());
+        selected.format.setForeground(palette().highlightedText());
+        all.append(selected);
+    }
     setExtraSelections(all);
     m_lineNumbers->update();
 }
@@ -257,6 +286,10 @@ void TextEditor::changeEvent(QEvent *event)
 void TextEditor::keyPressEvent(QKeyEvent *event)
 {
     const auto key = event->key();
+    // On X11, Qt has these keys from Emacs. Other editors do not delete with them.
+    if (event->matches(QKeySequence::DeleteEndOfLine) || event->matches(QKeySequence::DeleteCompleteLine)
+        || (event->matches(QKeySequence::Delete) && key == Qt::Key_D))
+        return event->ignore();
     m_keyMoves = key >= Qt::Key_Home && key <= Qt::Key_PageDown;
     m_movingBack = key == Qt::Key_Left || key == Qt::Key_Up || key == Qt::Key_Home || key == Qt::Key_PageUp;
     QPlainTextEdit::keyPressEvent(event);
@@ -380,6 +413,8 @@ void TextEditor::paintEvent(QPaintEvent *event)
 {
     QPlainTextEdit::paintEvent(event);
     QPainter painter(viewport());
+    for (const QTextCursor &cursor : std::as_const(m_extraCursors))
+        painter.fillRect(cursorRect(cursor), palette().text());
     painter.setRenderHint(QPainter::Antialiasing);
     for (const auto &[block, origin] : blocksIn(event->rect())) {
         if (Folding::isFolded(block)) {

@@ -57,6 +57,11 @@ public:
     void goTo(qsizetype position); //!< opens what is folded there
     void select(qsizetype position, qsizetype size); //!< the same, without taking the focus
     [[nodiscard]] QTextCursor cursorOver(qsizetype anchor, qsizetype position) const;
+    //! The letters, digits and underscores that touch the cursor; empty if there are none.
+    [[nodiscard]] JsonRange wordAtCursor() const;
+    //! Shown beside textCursor(). MultiSelection types into them.
+    void setExtraCursors(const QList<QTextCursor> &cursors);
+    [[nodiscard]] const QList<QTextCursor> &extraCursors() const { return m_extraCursors; }
     [[nodiscard]] int line() const;
     [[nodiscard]] int column() const;
 
@@ -115,6 +120,7 @@ private:
     CursorPlace *m_place;
     std::unique_ptr<HiddenCharacters> m_hidden;
     std::array<QList<QTextEdit::ExtraSelection>, 4> m_marks;
+    QList<QTextCursor> m_extraCursors;
     QTimer m_moved;
     std::vector<LineChange> m_editedLines;
     QTimer m_settle;
