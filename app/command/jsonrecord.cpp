@@ -63,9 +63,11 @@ QByteArray terminalSafe(const QByteArray &json)
 {
     const auto at = [&json](qsizetype i) { return i < json.size() ? quint8(json[i]) : quint8(0); };
     QByteArray safe;
-    safe.reserve(json.size());
+    qsizetype copied = 0;
     for (qsizetype i = 0; i < json.size(); ++i) {
-        const quint8 first = at(i);
+        const auto first = quint8(json[i]);
+        if (first != 0x7f && first != 0xc2 && first != 0xe2)
+            continue;
         const bool isLong = first == 0xe2 && (at(i + 1) == 0x80 || at(i + 1) == 0x81);
         uint unit = 0;
         if (first == 0x7f)
@@ -76,14 +78,14 @@ QByteArray terminalSafe(const QByteArray &json)
             unit = 0x2000U | uint(at(i + 1) & 0x3f) << 6 | uint(at(i + 2) & 0x3f);
         const bool steers = (unit >= 0x7f && unit <= 0x9f) || unit == 0x200e || unit == 0x200f
             || (unit >= 0x2028 && unit <= 0x202e) || (unit >= 0x2066 && unit <= 0x2069);
-        if (!steers) {
-            safe += json[i];
+        if (!steers)
             continue;
-        }
+        safe += QByteArrayView(json).sliced(copied, i - copied);
         safe += jsonwrite::unicodeEscapes(QString(QChar(char16_t(unit))));
         i += unit == 0x7f ? 0 : unit < 0x100 ? 1 : 2;
+        copied = i + 1;
     }
-    return safe;
+    return copied == 0 ? json : safe.append(QByteArrayView(json).sliced(copied));
 }
 
 } // namespace dlo

@@ -95,12 +95,14 @@ QCoro::Task<ExitCode> runList(CommandContext *context)
         const auto names = co_await nameOnWorker(namer, *letters);
         if (context->out().isJson()) {
             const auto decoded = co_await filter.decoded(&*letters);
-            for (const auto &[letter, text, name] : std::views::zip(*letters, decoded, names)) {
-                QByteArray line = lettertext::json(letter, rules, payloadUse(letter, decrypted));
-                if (text)
-                    letterline::addDecoded(line, *text);
-                context->out().record(nameoutput::withName(std::move(line), name));
-            }
+            context->out().gather([&] {
+                for (const auto &[letter, text, name] : std::views::zip(*letters, decoded, names)) {
+                    QByteArray line = lettertext::json(letter, rules, payloadUse(letter, decrypted));
+                    if (text)
+                        letterline::addDecoded(line, *text);
+                    context->out().record(nameoutput::withName(std::move(line), name));
+                }
+            });
         } else {
             if (!std::exchange(hasHeading, true)) {
                 withName = !std::ranges::all_of(names, &QString::isEmpty, &MessageName::field);
@@ -109,9 +111,11 @@ QCoro::Task<ExitCode> runList(CommandContext *context)
                 });
                 context->out().line(lettertext::heading(withState, withSource, withName));
             }
-            for (const auto &[letter, name] : std::views::zip(*letters, names))
-                context->out().line(lettertext::row(letter, withState, withSource,
-                                                    withName ? std::optional(name.value()) : std::nullopt));
+            context->out().gather([&] {
+                for (const auto &[letter, name] : std::views::zip(*letters, names))
+                    context->out().line(lettertext::row(letter, withState, withSource,
+                                                        withName ? std::optional(name.value()) : std::nullopt));
+            });
         }
         if (!context->out().drain()) // so that a reader who stops reading does not fill the memory
             co_return ExitCode::Output;

@@ -14,6 +14,8 @@
 #include "messages/diagnosis/cause/causekey.h"
 #include "base/json/utf8.h"
 #include "messages/groups/searchline.h"
+#include "redrive/foreachmessage.h"
+#include "redrive/plan/changescope.h"
 #include "views/common/text/causetexts.h"
 #include "views/common/text/diagnosistexts.h"
 #include "views/common/text/fixtexts.h"
@@ -167,6 +169,29 @@ QByteArray diagnosisJson(const DiagnosisReport &report, std::size_t row, const O
     return json.take();
 }
 
+struct FixReach
+{
+    qsizetype changed = 0;
+    QStringList leftOut; //!< row IDs of those that would still break the rule
+};
+
+FixReach reachOfFix(const DiagnosisReport &report, const DiagnosisReport::Cause &cause,
+                    const std::atomic_bool &cancelled)
+{
+    std::vector<FixEffect> effects(cause.letters.size(), FixEffect::None);
+    forEachMessage(effects.size(), [&](std::size_t row) {
+        const auto message = cancelled ? DiagnosisReport::Message() : report.message(cause.letters[row], cause);
+        if (message.repaired || message.remainingFault)
+            effects[row] = message.repaired ? FixEffect::Repaired : FixEffect::StillInvalid;
+    });
+    FixReach reach{.changed = std::ranges::count(effects, FixEffect::Repaired), .leftOut = {}};
+    for (std::size_t row = 0; row < effects.size(); ++row) {
+        if (effects[row] == FixEffect::StillInvalid)
+            reach.leftOut += cause.letters[row].rowId();
+    }
+    return reach;
+}
+
 QStringList diagnosisParagraph(const DiagnosisReport &report, const DiagnosisReport::Cause &cause,
                                const OfferWords &words, const std::atomic_bool &cancelled)
 {
@@ -205,15 +230,7 @@ QStringList diagnosisParagraph(const DiagnosisReport &report, const DiagnosisRep
     for (const QString &selection : selectionsOfBatch(cause, words.filter, verdictOfRow))
         add(u"  %1"_s, selection);
     if (cause.hasFix()) {
-        qsizetype changed = 0;
-        QStringList leftOut;
-        for (const LetterEntry &entry : cause.letters) {
-            const auto message = cancelled ? DiagnosisReport::Message() : report.message(entry, cause);
-            changed += message.repaired ? 1 : 0;
-            if (message.remainingFault)
-                leftOut += entry.rowId();
-        }
-
+        const auto [changed, leftOut] = reachOfFix(report, cause, cancelled);
         lines += u"  %1, for %2:"_s.arg(namesOfSource(*cause.offer).second, counted(changed, u"message", u"messages"));
         for (const QString &each : words.steps)
             add(u"    %1"_s, each);

@@ -3,6 +3,7 @@
 
 #include "command/diagnose/diagnosisreport.h"
 
+#include "base/core/messagememo.h"
 #include "payload/chain/decoderchain.h"
 #include "messages/diagnosis/cause.h"
 #include "messages/diagnosis/remainingfault.h"
@@ -123,6 +124,7 @@ bool DiagnosisReport::isDecrypted(const LetterEntry &entry) const
 
 DiagnosisReport::Message DiagnosisReport::message(const LetterEntry &entry, const Cause &cause) const
 {
+    const MessageMemo memo;
     const RepublishRules &rules = m_sources.rules;
     Message message{.diagnosis = diagnose(entry, rules.decoder())};
     if (!cause.hasFix() || !entry.handling().isOpen())

@@ -40,6 +40,8 @@ Inflated inflated(QByteArrayView packed, ZlibForm form, qsizetype limit)
         stream.avail_out = uInt(step);
         state = inflate(&stream, Z_NO_FLUSH);
         result.used += piece.size() - stream.avail_in;
+        if (result.bytes.isEmpty()) // most have only this piece, and append() would round their size up
+            result.bytes.reserve(step - stream.avail_out);
         result.bytes.append(out.constData(), step - stream.avail_out);
         if (state == Z_STREAM_END && form == ZlibForm::Gzip && packed.sliced(result.used).startsWith("\x1f\x8b")) {
             ++result.members;

@@ -101,17 +101,13 @@ TextPattern::TextPattern(const QString &text, Kind kind)
 
 QString TextPattern::plainForm(const QString &text)
 {
-    QString plain;
-    for (const QChar c : text) {
-        if (QStringView(u"“”„").contains(c))
-            plain += u'"';
-        else if (QStringView(u"‘’‚").contains(c))
-            plain += u'\'';
-        else if (c == QChar::Nbsp || c == u'\u202F')
-            plain += u' ';
-        else if (!typedvalue::isInvisible(c))
-            plain += c;
-    }
+    QString plain = text;
+    plain.removeIf([](QChar c) { return c.unicode() >= 0x80 && typedvalue::isInvisible(c); });
+    for (const QChar c : QStringView(u"“”„"))
+        plain.replace(c, u'"');
+    for (const QChar c : QStringView(u"‘’‚"))
+        plain.replace(c, u'\'');
+    plain.replace(QChar::Nbsp, u' ').replace(u'\u202F', u' ');
     return plain.normalized(QString::NormalizationForm_C);
 }
 

@@ -63,9 +63,14 @@ bool isZlib(QByteArrayView bytes)
         || (quint8(bytes[0]) * 256U + quint8(bytes[1])) % 31 != 0) {
         return false;
     }
-    const auto decoded = decode(DecoderId::Zlib, bytes, {.limit = probeSize});
+    // A short one is decoded as its layer will be, so that a MessageMemo has the result by then.
+    const bool isShort = bytes.size() <= 4 * probeSize;
+    const auto decoded = decode(DecoderId::Zlib, bytes, {.limit = isShort ? DecodeOptions::defaultLimit : probeSize});
+    if (decoded || decoded.error().partial.size() > probeSize) {
+        return true;
+    }
     // A stream cut short is still one, when something came out of it.
-    return decoded || (decoded.error().code == DecodeProblem::Code::Truncated && !decoded.error().partial.isEmpty());
+    return decoded.error().code == DecodeProblem::Code::Truncated && !decoded.error().partial.isEmpty();
 }
 
 //! Celery's arguments, keyword arguments and callbacks.

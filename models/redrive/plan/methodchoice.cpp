@@ -6,9 +6,11 @@
 #include "base/core/job.h"
 #include "brokers/broker.h"
 #include "payload/document/envelope.h"
+#include "redrive/foreachmessage.h"
 #include "redrive/preconditions.h"
 
 #include <algorithm>
+#include <atomic>
 
 namespace dlo {
 
@@ -26,12 +28,20 @@ QCoro::Task<RedriveAction> harmlessAction(PlanChoices choices, PlannedLetters le
     if (choices.action || usual != RedriveAction::Replay
         || !preconditions::ability(can, RedriveAction::Republish, false, true))
         co_return usual;
-    bool hasEnvelopes = false;
+    std::atomic_bool hasEnvelopes = false;
     auto scanning = onWorker([&, rules = RepublishRules::of(broker)] {
-        return std::ranges::any_of(letters, [&](const DeadLetter &letter) {
-            hasEnvelopes = hasEnvelopes || letter.protection == Protection::Envelope;
-            return needsRepublish(letter, rules);
+        std::atomic_bool isNeeded = false;
+        forEachMessage(letters.size(), [&](size_t at) {
+            if (isNeeded)
+                return;
+            const MessageMemo memo(letters.memoOf(at));
+            const DeadLetter letter = letters[at];
+            if (letter.protection == Protection::Envelope)
+                hasEnvelopes = true;
+            if (needsRepublish(letter, rules))
+                isNeeded = true;
         });
+        return isNeeded.load();
     });
     if (co_await scanning)
         co_return RedriveAction::Republish;
