@@ -88,7 +88,8 @@ QCoro::Task<Result<std::vector<DeadLetter>>> DlqArrivals::read()
         QSet<LetterKey> keys;
         const auto visit = [&](const DeadLetter &letter) {
             newest = std::max(newest, letter.failedAt.value_or(0));
-            if (dlq.latest.messages || !dlq.lastRead.contains(*keys.insert(letter.key())))
+            const bool isOlderThanRun = letter.failedAt.value_or(m_beganAt) < m_beganAt;
+            if (dlq.latest.messages || (!isOlderThanRun && !dlq.seen.contains(*keys.insert(letter.key()))))
                 arrived.push_back(letter);
         };
         const auto visited = co_await m_finder->read(name, target, visit);
@@ -97,7 +98,7 @@ QCoro::Task<Result<std::vector<DeadLetter>>> DlqArrivals::read()
         dlq.base = dlq.latest;
         dlq.removed = 0;
         dlq.readUpTo = newest;
-        dlq.lastRead = std::move(keys);
+        dlq.seen.unite(keys);
     }
     co_return arrived;
 }

@@ -36,7 +36,7 @@ private:
         FailureFinder::Level latest = {};
         qint64 removed = 0; //!< by the run, since \c base
         EpochMs readUpTo = 0; //!< by the broker's clock
-        QSet<LetterKey> lastRead = {}; //!< without a count, each read begins with the same newest messages
+        QSet<LetterKey> seen = {}; //!< without a count, a read returns whole pages, and so some messages again
 
         [[nodiscard]] std::optional<qint64> growth() const;
     };

@@ -4,6 +4,7 @@
 #include "redrive/verification/redriveloader.h"
 
 #include "base/core/job.h"
+#include "base/core/messagememo.h"
 #include "brokers/failures/retrystate.h"
 #include "journal/entries/journalrow.h"
 #include "journal/journalworker.h"
@@ -255,6 +256,7 @@ QCoro::Task<Result<void>> RedriveLoader::loadPages(QList<qint64> entries, bool w
 
 void RedriveLoader::addOriginal(verificationstore::Original original)
 {
+    const MessageMemo memo;
     DeadLetter &letter = original.letter;
     const CopyIndex::Copy copy = m_search->copyOf(original.entry);
     const Failure failure = m_search->failureRules().read(letter.headers, letter.payload.view());

@@ -20,11 +20,16 @@ class TestStageMemos : public QObject
 
     static inline const std::vector packing{DecoderId::Base64, DecoderId::Gzip};
 
+    static QByteArray order(int number)
+    {
+        return QByteArray(R"({"qty":"N","to":"bonn"})").replace('N', QByteArray::number(number + 1));
+    }
+
     static PlannedLetters packedOrders(int count)
     {
         std::vector<LetterEntry> entries;
         for (int number = 0; number < count; ++number) {
-            QByteArray payload = R"({"qty":")" + QByteArray::number(number + 1) + R"(","to":"bonn"})";
+            QByteArray payload = order(number);
             for (const DecoderId id : packing | std::views::reverse)
                 payload = decoder::encode(id, payload, {}).value();
             entries.push_back(LetterEntry::of({.rowId = QString::number(number),
@@ -124,8 +129,7 @@ private Q_SLOTS:
         for (int stage = 0; stage < 2; ++stage) {
             for (size_t row = 0; row < letters.size(); ++row) {
                 const MessageMemo memo({store, letters.memoOf(row).message});
-                QCOMPARE(decodedText(letters[row].payload.bytes()),
-                         QByteArray(R"({"qty":")" + QByteArray::number(row + 1) + R"(","to":"bonn"})"));
+                QCOMPARE(decodedText(letters[row].payload.bytes()), order(int(row)));
             }
         }
         QCOMPARE_GT(store->bytes(), 0);
