@@ -87,6 +87,14 @@ class DiagnoseTest(unittest.TestCase):
         self.assertIn("Suggested fix, for 2 messages", self.diagnose().stdout)
         self.assertEqual(list(self.program.home.rglob("*.sqlite")), [])
 
+    def test_an_odd_first_message_does_not_hide_the_fix_for_the_others(self):
+        others = range(2, 8)
+        for odd in (order(1, qty="many"), quoted(1)[:-6], quoted(1)[:-1] + ",}"):
+            with self.subTest(odd):
+                self.dump((WRONG_TYPE, [odd, *map(quoted, others)]))
+                self.assertEqual(self.column("repaired")[1:], list(map(order, others)))
+                self.assertNotIn("Invalid JSON", self.diagnose().stdout)
+
     def test_only_the_culprit_of_a_failed_batch_is_marked_and_fixed(self):
         self.dump((WRONG_TYPE, [order(1), quoted(2), order(2)]))
         self.assertEqual(self.column("repaired"), [None, order(2), None])

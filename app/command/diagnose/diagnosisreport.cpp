@@ -10,6 +10,7 @@
 #include "messages/groups/chunks.h"
 #include "redrive/plan/changescope.h"
 #include "redrive/plan/messagechange.h"
+#include "triage/repair/typicalmessage.h"
 #include "views/common/text/causetexts.h"
 
 #include <map>
@@ -60,6 +61,9 @@ void DiagnosisReport::findOffers(const std::atomic_bool &cancelled)
         if (const auto found = std::ranges::find_if(cause.letters, isEdited); found != cause.letters.end()) {
             edited.push_back(&cause);
             cause.shown = *found;
+        } else if (!m_edit && !cancelled) {
+            const std::vector<LetterEntry> all(cause.letters.begin(), cause.letters.end());
+            cause.shown = typicalMessage(cause.shown, all, m_sources.rules.decoder());
         }
     }
     for (Cause &cause : m_causes) {

@@ -7,6 +7,7 @@
 #include "messages/diagnosis/culprits.h"
 #include "messages/diagnosis/diagnosis.h"
 #include "messages/groups/groupreader.h"
+#include "triage/repair/typicalmessage.h"
 
 #include <algorithm>
 #include <limits>
@@ -50,7 +51,7 @@ CauseStep stepForLetters(const LetterList &letters, FixSources sources, const st
         return letter.queue() == oldest.queue() && letter.group() == oldest.group();
     });
     const auto excluded = qsizetype(letters.size() - similar.size());
-    sources.shown = oldest;
+    sources.shown = typicalMessage(oldest, similar, sources.rules.decoder());
     if (const auto offer = findFixOffer(sources, similar, cancelled)) {
         if (offer->question) // It is asked beside the message.
             return {};

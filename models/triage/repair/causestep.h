@@ -50,7 +50,7 @@ using CauseSteps = QHash<QByteArray, CauseStep>; //!< by GroupValue::key
 //! The message that failed first, or without times the first in the broker's order. Null if there is none.
 [[nodiscard]] LetterEntry oldestLetter(const LetterList &letters);
 
-/*! The step for each cause in \a keys, judged by its oldest message. \a sources has the rules, and the saved and held
+/*! The step for each cause in \a keys, judged by its typicalMessage(). \a sources has the rules, and the saved and held
     fixes. For a worker. */
 [[nodiscard]] CauseSteps findCauseSteps(const LetterSnapshot &snapshot, const QByteArrayList &keys,
                                         const FixSources &sources, const std::atomic_bool &cancelled);

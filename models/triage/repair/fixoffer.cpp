@@ -16,6 +16,7 @@
 #include "triage/repair/fixtrial.h"
 #include "triage/repair/headeredit.h"
 #include "triage/repair/suggestion.h"
+#include "triage/repair/typicalmessage.h"
 
 #include <QRegularExpression>
 
@@ -142,11 +143,11 @@ public:
         Diagnosis diagnosis = diagnose(letter, m_decoder);
         const bool isShownCulprit = diagnosis.verdict == Diagnosis::Verdict::Blamed;
         if (!isShownCulprit) {
-            const auto culprits
-                = culpritsAmong(similarLetters(m_all, m_sources.shown.letter(), m_decoder), 1, m_decoder, m_cancelled);
+            const auto culprits = culpritsAmong(similarLetters(m_all, m_sources.shown.letter(), m_decoder), studied,
+                                                m_decoder, m_cancelled);
             if (culprits.empty())
                 return std::nullopt;
-            letter = culprits.front().letter();
+            letter = typicalMessage(culprits.front(), culprits, m_decoder).letter();
             diagnosis = diagnose(letter, m_decoder);
         }
         auto payload

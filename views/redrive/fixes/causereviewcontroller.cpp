@@ -5,6 +5,7 @@
 
 #include "base/core/job.h"
 #include "triage/repair/causestep.h"
+#include "triage/repair/typicalmessage.h"
 #include "triage/notes/decisionstore.h"
 #include "session/heldfixes.h"
 #include "session/session.h"
@@ -56,7 +57,7 @@ bool chooseAction(FoundLetters &found, CauseRequest::Kind kind, FixSources fixes
         found.choices.action = RedriveAction::Remove;
     if (kind != CauseRequest::Kind::Fix)
         return true;
-    fixes.shown = oldestLetter(found.letters);
+    fixes.shown = typicalMessage(oldestLetter(found.letters), found.letters, fixes.rules.decoder());
     const auto offer = findFixOffer(fixes, std::vector<LetterEntry>(found.letters.begin(), found.letters.end()),
                                     std::atomic_bool(false));
     if (!offer || offer->question || offer->matching == 0 || offer->fix.change.isNone())

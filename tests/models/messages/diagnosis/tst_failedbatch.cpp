@@ -235,6 +235,14 @@ private Q_SLOTS:
                  "- {'qty':7} {'qty':6}");
     }
 
+    void aCulpritWithoutAFixDoesNotHideTheOthers()
+    {
+        const QByteArrayList culprits{"{'qty':'many'}", "{'qty':'7'}", "{'qty':'6'}"};
+        QCOMPARE(stepOfBatch(culprits, quantityAsText()).kind, CauseStep::Kind::ReviewFix);
+        const test::RepairCase batch{.payloads = QByteArrayList{"{'qty':3}"} + culprits, .error = quantityAsText()};
+        QCOMPARE(batch.outcome(), "- - {'qty':7} {'qty':6}");
+    }
+
     void theNextStepCoversTheValidMessages()
     {
         const CauseStep fix = stepOfBatch({"{'qty':3}", "{'qty':'6'}", "{'qty':4}"}, quantityAsText());
