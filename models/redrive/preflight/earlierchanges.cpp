@@ -3,6 +3,7 @@
 #include "redrive/preflight/earlierchanges.h"
 
 #include "base/core/job.h"
+#include "base/core/messagememo.h"
 #include "payload/fields/changedpaths.h"
 #include "payload/fields/headerchanges.h"
 #include "journal/entries/journalrow.h"
@@ -130,6 +131,7 @@ void EarlierChanges::visit(const Redrive &redrive)
         follow(readLetterKey(redrive.letter).value_or(LetterKey()), at);
     if (!redrive.isChanged && !redrive.hasHeaders)
         return;
+    const MessageMemo memo;
     DeadLetter original = readLetterRecord(redrive.record).value_or(DeadLetter());
     original.payload = Slice::of(redrive.payload);
     const auto traits
@@ -160,7 +162,11 @@ EarlierChanges::Change EarlierChanges::changeBy(const DeadLetter &original, cons
     const SchemaContext context = decoder.contextOf(now);
     const QByteArray before = decoder.unwrapped(earlier).payload.bytes();
     const QByteArrayList changedThen = changedPaths(before, sent, context);
-    const QByteArrayList changedSince = changedPaths(before, decoder.unwrapped(now).payload.bytes(), context);
+    const QByteArray current = decoder.unwrapped(now).payload.bytes();
+    // Other bytes with the same text count only if that is all the earlier redrive changed.
+    const bool wasOnlyEncoded = current != before && differences(before, sent, context).isEmpty();
+    const QByteArrayList changedSince
+        = wasOnlyEncoded ? changedPaths(before, current, context) : differences(before, current, context);
     const auto request = m_plan->requestFor(earlier, m_rules);
     const QByteArrayList unlike = request ? differences(request->payload, sent, context) : changedThen;
     return changeAtPaths(message.paths, changedThen, changedSince, unlike);

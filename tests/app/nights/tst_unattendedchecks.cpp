@@ -239,6 +239,16 @@ private Q_SLOTS:
         QCOMPARE(harms(atNight(raiseDecoded())), u"may-change-twice"_s);
     }
 
+    void anEncodedOriginalThatIsSentAgainHasNoChange()
+    {
+        const QString original = base64(uR"({"eventId":"e-1","amount":5})"_s);
+        fail(original);
+        send(raiseDecoded());
+        std::ignore = takeCopy();
+        fail(original);
+        QCOMPARE(harms(raiseDecoded()), u""_s);
+    }
+
     void anEncodingAloneKeepsTheEvidence()
     {
         fail(base64(uR"({"eventId":"e-1","amount":5})"_s));
