@@ -66,7 +66,7 @@ QByteArray terminalSafe(const QByteArray &json)
     qsizetype copied = 0;
     for (qsizetype i = 0; i < json.size(); ++i) {
         const auto first = quint8(json[i]);
-        if (first != 0x7f && first != 0xc2 && first != 0xe2)
+        if (first != 0x7f && first != 0xc2 && first != 0xd8 && first != 0xe2)
             continue;
         const bool isLong = first == 0xe2 && (at(i + 1) == 0x80 || at(i + 1) == 0x81);
         uint unit = 0;
@@ -74,15 +74,17 @@ QByteArray terminalSafe(const QByteArray &json)
             unit = first;
         else if (first == 0xc2 && at(i + 1) >= 0x80 && at(i + 1) <= 0x9f)
             unit = at(i + 1);
+        else if (first == 0xd8 && at(i + 1) == 0x9c)
+            unit = 0x61c;
         else if (isLong && at(i + 2) >= 0x80)
             unit = 0x2000U | uint(at(i + 1) & 0x3f) << 6 | uint(at(i + 2) & 0x3f);
-        const bool steers = (unit >= 0x7f && unit <= 0x9f) || unit == 0x200e || unit == 0x200f
+        const bool steers = (unit >= 0x7f && unit <= 0x9f) || unit == 0x61c || unit == 0x200e || unit == 0x200f
             || (unit >= 0x2028 && unit <= 0x202e) || (unit >= 0x2066 && unit <= 0x2069);
         if (!steers)
             continue;
         safe += QByteArrayView(json).sliced(copied, i - copied);
         safe += jsonwrite::unicodeEscapes(QString(QChar(char16_t(unit))));
-        i += unit == 0x7f ? 0 : unit < 0x100 ? 1 : 2;
+        i += unit == 0x7f ? 0 : unit < 0x800 ? 1 : 2;
         copied = i + 1;
     }
     return copied == 0 ? json : safe.append(QByteArrayView(json).sliced(copied));
