@@ -140,7 +140,6 @@ void breakLine(TextEditor &editor)
         opens = piece == JsonPiece::Open;
         return true;
     });
-    opens = opens && editor.looksLikeJson();
     const QChar next = editor.document()->characterAt(cursor.selectionEnd());
     const QString inner = opens ? QString(lineBreak + indentation) : lineBreak;
     const qsizetype position = cursor.selectionStart() + inner.size();
