@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "redrive/preflight/changetraces.h"
 
+#include "payload/fields/bodylayers.h"
 #include "redrive/verification/copymatcher.h"
 
 #include <QRegularExpression>
@@ -23,6 +24,14 @@ size_t layoutFreeHash(QByteArrayView text)
             member += byte;
     }
     return sum + qHash(member, 1);
+}
+
+//! A consumer may compress a copy anew. Envelopes stay, because they tell apart tasks with the same arguments.
+QByteArray withoutEncodings(QByteArrayView payload)
+{
+    const std::vector<BodyLayer> layers = layersOf(payload);
+    const auto envelope = std::ranges::find_if(layers, &BodyLayer::isEnvelope);
+    return envelope == layers.end() ? layers.back().text : envelope->text;
 }
 
 //! The text with every whole number alike, and every fraction alike. A serialiser may write 5 as 5.0.
@@ -68,7 +77,7 @@ ChangeTraces::Traits ChangeTraces::Traits::of(const DeadLetter &letter, QByteArr
                                               const FailureRules &rules)
 {
     return {CopyMatcher::identityOf(letter, rules.read(letter.headers, letter.payload.view())).id(),
-            content.isEmpty() ? 0 : layoutFreeHash(content)};
+            content.isEmpty() ? 0 : layoutFreeHash(withoutEncodings(content))};
 }
 
 ChangeTraces ChangeTraces::of(const RedriveRequest &request, const PreparedMessage &message,

@@ -249,6 +249,18 @@ private Q_SLOTS:
         QCOMPARE(harms(raiseDecoded()), u""_s);
     }
 
+    void aCopyThatIsEncodedAnewIsNotChangedTwice()
+    {
+        const auto packed = [](DecoderId compression, const QByteArray &json) {
+            return QString::fromLatin1(decoder::encode(compression, json, {}).value().toBase64());
+        };
+        fail(packed(DecoderId::Gzip, R"({"to":"bonn","amount":5})"));
+        send(raiseDecoded());
+        std::ignore = takeCopy();
+        fail(packed(DecoderId::Zlib, R"({"to": "bonn", "amount":15})"));
+        QCOMPARE(harms(raiseDecoded()), u"changed-twice"_s);
+    }
+
     void anEncodingAloneKeepsTheEvidence()
     {
         fail(base64(uR"({"eventId":"e-1","amount":5})"_s));
