@@ -46,7 +46,9 @@ HmacContext newHmacContext()
     HmacContext context(EVP_MAC_CTX_new(algorithm), EVP_MAC_CTX_free);
     auto name = std::to_array("SHA256");
     const std::array settings{OSSL_PARAM_construct_utf8_string("digest", name.data(), 0), OSSL_PARAM_construct_end()};
-    requireDigest(context ? EVP_MAC_CTX_set_params(context.get(), settings.data()) : 0);
+    // OpenSSL can copy a context only once it has a key.
+    const std::array<unsigned char, 1> noKey{};
+    requireDigest(context ? EVP_MAC_init(context.get(), noKey.data(), 0, settings.data()) : 0);
     return context;
 }
 } // namespace
@@ -59,18 +61,18 @@ Sha256::Sha256()
 
 QByteArray Sha256::hexOf(QByteArrayView bytes)
 {
-    thread_local Sha256 hash; // making a context takes longer than hashing a message
-    startDigest(hash.m_context.get());
+    Sha256 hash;
     hash.add(bytes);
     return finishDigestAsHex(hash.m_context.get());
 }
 
 QByteArray Sha256::hmac(QByteArrayView key, std::initializer_list<QByteArrayView> message)
 {
-    thread_local const HmacContext context = newHmacContext();
+    static const EVP_MAC_CTX *const prototype = newHmacContext().release(); // setting one up takes a lock
+    const HmacContext context(EVP_MAC_CTX_dup(prototype), EVP_MAC_CTX_free);
     const auto bytesOf
         = [](QByteArrayView view) { return reinterpret_cast<const unsigned char *>(view.isNull() ? "" : view.data()); };
-    requireDigest(EVP_MAC_init(context.get(), bytesOf(key), std::size_t(key.size()), nullptr));
+    requireDigest(context ? EVP_MAC_init(context.get(), bytesOf(key), std::size_t(key.size()), nullptr) : 0);
     for (const QByteArrayView part : message)
         requireDigest(EVP_MAC_update(context.get(), bytesOf(part), std::size_t(part.size())));
     std::array<unsigned char, 32> code{};
