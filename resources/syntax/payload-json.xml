@@ -19,13 +19,14 @@ JSON while it is being edited. Each line is coloured by itself, so that an unclo
         <DetectIdentifier/>
       </context>
       <context name="Name" attribute="Name" lineEndContext="#pop">
+        <DetectChar char="&quot;" attribute="Name" context="#pop"/>
         <IncludeRules context="String contents"/>
       </context>
       <context name="String" attribute="String" lineEndContext="#pop">
+        <DetectChar char="&quot;" attribute="String" context="#pop"/>
         <IncludeRules context="String contents"/>
       </context>
       <context name="String contents" attribute="String">
-        <DetectChar char="&quot;" context="#pop"/>
         <DetectIdentifier/>
         <RegExpr String="\\(?:u[[:xdigit:]]{4}|.)" attribute="Escape"/>
       </context>

@@ -169,6 +169,8 @@ private Q_SLOTS:
         };
         QTRY_VERIFY(!editor()->document()->lastBlock().layout()->formats().isEmpty());
         QCOMPARE_NE(colourAt(1, 3), colourAt(1, 8)); // a name and a value
+        QCOMPARE(colourAt(1, 4), colourAt(1, 3)); // their closing quotes
+        QCOMPARE(colourAt(1, 12), colourAt(1, 8));
         const auto before = formatsBelow();
         putCursor(u"gift"_s, 4);
         press(Qt::Key_Delete);
