@@ -39,6 +39,7 @@ const QList<std::pair<QString, QString>> limitRows{
      u"triage/find/hitlimit.h:maxExactMatches triage/find/messagefinder.h:maxPartialMatches triage/find/hitlimit.h:maxNearMatches"_s},
     {u"Message list in memory"_s, u"messages/list/letterloader.h:usualMemoryLimit"_s},
     {u"Messages in a plan or an imp"_s, u"redrive/plan/savedplan.h:mostLetters,mostHeld"_s},
+    {u"Decoded and repaired payloads"_s, u"base/core/memostore.h:defaultCapacity"_s},
     {u"Line of a plan or an export;"_s, u"messages/exchange/lettersfile.h:longestLine"_s},
     {u"First line"_s, u"redrive/plan/savedplan.h:longestHead messages/exchange/lettersfile.h:longestHead"_s},
     {u"Fields of such a line"_s,
