@@ -11,7 +11,7 @@ namespace dlo {
 /*! Calls done(work(text)) with the text of \a editor. For a long text, \a work runs on a worker, and its result is
     dropped if the user has typed or moved the cursor meanwhile. */
 template <typename Work, typename Done>
-void workOnText(TextEditor &editor, Work work, Done done)
+void workOnText(TextEditor &editor, Work work, const Done &done)
 {
     if (editor.isShort())
         return done(work(editor.typedText()));
