@@ -656,8 +656,8 @@ class OriginTest(JavaClientCase):
             *(record(str(n), *connect(self.source, offset=n)) for n in range(1500))
         )
         self.execute(mode="--dry-run")
-        run_until_power_cut(self.program, 25, "redrive", "p", "--run", *self.broker)
-        self.assertTrue(0 < len(self.values()) < 1500)
+        run_until_power_cut(self.program, 14, "redrive", "p", "--run", *self.broker)
+        self.assertIn(len(self.values()), range(1, 1500))
         for process in [
             self.program.start("resolve", "--all", *self.broker) for _ in range(2)
         ]:
