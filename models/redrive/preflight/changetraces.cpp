@@ -73,11 +73,13 @@ bool touchesPath(const QByteArrayList &paths, const QByteArray &path)
     });
 }
 
-ChangeTraces::Traits ChangeTraces::Traits::of(const DeadLetter &letter, QByteArrayView content,
-                                              const FailureRules &rules)
+ChangeTraces::Traits ChangeTraces::Traits::of(const DeadLetter &letter, const QByteArray &content,
+                                              const RepublishRules &rules)
 {
-    return {CopyMatcher::identityOf(letter, rules.read(letter.headers, letter.payload.view())).id(),
-            content.isEmpty() ? 0 : layoutFreeHash(withoutEncodings(content))};
+    // Each encryption of a payload has other bytes.
+    const auto opened = DecodedMessage::configured(content, rules.decoder().contextOf(letter));
+    return {CopyMatcher::identityOf(letter, rules.reading().read(letter.headers, letter.payload.view())).id(),
+            content.isEmpty() ? 0 : layoutFreeHash(withoutEncodings(opened ? opened->text() : content))};
 }
 
 ChangeTraces ChangeTraces::of(const RedriveRequest &request, const PreparedMessage &message,
@@ -88,7 +90,7 @@ ChangeTraces ChangeTraces::of(const RedriveRequest &request, const PreparedMessa
     const QByteArrayList recorded = recordedChanges(message.content.ownHeaders);
     // A copy of a message without room for the record would not have it either.
     const bool isRecorded = !can.deadLetterQueues || !recordedChanges(message.content.headers).isEmpty();
-    return {.traits = Traits::of(request.letter, message.content.unedited, rules.reading()),
+    return {.traits = Traits::of(request.letter, message.content.unedited, rules),
             .recordsChange = std::ranges::any_of(message.alteredAgain, std::bind_front(touchesPath, recorded)),
             .isUntouched = (isRecorded && wouldKeepMarks(request.letter, can, rules.decoder()))
                 || lacksFormOfResult(request, message, changed)};

@@ -15,7 +15,8 @@ struct ChangeTraces
         size_t producerId = 0; //!< of its task or event
         size_t content = 0; //!< whatever the white space and the order of members
 
-        [[nodiscard]] static Traits of(const DeadLetter &letter, QByteArrayView content, const FailureRules &rules);
+        [[nodiscard]] static Traits of(const DeadLetter &letter, const QByteArray &content,
+                                       const RepublishRules &rules);
     };
 
     Traits traits = {};

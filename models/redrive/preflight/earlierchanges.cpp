@@ -134,8 +134,7 @@ void EarlierChanges::visit(const Redrive &redrive)
     const MessageMemo memo;
     DeadLetter original = readLetterRecord(redrive.record).value_or(DeadLetter());
     original.payload = Slice::of(redrive.payload);
-    const auto traits
-        = ChangeTraces::Traits::of(original, redrive.isChanged ? redrive.sent : redrive.payload, m_rules.reading());
+    const auto traits = ChangeTraces::Traits::of(original, redrive.isChanged ? redrive.sent : redrive.payload, m_rules);
     copies += m_wanted.values(traits.producerId) + m_wanted.values(traits.content);
     for (const size_t at : QSet(copies.cbegin(), copies.cend())) {
         Message &message = m_messages[at];

@@ -1,6 +1,8 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "brokers/findingtypes.h"
+#include "payload/chain/keyring.h"
+#include "payload/chain/queuedecoders.h"
 #include "payload/fields/decodedmessage.h"
 #include "journal/journalworker.h"
 #include "models/brokers/sqs/stubbedsqs.h"
@@ -259,6 +261,31 @@ private Q_SLOTS:
         std::ignore = takeCopy();
         fail(packed(DecoderId::Zlib, R"({"to": "bonn", "amount":15})"));
         QCOMPARE(harms(raiseDecoded()), u"changed-twice"_s);
+    }
+
+    void aCopyThatIsEncryptedAnewIsNotChangedTwice()
+    {
+        const QTemporaryDir dir;
+        const auto keys = std::make_shared<KeyRing>([] { });
+        keys->setKeys({Secret("61616161616161616161616161616161")});
+        m_sqs->client->setDecoders(std::make_shared<QueueDecoders>(dir.filePath(u"decoders"_s), QString(), keys));
+        fail(uR"({"iv":"bm5ubm5ubm5ubm5u","ciphertext":"D8Dy7/FOMFTh11PapXqZt38eydetuE8="})"_s);
+        const MessageDecoder decoder = MessageDecoder::of(&*m_sqs->client);
+        const auto raiseEncrypted = [&] {
+            RedrivePlan plan = unchanged();
+            plan.payload = [decoder](const DeadLetter &letter) {
+                const auto decoded = decoder.decode(letter).value();
+                return decoded.encode(QByteArray(decoded.text()).replace(R"("v":)", R"("v":1)")).value();
+            };
+            plan.change = changeBy(plan.payload);
+            return plan;
+        };
+        DeadLetter copy = letters().at(0);
+        send(raiseEncrypted());
+        copy.payload = Slice::of(takeCopy().body.toUtf8());
+        const auto received = decoder.decode(copy).value();
+        fail(QString::fromUtf8(received.encode(QByteArray(received.text()).replace(":", ": ")).value()));
+        QCOMPARE(harms(raiseEncrypted()), u"changed-twice"_s);
     }
 
     void anEncodingAloneKeepsTheEvidence()
