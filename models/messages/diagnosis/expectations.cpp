@@ -213,15 +213,24 @@ bool Expectations::hasEventType(const QString &type) const
 
 const PayloadProfile *Expectations::profileFor(const JsonIndex &document) const
 {
-    if (!m_data)
-        return nullptr;
-    const auto type
-        = m_data->types.empty() ? std::nullopt : closestType(m_data->types, outlineOf(document, m_data->tagFields));
-    const PayloadProfile *sampled = type ? &m_data->profiles[*type] : nullptr;
+    const PayloadProfile *sampled = sampledFor(document);
     if (sampled && sampled->isOfHealthy() && sampled->messages() >= FieldProfile::many)
         return sampled;
-    const PayloadProfile *declared = alternativeFor(m_data->ofSchema, document);
+    const PayloadProfile *declared = declaredFor(document);
     return declared ? declared : sampled;
+}
+
+const PayloadProfile *Expectations::sampledFor(const JsonIndex &document) const
+{
+    if (!m_data || m_data->types.empty())
+        return nullptr;
+    const auto type = closestType(m_data->types, outlineOf(document, m_data->tagFields));
+    return type ? &m_data->profiles[*type] : nullptr;
+}
+
+const PayloadProfile *Expectations::declaredFor(const JsonIndex &document) const
+{
+    return m_data ? alternativeFor(m_data->ofSchema, document) : nullptr;
 }
 
 } // namespace dlo

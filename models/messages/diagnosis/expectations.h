@@ -46,6 +46,9 @@ public:
     [[nodiscard]] bool hasEventType(const QString &type) const; //!< PayloadTypes::named of a sample
     //! Of the samples that have the event type of \a document, or else of the schema. May be null.
     [[nodiscard]] const PayloadProfile *profileFor(const JsonIndex &document) const;
+    // The two that it chooses from:
+    [[nodiscard]] const PayloadProfile *sampledFor(const JsonIndex &document) const;
+    [[nodiscard]] const PayloadProfile *declaredFor(const JsonIndex &document) const;
 
 private:
     struct Data;

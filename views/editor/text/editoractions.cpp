@@ -21,6 +21,7 @@ EditorActions::EditorActions(QObject *parent)
     , findNext(add("editorFindNext", tr("Find &next"), {u"F3"_s}))
     , findPrevious(add("editorFindPrevious", tr("Find pre&vious"), {u"Shift+F3"_s}))
     , goTo(add("editorGoTo", tr("&Go to line or JSON Pointer…"), {u"Ctrl+G"_s}))
+    , complete(add("editorComplete", tr("Suggest a member or value"), {u"Ctrl+Space"_s}))
     , format(add("editorFormat", tr("Format JSON"), {u"Alt+Shift+F"_s}))
     , moveUp(add("editorMoveUp", tr("Move lines up"), {u"Alt+Up"_s}))
     , moveDown(add("editorMoveDown", tr("Move lines down"), {u"Alt+Down"_s}))
@@ -78,7 +79,7 @@ void EditorActions::addTo(QMenu *menu) const
 {
     const QList<QList<QAction *>> groups{{find, replace, findNext, findPrevious, goTo, bracket, copyPointer},
                                          {nextProblem, previousProblem},
-                                         {format, fold, unfold, foldAll, unfoldAll},
+                                         {complete, format, fold, unfold, foldAll, unfoldAll},
                                          {wrap, hidden},
                                          {larger, smaller, normal}};
     for (const auto &group : groups) {

@@ -32,6 +32,7 @@ public:
     QAction *findNext;
     QAction *findPrevious;
     QAction *goTo;
+    QAction *complete;
     QAction *format;
     QAction *moveUp;
     QAction *moveDown;

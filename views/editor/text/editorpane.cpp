@@ -34,6 +34,10 @@ EditorPane::EditorPane(TextEditor *editor, QWidget *parent)
     editor->viewport()->installEventFilter(this);
     const auto on = [this](QAction *action, auto &&act) { connect(action, &QAction::triggered, this, act); };
     on(m_actions->format, [typing = new JsonTyping(editor)] { typing->format(); });
+    on(m_actions->complete, [this] {
+        m_editor->setFocus();
+        Q_EMIT m_editor->completionRequested();
+    });
     on(m_actions->moveUp, [editor] { lineedits::move(*editor, lineedits::Direction::Up); });
     on(m_actions->moveDown, [editor] { lineedits::move(*editor, lineedits::Direction::Down); });
     on(m_actions->copyUp, [editor] { lineedits::copy(*editor, lineedits::Direction::Up); });
@@ -77,8 +81,8 @@ bool EditorPane::eventFilter(QObject *watched, QEvent *event)
 void EditorPane::followReadOnly()
 {
     m_findBar->setReadOnly(m_editor->isReadOnly());
-    for (QAction *action : {m_actions->replace, m_actions->format, m_actions->moveUp, m_actions->moveDown,
-                            m_actions->copyUp, m_actions->copyDown, m_actions->deleteLines})
+    for (QAction *action : {m_actions->replace, m_actions->complete, m_actions->format, m_actions->moveUp,
+                            m_actions->moveDown, m_actions->copyUp, m_actions->copyDown, m_actions->deleteLines})
         action->setEnabled(!m_editor->isReadOnly());
 }
 

@@ -90,6 +90,7 @@ Q_SIGNALS:
     void snapshotChanged();
     void viewMoved(); //!< visibleRange() is another
     void hiddenShownChanged(bool shown);
+    void completionRequested();
 
 protected:
     void changeEvent(QEvent *event) override;

@@ -13,6 +13,7 @@
 #include "views/messages/message/letterheading.h"
 #include "views/messages/message/letternotice.h"
 #include "views/messages/message/maskedtabs.h"
+#include "views/editor/payload/payloadeditor.h"
 #include "views/editor/payload/payloadpanel.h"
 #include "views/editor/payload/payloadviews.h"
 #include "views/common/text/diagnosistexts.h"
@@ -56,6 +57,7 @@ DiagnosisController::DiagnosisController(const CurrentLetter &current, LetterHea
     , m_masked(masked)
     , m_notice(notice)
     , m_marker(*payload.editor(), payload.views()->controller())
+    , m_assistant(*payload.editor())
 {
     connect(&heading, &LetterHeading::healthyFileRequested, this, &DiagnosisController::chooseHealthyFile);
     connect(&current, &CurrentLetter::shownChanged, this, &DiagnosisController::update);
@@ -65,6 +67,7 @@ DiagnosisController::DiagnosisController(const CurrentLetter &current, LetterHea
 void DiagnosisController::restart()
 {
     show({});
+    m_assistant.setAdvisor({});
     m_heading.offerHealthyFile(false);
     Session *session = m_current.shown() ? m_current.session() : nullptr;
     if (session) {
@@ -84,8 +87,14 @@ void DiagnosisController::update()
     m_job.start(
         this,
         [letter = m_current.whole(), decoder = MessageDecoder::of(session->client()),
-         masks = DisplayMask::activeFor(m_current.connection())] { return diagnoseMasked(letter, decoder, masks); },
-        [this](const Diagnosis &diagnosis) {
+         masks = DisplayMask::activeFor(m_current.connection())] {
+            const Diagnosis diagnosis = diagnoseMasked(letter, decoder, masks);
+            const QByteArray payload = readPayload(letter, decoder).value_or(ReadablePayload()).text;
+            return std::pair(diagnosis, FieldAdvisor(diagnosis, expectationsFor(letter, decoder), payload, masks));
+        },
+        [this](const std::pair<Diagnosis, FieldAdvisor> &found) {
+            const auto &[diagnosis, advisor] = found;
+            m_assistant.setAdvisor(advisor);
             show(diagnosis);
             m_heading.offerHealthyFile(lacksEvidence(diagnosis));
         });

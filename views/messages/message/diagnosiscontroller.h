@@ -4,6 +4,7 @@
 #pragma once
 
 #include "messages/diagnosis/diagnosis.h"
+#include "views/editor/payload/editorassistant.h"
 #include "views/editor/payload/faultmarker.h"
 
 #include <QCoroTask>
@@ -38,7 +39,8 @@ private:
     MaskedTabs &m_masked;
     LetterNotice &m_notice;
     FaultMarker m_marker;
-    LatestJob<Diagnosis> m_job;
+    EditorAssistant m_assistant;
+    LatestJob<std::pair<Diagnosis, FieldAdvisor>> m_job;
 };
 
 } // namespace dlo
