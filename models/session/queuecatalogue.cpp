@@ -170,6 +170,11 @@ QCoro::Task<void> QueueCatalogue::readQueues(Extent extent)
         m_queues = std::move(*read);
         m_session.loader().setQueues(m_queues);
         m_readAt = QDateTime::currentMSecsSinceEpoch();
+        QSet<QString> names;
+        for (const Queue &queue : m_queues)
+            names += queue.name;
+        if (m_session.can(Ability::ListQueues))
+            m_lasting = m_lasting.value_or(names) & names;
         scheduleDiscovery();
     }
     publish(m_queuesError, read ? nullptr : &read.error());

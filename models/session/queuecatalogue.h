@@ -39,6 +39,8 @@ public:
     //! Its lag is a lower bound.
     [[nodiscard]] bool hasUnreadPartitions(const ConsumerGroup &group) const;
     [[nodiscard]] EpochMs readAt() const { return m_readAt; } //!< when queues were last read, 0: never
+    //! It did not exist at some time since the connection was opened. It need not be listed yet.
+    [[nodiscard]] bool isNew(const QString &queue) const { return m_lasting && !m_lasting->contains(queue); }
     [[nodiscard]] bool isReadingGroups() const { return m_groupsAnswered != m_groupsRead; }
     [[nodiscard]] const std::optional<Error> &groupsError() const { return m_groupsError; } //!< of the last reading
     [[nodiscard]] const std::optional<Error> &error() const { return m_queuesError ? m_queuesError : m_groupsError; }
@@ -70,6 +72,7 @@ private:
     std::vector<Queue> m_queues;
     std::vector<ConsumerGroup> m_groups;
     QHash<DepthKey, qint64> m_depths;
+    std::optional<QSet<QString>> m_lasting; //!< the queues that every complete listing had
     QSet<QString> m_changed; //!< by actions, since refreshChanged()
     ScheduledJob m_discovery;
     std::chrono::milliseconds m_discoveryInterval = QueuePoller::discoveryInterval;

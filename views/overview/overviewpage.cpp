@@ -91,13 +91,13 @@ QWidget *OverviewPage::buildCausesTab()
     m_chart->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
     m_chart->setMinimumHeight(m_chart->minimumSizeHint().height());
     m_causes->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
-    m_causes->rows().setColours([this](const QByteArray &key) { return m_chart->causeColour(key); });
-    connect(m_chart, &DepthPane::causeColoursChanged, m_causes->viewport(), qOverload<>(&QWidget::update));
+    m_chart->setChangeTracker(m_source.changes());
+    m_chart->link(*m_causes);
     auto *tab = new QWidget(this);
     QVBoxLayout *column = innerColumn(tab, style::smallGap);
     column->addSpacing(style::smallGap);
-    column->addWidget(m_chart, 2);
-    column->addWidget(m_causes, 7);
+    column->addWidget(m_chart, 2); // up to its maximum height
+    column->addWidget(m_causes, 1);
     return tab;
 }
 
@@ -110,6 +110,10 @@ bool OverviewPage::event(QEvent *event)
 {
     if (event->type() == QEvent::Show || (event->type() == QEvent::FontChange && isVisible()))
         showOverview(false);
+    if (event->type() == QEvent::Resize || event->type() == QEvent::FontChange) {
+        constexpr int lowestPlot = 140;
+        m_chart->setMaximumHeight(std::max(m_chart->heightForPlot(lowestPlot), height() / 3));
+    }
     if (event->type() == QEvent::Show && !event->spontaneous())
         m_table->scrollToTop();
     return QWidget::event(event);

@@ -163,10 +163,9 @@ void QueuePanes::connectSummary(CauseRouter &router, CauseList *allQueues)
     connect(m_depth, &DepthController::messagesRequested, this, &QueuePanes::showMessages);
 
     m_causes->setOverviewTable(allQueues);
-    for (const CauseList *list : {&m_causes->list(), allQueues}) {
-        list->rows().setColours([chart = m_chart](const QByteArray &key) { return chart->causeColour(key); });
-        connect(m_chart, &DepthPane::causeColoursChanged, list->viewport(), qOverload<>(&QWidget::update));
-    }
+    m_chart->setChangeTracker(*m_services.changes);
+    m_chart->link(m_causes->list());
+    m_chart->link(*allQueues);
     m_services.redrives->setListFilter([this] {
         return searchline::without(m_list->filterBar().text(), m_causes->causeClause())
             .value_or(m_list->filterBar().text());

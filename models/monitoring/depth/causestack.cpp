@@ -8,14 +8,13 @@
 #include <algorithm>
 
 #include <limits>
-#include <numeric>
 #include <ranges>
 
 namespace dlo {
 
 namespace {
 
-constexpr size_t chosenBySize = 3;
+constexpr size_t chosenBySize = 6;
 
 //! One cause in all the selected queues.
 struct CauseCandidate
@@ -24,35 +23,40 @@ struct CauseCandidate
     QString queue;
     EpochMs began = std::numeric_limits<EpochMs>::max();
     double size = 0;
+    bool needsDecision = false;
 };
 
-//! Includes the messages that left within a day, so that a redrive changes neither the bands nor the range.
-qint64 recentSize(const CauseHistory &cause, EpochMs now)
+//! Includes the messages that have left, so that a redrive changes neither the bands nor the range.
+qint64 sizeSince(const CauseHistory &cause, EpochMs since)
 {
-    return cause.count + (cause.departures.end() - std::ranges::lower_bound(cause.departures, now - 24 * depthHour));
+    return cause.count + (cause.departures.end() - std::ranges::lower_bound(cause.departures, since));
 }
 
-CauseHistory mergedCause(const std::vector<const CauseHistory *> &parts)
+qint64 recentSize(const CauseHistory &cause, EpochMs now)
 {
-    CauseHistory merged = *parts.front();
-    for (const CauseHistory *part : parts | std::views::drop(1)) {
-        merged.count += part->count;
-        std::ranges::copy(part->arrivals, std::back_inserter(merged.arrivals));
-        std::ranges::copy(part->departures, std::back_inserter(merged.departures));
+    return sizeSince(cause, now - depthDay);
+}
+
+//! Scales \a parts, which belong to \a whole messages, down to \a available ones.
+void shrink(CauseStack::Depths &parts, qint64 whole, qint64 available)
+{
+    for (size_t i = 0; i < parts.size() && whole > available; ++i) {
+        const qint64 share = parts[i] * available / whole;
+        whole -= std::exchange(parts[i], share);
+        available -= share;
     }
-    std::ranges::sort(merged.arrivals);
-    std::ranges::sort(merged.departures);
-    return merged;
 }
 
 } // namespace
 
-CauseStack::CauseStack(const QMap<DepthKey, SharedFailureHistory> &histories, const Colours &previous, EpochMs now)
+CauseStack::CauseStack(const QMap<DepthKey, SharedFailureHistory> &histories, const Preference &preference)
 {
     QMap<QByteArray, CauseCandidate> candidates;
+    std::vector<const CauseHistory *> all;
     for (const auto &[key, history] : histories.asKeyValueRange()) {
         m_readAt = std::max(m_readAt, history->readAt);
         for (const CauseHistory &cause : history->causes) {
+            all.push_back(&cause);
             if (cause.arrivals.empty() || cause.key.isEmpty()) // An empty key stands for many small causes.
                 continue;
             CauseCandidate &candidate = candidates[cause.key];
@@ -60,69 +64,52 @@ CauseStack::CauseStack(const QMap<DepthKey, SharedFailureHistory> &histories, co
             candidate.queue = key.first;
             candidate.began = std::min(candidate.began, cause.arrivals.front());
             // The bonus keeps causes of similar size from taking turns.
-            candidate.size += double(recentSize(cause, now)) * (previous.contains(cause.key) ? 1.2 : 1);
-            m_lastFailure = std::max(m_lastFailure, cause.arrivals.back());
+            candidate.size
+                += double(sizeSince(cause, preference.since)) * (preference.shown.contains(cause.key) ? 1.2 : 1);
+            candidate.needsDecision |= cause.count > 0 && !preference.decided.contains(cause.key);
         }
     }
+    m_all = CauseHistory::sumOf(all);
     while (!candidates.isEmpty() && m_causes.size() < maxCauses) {
         const auto best = std::ranges::max_element(candidates, {}, [this](const CauseCandidate &candidate) {
             // The six hours keep a single fresh failure from displacing the cause of a whole weekend.
-            const double age = double(m_lastFailure - candidate.began + 6 * depthHour);
-            return std::pair(candidate.size / (m_causes.size() < chosenBySize ? 1 : age * age), candidate.began);
+            const double age = double(lastFailure() - candidate.began + 6 * depthHour);
+            return std::tuple(candidate.needsDecision,
+                              candidate.size / (m_causes.size() < chosenBySize ? 1 : age * age), candidate.began);
         });
-        m_causes.push_back({.history = mergedCause(best->parts), .queue = best->queue});
+        Cause cause{.history = CauseHistory::sumOf(best->parts), .queue = best->queue, .rank = m_causes.size()};
+        cause.history.key = best.key();
+        cause.history.text = best->parts.front()->text;
+        m_causes.push_back(std::move(cause));
         candidates.erase(best);
     }
-    assignColours(previous);
     std::ranges::stable_sort(m_causes, {}, &Cause::began);
 }
 
-void CauseStack::assignColours(const Colours &previous)
+QByteArrayList CauseStack::rankedKeys() const
 {
-    const auto take = [this](Cause &cause, int colour) {
-        if (!std::ranges::contains(m_causes, colour, &Cause::colour))
-            cause.colour = colour;
-    };
-    for (Cause &cause : m_causes)
-        take(cause, previous.value(cause.history.key, -1));
-    for (Cause &cause : m_causes) {
-        for (int colour = 0; cause.colour < 0; ++colour)
-            take(cause, colour);
-    }
-}
-
-CauseStack::Colours CauseStack::colours() const
-{
-    Colours result;
+    QByteArrayList keys(std::ssize(m_causes));
     for (const Cause &cause : m_causes)
-        result.insert(cause.history.key, cause.colour);
-    return result;
+        keys[qsizetype(cause.rank)] = cause.history.key;
+    return keys;
 }
 
-void CauseStack::endWhenEmptied(const DepthCurve &total)
+void CauseStack::setLooks(const QList<int> &looks)
 {
-    constexpr EpochMs countDelay = 120'000; // A broker's count can lag behind its messages.
-    for (const DepthPoint &point : total.runs | std::views::join) {
-        if (!m_emptiedAt && point.least == 0 && point.at > m_readAt + countDelay)
-            m_emptiedAt = point.until;
-    }
+    for (Cause &cause : m_causes)
+        cause.look = looks.value(qsizetype(cause.rank), -1);
 }
 
-CauseStack::Depths CauseStack::depthsAt(const DepthPoint &total) const
+//! Where it is not known which messages have left, all causes in question shrink in proportion.
+CauseStack::Depths CauseStack::depthsAt(EpochMs time, qint64 total, qint64 doubtful) const
 {
     Depths depths{};
-    if (m_emptiedAt && total.at > *m_emptiedAt)
-        return depths;
     for (size_t i = 0; i < m_causes.size(); ++i)
-        depths[i] = std::max(m_causes[i].history.depthAt(total.at), m_causes[i].history.depthAt(total.until));
-    // If the total is lower, it is not known which messages have left, so all causes shrink in proportion.
-    qint64 claimed = std::reduce(depths.begin(), depths.end());
-    qint64 available = std::max<qint64>(total.most, 0);
-    for (size_t i = 0; claimed > available; ++i) {
-        const qint64 share = depths[i] * available / claimed;
-        claimed -= std::exchange(depths[i], share);
-        available -= share;
-    }
+        depths[i] = m_causes[i].history.doubtfulAt(time);
+    shrink(depths, m_all.doubtfulAt(time), doubtful);
+    for (size_t i = 0; i < m_causes.size(); ++i)
+        depths[i] += m_causes[i].history.depthAt(time);
+    shrink(depths, m_all.depthAt(time) + doubtful, std::max<qint64>(total, 0));
     return depths;
 }
 

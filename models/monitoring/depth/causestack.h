@@ -5,8 +5,8 @@
 
 #include "monitoring/depth/failurehistory.h"
 
-#include <QHash>
 #include <QMap>
+#include <QSet>
 
 #include <array>
 
@@ -16,41 +16,48 @@ namespace dlo {
 class CauseStack
 {
 public:
-    static constexpr size_t maxCauses = 5;
+    static constexpr size_t maxCauses = 10;
     using Depths = std::array<qint64, maxCauses>; //!< in the order of causes()
-    using Colours = QHash<QByteArray, int>; //!< by the key of a cause; see bandColour()
 
     struct Cause
     {
         CauseHistory history = {}; //!< has at least one arrival
         QString queue = {}; //!< one of the queues in which it occurs
-        int colour = -1;
+        size_t rank = 0; //!< 0 for the one that matters most
+        int look = -1; //!< see CauseColours
 
         [[nodiscard]] EpochMs began() const { return history.arrivals.front(); }
     };
 
+    //! Which causes matter. The sets have their keys.
+    struct Preference
+    {
+        EpochMs since = 0; //!< messages that left earlier add nothing to a cause's size
+        QSet<QByteArray> decided = {}; //!< these come after the other causes that have messages
+        QSet<QByteArray> shown = {}; //!< so far
+    };
+
     CauseStack() = default;
-    //! Chooses the three largest causes and two recent ones. They keep their \a previous colours where possible.
-    CauseStack(const QMap<DepthKey, SharedFailureHistory> &histories, const Colours &previous, EpochMs now);
+    //! Of the causes that need a decision, and then of the others, it takes the largest and the most recent.
+    CauseStack(const QMap<DepthKey, SharedFailureHistory> &histories, const Preference &preference);
 
     [[nodiscard]] const std::vector<Cause> &causes() const { return m_causes; } //!< oldest first
-    [[nodiscard]] Colours colours() const;
-    [[nodiscard]] EpochMs lastFailure() const { return m_lastFailure; } //!< of any cause
-    //! Ends the bands where \a total shows that the DLQ was emptied after its messages were read.
-    void endWhenEmptied(const DepthCurve &total);
-    //! Their sum never exceeds the largest depth of \a total.
-    [[nodiscard]] Depths depthsAt(const DepthPoint &total) const;
+    [[nodiscard]] QByteArrayList rankedKeys() const;
+    void setLooks(const QList<int> &looks); //!< in the order of rankedKeys()
+    [[nodiscard]] const CauseHistory &all() const { return m_all; } //!< with the causes that have no band
+    [[nodiscard]] EpochMs readAt() const { return m_readAt; }
+    [[nodiscard]] EpochMs lastFailure() const { return m_all.arrivals.empty() ? 0 : m_all.arrivals.back(); }
+    //! At a time when the DLQs held \a total messages, \a doubtful of them among those of CauseHistory::doubtfulAt().
+    //! The sum never exceeds \a total.
+    [[nodiscard]] Depths depthsAt(EpochMs time, qint64 total, qint64 doubtful) const;
     /*! How far back a chart must reach to show when the causes began. An old beginning is left out if it would squeeze
         a large recent rise into the last few pixels. */
     [[nodiscard]] EpochMs onsetAge(EpochMs now) const;
 
 private:
-    void assignColours(const Colours &previous);
-
     std::vector<Cause> m_causes;
-    EpochMs m_lastFailure = 0;
+    CauseHistory m_all;
     EpochMs m_readAt = 0;
-    std::optional<EpochMs> m_emptiedAt;
 };
 
 } // namespace dlo

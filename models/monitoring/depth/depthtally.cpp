@@ -25,6 +25,17 @@ void DepthTally::removed(EpochMs at, const DepthKey &key, qint64 letters, qint64
     }
 }
 
+bool DepthTally::beginEmpty(const DepthKey &key, EpochMs at)
+{
+    if (m_series.contains(key))
+        return false;
+    Series &series = m_series[key];
+    series.depth = 0;
+    series.at = at;
+    std::ignore = series.arrivals.add({.depth = 0, .earliest = at, .at = at}, std::numeric_limits<EpochMs>::max());
+    return true;
+}
+
 std::vector<DepthSample> DepthTally::take(const DepthPoll &poll, const std::vector<DepthReading> &readings)
 {
     auto missing = std::exchange(m_series, {});

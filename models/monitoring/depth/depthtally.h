@@ -34,6 +34,8 @@ class DepthTally
 public:
     //! This program removed dead letters of \a key's queue or group; \a redriven of them were sent back.
     void removed(EpochMs at, const DepthKey &key, qint64 letters, qint64 redriven);
+    //! Unless it was in the last poll, \a key had no messages at the time \a at. Returns whether that applies.
+    [[nodiscard]] bool beginEmpty(const DepthKey &key, EpochMs at);
     //! A queue or group that is missing from \a readings gets one sample without a depth.
     [[nodiscard]] std::vector<DepthSample> take(const DepthPoll &poll, const std::vector<DepthReading> &readings);
     void clear() { m_series.clear(); } //!< another broker

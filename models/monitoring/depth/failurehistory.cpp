@@ -12,6 +12,9 @@ namespace dlo {
 
 namespace {
 
+constexpr std::array causeTimes{&CauseHistory::arrivals, &CauseHistory::departures, &CauseHistory::lastSeen,
+                                &CauseHistory::foundMissing};
+
 void mergeSortedTimes(std::vector<EpochMs> &times, const std::vector<EpochMs> &more)
 {
     const auto middle = times.insert(times.end(), more.begin(), more.end());
@@ -28,6 +31,25 @@ qint64 timesUpTo(const std::vector<EpochMs> &times, EpochMs until)
 qint64 CauseHistory::depthAt(EpochMs time) const
 {
     return timesUpTo(arrivals, time) - timesUpTo(departures, time);
+}
+
+qint64 CauseHistory::doubtfulAt(EpochMs time) const
+{
+    return timesUpTo(lastSeen, time) - timesUpTo(foundMissing, time);
+}
+
+CauseHistory CauseHistory::sumOf(const std::vector<const CauseHistory *> &parts)
+{
+    CauseHistory sum;
+    for (const CauseHistory *part : parts)
+        sum.count += part->count;
+    for (const auto times : causeTimes) {
+        for (const CauseHistory *part : parts)
+            std::ranges::copy(part->*times, std::back_inserter(sum.*times));
+        if (parts.size() > 1)
+            std::ranges::stable_sort(sum.*times); // which is quick for sorted stretches
+    }
+    return sum;
 }
 
 qint64 CauseHistory::arrivedBetween(EpochMs after, EpochMs until) const
@@ -85,8 +107,8 @@ void FailureHistory::add(const FailureHistory &other)
         cause.queues += same->queues;
         cause.sources += same->sources;
         cause.sources.removeDuplicates();
-        mergeSortedTimes(cause.arrivals, same->arrivals);
-        mergeSortedTimes(cause.departures, same->departures);
+        for (const auto times : causeTimes)
+            mergeSortedTimes(cause.*times, same->*times);
         cause.firstFailure = std::min(cause.firstFailure, same->firstFailure);
         cause.discoveredAt = std::min(cause.discoveredAt, same->discoveredAt);
     }
@@ -101,14 +123,10 @@ void FailureHistory::rankCauses()
     });
     if (causes.size() <= maxCauses)
         return;
-    CauseHistory others;
-    for (const CauseHistory &cause : std::span(causes).subspan(maxCauses)) {
-        others.count += cause.count;
-        std::ranges::copy(cause.arrivals, std::back_inserter(others.arrivals));
-        std::ranges::copy(cause.departures, std::back_inserter(others.departures));
-    }
-    std::ranges::sort(others.arrivals);
-    std::ranges::sort(others.departures);
+    std::vector<const CauseHistory *> rare;
+    for (const CauseHistory &cause : std::span(causes).subspan(maxCauses))
+        rare.push_back(&cause);
+    CauseHistory others = CauseHistory::sumOf(rare);
     causes.resize(maxCauses);
     causes.push_back(std::move(others));
 }

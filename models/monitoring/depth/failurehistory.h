@@ -21,6 +21,9 @@ struct CauseHistory
     qint64 count = 0; //!< still in the DLQ, including those without a failure time
     std::vector<EpochMs> arrivals = {}; //!< sorted; includes messages that have left
     std::vector<EpochMs> departures = {}; //!< sorted; of messages in \c arrivals
+    //! Sorted. Others removed these messages between two reads. The earlier read counts as the departure.
+    std::vector<EpochMs> lastSeen = {};
+    std::vector<EpochMs> foundMissing = {}; //!< sorted; the later of those reads
     QStringList queues = {}; //!< the DLQs that have such messages
     QStringList sources = {}; //!< the queues that its messages failed in, where they name one
     QStringList aliases = {}; //!< otherNamesOf() some of its messages
@@ -33,7 +36,10 @@ struct CauseHistory
     bool isJustDiscovered = false; //!< no earlier history had \c discoveredAt
 
     [[nodiscard]] qint64 depthAt(EpochMs time) const; //!< a lower bound
+    [[nodiscard]] qint64 doubtfulAt(EpochMs time) const; //!< messages beyond depthAt() that may still have been there
     [[nodiscard]] qint64 arrivedBetween(EpochMs after, EpochMs until) const;
+    //! The count and the times of all \a parts, and nothing else.
+    [[nodiscard]] static CauseHistory sumOf(const std::vector<const CauseHistory *> &parts);
 };
 
 //! The past of a DLQ according to its messages and the journal. A value; any thread.

@@ -8,6 +8,7 @@
 #include <QIODevice>
 #include <QtEndian>
 #include <algorithm>
+#include <ranges>
 
 namespace dlo {
 
@@ -17,7 +18,7 @@ namespace {
 class HistoryBuilder
 {
 public:
-    void add(const FailureRecord &record)
+    void add(const FailureRecord &record, bool isOwnRemoval)
     {
         Cause &cause = m_causes[record.cause];
         if (record.timeKind == FailureRecord::Time::Broker)
@@ -28,6 +29,10 @@ public:
         if (!record.isPresent()) {
             if (hasTime) // the two times are from different clocks
                 cause.history.departures.push_back(std::max(record.leftAt, record.time));
+            if (hasTime && !isOwnRemoval && record.checkedAt > cause.history.departures.back()) {
+                cause.history.lastSeen.push_back(cause.history.departures.back());
+                cause.history.foundMissing.push_back(record.checkedAt);
+            }
             return;
         }
         ++cause.history.count;
@@ -58,6 +63,8 @@ public:
             cause.history.aliases = name.otherNames;
             cause.history.hasDecryptedValues = name.hasDecryptedValues;
             std::ranges::sort(cause.history.departures);
+            std::ranges::sort(cause.history.lastSeen);
+            std::ranges::sort(cause.history.foundMissing);
             traits.insert(name.key, {cause.lastBrokerTime, name.dependsOnSamples, name.signatures});
             m_history.causes.push_back(std::move(cause.history));
         }
@@ -95,6 +102,42 @@ bool dropOldest(std::vector<FailureRecord> &rows, bool ofPresent, size_t most)
     std::erase_if(rows,
                   [&](const FailureRecord &record) { return record.isPresent() == ofPresent && record.time <= *last; });
     return true;
+}
+
+/*! Removes one of \a records for each of \a others that is the same message, of those that \a isCandidate accepts. A
+    weak ID can be shared, and can change between reads, so the failure time tells, and the cause decides a tie. Of
+    twins, it is the one that was seen last before the other left. */
+void dropCounterparts(FailureRecords &records, const FailureRecords &others,
+                      const std::function<bool(const FailureRecord &)> &isCandidate)
+{
+    using Trait = quint64 (*)(const FailureRecords &, const FailureRecord &);
+    constexpr std::array<Trait, 2> traits{
+        [](const FailureRecords &all, const FailureRecord &row) {
+            return quint64(qHashMulti(0, row.time, all.causes()[row.cause].key));
+        },
+        [](const FailureRecords &, const FailureRecord &row) { return quint64(row.time); }};
+    constexpr EpochMs present = std::numeric_limits<EpochMs>::max();
+    std::vector<FailureRecord> unmatched = others.rows;
+    for (const Trait trait : traits) {
+        if (unmatched.empty())
+            return;
+        std::multimap<std::pair<quint64, EpochMs>, FailureRecord> candidates;
+        std::erase_if(records.rows, [&](const FailureRecord &row) {
+            const EpochMs seen = row.isPresent() ? present : std::min(row.leftAt, row.checkedAt);
+            if (isCandidate(row))
+                candidates.emplace(std::pair(trait(records, row), seen), row);
+            return isCandidate(row);
+        });
+        std::erase_if(unmatched, [&](const FailureRecord &row) {
+            const quint64 wanted = trait(others, row);
+            const auto later = candidates.upper_bound({wanted, row.isPresent() ? present : row.leftAt});
+            if (later == candidates.begin() || std::prev(later)->first.first != wanted)
+                return false;
+            candidates.erase(std::prev(later));
+            return true;
+        });
+        std::ranges::copy(candidates | std::views::values, std::back_inserter(records.rows));
+    }
 }
 
 //! The offset of a record that was compacted away, or of a deleted topic, says nothing about it any more.
@@ -142,16 +185,24 @@ void DlqTimeline::apply(DlqRead read)
     }
 
     FailureRecords earlier = *m_records;
-    std::erase_if(earlier.rows, [&found](const FailureRecord &record) { return found.find(record.id) != nullptr; });
+    if (m_identity == Identity::Strong) {
+        std::erase_if(earlier.rows, [&found](const FailureRecord &record) { return found.find(record.id) != nullptr; });
+    } else {
+        dropCounterparts(earlier, found, [](const FailureRecord &) { return true; });
+    }
+    const auto isMissing = [&](const FailureRecord &record) {
+        return record.isPresent() && record.checkedAt <= read.startedAt
+            && (read.group.isEmpty() || earlier.groups()[record.group] == read.group);
+    };
     if (read.position && (read.extent == Whole || read.isOfOtherLog))
         forgetLostOffsets(earlier, read);
-    // Weak IDs can change from one read to the next, so two reads cannot be added up.
-    if (read.extent == Whole || m_identity == Identity::Weak) {
+    if (read.extent == Whole) {
         for (FailureRecord &record : earlier.rows) {
-            if (record.isPresent() && record.checkedAt <= read.startedAt
-                && (read.group.isEmpty() || earlier.groups()[record.group] == read.group))
+            if (isMissing(record))
                 record.leftAt = std::exchange(record.checkedAt, read.startedAt);
         }
+    } else if (m_identity == Identity::Weak) { // two partial reads cannot be added up
+        std::erase_if(earlier.rows, isMissing);
     } else if (read.position && (read.isOfOtherLog || read.position->continuesEarlier())) {
         applyLogStates(earlier, read);
     }
@@ -215,13 +266,17 @@ void DlqTimeline::addRemovals(const JournalRemovals &removals)
 void DlqTimeline::store(FailureRecords records)
 {
     for (FailureRecord &record : records.rows) {
+        if (m_identity == Identity::Weak && !record.isPresent()) // the removal may be of its twin
+            continue;
         // A message that was read after its removal has been reopened or restored.
         if (const FailureRecord *removal = m_journal.removed.find(record.id);
             removal && removal->leftAt > (record.isPresent() ? record.checkedAt : record.leftAt))
             record.leftAt = removal->leftAt;
     }
-    if (m_identity == Identity::Weak) // only the journal can tell which have really left
-        std::erase_if(records.rows, std::not_fn(&FailureRecord::isPresent));
+    if (m_identity == Identity::Weak) // without a time, nothing tells a departure from a changed ID
+        std::erase_if(records.rows, [](const FailureRecord &record) {
+            return !record.isPresent() && record.timeKind < FailureRecord::Time::Sent;
+        });
     dropOldest(records.rows, false, maxDeparted);
     for (const QString &group : records.groups() + m_journal.removed.groups())
         m_groups += group;
@@ -231,14 +286,16 @@ void DlqTimeline::store(FailureRecords records)
 
 FailureRecords DlqTimeline::withRemovals() const
 {
+    FailureRecords all = *m_records;
     FailureRecords removed = m_journal.removed;
     if (m_identity == Identity::Strong) {
         const auto repeated = std::ranges::unique(removed.rows, {}, &FailureRecord::id);
         removed.rows.erase(repeated.begin(), repeated.end());
         std::erase_if(removed.rows,
                       [this](const FailureRecord &record) { return m_records->find(record.id) != nullptr; });
+    } else {
+        dropCounterparts(all, removed, std::not_fn(&FailureRecord::isPresent));
     }
-    FailureRecords all = *m_records;
     all.append(removed);
     auto restores = m_journal.restores; // the restored copy counts in place of its original
     std::erase_if(all.rows, [&restores](const FailureRecord &record) {
@@ -256,14 +313,16 @@ std::map<QString, DlqTimeline::Built> DlqTimeline::build(const BrokerClock &cloc
     std::vector<HistoryBuilder> builders(size_t(all.groups().size()));
     std::vector<EpochMs> ownRemovals;
     for (FailureRecord &record : all.rows) {
-        if (!record.isPresent() && m_journal.removed.find(record.id))
+        const bool isOwnRemoval = !record.isPresent() && m_journal.removed.find(record.id) != nullptr
+            && (m_identity == Identity::Strong || record.checkedAt == 0); // only a read sets that
+        if (isOwnRemoval)
             ownRemovals.push_back(record.leftAt);
         record.time = clock.toLocal(record.time);
         if (record.expiresAt != 0)
             record.expiresAt = clock.toLocal(record.expiresAt);
-        builders.front().add(record);
+        builders.front().add(record, isOwnRemoval);
         if (record.group != 0)
-            builders[record.group].add(record);
+            builders[record.group].add(record, isOwnRemoval);
     }
     std::map<QString, Built> result;
     for (const QString &group : m_groups) {

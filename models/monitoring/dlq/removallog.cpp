@@ -40,7 +40,7 @@ RemovalLog::RemovalLog(IndexContext &context, HistoryStore &store)
 {
     m_timer.setSingleShot(true);
     connect(&m_timer, &QTimer::timeout, this, [this] {
-        if (m_context.isActing())
+        if (m_context.isActing() && !m_patience.hasExpired())
             m_timer.start(std::chrono::milliseconds(200));
         else if (m_isDue && !m_isReading)
             read();
@@ -51,7 +51,8 @@ void RemovalLog::update()
 {
     if (m_context.connection.isFile)
         return;
-    m_isDue = true;
+    if (!std::exchange(m_isDue, true))
+        m_patience.setRemainingTime(std::chrono::seconds(5));
     if (!m_timer.isActive())
         m_timer.start(0);
 }

@@ -6,6 +6,7 @@
 #include "monitoring/dlq/failurerecords.h"
 
 #include <QCoroTask>
+#include <QDeadlineTimer>
 #include <QTimer>
 
 namespace dlo {
@@ -20,7 +21,8 @@ struct DlqChange;
 std::vector<LetterEntry> recordRemovals(std::vector<DlqChange> changes, const FailureRules &rules,
                                         const MessageDecoder *decoder, bool hasDlqs, RemovalsByQueue &removals);
 
-//! Passes the messages that the journal shows as removed to a HistoryStore. Waits during actions. GUI thread.
+//! Passes the messages that the journal shows as removed to a HistoryStore. Reads less often during actions. GUI
+//! thread.
 class RemovalLog final : public QObject
 {
     Q_OBJECT
@@ -45,6 +47,7 @@ private:
     std::shared_ptr<RemovalCursor> m_cursor; //!< null: the next pass reads everything
     QSet<QString> m_sampled;
     QTimer m_timer;
+    QDeadlineTimer m_patience; //!< how long a due read waits for actions to end
     bool m_isDue = false;
     bool m_isReading = false;
 };

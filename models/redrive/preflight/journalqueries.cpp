@@ -86,17 +86,26 @@ QCoro::Task<Result<KnownMessages>> knownMessages(QPointer<Journal> journal, QStr
     co_return KnownMessages();
 }
 
-QCoro::Task<Result<QSet<std::pair<QString, QString>>>> queuesOfRun(QPointer<Journal> journal, qint64 run)
+QCoro::Task<Result<RunShares>> queuesOfRun(QPointer<Journal> journal, qint64 run)
 {
-    QSet<std::pair<QString, QString>> found;
+    RunShares found;
+    QSet<size_t> counted; // a message that is sent again has another entry
     qint64 last = 0;
     const auto take = [&](const QSqlQuery &row) {
         last = row.value(0).toLongLong();
-        if (const auto letter = readLetterKey(row.value(1).toString()))
-            found.insert({letter->queue, letter->group});
+        const QString key = row.value(1).toString();
+        const auto letter = readLetterKey(key);
+        if (!letter)
+            return;
+        RunShare &share = found[{letter->queue, letter->group}];
+        const qsizetype before = counted.size();
+        counted += qHash(key);
+        share.messages += counted.size() - before;
+        share.failedAgain += row.value(2).toLongLong();
     };
     // "run<>0" selects the partial index.
-    const auto sql = u"SELECT id, letter_key FROM entries WHERE run=? AND run<>0 AND id>? ORDER BY id LIMIT ?"_s;
+    const auto sql = u"SELECT id, letter_key, died_at IS NOT NULL FROM entries "
+                     "WHERE run=? AND run<>0 AND id>? ORDER BY id LIMIT ?"_s;
     for (qint64 before = -1; std::exchange(before, last) != last;) {
         const QVariantList values{run, last, qint64(atOnce)};
         if (const auto read = co_await eachRow(journal, sql, values, take); !read)

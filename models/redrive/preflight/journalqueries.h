@@ -38,9 +38,16 @@ QCoro::Task<Result<KnownMessages>> knownMessages(QPointer<Journal> journal, QStr
 //! True while a purge of some of \a letters is under way, here or in another process.
 QCoro::Task<Result<bool>> isBeingPurged(QPointer<Journal> journal, QString broker, PlannedLetters letters);
 
-/*! The queues and consumer groups, as pairs, of the messages that \a run has worked on so far. Reads the journal in
+struct RunShare
+{
+    qint64 messages = 0;
+    qint64 failedAgain = 0;
+};
+using RunShares = QHash<std::pair<QString, QString>, RunShare>; //!< by queue and consumer group
+
+/*! Counts the messages that \a run has worked on so far. Reads the journal in
    short pieces, so that a long run does not hold up writes. Errors: those of the journal; Cancelled. GUI thread. */
-QCoro::Task<Result<QSet<std::pair<QString, QString>>>> queuesOfRun(QPointer<Journal> journal, qint64 run);
+QCoro::Task<Result<RunShares>> queuesOfRun(QPointer<Journal> journal, qint64 run);
 
 } // namespace journalqueries
 

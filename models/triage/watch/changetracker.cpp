@@ -78,6 +78,7 @@ private:
     std::optional<DepthSnapshot> m_latest;
     DepthSnapshot m_periodStart; //!< the baseline of a fixed period
     QHash<QString, qint64> m_lowestDepths; //!< since baseline()
+    QHash<QString, EpochMs> m_createdAt; //!< of the queues that were created while the connection was open
     DecisionWatch m_decisions;
     QHash<DepthKey, QueueChange> m_cache;
     EpochMs m_openedAt;
@@ -184,8 +185,9 @@ void ChangeTracker::Connection::takeSample()
     if (baseline().at != sinceBefore)
         m_lowestDepths.clear();
     for (const auto &[queue, depth] : std::as_const(sample.depths).asKeyValueRange()) {
-        const bool isCreated = previous && !previous->depths.contains(queue) && previous->depthOf(queue);
-        m_lowestDepths.insert(queue, isCreated ? 0 : std::min(depth, m_lowestDepths.value(queue, depth)));
+        if (previous && !previous->depths.contains(queue) && m_session.catalogue().isNew(queue))
+            m_createdAt.insert(queue, sample.at);
+        m_lowestDepths.insert(queue, std::min(depth, m_lowestDepths.value(queue, depth)));
     }
     if (m_tracker.isUserLooking())
         m_visit.seen = std::move(sample);
@@ -264,6 +266,8 @@ QueueChange ChangeTracker::Connection::compare(const DepthKey &key, const DepthS
                             .history = m_session.index().history(key),
                             .isHistoryCurrent = !m_session.isUnreachable()
                                 && (state == DlqIndex::State::Current || state == DlqIndex::State::Pending)};
+    if (m_createdAt.value(key.first) > before.at)
+        evidence.depthBefore = 0;
     if (!evidence.depth && m_latest && m_session.isUnreachable())
         evidence.depth = depthIn(m_latest->depths);
     evidence.notes = m_decisions.notes();

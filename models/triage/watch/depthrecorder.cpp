@@ -44,6 +44,7 @@ private:
     void onSampled();
 
     void markStart();
+    void markCreated(EpochMs at);
     void updateArchive();
     void forwardFailures(const QString &queue);
     void keep(EpochMs at, std::vector<DepthSample> samples);
@@ -68,6 +69,7 @@ void DepthRecorder::Follower::onSampled()
     }
     updateArchive();
     const EpochMs at = sampler.sampledAt();
+    markCreated(at - 1);
     auto samples = m_tally.take(latestPoll(m_session, at), sampler.readings());
     if (samples.empty())
         return;
@@ -96,6 +98,19 @@ void DepthRecorder::Follower::markStart()
         unknown.push_back({.key = {reading.queue, reading.group}});
     if (!unknown.empty())
         keep(m_session.depth().sampledAt() - 1, std::move(unknown));
+}
+
+//! A queue that has just been created began empty, so what it holds has arrived.
+void DepthRecorder::Follower::markCreated(EpochMs at)
+{
+    std::vector<DepthSample> empty;
+    for (const DepthReading &reading : m_session.depth().readings()) {
+        const DepthKey key(reading.queue, reading.group);
+        if (m_session.catalogue().isNew(reading.queue) && reading.depth && m_tally.beginEmpty(key, at))
+            empty.push_back({.key = key, .depth = 0});
+    }
+    if (!empty.empty())
+        keep(at, std::move(empty));
 }
 
 void DepthRecorder::Follower::updateArchive()

@@ -6,7 +6,7 @@
 #include "base/core/displaytime.h"
 #include "session/session.h"
 #include "views/common/text/timerange.h"
-#include "views/messages/list/rangedialog.h"
+#include "views/common/rangedialog.h"
 
 #include <QActionGroup>
 #include <QMenu>
@@ -67,7 +67,7 @@ void RangeButton::addTimes(QMenu *menu)
     add(u"rangeDay"_s, tr("Last &24 hours"), last(24));
     add(u"rangeWeek"_s, tr("Last &7 days"), last(168));
     add(u"rangeCustom"_s, tr("&Custom time range…"), [this] {
-        auto *dialog = new RangeDialog(range(), this);
+        auto *dialog = new RangeDialog(range().since, range().until, this);
         connect(dialog, &QDialog::accepted, this, [this, dialog] { setTimes(dialog->since(), dialog->until()); });
         dialog->open();
     });

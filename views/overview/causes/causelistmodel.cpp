@@ -19,7 +19,9 @@
 #include "triage/decisions/coverage.h"
 
 #include <QDateTime>
+#include <QGuiApplication>
 #include <QLocale>
+#include <QPalette>
 
 using namespace Qt::StringLiterals;
 
@@ -235,12 +237,22 @@ CauseListModel::StepStyle CauseListModel::stepStyleAt(int row) const
     return shown.button.isEmpty() ? StepStyle::None : StepStyle::Button;
 }
 
-QColor CauseListModel::colourAt(int row) const
+QByteArray CauseListModel::causeKeyAt(int row) const
 {
     const OverviewCause cause = causeAt(row);
-    return m_colours && hasCauses() && cause.count > 0 && !cause.parts.empty()
-        ? m_colours(cause.parts.front().cause.key)
-        : QColor();
+    return hasCauses() && cause.count > 0 && !cause.parts.empty() ? cause.parts.front().cause.key : QByteArray();
+}
+
+QBrush CauseListModel::brushAt(int row) const
+{
+    const QByteArray key = causeKeyAt(row);
+    return m_brushes && !key.isEmpty() ? m_brushes(key) : QBrush();
+}
+
+void CauseListModel::setPointedCause(const QByteArray &key)
+{
+    if (std::exchange(m_pointedCause, key) != key)
+        updateCells();
 }
 
 CauseNote CauseListModel::noteAt(int row) const
@@ -386,6 +398,10 @@ QVariant CauseListModel::data(const QModelIndex &index, int role) const
     switch (role) {
     case Qt::DisplayRole:
         return text(index.row(), index.column());
+    case Qt::BackgroundRole:
+        if (m_pointedCause.isEmpty() || causeKeyAt(index.row()) != m_pointedCause)
+            return {};
+        return QGuiApplication::palette().brush(QPalette::Highlight);
     case Qt::ToolTipRole: {
         const QString tip = details(index.row(), index.column());
         return tip.isEmpty() ? QVariant() : PlainLabel::literalToolTip(tip);

@@ -9,6 +9,7 @@
 #include "views/common/pill.h"
 
 #include <QAbstractTableModel>
+#include <QBrush>
 
 namespace dlo {
 
@@ -32,7 +33,7 @@ public:
         ColumnCount
     };
     using NoteAuthors = std::function<QString(const CausePart &part)>;
-    using Colours = std::function<QColor(const QByteArray &key)>;
+    using Brushes = std::function<QBrush(const QByteArray &key)>;
     struct Pill
     {
         QString text = {};
@@ -81,7 +82,8 @@ public:
     void showGroups(); //!< again, with the time of now
     //! While the order is held, rows keep their places. Groups that are new are appended.
     void setOrderHeld(bool held);
-    void setColours(Colours colours) { m_colours = std::move(colours); }
+    void setBrushes(Brushes brushes) { m_brushes = std::move(brushes); }
+    void setPointedCause(const QByteArray &key); //!< whose rows get a background; empty: none
     void setNoteAuthors(NoteAuthors authors) { m_noteAuthors = std::move(authors); }
 
     // What is known about the groups.
@@ -101,7 +103,7 @@ public:
     [[nodiscard]] std::optional<CauseStep> stepAt(int row) const; //!< of a group; empty until it has been found
     [[nodiscard]] static CauseRequest::Kind nextStep(const OverviewCause &cause);
     [[nodiscard]] StepStyle stepStyleAt(int row) const;
-    [[nodiscard]] QColor colourAt(int row) const; //!< may be invalid
+    [[nodiscard]] QBrush brushAt(int row) const; //!< of its band in the chart; may be Qt::NoBrush
     [[nodiscard]] CauseNote noteAt(int row) const; //!< of all its queues, for display
     [[nodiscard]] QString remarkAt(int row, bool withTicket) const; //!< the line below the cause
     [[nodiscard]] QList<Pill> pillsAt(int row) const;
@@ -116,6 +118,7 @@ public:
 private:
     void keepPlaces(std::vector<Row> &rows) const;
     void updateCells();
+    [[nodiscard]] QByteArray causeKeyAt(int row) const; //!< empty if it is no cause with messages
     [[nodiscard]] QString text(int row, int column) const;
     [[nodiscard]] QString details(int row, int column) const;
     [[nodiscard]] QString groupDetails(int row, int column) const;
@@ -124,7 +127,8 @@ private:
     LetterGroupsModel *m_groups;
     std::vector<Row> m_rows;
     QHash<QByteArray, int> m_positions; //!< by Row::id
-    Colours m_colours;
+    Brushes m_brushes;
+    QByteArray m_pointedCause;
     NoteAuthors m_noteAuthors;
     ConnectionNotes m_notes;
     QHash<std::pair<QString, QByteArray>, CauseChange> m_changes; //!< by queue and key

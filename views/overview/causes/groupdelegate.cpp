@@ -110,6 +110,8 @@ QRect GroupDelegate::controlRect(const QModelIndex &index, const QRect &cell, co
 void GroupDelegate::initStyleOption(QStyleOptionViewItem *option, const QModelIndex &index) const
 {
     QStyledItemDelegate::initStyleOption(option, index);
+    if (option->backgroundBrush.style() != Qt::NoBrush) // A system theme's highlight needs its own text colour.
+        option->state |= QStyle::State_Selected;
     if (index.column() == CauseListModel::Count) {
         option->textElideMode = Qt::ElideNone; // A cut figure is another figure.
         option->text += QChar(0x2007); // This figure space keeps the count apart from the time beside it.
@@ -128,13 +130,13 @@ void GroupDelegate::paint(QPainter *painter, const QStyleOptionViewItem &option,
     painter->save();
     painter->setClipRect(option.rect, Qt::IntersectClip);
     painter->setFont(option.font);
-    painter->setPen(textColour(option));
+    painter->setPen(textColour(background));
     if (column == CauseListModel::Value)
-        paintCause(*painter, option, index);
+        paintCause(*painter, background, index);
     else if (column == CauseListModel::Status)
-        paintStatus(*painter, option, index.row());
+        paintStatus(*painter, background, index.row());
     else
-        paintButton(*painter, option, index);
+        paintButton(*painter, background, index);
     painter->restore();
 }
 
@@ -148,9 +150,9 @@ void GroupDelegate::paintCause(QPainter &painter, const QStyleOptionViewItem &op
         return paintElided(painter, content, index.data().toString());
     }
     const int lineHeight = option.fontMetrics.height();
-    if (const QColor colour = m_rows.colourAt(index.row()); colour.isValid()) {
+    if (const QBrush brush = m_rows.brushAt(index.row()); brush.style() != Qt::NoBrush) {
         const int side = lineHeight / 2 + 1;
-        painter.fillRect(content.left(), content.center().y() - side / 2 + 1, side, side, colour);
+        painter.fillRect(content.left(), content.center().y() - side / 2 + 1, side, side, brush);
         content.setLeft(content.left() + side + style::gap);
     }
     const QString remark = m_rows.remarkAt(index.row(), false);

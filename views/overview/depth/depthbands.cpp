@@ -3,6 +3,7 @@
 
 #include "views/overview/depth/depthbands.h"
 
+#include "monitoring/depth/causecolours.h"
 #include "views/common/colours.h"
 
 #include <QAreaSeries>
@@ -98,12 +99,27 @@ QList<QPointF> bandEdge(const DepthDrawing &drawing, const DepthPlot &plot, size
 
 } // namespace
 
-QColor bandColour(int colour, const QPalette &palette)
+QColor bandColour(int look, const QPalette &palette)
 {
-    using Table = std::array<QRgb, CauseStack::maxCauses + 1>;
-    static constexpr Table onLight{0x8994a5, 0x2363c6, 0xcf8410, 0x542a78, 0x2b9bd3, 0x75501c};
-    static constexpr Table onDark{0x717b8a, 0x4c8df0, 0xeaa53a, 0xc49be8, 0xa6e1fa, 0xf3e9a0};
-    return {(colours::isDark(palette) ? onDark : onLight).at(size_t(colour + 1))};
+    using Table = std::array<QRgb, causecolours::count + 1>;
+    static constexpr Table onLight{0x8e939c, 0x196bd5, 0xc88617, 0x5e1c8c, 0x379bdc, 0x5f3c00, 0x824f90, 0x284549};
+    static constexpr Table onDark{0x70777e, 0x348df8, 0xe7a129, 0xcac1ff, 0xece8a3, 0x86642a, 0x218ab5, 0xd8e8ea};
+    return {(colours::isDark(palette) ? onDark : onLight).at(look < 0 ? 0 : size_t(look % causecolours::count) + 1)};
+}
+
+//! A gradient, because a pattern would let the band behind it show through.
+QBrush bandBrush(int look, const QPalette &palette)
+{
+    const QColor colour = bandColour(look, palette);
+    const int repeat = look / causecolours::count;
+    if (repeat == 0)
+        return colour;
+    constexpr std::array<QPointF, 4> directions{{{3, 3}, {3, -3}, {4, 0}, {0, 4}}};
+    QLinearGradient stripes({}, directions.at(size_t(repeat - 1) % directions.size()));
+    const QColor base = palette.color(QPalette::Base);
+    stripes.setStops({{0, colour}, {0.69, colour}, {0.7, base}, {1, base}});
+    stripes.setSpread(QGradient::RepeatSpread);
+    return stripes;
 }
 
 DepthBands::DepthBands(QChart *chart)
@@ -140,7 +156,7 @@ void DepthBands::show(const DepthDrawing &drawing, const DepthPlot &plot, const 
         travel += verticalTravel(points);
         for (QPointF &point : points)
             point = {double(plot.at(point.x())), (plot.area.bottom() - point.y()) / plot.area.height()};
-        m_series[band]->setBrush(bandColour(band == 0 ? -1 : causes[band - 1].colour, palette));
+        m_series[band]->setBrush(bandBrush(band == 0 ? -1 : causes[band - 1].look, palette));
         m_series[band]->upperSeries()->replace(points);
     }
     m_noisy = hasSpikes || travel > maxSmoothTravel;

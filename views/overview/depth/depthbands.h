@@ -13,8 +13,9 @@ class QChart;
 
 namespace dlo {
 
-//! The colour for CauseStack::Cause::colour, or grey for -1. None is red or green, and they also differ in lightness.
-[[nodiscard]] QColor bandColour(int colour, const QPalette &palette);
+//! The colour for CauseStack::Cause::look, or grey for -1. All differ to people with red-green colour blindness too.
+[[nodiscard]] QColor bandColour(int look, const QPalette &palette);
+[[nodiscard]] QBrush bandBrush(int look, const QPalette &palette); //!< with its stripes, if it has some
 
 /*! The chart's area series: a grey band at the bottom, and one for each cause. Each area reaches down to zero and lies
     behind the band below it, which needs half the points of two edges and leaves no seams. */

@@ -107,6 +107,23 @@ const DepthMark *DepthChartView::pointedMark() const
     return m_x ? m_layer->markAt(*m_x) : nullptr;
 }
 
+std::optional<int> DepthChartView::pointedLook() const
+{
+    constexpr double reach = 2; // for thin bands
+    const DepthDrawing &drawing = m_layer->drawing();
+    const DepthPoint *point = m_x && m_y ? depthsums::pointAt(drawing.total, plot().at(*m_x)) : nullptr;
+    if (!point || point->most == 0 || *m_y < plot().y(double(point->most)) - reach || *m_y > plot().y(0) + reach)
+        return std::nullopt;
+    qint64 below = point->most;
+    for (size_t band = drawing.stack.causes().size(); band-- > 0;) {
+        const qint64 depth = drawing.depthsOf(*point).at(band);
+        below -= depth;
+        if (depth > 0 && (below == 0 || *m_y <= plot().y(double(below))))
+            return drawing.stack.causes()[band].look;
+    }
+    return -1;
+}
+
 std::optional<DepthSpan> DepthChartView::brush() const
 {
     if (!m_brush)
@@ -170,6 +187,7 @@ void DepthChartView::mouseMoveEvent(QMouseEvent *event)
         m_brush = Brush{plot().at(m_dragX), plot().at(inPlot(x))};
         Q_EMIT brushChanged();
     }
+    m_y = event->position().y();
     point(x);
     event->accept();
 }
@@ -245,6 +263,7 @@ void DepthChartView::step(double by, bool selects)
         m_brush = Brush{anchor, plot().at(after)};
         Q_EMIT brushChanged();
     }
+    m_y.reset();
     point(after);
     Q_EMIT steppedByKey();
 }

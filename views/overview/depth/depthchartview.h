@@ -45,6 +45,7 @@ public:
     //! None: nothing is pointed at.
     [[nodiscard]] std::optional<EpochMs> pointedTime() const;
     [[nodiscard]] const DepthMark *pointedMark() const;
+    [[nodiscard]] std::optional<int> pointedLook() const; //!< of the band under the mouse pointer
     //! The selected stretch of time.
     [[nodiscard]] std::optional<DepthSpan> brush() const;
     [[nodiscard]] bool isDragging() const { return m_drag != Drag::None; }
@@ -100,6 +101,7 @@ private:
     DepthBands m_bands;
     Scale m_scale;
     std::optional<double> m_x; //!< that is pointed at, within the plot
+    std::optional<double> m_y; //!< of the mouse pointer
     std::optional<Brush> m_brush;
     Drag m_drag = Drag::None;
     double m_dragX = 0;

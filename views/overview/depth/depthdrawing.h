@@ -3,19 +3,17 @@
 
 #pragma once
 
-#include "monitoring/depth/causestack.h"
+#include "monitoring/depth/stackedcurve.h"
 #include "monitoring/depth/depthsums.h"
 
 namespace dlo {
 
 //! The data of the chart, prepared on a worker thread.
-struct DepthDrawing
+struct DepthDrawing : StackedCurve
 {
     QList<DepthKey> keys = {}; //!< that add up to the total
     DepthSpan span = {}; //!< that was visible; the data covers as much again on each side
-    DepthCurve total = {};
     CauseStack stack = {};
-    std::vector<std::vector<CauseStack::Depths>> depths = {}; //!< for each point of each run of the total
     std::vector<DepthStretch> stretches = {};
     std::vector<DepthBar> bars = {};
 

@@ -167,19 +167,18 @@ void DepthLayer::paint(QPainter *painter, const QStyleOptionGraphicsItem * /*opt
     painter->restore();
 }
 
-//! A gap is hatched. A rebuilt stretch is paler, and begins at a dashed line.
+//! A gap is hatched. A stretch that was filled in afterwards has a dashed line above it, so that colours stay true.
 void DepthLayer::paintStretches(QPainter *painter) const
 {
-    QColor veil = m_palette.color(QPalette::Base);
-    veil.setAlphaF(0.35F);
     painter->setPen(QPen(colours::muted(m_palette), 1, Qt::DashLine));
     for (const DepthStretch &stretch : m_drawing->stretches) {
         const QRectF rect = m_plot.rect(stretch.span);
         if (rect.width() < 0.5)
             continue;
-        painter->fillRect(rect, stretch.origin ? QBrush(veil) : QBrush(colours::hairline(m_palette), Qt::BDiagPattern));
-        if (stretch.origin && stretch.span.from > m_plot.span.from && rect.width() > m_plot.area.width() / 20)
-            painter->drawLine(rect.topLeft(), rect.bottomLeft());
+        if (stretch.origin)
+            painter->drawLine(QLineF(rect.topLeft(), rect.topRight()).translated(0, 1 - markSize));
+        else
+            painter->fillRect(rect, QBrush(colours::hairline(m_palette), Qt::BDiagPattern));
     }
 }
 
@@ -191,13 +190,13 @@ void DepthLayer::paintCurrentDepth(QPainter *painter) const
         return;
     const auto &causes = m_drawing->stack.causes();
     qint64 top = point->most;
-    const auto fill = [&](int colour) {
+    const auto fill = [&](int look) {
         const QRectF column(QPointF(m_plot.area.right(), m_plot.y(double(top))),
                             QPointF(m_plot.area.right() + currentDepthWidth, m_plot.y(0)));
-        painter->fillRect(column, bandColour(colour, m_palette));
+        painter->fillRect(column, bandBrush(look, m_palette));
     };
     for (size_t i = causes.size(); i-- > 0;) {
-        fill(causes[i].colour);
+        fill(causes[i].look);
         top -= m_drawing->depths.back().back()[i];
     }
     fill(-1);
@@ -212,9 +211,9 @@ void DepthLayer::paintOnsets(QPainter *painter) const
         const DepthPoint *point = depthsums::pointAt(m_drawing->total, causes[i].began());
         if (!point || !m_plot.span.contains(causes[i].began()))
             continue;
-        const auto depths = m_drawing->stack.depthsAt(*point);
+        const auto &depths = m_drawing->depthsOf(*point);
         const qint64 below = point->most - std::reduce(depths.begin() + i, depths.end());
-        painter->setBrush(bandColour(causes[i].colour, m_palette));
+        painter->setBrush(bandColour(causes[i].look, m_palette));
         painter->drawEllipse(QPointF(m_plot.x(causes[i].began()), m_plot.y(double(below))), 4, 4);
     }
 }

@@ -5,7 +5,9 @@
 
 #include "base/core/job.h"
 #include "base/core/displaytime.h"
+#include "monitoring/depth/causecolours.h"
 #include "monitoring/depth/depthkeeper.h"
+#include "monitoring/depth/keptpoint.h"
 #include "monitoring/dlq/dlqindex.h"
 #include "session/session.h"
 #include "triage/sharing/filebroker.h"
@@ -38,35 +40,36 @@ QCoro::Task<Result<DepthCurve>> readTotal(QPointer<DepthKeeper> keeper, KeysByBr
     co_return co_await onWorker(&depthsums::sum, std::move(all), span.length() / points);
 }
 
-//! Adds what follows from the total and the causes. The latest depth counts as current for \a validFor ms.
-DepthDrawing completeDrawing(DepthDrawing drawing, int pixels, EpochMs now, EpochMs validFor)
+DepthDrawing completeDrawing(DepthDrawing drawing, const DepthCurve &counts, int pixels,
+                             const StackedCurve::Timing &timing)
 {
+    static_cast<StackedCurve &>(drawing) = StackedCurve::of(drawing.stack, counts, timing);
     if (drawing.isEmpty())
         return drawing;
-    drawing.stack.endWhenEmptied(drawing.total);
-    for (const auto &run : drawing.total.runs) {
-        std::ranges::transform(run, std::back_inserter(drawing.depths.emplace_back()),
-                               [&drawing](const DepthPoint &point) { return drawing.stack.depthsAt(point); });
-    }
-    drawing.bars
-        = depthsums::bars(drawing.total, depthsums::barStep(drawing.total, drawing.span, pixels / pixelsPerBar),
-                          EpochMs(DisplayTime::at(drawing.span.to).offsetFromUtc()) * 1000);
-    if (const DepthPoint end = drawing.total.runs.back().back(); now < end.until + validFor) {
-        DepthPoint held{.at = end.until, .until = end.until, .origin = end.origin};
-        held.least = held.most = held.last = end.last;
-        drawing.depths.back().push_back(drawing.stack.depthsAt(held));
-        held.until += validFor;
-        drawing.total.runs.back().push_back(held);
-    }
+    drawing.bars = depthsums::bars(counts, depthsums::barStep(counts, drawing.span, pixels / pixelsPerBar),
+                                   EpochMs(DisplayTime::at(drawing.span.to).offsetFromUtc()) * 1000);
     drawing.stretches = depthsums::stretches(drawing.total, drawing.covered());
     return drawing;
 }
 
+//! How much older than its sample a count in their total can be.
+EpochMs countLag(const QList<QPointer<Session>> &sessions)
+{
+    EpochMs lag = 0;
+    for (Session *session : sessions) {
+        const EpochMs held = sessions.size() > 1 ? session->depth().interval().count() : 0;
+        lag = std::max(lag, EpochMs(1000) * session->info().capabilities.depthLagSeconds + held);
+    }
+    constexpr EpochMs longestPoll = 2000;
+    return lag + longestPoll;
+}
+
 } // namespace
 
-DepthLoader::DepthLoader(DepthKeeper &keeper, QObject *parent)
+DepthLoader::DepthLoader(DepthKeeper &keeper, QSettings &settings, QObject *parent)
     : QObject(parent)
     , m_keeper(&keeper)
+    , m_settings(settings)
 { }
 
 DepthLoader::~DepthLoader()
@@ -80,7 +83,6 @@ void DepthLoader::clear()
     m_drawing = std::make_shared<DepthDrawing>();
     m_error.reset();
     m_endOfFile.reset();
-    m_colours.clear(); // The first colours are the easiest to tell apart.
     m_loading = false;
     Q_EMIT changed();
 }
@@ -97,9 +99,10 @@ void DepthLoader::load(const QList<QPointer<Session>> &sessions, const Request &
             return;
         m_loading = false;
         m_error = drawing ? std::nullopt : std::optional(drawing.error());
-        if (drawing)
+        if (drawing) {
+            drawing->stack.setLooks(causecolours::looksOf(drawing->stack.rankedKeys(), m_settings));
             m_drawing = std::make_shared<DepthDrawing>(std::move(*drawing));
-        m_colours.insert(m_drawing->stack.colours());
+        }
         Q_EMIT changed();
     });
 }
@@ -111,8 +114,10 @@ QCoro::Task<Result<DepthDrawing>> DepthLoader::read(QList<QPointer<Session>> ses
     const auto isCancelled = [&] { return stop.stop_requested() || sessions.contains(nullptr) || !m_keeper; };
     const QPointer<Session> first = sessions.first();
     const EpochMs now = first->depth().now();
-    const EpochMs validFor = first->depth().error() ? 0 : first->depth().gapLimit();
-    DepthDrawing drawing{.span = request.span};
+    StackedCurve::Timing timing{
+        .lag = countLag(sessions), .now = now, .validFor = first->depth().error() ? 0 : first->depth().gapLimit()};
+    DepthDrawing drawing;
+    drawing.span = request.span;
     KeysByBroker keys;
     QMap<DepthKey, SharedFailureHistory> histories;
     for (const QPointer<Session> &session : std::as_const(sessions)) {
@@ -132,8 +137,11 @@ QCoro::Task<Result<DepthDrawing>> DepthLoader::read(QList<QPointer<Session>> ses
     if (drawing.keys.isEmpty())
         co_return drawing;
 
-    drawing.stack
-        = co_await onWorker([histories, colours = m_colours, now] { return CauseStack(histories, colours, now); });
+    const QByteArrayList shown = m_drawing->stack.rankedKeys();
+    const CauseStack::Preference preference{.since = std::min(request.span.from, now - depthDay),
+                                            .decided = request.decided,
+                                            .shown = {shown.begin(), shown.end()}};
+    drawing.stack = co_await onWorker([histories, preference] { return CauseStack(histories, preference); });
     if (isCancelled())
         co_return drawing;
 
@@ -141,9 +149,9 @@ QCoro::Task<Result<DepthDrawing>> DepthLoader::read(QList<QPointer<Session>> ses
         if (FileBroker::of(first))
             m_endOfFile = std::min(now, stack.lastFailure() + stack.onsetAge(stack.lastFailure()) / 20);
         const EpochMs end = m_endOfFile.value_or(now);
-        if (request.fitsRange)
+        if (request.fitsCauses)
             drawing.span = DepthSpan::reaching(stack.onsetAge(end), end);
-    } else if (request.fitsRange) {
+    } else if (request.fitsRise) {
         const DepthSpan month = DepthSpan::last(EpochMs(3'600'000) * hoursSearchedForRise, now);
         const auto past = co_await readTotal(m_keeper, keys, month, hoursSearchedForRise, stop);
         if (isCancelled())
@@ -154,8 +162,8 @@ QCoro::Task<Result<DepthDrawing>> DepthLoader::read(QList<QPointer<Session>> ses
     auto total = co_await readTotal(m_keeper, keys, drawing.covered(), 3 * request.pixels, stop);
     if (!total)
         co_return fail(total.error());
-    drawing.total = std::move(*total);
-    co_return co_await onWorker(&completeDrawing, std::move(drawing), request.pixels, now, validFor);
+    timing.step = std::max<EpochMs>(1, drawing.span.length() / request.pixels);
+    co_return co_await onWorker(&completeDrawing, std::move(drawing), std::move(*total), request.pixels, timing);
 }
 
 } // namespace dlo

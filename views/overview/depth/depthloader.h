@@ -12,6 +12,8 @@
 
 #include <stop_token>
 
+class QSettings;
+
 namespace dlo {
 
 class DepthKeeper;
@@ -28,10 +30,12 @@ public:
         QList<DepthKey> selected = {}; //!< empty: all queues
         DepthSpan span = {};
         int pixels = 1;
-        bool fitsRange = false; //!< replace the span with one that shows when the causes began
+        QSet<QByteArray> decided = {}; //!< see CauseStack::Preference
+        bool fitsCauses = false; //!< replace the span with one that shows when the causes began
+        bool fitsRise = false; //!< without causes, replace it with one that shows when the depth rose
     };
 
-    DepthLoader(DepthKeeper &keeper, QObject *parent);
+    DepthLoader(DepthKeeper &keeper, QSettings &settings, QObject *parent); //!< \a settings outlives it
     ~DepthLoader() override;
 
     //! Cancels the previous request. The old drawing stays until the new one is ready.
@@ -50,9 +54,9 @@ private:
     QCoro::Task<Result<DepthDrawing>> read(QList<QPointer<Session>> sessions, Request request, std::stop_token stop);
 
     QPointer<DepthKeeper> m_keeper;
+    QSettings &m_settings;
     std::stop_source m_stop;
     std::shared_ptr<const DepthDrawing> m_drawing = std::make_shared<DepthDrawing>();
-    CauseStack::Colours m_colours; //!< of every cause that has been drawn
     std::optional<Error> m_error;
     std::optional<EpochMs> m_endOfFile;
     bool m_loading = false;

@@ -9,13 +9,17 @@
 #include "payload/masking/displaymask.h"
 #include "monitoring/dlq/dlqindex.h"
 #include "session/session.h"
+#include "triage/watch/changetracker.h"
 #include "views/common/banner.h"
 #include "views/common/dialogparts.h"
 #include "views/common/namedparts.h"
+#include "views/common/rangedialog.h"
 #include "views/common/style.h"
+#include "views/overview/causes/causelist.h"
 #include "views/overview/depth/brushbar.h"
 #include "views/overview/depth/depthchartview.h"
 #include "views/overview/depth/depthlayer.h"
+#include "views/overview/depth/depthlegend.h"
 #include "views/overview/depth/depthloader.h"
 #include "views/overview/depth/depthsaver.h"
 #include "views/overview/depth/depthtexts.h"
@@ -47,10 +51,11 @@ DepthPane::DepthPane(DepthKeeper &keeper, QSettings &settings, QWidget *parent)
     : QWidget(parent)
     , m_keeper(&keeper)
     , m_span(DepthSpan::last(initialRange, QDateTime::currentMSecsSinceEpoch()))
-    , m_loader(new DepthLoader(keeper, this))
+    , m_loader(new DepthLoader(keeper, settings, this))
     , m_forecasts(new ForecastCache(keeper, this))
     , m_tools(new DepthTools(settings, this))
     , m_view(namedWidget<DepthChartView>("depthChart", tr("DLQ depth over time"), this))
+    , m_legend(new DepthLegend(this))
     , m_empty(wrappedLabel("depthEmpty"_L1, this))
     , m_notice(hiddenBanner("depthNotice"_L1, this))
     , m_footer(new QStackedWidget(this))
@@ -73,7 +78,7 @@ DepthPane::DepthPane(DepthKeeper &keeper, QSettings &settings, QWidget *parent)
     connect(&keeper, &DepthKeeper::pastChanged, this, [this](const QString &broker) {
         if (!showsBroker(broker))
             return;
-        m_needsFit |= m_colours.isEmpty();
+        m_needsFit |= m_looks.isEmpty();
         loadWithin(loadDelay);
     });
     const auto showTrouble = [this] {
@@ -94,7 +99,7 @@ DepthPane::DepthPane(DepthKeeper &keeper, QSettings &settings, QWidget *parent)
 //! Messages lie on top of the chart or share one line below it, so the chart never changes its size.
 void DepthPane::buildLayout()
 {
-    m_view->setMinimumHeight(100);
+    m_view->setMinimumHeight(85);
     setFocusProxy(m_view);
     m_empty->setAlignment(Qt::AlignCenter);
     m_empty->setAttribute(Qt::WA_TransparentForMouseEvents);
@@ -109,6 +114,7 @@ void DepthPane::buildLayout()
     m_footer->addWidget(m_brush);
     auto *column = innerColumn(this, 0);
     column->addWidget(m_view, 1);
+    column->addWidget(m_legend);
     column->addWidget(m_footer);
 }
 
@@ -116,6 +122,9 @@ void DepthPane::connectNavigation()
 {
     connect(&m_tick, &QTimer::timeout, this, &DepthPane::followPresent);
     connect(m_tools, &DepthTools::rangeChosen, this, &DepthPane::applyChosenRange);
+    connect(m_tools, &DepthTools::spanRequested, this, &DepthPane::askForSpan);
+    connect(m_legend, &DepthLegend::pointed, this, &DepthPane::pointAt);
+    connect(m_view, &DepthChartView::pointedTimeChanged, this, [this] { pointAt(m_view->pointedLook()); });
     connect(m_tools, &DepthTools::optionsChanged, this, &DepthPane::updateChart);
     connect(m_tools, &DepthTools::nowRequested, m_view, &DepthChartView::nowRequested);
     connect(m_view, &DepthChartView::nowRequested, this,
@@ -161,7 +170,7 @@ void DepthPane::connectSaving()
         const QStringList title{m_session ? sentences::connection(m_session->profile()) : QString(),
                                 depthtexts::scope(m_keys.isEmpty() ? m_keys : drawing().keys),
                                 sentences::timeRange(m_span.from, m_span.to, 0) + u' ' + DisplayTime::zoneName()};
-        return depthPicture(*m_view, depthtexts::legend(drawing(), causeNames(true)), title.join(u" · "_s));
+        return depthPicture(*m_view, depthtexts::legend(drawing(), causeNames(true), m_span), title.join(u" · "_s));
     };
     auto *saver = new DepthSaver(picture, tr("Save DLQ depth chart"), tr("depth", "the name of a file"), this);
     connect(m_tools, &DepthTools::saveRequested, this,
@@ -263,9 +272,51 @@ QWidget *DepthPane::tools()
     return m_tools->buttons();
 }
 
-QColor DepthPane::causeColour(const QByteArray &key) const
+void DepthPane::setChangeTracker(ChangeTracker &changes)
 {
-    return bandColour(m_colours.value(key, -1), palette());
+    m_changes = &changes;
+    connect(&changes, &ChangeTracker::changed, this, [this] {
+        if (isVisible() && decidedCauses() != m_decided)
+            loadWithin(loadDelay);
+    });
+}
+
+QSet<QByteArray> DepthPane::decidedCauses() const
+{
+    QSet<QByteArray> decided;
+    QSet<QByteArray> undecided;
+    for (const Session *session : m_sessions) {
+        if (!session || !m_changes)
+            continue;
+        for (const DepthKey &key : m_keys.isEmpty() ? QList{DepthKey()} : m_keys) {
+            for (const CauseChange &cause : m_changes->change(*session, key).causes)
+                (cause.isRoutine() ? decided : undecided) += cause.key;
+        }
+    }
+    return decided - undecided;
+}
+
+QBrush DepthPane::causeBrush(const QByteArray &key) const
+{
+    return bandBrush(m_looks.value(key, -1), palette());
+}
+
+void DepthPane::link(CauseList &list)
+{
+    list.rows().setBrushes([this](const QByteArray &key) { return causeBrush(key); });
+    connect(this, &DepthPane::causeColoursChanged, list.viewport(), qOverload<>(&QWidget::update));
+    connect(this, &DepthPane::causePointed, &list.rows(), &CauseListModel::setPointedCause);
+}
+
+void DepthPane::pointAt(std::optional<int> look)
+{
+    m_legend->setMarked(look);
+    Q_EMIT causePointed(m_looks.key(look.value_or(-1)));
+}
+
+QList<DepthKey> DepthPane::shownKeys() const
+{
+    return m_shownKeys;
 }
 
 const DepthDrawing &DepthPane::drawing() const
@@ -290,6 +341,12 @@ std::optional<qint64> DepthPane::latestDepth() const
 QSize DepthPane::sizeHint() const
 {
     return QSize(40, 18) * fontMetrics().height();
+}
+
+int DepthPane::heightForPlot(int plotHeight) const
+{
+    // A line of labels above the plot and one below it, and two of the legend.
+    return plotHeight + 4 * (m_legend->fontMetrics().height() + 2) + 2 * style::gap;
 }
 
 EpochMs DepthPane::now() const
@@ -322,6 +379,16 @@ void DepthPane::applyChosenRange()
     setSpan(DepthSpan::last(m_needsFit ? m_span.length() : m_tools->range(), now()),
             m_needsFit ? Range::Automatic : Range::UntilNow);
     loadWithin(0ms);
+}
+
+void DepthPane::askForSpan()
+{
+    auto *dialog = new RangeDialog(m_span.from, m_span.to, this);
+    connect(dialog, &QDialog::accepted, this, [this, dialog] {
+        const EpochMs to = std::min(dialog->until().value_or(now()), now());
+        showSpan(DepthSpan::last(to - dialog->since().value_or(0), to));
+    });
+    dialog->open();
 }
 
 void DepthPane::showSpan(const DepthSpan &span)
@@ -358,12 +425,18 @@ void DepthPane::load()
         return;
     if (m_loader->isLoading()) // If each request cancelled the last one, none would finish while the user pans.
         return loadWithin(loadDelay);
-    // Once causes are shown, the range stays as it is while the user reads values or has selected a period.
-    const bool mayRefit = !m_colours.isEmpty() && !m_view->pointedTime() && !m_view->brush();
-    const bool fits
-        = (std::exchange(m_needsFit, false) || mayRefit || drawing().isEmpty()) && m_range == Range::Automatic;
+    // The range stays as it is while the user reads values or has selected a period.
+    const bool isUnfitted = std::exchange(m_needsFit, false) || drawing().isEmpty();
+    const bool isInUse = m_view->pointedTime() || m_view->brush();
+    m_decided = decidedCauses();
     m_loadStart.start();
-    m_loader->load(m_sessions, {.selected = m_keys, .span = m_span, .pixels = m_view->width(), .fitsRange = fits});
+    m_loader->load(m_sessions,
+                   {.selected = m_keys,
+                    .span = m_span,
+                    .pixels = std::max(1, m_view->width()),
+                    .decided = m_decided,
+                    .fitsCauses = m_range == Range::Automatic && (isUnfitted || !isInUse),
+                    .fitsRise = m_range == Range::Automatic && isUnfitted});
 }
 
 void DepthPane::onLoaded()
@@ -380,8 +453,13 @@ void DepthPane::onLoaded()
     m_tools->setCanSave(!drawing().isEmpty());
     updateAnnotations();
     updateChart();
-    if (const auto colours = drawing().stack.colours(); std::exchange(m_colours, colours) != colours)
+    QHash<QByteArray, int> looks;
+    for (const CauseStack::Cause &cause : drawing().stack.causes())
+        looks.insert(cause.history.key, cause.look);
+    if (std::exchange(m_looks, looks) != looks)
         Q_EMIT causeColoursChanged();
+    if (const auto keys = m_keys.isEmpty() ? m_keys : drawing().keys; std::exchange(m_shownKeys, keys) != keys)
+        Q_EMIT shownKeysChanged();
 }
 
 bool DepthPane::event(QEvent *event)
@@ -452,7 +530,9 @@ void DepthPane::updateTexts()
     updateTooltip();
     const EpochMs today = m_session ? m_session->depth().now() : now();
     const QString period = sentences::timeRange(m_span.from, m_span.to, today);
-    const QString description = depthtexts::description(drawing(), causeNames(false), m_span);
+    const QStringList causes = causeNames(false);
+    m_legend->setEntries(depthtexts::legend(drawing(), causes, m_span));
+    const QString description = depthtexts::description(drawing(), causes, m_span);
     if (description != m_view->accessibleDescription())
         m_view->setAccessibleDescription(description);
 

@@ -8,6 +8,7 @@
 
 #include <QElapsedTimer>
 #include <QPointer>
+#include <QSet>
 #include <QTimer>
 #include <QWidget>
 
@@ -18,8 +19,11 @@ namespace dlo {
 
 class Banner;
 class BrushBar;
+class CauseList;
+class ChangeTracker;
 class DepthChartView;
 class DepthKeeper;
+class DepthLegend;
 class DepthLoader;
 class DepthTools;
 class ForecastCache;
@@ -39,12 +43,16 @@ public:
     //! For the overview, instead: the total of all their queues, with nothing to select and no footer.
     void setSessions(const QList<Session *> &sessions);
     void setKeys(const QList<DepthKey> &keys); //!< empty: all queues
+    void setChangeTracker(ChangeTracker &changes); //!< which tells the causes that need a decision
     //! Only the marks and thresholds of the selected queues are drawn.
     void setMarks(const QList<DepthMark> &marks);
     void setThresholds(const QList<DepthThreshold> &thresholds);
 
     [[nodiscard]] QWidget *tools(); //!< the range and options buttons, for the caller to place
-    [[nodiscard]] QColor causeColour(const QByteArray &key) const; //!< grey if the cause has no band of its own
+    [[nodiscard]] QBrush causeBrush(const QByteArray &key) const; //!< grey if the cause has no band of its own
+    //! Makes the rows of \a list show the colours of their bands, and which band the user points at.
+    void link(CauseList &list);
+    [[nodiscard]] QList<DepthKey> shownKeys() const; //!< empty: all queues
     [[nodiscard]] DepthChartView *view() { return m_view; }
     [[nodiscard]] const DepthDrawing &drawing() const;
     [[nodiscard]] QList<QByteArray> shownCauses() const; //!< oldest first
@@ -54,11 +62,14 @@ public:
     void showSpan(const DepthSpan &span);
 
     [[nodiscard]] QSize sizeHint() const override;
+    [[nodiscard]] int heightForPlot(int plotHeight) const; //!< without a footer
 
 Q_SIGNALS:
     void rangeChosen(qint64 from, qint64 to); //!< The list should be filtered to this period.
     void messagesRequested(); //!< The list should be shown.
     void causeColoursChanged();
+    void causePointed(const QByteArray &key); //!< empty: none
+    void shownKeysChanged();
 
 protected:
     bool event(QEvent *event) override;
@@ -79,6 +90,9 @@ private:
     [[nodiscard]] QStringList causeNames(bool masked) const;
     void follow(const QList<Session *> &sessions);
     [[nodiscard]] bool showsBroker(const QString &broker) const;
+    [[nodiscard]] QSet<QByteArray> decidedCauses() const;
+    void askForSpan();
+    void pointAt(std::optional<int> look);
     void resetScope();
     void applyChosenRange();
     void setSpan(const DepthSpan &span, Range range);
@@ -99,7 +113,10 @@ private:
     QList<DepthKey> m_keys;
     QList<DepthMark> m_marks;
     QList<DepthThreshold> m_thresholds;
-    QHash<QByteArray, int> m_colours;
+    QPointer<ChangeTracker> m_changes;
+    QSet<QByteArray> m_decided; //!< as of the last load
+    QHash<QByteArray, int> m_looks; //!< by cause
+    QList<DepthKey> m_shownKeys;
     DepthSpan m_span;
     Range m_range = Range::Automatic;
     bool m_needsFit = true;
@@ -111,6 +128,7 @@ private:
     ForecastCache *m_forecasts;
     DepthTools *m_tools;
     DepthChartView *m_view;
+    DepthLegend *m_legend;
     PlainLabel *m_empty;
     Banner *m_notice;
     QStackedWidget *m_footer;

@@ -40,6 +40,11 @@ sentences::Message aside(const QString &what, const QString &file)
         Tr::tr("It was renamed to %1 and a new file was created. Earlier history is not shown.").arg(visible(file))};
 }
 
+QString otherCauses()
+{
+    return Tr::tr("Other or unknown causes");
+}
+
 QString depth(const DepthPoint &point)
 {
     const QString text = point.least == point.most ? number(point.last)
@@ -65,12 +70,28 @@ QString origin(std::optional<DepthOrigin> origin)
     return origin ? Tr::tr("Not recorded: from the broker’s history") : Tr::tr("No data");
 }
 
-QList<DepthTooltip::Row> legend(const DepthDrawing &drawing, const QStringList &causes)
+QList<DepthTooltip::Row> legend(const DepthDrawing &drawing, const QStringList &causes, const DepthSpan &span)
 {
-    QList<DepthTooltip::Row> rows{
-        {.name = causes.isEmpty() ? Tr::tr("Total") : Tr::tr("Other or unknown causes"), .colour = -1}};
-    for (qsizetype i = 0; i < causes.size(); ++i)
-        rows.prepend({.name = causes[i], .colour = drawing.stack.causes()[size_t(i)].colour});
+    std::array<qint64, CauseStack::maxCauses + 1> largest{}; // the grey band is the last
+    const auto add = [&](const DepthPoint &point, const CauseStack::Depths &depths) {
+        for (size_t band = 0; band < depths.size(); ++band)
+            largest.at(band) = std::max(largest.at(band), depths.at(band));
+        largest.back() = std::max(largest.back(), point.most - std::reduce(depths.begin(), depths.end()));
+    };
+    for (size_t run = 0; run < drawing.depths.size(); ++run) {
+        const auto &points = drawing.total.runs[run];
+        for (size_t i = 0; i < points.size(); ++i) {
+            if (points[i].at <= span.to && points[std::min(i + 1, points.size() - 1)].until >= span.from)
+                add(points[i], drawing.depths[run][i]);
+        }
+    }
+    QList<DepthTooltip::Row> rows;
+    for (auto band = size_t(causes.size()); band-- > 0;) {
+        if (largest.at(band) > 0)
+            rows.append({.name = causes[qsizetype(band)], .look = drawing.stack.causes()[band].look});
+    }
+    if (largest.back() > 0)
+        rows.append({.name = causes.isEmpty() ? Tr::tr("Total") : otherCauses(), .look = -1});
     return rows;
 }
 
@@ -80,13 +101,13 @@ QList<DepthTooltip::Row> readout(const DepthDrawing &drawing, const QStringList 
     if (!point)
         return {{.name = Tr::tr("No data: the connection was closed, or the broker did not respond.")}};
     QList<DepthTooltip::Row> rows{{.name = Tr::tr("Total"), .value = depth(*point)}};
-    const auto depths = drawing.stack.depthsAt(*point);
-    auto band = size_t(causes.size());
-    for (const DepthTooltip::Row &row : legend(drawing, causes)) {
-        const qint64 value = band > 0 ? depths[--band] : point->most - std::reduce(depths.begin(), depths.end());
-        if (value > 0 && !causes.isEmpty())
-            rows.append({row.name, number(value), row.colour});
+    const auto &depths = drawing.depthsOf(*point);
+    for (auto band = size_t(causes.size()); band-- > 0;) {
+        if (depths.at(band) > 0)
+            rows.append({causes[qsizetype(band)], number(depths.at(band)), drawing.stack.causes()[band].look});
     }
+    if (const qint64 others = point->most - std::reduce(depths.begin(), depths.end()); others > 0 && !causes.isEmpty())
+        rows.append({otherCauses(), number(others), -1});
     for (const DepthBar &bar : drawing.bars) {
         if (withArrivals && bar.from <= at && at < bar.to)
             rows.emplace_back(Tr::tr("%1 arrived, %2 redriven in %3", "numbers of messages, and a time such as 5 min")

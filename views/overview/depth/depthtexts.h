@@ -16,8 +16,9 @@ namespace dlo::depthtexts {
 [[nodiscard]] QString scope(const QList<DepthKey> &keys);
 //! The label of a DepthStretch.
 [[nodiscard]] QString origin(std::optional<DepthOrigin> origin);
-//! The bands from top to bottom.
-[[nodiscard]] QList<DepthTooltip::Row> legend(const DepthDrawing &drawing, const QStringList &causes);
+//! The bands that show within \a span, from top to bottom.
+[[nodiscard]] QList<DepthTooltip::Row> legend(const DepthDrawing &drawing, const QStringList &causes,
+                                              const DepthSpan &span);
 //! The total and the bands at the time \a at.
 [[nodiscard]] QList<DepthTooltip::Row> readout(const DepthDrawing &drawing, const QStringList &causes, EpochMs at,
                                                bool withArrivals);

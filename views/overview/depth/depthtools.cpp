@@ -44,6 +44,7 @@ DepthTools::DepthTools(QSettings &settings, QWidget *pane)
         });
     }
     m_rangeMenu->addSeparator();
+    connect(add(m_rangeMenu, u"depthSpan"_s, tr("From–to…")), &QAction::triggered, this, &DepthTools::spanRequested);
     m_now = add(m_rangeMenu, u"depthNow"_s, tr("Back to now"));
     connect(m_now, &QAction::triggered, this, &DepthTools::nowRequested);
 

@@ -15,7 +15,8 @@ class QSettings;
 namespace dlo {
 
 /*! The chart's range menu and options menu. The choices are stored in the settings. The actions are named
-    "depthWindow15" (minutes; 0 is automatic), "depthNow", "depthLogarithmic", "depthArrivals" and "depthSave". */
+    "depthWindow15" (minutes; 0 is automatic), "depthSpan", "depthNow", "depthLogarithmic", "depthArrivals" and
+   "depthSave". */
 class DepthTools final : public QObject
 {
     Q_OBJECT
@@ -31,6 +32,7 @@ public:
 
 Q_SIGNALS:
     void rangeChosen();
+    void spanRequested(); //!< the user wants to enter its ends
     void nowRequested();
     void optionsChanged();
     void saveRequested();

@@ -48,8 +48,8 @@ void DepthTooltip::paint(QPainter &painter, const QPalette &palette, const QRect
 
 void DepthTooltip::Row::paint(QPainter &painter, const QPalette &palette, QRectF cell) const
 {
-    if (colour) {
-        painter.fillRect(QRectF(cell.left(), cell.center().y() - 4, 8, 8), bandColour(*colour, palette));
+    if (look) {
+        painter.fillRect(QRectF(cell.left(), cell.center().y() - 4, 8, 8), bandBrush(*look, palette));
         cell.adjust(14, 0, 0, 0);
     }
     const QFontMetricsF metrics(painter.font());
@@ -57,7 +57,7 @@ void DepthTooltip::Row::paint(QPainter &painter, const QPalette &palette, QRectF
     painter.drawText(cell, Qt::AlignRight | Qt::AlignVCenter, value);
     painter.drawText(
         cell, Qt::AlignLeft | Qt::AlignVCenter,
-        metrics.elidedText(name, Qt::ElideMiddle, cell.width() - metrics.horizontalAdvance(value) - style::gap));
+        metrics.elidedText(name, Qt::ElideRight, cell.width() - metrics.horizontalAdvance(value) - style::gap));
 }
 
 } // namespace dlo

@@ -18,9 +18,10 @@ struct DepthTooltip
     {
         QString name = {};
         QString value = {};
-        std::optional<int> colour = std::nullopt; //!< see bandColour()
+        std::optional<int> look = std::nullopt; //!< see bandColour()
 
         void paint(QPainter &painter, const QPalette &palette, QRectF cell) const;
+        bool operator==(const Row &) const = default;
     };
 
     QList<Row> rows = {};

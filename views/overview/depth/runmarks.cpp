@@ -4,7 +4,6 @@
 #include "views/overview/depth/runmarks.h"
 
 #include "journal/journal.h"
-#include "redrive/preflight/journalqueries.h"
 #include "session/session.h"
 #include "views/common/dialogparts.h"
 #include "views/overview/depth/depthpane.h"
@@ -23,6 +22,7 @@ RunMarks::RunMarks(Journal &journal, DepthPane &pane, QObject *parent)
 {
     setUpDelay(m_soon, 1s, this, &RunMarks::refresh); // a run writes with every letter
     pane.installEventFilter(this);
+    connect(&pane, &DepthPane::shownKeysChanged, this, &RunMarks::show);
     connect(&journal, &Journal::changed, this, [this] {
         if (!m_soon.isActive())
             m_soon.start();
@@ -58,24 +58,49 @@ bool RunMarks::knowsScopeOf(const RunRecord &run) const
     const auto scope = m_scopes.constFind(run.id);
     if (scope == m_scopes.cend() || scope->state != run.state)
         return false;
-    return run.state != RunRecord::State::Open || (!scope->keys.isEmpty() && run.counts.ended() <= 2 * scope->ended);
+    if (run.state != RunRecord::State::Open)
+        return scope->failedAgain == run.diedAgain;
+    return !scope->shares.isEmpty() && run.counts.ended() <= 2 * scope->ended
+        && run.diedAgain <= 2 * scope->failedAgain;
 }
 
 DepthMark RunMarks::markOf(const RunRecord &run) const
 {
-    const auto letters = int(run.counts.matched());
-    DepthMark mark{.at = run.at,
-                   .text = run.name.isEmpty()
-                       ? tr("Run started: %Ln message(s)", nullptr, letters)
-                       : tr("Run “%1” started: %Ln message(s)", nullptr, letters).arg(visible(run.name)),
-                   .keys = m_scopes.value(run.id).keys};
+    DepthMark mark{.at = run.at};
+    journalqueries::RunShare shown;
+    bool showsAll = true;
+    const QList<DepthKey> keys = m_pane.shownKeys();
+    const journalqueries::RunShares shares = m_scopes.value(run.id).shares;
+    for (const auto &[key, share] : shares.asKeyValueRange()) {
+        mark.keys += key;
+        const DepthMark part{.keys = {key}};
+        if (keys.isEmpty() || std::ranges::any_of(keys, std::bind_front(&DepthMark::concerns, &part))) {
+            shown.messages += share.messages;
+            shown.failedAgain += share.failedAgain;
+        } else {
+            showsAll = false;
+        }
+    }
+    if (showsAll) // Messages that have not been started have no entries.
+        shown = {.messages = run.counts.matched(), .failedAgain = run.diedAgain};
+    mark.text = run.name.isEmpty()
+        ? tr("Run started: %Ln message(s)", nullptr, int(shown.messages))
+        : tr("Run “%1” started: %Ln message(s)", nullptr, int(shown.messages)).arg(visible(run.name));
     if (!run.computer.isEmpty())
         mark.text += QStringLiteral(" · ") + visible(run.who);
-    if (run.diedAgain > 0) {
+    if (shown.failedAgain > 0) {
         mark.kind = DepthMark::Kind::RunFailedAgain;
-        mark.text += QStringLiteral(" · ") + tr("%Ln failed again", nullptr, int(run.diedAgain));
+        mark.text += QStringLiteral(" · ") + tr("%Ln failed again", nullptr, int(shown.failedAgain));
     }
     return mark;
+}
+
+QList<DepthMark> RunMarks::marks() const
+{
+    QList<DepthMark> marks;
+    for (const RunRecord &run : m_runs)
+        marks += markOf(run);
+    return marks + m_alerts;
 }
 
 void RunMarks::refresh()
@@ -97,20 +122,20 @@ QCoro::Task<void> RunMarks::read()
     const auto runs = co_await m_journal.runs();
     if (isLate() || !runs)
         co_return;
-    QList<DepthMark> marks;
+    QList<RunRecord> ofBroker;
     for (const RunRecord &run : *runs) {
         if (run.broker != broker)
             continue;
         if (!knowsScopeOf(run)) {
-            const auto keys = co_await journalqueries::queuesOfRun(&m_journal, run.id);
+            const auto shares = co_await journalqueries::queuesOfRun(&m_journal, run.id);
             if (isLate())
                 co_return;
-            if (keys)
-                m_scopes.insert(run.id, {.keys = *keys, .state = run.state, .ended = run.counts.ended()});
+            if (shares)
+                m_scopes.insert(run.id, {*shares, run.state, run.counts.ended(), run.diedAgain});
         }
-        marks.append(markOf(run));
+        ofBroker += run;
     }
-    m_runs = marks;
+    m_runs = ofBroker;
     show();
 }
 

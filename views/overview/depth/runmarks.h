@@ -4,6 +4,7 @@
 #pragma once
 
 #include "journal/runrecord.h"
+#include "redrive/preflight/journalqueries.h"
 #include "views/overview/depth/depthmark.h"
 
 #include <QCoroTask>
@@ -31,7 +32,7 @@ public:
     void setSession(Session *session); //!< null: none
     //! Alerts of the same broker.
     void setAlerts(const QList<DepthMark> &alerts);
-    [[nodiscard]] QList<DepthMark> marks() const { return m_runs + m_alerts; }
+    [[nodiscard]] QList<DepthMark> marks() const; //!< which count the messages of the queues that the chart shows
 
 protected:
     bool eventFilter(QObject *watched, QEvent *event) override;
@@ -40,9 +41,10 @@ private:
     //! The queues of a run, and its progress when they were looked up.
     struct Scope
     {
-        QSet<DepthKey> keys = {};
+        journalqueries::RunShares shares = {};
         RunRecord::State state = RunRecord::State::Open;
         qsizetype ended = 0;
+        qint64 failedAgain = 0;
     };
 
     [[nodiscard]] bool knowsScopeOf(const RunRecord &run) const;
@@ -54,7 +56,7 @@ private:
     Journal &m_journal;
     DepthPane &m_pane;
     QPointer<Session> m_session;
-    QList<DepthMark> m_runs;
+    QList<RunRecord> m_runs;
     QList<DepthMark> m_alerts;
     QTimer m_soon;
     QHash<qint64, Scope> m_scopes; //!< by run

@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
+#include "monitoring/depth/depthsums.h"
 #include "support/changefixture.h"
 #include "triage/watch/overview.h"
 #include "triage/watch/visitstore.h"
@@ -68,6 +69,25 @@ private Q_SLOTS:
         QVERIFY(!f->tracker->hasCausesFromDowntime());
         f->tracker->setPeriod(ChangeTracker::Period::Week);
         QCOMPARE(f->change().arrived, 6);
+    }
+
+    void aQueueThatIsCreatedMeanwhileBeganEmpty()
+    {
+        firstVisit(&test::ChangeFixture::readingDelivers);
+        const DepthKey labels(u"labels.dlq"_s, QString());
+        f->fail(labels.first, 7, u"printer is offline"_s);
+        for (const EpochMs later : {EpochMs(0), 2 * minute, EpochMs(0)}) {
+            f->now += later;
+            f->refresh();
+            const QueueChange change = f->tracker->change(f->session(), labels);
+            QCOMPARE(change.arrived, 7);
+            QVERIFY(!change.isPartial);
+        }
+        const auto curves
+            = test::await(f->workspace->depths().curves(f->session().addressKey(), {labels}, m_friday, f->now, 1000));
+        QVERIFY(curves);
+        QCOMPARE(curves->at(0).runs.at(0).at(0).least, 0);
+        QCOMPARE(depthsums::arrivals(curves->at(0), {m_friday, f->now}), 7);
     }
 
     void countsFromTheQuit_data()

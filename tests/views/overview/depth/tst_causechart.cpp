@@ -7,7 +7,10 @@
 #include "messages/exchange/letterswriter.h"
 #include "payload/masking/displaymask.h"
 #include "triage/sharing/filebroker.h"
+#include "views/overview/causes/causelist.h"
+#include "views/overview/depth/depthlegend.h"
 
+#include <QDateTimeEdit>
 #include <QStandardPaths>
 
 using namespace Qt::StringLiterals;
@@ -61,19 +64,55 @@ private Q_SLOTS:
             const DepthPlot &plot = pane().view()->plot();
             return image.pixelColor(int(plot.x(ago(hours))), int(plot.y(depth)));
         };
-        const auto colourOf = [this](int band) { return pane().causeColour(pane().shownCauses().at(band)); };
+        const auto colourOf = [this](int band) { return pane().causeBrush(pane().shownCauses().at(band)).color(); };
         QCOMPARE(colourAt(67, 20), colourOf(0));
-        QVERIFY(colourAt(60, 20).lightness() > colourOf(0).lightness());
+        QCOMPARE(colourAt(60, 20), colourOf(0));
         QVERIFY(qAbs(colourAt(40, 170).hue() - colourOf(1).hue()) < 3);
         QVERIFY(qAbs(colourAt(3, 370).hue() - colourOf(2).hue()) < 3);
         QCOMPARE(colourAt(40, 370), pane().palette().color(QPalette::Base));
         QCOMPARE(image.pixelColor(image.width() - 5, int(pane().view()->plot().y(440))), colourOf(2));
-        QCOMPARE(pane().causeColour("not drawn"), bandColour(-1, pane().palette()));
+        QCOMPARE(pane().causeBrush("not drawn").color(), bandColour(-1, pane().palette()));
 
         const QString rebuilt = m_chart->tooltipAt(ago(40));
         QVERIFY2(rebuilt.contains(u"Total: at least 304 · Carrier timed out: 260 · <b>customer</b> is missing: 44"),
                  qPrintable(rebuilt));
         QVERIFY(m_chart->tooltipAt(ago(67)).contains(u"Total: 44"));
+    }
+
+    void eachBandHasALegendEntryAndPointsAtItsRow()
+    {
+        openAfterAWeekend();
+        CauseList list(u"list"_s, nullptr, nullptr);
+        const OverviewCause timeout{.parts = {{.cause = {.key = pane().shownCauses().at(1)}}}, .count = 260};
+        list.rows().setRows({{.id = "timeout", .cause = timeout}}, m_chart->now);
+        pane().link(list);
+        const auto isHighlighted = [&list] { return list.rows().index(0, 0).data(Qt::BackgroundRole).isValid(); };
+        const auto moveTo = [](QWidget *widget, const QPointF &place) {
+            QMouseEvent move(QEvent::MouseMove, place, place, Qt::NoButton, {}, {});
+            QCoreApplication::sendEvent(widget, &move);
+        };
+        auto *legend = pane().findChild<DepthLegend *>();
+        QCOMPARE(legend->accessibleDescription(), u"Bad date · Carrier timed out · <b>customer</b> is missing"_s);
+        QCOMPARE(list.rows().brushAt(0), bandBrush(legend->entries().at(1).look.value_or(-1), pane().palette()));
+        moveTo(legend, legend->cells().at(1).center());
+        QVERIFY(isHighlighted());
+        for (const auto &[depth, isTimeout] : {std::pair(20, false), {170, true}, {370, false}}) {
+            moveTo(pane().view()->viewport(), {pane().view()->plot().x(ago(40)), pane().view()->plot().y(depth)});
+            QCOMPARE(isHighlighted(), isTimeout);
+        }
+        pane().showSpan({ago(66), ago(60)});
+        QTRY_COMPARE(legend->accessibleDescription(), u"<b>customer</b> is missing"_s);
+    }
+
+    void theRangeCanBeEntered()
+    {
+        openAfterAWeekend();
+        m_chart->action("depthSpan")->trigger();
+        pane().findChild<QDateTimeEdit *>(u"rangeSince"_s)->setDateTime(DisplayTime::at(ago(52)));
+        pane().findChild<QDateTimeEdit *>(u"rangeUntil"_s)->setDateTime(DisplayTime::at(ago(41)));
+        pane().findChild<QDialog *>(u"rangeDialog"_s)->accept();
+        QCOMPARE(pane().span(), (DepthSpan{ago(52), ago(41)}));
+        QVERIFY(!pane().isFollowing());
     }
 
     void theUsersRangeWins()

@@ -1,11 +1,14 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-#include "monitoring/depth/causestack.h"
+#include "monitoring/depth/causecolours.h"
+#include "monitoring/depth/stackedcurve.h"
 #include "monitoring/depth/depthspan.h"
 #include "monitoring/depth/keptpoint.h"
 #include "madecurves.h"
 
+#include <QSettings>
+#include <QTemporaryDir>
 #include <QTest>
 
 #include <numeric>
@@ -31,9 +34,9 @@ class TestCauseStack : public QObject
     {
         return std::make_shared<FailureHistory>(FailureHistory{.causes = causes, .readAt = now});
     }
-    static CauseStack stack(const std::vector<CauseHistory> &causes, const CauseStack::Colours &previous = {})
+    static CauseStack stack(const std::vector<CauseHistory> &causes, const QSet<QByteArray> &decided = {})
     {
-        return {{{DepthKey(u"orders"_s, QString()), history(causes)}}, previous, now};
+        return {{{DepthKey(u"orders"_s, QString()), history(causes)}}, {.since = now - depthDay, .decided = decided}};
     }
     static EpochMs range(const std::vector<CauseHistory> &causes)
     {
@@ -45,33 +48,45 @@ private Q_SLOTS:
     {
         std::vector causes{cause("x", 3, depthMinute), cause("y", 40, depthDay), cause({}, 5000, depthDay),
                            CauseHistory{.key = "untimed", .count = 9000}};
-        for (int i = 0; i < 8; ++i)
+        for (int i = 0; i < 10; ++i)
             causes.push_back(cause(QByteArray::number(i), 1000 - i, (20 + i) * depthDay));
-        const CauseStack chosen = stack(causes);
-        QByteArray order;
-        for (const auto &each : chosen.causes())
-            order += each.history.key;
-        QCOMPARE(order, "210yx"_ba);
+        QCOMPARE(stack(causes).rankedKeys().join(), "012345xy67"_ba);
     }
 
-    void causesKeepTheirColours()
+    void causesThatNeedADecisionComeFirst()
     {
-        const auto before = stack({cause("a", 9, depthDay), cause("b", 5, depthHour)}).colours();
-        const auto after
-            = stack({cause("c", 900, depthDay), cause("b", 50, depthHour), cause("a", 9, depthDay)}, before).colours();
-        QCOMPARE(after, (CauseStack::Colours{{"a", before["a"]}, {"b", before["b"]}, {"c", 2}}));
-        const auto collided
-            = stack({cause("a", 9, depthDay), cause("b", 5, depthHour)}, {{"a", 3}, {"b", 3}}).colours();
-        QCOMPARE(collided, (CauseStack::Colours{{"a", 3}, {"b", 0}}));
+        std::vector causes{cause("small", 1, 30 * depthDay)};
+        QSet<QByteArray> routine;
+        for (int i = 0; i < 12; ++i)
+            routine += causes.emplace_back(cause(QByteArray::number(i), 1000 - i, depthDay)).key;
+        QVERIFY(!stack(causes).rankedKeys().contains("small"));
+        QCOMPARE(stack(causes, routine).rankedKeys().first(2), (QByteArrayList{"small", "0"}));
+    }
+
+    void aCauseKeepsItsColourInEveryChartAndAfterARestart()
+    {
+        const QTemporaryDir dir;
+        const auto looks = [&dir](const QByteArrayList &causes) {
+            QSettings settings(dir.filePath(u"settings.ini"_s), QSettings::IniFormat);
+            return causecolours::looksOf(causes, settings);
+        };
+        QCOMPARE(looks({"outage", "secret"}), (QList{0, 1}));
+        QCOMPARE(looks({"other queue"}), QList{2});
+        QCOMPARE(looks({"new", "secret", "other queue", "outage"}), (QList{3, 1, 2, 0}));
+        QCOMPARE(looks({"a", "b", "c"}), (QList{4, 5, 6}));
+        QCOMPARE(looks({"d", "new"}), (QList{0, 3})); // the colour that was shown longest ago
+        QCOMPARE(looks({"outage", "d"}), (QList{0, causecolours::count}));
+        QFile file(dir.filePath(u"settings.ini"_s));
+        QVERIFY(file.open(QIODevice::ReadOnly) && !file.readAll().contains("secret"));
     }
 
     void aCauseInSeveralQueuesIsOneBand()
     {
         const CauseStack both({{DepthKey(u"a"_s, QString()), history({cause("x", 5, depthHour)})},
                                {DepthKey(u"b"_s, QString()), history({cause("x", 7, depthDay)})}},
-                              {}, now);
+                              {});
         QCOMPARE(both.causes().front().began(), now - depthDay);
-        QCOMPARE(both.depthsAt(test::depthPoint(now, 20)), CauseStack::Depths{12});
+        QCOMPARE(both.depthsAt(now, 20, 0), CauseStack::Depths{12});
     }
 
     void neverContradictsTheTotal()
@@ -79,7 +94,7 @@ private Q_SLOTS:
         const CauseStack three
             = stack({cause("a", 61, depthDay), cause("b", 32, depthHour), cause("c", 7, depthMinute)});
         for (qint64 total = 0; total < 120; ++total) {
-            const auto depths = three.depthsAt(test::depthPoint(now, total));
+            const auto depths = three.depthsAt(now, total, 0);
             QCOMPARE(std::reduce(depths.begin(), depths.end()), std::min<qint64>(total, 100));
             QVERIFY(depths[0] <= 61 && depths[1] <= 32 && depths[2] <= 7);
         }
@@ -87,11 +102,12 @@ private Q_SLOTS:
 
     void anOldReadDoesNotExplainARefilledQueue()
     {
-        CauseStack old = stack({cause("a", 50, depthDay)});
+        const CauseStack old = stack({cause("a", 50, depthDay)});
         const DepthCurve total = test::madeCurve(u"orders"_s, now, depthHour, 4, [](int i) { return i == 2 ? 0 : 50; });
-        old.endWhenEmptied(total);
-        QCOMPARE(old.depthsAt(total.runs[0][1])[0], 50);
-        QCOMPARE(old.depthsAt(total.runs[0][3])[0], 0);
+        const StackedCurve curve = StackedCurve::of(old, total, {.now = now + depthDay});
+        QCOMPARE(curve.depths[0].front()[0], 50);
+        QCOMPARE(curve.depths[0].back()[0], 0);
+        QCOMPARE(curve.total.runs[0].back().last, 50);
     }
 
     void theRangeShowsTheOnsets()

@@ -24,7 +24,9 @@ class TestDepthDraw : public QObject
 
     void draw(const DepthCurve &curve, const std::vector<DepthBar> &bars = {})
     {
-        DepthDrawing drawing{.total = depthsums::sum({curve}, span.length() / m_view->width()), .bars = bars};
+        DepthDrawing drawing;
+        drawing.total = depthsums::sum({curve}, span.length() / m_view->width());
+        drawing.bars = bars;
         for (const auto &run : drawing.total.runs)
             drawing.depths.emplace_back(run.size());
         drawing.stretches = depthsums::stretches(drawing.total, span);

@@ -1,6 +1,8 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
+#include "colourvision.h"
+#include "monitoring/depth/causecolours.h"
 #include "madecurves.h"
 #include "views/common/colours.h"
 #include "views/overview/depth/depthaxis.h"
@@ -153,14 +155,14 @@ private Q_SLOTS:
             palette.setColor(QPalette::Window, base);
             palette.setColor(QPalette::Text, base == Qt::white ? Qt::black : Qt::white);
             palette.setColor(QPalette::WindowText, base == Qt::white ? Qt::black : Qt::white);
-            QSet<QString> used;
-            for (int i = -1; i < int(CauseStack::maxCauses); ++i) {
+            for (int i = -1; i < causecolours::count; ++i) {
                 const QColor colour = bandColour(i, palette);
-                QVERIFY2(colours::contrast(colour, base) >= 3.0, qPrintable(QString::number(i)));
-                QVERIFY((colour.hue() > 30 && colour.hue() < 60) || (colour.hue() > 190 && colour.hue() < 290));
-                used.insert(colour.name());
+                QVERIFY2(colours::contrast(colour, base) >= 3.0, qPrintable(colour.name()));
+                for (int other = -1; other < i; ++other)
+                    QCOMPARE_GE(test::leastDistance(colour, bandColour(other, palette)), 20);
             }
-            QCOMPARE(used.size(), 6);
+            QCOMPARE(bandColour(causecolours::count + 1, palette), bandColour(1, palette));
+            QCOMPARE_NE(bandBrush(causecolours::count + 1, palette), bandBrush(1, palette));
         }
     }
 };

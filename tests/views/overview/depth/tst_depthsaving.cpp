@@ -116,6 +116,7 @@ private Q_SLOTS:
         }
         QCOMPARE(test::await(journalqueries::queuesOfRun(&journal, *run + 1)).value().size(), 0);
 
+        m_pane->setKeys({});
         m_pane->hide();
         RunMarks marks(journal, *m_pane);
         marks.setSession(&session);
@@ -126,6 +127,12 @@ private Q_SLOTS:
         QVERIFY(test::await(journal.noteDiedAgain(entry, letter.key(), 1)).value_or(false));
         QTRY_COMPARE(marks.marks().first().kind, DepthMark::Kind::RunFailedAgain);
         QVERIFY(marks.marks().first().text.endsWith(u"1 failed again"_s));
+
+        m_chart->record({test::madeCurve(u"mail"_s, m_chart->now - 1000, 1, 1, [](int) { return 1; })});
+        m_pane->setKeys({{u"mail"_s, {}}});
+        QTRY_VERIFY2(marks.marks().first().text.startsWith(u"Run started: 1 message"),
+                     qPrintable(marks.marks().first().text));
+        QCOMPARE(marks.marks().first().kind == DepthMark::Kind::RunFailedAgain, letter.address.queue == u"mail");
     }
 };
 

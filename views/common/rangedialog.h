@@ -3,9 +3,9 @@
 
 #pragma once
 
-#include "brokers/handling.h"
-
 #include <QDialog>
+
+#include <optional>
 
 class QCheckBox;
 class QDateTimeEdit;
@@ -18,7 +18,7 @@ class RangeDialog final : public QDialog
 {
     Q_OBJECT
 public:
-    RangeDialog(const ReadRange &range, QWidget *parent);
+    RangeDialog(std::optional<qint64> from, std::optional<qint64> to, QWidget *parent);
 
     [[nodiscard]] std::optional<qint64> since() const { return m_since.value(); }
     [[nodiscard]] std::optional<qint64> until() const { return m_until.value(); }

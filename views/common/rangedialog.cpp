@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-#include "views/messages/list/rangedialog.h"
+#include "views/common/rangedialog.h"
 
 #include "base/core/displaytime.h"
 #include "views/common/namedparts.h"
@@ -17,15 +17,14 @@ using namespace Qt::StringLiterals;
 
 namespace dlo {
 
-RangeDialog::RangeDialog(const ReadRange &range, QWidget *parent)
+RangeDialog::RangeDialog(std::optional<qint64> from, std::optional<qint64> to, QWidget *parent)
     : QDialog(parent)
 {
     setUpDialog(this, "rangeDialog", tr("Time range (%1)", "a time zone").arg(DisplayTime::zoneName()));
     auto *form = new QFormLayout(this);
     const qint64 now = QDateTime::currentMSecsSinceEpoch();
-    m_since = addBound(form, u"rangeSince"_s, tr("Failed &since"), range.since.value_or(now - 3'600'000),
-                       range.since || !range.until);
-    m_until = addBound(form, u"rangeUntil"_s, tr("Failed &before"), range.until.value_or(now), range.until.has_value());
+    m_since = addBound(form, u"rangeSince"_s, tr("&From"), from.value_or(now - 3'600'000), from || !to);
+    m_until = addBound(form, u"rangeUntil"_s, tr("&To"), to.value_or(now), to.has_value());
     auto *problem = new PlainLabel(PlainLabel::Fit::Wrap, this);
     form->addRow(problem);
     auto *buttons = dialogButtons(this, QDialogButtonBox::Ok | QDialogButtonBox::Cancel, &QDialog::accept);

@@ -1,0 +1,19 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#pragma once
+
+#include <QByteArrayList>
+
+class QSettings;
+
+//! Gives each failure cause a colour once, and keeps it in the settings under a hash of the cause. GUI thread.
+namespace dlo::causecolours {
+
+inline constexpr int count = 7;
+
+/*! A look for each of the \a causes of one chart, which are keys, the most important first. A look is the cause's
+    colour, plus \c count for each earlier cause that has the same colour; such a look is drawn with stripes. */
+[[nodiscard]] QList<int> looksOf(const QByteArrayList &causes, QSettings &settings);
+
+} // namespace dlo::causecolours

@@ -1,0 +1,192 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#include "monitoring/depth/stackedcurve.h"
+
+#include <algorithm>
+#include <limits>
+
+namespace dlo {
+
+namespace {
+
+//! The first moment in [from, until] at which the most messages may have been there.
+EpochMs peakTime(const CauseHistory &history, EpochMs from, EpochMs until)
+{
+    if (history.arrivedBetween(from, until) == 0)
+        return from;
+    const auto most = [&history](EpochMs at) { return history.depthAt(at) + history.doubtfulAt(at); };
+    EpochMs peak = most(until) > most(from) ? until : from;
+    for (const auto *times : {&history.departures, &history.foundMissing}) {
+        for (auto next = std::ranges::upper_bound(*times, from); next != times->end() && *next <= until;
+             next = std::upper_bound(next, times->end(), *next)) {
+            if (most(*next - 1) > most(peak))
+                peak = *next - 1;
+        }
+    }
+    return peak;
+}
+
+EpochMs nextEvent(const CauseHistory &history, EpochMs after)
+{
+    EpochMs next = std::numeric_limits<EpochMs>::max();
+    for (const auto *times : {&history.arrivals, &history.departures, &history.foundMissing}) {
+        if (const auto found = std::ranges::upper_bound(*times, after); found != times->end())
+            next = std::min(next, *found);
+    }
+    return next;
+}
+
+//! Builds a StackedCurve from counts, in order of time.
+class CurveStacker
+{
+public:
+    CurveStacker(const CauseStack &stack, const StackedCurve::Timing &timing)
+        : m_stack(&stack)
+        , m_timing(timing)
+    { }
+
+    void addRun(const std::vector<DepthPoint> &counts)
+    {
+        m_curve.total.runs.emplace_back();
+        m_curve.depths.emplace_back();
+        m_rest = {};
+        for (const DepthPoint &count : counts)
+            add(count);
+    }
+
+    StackedCurve finish(const DepthPoint &latest)
+    {
+        if (m_timing.now < latest.until + m_timing.validFor) {
+            const EpochMs now = std::max(m_timing.now, latest.until);
+            const bool isExplained = m_rest.unread >= 0;
+            if (isExplained)
+                fill(now, latest.origin);
+            const EpochMs moment = isExplained ? now : latest.until;
+            append({.at = now, .until = latest.until + m_timing.validFor, .origin = latest.origin}, moment, m_rest);
+        }
+        return std::move(m_curve);
+    }
+
+private:
+    //! What a count adds to the history.
+    struct Rest
+    {
+        qint64 unread = 0; //!< messages that the history lacks; negative if it has too many
+        qint64 gone = 0; //!< how many of CauseHistory::lastSeen have left
+
+        bool operator==(const Rest &) const = default;
+    };
+
+    [[nodiscard]] const CauseHistory &all() const { return m_stack->all(); }
+
+    [[nodiscard]] qint64 doubtfulAt(EpochMs time, const Rest &rest) const
+    {
+        return std::clamp<qint64>(timesUpTo(all().lastSeen, time) - rest.gone, 0, all().doubtfulAt(time));
+    }
+
+    [[nodiscard]] qint64 totalAt(EpochMs time, const Rest &rest) const
+    {
+        return std::max<qint64>(0, all().depthAt(time) + doubtfulAt(time, rest) + rest.unread);
+    }
+
+    //! The smallest change of the unread messages that explains a \a depth from up to \a lag before \a time.
+    [[nodiscard]] Rest restOf(qint64 depth, EpochMs time, EpochMs lag) const
+    {
+        const EpochMs earliest = time - lag;
+        const qint64 arrived = all().arrivedBetween(earliest, time);
+        const qint64 certain = all().depthAt(time);
+        const qint64 most = all().depthAt(earliest) + all().doubtfulAt(earliest) + arrived;
+        Rest rest{.unread = std::clamp(std::max<qint64>(m_rest.unread, 0), depth - std::max(most, certain),
+                                       depth - certain + arrived)};
+        if (rest.unread < 0)
+            rest.unread = depth - certain;
+        rest.gone = timesUpTo(all().lastSeen, time)
+            - std::clamp<qint64>(depth - rest.unread - certain, 0, all().doubtfulAt(time));
+        return rest;
+    }
+
+    void add(const DepthPoint &count)
+    {
+        const EpochMs lag = count.origin == DepthOrigin::Rebuilt ? 0 : m_timing.lag;
+        const Rest after = restOf(count.last, count.until, lag);
+        const bool continues = !m_curve.total.runs.back().empty() && m_rest.unread >= 0 && after.unread >= 0;
+        if (count.at == count.until) {
+            if (continues)
+                fill(count.at - 1, count.origin);
+            append(count, count.at, after);
+        } else {
+            addStretch(count, lag, continues && after == m_rest);
+        }
+        m_rest = after;
+
+        // A history that was read before the DLQ was emptied says nothing about the time after that.
+        constexpr EpochMs countDelay = 120'000;
+        static const CauseStack none;
+        if (count.least == 0 && count.at > m_stack->readAt() + countDelay && all().depthAt(count.until) > 0) {
+            m_stack = &none;
+            m_rest = {.unread = count.last};
+        }
+    }
+
+    //! Of several samples. It is drawn at its peak, unless the history \a mayExplain it in more detail.
+    void addStretch(DepthPoint count, EpochMs lag, bool mayExplain)
+    {
+        const EpochMs peak = peakTime(all(), count.at - lag, count.until);
+        if (mayExplain && count.until - count.at > 2 * m_timing.step && totalAt(peak, m_rest) == count.most) {
+            fill(count.until - 1, count.origin);
+            count.at = count.until;
+            return append(count, count.at, m_rest);
+        }
+        m_curve.total.runs.back().push_back(count);
+        m_curve.depths.back().push_back(
+            m_stack->depthsAt(peak, count.most, doubtfulAt(peak, restOf(count.most, peak, 0))));
+    }
+
+    //! Adds the changes of the history between the last point and \a until.
+    void fill(EpochMs until, DepthOrigin origin)
+    {
+        EpochMs at = m_curve.total.runs.back().back().until;
+        for (EpochMs event = nextEvent(all(), at); event <= until; event = nextEvent(all(), at)) {
+            const EpochMs end = std::min(event + m_timing.step - 1, until);
+            for (const EpochMs moment : {event - 1, peakTime(all(), event, end), end}) {
+                if (moment > std::exchange(at, std::max(at, moment)))
+                    append({.at = moment, .until = moment, .origin = origin}, moment, m_rest);
+            }
+        }
+    }
+
+    void append(DepthPoint point, EpochMs moment, const Rest &rest)
+    {
+        point.least = point.most = point.last = totalAt(moment, rest);
+        m_curve.total.runs.back().push_back(point);
+        m_curve.depths.back().push_back(m_stack->depthsAt(moment, point.most, doubtfulAt(moment, rest)));
+    }
+
+    const CauseStack *m_stack;
+    StackedCurve::Timing m_timing;
+    StackedCurve m_curve;
+    Rest m_rest;
+};
+
+} // namespace
+
+StackedCurve StackedCurve::of(const CauseStack &stack, const DepthCurve &counts, const Timing &timing)
+{
+    if (counts.runs.empty())
+        return {};
+    CurveStacker stacker(stack, timing);
+    for (const auto &run : counts.runs)
+        stacker.addRun(run);
+    return stacker.finish(counts.runs.back().back());
+}
+
+const CauseStack::Depths &StackedCurve::depthsOf(const DepthPoint &point) const
+{
+    const auto run = std::ranges::find_if(total.runs, [&point](const std::vector<DepthPoint> &points) {
+        return std::less_equal()(points.data(), &point) && std::less_equal()(&point, &points.back());
+    });
+    return depths[size_t(run - total.runs.begin())][size_t(&point - run->data())];
+}
+
+} // namespace dlo
