@@ -11931,6 +11931,21 @@
         <source>%1 can resolve this on %2.</source>
         <translation>%1 kann dies auf %2 klären.</translation>
     </message>
+    <message numerus="yes">
+        <source>%1 redriven and %2 deleted in %Ln run(s)</source>
+        <translation>
+            <numerusform>%1 zurückgeführt und %2 gelöscht in %Ln Lauf</numerusform>
+            <numerusform>%1 zurückgeführt und %2 gelöscht in %Ln Läufen</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 not processed</source>
+        <translation>%1 nicht verarbeitet</translation>
+    </message>
+    <message>
+        <source>Last run: %1</source>
+        <translation>Letzter Lauf: %1</translation>
+    </message>
 </context>
 <context>
     <name>UrlTr</name>
@@ -12736,6 +12751,106 @@ Copyright: die Autoren von Dead Letter Office. Freie Software unter der GNU Gene
     <message>
         <source>To wait for a recovery, let this run send after the connection locks again.</source>
         <translation>Um auf eine Erholung zu warten, lassen Sie diesen Lauf auch nach Ablauf der Entsperrung senden.</translation>
+    </message>
+</context>
+<context>
+    <name>dlo::AdviceTexts</name>
+    <message>
+        <source>ISO 8601 times</source>
+        <translation>ISO-8601-Zeitpunkte</translation>
+    </message>
+    <message>
+        <source>ISO 8601 times without a zone</source>
+        <translation>ISO-8601-Zeitpunkte ohne Zeitzone</translation>
+    </message>
+    <message>
+        <source>ISO 8601 dates</source>
+        <translation>ISO-8601-Datumsangaben</translation>
+    </message>
+    <message>
+        <source>times of day</source>
+        <translation>Uhrzeiten</translation>
+    </message>
+    <message>
+        <source>Unix times in seconds</source>
+        <translation>Unix-Zeiten in Sekunden</translation>
+    </message>
+    <message>
+        <source>Unix times in milliseconds</source>
+        <translation>Unix-Zeiten in Millisekunden</translation>
+    </message>
+    <message>
+        <source>UUIDs</source>
+        <translation>UUIDs</translation>
+    </message>
+    <message>
+        <source>email addresses</source>
+        <translation>E-Mail-Adressen</translation>
+    </message>
+    <message>
+        <source>URLs</source>
+        <translation>URLs</translation>
+    </message>
+    <message>
+        <source>integers</source>
+        <translation>ganze Zahlen</translation>
+    </message>
+    <message>
+        <source>numbers</source>
+        <translation>Zahlen</translation>
+    </message>
+    <message>
+        <source>strings</source>
+        <translation>Zeichenketten</translation>
+    </message>
+    <message>
+        <source>true or false</source>
+        <translation>true oder false</translation>
+    </message>
+    <message>
+        <source>arrays</source>
+        <translation>Arrays</translation>
+    </message>
+    <message>
+        <source>objects</source>
+        <translation>Objekte</translation>
+    </message>
+    <message>
+        <source>no usual type</source>
+        <translation>kein üblicher Typ</translation>
+    </message>
+    <message>
+        <source>No healthy message has this field.</source>
+        <translation>Keine intakte Nachricht hat dieses Feld.</translation>
+    </message>
+    <message>
+        <source>%1 between %2 and %3</source>
+        <comment>such as: integers between 1 and 90</comment>
+        <translation>%1 zwischen %2 und %3</translation>
+    </message>
+    <message>
+        <source>others (%1)</source>
+        <translation>andere (%1)</translation>
+    </message>
+    <message>
+        <source>Healthy messages: %1</source>
+        <translation>Intakte Nachrichten: %1</translation>
+    </message>
+    <message>
+        <source>named by the error</source>
+        <translation>im Fehler genannt</translation>
+    </message>
+    <message>
+        <source>required by the schema</source>
+        <translation>laut Schema erforderlich</translation>
+    </message>
+    <message>
+        <source>in the schema</source>
+        <translation>im Schema</translation>
+    </message>
+    <message>
+        <source>%1 of %2 in healthy messages</source>
+        <translation>%1 von %2 in intakten Nachrichten</translation>
     </message>
 </context>
 <context>
@@ -14164,6 +14279,10 @@ Wenn Sie trotzdem schließen, bleibt das Ergebnis unbekannt. Sie können es spä
         <source>Run</source>
         <translation>Ausführen</translation>
     </message>
+    <message>
+        <source>Locked</source>
+        <translation>Gesperrt</translation>
+    </message>
 </context>
 <context>
     <name>dlo::CommandPalette</name>
@@ -14230,6 +14349,17 @@ Wenn Sie trotzdem schließen, bleibt das Ergebnis unbekannt. Sie können es spä
     <message>
         <source>Searches the DLQs of all connections, and %1.</source>
         <translation>Durchsucht werden die DLQs aller Verbindungen und %1.</translation>
+    </message>
+</context>
+<context>
+    <name>dlo::CompletionList</name>
+    <message>
+        <source>Suggestions</source>
+        <translation>Vorschläge</translation>
+    </message>
+    <message>
+        <source>No suggestions</source>
+        <translation>Keine Vorschläge</translation>
     </message>
 </context>
 <context>
@@ -15404,6 +15534,13 @@ Wenn Sie trotzdem schließen, bleibt das Ergebnis unbekannt. Sie können es spä
     </message>
 </context>
 <context>
+    <name>dlo::DepthLegend</name>
+    <message>
+        <source>Legend</source>
+        <translation>Legende</translation>
+    </message>
+</context>
+<context>
     <name>dlo::DepthPane</name>
     <message>
         <source>Selected: %1</source>
@@ -15555,6 +15692,10 @@ Wenn Sie trotzdem schließen, bleibt das Ergebnis unbekannt. Sie können es spä
             <numerusform>%n Tag</numerusform>
             <numerusform>%n Tage</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>From–to…</source>
+        <translation>Von–bis…</translation>
     </message>
 </context>
 <context>
@@ -16588,6 +16729,10 @@ Wenn Sie trotzdem schließen, bleibt das Ergebnis unbekannt. Sie können es spä
     <message>
         <source>Lines</source>
         <translation>Zeilen</translation>
+    </message>
+    <message>
+        <source>Suggest a member or value</source>
+        <translation>Feld oder Wert vorschlagen</translation>
     </message>
 </context>
 <context>
@@ -22575,16 +22720,16 @@ Schlüssel liegen im Schlüsselbund des Systems und im Speicher, nie in einer Da
         <translation>Zeitraum (%1)</translation>
     </message>
     <message>
-        <source>Failed &amp;since</source>
-        <translation>Fehlgeschlagen &amp;seit</translation>
-    </message>
-    <message>
-        <source>Failed &amp;before</source>
-        <translation>Fehlgeschlagen &amp;vor</translation>
-    </message>
-    <message>
         <source>The end must be after the start.</source>
         <translation>Das Ende muss nach dem Beginn liegen.</translation>
+    </message>
+    <message>
+        <source>&amp;From</source>
+        <translation>&amp;Von</translation>
+    </message>
+    <message>
+        <source>&amp;To</source>
+        <translation>&amp;Bis</translation>
     </message>
 </context>
 <context>

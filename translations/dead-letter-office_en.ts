@@ -1524,6 +1524,13 @@
             <numerusform>Searched %Ln messages and %1</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>%1 redriven and %2 deleted in %Ln run(s)</source>
+        <translation>
+            <numerusform>%1 redriven and %2 deleted in %Ln run</numerusform>
+            <numerusform>%1 redriven and %2 deleted in %Ln runs</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>Verification</name>

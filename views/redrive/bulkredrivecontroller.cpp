@@ -146,6 +146,13 @@ bool BulkRedriveController::hasOpenRun(const Session *session) const
     return list && list->blockingRun();
 }
 
+void BulkRedriveController::noteSequence(const SequenceTotals &totals)
+{
+    for (const qint64 run : totals.runs)
+        m_sequences.insert(run, totals);
+    Q_EMIT lineChanged();
+}
+
 void BulkRedriveController::equip(PlanReview *review)
 {
     review->dialog()->causes().setNotes(m_notes);

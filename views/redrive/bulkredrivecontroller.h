@@ -7,6 +7,7 @@
 #include "messages/list/letterstore.h"
 #include "redrive/plan/runlauncher.h"
 #include "redrive/verification/verification.h"
+#include "views/redrive/sequencetotals.h"
 
 #include <QObject>
 #include <QPointer>
@@ -59,6 +60,8 @@ public:
     //! Saves a plan that has been confirmed, then runs it now or \a at a time.
     RedriveRunner *beginOn(Session &session, const SavedPlan &plan, std::optional<EpochMs> at = std::nullopt,
                            Recorder record = {});
+    void noteSequence(const SequenceTotals &totals); //!< of runs that have ended
+    [[nodiscard]] SequenceTotals sequenceOf(qint64 run) const { return m_sequences.value(run); } //!< may have no runs
     //! Gives the notes on causes, "Remember" and "Save plan" to a review that the caller opens itself.
     void equip(PlanReview *review);
     [[nodiscard]] ProgressList *progressOf(const Session *session) const; //!< null: nothing was begun there yet
@@ -108,6 +111,7 @@ private:
     QPointer<ConfirmationDialog> m_question;
     QPointer<PlanReview> m_replayReview; //!< of the latest ask(), until avoidHarmfulReplay()
     std::vector<QPointer<ProgressList>> m_progress; //!< one a session
+    QHash<qint64, SequenceTotals> m_sequences; //!< by run
 };
 
 } // namespace dlo

@@ -103,8 +103,8 @@ void CombinedReviewDialog::buildLayout()
     footer->setContentsMargins(style::largeGap, style::gap, style::largeGap, style::gap);
     footer->setSpacing(style::gap);
     m_whyNot->setAlignment(Qt::AlignTrailing | Qt::AlignVCenter);
-    footer->addWidget(m_counts, 1);
-    footer->addWidget(m_whyNot, 1);
+    footer->addWidget(m_counts, 3);
+    footer->addWidget(m_whyNot, 4);
     footer->addWidget(m_unlock);
     footer->addWidget(buttonRow(u"combined"_s, m_confirm, true));
     QVBoxLayout *column = innerColumn(this, 0);
@@ -190,9 +190,10 @@ void CombinedReviewDialog::refresh()
     const QScopedValueRollback refreshing(m_isRefreshing, true);
     for (Row &row : m_rows) { // a DLQ's deletes come before its other rows
         row.status = row.currentStatus();
-        showRow(row);
         passOnDeletes(row);
     }
+    for (const Row &row : m_rows)
+        showRow(row);
     showPage();
     showFooter();
 }
@@ -216,13 +217,15 @@ void CombinedReviewDialog::passOnDeletes(const Row &deleting)
     }
 }
 
-void CombinedReviewDialog::showRow(const Row &row)
+void CombinedReviewDialog::showRow(const Row &row) const
 {
     const ConnectionReview::Status &status = row.status;
     const qsizetype all = std::ssize(row.connection->letters());
     QString verdict = row.isChecking() ? tr("Checking…") : tr("Left out");
     QString detail = row.connection->found().subtitle; // the page of a cause gives the reason
-    if (detail.isEmpty() || (row.connection->review() && !status.reason.isEmpty() && !row.isLocked()))
+    if (row.isLocked()) // The footer gives the reason, once.
+        verdict = std::ranges::all_of(m_rows, &Row::isLocked) ? QString() : tr("Locked");
+    else if (detail.isEmpty() || (row.connection->review() && !status.reason.isEmpty()))
         detail = status.reason;
     auto tone = row.isChecking() || row.item->checkState() != Qt::Checked ? pill::Tone::Neutral : pill::Tone::Warning;
     if (status.state == ConnectionReview::State::Ready) {
@@ -250,7 +253,7 @@ void CombinedReviewDialog::showRow(const Row &row)
 void CombinedReviewDialog::showPage()
 {
     const Row &row = m_rows[m_selected];
-    m_reason->setText(row.status.reason);
+    m_reason->setText(row.isLocked() ? QString() : row.status.reason);
     if (const PlanReview *review = row.connection->review())
         m_pages->setCurrentWidget(review->dialog());
     else
@@ -276,8 +279,8 @@ void CombinedReviewDialog::showFooter()
         counts += tr("%1 left out").arg(plantexts::number(leftOut));
     m_counts->setText(counts.join(u" · "_s));
 
-    m_whyNot->setText({});
     const Row *locked = findRow(&Row::isLocked);
+    m_whyNot->setText(locked ? locked->status.reason : QString());
     m_unlock->setVisible(locked != nullptr);
     if (locked) {
         QString name

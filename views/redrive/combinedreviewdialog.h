@@ -48,7 +48,7 @@ private:
     void shareFields(const ConnectionReview &source);
     void refresh();
     void passOnDeletes(const Row &deleting);
-    static void showRow(const Row &row);
+    void showRow(const Row &row) const;
     void showPage();
     void showFooter();
     [[nodiscard]] bool isUpToDate();

@@ -34,17 +34,18 @@ void ConnectionReviewDelegate::paint(QPainter *painter, const QStyleOptionViewIt
     painter->drawText(line, Qt::AlignRight | Qt::AlignVCenter, count);
     line.setRight(line.right() - item.fontMetrics.horizontalAdvance(count) - style::gap);
 
-    const auto environment = Environment(index.data(EnvironmentRole).toInt());
-    const QString label = index.data(EnvironmentRole).isValid() ? sentences::environment(environment) : QString();
     painter->setFont(style::font(style::Text::PaneTitle, item.font));
-    const QString shown = painter->fontMetrics().elidedText(
-        name, Qt::ElideMiddle, line.width() - pill::size(label, item.font).width() - style::gap);
-    painter->drawText(line, Qt::AlignLeft | Qt::AlignVCenter, shown);
-    line.setLeft(line.left() + painter->fontMetrics().horizontalAdvance(shown) + style::gap);
+    painter->drawText(line, Qt::AlignLeft | Qt::AlignVCenter,
+                      painter->fontMetrics().elidedText(name, Qt::ElideRight, line.width()));
     painter->setFont(item.font);
-    pill::paint(*painter, line, label, colours::environment(environment, item.palette));
-    pill::paint(*painter, verdict, index.data(VerdictRole).toString(), pill::Tone(index.data(ToneRole).toInt()),
-                item.palette);
+    QRect pills = verdict;
+    if (const QVariant value = index.data(EnvironmentRole); value.isValid()) {
+        const auto environment = Environment(value.toInt());
+        pills = pill::paint(*painter, pills, sentences::environment(environment),
+                            colours::environment(environment, item.palette));
+    }
+    if (const QString text = index.data(VerdictRole).toString(); !text.isEmpty())
+        pill::paint(*painter, pills, text, pill::Tone(index.data(ToneRole).toInt()), item.palette);
 
     painter->setFont(style::font(style::Text::Caption, item.font));
     painter->setPen(isSelected ? textColour : colours::muted(item.palette));

@@ -247,6 +247,8 @@ void RunCard::refresh()
             !errors.isEmpty()
             && DisplayMask::activeFor(session->profile().id).isEmpty()) // an error may quote a masked value
             status.hint = QString(status.hint + u' ' + newErrorsText(errors)).trimmed();
+        if (const SequenceTotals all = m_flow->sequenceOf(summary->run.id); !all.runs.isEmpty())
+            status = runstatus::ofSequence(all, status);
         subject = cardSubject(*summary);
     }
     setToolTip(PlainLabel::literalToolTip((subject + u'\n' + status.hint).trimmed()));

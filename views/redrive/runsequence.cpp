@@ -60,6 +60,8 @@ void RunSequence::advance()
             open.push_back(&entry);
     }
     if (open.empty() && !std::exchange(m_isOver, true)) {
+        if (m_redrives && m_entries.size() > 1)
+            m_redrives->noteSequence(m_totals);
         Q_EMIT ended(m_totals);
         deleteLater();
     }
@@ -90,6 +92,7 @@ void RunSequence::noteState(Entry &entry)
     if (!entry.isOver || !run)
         return;
     const RedriveCounts &counts = run->counts();
+    m_totals.runs += run->run();
     (run->plan().action == RedriveAction::Remove ? m_totals.deleted : m_totals.redriven) += counts.of(RowState::Done);
     m_totals.notDone += counts.matched() - counts.of(RowState::Done) - counts.of(RowState::Gone);
 }

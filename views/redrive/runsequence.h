@@ -23,12 +23,7 @@ public:
         BulkRedriveController::Recorder record = {};
     };
 
-    struct Totals
-    {
-        qint64 redriven = 0;
-        qint64 deleted = 0;
-        qint64 notDone = 0;
-    };
+    using Totals = SequenceTotals;
 
     RunSequence(Session &session, BulkRedriveController &redrives, std::deque<Step> steps);
     QCoro::Task<> start();

@@ -191,6 +191,19 @@ RunStatus of(const RedriveSummary &summary, qint64 now, std::span<const RedriveS
     return status;
 }
 
+RunStatus ofSequence(const SequenceTotals &totals, RunStatus latest)
+{
+    const QLocale locale;
+    latest.text = sentences::dotted(
+        {Tr::tr("%1 redriven and %2 deleted in %Ln run(s)", nullptr, int(totals.runs.size()))
+             .arg(locale.toString(totals.redriven), locale.toString(totals.deleted)),
+         totals.notDone > 0 ? Tr::tr("%1 not processed").arg(locale.toString(totals.notDone)) : QString(),
+         Tr::tr("Last run: %1").arg(latest.text)});
+    if (totals.notDone > 0 && (latest.kind == Kind::Clean || latest.kind == Kind::Unchecked))
+        latest.kind = Kind::Incomplete;
+    return latest;
+}
+
 std::optional<colours::State> colourOf(Kind kind)
 {
     switch (kind) {

@@ -5,6 +5,7 @@
 
 #include "triage/history/redrivesummary.h"
 #include "views/common/colours.h"
+#include "views/redrive/sequencetotals.h"
 
 #include <QString>
 
@@ -47,7 +48,9 @@ namespace runstatus {
 //! "67 republished · Held (observed) · checked 10 s ago", at the time \a now in ms since the epoch.
 //! It also names the first of the \a unsettled earlier redrives, and is not green while there is one.
 [[nodiscard]] RunStatus of(const RedriveSummary &summary, qint64 now, std::span<const RedriveSummary> unsettled = {});
-//! The first part of that: "65 republished · 2 refused".
+//! The status of the \a latest of several runs, after what they have done together.
+[[nodiscard]] RunStatus ofSequence(const SequenceTotals &totals, RunStatus latest);
+//! The first part of of(): "65 republished · 2 refused".
 [[nodiscard]] QString outcome(const RedriveSummary &summary);
 [[nodiscard]] QString possibleDuplicates(const RedriveSummary &summary); //!< a part of outcome(); may be empty
 //! The rest: "Held (observed) · checked 10 s ago". Empty if nothing was sent.

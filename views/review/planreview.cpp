@@ -149,7 +149,11 @@ void PlanReview::buildRun(bool offersOtherAction)
     fields.addWidget(m_remember = new RememberForm(m_session, m_dialog));
     connect(m_remember, &RememberForm::changed, this, &PlanReview::updateButtons);
     m_samples = new SamplesView(
-        m_draft.pushes() && !restores, [this](const DeadLetter &letter) { return sentences::whyNot(forbids(letter)); },
+        m_draft.pushes() && !restores,
+        [this](const DeadLetter &letter) {
+            const Reason reason = forbids(letter);
+            return reason == Reason::ReadOnlyConnection ? QString() : sentences::whyNot(reason); // the footer has it
+        },
         m_session, m_dialog);
     m_samples->setWhole(m_draft.selected().whole);
     m_samples->setParts(parts);

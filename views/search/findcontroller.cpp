@@ -12,6 +12,7 @@
 #include "views/common/namedparts.h"
 #include "views/common/windowactions.h"
 #include "views/search/backgroundconnector.h"
+#include "triage/notes/decisionstore.h"
 #include "views/search/findpage.h"
 #include "views/search/findtable.h"
 #include "views/common/text/findcsv.h"
@@ -52,6 +53,8 @@ FindController::FindController(Workspace &workspace, QSettings &settings, std::s
     , m_page(page)
 {
     connectActions();
+    showTickets();
+    connect(&workspace.decisions(), &DecisionStore::changed, this, &FindController::showTickets);
     const QItemSelectionModel *selection = page.table().selectionModel();
     connect(selection, &QItemSelectionModel::selectionChanged, this, &FindController::collectOpenMessages);
     connect(&page.model(), &FindModel::updated, this, &FindController::collectOpenMessages);
@@ -62,6 +65,15 @@ FindController::FindController(Workspace &workspace, QSettings &settings, std::s
         m_request.field = path;
         if (m_finder)
             m_finder->setField(path);
+    });
+}
+
+void FindController::showTickets()
+{
+    m_page.model().setTickets([this, notes = QHash<QString, ConnectionNotes>()](const FindHit &hit) mutable {
+        if (!notes.contains(hit.connection))
+            notes.insert(hit.connection, m_workspace.decisions().causeNotes(m_workspace.decisionScope(hit.connection)));
+        return notes[hit.connection].find(hit.key.queue, hit.causeKey, {}).ticket;
     });
 }
 

@@ -60,6 +60,7 @@ private:
     void updateActions(const FindCoverage &coverage);
     void collectOpenMessages();
     void openHit(const FindHit &hit);
+    void showTickets();
     void chooseConnection();
     void askExportFile();
     void exportTo(const QString &file);

@@ -7,6 +7,8 @@
 #include "views/common/pill.h"
 #include "views/common/text/changetexts.h"
 #include "views/common/text/findtexts.h"
+#include "views/common/text/sentences.h"
+#include "views/common/text/visibletext.h"
 
 #include <QThreadPool>
 
@@ -94,6 +96,13 @@ void FindModel::setExpanded(int line, bool expanded)
     arrange();
 }
 
+void FindModel::setTickets(Tickets tickets)
+{
+    m_tickets = std::move(tickets);
+    if (m_rowCount > 0)
+        Q_EMIT dataChanged(index(0, WhyColumn), index(m_rowCount - 1, WhyColumn));
+}
+
 bool FindModel::isChild(int line) const
 {
     return hasLine(line) && m_lines->lines[size_t(line)].hit >= 0;
@@ -177,7 +186,9 @@ QVariant FindModel::data(const QModelIndex &index, int role) const
         return changetexts::shortTime(*row.time(), QDateTime::currentMSecsSinceEpoch());
     if (role == Qt::ToolTipRole && index.column() != WhenColumn)
         return {};
-    return resultCell(row, index.column(), results().isPending);
+    const bool hasTicket = index.column() == WhyColumn && row.state() == FindState::Open && m_tickets;
+    return sentences::dotted(
+        {hasTicket ? visible(m_tickets(*row.hit())) : QString(), resultCell(row, index.column(), results().isPending)});
 }
 
 QVariant FindModel::headerData(int section, Qt::Orientation orientation, int role) const

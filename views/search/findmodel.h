@@ -33,6 +33,8 @@ public:
     void setResults(std::shared_ptr<const FindResults> results); //!< takes effect with updated()
     void setOrderHeld(bool held); //!< while it is, new rows are added at the end
     void setExpanded(int line, bool expanded);
+    using Tickets = std::function<QString(const FindHit &hit)>;
+    void setTickets(Tickets tickets); //!< of the causes of open messages; call it again when they have changed
 
     [[nodiscard]] const std::shared_ptr<const FindLines> &lines() const { return m_lines; }
     [[nodiscard]] const FindResults &results() const { return *m_lines->results; }
@@ -59,6 +61,7 @@ private:
     std::shared_ptr<const FindResults> m_latest = m_lines->results;
     int m_rowCount = 0; //!< exceeds the lines only within apply()
     QSet<QString> m_expanded; //!< FindRow::id
+    Tickets m_tickets;
     bool m_isOrderHeld = false;
     bool m_isOutdated = false; //!< something has changed since m_job started
     LatestJob<std::shared_ptr<const FindLines>> m_job;

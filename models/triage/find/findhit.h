@@ -51,6 +51,7 @@ struct FindHit
     FindState state = FindState::Open;
     std::optional<EpochMs> failedAt = std::nullopt;
     QString cause = {}; //!< masked by DisplayMask::active()
+    QString causeKey = {}; //!< of \c letter, for finding its note; not masked
     std::optional<FindAction> action = std::nullopt;
     MessageName name = {};
     EpochMs readAt = 0; //!< when the read that has listed \c letter began

@@ -68,6 +68,7 @@ void HitMatcher::describe(FindHit &hit, const MaskRules &masks, const MessageNam
 {
     hit.matches = m_query.match(hit.letter, m_decoder, masks).matches;
     hit.cause = shortFailureText(hit.letter, m_decoder);
+    hit.causeKey = failureCauseOf(hit.letter, m_decoder).key;
     if (!masks.isEmpty()) {
         const MaskScan scan(masks, hit.letter.letter(), m_decoder);
         hit.cause = MessageMasker(scan).failure(hit.cause);

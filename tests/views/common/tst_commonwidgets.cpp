@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
+#include "views/common/badge.h"
 #include "views/common/banner.h"
 #include "views/common/colours.h"
 #include "views/common/pill.h"
@@ -41,6 +42,46 @@ private Q_SLOTS:
         QTest::addColumn<bool>("dark");
         QTest::newRow("light") << false;
         QTest::newRow("dark") << true;
+    }
+
+    void bannersBadgesAndPillsArePaintedLegibly()
+    {
+        // The letters are so large that the two most frequent colours are those of the background and the text.
+        const auto contrastIn = [](const QImage &image) {
+            QHash<QRgb, int> counts;
+            for (int x = 0; x < image.width(); ++x)
+                ++counts[image.pixel(x, image.height() / 2)];
+            QList<QRgb> used = counts.keys();
+            std::ranges::sort(used, std::ranges::greater(), [&counts](QRgb colour) { return counts[colour]; });
+            return colours::contrast(QColor(used.value(0)), QColor(used.value(1, used.value(0))));
+        };
+        const QString text = u"IIIIIIIIIIIIIIIIIIII"_s;
+        for (const auto choice : {theme::Choice::Light, theme::Choice::Dark, theme::Choice::Light}) {
+            theme::apply(choice);
+            QWidget page;
+            page.setFont(QFont(page.font().family(), 40));
+            Badge badge(&page);
+            Banner banner(&page);
+            for (int state = 0; state < 4; ++state) {
+                badge.show(colours::State(state), text);
+                badge.adjustSize();
+                QCOMPARE_GE(contrastIn(badge.grab().toImage()), 4.5);
+                badge.show(Environment(state % 3), text);
+                QCOMPARE_GE(contrastIn(badge.grab().toImage()), 4.5);
+
+                banner.show(Banner::Kind(state), {text, {}});
+                banner.resize(700, banner.sizeHint().height());
+                QCOMPARE_GE(contrastIn(banner.grab().toImage()), 4.5);
+
+                QImage image(pill::size(text, page.font()), QImage::Format_RGB32);
+                image.fill(page.palette().color(QPalette::Base));
+                QPainter painter(&image);
+                painter.setFont(page.font());
+                pill::paint(painter, image.rect(), text, pill::Tone(state), page.palette());
+                QCOMPARE_GE(contrastIn(image), 4.5);
+            }
+        }
+        theme::apply(theme::Choice::System);
     }
 
     void coloursCanBeRead()

@@ -3,6 +3,7 @@
 
 #pragma once
 
+#include "views/common/colours.h"
 #include "views/common/plainlabel.h"
 
 #include <QAbstractButton>
@@ -72,6 +73,7 @@ public:
     static QStringList problems(const QWidget &window)
     {
         Legibility check;
+        check.m_picture = const_cast<QWidget &>(window).grab().toImage();
         check.fitsScreen(window);
         for (const QWidget *widget : window.findChildren<QWidget *>()) {
             if (widget->window() == &window && isShown(*widget))
@@ -231,8 +233,21 @@ private:
             std::ranges::transform(bar->actions(), std::back_inserter(m_mnemonics), &QAction::text);
     }
 
+    //! Against what the window really paints behind it. A badge paints its own text.
+    void hasContrast(const QLabel &label)
+    {
+        if (label.text().isEmpty() || !label.isEnabled() || label.inherits("dlo::Badge")
+            || label.visibleRegion().isEmpty())
+            return;
+        const QPoint corner = label.mapTo(label.window(), label.visibleRegion().boundingRect().topRight());
+        const QColor text = label.palette().color(label.foregroundRole());
+        if (colours::contrast(text, m_picture.pixelColor(corner)) < 4.5)
+            report("too faint", label.text());
+    }
+
     void inspectLabel(const QLabel &label)
     {
+        hasContrast(label);
         if (label.buddy())
             m_mnemonics.append(label.text());
         if (label.wordWrap()) {
@@ -321,6 +336,7 @@ private:
             report("scrolls", QStringLiteral("%1 px").arg(hidden));
     }
 
+    QImage m_picture;
     QStringList m_problems;
     QStringList m_mnemonics;
 };

@@ -6,6 +6,7 @@
 #include "legibility.h"
 #include "practice/practicebroker.h"
 #include "redrive/redriverunner.h"
+#include "views/common/theme.h"
 #include "views/connections/connectiontreepane.h"
 #include "triage/repeats/repeatfailuremonitor.h"
 
@@ -51,7 +52,7 @@ public:
 
 } // namespace
 
-//! Every state and dialog of the window can be read and operated on a laptop, in each language.
+//! Every state and dialog of the window can be read and operated on a laptop, in each language and theme.
 class TestLegibility : public QObject
 {
     Q_OBJECT
@@ -236,8 +237,9 @@ private Q_SLOTS:
     {
         QTest::addColumn<QLocale>("locale");
         QTest::addColumn<QString>("firstMenu");
-        QTest::newRow("English") << QLocale(u"en_GB"_s) << u"&File"_s;
-        QTest::newRow("German") << QLocale(u"de_DE"_s) << u"&Datei"_s;
+        QTest::addColumn<bool>("isDark");
+        QTest::newRow("English") << QLocale(u"en_GB"_s) << u"&File"_s << false;
+        QTest::newRow("German") << QLocale(u"de_DE"_s) << u"&Datei"_s << true;
     }
 
     void initTestCase()
@@ -259,6 +261,8 @@ private Q_SLOTS:
         m_failedAgain = std::make_unique<RepeatFailureMonitor>(m_fixture->workspace);
         window().setRepeatFailureMonitor(*m_failedAgain);
         QCOMPARE(window().menuBar()->actions().first()->text(), firstMenu);
+        QFETCH_GLOBAL(bool, isDark);
+        theme::apply(isDark ? theme::Choice::Dark : theme::Choice::Light);
         m_fixture->show();
         window().showNormal();
         window().resize(1366, 740);
@@ -284,6 +288,9 @@ private Q_SLOTS:
             widget->resize(width, height);
             return widget;
         };
+        QWidget *faint = place(new QLabel(u"Faint label"_s, &dialog), 200);
+        faint->move(600, 200);
+        faint->setForegroundRole(QPalette::Base);
         place(new QLabel(u"Narrow label"_s, &dialog), 30);
         place(new PlainLabel(u"Wraps to several lines"_s, PlainLabel::Fit::Wrap, &dialog), 70, 20);
         QWidget *elided = place(new PlainLabel(u"Has no tooltip"_s, PlainLabel::Fit::Elide, &dialog), 50);
@@ -319,14 +326,14 @@ private Q_SLOTS:
         dialog.show();
         elided->setToolTip({});
         QCOMPARE(test::Legibility::problems(dialog),
-                 (QStringList{u"larger than the screen: 1404×428"_s, u"too narrow: Narrow label"_s,
-                              u"too low: Wraps to several lines"_s, u"elided: Has no tooltip"_s,
-                              u"too narrow: &Narrow button"_s, u"cut off: &Near the edge"_s, u"unfilled: 2 minute(s)"_s,
-                              u"unfilled: Sent to %1"_s, u"not in the accessible name: 138 messages"_s,
-                              u"not in the accessible name: Alerts (2)"_s, u"too narrow: Narrow choice"_s,
-                              u"too narrow: Narrow hint"_s, u"tabs do not fit: Narrow tab"_s,
-                              u"column too narrow: Narrow column"_s, u"scrolls: 50 px"_s,
-                              u"same mnemonic: &Narrow button / &Near the edge"_s, u"tab order goes up: middle"_s}));
+                 (QStringList{
+                     u"larger than the screen: 1404×428"_s, u"too faint: Faint label"_s, u"too narrow: Narrow label"_s,
+                     u"too low: Wraps to several lines"_s, u"elided: Has no tooltip"_s, u"too narrow: &Narrow button"_s,
+                     u"cut off: &Near the edge"_s, u"unfilled: 2 minute(s)"_s, u"unfilled: Sent to %1"_s,
+                     u"not in the accessible name: 138 messages"_s, u"not in the accessible name: Alerts (2)"_s,
+                     u"too narrow: Narrow choice"_s, u"too narrow: Narrow hint"_s, u"tabs do not fit: Narrow tab"_s,
+                     u"column too narrow: Narrow column"_s, u"scrolls: 50 px"_s,
+                     u"same mnemonic: &Narrow button / &Near the edge"_s, u"tab order goes up: middle"_s}));
     }
 
     void theIncident()

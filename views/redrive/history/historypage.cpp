@@ -91,7 +91,7 @@ HistoryPage::HistoryPage(Workspace &workspace, JournalArchive &archive, TrashKee
     m_table->setModel(m_actions);
     m_table->setItemDelegate(new PlainTextDelegate(m_table));
     m_table->setItemDelegateForColumn(ActionModel::Result, new ResultDelegate(m_table));
-    new ColumnShares(m_table, {12, 21, 28, 19, 20});
+    new ColumnShares(m_table, {11, 20, 27, 17, 25});
     buildFilters();
     buildLayout();
 
@@ -180,7 +180,7 @@ void HistoryPage::buildLayout()
     splitter->setChildrenCollapsible(false);
     splitter->addWidget(m_table);
     splitter->addWidget(m_pane);
-    splitter->setSizes({3500, 6500}); // in proportion
+    splitter->setSizes({4500, 5500}); // in proportion
     auto *column = paddedColumn(this, style::pageMargins, style::smallGap);
     column->addLayout(top);
     column->addWidget(m_hint);

@@ -303,7 +303,8 @@ void ReviewDialog::addButton(QPushButton *button)
 
 void ReviewDialog::setConfirmation(const QString &text, const QString &whyNot)
 {
-    showLine(m_whyNot, whyNot);
+    // A combined review reports the lock once for all its pages.
+    showLine(m_whyNot, !isWindow() && whyNot == sentences::whyNot(Reason::ReadOnlyConnection) ? QString() : whyNot);
     m_confirm->setEnabled(whyNot.isEmpty());
     m_confirm->setText(text);
     m_confirm->setMinimumWidth(m_confirm->fontMetrics().horizontalAdvance(text) + 2 * style::largeGap);

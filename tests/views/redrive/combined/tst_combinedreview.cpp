@@ -165,7 +165,13 @@ private Q_SLOTS:
         const FakeBroker *archive = add(u"Archive"_s, {.readOnly = true});
         ask();
         QTRY_COMPARE(text("combinedCounts"), u"3 of 9 ready · 6 left out"_s);
-        QVERIFY(row(2).contains(u"Left out, This connection is read-only."));
+        QVERIFY(row(2).endsWith(u"Locked"));
+        list()->setCurrentIndex(list()->model()->index(2, 0));
+        QTRY_COMPARE(text("dryRunResult"), u"Dry run passed: 3 ready."_s);
+        const auto saysLocked
+            = [](const PlainLabel *label) { return label->isVisible() && label->fullText().contains(u"read-only"); };
+        QCOMPARE(std::ranges::count_if(list()->window()->findChildren<PlainLabel *>(), saysLocked), 1);
+        list()->setCurrentIndex(list()->model()->index(0, 0));
         unlock("combinedUnlock", u"Events"_s);
         QTRY_COMPARE(text("combinedCounts"), u"6 of 9 ready · 3 left out"_s);
         press("combinedConfirm");
