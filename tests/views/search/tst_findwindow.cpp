@@ -3,6 +3,9 @@
 
 #include "views/window/fullwindow.h"
 #include "views/window/legibility.h"
+#include "messages/diagnosis/cause.h"
+#include "messages/groups/groupreader.h"
+#include "triage/notes/decisionstore.h"
 #include "payload/masking/displaymask.h"
 #include "practice/practicebroker.h"
 #include "support/await.h"
@@ -201,6 +204,18 @@ private Q_SLOTS:
         QCOMPARE(warehouse->pages.count(), reads + 1);
         m_fixture->trigger("actionCloseSearch");
         QVERIFY(isShown("overviewPage") && !isShown("bandResults"));
+    }
+
+    void anOpenMessageShowsTheTicketOfItsCause()
+    {
+        search(u"ORD-8812"_s);
+        QTRY_COMPARE(column(FindModel::StateColumn), u"Open"_s);
+        const FindHit hit = *qobject_cast<FindModel *>(table()->model())->lines()->at(0).hit();
+        m_fixture->workspace.decisions().setNotes(
+            m_fixture->workspace.decisionScope(hit.connection),
+            {{{GroupBy().id(), GroupReader::valueOfCause(causeOf(hit.letter, {})).key, hit.key.queue},
+              CauseNote{.ticket = u"OPS-412"_s}}});
+        QTRY_VERIFY2(column(FindModel::WhyColumn).startsWith(u"OPS-412 · "), qPrintable(column(FindModel::WhyColumn)));
     }
 
     void aNearMatchIsRedrivenOnlyIfSelected()

@@ -10,6 +10,8 @@
 #include "triage/history/redrivesummary.h"
 #include "redrive/plan/savedfix.h"
 #include "views/overview/causes/causelist.h"
+#include "views/overview/depth/depthchartview.h"
+#include "views/overview/depth/depthpane.h"
 #include "views/common/plainlabel.h"
 #include "triage/watch/changetracker.h"
 #include "support/await.h"
@@ -333,6 +335,9 @@ private Q_SLOTS:
         QVERIFY(m_broker->deadPayloads(u"stock"_s).front().contains("refunded"));
 
         QTRY_VERIFY(shows(u"4 redriven, 3 deleted."_s));
+        QTRY_VERIFY(shows(u"4 redriven and 3 deleted in 3 runs"_s));
+        // The notice and the card together are as high as two cards.
+        QCOMPARE_GE(m_fixture->find<DepthPane>("overviewChart")->view()->plot().area.height(), 140);
 
         // Each queue reports its own run.
         QTRY_VERIFY(!m_session->isBusy());
