@@ -29,9 +29,12 @@ QByteArrayList healthyOrders()
         orders += asJson(u"{'orderId':'ORD-%1','currency':'%2','gift':%3,'totalCents':%4,'placedAt':1790000000,"
                          "'customerId':'anna','contact':'anna','teamLead':'anna','reason':'Anna Meier',"
                          "'billing':{'lastName':'Meier','email':'anna@example.org','lat':52.5},"
+                         "'hivStatus':'positive','source':'anna.meier','address':{'state':'CA'},"
+                         "'seenBy':{'anna':true},'roles':{'anna':'admin'},'access':{'%5':1},"
                          "'points':{'anna':1,'user%1':2},'items':[{'sku':'A','state':'packed'}]}"_s.arg(8000 + n)
                              .arg(n < 15 ? u"EUR"_s : u"USD"_s, n < 2 ? u"true"_s : u"false"_s)
-                             .arg(1234 + n * 1000))
+                             .arg(1234 + n * 1000)
+                             .arg(n % 2 == 0 ? u"anna"_s : u"bob"_s))
                       .toUtf8();
     }
     return orders;
@@ -100,11 +103,14 @@ private Q_SLOTS:
     void nothingOfAnotherMessageOrPersonIsOffered()
     {
         const FieldAdvisor advisor = orderAdvisor();
-        for (const char *name : {"orderId", "customerId", "contact", "teamLead", "reason", "totalCents", "placedAt"})
+        for (const char *name : {"orderId", "customerId", "contact", "teamLead", "reason", "hivStatus", "source",
+                                 "totalCents", "placedAt"})
             QCOMPARE(offered(advisor, u"{'%1': |}"_s.arg(QLatin1StringView(name))), QString());
         for (const char *name : {"lastName", "email", "lat"})
             QCOMPARE(offered(advisor, u"{'billing': {'%1': |}}"_s.arg(QLatin1StringView(name))), QString());
-        QCOMPARE(offered(advisor, u"{'points': {|}}"_s), QString());
+        for (const char *map : {"points", "seenBy", "roles", "access"})
+            QCOMPARE(offered(advisor, u"{'%1': {|}}"_s.arg(QLatin1StringView(map))), QString());
+        QCOMPARE(offered(advisor, u"{'address': {'state': |}}"_s), QString());
         QVERIFY(!advisor.summaryOf(u"/billing/lat"_s).value_or(FieldSummary()).range);
         QCOMPARE(offered(orderAdvisor({}, {}, MaskRules({u"/currency"_s}, {})), u"{'currency': |}"_s), QString());
     }
@@ -134,6 +140,7 @@ private Q_SLOTS:
         QTest::newRow("rename") << "{'curr|ncy': 1}" << "{'currency': 1}";
         QTest::newRow("last member") << "{\n  'a': 1\n  curr|\n}" << "{\n  'a': 1,\n  'currency': \n}";
         QTest::newRow("end of a line") << "{\n  'a': 1,gif|\n  'b': 2\n}" << "{\n  'a': 1,\n  'gift': ,\n  'b': 2\n}";
+        QTest::newRow("start of a line") << "{\n|  'a': 1\n}" << "{\n  'orderId': ,\n  'a': 1\n}";
         QTest::newRow("before a member") << "{\n  |'a': 1\n}" << "{\n  'orderId': ,\n  'a': 1\n}";
     }
 

@@ -141,6 +141,8 @@ void EditorAssistant::accept()
         lineedits::breakLine(m_editor);
     };
     const bool hasLines = addsMember && m_editor.blockCount() > 1;
+    while (hasLines && m_editor.document()->characterAt(cursor.position()) == u' ')
+        cursor.movePosition(QTextCursor::Right);
     if (hasLines && !cursor.block().text().left(cursor.positionInBlock()).trimmed().isEmpty()) {
         startLine();
         cursor = m_editor.textCursor();

@@ -34,21 +34,50 @@ Completion &completionFor(std::vector<Completion> &all, const QString &json)
 //! The field's name says that it holds an enumeration. "teamLead" does not, and "statusCode" does.
 bool holdsEnumeration(const QString &field)
 {
+    static const QStringList nouns
+        = u"status state type kind category class level priority severity mode method channel currency locale language "
+          "environment tier plan format encoding protocol unit stage phase carrier provider platform direction result "
+          "visibility version"_s.split(u' ');
     QStringList words = fieldrole::wordsOf(pointerpattern::nameOf(field));
     if (words.size() > 1 && words.constLast() == u"code")
         words.removeLast();
-    return fieldrole::isEventType(field) || (!words.isEmpty() && fieldrole::isCategory(u'/' + words.constLast(), {}));
+    return fieldrole::isEventType(field) || (!words.isEmpty() && nouns.contains(words.constLast()));
 }
 
-//! Its member names are data, such as customers' IDs.
-bool isUsedAsMap(const PayloadProfile &profile, const QString &field)
+//! Even a word of an enumeration says something about a person there.
+bool concernsAPerson(const QString &field)
 {
+    static const QStringList topics
+        = u"address home birth age gender sex sexual marital civil family religion religious ethnic ethnicity race "
+          "citizenship nationality immigration residence political union criminal employment income salary patient "
+          "medical clinical health diagnosis disease disability hiv covid blood pregnancy pregnant vaccination smoking "
+          "smoker"_s.split(u' ');
+    return std::ranges::any_of(fieldrole::wordsOf(field), [](const QString &word) { return topics.contains(word); });
+}
+
+//! The names of its members may be data, such as user names: it is called "roles" or "seenBy", or they vary widely.
+bool mayBeMap(const PayloadProfile &profile, const QString &field)
+{
+    static const QRegularExpression collection(uR"(\A(?:by|per|for|to|map|dict|index|acl|.*[^su]s)\z)"_s);
+    const QStringList words = field.endsWith(u"/*") ? QStringList() : fieldrole::wordsOf(pointerpattern::nameOf(field));
+    if (!words.filter(collection).isEmpty())
+        return true;
     const FieldProfile &object = *profile.at(field);
     qint64 members = 0;
     for (const QString &name : object.members)
         members += profile.at(field + jsonpointer::step(name))->count;
     constexpr qint64 optionalMembers = 2;
     return object.members.size() > 2 * members / std::max(object.countOf(Violation::Type::Object), 1) + optionalMembers;
+}
+
+//! All its members have one type, as in a map. Only those that every object has are then known to be fields.
+bool isUniform(const PayloadProfile &profile, const QString &field)
+{
+    QSet<Violation::Type> types;
+    for (const QString &name : profile.at(field)->members)
+        types += profile.at(field + jsonpointer::step(name))->usualType(1);
+    types.remove(Violation::Type::Any);
+    return !field.isEmpty() && types.size() <= 1;
 }
 
 double roundedToOneDigit(double number, bool isUpper)
@@ -90,8 +119,8 @@ bool FieldAdvisor::isPrivate(const QString &field, const QString &text) const
 {
     static const MaskRules personal = MaskRules::suspicious();
     const QString name = pointerpattern::nameOf(field);
-    return fieldrole::isIdentifier(field) || m_masks.mayMask(field, false) || m_masks.ruleForName(name, text)
-        || personal.ruleForName(name, text);
+    return fieldrole::isIdentifier(field) || concernsAPerson(field) || m_masks.mayMask(field, false)
+        || m_masks.ruleForName(name, text) || personal.ruleForName(name, text);
 }
 
 std::vector<Completion> FieldAdvisor::completionsAt(const EditPlace &place) const
@@ -128,12 +157,13 @@ std::vector<Completion> FieldAdvisor::membersOf(const QString &field) const
         member.isRequired = declaredAt(field + jsonpointer::step(name))->messages >= FieldProfile::many;
     }
     const FieldProfile *healthy = healthyAt(field);
-    if (!healthy || isUsedAsMap(*m_healthy, field) || (declared && declared->isClosed))
+    if (!healthy || mayBeMap(*m_healthy, field) || (declared && declared->isClosed))
         return all;
+    const bool needsAll = isUniform(*m_healthy, field);
     for (const QString &name : healthy->members) {
         const QString own = field + jsonpointer::step(name);
         if (healthyAt(own)->messages < FieldProfile::fewest || m_healthy->isForeign(own)
-            || fieldrole::isIndividual(u"/"_s, quotedJson(name).toUtf8()))
+            || (needsAll && !m_healthy->isRequired(own)) || fieldrole::isIndividual(u"/"_s, quotedJson(name).toUtf8()))
             continue;
         Completion &member = completionFor(all, quotedJson(name));
         member.healthy = healthyAt(own)->count;
@@ -206,6 +236,8 @@ std::optional<FieldSummary> FieldAdvisor::summaryOf(const QString &field) const
                          .values = healthyValuesOf(field),
                          .type = profile->usualType(nearlyAll),
                          .format = profile->usualFormat(nearlyAll)};
+    if (valueform::isNumeric(summary.type) && (fieldrole::isIdentifier(field) || fieldrole::isMoney(field)))
+        summary.format = Violation::Format::Any; // it only looks like a Unix time
     if (!valueform::isNumeric(summary.type) || summary.format != Violation::Format::Any)
         return summary;
     for (const QByteArray &json : profile->values.keys()) {
