@@ -20,6 +20,7 @@
 #include "triage/history/redrivesummary.h"
 #include "views/review/rememberform.h"
 
+#include <QCheckBox>
 #include <QWidget>
 
 #include <algorithm>
@@ -172,9 +173,12 @@ void BulkRedriveController::openQuestion(PlanReview *review, const LetterList &l
         m_question = nullptr;
         askPlanOn(review->session(), plan, {});
     });
-    connect(dialog, &ReviewDialog::switchRequested, this, [this, listed](RedriveAction other) {
+    connect(dialog, &ReviewDialog::switchRequested, this, [this, review, listed](RedriveAction other) {
+        const bool remembers = review->rememberForm() && review->rememberForm()->box().isChecked();
         m_question = nullptr;
         ask(other, listed);
+        if (const auto *form = m_question ? m_question->findChild<RememberForm *>() : nullptr; form && remembers)
+            form->box().setChecked(true);
     });
     connect(dialog, &ReviewDialog::exportRequested, this, [this, listed] { Q_EMIT exportRequested(listed); });
     connect(dialog, &ConfirmationDialog::confirmed, this, [this, review] {

@@ -187,7 +187,8 @@ void ConnectionReview::adopt(PlanReview *review)
             m_review = nullptr;
         QMetaObject::invokeMethod(this, &ConnectionReview::changed, Qt::QueuedConnection); // a replacement may follow
     });
-    connect(dialog, &ReviewDialog::switchRequested, this, [this](RedriveAction other) {
+    connect(dialog, &ReviewDialog::switchRequested, this, [this, remember](RedriveAction other) {
+        m_found.remembers = remember->box().isChecked();
         if (m_session)
             adopt(new PlanReview(PlanChoices{.action = other, .followsDecisions = m_decided.has_value()}, m_planned,
                                  m_session, m_window));
