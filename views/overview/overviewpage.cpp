@@ -13,6 +13,7 @@
 #include "triage/watch/overviewsource.h"
 #include "views/overview/overviewcauses.h"
 #include "views/overview/depth/depthpane.h"
+#include "views/overview/depth/runmarks.h"
 #include "triage/workspace/workspace.h"
 #include "session/fileconnection.h"
 
@@ -36,6 +37,7 @@ OverviewPage::OverviewPage(OverviewSource &source, QSettings &settings, QWidget 
     , m_period(namedWidget<QComboBox>("overviewPeriod", tr("Period"), this))
     , m_tabs(namedWidget<QTabWidget>("overviewTabs", this))
     , m_chart(new DepthPane(source.changes().workspace().depths(), settings, this))
+    , m_marks(new RunMarks(source.changes().workspace().journal(), *m_chart, m_chart))
     , m_causes(new OverviewCauses(u"overviewCauses"_s, source, this))
     , m_model(new OverviewModel(this))
     , m_table(new OverviewTable(*m_model, source, this))
@@ -143,6 +145,7 @@ void OverviewPage::showOverview(bool keepOrder)
                 && !std::ranges::contains(sessions, session->broker(), &Session::broker))
                 sessions += session;
         }
+        m_marks->setSessions(sessions);
         return m_chart->setSessions(sessions);
     }
     if (!m_model->setOverview(std::move(overview), keepOrder))

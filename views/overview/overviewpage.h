@@ -21,6 +21,7 @@ class OverviewSource;
 class OverviewTable;
 class PlainLabel;
 class PointerHold;
+class RunMarks;
 
 //! The headline, the period, and the tabs Causes and Queues. It computes nothing while it is hidden.
 class OverviewPage final : public QWidget
@@ -55,6 +56,7 @@ private:
     QComboBox *m_period;
     QTabWidget *m_tabs;
     DepthPane *m_chart;
+    RunMarks *m_marks;
     OverviewCauses *m_causes;
     OverviewModel *m_model;
     OverviewTable *m_table;

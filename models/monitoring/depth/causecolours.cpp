@@ -7,7 +7,6 @@
 #include <QSettings>
 
 #include <algorithm>
-#include <array>
 #include <ranges>
 
 using namespace Qt::StringLiterals;
@@ -16,13 +15,13 @@ namespace dlo::causecolours {
 
 namespace {
 
-//! "hash:colour" for each cause, those that were shown last in front.
+//! "hash:look" for each cause, those that were shown last in front.
 constexpr auto coloursSetting = "depth/causeColours"_L1;
 constexpr qsizetype mostRemembered = 2000;
 
-int colourOfEntry(const QString &entry)
+int lookOfEntry(const QString &entry)
 {
-    return int(entry.section(u':', 1).toUInt() % count);
+    return entry.section(u':', 1).toUShort();
 }
 
 } // namespace
@@ -31,28 +30,28 @@ QList<int> looksOf(const QByteArrayList &causes, QSettings &settings)
 {
     const QStringList stored = settings.value(coloursSetting).toStringList();
     QStringList entries;
-    std::array<int, count> uses{};
+    QList<int> taken;
     for (const QByteArray &cause : causes) {
         const QString name
             = QString::fromLatin1(QCryptographicHash::hash(cause, QCryptographicHash::Sha256).first(6).toHex()) + u':';
         const auto found = std::ranges::find_if(stored, [&name](const QString &each) { return each.startsWith(name); });
         entries += found == stored.end() ? name : *found;
         if (found != stored.end())
-            ++uses.at(size_t(colourOfEntry(*found)));
+            taken += lookOfEntry(*found);
     }
-    // A new cause gets the colour that this chart uses least, and of those the one that other charts showed first.
-    const auto demand = [&](int colour) {
-        return std::pair(uses.at(size_t(colour)), stored.end() - std::ranges::find(stored, colour, colourOfEntry));
+    // A new cause gets the plainest look that is free in this chart, and of those the one that was shown longest ago.
+    const auto demand = [&](int look) {
+        return std::tuple(taken.contains(look), look / count,
+                          stored.end() - std::ranges::find(stored, look, lookOfEntry));
     };
     QList<int> looks;
     for (QString &entry : entries) {
         if (entry.endsWith(u':')) {
-            const int colour = std::ranges::min(std::views::iota(0, count), {}, demand);
-            ++uses.at(size_t(colour));
-            entry += QString::number(colour);
+            taken += std::ranges::min(std::views::iota(0, count + int(causes.size())), {}, demand);
+            entry += QString::number(taken.constLast());
         }
-        int look = colourOfEntry(entry);
-        while (looks.contains(look))
+        int look = lookOfEntry(entry);
+        while (looks.contains(look) || (look != lookOfEntry(entry) && taken.contains(look)))
             look += count;
         looks += look;
     }

@@ -8,6 +8,7 @@
 #include <algorithm>
 
 #include <limits>
+#include <numeric>
 #include <ranges>
 
 namespace dlo {
@@ -57,12 +58,13 @@ CauseStack::CauseStack(const QMap<DepthKey, SharedFailureHistory> &histories, co
         m_readAt = std::max(m_readAt, history->readAt);
         for (const CauseHistory &cause : history->causes) {
             all.push_back(&cause);
-            if (cause.arrivals.empty() || cause.key.isEmpty()) // An empty key stands for many small causes.
+            if ((cause.arrivals.empty() && cause.count == 0)
+                || cause.key.isEmpty()) // An empty key stands for many small causes.
                 continue;
             CauseCandidate &candidate = candidates[cause.key];
             candidate.parts.push_back(&cause);
             candidate.queue = key.first;
-            candidate.began = std::min(candidate.began, cause.arrivals.front());
+            candidate.began = std::min(candidate.began, cause.arrivals.empty() ? 0 : cause.arrivals.front());
             // The bonus keeps causes of similar size from taking turns.
             candidate.size
                 += double(sizeSince(cause, preference.since)) * (preference.shown.contains(cause.key) ? 1.2 : 1);
@@ -74,8 +76,9 @@ CauseStack::CauseStack(const QMap<DepthKey, SharedFailureHistory> &histories, co
         const auto best = std::ranges::max_element(candidates, {}, [this](const CauseCandidate &candidate) {
             // The six hours keep a single fresh failure from displacing the cause of a whole weekend.
             const double age = double(lastFailure() - candidate.began + 6 * depthHour);
-            return std::tuple(candidate.needsDecision,
-                              candidate.size / (m_causes.size() < chosenBySize ? 1 : age * age), candidate.began);
+            const double weight = candidate.size / (m_causes.size() < chosenBySize ? 1 : age * age);
+            const bool isForNewest = m_causes.size() + 1 == maxCauses && candidate.size > 0;
+            return std::tuple(candidate.needsDecision, isForNewest ? double(candidate.began) : weight, candidate.began);
         });
         Cause cause{.history = CauseHistory::sumOf(best->parts), .queue = best->queue, .rank = m_causes.size()};
         cause.history.key = best.key();
@@ -113,14 +116,28 @@ CauseStack::Depths CauseStack::depthsAt(EpochMs time, qint64 total, qint64 doubt
     return depths;
 }
 
+CauseStack::Depths CauseStack::untimedOf(qint64 available) const
+{
+    const auto untimed = [](const CauseHistory &cause) {
+        return std::max<qint64>(0, cause.count - std::ssize(cause.arrivals) + std::ssize(cause.departures));
+    };
+    Depths depths{};
+    std::ranges::transform(m_causes, depths.begin(), untimed, &Cause::history);
+    shrink(depths, std::max(untimed(m_all), std::reduce(depths.begin(), depths.end())), available);
+    return depths;
+}
+
 EpochMs CauseStack::onsetAge(EpochMs now) const
 {
+    constexpr size_t mostDeciding = 5;
+    auto deciding = m_causes
+        | std::views::filter([](const Cause &cause) { return cause.rank < mostDeciding && cause.began() > 0; });
     qint64 total = 0;
-    for (const Cause &cause : m_causes)
+    for (const Cause &cause : deciding)
         total += recentSize(cause.history, now);
     const auto isLarge = [&](const Cause &cause) { return recentSize(cause.history, now) * 10 >= total; };
     EpochMs latestRise = now;
-    for (const Cause &cause : m_causes | std::views::filter(isLarge)) {
+    for (const Cause &cause : deciding | std::views::filter(isLarge)) {
         // The median finds the rise of a cause that has come back after a long pause.
         const auto &times = cause.history.arrivals;
         const qint64 recent = std::clamp<qint64>(recentSize(cause.history, now), 1, std::ssize(times));
@@ -128,14 +145,14 @@ EpochMs CauseStack::onsetAge(EpochMs now) const
     }
     latestRise = std::max<EpochMs>(latestRise, 30'000);
     EpochMs age = latestRise;
-    for (const Cause &cause : m_causes) {
+    for (const Cause &cause : deciding) {
         if (now - cause.began() <= latestRise * (isLarge(cause) ? 40 : 10))
             age = std::max(age, now - cause.began());
     }
     // A small burst must not hide larger causes that began in the same week.
     qint64 hiddenExcess = 0;
     EpochMs widerAge = age;
-    for (const Cause &cause : m_causes) {
+    for (const Cause &cause : deciding) {
         if (const EpochMs onset = now - cause.began(); onset <= EpochMs(7) * 86'400'000) {
             hiddenExcess += recentSize(cause.history, now) * (onset > age ? 1 : -1);
             widerAge = std::max(widerAge, onset);

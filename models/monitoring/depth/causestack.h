@@ -21,12 +21,13 @@ public:
 
     struct Cause
     {
-        CauseHistory history = {}; //!< has at least one arrival
+        CauseHistory history = {};
         QString queue = {}; //!< one of the queues in which it occurs
         size_t rank = 0; //!< 0 for the one that matters most
         int look = -1; //!< see CauseColours
 
-        [[nodiscard]] EpochMs began() const { return history.arrivals.front(); }
+        //! 0 if none of its messages has a time.
+        [[nodiscard]] EpochMs began() const { return history.arrivals.empty() ? 0 : history.arrivals.front(); }
     };
 
     //! Which causes matter. The sets have their keys.
@@ -50,6 +51,8 @@ public:
     //! At a time when the DLQs held \a total messages, \a doubtful of them among those of CauseHistory::doubtfulAt().
     //! The sum never exceeds \a total.
     [[nodiscard]] Depths depthsAt(EpochMs time, qint64 total, qint64 doubtful) const;
+    //! The messages without a time, which depthsAt() lacks, as far as they are among \a available others.
+    [[nodiscard]] Depths untimedOf(qint64 available) const;
     /*! How far back a chart must reach to show when the causes began. An old beginning is left out if it would squeeze
         a large recent rise into the last few pixels. */
     [[nodiscard]] EpochMs onsetAge(EpochMs now) const;

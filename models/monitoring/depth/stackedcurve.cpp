@@ -5,6 +5,7 @@
 
 #include <algorithm>
 #include <limits>
+#include <numeric>
 
 namespace dlo {
 
@@ -108,15 +109,28 @@ private:
 
     void add(const DepthPoint &count)
     {
-        const EpochMs lag = count.origin == DepthOrigin::Rebuilt ? 0 : m_timing.lag;
+        const EpochMs length = count.until - count.at;
+        const bool isNarrow = length <= 2 * m_timing.step;
+        const EpochMs lag = (count.origin == DepthOrigin::Rebuilt ? 0 : m_timing.lag) + (isNarrow ? length : 0);
         const Rest after = restOf(count.last, count.until, lag);
         const bool continues = !m_curve.total.runs.back().empty() && m_rest.unread >= 0 && after.unread >= 0;
-        if (count.at == count.until) {
-            if (continues)
-                fill(count.at - 1, count.origin);
-            append(count, count.at, after);
+        // Of several samples, the history may know all that they show, and in more detail.
+        const bool isExplained = length == 0
+            || (isNarrow ? after.unread >= 0 && restOf(count.most, count.until, lag).unread == after.unread
+                         : continues && after == m_rest
+                        && totalAt(peakTime(all(), count.at - lag, count.until), m_rest) == count.most);
+        if (!isExplained) {
+            addPeak(count, isNarrow ? 0 : lag);
         } else {
-            addStretch(count, lag, continues && after == m_rest);
+            if (!continues && length > 0) {
+                m_rest = after;
+                append({.at = count.at, .until = count.at, .origin = count.origin}, count.at, after);
+            }
+            if (continues || length > 0)
+                fill(count.until - 1, count.origin);
+            DepthPoint end = count;
+            end.at = end.until;
+            append(end, end.until, after);
         }
         m_rest = after;
 
@@ -129,15 +143,9 @@ private:
         }
     }
 
-    //! Of several samples. It is drawn at its peak, unless the history \a mayExplain it in more detail.
-    void addStretch(DepthPoint count, EpochMs lag, bool mayExplain)
+    void addPeak(const DepthPoint &count, EpochMs lag)
     {
         const EpochMs peak = peakTime(all(), count.at - lag, count.until);
-        if (mayExplain && count.until - count.at > 2 * m_timing.step && totalAt(peak, m_rest) == count.most) {
-            fill(count.until - 1, count.origin);
-            count.at = count.until;
-            return append(count, count.at, m_rest);
-        }
         m_curve.total.runs.back().push_back(count);
         m_curve.depths.back().push_back(
             m_stack->depthsAt(peak, count.most, doubtfulAt(peak, restOf(count.most, peak, 0))));
@@ -169,6 +177,26 @@ private:
     Rest m_rest;
 };
 
+/*! Messages without a time have their cause from the last read on. They also have it before, for as long as the grey
+    band has not changed. */
+void addUntimed(StackedCurve &curve, const CauseStack &stack)
+{
+    if (stack.untimedOf(std::numeric_limits<qint64>::max()) == CauseStack::Depths())
+        return;
+    std::optional<qint64> greyWhenRead;
+    for (size_t run = curve.depths.size(); run-- > 0;) {
+        for (size_t i = curve.depths[run].size(); i-- > 0;) {
+            const DepthPoint &point = curve.total.runs[run][i];
+            CauseStack::Depths &depths = curve.depths[run][i];
+            const qint64 grey = point.most - std::reduce(depths.begin(), depths.end());
+            if (point.until < stack.readAt() && grey != greyWhenRead.value_or(grey))
+                return;
+            greyWhenRead = grey;
+            std::ranges::transform(depths, stack.untimedOf(grey), depths.begin(), std::plus());
+        }
+    }
+}
+
 } // namespace
 
 StackedCurve StackedCurve::of(const CauseStack &stack, const DepthCurve &counts, const Timing &timing)
@@ -178,7 +206,9 @@ StackedCurve StackedCurve::of(const CauseStack &stack, const DepthCurve &counts,
     CurveStacker stacker(stack, timing);
     for (const auto &run : counts.runs)
         stacker.addRun(run);
-    return stacker.finish(counts.runs.back().back());
+    StackedCurve curve = stacker.finish(counts.runs.back().back());
+    addUntimed(curve, stack);
+    return curve;
 }
 
 const CauseStack::Depths &StackedCurve::depthsOf(const DepthPoint &point) const

@@ -103,7 +103,7 @@ QColor bandColour(int look, const QPalette &palette)
 {
     using Table = std::array<QRgb, causecolours::count + 1>;
     static constexpr Table onLight{0x8e939c, 0x196bd5, 0xc88617, 0x5e1c8c, 0x379bdc, 0x5f3c00, 0x824f90, 0x284549};
-    static constexpr Table onDark{0x70777e, 0x348df8, 0xe7a129, 0xcac1ff, 0xece8a3, 0x86642a, 0x218ab5, 0xd8e8ea};
+    static constexpr Table onDark{0x70777e, 0x348df8, 0xe7a129, 0xcac1ff, 0xd8e8ea, 0x86642a, 0xece8a3, 0x218ab5};
     return {(colours::isDark(palette) ? onDark : onLight).at(look < 0 ? 0 : size_t(look % causecolours::count) + 1)};
 }
 

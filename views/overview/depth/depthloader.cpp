@@ -145,7 +145,7 @@ QCoro::Task<Result<DepthDrawing>> DepthLoader::read(QList<QPointer<Session>> ses
     if (isCancelled())
         co_return drawing;
 
-    if (const CauseStack &stack = drawing.stack; !stack.causes().empty()) {
+    if (const CauseStack &stack = drawing.stack; stack.lastFailure() > 0) {
         if (FileBroker::of(first))
             m_endOfFile = std::min(now, stack.lastFailure() + stack.onsetAge(stack.lastFailure()) / 20);
         const EpochMs end = m_endOfFile.value_or(now);

@@ -120,11 +120,12 @@ QList<DepthTooltip::Row> readout(const DepthDrawing &drawing, const QStringList 
 
 QString description(const DepthDrawing &drawing, const QStringList &causes, const DepthSpan &span)
 {
-    constexpr qsizetype maxLines = 12;
+    constexpr qsizetype maxLines = CauseStack::maxCauses + 7;
     QStringList lines;
-    for (qsizetype i = 0; i < causes.size(); ++i)
-        lines
-            += Tr::tr("%1: began %2").arg(causes[i], DisplayTime::dateTime(drawing.stack.causes()[size_t(i)].began()));
+    for (qsizetype i = 0; i < causes.size(); ++i) {
+        if (const EpochMs began = drawing.stack.causes()[size_t(i)].began(); began > 0)
+            lines += Tr::tr("%1: began %2").arg(causes[i], DisplayTime::dateTime(began));
+    }
     for (const DepthStretch &stretch : drawing.stretches | std::views::reverse) {
         const DepthSpan part{std::max(stretch.span.from, span.from), std::min(stretch.span.to, span.to)};
         if (part.length() > 0 && lines.size() < maxLines)

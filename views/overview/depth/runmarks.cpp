@@ -31,7 +31,14 @@ RunMarks::RunMarks(Journal &journal, DepthPane &pane, QObject *parent)
 
 void RunMarks::setSession(Session *session)
 {
-    m_session = session;
+    setSessions(session ? QList{session} : QList<Session *>());
+}
+
+void RunMarks::setSessions(const QList<Session *> &sessions)
+{
+    const QList<QPointer<Session>> guarded(sessions.begin(), sessions.end());
+    if (std::exchange(m_sessions, guarded) == guarded && !sessions.isEmpty())
+        return;
     m_runs.clear();
     m_alerts.clear();
     m_scopes.clear();
@@ -105,7 +112,7 @@ QList<DepthMark> RunMarks::marks() const
 
 void RunMarks::refresh()
 {
-    if (!m_session || !m_pane.isVisible())
+    if (m_sessions.isEmpty() || m_sessions.contains(nullptr) || !m_pane.isVisible())
         return;
     if (m_reading)
         return m_soon.start();
@@ -116,15 +123,17 @@ void RunMarks::refresh()
 QCoro::Task<void> RunMarks::read()
 {
     const QPointer<RunMarks> self(this);
-    const QPointer<Session> session = m_session;
-    const QString broker = session->broker();
-    const auto isLate = [&] { return !self || !session || session != m_session; };
+    const QList<QPointer<Session>> sessions = m_sessions;
+    QStringList brokers;
+    for (const Session *session : sessions)
+        brokers += session->broker();
+    const auto isLate = [&] { return !self || sessions != m_sessions; };
     const auto runs = co_await m_journal.runs();
     if (isLate() || !runs)
         co_return;
     QList<RunRecord> ofBroker;
     for (const RunRecord &run : *runs) {
-        if (run.broker != broker)
+        if (!brokers.contains(run.broker))
             continue;
         if (!knowsScopeOf(run)) {
             const auto shares = co_await journalqueries::queuesOfRun(&m_journal, run.id);

@@ -20,7 +20,7 @@ class DepthPane;
 class Journal;
 class Session;
 
-//! Marks the start of each run of the session's broker in the depth chart, together with the alerts. Reads the journal
+//! Marks the start of each run of the sessions' brokers in the depth chart, together with the alerts. Reads the journal
 //! only while the chart is visible.
 class RunMarks : public QObject
 {
@@ -30,6 +30,7 @@ public:
     RunMarks(Journal &journal, DepthPane &pane, QObject *parent = nullptr);
 
     void setSession(Session *session); //!< null: none
+    void setSessions(const QList<Session *> &sessions);
     //! Alerts of the same broker.
     void setAlerts(const QList<DepthMark> &alerts);
     [[nodiscard]] QList<DepthMark> marks() const; //!< which count the messages of the queues that the chart shows
@@ -55,7 +56,7 @@ private:
 
     Journal &m_journal;
     DepthPane &m_pane;
-    QPointer<Session> m_session;
+    QList<QPointer<Session>> m_sessions;
     QList<RunRecord> m_runs;
     QList<DepthMark> m_alerts;
     QTimer m_soon;

@@ -50,7 +50,7 @@ private Q_SLOTS:
                            CauseHistory{.key = "untimed", .count = 9000}};
         for (int i = 0; i < 10; ++i)
             causes.push_back(cause(QByteArray::number(i), 1000 - i, (20 + i) * depthDay));
-        QCOMPARE(stack(causes).rankedKeys().join(), "012345xy67"_ba);
+        QCOMPARE(stack(causes).rankedKeys().join(), "untimed01234xy56"_ba);
     }
 
     void causesThatNeedADecisionComeFirst()
@@ -60,6 +60,9 @@ private Q_SLOTS:
         for (int i = 0; i < 12; ++i)
             routine += causes.emplace_back(cause(QByteArray::number(i), 1000 - i, depthDay)).key;
         QVERIFY(!stack(causes).rankedKeys().contains("small"));
+        causes.push_back(cause("newest", 1, depthHour));
+        QCOMPARE(stack(causes).rankedKeys().last(), "newest"_ba);
+        causes.pop_back();
         QCOMPARE(stack(causes, routine).rankedKeys().first(2), (QByteArrayList{"small", "0"}));
     }
 
@@ -76,6 +79,9 @@ private Q_SLOTS:
         QCOMPARE(looks({"a", "b", "c"}), (QList{4, 5, 6}));
         QCOMPARE(looks({"d", "new"}), (QList{0, 3})); // the colour that was shown longest ago
         QCOMPARE(looks({"outage", "d"}), (QList{0, causecolours::count}));
+        const QByteArrayList all{"newest", "outage", "secret", "other queue", "new", "a", "b", "c"};
+        QCOMPARE(looks(all).mid(1), (QList{0, 1, 2, 3, 4, 5, 6})); // a newcomer takes nobody's look
+        QCOMPARE(looks({"newest"}), QList{causecolours::count});
         QFile file(dir.filePath(u"settings.ini"_s));
         QVERIFY(file.open(QIODevice::ReadOnly) && !file.readAll().contains("secret"));
     }

@@ -177,6 +177,33 @@ private Q_SLOTS:
         }
     }
 
+    void aSecondBrokersUnreadMessagesStayGrey()
+    {
+        for (quint32 seed = 1; seed <= 6; ++seed) {
+            const SimulatedDlq dlq(seed, Identity::Strong, 5000);
+            const DepthCurve unread
+                = test::madeCurve(u"b"_s, SimulatedDlq::start + 100, 5000, 121, [](int) { return 9; });
+            const DepthCurve counts = depthsums::sum({dlq.counts, unread}, 1000);
+            const auto curve
+                = StackedCurve::of(dlq.stack(), counts, {.step = 1000, .lag = 10'000, .now = SimulatedDlq::end});
+            for (const DepthPoint &point : curve.total.runs | std::views::join)
+                QCOMPARE(point.most - std::reduce(curve.depthsOf(point).begin(), curve.depthsOf(point).end()), 9);
+        }
+    }
+
+    void messagesWithoutATimeHaveTheirCauseAsFarBackAsIsKnown()
+    {
+        const FailureHistory history{.causes = {{.key = "a", .count = 6}, {.key = "b", .count = 3}}, .readAt = 3500};
+        const CauseStack stack({{DepthKey(), std::make_shared<FailureHistory>(history)}}, {});
+        const DepthCurve counts = test::madeCurve(u"a"_s, 1000, 1000, 5, [](int i) {
+            return i == 0 ? 4 : i < 4 ? 9 : 12;
+        });
+        const auto curve = StackedCurve::of(stack, counts, {.now = 5000});
+        QCOMPARE(curve.depths[0].front(), CauseStack::Depths());
+        for (size_t i = 1; i < 5; ++i)
+            QCOMPARE(curve.depths[0][i], (CauseStack::Depths{6, 3}));
+    }
+
     void aDropBeginsWithItsRunWhileUnreadMessagesStayGrey()
     {
         const CauseHistory cause{
