@@ -92,13 +92,13 @@ private:
     }
 
     //! The smallest change of the unread messages that explains a \a depth from up to \a lag before \a time.
-    [[nodiscard]] Rest restOf(qint64 depth, EpochMs time, EpochMs lag) const
+    [[nodiscard]] Rest restOf(qint64 depth, EpochMs time, EpochMs lag, const Rest &before) const
     {
         const EpochMs earliest = time - lag;
         const qint64 arrived = all().arrivedBetween(earliest, time);
         const qint64 certain = all().depthAt(time);
         const qint64 most = all().depthAt(earliest) + all().doubtfulAt(earliest) + arrived;
-        Rest rest{.unread = std::clamp(std::max<qint64>(m_rest.unread, 0), depth - std::max(most, certain),
+        Rest rest{.unread = std::clamp(std::max<qint64>(before.unread, 0), depth - std::max(most, certain),
                                        depth - certain + arrived)};
         if (rest.unread < 0)
             rest.unread = depth - certain;
@@ -112,11 +112,13 @@ private:
         const EpochMs length = count.until - count.at;
         const bool isNarrow = length <= 2 * m_timing.step;
         const EpochMs lag = (count.origin == DepthOrigin::Rebuilt ? 0 : m_timing.lag) + (isNarrow ? length : 0);
-        const Rest after = restOf(count.last, count.until, lag);
+        const Rest atPeak = isNarrow ? restOf(count.most, count.until, lag, m_rest) : m_rest;
+        const Rest after = restOf(count.last, count.until, lag, atPeak);
         const bool continues = !m_curve.total.runs.back().empty() && m_rest.unread >= 0 && after.unread >= 0;
         // Of several samples, the history may know all that they show, and in more detail.
         const bool isExplained = length == 0
-            || (isNarrow ? after.unread >= 0 && restOf(count.most, count.until, lag).unread == after.unread
+            || (isNarrow ? after.unread >= 0 && atPeak.unread == restOf(count.least, count.until, lag, after).unread
+                        && atPeak.unread == after.unread
                          : continues && after == m_rest
                         && totalAt(peakTime(all(), count.at - lag, count.until), m_rest) == count.most);
         if (!isExplained) {
@@ -148,7 +150,7 @@ private:
         const EpochMs peak = peakTime(all(), count.at - lag, count.until);
         m_curve.total.runs.back().push_back(count);
         m_curve.depths.back().push_back(
-            m_stack->depthsAt(peak, count.most, doubtfulAt(peak, restOf(count.most, peak, 0))));
+            m_stack->depthsAt(peak, count.most, doubtfulAt(peak, restOf(count.most, peak, 0, m_rest))));
     }
 
     //! Adds the changes of the history between the last point and \a until.
