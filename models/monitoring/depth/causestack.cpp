@@ -30,7 +30,8 @@ struct CauseCandidate
 //! Includes the messages that have left, so that a redrive changes neither the bands nor the range.
 qint64 sizeSince(const CauseHistory &cause, EpochMs since)
 {
-    return cause.count + (cause.departures.end() - std::ranges::lower_bound(cause.departures, since));
+    return cause.count + (cause.departures.end() - std::ranges::lower_bound(cause.departures, since))
+        + (cause.untimedGone.end() - std::ranges::lower_bound(cause.untimedGone, since));
 }
 
 qint64 recentSize(const CauseHistory &cause, EpochMs now)
@@ -58,7 +59,7 @@ CauseStack::CauseStack(const QMap<DepthKey, SharedFailureHistory> &histories, co
         m_readAt = std::max(m_readAt, history->readAt);
         for (const CauseHistory &cause : history->causes) {
             all.push_back(&cause);
-            if ((cause.arrivals.empty() && cause.count == 0)
+            if ((cause.arrivals.empty() && cause.untimedFound.empty() && cause.count == 0)
                 || cause.key.isEmpty()) // An empty key stands for many small causes.
                 continue;
             CauseCandidate &candidate = candidates[cause.key];
@@ -116,15 +117,15 @@ CauseStack::Depths CauseStack::depthsAt(EpochMs time, qint64 total, qint64 doubt
     return depths;
 }
 
-CauseStack::Depths CauseStack::untimedOf(qint64 available) const
+qint64 CauseStack::addUntimed(Depths &depths, const std::function<qint64(const CauseHistory &)> &count,
+                              qint64 available) const
 {
-    const auto untimed = [](const CauseHistory &cause) {
-        return std::max<qint64>(0, cause.count - std::ssize(cause.arrivals) + std::ssize(cause.departures));
-    };
-    Depths depths{};
-    std::ranges::transform(m_causes, depths.begin(), untimed, &Cause::history);
-    shrink(depths, std::max(untimed(m_all), std::reduce(depths.begin(), depths.end())), available);
-    return depths;
+    Depths untimed{};
+    std::ranges::transform(m_causes, untimed.begin(), count, &Cause::history);
+    const qint64 whole = std::max(count(m_all), std::reduce(untimed.begin(), untimed.end()));
+    shrink(untimed, whole, available);
+    std::ranges::transform(depths, untimed, depths.begin(), std::plus());
+    return std::min(whole, available);
 }
 
 EpochMs CauseStack::onsetAge(EpochMs now) const

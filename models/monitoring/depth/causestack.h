@@ -9,6 +9,7 @@
 #include <QSet>
 
 #include <array>
+#include <functional>
 
 namespace dlo {
 
@@ -51,8 +52,9 @@ public:
     //! At a time when the DLQs held \a total messages, \a doubtful of them among those of CauseHistory::doubtfulAt().
     //! The sum never exceeds \a total.
     [[nodiscard]] Depths depthsAt(EpochMs time, qint64 total, qint64 doubtful) const;
-    //! The messages without a time, which depthsAt() lacks, as far as they are among \a available others.
-    [[nodiscard]] Depths untimedOf(qint64 available) const;
+    /*! Adds to \a depths the messages without a time that \a count gives for each cause, but no more than \a available
+        in all. Returns how many that is, with those of the causes that have no band. */
+    qint64 addUntimed(Depths &depths, const std::function<qint64(const CauseHistory &)> &count, qint64 available) const;
     /*! How far back a chart must reach to show when the causes began. An old beginning is left out if it would squeeze
         a large recent rise into the last few pixels. */
     [[nodiscard]] EpochMs onsetAge(EpochMs now) const;

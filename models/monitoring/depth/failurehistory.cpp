@@ -12,8 +12,8 @@ namespace dlo {
 
 namespace {
 
-constexpr std::array causeTimes{&CauseHistory::arrivals, &CauseHistory::departures, &CauseHistory::lastSeen,
-                                &CauseHistory::foundMissing};
+constexpr std::array causeTimes{&CauseHistory::arrivals,     &CauseHistory::departures,   &CauseHistory::lastSeen,
+                                &CauseHistory::foundMissing, &CauseHistory::untimedFound, &CauseHistory::untimedGone};
 
 void mergeSortedTimes(std::vector<EpochMs> &times, const std::vector<EpochMs> &more)
 {

@@ -24,6 +24,8 @@ struct CauseHistory
     //! Sorted. Others removed these messages between two reads. The earlier read counts as the departure.
     std::vector<EpochMs> lastSeen = {};
     std::vector<EpochMs> foundMissing = {}; //!< sorted; the later of those reads
+    std::vector<EpochMs> untimedFound = {}; //!< sorted; the first read of each message that \c arrivals lacks
+    std::vector<EpochMs> untimedGone = {}; //!< sorted; by then, those messages had left
     QStringList queues = {}; //!< the DLQs that have such messages
     QStringList sources = {}; //!< the queues that its messages failed in, where they name one
     QStringList aliases = {}; //!< otherNamesOf() some of its messages

@@ -179,22 +179,56 @@ private:
     Rest m_rest;
 };
 
-/*! Messages without a time have their cause from the last read on. They also have it before, for as long as the grey
-    band has not changed. */
-void addUntimed(StackedCurve &curve, const CauseStack &stack)
+//! The messages without a time that had been \a found by one time, and were not \a gone by another.
+qint64 untimedDepth(const CauseHistory &cause, EpochMs found, EpochMs gone)
 {
-    if (stack.untimedOf(std::numeric_limits<qint64>::max()) == CauseStack::Depths())
+    return std::max<qint64>(0, timesUpTo(cause.untimedFound, found) - timesUpTo(cause.untimedGone, gone));
+}
+
+//! Adds the messages without a time that a read had found by the end of \a point. Returns what is still grey.
+qint64 addFound(CauseStack::Depths &depths, const DepthPoint &point, const CauseStack &stack, EpochMs lag)
+{
+    const auto present = [&point](const CauseHistory &cause) { return untimedDepth(cause, point.until, point.until); };
+    const auto justGone = [&](const CauseHistory &cause) {
+        return untimedDepth(cause, point.until, point.at - lag - 1) - present(cause);
+    };
+    qint64 grey = point.most - std::reduce(depths.begin(), depths.end());
+    grey -= stack.addUntimed(depths, present, grey);
+    return grey - stack.addUntimed(depths, justGone, grey);
+}
+
+/*! A message without a time has its cause from the read that found it. The rise that leads to a read belongs to the
+    causes that it found. If they are several, and only some of the messages had arrived, it stays grey. */
+void addUntimed(StackedCurve &curve, const CauseStack &stack, EpochMs lag)
+{
+    const std::vector<EpochMs> &reads = stack.all().untimedFound;
+    if (reads.empty())
         return;
-    std::optional<qint64> greyWhenRead;
+    auto nextRead = reads.end();
+    qint64 laterGrey = 0;
+    qint64 unread = 0; // after the next read
+    bool isRising = false;
     for (size_t run = curve.depths.size(); run-- > 0;) {
         for (size_t i = curve.depths[run].size(); i-- > 0;) {
             const DepthPoint &point = curve.total.runs[run][i];
             CauseStack::Depths &depths = curve.depths[run][i];
-            const qint64 grey = point.most - std::reduce(depths.begin(), depths.end());
-            if (point.until < stack.readAt() && grey != greyWhenRead.value_or(grey))
-                return;
-            greyWhenRead = grey;
-            std::ranges::transform(depths, stack.untimedOf(grey), depths.begin(), std::plus());
+            const qint64 grey = addFound(depths, point, stack, lag);
+            if (const auto read = std::ranges::upper_bound(reads, point.until); read != nextRead) {
+                nextRead = read;
+                unread = laterGrey;
+                isRising = true;
+            }
+            laterGrey = grey;
+            const auto found = [&](const CauseHistory &cause) {
+                return std::ssize(std::ranges::equal_range(cause.untimedFound, *nextRead));
+            };
+            isRising = isRising && grey > unread && grey - unread <= found(stack.all());
+            if (!isRising)
+                continue;
+            const qint64 all = found(stack.all());
+            const auto hasAll = [&](const CauseStack::Cause &cause) { return found(cause.history) == all; };
+            if (grey - unread == all || std::ranges::any_of(stack.causes(), hasAll))
+                laterGrey -= stack.addUntimed(depths, found, grey - unread);
         }
     }
 }
@@ -209,7 +243,7 @@ StackedCurve StackedCurve::of(const CauseStack &stack, const DepthCurve &counts,
     for (const auto &run : counts.runs)
         stacker.addRun(run);
     StackedCurve curve = stacker.finish(counts.runs.back().back());
-    addUntimed(curve, stack);
+    addUntimed(curve, stack, timing.lag);
     return curve;
 }
 

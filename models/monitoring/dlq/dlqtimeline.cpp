@@ -23,9 +23,11 @@ public:
         Cause &cause = m_causes[record.cause];
         if (record.timeKind == FailureRecord::Time::Broker)
             cause.lastBrokerTime = record.time;
-        const bool hasTime = record.timeKind >= FailureRecord::Time::Sent;
+        const bool hasTime = record.hasArrivalTime();
         if (hasTime)
             cause.history.arrivals.push_back(record.time);
+        else if (record.foundAt != 0)
+            addUntimed(record, cause.history);
         if (!record.isPresent()) {
             if (hasTime) // the two times are from different clocks
                 cause.history.departures.push_back(std::max(record.leftAt, record.time));
@@ -65,6 +67,8 @@ public:
             std::ranges::sort(cause.history.departures);
             std::ranges::sort(cause.history.lastSeen);
             std::ranges::sort(cause.history.foundMissing);
+            std::ranges::sort(cause.history.untimedFound);
+            std::ranges::sort(cause.history.untimedGone);
             traits.insert(name.key, {cause.lastBrokerTime, name.dependsOnSamples, name.signatures});
             m_history.causes.push_back(std::move(cause.history));
         }
@@ -81,6 +85,13 @@ private:
         QSet<quint16> sources;
         std::map<quint16, KindTally> kinds;
     };
+
+    static void addUntimed(const FailureRecord &record, CauseHistory &history)
+    {
+        history.untimedFound.push_back(record.foundAt);
+        if (!record.isPresent())
+            history.untimedGone.push_back(std::max({record.foundAt, record.leftAt, record.checkedAt}));
+    }
 
     std::map<quint32, Cause> m_causes;
     FailureHistory m_history;
@@ -106,8 +117,8 @@ bool dropOldest(std::vector<FailureRecord> &rows, bool ofPresent, size_t most)
 
 /*! Removes one of \a records for each of \a others that is the same message, of those that \a isCandidate accepts. A
     weak ID can be shared, and can change between reads, so the failure time tells, and the cause decides a tie. Of
-    twins, it is the one that was seen last before the other left. */
-void dropCounterparts(FailureRecords &records, const FailureRecords &others,
+    twins, it is the one that was seen last before the other left. The other takes over when it was found. */
+void dropCounterparts(FailureRecords &records, FailureRecords &others,
                       const std::function<bool(const FailureRecord &)> &isCandidate)
 {
     using Trait = quint64 (*)(const FailureRecords &, const FailureRecord &);
@@ -115,9 +126,9 @@ void dropCounterparts(FailureRecords &records, const FailureRecords &others,
         [](const FailureRecords &all, const FailureRecord &row) {
             return quint64(qHashMulti(0, row.time, all.causes()[row.cause].key));
         },
-        [](const FailureRecords &, const FailureRecord &row) { return quint64(row.time); }};
+        [](const FailureRecords &, const FailureRecord &row) { return row.time != 0 ? quint64(row.time) : row.id; }};
     constexpr EpochMs present = std::numeric_limits<EpochMs>::max();
-    std::vector<FailureRecord> unmatched = others.rows;
+    std::vector<std::reference_wrapper<FailureRecord>> unmatched(others.rows.begin(), others.rows.end());
     for (const Trait trait : traits) {
         if (unmatched.empty())
             return;
@@ -128,11 +139,12 @@ void dropCounterparts(FailureRecords &records, const FailureRecords &others,
                 candidates.emplace(std::pair(trait(records, row), seen), row);
             return isCandidate(row);
         });
-        std::erase_if(unmatched, [&](const FailureRecord &row) {
+        std::erase_if(unmatched, [&](FailureRecord &row) {
             const quint64 wanted = trait(others, row);
             const auto later = candidates.upper_bound({wanted, row.isPresent() ? present : row.leftAt});
             if (later == candidates.begin() || std::prev(later)->first.first != wanted)
                 return false;
+            row.foundAt = std::prev(later)->second.foundAt;
             candidates.erase(std::prev(later));
             return true;
         });
@@ -177,8 +189,13 @@ void DlqTimeline::apply(DlqRead read)
     if (read.startedAt < m_bookmark.wholeAt && read.extent != Handled)
         std::erase_if(found.rows, [this](const FailureRecord &record) { return !m_records->find(record.id); });
     for (FailureRecord &record : found.rows) {
+        const FailureRecord *known = m_records->find(record.id);
         record.checkedAt = read.startedAt;
-        if (const FailureRecord *known = m_records->find(record.id); known && known->checkedAt > read.startedAt) {
+        if (known && m_identity == Identity::Strong)
+            record.foundAt = known->foundAt;
+        else if (record.isPresent())
+            record.foundAt = read.startedAt;
+        if (known && known->checkedAt > read.startedAt) {
             record.checkedAt = known->checkedAt;
             record.leftAt = known->leftAt;
         }
@@ -188,7 +205,8 @@ void DlqTimeline::apply(DlqRead read)
     if (m_identity == Identity::Strong) {
         std::erase_if(earlier.rows, [&found](const FailureRecord &record) { return found.find(record.id) != nullptr; });
     } else {
-        dropCounterparts(earlier, found, [](const FailureRecord &) { return true; });
+        dropCounterparts(earlier, found,
+                         [](const FailureRecord &record) { return record.isPresent() || record.hasArrivalTime(); });
     }
     const auto isMissing = [&](const FailureRecord &record) {
         return record.isPresent() && record.checkedAt <= read.startedAt
@@ -273,10 +291,6 @@ void DlqTimeline::store(FailureRecords records)
             removal && removal->leftAt > (record.isPresent() ? record.checkedAt : record.leftAt))
             record.leftAt = removal->leftAt;
     }
-    if (m_identity == Identity::Weak) // without a time, nothing tells a departure from a changed ID
-        std::erase_if(records.rows, [](const FailureRecord &record) {
-            return !record.isPresent() && record.timeKind < FailureRecord::Time::Sent;
-        });
     dropOldest(records.rows, false, maxDeparted);
     for (const QString &group : records.groups() + m_journal.removed.groups())
         m_groups += group;

@@ -33,6 +33,7 @@ struct FailureRecord
     EpochMs expiresAt = 0; //!< 0: unknown
     EpochMs leftAt = 0; //!< 0: it is in the DLQ
     EpochMs checkedAt = 0; //!< DlqRead::startedAt of the last read that found it, or found it missing
+    EpochMs foundAt = 0; //!< DlqRead::startedAt of the first read that found it; 0: none has
     //! In a log, its offset. Of a dead letter that belongs to a consumer group, addressOf() its message.
     quint64 address = 0;
     qint32 partition = -1; //!< in a log
@@ -47,6 +48,7 @@ struct FailureRecord
     [[nodiscard]] static quint32 keyHashIn(quint64 id) { return quint32(id >> 32U); } //!< LetterBlock::hashOf()
     [[nodiscard]] static quint64 addressOf(const QString &partitionId, const QString &transactionId);
     [[nodiscard]] bool isPresent() const { return leftAt == 0; }
+    [[nodiscard]] bool hasArrivalTime() const { return timeKind >= Time::Sent; }
     [[nodiscard]] bool hasFailureTime() const { return timeKind >= Time::Stated; }
 };
 

@@ -21,15 +21,15 @@ DatabaseFormat indexFormat()
 {
     return {.name = "index"_L1,
             .applicationId = 0x444c4f49, // "DLOI"
-            .version = 2,
+            .version = 3,
             .oldestVersion = 1,
             .incrementalVacuum = true,
             .busyTimeout = std::chrono::seconds(2),
             .alwaysCheckedBytes = 0, // each row has a checksum
             .pragmas = {u"synchronous=NORMAL"_s, u"secure_delete=ON"_s},
             .migration = [](int from) {
-                // The causes of version 1 may quote encrypted payloads.
-                return QStringList{from == 1 ? u"DROP TABLE dlqs"_s : u"SELECT 1"_s,
+                // The causes of version 1 may quote encrypted payloads, and the records of version 2 are shorter.
+                return QStringList{from == 1 || from == 2 ? u"DROP TABLE dlqs"_s : u"SELECT 1"_s,
                                    u"CREATE TABLE IF NOT EXISTS dlqs (broker TEXT NOT NULL, queue TEXT NOT NULL, "
                                    "identity TEXT, settings TEXT, masks TEXT, read_at INTEGER NOT NULL, "
                                    "used_at INTEGER NOT NULL, data BLOB NOT NULL, PRIMARY KEY (broker, queue))"_s};

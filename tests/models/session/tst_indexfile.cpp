@@ -40,13 +40,21 @@ private Q_SLOTS:
         QCOMPARE(first.load().at(0).data, "latest"_ba);
     }
 
-    void theCausesOfVersion1AreErased()
+    void earlierVersionsAreErased_data()
     {
+        QTest::addColumn<QByteArray>("version");
+        QTest::newRow("1") << QByteArray::fromHex("00000001");
+        QTest::newRow("2") << QByteArray::fromHex("00000002");
+    }
+
+    void earlierVersionsAreErased()
+    {
+        QFETCH(const QByteArray, version);
         IndexFile(path(), u"shop"_s).save({.queue = u"orders"_s, .data = "account DE89370400440532013000"});
         QFile raw(path());
         constexpr qint64 userVersionOffset = 60; // in SQLite's file header. The versions have the same table.
         QVERIFY(raw.open(QFile::ReadWrite) && raw.readAll().contains("DE8937") && raw.seek(userVersionOffset));
-        QCOMPARE(raw.write(QByteArray::fromHex("00000001")), 4);
+        QCOMPARE(raw.write(version), 4);
         raw.close();
         {
             IndexFile migrated(path(), u"shop"_s);

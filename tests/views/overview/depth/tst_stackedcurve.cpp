@@ -28,9 +28,10 @@ public:
     static constexpr EpochMs readInterval = 30'000;
     static constexpr EpochMs end = start + 20 * readInterval;
 
-    SimulatedDlq(quint32 seed, Identity identity, EpochMs lag)
+    SimulatedDlq(quint32 seed, Identity identity, EpochMs lag, bool hasTimes = true)
         : m_random(seed)
         , m_identity(identity)
+        , m_hasTimes(hasTimes)
     {
         addMessages();
         m_timeline.setIdentity(identity);
@@ -83,6 +84,10 @@ private:
     {
         if (m_identity == Identity::Weak)
             row.id = quint64(row.time) * 16 + quint64(row.cause) * 2 + (m_random.bounded(4) == 0 ? 1 : 0);
+        if (!m_hasTimes) {
+            row.time = 0;
+            row.timeKind = FailureRecord::Time::None;
+        }
         return row;
     }
 
@@ -127,6 +132,7 @@ private:
 
     QRandomGenerator m_random;
     Identity m_identity;
+    bool m_hasTimes;
     FailureRecords m_all; //!< with their true times
     JournalRemovals m_journal;
     DlqTimeline m_timeline;
@@ -191,17 +197,45 @@ private Q_SLOTS:
         }
     }
 
-    void messagesWithoutATimeHaveTheirCauseAsFarBackAsIsKnown()
+    void messagesWithoutATimeKeepTheirCause()
     {
-        const FailureHistory history{.causes = {{.key = "a", .count = 6}, {.key = "b", .count = 3}}, .readAt = 3500};
+        for (quint32 seed = 1; seed <= 24; ++seed) {
+            const SimulatedDlq dlq(seed, seed % 2 == 0 ? Identity::Strong : Identity::Weak, 0, false);
+            const CauseStack stack = dlq.stack();
+            const auto curve = StackedCurve::of(stack, dlq.counts, {.now = SimulatedDlq::end});
+            QCOMPARE(stack.causes().size(), 4U);
+            for (EpochMs at = SimulatedDlq::start; at <= SimulatedDlq::end; at += SimulatedDlq::readInterval) {
+                const CauseStack::Depths &depths = curve.depthsOf(*depthsums::pointAt(curve.total, at));
+                for (size_t band = 0; band < stack.causes().size(); ++band)
+                    QVERIFY2(depths.at(band) == dlq.depthAt(at, stack.causes()[band].history.text),
+                             qPrintable(u"seed %1 at %2"_s.arg(seed).arg(at - SimulatedDlq::start)));
+            }
+        }
+    }
+
+    void aRiseWithoutTimesIsGreyOnlyWhereItsCausesAreUnknown()
+    {
+        const auto times = [](size_t count, EpochMs at) { return std::vector<EpochMs>(count, at); };
+        const FailureHistory history{.causes
+                                     = {{.key = "a", .untimedFound = times(6, 3500), .untimedGone = times(6, 6500)},
+                                        {.key = "b", .count = 3, .untimedFound = times(3, 3500)},
+                                        {.key = "c", .count = 2, .untimedFound = times(2, 10'500)}},
+                                     .readAt = 10'500};
         const CauseStack stack({{DepthKey(), std::make_shared<FailureHistory>(history)}}, {});
-        const DepthCurve counts = test::madeCurve(u"a"_s, 1000, 1000, 5, [](int i) {
-            return i == 0 ? 4 : i < 4 ? 9 : 12;
-        });
-        const auto curve = StackedCurve::of(stack, counts, {.now = 5000});
-        QCOMPARE(curve.depths[0].front(), CauseStack::Depths());
-        for (size_t i = 1; i < 5; ++i)
-            QCOMPARE(curve.depths[0][i], (CauseStack::Depths{6, 3}));
+        constexpr int unread = 20;
+        const std::array counted{0, 4, 9, 9, 9, 9, 3, 3, 4, 5, 5};
+        const DepthCurve counts = test::madeCurve(u"a"_s, 1000, 1000, int(counted.size()),
+                                                  [&counted](int i) { return unread + counted.at(size_t(i)); });
+        const auto curve = StackedCurve::of(stack, counts, {.now = 11'000});
+        QStringList shown;
+        for (EpochMs at = 1000; at <= 11'000; at += 1000) {
+            const CauseStack::Depths &depths = curve.depthsOf(*depthsums::pointAt(curve.total, at));
+            QString &bands = shown.emplace_back();
+            for (size_t band = 0; band < stack.causes().size(); ++band)
+                bands += QString(depths.at(band), QLatin1Char(stack.causes()[band].history.key.front()));
+            std::ranges::sort(bands);
+        }
+        QCOMPARE(shown.join(u' '), u"  aaaaaabbb aaaaaabbb aaaaaabbb aaaaaabbb bbb bbb bbbc bbbcc bbbcc"_s);
     }
 
     void aDropBeginsWithItsRunWhileUnreadMessagesStayGrey()
