@@ -76,6 +76,7 @@ SamplesView::SamplesView(bool showsPayload, WhyNot whyNot, Session *session, QWi
     m_list->setAllColumnsShowFocus(true);
     m_diff->setObjectName("planSampleDiff"_L1);
     m_diff->setMinimumHeight(120);
+    m_diff->setInline(true); // beside the list, two columns would cut off the changes
     m_diff->hide();
     auto *preview = nestedColumn(4);
     preview->addWidget(m_words);

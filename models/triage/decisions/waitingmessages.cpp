@@ -41,7 +41,7 @@ Finding waitHarm(const Decision &decision, const CauseNote &note, Finding::Rows 
     parts.removeAll(QString());
     std::ranges::sort(rows);
     Finding harm = Finding::about(finding::waiting, std::move(rows), {awaited});
-    return parts.isEmpty() ? harm : std::move(harm).because(WaitTexts::tr("Note: %1").arg(parts.join(u" · "_s)));
+    return parts.isEmpty() ? harm : std::move(harm).because(WaitTexts::tr("Note: “%1”.").arg(parts.join(u" · "_s)));
 }
 
 std::vector<Finding> findWaiting(const DecisionSources &sources, const ConnectionNotes &notes, const RedrivePlan &plan,

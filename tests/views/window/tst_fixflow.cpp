@@ -389,7 +389,7 @@ private Q_SLOTS:
         QTRY_VERIFY(text("dryRunResult").contains(u": 3 ready"_s));
         QTRY_VERIFY(text("fixSummary").contains(u"/version from 7 to 3"_s)
                     && text("stepNote").contains(u"Decoded as"_s));
-        QTRY_VERIFY(sheet()->findChild<QPlainTextEdit *>(u"diffAfter"_s)->toPlainText().contains(u"\"version\": 3"_s));
+        QTRY_VERIFY(sheet()->findChild<QPlainTextEdit *>(u"diffText"_s)->toPlainText().contains(u"\"version\": 3"_s));
         click("planConfirm");
         QTRY_COMPARE(broker().deadLetters(u"jobs"_s), 1);
         QCOMPARE(published(u"jobs"_s), (QList{encoded(1, 3), encoded(2, 3), encoded(3, 3)}));

@@ -337,19 +337,18 @@ private Q_SLOTS:
         edit(u"Quenby"_s, u"Quenby Jr"_s);
         trigger("actionReveal");
         trigger("actionRepublish");
-        QTRY_VERIFY(showing("\"version\": 3"_L1).contains("diffAfter"_L1));
+        QTRY_VERIFY(showing("\"version\": 3"_L1).contains("diffText"_L1));
         QCOMPARE(leaks(), QString());
         click("sendConfirm");
         QTRY_COMPARE(m_session->letters().total(), 2);
 
         QTRY_VERIFY(find<QPushButton>("fixReviewAll")->text().contains("all 2"_L1));
         click("fixReviewAll");
-        QTRY_VERIFY(showing("/version from 7"_L1).contains("fixSummary"_L1)
-                    && showing(marker).contains("diffAfter"_L1));
+        QTRY_VERIFY(showing("/version from 7"_L1).contains("fixSummary"_L1) && showing(marker).contains("diffText"_L1));
         click("fixEdit");
         QCOMPARE(leaks(), QString());
         trigger("actionReveal");
-        for (const auto place : {"fixSummary"_L1, "diffAfter"_L1, "planSamples"_L1})
+        for (const auto place : {"fixSummary"_L1, "diffText"_L1, "planSamples"_L1})
             QTRY_VERIFY2(showing(name).contains(place), place.data());
         trigger("actionReveal");
         QCOMPARE(leaks(), QString());

@@ -12,6 +12,7 @@
 #include "views/overview/causes/causelist.h"
 #include "views/overview/depth/depthchartview.h"
 #include "views/overview/depth/depthpane.h"
+#include "views/overview/depth/runmarks.h"
 #include "views/common/plainlabel.h"
 #include "triage/watch/changetracker.h"
 #include "support/await.h"
@@ -212,6 +213,19 @@ private Q_SLOTS:
         QTRY_COMPARE(m_broker->deadLetters(), 3);
     }
 
+    void rememberStaysTickedWhenTheMethodChanges()
+    {
+        night();
+        start();
+        QTRY_COMPARE(column(Column::Count), u"4|3"_s);
+        step(u"Connection timed out"_s);
+        click("planRemember");
+        const QString method = shown<QAbstractButton>("switchMethod")->text();
+        click("switchMethod");
+        QTRY_VERIFY(shown<QAbstractButton>("switchMethod") && shown<QAbstractButton>("switchMethod")->text() != method);
+        QTRY_VERIFY(shown<QAbstractButton>("planRemember") && shown<QAbstractButton>("planRemember")->isChecked());
+    }
+
     void aScheduledRunIsInProgressWithoutATeam()
     {
         decide();
@@ -338,6 +352,7 @@ private Q_SLOTS:
         QTRY_VERIFY(shows(u"4 redriven and 3 deleted in 3 runs"_s));
         // The notice and the card together are as high as two cards.
         QCOMPARE_GE(m_fixture->find<DepthPane>("overviewChart")->view()->plot().area.height(), 140);
+        QTRY_COMPARE(m_fixture->find<DepthPane>("overviewChart")->findChild<RunMarks *>()->marks().size(), 3);
 
         // Each queue reports its own run.
         QTRY_VERIFY(!m_session->isBusy());

@@ -49,6 +49,7 @@ public:
     explicit DiffView(QSettings *settings, QWidget *parent = nullptr);
 
     void compare(const Input &input);
+    void setInline(bool isInline);
     [[nodiscard]] const TextDiff &diff() const { return m_diff; }
     //! The broker will store other tokens than are sent.
     [[nodiscard]] bool storesOtherwise() const { return m_diff.hasStored; }
@@ -68,7 +69,6 @@ private:
     void buildColumns();
     void joinScrollBars();
     void showOutcome(const Outcome &outcome);
-    void setInline(bool isInline);
     void fill();
     void updateSummary();
     void go(int direction);

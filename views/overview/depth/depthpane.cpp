@@ -33,6 +33,7 @@
 #include <QAccessible>
 #include <QEvent>
 #include <QGridLayout>
+#include <QMenu>
 #include <QStackedWidget>
 
 #include <algorithm>
@@ -123,6 +124,9 @@ void DepthPane::connectNavigation()
     connect(&m_tick, &QTimer::timeout, this, &DepthPane::followPresent);
     connect(m_tools, &DepthTools::rangeChosen, this, &DepthPane::applyChosenRange);
     connect(m_tools, &DepthTools::spanRequested, this, &DepthPane::askForSpan);
+    m_view->setContextMenuPolicy(Qt::CustomContextMenu);
+    connect(m_view, &QWidget::customContextMenuRequested, this,
+            [this](const QPoint &at) { m_tools->rangeMenu()->popup(m_view->viewport()->mapToGlobal(at)); });
     connect(m_legend, &DepthLegend::pointed, this, &DepthPane::pointAt);
     connect(m_view, &DepthChartView::pointedTimeChanged, this, [this] { pointAt(m_view->pointedLook()); });
     connect(m_tools, &DepthTools::optionsChanged, this, &DepthPane::updateChart);

@@ -24,6 +24,7 @@ public:
     DepthTools(QSettings &settings, QWidget *pane);
 
     [[nodiscard]] QWidget *buttons(); //!< created at the first call, for the caller to place
+    [[nodiscard]] QMenu *rangeMenu() const { return m_rangeMenu; }
     [[nodiscard]] EpochMs range() const { return m_range; } //!< the last choice; 0: automatic
     [[nodiscard]] bool isLogarithmic() const;
     [[nodiscard]] bool hasArrivals() const;

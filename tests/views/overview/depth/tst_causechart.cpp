@@ -107,6 +107,10 @@ private Q_SLOTS:
     void theRangeCanBeEntered()
     {
         openAfterAWeekend();
+        Q_EMIT pane().view()->customContextMenuRequested({});
+        QWidget *menu = QApplication::activePopupWidget();
+        QVERIFY(menu && menu->actions().contains(m_chart->action("depthSpan")));
+        menu->close();
         m_chart->action("depthSpan")->trigger();
         pane().findChild<QDateTimeEdit *>(u"rangeSince"_s)->setDateTime(DisplayTime::at(ago(52)));
         pane().findChild<QDateTimeEdit *>(u"rangeUntil"_s)->setDateTime(DisplayTime::at(ago(41)));
