@@ -3,6 +3,7 @@
 
 #include "startguard.h"
 
+#include "payload/masking/maskstore.h"
 #include "base/core/userfile.h"
 #include "views/common/text/visibletext.h"
 
@@ -77,9 +78,16 @@ StartGuard::Reset StartGuard::resetSettings() const
     // Nothing is reset unless the old file is safe.
     if (m_failedStarts.isEmpty() || !QFile::copy(m_settingsFile, m_keptFile))
         return Reset::Nothing;
-    if (m_failedStarts.size() > 1 && QFile::remove(m_settingsFile))
+    if (m_failedStarts.size() > 2 && QFile::remove(m_settingsFile))
         return Reset::AllSettings;
     QSettings settings(m_settingsFile, QSettings::IniFormat);
+    if (m_failedStarts.size() > 1) {
+        for (const QString &key : settings.allKeys()) {
+            if (!maskstore::isKey(key))
+                settings.remove(key);
+        }
+        return Reset::AllButMasking;
+    }
     for (const QLatin1StringView key : layoutSettings)
         settings.remove(key);
     return Reset::Layout;
@@ -94,6 +102,11 @@ std::optional<sentences::Message> StartGuard::warning() const
     case Reset::Layout:
         return sentences::Message{tr("The last start failed, so the window opened with the default layout."),
                                   tr("Your other settings are unchanged. The previous file is kept as %1.").arg(kept)};
+    case Reset::AllButMasking:
+        return sentences::Message{
+            tr("Two starts failed, so the window opened with the default layout and settings. Saved filters and "
+               "decryption keys are not loaded."),
+            tr("To get them back, quit and rename %1 to window.ini.").arg(kept)};
     case Reset::AllSettings:
         return sentences::Message{
             tr("Several starts failed, so the window opened with the default layout and settings. Masking rules, saved "

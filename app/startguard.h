@@ -36,6 +36,7 @@ private:
     {
         Nothing,
         Layout,
+        AllButMasking,
         AllSettings,
         NotAFile
     };

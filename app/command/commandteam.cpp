@@ -42,10 +42,10 @@ Team &CommandTeam::model()
         }
         return reading;
     };
-    m_team
-        = std::make_unique<Team>(m_context.journal(), m_context.decisions(), m_context.loadedProfiles(),
-                                 Team::Options{m_context.environment().secret(Team::passwordVariable),
-                                               std::bind_front(&CommandContext::keptSecret, &m_context), readingFor});
+    m_team = std::make_unique<Team>(m_context.journal(), m_context.decisions(), m_context.loadedProfiles(),
+                                    Team::Options{m_context.environment().secret(Team::passwordVariable),
+                                                  std::bind_front(&CommandContext::keptSecret, &m_context), readingFor,
+                                                  std::bind_front(&CommandContext::savedMasks, &m_context)});
     return *m_team;
 }
 

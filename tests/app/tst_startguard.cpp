@@ -96,12 +96,22 @@ private Q_SLOTS:
         QCOMPARE(keys(u".failed-start"_s), m_all);
     }
 
-    void twoFailedStartsResetEverything()
+    void twoFailedStartsKeepOnlyTheMaskingRules()
     {
         failToStart();
         failToStart();
         const QString told = start();
-        QVERIFY2(told.contains("Masking rules"_L1) && told.contains(file(u".failed-start-2"_s)), qPrintable(told));
+        QVERIFY2(told.contains("Two starts"_L1) && told.contains(file(u".failed-start-2"_s)), qPrintable(told));
+        QCOMPARE(keys(), QStringList{u"masking/0/paths"_s});
+    }
+
+    void threeFailedStartsResetEverything()
+    {
+        failToStart();
+        failToStart();
+        failToStart();
+        const QString told = start();
+        QVERIFY2(told.contains("Masking rules"_L1) && told.contains(file(u".failed-start-3"_s)), qPrintable(told));
         QCOMPARE(keys(), QStringList());
         QCOMPARE(keys(u".failed-start"_s), m_all);
         QCOMPARE(keys(u".failed-start-2"_s), m_others);

@@ -53,4 +53,9 @@ void save(QSettings &settings, const QString &connection, const MaskRules &rules
         settings.setValue(group + "/headers"_L1, rules.headers());
 }
 
+bool isKey(const QString &key)
+{
+    return key.startsWith("masking/"_L1) || key.startsWith(handOverKey({}));
+}
+
 } // namespace dlo::maskstore

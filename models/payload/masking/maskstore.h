@@ -20,4 +20,6 @@ void save(QSettings &settings, const QString &connection, const MaskRules &rules
 //! A built-in rule that \a rules lacks applies again next time.
 void saveForHandOver(QSettings &settings, const QString &connection, const MaskRules &rules);
 
+[[nodiscard]] bool isKey(const QString &key); //!< it holds rules of either kind
+
 } // namespace dlo::maskstore

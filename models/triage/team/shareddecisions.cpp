@@ -63,13 +63,28 @@ bool isSharedKind(const DecisionRow &row)
     return row.kind == DecisionRow::answerKind || (row.kind == DecisionRow::decisionKind && !hasSecret(row.subject));
 }
 
-bool isPrivateDecision(const Decision &decision)
+//! A rule without any name, such as "/*", may cover every field.
+bool namesMaskedField(const QString &text, const MaskRules &masks)
+{
+    static const QRegularExpression lastName(uR"(([\p{L}_][\w-]*)\P{L}*\z)"_s,
+                                             QRegularExpression::UseUnicodePropertiesOption);
+    return !text.isEmpty() && std::ranges::any_of(masks.paths() + masks.headers(), [&text](const QString &rule) {
+        using enum QRegularExpression::PatternOption;
+        const QString word = uR"(\b%1\b)"_s.arg(lastName.match(rule).captured(1));
+        return text.contains(QRegularExpression(word, CaseInsensitiveOption | UseUnicodePropertiesOption));
+    });
+}
+
+//! A colleague's decision is the team's already, whatever our \a masks are.
+bool isPrivateDecision(const Decision &decision, const MaskRules &masks)
 {
     const Change change = decision.head().change;
     const ChangeSpecification &fix = change.specification();
-    return !decision.unreadable.isEmpty() || (!decision.filter.isEmpty() && !decision.isFilterPlain) || fix.decrypted
-        || fix.has<step::Payload>() || fix.has<step::Payloads>() || fix.has<step::Lookup>()
-        || hasSecret(decision.filter) || (!change.isNone() && setsSecret(change));
+    const QString values = change.isNone() ? decision.filter : decision.filter + QString::fromUtf8(change.toJson());
+    return (decision.by.isEmpty() && namesMaskedField(values, masks)) || !decision.unreadable.isEmpty()
+        || (!decision.filter.isEmpty() && !decision.isFilterPlain) || fix.decrypted || fix.has<step::Payload>()
+        || fix.has<step::Payloads>() || fix.has<step::Lookup>() || hasSecret(decision.filter)
+        || (!change.isNone() && setsSecret(change));
 }
 
 Decision decisionAt(Decision decision, const QString &broker, const QString &account)
@@ -127,9 +142,10 @@ struct SharedDecisions::Topic
 };
 
 SharedDecisions::SharedDecisions(Member member, TeamAttachment attachment,
-                                 const std::vector<teamjournal::Record> &records)
+                                 const std::vector<teamjournal::Record> &records, MaskRules masks)
     : m_member(std::move(member))
     , m_attachment(std::move(attachment))
+    , m_masks(std::move(masks))
 {
     QHash<QString, bool> isOurs;
     for (const teamjournal::Record &record : records) {
@@ -183,7 +199,7 @@ QJsonArray SharedDecisions::sharedForm(const DecisionRows &rows) const
     for (const DecisionRow &row : rows) {
         if (row.kind != DecisionRow::decisionKind) {
             shared += objectIn(row);
-        } else if (const Decision own = row.decision(); !isPrivateDecision(own)) {
+        } else if (const Decision own = row.decision(); !isPrivateDecision(own, m_masks)) {
             Decision decision = decisionAt(own, m_attachment.broker.address.section(u' ', 0, 0), {});
             decision.setConditions({});
             decision.runs.clear();
@@ -227,7 +243,7 @@ DecisionRows SharedDecisions::localForm(const QString &topic, const QJsonArray &
     const auto lastWait = std::ranges::find_last_if(rows, isTheirWait);
     std::ptrdiff_t earliest = lastWait.empty() ? 0 : lastWait.begin() - rows.begin() + 1;
     for (std::ptrdiff_t at = 0; const DecisionRow &own : ours) {
-        if (own.decision().unreadable.isEmpty() && isPrivateDecision(own.decision())) {
+        if (own.decision().unreadable.isEmpty() && isPrivateDecision(own.decision(), m_masks)) {
             const std::ptrdiff_t place = std::clamp(at, earliest, std::ssize(rows));
             rows.insert(rows.begin() + place, own);
             earliest = place + 1;

@@ -3,6 +3,7 @@
 
 #pragma once
 
+#include "payload/masking/maskrules.h"
 #include "triage/notes/decisionrow.h"
 #include "triage/team/teambroker.h"
 #include "triage/team/teamjournal.h"
@@ -26,7 +27,7 @@ struct TeamConflict
     queue, its note, or one answer. Further rows remember the team's version that ours is based on, and the conflicts.
 
     Conditions hold values of payloads, so they are not shared. A colleague's delete or fix therefore covers nothing
-    until it has been reviewed here. A decision that may have decrypted values is not shared at all. Pure. */
+    until it has been reviewed here. A decision that may have decrypted or masked values is not shared at all. Pure. */
 class SharedDecisions
 {
 public:
@@ -43,7 +44,8 @@ public:
     };
 
     //! \a records may be those of all brokers, oldest first.
-    SharedDecisions(Member member, TeamAttachment attachment, const std::vector<teamjournal::Record> &records);
+    SharedDecisions(Member member, TeamAttachment attachment, const std::vector<teamjournal::Record> &records,
+                    MaskRules masks = {});
 
     //! Takes over what the team has changed.
     void merge(DecisionRows &rows) const;
@@ -68,6 +70,7 @@ private:
 
     Member m_member;
     TeamAttachment m_attachment;
+    MaskRules m_masks;
     QMap<QString, teamjournal::Record> m_records; //!< of this broker, by topic
 };
 

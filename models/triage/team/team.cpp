@@ -24,7 +24,7 @@ Team::Team(Journal &journal, DecisionStore &decisions, ProfileStore &profiles, O
     , m_decisions(decisions)
     , m_options(std::move(options))
     , m_folder(QFileInfo(journal.file()).absolutePath())
-    , m_records(std::make_shared<TeamRecords>(decisions, profiles))
+    , m_records(std::make_shared<TeamRecords>(decisions, profiles, m_options.masksFor))
     , m_turns(std::make_shared<Turns>())
     , m_activeRuns(new ActiveRuns(*this))
 {

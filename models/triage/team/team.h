@@ -27,6 +27,7 @@ public:
         Secret password = {}; //!< from the environment; it comes before the keychain's
         std::function<QCoro::Task<Result<Secret>>(const QString &entry)> readSecret = {};
         TeamSync::ReadingSource readingFor = {};
+        std::function<MaskRules(const QString &connection)> masksFor = {};
     };
 
     struct Status

@@ -14,9 +14,10 @@ using namespace Qt::StringLiterals;
 
 namespace dlo {
 
-TeamRecords::TeamRecords(DecisionStore &decisions, ProfileStore &profiles)
+TeamRecords::TeamRecords(DecisionStore &decisions, ProfileStore &profiles, MaskSource masksFor)
     : m_decisions(decisions)
     , m_profiles(profiles)
+    , m_masksFor(std::move(masksFor))
 { }
 
 const TeamAttachment *TeamRecords::attachmentAt(const QString &key) const
@@ -91,7 +92,8 @@ QJsonArray TeamRecords::reconcile()
                                    {"body"_L1, QString::fromUtf8(QJsonDocument(body).toJson(QJsonDocument::Compact))}};
             }
         };
-        const SharedDecisions shared(m_member, attachment, m_records);
+        const SharedDecisions shared(m_member, attachment, m_records,
+                                     m_masksFor ? m_masksFor(attachment.profile.id) : MaskRules());
         DecisionRows merged = m_decisions.rows();
         shared.merge(merged);
         if (merged != m_decisions.rows())

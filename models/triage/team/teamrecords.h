@@ -19,7 +19,9 @@ class ProfileStore;
 class TeamRecords
 {
 public:
-    TeamRecords(DecisionStore &decisions, ProfileStore &profiles);
+    using MaskSource = std::function<MaskRules(const QString &connection)>;
+
+    TeamRecords(DecisionStore &decisions, ProfileStore &profiles, MaskSource masksFor); //!< \a masksFor may be null
 
     [[nodiscard]] const std::vector<TeamAttachment> &attachments() const { return m_attachments; }
     //! By JournalEntry::broker; null if there is none.
@@ -49,6 +51,7 @@ public:
 private:
     DecisionStore &m_decisions;
     ProfileStore &m_profiles;
+    MaskSource m_masksFor;
     SharedDecisions::Member m_member;
     std::vector<TeamAttachment> m_attachments;
     std::vector<teamjournal::Record> m_records; //!< oldest first

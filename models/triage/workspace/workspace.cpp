@@ -84,7 +84,8 @@ Workspace::Workspace(ProfileStore &profiles, SecretStore &secrets, Journal &jour
     };
     m_team = std::make_unique<Team>(journal, *m_decisions, profiles,
                                     Team::Options{Secret(qgetenv(Team::passwordVariable)),
-                                                  std::bind_front(&SecretStore::read, &secrets), readingFor});
+                                                  std::bind_front(&SecretStore::read, &secrets), readingFor,
+                                                  [](const QString &id) { return DisplayMask::instance().rules(id); }});
     qunsetenv(Team::passwordVariable); // alert commands must not see it
     QTimer::singleShot(0, m_team.get(), &Team::start); // once the masks are loaded
     connect(&profiles, &ProfileStore::changed, this, &Workspace::applyQueueOptions);

@@ -23,6 +23,7 @@ struct Member
 {
     QString role;
     DecisionRows rows = {};
+    MaskRules masks = {};
 
     [[nodiscard]] QString key() const { return "queen "_L1 + role; }
 
@@ -34,7 +35,8 @@ struct Member
                  .key = key(),
                  .owner = role,
                  .connections = {role}},
-                log};
+                log,
+                masks};
     }
 
     //! False if it had nothing to tell.
@@ -178,6 +180,24 @@ private Q_SLOTS:
         QCOMPARE(m_log.size(), isShared ? 1U : 0U);
         QCOMPARE(m_night.decisions(), Decisions{fix});
         QVERIFY(!isShared || (m_day.decisions().at(0).needsReview() && m_day.decisions().at(0).fixTest == fix.fixTest));
+    }
+
+    void ourMaskingRulesKeepOnlyOurDecisionsHere()
+    {
+        m_night.masks = MaskRules({u"/customer/notes"_s}, {});
+        Decision fix{.cause = u"timeout"_s};
+        const QByteArray merge = R"({"customer":{"notes":"is in debt"}})";
+        fix.setPlan({.broker = m_night.key(),
+                     .action = RedriveAction::Republish,
+                     .change = Change::of({.steps = {step::Merge{merge}}}).value()});
+        m_night.decide(fix);
+        QVERIFY(!m_night.sync(m_log));
+
+        m_night.rows.clear();
+        m_day.decide(fix);
+        settle();
+        QCOMPARE(m_log.size(), 1U);
+        QCOMPARE(m_night.decisions().size(), 1U);
     }
 
     void aWaitStopsAColleaguesDelete()
