@@ -2132,6 +2132,17 @@
         <source>Ask them to start the program and resolve it. If you allow this, you take the messages over, and some may arrive twice.</source>
         <translation>Bitten Sie darum, das Programm dort zu starten und die Aktion zu klären. Wenn Sie dies erlauben, übernehmen Sie die Nachrichten, und manche kommen vielleicht doppelt an.</translation>
     </message>
+    <message numerus="yes">
+        <source>The broker did not answer a check of “%1”. %Ln message(s) might be processed twice, or undo newer events.</source>
+        <translation>
+            <numerusform>Der Broker hat eine Prüfung von „%1“ nicht beantwortet. %Ln Nachricht könnte doppelt verarbeitet werden oder neuere Ereignisse rückgängig machen.</numerusform>
+            <numerusform>Der Broker hat eine Prüfung von „%1“ nicht beantwortet. %Ln Nachrichten könnten doppelt verarbeitet werden oder neuere Ereignisse rückgängig machen.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Try again when the broker responds.</source>
+        <translation>Versuchen Sie es erneut, sobald der Broker antwortet.</translation>
+    </message>
 </context>
 <context>
     <name>HistorySearch</name>
@@ -12235,8 +12246,8 @@
         <translation>Ende der Ursache</translation>
     </message>
     <message>
-        <source>Note: %1</source>
-        <translation>Notiz: %1</translation>
+        <source>Note: “%1”.</source>
+        <translation>Notiz: „%1“.</translation>
     </message>
 </context>
 <context>
@@ -24084,6 +24095,10 @@ Schlüssel liegen im Schlüsselbund des Systems und im Speicher, nie in einer Da
     <message>
         <source>It is kept as %1.</source>
         <translation>Sie wurde als %1 gesichert.</translation>
+    </message>
+    <message>
+        <source>Two starts failed, so the window opened with the default layout and settings. Saved filters and decryption keys are not loaded.</source>
+        <translation>Zwei Starts sind fehlgeschlagen. Das Fenster wurde daher mit Standardlayout und Standardeinstellungen geöffnet. Gespeicherte Filter und Schlüssel zur Entschlüsselung sind nicht geladen.</translation>
     </message>
 </context>
 <context>

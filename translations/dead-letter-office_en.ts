@@ -488,6 +488,13 @@
             <numerusform>%1 may already have sent %Ln messages: an action on %2 is unfinished.</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>The broker did not answer a check of “%1”. %Ln message(s) might be processed twice, or undo newer events.</source>
+        <translation>
+            <numerusform>The broker did not answer a check of “%1”. %Ln message might be processed twice, or undo newer events.</numerusform>
+            <numerusform>The broker did not answer a check of “%1”. %Ln messages might be processed twice, or undo newer events.</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>KafkaPreview</name>

@@ -505,6 +505,14 @@ inline constexpr FindingType groupMissing{
                                 "Consumer group “%1”, in which %Ln message(s) failed, no longer reads “%2”. If it "
                                 "subscribes again to new messages only, it never receives the copies."),
     .remedy = QT_TRANSLATE_NOOP("Finding", "Start its consumer first.")};
+inline constexpr FindingType checkFailed{
+    .code = "check-failed",
+    .level = FindingLevel::Harm,
+    .text
+    = QT_TRANSLATE_N_NOOP("Finding",
+                          "The broker did not answer a check of “%1”. %Ln message(s) might be processed twice, or "
+                          "undo newer events."),
+    .remedy = QT_TRANSLATE_NOOP("Finding", "Try again when the broker responds.")};
 inline constexpr FindingType groupsUnchecked{
     .code = "groups-unchecked",
     .level = FindingLevel::Note,
@@ -616,6 +624,7 @@ inline constexpr std::array all{&liveQueue,
                                 &blockedPartition,
                                 &conflatingGroup,
                                 &groupMissing,
+                                &checkFailed,
                                 &groupsUnchecked,
                                 &expiresOnArrival,
                                 &expiryUnknown,

@@ -41,6 +41,7 @@ public:
     {
         bool isComplete = false;
         bool isCompacted = false; //!< a copy replaces the latest value of its key
+        bool hasFailed = false; //!< with a transient error
     };
 
     SourceHistory() = default;

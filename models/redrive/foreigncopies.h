@@ -34,6 +34,8 @@ public:
     QCoro::Task<> refuseRedriven(Batch batch);
     //! The destinations that may have copies that were not seen.
     [[nodiscard]] const QSet<QString> &partlySearched() const { return m_partlySearched; }
+    //! The latest find() could not read this destination, for a transient reason.
+    [[nodiscard]] bool hasFailed(const QString &queue) const { return m_search && m_search->hasFailed(queue); }
 
     //! Whether \a copy, a RedriveSearch::candidates() of \a message, is a redrive of that message.
     [[nodiscard]] static bool isCopyOf(const RedriveSearch::Copy &copy, const Message &message);

@@ -80,6 +80,13 @@ struct Error
     return error;
 }
 
+//! The same request may succeed later, without a change of settings or permissions.
+[[nodiscard]] inline bool isTransient(const Error &error)
+{
+    using enum ErrorKind;
+    return error.kind == Network || error.kind == Timeout || error.kind == RateLimited || error.kind == Unavailable;
+}
+
 //! The request failed at a forward proxy, on its way to Error::component. serverText starts with the proxy's host and
 //! port.
 [[nodiscard]] inline bool isProxyError(const Error &error)

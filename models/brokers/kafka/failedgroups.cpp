@@ -7,6 +7,7 @@
 #include "base/core/errorcode.h"
 
 #include <algorithm>
+#include <ranges>
 
 namespace dlo::kafka {
 
@@ -71,6 +72,20 @@ void FailuresByGroup::addListed(const MessageOrigin &origin, HandledState state)
         return;
     record->wasRedriven = record->wasRedriven || state == HandledState::Redriven;
     record->listed += origin.group;
+}
+
+//! Frameworks add prefixes and suffixes to the names of groups.
+void FailuresByGroup::attributeTo(const QString &group)
+{
+    for (Planned &each : m_planned) {
+        if (group.contains(each.group) || each.group.contains(group))
+            each.group = group;
+    }
+}
+
+Finding::Rows FailuresByGroup::rows() const
+{
+    return m_planned | std::views::transform(&Planned::row) | std::ranges::to<Finding::Rows>();
 }
 
 Finding::Rows FailuresByGroup::notFailedBy(const QString &group) const

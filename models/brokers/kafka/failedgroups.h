@@ -22,7 +22,10 @@ public:
     void addPlanned(quint32 row, const MessageOrigin &origin);
     //! After the last addPlanned(): any dead letter that came from the topic.
     void addListed(const MessageOrigin &origin, HandledState state);
+    //! The topic's only \a group has failed the planned records, unless they clearly name another.
+    void attributeTo(const QString &group);
 
+    [[nodiscard]] Finding::Rows rows() const; //!< of all planned records
     //! Some planned records name their group and offset, so addListed() can recognise them.
     [[nodiscard]] bool hasPositions() const { return !m_records.isEmpty(); }
     //! The planned records that \a group is not known to have failed, and so may get twice.

@@ -386,8 +386,11 @@ void KafkaPreview::describeUnreadTopic(const QString &topic, const Sends &sends,
 QCoro::Task<> KafkaPreview::describeGroups(QString topic, Sends *sends, Result<std::vector<GroupInfo>> groups)
 {
     const QStringList names = groups ? groupsOfTopic(topic, *groups) : QStringList();
-    if (names.size() > 1) // an only group is the one that failed them
-        co_await findDuplicates(topic, sends, names);
+    if (names.size() == 1)
+        sends->failures.attributeTo(names.front());
+    co_await findDuplicates(topic, sends, names);
+    if (!groups && isTransient(groups.error()))
+        m_found.addRows(finding::checkFailed, sends->failures.rows(), {topic});
     if (!groups || std::ranges::any_of(*groups, [](const GroupInfo &group) { return group.error.has_value(); }))
         m_found.add({finding::groupsUnchecked, 0, {topic}});
     else if (names.isEmpty())

@@ -58,6 +58,7 @@ QCoro::Task<bool> KafkaRedriveSearch::read(QString queue, Scope scope)
         scope.partitions.unite(before->partitions);
     }
     searched.scope = std::move(scope);
+    m_failed.remove(queue);
     searched.isComplete = co_await search(queue, &searched);
     co_return std::as_const(searched.isComplete);
 }
@@ -66,6 +67,12 @@ std::vector<RedriveSearch::Copy> KafkaRedriveSearch::candidates(const PushItem &
 {
     const auto found = m_searched.find(item.to.queue);
     return found != m_searched.end() && found->second.log ? found->second.log->candidates(item) : std::vector<Copy>();
+}
+
+void KafkaRedriveSearch::noteError(const QString &topic, const Error &error)
+{
+    if (isTransient(error))
+        m_failed += topic;
 }
 
 QCoro::Task<bool> KafkaRedriveSearch::search(QString topic, Searched *searched)
@@ -77,8 +84,10 @@ QCoro::Task<bool> KafkaRedriveSearch::search(QString topic, Searched *searched)
     if (stretch && (!log || log->topicId() != stretch->topicId || log->size() > 2 * most))
         log = std::make_shared<CopyLog>(stretch->topicId);
     searched->log = log; // what the preview has found still counts if the run cannot read
-    if (!stretch)
+    if (!stretch) {
+        noteError(topic, stretch.error());
         co_return false;
+    }
 
     std::vector<OffsetRange> &ranges = stretch->ranges;
     const qint64 wanted = offsetCount(ranges);
@@ -158,8 +167,10 @@ QCoro::Task<bool> KafkaRedriveSearch::readBackwards(QString topic, std::vector<O
             if (sinceStep.isValid())
                 m_timeLeft -= sinceStep.durationElapsed();
             sinceStep.start();
-            if (!step)
+            if (!step) {
+                noteError(topic, step.error());
                 co_return false;
+            }
             for (const Record &record : step->records)
                 log->add(record);
             if (!step->expired.empty() || !step->unstable.empty())

@@ -26,6 +26,7 @@ public:
     KafkaRedriveSearch(std::shared_ptr<KafkaConnection> kafka, std::shared_ptr<CopyLogs> logs, qsizetype messages);
 
     QCoro::Task<bool> read(QString queue, Scope scope) override;
+    [[nodiscard]] bool hasFailed(const QString &queue) const override { return m_failed.contains(queue); }
     [[nodiscard]] std::vector<Copy> candidates(const PushItem &item) const override;
 
 private:
@@ -43,6 +44,7 @@ private:
         bool isCompacted = false;
         QString topicId = {};
     };
+    void noteError(const QString &topic, const Error &error);
     QCoro::Task<bool> search(QString topic, Searched *searched);
     QCoro::Task<Result<Stretch>> stretchSince(QString topic, EpochMs since);
     QCoro::Task<bool> readBackwards(QString topic, std::vector<OffsetRange> ranges, std::shared_ptr<CopyLog> log);
@@ -52,6 +54,7 @@ private:
     qsizetype m_messages;
     std::chrono::nanoseconds m_timeLeft;
     std::map<QString, Searched> m_searched;
+    QSet<QString> m_failed;
 };
 
 } // namespace dlo::kafka

@@ -178,7 +178,9 @@ QCoro::Task<SourceHistory::Outcome> TopicHistory::read(Request request)
     const auto config = co_await kafka->config(request.queue, Freshness::Cached);
     const HistoryScope scope = co_await onWorker([&request] { return HistoryScope::of(request); });
     const auto ranges = co_await rangesSince(kafka, request.queue, &scope.originals);
-    Outcome outcome{.isComplete = ranges && ranges->empty(), .isCompacted = config && isCompacted(*config)};
+    Outcome outcome{.isComplete = ranges && ranges->empty(),
+                    .isCompacted = config && isCompacted(*config),
+                    .hasFailed = !ranges && isTransient(ranges.error())};
     if (!ranges || outcome.isComplete)
         co_return outcome;
     const auto fetch = kafka->transport->fetch(request.queue, *ranges);
@@ -186,8 +188,10 @@ QCoro::Task<SourceHistory::Outcome> TopicHistory::read(Request request)
     FailedRecords::Counts used;
     while (!outcome.isComplete && !request.stop.stop_requested()) {
         auto step = co_await fetch->next(stepRecords, stepBytes);
-        if (!step)
+        if (!step) {
+            outcome.hasFailed = isTransient(step.error());
             break;
+        }
         request.progressed(std::ssize(step->records));
         std::erase_if(step->records, [&scope](const Record &each) { return scope.isOther(each); });
         const auto isOriginal

@@ -175,6 +175,7 @@ QCoro::Task<SourceHistory::Outcome> QueenHistory::read(Request request)
         HistoryList list = std::move(pending.front().first);
         pending.pop_front();
         if (!page) {
+            outcome.hasFailed |= isTransient(page.error());
             isReadable = isReadable && page.error().kind == ErrorKind::TooLarge && list.limit > 1;
             list.limit = std::max<qint64>(1, list.limit / 8);
             waiting.push_back(std::move(list));

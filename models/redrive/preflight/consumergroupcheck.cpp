@@ -211,9 +211,12 @@ QCoro::Task<> ConsumerGroupCheck::finish()
     if (m_targets.isEmpty())
         co_return;
     auto &groups = context().readings->groups;
+    bool hasFailed = false;
     if (!groups && broker() && can().can(Ability::ListGroups)) {
         if (auto listed = co_await broker()->groups())
             groups = *std::move(listed);
+        else
+            hasFailed = isTransient(listed.error());
     }
     if (groups && groups->size() > 1 && context().usesLoadedList()) {
         co_await onWorker([this] { addListedFailures(*context().listed.entries); });
@@ -225,6 +228,9 @@ QCoro::Task<> ConsumerGroupCheck::finish()
             findings().add(Finding(finding::allGroups, std::ssize(target.copies), {queue}).harmsIf(false));
             findings().add({finding::groupsUnchecked, 0, {queue}});
         }
+        if (hasFailed)
+            findings().addRows(finding::checkFailed,
+                               target.rowsOfGroup | std::views::join | std::ranges::to<Finding::Rows>(), {queue});
     }
 }
 

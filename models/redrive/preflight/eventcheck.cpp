@@ -125,6 +125,8 @@ QCoro::Task<> EventCheck::checkQueue(QString queue, const Planned *planned)
         const QString onlyJournal = tr("The broker keeps no processed messages, so only the journal was compared.");
         findings().add(Finding(finding::newerUnchecked, 0, {queue}).because(keepsEvents ? QString() : onlyJournal));
     }
+    if (read.hasFailed)
+        findings().addRows(finding::checkFailed, planned->rows, {queue});
     if (read.isCompacted && hasKeys)
         findings().add(
             Finding::about(finding::compacted, planned->withKeys, {queue}).concerning(queue).harmsIf(!read.isComplete));

@@ -59,6 +59,8 @@ void ForeignCopyCheck::add(const CheckedMessage &message)
 {
     if (m_copies.partlySearched().contains(message.queue()) && !m_inDoubt.contains(message.queue()))
         m_inDoubt.append(message.queue());
+    if (m_copies.hasFailed(message.queue()) && !message.request.overrides.sendsAgain())
+        m_unsearched[message.queue()].push_back(message.row);
 }
 
 QCoro::Task<> ForeignCopyCheck::finish()
@@ -70,6 +72,8 @@ QCoro::Task<> ForeignCopyCheck::finish()
         else // they are left out already
             findings().addCount(finding::alreadyRedriven, std::ssize(redriven.rows), arguments);
     }
+    for (auto &[queue, rows] : m_unsearched)
+        findings().addRows(finding::checkFailed, std::move(rows), {queue});
     for (const QString &queue : std::as_const(m_inDoubt))
         findings().add({finding::redrivesUnchecked, 0, {queue}});
     co_return;

@@ -29,6 +29,7 @@ private:
 
     ForeignCopies m_copies;
     std::map<QString, Redriven> m_redriven; //!< by destination
+    std::map<QString, Finding::Rows> m_unsearched; //!< by destination, after a transient error
     QStringList m_inDoubt; //!< destinations that get messages although they were not fully searched
 };
 

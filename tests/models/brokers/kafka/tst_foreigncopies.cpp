@@ -332,6 +332,17 @@ private Q_SLOTS:
         QCOMPARE(bob.run(bob.plan()).of(RowState::Done), 1);
     }
 
+    void aSearchThatFailsIsAHarm()
+    {
+        bury("v", 7);
+        TeamMember bob(*m_kafka);
+        const RedrivePlan plan = bob.plan();
+        m_kafka->failNext(FakeTransport::Call::OffsetsAt, {.kind = ErrorKind::Timeout});
+        const Findings found = bob.preview(plan).findings;
+        QVERIFY(found.contains(finding::redrivesUnchecked) && found.hasHarm(finding::checkFailed));
+        QVERIFY(!bob.preview(plan).findings.contains(finding::checkFailed));
+    }
+
     void unreadOffsetsAreTakenNewestFirst()
     {
         CopyLog log({});

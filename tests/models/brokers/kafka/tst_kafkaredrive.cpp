@@ -163,7 +163,9 @@ private Q_SLOTS:
         failIn("bill");
         failIn("audit");
         setGroups({u"bill"_s, u"console-consumer-7"_s}, m_pay);
-        QVERIFY(!preview(plan()).findings.contains(finding::allGroups));
+        QCOMPARE(harmed(plan(), finding::allGroups, {u"bill"_s}), QByteArrayList{"audit"});
+        setGroups({u"shop.bill"_s}, m_pay);
+        QCOMPARE(harmed(plan(), finding::allGroups, {u"shop.bill"_s}), QByteArrayList{"audit"});
         setGroups({u"bill"_s, u"audit"_s}, m_pay);
         QCOMPARE(harmed(plan(), finding::allGroups, {u"audit"_s}), QByteArrayList{"bill"});
         QCOMPARE(harmed(plan(), finding::allGroups, {u"bill"_s}), QByteArrayList{"audit"});
@@ -346,6 +348,20 @@ private Q_SLOTS:
         m_kafka->topic(m_pay).denied = {Call::Offsets};
         found = preview(plan()).findings;
         QVERIFY(found.contains(finding::newerUnchecked) && found.warnsOf(finding::compacted));
+    }
+
+    void aCheckThatFailsIsAHarmUnlessItIsForbidden()
+    {
+        m_kafka->append(m_pay, {.partition = 0, .key = "k"_ba, .value = "new"_ba});
+        m_kafka->append(m_dlt, {.key = "k"_ba, .value = "v"_ba, .headers = {{"kafka_dlt-original-topic", "pay"}}});
+        const RedrivePlan listed = plan();
+        QVERIFY(!preview(listed).findings.contains(finding::checkFailed));
+        for (const Call call : {Call::Groups, Call::OffsetsAt}) {
+            for (const ErrorKind kind : {ErrorKind::Timeout, ErrorKind::Forbidden}) {
+                m_kafka->failNext(call, {.kind = kind}, call == Call::Groups ? 1 : 2);
+                QCOMPARE(preview(listed).findings.hasHarm(finding::checkFailed), kind == ErrorKind::Timeout);
+            }
+        }
     }
 
     void importedTypedHeadersBecomeBytes()
