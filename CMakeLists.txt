@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 cmake_minimum_required(VERSION 4.4)
 
-project(dead-letter-office VERSION 0.4.0 LANGUAGES CXX
+project(dead-letter-office VERSION 0.5.0 LANGUAGES CXX
         DESCRIPTION "Inspect, repair and redrive messages in dead-letter queues")
 if((CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND CMAKE_CXX_COMPILER_VERSION VERSION_LESS 16)
    OR (CMAKE_CXX_COMPILER_ID STREQUAL "Clang" AND CMAKE_CXX_COMPILER_VERSION VERSION_LESS 22))

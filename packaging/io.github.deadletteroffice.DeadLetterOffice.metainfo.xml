@@ -25,6 +25,16 @@
     <binary>dead-letter-office</binary>
   </provides>
   <releases>
+    <release version="0.5.0" date="2027-01-09" type="development">
+      <description>
+        <p>A message that would do harm now stays in the DLQ, and the rest are sent.</p>
+        <p>A team can share decisions, notes and history through PostgreSQL, and sends no message twice.</p>
+        <p>The chart gives each cause a lasting colour, and keeps the causes of removed messages.</p>
+        <p>The editor suggests members and values, and has the line and selection keys of VS Code.</p>
+        <p>Before you upgrade, back up the data folder, because earlier releases refuse the new journal.</p>
+        <p>Several defaults have changed. The manual's changelog lists the steps for scripts and remembered decisions.</p>
+      </description>
+    </release>
     <release version="0.4.0" date="2027-01-04" type="development">
       <description>
         <p>You decide once what to do with a failure cause. The next day, one review carries out all that is decided.</p>

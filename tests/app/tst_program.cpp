@@ -61,7 +61,7 @@ private Q_SLOTS:
     {
         const Ended ended = run({u"--version"_s});
         QCOMPARE(ended.code, 0);
-        QCOMPARE(ended.out, u"Dead Letter Office 0.4.0\n"_s);
+        QCOMPARE(ended.out, u"Dead Letter Office 0.5.0\n"_s);
     }
 
     void refuses_data()
