@@ -308,7 +308,8 @@ FailureRecords DlqTimeline::withRemovals() const
         std::erase_if(removed.rows,
                       [this](const FailureRecord &record) { return m_records->find(record.id) != nullptr; });
     } else {
-        dropCounterparts(all, removed, std::not_fn(&FailureRecord::isPresent));
+        dropCounterparts(all, removed,
+                         [](const FailureRecord &record) { return !record.isPresent() && record.hasArrivalTime(); });
     }
     all.append(removed);
     auto restores = m_journal.restores; // the restored copy counts in place of its original

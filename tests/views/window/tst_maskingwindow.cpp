@@ -337,7 +337,7 @@ private Q_SLOTS:
         edit(u"Quenby"_s, u"Quenby Jr"_s);
         trigger("actionReveal");
         trigger("actionRepublish");
-        QTRY_VERIFY(showing("\"version\": 3"_L1).contains("diffText"_L1));
+        QTRY_VERIFY(showing("\"version\": 3"_L1).contains("diffAfter"_L1));
         QCOMPARE(leaks(), QString());
         click("sendConfirm");
         QTRY_COMPARE(m_session->letters().total(), 2);

@@ -352,7 +352,8 @@ private Q_SLOTS:
         QTRY_VERIFY(shows(u"4 redriven and 3 deleted in 3 runs"_s));
         // The notice and the card together are as high as two cards.
         QCOMPARE_GE(m_fixture->find<DepthPane>("overviewChart")->view()->plot().area.height(), 140);
-        QTRY_COMPARE(m_fixture->find<DepthPane>("overviewChart")->findChild<RunMarks *>()->marks().size(), 3);
+        QTRY_COMPARE(m_fixture->find<DepthPane>("overviewChart")->findChild<RunMarks *>()->marks().size(),
+                     5); // two are from yesterday
 
         // Each queue reports its own run.
         QTRY_VERIFY(!m_session->isBusy());

@@ -337,7 +337,7 @@ private Q_SLOTS:
         bury("v", 7);
         TeamMember bob(*m_kafka);
         const RedrivePlan plan = bob.plan();
-        m_kafka->failNext(FakeTransport::Call::OffsetsAt, {.kind = ErrorKind::Timeout});
+        bob.transport->failNext(FakeTransport::Call::OffsetsAt, {.kind = ErrorKind::Timeout});
         const Findings found = bob.preview(plan).findings;
         QVERIFY(found.contains(finding::redrivesUnchecked) && found.hasHarm(finding::checkFailed));
         QVERIFY(!bob.preview(plan).findings.contains(finding::checkFailed));

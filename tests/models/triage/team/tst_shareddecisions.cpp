@@ -184,9 +184,9 @@ private Q_SLOTS:
 
     void ourMaskingRulesKeepOnlyOurDecisionsHere()
     {
-        m_night.masks = MaskRules({u"/customer/notes"_s}, {});
-        Decision fix{.cause = u"timeout"_s};
-        const QByteArray merge = R"({"customer":{"notes":"is in debt"}})";
+        m_night.masks = MaskRules({u"/order/remark"_s}, {});
+        Decision fix{.cause = u"timeout"_s, .eventTypes = {u"ping"_s}};
+        const QByteArray merge = R"({"order":{"remark":"unpaid"}})";
         fix.setPlan({.broker = m_night.key(),
                      .action = RedriveAction::Republish,
                      .change = Change::of({.steps = {step::Merge{merge}}}).value()});
