@@ -21,7 +21,8 @@ std::strong_ordering compareText(const QByteArray &a, const QByteArray &b)
         return std::strong_ordering::equal;
     // Most values first differ in an ASCII character, which decides without converting them.
     if (const auto [x, y] = std::ranges::mismatch(a, b); x != a.end() && y != b.end() && uchar(*x | *y) < 0x80) {
-        if (const auto order = QChar::toCaseFolded(char32_t(*x)) <=> QChar::toCaseFolded(char32_t(*y)); order != 0)
+        if (const auto order = QChar::toCaseFolded(char32_t(*x)) <=> QChar::toCaseFolded(char32_t(*y));
+            std::is_neq(order))
             return order;
     }
     const int folded = QString::fromUtf8(a).compare(QString::fromUtf8(b), Qt::CaseInsensitive);

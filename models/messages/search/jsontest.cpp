@@ -103,13 +103,13 @@ bool JsonTest::fits(QByteArrayView token, bool *isIncomparable) const
     const auto order = ordered(token, m_literals.front());
     switch (m_is) {
     case Is::Less:
-        return order < 0;
+        return std::is_lt(order);
     case Is::LessOrEqual:
-        return order <= 0;
+        return std::is_lteq(order);
     case Is::Greater:
-        return order > 0;
+        return std::is_gt(order);
     default:
-        return order >= 0;
+        return std::is_gteq(order);
     }
 }
 

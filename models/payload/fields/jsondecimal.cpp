@@ -110,14 +110,14 @@ std::strong_ordering compareMagnitudes(const Decimal &a, const Decimal &b)
     if (aNegative != bNegative) { // one of them is so far from 0 that no shift matters
         return aNegative ? std::strong_ordering::less : std::strong_ordering::greater;
     }
-    const bool aLonger = compareDigits(a.exponent, b.exponent) >= 0;
+    const bool aLonger = std::is_gteq(compareDigits(a.exponent, b.exponent));
     const auto apart = aLonger ? difference(a.exponent, b.exponent) : -difference(b.exponent, a.exponent);
     return (aNegative ? -apart : apart) + a.shift <=> b.shift;
 }
 
 std::strong_ordering compareAbsolute(const Decimal &a, const Decimal &b)
 {
-    if (const auto order = compareMagnitudes(a, b); order != 0) {
+    if (const auto order = compareMagnitudes(a, b); std::is_neq(order)) {
         return order;
     }
     const auto most = std::max(a.digits(), b.digits());

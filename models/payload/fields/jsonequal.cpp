@@ -135,7 +135,7 @@ bool scalarsAreEqual(QByteArrayView a, QByteArrayView b)
     if (a[0] == '"' && b[0] == '"') {
         return (a.contains('\\') || b.contains('\\')) && exactstring::unescape(a) == exactstring::unescape(b);
     }
-    return isNumber(a) && isNumber(b) && jsondecimal::compare(a, b) == 0;
+    return isNumber(a) && isNumber(b) && std::is_eq(jsondecimal::compare(a, b));
 }
 
 bool tokensAreSame(const JsonIndex &a, Token aValue, const JsonIndex &b, Token bValue)

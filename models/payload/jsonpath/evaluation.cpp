@@ -244,7 +244,7 @@ bool Evaluation::areEqual(const Value &a, const Value &b)
     }
     if (a.type == Value::Type::Literal) {
         return a.literal == b.literal
-            || (isNumber(a.literal) && isNumber(b.literal) && jsondecimal::compare(a.literal, b.literal) == 0);
+            || (isNumber(a.literal) && isNumber(b.literal) && std::is_eq(jsondecimal::compare(a.literal, b.literal)));
     }
     const auto equal = jsonequal::compare(m_document, a.node, m_document, b.node, m_work);
     return equal ? *equal : stop(equal.error(), a.node);
@@ -261,7 +261,7 @@ bool Evaluation::isLess(const Value &a, const Value &b)
     if (isString(a.literal) && isString(b.literal)) {
         return QByteArrayView(a.literal).compare(b.literal) < 0; // of UTF-8 this is the order of the characters
     }
-    return isNumber(a.literal) && isNumber(b.literal) && jsondecimal::compare(a.literal, b.literal) < 0;
+    return isNumber(a.literal) && isNumber(b.literal) && std::is_lt(jsondecimal::compare(a.literal, b.literal));
 }
 
 Evaluation::Value Evaluation::length(const Value &value)
