@@ -3,6 +3,7 @@
 
 #include "payload/schema/learnschema.h"
 
+#include "base/json/jsonpointer.h"
 #include "base/json/jsonindex.h"
 #include "base/json/jsonstring.h"
 
@@ -130,6 +131,28 @@ bool isEnum(const Shape &shape)
     return others == 1 && shape.seen[String] >= enumSamples && shape.texts.size() <= size_t(enumValues);
 }
 
+QString fieldOf(const QString &parent, const Member &member)
+{
+    return parent
+        + jsonpointer::step(QString::fromUtf8(jsonstring::unescape(member.name, jsonstring::LoneSurrogate::Replace)));
+}
+
+void applyFilter(Shape &shape, const QString &field, const Filter &filter)
+{
+    if (filter.mayList && isEnum(shape) && !std::ranges::all_of(shape.texts, std::bind_front(filter.mayList, field)))
+        shape.texts.resize(size_t(enumValues) + 1); // no enum
+    const auto hasTypeOfFirst
+        = [&shape](const Member &each) { return typesOf(*each.shape) == typesOf(*shape.members.front().shape); };
+    if (filter.isNamedLikeMap && !field.isEmpty() && std::ranges::all_of(shape.members, hasTypeOfFirst)) {
+        const bool isMap = filter.isNamedLikeMap(field);
+        std::erase_if(shape.members, [&](const Member &each) { return isMap || each.objects < shape.seen[Object]; });
+    }
+    for (const Member &member : shape.members)
+        applyFilter(*member.shape, fieldOf(field, member), filter);
+    if (shape.items)
+        applyFilter(*shape.items, field + "/*"_L1, filter);
+}
+
 void write(const Shape &shape, QByteArray &out, bool root)
 {
     out += root ? R"({"$schema":"https://json-schema.org/draft/2020-12/schema",)" : "{";
@@ -169,7 +192,7 @@ void write(const Shape &shape, QByteArray &out, bool root)
 
 } // namespace
 
-std::expected<QByteArray, Problem> from(const std::vector<QByteArray> &samples)
+std::expected<QByteArray, Problem> from(const std::vector<QByteArray> &samples, const Filter &filter)
 {
     if (samples.empty())
         return std::unexpected(Problem{});
@@ -180,6 +203,7 @@ std::expected<QByteArray, Problem> from(const std::vector<QByteArray> &samples)
             return std::unexpected(Problem{.code = Problem::Code::NotJson, .sample = i, .json = tokens.error()});
         learnValue(root, *tokens, 0, 0);
     }
+    applyFilter(root, {}, filter);
     QByteArray text;
     write(root, text, true);
     return jsontext::indent(text).value_or(text) + '\n';

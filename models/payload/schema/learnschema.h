@@ -8,6 +8,7 @@
 #include <QByteArray>
 
 #include <expected>
+#include <functional>
 #include <vector>
 
 namespace dlo {
@@ -36,7 +37,17 @@ struct Problem
     JsonError json = {};
 };
 
-[[nodiscard]] std::expected<QByteArray, Problem> from(const std::vector<QByteArray> &samples);
+//! Keeps the samples' data out of the schema. A field is a JSON Pointer, with * for an array's elements.
+struct Filter
+{
+    std::function<bool(const QString &field, const QByteArray &json)> mayList = {}; //!< in an enum; null: any
+    /*! An object whose members all have one type is then a table of anything. Otherwise it keeps the members that are
+        always there. Null: all members are kept. */
+    std::function<bool(const QString &field)> isNamedLikeMap = {};
+};
+
+[[nodiscard]] std::expected<QByteArray, Problem> from(const std::vector<QByteArray> &samples,
+                                                      const Filter &filter = {});
 
 /*! The payloads in a file: one JSON text, the elements of it when it is an array, or one JSON text a line (JSON Lines).
     NotJson: sample is the line, from 0, where it is none of these. */

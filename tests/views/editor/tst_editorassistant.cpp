@@ -3,6 +3,8 @@
 
 #include "editorfixture.h"
 #include "base/core/displaytime.h"
+#include "messages/diagnosis/assist/fieldprivacy.h"
+#include "payload/schema/learnschema.h"
 #include "views/editor/payload/completionlist.h"
 #include "views/editor/payload/editorassistant.h"
 
@@ -113,6 +115,32 @@ private Q_SLOTS:
         QCOMPARE(offered(advisor, u"{'address': {'state': |}}"_s), QString());
         QVERIFY(!advisor.summaryOf(u"/billing/lat"_s).value_or(FieldSummary()).range);
         QCOMPARE(offered(orderAdvisor({}, {}, MaskRules({u"/currency"_s}, {})), u"{'currency': |}"_s), QString());
+    }
+
+    void anInferredSchemaHasNoDataOfItsSamples()
+    {
+        const QByteArrayList orders = healthyOrders();
+        const QByteArray schema = learnschema::from({orders.begin(), orders.end()},
+                                                    {fieldprivacy::isPublicWord, fieldprivacy::isNamedLikeMap})
+                                      .value();
+        for (const char *data : {"anna", "bob", "user1", "meier", "positive", "\"ca\""})
+            QVERIFY2(!schema.toLower().contains(data), data);
+        QVERIFY(schema.contains("USD") && schema.contains("packed") && schema.contains("lastName"));
+
+        const QString unfiltered = QString::fromUtf8(learnschema::from({orders.begin(), orders.end()}).value());
+        QCOMPARE(offered(orderAdvisor(unfiltered), u"{'hivStatus': |}"_s), QString());
+        QCOMPARE(offered(orderAdvisor(unfiltered), u"{'billing': {'email': |}}"_s), QString());
+        QVERIFY(!fieldprivacy::isPublicWord(u"/customer/state"_s, "\"Bavaria\""));
+    }
+
+    void theListStaysInsideAShrinkingEditor()
+    {
+        edit(u"{"_s + QString(14, u'\n') + u"'currency': |}"_s);
+        editor()->setFixedHeight(editor()->cursorRect().bottom() + 200);
+        suggest();
+        editor()->setFixedHeight(editor()->cursorRect().bottom() + 10);
+        QTRY_VERIFY(editor()->rect().contains(list()->geometry()));
+        QVERIFY(list()->viewport()->rect().contains(list()->visualRect(list()->model()->index(1, 0))));
     }
 
     void theErrorAndTheSchemaDecideWhatIsAllowed()

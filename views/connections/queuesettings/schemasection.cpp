@@ -3,6 +3,7 @@
 
 #include "views/connections/queuesettings/schemasection.h"
 
+#include "messages/diagnosis/assist/fieldprivacy.h"
 #include "base/core/savefile.h"
 #include "base/core/userfile.h"
 #include "base/core/job.h"
@@ -25,6 +26,15 @@
 using namespace Qt::StringLiterals;
 
 namespace dlo {
+
+namespace {
+
+std::expected<QByteArray, learnschema::Problem> inferredFrom(const std::vector<QByteArray> &samples)
+{
+    return learnschema::from(samples, {fieldprivacy::isPublicWord, fieldprivacy::isNamedLikeMap});
+}
+
+} // namespace
 
 SchemaSection::SchemaSection(QString queue, const std::optional<QString> &payload, SchemaStore &store, Session &session)
     : QueueSection(session, tr("Schema"), tr("The editor validates this queue's payloads against a JSON Schema."))
@@ -108,7 +118,7 @@ void SchemaSection::inferFromFile(const QString &path)
         if (!text)
             return {std::unexpected(sentences::schemaFileFault({.place = text.error()})), 0};
         const auto samples = learnschema::samplesIn(*text);
-        const auto schema = samples ? learnschema::from(*samples) : std::unexpected(samples.error());
+        const auto schema = samples ? inferredFrom(*samples) : std::unexpected(samples.error());
         if (!schema)
             return {std::unexpected(sentences::sampleFileFault(path, schema.error())), 0};
         return {*schema, samples->size()};
@@ -138,7 +148,7 @@ QCoro::Task<void> SchemaSection::inferFromAccepted()
 void SchemaSection::inferFrom(const std::vector<QByteArray> &samples)
 {
     onWorker([samples] {
-        return learnschema::from(samples).transform_error(sentences::learningProblem);
+        return inferredFrom(samples).transform_error(sentences::learningProblem);
     }).then(this, [this, count = samples.size()](const Schema &schema) { offerInferred(schema, count); });
 }
 

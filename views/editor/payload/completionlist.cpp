@@ -39,7 +39,6 @@ CompletionList::CompletionList(QWidget *editor)
 
 void CompletionList::open(const std::vector<Completion> &completions, const QRect &cursor)
 {
-    constexpr int mostRows = 8;
     m_model->clear();
     for (const Completion &completion : completions) {
         auto *text = new QStandardItem(visible(completion.json));
@@ -51,10 +50,20 @@ void CompletionList::open(const std::vector<Completion> &completions, const QRec
     }
     if (completions.empty())
         m_model->appendRow(new QStandardItem(tr("No suggestions")));
+    place(cursor);
+    if (!completions.empty())
+        setCurrentIndex(m_model->index(0, 0));
+    show();
+    raise();
+    announce();
+}
 
+void CompletionList::place(const QRect &cursor)
+{
+    constexpr int mostRows = 8;
     const QRect room = parentWidget()->rect();
     const int first = std::min(sizeHintForColumn(0) + style::gap, room.width() * 2 / 3);
-    const int second = completions.empty() ? 0 : sizeHintForColumn(1) + style::gap;
+    const int second = m_model->columnCount() < 2 ? 0 : sizeHintForColumn(1) + style::gap;
     const int scrollBar = m_model->rowCount() > mostRows ? verticalScrollBar()->sizeHint().width() : 0;
     setColumnWidth(0, first);
     const int above = cursor.top();
@@ -65,11 +74,6 @@ void CompletionList::open(const std::vector<Completion> &completions, const QRec
     setGeometry({QPoint(std::clamp(cursor.left(), 0, room.width() - size.width()),
                         size.height() <= below ? cursor.bottom() + 1 : above - size.height()),
                  size});
-    if (!completions.empty())
-        setCurrentIndex(m_model->index(0, 0));
-    show();
-    raise();
-    announce();
 }
 
 void CompletionList::step(int rows)

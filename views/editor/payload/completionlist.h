@@ -20,6 +20,7 @@ public:
 
     //! Below or above \a cursor, which is in the editor's coordinates. Without completions, it says so.
     void open(const std::vector<Completion> &completions, const QRect &cursor);
+    void place(const QRect &cursor); //!< again, after the editor has changed its size
     void step(int rows); //!< wraps around
     [[nodiscard]] QString currentJson() const; //!< empty: there is none
 

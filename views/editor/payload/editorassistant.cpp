@@ -50,6 +50,8 @@ bool EditorAssistant::eventFilter(QObject *watched, QEvent *event)
     }
     if (event->type() == QEvent::FocusOut || event->type() == QEvent::Hide)
         close();
+    if (event->type() == QEvent::Resize && !m_list->isHidden()) // once the editor has laid out its text
+        QMetaObject::invokeMethod(this, &EditorAssistant::placeList, Qt::QueuedConnection);
     if (m_list->isHidden() || (event->type() != QEvent::KeyPress && event->type() != QEvent::ShortcutOverride))
         return false;
     const auto *key = static_cast<QKeyEvent *>(event);
@@ -111,6 +113,12 @@ void EditorAssistant::complete(Trigger trigger)
         if (m_isAccepted)
             accept();
     });
+}
+
+void EditorAssistant::placeList()
+{
+    m_editor.ensureCursorVisible();
+    m_list->place(m_editor.cursorRect().translated(m_editor.viewport()->pos()));
 }
 
 void EditorAssistant::close()

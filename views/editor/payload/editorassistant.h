@@ -36,6 +36,7 @@ private:
     bool eventFilter(QObject *watched, QEvent *event) override;
     [[nodiscard]] bool handleKey(const QKeyEvent &key);
     void complete(Trigger trigger);
+    void placeList();
     void close();
     void accept();
     void describe(const QPoint &point);

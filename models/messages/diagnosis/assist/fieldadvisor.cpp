@@ -3,6 +3,7 @@
 
 #include "messages/diagnosis/assist/fieldadvisor.h"
 
+#include "messages/diagnosis/assist/fieldprivacy.h"
 #include "messages/diagnosis/fieldrole.h"
 #include "messages/diagnosis/payloadprofile.h"
 #include "messages/diagnosis/valueform.h"
@@ -31,36 +32,10 @@ Completion &completionFor(std::vector<Completion> &all, const QString &json)
     return found != all.end() ? *found : all.emplace_back(Completion{.json = json});
 }
 
-//! The field's name says that it holds an enumeration. "teamLead" does not, and "statusCode" does.
-bool holdsEnumeration(const QString &field)
-{
-    static const QStringList nouns
-        = u"status state type kind category class level priority severity mode method channel currency locale language "
-          "environment tier plan format encoding protocol unit stage phase carrier provider platform direction result "
-          "visibility version"_s.split(u' ');
-    QStringList words = fieldrole::wordsOf(pointerpattern::nameOf(field));
-    if (words.size() > 1 && words.constLast() == u"code")
-        words.removeLast();
-    return fieldrole::isEventType(field) || (!words.isEmpty() && nouns.contains(words.constLast()));
-}
-
-//! Even a word of an enumeration says something about a person there.
-bool concernsAPerson(const QString &field)
-{
-    static const QStringList topics
-        = u"address home birth age gender sex sexual marital civil family religion religious ethnic ethnicity race "
-          "citizenship nationality immigration residence political union criminal employment income salary patient "
-          "medical clinical health diagnosis disease disability hiv covid blood pregnancy pregnant vaccination smoking "
-          "smoker"_s.split(u' ');
-    return std::ranges::any_of(fieldrole::wordsOf(field), [](const QString &word) { return topics.contains(word); });
-}
-
-//! The names of its members may be data, such as user names: it is called "roles" or "seenBy", or they vary widely.
+//! The names of its members may be data, if its name says so or they vary widely.
 bool mayBeMap(const PayloadProfile &profile, const QString &field)
 {
-    static const QRegularExpression collection(uR"(\A(?:by|per|for|to|map|dict|index|acl|.*[^su]s)\z)"_s);
-    const QStringList words = field.endsWith(u"/*") ? QStringList() : fieldrole::wordsOf(pointerpattern::nameOf(field));
-    if (!words.filter(collection).isEmpty())
+    if (fieldprivacy::isNamedLikeMap(field))
         return true;
     const FieldProfile &object = *profile.at(field);
     qint64 members = 0;
@@ -117,10 +92,8 @@ const FieldProfile *FieldAdvisor::declaredAt(const QString &field) const
 
 bool FieldAdvisor::isPrivate(const QString &field, const QString &text) const
 {
-    static const MaskRules personal = MaskRules::suspicious();
-    const QString name = pointerpattern::nameOf(field);
-    return fieldrole::isIdentifier(field) || concernsAPerson(field) || m_masks.mayMask(field, false)
-        || m_masks.ruleForName(name, text) || personal.ruleForName(name, text);
+    return fieldprivacy::isPrivate(field, text) || m_masks.mayMask(field, false)
+        || m_masks.ruleForName(pointerpattern::nameOf(field), text);
 }
 
 std::vector<Completion> FieldAdvisor::completionsAt(const EditPlace &place) const
@@ -188,8 +161,10 @@ std::vector<Completion> FieldAdvisor::valuesOf(const QString &field) const
                 = true;
     }
     if (declared) {
-        for (const QByteArray &value : declared->values.keys())
-            completionFor(all, QString::fromUtf8(value)).isInSchema = true;
+        for (const QByteArray &value : declared->values.keys()) {
+            if (!isPrivate(field, textOfValue(value))) // the schema may have been made from samples
+                completionFor(all, QString::fromUtf8(value)).isInSchema = true;
+        }
     }
     const bool isClosed = !all.empty(); // Healthy messages may be older than the rule.
     if (declared && !isClosed && declared->types.contains(Violation::Type::Boolean))
@@ -207,17 +182,14 @@ std::vector<Completion> FieldAdvisor::valuesOf(const QString &field) const
 //! That a value repeats does not make it harmless, because one customer may have sent every sample.
 std::vector<Completion> FieldAdvisor::healthyValuesOf(const QString &field) const
 {
-    static const QRegularExpression properName(uR"(\p{Lu}\p{Ll}+ \p{Lu})"_s);
     const FieldProfile *profile = healthyAt(field);
     if (!profile)
         return {};
     const FieldProfile *declared = declaredAt(field);
-    const bool isEnumeration = holdsEnumeration(field);
     std::vector<Completion> values;
     for (const auto &[json, times] : profile->values.asKeyValueRange()) {
         const QString text = textOfValue(json);
-        const bool isWord = isEnumeration && times >= FieldProfile::fewest && !fieldrole::isIndividual(field, json)
-            && !text.contains(properName);
+        const bool isWord = times >= FieldProfile::fewest && fieldprivacy::isPublicWord(field, json);
         const bool isDeclared = declared && declared->values.contains(json);
         if ((isWord || isDeclared || valueform::typeOf(json) == Violation::Type::Boolean) && !isPrivate(field, text))
             values.push_back({.json = QString::fromUtf8(json), .healthy = times, .outOf = profile->count});
