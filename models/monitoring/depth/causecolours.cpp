@@ -19,6 +19,11 @@ namespace {
 constexpr auto coloursSetting = "depth/causeColours"_L1;
 constexpr qsizetype mostRemembered = 2000;
 
+QString nameOfEntry(const QString &entry)
+{
+    return entry.left(entry.indexOf(u':'));
+}
+
 int lookOfEntry(const QString &entry)
 {
     return entry.section(u':', 1).toUShort();
@@ -54,10 +59,13 @@ QList<int> looksOf(const QByteArrayList &causes, QSettings &settings)
         while (looks.contains(look) || (look != lookOfEntry(entry) && taken.contains(look)))
             look += count;
         looks += look;
+        entry = nameOfEntry(entry) + u':' + QString::number(look);
     }
     if (!std::ranges::is_permutation(entries, stored.mid(0, entries.size()))) {
-        entries += stored;
-        entries.removeDuplicates();
+        const QStringList shown = entries;
+        std::ranges::copy_if(stored, std::back_inserter(entries), [&shown](const QString &each) {
+            return !std::ranges::contains(shown, nameOfEntry(each), nameOfEntry);
+        });
         settings.setValue(coloursSetting, entries.mid(0, mostRemembered));
     }
     return looks;

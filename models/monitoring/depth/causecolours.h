@@ -14,7 +14,7 @@ inline constexpr int count = 7;
 
 /*! A look for each of the \a causes of one chart, which are keys, the most important first. A look is a colour, plus a
     multiple of \c count for a pattern of stripes. If two causes that got the same look meet, the second has other
-    stripes in that chart. */
+    stripes from then on. */
 [[nodiscard]] QList<int> looksOf(const QByteArrayList &causes, QSettings &settings);
 
 } // namespace dlo::causecolours

@@ -185,16 +185,47 @@ qint64 untimedDepth(const CauseHistory &cause, EpochMs found, EpochMs gone)
     return std::max<qint64>(0, timesUpTo(cause.untimedFound, found) - timesUpTo(cause.untimedGone, gone));
 }
 
-//! Adds the messages without a time that a read had found by the end of \a point. Returns what is still grey.
+/*! Adds the messages without a time that a read had found by the end of \a point. If the count is too low for all,
+   those that are the next to be gone are missing. Returns what is still grey. */
 qint64 addFound(CauseStack::Depths &depths, const DepthPoint &point, const CauseStack &stack, EpochMs lag)
 {
     const auto present = [&point](const CauseHistory &cause) { return untimedDepth(cause, point.until, point.until); };
+    const auto nextGone = std::ranges::upper_bound(stack.all().untimedGone, point.until);
+    const auto staying = [&](const CauseHistory &cause) {
+        return untimedDepth(cause, point.until, nextGone == stack.all().untimedGone.end() ? point.until : *nextGone);
+    };
+    const auto leaving = [&](const CauseHistory &cause) { return present(cause) - staying(cause); };
     const auto justGone = [&](const CauseHistory &cause) {
         return untimedDepth(cause, point.until, point.at - lag - 1) - present(cause);
     };
     qint64 grey = point.most - std::reduce(depths.begin(), depths.end());
+    if (grey < present(stack.all())) {
+        grey -= stack.addUntimed(depths, staying, grey);
+        return grey - stack.addUntimed(depths, leaving, grey);
+    }
     grey -= stack.addUntimed(depths, present, grey);
     return grey - stack.addUntimed(depths, justGone, grey);
+}
+
+//! Keeps the depth level until the first of \a times between two points, so that no drop begins before its run.
+void holdUntil(StackedCurve &curve, const std::vector<EpochMs> &times)
+{
+    for (size_t run = 0; run < curve.depths.size(); ++run) {
+        const auto points = std::exchange(curve.total.runs[run], {});
+        const auto depths = std::exchange(curve.depths[run], {});
+        for (size_t i = 0; i < points.size(); ++i) {
+            curve.total.runs[run].push_back(points[i]);
+            curve.depths[run].push_back(depths[i]);
+            const auto next = std::ranges::upper_bound(times, points[i].until + 1);
+            if (i + 1 == points.size() || next == times.end() || *next > points[i + 1].at
+                || points[i + 1].most >= points[i].most)
+                continue;
+            DepthPoint held{.at = *next - 1, .until = *next - 1, .origin = points[i].origin};
+            held.least = held.most = held.last = points[i].most;
+            curve.total.runs[run].push_back(held);
+            curve.depths[run].push_back(depths[i]);
+        }
+    }
 }
 
 /*! A message without a time has its cause from the read that found it. The rise that leads to a read belongs to the
@@ -204,6 +235,7 @@ void addUntimed(StackedCurve &curve, const CauseStack &stack, EpochMs lag)
     const std::vector<EpochMs> &reads = stack.all().untimedFound;
     if (reads.empty())
         return;
+    holdUntil(curve, stack.all().untimedGone);
     auto nextRead = reads.end();
     qint64 laterGrey = 0;
     qint64 unread = 0; // after the next read

@@ -27,7 +27,7 @@ public:
         if (hasTime)
             cause.history.arrivals.push_back(record.time);
         else if (record.foundAt != 0)
-            addUntimed(record, cause.history);
+            addUntimed(record, isOwnRemoval, cause.history);
         if (!record.isPresent()) {
             if (hasTime) // the two times are from different clocks
                 cause.history.departures.push_back(std::max(record.leftAt, record.time));
@@ -86,11 +86,12 @@ private:
         std::map<quint16, KindTally> kinds;
     };
 
-    static void addUntimed(const FailureRecord &record, CauseHistory &history)
+    static void addUntimed(const FailureRecord &record, bool isOwnRemoval, CauseHistory &history)
     {
         history.untimedFound.push_back(record.foundAt);
+        const bool isDated = isOwnRemoval || record.partition >= 0; // a log's marks have their times
         if (!record.isPresent())
-            history.untimedGone.push_back(std::max({record.foundAt, record.leftAt, record.checkedAt}));
+            history.untimedGone.push_back(std::max({record.foundAt, record.leftAt, isDated ? 0 : record.checkedAt}));
     }
 
     std::map<quint32, Cause> m_causes;

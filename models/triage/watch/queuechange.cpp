@@ -47,6 +47,24 @@ std::optional<EpochMs> clearedAt(const CauseHistory &cause, const ChangeEvidence
     return wasEmpty ? std::optional(last) : std::nullopt;
 }
 
+/*! Messages without a time have arrived in the period if one of its reads did not find them yet. That read may have
+    been partial, so the \a rise of the depth and the departures must account for them. */
+qint64 untimedArrivals(const FailureHistory &history, EpochMs since, qint64 rise)
+{
+    EpochMs firstRead = anyLaterTime;
+    for (const CauseHistory &cause : history.causes) {
+        if (const auto read = std::ranges::lower_bound(cause.untimedFound, since); read != cause.untimedFound.end())
+            firstRead = std::min(firstRead, *read);
+    }
+    qint64 later = 0;
+    qint64 gone = 0;
+    for (const CauseHistory &cause : history.causes) {
+        later += std::ssize(cause.untimedFound) - timesUpTo(cause.untimedFound, firstRead);
+        gone += std::ssize(cause.untimedGone) - timesUpTo(cause.untimedGone, firstRead);
+    }
+    return history.isComplete ? std::min(later, rise + gone) : 0;
+}
+
 CauseChange causeChange(const CauseHistory &cause, const ChangeEvidence &evidence, qint64 undatedGrowth)
 {
     CauseChange change{.key = cause.key,
@@ -121,7 +139,8 @@ QueueChange queueChange(const ChangeEvidence &evidence)
     const qint64 rise = evidence.depth && evidence.lowestDepth ? *evidence.depth - *evidence.lowestDepth : 0;
     // Without failure times, the depths give a lower bound of the same figure.
     const qint64 removed = history ? history->removedAfter(evidence.since) : 0;
-    const qint64 arrived = std::max({dated, rise, change.depthChange ? *change.depthChange + removed : 0});
+    const qint64 undated = history ? untimedArrivals(*history, evidence.since, rise) : 0;
+    const qint64 arrived = std::max({dated + undated, rise, change.depthChange ? *change.depthChange + removed : 0});
     const bool isKnown = change.depthChange || evidence.depth == 0
         || (history && history->isComplete && history->untimed == 0 && evidence.isHistoryCurrent);
     if (isKnown || arrived > 0)

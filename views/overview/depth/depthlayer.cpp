@@ -265,7 +265,11 @@ QList<DepthLayer::Label> DepthLayer::labels() const
                      std::min(endsAtX && x - width >= area.left() ? x - width : x, area.right() - width));
         for (const double top : {-markSize - row, markSize, markSize + row}) {
             const QRectF rect(x, area.top() + top, width, row);
-            if (std::ranges::none_of(result, [&rect](const Label &other) { return other.rect.intersects(rect); }))
+            const qint64 depth
+                = depthsums::largest(m_drawing->total, {m_plot.at(rect.left()), m_plot.at(rect.right())});
+            const bool hidesCurve = top > 0 && m_plot.y(double(depth)) < rect.bottom();
+            if (!hidesCurve
+                && std::ranges::none_of(result, [&rect](const Label &other) { return other.rect.intersects(rect); }))
                 return result.append({rect, text, colour});
         }
     };

@@ -58,7 +58,10 @@ EpochMs countLag(const QList<QPointer<Session>> &sessions)
     EpochMs lag = 0;
     for (Session *session : sessions) {
         const EpochMs held = sessions.size() > 1 ? session->depth().interval().count() : 0;
-        lag = std::max(lag, EpochMs(1000) * session->info().capabilities.depthLagSeconds + held);
+        const Capabilities &can = session->info().capabilities;
+        // A colleague's marks are counted only once they have reached this computer.
+        const int seconds = can.settlement == Settlement::MarkHandled ? 30 : can.depthLagSeconds;
+        lag = std::max(lag, EpochMs(1000) * seconds + held);
     }
     constexpr EpochMs longestPoll = 2000;
     return lag + longestPoll;

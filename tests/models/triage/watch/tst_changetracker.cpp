@@ -58,6 +58,25 @@ private Q_SLOTS:
     void init() { f = std::make_unique<test::ChangeFixture>(); }
     void cleanup() { f.reset(); }
 
+    void arrivalsWithoutATimeCountAfterTheirRemoval()
+    {
+        const auto arrived = [](std::vector<EpochMs> gone, qint64 lowestDepth) {
+            const CauseHistory cause{.key = "key",
+                                     .count = 5 - std::ssize(gone),
+                                     .untimedFound = {200, 200, 300, 300, 300},
+                                     .untimedGone = gone};
+            ChangeEvidence evidence;
+            evidence.since = 100;
+            evidence.depth = cause.count;
+            evidence.lowestDepth = lowestDepth;
+            evidence.history = std::make_shared<FailureHistory>(
+                FailureHistory{.causes = {cause}, .untimed = cause.count, .isComplete = true});
+            return queueChange(evidence).arrived.value_or(0);
+        };
+        QCOMPARE(arrived({400, 400, 400}, 2), 3);
+        QCOMPARE(arrived({}, 5), 0); // the first read was partial
+    }
+
     void aNewUserSeesTheLastDay()
     {
         f->fail(u"orders"_s, 2, u"old"_s);

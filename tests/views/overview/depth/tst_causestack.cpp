@@ -79,9 +79,10 @@ private Q_SLOTS:
         QCOMPARE(looks({"a", "b", "c"}), (QList{4, 5, 6}));
         QCOMPARE(looks({"d", "new"}), (QList{0, 3})); // the colour that was shown longest ago
         QCOMPARE(looks({"outage", "d"}), (QList{0, causecolours::count}));
+        QCOMPARE(looks({"d"}), QList{causecolours::count});
         const QByteArrayList all{"newest", "outage", "secret", "other queue", "new", "a", "b", "c"};
         QCOMPARE(looks(all).mid(1), (QList{0, 1, 2, 3, 4, 5, 6})); // a newcomer takes nobody's look
-        QCOMPARE(looks({"newest"}), QList{causecolours::count});
+        QCOMPARE(looks({"newest"}), QList{causecolours::count + 1});
         QFile file(dir.filePath(u"settings.ini"_s));
         QVERIFY(file.open(QIODevice::ReadOnly) && !file.readAll().contains("secret"));
     }

@@ -238,6 +238,30 @@ private Q_SLOTS:
         QCOMPARE(shown.join(u' '), u"  aaaaaabbb aaaaaabbb aaaaaabbb aaaaaabbb bbb bbb bbbc bbbcc bbbcc"_s);
     }
 
+    void aRemovalWithoutTimesLeavesOtherCausesAlone()
+    {
+        const auto stackedWith = [](EpochMs goneAt) {
+            const FailureHistory history{.causes
+                                         = {{.key = "a",
+                                             .untimedFound = std::vector<EpochMs>(30, 1),
+                                             .untimedGone = std::vector<EpochMs>(30, goneAt)},
+                                            {.key = "b", .count = 20, .untimedFound = std::vector<EpochMs>(20, 1)}},
+                                         .readAt = 40'000};
+            const DepthCurve counts = test::madeCurve(u"a"_s, 10'000, 10'000, 4, [](int i) {
+                return i == 0 ? 50 : i == 1 ? 40 : 20;
+            });
+            return StackedCurve::of({{{DepthKey(), std::make_shared<FailureHistory>(history)}}, {}}, counts,
+                                    {.lag = 5000, .now = 40'000});
+        };
+        for (const EpochMs goneAt : {19'000, 35'000}) { // by the journal, and by a later read
+            for (const StackedCurve curve = stackedWith(goneAt); const auto &depths : curve.depths.front())
+                QVERIFY(std::ranges::contains(depths, 20));
+        }
+        const StackedCurve curve = stackedWith(19'000);
+        QCOMPARE(curve.total.runs[0][1].at, 18'999);
+        QCOMPARE(curve.total.runs[0][1].most, 50);
+    }
+
     void aDropBeginsWithItsRunWhileUnreadMessagesStayGrey()
     {
         const CauseHistory cause{
