@@ -64,6 +64,7 @@ private:
         Finding::Rows expired = {}; //!< by their kept timestamp
         QHash<size_t, QString> partitionOfKey = {}; //!< the original one, by the hash of the key
         bool mergesPartitions = false;
+        bool namesConnector = false; //!< in place of a group
         FailuresByGroup failures = {}; //!< of the records that go back to their topic
         QMap<QString, Finding::Rows> diverted = {}; //!< the others, by their source
         //! The records whose stated source it is, by DLQ and group.
@@ -176,6 +177,8 @@ void KafkaPreview::countOrigin(Sends &sends, const PreviewedPush &push, const Re
     if (origin.queue == item.to.queue) {
         sends.failedIn[{dlq, origin.group}].push_back(push.row);
         sends.failures.addPlanned(push.row, origin);
+        sends.namesConnector
+            |= std::ranges::contains(push.original, u"__connect.errors.connector.name"_s, &Header::name);
     } else if (origin.queue.isEmpty() || m_roles.possibleSources(dlq).contains(item.to.queue)) {
         sends.failures.addPlanned(push.row, {}); // it may have been there, but nothing tells who failed it
     } else {
@@ -388,7 +391,9 @@ QCoro::Task<> KafkaPreview::describeGroups(QString topic, Sends *sends, Result<s
     const QStringList names = groups ? groupsOfTopic(topic, *groups) : QStringList();
     if (names.size() == 1)
         sends->failures.attributeTo(names.front());
-    co_await findDuplicates(topic, sends, names);
+    // A connector can override the name of its group.
+    if (names.size() != 1 || !sends->namesConnector || names.front().startsWith(u"connect-"))
+        co_await findDuplicates(topic, sends, names);
     if (!groups && isTransient(groups.error()))
         m_found.addRows(finding::checkFailed, sends->failures.rows(), {topic});
     if (!groups || std::ranges::any_of(*groups, [](const GroupInfo &group) { return group.error.has_value(); }))
