@@ -60,7 +60,7 @@ private Q_SLOTS:
 
     void arrivalsWithoutATimeCountAfterTheirRemoval()
     {
-        const auto arrived = [](std::vector<EpochMs> gone, qint64 lowestDepth) {
+        const auto arrived = [](const std::vector<EpochMs> &gone, qint64 lowestDepth) {
             const CauseHistory cause{.key = "key",
                                      .count = 5 - std::ssize(gone),
                                      .untimedFound = {200, 200, 300, 300, 300},
