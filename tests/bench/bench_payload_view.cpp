@@ -4,11 +4,9 @@
 // Of the payload panel as it is in the window. open_5mb_line_ms: from the wish to show a JSON text of 5 MB in a single
 // line until it is painted. open_100mb_ratio: the same of 100 MB divided by the time to read the file.
 // rss_per_payload_byte: resident memory while that is open, the answer of the broker that it is a part of included.
-// completion_ms: from Ctrl+Space at the end of a payload until the list is painted, and its ratio to parsing that
-// payload with QJsonDocument. Medians.
+// Medians.
 
 #include "views/editor/text/largetextview.h"
-#include "views/editor/payload/completionlist.h"
 #include "views/editor/payload/payloadeditor.h"
 #include "views/editor/payload/payloadpanel.h"
 #include "views/editor/payload/payloadviews.h"
@@ -17,8 +15,6 @@
 #include <QElapsedTimer>
 #include <QEventLoop>
 #include <QFile>
-#include <QJsonDocument>
-#include <QKeyEvent>
 #include <QTemporaryDir>
 #include <QThreadPool>
 #include <QTimer>
@@ -93,24 +89,6 @@ public:
         m_panel.showPayload(letter, false);
         return painted(timer);
     }
-    [[nodiscard]] double completionMs()
-    {
-        dlo::PayloadEditor *editor = m_panel.editor();
-        const auto press = [editor](Qt::Key key, Qt::KeyboardModifiers modifiers) {
-            QKeyEvent event(QEvent::KeyPress, key, modifiers);
-            QApplication::sendEvent(editor, &event);
-        };
-        press(Qt::Key_Escape, {});
-        editor->goTo(editor->toPlainText().lastIndexOf(u"false"));
-        settle();
-        m_awaitsList = true;
-        QElapsedTimer timer;
-        timer.start();
-        press(Qt::Key_Space, Qt::ControlModifier);
-        const double ms = painted(timer);
-        m_awaitsList = false;
-        return ms;
-    }
     void settle()
     {
         do {
@@ -125,9 +103,7 @@ public:
 protected:
     bool eventFilter(QObject *watched, QEvent *event) override
     {
-        if (event->type() == QEvent::Paint && m_loop
-            && (m_awaitsList ? dynamic_cast<dlo::CompletionList *>(watched->parent()) != nullptr
-                             : hasText(watched->parent())))
+        if (event->type() == QEvent::Paint && m_loop && hasText(watched->parent()))
             QTimer::singleShot(0, m_loop, &QEventLoop::quit); // when it is on the screen
         return false;
     }
@@ -158,7 +134,6 @@ private:
 
     dlo::PayloadPanel m_panel;
     QEventLoop *m_loop = nullptr;
-    bool m_awaitsList = false;
 };
 
 void measureLine(Screen &screen)
@@ -169,24 +144,6 @@ void measureLine(Screen &screen)
         opened.push_back(screen.openMs(letter));
     std::printf("open_5mb_line_ms: %.1f\n", median(opened));
     screen.settle();
-}
-
-void measureCompletion(Screen &screen, int kilobytes)
-{
-    const QByteArray payload = orders(qsizetype(kilobytes) * 1000);
-    std::ignore = screen.openMs(letterWith(payload));
-    screen.settle();
-    std::vector<double> completed;
-    std::vector<double> parsed;
-    for (int i = 0; i < rounds; ++i) {
-        completed.push_back(screen.completionMs());
-        QElapsedTimer timer;
-        timer.start();
-        std::ignore = QJsonDocument::fromJson(payload);
-        parsed.push_back(double(timer.nsecsElapsed()) / 1e6);
-    }
-    std::printf("completion_%dkb_ms: %.1f\n", kilobytes, median(completed));
-    std::printf("completion_%dkb_ratio: %.2f\n", kilobytes, median(completed) / median(parsed));
 }
 
 bool measureLarge(Screen &screen)
@@ -232,8 +189,6 @@ int main(int argc, char **argv)
     const QApplication app(argc, argv);
     Screen screen;
     measureLine(screen);
-    measureCompletion(screen, 1);
-    measureCompletion(screen, 1000);
     if (!measureLarge(screen)) {
         std::fputs("bench_payload_view: 100 MB could not be written and read\n", stderr);
         return 1;
