@@ -87,6 +87,16 @@ bool isPrivateDecision(const Decision &decision, const MaskRules &masks)
         || (!change.isNone() && setsSecret(change));
 }
 
+//! A wait must stop colleagues too, so they get it for the whole cause.
+Decision withoutPrivateFilter(Decision decision, const MaskRules &masks)
+{
+    if (decision.kind == Decision::Kind::Wait && isPrivateDecision(decision, masks)) {
+        decision.filter.clear();
+        decision.filterZone.clear();
+    }
+    return decision;
+}
+
 Decision decisionAt(Decision decision, const QString &broker, const QString &account)
 {
     if (!decision.plan.isEmpty()) {
@@ -199,12 +209,14 @@ QJsonArray SharedDecisions::sharedForm(const DecisionRows &rows) const
     for (const DecisionRow &row : rows) {
         if (row.kind != DecisionRow::decisionKind) {
             shared += objectIn(row);
-        } else if (const Decision own = row.decision(); !isPrivateDecision(own, m_masks)) {
+        } else if (const Decision own = withoutPrivateFilter(row.decision(), m_masks);
+                   !isPrivateDecision(own, m_masks)) {
             Decision decision = decisionAt(own, m_attachment.broker.address.section(u' ', 0, 0), {});
             decision.setConditions({});
             decision.runs.clear();
             decision.by = own.by.isEmpty() ? m_member.role : own.by;
-            shared += decision.toJson();
+            if (!shared.contains(decision.toJson()))
+                shared += decision.toJson();
         }
     }
     return shared;

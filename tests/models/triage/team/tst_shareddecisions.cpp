@@ -200,6 +200,25 @@ private Q_SLOTS:
         QCOMPARE(m_night.decisions().size(), 1U);
     }
 
+    void aWaitIsSharedWithoutItsPrivateFilter()
+    {
+        m_night.masks = MaskRules({u"/order/remark"_s}, {});
+        const Decision wait{
+            .cause = u"timeout"_s, .filter = u"/order/remark=unpaid"_s, .isFilterPlain = true, .label = u"release"_s};
+        m_night.decide(wait);
+        settle();
+        QVERIFY(!textOf(m_log).contains("unpaid"));
+        QCOMPARE(m_night.decisions(), Decisions{wait});
+        QCOMPARE(m_day.decisions().size(), 1U);
+        QVERIFY(m_day.decisions().at(0).kind == Decision::Kind::Wait && m_day.decisions().at(0).filter.isEmpty());
+
+        m_day.rows.push_back(DecisionRow::of(m_day.key(), queue, m_day.deletion()));
+        m_day.rows.back().position = 1;
+        settle();
+        QCOMPARE(m_day.decisions().size(), 2U);
+        QVERIFY(std::ranges::contains(m_night.decisions(), wait));
+    }
+
     void aWaitStopsAColleaguesDelete()
     {
         m_night.decide(m_night.deletion());
