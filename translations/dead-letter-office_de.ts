@@ -13896,8 +13896,16 @@ Wenn Sie trotzdem schließen, bleibt das Ergebnis unbekannt. Sie können es spä
         <translation>Ursache in mehreren Verbindungen prüfen</translation>
     </message>
     <message>
+        <source>Discard in %1</source>
+        <translation>Verwerfen in %1</translation>
+    </message>
+    <message>
         <source>Delete in %1</source>
         <translation>Löschen in %1</translation>
+    </message>
+    <message>
+        <source>Fix and redrive in %1</source>
+        <translation>Korrektur und Redrive in %1</translation>
     </message>
     <message>
         <source>Fix in %1</source>

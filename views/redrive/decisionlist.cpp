@@ -26,8 +26,11 @@ DecisionList::DecisionList(const FoundLetters &found, const QSet<int> &unticked,
     const bool isOneTicked = std::ssize(decided) - unticked.size() == 1;
     for (const SortedMessages &messages : decided) {
         const bool isTicked = !unticked.contains(count());
+        const Decision decision = messages.share.decision.value_or(Decision());
+        // The headline says whether the broker deletes or discards.
         const QStringList parts{plantexts::number(messages.share.count),
-                                decisiontexts::line(messages.share.decision.value_or(Decision())),
+                                found.decided->deletes() ? decisiontexts::detail(decision)
+                                                         : decisiontexts::line(decision),
                                 found.causeTitles.value(messages.cause)};
         auto *item = new QListWidgetItem(parts.join(u" · "_s), this);
         item->setSizeHint({0, style::rowHeight(font())});

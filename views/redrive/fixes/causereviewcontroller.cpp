@@ -128,15 +128,19 @@ std::vector<FoundLetters> decidedLinesOf(const std::vector<OverviewCause> &cause
 void nameDecidedLine(FoundLetters &line, const DecidedPlan &plan, const QHash<QString, QString> &causeTitles)
 {
     QStringList causes;
-    bool fixes = false;
+    size_t fixes = 0;
     for (const SortedMessages &messages : plan.decided()) {
         causes += causeTitles.value(messages.cause);
-        fixes |= messages.share.decision && messages.share.decision->kind == Decision::Kind::Fix;
+        fixes += messages.share.decision && messages.share.decision->kind == Decision::Kind::Fix ? 1 : 0;
     }
     causes.removeDuplicates();
-    const QString title = plan.deletes() ? CauseReviewController::tr("Delete in %1")
-        : fixes                          ? CauseReviewController::tr("Fix in %1")
-                                         : CauseReviewController::tr("Redrive from %1");
+    QString title = CauseReviewController::tr("Redrive from %1");
+    if (plan.deletes())
+        title = plan.letters().front().letter().isLogRecord() ? CauseReviewController::tr("Discard in %1")
+                                                              : CauseReviewController::tr("Delete in %1");
+    else if (fixes > 0)
+        title = fixes == plan.decided().size() ? CauseReviewController::tr("Fix in %1")
+                                               : CauseReviewController::tr("Fix and redrive in %1");
     line.title = title.arg(visible(plan.letters().front().queue()));
     line.subtitle = causes.join(u" · "_s);
     line.causeTitles = causeTitles;
