@@ -4,9 +4,12 @@
 // Of the payload panel as it is in the window. open_5mb_line_ms: from the wish to show a JSON text of 5 MB in a single
 // line until it is painted. open_100mb_ratio: the same of 100 MB divided by the time to read the file.
 // rss_per_payload_byte: resident memory while that is open, the answer of the broker that it is a part of included.
-// Medians.
+// completion_*_ms: from the request at the end of a payload until the suggestions are painted, beside the time in which
+// QJsonDocument parses that payload. Medians.
 
 #include "views/editor/text/largetextview.h"
+#include "views/editor/payload/completionlist.h"
+#include "views/editor/payload/editorassistant.h"
 #include "views/editor/payload/payloadeditor.h"
 #include "views/editor/payload/payloadpanel.h"
 #include "views/editor/payload/payloadviews.h"
@@ -15,6 +18,7 @@
 #include <QElapsedTimer>
 #include <QEventLoop>
 #include <QFile>
+#include <QJsonDocument>
 #include <QTemporaryDir>
 #include <QThreadPool>
 #include <QTimer>
@@ -89,6 +93,21 @@ public:
         m_panel.showPayload(letter, false);
         return painted(timer);
     }
+    [[nodiscard]] double completionMs(const dlo::FieldAdvisor &advisor)
+    {
+        dlo::PayloadEditor *editor = m_panel.editor();
+        editor->goTo(editor->toPlainText().lastIndexOf(u"false"));
+        settle();
+        m_assistant.setAdvisor(advisor);
+        m_awaitsList = true;
+        QElapsedTimer timer;
+        timer.start();
+        Q_EMIT editor->completionRequested();
+        const double ms = painted(timer);
+        m_awaitsList = false;
+        editor->goTo(0); // closes the list
+        return ms;
+    }
     void settle()
     {
         do {
@@ -103,7 +122,9 @@ public:
 protected:
     bool eventFilter(QObject *watched, QEvent *event) override
     {
-        if (event->type() == QEvent::Paint && m_loop && hasText(watched->parent()))
+        if (event->type() == QEvent::Paint && m_loop
+            && (m_awaitsList ? qobject_cast<dlo::CompletionList *>(watched->parent()) != nullptr
+                             : hasText(watched->parent())))
             QTimer::singleShot(0, m_loop, &QEventLoop::quit); // when it is on the screen
         return false;
     }
@@ -133,7 +154,9 @@ private:
     }
 
     dlo::PayloadPanel m_panel;
+    dlo::EditorAssistant m_assistant{*m_panel.editor()};
     QEventLoop *m_loop = nullptr;
+    bool m_awaitsList = false;
 };
 
 void measureLine(Screen &screen)
@@ -144,6 +167,27 @@ void measureLine(Screen &screen)
         opened.push_back(screen.openMs(letter));
     std::printf("open_5mb_line_ms: %.1f\n", median(opened));
     screen.settle();
+}
+
+void measureCompletion(Screen &screen, int kilobytes)
+{
+    const QByteArray payload = QJsonDocument::fromJson(orders(qsizetype(kilobytes) * 1000)).toJson();
+    const auto healthy
+        = dlo::Expectations::of(dlo::Expectations::Source::Processed, QByteArrayList(20, orders(1000)), {});
+    const dlo::FieldAdvisor advisor({}, healthy, payload, {});
+    std::ignore = screen.openMs(letterWith(payload));
+    screen.settle();
+    std::vector<double> completed;
+    std::vector<double> parsed;
+    for (int i = 0; i < rounds; ++i) {
+        completed.push_back(screen.completionMs(advisor));
+        QElapsedTimer timer;
+        timer.start();
+        std::ignore = QJsonDocument::fromJson(payload);
+        parsed.push_back(double(timer.nsecsElapsed()) / 1e6);
+    }
+    std::printf("completion_%dkb_ms: %.1f\n", kilobytes, median(completed));
+    std::printf("completion_%dkb_peer_ms: %.2f\n", kilobytes, median(parsed));
 }
 
 bool measureLarge(Screen &screen)
@@ -189,6 +233,8 @@ int main(int argc, char **argv)
     const QApplication app(argc, argv);
     Screen screen;
     measureLine(screen);
+    measureCompletion(screen, 1);
+    measureCompletion(screen, 1000);
     if (!measureLarge(screen)) {
         std::fputs("bench_payload_view: 100 MB could not be written and read\n", stderr);
         return 1;
