@@ -192,6 +192,36 @@ private Q_SLOTS:
         QCOMPARE(harmed(findingsOf(plan, {}, {}), finding::groupMissing), Finding::Rows{0});
     }
 
+    void groupsThatAreNotListedAreAHarmUnlessThatIsForbidden()
+    {
+        const RedrivePlan plan = replayOf({inPartition(1, u"a"_s)});
+        for (const ErrorKind kind : {ErrorKind::Unavailable, ErrorKind::Forbidden}) {
+            FakeBroker broker;
+            broker.setLetters({plan.letters[0]});
+            broker.setQueues({{.name = u"orders"_s}});
+            broker.groupLists.failNext({.kind = kind});
+            Operator who;
+            const Findings found = who.preflight(plan, broker)->report().findings;
+            QVERIFY(found.contains(finding::groupsUnchecked));
+            QCOMPARE(found.hasHarm(finding::checkFailed), kind == ErrorKind::Unavailable);
+        }
+    }
+
+    void aSourceThatStopsAnsweringHasFailed()
+    {
+        QueenWorld world(practice::Profile::Raft2);
+        world.bury(u"old"_s, order(0, "PAID"), {u"billing"_s});
+        const RedrivePlan plan = replayOf(world.letters());
+        const SourceHistory::Request request{.queue = world.queue,
+                                             .failedCount = 1,
+                                             .failed = [&plan](std::size_t at) { return plan.letters[at]; },
+                                             .take = [](const std::vector<SourceEvent> &) {},
+                                             .progressed = [](qint64) {}};
+        QVERIFY(!await(world.client->sourceHistory()->read(request)).hasFailed);
+        world.server.arm(practice::Fault::Truncated, 100);
+        QVERIFY(await(world.client->sourceHistory()->read(request)).hasFailed);
+    }
+
     void onlyARedriveLeavesOutRepeats()
     {
         const QByteArray event = R"({"eventId":"e-1"})";

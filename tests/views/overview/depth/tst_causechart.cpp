@@ -104,6 +104,52 @@ private Q_SLOTS:
         QTRY_COMPARE(legend->accessibleDescription(), u"<b>customer</b> is missing"_s);
     }
 
+    void marksThatAreCountedLateDrawNoGrey_data()
+    {
+        QTest::addColumn<bool>("marks");
+        QTest::addColumn<qint64>("grey");
+        QTest::newRow("marks") << true << qint64(0);
+        QTest::newRow("current counts") << false << qint64(20);
+    }
+
+    void marksThatAreCountedLateDrawNoGrey()
+    {
+        QFETCH(const bool, marks);
+        QFETCH(const qint64, grey);
+        BrokerInfo info = m_chart->broker->info();
+        info.capabilities.settlement = marks ? Settlement::MarkHandled : Settlement::Delete;
+        info.capabilities.readsRanges = true;
+        m_chart->broker->setInfo(info);
+        m_chart->now = QDateTime::currentMSecsSinceEpoch() + depthHour; // so that no read is later than the marks
+        const EpochMs markedAt = m_chart->now - 80'000;
+        m_chart->record({test::madeCurve(u"orders"_s, markedAt - 20'000, 5000, 12,
+                                         [](int i) { return std::clamp(91 - 10 * i, 1, 41); })});
+        m_chart->addFailures(u"Carrier timed out"_s, 40, {ago(2), ago(1)});
+        for (DeadLetter &letter : m_chart->letters)
+            letter.handling = {.state = HandledState::Redriven, .who = u"night"_s, .at = markedAt};
+        m_chart->addFailures(u"Bad date"_s, 1, {ago(1), ago(1)});
+        m_chart->connectBroker();
+        QTRY_COMPARE(pane().shownCauses().size(), 2);
+        pane().showSpan({markedAt - 20'000, markedAt + 40'000});
+        QTRY_COMPARE(pane().drawing().span, pane().span());
+        const DepthPoint *point = depthsums::pointAt(pane().drawing().total, markedAt + 15'000);
+        QVERIFY(point);
+        const auto &depths = pane().drawing().depthsOf(*point);
+        QCOMPARE(point->most - std::reduce(depths.begin(), depths.end()), grey);
+    }
+
+    void noLabelHidesTheCurve()
+    {
+        openAfterAWeekend();
+        const QList<DepthMark> marks(4, {.at = ago(1), .text = u"Run started"_s});
+        pane().setMarks(marks);
+        const DepthPlot &plot = pane().view()->plot();
+        const auto labels = pane().view()->layer().labels();
+        QVERIFY(std::ranges::contains(labels, u"Run started"_s, &DepthLayer::Label::text));
+        for (const auto &label : labels)
+            QCOMPARE_LE(label.rect.bottom(), plot.y(440));
+    }
+
     void theRangeCanBeEntered()
     {
         openAfterAWeekend();
