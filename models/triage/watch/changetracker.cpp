@@ -77,7 +77,16 @@ private:
     std::optional<DepthSnapshot> m_previousRun; //!< what was last seen before the connection was opened
     std::optional<DepthSnapshot> m_latest;
     DepthSnapshot m_periodStart; //!< the baseline of a fixed period
-    QHash<QString, qint64> m_lowestDepths; //!< since baseline()
+    struct Low
+    {
+        qint64 depth = std::numeric_limits<qint64>::max();
+        EpochMs at = 0; //!< its first sample
+
+        auto operator<=>(const Low &) const = default;
+    };
+    void noteDepth(const QString &queue, const Low &sample) { m_lows[queue] = std::min(m_lows[queue], sample); }
+
+    QHash<QString, Low> m_lows; //!< since baseline()
     QHash<QString, EpochMs> m_createdAt; //!< of the queues that were created while the connection was open
     DecisionWatch m_decisions;
     QHash<DepthKey, QueueChange> m_cache;
@@ -183,11 +192,11 @@ void ChangeTracker::Connection::takeSample()
     if (isFirst)
         m_previousRun = m_visit.seen;
     if (baseline().at != sinceBefore)
-        m_lowestDepths.clear();
+        m_lows.clear();
     for (const auto &[queue, depth] : std::as_const(sample.depths).asKeyValueRange()) {
         if (previous && !previous->depths.contains(queue) && m_session.catalogue().isNew(queue))
             m_createdAt.insert(queue, sample.at);
-        m_lowestDepths.insert(queue, std::min(depth, m_lowestDepths.value(queue, depth)));
+        noteDepth(queue, {depth, sample.at});
     }
     if (m_tracker.isUserLooking())
         m_visit.seen = std::move(sample);
@@ -200,7 +209,7 @@ void ChangeTracker::Connection::takeSample()
 void ChangeTracker::Connection::resetPeriod()
 {
     m_periodStart = {.at = m_tracker.now() - periodLength(period())};
-    m_lowestDepths.clear();
+    m_lows.clear();
     invalidate();
     loadPeriod();
 }
@@ -225,10 +234,12 @@ QCoro::Task<> ChangeTracker::Connection::loadPeriod()
         if (qAbs(point.until - start.at) <= tolerance && (point.until <= start.at || !start.depths.contains(queue)))
             start.depths.insert(queue, point.last);
     });
-    m_lowestDepths = m_latest->depths;
+    m_lows.clear();
+    for (const auto &[queue, depth] : std::as_const(m_latest->depths).asKeyValueRange())
+        noteDepth(queue, {depth, m_latest->at});
     forEachMeasuredPoint(during, [&](const QString &queue, const DepthPoint &point) {
         if (point.at >= start.at)
-            m_lowestDepths.insert(queue, std::min(point.least, m_lowestDepths.value(queue, point.least)));
+            noteDepth(queue, {point.least, point.most == point.least ? point.at : point.until});
     });
     m_periodStart = std::move(start);
     invalidate();
@@ -261,11 +272,14 @@ QueueChange ChangeTracker::Connection::compare(const DepthKey &key, const DepthS
     ChangeEvidence evidence{.since = before.at,
                             .now = m_tracker.now(),
                             .depthBefore = key.second.isEmpty() ? before.depthOf(key.first) : std::nullopt,
-                            .lowestDepth = depthIn(m_lowestDepths),
                             .depth = m_session.counts().of(key.first, key.second),
                             .history = m_session.index().history(key),
                             .isHistoryCurrent = !m_session.isUnreachable()
                                 && (state == DlqIndex::State::Current || state == DlqIndex::State::Pending)};
+    if (const auto low = m_lows.constFind(key.first); low != m_lows.cend() && key.second.isEmpty()) {
+        evidence.lowestDepth = low->depth;
+        evidence.emptyAt = low->depth == 0 ? std::optional(low->at) : std::nullopt;
+    }
     if (m_createdAt.value(key.first) > before.at)
         evidence.depthBefore = 0;
     if (!evidence.depth && m_latest && m_session.isUnreachable())

@@ -47,13 +47,14 @@ std::optional<EpochMs> clearedAt(const CauseHistory &cause, const ChangeEvidence
     return wasEmpty ? std::optional(last) : std::nullopt;
 }
 
-/*! Messages without a time have arrived in the period if one of its reads did not find them yet. That read may have
-    been partial, so the \a rise of the depth and the departures must account for them. */
-qint64 untimedArrivals(const FailureHistory &history, EpochMs since, qint64 rise)
+/*! Messages without a time have arrived in the period if the DLQ was empty, or one of its reads did not find them
+    yet. That read may have been partial, so the \a rise of the depth and the departures must account for them. */
+qint64 untimedArrivals(const FailureHistory &history, const ChangeEvidence &evidence, qint64 rise)
 {
-    EpochMs firstRead = anyLaterTime;
+    EpochMs firstRead = evidence.emptyAt.value_or(anyLaterTime);
     for (const CauseHistory &cause : history.causes) {
-        if (const auto read = std::ranges::lower_bound(cause.untimedFound, since); read != cause.untimedFound.end())
+        if (const auto read = std::ranges::lower_bound(cause.untimedFound, evidence.since);
+            read != cause.untimedFound.end())
             firstRead = std::min(firstRead, *read);
     }
     qint64 later = 0;
@@ -139,7 +140,7 @@ QueueChange queueChange(const ChangeEvidence &evidence)
     const qint64 rise = evidence.depth && evidence.lowestDepth ? *evidence.depth - *evidence.lowestDepth : 0;
     // Without failure times, the depths give a lower bound of the same figure.
     const qint64 removed = history ? history->removedAfter(evidence.since) : 0;
-    const qint64 undated = history ? untimedArrivals(*history, evidence.since, rise) : 0;
+    const qint64 undated = history ? untimedArrivals(*history, evidence, rise) : 0;
     const qint64 arrived = std::max({dated + undated, rise, change.depthChange ? *change.depthChange + removed : 0});
     const bool isKnown = change.depthChange || evidence.depth == 0
         || (history && history->isComplete && history->untimed == 0 && evidence.isHistoryCurrent);
@@ -152,7 +153,7 @@ QueueChange queueChange(const ChangeEvidence &evidence)
     qint64 read = 0;
     for (const CauseHistory &cause : history->causes)
         read += cause.count;
-    const qint64 undatedGrowth = std::max<qint64>(0, read - evidence.depthBefore.value_or(read) - dated);
+    const qint64 undatedGrowth = std::max<qint64>(undated, read - evidence.depthBefore.value_or(read) - dated);
     for (const CauseHistory &cause : history->causes) {
         if (cause.count > 0 && !cause.key.isEmpty())
             change.causes.push_back(causeChange(cause, evidence, undatedGrowth));

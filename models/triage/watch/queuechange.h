@@ -61,6 +61,7 @@ struct ChangeEvidence
     EpochMs now = 0;
     std::optional<qint64> depthBefore = std::nullopt;
     std::optional<qint64> lowestDepth = std::nullopt; //!< sampled during the period
+    std::optional<EpochMs> emptyAt = std::nullopt; //!< the first sample of the period without messages
     std::optional<qint64> depth = std::nullopt;
     SharedFailureHistory history = nullptr;
     bool isHistoryCurrent = true;

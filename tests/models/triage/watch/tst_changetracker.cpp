@@ -69,11 +69,13 @@ private Q_SLOTS:
             evidence.since = 100;
             evidence.depth = cause.count;
             evidence.lowestDepth = lowestDepth;
+            evidence.emptyAt = lowestDepth == 0 ? std::optional<EpochMs>(150) : std::nullopt;
             evidence.history = std::make_shared<FailureHistory>(
                 FailureHistory{.causes = {cause}, .untimed = cause.count, .isComplete = true});
             return queueChange(evidence).arrived.value_or(0);
         };
         QCOMPARE(arrived({400, 400, 400}, 2), 3);
+        QCOMPARE(arrived({400, 400, 400}, 0), 5);
         QCOMPARE(arrived({}, 5), 0); // the first read was partial
     }
 
