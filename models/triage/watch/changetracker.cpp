@@ -234,7 +234,7 @@ QCoro::Task<> ChangeTracker::Connection::loadPeriod()
         if (qAbs(point.until - start.at) <= tolerance && (point.until <= start.at || !start.depths.contains(queue)))
             start.depths.insert(queue, point.last);
     });
-    m_lows.clear();
+    m_lows.removeIf([&start](const auto &low) { return low.value().at < start.at; });
     for (const auto &[queue, depth] : std::as_const(m_latest->depths).asKeyValueRange())
         noteDepth(queue, {depth, m_latest->at});
     forEachMeasuredPoint(during, [&](const QString &queue, const DepthPoint &point) {
