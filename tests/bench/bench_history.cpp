@@ -41,8 +41,10 @@ Result<void> growJournal(JournalFile &file, int copies)
             += u"INSERT INTO entries (letter_key, %1) SELECT letter_key||'%2', %1 FROM entries WHERE id<=%3"_s.arg(
                 names.join(u','), QString::number(copy), QString::number(baseEntries));
     statements += u"UPDATE entries SET run=iif((id-1)%1010<1000, 1+(id-1)/1010, 0), at=1790000000000+id*1000"_s;
-    statements += u"INSERT INTO runs SELECT run, min(at), max(at), 'bench', '', '', '', '', 'republish', 'ended', "
-                  "'done='||count(*), '', NULL FROM entries WHERE run<>0 GROUP BY run"_s;
+    statements += u"INSERT INTO runs (id, at, changed_at, broker, connection, connection_name, who, name, action, "
+                  "state, counts, plan_file) "
+                  "SELECT run, min(at), max(at), 'bench', '', '', '', '', 'republish', 'ended', "
+                  "'done='||count(*), '' FROM entries WHERE run<>0 GROUP BY run"_s;
     for (const QString &statement : std::as_const(statements)) {
         if (auto done = file.database().run(statement); !done)
             return done;
