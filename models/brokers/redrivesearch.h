@@ -36,8 +36,8 @@ public:
 
     //! Reads what earlier calls have not. False: \a queue may have copies that were not seen.
     virtual QCoro::Task<bool> read(QString queue, Scope scope) = 0;
-    //! The latest read() of \a queue has ended with a transient error.
-    [[nodiscard]] virtual bool hasFailed(const QString &queue) const = 0;
+    //! The transient error that has ended the latest read() of \a queue, if any.
+    [[nodiscard]] virtual std::optional<Error> failure(const QString &queue) const = 0;
     //! The copies seen so far that name the dead letter of \a item, or whose ID names the same original position.
     [[nodiscard]] virtual std::vector<Copy> candidates(const PushItem &item) const = 0;
 };

@@ -3,6 +3,7 @@
 
 #include "redrive/foreigncopies.h"
 
+#include "brokers/findingtypes.h"
 #include "journal/entries/recordorigin.h"
 #include "journal/entries/sentids.h"
 #include "redrive/recordtime.h"
@@ -121,10 +122,16 @@ QCoro::Task<> ForeignCopies::refuseRedriven(Batch batch)
         messages.push_back({&action->request, &action->message});
     const SendTimes times = co_await find(batch.front()->context->broker(), std::move(messages));
     for (size_t at = 0; at < batch.size(); ++at) {
-        if (!times[at])
-            continue;
-        batch[at]->verdict.earlier = redriveAt(*times[at]);
-        batch[at]->conclude(Outcome::Refused, VerdictCode::SentBefore);
+        Action &action = *batch[at];
+        if (const std::optional<EpochMs> sentAt = times[at]) {
+            action.verdict.earlier = redriveAt(*sentAt);
+            action.conclude(Outcome::Refused, VerdictCode::SentBefore);
+        } else if (auto error = failure(action.message.to.queue);
+                   error && !action.request.overrides.allows(QLatin1StringView(finding::checkFailed.code))) {
+            error->mayHaveHappened = false;
+            action.conclude(Outcome::Failed, VerdictCode::None, error);
+            m_searchExpiry.setRemainingTime(0); // the next attempt searches again
+        }
     }
 }
 

@@ -30,12 +30,16 @@ public:
 
     //! For each message: when its latest copy was sent. Nothing: none was seen.
     QCoro::Task<SendTimes> find(QPointer<Broker> broker, std::vector<Message> messages);
-    //! Concludes the prepared actions that have a copy, unless the user wants them sent again.
+    //! Concludes the prepared actions that have a copy, unless the user wants them sent again. Those whose destination
+    //! did not answer fail, so that a run tries them again.
     QCoro::Task<> refuseRedriven(Batch batch);
     //! The destinations that may have copies that were not seen.
     [[nodiscard]] const QSet<QString> &partlySearched() const { return m_partlySearched; }
-    //! The latest find() could not read this destination, for a transient reason.
-    [[nodiscard]] bool hasFailed(const QString &queue) const { return m_search && m_search->hasFailed(queue); }
+    //! The transient error for which the latest find() could not read this destination, if any.
+    [[nodiscard]] std::optional<Error> failure(const QString &queue) const
+    {
+        return m_search ? m_search->failure(queue) : std::nullopt;
+    }
 
     //! Whether \a copy, a RedriveSearch::candidates() of \a message, is a redrive of that message.
     [[nodiscard]] static bool isCopyOf(const RedriveSearch::Copy &copy, const Message &message);

@@ -58,7 +58,7 @@ QCoro::Task<bool> KafkaRedriveSearch::read(QString queue, Scope scope)
         scope.partitions.unite(before->partitions);
     }
     searched.scope = std::move(scope);
-    m_failed.remove(queue);
+    m_failures.remove(queue);
     searched.isComplete = co_await search(queue, &searched);
     co_return std::as_const(searched.isComplete);
 }
@@ -72,7 +72,7 @@ std::vector<RedriveSearch::Copy> KafkaRedriveSearch::candidates(const PushItem &
 void KafkaRedriveSearch::noteError(const QString &topic, const Error &error)
 {
     if (isTransient(error))
-        m_failed += topic;
+        m_failures.insert(topic, error);
 }
 
 QCoro::Task<bool> KafkaRedriveSearch::search(QString topic, Searched *searched)

@@ -26,7 +26,7 @@ public:
     KafkaRedriveSearch(std::shared_ptr<KafkaConnection> kafka, std::shared_ptr<CopyLogs> logs, qsizetype messages);
 
     QCoro::Task<bool> read(QString queue, Scope scope) override;
-    [[nodiscard]] bool hasFailed(const QString &queue) const override { return m_failed.contains(queue); }
+    [[nodiscard]] std::optional<Error> failure(const QString &queue) const override { return m_failures.value(queue); }
     [[nodiscard]] std::vector<Copy> candidates(const PushItem &item) const override;
 
 private:
@@ -54,7 +54,7 @@ private:
     qsizetype m_messages;
     std::chrono::nanoseconds m_timeLeft;
     std::map<QString, Searched> m_searched;
-    QSet<QString> m_failed;
+    QHash<QString, std::optional<Error>> m_failures;
 };
 
 } // namespace dlo::kafka

@@ -59,7 +59,7 @@ void ForeignCopyCheck::add(const CheckedMessage &message)
 {
     if (m_copies.partlySearched().contains(message.queue()) && !m_inDoubt.contains(message.queue()))
         m_inDoubt.append(message.queue());
-    if (m_copies.hasFailed(message.queue()) && !message.request.overrides.sendsAgain())
+    if (m_copies.failure(message.queue()) && !message.request.overrides.sendsAgain())
         m_unsearched[message.queue()].push_back(message.row);
 }
 

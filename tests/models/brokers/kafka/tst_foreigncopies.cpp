@@ -343,6 +343,39 @@ private Q_SLOTS:
         QVERIFY(!bob.preview(plan).findings.contains(finding::checkFailed));
     }
 
+    void aRunSendsNothingUntilItsSearchIsAnswered()
+    {
+        bury("a", 1);
+        bury("b", 2);
+        bury("c", 3);
+        TeamMember ann(*m_kafka);
+        TeamMember bob(*m_kafka);
+        const RedrivePlan plan = bob.plan();
+        QVERIFY(!bob.preview(plan).findings.contains(finding::alreadyRedriven));
+        ann.send(plan.letters[0]);
+        bob.transport->failNext(FakeTransport::Call::OffsetsAt, {.kind = ErrorKind::Unavailable});
+        const RedriveCounts counts = bob.run(plan);
+        QCOMPARE(copies(), (QByteArrayList{"a", "b", "c"}));
+        QCOMPARE(counts.of(RowState::Done), 2);
+        QCOMPARE(counts.of(RowState::Refused), 1);
+    }
+
+    void anUnansweredSearchFailsASingleMessageUnlessAllowed()
+    {
+        bury("v", 7);
+        TeamMember bob(*m_kafka);
+        RedrivePlan plan = bob.plan();
+        bob.transport->intercept = [](FakeTransport::Call call, const QString &) {
+            const bool isSearch = call == FakeTransport::Call::OffsetsAt;
+            return isSearch ? std::optional(Error{.kind = ErrorKind::Timeout, .mayHaveHappened = true}) : std::nullopt;
+        };
+        QCOMPARE(bob.send(plan.letters[0]).outcome, Outcome::Failed);
+        QCOMPARE(copies(), QByteArrayList());
+        plan.overrides.allowed += QLatin1StringView(finding::checkFailed.code);
+        QCOMPARE(bob.run(plan).of(RowState::Done), 1);
+        QCOMPARE(copies(), QByteArrayList{"v"});
+    }
+
     void unreadOffsetsAreTakenNewestFirst()
     {
         CopyLog log({});
