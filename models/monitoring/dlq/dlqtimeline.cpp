@@ -282,6 +282,13 @@ void DlqTimeline::addRemovals(const JournalRemovals &removals)
     store(*m_records);
 }
 
+void DlqTimeline::forgetMaskedTexts()
+{
+    FailureRecords records = *m_records;
+    records.forgetMaskedTexts();
+    store(std::move(records));
+}
+
 void DlqTimeline::store(FailureRecords records)
 {
     for (FailureRecord &record : records.rows) {

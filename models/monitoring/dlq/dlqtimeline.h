@@ -39,6 +39,7 @@ public:
     void apply(DlqRead read);
     void addRemovals(const JournalRemovals &removals);
     void clearRemovals() { m_journal = {}; }
+    void forgetMaskedTexts(); //!< the masking rules have changed
 
     //! By consumer group; the empty name stands for the queue. Has only what was read. Times are by this computer's
     //! clock.

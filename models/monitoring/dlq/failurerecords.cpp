@@ -141,6 +141,12 @@ void FailureRecords::setMaskedTexts(const QHash<QString, QString> &texts)
     }
 }
 
+void FailureRecords::forgetMaskedTexts()
+{
+    for (RecordedCause &cause : m_causes)
+        cause.maskedText.clear();
+}
+
 void FailureRecords::append(const FailureRecords &other)
 {
     std::vector<std::optional<quint32>> causes(other.m_causes.size()); // unused ones are not copied
@@ -187,6 +193,8 @@ quint32 FailureRecords::indexOfCause(const RecordedCause &cause)
         m_causes.push_back(cause);
     }
     RecordedCause &known = m_causes[index];
+    if (!cause.maskedText.isEmpty() && (known.maskedText.isEmpty() || known.maskedText == known.key))
+        known.maskedText = cause.maskedText; // a value stays masked after its message has gone
     known.isOfDecrypted |= cause.isOfDecrypted;
     known.hasDecryptedValues |= cause.hasDecryptedValues;
     for (const auto member : {&RecordedCause::otherNames, &RecordedCause::signatures}) {

@@ -77,7 +77,7 @@ struct RecordedCause
     bool dependsOnSamples = false;
     QStringList otherNames = {};
     QStringList signatures = {}; //!< those among \c otherNames that release 0.3.0 showed
-    QString maskedText = {}; //!< empty: there are no masking rules
+    QString maskedText = {}; //!< empty: none of its messages was read under the present masking rules
     FailureClass failureClass = FailureClass::Unclassified;
     qint64 added = 0;
     bool isOfDecrypted = false; //!< its other names may have decrypted values
@@ -94,6 +94,7 @@ public:
     void addWithKind(const LetterEntry &letter, const MessageDecoder &decoder, const KindTests &tests);
     FailureRecord &addWithoutCause(const LetterEntry &letter);
     void setMaskedTexts(const QHash<QString, QString> &texts); //!< by cause
+    void forgetMaskedTexts();
     void append(const FailureRecords &other);
     void sort(); //!< by ID
     [[nodiscard]] const FailureRecord *find(quint64 id) const; //!< after sort(); null: none

@@ -248,7 +248,8 @@ void HistoryStore::build()
             if (!connection.isTemporary && !connection.brokerKey.isEmpty())
                 m_state->file = std::make_unique<IndexFile>(IndexFile::beside(journal), connection.brokerKey);
         }
-        m_state->stamp = stamp;
+        if (std::exchange(m_state->stamp, stamp).masks != stamp.masks)
+            std::ranges::for_each(m_state->timelines | std::views::values, &DlqTimeline::forgetMaskedTexts);
         for (const QString &queue : loads ? m_state->load(info.identity) : QStringList())
             updates.try_emplace(queue);
         for (auto &[queue, update] : updates)

@@ -7,11 +7,13 @@
 #include "monitoring/dlq/arrivalcount.h"
 #include "monitoring/dlq/dlqreader.h"
 #include "monitoring/dlq/dlqindex.h"
+#include "payload/masking/displaymask.h"
 #include "session/brokerkey.h"
 #include "session/healthysamples.h"
 #include "session/schemastore.h"
 #include "support/journalsteps.h"
 
+#include <QScopeGuard>
 #include <QSignalSpy>
 
 using namespace Qt::StringLiterals;
@@ -454,6 +456,50 @@ private Q_SLOTS:
         m_session.reset();
         for (const IndexFile::Row &row : IndexFile(IndexFile::beside(m_file), brokerKey(m_profile)).load())
             QVERIFY(!qUncompress(row.data).replace('\0', QByteArrayView()).contains("Rumpelstiltskin"));
+    }
+
+    void aRestartMasksCausesByThePresentRules_data()
+    {
+        QTest::addColumn<QString>("firstRule");
+        QTest::addColumn<bool>("leaves");
+        QTest::newRow("its message left before the rule") << u"/other"_s << true;
+        QTest::newRow("its message is read under the rule") << u"/other"_s << false;
+        QTest::newRow("its message was read under the rule") << u"/name"_s << true;
+    }
+
+    void aRestartMasksCausesByThePresentRules()
+    {
+        QFETCH(const QString, firstRule);
+        QFETCH(const bool, leaves);
+        DisplayMask &mask = DisplayMask::instance();
+        const auto unmask = qScopeGuard([&mask] { mask.setRules({}); });
+        const auto setRule
+            = [&](const QString &path) { mask.setRules({{m_profile.id, MaskRules(QStringList{path}, {})}}); };
+        auto there = letters(3);
+        there.back().error = u"customer Quenby is blocked"_s;
+        there.back().payload = Slice::of(R"({"name":"Quenby"})"_ba);
+        setRule(firstRule);
+        connectTo(there);
+        start();
+        if (leaves) {
+            there.pop_back();
+            m_broker->setLetters(there);
+            poll();
+            poll();
+        }
+        setRule(u"/name"_s);
+        poll();
+        m_session.reset();
+        setRule(u"/none"_s); // a new process knows no cause
+        mask.addCauses(m_profile.id, orders, {.rules = mask.rules(m_profile.id), .texts = {{u"-"_s, u"-"_s}}});
+        setRule(u"/name"_s);
+        connectTo(there);
+        QStringList shown;
+        for (const CauseHistory &cause : history().causes)
+            shown += mask.maskedCause(m_profile.id, orders, cause.text);
+        QCOMPARE(shown.size(), 2);
+        QCOMPARE(shown.filter(u"is late"_s).size(), 1);
+        QCOMPARE(shown.filter(u"Quenby"_s), QStringList());
     }
 
     void aFewRemovalsDoNotReadALongQueueAgain()
