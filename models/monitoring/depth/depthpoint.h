@@ -57,6 +57,7 @@ struct DepthCurve
 {
     DepthKey key = {};
     std::vector<std::vector<DepthPoint>> runs = {}; //!< each in order of time, none empty
+    bool isStalled = false; //!< it ends because its broker is not being read, not because the queue has gone
 };
 
 } // namespace dlo

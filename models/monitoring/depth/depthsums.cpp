@@ -4,6 +4,7 @@
 #include "monitoring/depth/depthsums.h"
 
 #include <algorithm>
+#include <limits>
 #include <map>
 #include <ranges>
 
@@ -36,7 +37,9 @@ void addCurve(Buckets &buckets, const DepthCurve &curve, EpochMs width)
         }
         if (bucket != buckets.end() && bucket->first == run.front().at / width)
             bucket->second.followsGap |= followsGap;
-        const EpochMs end = run.back().until + (&run == &curve.runs.back() ? hold : 0);
+        const bool isLast = &run == &curve.runs.back();
+        const EpochMs end
+            = isLast && curve.isStalled ? std::numeric_limits<EpochMs>::max() : run.back().until + (isLast ? hold : 0);
         for (auto next = run.begin(); bucket != buckets.end() && bucket->first <= end / width; ++bucket) {
             DepthPoint &total = bucket->second.total;
             const auto first = next;
@@ -101,6 +104,16 @@ DepthCurve sum(const std::vector<DepthCurve> &curves, EpochMs bucket)
         previous = &each;
     }
     return result;
+}
+
+void markStalled(std::vector<DepthCurve> &curves)
+{
+    const auto endOf = [](const DepthCurve &curve) { return curve.runs.empty() ? 0 : curve.runs.back().back().until; };
+    EpochMs latest = 0;
+    for (const DepthCurve &curve : curves)
+        latest = std::max(latest, endOf(curve));
+    for (DepthCurve &curve : curves)
+        curve.isStalled = endOf(curve) + hold >= latest;
 }
 
 std::vector<DepthStretch> stretches(const DepthCurve &curve, const DepthSpan &span)

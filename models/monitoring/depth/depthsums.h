@@ -39,8 +39,10 @@ namespace depthsums {
 
 /*! The total, with at most one point for each \a bucket ms. A gap in one curve is a gap in the total, unless the total
     is only a lower bound there anyway, or that queue was empty at both ends. Before its first point and after its last,
-   a curve adds nothing. */
+   a curve adds nothing, but a stalled one keeps its last depth. */
 [[nodiscard]] DepthCurve sum(const std::vector<DepthCurve> &curves, EpochMs bucket);
+//! Marks those \a curves of one broker that reach its latest sample.
+void markStalled(std::vector<DepthCurve> &curves);
 
 //! In order of time. The parts of \a span before and after the curve are gaps.
 [[nodiscard]] std::vector<DepthStretch> stretches(const DepthCurve &curve, const DepthSpan &span);

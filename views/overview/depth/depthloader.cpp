@@ -22,19 +22,26 @@ constexpr qsizetype pointBudget = 400'000; //!< of one request; hundreds of queu
 constexpr int pixelsPerBar = 14;
 constexpr int hoursSearchedForRise = 30 * 24;
 
-using KeysByBroker = QMap<QString, QList<DepthKey>>;
+struct CountedKeys
+{
+    QMap<QString, QList<DepthKey>> byBroker = {};
+    QSet<QString> stalledBrokers = {}; //!< that are still connecting, or cannot be read
+};
 
-QCoro::Task<Result<DepthCurve>> readTotal(QPointer<DepthKeeper> keeper, KeysByBroker keys, DepthSpan span, int points,
+QCoro::Task<Result<DepthCurve>> readTotal(QPointer<DepthKeeper> keeper, CountedKeys keys, DepthSpan span, int points,
                                           std::stop_token stop)
 {
-    points = std::max(100, std::min(points, int(pointBudget / std::ranges::distance(keys | std::views::join))));
+    const auto keyCount = std::ranges::distance(keys.byBroker | std::views::join);
+    points = std::max(100, std::min(points, int(pointBudget / keyCount)));
     std::vector<DepthCurve> all;
-    for (const auto &[broker, ofBroker] : keys.asKeyValueRange()) {
+    for (const auto &[broker, ofBroker] : keys.byBroker.asKeyValueRange()) {
         if (!keeper)
             co_return fail(closedError());
         auto curves = co_await keeper->curves(broker, ofBroker, span.from, span.to, points, stop);
         if (!curves)
             co_return fail(curves.error());
+        if (keys.stalledBrokers.contains(broker))
+            depthsums::markStalled(*curves);
         std::ranges::move(*curves, std::back_inserter(all));
     }
     co_return co_await onWorker(&depthsums::sum, std::move(all), span.length() / points);
@@ -121,7 +128,7 @@ QCoro::Task<Result<DepthDrawing>> DepthLoader::read(QList<QPointer<Session>> ses
         .lag = countLag(sessions), .now = now, .validFor = first->depth().error() ? 0 : first->depth().gapLimit()};
     DepthDrawing drawing;
     drawing.span = request.span;
-    KeysByBroker keys;
+    CountedKeys keys;
     QMap<DepthKey, SharedFailureHistory> histories;
     for (const QPointer<Session> &session : std::as_const(sessions)) {
         const QString broker = session->addressKey();
@@ -130,8 +137,10 @@ QCoro::Task<Result<DepthDrawing>> DepthLoader::read(QList<QPointer<Session>> ses
             co_return fail(known.error());
         if (isCancelled())
             co_return drawing;
+        if (session->depth().error() || session->depth().sampledAt() == 0)
+            keys.stalledBrokers += broker;
         for (const DepthKey &key : depthsums::countedKeys(*known, request.selected)) {
-            keys[broker] += key;
+            keys.byBroker[broker] += key;
             drawing.keys += key;
             if (const auto history = session->index().history(key)) // two brokers can have queues of one name
                 histories.insert({key.first, session == first ? key.second : broker}, history);

@@ -76,6 +76,16 @@ private Q_SLOTS:
         QCOMPARE(drawn(depthsums::sum(curves, 1)), u"100000:1 110000:11 120000:11 130000:11 140000:1 150000:1"_s);
     }
 
+    void aBrokerThatIsNotReadDrawsNoDrop()
+    {
+        std::vector curves{madeCurve(u"deleted"_s, 100'000, 20'000, 1, [](int) { return 100; }),
+                           madeCurve(u"unread"_s, 100'000, 20'000, 2, [](int) { return 10; })};
+        depthsums::markStalled(curves);
+        curves.push_back(madeCurve(u"of another broker"_s, 100'000, 20'000, 4, [](int i) { return i; }));
+        QCOMPARE(drawn(depthsums::sum(curves, 1)), u"100000:110 120000:11 140000:12 160000:13"_s);
+        QCOMPARE(drawn(depthsums::sum({curves[1]}, 1)), u"100000:10 120000:10"_s);
+    }
+
     void pointsOfDifferentTimesMeet()
     {
         std::vector curves{madeCurve(u"a"_s, 100, 10, 3, [](int i) { return i; }),
