@@ -79,6 +79,34 @@ private Q_SLOTS:
         QCOMPARE(arrived({}, 5), 0); // the first read was partial
     }
 
+    void arrivalsWithoutATimeStayNewUntilThePeriodHasPassed()
+    {
+        const QString orders = u"orders"_s;
+        auto &there = f->letters[u"Shop"_s];
+        f->now = QDateTime::currentMSecsSinceEpoch() - 10 * minute; // the index notes its reads by the real clock
+        f->fail(orders, 0, {});
+        f->tracker->setPeriod(ChangeTracker::Period::Hour);
+        f->open();
+        f->fail(orders, 5, u"bad date"_s);
+        for (DeadLetter &letter : there)
+            letter.failedAt = letter.enqueuedAt = std::nullopt;
+        f->refresh();
+        QTRY_COMPARE(f->change().count(Kind::New), 1);
+        there.resize(2);
+        for (int reload = 0; reload < 3; ++reload) {
+            f->now += 2 * minute;
+            f->refresh();
+            QTRY_COMPARE(f->change().arrived, 5);
+            QCOMPARE(f->change().count(Kind::New), 1);
+        }
+        for (int reload = 0; reload < 3; ++reload) {
+            f->now += hour;
+            f->refresh();
+        }
+        QTRY_COMPARE(f->change().arrived.value_or(0), 0);
+        QCOMPARE(f->change().count(Kind::New), 0);
+    }
+
     void aNewUserSeesTheLastDay()
     {
         f->fail(u"orders"_s, 2, u"old"_s);
