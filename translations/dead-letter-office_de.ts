@@ -11943,10 +11943,18 @@
         <translation>%1 kann dies auf %2 klären.</translation>
     </message>
     <message numerus="yes">
-        <source>%1 redriven and %2 deleted in %Ln run(s)</source>
+        <source>%Ln redriven</source>
         <translation>
-            <numerusform>%1 zurückgeführt und %2 gelöscht in %Ln Lauf</numerusform>
-            <numerusform>%1 zurückgeführt und %2 gelöscht in %Ln Läufen</numerusform>
+            <numerusform>%Ln zurückgeführt</numerusform>
+            <numerusform>%Ln zurückgeführt</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 in %Ln run(s)</source>
+        <comment>counts of messages</comment>
+        <translation>
+            <numerusform>%1 in %Ln Lauf</numerusform>
+            <numerusform>%1 in %Ln Läufen</numerusform>
         </translation>
     </message>
     <message>
@@ -13928,10 +13936,6 @@ Wenn Sie trotzdem schließen, bleibt das Ergebnis unbekannt. Sie können es spä
             <numerusform>%Ln geprüfte Nachricht wurde nicht verarbeitet.</numerusform>
             <numerusform>%Ln geprüfte Nachrichten wurden nicht verarbeitet.</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>%1 redriven, %2 deleted.</source>
-        <translation>%1 zurückgeführt, %2 gelöscht.</translation>
     </message>
 </context>
 <context>

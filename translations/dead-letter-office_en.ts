@@ -1532,10 +1532,18 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>%1 redriven and %2 deleted in %Ln run(s)</source>
+        <source>%Ln redriven</source>
         <translation>
-            <numerusform>%1 redriven and %2 deleted in %Ln run</numerusform>
-            <numerusform>%1 redriven and %2 deleted in %Ln runs</numerusform>
+            <numerusform>%Ln redriven</numerusform>
+            <numerusform>%Ln redriven</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 in %Ln run(s)</source>
+        <comment>counts of messages</comment>
+        <translation>
+            <numerusform>%1 in %Ln run</numerusform>
+            <numerusform>%1 in %Ln runs</numerusform>
         </translation>
     </message>
 </context>

@@ -102,6 +102,7 @@ void CombinedRedriveController::start(const std::vector<ConnectionReview *> &rev
         = [this, sum, running, hasSeveral = reviews.size() > 1 || notStarted > 0](const RunSequence::Totals &totals) {
               sum->redriven += totals.redriven;
               sum->deleted += totals.deleted;
+              sum->discarded += totals.discarded;
               sum->notDone += totals.notDone;
               if (--*running == 0 && hasSeveral)
                   Q_EMIT runsEnded(*sum);

@@ -5,6 +5,7 @@
 
 #include "redrive/redriverunner.h"
 #include "session/session.h"
+#include "views/common/text/runtexts.h"
 
 #include <algorithm>
 
@@ -93,7 +94,8 @@ void RunSequence::noteState(Entry &entry)
         return;
     const RedriveCounts &counts = run->counts();
     m_totals.runs += run->run();
-    (run->plan().action == RedriveAction::Remove ? m_totals.deleted : m_totals.redriven) += counts.of(RowState::Done);
+    qint64 &removed = runtexts::settlement(*run) == Settlement::MarkHandled ? m_totals.discarded : m_totals.deleted;
+    (run->plan().action == RedriveAction::Remove ? removed : m_totals.redriven) += counts.of(RowState::Done);
     m_totals.notDone += counts.matched() - counts.of(RowState::Done) - counts.of(RowState::Gone);
 }
 

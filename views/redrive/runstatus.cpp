@@ -191,13 +191,23 @@ RunStatus of(const RedriveSummary &summary, qint64 now, std::span<const RedriveS
     return status;
 }
 
+QString done(const SequenceTotals &totals)
+{
+    QStringList parts;
+    if (totals.redriven > 0 || totals.deleted + totals.discarded == 0)
+        parts += Tr::tr("%Ln redriven", nullptr, int(totals.redriven));
+    if (totals.deleted > 0)
+        parts += Tr::tr("%Ln deleted", nullptr, int(totals.deleted));
+    if (totals.discarded > 0)
+        parts += Tr::tr("%Ln discarded", nullptr, int(totals.discarded));
+    return parts.join(u", "_s);
+}
+
 RunStatus ofSequence(const SequenceTotals &totals, RunStatus latest)
 {
-    const QLocale locale;
     latest.text = sentences::dotted(
-        {Tr::tr("%1 redriven and %2 deleted in %Ln run(s)", nullptr, int(totals.runs.size()))
-             .arg(locale.toString(totals.redriven), locale.toString(totals.deleted)),
-         totals.notDone > 0 ? Tr::tr("%1 not processed").arg(locale.toString(totals.notDone)) : QString(),
+        {Tr::tr("%1 in %Ln run(s)", "counts of messages", int(totals.runs.size())).arg(done(totals)),
+         totals.notDone > 0 ? Tr::tr("%1 not processed").arg(QLocale().toString(totals.notDone)) : QString(),
          Tr::tr("Last run: %1").arg(latest.text)});
     if (totals.notDone > 0 && (latest.kind == Kind::Clean || latest.kind == Kind::Unchecked))
         latest.kind = Kind::Incomplete;

@@ -48,6 +48,7 @@ namespace runstatus {
 //! "67 republished · Held (observed) · checked 10 s ago", at the time \a now in ms since the epoch.
 //! It also names the first of the \a unsettled earlier redrives, and is not green while there is one.
 [[nodiscard]] RunStatus of(const RedriveSummary &summary, qint64 now, std::span<const RedriveSummary> unsettled = {});
+[[nodiscard]] QString done(const SequenceTotals &totals); //!< "4 redriven, 3 deleted"
 //! The status of the \a latest of several runs, after what they have done together.
 [[nodiscard]] RunStatus ofSequence(const SequenceTotals &totals, RunStatus latest);
 //! The first part of of(): "65 republished · 2 refused".

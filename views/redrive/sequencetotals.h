@@ -12,6 +12,7 @@ struct SequenceTotals
 {
     qint64 redriven = 0;
     qint64 deleted = 0;
+    qint64 discarded = 0; //!< where the broker cannot delete
     qint64 notDone = 0;
     QList<qint64> runs = {}; //!< RunRecord::id of those that began
 };

@@ -10,6 +10,7 @@
 #include "views/redrive/fixes/causereviewcontroller.h"
 #include "views/redrive/fixes/decisioncontroller.h"
 #include "views/redrive/combinedredrivecontroller.h"
+#include "views/redrive/runstatus.h"
 #include "views/window/sharing/linkcontroller.h"
 #include "views/common/text/visibletext.h"
 #include "views/window/statusline.h"
@@ -36,8 +37,7 @@ CauseRouter::CauseRouter(const WindowServices &services, LinkController &links)
             [this](const QString &sentence) { m_services.statusLine->showMessage(sentence); });
     connect(m_combined, &CombinedRedriveController::runStarted, this, &CauseRouter::runStarted);
     connect(m_combined, &CombinedRedriveController::runsEnded, this, [this](const RunSequence::Totals &totals) {
-        const QString done = tr("%1 redriven, %2 deleted.")
-                                 .arg(QLocale().toString(totals.redriven), QLocale().toString(totals.deleted));
+        const QString done = runstatus::done(totals) + u'.';
         if (totals.notDone == 0)
             return m_services.notice->showOutcome(Banner::Kind::Success, {done, {}});
         m_services.notice->showOutcome(

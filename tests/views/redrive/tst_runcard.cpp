@@ -335,6 +335,14 @@ private Q_SLOTS:
                  (RunStatus{Kind::FailedAgain, u"67 republished · Failed again: 67 messages"_s}));
     }
 
+    void severalRunsTellDiscardsFromDeletes()
+    {
+        QCOMPARE(runstatus::done({}), u"0 redriven"_s);
+        QCOMPARE(runstatus::done({.discarded = 3}), u"3 discarded"_s);
+        QCOMPARE(runstatus::done({.redriven = 1, .deleted = 2, .discarded = 3}),
+                 u"1 redriven, 2 deleted, 3 discarded"_s);
+    }
+
     void showsHiddenCharactersOfNames()
     {
         RedriveSummary summary{.run = {.action = RedriveAction::Republish, .state = RunRecord::State::Ended}};

@@ -349,7 +349,7 @@ private Q_SLOTS:
         QVERIFY(m_broker->deadPayloads(u"stock"_s).front().contains("refunded"));
 
         QTRY_VERIFY(shows(u"4 redriven, 3 deleted."_s));
-        QTRY_VERIFY(shows(u"4 redriven and 3 deleted in 3 runs"_s));
+        QTRY_VERIFY(shows(u"4 redriven, 3 deleted in 3 runs"_s));
         // The notice and the card together are as high as two cards.
         QCOMPARE_GE(m_fixture->find<DepthPane>("overviewChart")->view()->plot().area.height(), 140);
         QTRY_COMPARE(m_fixture->find<DepthPane>("overviewChart")->findChild<RunMarks *>()->marks().size(),
