@@ -476,7 +476,7 @@ private Q_SLOTS:
         const auto setRule
             = [&](const QString &path) { mask.setRules({{m_profile.id, MaskRules(QStringList{path}, {})}}); };
         auto there = letters(3);
-        there.back().error = u"customer Quenby is blocked"_s;
+        there.back().error = u"no account for QUENBY"_s;
         there.back().payload = Slice::of(R"({"name":"Quenby"})"_ba);
         setRule(firstRule);
         connectTo(there);
@@ -494,12 +494,15 @@ private Q_SLOTS:
         mask.addCauses(m_profile.id, orders, {.rules = mask.rules(m_profile.id), .texts = {{u"-"_s, u"-"_s}}});
         setRule(u"/name"_s);
         connectTo(there);
+        QStringList real;
         QStringList shown;
-        for (const CauseHistory &cause : history().causes)
+        for (const CauseHistory &cause : history().causes) {
+            real += cause.text;
             shown += mask.maskedCause(m_profile.id, orders, cause.text);
-        QCOMPARE(shown.size(), 2);
+        }
+        QCOMPARE(real.filter(u"QUENBY"_s).size(), 1);
         QCOMPARE(shown.filter(u"is late"_s).size(), 1);
-        QCOMPARE(shown.filter(u"Quenby"_s), QStringList());
+        QCOMPARE(shown.filter(u"QUENBY"_s), QStringList());
     }
 
     void aFewRemovalsDoNotReadALongQueueAgain()
