@@ -58,7 +58,7 @@ class Sqs(Setup):
             subprocess.Popen(command, stdout=subprocess.PIPE, text=True)
         )
         self.callback(server.kill)
-        next(line for line in server.stdout if "started" in line.lower())
+        next(line for line in server.stdout if " started in " in line)
         self.direct = client_at(port)
         self.deep, self.bulk = (self.create(name) for name in ("orders", "bulk"))
         self.fill(self.deep, DEEP)
