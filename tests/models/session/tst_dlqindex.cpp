@@ -505,6 +505,30 @@ private Q_SLOTS:
         QCOMPARE(shown.filter(u"QUENBY"_s), QStringList());
     }
 
+    void aMaskedCauseStaysMaskedWhenReadsAreMerged()
+    {
+        const auto read = [](int number, const QString &shown) {
+            FailureRecords records;
+            DeadLetter letter = test::sampleLetter(number);
+            letter.error = u"no account for QUENBY"_s;
+            records.add(LetterEntry::ofAll({letter}).front(), {});
+            const QString key = records.causes().front().key;
+            records.setMaskedTexts({{key, shown.isNull() ? key : shown}});
+            return records;
+        };
+        const QString masked = u"no account for ***"_s;
+        const QString notRead = u""_s;
+        const QString readInClear; // its payload lacks the masked value
+        for (const QString &other : {notRead, readInClear}) {
+            for (const auto &[first, second] : {std::pair(masked, other), {other, masked}}) {
+                FailureRecords all = read(1, first);
+                all.append(read(2, second));
+                QCOMPARE(all.causes().size(), 1U);
+                QCOMPARE(all.causes().front().maskedText, masked);
+            }
+        }
+    }
+
     void aFewRemovalsDoNotReadALongQueueAgain()
     {
         connectTo(letters(300));

@@ -141,6 +141,33 @@ private Q_SLOTS:
         QCOMPARE(totals.value_or(RunSequence::Totals()).notDone, isStopped ? 1 : 0);
     }
 
+    void theTotalsCountDiscardsApartFromDeletes_data()
+    {
+        QTest::addColumn<QString>("kind");
+        QTest::addColumn<int>("discarded");
+        QTest::newRow("Queen deletes") << u"queen"_s << 0;
+        QTest::newRow("Kafka discards") << u"kafka"_s << 2;
+    }
+
+    void theTotalsCountDiscardsApartFromDeletes()
+    {
+        QFETCH(const QString, kind);
+        QFETCH(const int, discarded);
+        const FakeBroker *shop = add(u"Shop"_s, {.kind = kind});
+        std::deque<RunSequence::Step> steps;
+        for (const DeadLetter &letter : shop->lettersThere() | std::views::take(2))
+            steps.push_back({.plan = {.head = {.action = RedriveAction::Remove}, .letters = std::vector{letter}}});
+        auto *sequence = new RunSequence(*session(u"Shop"_s), *m_window->redrives, std::move(steps));
+        RunSequence::Totals totals;
+        const QObject scope;
+        connect(sequence, &RunSequence::ended, &scope, [&](const RunSequence::Totals &all) { totals = all; });
+        sequence->start();
+        QTRY_COMPARE(totals.runs.size(), 2);
+        QCOMPARE(totals.discarded, discarded);
+        QCOMPARE(totals.deleted, 2 - discarded);
+        QCOMPARE(totals.redriven + totals.notDone, 0);
+    }
+
     void enterAndEscapeCancelAlsoWithinAReview()
     {
         const FakeBroker *shop = add(u"Shop"_s);
