@@ -10420,6 +10420,10 @@
         <translation>Nicht aufgezeichnet: aus Fehlerzeiten rekonstruiert (mindestens)</translation>
     </message>
     <message>
+        <source>Not current: includes the last depth of an unreachable connection</source>
+        <translation>Nicht aktuell: enthält die letzte Tiefe einer nicht erreichbaren Verbindung</translation>
+    </message>
+    <message>
         <source>Not recorded: from the broker’s history</source>
         <translation>Nicht aufgezeichnet: aus dem Verlauf des Brokers</translation>
     </message>

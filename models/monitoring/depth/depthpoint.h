@@ -33,6 +33,7 @@ enum class DepthOrigin : std::uint8_t
     Observed, //!< sampled by this program
     Broker, //!< from the broker's own history
     Rebuilt, //!< counted from failure times and the journal: a lower bound
+    Stale, //!< a total that includes the last depth of a broker that is not being read
 };
 
 //! One sample, or a stretch of time of several, of one queue or group.
@@ -57,6 +58,7 @@ struct DepthCurve
 {
     DepthKey key = {};
     std::vector<std::vector<DepthPoint>> runs = {}; //!< each in order of time, none empty
+    EpochMs validFor = 0; //!< how long its last sample stays current in a total
     bool isStalled = false; //!< it ends because its broker is not being read, not because the queue has gone
 };
 

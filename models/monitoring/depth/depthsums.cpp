@@ -21,6 +21,7 @@ struct Bucket
     bool isInGap = false; //!< of any curve
     bool lacksCurve = false; //!< in a gap that matters for the total
     bool followsGap = false;
+    bool isStale = false;
 };
 using Buckets = std::map<EpochMs, Bucket>;
 
@@ -38,8 +39,8 @@ void addCurve(Buckets &buckets, const DepthCurve &curve, EpochMs width)
         if (bucket != buckets.end() && bucket->first == run.front().at / width)
             bucket->second.followsGap |= followsGap;
         const bool isLast = &run == &curve.runs.back();
-        const EpochMs end
-            = isLast && curve.isStalled ? std::numeric_limits<EpochMs>::max() : run.back().until + (isLast ? hold : 0);
+        const EpochMs validUntil = run.back().until + (isLast ? std::max(hold, curve.validFor) : 0);
+        const EpochMs end = isLast && curve.isStalled ? std::numeric_limits<EpochMs>::max() : validUntil;
         for (auto next = run.begin(); bucket != buckets.end() && bucket->first <= end / width; ++bucket) {
             DepthPoint &total = bucket->second.total;
             const auto first = next;
@@ -55,6 +56,7 @@ void addCurve(Buckets &buckets, const DepthCurve &curve, EpochMs width)
                 += first == next ? latest.last : std::ranges::max_element(first, next, {}, &DepthPoint::most)->most;
             total.last += latest.last;
             total.origin = std::max(total.origin, latest.origin);
+            bucket->second.isStale |= bucket->first > validUntil / width;
         }
     }
 }
@@ -101,19 +103,25 @@ DepthCurve sum(const std::vector<DepthCurve> &curves, EpochMs bucket)
         else
             result.runs.back().back().until = std::min(previous->total.until, each.total.at);
         result.runs.back().push_back(each.total);
+        if (each.isStale)
+            result.runs.back().back().origin = DepthOrigin::Stale;
         previous = &each;
     }
     return result;
 }
 
-void markStalled(std::vector<DepthCurve> &curves)
+void holdLatest(std::vector<DepthCurve> &curves, EpochMs validFor)
 {
     const auto endOf = [](const DepthCurve &curve) { return curve.runs.empty() ? 0 : curve.runs.back().back().until; };
     EpochMs latest = 0;
     for (const DepthCurve &curve : curves)
         latest = std::max(latest, endOf(curve));
-    for (DepthCurve &curve : curves)
-        curve.isStalled = endOf(curve) + hold >= latest;
+    for (DepthCurve &curve : curves) {
+        if (endOf(curve) + hold < latest)
+            continue; // its queue has gone
+        curve.validFor = validFor;
+        curve.isStalled = validFor == 0;
+    }
 }
 
 std::vector<DepthStretch> stretches(const DepthCurve &curve, const DepthSpan &span)

@@ -41,8 +41,9 @@ namespace depthsums {
     is only a lower bound there anyway, or that queue was empty at both ends. Before its first point and after its last,
    a curve adds nothing, but a stalled one keeps its last depth. */
 [[nodiscard]] DepthCurve sum(const std::vector<DepthCurve> &curves, EpochMs bucket);
-//! Marks those \a curves of one broker that reach its latest sample.
-void markStalled(std::vector<DepthCurve> &curves);
+//! Keeps those \a curves of one broker that reach its latest sample in a sum, for \a validFor. With 0, the broker is
+//! not being read: they stay to the end, as DepthOrigin::Stale.
+void holdLatest(std::vector<DepthCurve> &curves, EpochMs validFor);
 
 //! In order of time. The parts of \a span before and after the curve are gaps.
 [[nodiscard]] std::vector<DepthStretch> stretches(const DepthCurve &curve, const DepthSpan &span);

@@ -273,7 +273,7 @@ QList<DepthLayer::Label> DepthLayer::labels() const
                 return result.append({rect, text, colour});
         }
     };
-    for (const auto origin : {std::optional(DepthOrigin::Rebuilt), {DepthOrigin::Broker}, {}}) {
+    for (const auto origin : {std::optional(DepthOrigin::Stale), {DepthOrigin::Rebuilt}, {DepthOrigin::Broker}, {}}) {
         QRectF chosen; // The latest stretch, unless an earlier one is much wider.
         for (const DepthStretch &stretch : m_drawing->stretches) {
             if (const QRectF rect = m_plot.rect(stretch.span);

@@ -25,7 +25,7 @@ constexpr int hoursSearchedForRise = 30 * 24;
 struct CountedKeys
 {
     QMap<QString, QList<DepthKey>> byBroker = {};
-    QSet<QString> stalledBrokers = {}; //!< that are still connecting, or cannot be read
+    QHash<QString, EpochMs> validFor = {}; //!< by broker; 0 if it is still connecting, or cannot be read
 };
 
 QCoro::Task<Result<DepthCurve>> readTotal(QPointer<DepthKeeper> keeper, CountedKeys keys, DepthSpan span, int points,
@@ -40,8 +40,7 @@ QCoro::Task<Result<DepthCurve>> readTotal(QPointer<DepthKeeper> keeper, CountedK
         auto curves = co_await keeper->curves(broker, ofBroker, span.from, span.to, points, stop);
         if (!curves)
             co_return fail(curves.error());
-        if (keys.stalledBrokers.contains(broker))
-            depthsums::markStalled(*curves);
+        depthsums::holdLatest(*curves, keys.validFor.value(broker));
         std::ranges::move(*curves, std::back_inserter(all));
     }
     co_return co_await onWorker(&depthsums::sum, std::move(all), span.length() / points);
@@ -137,8 +136,8 @@ QCoro::Task<Result<DepthDrawing>> DepthLoader::read(QList<QPointer<Session>> ses
             co_return fail(known.error());
         if (isCancelled())
             co_return drawing;
-        if (session->depth().error() || session->depth().sampledAt() == 0)
-            keys.stalledBrokers += broker;
+        if (!session->depth().error() && session->depth().sampledAt() > 0)
+            keys.validFor.insert(broker, session->depth().gapLimit());
         for (const DepthKey &key : depthsums::countedKeys(*known, request.selected)) {
             keys.byBroker[broker] += key;
             drawing.keys += key;

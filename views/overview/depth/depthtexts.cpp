@@ -67,6 +67,8 @@ QString origin(std::optional<DepthOrigin> origin)
 {
     if (origin == DepthOrigin::Rebuilt)
         return Tr::tr("Not recorded: rebuilt from failure times (at least)");
+    if (origin == DepthOrigin::Stale)
+        return Tr::tr("Not current: includes the last depth of an unreachable connection");
     return origin ? Tr::tr("Not recorded: from the broker’s history") : Tr::tr("No data");
 }
 

@@ -138,6 +138,46 @@ private Q_SLOTS:
         QCOMPARE(point->most - std::reduce(depths.begin(), depths.end()), grey);
     }
 
+    void theOverviewKeepsTheLastDepthOfEachConnection_data()
+    {
+        QTest::addColumn<bool>("isReachable");
+        QTest::newRow("unreachable") << false;
+        QTest::newRow("read less often") << true;
+    }
+
+    void theOverviewKeepsTheLastDepthOfEachConnection()
+    {
+        QFETCH(const bool, isReachable);
+        const EpochMs readAt = isReachable ? m_chart->now - 50'000 : ago(2);
+        QVERIFY(m_chart->profiles.put({.id = u"q"_s, .name = u"Stock"_s, .url = QUrl(u"http://127.0.0.1:2"_s)}));
+        auto owned = std::make_unique<test::FakeBroker>();
+        test::FakeBroker *broker = owned.get();
+        broker->setQueues({{.name = u"stock"_s}});
+        broker->setLetters({test::sampleLetter(1, u"stock"_s)});
+        broker->probes.hold();
+        m_chart->workspace.open(u"q"_s, std::move(owned));
+        Session *other = m_chart->workspace.session(u"q"_s);
+        other->depth().setClock([readAt] { return readAt; });
+        for (EpochMs at = ago(3); at < readAt; at += 100'000)
+            m_chart->workspace.depths().keep(other->addressKey(), at, {{.key = {u"stock"_s, {}}, .depth = 1}});
+        m_chart->record({test::madeCurve(u"orders"_s, ago(3), 100'000, 108, [](int) { return 44; })});
+        m_chart->addFailures(u"Bad date"_s, 44, {ago(5), ago(4)});
+        m_chart->connectBroker();
+        if (isReachable) {
+            broker->openAll();
+            QTRY_COMPARE(other->depth().sampledAt(), readAt);
+        }
+        QTRY_COMPARE(m_chart->session->depth().sampledAt(), m_chart->now);
+        pane().setSessions({m_chart->session, other});
+        pane().showSpan({ago(3), ago(0)});
+        QTRY_COMPARE(pane().drawing().span, pane().span());
+        QTRY_COMPARE(pane().latestDepth(), 45);
+        const QString mark = u"Not current: includes the last depth of an unreachable connection"_s;
+        QVERIFY(!m_chart->tooltipAt(ago(2) - depthHour / 2).contains(mark));
+        QCOMPARE(m_chart->tooltipAt(ago(1)).contains(mark), !isReachable);
+        QCOMPARE(std::ranges::contains(pane().view()->layer().labels(), mark, &DepthLayer::Label::text), !isReachable);
+    }
+
     void noLabelHidesTheCurve()
     {
         openAfterAWeekend();

@@ -80,10 +80,22 @@ private Q_SLOTS:
     {
         std::vector curves{madeCurve(u"deleted"_s, 100'000, 20'000, 1, [](int) { return 100; }),
                            madeCurve(u"unread"_s, 100'000, 20'000, 2, [](int) { return 10; })};
-        depthsums::markStalled(curves);
+        depthsums::holdLatest(curves, 0);
         curves.push_back(madeCurve(u"of another broker"_s, 100'000, 20'000, 4, [](int i) { return i; }));
         QCOMPARE(drawn(depthsums::sum(curves, 1)), u"100000:110 120000:11 140000:12 160000:13"_s);
         QCOMPARE(drawn(depthsums::sum({curves[1]}, 1)), u"100000:10 120000:10"_s);
+        const std::vector<DepthStretch> stale{{{120'000, 160'000}, DepthOrigin::Stale}};
+        QCOMPARE(depthsums::stretches(depthsums::sum(curves, 1), {100'000, 160'000}), stale);
+    }
+
+    void aBrokerThatIsReadLessOftenDrawsNoDrop()
+    {
+        std::vector curves{madeCurve(u"deleted"_s, 40'000, 60'000, 1, [](int) { return 100; }),
+                           madeCurve(u"slow"_s, 40'000, 60'000, 2, [](int) { return 10; })};
+        depthsums::holdLatest(curves, 720 * second);
+        curves.push_back(madeCurve(u"of another broker"_s, 100'000, 20'000, 3, [](int i) { return i; }));
+        QCOMPARE(drawn(depthsums::sum(curves, 1)), u"40000:110 100000:10 120000:11 140000:12"_s);
+        QVERIFY(depthsums::stretches(depthsums::sum(curves, 1), {40'000, 140'000}).empty());
     }
 
     void pointsOfDifferentTimesMeet()
