@@ -323,6 +323,16 @@ class SharedServerTest(QueenCase):
 
 
 class OwnServerTest(QueenCase):
+    def test_replays_do_not_exhaust_a_small_database_pool(self):
+        self.use_own_server(DB_POOL_SIZE="6")
+        for n in range(40):
+            self.queen.dead_letter("orders", f"p{n}", numbered(1, n))
+        self.plan("replay")
+        self.redrive("--unpaced", "--at-once", "32")
+        self.assertEqual(self.queen.dead_ids("orders"), [])
+        arrived = [json.loads(each)["n"] for each in self.arrived()]
+        self.assertCountEqual(arrived, range(40))
+
     def test_depth_does_not_wait_for_statistics(self):
         self.use_own_server(STATS_INTERVAL_MS="3600000")
         self.queen.dead_letter("orders", "p", numbered(4))

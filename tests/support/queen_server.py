@@ -144,7 +144,7 @@ class Server(LocalServer):
                 stderr=subprocess.DEVNULL,
                 check=True,
             )
-        server.database.create(fsync=full_speed)
+        server.database.create(fsync=full_speed, max_connections="150")
         server.resume()
         return server
 
@@ -172,7 +172,7 @@ class Server(LocalServer):
             "PG_PORT": str(s["databasePort"]),
             "PG_USER": postgres_server.USER,
             "PG_PASSWORD": s["password"],
-            "DB_POOL_SIZE": "30",
+            "DB_POOL_SIZE": "96",
             "FILE_BUFFER_DIR": str(self.folder / "spool"),
             "QUEEN_ENCRYPTION_KEY": s["encryptionKey"],
             "JWT_SECRET": s["tokenSecret"],

@@ -91,10 +91,15 @@ QCoro::Task<Result<BrokerInfo>> QueenClient::probe()
     auto probed = co_await probeQueen(&m_link);
     if (!probed || !QueenLink::isOpen(link))
         co_return fail(probed ? closedError() : hidden->redacted(probed.error()));
+    auto readingLimit = readRemovalLimit(&m_link, probed->generation);
     const auto identity = co_await m_link.identify();
+    const int removalLimit = co_await readingLimit;
     if (!identity || !QueenLink::isOpen(link))
         co_return fail(identity.error_or(closedError()));
     probed->info.identity = *identity;
+    probed->info.capabilities.removalsAtOnce = removalLimit;
+    if (removalLimit != m_link.info().capabilities.removalsAtOnce)
+        m_removalTurns = removalLimit > 0 ? std::make_shared<Turns>(removalLimit) : nullptr;
     m_popper->forgetRefusal();
     m_link.setProbed(probed->generation, probed->info);
     co_await m_queenClock.measure();
@@ -299,7 +304,7 @@ std::shared_ptr<Lease> QueenClient::lease()
 template <typename Send>
 std::invoke_result_t<Send> QueenClient::removeInTurn(QString queue, Send send)
 {
-    if (m_link.generation() != Generation::Raft)
+    if (!m_removalTurns)
         co_return co_await send();
     const QPointer<QueenLink> link(&m_link);
     const auto turns = m_removalTurns;
@@ -308,7 +313,7 @@ std::invoke_result_t<Send> QueenClient::removeInTurn(QString queue, Send send)
     if (!QueenLink::isOpen(link))
         co_return fail(closedError());
     auto result = co_await send();
-    if (link)
+    if (link && m_link.generation() == Generation::Raft)
         m_catalogue.counter().noteRemoval(queue);
     co_return result;
 }

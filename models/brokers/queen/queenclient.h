@@ -95,7 +95,7 @@ private:
     QueenClock m_queenClock{&m_link, clock()};
     QueueEncryption m_encryption{&m_link};
     QueenCatalogue m_catalogue{&m_link, &m_encryption};
-    std::shared_ptr<Turns> m_removalTurns = std::make_shared<Turns>(mostRaftRemovals);
+    std::shared_ptr<Turns> m_removalTurns; //!< null: no limit
     QueenSampler m_sampler{&m_link, clock()};
     QueenHistory m_history{&m_link};
     std::shared_ptr<QueenPusher> m_pusher = std::make_shared<QueenPusher>(&m_link);

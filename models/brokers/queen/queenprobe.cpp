@@ -7,6 +7,7 @@
 #include "brokers/queen/queenerrors.h"
 #include "brokers/queen/queenheaders.h"
 #include "brokers/queen/queenhealth.h"
+#include "brokers/queen/queenjson.h"
 #include "brokers/queen/queenletters.h"
 #include "brokers/queen/queenlists.h"
 #include "base/core/job.h"
@@ -276,6 +277,19 @@ QCoro::Task<Result<Probed>> probeQueen(QueenLink *link)
         probed.generation == Generation::Rust14 && version.majorVersion() == 1 && version.minorVersion() < 4)
         probed.info.generation = u"1.%1"_s.arg(version.minorVersion());
     co_return probed;
+}
+
+QCoro::Task<int> readRemovalLimit(QueenLink *link, Generation generation)
+{
+    if (generation != Generation::Rust14)
+        co_return capabilitiesOf(generation).removalsAtOnce;
+    constexpr qint64 share = 3; // leaves room for consumers, and for a colleague's run
+    constexpr qint64 usualLimit = 32; // of any run
+    const auto response = co_await link->auth().sendWithoutCredential(get(link->paths().route("/metrics")));
+    const auto answer = response.and_then([](const HttpResponse &metrics) { return JsonAnswer::read(metrics.body); });
+    const qint64 pool
+        = JsonMembers(answer ? answer->root() : JsonValue()).object("database").count("poolSize").value_or(0);
+    co_return pool > 0 && pool / share < usualLimit ? std::max(1, int(pool / share)) : 0;
 }
 
 } // namespace dlo::queen

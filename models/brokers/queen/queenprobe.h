@@ -23,4 +23,8 @@ struct Probed
    push of no items. \a link outlives the call; it is closed before it is destroyed. */
 QCoro::Task<Result<Probed>> probeQueen(QueenLink *link);
 
+/*! Capabilities::removalsAtOnce. Before 1.6, a replay holds one database connection while it waits for a second, so as
+   many replays as the pool has connections block the broker for all its clients (queen-http.md 3.1). */
+QCoro::Task<int> readRemovalLimit(QueenLink *link, Generation generation);
+
 } // namespace dlo::queen

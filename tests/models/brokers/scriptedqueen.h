@@ -23,6 +23,7 @@ public:
         m_server.serveAside("/api/v1/resources/queues?stats=cached", R"({"queues":[]})"); // its identity
         m_server.serveAside("/api/v1/resources/queues?stats=lanes", R"({"queues":[]})"); // the same on 2.x
         m_server.serveAside("/api/v1/analytics/retention?from=", "{}"); // its clock
+        m_server.serveAside("/metrics ", "{}"); // its database pool
         m_client->throttle()->setPatience({}); // or a repeated request would take the next response
     }
 
