@@ -77,7 +77,7 @@ def consume(queen: Tenant, stop: threading.Event) -> None:
 
 @contextlib.contextmanager
 def seeded(folder: Path) -> Iterator[tuple[dict[str, str], dict[str, str]]]:
-    print("Starting Queen and PostgreSQL...", flush=True)
+    print("Starting Queen...", flush=True)
     with contextlib.ExitStack() as cleanup:
         server = Server.create(folder, os.getpid())
         cleanup.callback(server.remove)

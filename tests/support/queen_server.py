@@ -1,15 +1,17 @@
 #!/usr/bin/env python3
 # SPDX-FileCopyrightText: The Dead Letter Office authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Runs Queen's own broker with a private PostgreSQL, on loopback only, for the tests, the benchmarks and the demo.
+"""Runs Queen's own broker, on loopback only, for the tests, the benchmarks and the demo.
 
-The broker is the crate queen-engine, built once into the user's cache folder. `start` writes its port and keys to
-FOLDER/server.json.
+The broker is the executable that $DLO_QUEEN_EXECUTABLE names: Queen 2 or newer, which needs no database. Without that
+variable it is the crate queen-engine, built once into the user's cache folder, with a private PostgreSQL.
+`start` writes its port and keys to FOLDER/server.json.
 """
 
 import base64
 import contextlib
 import fcntl
+import functools
 import hmac
 import http.client
 import json
@@ -42,6 +44,23 @@ CACHE = (
     Path(os.environ.get("XDG_CACHE_HOME") or Path.home() / ".cache")
     / "dead-letter-office"
 )
+
+
+def chosen_executable() -> Path | None:
+    """The broker that $DLO_QUEEN_EXECUTABLE names, if that is set."""
+    name = os.environ.get("DLO_QUEEN_EXECUTABLE")
+    if not name:
+        return None
+    path = Path(name).resolve()
+    if path.is_file() and os.access(path, os.X_OK):
+        return path
+    if path.exists():
+        problem = "is not an executable file"
+    elif os.environ.get("DLO_BUILD_TREE"):
+        problem = "does not exist in the Debian 13 tree, which sees only the checkout, /opt, /usr/local, /tmp and your home folder"
+    else:
+        problem = "does not exist"
+    raise ServerError(f"DLO_QUEEN_EXECUTABLE names {path}, which {problem}")
 
 
 def require_rust() -> None:
@@ -96,6 +115,8 @@ def build(full_speed: bool = False) -> Path:
 
 def install(full_speed: bool = False) -> Path:
     """Returns the broker's executable."""
+    if chosen := chosen_executable():
+        return chosen
     postgres_server.install()
     return build(full_speed)
 
@@ -113,20 +134,41 @@ class Server(LocalServer):
 
         `environment` overrides the broker's settings. With JWT_ENABLED=true, it accepts the tokens of token().
         """
+        server = cls.prepare(folder, owner, full_speed, environment)
+        try:
+            server.resume()
+        except ServerError, OSError:
+            server.remove()
+            raise
+        return server
+
+    @classmethod
+    def prepare(
+        cls,
+        folder: Path,
+        owner: int | None = None,
+        full_speed: bool = False,
+        environment: dict[str, str] | None = None,
+        port: int | None = None,
+    ) -> Server:
+        """As create(), but leaves the start to resume()."""
         executable = install(full_speed)
+        has_database = chosen_executable() is None
         if (folder / "server.json").exists():
             cls(folder).remove()
         # Each of the default eight shards wakes every 3 ms, which is expensive in an unoptimised build.
         idle = {"QUEEN_V2_FUSION_SHARDS": "1", "QUEEN_ACK_FUSION_HOLD_MS": "50"}
-        defaults = {} if full_speed else idle
+        defaults = idle if has_database and not full_speed else {}
         server = cls._prepare(
             folder,
             ["port", "databasePort"],
             executable=str(executable),
-            databaseFolder=tempfile.mkdtemp(prefix="dlo-postgresql-"),
+            hasDatabase=has_database,
+            dataFolder=tempfile.mkdtemp(prefix="dlo-queen-"),
             encryptionKey=secrets.token_hex(32),
             tokenSecret=secrets.token_hex(32),
             environment=defaults | (environment or {}),
+            **({"port": port} if port else {}),
         )
         if owner:
             script = [sys.executable, "-B", str(Path(__file__).resolve())]
@@ -144,54 +186,89 @@ class Server(LocalServer):
                 stderr=subprocess.DEVNULL,
                 check=True,
             )
-        server.database.create(fsync=full_speed, max_connections="150")
-        server.resume()
+        if has_database:
+            server.database.create(fsync=full_speed, max_connections="150")
         return server
 
     @property
+    def has_database(self) -> bool:
+        """Queen 1 keeps its data in PostgreSQL, and later versions in a replicated log of their own."""
+        return bool(self.settings.get("hasDatabase", True))
+
+    @property
+    def data_folder(self) -> Path:
+        # The second name is in the folders that earlier checkouts left in build/.
+        return Path(self.settings.get("dataFolder") or self.settings["databaseFolder"])
+
+    @property
     def database(self) -> postgres_server.Database:
+        if not self.has_database:
+            raise ServerError("only Queen 1 has a database")
         s = self.settings
         return postgres_server.Database(
-            Path(s["databaseFolder"]), s["databasePort"], s["password"]
+            self.data_folder, s["databasePort"], s["password"]
         )
+
+    @functools.cached_property
+    def version(self) -> tuple[int, ...]:
+        """Such as (3, 0, 0). The broker must be running when this is first read."""
+        text = self.api("GET", "/health")["version"]
+        return tuple(map(int, re.findall(r"\d+", text)[:3]))
 
     @property
     def url(self) -> str:
         return f"http://{HOST}:{self.settings['port']}"
 
     def resume(self) -> None:
-        self.database.start()
+        if self.has_database:
+            self.database.start()
         if self._pid() is not None:
             return
         s = self.settings
         environment = {
             "QUEEN_BIND_ADDR": HOST,
             "PORT": str(s["port"]),
-            "QUEEN_SYNC_ENABLED": "false",
+            # Also without a database: Queen 1, named by mistake, would otherwise use the one at the default port.
             "PG_HOST": HOST,
             "PG_PORT": str(s["databasePort"]),
-            "PG_USER": postgres_server.USER,
-            "PG_PASSWORD": s["password"],
-            "DB_POOL_SIZE": "96",
-            "FILE_BUFFER_DIR": str(self.folder / "spool"),
             "QUEEN_ENCRYPTION_KEY": s["encryptionKey"],
             "JWT_SECRET": s["tokenSecret"],
             "QUEEN_TENANCY_HEADER": "true",
             "QUEEN_KV_TRUSTED_PROXY": "true",  # required with that header
             "LOG_LEVEL": "warn",
         }
+        if self.has_database:
+            environment |= {
+                "QUEEN_SYNC_ENABLED": "false",
+                "PG_USER": postgres_server.USER,
+                "PG_PASSWORD": s["password"],
+                "DB_POOL_SIZE": "96",
+                "FILE_BUFFER_DIR": str(self.folder / "spool"),
+            }
+        else:
+            environment |= {
+                "QUEEN_RAFT_DIR": str(self.data_folder / "raft"),
+                # By default, it refuses writes on a disk that is 85% full.
+                "QUEEN_RAFT_DISK_LOW_PCT": "98",
+                "QUEEN_RAFT_DISK_HIGH_PCT": "99",
+                "QUEEN_RAFT_DISK_CRITICAL_PCT": "99.5",
+            }
         self._launch([s["executable"]], environment | s["environment"])
 
     def stop(self, kill: bool = True) -> None:
         super().stop(kill)
-        self.database.stop(kill)
+        if self.has_database:
+            self.database.stop(kill)
 
     def remove(self) -> None:
         self.stop()
-        shutil.rmtree(self.database.folder, ignore_errors=True)
+        shutil.rmtree(self.data_folder, ignore_errors=True)
 
     def _check_ready(self) -> None:
-        self.api("GET", "/health")
+        raft = self.api("GET", "/health").get("raft", {})
+        # A new cluster refuses its newer features until the leader has raised this version.
+        if raft.get("clusterVersion", 0) < raft.get("kinds", 0):
+            raise ServerError("the cluster has not reached its nodes' version")
 
     def token(self, *roles: str, seconds: int = 3600) -> str:
         def encode(data: bytes) -> str:
@@ -246,7 +323,7 @@ def main() -> None:
         metavar="NAME=VALUE",
         help="a setting of the broker",
     )
-    remove = verbs.add_parser("remove", help="stop it and delete its database")
+    remove = verbs.add_parser("remove", help="stop it and delete its data")
     remove.add_argument("folder", type=Path)
     remove.add_argument(
         "--after", type=int, metavar="PID", help="when this process has exited"
@@ -266,7 +343,7 @@ def main() -> None:
             with contextlib.suppress(ProcessLookupError):
                 select.select([pidfd.open_process(arguments.after)], [], [])
         # Otherwise it was removed already, and its folder may hold another server.
-        if server.database.folder.exists():
+        if server.data_folder.exists():
             server.remove()
     else:
         Server(arguments.folder).perform(arguments)
