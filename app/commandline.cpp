@@ -51,10 +51,10 @@ QString mistakeOf(const QCommandLineParser &parser)
 std::expected<practice::Options, QString> practiceOptions(const QCommandLineParser &parser)
 {
     practice::Options result;
-    const QString usualProfile = parser.isSet(u"serve-practice"_s) ? u"pg-1.6"_s : u"raft-2.10"_s;
+    const QString usualProfile = parser.isSet(u"serve-practice"_s) ? u"pg-1.6"_s : u"raft-3.0"_s;
     if (!practice::chooseProfile(valueOr(parser, u"profile"_s, usualProfile), result))
         return std::unexpected(text("Unknown profile \"%1\". Use cpp-0.15, pg-1.3, pg-1.4, pg-1.6, raft-2, raft-2.7, "
-                                    "raft-2.10, ezgh or ezgh-documented.")
+                                    "raft-2.10, raft-3.0, ezgh or ezgh-documented.")
                                    .arg(parser.value(u"profile"_s)));
     if (result.service != practice::Service::Queen && !parser.isSet(u"serve-practice"_s))
         return std::unexpected(text("Profile %1 requires --serve-practice.").arg(parser.value(u"profile"_s)));

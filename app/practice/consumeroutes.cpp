@@ -27,6 +27,11 @@ State::PopRequest requestOf(const Context &context)
     return request;
 }
 
+QByteArray poppedPartitionId(const Context &context, const Partition &partition)
+{
+    return context.queen3() ? QByteArray::number(partition.number) : partition.id;
+}
+
 QByteArray poppedMessage(const Context &context, const State::Popped::Taken &taken, const QByteArray &leaseId,
                          const QByteArray &group)
 {
@@ -34,10 +39,13 @@ QByteArray poppedMessage(const Context &context, const State::Popped::Taken &tak
     ObjectWriter out = context.object();
     out.text("id", message.id).text("transactionId", message.transactionId);
     out.textOrNull("traceId", message.traceId).raw("data", context.state.readable(message));
-    out.textOrNull("producerSub", message.producerSub).text("createdAt", isoMicros(message.createdUs));
-    out.text("partitionId", taken.partition->id).text("partition", taken.partition->name);
+    out.textOrNull("producerSub", message.producerSub);
+    out.text("createdAt", context.queen3() ? isoMillis(message.createdUs) : isoMicros(message.createdUs));
+    out.text("partitionId", poppedPartitionId(context, *taken.partition)).text("partition", taken.partition->name);
     out.text("leaseId", leaseId).text("consumerGroup", group);
-    if (movesAtomically(context.profile()))
+    if (context.queen3())
+        out.number("deliveryAttempt", taken.attempt).number("offset", message.offset);
+    else if (movesAtomically(context.profile()))
         out.number("deliveryAttempt", taken.attempt).text("queue", taken.partition->queue->shownName());
     addHeaders(out, message.headers);
     return out.take();
@@ -52,7 +60,9 @@ Reply withMessages(const Context &context, const State::Popped &popped, const QB
     body.flag("success", true)
         .text("queue", popped.partition->queue->shownName())
         .text("partition", popped.partition->name);
-    body.text("partitionId", popped.partition->id).text("leaseId", popped.leaseId).text("consumerGroup", group);
+    body.text("partitionId", poppedPartitionId(context, *popped.partition))
+        .text("leaseId", popped.leaseId)
+        .text("consumerGroup", group);
     body.raw("messages", messages.take()).number("partitionsClaimed", popped.partitionsClaimed);
     if (popped.partition->queue->source != nullptr)
         body.flag("filtered", true);
@@ -93,9 +103,9 @@ std::optional<Reply> takeFilter(Context &context, const State::PopRequest &reque
     const auto filter = GroupFilter::parse(*where);
     if (!filter || request.group.isEmpty())
         return codedError(context.profile(), 400, "where needs a group and the form data.NAME = 'TEXT'", "bad_where");
-    const auto reader = queue->readers.find(request.group);
-    if (reader == queue->readers.end() ? queue->subscriptions.contains(request.group)
-                                       : reader->second->filter != *filter)
+    const auto reader = queue->filteredGroups.find(request.group);
+    if (reader == queue->filteredGroups.end() ? queue->subscriptions.contains(request.group)
+                                              : reader->second->filterFor(queue->name) != *filter)
         return codedError(context.profile(), 400, "the group began with another filter, or none", "where_mismatch");
     context.state.filterGroup(*queue, request.group, *filter, context.us);
     return std::nullopt;
@@ -112,6 +122,8 @@ Reply popFrom(Context &context, const State::PopRequest &request)
     const bool waits = context.query.flag("wait");
     if (waits && !context.lastTry)
         context.waitMs = std::clamp<qint64>(context.query.number("timeout", 30'000), 1, 600'000);
+    else if (const Queue *queue = context.state.queue(request.queue))
+        context.state.metrics.add(*queue, context.us, {.popEmpty = 1});
     return empty(context, popped, request, group, waits);
 }
 
@@ -153,10 +165,15 @@ Reply acknowledged(Context &context, std::vector<State::Ack> acks)
     // The acknowledgements of one request stand under the lease it came with: a dead letter that releases it does not
     // cut off the others of its partition.
     QSet<std::pair<QByteArray, const Partition *>> releasedHere;
+    QSet<const Partition *> counted;
     ArrayWriter out;
     qint64 index = 0;
     for (State::Ack &ack : acks) {
         const std::pair<QByteArray, const Partition *> claim{ack.leaseId, context.state.partition(ack.partitionId)};
+        if (claim.second != nullptr && !counted.contains(claim.second)) {
+            counted.insert(claim.second);
+            context.state.metrics.add(*claim.second->queue, context.us, {.ackRequests = 1});
+        }
         if (releasedHere.contains(claim))
             ack.leaseId.clear();
         const State::Acked acked = context.state.ack(ack, context.us);

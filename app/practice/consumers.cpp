@@ -34,6 +34,7 @@ int readOn(State &state, const Partition &partition, const QByteArray &group, qi
                                               .status = good ? "completed" : "failed",
                                               .error = problem},
                                              us);
+        state.metrics.add(*partition.queue, us, {.ackRequests = 1});
         if (!acked.success || (!good && (!acked.dead || acked.leaseReleased)))
             break;
     }
@@ -46,7 +47,7 @@ bool consumers::work(State &state, qint64 us)
 {
     bool did = false;
     for (const Consumer &consumer : allConsumers(state.hasFulfilment)) {
-        if (Queue *queue = state.queue(consumer.queue))
+        if (Queue *queue = state.queue(consumer.queue); queue != nullptr && !state.subCluster.hides(queue->name))
             did = workOn(state, *queue, consumer.group, us) || did;
     }
     return did;

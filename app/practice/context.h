@@ -31,6 +31,7 @@ struct Context
 
     [[nodiscard]] Profile profile() const { return options.profile; }
     [[nodiscard]] bool rust() const { return isRust(options.profile); }
+    [[nodiscard]] bool queen3() const { return isQueen3(options.profile); }
     //! An object in this generation's key order.
     [[nodiscard]] ObjectWriter object() const { return ObjectWriter(!rust()); }
     [[nodiscard]] bool take(Fault fault) { return faults.take(fault, request).has_value(); }

@@ -10,17 +10,15 @@
 
 namespace dlo::practice {
 
-/*! The practice broker's own routes, which no Queen has:
-    POST /_practice/fault {"fault":"gone","times":1,"delayMs":0,"verb":"POST","path":"/api/v1/push"}, DELETE
-   /_practice/fault, GET /_practice/state, POST /_practice/consume. They need no credential. */
+//! The routes under /_practice, which no Queen has (docs/reference/practice-broker.md). They need no credential.
 [[nodiscard]] Reply controlRequest(const Request &request, State &state, Faults &faults, const Options &options,
                                    int requests);
 
 //! The fault that the body of POST /_practice/fault describes, or why it does not.
 [[nodiscard]] std::expected<Faults::Armed, QByteArray> faultFrom(const Request &request);
 
-//! Arms a fault; maintenance is a state that stays until faults are cleared.
-void armFault(State &state, Faults &faults, Faults::Armed armed);
+//! Maintenance, stale metrics and a sub-cluster that is down are states, which stay until faults are cleared.
+void armFault(State &state, Faults &faults, Faults::Armed armed, qint64 us);
 void clearAllFaults(State &state, Faults &faults, qint64 us);
 
 } // namespace dlo::practice

@@ -11,6 +11,7 @@
 #include <QHash>
 #include <QSet>
 
+#include <algorithm>
 #include <deque>
 #include <map>
 #include <memory>
@@ -36,6 +37,7 @@ struct Message
     MessageHeaders headers;
     qint64 createdUs = 0;
     qint64 offset = 0;
+    qint64 previousUse = -1; //!< offset of the last message before it with the same transaction id
     quint64 serial = 0; //!< order of pushes over all partitions
     bool encrypted = false;
     bool deleted = false;
@@ -46,6 +48,7 @@ struct Message
 struct Lease
 {
     QByteArray id = {}; //!< empty: none
+    qint64 startedUs = 0;
     qint64 expiresUs = 0;
     qint64 end = 0; //!< offset behind the last message of the batch
     [[nodiscard]] bool isActive(qint64 us) const { return !id.isEmpty() && us < expiresUs; }
@@ -58,6 +61,8 @@ struct Cursor
     QSet<qint64> done = {}; //!< consumed ones behind it
     Lease lease = {};
     int budgetUsed = 0; //!< failures since the last success
+    qint64 deliveredFrom = -1; //!< where the last batch began
+    int deliveries = 0; //!< batches that began there
     qint64 lastConsumedUs = 0;
     qint64 totalConsumed = 0;
     qint64 batches = 0;
@@ -85,6 +90,15 @@ struct DeadLetter
     qint64 offset = 0;
     quint64 serial = 0; //!< breaks ties of failedUs
     bool encrypted = false;
+
+    //! The size of Queen's record of it.
+    [[nodiscard]] qint64 storedBytes() const
+    {
+        qint64 bytes = 70 + group.size() + transactionId.size() + payload.size() + error.size();
+        for (const auto &[name, value] : headers)
+            bytes += 3 + name.size() + value.size();
+        return headers.empty() ? bytes : bytes + 6;
+    }
 };
 
 struct Partition
@@ -106,7 +120,22 @@ struct Partition
     [[nodiscard]] const Message *message(const QByteArray &transactionId) const
     {
         const auto found = offsets.constFind(transactionId);
-        return found == offsets.cend() ? nullptr : &log[std::size_t(*found)];
+        return found == offsets.cend() || log[std::size_t(*found)].deleted ? nullptr : &log[std::size_t(*found)];
+    }
+    //! The oldest with this transaction id from offset \a from on, otherwise the newest; null if there is none.
+    [[nodiscard]] const Message *firstMessage(const QByteArray &transactionId, qint64 from = 0) const
+    {
+        const Message *first = message(transactionId);
+        while (first != nullptr && first->previousUse >= from && !log[std::size_t(first->previousUse)].deleted)
+            first = &log[std::size_t(first->previousUse)];
+        return first;
+    }
+    const Message &append(Message added)
+    {
+        added.offset = std::ssize(log);
+        added.previousUse = offsets.value(added.transactionId, -1);
+        offsets.insert(added.transactionId, added.offset);
+        return log.emplace_back(std::move(added));
     }
 };
 
@@ -116,6 +145,14 @@ struct Subscription
     qint64 createdUs = 0;
     qint64 fromUs = 0; //!< older messages are skipped
     QByteArray mode = {}; //!< null when nothing was said
+    bool onlyNamesPartitions = false; //!< Queen then has no record of it
+};
+
+//! A queue that another one reads.
+struct QueueSource
+{
+    QByteArray queue; //!< it may have been deleted since
+    GroupFilter filter;
 };
 
 struct Queue
@@ -129,14 +166,27 @@ struct Queue
     std::vector<std::unique_ptr<Partition>> partitions;
     QHash<QByteArray, Partition *> byName;
     std::map<QByteArray, Subscription> subscriptions; //!< by group
+    qint64 deadNow = 0; //!< without those of its filtered groups
 
     //! By group: the hidden queue of each filtered group, which receives the messages that pass its filter.
-    std::map<QByteArray, std::unique_ptr<Queue>> readers;
+    std::map<QByteArray, std::unique_ptr<Queue>> filteredGroups;
     const Queue *source = nullptr; //!< of a hidden queue
-    GroupFilter filter; //!< of a hidden queue
+    std::vector<QueueSource> sources; //!< of a hidden queue or a reading queue
+    std::vector<Queue *> readers; //!< those that have it among their sources
+    QByteArray partitionBy; //!< the payload's member that names a reading queue's partition; empty: as in the source
 
     //! The name under which its consumer groups are listed.
     [[nodiscard]] const QByteArray &shownName() const { return source == nullptr ? name : source->name; }
+    //! Null unless it is a hidden queue.
+    [[nodiscard]] QByteArray filteredGroup() const
+    {
+        return source == nullptr ? QByteArray() : name.sliced(source->name.size() + 1);
+    }
+    //! \a sourceName must be among its sources.
+    [[nodiscard]] const GroupFilter &filterFor(const QByteArray &sourceName) const
+    {
+        return std::ranges::find(sources, sourceName, &QueueSource::queue)->filter;
+    }
 };
 
 } // namespace dlo::practice

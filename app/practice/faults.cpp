@@ -9,7 +9,8 @@ namespace dlo::practice {
 
 bool isIdentityCheck(const Request &request)
 {
-    return request.query == "stats=cached" || request.query == "stats=lanes";
+    const QByteArrayList parameters = request.query.split('&');
+    return parameters.contains("stats=cached") || parameters.contains("stats=lanes");
 }
 
 std::optional<Faults::Armed> Faults::take(Fault fault, const Request &request)

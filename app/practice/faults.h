@@ -6,7 +6,7 @@
 #include "practice/httptypes.h"
 #include "practice/practiceoptions.h"
 
-#include <QByteArray>
+#include <QByteArrayList>
 
 #include <optional>
 #include <vector>
@@ -27,6 +27,7 @@ public:
         int delayMs = 0;
         QByteArray verb = {}; //!< only requests with this verb; empty: any
         QByteArray path = {}; //!< only requests whose path begins so; empty: any
+        QByteArrayList queues = {}; //!< of Fault::SubClusterDown
     };
 
     void arm(Armed armed) { m_armed.push_back(std::move(armed)); }

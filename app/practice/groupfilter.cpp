@@ -20,11 +20,13 @@ std::optional<GroupFilter> GroupFilter::parse(const QByteArray &where)
 
 QByteArray GroupFilter::text() const
 {
-    return "data." + member + " = '" + value + '\'';
+    return member.isEmpty() ? QByteArray("") : "data." + member + " = '" + value + '\'';
 }
 
 bool GroupFilter::accepts(const QByteArray &payload) const
 {
+    if (member.isEmpty())
+        return true;
     const auto doc = JsonDoc::parse(payload, JsonDoc::Rules::Verbatim);
     return doc && doc->root()[member].isString() && doc->root()[member].text() == value;
 }

@@ -12,10 +12,11 @@ namespace dlo::practice {
 //! Stands between the queue and the group in the name of a filtered group's hidden queue.
 inline constexpr char hiddenQueueSeparator = '\x01';
 
-//! The "where" of a filtered consumer group. Of Queen's conditions, only data.MEMBER = 'TEXT' is simulated.
+//! The "where" of a filtered consumer group or a reading queue. Of Queen's conditions, only data.MEMBER = 'TEXT' is
+//! simulated.
 struct GroupFilter
 {
-    QByteArray member;
+    QByteArray member; //!< empty: every message passes
     QByteArray value;
 
     [[nodiscard]] static std::optional<GroupFilter> parse(const QByteArray &where);

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 
 #include "practice/handlers.h"
+#include "practice/queuesummary.h"
 
 #include <algorithm>
 #include <map>
@@ -40,10 +41,15 @@ struct Member
     qint64 totalLag = 0;
     qint64 maxTimeLag = 0;
     qint64 lastConsumedUs = 0;
+    qint64 consumed = 0;
 };
 
 QByteArray stateOf(const Context &context, const Member &member)
 {
+    if (context.queen3() && member.maxTimeLag > 300)
+        return "Lagging";
+    if (context.queen3())
+        return member.consumed > 0 ? "Stable" : "Dead";
     const bool silent = context.us - member.lastConsumedUs > qint64(300) * 1'000'000;
     if (member.partitionsWithLag > 0 && silent)
         return member.maxTimeLag > 300 && member.lastConsumedUs > 0 ? "Lagging" : "Dead";
@@ -53,7 +59,16 @@ QByteArray stateOf(const Context &context, const Member &member)
 void addFilter(ObjectWriter &out, const Queue &queue)
 {
     if (queue.source != nullptr)
-        out.flag("filtered", true).text("where", queue.filter.text());
+        out.flag("filtered", true).text("where", queue.filterFor(queue.source->name).text());
+}
+
+//! Only a Kafka group has members that the broker can see.
+void addKind(const Context &context, ObjectWriter &out)
+{
+    if (isRaft(context.profile()))
+        out.text("kind", "queen");
+    if (context.queen3())
+        out.null("liveMembers").null("lastSeenAt").null("inactiveSeconds");
 }
 
 QByteArray laggingJson(const Context &context, const Partition &partition, const QByteArray &group, const Lag &lag)
@@ -66,7 +81,10 @@ QByteArray laggingJson(const Context &context, const Partition &partition, const
     item.number("offset_lag", lag.messages).number("time_lag_seconds", lag.seconds);
     item.raw("lag_hours", QByteArray::number(double(lag.seconds) / 3600.0, 'f', 2));
     item.text("oldest_unconsumed_at", isoMillis(lag.oldestUs));
-    item.textOrNull("last_consumed_at", cursor.lastConsumedUs > 0 ? isoMillis(cursor.lastConsumedUs) : QByteArray());
+    if (context.queen3())
+        item.text("kind", "queen");
+    item.textOrNull("last_consumed_at",
+                    cursor.lastConsumedUs > 0 && !context.queen3() ? isoMillis(cursor.lastConsumedUs) : QByteArray());
     addFilter(item, *partition.queue);
     return item.take();
 }
@@ -74,7 +92,8 @@ QByteArray laggingJson(const Context &context, const Partition &partition, const
 QByteArray groupJson(const Context &context, const QByteArray &group, const Member &member)
 {
     const auto subscription = member.queue->subscriptions.find(group);
-    const bool known = context.rust() && subscription != member.queue->subscriptions.end();
+    const bool known = context.rust() && subscription != member.queue->subscriptions.end()
+        && !(context.queen3() && subscription->second.onlyNamesPartitions);
     const QByteArray &queue = member.queue->shownName();
     ObjectWriter out = context.object();
     out.text("name", group).raw("topics", '[' + quoted(queue) + ']').text("queueName", queue);
@@ -91,8 +110,7 @@ QByteArray groupJson(const Context &context, const QByteArray &group, const Memb
                    known ? context.databaseTime(subscription->second.createdUs) : QByteArray());
     if (context.rust())
         out.number("partitionCursors", member.members).text("storage", "segments").flag("conflation", false);
-    if (isRaft(context.profile()))
-        out.text("kind", "queen");
+    addKind(context, out);
     addFilter(out, *member.queue);
     return out.take();
 }
@@ -121,7 +139,7 @@ Reply seekTo(Context &context, const std::vector<Partition *> &partitions, const
 Reply consumerGroups(Context &context)
 {
     std::map<std::pair<QByteArray, QByteArray>, Member> groups;
-    for (const Queue *queue : context.state.queuesIncludingHidden()) {
+    for (const Queue *queue : context.state.reachableQueues()) {
         for (const auto &partition : queue->partitions) {
             for (const auto &[group, cursor] : partition->cursors) {
                 Member &member = groups[{group, queue->name}];
@@ -129,6 +147,7 @@ Reply consumerGroups(Context &context)
                 member.queue = queue;
                 ++member.members;
                 member.partitionsWithLag += lag.messages > 0 ? 1 : 0;
+                member.consumed += cursor.totalConsumed;
                 member.totalLag += lag.messages;
                 member.maxTimeLag = std::max(member.maxTimeLag, lag.seconds);
                 member.lastConsumedUs = std::max(member.lastConsumedUs, cursor.lastConsumedUs);
@@ -147,14 +166,14 @@ Reply consumerGroups(Context &context)
 Reply consumerGroup(Context &context)
 {
     ObjectWriter body(true);
-    const std::vector<Queue *> queues = context.state.queuesIncludingHidden();
+    const std::vector<Queue *> queues = context.state.reachableQueues();
     std::vector<QByteArray> names;
     names.reserve(queues.size());
     bool any = false;
     for (const Queue *queue : queues) {
         ArrayWriter partitions;
         bool here = false;
-        for (const auto &partition : queue->partitions) {
+        for (const Partition *partition : listedPartitions(context, *queue)) {
             const auto found = partition->cursors.find(context.path[0]);
             if (found == partition->cursors.end())
                 continue;
@@ -175,6 +194,7 @@ Reply consumerGroup(Context &context)
         ObjectWriter entry = context.object();
         if (context.rust())
             entry.flag("conflation", false);
+        addKind(context, entry);
         addFilter(entry, *queue);
         // The writer's keys are literals elsewhere; a queue's name needs escaping.
         names.push_back(quoted(queue->shownName()).sliced(1).chopped(1));
@@ -197,7 +217,7 @@ Reply laggingGroups(Context &context)
     if (!valid && !context.rust())
         return context.directError(500, "stoi");
     std::vector<std::pair<qint64, QByteArray>> rows;
-    for (const Queue *queue : context.state.queuesIncludingHidden()) {
+    for (const Queue *queue : context.state.reachableQueues()) {
         for (const auto &partition : queue->partitions) {
             for (const auto &[group, cursor] : partition->cursors) {
                 if (const Lag lag = lagOf(context, *partition, cursor); lag.messages > 0 && lag.seconds >= least)
@@ -228,7 +248,7 @@ Reply groupPositions(Context &context, JsonDoc::Value root)
         ObjectWriter entry = context.object();
         entry.text("queue", asked["queue"].text()).text("partition", name);
         if (partition != nullptr && partition->cursors.contains(group))
-            entries.add(entry.number("offset", partition->cursors.at(group).next));
+            entries.add(entry.number("offset", partition->cursors.at(group).next).text("metadata", ""));
         else
             entries.add(entry.null("offset"));
     }

@@ -28,6 +28,12 @@ namespace dlo::practice {
 // messageroutes.cpp
 [[nodiscard]] Reply listMessages(Context &context);
 [[nodiscard]] Reply messageDetail(Context &context);
+// logroutes.cpp
+[[nodiscard]] Reply fetchRecords(Context &context, JsonDoc::Value root);
+[[nodiscard]] Reply fetchOffsets(Context &context, JsonDoc::Value root);
+[[nodiscard]] Reply changedPartitions(Context &context, JsonDoc::Value root);
+// analyticsroutes.cpp
+[[nodiscard]] Reply queueOperations(Context &context);
 // resourceroutes.cpp
 [[nodiscard]] Reply resourceQueues(Context &context);
 [[nodiscard]] Reply resourceQueue(Context &context, const Queue &queue);

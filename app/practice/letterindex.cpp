@@ -12,6 +12,7 @@ DeadLetter &LetterIndex::add(DeadLetter letter)
     letter.serial = ++m_serial;
     ++m_ever;
     m_bodyBytes += letter.payload.size();
+    m_storedBytes += letter.storedBytes();
     auto owned = std::make_unique<DeadLetter>(std::move(letter));
     DeadLetter &added = *owned;
     Slot slot{added.failedUs, added.serial, added.partition->queue, qHash(added.group), std::move(owned)};
@@ -24,6 +25,7 @@ DeadLetter &LetterIndex::add(DeadLetter letter)
     partition.dead[added.transactionId].push_back(&added);
     ++partition.deadEver;
     ++partition.deadNow;
+    ++partition.queue->deadNow;
     return added;
 }
 
@@ -35,7 +37,9 @@ void LetterIndex::remove(DeadLetter *letter)
     if (rows.value().empty())
         partition.dead.erase(rows);
     m_bodyBytes -= letter->payload.size();
+    m_storedBytes -= letter->storedBytes();
     --partition.deadNow;
+    --partition.queue->deadNow;
     m_byRow.remove(letter->rowId);
     const Slot wanted{letter->failedUs, letter->serial, nullptr, 0, nullptr};
     const auto slot = std::ranges::lower_bound(m_slots, wanted, before);
@@ -43,6 +47,18 @@ void LetterIndex::remove(DeadLetter *letter)
     ++m_gaps;
     if (m_gaps > 64 && m_gaps > m_slots.size() / 2)
         compact();
+}
+
+qint64 LetterIndex::countIn(const Partition &partition) const
+{
+    qint64 count = partition.deadNow;
+    if (!m_mergesFilteredGroups)
+        return count;
+    for (const auto &[group, hidden] : partition.queue->filteredGroups) {
+        if (const Partition *linked = hidden->byName.value(partition.name, nullptr))
+            count += linked->deadNow;
+    }
+    return count;
 }
 
 void LetterIndex::compact()
@@ -59,11 +75,12 @@ void LetterIndex::forEach(const Filter &filter, Visit visit) const
     for (auto slot = m_slots.rbegin(); slot != m_slots.rend(); ++slot) {
         if (!slot->letter)
             continue;
-        if (filter.queue && slot->queue != queue) {
-            if (queue != nullptr || slot->queue->name != *filter.queue)
-                continue;
-            queue = slot->queue;
-        }
+        const Queue *listed = &listedUnder(*slot->queue);
+        if (filter.queue && queue == nullptr && (listed->name == *filter.queue || slot->queue->name == *filter.queue))
+            queue = listed->name == *filter.queue ? listed : slot->queue;
+        if ((filter.queue && queue != listed && queue != slot->queue)
+            || (!filter.without.isEmpty() && filter.without.contains(listed->name)))
+            continue;
         if (filter.group && (slot->groupHash != hash || slot->letter->group != *filter.group))
             continue;
         if (!visit(slot->letter.get()))
@@ -76,7 +93,8 @@ std::vector<DeadLetter *> LetterIndex::list(const Filter &filter, qint64 offset,
     std::vector<DeadLetter *> rows;
     if (limit == 0)
         return rows;
-    if (!filter.queue && !filter.group && m_gaps == 0) { // a page far down the list of all costs as little as the first
+    if (!filter.queue && !filter.group && filter.without.isEmpty() && m_gaps == 0) {
+        // A page far down the list of all costs as little as the first.
         const qint64 size = std::ssize(m_slots);
         const qint64 first = std::clamp<qint64>(offset, 0, size);
         const qint64 end = limit < 0 ? size : std::min(size, first + limit);
@@ -98,7 +116,7 @@ std::vector<DeadLetter *> LetterIndex::list(const Filter &filter, qint64 offset,
 
 int LetterIndex::count(const Filter &filter) const
 {
-    if (!filter.queue && !filter.group)
+    if (!filter.queue && !filter.group && filter.without.isEmpty())
         return size();
     int count = 0;
     forEach(filter, [&count](const DeadLetter *) {

@@ -18,7 +18,20 @@ public:
     {
         std::optional<QByteArray> queue = std::nullopt;
         std::optional<QByteArray> group = std::nullopt;
+        QSet<QByteArray> without = {}; //!< queues that are left out
     };
+
+    //! With \a mergesFilteredGroups, the dead letters of a hidden queue are also those of its source.
+    explicit LetterIndex(bool mergesFilteredGroups = false)
+        : m_mergesFilteredGroups(mergesFilteredGroups)
+    { }
+
+    [[nodiscard]] const Queue &listedUnder(const Queue &queue) const
+    {
+        return m_mergesFilteredGroups && queue.source != nullptr ? *queue.source : queue;
+    }
+    //! The number of dead letters that are listed under \a partition.
+    [[nodiscard]] qint64 countIn(const Partition &partition) const;
 
     DeadLetter &add(DeadLetter letter);
     void remove(DeadLetter *letter);
@@ -34,6 +47,7 @@ public:
     [[nodiscard]] int size() const { return int(m_byRow.size()); }
     [[nodiscard]] qint64 ever() const { return m_ever; }
     [[nodiscard]] qint64 bodyBytes() const { return m_bodyBytes; } //!< of all payloads
+    [[nodiscard]] qint64 storedBytes() const { return m_storedBytes; } //!< see DeadLetter::storedBytes()
 
 private:
     struct Slot
@@ -59,6 +73,8 @@ private:
     quint64 m_serial = 0;
     qint64 m_ever = 0;
     qint64 m_bodyBytes = 0;
+    qint64 m_storedBytes = 0;
+    bool m_mergesFilteredGroups;
 };
 
 } // namespace dlo::practice

@@ -44,13 +44,16 @@ ObjectWriter rowOf(const Context &context, const DeadLetter &letter, bool foreig
     const auto [data, opened] = shownData(context, letter, foreign);
     ObjectWriter row = context.object();
     if (isRaft(context.profile())) {
-        row.text("id", letter.rowId).text("queue", partition.queue->name).text("partition", partition.name);
+        row.text("id", letter.rowId).text("queue", context.state.letters().listedUnder(*partition.queue).name);
+        row.text("partition", partition.name);
         row.text("partitionId", QByteArray::number(partition.number)).text("createdAt", isoMicros(letter.failedUs));
         row.text("consumerGroup", letter.group).number("offset", letter.offset).text("messageId", letter.messageId);
         row.text("transactionId", letter.transactionId).raw("data", data).raw("payload", data);
         row.text("errorMessage", letter.error)
             .number("retryCount", letter.retries)
             .text("failedAt", isoMicros(letter.failedUs));
+        if (context.queen3())
+            row.flag("isEncrypted", letter.encrypted || envelope::looksLikeOne(letter.payload));
         addHeaders(row, letter.headers);
         return row;
     }
@@ -75,6 +78,22 @@ QByteArray rowsOf(const Context &context, const std::vector<DeadLetter *> &lette
         rows.add(row);
     }
     return rows.take();
+}
+
+//! Ends a page after the row that takes it to QUEEN_READ_PAGE_MAX_BYTES. Returns whether rows were left out.
+bool cutToPageSize(std::vector<DeadLetter *> &page)
+{
+    constexpr qint64 pageBytes = qint64(16) * 1024 * 1024;
+    constexpr qint64 otherMembers = 400;
+    qint64 bytes = 0;
+    for (std::size_t row = 0; row < page.size(); ++row) {
+        if (bytes >= pageBytes) {
+            page.resize(row);
+            return true;
+        }
+        bytes += 2 * page[row]->payload.size() + page[row]->error.size() + otherMembers; // as data and as payload
+    }
+    return false;
 }
 
 //! Paging of the C++ broker does not work (observed, section E).
@@ -113,10 +132,13 @@ Reply listLetters(Context &context)
     const qint64 asked = context.query.number("limit", 100);
     const qint64 limit = raft ? std::clamp<qint64>(asked, 1, 1000) : asked;
     const qint64 offset = context.query.number("offset", 0);
-    const LetterIndex::Filter filter = raft
+    LetterIndex::Filter filter = raft
         ? LetterIndex::Filter{context.query.value("queue"), context.query.value("consumerGroup")}
         : LetterIndex::Filter{context.query.nonEmpty("queue"), context.query.nonEmpty("consumerGroup")};
-    const auto letters = context.state.letters().list(filter, offset, limit);
+    if (context.state.subCluster.isDown)
+        filter.without = context.state.subCluster.queues;
+    auto letters = context.state.letters().list(filter, offset, limit);
+    const bool isCut = context.queen3() && cutToPageSize(letters);
     if (std::ranges::any_of(
             letters, [&](const DeadLetter *letter) { return context.state.spoilt.contains(letter->transactionId); }))
         return context.directError(500, "invalid byte sequence for encoding");
@@ -126,7 +148,11 @@ Reply listLetters(Context &context)
     // 1.x: rows of this page; 2.x: all that match (queen-http.md section 2).
     const qint64 total = raft ? context.state.letters().count(filter) : std::ssize(letters);
     const QByteArray rows = rowsOf(context, letters, context.take(Fault::ForeignKey));
-    const QByteArray pagination = context.object().number("limit", limit).number("offset", offset).take();
+    ObjectWriter page = context.object();
+    page.number("limit", limit).number("offset", offset);
+    if (isCut)
+        page.number("nextOffset", offset + std::ssize(letters)).flag("hasMore", true);
+    const QByteArray pagination = page.take();
     ObjectWriter body = context.object();
     body.raw("messages", rows);
     if (raft)

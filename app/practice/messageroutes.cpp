@@ -47,7 +47,10 @@ Readers readersOf(const Partition &partition, const Message *message)
 
 QByteArray statusOf(const Context &context, const Partition &partition, const Message &message)
 {
-    if (partition.dead.contains(message.transactionId))
+    // The list of Queen 3 goes by the offset, and its detail by the transaction ID.
+    if (const auto rows = partition.dead.constFind(message.transactionId); rows != partition.dead.cend()
+        && (!context.queen3() || !context.path.empty()
+            || std::ranges::contains(*rows, message.offset, &DeadLetter::offset)))
         return "dead_letter";
     bool consumed = !partition.cursors.empty();
     for (const auto &[group, cursor] : partition.cursors) {
@@ -63,6 +66,13 @@ QByteArray pathOf(const Partition &partition)
     return partition.queue->name + '/' + partition.name;
 }
 
+void addHeadersOrNull(const Context &context, ObjectWriter &out, const Message &message)
+{
+    if (context.queen3() && message.headers.empty())
+        out.null("headers");
+    addHeaders(out, message.headers);
+}
+
 QByteArray listItem(const Context &context, const Partition &partition, const Message &message,
                     const QByteArray &status)
 {
@@ -75,7 +85,8 @@ QByteArray listItem(const Context &context, const Partition &partition, const Me
     out.text("namespace", partition.queue->namespaceName).text("task", partition.queue->task);
     out.text("status", status).text("queueStatus", status).number("queuePriority", partition.queue->options.priority);
     out.textOrNull("traceId", message.traceId).textOrNull("producerSub", message.producerSub).null("leaseExpiresAt");
-    out.text("createdAt", context.time(message.createdUs)).raw("busStatus", bus);
+    out.text("createdAt", context.queen3() ? isoMillis(message.createdUs) : context.time(message.createdUs));
+    out.raw("busStatus", bus);
     if (context.rust()) {
         const QByteArray data = displayedPayload(context.profile(), context.state.readable(message));
         out.raw("data", data)
@@ -85,7 +96,7 @@ QByteArray listItem(const Context &context, const Partition &partition, const Me
         if (isRaft(context.profile()))
             out.number("offset", message.offset);
     }
-    addHeaders(out, message.headers);
+    addHeadersOrNull(context, out, message);
     return out.take();
 }
 
@@ -102,7 +113,7 @@ std::vector<Found> search(const Context &context, const QByteArray &status, qint
     const auto queue = context.query.nonEmpty("queue");
     const auto partitionName = context.query.nonEmpty("partition");
     std::vector<Found> found;
-    for (const Queue *candidate : context.state.queuesIncludingHidden()) {
+    for (const Queue *candidate : context.state.reachableQueues()) {
         if (queue ? candidate->name != *queue : candidate->source != nullptr)
             continue;
         for (const auto &partition : candidate->partitions) {
@@ -138,7 +149,9 @@ Readers readersOfQueue(const Context &context, const QByteArray &name)
 {
     Readers readers;
     std::set<QByteArray> groups;
-    if (const Queue *queue = context.state.queue(name)) {
+    for (const Queue *queue : context.state.reachableQueues()) {
+        if (name.isEmpty() ? !context.queen3() || queue->source != nullptr : queue->name != name)
+            continue;
         for (const auto &partition : queue->partitions) {
             for (const auto &[group, cursor] : partition->cursors)
                 groups.insert(group);
@@ -202,12 +215,17 @@ Reply messageDetail(Context &context)
     if (pg && !isUuid(context.path[0]))
         return context.directError(500, "resolve failed: db error");
     const Partition *partition = context.state.partition(context.path[0]);
-    const Message *message = partition == nullptr ? nullptr : partition->message(context.path[1]);
+    const Message *message = nullptr;
+    if (partition != nullptr) // From 2.0, Queen reads the log from its start until it meets the ID.
+        message = isRaft(context.profile()) ? partition->firstMessage(context.path[1])
+                                            : partition->message(context.path[1]);
     if (message == nullptr)
         return context.answer(404, context.object().text("error", "Message not found").take());
     const Queue &queue = *partition->queue;
     const auto rows = context.state.letters().at(*partition, message->transactionId);
-    const DeadLetter *dead = rows.empty() ? nullptr : rows.back();
+    const DeadLetter *dead = nullptr;
+    if (!rows.empty())
+        dead = isRaft(context.profile()) ? rows.front() : rows.back();
     Readers readers = readersOf(*partition, message);
     ObjectWriter config = context.object();
     config.number("leaseTime", queue.options.leaseTime).number("priority", queue.options.priority);
@@ -216,6 +234,8 @@ Reply messageDetail(Context &context)
     mode.flag("hasQueueMode", readers.queueMode).number("busGroupsCount", readers.groups);
     if (pg)
         mode.text("type", readers.groups > 0 ? "bus" : "queue");
+    else if (context.queen3())
+        mode.text("type", readers.type());
     else
         mode.number("consumedByGroups", readers.consumedBy).text("type", readers.type());
     const QByteArray data = displayedPayload(context.profile(), context.state.readable(*message));
@@ -227,19 +247,24 @@ Reply messageDetail(Context &context)
     body.text("createdAt", context.time(message->createdUs))
         .text("partitionId", partition->id)
         .text("partition", partition->name);
-    body.text("queue", queue.name).text("queuePath", pathOf(*partition));
+    const QByteArray &queueName = context.state.letters().listedUnder(queue).name;
+    body.text("queue", queueName).text("queuePath", queueName + '/' + partition->name);
     const QList<QByteArray> nameParts = queue.name.split('.');
     body.text("namespace", pg && queue.namespaceName.isEmpty() ? nameParts.value(0) : queue.namespaceName);
     body.text("task", pg && queue.task.isEmpty() ? nameParts.value(1) : queue.task);
     body.text("status", statusOf(context, *partition, *message));
     body.textOrNull("errorMessage", dead == nullptr ? QByteArray() : dead->error);
     if (dead == nullptr)
-        body.raw("retryCount", pg ? "0" : "null");
+        body.raw("retryCount", pg || context.queen3() ? "0" : "null");
     else
         body.number("retryCount", dead->retries);
-    addHeaders(body, message->headers);
-    body.flag("isEncrypted", message->encrypted).null("leaseExpiresAt");
-    body.raw("queueConfig", config.number("ttl", queue.options.ttl).take()).raw("mode", mode.take());
+    addHeadersOrNull(context, body, *message);
+    body.flag("isEncrypted", message->encrypted);
+    if (!context.queen3())
+        body.null("leaseExpiresAt");
+    config.number("ttl", queue.options.ttl);
+    body.raw("queueConfig", context.queen3() ? queue.options.json(context.profile()) : config.take())
+        .raw("mode", mode.take());
     return context.answer(200, body.raw("consumerGroups", groupsOf(context, *partition, *message)).take());
 }
 

@@ -61,7 +61,7 @@ QUrl PracticeBroker::url() const
 void PracticeBroker::arm(Fault fault, int times, int delayMs)
 {
     const std::lock_guard lock(d->world.mutex);
-    armFault(d->world.state, d->world.faults, {.fault = fault, .times = times, .delayMs = delayMs});
+    armFault(d->world.state, d->world.faults, {.fault = fault, .times = times, .delayMs = delayMs}, nowUs());
 }
 
 void PracticeBroker::clearFaults()
@@ -122,9 +122,10 @@ PracticeBroker::FailureTimes PracticeBroker::failureTimes() const
     const std::lock_guard lock(d->world.mutex);
     const auto newestFirst = d->world.state.letters().list({});
     FailureTimes times;
-    for (const DeadLetter *letter : std::views::reverse(newestFirst))
-        times[{QString::fromUtf8(letter->partition->queue->name), QString::fromUtf8(letter->group)}].push_back(
-            letter->failedUs / 1000);
+    for (const DeadLetter *letter : std::views::reverse(newestFirst)) {
+        const QByteArray &queue = d->world.state.letters().listedUnder(*letter->partition->queue).name;
+        times[{QString::fromUtf8(queue), QString::fromUtf8(letter->group)}].push_back(letter->failedUs / 1000);
+    }
     return times;
 }
 
@@ -177,10 +178,41 @@ void PracticeBroker::filterGroup(const QString &queue, const QString &group, con
                       nowUs());
 }
 
+void PracticeBroker::addReadingQueue(const QString &queue, const QString &source, const QString &member,
+                                     const QString &text)
+{
+    const std::lock_guard lock(d->world.mutex);
+    State &state = d->world.state;
+    Queue &from = state.ensureQueue(source.toUtf8(), nowUs());
+    state.addSource(state.ensureQueue(queue.toUtf8(), nowUs()), from, {member.toUtf8(), text.toUtf8()}, false);
+}
+
 void PracticeBroker::setBodyBudget(qint64 bytes)
 {
     const std::lock_guard lock(d->world.mutex);
-    d->world.state.bodyBudget = bytes;
+    d->world.state.budget.bodyBytes = bytes;
+}
+
+void PracticeBroker::setDlqLimits(const DlqLimits &limits)
+{
+    const std::lock_guard lock(d->world.mutex);
+    d->world.state.budget.limits = limits;
+}
+
+void PracticeBroker::takeDownSubCluster(const QStringList &queues)
+{
+    Faults::Armed fault{.fault = Fault::SubClusterDown};
+    for (const QString &queue : queues)
+        fault.queues.append(queue.toUtf8());
+    const std::lock_guard lock(d->world.mutex);
+    armFault(d->world.state, d->world.faults, std::move(fault), nowUs());
+}
+
+void PracticeBroker::backdate(const QString &queue, std::chrono::seconds by)
+{
+    const std::lock_guard lock(d->world.mutex);
+    if (const Queue *found = d->world.state.queue(queue.toUtf8()))
+        d->world.state.backdate(*found, std::chrono::microseconds(by).count());
 }
 
 void PracticeBroker::expireMessages(const QString &queue)

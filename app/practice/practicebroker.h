@@ -8,6 +8,7 @@
 #include <QObject>
 #include <QUrl>
 
+#include <chrono>
 #include <map>
 #include <memory>
 #include <vector>
@@ -63,15 +64,26 @@ public:
     void addDeadLetter(const QString &queue, const QString &partition, const QString &group,
                        const QString &transactionId, const QByteArray &payload, const QString &error,
                        const Headers &headers = {});
-    /*! Profile::Raft210: from now on, \a group reads only the messages whose payload has this \a text in \a member. Its
-        dead letters are then those of the hidden queue "QUEUE\x01GROUP", also for the functions here, and
-        addDeadLetter() adds one only for such a payload. */
+    /*! From Profile::Raft210: from now on, \a group reads only the messages whose payload has this \a text in \a
+       member, and addDeadLetter() adds one only for such a payload. Its dead letters are those of the hidden queue
+        "QUEUE\x01GROUP", also for the functions here. From Profile::Raft30, they are those of \a queue as well. */
     void filterGroup(const QString &queue, const QString &group, const QString &member, const QString &text);
-    //! From Profile::Raft27: a dead letter whose body would take all bodies past \a bytes is stored without it. 0: no
-    //! limit.
+    /*! From Profile::Raft210: \a queue becomes a reading queue of \a source. It gets all new messages, or with a
+        \a member those that have this \a text there. addDeadLetter() for it pushes to its first source. */
+    void addReadingQueue(const QString &queue, const QString &source, const QString &member = {},
+                         const QString &text = {});
+    //! From Profile::Raft27: a dead letter whose body would take all bodies past \a bytes is stored without it. Unlike
+    //! Queen's own limits, this never keeps a failure from being filed. 0: no limit.
     void setBodyBudget(qint64 bytes);
+    //! Profile::Raft30. The limits also apply to addDeadLetter().
+    void setDlqLimits(const DlqLimits &limits);
+    //! Profile::Raft30: moves \a queues to a second sub-cluster, which is down until clearFaults().
+    void takeDownSubCluster(const QStringList &queues);
     //! Removes the messages of \a queue, as retention does. On Rust brokers their dead letters stay.
     void expireMessages(const QString &queue);
+    //! Makes the messages and dead letters of \a queue and its readers older, for example than the deduplication
+    //! window.
+    void backdate(const QString &queue, std::chrono::seconds by);
 
 private:
     class Private;

@@ -19,7 +19,8 @@ enum class Profile : std::uint8_t
     Pg16,
     Raft2,
     Raft27, //!< limits on lists; it also has the headers and the body budget of later releases
-    Raft210 //!< with filtered consumer groups
+    Raft210, //!< with filtered consumer groups and reading queues
+    Raft30 //!< Queen 3.0.0, with failures that are not filed and with sub-clusters
 };
 
 //! Which broker is played.
@@ -61,7 +62,20 @@ enum class Fault : std::uint8_t
     StaleConnection, //!< kept connections are closed
     DeleteFails, //!< the next delete answers 500, nothing done
     PushedTwice, //!< a proxy repeats the next push: it is stored once, and the answer is that to the second
+    StaleMetrics, //!< analytics/queue-ops shows nothing new until faults are cleared, as between two of Queen's flushes
+    SubClusterDown, //!< see PracticeBroker::takeDownSubCluster(); over HTTP, the member "queues" names the queues
     FaultCount
+};
+
+//! What Queen 3 lets the dead letters hold. 0: no limit, which is how the practice broker starts.
+struct DlqLimits
+{
+    /*! QUEEN_DLQ_MAX_BYTES_TOTAL, shared by all queues. A dead letter costs 570 bytes, plus its group, transaction ID,
+        error, headers and payload. It loses its body if only the rest fits, and is not filed if even that does not. */
+    qint64 totalBytes = 0;
+    //! QUEEN_DLQ_MAX_ROWS_PER_QUEUE. The oldest rows past it are removed within a second, and at twice as many rows a
+    //! failure is not filed.
+    qint64 rowsPerQueue = 0;
 };
 
 struct Options

@@ -3,6 +3,7 @@
 
 #include "practice/handlers.h"
 
+#include "practice/readingqueues.h"
 #include "practice/reprint.h"
 
 namespace dlo::practice {
@@ -81,16 +82,25 @@ Reply stored(Context &context, const std::vector<State::Push> &items)
             context.state.push(item, context.us);
     }
     ArrayWriter out;
+    std::map<QByteArray, qint64> queued;
     for (qint64 index = 0; const State::Push &item : items) {
-        if (fails)
+        qint64 &count = queued[item.queue];
+        if (fails) {
             out.add(failedItem(context, item, index, "could not write the segment"));
-        else if (context.state.isHidden(item.queue))
-            out.add(failedItem(context, item, index, "reading_queue: push to its source"));
-        else if (duplicate)
+        } else if (const QByteArray refusal = readerRefusal(context.state, item.queue); !refusal.isNull()) {
+            out.add(failedItem(context, item, index, "reading_queue: " + refusal));
+        } else if (duplicate) {
             out.add(duplicateItem(context, item, index));
-        else
-            out.add(pushedItem(context, index, item.queue, context.state.push(item, context.us), item.traceId));
+        } else {
+            const State::Pushed pushed = context.state.push(item, context.us);
+            count += pushed.duplicate ? 0 : 1;
+            out.add(pushedItem(context, index, item.queue, pushed, item.traceId));
+        }
         ++index;
+    }
+    for (const auto &[name, count] : queued) {
+        if (const Queue *queue = context.state.queue(name))
+            context.state.metrics.add(*queue, context.us, {.pushRequests = 1, .pushMessages = count});
     }
     return context.answer(201, out.take());
 }
@@ -206,13 +216,19 @@ Reply pushMessages(Context &context, JsonDoc::Value root)
 Reply configureQueue(Context &context, JsonDoc::Value root)
 {
     if (!root["queue"].isString() || root["queue"].text().isEmpty())
-        return context.directError(400, "queue is required");
+        return context.queen3() ? codedError(context.profile(), 400, "queue is required", "bad_request")
+                                : context.directError(400, "queue is required");
     const bool rust = context.rust();
     JsonDoc::Value options = root["options"];
+    const auto reading = readingOf(context, root["queue"].text(), options.isObject() ? options : root);
+    if (!reading)
+        return reading.error();
     const bool isNew = context.state.queue(root["queue"].text()) == nullptr;
     Queue &queue = context.state.ensureQueue(root["queue"].text(), context.us);
     if (isNew)
         queue.namespaceName = queue.task = "";
+    if (isNew && context.queen3())
+        queue.options = QueueOptions(context.profile());
     if (!rust && !options.isObject()) // the queue is there all the same (observed, section B)
         return context.answer(
             200, context.object().text("error", "[json.exception.type_error.306] cannot use value() with null").take());
@@ -238,8 +254,12 @@ Reply configureQueue(Context &context, JsonDoc::Value root)
                                          : context.directError(400, text);
     }
     queue.options = changed;
-    for (const auto &[group, reader] : queue.readers)
+    for (const auto &[group, reader] : queue.filteredGroups)
         reader->options = changed;
+    if (!reading->sources.empty())
+        queue.partitionBy = reading->partitionBy;
+    for (const QueueSource &source : reading->sources)
+        context.state.addSource(queue, *context.state.queue(source.queue), source.filter, reading->withHistory);
     if (root["namespace"].isString())
         queue.namespaceName = root["namespace"].text();
     if (root["task"].isString())
@@ -252,6 +272,9 @@ Reply configureQueue(Context &context, JsonDoc::Value root)
     body.raw("options", queue.options.json(context.profile()));
     if (rust)
         body.text("storage", "segments");
+    addRoute(context, body, queue, false);
+    if (!queue.sources.empty() || !queue.readers.empty())
+        body.flag("catchingUp", false);
     return context.answer(200, body.take());
 }
 

@@ -17,7 +17,7 @@ constexpr std::array profileNames{
     std::pair{Profile::Cpp015, "cpp-0.15"},   std::pair{Profile::Pg13, "pg-1.3"},
     std::pair{Profile::Pg14, "pg-1.4"},       std::pair{Profile::Pg16, "pg-1.6"},
     std::pair{Profile::Raft2, "raft-2"},      std::pair{Profile::Raft27, "raft-2.7"},
-    std::pair{Profile::Raft210, "raft-2.10"},
+    std::pair{Profile::Raft210, "raft-2.10"}, std::pair{Profile::Raft30, "raft-3.0"},
 };
 
 constexpr std::array serviceNames{
@@ -54,6 +54,8 @@ constexpr std::array faultNames{
     std::pair{Fault::StaleConnection, "stale-connection"},
     std::pair{Fault::DeleteFails, "delete-fails"},
     std::pair{Fault::PushedTwice, "pushed-twice"},
+    std::pair{Fault::StaleMetrics, "stale-metrics"},
+    std::pair{Fault::SubClusterDown, "sub-cluster-down"},
 };
 static_assert(faultNames.size() == std::size_t(Fault::FaultCount));
 

@@ -11,7 +11,7 @@
 
 namespace dlo::practice {
 
-//! The names used on the command line: cpp-0.15, pg-1.3, pg-1.4, pg-1.6, raft-2, raft-2.7, raft-2.10.
+//! The names used on the command line: cpp-0.15, pg-1.3, pg-1.4, pg-1.6, raft-2, raft-2.7, raft-2.10, raft-3.0.
 [[nodiscard]] std::optional<Profile> profileFromName(QStringView name);
 [[nodiscard]] QString nameOf(Profile profile);
 
@@ -33,6 +33,11 @@ namespace dlo::practice {
 [[nodiscard]] constexpr bool isRaft(Profile profile)
 {
     return profile >= Profile::Raft2;
+}
+
+[[nodiscard]] constexpr bool isQueen3(Profile profile)
+{
+    return profile >= Profile::Raft30;
 }
 
 //! Queen 1.x, the Rust broker on PostgreSQL.

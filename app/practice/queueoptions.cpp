@@ -79,6 +79,8 @@ std::optional<QByteArray> QueueOptions::take(JsonDoc::Value object, Profile prof
     }
     if (const JsonDoc::Value hold = object["retentionSinkHold"]; hold.isString())
         retentionSinkHold = hold.text();
+    if (isQueen3(profile))
+        dedupWindowSeconds = std::clamp(dedupWindowSeconds, 0, 7 * 24 * 3600);
     return std::nullopt;
 }
 
@@ -91,6 +93,8 @@ QByteArray QueueOptions::json(Profile profile) const
     }
     for (const Flag &option : flags)
         out.flag(option.name, this->*option.member);
+    if (isQueen3(profile))
+        out.number("maxQueueSize", maxSize);
     if (profile >= Profile::Pg14)
         out.text("retentionSinkHold", retentionSinkHold);
     return out.take();

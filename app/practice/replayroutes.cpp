@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 
 #include "practice/handlers.h"
+#include "practice/readingqueues.h"
 
 namespace dlo::practice {
 
@@ -153,9 +154,13 @@ Reply move(Context &context, DeadLetter *letter, const Destination &destination)
         body.flag("success", false).text("result", "no_body").text("code", "no_body");
         return context.direct(409, body.text("error", "this dead letter has no body").take());
     }
-    const QByteArray queue = destination.queue.isEmpty() ? letter->partition->queue->name : destination.queue;
-    if (context.state.isHidden(queue))
-        return refusedMove(context, "this queue reads another one: push to its source", "reading_queue");
+    const QByteArray queue = destination.queue.isEmpty()
+        ? context.state.letters().listedUnder(*letter->partition->queue).name
+        : destination.queue;
+    if (context.queen3() && queue.contains(hiddenQueueSeparator))
+        return codedError(context.profile(), 400, "a hidden queue cannot be named", "bad_request");
+    if (const QByteArray refusal = readerRefusal(context.state, queue); !refusal.isNull())
+        return refusedMove(context, refusal, "reading_queue");
     if (auto fault = moveFault(context))
         return *fault;
     const QByteArray transactionId = "dlq:" + letter->rowId;

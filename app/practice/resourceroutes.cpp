@@ -3,6 +3,7 @@
 
 #include "practice/handlers.h"
 #include "practice/queuesummary.h"
+#include "practice/readingqueues.h"
 
 namespace dlo::practice {
 
@@ -31,31 +32,14 @@ QByteArray timeOf(const Context &context, const Message *message)
     return message == nullptr ? QByteArray() : context.time(message->createdUs);
 }
 
-QByteArray segmentsJson(const Context &context, const State::Counts &counts)
-{
-    return context.object().number("segments", counts.total > 0 ? 1 : 0).number("messages", counts.total).take();
-}
-
-//! Only the resources have it, not the status (queen-http.md section 6.1).
-void addRoute(const Context &context, ObjectWriter &out, const Queue &queue)
-{
-    if (queue.readers.empty() && queue.source == nullptr)
-        return;
-    ArrayWriter from;
-    if (queue.source != nullptr)
-        from.add(context.object().text("queue", queue.source->name).text("where", queue.filter.text()));
-    ArrayWriter readers;
-    for (const auto &[group, reader] : queue.readers)
-        readers.add(
-            context.object().text("queue", queue.name).text("group", group).text("where", reader->filter.text()));
-    ObjectWriter route = context.object();
-    out.raw("route", route.raw("from", from.take()).raw("readers", readers.take()).raw("holders", "[]").take());
-}
-
 QByteArray lanesJson(const Context &context, const Queue &queue)
 {
     ObjectWriter out = context.object();
     out.text("id", queue.id).text("name", queue.name).text("queue", queue.name);
+    if (context.queen3()) {
+        out.text("namespace", queue.namespaceName);
+        out.number("subCluster", context.state.subCluster.has(queue.name) ? SubCluster::number : 0);
+    }
     return out.number("partitions", std::ssize(queue.partitions))
         .text("createdAt", context.time(queue.createdUs))
         .take();
@@ -63,27 +47,10 @@ QByteArray lanesJson(const Context &context, const Queue &queue)
 
 QByteArray queueJson(const Context &context, const Queue &queue)
 {
-    const QueueSummary summary = summaryOf(context, queue);
-    const bool raft = isRaft(context.profile());
-    ObjectWriter out = context.object();
-    out.text("id", queue.id).text("name", queue.name);
-    if (raft)
-        out.text("queue", queue.name);
-    out.text("namespace", queue.namespaceName)
-        .text("task", queue.task)
-        .text("createdAt", context.time(queue.createdUs));
-    out.number("partitions", std::ssize(queue.partitions));
-    out.raw("messages", messagesJson(context, summary.counts, summary.deadLetter, raft));
-    if (!context.rust())
-        return out.take();
-    out.number("retainedBytes", summary.retainedBytes);
-    if (raft) {
-        out.text("storage", "segments").number("segments", summary.counts.total > 0 ? 1 : 0);
-        out.raw("options", queue.options.json(context.profile()));
-        addRoute(context, out, queue);
-    } else {
-        out.raw("segments", segmentsJson(context, summary.counts));
-    }
+    ObjectWriter out = listedQueueObject(context, queue);
+    addRoute(context, out, queue, false);
+    if (context.queen3())
+        out.flag("kafkaTopic", false);
     return out.take();
 }
 
@@ -107,13 +74,17 @@ Reply resourceQueues(Context &context)
 Reply resourceQueue(Context &context, const Queue &queue)
 {
     ArrayWriter partitions;
-    for (const auto &partition : queue.partitions) {
+    for (const Partition *partition : listedPartitions(context, queue)) {
+        if (context.queen3()) {
+            partitions.add(partitionJson(context, *partition));
+            continue;
+        }
         ObjectWriter out = context.object();
         out.text("id", partition->id)
             .text("name", partition->name)
             .text("createdAt", context.time(partition->createdUs));
         out.raw("stats",
-                statsJson(context, State::counts(*partition, context.us), statisticalDead(context, *partition)));
+                statsJson(context, context.state.counts(*partition, context.us), statisticalDead(context, *partition)));
         out.textOrNull("oldestMessage", timeOf(context, oldest(*partition)));
         partitions.add(out.textOrNull("newestMessage", timeOf(context, newest(*partition))));
     }
@@ -121,11 +92,15 @@ Reply resourceQueue(Context &context, const Queue &queue)
     ObjectWriter body = queueObject(context, queue);
     body.text("createdAt", context.time(queue.createdUs)).raw("partitions", partitions.take());
     body.raw("totals", statsJson(context, summary.counts, summary.deadLetter));
-    if (isPg(context.profile()))
-        body.number("retainedBytes", summary.retainedBytes).raw("segments", segmentsJson(context, summary.counts));
+    if (isPg(context.profile()) || context.queen3())
+        body.number("retainedBytes", summary.retainedBytes).raw("segments", segmentsJson(context, summary));
+    if (context.queen3()) {
+        body.number("partitionCount", std::ssize(queue.partitions)).number("totalConsumed", summary.consumed);
+        body.number("statsAge", 0);
+    }
     if (movesAtomically(context.profile()))
         body.raw("options", queue.options.json(context.profile()));
-    addRoute(context, body, queue);
+    addRoute(context, body, queue, true);
     return context.answer(200, body.take());
 }
 
@@ -133,31 +108,53 @@ Reply queueDepth(Context &context, const Queue &queue)
 {
     const auto group = context.query.nonEmpty("group");
     State::Counts sum;
+    qint64 ready = 0;
     qint64 partitionsPending = 0;
+    qint64 partitionsReady = 0;
     ArrayWriter partitions;
-    for (const auto &partition : queue.partitions) {
+    const auto filtered = context.queen3() && group ? queue.filteredGroups.find(*group) : queue.filteredGroups.end();
+    const bool isFiltered = filtered != queue.filteredGroups.end();
+    for (const Partition *partition : listedPartitions(context, isFiltered ? *filtered->second : queue)) {
         const State::Counts counts
-            = group ? State::countsFor(*partition, *group, context.us) : State::counts(*partition, context.us);
-        sum.pending += counts.pending;
+            = group ? State::countsFor(*partition, *group, context.us) : context.state.counts(*partition, context.us);
+        const qint64 pending = counts.pending + (context.queen3() ? counts.processing : 0);
+        sum.pending += pending;
         sum.processing += counts.processing;
-        partitionsPending += counts.pending > 0 ? 1 : 0;
+        sum.unread += counts.unread;
+        ready += counts.pending;
+        partitionsPending += pending > 0 ? 1 : 0;
+        partitionsReady += counts.pending > 0 ? 1 : 0;
         ObjectWriter out = context.object();
-        out.text("partition", partition->name)
-            .number("pending", counts.pending)
-            .number("processing", counts.processing);
+        out.text("partition", partition->name).number("pending", pending).number("processing", counts.processing);
         partitions.add(out.number("ready", counts.pending));
     }
     ObjectWriter body = context.object();
     body.text("queue", queue.name).textOrNull("group", group.value_or(QByteArray())).number("pending", sum.pending);
-    body.number("processing", sum.processing)
-        .number("ready", sum.pending)
-        .number("partitionsPending", partitionsPending);
-    body.number("partitionsReady", partitionsPending).flag("conflation", false).number("effectivePending", sum.pending);
-    return context.answer(200, body.number("effectiveReady", sum.pending).raw("partitions", partitions.take()).take());
+    body.number("processing", sum.processing).number("ready", ready).number("partitionsPending", partitionsPending);
+    body.number("partitionsReady", partitionsReady).flag("conflation", false).number("effectivePending", sum.pending);
+    if (context.queen3())
+        body.flag("partitionsTruncated", false).number("unread", sum.unread);
+    if (isFiltered)
+        body.flag("filtered", true).text("where", filtered->second->filterFor(queue.name).text());
+    return context.answer(200, body.number("effectiveReady", ready).raw("partitions", partitions.take()).take());
 }
 
 Reply deleteQueue(Context &context)
 {
+    if (const Queue *queue = context.state.queue(context.path[0]);
+        queue != nullptr && queue->readers.size() > queue->filteredGroups.size() && !context.query.flag("force")) {
+        ArrayWriter readers;
+        for (const Queue *reader : queue->readers) {
+            if (reader->source == nullptr)
+                readers.add(quoted(reader->name));
+        }
+        ObjectWriter refusal = context.object();
+        refusal.flag("deleted", false)
+            .text("queue", queue->name)
+            .text("code", "has_readers")
+            .text("error", "other queues read this one");
+        return context.answer(409, refusal.raw("readers", readers.take()).take());
+    }
     const bool existed = context.state.deleteQueue(context.path[0]);
     ObjectWriter body = context.object();
     return context.answer(200,

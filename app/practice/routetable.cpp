@@ -16,8 +16,8 @@ constexpr unsigned onCpp = 1U << unsigned(Profile::Cpp015);
 constexpr unsigned onPg13 = 1U << unsigned(Profile::Pg13);
 constexpr unsigned onPg14 = 1U << unsigned(Profile::Pg14);
 constexpr unsigned onPg16 = 1U << unsigned(Profile::Pg16);
-constexpr unsigned onRaft
-    = (1U << unsigned(Profile::Raft2)) | (1U << unsigned(Profile::Raft27)) | (1U << unsigned(Profile::Raft210));
+constexpr unsigned onRaft = ~0U << unsigned(Profile::Raft2);
+constexpr unsigned fromRaft27 = ~0U << unsigned(Profile::Raft27);
 constexpr unsigned onRust = onPg13 | onPg14 | onPg16 | onRaft;
 constexpr unsigned onAll = onCpp | onRust;
 constexpr unsigned notRaft = onCpp | onPg13 | onPg14 | onPg16;
@@ -65,6 +65,13 @@ constexpr std::array routes{
     RouteEntry{"POST", "/api/v1/ack", withBody<ackOne>, Level::ReadWrite, RouteClass::Consume, onAll},
     RouteEntry{"POST", "/api/v1/ack/batch", withBody<ackBatch>, Level::ReadWrite, RouteClass::Consume, onAll},
     RouteEntry{"POST", "/api/v1/lease/*/extend", extendLease, Level::ReadWrite, RouteClass::Consume, onAll},
+    // Reading the log needs only a read-only token, but the proxy asks for the right to consume.
+    RouteEntry{"POST", "/api/v1/fetch", withBody<fetchRecords>, Level::ReadOnly, RouteClass::Consume, fromRaft27},
+    RouteEntry{"POST", "/api/v1/fetch/offsets", withBody<fetchOffsets>, Level::ReadOnly, RouteClass::Consume,
+               fromRaft27},
+    RouteEntry{"POST", "/api/v1/partitions/changed", withBody<changedPartitions>, Level::ReadOnly, RouteClass::Consume,
+               fromRaft27},
+    RouteEntry{"GET", "/api/v1/analytics/queue-ops", queueOperations, Level::ReadOnly, RouteClass::Read, fromRaft27},
     RouteEntry{"GET", "/api/v1/resources/queues", resourceQueues, Level::ReadOnly, RouteClass::Read, onAll},
     RouteEntry{"GET", "/api/v1/resources/queues/*", withQueue<resourceQueue>, Level::ReadOnly, RouteClass::Read, onAll},
     RouteEntry{"DELETE", "/api/v1/resources/queues/*", deleteQueue, Level::Admin, RouteClass::QueueAdmin, onAll},

@@ -165,16 +165,16 @@ Partition *put(State &state, const Planned &planned, qint64 *offset)
 void bury(State &state, const Planned &planned, Partition &partition, qint64 offset)
 {
     const LetterDraft &draft = planned.draft;
-    const qint64 budget = state.bodyBudget;
+    const qint64 budget = state.budget.bodyBytes;
     if (planned.body != SeededBody::Kept)
-        state.bodyBudget = 1;
+        state.budget.bodyBytes = 1;
     for (qint64 i = 0; i < draft.groups.size(); ++i) {
         const QByteArray &group = draft.groups[i];
         const QByteArray error = draft.error.isEmpty() ? problemOf(draft.queue, group, draft.payload) : draft.error;
         state.bury(partition, offset, group, error, partition.queue->options.retryLimit,
                    planned.failedUs + i * secondUs);
     }
-    state.bodyBudget = budget;
+    state.budget.bodyBytes = budget;
     if (planned.body == SeededBody::Lost)
         state.expire(partition, partition.log[std::size_t(offset)]);
 }
@@ -279,12 +279,20 @@ void seed(State &state, const Options &options, qint64 us)
 
 void buryDirectly(State &state, State::Push push, const QByteArray &group, const QByteArray &error, qint64 us)
 {
+    // A reading queue gets its messages through its first source.
+    const QByteArray queue = push.queue;
+    const QByteArray name = push.partition;
+    for (const Queue *target = state.queue(queue); target != nullptr && !target->sources.empty();
+         target = state.queue(push.queue))
+        push.queue = target->sources.front().queue;
     const State::Pushed pushed = state.push(prepared(std::move(push), state.profile()), us);
-    Partition &partition = *state.partition(pushed.partitionId);
+    if (state.partition(queue, name) == nullptr)
+        return;
+    Partition &partition = *state.partition(queue, name);
     // Moves a group past the message. Returns where that group has it, which is nowhere if its filter refused it.
     const auto read = [&partition, &pushed](const QByteArray &name) -> Partition * {
-        const auto reader = partition.queue->readers.find(name);
-        Partition *own = reader == partition.queue->readers.end()
+        const auto reader = partition.queue->filteredGroups.find(name);
+        Partition *own = reader == partition.queue->filteredGroups.end()
             ? &partition
             : reader->second->byName.value(partition.name, nullptr);
         if (own == nullptr || !own->offsets.contains(pushed.transactionId))
@@ -300,8 +308,10 @@ void buryDirectly(State &state, State::Push push, const QByteArray &group, const
         if (partition.queue->name == consumer.queue)
             read(consumer.group);
     }
-    if (Partition *own = read(group.isEmpty() ? QByteArray(queueMode) : group))
+    if (Partition *own = read(group.isEmpty() ? QByteArray(queueMode) : group)) {
+        state.metrics.add(*own->queue, us, {.popMessages = 1, .ackRequests = 1, .ackFailed = 1});
         state.bury(*own, own->offsets.value(pushed.transactionId), group, error, own->queue->options.retryLimit, us);
+    }
 }
 
 } // namespace dlo::practice

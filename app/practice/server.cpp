@@ -6,6 +6,7 @@
 #include "practice/consumers.h"
 #include "practice/control.h"
 #include "practice/seeding.h"
+#include "practice/subclusterrouter.h"
 
 #include <chrono>
 
@@ -155,7 +156,7 @@ Server::Outcome Server::carriedOut(const Request &request, const RouteMatch &mat
                     .subject = subject,
                     .lastTry = lastTry};
     Outcome outcome;
-    outcome.reply = match.entry->handler(context);
+    outcome.reply = routeToSubClusters(context, *match.entry);
     outcome.waitMs = context.waitMs;
     outcome.dies = context.dies;
     faultAfter(request, match, outcome.reply);

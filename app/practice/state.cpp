@@ -13,16 +13,15 @@
 #include <QCryptographicHash>
 
 #include <algorithm>
+#include <ranges>
 
 namespace dlo::practice {
 
 State::State(Profile profile, quint64 seed)
     : m_profile(profile)
     , m_ids(seed)
-{
-    if (profile == Profile::Raft210)
-        bodyBudget = 0; // it comes after 2.10.0
-}
+    , m_letters(isQueen3(profile))
+{ }
 
 Queue &State::ensureQueue(const QByteArray &name, qint64 us)
 {
@@ -60,6 +59,8 @@ Partition &State::ensurePartition(Queue &queue, const QByteArray &name, qint64 u
     m_byNumber.push_back(&partition);
     partition.number = int(m_byNumber.size());
     queue.byName.insert(name, &partition);
+    if (queue.source == nullptr)
+        metrics.add(queue, us, {.partitionsCreated = 1});
     queue.partitions.push_back(std::move(made));
     return partition;
 }
@@ -88,16 +89,17 @@ std::vector<Queue *> State::queuesIncludingHidden() const
     std::vector<Queue *> all;
     for (const auto &queue : m_queues) {
         all.push_back(queue.get());
-        for (const auto &[group, reader] : queue->readers)
+        for (const auto &[group, reader] : queue->filteredGroups)
             all.push_back(reader.get());
     }
     return all;
 }
 
-bool State::isHidden(const QByteArray &name) const
+std::vector<Queue *> State::reachableQueues() const
 {
-    const Queue *found = queue(name);
-    return found != nullptr && found->source != nullptr;
+    std::vector<Queue *> reachable = queuesIncludingHidden();
+    std::erase_if(reachable, [this](const Queue *queue) { return subCluster.hides(queue->name); });
+    return reachable;
 }
 
 void State::forget(const Queue &queue)
@@ -108,15 +110,20 @@ void State::forget(const Queue &queue)
         m_partitions.remove(partition->id);
         m_byNumber[std::size_t(partition->number) - 1] = nullptr;
     }
+    for (const QueueSource &source : queue.sources) {
+        if (Queue *read = this->queue(source.queue))
+            std::erase(read->readers, &queue);
+    }
+    metrics.forget(queue);
     m_queueByName.remove(queue.name);
 }
 
 bool State::deleteQueue(const QByteArray &name)
 {
     const Queue *gone = queue(name);
-    if (gone == nullptr || isHidden(name))
+    if (gone == nullptr || gone->source != nullptr)
         return false;
-    for (const auto &[group, reader] : gone->readers)
+    for (const auto &[group, reader] : gone->filteredGroups)
         forget(*reader);
     forget(*gone);
     std::erase_if(m_queues, [gone](const auto &queue) { return queue.get() == gone; });
@@ -125,7 +132,7 @@ bool State::deleteQueue(const QByteArray &name)
 
 void State::filterGroup(Queue &source, const QByteArray &group, const GroupFilter &filter, qint64 us)
 {
-    std::unique_ptr<Queue> &reader = source.readers[group];
+    std::unique_ptr<Queue> &reader = source.filteredGroups[group];
     if (reader)
         return;
     reader = std::make_unique<Queue>();
@@ -134,22 +141,51 @@ void State::filterGroup(Queue &source, const QByteArray &group, const GroupFilte
     reader->createdUs = us;
     reader->options = source.options;
     reader->source = &source;
-    reader->filter = filter;
     m_queueByName.insert(reader->name, reader.get());
+    addSource(*reader, source, filter, true);
+}
+
+void State::addSource(Queue &reader, Queue &source, const GroupFilter &filter, bool withHistory)
+{
+    if (const auto known = std::ranges::find(reader.sources, source.name, &QueueSource::queue);
+        known == reader.sources.end())
+        reader.sources.push_back({source.name, filter});
+    else
+        known->filter = filter;
+    if (std::ranges::contains(source.readers, &reader))
+        return;
+    source.readers.push_back(&reader);
+    reader.options.dedupWindowSeconds = source.options.dedupWindowSeconds;
+    reader.options.encryptionEnabled = source.options.encryptionEnabled;
+    if (!withHistory)
+        return;
     for (const auto &partition : source.partitions) {
         for (const Message &message : partition->log)
-            link(*reader, *partition, message);
+            link(reader, *partition, message);
     }
 }
 
 void State::link(Queue &reader, const Partition &from, const Message &message)
 {
-    if (message.deleted || !reader.filter.accepts(readable(message)))
+    if (message.deleted)
         return;
-    Partition &partition = ensurePartition(reader, from.name, message.createdUs);
-    Message &linked = partition.log.emplace_back(message);
-    linked.offset = std::ssize(partition.log) - 1;
-    partition.offsets.insert(linked.transactionId, linked.offset);
+    const QByteArray payload = readable(message);
+    if (!reader.filterFor(from.queue->name).accepts(payload))
+        return;
+    QByteArray name = from.name;
+    if (!reader.partitionBy.isEmpty()) {
+        const auto doc = JsonDoc::parse(payload, JsonDoc::Rules::Verbatim);
+        const JsonDoc::Value key = doc ? doc->root()[reader.partitionBy] : JsonDoc::Value();
+        if (!key.isString() && !key.is(JsonDoc::Kind::Number))
+            return;
+        name = key.isString() ? key.text() : key.raw();
+    }
+    Partition &partition = ensurePartition(reader, name, message.createdUs);
+    if (reader.source == nullptr && duplicateOf(partition, message.transactionId, message.createdUs) != nullptr)
+        return;
+    const Message &linked = partition.append(message);
+    for (Queue *next : reader.readers)
+        link(*next, partition, linked);
 }
 
 qint64 State::deleteGroup(const QByteArray &group)
@@ -161,7 +197,7 @@ qint64 State::deleteGroup(const QByteArray &group)
             cursors += qint64(partition->cursors.erase(group));
     }
     for (const auto &queue : m_queues) {
-        if (const auto reader = queue->readers.extract(group))
+        if (const auto reader = queue->filteredGroups.extract(group))
             forget(*reader.mapped());
     }
     return cursors;
@@ -169,7 +205,8 @@ qint64 State::deleteGroup(const QByteArray &group)
 
 const Message *State::duplicateOf(const Partition &partition, const QByteArray &transactionId, qint64 us) const
 {
-    const Message *message = partition.message(transactionId);
+    const qint64 offset = partition.offsets.value(transactionId, -1);
+    const Message *message = offset < 0 ? nullptr : &partition.log[std::size_t(offset)];
     // C++: as long as the row exists, without a window (observed, Push).
     if (message == nullptr || !isRust(m_profile))
         return message;
@@ -208,12 +245,10 @@ State::Pushed State::push(const Push &item, qint64 us)
     message.serial = ++m_serial;
     message.seeded = item.seeded;
     result.messageId = message.id;
-    result.offset = std::ssize(partition.log);
-    message.offset = result.offset;
-    partition.offsets.insert(message.transactionId, result.offset);
-    partition.log.push_back(std::move(message));
-    for (const auto &[group, reader] : queue.readers)
-        link(*reader, partition, partition.log.back());
+    const Message &stored = partition.append(std::move(message));
+    result.offset = stored.offset;
+    for (Queue *reader : queue.readers)
+        link(*reader, partition, stored);
     return result;
 }
 
@@ -251,6 +286,7 @@ void State::drain(qint64 us)
 void State::applyRetention(qint64 us)
 {
     for (const Queue *queue : queuesIncludingHidden()) {
+        budget.trim(*queue, m_letters);
         const QueueOptions &options = queue->options;
         const auto cutoff = [us](qint64 seconds) { return seconds > 0 ? us - seconds * 1'000'000 : 0; };
         const qint64 oldest = std::max(cutoff(options.retentionEnabled ? options.retentionSeconds : 0),
@@ -273,6 +309,19 @@ void State::expire(Partition &partition, Message &message)
         return;
     message.deleted = true;
     ++partition.deletedCount;
+    if (isQueen3(m_profile)) { // Its ID stays in the deduplication window, and its readers hold only links to it.
+        for (const Queue *reader : partition.queue->readers) {
+            for (const auto &linked : reader->partitions) {
+                for (qint64 offset = linked->offsets.value(message.transactionId, -1); offset >= 0;) {
+                    Message &copy = linked->log[std::size_t(offset)];
+                    if (copy.id == message.id)
+                        expire(*linked, copy);
+                    offset = copy.previousUse;
+                }
+            }
+        }
+        return;
+    }
     if (partition.offsets.value(message.transactionId, -1) == message.offset)
         partition.offsets.remove(message.transactionId);
     // Observed, section T: on the C++ broker a dead letter hangs on its message.
@@ -280,6 +329,26 @@ void State::expire(Partition &partition, Message &message)
         return;
     for (DeadLetter *letter : m_letters.at(partition, message.transactionId))
         m_letters.remove(letter);
+}
+
+void State::backdate(const Queue &queue, qint64 byUs)
+{
+    for (const auto &partition : queue.partitions) {
+        for (Message &message : partition->log)
+            message.createdUs -= byUs;
+    }
+    const auto newestFirst = m_letters.list({.queue = queue.name});
+    for (DeadLetter *row : std::views::reverse(newestFirst)) {
+        if (row->partition->queue != &queue)
+            continue;
+        DeadLetter older = *row;
+        older.createdUs -= byUs;
+        older.failedUs -= byUs;
+        m_letters.remove(row);
+        m_letters.add(std::move(older));
+    }
+    for (const Queue *reader : queue.readers)
+        backdate(*reader, byUs);
 }
 
 } // namespace dlo::practice

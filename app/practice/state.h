@@ -3,8 +3,11 @@
 
 #pragma once
 
+#include "practice/dlqbudget.h"
 #include "practice/ids.h"
 #include "practice/letterindex.h"
+#include "practice/queuemetrics.h"
+#include "practice/subcluster.h"
 
 #include <expected>
 #include <optional>
@@ -27,12 +30,16 @@ public:
     //! Transaction ids of letters that no list can be made with: PracticeBroker::spoil().
     QSet<QByteArray> spoilt;
     bool hasFulfilment = false; //!< that queue was seeded, so its consumer runs
+    DlqBudget budget;
+    QueueMetrics metrics;
+    SubCluster subCluster;
 
     // Queues and partitions
     [[nodiscard]] Queue *queue(const QByteArray &name) const { return m_queueByName.value(name, nullptr); }
     [[nodiscard]] const std::vector<std::unique_ptr<Queue>> &queues() const { return m_queues; } //!< oldest first
     [[nodiscard]] std::vector<Queue *> queuesIncludingHidden() const;
-    [[nodiscard]] bool isHidden(const QByteArray &name) const;
+    //! The same without those of a sub-cluster that is down.
+    [[nodiscard]] std::vector<Queue *> reachableQueues() const;
     Queue &ensureQueue(const QByteArray &name, qint64 us);
     Partition &ensurePartition(Queue &queue, const QByteArray &name, qint64 us);
     //! By uuid (any case), on raft also by its small number.
@@ -42,6 +49,9 @@ public:
     //! Makes \a group a filtered group of \a source, unless it is one. Its hidden queue starts with the stored
     //! messages.
     void filterGroup(Queue &source, const QByteArray &group, const GroupFilter &filter, qint64 us);
+    //! Makes \a reader receive the messages of \a source that pass \a filter, \a withHistory also the stored ones. If
+    //! it reads that source already, only the filter changes.
+    void addSource(Queue &reader, Queue &source, const GroupFilter &filter, bool withHistory);
     //! Removes the group's cursors, and its hidden queues with their dead letters. Returns the number of cursors.
     qint64 deleteGroup(const QByteArray &group);
 
@@ -141,11 +151,9 @@ public:
     // Dead letters
     [[nodiscard]] LetterIndex &letters() { return m_letters; }
     [[nodiscard]] const LetterIndex &letters() const { return m_letters; }
-    DeadLetter &bury(Partition &partition, qint64 offset, const QByteArray &group, const QByteArray &error, int retries,
+    //! Files a dead letter as far as the budget allows. Null if it was not filed.
+    DeadLetter *bury(Partition &partition, qint64 offset, const QByteArray &group, const QByteArray &error, int retries,
                      qint64 us);
-    //! From Profile::Raft27, QUEEN_DLQ_MAX_BYTES_TOTAL: bury() drops a body that would take all bodies past it. 0: no
-    //! limit.
-    qint64 bodyBudget = qint64(512) * 1024 * 1024;
     //! Fault::Gone: somebody else removes these rows.
     void takeAway(const std::vector<DeadLetter *> &rows);
     //! Rust: removes all rows of the address. C++: the message too. The number of rows, nothing when there is nothing
@@ -170,15 +178,18 @@ public:
         qint64 pending = 0;
         qint64 processing = 0;
         qint64 completed = 0;
+        qint64 unread = 0; //!< the pending ones that no group or reader will take
     };
     [[nodiscard]] static Counts countsFor(const Partition &partition, const QByteArray &group, qint64 us);
     //! Over the groups that read the partition, filtered ones included: the one that is most behind.
-    [[nodiscard]] static Counts counts(const Partition &partition, qint64 us);
+    [[nodiscard]] Counts counts(const Partition &partition, qint64 us) const;
 
     //! Deletes what retention says must go; dead letters with it on C++ only.
     void applyRetention(qint64 us);
     //! Deletes one message as retention does.
     void expire(Partition &partition, Message &message);
+    //! See PracticeBroker::backdate().
+    void backdate(const Queue &queue, qint64 byUs);
 
     // Maintenance: pushes wait outside of the log (queen-http.md sections 3.2 and 4; observed, section Z).
     bool maintenance = false;

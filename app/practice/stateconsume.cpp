@@ -43,7 +43,7 @@ Cursor &State::cursorFor(Queue &queue, Partition &partition, const PopRequest &r
     const QByteArray group = request.group.isEmpty() ? QByteArray(queueMode) : request.group;
     auto subscription = queue.subscriptions.find(group);
     if (subscription == queue.subscriptions.end()) {
-        Subscription made{us, 0, request.subscriptionMode};
+        Subscription made{us, 0, request.subscriptionMode, true};
         // A new group skips the backlog on Rust brokers unless it asks for all (queen-http.md section 8).
         const bool named = group != queueMode;
         const bool onlyNew = request.subscriptionMode == "new" || request.subscriptionMode == "new-only"
@@ -54,6 +54,8 @@ Cursor &State::cursorFor(Queue &queue, Partition &partition, const PopRequest &r
             made.fromUs = us;
         subscription = queue.subscriptions.emplace(group, made).first;
     }
+    if (request.partition.isEmpty())
+        subscription->second.onlyNamesPartitions = false;
     const auto known = partition.cursors.find(group);
     if (known != partition.cursors.end())
         return known->second;
@@ -71,7 +73,7 @@ State::Popped State::pop(const PopRequest &request, qint64 us)
     Queue *from = queue(request.queue);
     if (from == nullptr)
         return {};
-    if (const auto reader = from->readers.find(request.group); reader != from->readers.end())
+    if (const auto reader = from->filteredGroups.find(request.group); reader != from->filteredGroups.end())
         from = reader->second.get();
     if (!request.partition.isEmpty()) {
         Partition *named = from->byName.value(request.partition, nullptr);
@@ -114,13 +116,14 @@ State::Popped State::claim(Partition &partition, Cursor &cursor, const PopReques
     const qint64 ripe = us - qint64(partition.queue->options.delayedProcessing) * 1'000'000;
     qint64 offset = cursor.next;
     qint64 end = offset;
+    const int deliveries = cursor.deliveredFrom == cursor.next ? cursor.deliveries + 1 : 1;
     for (; offset < std::ssize(partition.log) && std::ssize(result.messages) < request.batch; ++offset) {
         const Message &message = partition.log[std::size_t(offset)];
         if (message.createdUs > ripe && partition.queue->options.delayedProcessing > 0)
             break;
         if (message.deleted || cursor.done.contains(offset))
             continue;
-        result.messages.push_back({&message, &partition, cursor.budgetUsed + 1});
+        result.messages.push_back({&message, &partition, isQueen3(m_profile) ? deliveries : cursor.budgetUsed + 1});
         end = offset + 1;
     }
     if (result.messages.empty()) {
@@ -136,6 +139,14 @@ State::Popped State::claim(Partition &partition, Cursor &cursor, const PopReques
         return result;
     }
     ++cursor.batches;
+    cursor.deliveredFrom = cursor.next;
+    cursor.deliveries = deliveries;
+    QueueMetrics::Counters counters{.popMessages = std::ssize(result.messages)};
+    for (const Popped::Taken &taken : result.messages) {
+        const qint64 lagMs = std::max<qint64>(0, us - taken.message->createdUs) / 1000;
+        counters += {.ackSuccess = request.autoAck ? 1 : 0, .sumLagMs = lagMs, .maxLagMs = lagMs};
+    }
+    metrics.add(*partition.queue, us, counters);
     if (request.autoAck) {
         result.leaseId = "";
         for (const Popped::Taken &taken : result.messages)
@@ -143,8 +154,10 @@ State::Popped State::claim(Partition &partition, Cursor &cursor, const PopReques
         return result;
     }
     result.leaseId = leaseId.isEmpty() ? m_ids.timed(us) : leaseId;
-    cursor.lease
-        = {.id = result.leaseId, .expiresUs = us + qint64(partition.queue->options.leaseTime) * 1'000'000, .end = end};
+    cursor.lease = {.id = result.leaseId,
+                    .startedUs = us,
+                    .expiresUs = us + qint64(partition.queue->options.leaseTime) * 1'000'000,
+                    .end = end};
     return result;
 }
 
@@ -165,7 +178,7 @@ void State::consume(Cursor &cursor, qint64 offset, const Partition &partition, q
 QByteArray State::refusalOf(const Ack &ack, const QList<QByteArray> &leases, qint64 us) const
 {
     const Partition *at = partition(ack.partitionId);
-    if (at == nullptr || !at->offsets.contains(ack.transactionId))
+    if (at == nullptr || at->message(ack.transactionId) == nullptr)
         return unknownMessage;
     const qint64 offset = at->offsets.value(ack.transactionId);
     const auto found = at->cursors.find(ack.group.isEmpty() ? QByteArray(queueMode) : ack.group);
@@ -183,18 +196,20 @@ State::Acked State::ack(const Ack &ack, qint64 us)
     Partition *at = partition(ack.partitionId);
     result.partition = at;
     const bool rust = isRust(m_profile);
+    const bool completes = ack.status == "completed" || ack.status == "success";
+    if (at != nullptr)
+        metrics.add(*at->queue, us, {.ackSuccess = completes ? 1 : 0, .ackFailed = completes ? 0 : 1});
     const Message *message = at == nullptr ? nullptr : at->message(ack.transactionId);
     if (message == nullptr) {
         result.error = unknownMessage;
         return result;
     }
-    const qint64 offset = message->offset;
     Cursor &cursor = cursorOf(*at, ack.group);
+    const qint64 offset = (isRaft(m_profile) ? at->firstMessage(ack.transactionId, cursor.next) : message)->offset;
     if (!ack.leaseId.isEmpty() && (cursor.lease.id != ack.leaseId || !cursor.lease.isActive(us))) {
         result.error = badLease(m_profile);
         return result;
     }
-    const bool completes = ack.status == "completed" || ack.status == "success";
     if (rust && cursor.hasConsumed(offset)) {
         result.success = completes;
         result.noop = completes;
@@ -303,21 +318,28 @@ State::Counts State::countsFor(const Partition &partition, const QByteArray &gro
     return counts;
 }
 
-State::Counts State::counts(const Partition &partition, qint64 us)
+State::Counts State::counts(const Partition &partition, qint64 us) const
 {
+    const Queue &queue = *partition.queue;
     std::vector<Counts> all;
-    all.reserve(partition.cursors.size() + partition.queue->readers.size());
+    all.reserve(partition.cursors.size() + queue.filteredGroups.size() + 1);
     for (const auto &[group, cursor] : partition.cursors)
         all.push_back(countsFor(partition, group, us));
-    for (const auto &[group, reader] : partition.queue->readers) {
-        const Partition *linked = reader->byName.value(partition.name, nullptr);
-        Counts &counts = all.emplace_back(linked == nullptr ? Counts() : countsFor(*linked, group, us));
-        counts.total = std::ssize(partition.log) - partition.deletedCount;
-        counts.completed = std::max<qint64>(0, counts.total - counts.pending - counts.processing - partition.deadNow);
+    for (const auto &[group, hidden] : queue.filteredGroups) {
+        const Partition *linked = hidden->byName.value(partition.name, nullptr);
+        all.push_back(linked == nullptr ? Counts() : countsFor(*linked, group, us));
     }
-    if (all.empty())
-        return countsFor(partition, queueMode, us);
-    return std::ranges::max(all, {}, [](const Counts &counts) { return counts.pending + counts.processing; });
+    if (partition.cursors.empty() && (queue.readers.empty() || !queue.subscriptions.empty()))
+        all.push_back(countsFor(partition, queueMode, us));
+    Counts counts = all.empty()
+        ? Counts()
+        : std::ranges::max(all, {}, [](const Counts &each) { return each.pending + each.processing; });
+    counts.total = std::ssize(partition.log) - partition.deletedCount;
+    counts.completed
+        = std::max<qint64>(0, counts.total - counts.pending - counts.processing - m_letters.countIn(partition));
+    if (partition.cursors.empty() && queue.readers.empty() && queue.subscriptions.empty())
+        counts.unread = counts.pending;
+    return counts;
 }
 
 } // namespace dlo::practice

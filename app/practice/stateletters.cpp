@@ -29,7 +29,7 @@ QByteArray State::replayedPayload(const DeadLetter &letter) const
         .value_or("null");
 }
 
-DeadLetter &State::bury(Partition &partition, qint64 offset, const QByteArray &group, const QByteArray &error,
+DeadLetter *State::bury(Partition &partition, qint64 offset, const QByteArray &group, const QByteArray &error,
                         int retries, qint64 us)
 {
     const Message &message = partition.log[std::size_t(offset)];
@@ -42,16 +42,23 @@ DeadLetter &State::bury(Partition &partition, qint64 offset, const QByteArray &g
     letter.payload = message.stored;
     letter.encrypted = message.encrypted;
     // 2.x keeps a plain snapshot even of an encrypted queue's message (queen-http.md section 2).
-    if (isRaft(m_profile) && message.encrypted) {
+    if (isRaft(m_profile) && !isQueen3(m_profile) && message.encrypted) {
         letter.payload = readable(message);
         letter.encrypted = false;
     }
     letter.headers = message.headers;
     letter.error = error;
-    if (m_profile >= Profile::Raft27 && bodyBudget > 0 && m_letters.bodyBytes() + letter.payload.size() > bodyBudget) {
+    using enum DlqBudget::Filing;
+    const auto filing = m_profile >= Profile::Raft27 ? budget.decide(letter, m_letters) : Whole;
+    if (!subCluster.has(partition.queue->name)) // each node counts only what it decided itself
+        budget.record(filing);
+    if (filing == OverTotal || filing == OverQueue)
+        return nullptr;
+    if (filing == WithoutBody) {
         letter.payload.clear();
         letter.bodyDropped = true;
-        letter.error += " (body not kept: the dead letters held QUEEN_DLQ_MAX_BYTES_TOTAL)";
+        letter.encrypted = false;
+        letter.error += DlqBudget::errorSuffix;
     }
     letter.listed = listedPayload(m_profile, letter.payload);
     letter.producerSub = message.producerSub;
@@ -59,7 +66,7 @@ DeadLetter &State::bury(Partition &partition, qint64 offset, const QByteArray &g
     letter.createdUs = message.createdUs;
     letter.failedUs = us;
     letter.offset = offset;
-    return m_letters.add(std::move(letter));
+    return &m_letters.add(std::move(letter));
 }
 
 void State::takeAway(const std::vector<DeadLetter *> &rows)
@@ -92,7 +99,7 @@ std::optional<int> State::erase(Partition &partition, const QByteArray &transact
 State::Moved State::republish(const DeadLetter &letter, const QByteArray &queue, const QByteArray &partition,
                               const QByteArray &transactionId, qint64 us)
 {
-    Push item{.queue = queue.isEmpty() ? letter.partition->queue->name : queue,
+    Push item{.queue = queue.isEmpty() ? m_letters.listedUnder(*letter.partition->queue).name : queue,
               .partition = partition.isEmpty() ? letter.partition->name : partition,
               .transactionId = transactionId,
               .payload = replayedPayload(letter),

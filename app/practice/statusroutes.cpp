@@ -4,8 +4,6 @@
 #include "practice/handlers.h"
 #include "practice/queuesummary.h"
 
-#include <algorithm>
-
 namespace dlo::practice {
 
 namespace {
@@ -21,30 +19,6 @@ QByteArray configJson(const Context &context, const Queue &queue)
         .number("retryDelay", options.retryDelay);
     out.number("ttl", options.ttl).number(isPg(context.profile()) ? "maxQueueSize" : "maxSize", options.maxSize);
     return out.flag("deadLetterQueue", options.deadLetterQueue).take();
-}
-
-QByteArray partitionJson(const Context &context, const Partition &partition)
-{
-    const State::Counts counts = State::counts(partition, context.us);
-    const qint64 dead = statisticalDead(context, partition);
-    qint64 consumed = 0;
-    qint64 batches = 0;
-    qint64 active = partition.createdUs;
-    for (const auto &[group, cursor] : partition.cursors) {
-        consumed += cursor.totalConsumed;
-        batches += isPg(context.profile()) ? 0 : cursor.batches;
-        active = std::max(active, cursor.lastConsumedUs);
-    }
-    const auto time = [&context, &partition](bool first) {
-        return partition.log.empty() ? QByteArray()
-                                     : context.time((first ? partition.log.front() : partition.log.back()).createdUs);
-    };
-    ObjectWriter out = context.object();
-    out.text("id", partition.id).text("name", partition.name).text("createdAt", context.time(partition.createdUs));
-    out.raw("messages", statsJson(context, counts, dead)).raw("stats", statsJson(context, counts, dead));
-    out.raw("cursor", context.object().number("totalConsumed", consumed).number("batchesConsumed", batches).take());
-    out.text("lastActivity", context.time(active)).textOrNull("oldestMessage", time(true));
-    return out.textOrNull("newestMessage", time(false)).take();
 }
 
 } // namespace
@@ -71,11 +45,13 @@ Reply statusQueues(Context &context)
         const qint64 here = place++;
         if (!raft && (here < offset || here >= offset + limit))
             continue;
+        if (raft) {
+            queues.add(listedQueueObject(context, *queue).take());
+            continue;
+        }
         const QueueSummary summary = summaryOf(context, *queue);
         ObjectWriter out = queueObject(context, *queue);
         out.text("createdAt", context.time(queue->createdUs)).number("partitions", std::ssize(queue->partitions));
-        if (raft)
-            out.raw("options", queue->options.json(context.profile()));
         queues.add(out.raw("messages", messagesJson(context, summary.counts, summary.deadLetter, context.rust())));
     }
     ObjectWriter body = context.object();
@@ -89,7 +65,7 @@ Reply statusQueue(Context &context, const Queue &queue)
 {
     ArrayWriter partitions;
     if (context.profile() < Profile::Raft27 || context.query.value("includePartitions") != "false") {
-        for (const auto &partition : queue.partitions)
+        for (const Partition *partition : listedPartitions(context, queue))
             partitions.add(partitionJson(context, *partition));
     }
     const QueueSummary summary = summaryOf(context, queue);
@@ -102,6 +78,12 @@ Reply statusQueue(Context &context, const Queue &queue)
     totals.raw("messages", statsJson(context, summary.counts, summary.deadLetter));
     if (context.profile() >= Profile::Raft27)
         totals.number("partitions", std::ssize(queue.partitions));
+    if (context.queen3()) {
+        totals.number("consumed", summary.consumed);
+        body.flag("partitionsTruncated",
+                  context.query.value("includePartitions") == "false" && !queue.partitions.empty());
+        body.number("statsAge", 0);
+    }
     return context.answer(200, body.raw("totals", totals.take()).take());
 }
 

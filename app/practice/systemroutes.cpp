@@ -28,9 +28,26 @@ Reply healthOfRaft(const Context &context, QByteArrayView version, int clusterVe
     ObjectWriter raft = context.object();
     raft.text("role", "leader").flag("leader", true).number("term", 5).number("applied", 112).number("commit", 112);
     raft.number("lag", 0).flag("storageReady", true).number("clusterVersion", clusterVersion);
+    if (context.queen3())
+        raft.number("quorumAckMs", 0).number("kinds", clusterVersion);
     ObjectWriter body = context.object();
     body.text("status", "healthy").text("engine", "raft").text("version", version);
     return context.direct(200, body.raw("raft", raft.take()).take());
+}
+
+QByteArray budgetMetrics(const State &state)
+{
+    using enum DlqBudget::Filing;
+    const auto count = [&state](DlqBudget::Filing filing) { return QByteArray::number(state.budget.count(filing)); };
+    return "# HELP queen_dlq_bodies_not_kept_total Dead letters that were filed without their body.\n"
+           "# TYPE queen_dlq_bodies_not_kept_total counter\nqueen_dlq_bodies_not_kept_total "
+        + count(WithoutBody)
+        + "\n# HELP queen_dlq_not_filed_total Failures that were accepted without a dead letter.\n"
+          "# TYPE queen_dlq_not_filed_total counter\nqueen_dlq_not_filed_total{reason=\"total\"} "
+        + count(OverTotal) + "\nqueen_dlq_not_filed_total{reason=\"queue\"} " + count(OverQueue)
+        + "\nqueen_dlq_not_filed_total{reason=\"memory\"} 0\n"
+          "# HELP queen_dlq_bytes Size of all dead letters.\n# TYPE queen_dlq_bytes gauge\nqueen_dlq_bytes "
+        + QByteArray::number(state.letters().storedBytes()) + '\n';
 }
 
 } // namespace
@@ -51,14 +68,16 @@ Reply health(Context &context)
     case Profile::Raft27:
         return healthOfRaft(context, "2.7.0", 8); // a real 2.7 has 7, and thus no headers
     case Profile::Raft210:
+        return healthOfRaft(context, "2.10.0", 8);
+    case Profile::Raft30:
         break;
     }
-    return healthOfRaft(context, "2.10.0", 8);
+    return healthOfRaft(context, "3.0.0", 10);
 }
 
 Reply shortStatus(Context &context)
 {
-    const bool raft = isRaft(context.profile());
+    const bool raft = context.profile() == Profile::Raft2; // unlike in /health, 2.6 and later use the old name here
     return context.direct(200,
                           context.object().text("status", "ok").text("engine", raft ? "raft" : "segments-rust").take());
 }
@@ -78,12 +97,15 @@ Reply prometheus(Context &context)
               "# TYPE queen_dlq_depth gauge\nqueen_dlq_depth{scope=\"cluster\"} "
             + QByteArray::number(letters.size()) + '\n';
     }
+    if (context.queen3())
+        text += budgetMetrics(context.state);
     text += "# HELP queen_dlq_depth_by_queue Messages in DLQ per queue.\n# TYPE queen_dlq_depth_by_queue gauge\n";
     for (const auto &queue : context.state.queues()) {
         qint64 dead = 0;
         for (const auto &partition : queue->partitions)
-            dead += partition->deadNow;
-        if (dead > 0) // absent means none (queen-http.md section 6.4)
+            dead += letters.countIn(*partition);
+        // Absent means none (queen-http.md section 6.4), or that the queue is in another sub-cluster.
+        if (dead > 0 && !context.state.subCluster.has(queue->name))
             text += "queen_dlq_depth_by_queue{queue=" + quoted(queue->name) + "} " + QByteArray::number(dead) + '\n';
     }
     Reply reply = withHeaders(context.profile(), 200, text, "text/plain; version=0.0.4; charset=utf-8", true);

@@ -44,7 +44,8 @@ Reply messageTraces(Context &context)
     body.raw("traces", traces);
     if (raft) {
         body.raw("events", traces).number("total", std::ssize(found));
-        body.raw("pagination", context.object().number("limit", 100).number("offset", 0).take());
+        body.raw("pagination",
+                 context.object().number("limit", context.queen3() ? 200 : 100).number("offset", 0).take());
     }
     return context.answer(200, body.take());
 }

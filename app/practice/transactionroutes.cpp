@@ -77,7 +77,7 @@ QByteArray refusalOf(const Context &context, const State::Ack &ack, const QList<
     if (refusal.isNull())
         return {};
     const Partition *partition = context.state.partition(ack.partitionId);
-    if (partition == nullptr || !partition->offsets.contains(ack.transactionId))
+    if (partition == nullptr || partition->message(ack.transactionId) == nullptr)
         return "QTXN ack references unknown transactionId; transaction rolled back";
     return "QTXN ack failed for partition " + partition->id + " group \""
         + (ack.group.isEmpty() ? QByteArray(queueMode) : ack.group) + "\": " + refusal + "; transaction rolled back";
@@ -107,6 +107,7 @@ QByteArray refusalOf(const Context &context, const std::vector<Step> &steps, con
 QByteArray done(const Context &context, qint64 index, const State::Push &item)
 {
     const State::Pushed pushed = context.state.push(item, context.us);
+    context.state.metrics.add(*context.state.queue(item.queue), context.us, {.pushMessages = pushed.duplicate ? 0 : 1});
     ObjectWriter out = context.object();
     out.number("index", index).text("type", "push").flag("success", true).text("queueName", item.queue);
     out.text("messageId", pushed.messageId).text("partitionId", pushed.partitionId);
@@ -145,10 +146,15 @@ Reply runTransaction(Context &context, JsonDoc::Value root)
         return context.answer(200, body.text("error", refusal).take());
     }
     ArrayWriter results;
+    QSet<QByteArray> pushedTo;
     for (qint64 index = 0; const Step &step : *steps) {
+        if (const auto *item = std::get_if<State::Push>(&step))
+            pushedTo.insert(item->queue);
         results.add(std::visit([&context, index](const auto &what) { return done(context, index, what); }, step));
         ++index;
     }
+    for (const QByteArray &queue : std::as_const(pushedTo))
+        context.state.metrics.add(*context.state.queue(queue), context.us, {.transactions = 1});
     body.flag("success", true).text("transactionId", id).raw("results", results.take());
     return context.answer(200, body.take());
 }

@@ -38,8 +38,8 @@ private Q_SLOTS:
     void onlyTheServerDefaultsToAnOldQueen()
     {
         using enum dlo::practice::Profile;
-        QCOMPARE(parseCommandLine({}).value().practice.profile, Raft210);
-        QCOMPARE(parseCommandLine({u"--tour"_s, u"pictures"_s}).value().practice.profile, Raft210);
+        QCOMPARE(parseCommandLine({}).value().practice.profile, Raft30);
+        QCOMPARE(parseCommandLine({u"--tour"_s, u"pictures"_s}).value().practice.profile, Raft30);
         QCOMPARE(parseCommandLine({u"--serve-practice"_s, u"0"_s}).value().practice.profile, Pg16);
     }
 

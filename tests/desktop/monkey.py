@@ -25,7 +25,15 @@ from waiting import wait_for
 
 PATIENCE = 1.5  # seconds
 SCREENS = ((1366, 768, 1), (1366, 768, 1), (1920, 1080, 1), (2732, 1536, 2))
-PROFILES = ("raft-2.10", "pg-1.6", "pg-1.4", "cpp-0.15", "raft-2", "raft-2.7")
+PROFILES = (
+    "raft-3.0",
+    "raft-2.10",
+    "pg-1.6",
+    "pg-1.4",
+    "cpp-0.15",
+    "raft-2",
+    "raft-2.7",
+)
 BUTTONS = {"push button", "toggle button"}
 CONTROLS = BUTTONS | {
     "button menu",

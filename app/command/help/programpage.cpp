@@ -133,10 +133,11 @@ const CommandPage &programPage()
            {.name = u"profile"_s,
             .value = u"NAME"_s,
             .meaning = u"The broker to simulate: a Queen version (cpp-0.15, pg-1.3, pg-1.4, pg-1.6, raft-2, "
-                       "raft-2.7 or raft-2.10) or, with "
+                       "raft-2.7, raft-2.10 or raft-3.0) or, with "
                        "--serve-practice, EZGH Cloud Queues (ezgh, or "
                        "ezgh-documented for the documented routes only)."_s,
-            .choices = u"cpp-0.15 pg-1.3 pg-1.4 pg-1.6 raft-2 raft-2.7 raft-2.10 ezgh ezgh-documented"_s.split(u' ')},
+            .choices
+            = u"cpp-0.15 pg-1.3 pg-1.4 pg-1.6 raft-2 raft-2.7 raft-2.10 raft-3.0 ezgh ezgh-documented"_s.split(u' ')},
            {u"letters"_s, u"N"_s, u"The practice broker's initial number of dead letters (default: 300)."_s},
            {u"payload-bytes"_s, u"N"_s, u"Pad the practice broker's payloads to N bytes."_s},
            {u"seed"_s, u"N"_s, u"Random seed. The same seed produces the same dead letters."_s},

@@ -284,6 +284,7 @@ void TestPracticeGate::everyRouteIsAnswered_data()
     QTest::newRow("1.4") << Profile::Pg14;
     QTest::newRow("1.6") << Profile::Pg16;
     QTest::newRow("raft") << Profile::Raft2;
+    QTest::newRow("3.0") << Profile::Raft30;
 }
 
 void TestPracticeGate::everyRouteIsAnswered()

@@ -240,7 +240,7 @@ void TestPracticeState::republishes()
 {
     State state(Profile::Pg16, 1);
     const auto pushed = push(state, "m", "{\"a\": 1.10}");
-    const DeadLetter &letter = state.bury(*state.partition(pushed.partitionId), 0, "g", "x", 3, start);
+    const DeadLetter &letter = *state.bury(*state.partition(pushed.partitionId), 0, "g", "x", 3, start);
     const auto moved = state.republish(letter, "elsewhere", {}, "dlq:1", start);
     QVERIFY(!moved.pushed.duplicate);
     QCOMPARE(moved.queue, QByteArray("elsewhere"));
@@ -262,7 +262,7 @@ void TestPracticeState::retentionTakesDeadLettersOnCppOnly()
         QCOMPARE(state.letters().size(), 1);
         state.applyRetention(start + 8 * second);
         QCOMPARE(state.letters().size(), profile == Profile::Pg16 ? 1 : 0);
-        QCOMPARE(State::counts(*state.partition(pushed.partitionId), start).total, 0);
+        QCOMPARE(state.counts(*state.partition(pushed.partitionId), start).total, 0);
     }
 }
 
@@ -288,7 +288,7 @@ void TestPracticeState::indexKeepsNewestFirst()
     Partition &partition = *state.partition(pushed.partitionId);
     std::vector<QByteArray> rows;
     for (const int at : {5, 1, 9, 5, 3})
-        rows.push_back(state.bury(partition, 0, "g", QByteArray::number(at), 0, start + at * second).rowId);
+        rows.push_back(state.bury(partition, 0, "g", QByteArray::number(at), 0, start + at * second)->rowId);
     const auto errors = [&state](qint64 offset, qint64 limit) {
         QByteArray out;
         for (const DeadLetter *letter : state.letters().list({}, offset, limit))
