@@ -34,6 +34,8 @@ public:
         bool hasCanary = false;
     };
 
+    using Reader = std::pair<QString, QString>; //!< a queue, and one of its consumer groups
+
     ActionPreview() = default;
     Q_DISABLE_COPY_MOVE(ActionPreview)
     virtual ~ActionPreview() = default;
@@ -55,9 +57,11 @@ public:
     [[nodiscard]] virtual bool losesFailures(const QString & /*queue*/, bool /*needsPolicy*/) const { return false; }
     //! After finish(): the groups that consume the queues of addRemoval(), with their committed offsets.
     [[nodiscard]] virtual std::vector<ConsumerGroup> dlqConsumers() const { return {}; }
-    //! After the last addRoute(): the consumer groups of \a queue that have a filter, and the queues that read it, each
-    //! with the rows whose copies it may receive.
-    [[nodiscard]] virtual QMap<QString, Finding::Rows> filteredReceivers(const QString & /*queue*/) const { return {}; }
+    //! After the last addRoute(): the consumer groups of \a queue that have a filter, and those of the queues that read
+    //! it, each with the rows whose copies it may receive.
+    [[nodiscard]] virtual QMap<Reader, Finding::Rows> filteredReceivers(const QString & /*queue*/) const { return {}; }
+    //! After addPush() or addReplay(): \a queue is \a source, or reads it.
+    [[nodiscard]] virtual bool isFedBy(const QString &queue, const QString &source) const { return queue == source; }
     //! What the messages of addPush() showed. These replace the general rules of Capabilities::pushed.
     [[nodiscard]] const std::map<Trait, CopyRules::Rule> &differences() const { return m_differences; }
 

@@ -31,6 +31,16 @@ QCoro::Task<Result<std::vector<PartitionLag>>> Broker::partitionLags(QString /*q
     co_return fail({.kind = ErrorKind::RouteMissing});
 }
 
+QCoro::Task<Result<std::vector<DeadLetter>>> Broker::storedWithId(DeadLetter /*letter*/)
+{
+    co_return fail({.kind = ErrorKind::RouteMissing});
+}
+
+QCoro::Task<Result<QStringList>> Broker::sourcesOf(QString /*queue*/, std::vector<DeadLetter> letters)
+{
+    co_return QStringList(std::ssize(letters));
+}
+
 std::shared_ptr<FailureFinder> Broker::failureFinder()
 {
     return std::make_shared<FailureFinder>(*this);

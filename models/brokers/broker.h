@@ -132,6 +132,12 @@ public:
     //! The letter again with all that can be known of it: true enqueue time, trace, the payload decrypted by the
     //! broker. By default it comes back unchanged, for a broker whose list has everything.
     virtual QCoro::Task<Result<DeadLetter>> details(DeadLetter letter);
+    //! The message of \a letter and the later ones of its partition with the same transaction ID, as far as the broker
+    //! still stores them. Oldest first. RouteMissing where its log cannot be read.
+    virtual QCoro::Task<Result<std::vector<DeadLetter>>> storedWithId(DeadLetter letter);
+    //! For each of \a letters, which failed in the reading queue \a queue: the queue that its message was pushed to,
+    //! into a partition of the same name. Empty where that is unknown.
+    virtual QCoro::Task<Result<QStringList>> sourcesOf(QString queue, std::vector<DeadLetter> letters);
 
     //! Pushes one message. Not idempotent by itself; a transaction id that was used before gives Duplicate.
     //! Rejected without a request when payloadCheck() names a reason, or headers come that

@@ -168,6 +168,8 @@ struct Capabilities
     bool marksDecrypted = false;
     //! Broker::push() honours PushItem::route.
     bool hasExchanges = false;
+    //! A queue can show the messages of others: see Queue::readsFrom.
+    bool hasReadingQueues = false;
 
     [[nodiscard]] Permission can(Ability ability) const { return abilities[size_t(ability)]; }
     [[nodiscard]] Settlement settlementOf(const LetterKey &letter) const
@@ -185,13 +187,14 @@ struct Limitation
 {
     Error effect = {}; //!< BrokerDescriptor::explain() has the text for its code
     std::optional<Error> cause = std::nullopt;
+    bool hidesQueues = false; //!< a part of the broker did not answer, so the latest lists lack its queues and groups
 };
 
 //! What probing found.
 struct BrokerInfo
 {
     QString product = {}; //!< "Queen"
-    QString generation = {}; //!< "C++ 0.15", "1.4", "1.6", "2.x": the name of the behaviour, not of the build
+    QString generation = {}; //!< the release line, such as "3.0" or "C++ 0.15"
     QString version = {}; //!< what the server says of itself; empty when it says nothing trustworthy
     //! The cluster or, where accounts share an address, the account. Empty: the broker does not tell this user.
     BrokerIdentity identity = {};
@@ -210,6 +213,15 @@ struct BrokerInfo
                 return &limitation;
         }
         return nullptr;
+    }
+    //! Why the latest list of queues or groups is incomplete. Ask right after the call that has returned the list.
+    [[nodiscard]] std::optional<Error> listGap() const
+    {
+        for (const Limitation &limitation : limitations) {
+            if (limitation.hidesQueues)
+                return limitation.cause;
+        }
+        return std::nullopt;
     }
 };
 

@@ -397,6 +397,23 @@ inline constexpr FindingType newerUnchecked{
     .code = "newer-unchecked",
     .isUnchecked = true,
     .text = QT_TRANSLATE_NOOP("Finding", "Not checked in full: whether “%1” has had newer events for these messages.")};
+inline constexpr FindingType newerUnread{
+    .code = "newer-unread",
+    .level = FindingLevel::Harm,
+    .question = Question::IndependentEvents,
+    .text = QT_TRANSLATE_N_NOOP("Finding",
+                                "%Ln message(s) may be out of date: not all later messages of “%1” could be read."),
+    .remedy = QT_TRANSLATE_NOOP(
+        "Finding", "Use a credential that may read the queue's messages, or check them with the producer.")};
+inline constexpr FindingType idempotencyKey{
+    .code = "idempotency-key",
+    .level = FindingLevel::Harm,
+    .mayBeNote = true,
+    .question = Question::ToleratesRepeats,
+    .text = QT_TRANSLATE_N_NOOP("Finding",
+                                "“%1” may have done the work for %Ln message(s) before it failed, and may recognise a "
+                                "repeat only by the producer's transaction ID."),
+    .remedy = QT_TRANSLATE_NOOP("Finding", "Republish them when the broker accepts that ID again.")};
 inline constexpr FindingType compacted{
     .code = "compacted",
     .level = FindingLevel::Harm,
@@ -608,6 +625,8 @@ inline constexpr std::array all{&liveQueue,
                                 &newerRecord,
                                 &olderRecord,
                                 &newerUnchecked,
+                                &newerUnread,
+                                &idempotencyKey,
                                 &compacted,
                                 &originalAndCopy,
                                 &looksValid,

@@ -4,6 +4,8 @@
 #include "brokers/messageidentity.h"
 #include "brokers/sha256.h"
 
+#include <QUuid>
+
 namespace dlo {
 
 std::optional<LetterKey> addressOf(const LetterKey &letter)
@@ -32,6 +34,14 @@ bool isSameMessage(const DeadLetter &one, const DeadLetter &other)
     // A group gives up on a message once.
     return one.address.group != other.address.group && one.headers == other.headers
         && one.payload.isPresent() == other.payload.isPresent() && one.payload.view() == other.payload.view();
+}
+
+std::optional<EpochMs> timeInId(const QString &id)
+{
+    const QUuid uuid = QUuid::fromString(id);
+    if (uuid.isNull() || uuid.data3 >> 12 != 7)
+        return std::nullopt;
+    return EpochMs(uuid.data1) << 16 | uuid.data2;
 }
 
 QByteArray recordIdentity(const DeadLetter &letter, QByteArrayView payload)

@@ -19,6 +19,8 @@ namespace dlo {
 //! deduplication window has passed. In doubt they are different messages.
 [[nodiscard]] bool isSameMessage(const DeadLetter &one, const DeadLetter &other);
 
+//! When \a id was made, if it is a UUID of version 7. Queen's brokers and clients generate those.
+[[nodiscard]] std::optional<EpochMs> timeInId(const QString &id);
 //! Equal for the dead letters of one record of a log, whichever group failed it. Empty if its position is unknown.
 //! \a payload, the original's, tells apart the records of a topic that was created again.
 [[nodiscard]] QByteArray recordIdentity(const DeadLetter &letter, QByteArrayView payload);

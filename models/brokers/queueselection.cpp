@@ -69,7 +69,7 @@ QCoro::Task<Result<QueueSelection>> selectQueues(Broker *broker, QStringList tex
     auto queues = co_await read;
     if (!queues)
         co_return fail(queues.error());
-    QueueSelection selection{.queues = *std::move(queues)};
+    QueueSelection selection{.queues = *std::move(queues), .listGap = broker->info().listGap()};
     QStringList names;
     for (const Queue &queue : selection.queues)
         names += queue.name;

@@ -25,6 +25,7 @@ struct QueueSelection
     QSet<QString> listedNames = {}; //!< before the terms were applied
     QSet<QString> policyDlqs = {}; //!< of the redrive policies that coversByPattern(), by their source or their DLQ
     QStringList futureDlqs = {}; //!< Queue::futureDlq of the listed queues
+    std::optional<Error> listGap = std::nullopt; //!< BrokerInfo::listGap() of the listing
 
     [[nodiscard]] bool isNamed(const QString &queue) const; //!< not only through a wildcard
     [[nodiscard]] bool coversByPattern(const QString &queue) const; //!< a wildcard matches it, or there are no terms

@@ -6,6 +6,7 @@
 #include "brokers/values.h"
 
 #include <QCoroTask>
+#include <QSet>
 
 #include <functional>
 #include <stop_token>
@@ -42,6 +43,8 @@ public:
         bool isComplete = false;
         bool isCompacted = false; //!< a copy replaces the latest value of its key
         bool hasFailed = false; //!< with a transient error
+        bool hasGivenUp = false; //!< the broker has later messages that were not read
+        QSet<QString> unreadPartitions = {}; //!< with \c hasGivenUp: where they are. Empty: in any partition.
     };
 
     SourceHistory() = default;

@@ -73,7 +73,7 @@ struct Queue
     DeadLetterFault deadLetterFault = DeadLetterFault::None;
     //! Not empty for a queue that reads others and accepts no messages itself: each source, and its filter if any.
     QMap<QString, QString> readsFrom = {};
-    //! Not known to be a DLQ, but discovery could not rule that out.
+    //! Not known to be a DLQ, but discovery could not rule that out. On Queen: its messages seem to be failures.
     bool isRoleUncertain = false;
     qint64 notPending = 0; //!< messages in flight or delayed, where \c pending leaves them out
     qint64 delayed = 0; //!< messages that no consumer gets yet, where the broker counts them

@@ -190,6 +190,7 @@ QCoro::Task<SourceHistory::Outcome> TopicHistory::read(Request request)
         auto step = co_await fetch->next(stepRecords, stepBytes);
         if (!step) {
             outcome.hasFailed = isTransient(step.error());
+            outcome.hasGivenUp = step.error().kind != ErrorKind::Forbidden; // reading the source is optional
             break;
         }
         request.progressed(std::ssize(step->records));

@@ -22,6 +22,7 @@ struct ConsumerProgress
         NoConsumer,
         //! The copies are no longer waiting, but were not all consumed: they failed, expired, were purged or skipped.
         NotConsumed,
+        MayBeLost, //!< they were consumed, but the broker may have accepted a failure without filing it
         NoConsumptionCounts, //!< the broker reports a depth, but not what was consumed
         NoCounts,
         NoGroup,
@@ -59,6 +60,21 @@ struct ConsumerBacklog
         return status == ConsumerProgress::Status::Passed || status == ConsumerProgress::Status::NoConsumer;
     }
 };
+
+//! Failures of copies that a broker may have accepted without filing a dead letter.
+struct UnfiledFailures
+{
+    qint64 atMost = 0;
+    bool isBrokerFull = false; //!< it has left out failures meanwhile, of whichever queue
+    bool isEstimated = false; //!< some failed deliveries were taken for the consumers' usual retries
+    std::optional<EpochMs> knownAt = std::nullopt; //!< the evidence is not there before this time
+};
+
+//! Why a run pauses at UnfiledFailures. The broker's descriptor explains it.
+[[nodiscard]] inline Error notFiledError(const QString &queue)
+{
+    return {.kind = ErrorKind::Conflict, .code = QStringLiteral("failures-not-filed"), .serverText = queue};
+}
 
 //! What to expect of copies that are not sent yet, if their consumers are healthy.
 struct ProgressForecast

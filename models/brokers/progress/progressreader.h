@@ -58,6 +58,12 @@ public:
     virtual QCoro::Task<Result<ProgressForecast>> forecast(const DestinationCopies *planned) = 0;
     //! Needs no read(), and may be called again and again. \a copies are planned or have just been sent.
     virtual QCoro::Task<Result<ConsumerBacklog>> backlog(const DestinationCopies *copies) = 0;
+    /*! For a paced run: before its first copy, and then whenever the consumers have taken a step. \a copies are all
+        that it has sent to one queue. A call without any starts the observation anew. */
+    virtual QCoro::Task<Result<UnfiledFailures>> unfiledFailures([[maybe_unused]] const DestinationCopies *copies)
+    {
+        co_return UnfiledFailures();
+    }
     /*! By queue and partition: the offset after the last copy that the connection has sent at \a time or later, where
         the copies' IDs do not have it. Makes no request. Only with needsBaseline(). */
     [[nodiscard]] virtual QMap<QString, QMap<QString, qint64>> receiptsSince(EpochMs /*time*/) const { return {}; }

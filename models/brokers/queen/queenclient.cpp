@@ -25,6 +25,9 @@
 #include "brokers/queen/queentraces.h"
 #include "base/core/errorcode.h"
 #include "brokers/adaptererrors.h"
+#include "brokers/messageidentity.h"
+#include "brokers/queen/queenlog.h"
+#include "brokers/queen/queensources.h"
 
 #include <QPointer>
 #include <QScopeGuard>
@@ -105,12 +108,31 @@ QCoro::Task<Result<BrokerInfo>> QueenClient::probe()
     co_await m_queenClock.measure();
     if (!QueenLink::isOpen(link))
         co_return fail(closedError());
-    co_return BrokerInfo(probed->info);
+    co_return BrokerInfo(info());
 }
 
 QCoro::Task<Result<std::vector<Queue>>> QueenClient::queues()
 {
     return m_catalogue.queues();
+}
+
+QCoro::Task<Result<std::vector<Queue>>> QueenClient::queuesNamed(QStringList names)
+{
+    return m_catalogue.queuesNamed(std::move(names));
+}
+
+//! The settings and routes of a list from the last few seconds. Its counts may lack hidden queues.
+QCoro::Task<Result<std::vector<Queue>>> QueenClient::cachedQueues(QStringList names, EpochMs /*since*/)
+{
+    co_return (co_await m_catalogue.recentList()).transform([&names](QueueRows rows) {
+        std::erase_if(rows.queues, [&names](const Queue &queue) { return !names.contains(queue.name); });
+        return std::move(rows.queues);
+    });
+}
+
+QCoro::Task<Result<QueueRole>> QueenClient::role(QString queue)
+{
+    co_return (co_await m_catalogue.checkListable(std::move(queue))).transform([] { return QueueRole::DeadLetter; });
 }
 
 QCoro::Task<Result<std::vector<ConsumerGroup>>> QueenClient::groups()
@@ -123,15 +145,16 @@ QCoro::Task<Result<std::vector<PartitionLag>>> QueenClient::partitionLags(QStrin
     const auto url = m_link.paths().group(group);
     if (!url)
         co_return fail({.kind = ErrorKind::RouteMissing});
-    co_return co_await m_link.get(std::nullopt, {.url = *url, .timeout = std::chrono::seconds(30)},
-                                  [queue](const QByteArray &body, Generation generation) {
-                                      return readCursors(body, queue, generation).transform([](const Cursors &cursors) {
-                                          std::vector<PartitionLag> lags;
-                                          for (const auto &[partition, cursor] : cursors.asKeyValueRange())
-                                              lags.push_back({partition, cursor.lag});
-                                          return lags;
-                                      });
-                                  });
+    const auto parse
+        = [queue](const QByteArray &body, Generation generation) { return readCursors(body, queue, generation); };
+    const HttpRequest request{.url = *url, .timeout = std::chrono::seconds(30)};
+    const auto cursors = co_await m_link.get(std::nullopt, request, parse, &hasCursors);
+    if (!cursors)
+        co_return fail(cursors.error());
+    std::vector<PartitionLag> lags;
+    for (const auto &[partition, cursor] : cursors->asKeyValueRange())
+        lags.push_back({partition, cursor.lag});
+    co_return lags;
 }
 
 std::shared_ptr<BlockageProbe> QueenClient::blockageProbe()
@@ -146,7 +169,7 @@ std::shared_ptr<FailureFinder> QueenClient::failureFinder()
 
 std::shared_ptr<ProgressReader> QueenClient::progressReader()
 {
-    return std::make_shared<QueenProgressReader>(&m_link);
+    return std::make_shared<QueenProgressReader>(&m_link, clock());
 }
 
 QCoro::Task<Result<std::vector<DepthReading>>> QueenClient::depth()
@@ -188,7 +211,7 @@ std::shared_ptr<LetterReader> QueenClient::read(LetterQuery query, ReadAhead ahe
         return std::make_shared<QueenReader>(&m_link, &m_encryption, &m_catalogue.counter(), std::move(listed),
                                              m_pageSize, ahead, LetterCursor(), failureRules());
     };
-    if (!query.queue || !isAtLeast27(info()))
+    if (!query.queue || !hasHiddenQueues(info()))
         return open(std::move(query));
     return std::make_shared<QueenMergedReader>(&m_link, &m_catalogue, std::move(query), open);
 }
@@ -244,9 +267,39 @@ QCoro::Task<Result<DeadLetter>> QueenClient::details(DeadLetter letter)
         co_return whole;
     if (!listFirst && needsListedPayload(*whole))
         co_return co_await withListedPayload(std::move(*whole));
+    // That route finds the oldest message with the transaction ID, which may be another one.
+    if (whole->bodyNotKept && !whole->payload.isPresent() && timeInId(whole->messageId)) {
+        const auto stored = co_await storedWithId(*whole);
+        if (isCancelled(stored))
+            co_return fail(stored.error());
+        if (stored && !stored->empty() && stored->front().enqueuedAt < QueenLog::pushOf(*whole).until
+            && (stored->size() == 1 || stored->at(1).enqueuedAt > whole->failedAt)) {
+            whole->payload = stored->front().payload;
+            whole->protection = stored->front().protection;
+            whole->headers = stored->front().headers;
+        }
+    }
     if (const auto marked = co_await m_encryption.mark({&*whole, 1}); !marked)
         co_return fail(marked.error());
     co_return whole;
+}
+
+QCoro::Task<Result<std::vector<DeadLetter>>> QueenClient::storedWithId(DeadLetter letter)
+{
+    auto stored = co_await readStoredWithId(&m_link, std::move(letter));
+    if (!stored)
+        co_return stored;
+    if (const auto marked = co_await m_encryption.mark(*stored); !marked)
+        co_return fail(marked.error());
+    co_return stored;
+}
+
+QCoro::Task<Result<QStringList>> QueenClient::sourcesOf(QString queue, std::vector<DeadLetter> letters)
+{
+    auto listed = co_await m_catalogue.recentList();
+    if (!listed)
+        co_return fail(listed.error());
+    co_return co_await findSources(&m_link, *std::move(listed), std::move(queue), std::move(letters));
 }
 
 QCoro::Task<Result<bool>> QueenClient::isStored(DeadLetter letter)
@@ -356,10 +409,11 @@ Result<HttpRequest> QueenClient::replayRequest(const DeadLetter &letter, const s
         return fail(rejected(ErrorCode::CannotBeAddressed));
     if (!byRow)
         return changeRequest("POST", *url);
-    // A hidden queue takes no messages, so its dead letters go to its source.
-    auto whole = !to && m_catalogue.isFiltered(letter.address) ? Destination() : to;
+    // A hidden queue or a reading queue takes no messages, so its dead letters go to its source.
+    const bool needsSource = m_catalogue.isFiltered(letter.address) || !letter.sourceQueue.isEmpty();
+    auto whole = !to && needsSource ? Destination() : to;
     if (whole && whole->queue.isEmpty())
-        whole->queue = letter.address.queue;
+        whole->queue = letter.home().queue;
     if (whole && whole->partition.isEmpty())
         whole->partition = letter.address.partition.value_or(QString());
     if (whole && (whole->queue.isEmpty() || whole->partition.isEmpty()))

@@ -41,6 +41,10 @@ public:
     QCoro::Task<Result<BrokerInfo>> probe() override;
     [[nodiscard]] const BrokerInfo &info() const override { return m_link.info(); }
     QCoro::Task<Result<std::vector<Queue>>> queues() override;
+    QCoro::Task<Result<std::vector<Queue>>> queuesNamed(QStringList names) override;
+    QCoro::Task<Result<std::vector<Queue>>> cachedQueues(QStringList names, EpochMs since) override;
+    [[nodiscard]] QMap<QString, Error> lookupErrors() const override { return m_catalogue.lookupErrors(); }
+    QCoro::Task<Result<QueueRole>> role(QString queue) override;
     QCoro::Task<Result<std::vector<ConsumerGroup>>> groups() override;
     QCoro::Task<Result<std::vector<PartitionLag>>> partitionLags(QString queue, QString group) override;
     [[nodiscard]] std::shared_ptr<ProgressReader> progressReader() override;
@@ -50,6 +54,8 @@ public:
     //! The one page at \a cursor, without the hidden queues of a queue that \a query names.
     QCoro::Task<Result<LetterPage>> letters(LetterQuery query, LetterCursor cursor);
     QCoro::Task<Result<DeadLetter>> details(DeadLetter letter) override;
+    QCoro::Task<Result<std::vector<DeadLetter>>> storedWithId(DeadLetter letter) override;
+    QCoro::Task<Result<QStringList>> sourcesOf(QString queue, std::vector<DeadLetter> letters) override;
     QCoro::Task<Result<PushReceipt>> push(PushItem item) override;
     QCoro::Task<Result<void>> accepts(Destination to, qsizetype bytes) override;
     [[nodiscard]] std::shared_ptr<Lease> lease() override;
@@ -94,10 +100,10 @@ private:
     QueenLink m_link;
     QueenClock m_queenClock{&m_link, clock()};
     QueueEncryption m_encryption{&m_link};
-    QueenCatalogue m_catalogue{&m_link, &m_encryption};
+    QueenCatalogue m_catalogue{&m_link, &m_encryption, &liveQueues()};
     std::shared_ptr<Turns> m_removalTurns; //!< null: no limit
     QueenSampler m_sampler{&m_link, clock()};
-    QueenHistory m_history{&m_link};
+    QueenHistory m_history{this, &m_link};
     std::shared_ptr<QueenPusher> m_pusher = std::make_shared<QueenPusher>(&m_link);
     std::shared_ptr<QueenPopper> m_popper = std::make_shared<QueenPopper>(&m_link, clock());
     PageSize m_pageSize;

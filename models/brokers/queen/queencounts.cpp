@@ -172,7 +172,18 @@ QCoro::Task<Result<void>> addDepths(QueenLink *link, std::vector<Queue> *queues)
 
 QCoro::Task<Result<QueueRows>> listQueues(QueenLink *link)
 {
-    return link->get(Ability::ListQueues, listRequest(link, "/api/v1/resources/queues"), &readQueues);
+    const QPointer self(link);
+    auto listing = link->get(Ability::ListQueues, listRequest(link, "/api/v1/resources/queues"), &readQueues,
+                             [](QueueRows &rows) { return rows.isPartial = true; });
+    auto listed = co_await listing;
+    if (!listed)
+        co_return listed;
+    if (!hasHiddenQueues(link->info()))
+        listed->filteredGroups.clear();
+    link->noteList(listed->isPartial);
+    if (!QueenLink::isOpen(self))
+        co_return fail(closedError());
+    co_return listed;
 }
 
 QCoro::Task<Result<std::vector<ConsumerGroup>>> fetchGroups(QueenLink *link)
@@ -184,17 +195,26 @@ QCoro::Task<Result<std::vector<ConsumerGroup>>> fetchGroups(QueenLink *link)
     };
     if (!link)
         co_return fail(closedError());
-    auto listed = co_await link->get(Ability::ListGroups, listRequest(link, "/api/v1/consumer-groups"), read);
+    const QPointer self(link);
+    bool isPartial = false; // a queue that has answered has all its groups in the list
+    auto listing = link->get(Ability::ListGroups, listRequest(link, "/api/v1/consumer-groups"), read,
+                             [&isPartial](const auto &) { return isPartial = true; });
+    auto listed = co_await listing;
     if (!listed)
         co_return fail(listed.error());
     link->setTemporaryGroups(std::move(listed->second));
+    if (isPartial)
+        link->noteList(true);
+    if (!QueenLink::isOpen(self))
+        co_return fail(closedError());
     co_return std::move(listed->first);
 }
 
-QueenCatalogue::QueenCatalogue(QueenLink *link, QueueEncryption *encryption)
+QueenCatalogue::QueenCatalogue(QueenLink *link, QueueEncryption *encryption, const QStringList *liveQueues)
     : m_link(link)
     , m_encryption(encryption)
     , m_counter(link)
+    , m_failureLogs(link, liveQueues)
 { }
 
 QCoro::Task<Result<QueueRows>> QueenCatalogue::list()
@@ -207,9 +227,64 @@ QCoro::Task<Result<QueueRows>> QueenCatalogue::list()
         if (queue.encrypted)
             m_encryption->record(queue.name, *queue.encrypted);
     }
+    m_unanswered.clear();
+    if (listed->isPartial)
+        addUnanswered(*listed);
     m_listed = *listed;
     m_listExpiry.setRemainingTime(reuseTime);
     co_return listed;
+}
+
+//! A queue that an earlier list had stays, without counts, so that nothing takes it for deleted or empty.
+void QueenCatalogue::addUnanswered(QueueRows &rows)
+{
+    QSet<QString> answered;
+    for (const Queue &queue : rows.queues)
+        answered.insert(queue.name);
+    for (const Queue &queue : m_listed.queues) {
+        if (answered.contains(queue.name))
+            continue;
+        m_unanswered.insert(queue.name);
+        rows.queues.push_back({.name = queue.name, .nameSpace = queue.nameSpace, .task = queue.task});
+    }
+}
+
+QMap<QString, Error> QueenCatalogue::lookupErrors() const
+{
+    QMap<QString, Error> errors = m_failureLogs.found();
+    for (const QString &queue : m_unanswered)
+        errors.insert(queue, partialListError());
+    return errors;
+}
+
+QCoro::Task<Result<std::vector<Queue>>> QueenCatalogue::queuesNamed(QStringList names)
+{
+    auto listed = co_await queues(names);
+    if (!listed)
+        co_return listed;
+    std::erase_if(*listed, [&names](const Queue &queue) { return !names.contains(queue.name); });
+    for (const QString &name : m_listed.isPartial ? names : QStringList()) {
+        if (!std::ranges::contains(*listed, name, &Queue::name)) {
+            m_unanswered.insert(name);
+            listed->push_back({.name = name});
+        }
+    }
+    co_return listed;
+}
+
+QCoro::Task<Result<void>> QueenCatalogue::checkListable(QString queue)
+{
+    if (!isAtLeast27(m_link->info()) && !FailureLogs::isNamedLikeOne(queue))
+        co_return {};
+    auto listed = co_await recentList();
+    if (!listed) // the read that follows says what is wrong
+        co_return isCancelled(listed) ? Result<void>(fail(listed.error())) : Result<void>();
+    const QStringList names{queue};
+    if (const auto examined = co_await m_failureLogs.examine(&*listed, names); !examined)
+        co_return examined;
+    if (m_failureLogs.found().contains(queue))
+        co_return fail(m_failureLogs.found().value(queue));
+    co_return {};
 }
 
 QCoro::Task<Result<QueueRows>> QueenCatalogue::recentList()
@@ -232,14 +307,18 @@ std::optional<bool> QueenCatalogue::dropsFailures(const QString &queue) const
     return m_listed.dropsFailures.value(queue);
 }
 
-QCoro::Task<Result<std::vector<Queue>>> QueenCatalogue::queues()
+QCoro::Task<Result<std::vector<Queue>>> QueenCatalogue::queues(QStringList wanted)
 {
     auto listed = co_await list();
     if (!listed)
         co_return fail(listed.error());
-    auto counted = co_await addDepths(m_link, &listed->queues);
+    Result<void> counted;
+    if (!listed->isPartial)
+        counted = co_await addDepths(m_link, &listed->queues);
     if (counted && m_link->generation() == Generation::Raft)
         counted = co_await m_counter.addHidden(&*listed);
+    if (counted)
+        counted = co_await m_failureLogs.examine(&*listed, wanted);
     if (!counted)
         co_return fail(counted.error());
     co_return std::move(listed->queues);
@@ -247,9 +326,18 @@ QCoro::Task<Result<std::vector<Queue>>> QueenCatalogue::queues()
 
 QCoro::Task<Result<std::vector<DepthReading>>> QueenCatalogue::depth()
 {
-    if (m_link->generation() == Generation::Raft)
-        return raftDepth();
-    return m_link->generation() == Generation::Cpp015 ? cppDepth(m_link) : queueDepths(m_link);
+    const Generation generation = m_link->generation();
+    auto reading = generation == Generation::Raft ? raftDepth()
+        : generation == Generation::Cpp015        ? cppDepth(m_link)
+                                                  : queueDepths(m_link);
+    auto readings = co_await reading;
+    if (!readings)
+        co_return readings;
+    for (DepthReading &each : *readings) {
+        if (each.depth == 0 && m_failureLogs.found().contains(each.queue))
+            each.depth.reset();
+    }
+    co_return readings;
 }
 
 QCoro::Task<Result<std::vector<DepthReading>>> QueenCatalogue::raftDepth()
@@ -266,6 +354,11 @@ QCoro::Task<Result<std::vector<DepthReading>>> QueenCatalogue::raftDepth()
     std::vector<DepthReading> readings;
     for (const Queue &queue : rows->queues)
         readings.push_back({.queue = queue.name, .depth = queue.deadLetters});
+    if (isAtLeast27(m_link->info())) {
+        QueueRows examined = *rows;
+        if (const auto done = co_await m_failureLogs.examine(&examined, {}); !done)
+            co_return fail(done.error());
+    }
     if (!m_link->info().capabilities.can(Ability::GroupDepth))
         co_return readings;
     auto groups = co_await fetchGroups(m_link);

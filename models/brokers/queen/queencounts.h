@@ -7,15 +7,17 @@
 #include "brokers/queen/queenencryption.h"
 #include "brokers/queen/queenlink.h"
 #include "brokers/queen/queenlists.h"
+#include "brokers/queen/queenfailurelogs.h"
 
 #include <QDeadlineTimer>
+#include <QSet>
 
 #include <vector>
 
 // The request sequences behind the Broker calls that list and count. Each ends with Cancelled when its link is closed.
 namespace dlo::queen {
 
-//! GET /api/v1/resources/queues, without the dead letters of hidden queues.
+//! GET /api/v1/resources/queues, without the dead letters of hidden queues. The list may be partial.
 QCoro::Task<Result<QueueRows>> listQueues(QueenLink *link);
 QCoro::Task<Result<std::vector<ConsumerGroup>>> fetchGroups(QueenLink *link);
 
@@ -23,10 +25,17 @@ QCoro::Task<Result<std::vector<ConsumerGroup>>> fetchGroups(QueenLink *link);
 class QueenCatalogue
 {
 public:
-    //! Records in \a encryption the settings that a list tells.
-    QueenCatalogue(QueenLink *link, QueueEncryption *encryption);
+    //! Records in \a encryption the settings that a list tells. \a liveQueues: Broker::liveQueues().
+    QueenCatalogue(QueenLink *link, QueueEncryption *encryption, const QStringList *liveQueues);
 
-    QCoro::Task<Result<std::vector<Queue>>> queues();
+    //! With \a wanted, only those are examined for FailureLogs.
+    QCoro::Task<Result<std::vector<Queue>>> queues(QStringList wanted = {});
+    //! While the list is partial, any name may be a queue. It is then returned without counts.
+    QCoro::Task<Result<std::vector<Queue>>> queuesNamed(QStringList names);
+    //! The queues that did not answer, and the FailureLogs.
+    [[nodiscard]] QMap<QString, Error> lookupErrors() const;
+    //! Fails for one of the FailureLogs, whose list of dead letters would be misleadingly empty.
+    QCoro::Task<Result<void>> checkListable(QString queue);
     QCoro::Task<Result<std::vector<DepthReading>>> depth();
 
     //! As listQueues().
@@ -41,10 +50,13 @@ public:
 
 private:
     QCoro::Task<Result<std::vector<DepthReading>>> raftDepth();
+    void addUnanswered(QueueRows &rows);
 
     QueenLink *m_link;
     QueueEncryption *m_encryption;
     DlqCounter m_counter;
+    FailureLogs m_failureLogs;
+    QSet<QString> m_unanswered;
     QueueRows m_listed;
     QDeadlineTimer m_listExpiry{0};
 };

@@ -44,4 +44,10 @@ struct QueueStorage
 //! Reads GET /api/v1/analytics/retention of 1.x: whether only consumed messages, if any, were deleted.
 [[nodiscard]] Result<bool> readNoneExpired(const QByteArray &body, Generation generation);
 
+//! A queue is in one sub-cluster, so a partial response that has some of its cursors has them all.
+[[nodiscard]] inline bool hasCursors(const Cursors &cursors)
+{
+    return !cursors.isEmpty();
+}
+
 } // namespace dlo::queen

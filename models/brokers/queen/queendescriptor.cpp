@@ -172,12 +172,36 @@ public:
         if (error.code == "reading_queue"_L1)
             return Explanation{tr("The destination reads from other queues and accepts no messages itself."),
                                tr("Choose its source queue as the destination.")};
+        if (error.code == "list_incomplete"_L1)
+            return Explanation{tr("A sub-cluster of the broker did not answer."),
+                               tr("Try again when all sub-clusters are up.")};
+        if (error.code == "queues-missing"_L1)
+            return Explanation{tr("Some queues and their dead letters are missing from the lists."), QString()};
+        if (error.code == "failures-in-queue"_L1)
+            return Explanation{
+                tr("The queue seems to hold failures as ordinary messages, which Queen does not count as dead "
+                   "letters."),
+                tr("Read them with a Queen client. If they are no failures, use the mark command with --live.")};
+        if (error.code == "failures-in-topic"_L1)
+            return Explanation{
+                tr("The queue is a dead-letter topic of Queen's Kafka port, which Queen does not count as dead "
+                   "letters."),
+                tr("To list and redrive them, add a connection with the kafka:// address of that port.")};
         if (error.code == "page-unreadable"_L1)
             return Explanation{tr("The broker returned “null” instead of its list of dead letters."),
                                tr("Check the broker's log.")};
         if (error.code == "body-not-kept"_L1)
             return Explanation{tr("The broker did not store this dead letter's payload and cannot replay it."),
                                tr("Republish it while the original message still exists.")};
+        if (error.code == "failures-not-filed"_L1)
+            return Explanation{tr("Queen may have accepted failures in “%1” without filing them as dead letters.")
+                                   .arg(escape(error.serverText)),
+                               tr("It does that when its space for dead letters is full. Make room, check the "
+                                  "consumer's log, and resume.")};
+        if (error.code == "id-remembered"_L1)
+            return Explanation{
+                tr("The copy must keep its transaction ID, which the broker still drops as a duplicate."),
+                tr("Try again after the queue's deduplication window.")};
         if (error.code == "cluster_version"_L1)
             return Explanation{tr("The cluster rejects headers until all its nodes are upgraded. Nothing was sent."),
                                tr("Try again after the upgrade.")};

@@ -23,7 +23,8 @@ QCoro::Task<QHash<QString, bool>> fetchEncryption(QPointer<QueenLink> link, QStr
 {
     QHash<QString, bool> settings;
     const auto listUrl = link->paths().route("/api/v1/resources/queues");
-    auto list = co_await link->get(std::nullopt, {.url = listUrl, .timeout = encryptionTimeout}, &readQueues);
+    auto list = co_await link->get(std::nullopt, {.url = listUrl, .timeout = encryptionTimeout}, &readQueues,
+                                   [](const QueueRows &) { return true; });
     for (const auto &queue : std::move(list).value_or(QueueRows()).queues) {
         if (queue.encrypted)
             settings.insert(queue.name, *queue.encrypted);

@@ -205,6 +205,16 @@ Result<HttpResponse> accepted(Result<HttpResponse> response, Intent intent)
     return response;
 }
 
+bool isPartial(const HttpResponse &response)
+{
+    return response.header("x-queen-incomplete") == "true";
+}
+
+Error partialListError()
+{
+    return {.kind = ErrorKind::Unavailable, .code = u"list_incomplete"_s}; // the broker's code where it refuses a part
+}
+
 bool isThrottling(const HttpResponse &response)
 {
     const QString code = response.status == 503 ? readComplaint(response.body).code : QString();

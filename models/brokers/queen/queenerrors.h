@@ -54,6 +54,9 @@ struct Complaint
 //! The answer when its status is 2xx and nothing inside says otherwise.
 [[nodiscard]] Result<HttpResponse> accepted(Result<HttpResponse> response, Intent intent);
 
+//! A sub-cluster has not answered, so a list lacks its part (queen-http.md 6.8).
+[[nodiscard]] bool isPartial(const HttpResponse &response);
+[[nodiscard]] Error partialListError();
 //! The proxy's rate limit is reached, or the broker has no capacity now. Quotas are a 403 (queen-http.md 5.4, 5.5).
 [[nodiscard]] bool isThrottling(const HttpResponse &response);
 

@@ -55,8 +55,10 @@ CopyRules rulesOfPushes(bool cpp)
 
 } // namespace
 
-QString generationName(Generation generation)
+QString generationName(Generation generation, const QString &version)
 {
+    if (const auto number = QVersionNumber::fromString(version); number.segmentCount() >= 2)
+        return u"%1.%2"_s.arg(number.majorVersion()).arg(number.minorVersion());
     switch (generation) {
     case Generation::Cpp015:
         return u"C++ 0.15"_s;
@@ -73,6 +75,16 @@ QString generationName(Generation generation)
 bool isAtLeast27(const BrokerInfo &info)
 {
     return info.capabilities.headers.carried || QVersionNumber::fromString(info.version) >= QVersionNumber(2, 7);
+}
+
+bool hasHiddenQueues(const BrokerInfo &info)
+{
+    return isAtLeast27(info) && QVersionNumber::fromString(info.version).majorVersion() < 3;
+}
+
+bool mayLeaveUnfiled(const BrokerInfo &info)
+{
+    return QVersionNumber::fromString(info.version) >= QVersionNumber(2, 12);
 }
 
 Capabilities capabilitiesOf(Generation generation)

@@ -22,17 +22,21 @@ enum class Generation : std::uint8_t
     Cpp015, //!< C++ broker on PostgreSQL rows
     Rust14, //!< Rust broker 1.0 to 1.5: replay is push, then delete
     Rust16, //!< Rust broker from 1.6: replay is one atomic move
-    Raft, //!< Rust broker 2.x with its own replicated log
+    Raft, //!< Rust broker from 2.0, with its own replicated log
 };
 
-//! The name for BrokerInfo::generation.
-[[nodiscard]] QString generationName(Generation generation);
+//! For BrokerInfo::generation. \a version: as the broker reports it; may be empty.
+[[nodiscard]] QString generationName(Generation generation, const QString &version = {});
 
 //! What the generation can do when the credential may do everything.
 [[nodiscard]] Capabilities capabilitiesOf(Generation generation);
 
 //! From 2.7, lists have the stored bytes, dead letters expire, and queues and groups may have filters.
 [[nodiscard]] bool isAtLeast27(const BrokerInfo &info);
+//! From 2.9 until 3.0, the dead letters of a filtered group are counted and listed under a hidden queue.
+[[nodiscard]] bool hasHiddenQueues(const BrokerInfo &info);
+//! From 2.12, a failure is accepted without a dead letter when there is no room for one.
+[[nodiscard]] bool mayLeaveUnfiled(const BrokerInfo &info);
 
 //! True where path segments are percent-decoded by the broker.
 [[nodiscard]] constexpr bool decodesPaths(Generation generation)

@@ -8,6 +8,9 @@
 #include "brokers/queen/queenlagging.h"
 #include "brokers/queen/queenletters.h"
 #include "brokers/queen/queenlink.h"
+#include "brokers/broker.h"
+#include "brokers/messageidentity.h"
+#include "brokers/queen/queenloghistory.h"
 
 #include <QDateTime>
 #include <QTimeZone>
@@ -134,7 +137,8 @@ std::deque<HistoryList> historyLists(const SourceHistory::Request &request)
         const DeadLetter letter = request.failed(at);
         const auto addTo = [&letter](HistoryList &list) {
             list.missing.insert(HistoryList::idOf(letter));
-            list.oldest = std::min(list.oldest, letter.enqueuedAt.value_or(letter.failedAt.value_or(0)));
+            list.oldest = std::min({list.oldest, letter.enqueuedAt.value_or(letter.failedAt.value_or(0)),
+                                    timeInId(letter.messageId).value_or(list.oldest)});
         };
         addTo(whole);
         if (const QString name = letter.home().partition; partitions.size() <= mostPartitions) {
@@ -157,6 +161,12 @@ QCoro::Task<SourceHistory::Outcome> QueenHistory::read(Request request)
     if (!outcome.isComplete)
         co_return outcome;
     const bool limitsOffset = isAtLeast27(link->info());
+    if (link->generation() == Generation::Raft) {
+        if (const auto read = co_await readHistoryByOffset(link, m_broker, &request))
+            co_return SourceHistory::Outcome(*read);
+    }
+    QSet<QString> unread; // an empty name stands for all partitions
+    bool lacksRoute = false;
     auto waiting = co_await onWorker([&request] { return historyLists(request); });
     std::deque<std::pair<HistoryList, QCoro::Task<Result<HistoryPage>>>> pending;
     bool isReadable = true;
@@ -176,6 +186,7 @@ QCoro::Task<SourceHistory::Outcome> QueenHistory::read(Request request)
         pending.pop_front();
         if (!page) {
             outcome.hasFailed |= isTransient(page.error());
+            lacksRoute = page.error().kind == ErrorKind::RouteMissing;
             isReadable = isReadable && page.error().kind == ErrorKind::TooLarge && list.limit > 1;
             list.limit = std::max<qint64>(1, list.limit / 8);
             waiting.push_back(std::move(list));
@@ -195,12 +206,18 @@ QCoro::Task<SourceHistory::Outcome> QueenHistory::read(Request request)
         if (list.missing.isEmpty())
             continue;
         const bool hasMore = list.advance(*page);
-        if (!hasMore || (limitsOffset && !list.narrow(*page)))
-            outcome.isComplete = false;
+        if (hasMore && limitsOffset && !list.narrow(*page))
+            unread.insert(list.partition);
+        outcome.isComplete = outcome.isComplete && hasMore;
         if (hasMore)
             waiting.push_back(std::move(list));
     }
-    outcome.isComplete = outcome.isComplete && waiting.empty();
+    for (const HistoryList &list : waiting)
+        unread.insert(list.partition);
+    outcome.isComplete = outcome.isComplete && unread.isEmpty();
+    outcome.hasGivenUp = !unread.isEmpty() && !lacksRoute;
+    if (!unread.contains(QString()))
+        outcome.unreadPartitions = unread;
     co_return outcome;
 }
 

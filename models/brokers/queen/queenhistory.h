@@ -5,22 +5,29 @@
 
 #include "brokers/sourcehistory.h"
 
+namespace dlo {
+class Broker;
+}
+
 namespace dlo::queen {
 
 class QueenLink;
 
-//! Lists each partition that has a dead letter, or the queue if there are many, back to the originals. Version 1
-//! lists only its deduplication window, and 0.15 lists no payloads.
+/*! Reads the log by offset where that is possible. Otherwise it lists each partition that has a dead letter, or the
+    queue if there are many, back to the originals. Version 1 lists only its deduplication window, and 0.15 lists no
+    payloads. */
 class QueenHistory final : public SourceHistory
 {
 public:
-    explicit QueenHistory(QueenLink *link)
-        : m_link(link)
+    QueenHistory(Broker *broker, QueenLink *link)
+        : m_broker(broker)
+        , m_link(link)
     { }
 
     QCoro::Task<Outcome> read(Request request) override;
 
 private:
+    Broker *m_broker;
     QueenLink *m_link;
 };
 

@@ -20,6 +20,8 @@ namespace dlo::queen {
 
 namespace {
 
+constexpr auto bodyNotKeptSuffix = " (body not kept: the dead letters held QUEEN_DLQ_MAX_BYTES_TOTAL)"_L1;
+
 //! The members of a dead-letter row in all known generations.
 constexpr auto knownRowFields = std::to_array<QByteArrayView>(
     {"id", "queue", "partition", "partitionId", "createdAt", "consumerGroup", "offset", "messageId", "transactionId",
@@ -45,6 +47,8 @@ void readPayload(DeadLetter &letter, const JsonAnswer &answer, JsonMembers &memb
     const auto *payload = payloadOf(members);
     // A dropped body is listed as null; only the error tells it from a payload that really is null.
     letter.bodyNotKept = (!payload || payload->isNull()) && saysBodyNotKept(letter.error);
+    if (letter.bodyNotKept) // the consumer's error is the same as with a body
+        letter.error.chop(bodyNotKeptSuffix.size());
     if (payload && !letter.bodyNotKept && isToldPayload(*payload, decrypted, generation)) {
         letter.payload = answer.slice(*payload);
         letter.protection = protectionOf(payload->raw(), decrypted);
@@ -206,7 +210,7 @@ Result<DeadLetter> readDetails(QByteArray body, DeadLetter letter, Generation ge
 
 bool saysBodyNotKept(const QString &error)
 {
-    return error.endsWith(u" (body not kept: the dead letters held QUEEN_DLQ_MAX_BYTES_TOTAL)");
+    return error.endsWith(bodyNotKeptSuffix);
 }
 
 Protection protectionOf(QByteArrayView payload, bool decrypted)

@@ -33,6 +33,7 @@ struct LetterRows
     //! The limit the broker says that it kept to.
     std::optional<qint64> limit = std::nullopt;
     qint64 bytes = 0; //!< of the response
+    bool isPartial = false; //!< the rows of a sub-cluster are missing
 };
 
 //! No list is this long, and 1.x reads the offset as a 32-bit number.

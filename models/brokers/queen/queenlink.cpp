@@ -36,8 +36,8 @@ QueenLink::QueenLink(const BrokerEndpoint &endpoint)
     : m_auth(&m_http, endpoint)
     , m_paths(endpoint.url)
     , m_options(endpoint.options)
-    , m_guard(std::make_shared<IdentityGuard>(m_options.value(accountOption),
-                                              [this](const BrokerIdentity &) { return fetchIdentity(); }))
+    , m_guard(std::make_shared<IdentityGuard>(
+          m_options.value(accountOption), [this](const BrokerIdentity &expected) { return fetchIdentity(expected); }))
 {
     m_http.throttle().enable(isThrottling);
     m_auth.hide(Secret(endpoint.url.password(QUrl::FullyDecoded).toUtf8()));
@@ -46,7 +46,30 @@ QueenLink::QueenLink(const BrokerEndpoint &endpoint)
 void QueenLink::setProbed(Generation generation, BrokerInfo info)
 {
     m_generation = generation;
+    info.limitations = std::move(m_info.limitations); // from the list that has identified the broker
     m_info = std::move(info);
+}
+
+void QueenLink::noteList(bool isPartial)
+{
+    if (isPartial == m_info.listGap().has_value())
+        return;
+    m_info.limitations.clear();
+    if (isPartial)
+        m_info.limitations.push_back(
+            {.effect = {.kind = ErrorKind::Unavailable, .code = QStringLiteral("queues-missing")},
+             .cause = partialListError(),
+             .hidesQueues = true});
+    Q_EMIT infoChanged();
+}
+
+HttpRequest QueenLink::readRequest(QByteArrayView path, QByteArray body) const
+{
+    return {.verb = "POST",
+            .url = m_paths.route(path),
+            .headers = HttpHeaders(1, {"Content-Type", "application/json"}),
+            .body = std::move(body),
+            .timeout = std::chrono::seconds(60)};
 }
 
 void QueenLink::close()
@@ -61,7 +84,7 @@ void QueenLink::chooseDoor(Door door)
     m_auth.setDoor(door, m_paths.route(node ? "/api/login" : "/auth/login"), m_paths.route("/auth/session-token"));
 }
 
-QCoro::Task<Result<BrokerIdentity>> QueenLink::fetchIdentity()
+QCoro::Task<Result<BrokerIdentity>> QueenLink::fetchIdentity(BrokerIdentity expected)
 {
     const QPointer<QueenLink> self(this);
     const auto hidden = m_auth.hidden();
@@ -72,16 +95,26 @@ QCoro::Task<Result<BrokerIdentity>> QueenLink::fetchIdentity()
     auto response = accepted(co_await sendUnguarded(request), Intent::Read);
     if (!response)
         co_return fail(hidden->redacted(response.error()));
-    auto identity = co_await onWorker(poolFor(response->body.size()), &readIdentity, std::move(response->body));
+    QThreadPool *pool = poolFor(response->body.size());
+    auto identity = co_await onWorker(pool, &readIdentity, std::move(response->body));
+    if (isOpen(self))
+        noteList(isPartial(*response));
     if (!isOpen(self))
         co_return fail(closedError());
+    if (!identity || !isPartial(*response))
+        co_return identity;
+    // The queues that identify the broker may all be in the missing part, which proves nothing either way.
+    if (identity->toString().isEmpty() || identity->compare(expected) == BrokerIdentity::Match::Different)
+        co_return fail(partialListError());
+    identity->members = expected.members + identity->members;
+    identity->members.removeDuplicates();
     co_return identity;
 }
 
 QCoro::Task<Result<BrokerIdentity>> QueenLink::identify()
 {
     const auto guard = m_guard;
-    const auto found = co_await fetchIdentity();
+    const auto found = co_await fetchIdentity(BrokerIdentity::fromString(m_options.value(accountOption)));
     if (found || refusalReason(found.error())) {
         BrokerIdentity identity = found.value_or(BrokerIdentity());
         co_return guard->accept(identity).transform([&identity] { return identity; });
@@ -143,14 +176,14 @@ QCoro::Task<Result<HttpResponse>> QueenLink::sendAuthenticated(HttpRequest reque
     co_return co_await m_auth.send(std::move(request));
 }
 
-QCoro::Task<Result<QByteArray>> QueenLink::fetch(std::optional<Ability> ability, HttpRequest request)
+QCoro::Task<Result<HttpResponse>> QueenLink::fetch(std::optional<Ability> ability, HttpRequest request)
 {
     const auto hidden = m_auth.hidden();
     auto response = accepted(co_await send(std::move(request)), Intent::Read);
     if (ability && (response || response.error().kind != ErrorKind::Cancelled))
         learn(*ability, response ? nullptr : &response.error());
     if (response)
-        co_return std::move(response->body);
+        co_return response;
     co_return fail(hidden->redacted(response.error()));
 }
 

@@ -9,6 +9,7 @@
 #include "brokers/queen/queenoffsets.h"
 #include "brokers/queen/queenpaths.h"
 #include "base/core/job.h"
+#include "brokers/queen/queenerrors.h"
 
 #include <QPointer>
 
@@ -16,6 +17,7 @@
 #include <optional>
 #include <type_traits>
 #include <utility>
+#include <functional>
 
 namespace dlo::queen {
 
@@ -74,25 +76,33 @@ public:
 
     /*! Sends a read and returns the Result of \a parse(body, generation), which runs on a worker unless the body is
         short. The response corrects what info() says of \a ability. Errors contain no secrets. The link is still open
-        unless the result is Cancelled. */
-    template <typename Parse>
-    QCoro::Task<std::invoke_result_t<Parse, QByteArray, Generation>> get(std::optional<Ability> ability,
-                                                                         HttpRequest request, Parse parse)
+        unless the result is Cancelled.
+        A response that lacks the part of a sub-cluster gives partialListError(), unless \a acceptsPart returns true for
+        the parsed value. */
+    template <typename Parse, typename Parsed = std::invoke_result_t<Parse, QByteArray, Generation>>
+    QCoro::Task<Parsed> get(std::optional<Ability> ability, HttpRequest request, Parse parse,
+                            std::function<bool(typename Parsed::value_type &)> acceptsPart = {})
     {
         constexpr qsizetype few = qsizetype(64) * 1024; // there may be thousands of pages
         const QPointer<QueenLink> self(this);
-        auto body = co_await fetch(ability, std::move(request));
+        auto response = co_await fetch(ability, std::move(request));
         if (!isOpen(self))
             co_return fail(closedError());
-        if (!body)
-            co_return fail(body.error());
-        const auto parsing = onWorker(poolFor(body->size(), few), parse, std::move(*body), m_generation);
+        if (!response)
+            co_return fail(response.error());
+        QThreadPool *pool = poolFor(response->body.size(), few);
+        const auto parsing = onWorker(pool, parse, std::move(response->body), m_generation);
         auto parsed = co_await parsing; // GCC 16 crashes if this is one statement
         if (!isOpen(self))
             co_return fail(closedError());
+        if (parsed && isPartial(*response) && !(acceptsPart && acceptsPart(*parsed)))
+            co_return fail(partialListError());
         co_return parsed;
     }
-
+    //! A POST that changes nothing, with a JSON \a body.
+    [[nodiscard]] HttpRequest readRequest(QByteArrayView path, QByteArray body) const;
+    //! After a list of all queues or groups. Sets BrokerInfo::listGap().
+    void noteList(bool isPartial);
     //! Sends a change and returns the Result of \a read(response), whatever the status. Otherwise as get().
     template <typename Read>
     QCoro::Task<std::invoke_result_t<Read, HttpResponse>> change(Ability ability, HttpRequest request, Read read)
@@ -128,11 +138,11 @@ Q_SIGNALS:
     void infoChanged();
 
 private:
-    QCoro::Task<Result<BrokerIdentity>> fetchIdentity();
+    QCoro::Task<Result<BrokerIdentity>> fetchIdentity(BrokerIdentity expected);
     QCoro::Task<Result<HttpResponse>> sendUnguarded(HttpRequest request);
     QCoro::Task<Result<HttpResponse>> sendAuthenticated(HttpRequest request);
-    //! The body of a response that says that all is well.
-    QCoro::Task<Result<QByteArray>> fetch(std::optional<Ability> ability, HttpRequest request);
+    //! A response that says that all is well.
+    QCoro::Task<Result<HttpResponse>> fetch(std::optional<Ability> ability, HttpRequest request);
     void learn(Ability ability, const Error *error);
 
     HttpClient m_http;

@@ -11,6 +11,9 @@
 #include <cmath>
 #include <limits>
 #include <numeric>
+#include <tuple>
+
+#include <QSet>
 
 using namespace Qt::StringLiterals;
 
@@ -74,6 +77,12 @@ void addSettings(QueueRows &rows, const JsonValue &row)
     const QString name = textIn(members, "name");
     if (const auto options = members.object("options"); options.has("deadLetterQueue"))
         rows.dropsFailures.insert(name, discardsFailures(options));
+    if (const auto unread = members.object("messages").count("unread"))
+        rows.unread.insert(name, *unread);
+    if (members.flag("kafkaTopic") == true)
+        rows.kafkaTopics += name;
+    if (members.object("route").text("partitionBy").value_or(u"same"_s) != u"same")
+        rows.repartitioning += name;
     for (const JsonValue &reader : members.object("route").value("readers").elements()) {
         if (const QString group = textIn(JsonMembers(reader), "group"); !group.isEmpty())
             rows.filteredGroups[name] += group;
@@ -221,16 +230,21 @@ Result<BrokerIdentity> readIdentity(const QByteArray &body)
         return fail(list.error());
     if (list->rows.empty())
         return BrokerIdentity{.members = {QString()}};
-    std::vector<std::pair<EpochMs, QString>> queues;
+    std::vector<std::tuple<EpochMs, QString, qint64>> queues;
     for (const JsonValue &row : list->rows) {
         JsonMembers members(row);
         if (const QString id = jsonread::textIn(members, "id"); !id.isEmpty())
-            queues.emplace_back(members.time("createdAt").value_or(0), id.right(randomDigits));
+            queues.emplace_back(members.time("createdAt").value_or(0), id.right(randomDigits),
+                                members.count("subCluster").value_or(0));
     }
     std::ranges::sort(queues);
+    // Only the first few are stored, and one of those should be left when a sub-cluster is down.
     BrokerIdentity identity;
-    for (const auto &[createdAt, id] : queues)
-        identity.members.append(id);
+    QSet<qint64> subClusters;
+    for (const auto &[createdAt, id, subCluster] : queues) {
+        identity.members.insert(subClusters.contains(subCluster) ? identity.members.size() : subClusters.size(), id);
+        subClusters.insert(subCluster);
+    }
     return identity;
 }
 

@@ -22,8 +22,12 @@ struct QueueRows
     std::vector<Queue> queues = {};
     //! Rows in the answer, with those that do not tell a name and are not among \c queues.
     qint64 rows = 0;
-    QHash<QString, QStringList> filteredGroups = {}; //!< by queue. /api/v1/status/queues does not tell them
+    QHash<QString, QStringList> filteredGroups = {}; //!< by queue, if they have hidden queues
     QHash<QString, bool> dropsFailures = {}; //!< of the queues whose options are listed
+    QHash<QString, qint64> unread = {}; //!< by queue: the messages that no consumer reads, where that is told
+    QStringList kafkaTopics = {};
+    QStringList repartitioning = {}; //!< the reading queues whose partitions are not those of their sources
+    bool isPartial = false; //!< the queues of a sub-cluster are missing
 
     //! \a queue, then the hidden queues of its filtered groups, or only that of \a group.
     [[nodiscard]] QStringList withHidden(const QString &queue,

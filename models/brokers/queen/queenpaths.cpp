@@ -116,8 +116,9 @@ std::optional<QUrl> Paths::queueSummary(const QString &name) const
 
 QUrl Paths::queueIds() const
 {
-    const bool isRaft = m_generation == Generation::Raft;
-    return route("/api/v1/resources/queues", {{"stats", QString::fromLatin1(isRaft ? "lanes" : "cached")}});
+    if (m_generation != Generation::Raft)
+        return route("/api/v1/resources/queues", {{"stats", QStringLiteral("cached")}});
+    return route("/api/v1/resources/queues", {{"stats", QStringLiteral("lanes")}, {"partial", QStringLiteral("true")}});
 }
 
 std::optional<QUrl> Paths::group(const QString &name) const

@@ -33,7 +33,8 @@ HttpRequest Prefetcher::requestFor(qint64 offset, qint64 limit) const
 
 QCoro::Task<Result<LetterRows>> Prefetcher::send(HttpRequest request)
 {
-    return m_link->get(Ability::ListLetters, std::move(request), &readLetters);
+    return m_link->get(Ability::ListLetters, std::move(request), &readLetters,
+                       [](LetterRows &rows) { return rows.isPartial = true; });
 }
 
 //! A short or failed page keeps its place in the window, which bounds the requests beyond the end of the list.

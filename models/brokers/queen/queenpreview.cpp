@@ -139,14 +139,12 @@ QString QueenPreview::conditionOf(const Receiver &receiver) const
     return conditions.join(u"; "_s);
 }
 
-QMap<QString, Finding::Rows> QueenPreview::filteredReceivers(const QString &queue) const
+QMap<ActionPreview::Reader, Finding::Rows> QueenPreview::filteredReceivers(const QString &queue) const
 {
-    QMap<QString, Finding::Rows> receivers;
+    QMap<Reader, Finding::Rows> receivers;
     for (const Receiver &each : m_receivers) {
-        if (each.upstream.contains(queue)) {
-            Finding::Rows &rows = receivers[each.group.queue == queue ? each.group.name : each.group.queue];
-            std::ranges::copy(each.reached.value(queue), std::back_inserter(rows));
-        }
+        if (each.upstream.contains(queue))
+            receivers.insert({each.group.queue, each.group.name}, each.reached.value(queue));
     }
     return receivers;
 }

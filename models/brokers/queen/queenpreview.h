@@ -27,7 +27,11 @@ public:
     void addRoute(quint32 row, const Address &from) override;
     void addRemoval(const QString & /*queue*/) override { }
     QCoro::Task<Findings> finish(Pace pace) override;
-    [[nodiscard]] QMap<QString, Finding::Rows> filteredReceivers(const QString &queue) const override;
+    [[nodiscard]] QMap<Reader, Finding::Rows> filteredReceivers(const QString &queue) const override;
+    [[nodiscard]] bool isFedBy(const QString &queue, const QString &source) const override
+    {
+        return queue == source || upstreamOf(m_readers, queue).contains(source);
+    }
 
 private:
     //! A consumer group that has a filter, or consumes a reading queue.

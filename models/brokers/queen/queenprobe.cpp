@@ -266,16 +266,14 @@ QCoro::Task<Result<Probed>> probeQueen(QueenLink *link)
     forbidEarlyPurge(probed.info, probed.generation);
     if (front->health.clusterVersion >= headersClusterVersion)
         enableHeaders(probed.info.capabilities);
+    probed.info.capabilities.hasReadingQueues = isAtLeast27(probed.info);
     if (isAtLeast27(probed.info))
         probed.info.capabilities.pushed.set(Trait::Payload, Fate::Kept, FateReason::BytesKept);
     if (const auto read = co_await tryReading(link, probed.generation, &probed.info); !read)
         co_return fail(read.error());
     if (readOnly)
         forbidChanges(probed.info, true);
-    probed.info.generation = generationName(probed.generation);
-    if (const auto version = QVersionNumber::fromString(probed.info.version);
-        probed.generation == Generation::Rust14 && version.majorVersion() == 1 && version.minorVersion() < 4)
-        probed.info.generation = u"1.%1"_s.arg(version.minorVersion());
+    probed.info.generation = generationName(probed.generation, probed.info.version);
     co_return probed;
 }
 

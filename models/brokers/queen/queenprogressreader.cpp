@@ -27,17 +27,16 @@ constexpr std::size_t mostBaselineGroups = 16; //!< unless more are planned
 constexpr qint64 manyPartitions = 500;
 constexpr EpochMs longestIdleMs = 60'000;
 
-template <typename Parse>
-QCoro::Task<std::invoke_result_t<Parse, QByteArray, Generation>> getIfOpen(QPointer<QueenLink> link,
-                                                                           std::optional<QUrl> url,
-                                                                           std::chrono::seconds timeout, Parse parse)
+template <typename Parse, typename Parsed = std::invoke_result_t<Parse, QByteArray, Generation>>
+QCoro::Task<Parsed> getIfOpen(QPointer<QueenLink> link, std::optional<QUrl> url, std::chrono::seconds timeout,
+                              Parse parse, std::function<bool(typename Parsed::value_type &)> acceptsPart = {})
 {
     if (!QueenLink::isOpen(link))
         co_return fail(closedError());
     if (!url)
         co_return fail({.kind = ErrorKind::RouteMissing});
     const HttpRequest request{.url = *url, .timeout = timeout};
-    co_return co_await link->get(std::nullopt, request, std::move(parse));
+    co_return co_await link->get(std::nullopt, request, std::move(parse), std::move(acceptsPart));
 }
 
 //! Asking again would not help.
@@ -105,10 +104,11 @@ ConsumerBacklog backlogIn(const Cursors &cursors, const QHash<QString, qsizetype
 
 } // namespace
 
-QueenProgressReader::QueenProgressReader(QueenLink *link)
+QueenProgressReader::QueenProgressReader(QueenLink *link, const BrokerClock &clock)
     : m_link(link)
     , m_paths(link->paths())
     , m_generation(link->generation())
+    , m_filing(FilingEvidence(link, clock))
 { }
 
 QCoro::Task<Result<Cursors>> QueenProgressReader::fetchCursors(QString queue, QString group,
@@ -116,7 +116,7 @@ QCoro::Task<Result<Cursors>> QueenProgressReader::fetchCursors(QString queue, QS
 {
     const auto parse
         = [queue](const QByteArray &body, Generation generation) { return readCursors(body, queue, generation); };
-    auto cursors = co_await getIfOpen(m_link, m_paths.group(group), timeout, parse);
+    auto cursors = co_await getIfOpen(m_link, m_paths.group(group), timeout, parse, &hasCursors);
     if (!cursors && cursors.error().kind == ErrorKind::NotFound)
         cursors = Cursors();
     co_return cursors;
@@ -129,11 +129,9 @@ QCoro::Task<Result<Offsets>> QueenProgressReader::fetchPositions(ConsumerGroup g
     for (qsizetype first = 0; first == 0 || first < partitions.size(); first += perRequest) {
         if (!QueenLink::isOpen(m_link))
             co_return fail(closedError());
-        const HttpRequest request{.verb = "POST",
-                                  .url = m_paths.route("/api/v1/consumer-groups/positions"),
-                                  .headers = HttpHeaders(1, {"Content-Type", "application/json"}),
-                                  .body = writePositions(group.queue, group.name, partitions.mid(first, perRequest)),
-                                  .timeout = sampleTimeout};
+        const HttpRequest request
+            = m_link->readRequest("/api/v1/consumer-groups/positions",
+                                  writePositions(group.queue, group.name, partitions.mid(first, perRequest)));
         const auto read = co_await m_link->get(std::nullopt, request, &readPositions);
         if (!read)
             co_return fail(read.error());
@@ -167,6 +165,16 @@ QMap<QString, Offsets> QueenProgressReader::receiptsSince(EpochMs time) const
 
 QCoro::Task<QJsonObject> QueenProgressReader::baseline(DestinationCopies planned, EpochMs /*now*/)
 {
+    auto counting = m_filing.baseline();
+    QJsonObject all = co_await baselineOfGroups(std::move(planned));
+    const QJsonObject filing = co_await counting;
+    for (const QString &member : filing.keys())
+        all.insert(member, filing[member]);
+    co_return all;
+}
+
+QCoro::Task<QJsonObject> QueenProgressReader::baselineOfGroups(DestinationCopies planned)
+{
     std::map<QString, QCoro::Task<Result<Cursors>>> reads;
     QMap<QString, ConsumerGroup> &readers = m_queues[planned.queue].groups;
     bool hasOffsets = false;
@@ -177,8 +185,9 @@ QCoro::Task<QJsonObject> QueenProgressReader::baseline(DestinationCopies planned
     };
     if (m_generation != Generation::Raft) // they need not wait for the list
         std::ranges::for_each(planned.groups, start);
-    const auto listed
-        = co_await getIfOpen(m_link, m_paths.route("/api/v1/consumer-groups"), baselineTimeout, &readGroups);
+    auto listing = getIfOpen(m_link, m_paths.route("/api/v1/consumer-groups"), baselineTimeout, &readGroups,
+                             [](const std::vector<ConsumerGroup> &) { return true; });
+    const auto listed = co_await listing;
     for (const ConsumerGroup &group : listed.value_or(std::vector<ConsumerGroup>())) {
         if (group.queue == planned.queue)
             readers.insert(group.name, group);
@@ -312,7 +321,7 @@ QCoro::Task<Result<ConsumerProgress>> QueenProgressReader::progressOf(const Dest
     const EpochMs dueAt = copies->lastSentAt + queue.storage->delayMs + copies->retryTimeMs.value_or(0);
     if ((slowest.status == Backlog || slowest.status == InFlight) && dueAt > std::max(now, copies->lastSentAt))
         slowest.until = std::max(dueAt, slowest.until.value_or(0));
-    co_return slowest;
+    co_return co_await m_filing.qualify(slowest, copies, history, now);
 }
 
 QCoro::Task<Result<ConsumerProgress>> QueenProgressReader::progressOfGroup(const DestinationCopies *copies,

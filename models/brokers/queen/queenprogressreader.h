@@ -8,6 +8,7 @@
 #include "brokers/queen/queenlink.h"
 #include "brokers/queen/queenoffsets.h"
 #include "brokers/queen/queenrouting.h"
+#include "brokers/queen/queenfilingcheck.h"
 
 #include <QCoreApplication>
 
@@ -23,7 +24,7 @@ class QueenProgressReader final : public ProgressReader
 {
     Q_DECLARE_TR_FUNCTIONS(QueenProgressReader)
 public:
-    explicit QueenProgressReader(QueenLink *link);
+    QueenProgressReader(QueenLink *link, const BrokerClock &clock);
 
     [[nodiscard]] bool needsBaseline() const override { return true; }
     QCoro::Task<QJsonObject> baseline(DestinationCopies planned, EpochMs now) override;
@@ -32,6 +33,10 @@ public:
                                                      EpochMs now) override;
     QCoro::Task<Result<ProgressForecast>> forecast(const DestinationCopies *planned) override;
     QCoro::Task<Result<ConsumerBacklog>> backlog(const DestinationCopies *copies) override;
+    QCoro::Task<Result<UnfiledFailures>> unfiledFailures(const DestinationCopies *copies) override
+    {
+        return m_filing.ofRun(copies);
+    }
     [[nodiscard]] QMap<QString, Offsets> receiptsSince(EpochMs time) const override;
 
 private:
@@ -44,6 +49,7 @@ private:
         QHash<QString, Cursors> cursors = {}; //!< by group; none if the broker has no route for its name
     };
 
+    QCoro::Task<QJsonObject> baselineOfGroups(DestinationCopies planned);
     QCoro::Task<Result<Cursors>> fetchCursors(QString queue, QString group, std::chrono::seconds timeout);
     QCoro::Task<Result<Offsets>> fetchPositions(ConsumerGroup group, QStringList partitions);
     //! These two complete a QueueReading.
@@ -71,6 +77,7 @@ private:
     QPointer<QueenLink> m_link;
     Paths m_paths;
     Generation m_generation;
+    FilingCheck m_filing;
     std::map<QString, QueueReading> m_queues;
     ReadingQueues m_readingQueues; //!< only if copies went to another queue than they came from
 };

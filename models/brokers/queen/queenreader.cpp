@@ -65,6 +65,8 @@ void QueenReader::growPages(qint64 rowsRead)
 
 QCoro::Task<Result<LetterPage>> QueenReader::fill(std::shared_ptr<BlockBuilder> blocks)
 {
+    if (m_hasDeliveredPart)
+        co_return fail(partialListError());
     PageSize size = m_cursor.rows > 0 ? m_size.narrowedTo(m_cursor.rows) : m_size;
     auto page = co_await readPage(m_cursor, size, blocks.get());
     // The C++ broker always sends all.
@@ -83,6 +85,11 @@ QCoro::Task<Result<LetterPage>> QueenReader::fill(std::shared_ptr<BlockBuilder> 
         m_unreadable += QSet(page->unreadable.begin(), page->unreadable.end());
     if (!page || !page->next) {
         m_prefetcher.finish();
+        if (page && m_isPartial) { // the rows that there are can be used, but the list does not end here
+            m_hasDeliveredPart = true;
+            page->next = m_cursor;
+            co_return page;
+        }
         if (page && m_hasUnparsedRows && !m_mayHaveGap && m_query.queue && !m_query.group) {
             page->report.unreadableIds
                 = co_await identifyUnlisted(m_link, *m_query.queue, m_unreadable.size(), m_listedAsNull);
@@ -170,6 +177,7 @@ QCoro::Task<Result<LetterPage>> QueenReader::readPage(LetterCursor cursor, PageS
         auto rows = co_await m_prefetcher.rows(m_offset, pager.limit());
         if (!rows)
             co_return fail(rows.error());
+        m_isPartial = m_isPartial || rows->isPartial;
         if (m_checksPosition && !overlaps && !m_mayHaveGap)
             m_mayHaveGap = !co_await isLastRowInPlace();
         m_rowBytes = rows->bytes / std::max<qint64>(std::ssize(rows->letters), 1);

@@ -49,6 +49,8 @@ private:
     bool m_hasUnparsedRows = false;
     bool m_checksPosition = false;
     bool m_mayHaveGap = false;
+    bool m_isPartial = false; //!< a page has lacked the rows of a sub-cluster
+    bool m_hasDeliveredPart = false;
     std::optional<std::pair<qint64, LetterKey>> m_lastRow; //!< with its offset
     Prefetcher m_prefetcher;
 };

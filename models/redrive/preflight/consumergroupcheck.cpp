@@ -38,15 +38,18 @@ void ConsumerGroupCheck::add(const CheckedMessage &message)
     const size_t id = identityOf(letter);
     const Address &from = letter.address;
     // A broker may list other failures, such as those of its timers, under a name of its own.
-    const bool goesBack = from.queue == message.queue() && !from.group.isEmpty() && from.group != u"__timer__";
+    const auto &preview = context().preview;
+    const bool isFed = preview ? preview->isFedBy(from.queue, message.queue()) : from.queue == message.queue();
+    const bool goesBack = isFed && !from.group.isEmpty() && from.group != u"__timer__";
     target.copies.push_back({message.row, id, qHash(message.verdict.to.partition), goesBack});
     if (!goesBack)
         return;
-    target.rowsOfGroup[from.group].push_back(message.row);
-    target.failedIn[from.group].push_back(id);
+    m_isRouted = m_isRouted || from.queue != message.queue();
+    target.rowsOfGroup[{from.queue, from.group}].push_back(message.row);
+    target.failedIn[{from.queue, from.group}].push_back(id);
     const auto &unlisted = context().unlistedSiblings;
     for (const QString &group : message.otherFailedGroups + (unlisted ? unlisted(letter.key()) : QStringList()))
-        target.failedIn[group].push_back(id);
+        target.failedIn[{from.queue, group}].push_back(id);
 }
 
 //! Nothing was looked up for a plan that relies on the loaded list. For a worker.
@@ -54,7 +57,7 @@ void ConsumerGroupCheck::addListedFailures(const EntryList &listed)
 {
     for (const LetterEntry &entry : listed) {
         if (const auto target = m_targets.find(entry.queue()); target != m_targets.end())
-            target->failedIn[entry.group()].push_back(
+            target->failedIn[{entry.queue(), entry.group()}].push_back(
                 identityOf(entry.messageId(), entry.partitionId(), entry.transactionId()));
     }
 }
@@ -65,9 +68,10 @@ QCoro::Task<> ConsumerGroupCheck::readFailures(QString queue, Target *target)
     const auto past = co_await context().pastActions();
     for (const PastActions::Action &action : past->actions) {
         if (action.letter.address.queue == queue) // checkEarlierCopies() reports those that were sent
-            target->failedIn[action.letter.address.group].push_back(identityOf(action.letter));
+            target->failedIn[{queue, action.letter.address.group}].push_back(identityOf(action.letter));
     }
-    const bool hasWholeList = context().usesLoadedList() && context().listed.coverage == LoadedList::Coverage::Queues;
+    const bool hasWholeList = m_targets.contains(queue) && !m_isRouted && context().usesLoadedList()
+        && context().listed.coverage == LoadedList::Coverage::Queues;
     if (!broker() || (hasWholeList && plan().action != RedriveAction::Push))
         co_return;
     DlqScan scan(broker(),
@@ -80,7 +84,7 @@ QCoro::Task<> ConsumerGroupCheck::readFailures(QString queue, Target *target)
         if (!rows)
             break;
         for (const DeadLetter &row : *rows)
-            target->failedIn[row.address.group].push_back(identityOf(row));
+            target->failedIn[{queue, row.address.group}].push_back(identityOf(row));
     }
 }
 
@@ -113,8 +117,8 @@ Finding ConsumerGroupCheck::repeatsIn(const QString &queue, const Target &target
 {
     Finding::Rows rows;
     QMap<QString, qsizetype> counts; // by group
-    for (const auto &[group, received] : receivers.asKeyValueRange()) {
-        Messages failed = target.failedIn.value(group);
+    for (const auto &[reader, received] : receivers.asKeyValueRange()) {
+        Messages failed = target.failedIn.value(reader);
         std::ranges::sort(failed);
         if (received)
             std::ranges::sort(*received);
@@ -126,8 +130,9 @@ Finding ConsumerGroupCheck::repeatsIn(const QString &queue, const Target &target
                 repeated.insert(copy.message);
             }
         }
-        if (!repeated.isEmpty())
-            counts.insert(group, repeated.size());
+        // A reading queue answers for all its groups.
+        if (const QString &name = reader.first == queue ? reader.second : reader.first; !repeated.isEmpty())
+            counts.insert(name, std::max(counts.value(name), repeated.size()));
     }
     if (rows.empty())
         return Finding(finding::allGroups, std::ssize(target.copies), {queue}).harmsIf(false);
@@ -167,19 +172,19 @@ QCoro::Task<> ConsumerGroupCheck::checkConflation(const Target *target, Consumer
 
 QCoro::Task<> ConsumerGroupCheck::checkTarget(QString queue, Target *target, std::vector<ConsumerGroup> groups)
 {
-    QStringList readers;
+    bool hasGroups = false;
     Receivers receivers;
     for (const ConsumerGroup &group : groups) {
         if (group.queue != queue)
             continue;
-        readers += group.name;
-        receivers.insert(group.name, std::nullopt);
+        hasGroups = true;
+        receivers.insert({queue, group.name}, std::nullopt);
         if (group.conflates)
             co_await checkConflation(target, group);
     }
     bool hasFilters = false;
     const auto compare = [&, preview = context().preview] {
-        const auto filtered = preview ? preview->filteredReceivers(queue) : QMap<QString, Finding::Rows>();
+        const auto filtered = preview ? preview->filteredReceivers(queue) : QMap<Reader, Finding::Rows>();
         hasFilters = !filtered.isEmpty();
         for (const auto &[name, rows] : filtered.asKeyValueRange())
             receivers.insert(name, rows);
@@ -187,7 +192,11 @@ QCoro::Task<> ConsumerGroupCheck::checkTarget(QString queue, Target *target, std
     };
     Finding repeats = co_await onWorker(compare);
     if (hasFilters && repeats.isHarm()) {
-        co_await readFailures(queue, target);
+        QSet<QString> queues;
+        for (const auto readers = receivers.keys(); const Reader &reader : readers)
+            queues.insert(reader.first);
+        for (const QString &each : std::as_const(queues))
+            co_await readFailures(each, target);
         repeats = co_await onWorker(compare);
     }
     findings().add(std::move(repeats));
@@ -195,13 +204,14 @@ QCoro::Task<> ConsumerGroupCheck::checkTarget(QString queue, Target *target, std
         co_await checkEarlierCopies(queue, target);
     // A group is listed for its position in a partition, so a queue without any shows none.
     bool showsGroups = true;
-    if (const QStringList names{queue}; readers.isEmpty() && !target->rowsOfGroup.isEmpty() && broker()) {
+    if (const QStringList names{queue}; !hasGroups && !m_isRouted && !target->rowsOfGroup.isEmpty() && broker()) {
         const auto found = co_await broker()->queuesNamed(names);
         showsGroups = !found || found->empty() || found->front().partitions != 0;
     }
-    for (const auto &[group, rows] : target->rowsOfGroup.asKeyValueRange()) {
-        if (!readers.contains(group))
-            findings().add(showsGroups ? Finding::about(finding::groupMissing, rows, {groupDisplayName(group), queue})
+    for (const auto &[reader, rows] : target->rowsOfGroup.asKeyValueRange()) {
+        if (!receivers.contains(reader))
+            findings().add(showsGroups ? Finding::about(finding::groupMissing, rows,
+                                                        {groupDisplayName(reader.second), reader.first})
                                        : Finding(finding::groupsUnchecked, 0, {queue}));
     }
 }

@@ -4,6 +4,7 @@
 #pragma once
 
 #include "redrive/preflight/preflightcheck.h"
+#include "brokers/actionpreview.h"
 
 #include <QCoreApplication>
 
@@ -22,6 +23,7 @@ public:
 private:
     //! Hashes of IDs. A set of a million would stall the window, so finish() sorts them on a worker.
     using Messages = std::vector<size_t>;
+    using Reader = ActionPreview::Reader;
     struct Copy
     {
         quint32 row = 0;
@@ -32,13 +34,13 @@ private:
     struct Target
     {
         std::vector<Copy> copies = {};
-        QHash<QString, Messages> failedIn = {}; //!< by group
-        QMap<QString, Finding::Rows> rowsOfGroup = {}; //!< of those that go back
+        QHash<Reader, Messages> failedIn = {};
+        QMap<Reader, Finding::Rows> rowsOfGroup = {}; //!< of those that go back
     };
 
     void addListedFailures(const EntryList &listed);
     //! By group: the rows whose copies it receives. Empty optional: all.
-    using Receivers = QMap<QString, std::optional<Finding::Rows>>;
+    using Receivers = QMap<Reader, std::optional<Finding::Rows>>;
     [[nodiscard]] static Finding repeatsIn(const QString &queue, const Target &target, Receivers receivers);
     QCoro::Task<> checkConflation(const Target *target, ConsumerGroup group);
     QCoro::Task<> readFailures(QString queue, Target *target);
@@ -46,6 +48,7 @@ private:
     QCoro::Task<> checkTarget(QString queue, Target *target, std::vector<ConsumerGroup> groups);
 
     QMap<QString, Target> m_targets;
+    bool m_isRouted = false; //!< a copy returns to a reading queue through its source
 };
 
 } // namespace dlo

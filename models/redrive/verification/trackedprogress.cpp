@@ -14,7 +14,8 @@ ConsumerProgress TrackedProgress::update(const ConsumerProgress &answer, EpochMs
     if (hasPassed && lacksEvidence)
         return {.isEstimated = isEstimated};
     const bool hadPassed = std::exchange(hasPassed, answer.status == Passed);
-    if (!hasPassed && answer.status != NotConsumed && answer.status != NoConsumptionCounts)
+    if (!hasPassed && answer.status != NotConsumed && answer.status != MayBeLost
+        && answer.status != NoConsumptionCounts)
         leftAt.reset();
     else if (!leftAt || hasPassed != hadPassed)
         leftAt = now;

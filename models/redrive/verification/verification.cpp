@@ -60,6 +60,8 @@ Verification::Reason reasonOfProgress(ConsumerProgress::Status status)
         return Verification::Reason::NoConsumer;
     case NotConsumed:
         return Verification::Reason::NotConsumed;
+    case MayBeLost:
+        return Verification::Reason::MayBeLost;
     case NoConsumptionCounts:
         return Verification::Reason::NoConsumptionCounts;
     case NoCounts:
@@ -203,7 +205,8 @@ QString Verification::reasonText() const
     case Reason::DlqEmptied:
         return tr("a purge, a server-side redrive or retention may have removed a repeat failure");
     case Reason::MayBeLost:
-        return tr("a repeat failure may have gone unseen");
+        return queue.isEmpty() ? tr("a repeat failure may have gone unseen")
+                               : tr("the broker may have accepted a failure in “%1” without filing it").arg(queue);
     case Reason::NoDlq:
         break;
     }
@@ -255,8 +258,11 @@ QString Verification::advice() const
     case Reason::NoIds:
     case Reason::Restarted:
     case Reason::DlqEmptied:
-    case Reason::MayBeLost:
         return tr("Check the consumer's log.");
+    case Reason::MayBeLost:
+        return queue.isEmpty() ? tr("Check the consumer's log.")
+                               : tr("It does that when its space for dead letters is full. Check the consumer's log; "
+                                    "the trash has the originals.");
     case Reason::NoDlq:
         return tr("It needs a DLQ that is not full and has no consumer. If you marked its DLQ, set this queue as the "
                   "default destination.");

@@ -72,7 +72,7 @@ public:
         NoIds,
         Restarted,
         DlqEmptied,
-        MayBeLost, //!< all that is known about a doubt that the preview or an earlier release has stored
+        MayBeLost, //!< the broker may not have filed a failure; without a queue, a doubt that was stored earlier
         NoDlq,
     };
 
