@@ -68,7 +68,7 @@ QCoro::Task<ExitCode> addMark(CommandContext *context, ConnectionProfile profile
         co_return opened.error();
     Broker &broker = *(*opened)->broker;
     CommandOutput &out = context->out();
-    if (!broker.info().capabilities.deadLetterQueues)
+    if (!broker.info().capabilities.deadLetterQueues && !context->arguments().has(u"live"_s))
         co_return out.fail(ExitCode::Refused,
                            u"This broker keeps dead letters with their queue, so there is nothing "
                            "to mark."_s,

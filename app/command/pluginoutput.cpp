@@ -68,7 +68,9 @@ GapText gapTextOf(const SurveyedDepth &depth)
     case SurveyedDepth::Gap::TurnedOff:
         return {u"dlq-turned-off"_s, u"its DLQ is turned off"_s};
     case SurveyedDepth::Gap::NoQueueList:
-        return {u"discovery-incomplete"_s, u"the queues cannot be listed; name the DLQs to check"_s};
+        return {u"discovery-incomplete"_s,
+                depth.error ? sentences::ofError(*depth.error).what
+                            : u"the queues cannot be listed; name the DLQs to check"_s};
     case SurveyedDepth::Gap::NoSuchGroup:
         return {u"unknown-group"_s, u"no such consumer group"_s};
     }

@@ -32,6 +32,19 @@ void warnOfUnread(CommandContext &context, const QMap<QString, Error> &errors)
     }
 }
 
+//! The same where dead letters are kept with their queue.
+void warnOfUncountedQueues(CommandContext &context, const QMap<QString, Error> &errors)
+{
+    std::map<QString, QStringList> byCode;
+    for (const auto &[queue, error] : errors.asKeyValueRange())
+        byCode[error.code.text()] += queue;
+    for (const auto &[code, queues] : byCode) {
+        const auto why = sentences::ofError(errors.value(queues.first()));
+        context.out().warn(u"queues-unread"_s,
+                           u"The depth of %1 is unknown. %2 %3"_s.arg(firstNames(queues), why.what, why.next));
+    }
+}
+
 } // namespace
 
 QCoro::Task<std::expected<QueueSelection, ExitCode>> queuesOfArguments(CommandContext *context,
@@ -44,6 +57,7 @@ QCoro::Task<std::expected<QueueSelection, ExitCode>> queuesOfArguments(CommandCo
     const bool listsMarks = able.reason == Reason::NoManagementApi && !broker.deadLetterMarks().isEmpty();
     if (!able && !readsEachQueue && !listsMarks && !connection->profile.options.contains(queuesOption))
         co_return std::unexpected(refuse(*context, able));
+    const bool wasReported = broker.info().listGap().has_value(); // when the connection was opened
     auto selection = co_await selectQueues(&broker, context->arguments().words);
     if (!selection && !able && readsEachQueue && selection.error().kind == ErrorKind::Forbidden) {
         const auto why = sentences::ofError(selection.error());
@@ -57,7 +71,12 @@ QCoro::Task<std::expected<QueueSelection, ExitCode>> queuesOfArguments(CommandCo
         errors.removeIf([&](const QMap<QString, Error>::iterator &entry) {
             return !std::ranges::contains(selection->queues, entry.key(), &Queue::name);
         });
-    warnOfUnread(*context, errors);
+    if (broker.info().capabilities.deadLetterQueues)
+        warnOfUnread(*context, errors);
+    else
+        warnOfUncountedQueues(*context, errors);
+    if (const Limitation *outage = broker.info().outage(); outage && selection->listGap && !wasReported)
+        context->out().warn(outage->effect.code, sentences::ofLimitation(*outage).what);
     co_return *std::move(selection);
 }
 
@@ -70,6 +89,8 @@ ExitCode reportUnmatched(CommandOutput &out, const QueueSelection &selection)
     }
     if (unmatched.isEmpty())
         return ExitCode::Done;
+    if (selection.listGap)
+        return out.fail(*selection.listGap);
     return out.fail(ExitCode::NotFound, u"The broker has no queue %1."_s.arg(unmatched.join(u" or "_s)),
                     {.code = codeName(ErrorCode::NoQueue)});
 }

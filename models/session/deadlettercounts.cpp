@@ -181,8 +181,8 @@ std::optional<qint64> DeadLetterCounts::ofList() const
         return std::nullopt; // a depth counts all open letters
     if (const LetterQuery &query = m_session.loader().query(); query.queue)
         return of(*query.queue, query.group.value_or(QString()));
-    if (m_session.queues().empty() && m_session.letters().total() > 0)
-        return std::nullopt; // the queue list has not arrived
+    if ((m_session.queues().empty() && m_session.letters().total() > 0) || m_session.info().listGap())
+        return std::nullopt; // the queue list has not arrived, or not whole
     std::optional<qint64> depth = 0;
     for (const Queue &queue : m_session.queues()) {
         const auto part = of(queue.name);

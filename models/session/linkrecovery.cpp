@@ -54,7 +54,8 @@ QCoro::Task<Result<void>> LinkRecovery::restore()
     if (!self || !info)
         co_return fail(info.error_or(closedError()));
     // Only one of two tunnels is back.
-    if (const Limitation *outage = info->outage(); outage && (!m_hadOutage || !info->capabilities.can(Ability::Push)))
+    if (const Limitation *outage = info->outage();
+        outage && !outage->hidesQueues && (!m_hadOutage || !info->capabilities.can(Ability::Push)))
         co_return fail(*outage->cause);
     if (m_session.isUnreachable()) // polling has backed off
         m_session.depth().sampleNow();

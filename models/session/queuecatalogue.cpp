@@ -173,7 +173,7 @@ QCoro::Task<void> QueueCatalogue::readQueues(Extent extent)
         QSet<QString> names;
         for (const Queue &queue : m_queues)
             names += queue.name;
-        if (m_session.can(Ability::ListQueues))
+        if (m_session.can(Ability::ListQueues) && !m_session.info().listGap())
             m_lasting = m_lasting.value_or(names) & names;
         scheduleDiscovery();
     }

@@ -177,7 +177,7 @@ void OverviewCauses::refresh()
     rows().setRows(std::move(all), overview.now);
     const bool isEmpty
         = std::ranges::all_of(overview.rows, [](const OverviewRow &row) { return row.depth == 0 || row.isLiveQueue; });
-    setEmptyText(rows().rowCount() == 0 && isEmpty && overview.checkedConnections > 0
+    setEmptyText(rows().rowCount() == 0 && isEmpty && overview.checkedConnections > 0 && overview.unknownQueues == 0
                      ? CauseList::tr("No dead letters.")
                      : QString());
 }

@@ -222,6 +222,8 @@ QCoro::Task<Result<std::vector<SurveyedDepth>>> surveyDepths(Broker *broker, Que
             continue;
         each.gap = each.depth ? Gap::None : Gap::NotReported;
         each.isFull = queue.isFull;
+        if (queue.isRoleUncertain && !each.depth && !selection.isNamed(queue.name))
+            each.depthIfDlq = queue.pending;
         depths.push_back(std::move(each));
     }
     if (broker->info().capabilities.deadLetterQueues)
@@ -235,8 +237,8 @@ QCoro::Task<Result<std::vector<SurveyedDepth>>> surveyDepths(Broker *broker, Que
     }
     const bool needsList
         = selection.terms.empty() || std::ranges::any_of(selection.terms, &QueueSelection::Term::isWildcard);
-    if (needsList && !broker->info().capabilities.can(Ability::ListQueues))
-        depths.push_back({.queue = u"*"_s, .gap = Gap::NoQueueList});
+    if (needsList && (selection.listGap || !broker->info().capabilities.can(Ability::ListQueues)))
+        depths.push_back({.queue = u"*"_s, .gap = Gap::NoQueueList, .error = selection.listGap});
     co_return depths;
 }
 

@@ -31,7 +31,7 @@ struct SurveyedDepth
     std::optional<qint64> depth = std::nullopt; //!< set exactly if there is no gap
     Gap gap = Gap::None;
     std::optional<Error> error = std::nullopt; //!< why it was not reported
-    std::optional<qint64> depthIfDlq = std::nullopt; //!< with Gap::RoleUncertain
+    std::optional<qint64> depthIfDlq = std::nullopt; //!< of a queue with Queue::isRoleUncertain
     bool isFull = false; //!< Queue::isFull: the depth is only a lower bound of what has failed
 };
 

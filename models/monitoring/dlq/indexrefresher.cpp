@@ -182,6 +182,8 @@ void IndexRefresher::onDepths()
 
 void IndexRefresher::dropDeleted(const QSet<QString> &polled)
 {
+    if (m_context.broker && m_context.broker->info().listGap())
+        return;
     const std::vector<Queue> &queues = m_context.list.queues();
     std::erase_if(m_dlqs, [&](const auto &each) {
         const auto &[name, dlq] = each;

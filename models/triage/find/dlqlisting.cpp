@@ -73,11 +73,19 @@ DlqListing DlqListing::of(const FindSource &source, const Result<std::vector<Que
         return {.gaps = {gapOfMissingAbility(source, FindGap::Reason::Denied)}};
     const std::vector<Queue> none;
     const std::vector<Queue> &listed = queues ? *queues : none;
-    if (isFileConnection(source.profile) || (!can.deadLetterQueues && prefersOneList(listed)))
-        return {.targets = {{.dlqs = queues ? std::ssize(listed) : 1, .effect = can.reading}}};
-
     DlqListing listing;
     const auto errors = source.client->lookupErrors();
+    for (const Queue &queue : listed) { // its failures are no dead letters, so no read finds them
+        if (!can.deadLetterQueues && queue.isRoleUncertain && errors.contains(queue.name))
+            listing.gaps.push_back(source.gap(errors.value(queue.name), queue.name));
+    }
+    if (isFileConnection(source.profile) || (!can.deadLetterQueues && prefersOneList(listed))) {
+        listing.targets.push_back({.dlqs = queues ? std::ssize(listed) : 1, .effect = can.reading});
+        return listing;
+    }
+    if (const auto gap = source.client->info().listGap())
+        listing.gaps.push_back(source.gap(*gap));
+
     for (const Queue &queue : listed) {
         if (!can.deadLetterQueues || queue.isDeadLetterQueue())
             listing.targets.push_back(dlqTargetOf(queue, can));

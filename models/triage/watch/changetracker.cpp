@@ -174,7 +174,7 @@ void ChangeTracker::Connection::takeSample()
     if (sample.depths.isEmpty() && !sampler.readings().empty())
         return;
 
-    if (m_session.catalogue().readAt() > 0 && m_session.can(Ability::ListQueues)) {
+    if (m_session.catalogue().readAt() > 0 && m_session.can(Ability::ListQueues) && !m_session.info().listGap()) {
         sample.otherQueues.emplace();
         for (const Queue &queue : m_session.queues()) {
             if (!sample.depths.contains(queue.name) && !queue.isTemporary)
@@ -304,7 +304,9 @@ QueueChange ChangeTracker::Connection::compare(const DepthKey &key, const DepthS
 
 QueueChange ChangeTracker::Connection::total()
 {
-    QueueChange sum{.since = baseline().at, .depthChange = 0, .isPartial = m_session.catalogue().readAt() == 0};
+    QueueChange sum{.since = baseline().at,
+                    .depthChange = 0,
+                    .isPartial = m_session.catalogue().readAt() == 0 || m_session.info().listGap()};
     QHash<QByteArray, size_t> positions;
     for (const Queue &queue : m_session.queues()) {
         if (m_session.info().capabilities.deadLetterQueues && !queue.isDeadLetterQueue())

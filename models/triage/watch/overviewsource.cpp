@@ -150,6 +150,7 @@ Overview OverviewSource::overview()
             counted.push_back(session);
             result.checkedConnections += connection.state == OverviewRow::State::Current ? 1 : 0;
             result.unknownQueues += int(std::ranges::count_if(session->queues(), &Queue::isUnexamined));
+            result.unknownQueues += session->info().listGap() ? 1 : 0; // at least
         }
         for (OverviewRow &row : queueRows(*session, connection)) {
             if (counts && !countedQueues.contains({session->broker(), row.queue}))

@@ -47,7 +47,7 @@ std::optional<RuleObstacle> obstacleIn(Session &session, const AlertReader &read
     if (rule.kind == AlertKind::Blocked)
         return blockageObstacleIn(session, rule);
     const Capabilities &can = session.info().capabilities;
-    if (!rule.queue.isEmpty() && session.catalogue().readAt() != 0) {
+    if (!rule.queue.isEmpty() && session.catalogue().readAt() != 0 && !session.info().listGap()) {
         if (!std::ranges::contains(session.queues(), rule.queue, &Queue::name))
             return RuleObstacle{NoQueue, rule.queue};
         if (isLiveQueue(can, session.queues(), rule.queue))

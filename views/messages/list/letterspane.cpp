@@ -16,6 +16,7 @@
 #include "views/messages/list/rangebutton.h"
 #include "views/messages/list/untimedoffer.h"
 #include "views/common/text/visibletext.h"
+#include "views/common/text/sentences.h"
 
 #include <QGridLayout>
 #include <QPushButton>
@@ -32,6 +33,16 @@ namespace {
 using namespace Qt::StringLiterals;
 
 constexpr auto columnsKey = "letters/columns-4"_L1;
+
+//! The selected queue has no dead letters, but is not empty of failures.
+std::optional<sentences::Message> whyNotListed(Session &session)
+{
+    const QString queue = session.loader().query().queue.value_or(QString());
+    if (!session.client() || session.info().capabilities.deadLetterQueues)
+        return std::nullopt;
+    const auto errors = session.client()->lookupErrors();
+    return errors.contains(queue) ? std::optional(sentences::ofError(errors.value(queue))) : std::nullopt;
+}
 
 } // namespace
 
@@ -279,6 +290,8 @@ QString LettersPane::emptyText() const
             return tr("The DLQ has messages, but none could be retrieved right now.");
         if (const ReadRange &range = m_session->loader().query().range; range.since || range.until)
             return tr("No matches in this time range.");
+        if (const auto why = whyNotListed(*m_session))
+            return why->what + u' ' + why->next;
         if (m_session->loader().query().range.states == StateFilter::Handled)
             return tr("No handled dead letters.");
         if (m_session->loader().query().range.isDefault() && m_session->policy().listsHandled())
