@@ -14,6 +14,7 @@
 #include "base/json/jsonindex.h"
 #include "payload/fields/headerfield.h"
 #include "payload/chain/encryptedvalue.h"
+#include "messages/list/traceid.h"
 
 #include <algorithm>
 
@@ -32,6 +33,18 @@ bool hasPayload(QByteArrayView payload, const TextPattern &pattern)
     return record
         && ((record->value && matches(*record->value)) || (record->key && matches(*record->key))
             || std::ranges::any_of(record->headers, [&](const auto &header) { return matches(header.second); }));
+}
+
+bool hasQueenOffset(const LetterEntry &letter)
+{
+    return !letter.group().isEmpty() && !letter.block().sequence(letter.at()).isEmpty();
+}
+
+//! Queen leaves a trace ID in the headers.
+QString traceOf(const LetterEntry &letter)
+{
+    return letter.traceId().isEmpty() && hasQueenOffset(letter) ? traceid::of({.headers = letter.headers()})
+                                                                : letter.traceId();
 }
 
 bool hasId(const LetterEntry &letter, const TextPattern &pattern)
@@ -96,7 +109,7 @@ bool hasText(const LetterEntry &letter, SearchField field, const TextPattern &pa
     case SearchField::Id:
         return hasId(letter, pattern);
     case SearchField::Trace:
-        return pattern.matches(letter.traceId());
+        return pattern.matches(traceOf(letter));
     case SearchField::Payload:
         return false; // see SearchEvaluation::testText()
     default:
@@ -222,9 +235,9 @@ private:
     SearchMatch testText(SearchField field, const TextPattern &pattern)
     {
         const bool isFound = hasText(m_letter, field, pattern, m_decoder);
-        // A list that has partition IDs but no message IDs, as that of Queen 1.x, has no trace IDs either.
-        if (field == SearchField::Trace && m_letter.traceId().isEmpty() && m_letter.messageId().isEmpty()
-            && !m_letter.partitionId().isEmpty())
+        // Queen 1.x lists partition IDs but no message IDs, later versions list offsets, and neither lists trace IDs.
+        if (field == SearchField::Trace && !m_letter.partitionId().isEmpty() && traceOf(m_letter).isEmpty()
+            && (m_letter.messageId().isEmpty() || hasQueenOffset(m_letter)))
             return SearchMatch::unknown(SearchGap::NotReported);
         if (!isFound && field == SearchField::Header) {
             if (hasHeaderLine(m_message.packedHeaders(), pattern))

@@ -11,6 +11,7 @@
 #include "redrive/verification/verificationstore.h"
 
 #include <QSqlQuery>
+#include <QUuid>
 
 #include <set>
 
@@ -125,6 +126,33 @@ Result<HeldCopies> heldCopies(JournalFile &file, const QString &broker, const QS
     return held;
 }
 
+namespace {
+
+//! From 2.0, Queen has one ID for a partition in its list of messages, and another in its list of dead letters.
+Result<QSet<QString>> removedTransactions(JournalFile &file, const QString &broker, const QString &queue,
+                                          const std::vector<DeadLetter> &messages)
+{
+    QHash<QString, QString> ids; // by their form in a key
+    for (const DeadLetter &message : messages) {
+        if (!message.transactionId.isEmpty() && !QUuid::fromString(message.address.partitionId).isNull())
+            ids.insert(journalrow::messageKeyOf(message.key().toString()).section(u'/', 2, 2), message.transactionId);
+    }
+    QSet<QString> found;
+    if (ids.isEmpty())
+        return found;
+    const QString name = journalrow::messageKeyOf(LetterKey{.queue = queue}.toString()).section(u'/', 0, 0);
+    auto rows = file.query(
+        u"SELECT %1 FROM entries INDEXED BY by_message WHERE broker=? AND %1>=? AND %1<?"_s.arg(journalrow::messageKey),
+        {broker, QString(name + u'/'), QString(name + u'0')});
+    while (rows.next()) {
+        if (const auto id = ids.constFind(rows.value(0).toString().section(u'/', 2, 2)); id != ids.cend())
+            found.insert(*id);
+    }
+    return rows.result(std::move(found));
+}
+
+} // namespace
+
 Result<std::vector<DeadLetter>> withoutRemoved(JournalFile &file, const QString &broker, const QString &queue,
                                                const std::vector<DeadLetter> &messages, const BrokerClock &clock)
 {
@@ -133,8 +161,13 @@ Result<std::vector<DeadLetter>> withoutRemoved(JournalFile &file, const QString 
     });
     if (!purgedAt)
         return fail(purgedAt.error());
+    const auto removed = removedTransactions(file, broker, queue, messages);
+    if (!removed)
+        return fail(removed.error());
     std::vector<DeadLetter> kept;
     for (const DeadLetter &message : messages) {
+        if (removed->contains(message.transactionId))
+            continue;
         // Queue, partition and transaction ID, for any group. '0' follows '/'.
         const QString address = journalrow::messageKeyOf(message.key().toString()).section(u'/', 0, 2);
         const auto wasDead
