@@ -34,6 +34,22 @@ QCoro::Task<bool> findsOlderMessages(const Action *action)
     co_return co_await lookUpMessage(context, letter.address, letter.transactionId) == CopyPresence::Found;
 }
 
+//! The original has the same ID, so only a message from after its failure is the copy.
+QCoro::Task<CopyPresence> lookUpKeptId(const Action *action)
+{
+    const DeadLetter &letter = action->request.letter;
+    if (!action->context->broker())
+        co_return CopyPresence::Unknown;
+    const auto stored = co_await action->context->broker()->storedWithId(letter);
+    if (!stored || stored->empty())
+        co_return CopyPresence::Unknown;
+    if (stored->back().enqueuedAt <= letter.failedAt)
+        co_return CopyPresence::Absent;
+    const EpochMs sentAt = clockOf(action->context->broker()).fromLocal(action->entry.at);
+    co_return repeatmatch::failedAfter(stored->back().enqueuedAt.value_or(0), sentAt) ? CopyPresence::Found
+                                                                                      : CopyPresence::Unknown;
+}
+
 LookupClock::time_point settledAt(const JournalEntry &entry, const RecoveryPass &pass, std::chrono::milliseconds limit)
 {
     using std::chrono::milliseconds;
@@ -72,7 +88,9 @@ QCoro::Task<CopyPresence> lookUpCopy(const Action *action, RecoveryPass *pass)
         co_return CopyPresence::Unknown;
     for (;;) {
         const auto askedAt = LookupClock::now();
-        const CopyPresence presence = co_await lookUpMessage(context, letter.address, entry.newTransactionId);
+        auto lookup
+            = action->keepsId() ? lookUpKeptId(action) : lookUpMessage(context, letter.address, entry.newTransactionId);
+        const CopyPresence presence = co_await lookup;
         if (presence != CopyPresence::Absent)
             co_return presence;
         pass->firstLookup = pass->firstLookup.value_or(LookupClock::now());

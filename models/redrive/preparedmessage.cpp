@@ -313,6 +313,11 @@ PreparedMessage prepareMessage(const RedriveRequest &request, const Capabilities
     } else {
         assignIds(message, request.letter, content.payload, request, can, key);
     }
+    if (republish.keys().hasChosenId(request.letter.transactionId)) { // an earlier attempt may have chosen otherwise
+        message.otherTransactionIds += request.letter.transactionId;
+        if (republish.keys().keepsId(request.letter, message.item.to))
+            message.otherTransactionIds.last().swap(message.item.transactionId);
+    }
     message.bytes = content.payload.size();
     for (const Header &header : content.headers)
         message.bytes += header.name.size() + header.type.size() + (header.value ? header.value->size() : 0);

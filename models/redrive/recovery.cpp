@@ -198,7 +198,7 @@ QCoro::Task<> Recovery::finishRemoval()
     m_action.stage = only ? Action::Stage::Checked : Action::Stage::Accepted;
 }
 
-//! Never repeated by itself: before 1.6 a second replay may make a second copy (queen-http.md 3.1).
+//! Before 1.6, a second replay may make a second copy (queen-http.md 3.1), so it is never repeated there.
 QCoro::Task<> Recovery::resolveReplay()
 {
     // The row tells nothing: what was taken into a buffer need not ever be stored.
@@ -224,9 +224,24 @@ QCoro::Task<> Recovery::resolveReplay()
         co_return m_action.conclude(Outcome::Gone, VerdictCode::GoneUnproven);
     }
     if (atomic && ageOf(m_entry) < Redriver::replaySettles)
-        co_return m_action.conclude(Outcome::Unknown, VerdictCode::TooEarly);
+        co_return co_await replayAgain();
     // One transaction: a row that is still there was not moved, and the same replay again meets the same id.
     m_action.conclude(atomic ? Outcome::Failed : Outcome::Unknown, VerdictCode::StillThere);
+}
+
+//! The first request may still take effect. Both make the same transaction ID, which deduplication stores once.
+QCoro::Task<> Recovery::replayAgain()
+{
+    const bool remembered = co_await isRemembered();
+    if (!remembered || !m_context.journal)
+        co_return m_action.conclude(Outcome::Unknown, VerdictCode::TooEarly);
+    if ((co_await m_context.journal->followsUnsent(m_entry.id)).value_or(true)) // it would overtake that one
+        co_return m_action.conclude(Outcome::Failed, VerdictCode::StillThere);
+    if (const auto code = m_context.stopReason(); code != VerdictCode::None)
+        co_return m_action.conclude(Outcome::Unknown, code);
+    if (m_entry.to != m_letter.home())
+        m_action.request.to = m_entry.to;
+    m_action.stage = Action::Stage::Checked;
 }
 
 //! Whether the letter's home partition has a message with \a transactionId.

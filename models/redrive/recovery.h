@@ -33,6 +33,7 @@ private:
     QCoro::Task<> finishRemoval();
     void concludeAlreadyGone();
     QCoro::Task<> resolveReplay();
+    QCoro::Task<> replayAgain();
     QCoro::Task<> resolvePush();
     QCoro::Task<> resolveByScan();
     QCoro::Task<> pushAgain(const PushItem &message);

@@ -261,13 +261,45 @@ QCoro::Task<> Redriver::markParking(Batch batch)
     }
 }
 
+//! A run reads each window once.
+QCoro::Task<IdempotencyKeys> Redriver::readKeys(Batch batch)
+{
+    const QPointer<Redriver> self(this);
+    const auto keys = IdempotencyKeys::of(m_broker);
+    std::erase_if(batch,
+                  [&keys](const auto &action) { return !keys.hasChosenId(action->request.letter.transactionId); });
+    if (batch.empty())
+        co_return IdempotencyKeys(keys);
+    const qint64 run = batch.front()->entry.run;
+    QSet<QString> queues = run != 0 && run == m_keysRun ? m_keyQueues : QSet<QString>();
+    const qsizetype known = queues.size();
+    co_await onWorker([&] {
+        for (const auto &action : batch) {
+            if (const DeadLetter &letter = action->request.letter;
+                !queues.contains(letter.home().queue) && keys.isKey(letter))
+                queues.insert(letter.home().queue);
+        }
+    });
+    if (!self || queues.isEmpty())
+        co_return IdempotencyKeys(keys);
+    if (queues.size() == known && run == m_keysRun)
+        co_return std::as_const(m_keys);
+    const IdempotencyKeys read = co_await IdempotencyKeys::withWindows(m_broker, queues);
+    if (self) {
+        m_keys = read;
+        m_keyQueues = queues;
+        m_keysRun = run;
+    }
+    co_return read;
+}
+
 QCoro::Task<> Redriver::prepare(Batch batch, SendOptions options)
 {
     const QPointer<Redriver> self(this);
     std::erase_if(batch, std::mem_fn(&Action::isOver));
     if (batch.empty())
         co_return;
-    const auto republish = RepublishRules::of(m_broker, batch.front()->request.ids);
+    auto republish = RepublishRules::of(m_broker, batch.front()->request.ids);
     qsizetype cost = 0;
     for (const auto &action : batch) {
         constexpr qsizetype perMessage = largestOnThisThread / 16;
@@ -303,6 +335,8 @@ QCoro::Task<> Redriver::prepare(Batch batch, SendOptions options)
         ready = co_await m_journal.ready();
     if (self && pushes)
         co_await markParking(batch);
+    if (self && mayPush && republish.keys().applies())
+        republish.setKeys(co_await readKeys(batch));
     const bool hasChain = std::ranges::any_of(batch, [&republish](const auto &action) {
         return republish.decoder().chainOf(action->request.letter) != nullptr;
     });

@@ -7,6 +7,7 @@
 #include "journal/journal.h"
 #include "journal/verdict.h"
 #include "redrive/redriverequest.h"
+#include "redrive/send/idempotencykeys.h"
 
 #include <QCoroTask>
 #include <QHash>
@@ -135,6 +136,7 @@ private:
                                                   std::shared_ptr<PresenceCheck> presence = nullptr);
     void enter(const LetterKey &key);
     QCoro::Task<> markParking(std::vector<std::shared_ptr<Action>> batch);
+    QCoro::Task<IdempotencyKeys> readKeys(std::vector<std::shared_ptr<Action>> batch);
 
     Origin m_origin;
     Journal &m_journal;
@@ -142,6 +144,9 @@ private:
     QSet<LetterKey> m_busy;
     QSet<QString> m_busyQueues;
     QHash<QString, bool> m_isDlq; //!< by destination, of a run
+    IdempotencyKeys m_keys; //!< with the windows of m_keyQueues, for the run m_keysRun
+    QSet<QString> m_keyQueues;
+    qint64 m_keysRun = 0;
     std::shared_ptr<Lease> m_runLease;
     std::shared_ptr<UnwrittenMessages> m_unwritten;
     std::shared_ptr<PresenceCheck> m_presence;

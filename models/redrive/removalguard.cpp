@@ -31,7 +31,8 @@ Verdict RemovalDecision::applyTo(Verdict verdict) const
 
 bool reachesAllGroups(const RedriveRequest &request)
 {
-    return request.destination().queue == request.letter.address.queue;
+    const QString queue = request.destination().queue;
+    return queue == request.letter.address.queue || queue == request.letter.sourceQueue;
 }
 
 RemovalDecision guardRemoval(const RedriveRequest &request, const LetterLookup &lookup, const DueRemovals &due)

@@ -32,6 +32,7 @@ RepublishRules RepublishRules::of(const Broker *broker, IdScheme ids)
             {.decoders = settings.decoders, .schemas = settings.schemas, .headerTypes = settings.headerTypes});
         return rules;
     }
+    rules.m_keys = IdempotencyKeys::of(broker);
     rules.m_resetsPayloads = !broker->failureRules().keepsFailureData();
     if (!broker->info().capabilities.deadLetterQueues)
         return rules;

@@ -9,6 +9,7 @@
 #include "base/core/registeredschema.h"
 #include "redrive/redriverequest.h"
 #include "brokers/headerrules.h"
+#include "redrive/send/idempotencykeys.h"
 #include <QSet>
 
 namespace dlo {
@@ -54,6 +55,8 @@ public:
     [[nodiscard]] bool numbersPartitions() const { return m_numbersPartitions; } //!< Capabilities::numbersPartitions
     [[nodiscard]] const FailureRules &reading() const { return m_reading; }
     [[nodiscard]] const MessageDecoder &decoder() const { return m_decoder; }
+    [[nodiscard]] const IdempotencyKeys &keys() const { return m_keys; }
+    void setKeys(IdempotencyKeys keys) { m_keys = std::move(keys); } //!< with their windows
     [[nodiscard]] QString mappingDigest() const { return m_failures ? m_failures->mappingDigest() : QString(); }
     //! \a headers without the failure headers of \a own, and with its retry counts reset. One that the user edited or
     //! added stays.
@@ -80,6 +83,7 @@ private:
 
     FailureRules m_reading; //!< also where failure data is kept
     MessageDecoder m_decoder;
+    IdempotencyKeys m_keys;
     std::shared_ptr<AttachedSchemas> m_attached;
     std::optional<FailureRules> m_failures;
     bool m_numbersPartitions = false;

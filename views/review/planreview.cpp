@@ -32,6 +32,7 @@
 #include "views/common/text/visibletext.h"
 #include "redrive/plan/savedfix.h"
 #include "triage/notes/decisionstore.h"
+#include "redrive/plan/readingsources.h"
 
 #include <QCheckBox>
 #include <QLineEdit>
@@ -320,6 +321,18 @@ void PlanReview::offerServerRedrive()
 void PlanReview::findScope()
 {
     const auto request = ++m_scopeRequest;
+    if (!m_hasSources && m_session && m_draft.mayNeedSources()) {
+        const auto takeSources = [this, request](PlannedLetters letters) {
+            if (request != m_scopeRequest)
+                return;
+            m_hasSources = true;
+            m_draft.setSources(std::move(letters));
+            findScope();
+        };
+        QCoro::connect(withReadingSources(m_session->client(), m_draft.selected().letters, m_session->queues()), this,
+                       takeSources);
+        return;
+    }
     const auto find = [draft = m_draft] {
         PlanScope scope = draft.findScope();
         auto unlike = unlikeInFidelity(scope.letters, draft.can().headers);

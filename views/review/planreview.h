@@ -113,6 +113,7 @@ private:
     PlanDraft m_draft; //!< with the scope and the last valid change; draft() adds the other fields
     std::vector<DeadLetter> m_unlike; //!< unlikeInFidelity()
     quint64 m_scopeRequest = 0; //!< number of the latest
+    bool m_hasSources = false; //!< see PlanDraft::mayNeedSources()
     size_t m_shownLetters = 0;
     std::vector<Finding> m_unsampled; //!< the harms whose messages are not among the samples
     bool m_hasChange = true; //!< false: it is being typed, or invalid

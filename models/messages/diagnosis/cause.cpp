@@ -54,7 +54,7 @@ public:
         , m_cause{.kind = m_failure.error.kind, .failureClass = m_failure.failureClass}
         , m_key{.statement = m_failure.maskedStatement.isEmpty() ? CauseKey::noError : m_failure.maskedStatement}
     {
-        if (letter)
+        if (letter && letter.group().isEmpty()) // a consumer group's dead letter has a source only in a plan
             m_key.source = CauseKey::sourceFor(letter.queue(), letter.sourceQueue());
     }
 

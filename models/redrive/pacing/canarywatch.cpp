@@ -110,6 +110,9 @@ Error CanaryWatch::errorOf(const Verification &verification)
     case DlqEmptied:
         error.code = ErrorCode::NotSeen;
         break;
+    case MayBeLost:
+        error = notFiledError(verification.queue);
+        break;
     case NoIds:
         error.kind = ErrorKind::Malformed;
         error.code = u"no-transaction-id"_s;

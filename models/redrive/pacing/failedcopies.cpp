@@ -10,6 +10,7 @@
 #include "journal/repeatfailures.h"
 #include "redrive/selection.h"
 #include "redrive/verification/verifier.h"
+#include "redrive/send/idempotencykeys.h"
 
 namespace dlo {
 
@@ -105,9 +106,11 @@ QCoro::Task<Result<FailedCopies::ByRow>> FailedCopies::take(QPointer<Broker> bro
     if (const auto read = co_await readMissing(broker, missing);
         !read && (occasion == Occasion::Resume || read.error().code != ErrorCode::NotSeen))
         co_return fail(read.error());
+    const auto keys = IdempotencyKeys::of(broker);
     ByRow copies;
     for (const Candidate &each : *returned) {
-        if (admit(each, occasion))
+        // A copy that has kept its transaction ID is within the deduplication window again.
+        if (admit(each, occasion) && !keys.hasChosenId(each.failure.transactionId))
             copies.insert(each.row, m_known.value(each.failure));
     }
     m_known.clear();

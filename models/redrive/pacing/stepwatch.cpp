@@ -38,6 +38,8 @@ QCoro::Task<bool> StepWatch::begin(QPointer<Broker> broker, std::shared_ptr<cons
     for (const DestinationCopies &copies : watched) {
         const ConsumerBacklog usual = co_await backlogOf(broker, &copies);
         m_usualBacklogs.insert(copies.queue, usual.messages);
+        if (const auto reader = m_reader)
+            std::ignore = co_await reader->unfiledFailures(&copies);
     }
     co_await counting;
     co_return !watched.empty() || !broker;
@@ -46,11 +48,12 @@ QCoro::Task<bool> StepWatch::begin(QPointer<Broker> broker, std::shared_ptr<cons
 void StepWatch::noteSent(const JournalEntry &entry, const Verdict &verdict, const DeadLetter &original)
 {
     const QString &queue = repeatmatch::destinationOf(entry);
-    DestinationCopies &copies = m_step[queue];
-    copies.queue = queue;
-    copies.add({verdict.letter, entry.at, QDateTime::currentMSecsSinceEpoch(), verdict.newTransactionId,
-                verdict.newMessageId});
-    copies.addOriginal(original, entry.to.partition);
+    for (DestinationCopies *copies : {&m_step[queue], &m_sent[queue]}) {
+        copies->queue = queue;
+        copies->add({verdict.letter, entry.at, QDateTime::currentMSecsSinceEpoch(), verdict.newTransactionId,
+                     verdict.newMessageId});
+        copies->addOriginal(original, entry.to.partition);
+    }
     if (verdict.removed && verdict.settlement != Settlement::MarkHandled)
         m_arrivals.noteRemoved(verdict.letter.queue);
 }
@@ -99,10 +102,34 @@ QCoro::Task<Result<StepWait::State>> StepWatch::look(QPointer<Broker> broker, St
         co_return fail(counted.error());
     if (rule->returned() > returned && wait->noteDoubt())
         co_return StepWait::State::Waiting;
+    if (state == StepWait::State::Passed && !rule->isAboveLimit()) {
+        const auto areFiled = co_await areFailuresFiled(rule->allowance());
+        if (!areFiled || !*areFiled)
+            co_return areFiled.transform([](bool) { return StepWait::State::Waiting; });
+    }
     // The last copies of a step that fails are probably failing too, and must be known to keep their place.
     co_return state == StepWait::State::Passed && (m_findsAll || rule->isAboveLimit()) && wait->awaitLast(now)
         ? StepWait::State::Waiting
         : state;
+}
+
+QCoro::Task<Result<bool>> StepWatch::areFailuresFiled(qint64 allowance)
+{
+    const auto reader = m_reader;
+    bool isKnown = true;
+    for (const auto sent = reader ? m_sent : decltype(m_sent)(); const auto &[queue, copies] : sent) {
+        const auto unfiled = co_await reader->unfiledFailures(&copies);
+        if (!unfiled)
+            co_return fail(unfiled.error());
+        isKnown = isKnown && !unfiled->knownAt;
+        if (!unfiled->isBrokerFull && unfiled->atMost <= std::min<qint64>(allowance, copies.count - 1))
+            continue;
+        m_sent.erase(queue); // a resumed run tries another step
+        const DestinationCopies none{.queue = queue};
+        std::ignore = co_await reader->unfiledFailures(&none);
+        co_return fail(notFiledError(queue));
+    }
+    co_return isKnown;
 }
 
 //! Records the run's copies among \a arrived in the journal.

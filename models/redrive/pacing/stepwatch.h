@@ -37,6 +37,8 @@ public:
 
 private:
     QCoro::Task<ConsumerBacklog> backlogOf(QPointer<Broker> broker, const DestinationCopies *copies);
+    //! False while the evidence is not there. Fails if the broker may have left out more than \a allowance.
+    QCoro::Task<Result<bool>> areFailuresFiled(qint64 allowance);
     QCoro::Task<Result<void>> search(QPointer<Broker> broker, PaceRule::Step since,
                                      const std::vector<DeadLetter> *arrived);
     QCoro::Task<Result<void>> countReturned(PaceRule *rule, const std::vector<DeadLetter> *arrived);
@@ -51,6 +53,7 @@ private:
     std::shared_ptr<ProgressReader> m_reader;
     QHash<QString, qint64> m_usualBacklogs; //!< of the destinations that have consumers to watch
     std::map<QString, DestinationCopies> m_step;
+    std::map<QString, DestinationCopies> m_sent; //!< since the start, or since a pause for unfiled failures
     DlqArrivals m_arrivals;
     FailedCopies m_failedCopies;
 };

@@ -17,7 +17,8 @@ namespace dlo {
 bool needsRepublish(const DeadLetter &letter, const RepublishRules &rules)
 {
     return letter.unknownFields.isEmpty()
-        && (letter.protection == Protection::DecryptedHere || !rules.retryStateIn(letter.payload.view()).isEmpty());
+        && (letter.protection == Protection::DecryptedHere || letter.bodyNotKept || rules.keys().isKey(letter)
+            || !rules.retryStateIn(letter.payload.view()).isEmpty());
 }
 
 QCoro::Task<RedriveAction> harmlessAction(PlanChoices choices, PlannedLetters letters, const Broker *broker,

@@ -7,8 +7,9 @@
 
 namespace dlo {
 
-//! A replay would keep a framework's retry state, or move an envelope that one of the user's keys has opened, while a
-//! republish would lose nothing. Parses the payload. Any thread.
+/*! A replay would keep a framework's retry state, move an envelope that one of the user's keys has opened, replace an
+    idempotency key or be refused for lack of a body, while a republish would lose nothing. Parses the payload. Any
+    thread. */
 [[nodiscard]] bool needsRepublish(const DeadLetter &letter, const RepublishRules &rules);
 
 /*! The action for \a letters: PlanChoices::actionOn(), but a republish in place of a replay that the user has not asked

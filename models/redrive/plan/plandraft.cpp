@@ -7,6 +7,7 @@
 #include "brokers/headerrules.h"
 #include "brokers/queueroles.h"
 #include "messages/exchange/letterline.h"
+#include "redrive/plan/readingsources.h"
 
 #include <QCoreApplication>
 #include <QDateTime>
@@ -15,6 +16,15 @@
 #include <numeric>
 
 namespace dlo {
+
+namespace {
+
+bool isReadingQueue(const Queue &queue)
+{
+    return !queue.readsFrom.isEmpty();
+}
+
+} // namespace
 
 PlanDraft::PlanDraft(PlanConnection connection, const Broker *client, SavedPlan selected, PlanChoices choices)
     : m_connection(std::make_shared<const PlanConnection>(std::move(connection)))
@@ -89,10 +99,33 @@ void PlanDraft::setScope(PlanScope scope)
     m_scope = std::make_shared<const PlanScope>(std::move(scope));
 }
 
+bool PlanDraft::mayNeedSources() const
+{
+    return action() != RedriveAction::Remove && std::ranges::any_of(m_connection->queues, isReadingQueue);
+}
+
+void PlanDraft::setSources(PlannedLetters letters)
+{
+    m_selected.letters = std::move(letters);
+    if (m_message) {
+        Message message = *m_message;
+        message.shown.sourceQueue = m_selected.letters.front().sourceQueue;
+        m_message = std::make_shared<const Message>(std::move(message));
+    }
+}
+
 QCoro::Task<> PlanDraft::complete(Broker *broker, std::stop_token stop)
 {
     auto finding = onWorker(&PlanDraft::findScope, *this, stop);
     setScope(co_await finding);
+    if (can().hasReadingQueues && action() != RedriveAction::Remove && !letters().empty()) {
+        const auto dlqs = co_await broker->cachedQueues(m_scope->totals.queues.keys(), 0);
+        if (dlqs && std::ranges::any_of(*dlqs, isReadingQueue)) {
+            setSources(co_await withReadingSources(broker, m_selected.letters, *dlqs));
+            auto again = onWorker(&PlanDraft::findScope, *this, stop);
+            setScope(co_await again);
+        }
+    }
     for (QStringList asked{QString()};;) { // the DLQ may name a destination, which then matters too
         QStringList names = decisiveQueues();
         names.removeIf([&asked](const QString &name) { return asked.contains(name); });

@@ -71,6 +71,10 @@ public:
     [[nodiscard]] PlanScope findScope(const std::stop_token &stop = {}) const; //!< see PlanScope::of()
     void setScope(PlanScope scope);
     [[nodiscard]] const PlanScope *scope() const { return m_scope.get(); }
+    //! Whether the messages need withReadingSources() before the scope is found.
+    [[nodiscard]] bool mayNeedSources() const;
+    //! The result of withReadingSources() for selected().
+    void setSources(PlannedLetters letters);
     //! For a caller without a list of queues: finds the scope, and looks up the queues that the defaults depend on.
     QCoro::Task<> complete(Broker *broker, std::stop_token stop);
 

@@ -61,7 +61,7 @@ QCoro::Task<> BrokerCheck::finish()
     const Findings found = co_await preview->finish(pace);
     for (const Finding &each : found)
         findings().add(each);
-    report().differences = preview->differences();
+    report().differences.insert(preview->differences().cbegin(), preview->differences().cend());
     co_await findConsumed();
 }
 

@@ -18,6 +18,8 @@
 #include "redrive/fidelity.h"
 #include "redrive/outcomes.h"
 
+#include <QUuid>
+
 namespace dlo {
 
 namespace {
@@ -60,6 +62,9 @@ void CheckedMessage::prepare(RedriveRequest made, const Rules &rules)
     verdict = request.verdict();
     isOpen = hasRequest = true;
     isKnown = rules.known.mayContain(verdict.letter);
+    // A plan may leave out the payloads of a replay, and only those tell a job's UUID from a key.
+    hasIdempotencyKey = isSent() && rules.republish.keys().isKey(letter())
+        && (letter().payload.isPresent() || QUuid::fromString(letter().transactionId).isNull());
     if (isSent()) {
         inspectCopy(rules.can);
         cautions

@@ -121,7 +121,19 @@ QCoro::Task<> EventCheck::checkQueue(QString queue, const Planned *planned)
     co_await describe(queue, planned, input.field, std::move(found));
 
     const SourceHistory::Outcome read = source ? source->outcome : SourceHistory::Outcome();
-    if ((hasKeys || input.field != FieldPath()) && !read.isComplete) {
+    if (read.hasGivenUp && !read.hasFailed) {
+        Finding::Rows unread = co_await onWorker([&] {
+            Finding::Rows rows;
+            for (std::size_t at = 0; at < planned->rows.size(); ++at) {
+                if (read.unreadPartitions.isEmpty()
+                    || read.unreadPartitions.contains(planned->messages.letters[at].home().partition))
+                    rows.push_back(planned->rows[at]);
+            }
+            return rows;
+        });
+        if (!unread.empty())
+            findings().add(Finding::about(finding::newerUnread, std::move(unread), {queue}).concerning(queue));
+    } else if ((hasKeys || input.field != FieldPath()) && !read.isComplete) {
         const QString onlyJournal = tr("The broker keeps no processed messages, so only the journal was compared.");
         findings().add(Finding(finding::newerUnchecked, 0, {queue}).because(keepsEvents ? QString() : onlyJournal));
     }

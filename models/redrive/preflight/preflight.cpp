@@ -34,6 +34,7 @@
 #include "redrive/preflight/waitcheck.h"
 #include "redrive/preflight/teamcheck.h"
 #include "redrive/team/teamguard.h"
+#include "redrive/preflight/idempotencycheck.h"
 
 #include <QCoroTimer>
 #include <QDateTime>
@@ -208,11 +209,13 @@ QCoro::Task<> Preflight::run()
         co_return;
     if (!co_await checkOtherRedrives())
         co_return;
+    auto republish = RepublishRules::of(broker(), plan().ids);
+    republish.setKeys(m_context->keys);
     const Rules rules{can(),
                       broker() ? broker()->payloadCheck() : nullptr,
                       m_journal.idKey(),
                       m_known,
-                      RepublishRules::of(broker(), plan().ids),
+                      republish,
                       m_schemas,
                       m_context->plan,
                       m_context->readings->roles};
@@ -328,6 +331,7 @@ QCoro::Task<bool> Preflight::readContext()
             context->readings->roles.insert(destination, role.value_or(QueueRole::Unknown));
         }
     }
+    context->keys = co_await IdempotencyCheck::readKeys(context->broker, context->plan);
     context->places = co_await reading;
     context->readings->presence->setPlaces(context->places);
     co_return self &&isRunning();
@@ -352,11 +356,10 @@ QCoro::Task<bool> Preflight::prepare()
             lanes.interleave();
         return lanes;
     });
-    m_checks
-        = makeChecks<OrderCheck, DestinationCheck, ConsumerGroupCheck, BlockageCheck, ContentCheck, EditCheck,
-                     RoundingCheck, FrameworkCheck, DuplicateCheck, EventCheck, RepeatedChangeCheck, RemovalCheck,
-                     RestoreCheck, SideEffectCheck, RepeatFailureCheck, PacingCheck, WaitCheck, TeamCheck, BrokerCheck>(
-            *m_context);
+    m_checks = makeChecks<OrderCheck, DestinationCheck, ConsumerGroupCheck, BlockageCheck, ContentCheck, EditCheck,
+                          RoundingCheck, FrameworkCheck, DuplicateCheck, IdempotencyCheck, EventCheck,
+                          RepeatedChangeCheck, RemovalCheck, RestoreCheck, SideEffectCheck, RepeatFailureCheck,
+                          PacingCheck, WaitCheck, TeamCheck, BrokerCheck>(*m_context);
     m_foreignCopies = std::make_shared<ForeignCopyCheck>(*m_context);
     m_checks.push_back(m_foreignCopies);
     if (!presence->hasSelection()) {

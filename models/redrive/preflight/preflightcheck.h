@@ -12,6 +12,7 @@
 #include "redrive/preflight/preflightreport.h"
 #include "redrive/preflight/presencecheck.h"
 #include "redrive/redriver.h"
+#include "redrive/send/idempotencykeys.h"
 
 #include <QFuture>
 
@@ -85,6 +86,7 @@ struct PreflightContext
     WaitSource waits = {}; //!< may be null
     std::vector<Blockage> blockages = {};
     OriginalPlaces places = {};
+    IdempotencyKeys keys = {};
     std::optional<MessageNamer> namer = std::nullopt; //!< for findings; by default without decrypted values
     bool isDryRun = true;
     bool isPresenceUnchecked = false; //!< some messages were not looked up in the DLQ

@@ -65,6 +65,12 @@ struct Action
     {
         return request.action == RedriveAction::Remove ? Step::Removing : Step::Sending;
     }
+    //! The copy has the transaction ID of its original, on a broker that addresses dead letters by it.
+    [[nodiscard]] bool keepsId() const
+    {
+        return !verdict.letter.group.isEmpty() && !verdict.newTransactionId.isEmpty()
+            && verdict.newTransactionId == verdict.letter.transactionId;
+    }
     [[nodiscard]] bool isOver() const { return stage >= Stage::Concluded; }
     [[nodiscard]] bool isInterrupted() const { return hasSeenOutage || (isLaneInterrupted && *isLaneInterrupted); }
     //! Why it must not be sent now, or None.

@@ -11,6 +11,9 @@
 #include "redrive/outcomes.h"
 #include "redrive/queueactions.h"
 #include "redrive/send/sendcontext.h"
+#include "brokers/messageidentity.h"
+#include "redrive/copylookup.h"
+#include "redrive/send/surplusrows.h"
 
 #include <QDateTime>
 
@@ -85,6 +88,25 @@ QCoro::Task<> checkDuplicate(Action *action, PushStatus status, bool hasKey)
     accept(action);
 }
 
+//! Of a duplicate: the broker names the message that has the transaction ID.
+bool mayBeOriginal(const Action &action, const PushReceipt &receipt)
+{
+    const QString &original = action.request.letter.messageId;
+    return original.isEmpty() || !timeInId(receipt.messageId) || receipt.messageId == original;
+}
+
+//! The broker still remembers the original, so it has dropped an earlier attempt too.
+void concludeIdRemembered(Action *action, const PushReceipt &receipt)
+{
+    const bool isCertain = !action->isRecovery || receipt.messageId == action->request.letter.messageId;
+    action->verdict.newMessageId.clear();
+    if (isCertain)
+        action->conclude(Outcome::Failed, {},
+                         Error{.kind = ErrorKind::Rejected, .code = QStringLiteral("id-remembered")});
+    else
+        action->conclude(Outcome::Unknown, VerdictCode::TooLate);
+}
+
 /*! Recovery repeats the key. A colleague who republishes the same copy of the same dead letter has it too, so the copy
     arrives once. Every other action has its own.*/
 QCoro::Task<Result<PushReceipt>> pushWithKey(const Action *action)
@@ -131,6 +153,8 @@ QCoro::Task<> publish(Action *action)
     action->wasOvertaken = receipt->wasOvertaken;
     if (receipt->status == PushStatus::Buffered)
         co_return action->conclude(Outcome::Unknown, VerdictCode::Buffered);
+    if (receipt->status == PushStatus::Duplicate && action->keepsId() && mayBeOriginal(*action, *receipt))
+        co_return concludeIdRemembered(action, *receipt);
     const bool dropsSilently = context.can.deduplication != Deduplication::None && !context.can.tellsDuplicates
         && !receipt->transactionId.isEmpty();
     if (receipt->status == PushStatus::Duplicate || dropsSilently)
@@ -140,14 +164,34 @@ QCoro::Task<> publish(Action *action)
     accept(action);
 }
 
+//! The first attempt has taken effect while recovery repeated it, or somebody has removed the dead letter.
+QCoro::Task<> concludeOvertakenReplay(Action *action, ReplayStatus status)
+{
+    const SendContext *context = action->context.get();
+    const DeadLetter &letter = action->request.letter;
+    const QString id = context->broker() ? context->broker()->replayTransactionId(letter.key()) : QString();
+    CopyPresence copy = CopyPresence::Found;
+    if (status == ReplayStatus::Gone)
+        copy = co_await lookUpMessage(context, letter.address, id);
+    action->verdict.letterGone = true;
+    if (copy != CopyPresence::Found)
+        co_return action->conclude(Outcome::Gone, VerdictCode::GoneUnproven);
+    action->verdict.newTransactionId = id;
+    action->conclude(Outcome::Done, VerdictCode::ReplayFound);
+}
+
 QCoro::Task<> replay(Action *action)
 {
     Replayer *replayer = action->context->broker()->replayer();
     if (!replayer)
         co_return action->conclude(missingAbilityError());
     const auto receipt = co_await replayer->replay(action->request.letter, action->request.to);
+    if (!receipt && action->isRecovery) // which says nothing about the first attempt
+        co_return action->conclude(Outcome::Unknown, {}, receipt.error());
     if (!receipt)
         co_return action->conclude(receipt.error());
+    if (action->isRecovery && (receipt->status == ReplayStatus::Gone || receipt->status == ReplayStatus::Duplicate))
+        co_return co_await concludeOvertakenReplay(action, receipt->status);
     Verdict &verdict = action->verdict;
     verdict.newTransactionId = receipt->newTransactionId;
     verdict.newMessageId = receipt->newMessageId;
@@ -216,6 +260,8 @@ QCoro::Task<> settle(Action *action)
     if (discards && !verdict.removed)
         co_return co_await action->context->concludeGone(action);
     verdict.rowsRemoved = receipt->rows;
+    if (receipt->rows > 1 + verdict.otherGroups.size())
+        co_await surplusrows::recover(action);
     // It was there right before the copy was published, so whoever removed it may have redriven it too.
     const auto gone = action->isRecovery ? VerdictCode::WasGone : VerdictCode::GoneMeanwhile;
     action->conclude(Outcome::Done, verdict.removed ? VerdictCode::None : gone);

@@ -97,6 +97,10 @@ bool CopyIndex::mayBe(const Copy &sent, const DeadLetter &letter)
         && sent.transactionId != sent.from.transactionId;
     const bool byIdAlone
         = letter.sourceQueue.isEmpty() && letter.address.group.isEmpty() && (hasMessageId || hasRedriveId);
+    // A copy that has kept its transaction ID shares it with the original, which another group may still fail.
+    const bool hasKeptId = !letter.address.group.isEmpty() && sent.transactionId == sent.from.transactionId;
+    if (hasKeptId && !sent.messageId.isEmpty() && !letter.messageId.isEmpty())
+        return hasMessageId;
     const EpochMs failedAt = letter.failedAt.value_or(0);
     const bool hasNewId = hasRedriveId || (hasMessageId && letter.messageId == letter.rowId);
     const bool followsOriginal = hasNewId && failedAt >= sent.from.failedAt

@@ -46,8 +46,9 @@ QString othersThatWent(const Verdict &verdict)
     if (!verdict.otherGroups.isEmpty() && told.value_or(verdict.otherGroups.size()) == verdict.otherGroups.size())
         return namesThatWent(verdict);
     if (told && *told > 0)
-        return Tr::tr("Also deleted %Ln dead letter(s) of other consumer groups with the same transaction ID.", nullptr,
-                      int(*told));
+        return Tr::tr(
+            "Also deleted %Ln other dead letter(s) with the same transaction ID. The trash has their messages.",
+            nullptr, int(*told));
     return !told && verdict.otherGroupsMayBeMore
         ? Tr::tr("Any dead letters of other consumer groups with the same transaction ID were also deleted.")
         : QString();

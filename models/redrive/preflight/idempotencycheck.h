@@ -1,0 +1,39 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#pragma once
+
+#include "redrive/preflight/preflightcheck.h"
+
+#include <map>
+
+namespace dlo {
+
+//! Finds the messages whose copies should keep their transaction IDs but cannot: see IdempotencyKeys.
+class IdempotencyCheck final : public PreflightCheck
+{
+    Q_DECLARE_TR_FUNCTIONS(IdempotencyCheck)
+public:
+    using PreflightCheck::PreflightCheck;
+
+    //! With the windows that \a plan depends on. Makes no request if none of its messages has such a key.
+    static QCoro::Task<IdempotencyKeys> readKeys(QPointer<Broker> broker, std::shared_ptr<const RedrivePlan> plan);
+
+    void add(const CheckedMessage &message) override;
+    QCoro::Task<> finish() override;
+
+private:
+    struct Failures
+    {
+        Finding::Rows kept = {};
+        Finding::Rows replaced = {};
+        EpochMs firstAt = IdempotencyKeys::forever; //!< when the broker accepts the first and the last of \c replaced
+        EpochMs lastAt = 0;
+    };
+
+    [[nodiscard]] QString whyReplaced(const Failures &failures) const;
+
+    std::map<std::pair<QString, QString>, Failures> m_failures; //!< by queue and consumer group
+};
+
+} // namespace dlo

@@ -1,0 +1,108 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#include "redrive/send/idempotencykeys.h"
+
+#include "brokers/messageidentity.h"
+
+#include <QDateTime>
+#include <QRegularExpression>
+
+using namespace Qt::StringLiterals;
+
+namespace dlo {
+
+namespace {
+
+//! Laravel's driver uses the UUID of the job, which stays in the payload, and its workers never see the transaction ID.
+bool isLaravelJobId(const DeadLetter &letter)
+{
+    const QByteArrayView payload = letter.payload.view();
+    return payload.contains("\"displayName\"") && payload.contains("\"uuid\":\"" + letter.transactionId.toUtf8() + '"');
+}
+
+} // namespace
+
+bool leavesOutcomeOpen(const QString &error)
+{
+    constexpr qsizetype longestSearched = 2000; // the rest is a stack trace
+    // Nothing was sent before the connection was made.
+    static const QRegularExpression beforeTheCall(
+        uR"(connect(?:ion)?[ _]?time[d_ ]*out(?:error|exception)|connect[ _]?time[d_ ]*out|connect ETIMEDOUT)"
+        uR"(|dial tcp \S+ i/o timeout|(?:failed|unable) to connect[^\n]*|tls handshake timeout)"_s,
+        QRegularExpression::CaseInsensitiveOption);
+    static const QRegularExpression duringTheCall(
+        uR"(timed[ _-]?out|time-?out(?! must| is | should|["'`]|[ _]?(?:ms|sec))|deadline|no (?:response|answer|reply))"
+        uR"(|ECONNRESET|ECONNABORTED|EPIPE|broken pipe|socket hang ?up|\bEOF\b|unexpected end of (?:stream|file))"
+        uR"(|connection (?:\w+ ){0,3}(?:reset|closed|lost|aborted|terminated|dropped)|connection(?:reset|aborted))"
+        uR"(|(?:reset|closed|lost|dropped) (?:the )?connection|other side closed|remote ?disconnected|server disconnected)"
+        uR"(|(?:operation|request|task|context) (?:was )?(?:aborted|cancell?ed)|abort(?:error)|empty reply)"
+        uR"(|bad gateway|(?:http|status|code|returned|responded with)\W{0,3}50[24]\b|outcome.unknown)"_s,
+        QRegularExpression::CaseInsensitiveOption);
+    // Queen's own text where a client has lost the error, which may have been any.
+    if (error.isEmpty() || error == "Retries exhausted"_L1)
+        return true;
+    return error.left(longestSearched).remove(beforeTheCall).contains(duringTheCall);
+}
+
+IdempotencyKeys IdempotencyKeys::of(const Broker *broker)
+{
+    IdempotencyKeys keys;
+    // The other brokers' IDs are in headers or properties, which a copy keeps anyway.
+    if (!broker || !broker->info().capabilities.lettersHaveGroups() || !broker->info().capabilities.tellsDuplicates)
+        return keys;
+    keys.m_deduplication = broker->info().capabilities.deduplication;
+    keys.m_tellsWindows = broker->info().capabilities.replay == ReplayKind::AtomicMove;
+    keys.m_clock = broker->clock();
+    return keys;
+}
+
+QCoro::Task<IdempotencyKeys> IdempotencyKeys::withWindows(QPointer<Broker> broker, QSet<QString> queues)
+{
+    IdempotencyKeys keys = of(broker);
+    for (const QString &queue : std::as_const(queues)) {
+        if (!broker)
+            break;
+        if (const auto window = co_await broker->dedupWindow(queue))
+            keys.m_windows.insert(queue, *window);
+    }
+    co_return keys;
+}
+
+bool IdempotencyKeys::hasChosenId(const QString &transactionId) const
+{
+    return applies() && !transactionId.isEmpty() && !timeInId(transactionId) && !transactionId.startsWith("fix-"_L1)
+        && !transactionId.startsWith("dlq:"_L1);
+}
+
+bool IdempotencyKeys::isKey(const DeadLetter &letter) const
+{
+    // A failed timer has no consumer.
+    return hasChosenId(letter.transactionId) && letter.transactionId != letter.messageId
+        && !letter.address.group.isEmpty() && letter.address.group != "__timer__"_L1 && leavesOutcomeOpen(letter.error)
+        && !isLaravelJobId(letter);
+}
+
+std::optional<EpochMs> IdempotencyKeys::droppedUntil(const DeadLetter &letter, const Destination &to) const
+{
+    constexpr std::chrono::hours defaultWindow{1};
+    constexpr EpochMs margin = 2000;
+    if (to != letter.home()) // each partition remembers its own
+        return std::nullopt;
+    if (m_deduplication == Deduplication::Forever)
+        return forever;
+    const std::chrono::milliseconds window = m_windows.value(to.queue, defaultWindow);
+    const EpochMs pushedBy
+        = letter.enqueuedAt.value_or(timeInId(letter.messageId).value_or(letter.failedAt.value_or(0)));
+    const EpochMs end = m_clock.toLocal(pushedBy) + window.count() + margin;
+    return window.count() > 0 && end > QDateTime::currentMSecsSinceEpoch() ? std::optional(end) : std::nullopt;
+}
+
+bool IdempotencyKeys::keepsId(const DeadLetter &letter, const Destination &to) const
+{
+    // After a failed lookup of the window, the broker decides: it refuses the ID or takes it.
+    const bool isInDoubt = m_tellsWindows && !m_windows.contains(to.queue);
+    return isKey(letter) && (isInDoubt || !droppedUntil(letter, to));
+}
+
+} // namespace dlo

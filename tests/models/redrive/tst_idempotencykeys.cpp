@@ -1,0 +1,158 @@
+// SPDX-FileCopyrightText: The Dead Letter Office authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#include "models/redrive/queenshop.h"
+#include "redrive/send/idempotencykeys.h"
+
+using namespace Qt::StringLiterals;
+using namespace std::chrono_literals;
+using namespace dlo;
+using namespace dlo::test;
+
+//! A call that may have been carried out is not made again under another transaction ID.
+class IdempotencyKeysTest : public QObject
+{
+    Q_OBJECT
+
+    static void buryTimeout(QueenShop &shop, const QString &id = u"booking-1"_s)
+    {
+        shop.bury(id, R"({"booking":1})", {u"billing"_s}, u"p"_s, u"The operation was aborted due to timeout"_s);
+    }
+
+    static JournalEntry latestEntry(QueenShop &shop) { return await(shop.who.journal.entries(1)).value().front(); }
+
+private Q_SLOTS:
+    void errorsThatLeaveTheOutcomeOpen_data()
+    {
+        QTest::addColumn<bool>("isOpen");
+        for (const char *error :
+             {"The operation was aborted due to timeout", "timeout of 5000ms exceeded", "read ECONNRESET",
+              "socket hang up", "java.net.SocketTimeoutException: Read timed out", "context deadline exceeded",
+              "HTTP 504 from the bank", "Post \"https://bank/pay\": EOF", "502 Bad Gateway", "Connection reset by peer",
+              "httpx.ReadTimeout", "cURL error 28: Operation timed out after 30001 milliseconds", "Retries exhausted"})
+            QTest::newRow(error) << true;
+        for (const char *error : {"connect ECONNREFUSED tax.internal:443", "connect ETIMEDOUT 10.0.0.1:443",
+                                  "HTTP 503 from the tax service", "dial tcp 10.0.0.1:443: i/o timeout",
+                                  "httpx.ConnectTimeout", "Unknown product", "amount 504 is too high",
+                                  "cURL error 28: Failed to connect to mail.internal port 443: Connection timed out",
+                                  "timeout must be a number"})
+            QTest::newRow(error) << false;
+    }
+    void errorsThatLeaveTheOutcomeOpen()
+    {
+        QFETCH(const bool, isOpen);
+        QCOMPARE(leavesOutcomeOpen(QString::fromLatin1(QTest::currentDataTag())), isOpen);
+    }
+
+    void generatedIdsAndCertainErrorsNeedNoAnswer()
+    {
+        QueenShop shop;
+        buryTimeout(shop, u"01a2fd3c-1c19-7000-a72f-027eba20e1a6"_s);
+        shop.bury(u"booking-2"_s, R"({"booking":2})", {u"billing"_s}, u"q"_s, u"Unknown hotel"_s);
+        const RedrivePlan plan = shop.defaultPlan(shop.letters());
+        QCOMPARE(plan.action, RedriveAction::Replay);
+        QCOMPARE(shop.redrive(plan), QStringList());
+        QCOMPARE(shop.consume().filter(u"dlq:"_s).size(), 2);
+    }
+
+    void afterTheWindowTheCopyKeepsItsId()
+    {
+        QueenShop shop;
+        buryTimeout(shop);
+        shop.server.backdate(shop.queue, 61min);
+        QCOMPARE(shop.redrive({.letters = shop.letters()}), QStringList{u"idempotency-key"_s}); // a replay cannot
+        QCOMPARE(shop.redrive(shop.defaultPlan(shop.letters())), QStringList());
+        QCOMPARE(shop.server.deadLetters(), 0);
+        QCOMPARE(shop.consume(u"timed out"_s), QStringList{u"booking-1"_s});
+        QCOMPARE(shop.verify().state(), Verification::State::FailedAgain);
+    }
+
+    void withinTheWindowTheGroupDecides()
+    {
+        QueenShop shop;
+        buryTimeout(shop);
+        const RedrivePlan plan = shop.defaultPlan(shop.letters());
+        const auto checked = shop.check(plan);
+        QCOMPARE(checked->leftOutCount(), 1);
+        QVERIFY(checked->leftOut().front().text().contains(u"can be sent with that ID from"));
+
+        QueueAnswers answers;
+        answers.add({shop.queue, Question::ToleratesRepeats, u"audit"_s});
+        QCOMPARE(shop.redrive(plan, answers), QStringList{u"idempotency-key"_s});
+        answers.add({shop.queue, Question::ToleratesRepeats, u"billing"_s});
+        QCOMPARE(shop.redrive(plan, answers), QStringList());
+        QCOMPARE(shop.consume().filter(u"fix-"_s).size(), 1);
+    }
+
+    void theRememberedOriginalIsNotTakenForTheCopy()
+    {
+        QueenShop shop;
+        buryTimeout(shop);
+        auto letters = shop.letters();
+        letters.front().enqueuedAt = 1; // so its window seems to have passed
+        const auto run = shop.who.run({.action = RedriveAction::Republish, .letters = letters}, *shop.client);
+        QCOMPARE(run->row(0).verdict->error.value().code.text(), u"id-remembered"_s);
+        QCOMPARE(shop.server.deadLetters(), 1);
+    }
+
+    void aLostResponseIsResolvedWithOneCopy_data()
+    {
+        QTest::addColumn<bool>("keepsId");
+        QTest::addColumn<practice::Fault>("fault");
+        QTest::newRow("a push that arrived") << true << practice::Fault::CommitThenDrop;
+        QTest::newRow("a push that did not") << true << practice::Fault::DropBefore;
+        QTest::newRow("a replay that arrived") << false << practice::Fault::CommitThenDrop;
+        QTest::newRow("a replay that did not") << false << practice::Fault::DropBefore;
+    }
+    void aLostResponseIsResolvedWithOneCopy()
+    {
+        QFETCH(const bool, keepsId);
+        QFETCH(const practice::Fault, fault);
+        QueenShop shop;
+        buryTimeout(shop);
+        shop.server.backdate(shop.queue, 61min);
+        const DeadLetter letter = shop.letters().front();
+        Redriver redriver(shop.who.origin, shop.who.journal);
+        redriver.setBroker(shop.client.get());
+        shop.server.arm(fault, 2); // Qt repeats a request once
+        const Verdict first = await(
+            redriver.execute(keepsId ? RedriveRequest::republish(letter, letter.payload.bytes(), letter.home(), true)
+                                     : RedriveRequest::replay(letter, std::nullopt)));
+        shop.server.clearFaults();
+        QCOMPARE(first.outcome, Outcome::Unknown);
+        QCOMPARE(await(redriver.resolve(latestEntry(shop))).outcome, Outcome::Done);
+        QCOMPARE(shop.consume().size(), 1);
+        QCOMPARE(shop.server.deadLetters(), 0);
+    }
+
+    void aCopyThatIsDeletedWithItsOriginalIsInTheTrash()
+    {
+        QueenShop shop;
+        buryTimeout(shop);
+        shop.server.backdate(shop.queue, 61min);
+        const DeadLetter letter = shop.letters().front();
+        const QByteArray repaired = R"({"booking":2})";
+        Redriver redriver(shop.who.origin, shop.who.journal);
+        redriver.setBroker(shop.client.get());
+        // The consumer fails the copy before the original is deleted.
+        const auto failCopy = [&](const HttpExchange &exchange) {
+            if (exchange.url.toString().endsWith(u"/push"))
+                shop.server.addDeadLetter(shop.queue, u"p"_s, u"billing"_s, letter.transactionId, repaired,
+                                          u"timed out"_s);
+        };
+        connect(shop.client.get(), &Broker::exchanged, this, failCopy);
+        const Verdict verdict
+            = await(redriver.execute(RedriveRequest::republish(letter, repaired, letter.home(), true)));
+        QCOMPARE(verdict.rowsRemoved, 2);
+        QCOMPARE(verdict.alsoRemoved, QStringList{u"billing"_s});
+        QByteArrayList trashed;
+        for (const DeadLetter &each : shop.who.trash())
+            trashed += each.payload.bytes();
+        std::ranges::sort(trashed);
+        QCOMPARE(trashed, QByteArrayList({letter.payload.bytes(), repaired}));
+        QVERIFY(await(shop.who.journal.entry(1))->diedAgainAt);
+    }
+};
+
+QTEST_GUILESS_MAIN(IdempotencyKeysTest)
+#include "tst_idempotencykeys.moc"
