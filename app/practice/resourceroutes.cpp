@@ -149,10 +149,7 @@ Reply deleteQueue(Context &context)
                 readers.add(quoted(reader->name));
         }
         ObjectWriter refusal = context.object();
-        refusal.flag("deleted", false)
-            .text("queue", queue->name)
-            .text("code", "has_readers")
-            .text("error", "other queues read this one");
+        refusal.flag("deleted", false).text("code", "has_readers").text("error", "other queues read this one");
         return context.answer(409, refusal.raw("readers", readers.take()).take());
     }
     const bool existed = context.state.deleteQueue(context.path[0]);
