@@ -1,47 +1,31 @@
 # SPDX-FileCopyrightText: The Dead Letter Office authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Sends the same requests to Queen 1.3.0 and to the practice broker, and compares.
+"""Sends the same requests to Queen and to the practice broker, and compares.
 
-Compared are the status, every member and its value, and the bytes of payloads. Ids and
-times are compared by format. The order of members outside payloads is not compared.
+Queen 1.3.0 is compared with the profile pg-1.3, or Queen 3, if $DLO_QUEEN_EXECUTABLE
+names it, with raft-3.0.
 
 The scenarios avoid these deliberate differences:
-- Queen's lists of queues lag until its statistics are refreshed.
-- Queen records no subscription for a group that only pops named partitions.
-- Of the Prometheus metrics, only the DLQ depths are compared.
+- The lists of queues of 1.3 lag until its statistics are refreshed.
+- 1.3 records no subscription for a group that only pops named partitions.
+- Queen 3 publishes the counters of its queues late, answers a repeated acknowledgement
+  as it did the first, counts expired messages as consumed, and has other traces.
+- Of the Prometheus metrics, only those of dead letters are compared.
 """
 
-import contextlib
-import http.client
 import json
-import os
-import random
 import re
-import tempfile
-import time
 import unittest
-from pathlib import Path
-from urllib.parse import quote, urlsplit
 
-import queen_server
+import queen_nodes
 from program import Program
+from queen_comparison import SEED, Session, mismatches
+from queen_server import chosen_executable
 
-SEED = int(os.environ.get("DLO_TEST_SEED") or 1)
-UUID = re.compile(r"[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}")
-TIME = re.compile(r"\d{4}-\d\d-\d\dT[\d:.]+Z")
-DATABASE_TIME = re.compile(r"\d{4}-\d\d-\d\dT[\d:.]+\+00:00")
+IS_QUEEN_3 = chosen_executable() is not None
+only_1_3 = unittest.skipIf(IS_QUEEN_3, "compared only with Queen 1.3")
+PAID = "data.kind = 'paid'"
 UNKNOWN_ID = "11111111-1111-4111-8111-111111111111"
-
-# More differences; all are listed in docs/development/compatibility.md. Where
-# "status route member" matches one of these, only the type of the value is compared.
-TYPE_ONLY = (
-    # The wording of errors about a malformed request.
-    r"400 .* \.error",
-    # The server's name and the layout of its storage.
-    r".*\.(cell_slug|retainedBytes|segments\.segments)",
-    # Elapsed time.
-    r".*\.(maxTimeLag|timeLagSeconds)",
-)
 
 PAYLOADS = (
     '{ "zeta": 1.10, "b": [1E2, 1e-7, -0, -0.0, 0e9], "aa": {}, "zeta": 2.50 }',
@@ -80,147 +64,74 @@ def random_json(rng, levels=3):
     return "{" + ",".join(f"{text()} :{value}" for value in values) + "}"
 
 
-def parse(body):
-    """Parses a response, with each payload as a string of its exact text."""
-    done = ""
-    while member := re.search(r'"(data|payload)": ?', body):
-        end = json.JSONDecoder().raw_decode(body, member.end())[1]
-        done += body[: member.end()] + json.dumps(body[member.end() : end])
-        body = body[end:]
-    try:
-        return json.loads(done + body)
-    except ValueError:
-        return done + body
+def dlq_metrics(text):
+    """The samples of the metrics of dead letters, without the depths of empty queues."""
+    samples = re.findall(
+        r"^queen_dlq_(?:depth|not_filed|bodies|bytes).*", text, re.MULTILINE
+    )
+    return sorted(s for s in samples if not re.fullmatch(r".*_by_queue.* 0", s))
 
 
-def masked(value):
-    if not isinstance(value, str):
-        return value
-    value = TIME.sub(lambda found: re.sub(r"\d", "0", found[0]), value)
-    value = DATABASE_TIME.sub("<time>+00:00", value)
-    return UUID.sub("<id>", value)
-
-
-def differences(real, practice, where):
-    if type(real) is type(practice):
-        if isinstance(real, dict):
-            for key in real | practice:
-                pair = real.get(key, ...), practice.get(key, ...)
-                yield from differences(*pair, f"{where}.{key}")
-            return
-        if isinstance(real, list) and len(real) == len(practice):
-            for pair in zip(real, practice, strict=True):
-                yield from differences(*pair, f"{where}[]")
-            return
-        if masked(real) == masked(practice) or any(
-            re.fullmatch(pattern, where) for pattern in TYPE_ONLY
-        ):
-            return
-    yield f"{where}: Queen {masked(real)!r:.300}, practice {masked(practice)!r:.300}"
-
-
-class Session:
-    """Sends requests to one broker and records the responses."""
-
-    def __init__(self, url):
-        self.address = urlsplit(url).netloc
-        self.random = random.Random(SEED)
-        self.responses = []
-
-    def send(self, verb, path, body=None):
-        if body is not None:
-            body = (body if isinstance(body, str) else json.dumps(body)).encode()
-        target = path if path.startswith("/") else f"/api/v1/{path}"
-        connection = http.client.HTTPConnection(self.address, timeout=120)
-        with contextlib.closing(connection):
-            connection.request(verb, target, body, {"Content-Type": "application/json"})
-            response = connection.getresponse()
-            return response.status, parse(response.read().decode())
-
-    def call(self, verb, path, body=None, select=lambda value: value):
-        status, value = self.send(verb, path, body)
-        self.responses.append((f"{verb} {masked(path)}", status, select(value)))
-        return value
-
-    def configure(self, queue, **options):
-        self.call("POST", "configure", {"queue": queue, "options": options})
-
-    def push(self, queue, transaction, payload="{}"):
-        item = json.dumps(
-            {"queue": queue, "partition": "p", "transactionId": transaction}
-        )
-        self.call("POST", "push", f'{{"items":[{item[:-1]},"payload":{payload}}}]}}')
-
-    def pop(self, queue, group="g", wait=True):
-        query = f"consumerGroup={group}&subscriptionMode=all&batch=1&wait={json.dumps(wait)}"
-        popped = self.call("GET", f"pop/queue/{queue}/partition/p?{query}")
-        return popped["messages"][0] if wait else None
-
-    def ack(self, message, status, **more):
-        keys = ("transactionId", "partitionId", "leaseId", "consumerGroup")
-        body = {key: message[key] for key in keys} | {"status": status} | more
-        self.call("POST", "ack", body)
-
-    def dead_letter(self, queue, transaction, payload="{}"):
-        """Returns the path of a new dead letter."""
-        self.push(queue, transaction, payload)
-        message = self.pop(queue)
-        self.ack(message, "dlq", error="unknown version")
-        return f"messages/{message['partitionId']}/{quote(transaction, safe='')}"
-
-    def round_trip(self, queue, transaction, payload):
-        path = self.dead_letter(queue, transaction, payload)
-        self.call("GET", f"dlq?queue={queue}")
-        self.call("GET", path)
-        self.call("POST", f"{path}/retry")
-        self.ack(self.pop(queue), "completed")
+def operations(metrics):
+    """The counters of analytics/queue-ops, summed over the minutes, and the members of a minute."""
+    counters = ("pushRequests", "pushMessages", "popMessages", "transactions")
+    counters += ("ackRequests", "ackSuccess", "ackFailed")
+    series = metrics["series"]
+    return metrics | {
+        "series": {name: sum(each[name] for each in series) for name in counters},
+        "members": sorted({name for each in series for name in each}),
+        "backlog": type(metrics["backlog"]).__name__,
+    }
 
 
 def compared(scenario):
-    """Makes a test that runs the scenario on both brokers."""
+    """Makes a test that runs the scenario on the class's broker and on the practice broker."""
+    return lambda self: self.compare(scenario, self.server)
 
-    def test(self):
+
+class Comparison(unittest.TestCase):
+    @classmethod
+    def setUpClass(cls):
+        # Maintenance mode and unfiltered lists need a broker that no other test uses.
+        cls.server = cls.enterClassContext(cls.node())
+        if IS_QUEEN_3:
+            queen_nodes.require_version(cls.server, (3,), "a profile that is compared")
+
+    @staticmethod
+    def node(**settings):
+        return queen_nodes.node(
+            QUEEN_TENANCY_HEADER="false",
+            RETENTION_INTERVAL=500,
+            **({"METRICS_FLUSH_MS": 1000} if IS_QUEEN_3 else {}),
+            **settings,
+        )
+
+    def compare(self, scenario, server):
         program = Program(self)
-        options = ("--profile", "pg-1.3", "--letters", "0", "--no-consumers")
+        profile = "raft-3.0" if IS_QUEEN_3 else "pg-1.3"
+        options = ("--profile", profile, "--letters", "0", "--no-consumers")
         url = program.serve(program.path, "--serve-practice", "0", *options)
-        real, practice = Session(self.server.url), Session(url)
+        real, practice = Session(server.url, server), Session(url)
         for session in (real, practice):
             try:
                 scenario(self, session)
             finally:
                 for queue in session.send("GET", "resources/queues")[1]["queues"]:
-                    session.send("DELETE", f"resources/queues/{queue['name']}")
-        found = []
-        for ours, theirs in zip(practice.responses, real.responses, strict=True):
-            route, status, body = theirs
-            if status != ours[1]:
-                found.append(
-                    f"{route}: Queen {theirs[1:]!r:.300}, practice {ours[1:]!r:.300}"
-                )
-            else:
-                found += differences(body, ours[2], f"{status} {route} ")
+                    session.send(
+                        "DELETE", f"resources/queues/{queue['name']}?force=true"
+                    )
         print(f"{len(real.responses)} requests compared", flush=True)
-        if found:
-            self.fail("\n".join([f"DLO_TEST_SEED={SEED}", *dict.fromkeys(found)]))
-
-    return test
+        if found := mismatches(real, practice):
+            self.fail("\n".join([f"DLO_TEST_SEED={SEED}", *found]))
 
 
-class DifferentialTest(unittest.TestCase):
-    @classmethod
-    def setUpClass(cls):
-        # Maintenance mode and unfiltered lists need a broker that no other test uses.
-        folder = Path(cls.enterClassContext(tempfile.TemporaryDirectory()))
-        environment = {"QUEEN_TENANCY_HEADER": "false", "RETENTION_INTERVAL": "500"}
-        cls.server = queen_server.Server.create(
-            folder / "queen", os.getpid(), environment=environment
-        )
-        cls.addClassCleanup(cls.server.remove)
-
+class DifferentialTest(Comparison):
     @compared
     def test_identity_and_missing_routes(self, s):
-        for path in ("/health", "/status", "/auth/me", "analytics/dlq-signatures"):
+        for path in ("/health", "/status", "/auth/me", "analytics/absent"):
             s.call("GET", path)
+        if not IS_QUEEN_3:
+            s.call("GET", "analytics/dlq-signatures")
         s.call("POST", "/auth/login", "email=a&password=b")
         s.call("DELETE", "dlq?queue=absent")
         s.call("DELETE", "dlq")
@@ -258,8 +169,8 @@ class DifferentialTest(unittest.TestCase):
         message = s.pop("acks")
         s.pop("acks", wait=False)
         s.ack(message, "completed", leaseId=UNKNOWN_ID)
-        s.ack(message, "completed")
-        s.ack(message, "completed")
+        for _ in range(1 if IS_QUEEN_3 else 2):
+            s.ack(message, "completed")
         s.call("GET", f"messages/{message['partitionId']}/second")
         s.call("DELETE", f"messages/{message['partitionId']}/second")
 
@@ -272,6 +183,7 @@ class DifferentialTest(unittest.TestCase):
             for n, payload in enumerate((*PAYLOADS, '{"big":1e400}', *deep, *seeded)):
                 s.round_trip(queue, f"t{n}", payload)
 
+    @only_1_3
     @compared
     def test_payloads_that_postgresql_refuses(self, s):
         for n, payload in enumerate((r'"\u0000"', r'"\ud800"', "1e200000")):
@@ -307,9 +219,6 @@ class DifferentialTest(unittest.TestCase):
 
     @compared
     def test_counts(self, s):
-        def depths(text):
-            return sorted(re.findall(r"^queen_dlq_depth.*", text, re.MULTILINE))
-
         s.configure("counts")
         s.push("counts", "first")
         subscribe = "consumerGroup=g&subscriptionMode=all&wait=true&batch=1"
@@ -325,7 +234,7 @@ class DifferentialTest(unittest.TestCase):
             for route in ("resources/queues", "status/queues"):
                 s.call("GET", f"{route}/counts")
                 s.call("GET", f"{route}/absent")
-            s.call("GET", "/metrics/prometheus", select=depths)
+            s.call("GET", "/metrics/prometheus", select=dlq_metrics)
             s.send("POST", "stats/refresh")
             for route in ("resources/queues", "status/queues", "consumer-groups"):
                 s.call("GET", route)
@@ -356,17 +265,16 @@ class DifferentialTest(unittest.TestCase):
         sample()
         s.push("cursors", "expired")
         s.configure("cursors", maxWaitTimeSeconds=1)
-        deadline = time.monotonic() + 120
-        while s.send("GET", expiring)[0] == 200:
-            self.assertLess(time.monotonic(), deadline)
-            time.sleep(0.1)
+        s.wait_for(expiring, lambda message: "error" in message)
         s.call("GET", expiring)
         sample()
-        s.configure("cursors")
+        s.configure("cursors", maxWaitTimeSeconds=0)
         s.push("cursors", "later")
         s.ack(s.pop("cursors"), "completed")
-        sample()
+        if not IS_QUEEN_3:
+            sample()
 
+    @only_1_3
     @compared
     def test_traces(self, s):
         partition = s.dead_letter("traces", "t").split("/")[1]
@@ -380,6 +288,7 @@ class DifferentialTest(unittest.TestCase):
         s.call("GET", f"traces/{partition}/t")
         s.call("GET", f"traces/{UNKNOWN_ID}/t")
 
+    @only_1_3
     @compared
     def test_maintenance(self, s):
         path = s.dead_letter("spool", "dead", PAYLOADS[1])
@@ -393,6 +302,277 @@ class DifferentialTest(unittest.TestCase):
         s.call("POST", "system/maintenance", {"enabled": False})
         for _ in range(2):
             s.ack(s.pop("spool"), "completed")
+
+
+@unittest.skipUnless(IS_QUEEN_3, "DLO_QUEEN_EXECUTABLE must name Queen 3")
+class Queen3Test(Comparison):
+    @staticmethod
+    def call_lists(s, queue):
+        for route in ("resources/queues", "status/queues"):
+            s.call("GET", route)
+            s.call("GET", f"{route}/{queue}")
+        s.call("GET", f"status/queues/{queue}?includePartitions=false")
+        s.call("GET", f"resources/queues/{queue}/depth")
+        for path in ("resources/queues?stats=lanes", "consumer-groups", "dlq"):
+            s.call("GET", path)
+        return s.call("GET", f"dlq?queue={queue}")["messages"]
+
+    @staticmethod
+    def fetch(s, queue, offset, **more):
+        entry = {"queue": queue, "partition": "p", "offset": offset} | more
+        return s.call("POST", "fetch", {"entries": [entry]})
+
+    @compared
+    def test_filtered_groups(self, s):
+        s.configure("sales")
+        for n, kind in enumerate(("placed", "paid", "paid", "paid", "paid")):
+            s.push("sales", f"t{n}", json.dumps({"kind": kind}))
+        for _ in range(4):
+            s.ack(s.pop("sales", "billing", where=PAID), "dlq")
+        for status in ("completed", "dlq", "completed"):
+            s.ack(s.pop("sales", "audit"), status)
+        rows = self.call_lists(s, "sales")
+        s.call("GET", "consumer-groups/billing")
+        s.call("GET", "resources/queues/sales/depth?group=billing")
+        s.call("GET", "/metrics/prometheus", select=dlq_metrics)
+        s.call("GET", "dlq?queue=sales&consumerGroup=billing")
+        s.call("GET", "dlq?queue=sales%01billing")
+        s.call("GET", "messages?queue=sales")
+        for queue in ("sales", "sales\x01billing"):
+            self.fetch(s, queue, 0)
+            entries = [{"queue": queue, "partition": "p"}]
+            body = {"consumerGroup": "billing", "entries": entries}
+            s.call("POST", "consumer-groups/positions", body)
+        newest, *_, oldest = (row for row in rows if row["consumerGroup"] == "billing")
+        for verb in ("GET", "DELETE", "DELETE"):  # leaves the other group's row of t1
+            s.call(verb, f"messages/{oldest['partitionId']}/t1")
+        s.call("POST", f"dlq/{newest['id']}/replay", {"queue": "sales\x01billing"})
+        s.call("POST", f"dlq/{newest['id']}/replay")
+        s.ack(s.pop("sales", "billing", where=PAID), "completed")
+        s.pop("sales", "billing", wait=False, where="data.kind = 'sent'")
+        self.call_lists(s, "sales")
+        s.call("DELETE", "dlq?queue=sales")
+
+    @compared
+    def test_reading_queues(self, s):
+        for source in ("web", "shop"):
+            s.configure(source)
+        s.push("web", "early", '{"kind":"paid","user":"p"}')
+        s.configure("paid", where=PAID, start="all", **{"from": "web"})
+        sources = ["web", {"queue": "shop", "where": PAID}]
+        s.configure("users", partitionBy="data.user", **{"from": sources})
+        s.configure("paid", dedupWindowSeconds=5)
+        for name, source in (("x", "absent"), ("paid", "paid"), ("shop", "users")):
+            s.configure(name, **{"from": source})
+        for queue, kind in (("web", "placed"), ("shop", "paid"), ("web", "paid")):
+            s.push(queue, kind, json.dumps({"kind": kind, "user": "p"}))
+        s.push("paid", "direct")
+        self.fetch(s, "users", 0)
+        s.ack(s.pop("paid"), "dlq")
+        [row] = self.call_lists(s, "paid")
+        self.call_lists(s, "web")
+        s.call("GET", f"messages/{row['partitionId']}/early")
+        for body in ({}, {"queue": "web"}):
+            s.call("POST", f"dlq/{row['id']}/replay", body)
+        for queue in ("paid", "users"):
+            self.fetch(s, queue, 0)
+        s.call("DELETE", "resources/queues/web")
+
+    @compared
+    def test_reading_the_log(self, s):
+        s.configure("log", encryptionEnabled=True)
+        for n, payload in enumerate((*PAYLOADS, '{"big":1e400}')):
+            s.push("log", f"t{n}", payload, headers={"n": "é"} if n % 2 else None)
+        s.push("log", "other", partition="7")
+        end = len(PAYLOADS) + 1
+        for offset in (0, 3, end, end + 1, -1, "0", None):
+            self.fetch(s, "log", offset)
+        for more in ({"maxBytes": 0}, {"maxBytes": 140}, {"partition": 7}):
+            self.fetch(s, "log", 0, **more)
+        self.fetch(s, "log", 5, partition="absent")
+        self.fetch(s, "absent", 0)
+        entry = {"queue": "log", "partition": "p", "offset": 0}
+        for entries in ([entry, entry], [entry] * 1025, [], [{}], 1):
+            s.call("POST", "fetch", {"entries": entries})
+        two = [entry, entry | {"partition": "7"}]
+        s.call("POST", "fetch", {"entries": two, "maxBytes": 10})
+        s.call("POST", "fetch", {"entries": [entry | {"offset": end}], "maxWaitMs": 50})
+        for time in (0, "2020-01-01T00:00:00Z", 10**14, -1, "noon", None):
+            entries = [entry, entry | {"partition": "x"}, {"queue": "absent"}]
+            entries = [each | {"timestamp": time} for each in entries]
+            s.call("POST", "fetch/offsets", {"entries": entries})
+        for more in (
+            {},
+            {"limit": 1},
+            {"since": "2999-01-01T00:00:00Z"},
+            {"after": "x"},
+            {"since": 1},
+        ):
+            entries = [{"queue": "log"} | more, {"queue": "absent"}]
+            s.call("POST", "partitions/changed", {"entries": entries})
+        s.call("GET", "messages?queue=log&limit=4")
+        s.configure("log", maxWaitTimeSeconds=1)
+        s.wait_for("resources/queues/log", lambda queue: queue["totals"]["total"] == 0)
+        for offset in (0, end):
+            self.fetch(s, "log", offset)
+        s.call("POST", "fetch/offsets", {"entries": [entry | {"timestamp": 0}]})
+        s.push("log", "t0")
+
+    @compared
+    def test_transaction_ids(self, s):
+        s.configure("window")
+        path = s.dead_letter("window", "t", '{"n":1}')
+        s.push("window", "t", '{"n":2}')
+        s.push("window", "t", '{"n":2}', partition="other")
+        [row] = s.call("GET", "dlq?queue=window")["messages"]
+        s.push("window", f"dlq:{row['id']}")
+        s.call("POST", f"dlq/{row['id']}/replay")
+        for _ in range(2):
+            s.call("POST", f"dlq/{row['id']}/replay", {"partition": "other"})
+        s.call("GET", path)
+
+        s.configure("short", dedupWindowSeconds=1)
+        path = s.dead_letter("short", "t", '{"n":1}')
+        again = {"queue": "short", "partition": "p", "transactionId": "t", "payload": 2}
+        queen_nodes.poll(
+            lambda: (
+                s.send("POST", "push", {"items": [again]})[1][0]["status"] == "queued"
+            ),
+            "the end of the window",
+        )
+        s.call("GET", "messages?queue=short")
+        s.ack(s.pop("short"), "dlq", error="again")
+        s.ack(s.pop("short", "other"), "dlq")
+        self.fetch(s, "short", 0)
+        s.call("GET", "dlq?queue=short")
+        for verb in ("GET", "DELETE", "DELETE", "GET"):
+            s.call(verb, path)
+
+    def test_unfiled_failures(self):
+        def scenario(self, s):
+            if not s.server:
+                s.send("POST", "/_practice/dlq-limits", {"totalBytes": 4000})
+            for queue in ("noisy", "orders"):
+                s.configure(queue, retryLimit=1, encryptionEnabled=queue == "orders")
+            s.push("orders", "with-headers", headers={"type": "paid"})
+            s.ack(s.pop("orders"), "dlq")
+            for n in range(4):
+                s.dead_letter("noisy", f"t{n}", json.dumps("x" * 600))
+            s.push("orders", "lost")
+            for status in ("retry", "failed", "failed"):
+                s.ack(s.pop("orders"), status)
+            s.call("GET", "/metrics/prometheus", select=dlq_metrics)
+            bodiless = s.call("GET", "dlq?queue=noisy")["messages"][0]
+            self.assertIsNone(json.loads(bodiless["data"]))
+            s.call("POST", f"dlq/{bodiless['id']}/replay")
+            s.call(
+                "GET", f"messages/{bodiless['partitionId']}/{bodiless['transactionId']}"
+            )
+            self.fetch(s, "noisy", bodiless["offset"])
+            self.assertEqual(len(self.call_lists(s, "orders")), 1)
+            s.push("orders", "fine")
+            s.push("orders", "fine")
+            s.ack(s.pop("orders"), "completed")
+            path = "analytics/queue-ops?queue=orders"
+            s.wait_for(path, lambda found: operations(found)["series"]["ackSuccess"])
+            for query in ("", "&from=2020-01-01T00:00:00Z", "&to=2020-01-01T00:00:00Z"):
+                s.call("GET", path + query, select=operations)
+            s.call("GET", f"{path}&from=noon")
+
+        self.compare(
+            scenario, self.enterContext(self.node(QUEEN_DLQ_MAX_BYTES_TOTAL=4000))
+        )
+
+    def test_limit_on_rows(self):
+        def scenario(_, s):
+            if not s.server:
+                s.send("POST", "/_practice/dlq-limits", {"rowsPerQueue": 2})
+            s.configure("storm")
+            for n in range(6):
+                s.push("storm", f"t{n}")
+            query = "consumerGroup=g&subscriptionMode=all&batch=6&wait=true"
+            messages = s.call("GET", f"pop/queue/storm/partition/p?{query}")["messages"]
+            keys = ("transactionId", "partitionId", "leaseId")
+            acks = [{key: m[key] for key in keys} | {"status": "dlq"} for m in messages]
+            s.send("POST", "ack/batch", {"consumerGroup": "g", "acknowledgments": acks})
+            s.wait_for("dlq?queue=storm", lambda page: page["total"] == 2)
+            s.call("GET", "/metrics/prometheus", select=dlq_metrics)
+
+        self.compare(
+            scenario, self.enterContext(self.node(QUEEN_DLQ_MAX_ROWS_PER_QUEUE=2))
+        )
+
+    def test_partial_lists(self):
+        lists = (
+            "resources/queues",
+            "status/queues",
+            "consumer-groups",
+            "dlq",
+            "messages",
+        )
+        lists += tuple(f"resources/queues?stats={s}" for s in ("lanes", "cached"))
+        lists += (
+            "resources/queues?stats=lanes&partial=true",
+            "consumer-groups/lagging",
+        )
+        lists += ("consumer-groups/g", "consumer-groups/absent")
+
+        def use(s, queue, row):
+            for path in (
+                "resources/queues/",
+                "status/queues/",
+                "dlq?queue=",
+                "messages?queue=",
+            ):
+                s.call("GET", path + queue)
+            s.call("GET", f"resources/queues/{queue}/depth")
+            s.call("GET", f"analytics/queue-ops?queue={queue}", select=sorted)
+            s.call("GET", f"messages/{row['partitionId']}/t")
+            s.call("GET", f"traces/{row['partitionId']}/t")
+            self.fetch(s, queue, 0)
+            entries = [{"queue": queue, "partition": "p", "timestamp": 0}]
+            for route in ("fetch/offsets", "consumer-groups/positions"):
+                s.call("POST", route, {"consumerGroup": "g", "entries": entries})
+            s.pop(queue, wait=False)
+            s.push(queue, "new")
+            for _ in range(2):
+                s.call("POST", f"dlq/{row['id']}/replay")
+            s.call("DELETE", f"messages/{row['partitionId']}/t")
+
+        def scenario(_, s):
+            for queue in ("mail", "orders"):
+                s.call("POST", "configure", {"queue": queue, "namespace": queue})
+                s.dead_letter(queue, "t")
+            down = {"fault": "sub-cluster-down", "queues": ["orders"]}
+            if s.server:
+                clusters.move("orders")
+            else:
+                s.send("POST", "/_practice/fault", down)
+                s.send("DELETE", "/_practice/fault")
+            rows = {row["queue"]: row for row in s.send("GET", "dlq")[1]["messages"]}
+            for path in ("resources/queues?stats=lanes", "dlq?queue=orders"):
+                s.call("GET", path)
+            if s.server:
+                clusters.lose_far()
+            else:
+                s.send("POST", "/_practice/fault", down)
+            for path in lists:
+                s.call("GET", path)
+            s.call(
+                "GET",
+                "/metrics/prometheus",
+                select=lambda text: re.findall(
+                    r"^queen_dlq_depth.* [1-9].*", text, re.MULTILINE
+                ),
+            )
+            for queue in ("orders", "mail"):
+                use(s, queue, rows[queue])
+            s.call("GET", "resources/queues/absent")
+
+        clusters = self.enterContext(
+            queen_nodes.sub_clusters(QUEEN_TENANCY_HEADER="false")
+        )
+        self.compare(scenario, clusters.home)
 
 
 if __name__ == "__main__":
