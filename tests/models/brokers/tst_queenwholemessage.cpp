@@ -210,18 +210,24 @@ private Q_SLOTS:
         for (const auto profile : {Profile::Pg14, Profile::Pg16, Profile::Raft2, Profile::Raft27}) {
             Practice practice(profile, Front::None, 0);
             configure(practice, R"({"dedupWindowSeconds":0,"encryptionEnabled":true})");
-            addLetter(practice, u"T"_s, R"({"v":"old"})");
-            addLetter(practice, u"T"_s, R"({"v":"new"})", {{"type", "new"}});
+            // The ID leads to the newest message on 1.x, and to the oldest on 2.x.
+            const bool findsOldest = profile >= Profile::Raft2;
+            for (const bool isFound : {findsOldest, !findsOldest}) {
+                if (isFound)
+                    addLetter(practice, u"T"_s, R"({"v":"found"})", {{"type", "found"}});
+                else
+                    addLetter(practice, u"T"_s, R"({"v":"other"})");
+            }
             const auto letters = listed(practice);
-            QVERIFY(await(practice.client->details(letters.at(0)))->enqueuedAt.has_value());
-            auto old = letters.at(1);
+            QVERIFY(await(practice.client->details(letters.at(findsOldest ? 1 : 0)))->enqueuedAt.has_value());
+            auto other = letters.at(findsOldest ? 0 : 1);
             for (const bool leftOut : {false, true}) {
                 if (leftOut)
-                    old.payload = {};
-                const auto whole = await(practice.client->details(old));
-                QCOMPARE(whole->payload.bytes(), R"({"v":"old"})");
+                    other.payload = {};
+                const auto whole = await(practice.client->details(other));
+                QCOMPARE(whole->payload.bytes(), R"({"v":"other"})");
                 QCOMPARE(whole->protection, Protection::DecryptedByBroker);
-                QCOMPARE(whole->messageId, old.messageId);
+                QCOMPARE(whole->messageId, other.messageId);
                 QVERIFY(!whole->enqueuedAt && whole->headers.empty());
             }
         }
@@ -235,8 +241,8 @@ private Q_SLOTS:
         addLetter(practice, u"T"_s, R"({"v":"old"})");
         addLetter(practice, u"T"_s, R"({"v":"new"})");
         const auto letters = listed(practice);
-        QCOMPARE(await(practice.client->details(letters.at(0)))->payload.bytes(), R"({"v":"new"})");
-        QVERIFY(!await(practice.client->details(letters.at(1)))->payload.isPresent());
+        QCOMPARE(await(practice.client->details(letters.at(1)))->payload.bytes(), R"({"v":"old"})");
+        QVERIFY(!await(practice.client->details(letters.at(0)))->payload.isPresent());
     }
 
     void encryptionSwitchedOnLaterIsNoticed()
