@@ -73,6 +73,9 @@ private Q_SLOTS:
                     // MSK IAM uses the AWS credentials and signatures that are in the SQS folder.
                     if (broker == "sqs"_L1 && path.startsWith("models/brokers/kafka/oauthtokens."_L1))
                         continue;
+                    // The cluster ID of Queen's Kafka port is its name.
+                    if (broker == "queen"_L1 && path == "models/brokers/kafka/kafkaclient.cpp"_L1)
+                        continue;
                     if (const QString mention = brokerMention(source, broker); !mention.isEmpty())
                         found.append(path + ": "_L1 + mention);
                 }

@@ -87,8 +87,10 @@ QCoro::Task<Result<BrokerInfo>> KafkaClient::probe()
     const QString bound = m_boundCluster.isEmpty() ? kafka->clusterId() : m_boundCluster;
     if (!bound.isEmpty() && bound != cluster->clusterId)
         co_return fail(adapter::rejected(errors::otherCluster, bound + u'\n' + cluster->clusterId));
+    // Every Queen reports this ID, so it would make staging and production one broker. An existing binding stays valid.
+    const bool identifies = cluster->clusterId != "queen"_L1 || !m_boundCluster.isEmpty();
     BrokerInfo found{.product = u"Kafka"_s,
-                     .identity = {.id = cluster->clusterId},
+                     .identity = {.id = identifies ? cluster->clusterId : QString()},
                      .capabilities = kafkaCapabilities(m_keepsTimestamps)};
     const bool changed = !info().product.isEmpty() && found.capabilities.abilities != info().capabilities.abilities;
     kafka->info.edit() = found;
