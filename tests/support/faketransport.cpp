@@ -346,7 +346,7 @@ QCoro::Task<Result<kafka::Produced>> FakeTransport::produce(QString name, kafka:
         const Topic &target = topic(name);
         if (record.partition >= std::ssize(target.partitions))
             return fail({.kind = ErrorKind::NotFound, .code = kafka::errors::noPartition, .serverText = name});
-        if (fakeRecordSize(record) > target.config.value(u"max.message.bytes"_s).toLongLong())
+        if (fakeRecordSize(record) > target.config.value(u"max.message.bytes"_s, u"1048588"_s).toLongLong())
             return fail({.kind = ErrorKind::Rejected, .code = kafka::errors::recordTooLarge, .serverText = name});
         if (!record.key && target.config.value(u"cleanup.policy"_s).contains(u"compact"))
             return fail({.kind = ErrorKind::Rejected, .code = kafka::errors::invalidRecord, .serverText = name});

@@ -74,7 +74,8 @@ QCoro::Task<Result<void>> LedgerTopic::checkTopic()
         co_return failure(ErrorKind::Rejected, ledgererror::notCompacted);
     if (!config)
         co_return failure(config.error());
-    if (const QString policy = config->value(u"cleanup.policy"_s); policy.trimmed() != "compact"_L1)
+    m_isPolicyKnown = !config->isEmpty(); // Queen reports no settings
+    if (const QString policy = config->value(u"cleanup.policy"_s); m_isPolicyKnown && policy.trimmed() != "compact"_L1)
         co_return failure(ErrorKind::Rejected, ledgererror::notCompacted, policy);
     m_id = info.topic.id;
     m_tombstoneLifeMs = config->value(u"delete.retention.ms"_s, u"86400000"_s).toLongLong();
@@ -94,6 +95,8 @@ QCoro::Task<Result<void>> LedgerTopic::read(Sink *sink)
     if (!log)
         co_return failure(log.error());
     for (const OffsetRange &range : *log) {
+        if (!m_isPolicyKnown && range.begin > 0) // it has deleted marks
+            co_return failure(ErrorKind::Rejected, ledgererror::notCompacted);
         if (range.end < m_next.value(range.partition))
             co_return failure(ErrorKind::Rejected, ledgererror::replaced);
         if (range.end < written.value(range.partition))

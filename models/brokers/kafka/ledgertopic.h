@@ -54,6 +54,7 @@ private:
     std::chrono::milliseconds m_maxAge;
     QDeadlineTimer m_checkedUntil;
     std::optional<QString> m_id;
+    bool m_isPolicyKnown = false; //!< if not, the topic serves until it deletes a record
     qint64 m_tombstoneLifeMs = 0;
     EpochMs m_readAt = 0; //!< when the last complete read began
     QMap<int, qint64> m_next; //!< by partition: the first offset not read yet
