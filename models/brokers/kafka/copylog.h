@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "brokers/kafka/kafkavalues.h"
+#include "brokers/kafka/logwitness.h"
 #include "brokers/redrivesearch.h"
 
 #include <QMultiHash>
@@ -16,11 +16,14 @@ namespace dlo::kafka {
 class CopyLog
 {
 public:
-    explicit CopyLog(QString topicId)
+    //! \a era counts only for a topic without an ID.
+    CopyLog(QString topicId, LogWitness::Era era)
         : m_topicId(std::move(topicId))
+        , m_era(std::move(era))
     { }
 
     [[nodiscard]] const QString &topicId() const { return m_topicId; }
+    [[nodiscard]] bool isOf(const QString &id) const { return id == m_topicId && !(id.isEmpty() && m_era.expired()); }
     [[nodiscard]] qsizetype size() const { return std::ssize(m_copies); }
     //! Some offsets that were read had no record.
     [[nodiscard]] bool hasHoles() const { return m_hasHoles; }
@@ -34,6 +37,7 @@ public:
 
 private:
     QString m_topicId;
+    LogWitness::Era m_era;
     QHash<int, std::map<qint64, qint64>> m_read; //!< by partition: begin and end
     std::vector<RedriveSearch::Copy> m_copies;
     QMultiHash<QString, size_t> m_index; //!< by dead letter and by original position

@@ -129,12 +129,6 @@ constexpr auto errorSentences = std::to_array<ErrorSentences>({
     {ledgererror::noJournal,
      QT_TRANSLATE_NOOP("KafkaErrorText", "Without the journal, the handled state of records is unknown."),
      QT_TRANSLATE_NOOP("KafkaErrorText", "Check that the journal can be opened, then reconnect.")},
-    {ledgererror::noTopicId,
-     QT_TRANSLATE_NOOP("KafkaErrorText",
-                       "The broker reports no ID for the topic %1, so its records cannot be marked as handled."),
-     QT_TRANSLATE_NOOP("KafkaErrorText",
-                       "Azure Event Hubs, older Redpanda and Kafka before 2.8 have no topic IDs. You can read and "
-                       "export, but not redrive or discard.")},
     {ledgererror::notARecord, QT_TRANSLATE_NOOP("KafkaErrorText", "The message is not a record of the topic %1."),
      QT_TRANSLATE_NOOP("KafkaErrorText", "Select it again in the list.")},
     {ledgererror::recordGone,

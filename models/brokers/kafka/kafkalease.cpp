@@ -66,11 +66,7 @@ public:
         const auto record = recordOfKey(letter);
         if (!record)
             co_return fail(record.error());
-        const auto marks = co_await m_ledger->marks(record->topic, std::vector<OffsetRange>());
-        co_return marks.transform([&](const TopicMarks &all) {
-            const bool isOfRecord = mayBeSameRecord(all.stamp(record->partition, record->offset), record->stamp);
-            return isOfRecord ? all.handling(record->partition, record->offset) : Handling();
-        });
+        co_return co_await m_ledger->markOf(*record);
     }
 
 private:

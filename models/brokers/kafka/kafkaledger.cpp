@@ -6,7 +6,9 @@
 #include "brokers/kafka/ledgererrors.h"
 #include "brokers/kafka/ledgertopic.h"
 #include "brokers/kafka/markaudit.h"
+#include "brokers/kafka/markseries.h"
 #include "brokers/kafka/sharedread.h"
+#include "base/core/job.h"
 #include "base/platform/user.h"
 
 #include <QDateTime>
@@ -14,14 +16,15 @@
 #include <array>
 #include <limits>
 #include <map>
+#include <ranges>
 
 namespace dlo::kafka {
 
 namespace {
 
-LogMark logMarkOf(const RecordRef &record, Handling handling = {})
+LogMark logMarkOf(const QString &key, const RecordRef &record, Handling handling = {})
 {
-    return {.log = record.topic.id,
+    return {.log = key,
             .partition = record.partition,
             .offset = record.offset,
             .handling = std::move(handling),
@@ -29,17 +32,29 @@ LogMark logMarkOf(const RecordRef &record, Handling handling = {})
 }
 
 //! Until \a list has \a limit entries.
-void appendMarks(std::vector<LogMark> &list, const QString &topicId, const TopicMarks &marks, qsizetype limit)
+void appendMarks(std::vector<LogMark> &list, const QString &key, const TopicMarks &marks, qsizetype limit)
 {
     for (const int partition : marks.partitions()) {
         const OffsetRange all{partition, 0, std::numeric_limits<qint64>::max()};
         for (const qint64 offset : marks.offsets(all, limit - std::ssize(list)))
-            list.push_back(logMarkOf({{.id = topicId}, partition, offset, marks.stamp(partition, offset)},
+            list.push_back(logMarkOf(key, {{}, partition, offset, marks.stamp(partition, offset)},
                                      marks.handling(partition, offset)));
     }
 }
 
-using MarkKey = std::tuple<QString, int, qint64>; //!< topic ID, partition and offset
+//! Adds the others to the first of \a parts, which must exist.
+TopicMarks unitedMarks(const std::vector<TopicMarks> &parts)
+{
+    std::vector<LogMark> added;
+    for (const TopicMarks &part : parts | std::views::drop(1))
+        appendMarks(added, {}, part, std::numeric_limits<qsizetype>::max());
+    TopicMarks all = parts.front();
+    for (const LogMark &mark : added)
+        all.set(mark.partition, mark.offset, mark.handling, mark.stamp);
+    return all;
+}
+
+using MarkKey = std::tuple<QString, int, qint64>; //!< topic name or key, partition and offset
 
 //! In \a history, \a ours follows another mark. Of two that cannot be told apart, ours is taken to be the later.
 bool followsAnotherMark(const std::vector<Handling> &history, const Handling &ours)
@@ -52,7 +67,8 @@ bool followsAnotherMark(const std::vector<Handling> &history, const Handling &ou
 }
 
 /*! Keeps all marks of the cluster in memory and follows the changes to them. Writes reach that copy only through
-    catchUp(), so it always has the order of the journal and of the shared topic. */
+    catchUp(), so it always has the order of the journal and of the shared topic. The key of a topic's marks is its ID,
+    or without one the name of a MarkSeries. */
 class ClusterLedger final : public Ledger, private LedgerTopic::Sink
 {
 public:
@@ -66,6 +82,7 @@ public:
     { }
 
     QCoro::Task<Result<TopicMarks>> marks(TopicRef topic, std::vector<OffsetRange> log) override;
+    QCoro::Task<Result<Handling>> markOf(RecordRef record) override;
     QCoro::Task<Result<bool>> isOpen(RecordRef record) override;
     QCoro::Task<Result<bool>> mark(RecordRef record, Handling handling) override;
     QCoro::Task<Result<bool>> reopen(RecordRef record, LetterKey key) override;
@@ -88,8 +105,9 @@ private:
     //! What the cluster last said about a topic name.
     struct Log
     {
-        QString id; //!< empty: there is no such topic
-        std::vector<OffsetRange> ranges;
+        QString id;
+        std::vector<OffsetRange> ranges; //!< empty: there is no such topic
+        MarkSeries series; //!< only without an ID
         QDeadlineTimer validUntil;
         quint64 tombstones = 0; //!< m_tombstones when it was requested
         SharedRead refresh;
@@ -112,22 +130,29 @@ private:
     void forgetShared() override;
     void set(Marks &topic, Store Marks::*store, const LogMark &mark) const;
     [[nodiscard]] TopicMarks current(const Marks &topic) const { return m_shared ? topic.merged : topic.local.marks; }
-    [[nodiscard]] bool isHandled(const RecordRef &record) const;
+
+    [[nodiscard]] QStringList possibleKeys(const TopicRef &topic) const;
+    [[nodiscard]] QStringList ownKeys(const TopicRef &topic) const;
+    [[nodiscard]] QStringList keysWithMark(const RecordRef &record) const;
+    [[nodiscard]] QStringList withoutForeign(const TopicRef &topic, QStringList keys) const;
+    [[nodiscard]] QString keyForNewMark(const RecordRef &record);
 
     QCoro::Task<Result<TopicMarks>> withoutLostMarks(TopicRef topic, std::vector<OffsetRange> log);
-    QCoro::Task<Result<void>> removeLostMarks(QString topicId, Store Marks::*store);
+    QCoro::Task<Result<TopicMarks>> audit(TopicRef topic, std::vector<OffsetRange> log, QString key, Marks snapshot);
+    QCoro::Task<Result<void>> removeLostMarks(QString key, Store Marks::*store);
     QCoro::Task<Result<void>> checkRecords(TopicRef topic);
 
     QCoro::Task<Result<bool>> exists(RecordRef record);
+    QCoro::Task<Result<bool>> findRecord(RecordRef record);
     QCoro::Task<Result<void>> refreshLog(const QString &topic);
     QCoro::Task<Result<void>> readLog(QString topic);
-    QCoro::Task<> pruneLocal(TopicRef topic);
-    [[nodiscard]] std::vector<LogMark> takeExpiredShared(const TopicRef &topic);
+    QCoro::Task<> pruneLocal(TopicRef topic, QString key);
+    [[nodiscard]] std::vector<LogMark> takeExpiredShared(const TopicRef &topic, const QString &key);
 
-    [[nodiscard]] Result<void> checkMarkable(const RecordRef &record) const;
-    QCoro::Task<Result<void>> prepare(RecordRef record);
+    QCoro::Task<Result<void>> prepare();
     QCoro::Task<Result<void>> shareLocalMarks();
     [[nodiscard]] std::vector<LogMark> unsharedMarks(qsizetype limit) const;
+    QCoro::Task<Result<bool>> markLocal(RecordRef record, Handling handling);
     QCoro::Task<Result<bool>> markShared(RecordRef record, Handling handling);
 
     std::shared_ptr<Transport> m_transport;
@@ -142,7 +167,7 @@ private:
     std::unique_ptr<LedgerTopic> m_shared; //!< the same, and without a shared ledger
     qint64 m_cursor = 0;
     quint64 m_tombstones = 0;
-    QHash<QString, Marks> m_marks; //!< by topic ID
+    QMap<QString, Marks> m_marks; //!< by key
     std::map<QString, Log> m_logs; //!< by topic name; never erased, so references stay valid
     std::map<MarkKey, std::shared_ptr<Turns>> m_marking;
     std::map<MarkKey, std::vector<Handling>> m_histories; //!< what the shared topic got for a record while we mark it
@@ -225,24 +250,88 @@ void ClusterLedger::forgetShared()
         history.clear();
 }
 
-//! Complete only straight after catchUp(), with no suspension in between.
-bool ClusterLedger::isHandled(const RecordRef &record) const
+QStringList ClusterLedger::possibleKeys(const TopicRef &topic) const
 {
-    const TopicMarks marks = current(m_marks.value(record.topic.id));
-    return marks.contains(record.partition, record.offset)
-        && mayBeSameRecord(marks.stamp(record.partition, record.offset), record.stamp);
+    if (!topic.id.isEmpty())
+        return {topic.id};
+    const QString prefix = MarkSeries::prefixOf(topic.name);
+    QStringList keys;
+    for (auto each = m_marks.lowerBound(prefix); each != m_marks.end() && each.key().startsWith(prefix); ++each)
+        keys.append(each.key());
+    return keys;
+}
+
+QStringList ClusterLedger::ownKeys(const TopicRef &topic) const
+{
+    if (!topic.id.isEmpty())
+        return {topic.id};
+    const auto log = m_logs.find(topic.name);
+    return log == m_logs.end() ? QStringList() : log->second.series.own();
+}
+
+//! Complete only straight after catchUp(), with no suspension in between.
+QStringList ClusterLedger::keysWithMark(const RecordRef &record) const
+{
+    QStringList keys = possibleKeys(record.topic);
+    keys.removeIf([&](const QString &key) {
+        const TopicMarks marks = current(m_marks.value(key));
+        return !marks.contains(record.partition, record.offset)
+            || !mayBeSameRecord(marks.stamp(record.partition, record.offset), record.stamp);
+    });
+    return keys;
+}
+
+//! In doubt a mark counts, so that its record is not sent twice.
+QStringList ClusterLedger::withoutForeign(const TopicRef &topic, QStringList keys) const
+{
+    if (const auto log = m_logs.find(topic.name); log != m_logs.end())
+        keys.removeIf([&log](const QString &key) { return log->second.series.isForeign(key); });
+    return keys;
+}
+
+QString ClusterLedger::keyForNewMark(const RecordRef &record)
+{
+    if (!record.topic.id.isEmpty())
+        return record.topic.id;
+    return m_logs[record.topic.name].series.choose(*m_witness, record, possibleKeys(record.topic));
 }
 
 //! The marks as they are at the call.
 QCoro::Task<Result<TopicMarks>> ClusterLedger::withoutLostMarks(TopicRef topic, std::vector<OffsetRange> log)
 {
-    Marks snapshot = m_marks.value(topic.id);
+    if (!topic.id.isEmpty())
+        co_return co_await audit(topic, log, topic.id, m_marks.value(topic.id));
+    QMap<QString, Marks> snapshots;
+    QMap<QString, TopicMarks> series;
+    for (const QString &key : possibleKeys(topic))
+        series.insert(key, current(*snapshots.insert(key, m_marks.value(key))));
+    const auto own = co_await m_logs[topic.name].series.identify(m_witness, topic, log, std::move(series));
+    if (!own)
+        co_return fail(own.error());
+    std::vector<TopicMarks> parts;
+    for (const QString &key : *own) {
+        auto part = co_await audit(topic, log, key, snapshots.value(key));
+        if (!part)
+            co_return part;
+        parts.push_back(*std::move(part));
+    }
+    if (parts.size() > 1)
+        co_return co_await onWorker(unitedMarks, std::move(parts));
+    co_return parts.empty() ? TopicMarks() : parts.front();
+}
+
+//! \a snapshot without the marks of lost records, which are set aside for removeLostMarks().
+QCoro::Task<Result<TopicMarks>> ClusterLedger::audit(TopicRef topic, std::vector<OffsetRange> log, QString key,
+                                                     Marks snapshot)
+{
     for (const auto store : std::array{&Marks::local, &Marks::shared}) {
         Store &audited = snapshot.*store;
         const auto lost = co_await audited.audit.lostMarks(m_transport.get(), m_witness, topic, log, audited.marks);
         if (!lost)
             co_return fail(lost.error());
-        Marks &latest = m_marks[topic.id];
+        if (!ownKeys(topic).contains(key)) // the records were those of another topic
+            co_return TopicMarks();
+        Marks &latest = m_marks[key];
         (latest.*store).audit = audited.audit;
         for (const LogMark &mark : *lost) {
             const LogMark open{.partition = mark.partition, .offset = mark.offset};
@@ -257,15 +346,15 @@ QCoro::Task<Result<TopicMarks>> ClusterLedger::withoutLostMarks(TopicRef topic, 
 }
 
 //! From where they are stored.
-QCoro::Task<Result<void>> ClusterLedger::removeLostMarks(QString topicId, Store Marks::*store)
+QCoro::Task<Result<void>> ClusterLedger::removeLostMarks(QString key, Store Marks::*store)
 {
     constexpr qsizetype atOnce = 2000;
-    while (!(m_marks[topicId].*store).lost.isEmpty()) {
+    while (!(m_marks[key].*store).lost.isEmpty()) {
         // A colleague may have marked the new records meanwhile.
         if (auto caughtUp = co_await catchUp(); !caughtUp)
             co_return caughtUp;
         std::vector<LogMark> batch;
-        appendMarks(batch, topicId, (m_marks[topicId].*store).lost, atOnce);
+        appendMarks(batch, key, (m_marks[key].*store).lost, atOnce);
         Result<void> removed;
         if (store == &Marks::local) {
             removed = co_await m_local->withdraw(batch);
@@ -277,7 +366,7 @@ QCoro::Task<Result<void>> ClusterLedger::removeLostMarks(QString topicId, Store 
         if (!removed)
             co_return removed;
         for (const LogMark &mark : batch)
-            (m_marks[topicId].*store).lost.set(mark.partition, mark.offset, {});
+            (m_marks[key].*store).lost.set(mark.partition, mark.offset, {});
     }
     co_return Result<void>();
 }
@@ -291,16 +380,29 @@ QCoro::Task<Result<void>> ClusterLedger::checkRecords(TopicRef topic)
         co_return found;
     if (const auto audited = co_await withoutLostMarks(topic, ranges); !audited)
         co_return fail(audited.error());
-    for (const auto store : std::array{&Marks::local, &Marks::shared}) {
-        if (auto removed = co_await removeLostMarks(topic.id, store); !removed) {
-            removed.error().mayHaveHappened = false; // not to the record that the caller asks about
-            co_return removed;
+    const QStringList keys = ownKeys(topic);
+    for (const QString &key : keys) {
+        for (const auto store : std::array{&Marks::local, &Marks::shared}) {
+            if (auto removed = co_await removeLostMarks(key, store); !removed) {
+                removed.error().mayHaveHappened = false; // not to the record that the caller asks about
+                co_return removed;
+            }
         }
     }
     co_return Result<void>();
 }
 
 QCoro::Task<Result<bool>> ClusterLedger::exists(RecordRef record)
+{
+    auto found = co_await findRecord(record);
+    if (found || !record.topic.id.isEmpty()
+        || (found.error().kind != ErrorKind::Conflict && found.error().kind != ErrorKind::NotFound))
+        co_return found;
+    m_logs[record.topic.name].validUntil = {}; // the cached offsets may be those of a deleted topic
+    co_return co_await findRecord(record);
+}
+
+QCoro::Task<Result<bool>> ClusterLedger::findRecord(RecordRef record)
 {
     Log &log = m_logs[record.topic.name];
     // A tombstone may be a colleague's pruning, which makes an expired record look open.
@@ -348,7 +450,7 @@ QCoro::Task<Result<void>> ClusterLedger::readLog(QString topic)
 }
 
 //! A failure costs only space, and the next poll tries again.
-QCoro::Task<> ClusterLedger::pruneLocal(TopicRef topic)
+QCoro::Task<> ClusterLedger::pruneLocal(TopicRef topic, QString key)
 {
     constexpr qsizetype atOnce = 10'000; // other writes to the journal wait meanwhile
     const Log &log = m_logs[topic.name];
@@ -357,47 +459,37 @@ QCoro::Task<> ClusterLedger::pruneLocal(TopicRef topic)
         co_return;
     const auto ranges = log.ranges;
     for (const OffsetRange &range : ranges) {
-        const auto expired = m_marks.value(topic.id).local.marks.offsets({range.partition, 0, range.begin}, atOnce);
+        const auto expired = m_marks.value(key).local.marks.offsets({range.partition, 0, range.begin}, atOnce);
         if (expired.empty())
             continue;
-        if (const auto pruned = co_await m_local->prune(topic.id, range.partition, expired.back() + 1); !pruned)
+        if (const auto pruned = co_await m_local->prune(key, range.partition, expired.back() + 1); !pruned)
             co_return;
-        m_marks[topic.id].local.marks.dropBefore(range.partition, expired.back() + 1);
+        m_marks[key].local.marks.dropBefore(range.partition, expired.back() + 1);
     }
 }
 
 //! Tombstones to go with one new mark. Reading never writes, and two for one let the topic shrink.
-std::vector<LogMark> ClusterLedger::takeExpiredShared(const TopicRef &topic)
+std::vector<LogMark> ClusterLedger::takeExpiredShared(const TopicRef &topic, const QString &key)
 {
     const Log &log = m_logs[topic.name];
     std::vector<LogMark> tombstones;
-    if (log.id != topic.id)
+    if (log.id != topic.id || !ownKeys(topic).contains(key))
         return tombstones;
-    TopicMarks &shared = m_marks[topic.id].shared.marks;
+    TopicMarks &shared = m_marks[key].shared.marks;
     for (const OffsetRange &range : log.ranges) {
         for (const qint64 offset : shared.offsets({range.partition, 0, range.begin}, 2 - std::ssize(tombstones))) {
             shared.set(range.partition, offset, {});
-            tombstones.push_back({.log = topic.id, .partition = range.partition, .offset = offset});
+            tombstones.push_back({.log = key, .partition = range.partition, .offset = offset});
         }
     }
     return tombstones;
 }
 
-Result<void> ClusterLedger::checkMarkable(const RecordRef &record) const
+//! catchUp() for an action. With a shared ledger, it also makes sure that we may write and that it has our marks.
+QCoro::Task<Result<void>> ClusterLedger::prepare()
 {
     if (m_isClosed)
-        return fail(closedError());
-    // Without an ID, a recreated topic would inherit the marks.
-    if (record.topic.id.isEmpty())
-        return fail({.kind = ErrorKind::Rejected, .code = ledgererror::noTopicId, .serverText = record.topic.name});
-    return {};
-}
-
-//! catchUp() for an action. With a shared ledger, it also makes sure that we may write and that it has our marks.
-QCoro::Task<Result<void>> ClusterLedger::prepare(RecordRef record)
-{
-    if (auto markable = checkMarkable(record); !markable)
-        co_return markable;
+        co_return fail(closedError());
     if (auto caughtUp = co_await catchUp(); !caughtUp || !m_shared)
         co_return caughtUp;
     if (m_shared->isWritable() && unsharedMarks(1).empty())
@@ -412,8 +504,11 @@ QCoro::Task<Result<void>> ClusterLedger::prepare(RecordRef record)
 std::vector<LogMark> ClusterLedger::unsharedMarks(qsizetype limit) const
 {
     std::vector<LogMark> found;
-    for (const auto &[id, topic] : m_marks.asKeyValueRange())
-        appendMarks(found, id, topic.local.marks, limit);
+    for (const auto &[key, topic] : m_marks.asKeyValueRange()) {
+        // Any other series may belong to a broker with the same cluster ID and another shared ledger.
+        if (const QString name = MarkSeries::topicOf(key); name.isEmpty() || ownKeys({.name = name}).contains(key))
+            appendMarks(found, key, topic.local.marks, limit);
+    }
     return found;
 }
 
@@ -450,33 +545,49 @@ QCoro::Task<Result<TopicMarks>> ClusterLedger::marks(TopicRef topic, std::vector
     if (const auto caughtUp = co_await catchUp(); !caughtUp)
         co_return fail(caughtUp.error());
     auto snapshot = co_await withoutLostMarks(topic, log);
-    [[maybe_unused]] const auto removed = co_await removeLostMarks(topic.id, &Marks::local); // may be read-only
     Log &known = m_logs[topic.name];
     if (known.id != topic.id || !std::ranges::equal(known.ranges, log, {}, &OffsetRange::begin, &OffsetRange::begin))
         known.validUntil = {};
-    const bool hasExpired = std::ranges::any_of(log, [&](const OffsetRange &range) {
-        return m_marks.value(topic.id).local.marks.count({range.partition, 0, range.begin}) > 0;
-    });
-    if (hasExpired)
-        co_await pruneLocal(topic);
+    const QStringList keys = ownKeys(topic);
+    for (const QString &key : keys) {
+        [[maybe_unused]] const auto removed = co_await removeLostMarks(key, &Marks::local); // may be read-only
+        const bool hasExpired = std::ranges::any_of(log, [&](const OffsetRange &range) {
+            return m_marks.value(key).local.marks.count({range.partition, 0, range.begin}) > 0;
+        });
+        if (hasExpired)
+            co_await pruneLocal(topic, key);
+    }
     co_return snapshot;
+}
+
+QCoro::Task<Result<Handling>> ClusterLedger::markOf(RecordRef record)
+{
+    const auto self = shared_from_this();
+    if (const auto caughtUp = co_await catchUp(); !caughtUp)
+        co_return fail(caughtUp.error());
+    const QStringList keys = withoutForeign(record.topic, keysWithMark(record));
+    if (keys.isEmpty())
+        co_return Handling();
+    co_return current(m_marks.value(keys.first())).handling(record.partition, record.offset);
 }
 
 QCoro::Task<Result<bool>> ClusterLedger::isOpen(RecordRef record)
 {
     const auto self = shared_from_this();
-    if (const auto prepared = co_await prepare(record); !prepared)
+    if (const auto prepared = co_await prepare(); !prepared)
         co_return fail(prepared.error());
-    if (isHandled(record))
+    const QStringList keys = keysWithMark(record);
+    if (keys.contains(record.topic.id))
         co_return false;
-    co_return co_await exists(record);
+    const auto there = co_await exists(record); // which also finds out whose series they are
+    co_return there.transform([&](bool isThere) { return isThere && withoutForeign(record.topic, keys).isEmpty(); });
 }
 
 QCoro::Task<Result<bool>> ClusterLedger::mark(RecordRef record, Handling handling)
 {
     const auto self = shared_from_this();
-    if (const auto markable = checkMarkable(record); !markable)
-        co_return fail(markable.error());
+    if (m_isClosed)
+        co_return fail(closedError());
     if (!m_local) {
         if (const auto caughtUp = co_await catchUp(); !caughtUp)
             co_return fail(caughtUp.error());
@@ -490,9 +601,9 @@ QCoro::Task<Result<bool>> ClusterLedger::mark(RecordRef record, Handling handlin
     handling.who = m_user;
     handling.at = QDateTime::currentMSecsSinceEpoch();
     if (m_sharedName.isEmpty())
-        co_return co_await m_local->mark(logMarkOf(record, handling));
+        co_return co_await markLocal(record, handling);
     // Kafka has no conditional write, so at least our own calls for one record take turns.
-    const MarkKey key(record.topic.id, record.partition, record.offset);
+    const MarkKey key(record.topic.name, record.partition, record.offset);
     const auto turns = m_marking.try_emplace(key, std::make_shared<Turns>()).first->second;
     co_await Turns::enter(turns);
     auto isNew = co_await markShared(record, handling);
@@ -502,49 +613,71 @@ QCoro::Task<Result<bool>> ClusterLedger::mark(RecordRef record, Handling handlin
     co_return isNew;
 }
 
+QCoro::Task<Result<bool>> ClusterLedger::markLocal(RecordRef record, Handling handling)
+{
+    // The journal notices an earlier mark only under the same key.
+    if (record.topic.id.isEmpty()) {
+        const auto earlier = co_await markOf(record);
+        if (!earlier || !earlier->isOpen())
+            co_return earlier.transform([](const Handling &) { return false; });
+    }
+    co_return co_await m_local->mark(logMarkOf(keyForNewMark(record), record, handling));
+}
+
 QCoro::Task<Result<bool>> ClusterLedger::markShared(RecordRef record, Handling handling)
 {
-    if (const auto prepared = co_await prepare(record); !prepared)
+    if (const auto prepared = co_await prepare(); !prepared)
         co_return fail(prepared.error());
-    if (current(m_marks.value(record.topic.id)).contains(record.partition, record.offset))
+    const QString key = keyForNewMark(record);
+    const auto hasOtherMark = [&] {
+        QStringList keys = withoutForeign(record.topic, keysWithMark(record));
+        keys.removeOne(key);
+        return !keys.isEmpty();
+    };
+    if (current(m_marks.value(key)).contains(record.partition, record.offset) || hasOtherMark())
         co_return false;
-    const MarkKey key(record.topic.id, record.partition, record.offset);
-    const std::vector<Handling> &history = m_histories[key];
-    auto pruning = m_shared->write(takeExpiredShared(record.topic));
-    const auto written = co_await m_shared->write(std::vector(1, logMarkOf(record, handling)));
+    const MarkKey place(key, record.partition, record.offset);
+    const std::vector<Handling> &history = m_histories[place];
+    auto pruning = m_shared->write(takeExpiredShared(record.topic, key));
+    const auto written = co_await m_shared->write(std::vector(1, logMarkOf(key, record, handling)));
     [[maybe_unused]] const auto pruned = co_await pruning; // a failure costs only space
     // A colleague may have passed the same check. If this read fails, our mark is durable all the same.
     if (written) {
         [[maybe_unused]] const auto caughtUp = co_await catchUp();
     }
-    const bool isFirst = !followsAnotherMark(history, handling);
-    m_histories.erase(key);
+    const bool isFirst = !followsAnotherMark(history, handling) && !hasOtherMark();
+    m_histories.erase(place);
     co_return written.transform([isFirst] { return isFirst; });
 }
 
 QCoro::Task<Result<bool>> ClusterLedger::reopen(RecordRef record, LetterKey key)
 {
     const auto self = shared_from_this();
-    if (const auto prepared = co_await prepare(record); !prepared)
+    if (const auto prepared = co_await prepare(); !prepared)
         co_return fail(prepared.error());
-    const bool wasHandled = isHandled(record);
+    const QStringList marked = keysWithMark(record);
     const auto there = co_await exists(record);
     if (!there)
         co_return fail(there.error());
     if (!*there)
         co_return fail({.kind = ErrorKind::NotFound, .code = ledgererror::recordGone, .serverText = record.topic.name});
-    if (!wasHandled)
-        co_return false;
-    if (m_shared) {
-        if (const auto written = co_await m_shared->write(std::vector(1, logMarkOf(record))); !written)
+    std::vector<LogMark> undone;
+    for (const QString &each : withoutForeign(record.topic, marked))
+        undone.push_back(logMarkOf(each, record));
+    bool isReopened = m_shared && !undone.empty();
+    if (isReopened) {
+        if (const auto written = co_await m_shared->write(undone); !written)
             co_return fail(written.error());
     }
-    auto reopened = co_await m_local->reopen(logMarkOf(record), key);
-    if (!m_shared)
-        co_return reopened;
-    if (!reopened)
-        reopened.error().mayHaveHappened = true; // the shared ledger has it
-    co_return reopened.transform([](bool) { return true; });
+    for (const LogMark &mark : undone) {
+        auto reopened = co_await m_local->reopen(mark, key);
+        if (!reopened) {
+            reopened.error().mayHaveHappened |= isReopened;
+            co_return reopened;
+        }
+        isReopened |= *reopened;
+    }
+    co_return isReopened;
 }
 
 } // namespace

@@ -31,8 +31,10 @@ public:
 
     /*! The marks of \a topic, with every change made before this call. Reads only what is new. \a log is
         Transport::offsets() of that topic, after LogWitness::follow(); local marks below it are pruned. Marks of lost
-       records whose offsets it has used again are left out. A topic without an ID has no marks. */
+       records whose offsets it has used again are left out. */
     virtual QCoro::Task<Result<TopicMarks>> marks(TopicRef topic, std::vector<OffsetRange> log) = 0;
+    //! HandledState::Open without a mark. Does not ask whether the log still has the record.
+    virtual QCoro::Task<Result<Handling>> markOf(RecordRef record) = 0;
     //! False: it is handled, or the log no longer has it. Call it before acting on the record.
     virtual QCoro::Task<Result<bool>> isOpen(RecordRef record) = 0;
     /*! Returns once the mark is durable. Adds who and when; any state but Redriven is Discarded. False: the record was

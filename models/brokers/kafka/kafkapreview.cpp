@@ -154,11 +154,9 @@ QCoro::Task<Result<void>> KafkaPreview::addPush(PreviewedPush push)
     co_return Result<void>();
 }
 
-QCoro::Task<Result<void>> KafkaPreview::checkAccess(QString queue)
+QCoro::Task<Result<void>> KafkaPreview::checkAccess(QString /*queue*/)
 {
     m_skipsHandled = true;
-    if (const auto source = co_await m_kafka->topic(queue); source && !source->error && source->topic.id.isEmpty())
-        co_return fail({.kind = ErrorKind::Rejected, .code = ledgererror::noTopicId, .serverText = queue});
     const Destination ledger{m_kafka->ledgerTopic};
     if (ledger.queue.isEmpty())
         co_return {};

@@ -190,9 +190,7 @@ private:
             for (OffsetRange &range : *ranges)
                 range.begin = std::max(range.begin, covered ? covered->value(range.partition) : 0);
             unstable += log->unstable;
-            // Without an ID, the census could be that of a deleted topic.
-            const TopicCensus census
-                = log->topic.id.isEmpty() ? TopicCensus() : m_connection->census.value(log->topic.name);
+            const TopicCensus census = m_connection->census.value(log->topic.name);
             auto wanted = co_await onWorker(wantedOffsets, *ranges, m_query.range.states, log->marks, census);
             for (OffsetRanges &offsets : wanted)
                 partitions.emplace_back(topics.size(), std::move(offsets));

@@ -81,8 +81,8 @@ QCoro::Task<bool> KafkaRedriveSearch::search(QString topic, Searched *searched)
     const qint64 most = mostRecords + 2 * m_messages;
     auto stretch = co_await stretchSince(topic, scope.since);
     std::shared_ptr<CopyLog> &log = (*m_logs)[topic];
-    if (stretch && (!log || log->topicId() != stretch->topicId || log->size() > 2 * most))
-        log = std::make_shared<CopyLog>(stretch->topicId);
+    if (stretch && (!log || !log->isOf(stretch->topicId) || log->size() > 2 * most))
+        log = std::make_shared<CopyLog>(stretch->topicId, m_kafka->witness->era({topic, stretch->topicId}));
     searched->log = log; // what the preview has found still counts if the run cannot read
     if (!stretch) {
         noteError(topic, stretch.error());
@@ -124,6 +124,10 @@ QCoro::Task<Result<KafkaRedriveSearch::Stretch>> KafkaRedriveSearch::stretchSinc
         co_return fail(info ? log.error() : info.error());
     if (!firsts || !written)
         co_return fail(firsts ? written.error() : firsts.error());
+    if (info->topic.id.isEmpty()) {
+        if (const auto followed = co_await m_kafka->witness->follow(info->topic, *log); !followed)
+            co_return fail(followed.error());
+    }
 
     Stretch stretch{.isWhole = std::ranges::none_of(*log, isHidden),
                     .isCompacted = isCompacted(config.value_or(TopicConfig())),
@@ -173,6 +177,11 @@ QCoro::Task<bool> KafkaRedriveSearch::readBackwards(QString topic, std::vector<O
             }
             for (const Record &record : step->records)
                 log->add(record);
+            if (log->topicId().isEmpty() && !step->records.empty()) {
+                const Record &last = step->records.back();
+                m_kafka->witness->note({.name = topic}, {last.partition, last.offset, last.offset + 1},
+                                       {{last.offset, stampOf(last)}});
+            }
             if (!step->expired.empty() || !step->unstable.empty())
                 co_return false;
             records += std::ssize(step->records);

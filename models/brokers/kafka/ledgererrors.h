@@ -11,7 +11,6 @@ namespace dlo::kafka::ledgererror {
 inline constexpr QLatin1StringView noJournal("ledger-no-journal"); //!< Rejected: BrokerEndpoint::marks is not set
 
 // serverText: the dead-letter topic.
-inline constexpr QLatin1StringView noTopicId("ledger-no-topic-id"); //!< Rejected: the broker has no topic IDs
 inline constexpr QLatin1StringView notARecord("not-a-record"); //!< Rejected: the row ID is no partition and offset
 inline constexpr QLatin1StringView recordGone("record-gone"); //!< NotFound: expired, or its topic was deleted
 

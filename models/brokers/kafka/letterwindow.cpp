@@ -155,6 +155,8 @@ QCoro::Task<Result<LetterWindow>> readWindow(std::shared_ptr<KafkaConnection> co
     }
     if (!log.era.expired())
         noteWindow(*connection, request, window, *step);
+    else if (log.topic.id.isEmpty()) // then nothing else shows that it was recreated
+        co_return fail({.kind = ErrorKind::Conflict, .code = errors::recreatedInRead, .serverText = log.topic.name});
     co_return window;
 }
 

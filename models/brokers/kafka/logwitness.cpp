@@ -76,6 +76,7 @@ void LogWitness::Topic::forget()
 {
     era = std::make_shared<int>();
     lastSeen.clear();
+    landmark.reset();
     spans.clear();
 }
 
@@ -101,6 +102,13 @@ QCoro::Task<Result<void>> LogWitness::check(TopicRef topic, std::vector<OffsetRa
     Topic &state = m_topics[topic.name];
     if (std::exchange(state.id, topic.id) != topic.id)
         state.forget();
+    if (topic.id.isEmpty()) {
+        const auto isSameTopic = co_await hasLandmark(topic, log);
+        if (!isSameTopic)
+            co_return fail(isSameTopic.error());
+        if (!*isSameTopic)
+            state.forget();
+    }
     const int interruptions = m_transport->interruptions();
     if (interruptions == state.interruptions && !state.trustedUntil.hasExpired())
         co_return {};
@@ -112,6 +120,36 @@ QCoro::Task<Result<void>> LogWitness::check(TopicRef topic, std::vector<OffsetRa
     state.interruptions = interruptions;
     state.trustedUntil.setRemainingTime(longestTrust);
     co_return {};
+}
+
+//! A new topic replaces all partitions, so one record is enough. True if there is none to compare.
+QCoro::Task<Result<bool>> LogWitness::hasLandmark(TopicRef topic, std::vector<OffsetRange> log)
+{
+    Topic &state = m_topics[topic.name];
+    const auto isExpired = [&log](const LastSeen &seen) {
+        const OffsetRange *range = rangeOfPartition(log, seen.range.partition);
+        return range && seen.range.begin < range->begin;
+    };
+    // A recent record expires last, and the broker sends little after it.
+    std::optional<LastSeen> next;
+    for (const auto &[partition, last] : state.lastSeen) {
+        if (last.stamp > (next ? next->stamp : 0) && !isExpired(last))
+            next = last;
+    }
+    const auto landmark = state.landmark && !isExpired(*state.landmark) ? state.landmark : next;
+    if (!landmark)
+        co_return true;
+    const OffsetRange place{landmark->range.partition, landmark->range.begin, landmark->range.begin + 1};
+    if (!rangeOfPartition(log, place.partition))
+        co_return false;
+    auto stamps = co_await fetchStamps(m_transport, topic.name, std::vector(1, place));
+    if (!stamps && stamps.error().code == errors::truncated)
+        co_return false;
+    if (!stamps)
+        co_return isUnreadableLog(stamps.error()) ? Result<bool>(true) : fail(stamps.error());
+    const std::vector<StampedOffset> &records = (*stamps)[place.partition];
+    state.landmark = next ? next : landmark;
+    co_return !records.empty() && records.front().stamp == landmark->stamp;
 }
 
 std::vector<LastSeen> LogWitness::lastSeen(const TopicRef &topic)
@@ -169,6 +207,8 @@ void LogWitness::note(const TopicRef &topic, const OffsetRange &range, std::vect
     const StampedOffset last = records.empty() ? StampedOffset{.offset = range.begin} : records.back();
     const LastSeen next{{range.partition, last.offset, range.end}, last.stamp};
     extendLastSeen(state.lastSeen.try_emplace(range.partition, next).first->second, next);
+    if (!state.landmark && next.stamp != 0)
+        state.landmark = next;
 
     std::deque<Span> &spans = state.spans[range.partition];
     std::size_t kept = 0;

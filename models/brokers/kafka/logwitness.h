@@ -34,7 +34,8 @@ public:
         : m_transport(std::move(transport))
     { }
 
-    //! Call it before relying on the rest. It makes a request only if a leader may have changed or restarted.
+    //! Call it before relying on the rest. It makes a request only if a leader may have changed or restarted,
+    //! or if the topic has no ID: then one record shows whether it was deleted and created again.
     QCoro::Task<Result<void>> follow(TopicRef topic, std::vector<OffsetRange> log);
     //! The same for a \a log that may be older than what was fetched since.
     QCoro::Task<Result<void>> confirm(TopicRef topic, std::vector<OffsetRange> log);
@@ -64,6 +65,7 @@ private:
         QString id;
         std::shared_ptr<int> era = std::make_shared<int>();
         std::map<int, LastSeen> lastSeen;
+        std::optional<LastSeen> landmark; //!< without an ID: a record that was read before all unconfirmed ones
         std::map<int, std::deque<Span>> spans; //!< by partition, newest first
         qint64 readAhead = 1; //!< offsets
         int interruptions = 0; //!< Transport::interruptions() at the last check
@@ -73,6 +75,7 @@ private:
         void forget();
     };
     QCoro::Task<Result<void>> check(TopicRef topic, std::vector<OffsetRange> log);
+    QCoro::Task<Result<bool>> hasLandmark(TopicRef topic, std::vector<OffsetRange> log);
     QCoro::Task<Result<bool>> fetchAgain(TopicRef topic, std::vector<OffsetRange> log, std::vector<LastSeen> seen);
 
     std::shared_ptr<Transport> m_transport;

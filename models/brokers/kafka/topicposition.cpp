@@ -58,6 +58,15 @@ QCoro::Task<std::optional<QHash<int, qint64>>> TopicPosition::endsOf(std::shared
     if (stream.status() != QDataStream::Ok || topicId != log.topic.id || ends.size() > std::ssize(log.partitions)
         || std::ranges::any_of(log.partitions, isShorter))
         co_return std::nullopt;
+    // Without an ID, only a record shows that the offsets to skip are those of the same topic.
+    const auto skipsRecords = [&ends](const OffsetRange &range) { return range.begin < ends.value(range.partition); };
+    const auto isEvidence = [&log](const LastSeen &last) {
+        const auto range = std::ranges::find(log.partitions, last.range.partition, &OffsetRange::partition);
+        return last.stamp != 0 && range != log.partitions.end() && range->begin <= last.range.begin;
+    };
+    if (topicId.isEmpty() && std::ranges::any_of(log.partitions, skipsRecords)
+        && std::ranges::none_of(seen, isEvidence))
+        co_return std::nullopt;
     const auto isIntact = co_await connection->witness->stillHas(log.topic, log.partitions, std::move(seen));
     if (!isIntact.value_or(false) || log.era.expired())
         co_return std::nullopt;

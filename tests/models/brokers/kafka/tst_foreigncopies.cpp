@@ -242,6 +242,20 @@ private Q_SLOTS:
         QCOMPARE(bob.run(bob.plan()).of(RowState::Done), 1);
     }
 
+    void aRecreatedDestinationWithoutAnIdIsReadAgain()
+    {
+        m_kafka->topic(m_pay).id.clear();
+        produce(2, 1);
+        bury("v", 7);
+        TeamMember ann(*m_kafka);
+        TeamMember bob(*m_kafka);
+        QVERIFY(!bob.preview(bob.plan()).findings.contains(finding::alreadyRedriven));
+        m_kafka->addTopic(m_pay, 3).id.clear();
+        QCOMPARE(ann.run(ann.plan()).of(RowState::Done), 1);
+        QCOMPARE(bob.run(bob.plan()).of(RowState::Refused), 1);
+        QCOMPARE(copies(), QByteArrayList{"v"});
+    }
+
     void copyIsFoundWithAKeptTimestampInAnotherPartition()
     {
         const EpochMs producedAt = QDateTime::currentMSecsSinceEpoch() - 86'400'000; // within the retention
@@ -378,7 +392,7 @@ private Q_SLOTS:
 
     void unreadOffsetsAreTakenNewestFirst()
     {
-        CopyLog log({});
+        CopyLog log({}, {});
         log.noteRead({{0, 20, 30}, {0, 30, 50}, {0, 70, 90}}, 50);
         QVERIFY(!log.hasHoles());
         QCOMPARE(log.newestUnread({0, 0, 100}, 50), (OffsetRange{0, 90, 100}));

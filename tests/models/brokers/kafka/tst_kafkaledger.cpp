@@ -184,10 +184,6 @@ private Q_SLOTS:
         m_kafka->failNext(Call::Offsets, {.kind = ErrorKind::Timeout, .code = u"slow"_s});
         QCOMPARE(desk.reserve(letter), "slow");
 
-        m_kafka->topic(m_dlq).id.clear();
-        QVERIFY(desk.marks().value().isEmpty());
-        QCOMPARE(desk.reserve(desk.letter(0)), "ledger-no-topic-id");
-        QCOMPARE(desk.settle(desk.letter(0)), "ledger-no-topic-id");
         desk.ledger->close();
         QCOMPARE(desk.reserve(letter), "closed");
         QCOMPARE(desk.settle(letter), "closed");
@@ -403,6 +399,18 @@ private Q_SLOTS:
         QCOMPARE(desk.reserve(desk.letter(0)), "gone");
         createLedger();
         QCOMPARE(desk.reserve(desk.letter(0)), "ledger-replaced");
+    }
+
+    void aLedgerWithoutSettingsServesUntilItDeletesARecord()
+    {
+        m_kafka->addTopic(m_team).config.clear();
+        LedgerDesk desk(m_kafka, m_dlq, m_team);
+        QCOMPARE(desk.settle(desk.letter(0)), "marked");
+        desk.reconnect(m_team);
+        QCOMPARE(desk.reserve(desk.letter(0)), "gone");
+        m_kafka->expireBefore(m_team, 0, m_kafka->topic(m_team).partitions.front().end);
+        desk.reconnect(m_team);
+        QCOMPARE(desk.reserve(desk.letter(0)), "ledger-not-compacted");
     }
 
     void failedWritesAreReported()

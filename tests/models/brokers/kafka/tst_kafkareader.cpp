@@ -32,6 +32,7 @@ public:
     {
         co_return Result<TopicMarks>(result);
     }
+    QCoro::Task<Result<Handling>> markOf(RecordRef) override { co_return Handling(); }
     QCoro::Task<Result<bool>> isOpen(RecordRef) override { co_return true; }
     QCoro::Task<Result<bool>> mark(RecordRef, Handling) override { co_return false; }
     QCoro::Task<Result<bool>> reopen(RecordRef, LetterKey) override { co_return false; }

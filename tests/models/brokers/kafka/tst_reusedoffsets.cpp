@@ -80,6 +80,7 @@ class TestReusedOffsets : public QObject
             QCOMPARE(await(lease->settleAs(letter, {HandledState::Redriven})).value().status, RemoveStatus::Removed);
         }
     }
+    [[nodiscard]] bool hasTopicIds() const { return !m_cluster->topic(m_dlq).id.isEmpty(); }
     void addMarkOfAnEarlierRelease(qint64 offset)
     {
         const LogMark mark{m_cluster->topic(m_dlq).id, 0, offset, {.state = HandledState::Discarded, .at = 1}};
@@ -93,8 +94,11 @@ private Q_SLOTS:
     void initTestCase_data() const
     {
         QTest::addColumn<QString>("ledgerTopic");
-        QTest::newRow("local") << QString();
-        QTest::newRow("shared") << m_team;
+        QTest::addColumn<bool>("hasIds");
+        QTest::newRow("local") << QString() << true;
+        QTest::newRow("shared") << m_team << true;
+        QTest::newRow("local, no topic IDs") << QString() << false;
+        QTest::newRow("shared, no topic IDs") << m_team << false;
     }
     void init()
     {
@@ -107,6 +111,11 @@ private Q_SLOTS:
         m_cluster = std::make_shared<FakeTransport>();
         m_cluster->addTopic(m_dlq);
         m_cluster->addTopic(m_team, 1, {{u"cleanup.policy"_s, u"compact"_s}});
+        QFETCH_GLOBAL(const bool, hasIds);
+        if (!hasIds) {
+            m_cluster->topic(m_dlq).id.clear();
+            m_cluster->topic(m_team).id.clear();
+        }
         restart();
     }
 
@@ -191,6 +200,8 @@ private Q_SLOTS:
 
     void marksWithoutAStampHoldUntilTheLogIsSeenShorter()
     {
+        if (!hasTopicIds())
+            QSKIP("Earlier releases marked only topics with IDs");
         add("bcd");
         for (const qint64 offset : {0, 1, 2})
             addMarkOfAnEarlierRelease(offset);
@@ -206,6 +217,8 @@ private Q_SLOTS:
 
     void aHealthyTopicKeepsItsMarksAndCostsLittle()
     {
+        if (!hasTopicIds())
+            QSKIP("tst_topicswithoutids has the costs without IDs");
         add("bbbbbbbbcd.f.");
         redrive("bcdf");
         restart();
@@ -239,6 +252,8 @@ private Q_SLOTS:
 
     void marksHoldIfTheTopicMayNotBeRead()
     {
+        if (!hasTopicIds())
+            QSKIP("Without an ID, only the records show whose marks they are");
         add("abc");
         redrive("bc");
         m_cluster->topic(m_dlq).denied = {FakeTransport::Call::Fetch};
@@ -248,6 +263,8 @@ private Q_SLOTS:
 
     void aSharedLedgerThatHasLostRecordsIsReadAgain()
     {
+        if (!hasTopicIds())
+            QSKIP("Earlier releases marked only topics with IDs");
         m_ledgerTopic = m_team;
         restart();
         add("abc");
