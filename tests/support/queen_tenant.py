@@ -7,6 +7,7 @@ As a script, it serves the C++ tests: each input line is the JSON array [method,
 
 import asyncio
 import contextlib
+import itertools
 import json
 import os
 import re
@@ -16,6 +17,7 @@ from collections.abc import Iterable
 from pathlib import Path
 from typing import Any, Self
 from unittest import mock
+from urllib.parse import urlencode
 
 import httpx
 from local_server import ServerError
@@ -23,6 +25,7 @@ from queen import Queen
 from queen_server import Server
 
 DEFAULT_TENANT = "00000000-0000-0000-0000-000000000001"
+PAGE = 1000  # the most rows that Queen 2 lists at once
 Message = dict[str, Any]
 
 
@@ -151,13 +154,36 @@ class Tenant:
                 )
                 waiting.discard(message["id"])
 
+    def dead_letter_in_bulk(
+        self,
+        queue: str,
+        partition: str,
+        messages: Iterable[tuple[str, str]],
+        group: str = "billing",
+        error: str = "Unknown payload version",
+    ) -> None:
+        """For a group that has read all else, on Queen 2 or newer: one acknowledgement fails a whole batch there."""
+        for batch in itertools.batched(messages, PAGE, strict=False):
+            self.push(queue, partition, batch)
+            waiting = {name for name, _ in batch}
+            while waiting:
+                popped = self.pop(queue, partition, group, PAGE)
+                self.acknowledge(popped, group, error)
+                waiting -= {each["transactionId"] for each in popped}
+
     def drain(self, queue: str, partition: str, group: str, error: str) -> None:
         """The group completes all that waits for it, or with `error` fails on it."""
         while messages := self.pop(queue, partition, group, 1):
             self.acknowledge(messages, group, error or None)
 
     def partitions(self, queue: str) -> list[str]:
-        return self._query("SELECT p.name FROM {partitions} ORDER BY 1", queue)
+        if self.server.has_database:
+            return self._query("SELECT p.name FROM {partitions} ORDER BY 1", queue)
+        request = {"entries": [{"queue": queue}]}
+        [entry] = self.api("POST", "partitions/changed", request)["entries"]
+        if entry.get("next"):
+            raise ServerError(f"{queue} has more partitions than fit on a page")
+        return sorted(each["name"] for each in entry.get("partitions", ()))
 
     def arrived(self, queue: str) -> list[Message]:
         """What a consumer receives that push() did not produce, oldest first in each partition."""
@@ -172,7 +198,10 @@ class Tenant:
         return list(seen)
 
     def dead_ids(self, queue: str) -> list[str]:
-        """The transaction IDs of the dead letters in the database, oldest first."""
+        """The transaction IDs of the dead letters, oldest first."""
+        if not self.server.has_database:
+            return [row["transactionId"] for row in reversed(self.listed(queue))]
+        # The list of Queen 1 omits what it cannot parse.
         rows = "queen.log_dlq d, {partitions} AND d.partition_id = p.id"
         return self._query(
             f"SELECT d.transaction_id FROM {rows} ORDER BY d.failed_at", queue
@@ -187,14 +216,23 @@ class Tenant:
             sql.format(partitions=partitions), tenant=self.id, queue=queue
         )
 
-    def listed_payloads(self, queue: str) -> list[str]:
-        """The payloads as the broker's list prints them."""
+    def listed(self, queue: str) -> list[Message]:
+        """The rows of the broker's list, newest first. `data` is the payload as the list prints it."""
+        rows: list[Message] = []
         with httpx.Client(headers=self._headers, trust_env=False, timeout=120) as http:
-            text = http.get(
-                f"{self.server.url}/api/v1/dlq", params={"queue": queue, "limit": 10000}
-            ).text
-        rows = json.loads(ExactPayloads.rewrite(text, "data", quote=True))["messages"]
-        return [row["data"] for row in rows]
+            http.headers["Authorization"] = f"Bearer {self.server.token('admin')}"
+            while True:
+                query = {"queue": queue, "limit": PAGE, "offset": len(rows)}
+                response = http.get(f"{self.server.url}/api/v1/dlq?{urlencode(query)}")
+                text = response.raise_for_status().text
+                page = json.loads(ExactPayloads.rewrite(text, "data", quote=True))
+                rows += page["messages"]
+                is_cut = page.get("pagination", {}).get("hasMore")
+                if len(page["messages"]) < PAGE and not is_cut:
+                    return rows
+
+    def listed_payloads(self, queue: str) -> list[str]:
+        return [row["data"] for row in self.listed(queue)]
 
 
 def main() -> None:
