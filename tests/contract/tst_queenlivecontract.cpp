@@ -33,7 +33,7 @@ public:
     {
         std::vector<Stored> messages;
         for (const auto &message : m_tenant.arrived(queue))
-            messages.push_back({.payload = message.payload});
+            messages.push_back({.payload = message.payload, .headers = message.headers});
         return messages;
     }
 

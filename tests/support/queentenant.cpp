@@ -72,7 +72,11 @@ std::vector<QueenTenant::Message> QueenTenant::arrived(const QString &queue)
     std::vector<Message> messages;
     for (const auto &entry : call({u"arrived"_s, queue})) {
         const QJsonObject message = entry.toObject();
-        messages.push_back({message[u"partition"].toString(), message[u"data"].toString().toUtf8()});
+        const QJsonObject received = message[u"headers"].toObject();
+        QMap<QString, QByteArray> headers;
+        for (auto header = received.begin(); header != received.end(); ++header)
+            headers.insert(header.key(), header.value().toString().toUtf8());
+        messages.push_back({message[u"partition"].toString(), message[u"data"].toString().toUtf8(), headers});
     }
     return messages;
 }

@@ -6,6 +6,7 @@
 #include "brokers/brokerregistry.h"
 
 #include <QJsonArray>
+#include <QMap>
 #include <QProcess>
 
 namespace dlo::test {
@@ -18,6 +19,7 @@ public:
     {
         QString partition;
         QByteArray payload;
+        QMap<QString, QByteArray> headers;
     };
 
     QueenTenant();
