@@ -9,10 +9,14 @@ import unittest
 import uuid
 
 from program import Program
-from queen_server import Server
+from queen_server import Server, chosen_executable
 from queen_tenant import Tenant
 
 UNLISTABLE = ('{"big":1e400}', "[" * 200 + "]" * 200, "[" * 125 + "]" * 125)
+
+
+def only_on_queen_1(reason):
+    return unittest.skipIf(chosen_executable(), f"only Queen 1 {reason}")
 
 
 def numbered(count, first=0):
@@ -169,7 +173,11 @@ class SharedServerTest(QueenCase):
             "orders", "p", [("u", "{}")], groups=("audit", "billing")
         )
         self.plan("republish", "--keep-original", "--all-copies")
-        self.assertIn("original-and-copy", self.finding_codes())
+        if self.queen.server.has_database:
+            self.assertIn("original-and-copy", self.finding_codes())
+        else:  # its rows have message IDs, which tell the messages apart
+            dry_run = ("redrive", "plan.jsonl", "--dry-run", "--all-copies")
+            self.assertEqual(self.rows(*dry_run)[-1]["sum"]["done"], 4)
         self.plan("republish", "--keep-original")
         self.assertNotIn("original-and-copy", self.finding_codes())
         self.redrive()
@@ -230,7 +238,7 @@ class SharedServerTest(QueenCase):
         self.assertEqual((total["done"], total["matched"]), (4, 4))
         self.assertEqual(self.queen.dead_ids("orders"), ["s", "s"])
 
-    def test_order_against_another_group_is_reported_as_unchecked(self):
+    def test_order_against_another_group_is_checked_or_reported(self):
         self.queen.dead_letter("orders", "p", numbered(2), groups=("audit", "billing"))
         self.plan("republish", "--group", "billing")
         self.assertNotIn("order-unchecked", self.finding_codes())
@@ -238,8 +246,17 @@ class SharedServerTest(QueenCase):
         self.queen.dead_letter("orders", "p", numbered(1, 3), groups=("billing",))
         for action in ("republish", "replay", "push"):
             self.plan(action, "--group", "billing", "--allow", "all-groups")
-            self.assertIn("order-unchecked", self.finding_codes())
+            if self.queen.server.has_database:
+                self.assertIn("order-unchecked", self.finding_codes())
+            else:  # its offsets show that t3 would overtake t2
+                found = {
+                    each["code"]: each["count"]
+                    for each in self.preflight(code=6)["findings"]
+                }
+                self.assertNotIn("order-unchecked", found)
+                self.assertIn("overtakes", found, action)
 
+    @only_on_queen_1("omits rows from its list")
     def test_unlistable_letters_cost_only_themselves(self):
         bad = [(f"bad{n}", text) for n, text in enumerate(UNLISTABLE * 2)]
         good = [*numbered(6), ("null", "null"), ("deep", "[" * 124 + "]" * 124)]
@@ -260,6 +277,7 @@ class SharedServerTest(QueenCase):
         self.assertEqual(self.arrived(), [text for _, text in good])
         self.assertEqual(self.queen.dead_ids("orders"), [name for name, _ in bad])
 
+    @only_on_queen_1("omits rows from its list")
     def test_unlistable_letter_is_not_deleted_with_another_of_its_id(self):
         self.queen.configure("orders", {"dedupWindowSeconds": 0})
         self.queen.dead_letter("orders", "p", [("t0", UNLISTABLE[0])])
@@ -287,6 +305,22 @@ class SharedServerTest(QueenCase):
                 file.is_file() and b"top-secret" in file.read_bytes(), file
             )
 
+    @unittest.skipUnless(chosen_executable(), "Queen 1 cannot list such a payload")
+    def test_payload_that_is_listed_as_a_string_is_not_sent_as_one(self):
+        for is_encrypted in (False, True):
+            self.use_shared_server()
+            self.queen.configure("orders", {"encryptionEnabled": is_encrypted})
+            for n, text in enumerate(UNLISTABLE):
+                self.queen.dead_letter("orders", f"p{n}", [(f"t{n}", text)])
+            self.plan("republish")
+            self.assertIn("payload-may-be-quoted", self.redrive(code=6).stderr)
+            self.assertEqual(self.queen.dead_ids("orders"), ["t0", "t1"])
+            self.plan("replay")
+            self.redrive()
+            self.assertCountEqual(self.arrived(), UNLISTABLE)
+            self.assertEqual(self.queen.dead_ids("orders"), [])
+
+    @only_on_queen_1("lists such a payload as null")
     def test_encrypted_payload_that_lists_as_null_is_not_sent_as_null(self):
         self.queen.configure("orders", {"encryptionEnabled": True})
         self.queen.dead_letter("orders", "p", [("t", UNLISTABLE[0])])
@@ -295,13 +329,18 @@ class SharedServerTest(QueenCase):
             self.redrive(code=6)
         self.assertEqual((self.arrived(), self.queen.dead_ids("orders")), ([], ["t"]))
 
-    def test_order_across_groups_is_reported_as_unchecked(self):
+    def test_order_across_groups_is_kept_or_reported(self):
         self.queen.dead_letter("orders", "p", numbered(2))
         self.plan("replay")
         self.assertNotIn("order-unchecked", self.finding_codes())
         self.queen.dead_letter("orders", "p", numbered(1, 2), ["audit"])
         self.plan("replay", "--allow", "all-groups")
-        self.assertIn("order-unchecked", self.finding_codes())
+        if self.queen.server.has_database:
+            self.assertIn("order-unchecked", self.finding_codes())
+        else:
+            self.assertNotIn("order-unchecked", self.finding_codes())
+            self.redrive()
+            self.assertEqual(self.arrived(), [text for _, text in numbered(3)])
 
     def test_tenants_are_separate_brokers(self):
         first = self.queen
@@ -343,6 +382,7 @@ class OwnServerTest(QueenCase):
         self.redrive()
         self.assertEqual([row["deadLetters"] for row in self.rows("queues")], [0])
 
+    @only_on_queen_1("has a spool and a maintenance mode")
     def test_buffered_replay_is_resolved_when_the_copy_arrives(self):
         self.use_own_server()
         self.queen.dead_letter("orders", "p", [("t", "1")])

@@ -9,7 +9,7 @@ import random
 import threading
 import unittest
 
-from tst_queenlive_commands import QueenCase
+from tst_queenlive_commands import QueenCase, only_on_queen_1
 
 LONG = ["25000000000000000001", "94.95886283158103", "1234567890.123456789012"]
 LOOKS_SHORT = ["1.000000000000000001", "23.788099999999996", "19.90"]
@@ -95,7 +95,10 @@ class NumbersTest(QueenCase):
         self.assertFalse([each for each in relay.seen if "temp" in each[1]])
         self.redrive()
         self.assertEqual(self.arrived(), sent)
-        self.assertEqual(sum("/pop/" in path for _, path in relay.seen), 2)
+        pops = (
+            2 if self.queen.server.has_database else 0
+        )  # later replays keep the bytes
+        self.assertEqual(sum("/pop/" in path for _, path in relay.seen), pops)
         self.assertEqual(self.groups(), {"billing"})
 
     def test_edit_on_an_encrypted_queue(self):
@@ -131,12 +134,17 @@ class NumbersTest(QueenCase):
         self.fail_on(payloads(["19.99"]), "q")
         self.program.env["DLO_TOKEN"] = self.queen.server.token("read-write")
         redrive = ("redrive", "--queue", "orders", "--run")
-        self.assertIn(ROUNDED, self.dlo(*redrive, "--json", code=6).stdout)
-        self.assertEqual(self.queen.dead_ids("orders"), ["p0", "p1", "p2"])
-        self.dlo(*redrive, "--allow", ROUNDED)
+        if self.queen.server.has_database:
+            self.assertIn(ROUNDED, self.dlo(*redrive, "--json", code=6).stdout)
+            self.assertEqual(self.queen.dead_ids("orders"), ["p0", "p1", "p2"])
+            self.dlo(*redrive, "--allow", ROUNDED)
+        else:
+            self.dlo(*redrive)
+            self.assertEqual(self.arrived(), payloads(LONG) + payloads(["19.99"]))
         self.assertEqual(self.queen.dead_ids("orders"), [])
         self.assertEqual(self.groups(), {"billing"})
 
+    @only_on_queen_1("needs a temporary group for a replay")
     def test_group_of_a_killed_run_is_deleted_but_not_that_of_a_live_one(self):
         self.use_shared_server()
         sent = payloads(LONG)

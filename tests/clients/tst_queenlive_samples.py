@@ -7,7 +7,9 @@ import threading
 import unittest
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 
+import queen_nodes
 from local_server import ServerError
+from queen_tenant import Tenant
 from tst_diagnose import BAD_LOCALE, order, quoted
 from tst_queenlive_commands import QueenCase
 
@@ -40,6 +42,20 @@ class SamplesTest(QueenCase):
             tenant=self.queen.id,
         )
 
+    def cursors(self):
+        if self.queen.server.has_database:
+            return self.sql("SELECT c::text FROM queen.log_consumers c")
+        keys = ("partition", "totalConsumed", "offsetLag", "leaseActive")
+        return {
+            group["name"]: [
+                [cursor[key] for key in keys]
+                for cursor in self.queen.api("GET", f"consumer-groups/{group['name']}")[
+                    "orders"
+                ]["partitions"]
+            ]
+            for group in self.queen.api("GET", "consumer-groups")
+        }
+
     def repair(self, *options):
         """Runs the plan command that `diagnose` prints."""
         written = self.dlo(
@@ -67,10 +83,9 @@ class SamplesTest(QueenCase):
         self.plan("delete", "--id", "t33", "--reason", "test")
         self.redrive()
         self.queen.push("orders", "p", [("waiting", order(35))])
-        cursors = "SELECT c::text FROM queen.log_consumers c"
-        before = self.sql(cursors)
+        before = self.cursors()
         rows = {row["transactionId"]: row for row in self.rows("diagnose", "orders")}
-        self.assertEqual(self.sql(cursors), before)
+        self.assertEqual(self.cursors(), before)
         self.assertRegex(rows["t31"]["evidence"], r"^\D*25(\D+25)?\D*$")
         self.assertEqual(
             {row["cause"] for row in self.rows("causes", "orders")},
@@ -118,12 +133,23 @@ class SamplesTest(QueenCase):
             self.assertEqual("still-invalid" in json.dumps(self.preflight()), warns)
 
     def test_old_failures_and_healthy_messages_in_another_partition(self):
-        self.process("other")
-        self.reject([31])
-        self.sql("UPDATE queen.log_dlq SET failed_at = failed_at - interval '3 days'")
-        self.sql(
-            "UPDATE queen.log_txns SET created_at = created_at - interval '30 minutes'"
-        )
+        if self.queen.server.has_database:
+            self.process("other")
+            self.reject([31])
+            self.sql(
+                "UPDATE queen.log_dlq SET failed_at = failed_at - interval '3 days'"
+            )
+            self.sql(
+                "UPDATE queen.log_txns SET created_at = created_at - interval '30 minutes'"
+            )
+        else:
+            past = self.enterContext(queen_nodes.past_node(3 * 86_400))
+            self.queen = self.enterContext(Tenant(past.server))
+            self.broker = ("--url", past.server.url)
+            self.reject([31])
+            past.advance_to(1800)
+            self.process("other")
+            past.advance_to(0)
         [row] = self.rows("diagnose", "orders")
         self.assertEqual(json.loads(row["repaired"])["qty"], 31)
 

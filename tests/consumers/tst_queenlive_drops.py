@@ -63,11 +63,24 @@ class Drops(DropCase):
     def test_absence_proves_nothing_after_retention(self):
         self.lose_push()
         unknown = self.unknown()
-        self.queen.server.database.query(
-            "DELETE FROM queen.log_segments s USING queen.log_partitions p, queen.queues q "
-            "WHERE s.partition_id = p.id AND p.queue_id = q.id AND q.tenant_id = :'tenant'",
-            tenant=self.queen.id,
-        )
+        if self.queen.server.has_database:
+            self.queen.server.database.query(
+                "DELETE FROM queen.log_segments s USING queen.log_partitions p, queen.queues q "
+                "WHERE s.partition_id = p.id AND p.queue_id = q.id AND q.tenant_id = :'tenant'",
+                tenant=self.queen.id,
+            )
+        else:
+            kept = {"dedupWindowSeconds": 0, "retentionEnabled": True}
+            self.queen.configure("orders", kept | {"retentionSeconds": 1})
+            self.wait_for(
+                lambda: (
+                    not self.queen.api("GET", "resources/queues/orders")["totals"][
+                        "total"
+                    ]
+                ),
+                "retention",
+                0.25,
+            )
         self.resolve()
         self.assertEqual(self.unknown(), unknown)
 

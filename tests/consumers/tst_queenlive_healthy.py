@@ -5,6 +5,7 @@
 import json
 import unittest
 
+import queen_nodes
 from consumer_case import records
 from healthy_case import ORDERS, REDRIVEN, HealthyCase, body, error_of, warnings_in
 from queen_tenant import Tenant
@@ -48,6 +49,16 @@ class HealthyQueen(HealthyCase):
         self.fail_orders([1])
         said = self.command("list", self.dlq, "--filter", "trace:4bf9").stderr
         self.assertIn("left out 1 message", said)
+
+    def test_trace_filter_reads_the_header(self):
+        queen_nodes.require_version(self.queen.server, (2, 9), "headers")
+        headers = {"traceparent": f"00-{'4bf9' * 8}-{'a' * 16}-01"}
+        item = {"queue": "orders", "transactionId": "traced", "payload": 1}
+        self.queen.api("POST", "push", {"items": [item | {"headers": headers}]})
+        self.queen.drain("orders", "Default", "billing", "Unknown customer")
+        self.fail_orders([1])
+        [found] = self.letters("--filter", "trace:4bf9")
+        self.assertEqual(found["transactionId"], "traced")
 
     def test_replay_with_one_group(self):
         self.check_one_group("replay")
@@ -96,11 +107,7 @@ class HealthyQueen(HealthyCase):
             [each["group"] for each in groups if each["conflates"]], ["sync"]
         )
 
-    def test_groups_tells_a_hung_worker_from_a_stopped_one(self):
-        self.queen.configure("orders", {"leaseTime": 3600})
-        self.queen.push("orders", "berlin", [("t1", body(1)), ("t2", body(2))])
-        self.queen.acknowledge(self.queen.pop("orders", "berlin", "audit", 1), "audit")
-        [held] = self.queen.pop("orders", "berlin", "billing", 1)
+    def age_in_database(self, held):
         # Moves the push and the lease, whose ID begins with its time, ten minutes back.
         since = int(held["leaseId"][:13].replace("-", ""), 16) - 600_000
         self.queen.server.database.query(
@@ -111,6 +118,21 @@ class HealthyQueen(HealthyCase):
             lease=held["leaseId"],
             aged=f"{since >> 16:08x}-{since & 0xFFFF:04x}{held['leaseId'][13:]}",
         )
+
+    def test_groups_tells_a_hung_worker_from_a_stopped_one(self):
+        past = None
+        if not self.queen.server.has_database:
+            past = self.enterContext(queen_nodes.past_node(600))
+            self.queen = self.enterContext(Tenant(past.server))
+            self.connection = ("--url", past.server.url)
+        self.queen.configure("orders", {"leaseTime": 3600})
+        self.queen.push("orders", "berlin", [("t1", body(1)), ("t2", body(2))])
+        self.queen.acknowledge(self.queen.pop("orders", "berlin", "audit", 1), "audit")
+        [held] = self.queen.pop("orders", "berlin", "billing", 1)
+        if past:
+            past.advance_to(0)
+        else:
+            self.age_in_database(held)
         groups = records(self.command("groups", "--json").stdout)
         self.assertEqual(
             {g["group"]: [each["partition"] for each in g["blocked"]] for g in groups},

@@ -24,9 +24,12 @@ class Remote(RemoteCase):
         self.queen.dead_letter("orders", "Default", messages)
 
     def arrived(self):
+        payloads = [each["data"] for each in self.queen.arrived("orders")]
+        if self.queen.server.version >= (2, 7):
+            return payloads
         return [
-            each["data"].replace(":", ": ") for each in self.queen.arrived("orders")
-        ]
+            each.replace(":", ": ") for each in payloads
+        ]  # the list has reprinted them
 
     def test_batches_keep_the_order(self):
         self.redrive("--limit", str(COUNT - 10))

@@ -48,8 +48,16 @@ class Verify(ProgramCase):
     def check_second_group(self, action, *selection):
         self.fail_orders(("billing", "audit"))
         self.redrive(*selection, action=action)
-        self.assertEqual(self.queen.dead_ids(self.dlq), [])
+        # From 1.6, a replay moves one dead letter, and the other group's stays.
+        is_move = action == "replay" and self.queen.server.version >= (1, 6)
+        left = ["a", "b"] if is_move else []
+        self.assertEqual(self.queen.dead_ids(self.dlq), left)
         self.assertEqual(self.consume(), ["1", "2"])
+        if (
+            is_move and selection
+        ):  # nothing was done for audit, so nothing is claimed of it
+            self.assert_verdict(OBSERVED)
+            return
         waiting = self.assert_verdict(BACKLOG)
         self.assertEqual((waiting["group"], waiting["ahead"]), ("audit", 2))
         self.consume("audit")
@@ -69,7 +77,7 @@ class Verify(ProgramCase):
 
     def test_slow_failure_in_queue_mode(self):
         group = "__QUEUE_MODE__"
-        self.queen.configure(self.dlq, {"retryLimit": 1})
+        self.queen.configure(self.dlq, {"retryLimit": 1, "retryDelay": 0})
         self.queen.dead_letter(self.dlq, "p", [("a", "1")], [group])
         self.redrive()
         for _ in range(2):
@@ -99,13 +107,19 @@ class Verify(ProgramCase):
         self.queen.dead_letter(self.dlq, "p", [("a", "1")], ["billing"])
         cases = (("America/New_York", -10), ("Asia/Kolkata", 10))
         for run, (zone, minutes) in enumerate(cases, 1):
-            server.database.query(f"ALTER SYSTEM SET timezone = '{zone}'")
-            server.database.query("SELECT pg_reload_conf()")
-            self.wait_for(
-                lambda zone=zone: server.database.query("SHOW timezone") == [zone], zone
-            )
+            if server.has_database:
+                server.database.query(f"ALTER SYSTEM SET timezone = '{zone}'")
+                server.database.query("SELECT pg_reload_conf()")
+                self.wait_for(
+                    lambda zone=zone: server.database.query("SHOW timezone") == [zone],
+                    zone,
+                )
             self.shift_clock(minutes)
             self.assertEqual(self.letters("--until", "5min"), [])
+            if (
+                not server.has_database
+            ):  # its Date header gives the time only to a second
+                self.wait_for(lambda: self.letters("--until", "2s"), "an older failure")
             self.redrive("--since", "5min", "--until", "0s")
             copies = self.queen.pop(self.dlq, "p", "billing", 2)
             self.assertEqual(len(copies), 1)

@@ -11,14 +11,17 @@ import unittest
 from datetime import UTC, datetime
 from pathlib import Path
 
+import queen_nodes
 from desktop_case import DesktopCase
 from kafka_server import Server
 from main_job import column
+from queen_server import chosen_executable
 from queen_tenant import Tenant
 from unique_name import unique_name
 from waiting import TIMEOUT
 
 HOUR_MS = 3_600_000
+KNOWN_HOURS_AGO = 100
 KNOWN, FIRST, SECOND = "Unknown customer", "Carrier API timed out", "Ledger is closed"
 
 
@@ -26,7 +29,10 @@ class QueenDlq:
     connection, name = "Shop", "orders"
 
     def __init__(self, case):
-        self.queen = case.enterContext(Tenant())
+        self.past = None
+        if chosen_executable():
+            self.past = case.enterContext(queen_nodes.past_node(KNOWN_HOURS_AGO * 3600))
+        self.queen = case.enterContext(Tenant(self.past and self.past.server))
         self.arguments = (
             *("--url", self.queen.server.url),
             *("--option", f"tenant={self.queen.id}"),
@@ -35,6 +41,12 @@ class QueenDlq:
     def fail(self, error, count, hours_ago):
         """Returns the time of the first failure, as the broker has it."""
         messages = [(unique_name(), f'{{"n":{n}}}') for n in range(count)]
+        if self.past:
+            self.past.advance_to(hours_ago * 3600)
+            self.queen.dead_letter(self.name, "eu", messages, error=error)
+            self.past.advance_to(0)
+            first = self.queen.listed(self.name)[count - 1]
+            return datetime.fromisoformat(first["failedAt"]).timestamp()
         self.queen.dead_letter(self.name, "eu", messages, error=error)
         times = self.queen.server.database.query(
             "UPDATE queen.log_dlq SET failed_at = failed_at - :hours * interval '1 hour' "
@@ -88,7 +100,7 @@ class AbsenceTest(DesktopCase):
         app.env["TZ"] = "UTC"
         self.dlqs = (KafkaDlq(self), QueenDlq(self))
         for dlq in self.dlqs:
-            dlq.fail(KNOWN, 4, hours_ago=100)
+            dlq.fail(KNOWN, 4, hours_ago=KNOWN_HOURS_AGO)
             command = (app.path, "connections", "add", dlq.connection, *dlq.arguments)
             subprocess.check_output(command, env=app.env, timeout=TIMEOUT)
         app.start()

@@ -49,7 +49,7 @@ class QueenTest(MainJob):
         app = self.application()
         app.start()
         self.connect(RARE_POLLS)
-        app.find(re.compile("^Queen 1.3"), "label")
+        app.find(re.compile(r"^Queen {}\.{}".format(*queen.server.version)), "label")
         self.tree = app.find("Connections, queues and consumer groups", "tree")
         app.click(self.tree.cell(app.wait(self.tree_row, "the queue in the tree")))
         app.find("orders", "label")

@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: The Dead Letter Office authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Queen brokers that belong to one test: a node with its own settings, a cluster, two sub-clusters, or a Kafka port.
+"""Queen brokers that belong to one test: a node with its own settings or clock, a cluster, two sub-clusters, or a Kafka port.
 
 Each function is a context manager, and its keyword arguments are settings of the broker:
 
@@ -101,6 +101,42 @@ def node(**settings: str | int) -> Iterator[Server]:
     """A broker of the version that the other tests use."""
     with _running([(free_ports(1)[0], settings)]) as [server]:
         yield server
+
+
+@dataclasses.dataclass
+class PastNode:
+    """Makes old messages, which on Queen 1 a test does by changing the database."""
+
+    server: Server
+    seconds_ago: int
+
+    def advance_to(self, seconds_ago: int) -> None:
+        """Restarts the broker with a later clock."""
+        if seconds_ago > self.seconds_ago:
+            raise unittest.SkipTest(
+                "only Queen 1 can store a time before an earlier one"
+            )
+        if seconds_ago < self.seconds_ago:
+            self.seconds_ago = seconds_ago
+            self.server.stop(kill=False)
+            self.server.settings["environment"]["FAKETIME"] = f"-{seconds_ago}"
+            self.server.resume()
+
+
+@contextlib.contextmanager
+def past_node(seconds_ago: int, **settings: str | int) -> Iterator[PastNode]:
+    """A node whose clock is slow."""
+    require_executable("a clock apart from its database's")
+    [library] = Path("/usr/lib").glob("*/faketime/libfaketimeMT.so.1")
+    clock: Settings = {
+        "LD_PRELOAD": str(library),
+        "FAKETIME": f"-{seconds_ago}",
+        "FAKETIME_DONT_FAKE_MONOTONIC": 1,
+        "FAKETIME_FORCE_MONOTONIC_FIX": 0,
+        "NO_FAKE_STAT": 1,
+    }
+    with node(**clock | settings) as server:
+        yield PastNode(server, seconds_ago)
 
 
 @dataclasses.dataclass(frozen=True)
