@@ -78,7 +78,7 @@ struct QueenShop : QueenWorld
             preflight->setBroker(client.get());
             return preflight;
         });
-        await(made->runToEnd());
+        QCoro::waitFor(made->runToEnd());
         return made;
     }
 
