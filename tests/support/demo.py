@@ -33,6 +33,9 @@ def has_display():
 
 
 def write_wrapper(wrapper, environment):
+    # Otherwise ./dev would make another Debian 13 tree in the demo's own cache folder.
+    if trees := os.environ.get("DLO_TREE_CACHE"):
+        environment = environment | {"DLO_TREE_CACHE": trees}
     variables = [f"{name}={value}" for name, value in environment.items()]
     # Through ./dev, because the program may run only in the Debian 13 tree.
     dev = Path(__file__).resolve().parents[2] / "dev"
