@@ -14,6 +14,7 @@ from queen_server import Server
 from queen_tenant import Tenant
 
 PARTITIONS = ("eu", "us", "apac")
+CONSUMED = (*(("orders", each) for each in PARTITIONS), ("payments", "eu"))
 WRONG_VERSION = "Unknown payload version"
 
 
@@ -55,8 +56,8 @@ def seed(queen: Tenant) -> None:
     queen.dead_letter(
         "payments",
         "eu",
-        orders(3000, 10, card="4111 1111 1111 1111"),
-        error="Card declined",
+        orders(3000, 10, version=7, card="4111 1111 1111 1111"),
+        error=WRONG_VERSION,
     )
     queen.dead_letter(
         "rates",
@@ -68,8 +69,8 @@ def seed(queen: Tenant) -> None:
 
 def consume(queen: Tenant, stop: threading.Event) -> None:
     while not stop.wait(0.5):
-        for partition in PARTITIONS:
-            while messages := queen.pop("orders", partition, "billing", 1):
+        for queue, partition in CONSUMED:
+            while messages := queen.pop(queue, partition, "billing", 1):
                 order = json.loads(messages[0]["data"])
                 known = isinstance(order, dict) and order.get("version") == 3
                 queen.acknowledge(messages, "billing", None if known else WRONG_VERSION)
@@ -88,11 +89,11 @@ def seeded(folder: Path) -> Iterator[tuple[dict[str, str], dict[str, str]]]:
         consumer.start()
         cleanup.callback(consumer.join)
         cleanup.callback(stop.set)
-        print(f"Broker and console: {server.url}\n", flush=True)
+        version = ".".join(map(str, server.version))
+        print(f"Queen {version} and its console: {server.url}\n", flush=True)
         yield {"name": "Queen demo", "kind": "queen", "url": server.url}, {}
 
 
 if __name__ == "__main__":
-    # The group audit reads the queue too, and has no running consumer.
-    options = "--allow all-groups --unpaced"
-    demo.main(seeded, to_list="payments", to_repair="orders", plan_options=options)
+    # A fix of orders would also wait for the group audit, which has no running consumer.
+    demo.main(seeded, to_list="payments", to_repair="payments")
