@@ -12,7 +12,7 @@ from queen_server import Server
 from queen_tenant import Tenant
 
 QUEUE, PARTITIONS, ROWS = "large", 10, 50_000
-# Failing one message takes two requests, so the database copies the rows that the client made.
+# On Queen 1, failing one message takes two requests, so the database copies the rows that the client made.
 COPY = """
     INSERT INTO queen.log_dlq (partition_id, consumer_group, "offset", message_id, transaction_id, payload, error, failed_at)
     SELECT partition_id, consumer_group, n, gen_random_uuid(), transaction_id || '-' || n, payload, error,
@@ -25,9 +25,12 @@ COPY = """
 def main() -> None:
     server = Server(Path(sys.argv[2]))
     with Tenant(server) as queen:
+        count = 1 if server.has_database else ROWS // PARTITIONS
         for n in range(PARTITIONS):
-            queen.dead_letter(QUEUE, f"p{n}", orders(n, 1, note="x" * 450), ["load"])
-    server.database.query(COPY, copies=ROWS // PARTITIONS - 1)
+            messages = orders(n * count, count, note="x" * 450)
+            queen.dead_letter_in_bulk(QUEUE, f"p{n}", messages, "load")
+    if server.has_database:
+        server.database.query(COPY, copies=ROWS // PARTITIONS - 1)
     subprocess.run([sys.argv[1], server.url, QUEUE, str(ROWS)], check=True)
 
 

@@ -8,10 +8,19 @@ import json
 import confluent_kafka
 import httpx
 import pika
-from order_dlqs import HOST, QUEUES, KafkaOrders, QueenOrders, RabbitOrders
+from order_dlqs import (
+    ERROR,
+    HOST,
+    QUEUES,
+    KafkaOrders,
+    QueenOrders,
+    RabbitOrders,
+    order,
+)
+from unique_name import unique_name
 
 PAGE = 1000
-# Failing one message takes two requests, so the database copies the row that the client made.
+# On Queen 1, failing one message takes two requests, so the database copies the row that the client made.
 COPY = """
     INSERT INTO queen.log_dlq (partition_id, consumer_group, "offset", message_id, transaction_id, payload, error, failed_at)
     SELECT partition_id, consumer_group, n, gen_random_uuid(), transaction_id || '-' || n,
@@ -25,6 +34,10 @@ class Queen(QueenOrders):
     deep = 5000  # Queen 1.x sorts the whole DLQ for each page
 
     def fail(self, queue, numbers):
+        if not self.tenant.server.has_database:
+            messages = [(unique_name(), order(number)) for number in numbers]
+            self.tenant.dead_letter_in_bulk(queue, "Default", messages, error=ERROR)
+            return
         super().fail(queue, numbers[:1])
         original = self.tenant.dead_ids(queue)[-1]
         self.tenant.server.database.query(

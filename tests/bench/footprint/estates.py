@@ -14,6 +14,7 @@ import confluent_kafka.admin
 import kafka_server
 import queen_server
 from meter import HOST, Meter
+from queen_tenant import PAGE, Tenant
 from waiting import wait_for
 
 QUEUES = [f"service{number:03}" for number in range(200)]
@@ -50,7 +51,24 @@ class Queen:
                 {"queue": queue, "options": {"retryLimit": 0}},
             )
             self.consume(queue, {"status": "completed"})
-        # Failing each of them through the API would take minutes.
+        if self.server.has_database:
+            self.insert_backlogs()
+        else:
+            self.fail_backlogs()
+
+    def fail_backlogs(self) -> None:
+        with Tenant(self.server) as queen:
+            for queue, count in zip(QUEUES, self.backlogs, strict=False):
+                payload = json.dumps(order())
+                for first, error in enumerate(ERRORS):
+                    numbers = range(first, count, len(ERRORS))
+                    messages = [(f"t{n}", payload) for n in numbers]
+                    queen.dead_letter_in_bulk(
+                        queue, "Default", messages, "workers", error
+                    )
+
+    def insert_backlogs(self) -> None:
+        """On Queen 1, failing each of them through the API would take minutes."""
         for queue, count in zip(QUEUES, self.backlogs, strict=False):
             self.server.database.query(
                 """INSERT INTO queen.log_dlq
@@ -86,15 +104,20 @@ class Queen:
         self.consume(QUEUES[0], {"status": "failed", "error": error})
 
     def download(self):
-        """One page for each DLQ with messages."""
+        """Each DLQ with messages, in as few pages as the broker allows."""
         for queue, count in zip(QUEUES, self.backlogs, strict=False):
-            with urllib.request.urlopen(
-                f"{self.url}/api/v1/dlq?queue={queue}&limit={count}"
-            ) as response:
-                assert len(json.load(response)["messages"]) == count
+            size = count if self.server.has_database else PAGE
+            for offset in range(0, count, size):
+                limit = min(size, count - offset)
+                with urllib.request.urlopen(
+                    f"{self.url}/api/v1/dlq?queue={queue}&limit={limit}&offset={offset}"
+                ) as response:
+                    assert len(json.load(response)["messages"]) == limit
 
     def database_seconds(self):
         """The CPU time of PostgreSQL's processes, also of those that have ended."""
+        if not self.server.has_database:
+            return 0
         main = (
             next(self.server.database.folder.rglob("postmaster.pid"))
             .read_text()
