@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """queen_faults.py PROGRAM SERVER_FOLDER [MESSAGES KILLS RESTARTS]
 
-Republishes a DLQ through the command line while the program is killed, and Queen crashes together with its database.
+Republishes a DLQ through the command line while the program is killed, and Queen crashes, with its database if it has one.
 The link has 50 ms per round trip, so pushes carry many items.
 Every unknown outcome is sent again, and the queue does not deduplicate. Then Queen's client counts what arrived.
 A smaller round follows with paced runs and a consumer, in which the broker stays up.
@@ -18,7 +18,7 @@ import tempfile
 import threading
 import time
 from collections import Counter
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from pathlib import Path
 from typing import Any
 
@@ -31,8 +31,16 @@ QUEUE, PARTITIONS = "orders", 16
 
 
 class Operator:
-    def __init__(self, program: str, url: str, home: str, is_paced: bool) -> None:
-        self.program, self.home = program, home
+    def __init__(
+        self,
+        program: str,
+        url: str,
+        home: str,
+        is_paced: bool,
+        action: Sequence[str] = ("republish",),
+    ) -> None:
+        """`action` is the plan's, followed by its options."""
+        self.program, self.home, self.action = program, home, action
         self.broker = ("--url", url)
         self.pace = ["--paced"] * is_paced
         self.reported: set[str] = set()
@@ -54,21 +62,28 @@ class Operator:
         output, _ = self.start(*words, output=subprocess.PIPE).communicate(timeout=600)
         return [row for row in map(json.loads, output.splitlines()) if key in row]
 
-    def start_redrive(self) -> subprocess.Popen[bytes]:
-        """Resolves what the last fault left open, then resumes the run or plans a new one."""
+    def start_resume(self) -> subprocess.Popen[bytes] | None:
+        """Resolves what the last fault left open, then resumes the run, if that is unfinished."""
         self.start("resolve", "--all", *self.broker).wait()
         if left := self.rows("entry", "journal", "--unfinished", "--limit", "100000"):
             self.reported |= {row["letter"]["transactionId"] for row in left}
             self.start("resolve", "--all", "--as", "not-sent", *self.broker).wait()
         if runs := self.rows("run", "runs", "--unfinished"):
             return self.start("resume", str(runs[0]["run"]), *self.broker)
+        return None
+
+    def start_redrive(self, *selection: str) -> subprocess.Popen[bytes]:
+        """Resumes the last run, or plans a new one."""
+        if resumed := self.start_resume():
+            return resumed
         self.start(
             "plan",
             QUEUE,
             "plan.jsonl",
             "--overwrite",
             "--action",
-            "republish",
+            *self.action,
+            *selection,
             "--failure-limit=0",  # and unpaced, unless the run has --paced
             *self.broker,
         ).wait()
