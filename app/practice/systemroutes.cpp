@@ -47,7 +47,10 @@ QByteArray budgetMetrics(const State &state)
         + count(OverTotal) + "\nqueen_dlq_not_filed_total{reason=\"queue\"} " + count(OverQueue)
         + "\nqueen_dlq_not_filed_total{reason=\"memory\"} 0\n"
           "# HELP queen_dlq_bytes Size of all dead letters.\n# TYPE queen_dlq_bytes gauge\nqueen_dlq_bytes "
-        + QByteArray::number(state.letters().storedBytes()) + '\n';
+        + QByteArray::number(state.letters().storedBytes())
+        + "\n# HELP queen_consume_engine What the leader holds for its consumers.\n# TYPE queen_consume_engine gauge\n"
+          "queen_consume_engine{kind=\"groups\"} "
+        + QByteArray::number(std::ssize(state.queues())) + '\n';
 }
 
 } // namespace

@@ -32,7 +32,7 @@ Verdict RemovalDecision::applyTo(Verdict verdict) const
 bool reachesAllGroups(const RedriveRequest &request)
 {
     const QString queue = request.destination().queue;
-    return queue == request.letter.address.queue || queue == request.letter.sourceQueue;
+    return queue == request.letter.address.queue || (!queue.isEmpty() && queue == request.letter.sourceQueue);
 }
 
 RemovalDecision guardRemoval(const RedriveRequest &request, const LetterLookup &lookup, const DueRemovals &due)

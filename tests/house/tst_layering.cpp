@@ -190,7 +190,7 @@ private Q_SLOTS:
             u"models/brokers/queen/queenfilter.h"_s,        u"models/brokers/progress/progressreader.h"_s,
             u"models/brokers/queen/queengroupprogress.h"_s, u"models/brokers/kafka/commithistory.cpp"_s,
             u"models/brokers/kafka/commitprogress.h"_s,     u"models/brokers/rabbitmq/progressstate.h"_s,
-            u"models/payload/fields/namefields.cpp"_s};
+            u"models/payload/fields/namefields.cpp"_s,      u"models/brokers/queen/queenfiling.h"_s};
         const QRegularExpression exactFolders(
             u"^(views|models/(brokers|payload|messages/(?!diagnosis/)\\w+|redrive(?!/verification/)))/"_s);
         for (const auto &include : includes()) {

@@ -73,7 +73,8 @@ QCoro::Task<Result<UnfiledFailures>> FilingCheck::ofRun(const DestinationCopies 
     const bool areDue = std::exchange(watch.statisticsDueAt, m_evidence.statisticsDueAt(now)) > 0;
     if (!areDue)
         co_return watch.hasEvidence ? UnfiledFailures() : UnfiledFailures{.knownAt = watch.statisticsDueAt};
-    const auto unfiled = co_await m_evidence.byStatistics(copies, now, watch.hasEvidence ? 0 : copies->count, false);
+    const qint64 delivered = watch.hasEvidence ? 0 : copies->count;
+    const auto unfiled = co_await m_evidence.byStatistics(copies, now, delivered, false);
     watch.hasEvidence = watch.hasEvidence || unfiled;
     co_return unfiled;
 }

@@ -92,8 +92,9 @@ std::optional<EpochMs> IdempotencyKeys::droppedUntil(const DeadLetter &letter, c
     if (m_deduplication == Deduplication::Forever)
         return forever;
     const std::chrono::milliseconds window = m_windows.value(to.queue, defaultWindow);
+    const EpochMs failedAt = letter.failedAt.value_or(0);
     const EpochMs pushedBy
-        = letter.enqueuedAt.value_or(timeInId(letter.messageId).value_or(letter.failedAt.value_or(0)));
+        = letter.enqueuedAt.value_or(std::min(timeInId(letter.messageId).value_or(failedAt), failedAt));
     const EpochMs end = m_clock.toLocal(pushedBy) + window.count() + margin;
     return window.count() > 0 && end > QDateTime::currentMSecsSinceEpoch() ? std::optional(end) : std::nullopt;
 }

@@ -99,7 +99,8 @@ bool CopyIndex::mayBe(const Copy &sent, const DeadLetter &letter)
         = letter.sourceQueue.isEmpty() && letter.address.group.isEmpty() && (hasMessageId || hasRedriveId);
     // A copy that has kept its transaction ID shares it with the original, which another group may still fail.
     const bool hasKeptId = !letter.address.group.isEmpty() && sent.transactionId == sent.from.transactionId;
-    if (hasKeptId && !sent.messageId.isEmpty() && !letter.messageId.isEmpty())
+    if (hasKeptId && !sent.messageId.isEmpty() && !letter.messageId.isEmpty()
+        && (hasMessageId || letter.address.group != sent.from.group))
         return hasMessageId;
     const EpochMs failedAt = letter.failedAt.value_or(0);
     const bool hasNewId = hasRedriveId || (hasMessageId && letter.messageId == letter.rowId);
