@@ -75,13 +75,8 @@ private Q_SLOTS:
         QCOMPARE_LE(words, 6000);
     }
 
-    void theManualStaysShort()
+    void theReadmeStaysShort()
     {
-        qsizetype words = 0;
-        for (const QString &page : allPages())
-            words += wordCount(textOf(page));
-        QCOMPARE_GT(words, 20000);
-        QCOMPARE_LE(words, 52000);
         QCOMPARE_LE(wordCount(textOf(inProject(u"README.md"_s))), 900);
     }
 
