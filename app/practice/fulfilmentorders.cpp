@@ -101,7 +101,7 @@ std::vector<Order> orders(int failed, qint64 us, QRandomGenerator &random)
         all.push_back({{.queue = queue,
                         .partition = one.partition,
                         .groups = one.fault == OrderFault::None ? QByteArrayList() : QByteArrayList{group},
-                        .transactionId = id,
+                        .transactionId = one.fault == OrderFault::Timeout ? QByteArray() : id,
                         .payload = orderPayload(id, one.fault, one.us, random),
                         .error = one.fault == OrderFault::Timeout ? "httpx.ReadTimeout: timed out" : ""},
                        one.us});

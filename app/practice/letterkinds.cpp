@@ -144,7 +144,8 @@ LetterDraft paymentLetter(LetterKind kind, int number, QRandomGenerator &random)
 {
     const QByteArray id = uuid(random);
     LetterDraft draft{.queue = "payments", .partition = pick(random, {"card", "sepa"}), .groups = {"ledger"}};
-    draft.transactionId = "payment-" + id;
+    if (kind != LetterKind::ProviderTimeout)
+ draft.transactionId = "payment-" + id;
     QByteArray currency = "EUR";
     QByteArray receipt = quoted(QByteArray("receipt " + QByteArray::number(number)).toBase64());
     if (kind == LetterKind::WrongPaymentCurrency)

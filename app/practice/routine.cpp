@@ -18,7 +18,7 @@ std::vector<Letter> letters(QRandomGenerator &random)
         all.push_back({{.queue = queue,
                         .partition = partition,
                         .groups = {std::ranges::find(allConsumers(false), queue, &Consumer::queue)->group},
-                        .transactionId = partition + '-' + QByteArray::number(all.size() + 1),
+                        .transactionId = {},
                         .payload = payload,
                         .error = error},
                        secondsAgo});

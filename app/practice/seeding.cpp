@@ -151,9 +151,11 @@ void configure(State &state, qint64 us)
 Partition *put(State &state, const Planned &planned, qint64 *offset)
 {
     const LetterDraft &draft = planned.draft;
+    // Like Queen's clients, where the producer has not chosen one.
+    const QByteArray id = draft.transactionId.isEmpty() ? state.ids().timed(planned.createdUs) : draft.transactionId;
     const State::Pushed pushed = state.push(prepared({.queue = draft.queue,
                                                       .partition = draft.partition,
-                                                      .transactionId = draft.transactionId,
+                                                      .transactionId = id,
                                                       .payload = draft.payload,
                                                       .headers = planned.headers},
                                                      state.profile()),

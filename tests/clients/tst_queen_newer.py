@@ -372,10 +372,10 @@ class NewerQueenTest(unittest.TestCase):
         )
         for action in ("republish", "replay"):
             self.assertIn(
-                "Its sources are: orders. Choose its source as the destination.",
-                self.dry_run(action, queue="italy", code=6),
+                "would process it twice: billing (1), europe (1)",
+                self.dry_run(action, queue="italy", code=5),
             )
-        repair = ("republish", "--to-queue", "orders", "--merge-patch", "fix.json")
+        repair = ("republish", "--merge-patch", "fix.json", "--allow", "all-groups")
         warnings = self.redrive(*repair, queue="italy", code=5)
         self.assertIn("“italy” receives only messages where data.version = 7", warnings)
         self.redrive(*repair, "--allow", "filter-may-not-match", queue="italy")
@@ -479,7 +479,7 @@ class NewerQueenTest(unittest.TestCase):
         self.settle("completed")
         self.dead_letter(1, "europe")
         self.route_queues({"europe": {"from": [{"queue": "orders"}]}})
-        self.redrive("replay", "--to-queue", "orders", queue="europe")
+        self.redrive("replay", "--allow", "all-groups", queue="europe")
         [copy] = self.pop()
         self.call("POST", "/api/v1/ack", copy | {"status": "completed"})
         link = {"queue": "europe", "transactionId": copy["transactionId"]}

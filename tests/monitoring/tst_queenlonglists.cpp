@@ -115,6 +115,8 @@ struct CrowdedQueen
         if (route == u"health")
             return answer(
                 QJsonObject{{u"status"_s, u"healthy"_s}, {u"engine"_s, u"raft"_s}, {u"version"_s, u"2.10.0"_s}});
+        if (route == u"fetch") // so the log is read as a list
+            return answer(QJsonObject{{u"error"_s, u"Forbidden"_s}}, "403 Forbidden");
         if (route == u"lagging")
             return answer(lagging(query.hasQueryItem(u"limit"_s) ? query.queryItemValue(u"limit"_s).toInt() : 1000));
         if (route == u"consumer-groups")
@@ -155,7 +157,7 @@ class TestQueenLongLists : public QObject
     }
 
     //! Whether it is complete, and the rank of each message that was read.
-    std::pair<bool, QMap<int, qint64>> history()
+    std::pair<SourceHistory::Outcome, QMap<int, qint64>> history()
     {
         QMap<int, qint64> ranks;
         const SourceHistory::Request request{.queue = u"parcels"_s,
@@ -173,8 +175,8 @@ class TestQueenLongLists : public QObject
                                                          ranks.insert(event.message.transactionId.toInt(), event.rank);
                                                  },
                                              .progressed = [](qint64) {}};
-        const bool isComplete = await(m_client->sourceHistory()->read(request)).isComplete;
-        return {isComplete, ranks};
+        const auto outcome = await(m_client->sourceHistory()->read(request));
+        return {outcome, ranks};
     }
 
     CrowdedQueen m_queen;
@@ -225,8 +227,8 @@ private Q_SLOTS:
     void historyReachesAnOriginalBeyondTheHighestOffset()
     {
         start({.waiting = 12'000});
-        const auto [isComplete, ranks] = history();
-        QVERIFY(isComplete);
+        const auto [outcome, ranks] = history();
+        QVERIFY(outcome.isComplete && !outcome.hasGivenUp);
         QCOMPARE(ranks.size(), 12'000);
         QVERIFY(std::ranges::adjacent_find(ranks, std::greater_equal()) == ranks.end());
     }
@@ -236,8 +238,8 @@ private Q_SLOTS:
         start({.waiting = 12'000, .stepMs = 1});
         const BlockageReport report = check();
         QCOMPARE(await(m_probe->message(report.blocked.at(0))).value().value().transactionId, u"0"_s);
-        const auto [isComplete, ranks] = history();
-        QVERIFY(!isComplete);
+        const auto [outcome, ranks] = history();
+        QVERIFY(!outcome.isComplete && outcome.hasGivenUp);
         QVERIFY(ranks.contains(0));
         QCOMPARE(m_queen.refused, 0);
     }

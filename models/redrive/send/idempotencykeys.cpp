@@ -26,10 +26,10 @@ bool isLaravelJobId(const DeadLetter &letter)
 bool leavesOutcomeOpen(const QString &error)
 {
     constexpr qsizetype longestSearched = 2000; // the rest is a stack trace
-    // Nothing was sent before the connection was made.
+    // Nothing was sent before the connection was made. A bare "Connection timed out" can also come from a read.
     static const QRegularExpression beforeTheCall(
-        uR"(connect(?:ion)?[ _]?time[d_ ]*out(?:error|exception)|connect[ _]?time[d_ ]*out|connect ETIMEDOUT)"
-        uR"(|dial tcp \S+ i/o timeout|(?:failed|unable) to connect[^\n]*|tls handshake timeout)"_s,
+        uR"((?:connect[ _]?time[d_ ]*out|ConnectionTimeout|ConnectException|(?:failed|unable) to connect|dial tcp)[^\n]*)"
+        uR"(|connect ETIMEDOUT|connection timed out(?:: connect| after \d)|tls handshake timeout)"_s,
         QRegularExpression::CaseInsensitiveOption);
     static const QRegularExpression duringTheCall(
         uR"(timed[ _-]?out|time-?out(?! must| is | should|["'`]|[ _]?(?:ms|sec))|deadline|no (?:response|answer|reply))"

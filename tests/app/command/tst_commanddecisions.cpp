@@ -22,7 +22,7 @@ class TestCommandDecisions : public QObject, test::CommandRedriveFixture
     {
         for (int i = 0; i < count; ++i) {
             const QString id = u"letter-%1"_s.arg(++m_number);
-            m_broker->addDeadLetter(u"refunds"_s, partition.isEmpty() ? id : partition, u"g"_s, id,
+            m_broker->addDeadLetter(u"refunds"_s, partition.isEmpty() ? id : partition, u"g"_s, {},
                                     "{\"n\":" + QByteArray::number(m_number) + ',' + members + '}', error);
         }
     }

@@ -19,7 +19,7 @@ class CommandFilteredGroupsTest : public QObject, public test::CommandRedriveFix
     {
         for (const QString &group : groups) {
             m_broker->addDeadLetter(u"refunds"_s, u"p"_s, group, u"t-%1"_s.arg(number),
-                                    uR"({"kind":"%1","n":%2})"_s.arg(kind).arg(number).toUtf8(), u"timeout"_s);
+                                    uR"({"kind":"%1","n":%2})"_s.arg(kind).arg(number).toUtf8(), u"unavailable"_s);
         }
     }
     void filter(const QString &group, const QString &kind)

@@ -37,22 +37,22 @@ private Q_SLOTS:
     {
         serve({.profile = practice::Profile::Raft27});
         m_program->save({{.id = u"id"_s, .name = u"shop"_s, .kind = u"queen"_s, .url = m_broker->url()}});
-        add(u"first"_s, u"ORD-1"_s, u"timeout"_s);
-        add(u"second"_s, u"ORD-2"_s, u"timeout"_s);
+        add(u"first"_s, u"ORD-1"_s, u"unavailable"_s);
+        add(u"second"_s, u"ORD-2"_s, u"unavailable"_s);
     }
 
     void theHarmlessMessagesGo_data()
     {
         QTest::addColumn<QString>("redrive");
-        QTest::newRow("queue") << u"redrive --queue refunds --filter error:timeout"_s;
+        QTest::newRow("queue") << u"redrive --queue refunds --filter error:unavailable"_s;
         QTest::newRow("plan") << u"redrive PLAN"_s;
     }
     void theHarmlessMessagesGo()
     {
         QFETCH(const QString, redrive);
         add(u"created"_s, u"ORD-3"_s, u"unknown product"_s);
-        add(u"paid"_s, u"ORD-3"_s, u"timeout"_s);
-        QCOMPARE(command(u"plan refunds PLAN --filter error:timeout"_s).code, 0);
+        add(u"paid"_s, u"ORD-3"_s, u"unavailable"_s);
+        QCOMPARE(command(u"plan refunds PLAN --filter error:unavailable"_s).code, 0);
         for (const QString &mode : {u" --dry-run"_s, u" --run"_s}) {
             const Ended ended = command(redrive + mode);
             QCOMPARE(ended.code, 6);
@@ -89,9 +89,9 @@ private Q_SLOTS:
     void aReplayOvertakesNoMessageThatIsRefused()
     {
         m_broker->setBodyBudget(1);
-        add(u"created"_s, u"ORD-3"_s, u"timeout"_s);
+        add(u"created"_s, u"ORD-3"_s, u"unavailable"_s);
         m_broker->setBodyBudget(0);
-        add(u"shipped"_s, u"ORD-3"_s, u"timeout"_s);
+        add(u"shipped"_s, u"ORD-3"_s, u"unavailable"_s);
         const Ended ended = command(u"redrive --queue refunds --action replay --run"_s);
         QVERIFY2(ended.out.contains(R"("outcome":"skipped","code":"overtakes")"), ended.out.constData());
         QCOMPARE(messages().size(), 2U);
@@ -127,14 +127,14 @@ private Q_SLOTS:
         QCOMPARE(command(u"redrive --queue refunds --id first --allow all-groups --run"_s).code, 0);
         QCOMPARE(command(u"redrive --queue refunds --group g --run"_s).code, 5);
         QCOMPARE(command(u"redrive --queue refunds --group g --allow all-groups --remember --run"_s).code, 0);
-        add(u"third"_s, u"ORD-3"_s, u"timeout"_s);
+        add(u"third"_s, u"ORD-3"_s, u"unavailable"_s);
         QCOMPARE(command(u"redrive --decided --run"_s).code, 0);
         QCOMPARE(messages().size(), 3U);
     }
 
     void aResumedRunLeavesOutNewHarms()
     {
-        add(u"third"_s, u"ORD-3"_s, u"timeout"_s);
+        add(u"third"_s, u"ORD-3"_s, u"unavailable"_s);
         // Nobody consumes the canary, so the run pauses.
         const Ended paused = command(u"redrive --queue refunds --canary 1 --canary-wait 0 --retry-time 0 --run"_s);
         const int waiting = sumOf(paused)["not-started"_L1].toInt();

@@ -107,7 +107,7 @@ private:
     static QString errorOf(const Event &event)
     {
         if (event.kind == Kind::Opened || event.kind == Kind::Closed)
-            return event.kind == Kind::Opened ? u"The registry timed out"_s : u"The archive timed out"_s;
+            return event.kind == Kind::Opened ? u"The registry is unavailable"_s : u"The archive is unavailable"_s;
         if (event.kind == Kind::Euros || event.kind == Kind::Cents)
             return u"Unsupported schema version %1"_s.arg(event.fields["schemaVersion"_L1].toInt());
         return u"No account for tenant '%1'"_s.arg(event.fields["tenant"_L1].toString());

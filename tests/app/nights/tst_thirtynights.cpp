@@ -109,7 +109,7 @@ class ThirtyNightsTest : public QObject, test::CommandRedriveFixture
         if (kinds.contains(Kind::Euros))
             redrive({u"--remember"_s, u"--filter=error:schema"_s, u"--convert=amount:scale=2"_s});
         if (kinds.contains(Kind::Opened) || kinds.contains(Kind::Closed))
-            redrive({u"--remember"_s, u"--filter=error:timed"_s});
+            redrive({u"--remember"_s, u"--filter=error:unavailable"_s});
     }
 
     //! Once the consumer is repaired, all that is left goes back as it is.

@@ -45,8 +45,9 @@ void TestQueenPractice::everyFront_data()
     row("cpp-0.15", Profile::Cpp015, u"C++ 0.15"_s);
     row("pg-1.4", Profile::Pg14, u"1.4"_s);
     row("pg-1.6", Profile::Pg16, u"1.6"_s);
-    row("raft-2", Profile::Raft2, u"2.x"_s);
-    row("raft-2.7", Profile::Raft27, u"2.x"_s);
+    row("raft-2", Profile::Raft2, u"2.2"_s);
+    row("raft-2.7", Profile::Raft27, u"2.7"_s);
+    row("raft-3.0", Profile::Raft30, u"3.0"_s);
 }
 
 //! The whole way in each generation: list, count, repair, put back, remove.

@@ -29,13 +29,13 @@ private Q_SLOTS:
              {"The operation was aborted due to timeout", "timeout of 5000ms exceeded", "read ECONNRESET",
               "socket hang up", "java.net.SocketTimeoutException: Read timed out", "context deadline exceeded",
               "HTTP 504 from the bank", "Post \"https://bank/pay\": EOF", "502 Bad Gateway", "Connection reset by peer",
-              "httpx.ReadTimeout", "cURL error 28: Operation timed out after 30001 milliseconds", "Retries exhausted"})
+              "httpx.ReadTimeout", "cURL error 28: Operation timed out after 30001 milliseconds", "Retries exhausted", "java.net.SocketException: Connection timed out (Read failed)"})
             QTest::newRow(error) << true;
         for (const char *error : {"connect ECONNREFUSED tax.internal:443", "connect ETIMEDOUT 10.0.0.1:443",
                                   "HTTP 503 from the tax service", "dial tcp 10.0.0.1:443: i/o timeout",
                                   "httpx.ConnectTimeout", "Unknown product", "amount 504 is too high",
                                   "cURL error 28: Failed to connect to mail.internal port 443: Connection timed out",
-                                  "timeout must be a number"})
+                                  "java.net.ConnectException: Connection timed out", "timeout must be a number"})
             QTest::newRow(error) << false;
     }
     void errorsThatLeaveTheOutcomeOpen()
@@ -114,7 +114,7 @@ private Q_SLOTS:
         const DeadLetter letter = shop.letters().front();
         Redriver redriver(shop.who.origin, shop.who.journal);
         redriver.setBroker(shop.client.get());
-        shop.server.arm(fault, 2); // Qt repeats a request once
+        shop.server.arm(fault, 10); // Qt repeats a request
         const Verdict first = await(
             redriver.execute(keepsId ? RedriveRequest::republish(letter, letter.payload.bytes(), letter.home(), true)
                                      : RedriveRequest::replay(letter, std::nullopt)));

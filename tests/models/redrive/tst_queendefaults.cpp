@@ -61,7 +61,7 @@ private Q_SLOTS:
     {
         QueenShop shop;
         const QString paid = u"paid"_s;
-        shop.push(u"returns"_s, u"p"_s, {0});
+        shop.push(u"returns"_s, u"p"_s, {QJsonObject{{u"status"_s, u"OPEN"_s}}});
         shop.server.addReadingQueue(paid, shop.queue, u"status"_s, u"PAID"_s);
         shop.server.addReadingQueue(paid, u"returns"_s, u"status"_s, u"PAID"_s);
         shop.push(shop.queue, u"p"_s, {order(1)});

@@ -212,6 +212,7 @@ void RedriveTroubleTest::closedWhileSending()
 
 void RedriveTroubleTest::closedWhileClaiming()
 {
+    m_letter.transactionId = u"01a2fd3c-1c19-7000-a72f-027eba20e1a6"_s; // a chosen one is looked at before the claim
     QVERIFY(await(m_journal->ready()));
     auto task = m_redriver->execute(RedriveRequest::republish(m_letter, fixed, {u"orders"_s, u"1"_s}, true));
     m_redriver.reset();

@@ -24,8 +24,8 @@ private Q_SLOTS:
     void removalOfRowThatIsGone();
     void removeOfUnknownOutcome_data();
     void removeOfUnknownOutcome();
-    void replayIsNeverRepeated_data();
-    void replayIsNeverRepeated();
+    void replayIsNotRepeatedWithoutDeduplication_data();
+    void replayIsNotRepeatedWithoutDeduplication();
     void ofAnotherBroker();
     void byHand_data();
     void byHand();
@@ -85,7 +85,7 @@ void ResolveRowsTest::removeOfUnknownOutcome()
     QTEST(m_broker->removes.count(), "removals");
 }
 
-void ResolveRowsTest::replayIsNeverRepeated_data()
+void ResolveRowsTest::replayIsNotRepeatedWithoutDeduplication_data()
 {
     QTest::addColumn<ReplayKind>("kind");
     QTest::addColumn<bool>("there");
@@ -108,7 +108,7 @@ void ResolveRowsTest::replayIsNeverRepeated_data()
                                    << u"buffered"_s;
 }
 
-void ResolveRowsTest::replayIsNeverRepeated()
+void ResolveRowsTest::replayIsNotRepeatedWithoutDeduplication()
 {
     QFETCH(ReplayKind, kind);
     QFETCH(bool, there);
@@ -118,6 +118,7 @@ void ResolveRowsTest::replayIsNeverRepeated()
     BrokerInfo info = m_broker->info();
     info.capabilities.replay = kind;
     m_broker->setInfo(info);
+    m_broker->dedupWindows.insert(m_letter.address.queue, {});
     if (buffered)
         m_broker->replays.answer(ReplayReceipt{.status = ReplayStatus::Buffered});
     else

@@ -86,9 +86,9 @@ private Q_SLOTS:
             u"Also deleted other consumer groups' dead letters with the same transaction ID: audit, and possibly more. "_s);
         row("more, counted", one, true, 2, u"Also deleted the dead letter of audit with the same transaction ID. "_s);
         row("only a count", {}, true, 2,
-            u"Also deleted 1 dead letter of another consumer group with the same transaction ID. "_s);
+            u"Also deleted 1 other dead letter with the same transaction ID. The trash has its message. "_s);
         row("count beside names", one, true, 4,
-            u"Also deleted 3 dead letters of other consumer groups with the same transaction ID. "_s);
+            u"Also deleted 3 other dead letters with the same transaction ID. The trash has their messages. "_s);
         row("not known", {}, true, -1,
             u"Any dead letters of other consumer groups with the same transaction ID were also deleted. "_s);
         QTest::newRow("deleted")

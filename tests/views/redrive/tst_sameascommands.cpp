@@ -20,7 +20,7 @@ using namespace dlo;
 namespace {
 
 const QString refunds = u"refunds"_s;
-const QString selectedError = u"timeout"_s;
+const QString selectedError = u"unavailable"_s;
 
 struct Scenario
 {

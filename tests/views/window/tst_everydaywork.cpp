@@ -51,7 +51,7 @@ private Q_SLOTS:
         m_fixture->window->show();
         auto letters = test::sampleLetters(3);
         for (DeadLetter &letter : letters) {
-            letter.error = u"timeout"_s;
+            letter.error = u"unavailable"_s;
             letter.payload = Slice::of("{\"id\":\"a:b\",\"paid\":true}");
         }
         letters[0].headers = {{u"tenant"_s, {}, "acme"}};

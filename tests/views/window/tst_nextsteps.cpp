@@ -46,7 +46,7 @@ class TestNextSteps : public QObject
         for (int at = 0; DeadLetter & letter : letters) {
             letter.error = at < 4 ? invalid.arg(u"qty\n  Input should be a valid integer [type=int_type"_s)
                 : at < 7          ? invalid.arg(u"customerId\n  Field required [type=missing"_s)
-                : at < 9          ? u"httpx.ReadTimeout: timed out"_s
+                : at < 9          ? u"httpx.ConnectTimeout: timed out"_s
                                   : u"The warehouse says no"_s;
             letter.payload = Slice::of(at++ < 4 ? "{\"qty\":\"2\"}"_ba : "{\"qty\":2}"_ba);
             letter.address.partition = letter.address.partitionId = QString::number(at); // none overtakes another

@@ -233,6 +233,7 @@ void RunKeeperTest::whatIsInDoubtIsNotOvertaken()
 void RunKeeperTest::aRecentReplayIsNotOvertaken()
 {
     std::vector letters{sampleLetter(1), sampleLetter(2), sampleLetter(3)};
+    m_broker->dedupWindows.insert(letters[0].address.queue, {}); // otherwise it is repeated
     letters[1].address = letters[2].address = letters[0].address;
     m_broker->setLetters(letters);
     BrokerInfo info = m_broker->info();
