@@ -2143,12 +2143,57 @@
         <source>Try again when the broker responds.</source>
         <translation>Versuchen Sie es erneut, sobald der Broker antwortet.</translation>
     </message>
+    <message numerus="yes">
+        <source>%Ln message(s) may be out of date: not all later messages of “%1” could be read.</source>
+        <translation>
+            <numerusform>%Ln Nachricht ist möglicherweise veraltet: Nicht alle späteren Nachrichten von „%1“ konnten gelesen werden.</numerusform>
+            <numerusform>%Ln Nachrichten sind möglicherweise veraltet: Nicht alle späteren Nachrichten von „%1“ konnten gelesen werden.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Use a credential that may read the queue&apos;s messages, or check them with the producer.</source>
+        <translation>Verwenden Sie Zugangsdaten, die die Nachrichten der Queue lesen dürfen, oder prüfen Sie diese beim Producer.</translation>
+    </message>
+    <message numerus="yes">
+        <source>“%1” may have done the work for %Ln message(s) before it failed, and may recognise a repeat only by the producer&apos;s transaction ID.</source>
+        <translation>
+            <numerusform>„%1“ hat die Arbeit für %Ln Nachricht möglicherweise vor dem Fehler erledigt und erkennt eine Wiederholung vielleicht nur an der Transaktions-ID des Producers.</numerusform>
+            <numerusform>„%1“ hat die Arbeit für %Ln Nachrichten möglicherweise vor dem Fehler erledigt und erkennt eine Wiederholung vielleicht nur an der Transaktions-ID des Producers.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Republish them when the broker accepts that ID again.</source>
+        <translation>Veröffentlichen Sie sie neu, sobald der Broker diese ID wieder annimmt.</translation>
+    </message>
 </context>
 <context>
     <name>HistorySearch</name>
     <message>
         <source>Payload changed</source>
         <translation>Payload geändert</translation>
+    </message>
+</context>
+<context>
+    <name>IdempotencyCheck</name>
+    <message>
+        <source>A replay replaces that ID, but a republish can keep it now.</source>
+        <translation>Ein Replay ersetzt diese ID, aber beim Neuveröffentlichen kann sie jetzt erhalten bleiben.</translation>
+    </message>
+    <message>
+        <source>This broker never accepts an ID twice in a partition.</source>
+        <translation>Dieser Broker nimmt eine ID in einer Partition nie zweimal an.</translation>
+    </message>
+    <message>
+        <source>They can be sent with that ID from %1.</source>
+        <translation>Sie können ab %1 mit dieser ID gesendet werden.</translation>
+    </message>
+    <message>
+        <source>The first can be sent with that ID from %1, and all from %2.</source>
+        <translation>Die erste kann ab %1 mit dieser ID gesendet werden, alle ab %2.</translation>
+    </message>
+    <message>
+        <source>The copies keep that ID.</source>
+        <translation>Die Kopien behalten diese ID.</translation>
     </message>
 </context>
 <context>
@@ -2812,10 +2857,6 @@
         <translation>Prüfen Sie, ob sich das Journal öffnen lässt, und verbinden Sie sich neu.</translation>
     </message>
     <message>
-        <source>The broker reports no ID for the topic %1, so its records cannot be marked as handled.</source>
-        <translation>Der Broker meldet keine ID für das Topic %1, daher können dessen Records nicht als erledigt markiert werden.</translation>
-    </message>
-    <message>
         <source>The message is not a record of the topic %1.</source>
         <translation>Die Nachricht ist kein Record des Topics %1.</translation>
     </message>
@@ -2890,10 +2931,6 @@
     <message>
         <source>Ask for Read on the topic to read it, or Write to send to it. Sending to Kafka before 2.8 also needs IdempotentWrite on the cluster, and to MSK with IAM, WriteDataIdempotently.</source>
         <translation>Bitten Sie um Read auf dem Topic zum Lesen oder um Write zum Senden. Das Senden an Kafka vor 2.8 erfordert auch IdempotentWrite auf dem Cluster, an MSK mit IAM WriteDataIdempotently.</translation>
-    </message>
-    <message>
-        <source>Azure Event Hubs, older Redpanda and Kafka before 2.8 have no topic IDs. You can read and export, but not redrive or discard.</source>
-        <translation>Azure Event Hubs, älteres Redpanda und Kafka vor 2.8 haben keine Topic-IDs. Lesen und Exportieren sind möglich, Redrive und Verwerfen nicht.</translation>
     </message>
     <message>
         <source>Check your tunnel, proxy and address map, or correct advertised.listeners on the broker.</source>
@@ -3740,6 +3777,50 @@
     <message>
         <source>This assumes the retention in the connection&apos;s advanced settings.</source>
         <translation>Dies setzt die Aufbewahrung aus den erweiterten Einstellungen der Verbindung voraus.</translation>
+    </message>
+    <message>
+        <source>A sub-cluster of the broker did not answer.</source>
+        <translation>Ein Sub-Cluster des Brokers hat nicht geantwortet.</translation>
+    </message>
+    <message>
+        <source>Try again when all sub-clusters are up.</source>
+        <translation>Versuchen Sie es erneut, wenn alle Sub-Cluster laufen.</translation>
+    </message>
+    <message>
+        <source>Some queues and their dead letters are missing from the lists.</source>
+        <translation>Einige Queues und ihre Dead Letters fehlen in den Listen.</translation>
+    </message>
+    <message>
+        <source>The queue seems to hold failures as ordinary messages, which Queen does not count as dead letters.</source>
+        <translation>Die Queue scheint Fehlschläge als gewöhnliche Nachrichten zu enthalten, die Queen nicht als Dead Letters zählt.</translation>
+    </message>
+    <message>
+        <source>Read them with a Queen client. If they are no failures, use the mark command with --live.</source>
+        <translation>Lesen Sie sie mit einem Queen-Client. Wenn es keine Fehlschläge sind, verwenden Sie den Befehl mark mit --live.</translation>
+    </message>
+    <message>
+        <source>The queue is a dead-letter topic of Queen&apos;s Kafka port, which Queen does not count as dead letters.</source>
+        <translation>Die Queue ist ein Dead-Letter-Topic von Queens Kafka-Port, dessen Records Queen nicht als Dead Letters zählt.</translation>
+    </message>
+    <message>
+        <source>To list and redrive them, add a connection with the kafka:// address of that port.</source>
+        <translation>Fügen Sie zum Auflisten und für einen Redrive eine Verbindung mit der kafka://-Adresse dieses Ports hinzu.</translation>
+    </message>
+    <message>
+        <source>Queen may have accepted failures in “%1” without filing them as dead letters.</source>
+        <translation>Queen hat in „%1“ möglicherweise Fehlschläge angenommen, ohne sie als Dead Letters abzulegen.</translation>
+    </message>
+    <message>
+        <source>It does that when its space for dead letters is full. Make room, check the consumer&apos;s log, and resume.</source>
+        <translation>Das geschieht, wenn der Platz für Dead Letters erschöpft ist. Schaffen Sie Platz, prüfen Sie das Log des Consumers und setzen Sie den Lauf fort.</translation>
+    </message>
+    <message>
+        <source>The copy must keep its transaction ID, which the broker still drops as a duplicate.</source>
+        <translation>Die Kopie muss ihre Transaktions-ID behalten, die der Broker noch als Duplikat verwirft.</translation>
+    </message>
+    <message>
+        <source>Try again after the queue&apos;s deduplication window.</source>
+        <translation>Versuchen Sie es nach dem Deduplizierungsfenster der Queue erneut.</translation>
     </message>
 </context>
 <context>
@@ -7373,13 +7454,6 @@
         <translation>
             <numerusform>Auch der Dead Letter von %1 mit derselben Transaktions-ID wurde gelöscht.</numerusform>
             <numerusform>Auch die Dead Letters von %1 mit derselben Transaktions-ID wurden gelöscht.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Also deleted %Ln dead letter(s) of other consumer groups with the same transaction ID.</source>
-        <translation>
-            <numerusform>Auch %Ln Dead Letter einer anderen Consumer-Gruppe mit derselben Transaktions-ID wurde gelöscht.</numerusform>
-            <numerusform>Auch %Ln Dead Letters anderer Consumer-Gruppen mit derselben Transaktions-ID wurden gelöscht.</numerusform>
         </translation>
     </message>
     <message>
@@ -11969,6 +12043,13 @@
         <source>Last run: %1</source>
         <translation>Letzter Lauf: %1</translation>
     </message>
+    <message numerus="yes">
+        <source>Also deleted %Ln other dead letter(s) with the same transaction ID. The trash has their messages.</source>
+        <translation>
+            <numerusform>Auch %Ln weiterer Dead Letter mit derselben Transaktions-ID wurde gelöscht. Seine Nachricht liegt im Papierkorb.</numerusform>
+            <numerusform>Auch %Ln weitere Dead Letters mit derselben Transaktions-ID wurden gelöscht. Ihre Nachrichten liegen im Papierkorb.</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>UrlTr</name>
@@ -12248,6 +12329,14 @@
     <message>
         <source>consumed, none seen back yet</source>
         <translation>verarbeitet, bisher kein Rückläufer gesehen</translation>
+    </message>
+    <message>
+        <source>the broker may have accepted a failure in “%1” without filing it</source>
+        <translation>der Broker hat in „%1“ möglicherweise einen Fehlschlag angenommen, ohne ihn abzulegen</translation>
+    </message>
+    <message>
+        <source>It does that when its space for dead letters is full. Check the consumer&apos;s log; the trash has the originals.</source>
+        <translation>Das geschieht, wenn der Platz für Dead Letters erschöpft ist. Prüfen Sie das Log des Consumers; die Originale liegen im Papierkorb.</translation>
     </message>
 </context>
 <context>

@@ -495,6 +495,20 @@
             <numerusform>The broker did not answer a check of “%1”. %Ln messages might be processed twice, or undo newer events.</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>%Ln message(s) may be out of date: not all later messages of “%1” could be read.</source>
+        <translation>
+            <numerusform>%Ln message may be out of date: not all later messages of “%1” could be read.</numerusform>
+            <numerusform>%Ln messages may be out of date: not all later messages of “%1” could be read.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>“%1” may have done the work for %Ln message(s) before it failed, and may recognise a repeat only by the producer&apos;s transaction ID.</source>
+        <translation>
+            <numerusform>“%1” may have done the work for %Ln message before it failed, and may recognise a repeat only by the producer&apos;s transaction ID.</numerusform>
+            <numerusform>“%1” may have done the work for %Ln messages before it failed, and may recognise a repeat only by the producer&apos;s transaction ID.</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>KafkaPreview</name>
@@ -747,13 +761,6 @@
         <translation>
             <numerusform>Also deleted the dead letter of %1 with the same transaction ID.</numerusform>
             <numerusform>Also deleted the dead letters of %1 with the same transaction ID.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Also deleted %Ln dead letter(s) of other consumer groups with the same transaction ID.</source>
-        <translation>
-            <numerusform>Also deleted %Ln dead letter of another consumer group with the same transaction ID.</numerusform>
-            <numerusform>Also deleted %Ln dead letters of other consumer groups with the same transaction ID.</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -1544,6 +1551,13 @@
         <translation>
             <numerusform>%1 in %Ln run</numerusform>
             <numerusform>%1 in %Ln runs</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Also deleted %Ln other dead letter(s) with the same transaction ID. The trash has their messages.</source>
+        <translation>
+            <numerusform>Also deleted %Ln other dead letter with the same transaction ID. The trash has its message.</numerusform>
+            <numerusform>Also deleted %Ln other dead letters with the same transaction ID. The trash has their messages.</numerusform>
         </translation>
     </message>
 </context>

@@ -145,7 +145,7 @@ LetterDraft paymentLetter(LetterKind kind, int number, QRandomGenerator &random)
     const QByteArray id = uuid(random);
     LetterDraft draft{.queue = "payments", .partition = pick(random, {"card", "sepa"}), .groups = {"ledger"}};
     if (kind != LetterKind::ProviderTimeout)
- draft.transactionId = "payment-" + id;
+        draft.transactionId = "payment-" + id;
     QByteArray currency = "EUR";
     QByteArray receipt = quoted(QByteArray("receipt " + QByteArray::number(number)).toBase64());
     if (kind == LetterKind::WrongPaymentCurrency)

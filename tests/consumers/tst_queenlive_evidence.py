@@ -91,7 +91,9 @@ class Evidence(ProgramCase):
         self.assertIn("idempotency-key", refused.stdout + refused.stderr)
         past.advance_to(0)
         (self.program.home / "fix.json").write_text(json.dumps({"version": 3}))
-        self.command("redrive", "--queue", "orders", "--merge-patch", "fix.json", "--run")
+        self.command(
+            "redrive", "--queue", "orders", "--merge-patch", "fix.json", "--run"
+        )
         self.assertEqual(self.consume(), ["order-0", "order-1"])
         self.assertEqual(self.letters(), [])
         self.assertEqual(self.verdict(1)[0], "held")

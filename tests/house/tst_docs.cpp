@@ -75,10 +75,7 @@ private Q_SLOTS:
         QCOMPARE_LE(words, 6000);
     }
 
-    void theReadmeStaysShort()
-    {
-        QCOMPARE_LE(wordCount(textOf(inProject(u"README.md"_s))), 900);
-    }
+    void theReadmeStaysShort() { QCOMPARE_LE(wordCount(textOf(inProject(u"README.md"_s))), 900); }
 
     //! A page name in lower case is a protocol note, or a path from the top of the project.
     void commentsCiteExistingSections()

@@ -29,7 +29,8 @@ private Q_SLOTS:
              {"The operation was aborted due to timeout", "timeout of 5000ms exceeded", "read ECONNRESET",
               "socket hang up", "java.net.SocketTimeoutException: Read timed out", "context deadline exceeded",
               "HTTP 504 from the bank", "Post \"https://bank/pay\": EOF", "502 Bad Gateway", "Connection reset by peer",
-              "httpx.ReadTimeout", "cURL error 28: Operation timed out after 30001 milliseconds", "Retries exhausted", "java.net.SocketException: Connection timed out (Read failed)"})
+              "httpx.ReadTimeout", "cURL error 28: Operation timed out after 30001 milliseconds", "Retries exhausted",
+              "java.net.SocketException: Connection timed out (Read failed)"})
             QTest::newRow(error) << true;
         for (const char *error : {"connect ECONNREFUSED tax.internal:443", "connect ETIMEDOUT 10.0.0.1:443",
                                   "HTTP 503 from the tax service", "dial tcp 10.0.0.1:443: i/o timeout",
