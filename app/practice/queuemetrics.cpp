@@ -34,6 +34,14 @@ void QueueMetrics::forget(const Queue &queue)
     m_withheld.erase(queue.name);
 }
 
+void QueueMetrics::backdate(const Queue &queue, qint64 byUs)
+{
+    for (const auto &[key, counters] : std::exchange(m_published, {})) {
+        const qint64 us = key.first - (key.second == queue.name ? byUs : 0);
+        m_published[{us - us % minuteUs, key.second}] += counters;
+    }
+}
+
 void QueueMetrics::withhold(qint64 us)
 {
     m_withheldSince = publishedUntil(us);

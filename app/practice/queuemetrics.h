@@ -41,6 +41,7 @@ public:
     //! A filtered group counts for the queue that it filters.
     void add(const Queue &queue, qint64 us, const Counters &counters);
     void forget(const Queue &queue);
+    void backdate(const Queue &queue, qint64 byUs);
     [[nodiscard]] const Series &published() const { return m_published; }
 
     void withhold(qint64 us);

@@ -333,6 +333,7 @@ void State::expire(Partition &partition, Message &message)
 
 void State::backdate(const Queue &queue, qint64 byUs)
 {
+    metrics.backdate(queue, byUs);
     for (const auto &partition : queue.partitions) {
         for (Message &message : partition->log)
             message.createdUs -= byUs;

@@ -115,7 +115,7 @@ struct CrowdedQueen
         if (route == u"health")
             return answer(
                 QJsonObject{{u"status"_s, u"healthy"_s}, {u"engine"_s, u"raft"_s}, {u"version"_s, u"2.10.0"_s}});
-        if (route == u"fetch") // so the log is read as a list
+        if (url.path().startsWith(u"/api/v1/fetch")) // so the log is read as a list
             return answer(QJsonObject{{u"error"_s, u"Forbidden"_s}}, "403 Forbidden");
         if (route == u"lagging")
             return answer(lagging(query.hasQueryItem(u"limit"_s) ? query.queryItemValue(u"limit"_s).toInt() : 1000));

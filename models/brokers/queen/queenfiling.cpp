@@ -228,8 +228,9 @@ QCoro::Task<Result<UnfiledFailures>> FilingEvidence::byStatistics(const Destinat
     const qint64 originals = copies->oldestFailureAt >= countedFrom ? copies->count
         : copies->newestFailureAt >= countedFrom                    ? 1
                                                                     : 0;
-    const qint64 open = acks.unexplained - (copies->failedHere ? originals * acksPerFailure : 0);
-    const qint64 usual = isBrokerFull || acks.showsFullBroker ? 0 : acks.usual;
+    const bool excusesNothing = isBrokerFull || acks.showsFullBroker;
+    const qint64 open = acks.unexplained - (copies->failedHere && !excusesNothing ? originals * acksPerFailure : 0);
+    const qint64 usual = excusesNothing ? 0 : acks.usual;
     const qint64 failures = (std::max<qint64>(0, open - usual) + acksPerFailure - 1) / acksPerFailure;
     co_return UnfiledFailures{
         .atMost = std::min<qint64>(failures, copies->count), .isBrokerFull = isBrokerFull, .isEstimated = open > 0};

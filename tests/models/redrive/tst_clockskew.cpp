@@ -23,7 +23,7 @@ class ClockSkewTest : public QObject
     [[nodiscard]] DeadLetter failedAgo(int number, EpochMs age) const
     {
         DeadLetter letter = sampleLetter(number);
-        letter.error = u"timeout"_s;
+        letter.error = u"unavailable"_s;
         letter.failedAt = QDateTime::currentMSecsSinceEpoch() + m_lead - age;
         return letter;
     }

@@ -99,23 +99,24 @@ private Q_SLOTS:
     void aLostResponseIsResolvedWithOneCopy_data()
     {
         QTest::addColumn<bool>("keepsId");
-        QTest::addColumn<practice::Fault>("fault");
-        QTest::newRow("a push that arrived") << true << practice::Fault::CommitThenDrop;
-        QTest::newRow("a push that did not") << true << practice::Fault::DropBefore;
-        QTest::newRow("a replay that arrived") << false << practice::Fault::CommitThenDrop;
-        QTest::newRow("a replay that did not") << false << practice::Fault::DropBefore;
+        QTest::addColumn<QString>("fault");
+        QTest::newRow("a push that arrived") << true << u"commit-then-drop"_s;
+        QTest::newRow("a push that did not") << true << u"drop-before"_s;
+        QTest::newRow("a replay that arrived") << false << u"commit-then-drop"_s;
+        QTest::newRow("a replay that did not") << false << u"drop-before"_s;
     }
     void aLostResponseIsResolvedWithOneCopy()
     {
         QFETCH(const bool, keepsId);
-        QFETCH(const practice::Fault, fault);
+        QFETCH(const QString, fault);
         QueenShop shop;
         buryTimeout(shop);
         shop.server.backdate(shop.queue, 61min);
         const DeadLetter letter = shop.letters().front();
         Redriver redriver(shop.who.origin, shop.who.journal);
         redriver.setBroker(shop.client.get());
-        shop.server.arm(fault, 10); // Qt repeats a request
+        const QString path = keepsId ? u"/api/v1/push"_s : u"/api/v1/dlq/"_s;
+        shop.api(u"../../_practice/fault"_s, {{u"fault"_s, fault}, {u"path"_s, path}, {u"times"_s, 0}});
         const Verdict first = await(
             redriver.execute(keepsId ? RedriveRequest::republish(letter, letter.payload.bytes(), letter.home(), true)
                                      : RedriveRequest::replay(letter, std::nullopt)));

@@ -45,6 +45,7 @@ private Q_SLOTS:
         QFETCH(const bool, fails);
         QueenShop shop;
         buryOrders(shop, 3);
+        shop.server.backdate(shop.queue, 5min); // so that the statistics show these failures apart
         QCOMPARE(shop.redrive({.letters = shop.letters()}), QStringList());
         shop.server.setDlqLimits({.totalBytes = 1});
         shop.server.addDeadLetter(u"mail"_s, u"p"_s, u"mailer"_s, u"m"_s, "{}", u"boom"_s);

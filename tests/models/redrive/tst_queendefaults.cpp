@@ -61,11 +61,11 @@ private Q_SLOTS:
     {
         QueenShop shop;
         const QString paid = u"paid"_s;
-        shop.push(u"returns"_s, u"p"_s, {QJsonObject{{u"status"_s, u"OPEN"_s}}});
+        shop.push(u"returns"_s, u"q"_s, {order(0, u"OPEN"_s)});
         shop.server.addReadingQueue(paid, shop.queue, u"status"_s, u"PAID"_s);
         shop.server.addReadingQueue(paid, u"returns"_s, u"status"_s, u"PAID"_s);
         shop.push(shop.queue, u"p"_s, {order(1)});
-        shop.push(u"returns"_s, u"p"_s, {order(2)});
+        shop.push(u"returns"_s, u"q"_s, {order(2)});
         QCOMPARE(shop.consume(u"broken"_s, u"billing"_s, paid).size(), 2);
         QCOMPARE(shop.redrive(planFor(shop, paid)), QStringList());
         QCOMPARE(shop.server.messages(shop.queue).size(), 2U);

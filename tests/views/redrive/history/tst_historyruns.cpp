@@ -331,7 +331,7 @@ private Q_SLOTS:
         interrupt(1);
         const JournalEntry entry{.broker = session()->broker(), .step = Step::Sending, .run = 1};
         const DeadLetter letter = m_broker->lettersThere().front();
-        m_broker->dedupWindows.insert(letter.address.queue, {}); // otherwise the replay is repeated
+        m_broker->dedupWindows.insert(entry.to.queue, {}); // otherwise the replay is repeated
         const qint64 id = await(m_journal->claimAll({{&entry, &letter}})).value().front().value();
         QVERIFY(await(m_journal->updateAll({{.id = id, .step = Step::Unknown}})));
         showTheRun();
