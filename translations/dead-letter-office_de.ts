@@ -2162,8 +2162,8 @@
         </translation>
     </message>
     <message>
-        <source>Republish them when the broker accepts that ID again.</source>
-        <translation>Veröffentlichen Sie sie neu, sobald der Broker diese ID wieder annimmt.</translation>
+        <source>Republish them, which keeps that ID as soon as the broker accepts it.</source>
+        <translation>Veröffentlichen Sie sie neu. Dabei bleibt diese ID erhalten, sobald der Broker sie annimmt.</translation>
     </message>
 </context>
 <context>
@@ -2176,8 +2176,8 @@
 <context>
     <name>IdempotencyCheck</name>
     <message>
-        <source>A replay replaces that ID, but a republish can keep it now.</source>
-        <translation>Ein Replay ersetzt diese ID, aber beim Neuveröffentlichen kann sie jetzt erhalten bleiben.</translation>
+        <source>A replay replaces that ID.</source>
+        <translation>Ein Replay ersetzt diese ID.</translation>
     </message>
     <message>
         <source>This broker never accepts an ID twice in a partition.</source>

@@ -13,6 +13,8 @@
 #include "redrive/plan/checkedplan.h"
 #include "redrive/pacing/runpacer.h"
 #include "redrive/preflight/plancheck.h"
+#include "redrive/send/idempotencykeys.h"
+#include "redrive/send/surplusrows.h"
 #include "views/common/text/pacingtexts.h"
 #include "views/common/text/preflightsentences.h"
 #include "base/core/errorcode.h"
@@ -125,7 +127,7 @@ QCoro::Task<ExitCode> PlanRun::run()
         m_context.out().warn(u"canary-skipped"_s, sentences::finishedWithinCanary());
     m_report.sum(m_runner->run(), counts(), m_runner->haltReason(), m_runner->alsoRemoved());
     ExitCode code = m_report.result(counts(), m_runner->haltReason(), m_runner->haltError(), haltDetails(), hasRest());
-    if (m_runner->pacer().isPaced()) {
+    if (m_runner->pacer().isPaced() || counts().alsoRemoved > 0) {
         const bool hasFailedCopies = co_await warnOfFailedCopies();
         if (hasFailedCopies && code == ExitCode::Done)
             code = ExitCode::Incomplete;
@@ -152,6 +154,15 @@ QCoro::Task<bool> PlanRun::warnOfFailedCopies()
     m_context.out().warn(
         u"failed-again"_s,
         u"Failed again so far: %1 of this run."_s.arg(counted(failed->size(), u"message", u"messages")));
+    if (const auto deleted = std::ranges::count_if(*failed, surplusrows::isSurplusRow); deleted > 0)
+        m_context.out().warn(
+            u"failed-copy-deleted"_s,
+            u"%1 failed again so quickly that Queen deleted the new dead letter with the old one, which has the same "
+            "transaction ID. To send it again, find it with `trash`, and restore it with `trash ENTRY --plan FILE`."_s
+                .arg(counted(deleted, u"message", u"messages")));
+    const auto keys = IdempotencyKeys::of(m_runner->redriver().broker());
+    m_hasKeptIds
+        = std::ranges::any_of(*failed, [&keys](const LetterKey &key) { return keys.hasChosenId(key.transactionId); });
     co_return true;
 }
 
@@ -234,7 +245,10 @@ void PlanRun::printNextSteps()
         out.note(u"To resume without a canary: %1 --canary 0"_s.arg(resume));
     else
         out.note(u"To resume: "_s + resume);
-    if (m_runner->haltReason() == HaltReason::FailedAgain)
+    if (m_runner->haltReason() == HaltReason::FailedAgain && m_hasKeptIds)
+        out.note(
+            u"Messages that failed again with their original transaction ID need a new redrive after the queue's deduplication window."_s);
+    else if (m_runner->haltReason() == HaltReason::FailedAgain)
         out.note(u"That sends the messages that failed again first. To wait for a recovery, add --retry-for 2h."_s);
     else if (m_runner->haltReason() == HaltReason::ConsumerStalled
              || m_runner->haltReason() == HaltReason::PacingUnchecked)

@@ -61,6 +61,7 @@ private:
     QTimer m_progress;
     Wakeup m_over;
     bool m_isAttended = false;
+    bool m_hasKeptIds = false; //!< among the copies that failed again
     bool m_isOver = false;
     bool m_hasNotedThrottling = false;
 };

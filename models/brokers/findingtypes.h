@@ -413,7 +413,7 @@ inline constexpr FindingType idempotencyKey{
     .text = QT_TRANSLATE_N_NOOP("Finding",
                                 "“%1” may have done the work for %Ln message(s) before it failed, and may recognise a "
                                 "repeat only by the producer's transaction ID."),
-    .remedy = QT_TRANSLATE_NOOP("Finding", "Republish them when the broker accepts that ID again.")};
+    .remedy = QT_TRANSLATE_NOOP("Finding", "Republish them, which keeps that ID as soon as the broker accepts it.")};
 inline constexpr FindingType compacted{
     .code = "compacted",
     .level = FindingLevel::Harm,

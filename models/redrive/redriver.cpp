@@ -3,6 +3,7 @@
 
 #include "redrive/redriver.h"
 
+#include "redrive/send/keysurvey.h"
 #include "brokers/storedpayloads.h"
 #include "base/core/job.h"
 #include "journal/entries/journalrescues.h"
@@ -261,36 +262,38 @@ QCoro::Task<> Redriver::markParking(Batch batch)
     }
 }
 
-//! A run reads each window once.
+struct Redriver::KeysOfRun
+{
+    static QCoro::Task<> read(std::weak_ptr<KeysOfRun> into, QCoro::Task<IdempotencyKeys> survey)
+    {
+        const IdempotencyKeys keys = co_await survey;
+        if (const auto own = into.lock())
+            own->keys = keys;
+    }
+
+    std::weak_ptr<const RedrivePlan> plan;
+    IdempotencyKeys keys = {};
+    std::optional<QCoro::Task<>> reading = std::nullopt;
+};
+
+//! A run asks once, for its whole plan.
 QCoro::Task<IdempotencyKeys> Redriver::readKeys(Batch batch)
 {
-    const QPointer<Redriver> self(this);
-    const auto keys = IdempotencyKeys::of(m_broker);
-    std::erase_if(batch,
-                  [&keys](const auto &action) { return !keys.hasChosenId(action->request.letter.transactionId); });
-    if (batch.empty())
-        co_return IdempotencyKeys(keys);
-    const qint64 run = batch.front()->entry.run;
-    QSet<QString> queues = run != 0 && run == m_keysRun ? m_keyQueues : QSet<QString>();
-    const qsizetype known = queues.size();
-    co_await onWorker([&] {
-        for (const auto &action : batch) {
-            if (const DeadLetter &letter = action->request.letter;
-                !queues.contains(letter.home().queue) && keys.isKey(letter))
-                queues.insert(letter.home().queue);
-        }
-    });
-    if (!self || queues.isEmpty())
-        co_return IdempotencyKeys(keys);
-    if (queues.size() == known && run == m_keysRun)
-        co_return std::as_const(m_keys);
-    const IdempotencyKeys read = co_await IdempotencyKeys::withWindows(m_broker, queues);
-    if (self) {
-        m_keys = read;
-        m_keyQueues = queues;
-        m_keysRun = run;
+    const RedriveHistory history{&m_journal, m_origin.broker};
+    const auto plan = batch.front()->plan;
+    if (!plan) {
+        std::vector<DeadLetter> letters;
+        for (const auto &action : batch)
+            letters.push_back(action->request.letter);
+        co_return co_await surveyKeys(m_broker, history, std::move(letters));
     }
-    co_return read;
+    if (!m_keysOfRun || m_keysOfRun->plan.lock() != plan) {
+        m_keysOfRun = std::make_shared<KeysOfRun>(plan);
+        m_keysOfRun->reading = KeysOfRun::read(m_keysOfRun, surveyKeys(m_broker, history, plan->letters));
+    }
+    const auto shared = m_keysOfRun;
+    co_await *shared->reading;
+    co_return std::as_const(shared->keys);
 }
 
 QCoro::Task<> Redriver::prepare(Batch batch, SendOptions options)

@@ -144,9 +144,8 @@ private:
     QSet<LetterKey> m_busy;
     QSet<QString> m_busyQueues;
     QHash<QString, bool> m_isDlq; //!< by destination, of a run
-    IdempotencyKeys m_keys; //!< with the windows of m_keyQueues, for the run m_keysRun
-    QSet<QString> m_keyQueues;
-    qint64 m_keysRun = 0;
+    struct KeysOfRun;
+    std::shared_ptr<KeysOfRun> m_keysOfRun;
     std::shared_ptr<Lease> m_runLease;
     std::shared_ptr<UnwrittenMessages> m_unwritten;
     std::shared_ptr<PresenceCheck> m_presence;

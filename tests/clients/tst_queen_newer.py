@@ -488,6 +488,21 @@ class NewerQueenTest(unittest.TestCase):
         self.settle("dlq", "europe")
         self.dlo("verify", "--wait", "60", code=6)
 
+    def test_copy_that_is_deleted_with_its_original_is_reported(self):
+        self.start("raft-3.0")
+        item = {"queue": "orders", "transactionId": "pay-1", "payload": {"n": 1}}
+        self.call("POST", "/api/v1/push", {"items": [item]})
+        self.settle("dlq", error="timed out")
+        self.call("POST", "/_practice/backdate", {"queue": "orders", "seconds": 3700})
+
+        def fail_copy(request):
+            if request.command == "DELETE" and request.route.endswith("/pay-1"):
+                self.settle("dlq", error="timed out")
+
+        self.answer = fail_copy
+        self.assertIn("`trash ENTRY --plan FILE`", self.redrive("republish", code=6))
+        self.assertEqual(len(self.rows("trash")), 2)
+
     def test_wide_queue_is_verified_by_offsets(self):
         self.start("raft-2.10")
         routes = []

@@ -100,8 +100,8 @@ QCoro::Task<> BulkRedriveController::avoidHarmfulReplay()
     const QPointer<PlanReview> review = std::exchange(m_replayReview, nullptr);
     if (!review || !m_session || !m_session->client())
         co_return;
-    auto choosing
-        = harmlessAction({}, review->draft().selected().letters, m_session->client(), m_session->runs().keySource());
+    auto choosing = harmlessAction({}, review->draft().selected().letters, m_session->client(),
+                                   m_session->runs().keySource(), {&m_journal, m_session->broker()});
     const RedriveAction action = co_await choosing;
     if (!review || !review->dialog()->isVisible() || action == RedriveAction::Replay)
         co_return;

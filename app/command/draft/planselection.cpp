@@ -273,7 +273,9 @@ QCoro::Task<std::expected<PlanDraft, ExitCode>> PlanSelection::draft(CommandConn
             co_await learnSpelling(broker, std::move(sample).value_or(std::vector<DeadLetter>()));
         }
     }
-    choices.action = co_await harmlessAction(choices, letters, broker, m_context.withKeys({}).keys);
+    const auto [journal, key] = m_context.historyOf(*broker);
+    const RedriveHistory history{journal, key};
+    choices.action = co_await harmlessAction(choices, letters, broker, m_context.withKeys({}).keys, history);
     PlanDraft made(planConnectionOf(*connection), broker, {.letters = std::move(letters)}, std::move(choices));
     co_await completeDraft(&m_context, broker, &made);
     co_return made;

@@ -21,16 +21,19 @@ bool needsRepublish(const DeadLetter &letter, const RepublishRules &rules)
             || !rules.retryStateIn(letter.payload.view()).isEmpty());
 }
 
-QCoro::Task<RedriveAction> harmlessAction(PlanChoices choices, PlannedLetters letters, const Broker *broker,
-                                          RedrivePlan::KeySource keys)
+QCoro::Task<RedriveAction> harmlessAction(PlanChoices choices, PlannedLetters letters, Broker *broker,
+                                          RedrivePlan::KeySource keys, RedriveHistory history)
 {
     const Capabilities can = broker->info().capabilities;
     const RedriveAction usual = choices.actionOn(can);
     if (choices.action || usual != RedriveAction::Replay
         || !preconditions::ability(can, RedriveAction::Republish, false, true))
         co_return usual;
+    auto rules = RepublishRules::of(broker);
+    if (rules.keys().applies())
+        rules.setKeys(co_await surveyKeys(broker, history, letters));
     std::atomic_bool hasEnvelopes = false;
-    auto scanning = onWorker([&, rules = RepublishRules::of(broker)] {
+    auto scanning = onWorker([&] {
         std::atomic_bool isNeeded = false;
         forEachMessage(letters.size(), [&](size_t at) {
             if (isNeeded)

@@ -4,6 +4,7 @@
 #pragma once
 
 #include "redrive/plan/planchoices.h"
+#include "redrive/send/keysurvey.h"
 
 namespace dlo {
 
@@ -15,7 +16,7 @@ namespace dlo {
 /*! The action for \a letters: PlanChoices::actionOn(), but a republish in place of a replay that the user has not asked
     for, if one of them needsRepublish() or is an envelope that \a keys open. GUI thread; the payloads are read on a
     worker. */
-QCoro::Task<RedriveAction> harmlessAction(PlanChoices choices, PlannedLetters letters, const Broker *broker,
-                                          RedrivePlan::KeySource keys);
+QCoro::Task<RedriveAction> harmlessAction(PlanChoices choices, PlannedLetters letters, Broker *broker,
+                                          RedrivePlan::KeySource keys, RedriveHistory history);
 
 } // namespace dlo

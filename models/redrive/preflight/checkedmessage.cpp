@@ -63,8 +63,8 @@ void CheckedMessage::prepare(RedriveRequest made, const Rules &rules)
     isOpen = hasRequest = true;
     isKnown = rules.known.mayContain(verdict.letter);
     // A plan may leave out the payloads of a replay, and only those tell a job's UUID from a key.
-    hasIdempotencyKey = isSent() && rules.republish.keys().isKey(letter())
-        && (letter().payload.isPresent() || QUuid::fromString(letter().transactionId).isNull());
+    if (isSent() && (letter().payload.isPresent() || QUuid::fromString(letter().transactionId).isNull()))
+        groupsInDoubt = rules.republish.keys().groupsInDoubt(letter());
     if (isSent()) {
         inspectCopy(rules.can);
         cautions

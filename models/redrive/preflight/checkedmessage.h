@@ -37,7 +37,7 @@ struct CheckedMessage
     bool isOpen = true; //!< nothing is in its way so far
     bool hasRequest = true;
     bool isKnown = false; //!< the journal may have something to say about it
-    bool hasIdempotencyKey = false; //!< IdempotencyKeys::isKey()
+    QStringList groupsInDoubt = {}; //!< IdempotencyKeys::groupsInDoubt()
 
     // From its payload:
     bool isChanged = false;

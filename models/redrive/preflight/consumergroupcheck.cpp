@@ -203,8 +203,9 @@ QCoro::Task<> ConsumerGroupCheck::checkTarget(QString queue, Target *target, std
     if (hasFilters && !plan().overrides.sendsAgain())
         co_await checkEarlierCopies(queue, target);
     // A group is listed for its position in a partition, so a queue without any shows none.
-    bool showsGroups = true;
-    if (const QStringList names{queue}; !hasGroups && !m_isRouted && !target->rowsOfGroup.isEmpty() && broker()) {
+    bool showsGroups = hasGroups || !broker() || !broker()->info().listGap();
+    if (const QStringList names{queue};
+        showsGroups && !hasGroups && !m_isRouted && !target->rowsOfGroup.isEmpty() && broker()) {
         const auto found = co_await broker()->queuesNamed(names);
         showsGroups = !found || found->empty() || found->front().partitions != 0;
     }

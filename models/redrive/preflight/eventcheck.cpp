@@ -63,7 +63,12 @@ void EventCheck::add(const CheckedMessage &message)
     planned.rows.push_back(message.row);
     if (std::ranges::contains(headers, recordKeyRow, &Header::name))
         planned.withKeys.push_back(message.row);
-    const auto decrypted = context().decryptedLetter(message);
+    const QString &from = letter.address.queue;
+    if (const auto &preview = context().preview;
+        from != message.queue() && preview && preview->isFedBy(from, message.queue()))
+        m_routed[{from, message.queue()}].push_back(message.row);
+    const bool isRecovered = letter.bodyNotKept && letter.payload.isPresent();
+    const auto decrypted = isRecovered ? letter : context().decryptedLetter(message);
     if (!decrypted && !(pushes && (content.isUnwrapped || content.restoresKey || message.request.headers)))
         return;
     DeadLetter &sent = *m_asSent.insert(message.row, decrypted.value_or(letter));
@@ -132,7 +137,8 @@ QCoro::Task<> EventCheck::checkQueue(QString queue, const Planned *planned)
             return rows;
         });
         if (!unread.empty())
-            findings().add(Finding::about(finding::newerUnread, std::move(unread), {queue}).concerning(queue));
+            findings().add(
+                Finding::about(finding::newerUnread, std::move(unread), {queue}).concerning(planned->destination));
     } else if ((hasKeys || input.field != FieldPath()) && !read.isComplete) {
         const QString onlyJournal = tr("The broker keeps no processed messages, so only the journal was compared.");
         findings().add(Finding(finding::newerUnchecked, 0, {queue}).because(keepsEvents ? QString() : onlyJournal));
@@ -179,9 +185,27 @@ QCoro::Task<> EventCheck::describe(QString queue, const Planned *planned, FieldP
                                                  .arg(name, DisplayTime::dateTime(at) + u' ' + DisplayTime::zoneName())
                                            : tr("For example, %1 has a newer event.").arg(name);
     const QString subject = found.isByField ? MessageNamer::titleOf(field.text()) : tr("key", "of a Kafka record");
-    findings().add(Finding::about(finding::newerRecord, rowsOf(found.outdated), {queue, subject})
+    const Finding::Rows outdated = rowsOf(found.outdated);
+    if (!m_routed.empty())
+        m_outdated += QSet(outdated.begin(), outdated.end());
+    findings().add(Finding::about(finding::newerRecord, outdated, {queue, subject})
                        .because(evidence)
-                       .concerning(queue));
+                       .concerning(planned->destination));
+}
+
+QCoro::Task<> EventCheck::checkReadingQueue(QString queue, QString destination, Finding::Rows rows,
+                                            PlannedLetters asSent)
+{
+    Planned planned{.rows = std::move(rows), .destination = std::move(destination)};
+    co_await onWorker([&] {
+        std::erase_if(planned.rows, [this](quint32 row) { return m_outdated.contains(row); });
+        std::vector<DeadLetter> letters;
+        for (const quint32 row : planned.rows)
+            letters.emplace_back(asSent[row]).sourceQueue.clear();
+        planned.messages = {std::move(letters), plan().whole};
+    });
+    if (!planned.rows.empty())
+        co_await checkQueue(queue, &planned);
 }
 
 QCoro::Task<> EventCheck::finish()
@@ -189,7 +213,14 @@ QCoro::Task<> EventCheck::finish()
     const PlannedLetters asSent = plan().letters.withReplaced(std::move(m_asSent));
     for (auto &[queue, planned] : m_planned) {
         planned.messages = {asSent.only(planned.rows), plan().whole};
+        planned.destination = queue;
         co_await checkQueue(queue, &planned);
+    }
+    for (const auto &[route, rows] : m_routed)
+        co_await checkReadingQueue(route.first, route.second, rows, asSent);
+    if (!m_routed.empty()) { // both queues may show the same repeat
+        std::ranges::sort(m_repeated);
+        m_repeated.erase(std::ranges::unique(m_repeated).begin(), m_repeated.end());
     }
     if (!m_repeated.empty())
         findings().add(Finding::about(finding::originalAndCopy, std::move(m_repeated)).because(m_repeatEvidence));

@@ -27,11 +27,14 @@ private:
         Finding::Rows rows = {};
         Finding::Rows withKeys = {};
         LoadedLetters messages = {}; //!< of \c rows, in finish()
+        QString destination = {};
     };
 
     //! An import, a restore or a copy for another queue is meant to have every message.
     [[nodiscard]] bool mayRepeat(const CheckedMessage &message) const;
     void addPair(const CheckedMessage &message);
+    //! A reading queue has later events from its other sources, and may have partitions of its own.
+    QCoro::Task<> checkReadingQueue(QString queue, QString destination, Finding::Rows rows, PlannedLetters asSent);
     QCoro::Task<> checkQueue(QString queue, const Planned *planned);
     QCoro::Task<std::shared_ptr<const SourceEvents>> readSource(EventComparison::Input input,
                                                                 const EventComparison *comparison);
@@ -39,6 +42,8 @@ private:
     QCoro::Task<> describe(QString queue, const Planned *planned, FieldPath field, EventComparison::Result found);
 
     std::map<QString, Planned> m_planned; //!< by destination
+    std::map<std::pair<QString, QString>, Finding::Rows> m_routed; //!< by reading queue and destination
+    QSet<quint32> m_outdated; //!< rows
     QHash<quint32, DeadLetter> m_asSent; //!< unedited, by row, where the plan has another payload or key
     std::vector<bool> m_mayRepeat = std::vector<bool>(plan().letters.size()); //!< by row
     CopyPairs m_pairs;

@@ -3,48 +3,28 @@
 
 #include "redrive/preflight/idempotencycheck.h"
 
-#include "base/core/job.h"
+#include "base/core/displaytime.h"
 #include "brokers/brokerregistry.h"
 #include "brokers/findingtypes.h"
-#include "base/core/displaytime.h"
 
 #include <algorithm>
 
 namespace dlo {
 
-QCoro::Task<IdempotencyKeys> IdempotencyCheck::readKeys(QPointer<Broker> broker,
-                                                        std::shared_ptr<const RedrivePlan> plan)
-{
-    const auto keys = RepublishRules::of(broker, plan->ids).keys();
-    if (!keys.applies() || plan->action == RedriveAction::Remove)
-        co_return IdempotencyKeys();
-    auto finding = onWorker([plan, keys] {
-        QSet<QString> queues;
-        for (size_t row = 0; row < plan->letters.size(); ++row) {
-            if (!keys.hasChosenId(plan->letters.key(row).transactionId))
-                continue;
-            if (const DeadLetter letter = plan->letters[row];
-                !queues.contains(letter.home().queue) && keys.isKey(letter))
-                queues.insert(letter.home().queue);
-        }
-        return queues;
-    });
-    const QSet<QString> queues = co_await finding;
-    co_return co_await IdempotencyKeys::withWindows(broker, queues);
-}
-
 void IdempotencyCheck::add(const CheckedMessage &message)
 {
-    if (!message.hasIdempotencyKey)
+    if (message.groupsInDoubt.isEmpty())
         return;
     const DeadLetter &letter = message.letter();
-    Failures &failures = m_failures[{letter.address.queue, letter.address.group}];
     const auto droppedUntil = context().keys.droppedUntil(letter, message.verdict.to);
     const bool isKept = !droppedUntil && message.request.pushes();
-    (isKept ? failures.kept : failures.replaced).push_back(message.row);
-    if (droppedUntil) {
-        failures.firstAt = std::min(failures.firstAt, *droppedUntil);
-        failures.lastAt = std::max(failures.lastAt, *droppedUntil);
+    for (const QString &group : message.groupsInDoubt) {
+        Failures &failures = m_failures[{letter.address.queue, group}];
+        (isKept ? failures.kept : failures.replaced).push_back(message.row);
+        if (droppedUntil) {
+            failures.firstAt = std::min(failures.firstAt, *droppedUntil);
+            failures.lastAt = std::max(failures.lastAt, *droppedUntil);
+        }
     }
 }
 
@@ -54,7 +34,7 @@ QString IdempotencyCheck::whyReplaced(const Failures &failures) const
         = [](EpochMs time) { return QString(DisplayTime::dateTime(time) + u' ' + DisplayTime::zoneName()); };
     constexpr EpochMs sameTime = 60'000;
     if (failures.lastAt == 0)
-        return tr("A replay replaces that ID, but a republish can keep it now.");
+        return tr("A replay replaces that ID.");
     if (failures.lastAt == IdempotencyKeys::forever)
         return tr("This broker never accepts an ID twice in a partition.");
     if (failures.lastAt - failures.firstAt < sameTime)

@@ -16,9 +16,6 @@ class IdempotencyCheck final : public PreflightCheck
 public:
     using PreflightCheck::PreflightCheck;
 
-    //! With the windows that \a plan depends on. Makes no request if none of its messages has such a key.
-    static QCoro::Task<IdempotencyKeys> readKeys(QPointer<Broker> broker, std::shared_ptr<const RedrivePlan> plan);
-
     void add(const CheckedMessage &message) override;
     QCoro::Task<> finish() override;
 

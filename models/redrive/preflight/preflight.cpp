@@ -35,6 +35,7 @@
 #include "redrive/preflight/teamcheck.h"
 #include "redrive/team/teamguard.h"
 #include "redrive/preflight/idempotencycheck.h"
+#include "redrive/send/keysurvey.h"
 
 #include <QCoroTimer>
 #include <QDateTime>
@@ -331,7 +332,11 @@ QCoro::Task<bool> Preflight::readContext()
             context->readings->roles.insert(destination, role.value_or(QueueRole::Unknown));
         }
     }
-    context->keys = co_await IdempotencyCheck::readKeys(context->broker, context->plan);
+    if (self && !context->readings->keys && context->plan->action != RedriveAction::Remove) {
+        const RedriveHistory history{&m_journal, context->origin.broker};
+        context->readings->keys = co_await surveyKeys(context->broker, history, context->plan->letters);
+    }
+    context->keys = context->readings->keys.value_or(IdempotencyKeys());
     context->places = co_await reading;
     context->readings->presence->setPlaces(context->places);
     co_return self &&isRunning();

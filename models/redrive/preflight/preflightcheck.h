@@ -52,6 +52,7 @@ struct PreflightReadings
     LoadedList::Coverage coverage = LoadedList::Coverage::None; //!< of the list that overtakesListed compares
     bool needsBrokerList = false; //!< once one preflight does, none goes back to the older LoadedList
     std::optional<QHash<LetterKey, int>> redrives = std::nullopt; //!< repeatfailures::redriveCounts()
+    std::optional<IdempotencyKeys> keys = std::nullopt;
     std::shared_ptr<const PastActions> pastActions = nullptr;
     QHash<QString, std::shared_ptr<const SourceEvents>> sourceEvents = {}; //!< by destination
     bool hasSearchedForCopies = false; //!< of recent redrives; those that were found are in the journal

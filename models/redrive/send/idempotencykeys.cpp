@@ -18,10 +18,21 @@ namespace {
 bool isLaravelJobId(const DeadLetter &letter)
 {
     const QByteArrayView payload = letter.payload.view();
-    return payload.contains("\"displayName\"") && payload.contains("\"uuid\":\"" + letter.transactionId.toUtf8() + '"');
+    const QByteArray id = isCopyId(letter.transactionId) ? QByteArray() : letter.transactionId.toUtf8() + '"';
+    return payload.contains("\"displayName\"") && payload.contains("\"uuid\":\"" + id);
+}
+
+size_t messageOf(const DeadLetter &letter)
+{
+    return qHashMulti(0, letter.address.queue, letter.address.partitionId, letter.transactionId);
 }
 
 } // namespace
+
+bool isCopyId(const QString &transactionId)
+{
+    return transactionId.startsWith("fix-"_L1) || transactionId.startsWith("dlq:"_L1);
+}
 
 bool leavesOutcomeOpen(const QString &error)
 {
@@ -37,12 +48,23 @@ bool leavesOutcomeOpen(const QString &error)
         uR"(|connection (?:\w+ ){0,3}(?:reset|closed|lost|aborted|terminated|dropped)|connection(?:reset|aborted))"
         uR"(|(?:reset|closed|lost|dropped) (?:the )?connection|other side closed|remote ?disconnected|server disconnected)"
         uR"(|(?:operation|request|task|context) (?:was )?(?:aborted|cancell?ed)|abort(?:error)|empty reply)"
+        uR"(|NoHttpResponse|failed to respond|gone away|premature|IncompleteRead|RST_STREAM|stream (?:was )?reset)"
         uR"(|bad gateway|(?:http|status|code|returned|responded with)\W{0,3}50[24]\b|outcome.unknown)"_s,
+        QRegularExpression::CaseInsensitiveOption);
+    // Many clients have one text for every failure of the network, and only some add the cause.
+    static const QRegularExpression anyStage(
+        uR"(fetch failed|failed to fetch|network.?error|I/O error|protocol.?error|communications? (?:link )?(?:failure|error))"
+        uR"(|connection.?(?:error|exception|failure)|error[^\n]{0,30}connection to|error (?:sending request|communicating))"_s,
+        QRegularExpression::CaseInsensitiveOption);
+    static const QRegularExpression unreached(
+        uR"(refused|ENOTFOUND|EAI_AGAIN|unreachable|resolve|UnknownHost|no such host|establish|certificate)"_s,
         QRegularExpression::CaseInsensitiveOption);
     // Queen's own text where a client has lost the error, which may have been any.
     if (error.isEmpty() || error == "Retries exhausted"_L1)
         return true;
-    return error.left(longestSearched).remove(beforeTheCall).contains(duringTheCall);
+    const QString text = error.left(longestSearched);
+    return QString(text).remove(beforeTheCall).contains(duringTheCall)
+        || (text.contains(anyStage) && !text.contains(unreached) && !text.contains(beforeTheCall));
 }
 
 IdempotencyKeys IdempotencyKeys::of(const Broker *broker)
@@ -57,30 +79,48 @@ IdempotencyKeys IdempotencyKeys::of(const Broker *broker)
     return keys;
 }
 
-QCoro::Task<IdempotencyKeys> IdempotencyKeys::withWindows(QPointer<Broker> broker, QSet<QString> queues)
+void IdempotencyKeys::addCopies(const QMultiHash<QString, QString> &originals)
 {
-    IdempotencyKeys keys = of(broker);
-    for (const QString &queue : std::as_const(queues)) {
-        if (!broker)
-            break;
-        if (const auto window = co_await broker->dedupWindow(queue))
-            keys.m_windows.insert(queue, *window);
+    for (qsizetype known = -1; known < m_inherited.size();) { // a generation of copies at a time
+        known = m_inherited.size();
+        for (const auto &[copy, original] : originals.asKeyValueRange()) {
+            if (copy == original)
+                m_kept.insert(copy);
+            else if (isCopyId(copy) && hasChosenId(original))
+                m_inherited.insert(copy);
+        }
     }
-    co_return keys;
+}
+
+void IdempotencyKeys::addFailures(const std::vector<DeadLetter> &letters)
+{
+    for (const DeadLetter &letter : letters) {
+        if (isInDoubt(letter))
+            m_groupsInDoubt[messageOf(letter)] += letter.address.group;
+    }
 }
 
 bool IdempotencyKeys::hasChosenId(const QString &transactionId) const
 {
-    return applies() && !transactionId.isEmpty() && !timeInId(transactionId) && !transactionId.startsWith("fix-"_L1)
-        && !transactionId.startsWith("dlq:"_L1);
+    if (!applies() || transactionId.isEmpty())
+        return false;
+    return isCopyId(transactionId) ? m_inherited.contains(transactionId) : !timeInId(transactionId);
 }
 
-bool IdempotencyKeys::isKey(const DeadLetter &letter) const
+bool IdempotencyKeys::isInDoubt(const DeadLetter &letter) const
 {
-    // A failed timer has no consumer.
+    // A failed timer has no consumer. Another error of a copy says nothing about the call for its original.
     return hasChosenId(letter.transactionId) && letter.transactionId != letter.messageId
-        && !letter.address.group.isEmpty() && letter.address.group != "__timer__"_L1 && leavesOutcomeOpen(letter.error)
-        && !isLaravelJobId(letter);
+        && !letter.address.group.isEmpty() && letter.address.group != "__timer__"_L1
+        && (m_kept.contains(letter.transactionId) || leavesOutcomeOpen(letter.error)) && !isLaravelJobId(letter);
+}
+
+QStringList IdempotencyKeys::groupsInDoubt(const DeadLetter &letter) const
+{
+    QStringList groups = m_groupsInDoubt.value(messageOf(letter));
+    if (!groups.contains(letter.address.group) && isInDoubt(letter))
+        groups += letter.address.group;
+    return groups;
 }
 
 std::optional<EpochMs> IdempotencyKeys::droppedUntil(const DeadLetter &letter, const Destination &to) const
@@ -102,8 +142,8 @@ std::optional<EpochMs> IdempotencyKeys::droppedUntil(const DeadLetter &letter, c
 bool IdempotencyKeys::keepsId(const DeadLetter &letter, const Destination &to) const
 {
     // After a failed lookup of the window, the broker decides: it refuses the ID or takes it.
-    const bool isInDoubt = m_tellsWindows && !m_windows.contains(to.queue);
-    return isKey(letter) && (isInDoubt || !droppedUntil(letter, to));
+    const bool lacksWindow = m_tellsWindows && !m_windows.contains(to.queue);
+    return isKey(letter) && (lacksWindow || !droppedUntil(letter, to));
 }
 
 } // namespace dlo

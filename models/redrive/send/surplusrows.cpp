@@ -31,6 +31,11 @@ DeadLetter surplusRowOf(DeadLetter message, const Action &action, bool isOwnCopy
 
 } // namespace
 
+bool isSurplusRow(const LetterKey &key)
+{
+    return !key.group.isEmpty() && key.rowId.contains(u'+');
+}
+
 QCoro::Task<> recover(Action *action)
 {
     const SendContext &context = *action->context;

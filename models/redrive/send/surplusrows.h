@@ -9,6 +9,9 @@
     message in another group, another message with that ID, or a copy that has kept it and failed again at once. */
 namespace dlo::surplusrows {
 
+//! It stands for a row that recover() found deleted.
+[[nodiscard]] bool isSurplusRow(const LetterKey &key);
+
 /*! After a delete has removed more rows than were known. Adds them to Verdict::alsoRemoved, and reads their messages
     from the broker's log. They enter the trash with the entry's last update. GUI thread. */
 QCoro::Task<> recover(Action *action);

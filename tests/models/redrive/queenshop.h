@@ -66,9 +66,10 @@ struct QueenShop : QueenWorld
         return ids;
     }
 
-    [[nodiscard]] RedrivePlan defaultPlan(const PlannedLetters &selected) const
+    [[nodiscard]] RedrivePlan defaultPlan(const PlannedLetters &selected)
     {
-        return {.action = await(harmlessAction({}, selected, client.get(), {})), .letters = selected};
+        return {.action = await(harmlessAction({}, selected, client.get(), {}, {&who.journal, who.origin.broker})),
+                .letters = selected};
     }
 
     [[nodiscard]] std::unique_ptr<PlanCheck> check(const RedrivePlan &plan, const QueueAnswers &answers = {})

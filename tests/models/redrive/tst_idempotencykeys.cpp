@@ -30,13 +30,17 @@ private Q_SLOTS:
               "socket hang up", "java.net.SocketTimeoutException: Read timed out", "context deadline exceeded",
               "HTTP 504 from the bank", "Post \"https://bank/pay\": EOF", "502 Bad Gateway", "Connection reset by peer",
               "httpx.ReadTimeout", "cURL error 28: Operation timed out after 30001 milliseconds", "Retries exhausted",
-              "java.net.SocketException: Connection timed out (Read failed)"})
+              "java.net.SocketException: Connection timed out (Read failed)", "fetch failed",
+              "NoHttpResponseException: pay:443 failed to respond", "MySQL server has gone away",
+              "An error occurred with our connection to Stripe."})
             QTest::newRow(error) << true;
         for (const char *error : {"connect ECONNREFUSED tax.internal:443", "connect ETIMEDOUT 10.0.0.1:443",
                                   "HTTP 503 from the tax service", "dial tcp 10.0.0.1:443: i/o timeout",
                                   "httpx.ConnectTimeout", "Unknown product", "amount 504 is too high",
                                   "cURL error 28: Failed to connect to mail.internal port 443: Connection timed out",
-                                  "java.net.ConnectException: Connection timed out", "timeout must be a number"})
+                                  "java.net.ConnectException: Connection timed out", "timeout must be a number",
+                                  "fetch failed: connect ECONNREFUSED 10.0.0.1:443",
+                                  "ConnectionError: Failed to establish a new connection"})
             QTest::newRow(error) << false;
     }
     void errorsThatLeaveTheOutcomeOpen()
@@ -83,6 +87,54 @@ private Q_SLOTS:
         answers.add({shop.queue, Question::ToleratesRepeats, u"billing"_s});
         QCOMPARE(shop.redrive(plan, answers), QStringList());
         QCOMPARE(shop.consume().filter(u"fix-"_s).size(), 1);
+    }
+
+    void anotherGroupsTimeoutCounts_data()
+    {
+        QTest::addColumn<bool>("selectsBoth");
+        QTest::newRow("both groups") << true;
+        QTest::newRow("the other group") << false;
+    }
+    void anotherGroupsTimeoutCounts()
+    {
+        QFETCH(const bool, selectsBoth);
+        QueenShop shop;
+        shop.bury(u"booking-1"_s, R"({"booking":1})", {u"audit"_s}, u"p"_s, u"HTTP 503"_s);
+        buryTimeout(shop);
+        const auto selected = [&] {
+            auto letters = shop.letters();
+            std::erase_if(letters,
+                          [&](const DeadLetter &each) { return !selectsBoth && each.address.group != u"audit"; });
+            return letters;
+        };
+        QCOMPARE(shop.redrive(shop.defaultPlan(selected())), QStringList{u"idempotency-key"_s});
+        QCOMPARE(shop.server.deadLetters(), 2);
+        shop.server.backdate(shop.queue, 61min);
+        QCOMPARE(shop.redrive(shop.defaultPlan(selected())), QStringList());
+        QCOMPARE(shop.consume(), QStringList{u"booking-1"_s});
+    }
+
+    void aTimeoutCountsAcrossRedrives_data()
+    {
+        QTest::addColumn<QString>("first");
+        QTest::addColumn<QString>("second");
+        QTest::newRow("a timeout first") << u"timed out"_s << u"HTTP 503"_s;
+        QTest::newRow("a timeout later") << u"HTTP 503"_s << u"timed out"_s;
+    }
+    void aTimeoutCountsAcrossRedrives()
+    {
+        QFETCH(const QString, first);
+        QFETCH(const QString, second);
+        QueenShop shop;
+        shop.bury(u"booking-1"_s, R"({"booking":1})", {u"billing"_s}, u"p"_s, first);
+        shop.server.backdate(shop.queue, 61min);
+        QCOMPARE(shop.redrive(shop.defaultPlan(shop.letters())), QStringList());
+        const QStringList ids = shop.consume(second);
+        QCOMPARE(ids.size(), 1);
+        QCOMPARE(shop.redrive(shop.defaultPlan(shop.letters())), QStringList{u"idempotency-key"_s});
+        shop.server.backdate(shop.queue, 61min);
+        QCOMPARE(shop.redrive(shop.defaultPlan(shop.letters())), QStringList());
+        QCOMPARE(shop.consume(), ids);
     }
 
     void theRememberedOriginalIsNotTakenForTheCopy()

@@ -108,6 +108,16 @@ private Q_SLOTS:
         QVERIFY(!shop.client->info().listGap());
     }
 
+    void aGroupOfAMissingQueueIsNotCalledGone()
+    {
+        QueenShop shop;
+        buryOrders(shop, 2);
+        const RedrivePlan plan{.letters = shop.letters()};
+        shop.server.takeDownSubCluster({shop.queue});
+        QVERIFY(!shop.redrive(plan).contains(u"group-missing"_s));
+        QCOMPARE(shop.server.deadLetters(), 2);
+    }
+
     void aQueueThatAnswersStaysUsable()
     {
         QueenShop shop;

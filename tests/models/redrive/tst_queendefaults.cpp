@@ -75,6 +75,36 @@ private Q_SLOTS:
         QCOMPARE(shop.verify().state(), Verification::State::Held);
     }
 
+    void aLaterEventFromAnotherSourceCounts()
+    {
+        QueenShop shop;
+        const QString all = u"all"_s;
+        shop.server.addReadingQueue(all, shop.queue);
+        shop.server.addReadingQueue(all, u"cancels"_s);
+        for (const int number : {1, 2})
+            shop.push(shop.queue, QString::number(number), {order(number)});
+        shop.consume(u"broken"_s, u"billing"_s, all);
+        shop.push(u"cancels"_s, u"1"_s, {order(1, u"CANCELLED"_s)});
+        QCOMPARE(shop.redrive(planFor(shop, all)), QStringList{u"newer-record"_s});
+        QCOMPARE(listAll(*shop.client, all).size(), 1U);
+        QVERIFY(shop.server.messages(shop.queue).back().payload.contains("A-2"));
+    }
+
+    void aLaterEventCountsForABodyThatWasNotKept()
+    {
+        QueenShop shop;
+        shop.server.setBodyBudget(1);
+        for (const int number : {1, 2}) {
+            shop.push(shop.queue, u"shop"_s, {order(number)});
+            shop.consume(u"broken"_s);
+        }
+        shop.push(shop.queue, u"shop"_s, {order(2, u"CANCELLED"_s)});
+        QVERIFY(shop.letters().front().bodyNotKept);
+        QCOMPARE(shop.redrive(shop.defaultPlan(shop.letters())), QStringList{u"newer-record"_s});
+        QCOMPARE(shop.server.deadLetters(), 1);
+        QVERIFY(shop.server.messages(shop.queue).back().payload.contains("A-1"));
+    }
+
     void everyOtherReaderOfTheSourceIsChecked_data()
     {
         QTest::addColumn<QString>("queue");

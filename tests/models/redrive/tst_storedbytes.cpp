@@ -182,7 +182,7 @@ private Q_SLOTS:
     {
         test::QueenWorld world(Profile::Pg16);
         const auto chosen = [&world](const PlanChoices &choices) {
-            return await(harmlessAction(choices, world.letters(), world.client.get(), {}));
+            return await(harmlessAction(choices, world.letters(), world.client.get(), {}, {}));
         };
         world.bury(u"plain"_s, R"({"id":1})", {u"billing"_s});
         QCOMPARE(chosen({}), RedriveAction::Replay);
