@@ -22,7 +22,7 @@ bool isLaravelJobId(const DeadLetter &letter)
     return payload.contains("\"displayName\"") && payload.contains("\"uuid\":\"" + id);
 }
 
-size_t messageOf(const DeadLetter &letter)
+size_t transactionOf(const DeadLetter &letter)
 {
     return qHashMulti(0, letter.address.queue, letter.address.partitionId, letter.transactionId);
 }
@@ -96,7 +96,7 @@ void IdempotencyKeys::addFailures(const std::vector<DeadLetter> &letters)
 {
     for (const DeadLetter &letter : letters) {
         if (isInDoubt(letter))
-            m_groupsInDoubt[messageOf(letter)] += letter.address.group;
+            m_groupsInDoubt[transactionOf(letter)] += letter.address.group;
     }
 }
 
@@ -117,7 +117,7 @@ bool IdempotencyKeys::isInDoubt(const DeadLetter &letter) const
 
 QStringList IdempotencyKeys::groupsInDoubt(const DeadLetter &letter) const
 {
-    QStringList groups = m_groupsInDoubt.value(messageOf(letter));
+    QStringList groups = m_groupsInDoubt.value(transactionOf(letter));
     if (!groups.contains(letter.address.group) && isInDoubt(letter))
         groups += letter.address.group;
     return groups;
