@@ -102,7 +102,7 @@ Reply queueOperations(Context &context)
     std::set<QByteArray> names;
     for (const auto &[key, counters] : context.state.metrics.published()) {
         const auto &[minute, queue] = key;
-        if (minute < range.fromUs || minute > range.toUs || (wanted && queue != *wanted)
+        if (minute < range.fromUs || std::min(minute, context.us) > range.toUs || (wanted && queue != *wanted)
             || context.state.subCluster.hides(queue))
             continue;
         buckets[{range.bucketOf(minute), queue}] += counters;

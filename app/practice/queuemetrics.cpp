@@ -24,8 +24,8 @@ void QueueMetrics::add(const Queue &queue, qint64 us, const Counters &counters)
 {
     if (m_withheldSince)
         m_withheld[queue.shownName()] += counters;
-    else
-        m_published[{us - us % minuteUs, queue.shownName()}] += counters;
+    else // Queen 3 writes at the half minute, into the bucket of that time
+        m_published[{(us + minuteUs / 2) / minuteUs * minuteUs, queue.shownName()}] += counters;
 }
 
 void QueueMetrics::forget(const Queue &queue)

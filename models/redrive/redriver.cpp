@@ -283,8 +283,10 @@ QCoro::Task<IdempotencyKeys> Redriver::readKeys(Batch batch)
     const auto plan = batch.front()->plan;
     if (!plan) {
         std::vector<DeadLetter> letters;
-        for (const auto &action : batch)
-            letters.push_back(action->request.letter);
+        for (const auto keys = IdempotencyKeys::of(m_broker); const auto &action : batch) {
+            if (const QString &id = action->request.letter.transactionId; keys.hasChosenId(id) || isCopyId(id))
+                letters.push_back(action->request.letter);
+        }
         co_return co_await surveyKeys(m_broker, history, std::move(letters));
     }
     if (!m_keysOfRun || m_keysOfRun->plan.lock() != plan) {

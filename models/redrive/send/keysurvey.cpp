@@ -77,7 +77,7 @@ QCoro::Task<> addOtherGroups(QPointer<Broker> broker, GroupsByQueue selected, Id
 QCoro::Task<IdempotencyKeys> surveyKeys(QPointer<Broker> broker, RedriveHistory history, PlannedLetters letters)
 {
     IdempotencyKeys keys = IdempotencyKeys::of(broker);
-    if (!keys.applies())
+    if (!keys.applies() || letters.empty())
         co_return keys;
     const auto hasChosenId = [&keys](const QString &id) { return keys.hasChosenId(id); };
     const auto mayBeChosen = [&keys](const QString &id) { return keys.hasChosenId(id) || isCopyId(id); };

@@ -118,7 +118,7 @@ private Q_SLOTS:
         QFETCH(const practice::Profile, profile);
         serve({.profile = profile});
         const QByteArray payload = R"({"qty":"2","gift":"true"})";
-        add(u"t"_s, payload, u"Read timed out"_s, u"mail"_s);
+        add(u"t"_s, payload, u"The mailbox is full"_s, u"mail"_s);
         add(u"t"_s, payload, notNumber);
         add(u"t"_s, payload, notBoolean, u"audit"_s);
         const auto sent = direct({u"--suggested-fix"_s, u"--run"_s});

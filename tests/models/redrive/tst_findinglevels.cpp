@@ -199,6 +199,7 @@ private Q_SLOTS:
             FakeBroker broker;
             broker.setLetters({plan.letters[0]});
             broker.setQueues({{.name = u"orders"_s}});
+            broker.groupLists.failNext({.kind = kind}); // for the transaction IDs
             broker.groupLists.failNext({.kind = kind});
             Operator who;
             const Findings found = who.preflight(plan, broker)->report().findings;

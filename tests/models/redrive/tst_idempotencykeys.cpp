@@ -99,7 +99,7 @@ private Q_SLOTS:
     {
         QFETCH(const bool, selectsBoth);
         QueenShop shop;
-        shop.bury(u"booking-1"_s, R"({"booking":1})", {u"audit"_s}, u"p"_s, u"HTTP 503"_s);
+        shop.server.addDeadLetter(shop.queue, u"p"_s, u"audit"_s, u"booking-1"_s, R"({"booking":1})", u"HTTP 503"_s);
         buryTimeout(shop);
         const auto selected = [&] {
             auto letters = shop.letters();
