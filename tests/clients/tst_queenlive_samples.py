@@ -188,7 +188,7 @@ class SamplesTest(QueenCase):
         self.assertEqual(denied, [])
         result = self.dlo("diagnose", "orders")
         self.assertIn("No fix found", result.stdout)
-        self.assertEqual((result.stderr, len(denied)), ("", 1))
+        self.assertEqual((result.stderr, len(denied)), ("", 1), denied)
 
     def assert_decrypted_only_on_request(self, key):
         [row] = self.rows("diagnose", "orders")

@@ -6,7 +6,7 @@ import json
 
 from consumer_case import ProgramCase, records
 
-TIMED_OUT, INVALID = "Gateway timed out", "Customer is missing"
+TIMED_OUT, INVALID = "Gateway connect timed out", "Customer is missing"
 
 
 def body(number):

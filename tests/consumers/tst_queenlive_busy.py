@@ -12,7 +12,7 @@ from queen_tenant import Tenant
 
 
 class Busy(BusyChecks, BusyCase):
-    dlq, tries, error = "orders", 1, "Gateway timed out"
+    dlq, tries, error = "orders", 1, "Gateway connect timed out"
 
     def setUp(self):
         super().setUp()

@@ -22,7 +22,7 @@ from waiting import TIMEOUT
 
 HOUR_MS = 3_600_000
 KNOWN_HOURS_AGO = 100
-KNOWN, FIRST, SECOND = "Unknown customer", "Carrier API timed out", "Ledger is closed"
+KNOWN, FIRST, SECOND = "Unknown customer", "Carrier API connect timed out", "Ledger is closed"
 
 
 class QueenDlq:

@@ -16,7 +16,7 @@ from queen_tenant import Tenant
 from rabbit_vhost import Vhost, message
 from unique_name import unique_name
 
-TIMED_OUT = "Carrier API timed out"
+TIMED_OUT = "Carrier API connect timed out"
 UNSUPPORTED = "No handler is registered for this event"
 LEDGER_CLOSED = "Ledger is closed"
 GROUP = "workers"

@@ -17,7 +17,7 @@ from rabbit_vhost import Vhost, message
 from unique_name import unique_name
 
 QUEUES = [f"orders{n}" for n in range(10)]
-ERROR = "Carrier API timed out"
+ERROR = "Carrier API connect timed out"
 HOST = "127.0.0.1"
 
 

@@ -47,7 +47,7 @@ QCoro::Task<> IdempotencyCheck::finish()
 {
     for (const auto &[reader, failures] : m_failures) {
         const auto &[queue, group] = reader;
-        const QStringList name{groupDisplayName(group)};
+        const QStringList name{groupDisplayName(group) == group ? group : queue}; // queue mode has no name of its own
         if (!failures.replaced.empty())
             findings().add(Finding::about(finding::idempotencyKey, failures.replaced, name)
                                .because(whyReplaced(failures))

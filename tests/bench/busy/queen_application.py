@@ -42,7 +42,7 @@ class QueenApplication(Application):
             if done:
                 self.queen.acknowledge(done, group)
             if failed:
-                self.queen.acknowledge([failed], group, "Gateway timed out")
+                self.queen.acknowledge([failed], group, "Gateway connect timed out")
         except ServerError:
             # A live message can expire between its delivery and its acknowledgement.
             if self.scenario.fate is not Fate.EXPIRED:

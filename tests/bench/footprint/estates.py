@@ -18,7 +18,7 @@ from queen_tenant import PAGE, Tenant
 from waiting import wait_for
 
 QUEUES = [f"service{number:03}" for number in range(200)]
-ERRORS = ["Customer not found", "Gateway timed out", "Account is frozen"]
+ERRORS = ["Customer not found", "Gateway connect timed out", "Account is frozen"]
 GENERATOR = random.Random(1)
 
 

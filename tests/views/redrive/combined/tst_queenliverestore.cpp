@@ -20,7 +20,7 @@ private Q_SLOTS:
     {
         QueenTenant queen;
         for (const int n : {0, 2})
-            queen.addDeadLetter(u"orders"_s, u"p"_s, u"tx-%1"_s.arg(n), order(n), {u"billing"_s}, u"timeout"_s);
+            queen.addDeadLetter(u"orders"_s, u"p"_s, u"tx-%1"_s.arg(n), order(n), {u"billing"_s}, u"unavailable"_s);
         connectTo(queen.endpoint());
         deleteFound(2, "cannot take a dead letter back");
         QVERIFY(!isRestorable(await(m_window->journal.entries())->front()));

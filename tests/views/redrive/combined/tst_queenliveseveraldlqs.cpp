@@ -23,7 +23,7 @@ private Q_SLOTS:
         for (const QString &queue : queues) {
             for (const int n : {0, 2, 4, 5})
                 queen.addDeadLetter(queue, u"p"_s, u"tx-%1"_s.arg(n), order(n), {u"billing"_s},
-                                    u"timeout %1"_s.arg(QChar(u'k' + n)));
+                                    u"unavailable %1"_s.arg(QChar(u'k' + n)));
         }
         connectTo(queen.endpoint());
         search(9);
@@ -39,7 +39,7 @@ private Q_SLOTS:
         }
         expectDryRun("Dry run: 9 no longer in DLQ");
         press("planCancel");
-        queen.drain(u"orders"_s, u"p"_s, u"billing"_s, u"timeout"_s);
+        queen.drain(u"orders"_s, u"p"_s, u"billing"_s, u"unavailable"_s);
         expectRepeatFailures(3);
     }
 };
