@@ -10,7 +10,7 @@ set(scripts tst_rabbitlive_consumers tst_rabbitlive_frameworks tst_kafkalive_con
     tst_queenlive_busy tst_rabbitlive_busy tst_kafkalive_busy tst_elasticmq_busy
     tst_queenlive_remote tst_rabbitlive_remote tst_kafkalive_remote tst_elasticmq_remote
     tst_queenlive_shifts tst_rabbitlive_shifts tst_kafkalive_shifts tst_elasticmq_shifts tst_queenlive_team)
-set(own_servers tst_rabbit3 tst_kafkacluster tst_queenkafkaport)
+set(own_servers tst_rabbit3 tst_kafkacluster tst_queenkafkaport tst_queen3)
 set(modules ${PROJECT_SOURCE_DIR}/tests/clients:${PROJECT_SOURCE_DIR}/tests/support)
 foreach(name IN LISTS scripts own_servers)
     dlo_add_script(${name})

@@ -10,6 +10,7 @@
 #include "brokers/queen/queenletters.h"
 
 #include <algorithm>
+#include <ranges>
 
 namespace dlo::queen {
 

@@ -6,6 +6,7 @@
 #include "base/core/job.h"
 
 #include <map>
+#include <ranges>
 
 namespace dlo {
 

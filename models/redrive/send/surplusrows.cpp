@@ -7,6 +7,7 @@
 #include "redrive/send/sendcontext.h"
 
 #include <algorithm>
+#include <ranges>
 
 namespace dlo::surplusrows {
 
