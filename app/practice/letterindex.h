@@ -28,7 +28,7 @@ public:
 
     [[nodiscard]] const Queue &listedUnder(const Queue &queue) const
     {
-        return m_mergesFilteredGroups && queue.source != nullptr ? *queue.source : queue;
+        return *(m_mergesFilteredGroups && queue.source != nullptr ? queue.source : &queue);
     }
     //! The number of dead letters that are listed under \a partition.
     [[nodiscard]] qint64 countIn(const Partition &partition) const;

@@ -292,14 +292,14 @@ void buryDirectly(State &state, State::Push push, const QByteArray &group, const
         return;
     Partition &partition = *state.partition(queue, name);
     // Moves a group past the message. Returns where that group has it, which is nowhere if its filter refused it.
-    const auto read = [&partition, &pushed](const QByteArray &name) -> Partition * {
-        const auto reader = partition.queue->filteredGroups.find(name);
+    const auto read = [&partition, &pushed](const QByteArray &reading) -> Partition * {
+        const auto reader = partition.queue->filteredGroups.find(reading);
         Partition *own = reader == partition.queue->filteredGroups.end()
             ? &partition
             : reader->second->byName.value(partition.name, nullptr);
         if (own == nullptr || !own->offsets.contains(pushed.transactionId))
             return nullptr;
-        Cursor &cursor = own->cursors[name];
+        Cursor &cursor = own->cursors[reading];
         cursor.done.insert(own->offsets.value(pushed.transactionId));
         while (cursor.done.remove(cursor.next))
             ++cursor.next;

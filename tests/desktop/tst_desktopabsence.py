@@ -22,7 +22,11 @@ from waiting import TIMEOUT
 
 HOUR_MS = 3_600_000
 KNOWN_HOURS_AGO = 100
-KNOWN, FIRST, SECOND = "Unknown customer", "Carrier API connect timed out", "Ledger is closed"
+KNOWN, FIRST, SECOND = (
+    "Unknown customer",
+    "Carrier API connect timed out",
+    "Ledger is closed",
+)
 
 
 class QueenDlq:

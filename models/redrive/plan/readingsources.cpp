@@ -38,7 +38,7 @@ QCoro::Task<PlannedLetters> withReadingSources(QPointer<Broker> broker, PlannedL
         co_await onWorker([&] {
             for (auto [row, letter, source] : std::views::zip(own.first, own.second, sources)) {
                 letter.sourceQueue = source;
-                byRow.insert(row, std::move(letter));
+                byRow.insert(row, letter);
             }
         });
     }
