@@ -173,6 +173,8 @@ QCoro::Task<ExitCode> runGroups(CommandContext *context)
     for (const ConsumerGroup &group : *groups)
         writeGroup(out, group, blockages);
     const ExitCode code = reportUnmatched(out, *selection);
+    if (const auto gap = broker->info().listGap(); gap && code == ExitCode::Done && groups->empty())
+        co_return out.fail(*gap);
     if (code == ExitCode::Done && groups->empty())
         out.note(u"No consumer groups."_s);
     co_return code;

@@ -116,7 +116,10 @@ Result<std::vector<Returned>> toResend(JournalFile &file, qint64 run, bool keeps
     while (open.next())
         overtakenUpTo.insert(open.value(0).toLongLong(), lastAccepted.value(laneOf(open.row())));
     std::erase_if(*returned, [&](const Returned &each) {
-        return !overtakenUpTo.contains(each.entry) || placeOf.value(each.failure) < overtakenUpTo.value(each.entry)
+        // Queen would drop another copy with the ID that this one has kept.
+        const bool hasKeptId = !each.failure.group.isEmpty() && each.failure.transactionId == each.sent.transactionId;
+        return hasKeptId || !overtakenUpTo.contains(each.entry)
+            || placeOf.value(each.failure) < overtakenUpTo.value(each.entry)
             || each.failure.queue != each.planned.queue;
     });
     return accepted.result().and_then([&] { return open.result(*std::move(returned)); });

@@ -503,6 +503,14 @@ class NewerQueenTest(unittest.TestCase):
         self.assertIn("`trash ENTRY --plan FILE`", self.redrive("republish", code=6))
         self.assertEqual(len(self.rows("trash")), 2)
 
+    def test_groups_of_a_sub_cluster_that_is_down_are_not_none(self):
+        self.start("raft-3.0")
+        self.dead_letter(1)
+        self.broker = ("--url", self.backend)
+        fault = {"fault": "sub-cluster-down", "queues": ["orders"]}
+        self.call("POST", "/_practice/fault", fault)
+        self.assertIn("sub-cluster", self.dlo("groups", code=3).stderr)
+
     def test_wide_queue_is_verified_by_offsets(self):
         self.start("raft-2.10")
         routes = []

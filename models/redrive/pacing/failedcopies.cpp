@@ -109,10 +109,9 @@ QCoro::Task<Result<FailedCopies::ByRow>> FailedCopies::take(QPointer<Broker> bro
     const auto keys = IdempotencyKeys::of(broker);
     ByRow copies;
     for (const Candidate &each : *returned) {
-        // A copy that must keep its transaction ID is within the deduplication window.
-        const bool mustKeepId = keys.hasChosenId(each.failure.transactionId)
-            || (keys.hasChosenId(plan->letters.key(each.row).transactionId)
-                && leavesOutcomeOpen(m_known.value(each.failure).error));
+        // Such a copy is within the deduplication window.
+        const bool mustKeepId = keys.hasChosenId(plan->letters.key(each.row).transactionId)
+            && leavesOutcomeOpen(m_known.value(each.failure).error);
         if (admit(each, occasion) && !mustKeepId)
             copies.insert(each.row, m_known.value(each.failure));
     }

@@ -22,9 +22,10 @@ bool isLaravelJobId(const DeadLetter &letter)
     return payload.contains("\"displayName\"") && payload.contains("\"uuid\":\"" + id);
 }
 
+//! Without the partition, which is another one for a filtered group or a reading queue.
 size_t transactionOf(const DeadLetter &letter)
 {
-    return qHashMulti(0, letter.address.queue, letter.address.partitionId, letter.transactionId);
+    return qHashMulti(0, letter.address.queue, letter.transactionId);
 }
 
 } // namespace
@@ -46,15 +47,18 @@ bool leavesOutcomeOpen(const QString &error)
         uR"(timed[ _-]?out|time-?out(?! must| is | should|["'`]|[ _]?(?:ms|sec))|deadline|no (?:response|answer|reply))"
         uR"(|ECONNRESET|ECONNABORTED|EPIPE|broken pipe|socket hang ?up|\bEOF\b|unexpected end of (?:stream|file))"
         uR"(|connection (?:\w+ ){0,3}(?:reset|closed|lost|aborted|terminated|dropped)|connection(?:reset|aborted))"
-        uR"(|(?:reset|closed|lost|dropped) (?:the )?connection|other side closed|remote ?disconnected|server disconnected)"
+        uR"(|(?:reset|closed|lost|dropped) (?:the )?connection|other side closed|disconnect)"
         uR"(|(?:operation|request|task|context) (?:was )?(?:aborted|cancell?ed)|abort(?:error)|empty reply)"
         uR"(|NoHttpResponse|failed to respond|gone away|premature|IncompleteRead|RST_STREAM|stream (?:was )?reset)"
-        uR"(|bad gateway|(?:http|status|code|returned|responded with)\W{0,3}50[24]\b|outcome.unknown)"_s,
+        uR"(|^(?:\w+: )?(?:terminated|aborted)$|\b(?:read|write) ?error|recv failure|received no bytes|transport is closing)"
+        uR"(|stream error|(?:invalid|bad) connection)"
+        uR"(|bad gateway|(?:http|status|code|returned|responded with)\W{0,3}5(?:02|04|20|24)\b|outcome.unknown)"_s,
         QRegularExpression::CaseInsensitiveOption);
     // Many clients have one text for every failure of the network, and only some add the cause.
     static const QRegularExpression anyStage(
         uR"(fetch failed|failed to fetch|network.?error|I/O error|protocol.?error|communications? (?:link )?(?:failure|error))"
-        uR"(|connection.?(?:error|exception|failure)|error[^\n]{0,30}connection to|error (?:sending request|communicating))"_s,
+        uR"(|connection.?(?:error|exception|failure)|error[^\n]{0,30}connection to|error communicating)"
+        uR"(|error (?:occurred while )?sending (?:the )?request|cURL error (?:18|28|52|55|56|92)\b)"_s,
         QRegularExpression::CaseInsensitiveOption);
     static const QRegularExpression unreached(
         uR"(refused|ENOTFOUND|EAI_AGAIN|unreachable|resolve|UnknownHost|no such host|establish|certificate)"_s,
@@ -95,7 +99,7 @@ void IdempotencyKeys::addCopies(const QMultiHash<QString, QString> &originals)
 void IdempotencyKeys::addFailures(const std::vector<DeadLetter> &letters)
 {
     for (const DeadLetter &letter : letters) {
-        if (isInDoubt(letter))
+        if (isInDoubt(letter) && !m_groupsInDoubt.value(transactionOf(letter)).contains(letter.address.group))
             m_groupsInDoubt[transactionOf(letter)] += letter.address.group;
     }
 }
@@ -112,7 +116,7 @@ bool IdempotencyKeys::isInDoubt(const DeadLetter &letter) const
     // A failed timer has no consumer. Another error of a copy says nothing about the call for its original.
     return hasChosenId(letter.transactionId) && letter.transactionId != letter.messageId
         && !letter.address.group.isEmpty() && letter.address.group != "__timer__"_L1
-        && (m_kept.contains(letter.transactionId) || leavesOutcomeOpen(letter.error)) && !isLaravelJobId(letter);
+        && (m_kept.contains(letter.transactionId) || leavesOutcomeOpen(letter.error));
 }
 
 QStringList IdempotencyKeys::groupsInDoubt(const DeadLetter &letter) const
@@ -120,7 +124,7 @@ QStringList IdempotencyKeys::groupsInDoubt(const DeadLetter &letter) const
     QStringList groups = m_groupsInDoubt.value(transactionOf(letter));
     if (!groups.contains(letter.address.group) && isInDoubt(letter))
         groups += letter.address.group;
-    return groups;
+    return groups.isEmpty() || isLaravelJobId(letter) ? QStringList() : groups;
 }
 
 std::optional<EpochMs> IdempotencyKeys::droppedUntil(const DeadLetter &letter, const Destination &to) const

@@ -6,112 +6,206 @@
 #include "base/core/job.h"
 #include "brokers/dlqscan.h"
 #include "journal/entries/journalrow.h"
+#include "journal/entries/letterrecord.h"
 #include "journal/journal.h"
 #include "journal/journalworker.h"
 
 #include <QSqlQuery>
 #include <QUrl>
 
+#include <algorithm>
+
 using namespace Qt::StringLiterals;
 
 namespace dlo {
 
-namespace {
-
-using CopiedIds = QMultiHash<QString, QString>;
-using GroupsByQueue = QHash<QString, QSet<QString>>;
-
-//! The transaction IDs of the dead letters of \a queue, by those of their copies.
-Result<CopiedIds> readCopiedIds(JournalFile &file, const QString &broker, const QString &queue)
+// GCC 16 crashes on a coroutine that uses these types if they are in the unnamed namespace.
+struct EarlierFailures
 {
-    const QString name = LetterKey{.queue = queue}.toString().section(u'/', 1, 1);
-    auto rows = file.query(u"SELECT new_transaction_id, letter_key FROM entries INDEXED BY by_message "
-                           "WHERE broker=? AND %1>=? AND %1<? AND new_transaction_id<>''"_s.arg(journalrow::messageKey),
-                           {broker, QString(name + u'/'), QString(name + u'0')}); // '0' follows '/'
-    CopiedIds ids;
-    while (rows.next()) {
-        const QString original = rows.value(1).toString().section(u'/', 3, 3);
-        ids.insert(rows.value(0).toString(), QUrl::fromPercentEncoding(original.toLatin1()));
-    }
-    return rows.result(std::move(ids));
-}
+    QMultiHash<QString, QString> originals = {}; //!< IdempotencyKeys::addCopies()
+    std::vector<DeadLetter> letters = {};
 
-//! The consumer groups of those \a letters whose transaction IDs \a matches.
-GroupsByQueue groupsOf(const PlannedLetters &letters, const std::function<bool(const QString &)> &matches)
-{
-    GroupsByQueue groups;
-    for (size_t row = 0; row < letters.size(); ++row) {
-        if (const LetterKey key = letters.key(row); matches(key.transactionId))
-            groups[key.queue].insert(key.group);
-    }
-    return groups;
-}
-
-//! Every group gets a copy, so one group's timeout counts for the dead letters of the others, selected or not.
-QCoro::Task<> addOtherGroups(QPointer<Broker> broker, GroupsByQueue selected, IdempotencyKeys *keys)
-{
-    if (!broker || selected.isEmpty())
-        co_return;
-    const auto listed = co_await broker->groups();
-    const auto all = listed.value_or(std::vector<ConsumerGroup>());
-    for (const auto &[queue, own] : selected.asKeyValueRange()) {
-        QSet<QString> groups = own;
-        for (const ConsumerGroup &group : all) {
-            if (group.queue == queue)
-                groups.insert(group.name);
+    //! Of \a queue, with only those dead letters that have one of \a ids.
+    static Result<EarlierFailures> read(JournalFile &file, const QString &broker, const QString &queue,
+                                        const QSet<QString> &ids)
+    {
+        const QString name = LetterKey{.queue = queue}.toString().section(u'/', 1, 1);
+        auto rows = file.query(u"SELECT new_transaction_id, letter_key, letter FROM entries INDEXED BY by_message "
+                               "WHERE broker=? AND %1>=? AND %1<?"_s.arg(journalrow::messageKey),
+                               {broker, QString(name + u'/'), QString(name + u'0')}); // '0' follows '/'
+        EarlierFailures found;
+        while (rows.next()) {
+            const QString id = QUrl::fromPercentEncoding(rows.value(1).toString().section(u'/', 3, 3).toLatin1());
+            if (const QString copy = rows.value(0).toString(); !copy.isEmpty())
+                found.originals.insert(copy, id);
+            if (!ids.contains(id))
+                continue;
+            if (auto letter = readLetterRecord(rows.value(2).toByteArray()))
+                found.letters.push_back(*std::move(letter));
         }
-        if (listed && groups.size() == 1)
-            continue;
-        DlqScan scan(broker, {.query = {.queue = queue}, .ahead = ReadAhead::Allowed});
+        return rows.result(std::move(found));
+    }
+};
+
+class KeySurvey
+{
+public:
+    KeySurvey(QPointer<Broker> broker, RedriveHistory history, PlannedLetters letters)
+        : m_broker(std::move(broker))
+        , m_history(std::move(history))
+        , m_letters(std::move(letters))
+        , m_keys(IdempotencyKeys::of(m_broker))
+    { }
+
+    QCoro::Task<IdempotencyKeys> run()
+    {
+        if (!m_keys.applies() || m_letters.empty())
+            co_return std::as_const(m_keys);
+        co_await onWorker([this] { collectIds(); });
+        for (const auto queues = m_ids.keys(); const QString &queue : queues)
+            co_await addJournal(queue, queue);
+        const auto hasNoChosenId = [this](const QSet<QString> &ids) {
+            return std::ranges::none_of(ids, [this](const QString &id) { return m_keys.hasChosenId(id); });
+        };
+        if (!m_ids.isEmpty())
+            co_await onWorker([&] { m_ids.removeIf([&](const auto &each) { return hasNoChosenId(each.value()); }); });
+        if (!m_ids.isEmpty()) {
+            co_await addOtherReaders();
+            co_await addWindows();
+        }
+        co_return std::as_const(m_keys);
+    }
+
+private:
+    void collectIds()
+    {
+        for (size_t row = 0; row < m_letters.size(); ++row) {
+            const LetterKey key = m_letters.key(row);
+            if (!m_keys.hasChosenId(key.transactionId) && !isCopyId(key.transactionId))
+                continue;
+            m_ids[key.queue].insert(key.transactionId);
+            m_groups[key.queue].insert(key.group);
+        }
+    }
+
+    //! Counts \a failures for the selected messages of \a queue that have their IDs.
+    void addFailures(std::vector<DeadLetter> failures, const QString &queue)
+    {
+        const QSet<QString> ids = m_ids.value(queue);
+        std::erase_if(failures, [&ids](const DeadLetter &each) { return !ids.contains(each.transactionId); });
+        for (DeadLetter &each : failures)
+            each.address.queue = queue;
+        m_keys.addFailures(failures);
+    }
+
+    QCoro::Task<> addJournal(QString failedIn, QString queue)
+    {
+        if (!m_history.journal)
+            co_return;
+        auto earlier = co_await callJournal(m_history.journal, &EarlierFailures::read, m_history.broker, failedIn,
+                                            m_ids.value(queue));
+        if (!earlier || (earlier->originals.isEmpty() && earlier->letters.empty()))
+            co_return;
+        co_await onWorker([&] {
+            m_keys.addCopies(earlier->originals);
+            addFailures(std::move(earlier->letters), queue);
+        });
+    }
+
+    QCoro::Task<> addDlq(QString failedIn, QString queue)
+    {
+        DlqScan scan(m_broker, {.query = {.queue = failedIn}, .ahead = ReadAhead::Allowed});
         for (;;) {
-            const auto page = co_await scan.next();
+            auto page = co_await scan.next();
             if (!page)
                 break;
-            co_await onWorker([&] { keys->addFailures(*page); });
+            co_await onWorker([&] { addFailures(*std::move(page), queue); });
         }
     }
-}
 
-} // namespace
+    QCoro::Task<> readSources()
+    {
+        for (QStringList names = m_groups.keys(); !names.isEmpty() && m_broker;) {
+            const auto found = co_await m_broker->cachedQueues(std::exchange(names, {}), 0);
+            for (const auto queues = found.value_or(std::vector<Queue>()); const Queue &queue : queues) {
+                if (!m_sources.contains(queue.name))
+                    names += *m_sources.insert(queue.name, queue.readsFrom.keys());
+            }
+        }
+    }
+
+    //! \a queue, and all that it reads, directly or not.
+    [[nodiscard]] QSet<QString> upstreamOf(const QString &queue) const
+    {
+        QSet<QString> found;
+        for (QStringList open{queue}; !open.isEmpty();) {
+            if (const QString next = open.takeLast(); !found.contains(next)) {
+                found.insert(next);
+                open += m_sources.value(next);
+            }
+        }
+        return found;
+    }
+
+    //! Every reader of a source gets the copy, so its timeout counts for the dead letters of the others.
+    QCoro::Task<> addOtherReaders()
+    {
+        if (!m_broker)
+            co_return;
+        const bool hasReadingQueues = m_broker->info().capabilities.hasReadingQueues;
+        const auto listed = co_await m_broker->groups();
+        for (const auto groups = listed.value_or(std::vector<ConsumerGroup>()); const ConsumerGroup &group : groups)
+            m_groups[group.queue].insert(group.name);
+        if (hasReadingQueues)
+            co_await readSources();
+        for (const auto queues = m_ids.keys(); const QString &queue : queues) {
+            const QSet<QString> upstream = upstreamOf(queue);
+            QStringList related = m_groups.keys();
+            related.removeIf([&](const QString &other) { return !upstreamOf(other).intersects(upstream); });
+            if (listed && related.size() == 1 && m_groups.value(queue).size() == 1)
+                continue;
+            for (const QString &other : std::as_const(related)) {
+                if (other != queue)
+                    co_await addJournal(other, queue);
+                co_await addDlq(other, queue);
+            }
+        }
+    }
+
+    QCoro::Task<> addWindows()
+    {
+        QSet<QString> homes;
+        co_await onWorker([&] {
+            for (size_t row = 0; row < m_letters.size(); ++row) {
+                if (!m_keys.hasChosenId(m_letters.key(row).transactionId))
+                    continue;
+                if (const DeadLetter letter = m_letters[row];
+                    !homes.contains(letter.home().queue) && m_keys.isKey(letter))
+                    homes.insert(letter.home().queue);
+            }
+        });
+        for (const QString &queue : std::as_const(homes)) {
+            if (!m_broker)
+                break;
+            if (const auto window = co_await m_broker->dedupWindow(queue))
+                m_keys.setWindow(queue, *window);
+        }
+    }
+
+    QPointer<Broker> m_broker;
+    RedriveHistory m_history;
+    PlannedLetters m_letters;
+    IdempotencyKeys m_keys;
+    // By queue:
+    QHash<QString, QSet<QString>> m_ids; //!< the selected transaction IDs that may be keys
+    QHash<QString, QSet<QString>> m_groups;
+    QHash<QString, QStringList> m_sources;
+};
 
 QCoro::Task<IdempotencyKeys> surveyKeys(QPointer<Broker> broker, RedriveHistory history, PlannedLetters letters)
 {
-    IdempotencyKeys keys = IdempotencyKeys::of(broker);
-    if (!keys.applies() || letters.empty())
-        co_return keys;
-    const auto hasChosenId = [&keys](const QString &id) { return keys.hasChosenId(id); };
-    const auto mayBeChosen = [&keys](const QString &id) { return keys.hasChosenId(id) || isCopyId(id); };
-
-    const GroupsByQueue candidates = co_await onWorker([&] { return groupsOf(letters, mayBeChosen); });
-    if (candidates.isEmpty())
-        co_return keys;
-    for (const auto queues = candidates.keys(); const QString &queue : queues) {
-        if (!history.journal)
-            break;
-        if (const auto ids = co_await callJournal(history.journal, readCopiedIds, history.broker, queue))
-            co_await onWorker([&] { keys.addCopies(*ids); });
-    }
-
-    const GroupsByQueue chosen = co_await onWorker([&] { return groupsOf(letters, hasChosenId); });
-    co_await addOtherGroups(broker, chosen, &keys);
-
-    const QSet<QString> homes = co_await onWorker([&] {
-        QSet<QString> queues;
-        for (size_t row = 0; row < letters.size(); ++row) {
-            if (!hasChosenId(letters.key(row).transactionId))
-                continue;
-            if (const DeadLetter letter = letters[row]; !queues.contains(letter.home().queue) && keys.isKey(letter))
-                queues.insert(letter.home().queue);
-        }
-        return queues;
-    });
-    for (const QString &queue : homes) {
-        if (!broker)
-            break;
-        if (const auto window = co_await broker->dedupWindow(queue))
-            keys.setWindow(queue, *window);
-    }
-    co_return keys;
+    KeySurvey survey(std::move(broker), std::move(history), std::move(letters));
+    co_return co_await survey.run();
 }
 
 } // namespace dlo

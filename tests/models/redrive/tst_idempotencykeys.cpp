@@ -1,6 +1,8 @@
 // SPDX-FileCopyrightText: The Dead Letter Office authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
+#include "journal/journalworker.h"
+#include "journal/repeatfailures.h"
 #include "models/redrive/queenshop.h"
 #include "redrive/send/idempotencykeys.h"
 
@@ -25,21 +27,39 @@ private Q_SLOTS:
     void errorsThatLeaveTheOutcomeOpen_data()
     {
         QTest::addColumn<bool>("isOpen");
-        for (const char *error :
-             {"The operation was aborted due to timeout", "timeout of 5000ms exceeded", "read ECONNRESET",
-              "socket hang up", "java.net.SocketTimeoutException: Read timed out", "context deadline exceeded",
-              "HTTP 504 from the bank", "Post \"https://bank/pay\": EOF", "502 Bad Gateway", "Connection reset by peer",
-              "httpx.ReadTimeout", "cURL error 28: Operation timed out after 30001 milliseconds", "Retries exhausted",
-              "java.net.SocketException: Connection timed out (Read failed)", "fetch failed",
-              "NoHttpResponseException: pay:443 failed to respond", "MySQL server has gone away",
-              "An error occurred with our connection to Stripe."})
+        for (const char *error : {"The operation was aborted due to timeout",
+                                  "timeout of 5000ms exceeded",
+                                  "read ECONNRESET",
+                                  "socket hang up",
+                                  "java.net.SocketTimeoutException: Read timed out",
+                                  "context deadline exceeded",
+                                  "HTTP 504 from the bank",
+                                  "Post \"https://bank/pay\": EOF",
+                                  "502 Bad Gateway",
+                                  "Connection reset by peer",
+                                  "httpx.ReadTimeout",
+                                  "cURL error 28: Operation timed out after 30001 milliseconds",
+                                  "Retries exhausted",
+                                  "java.net.SocketException: Connection timed out (Read failed)",
+                                  "fetch failed",
+                                  "NoHttpResponseException: pay:443 failed to respond",
+                                  "MySQL server has gone away",
+                                  "An error occurred with our connection to Stripe.",
+                                  "upstream connect error or disconnect/reset before headers",
+                                  "TypeError: terminated",
+                                  "HttpRequestException: An error occurred while sending the request.",
+                                  "httpx.ReadError",
+                                  "code = Unavailable desc = transport is closing",
+                                  "driver: bad connection",
+                                  "cURL error 28",
+                                  "Request failed with status code 524"})
             QTest::newRow(error) << true;
         for (const char *error : {"connect ECONNREFUSED tax.internal:443", "connect ETIMEDOUT 10.0.0.1:443",
                                   "HTTP 503 from the tax service", "dial tcp 10.0.0.1:443: i/o timeout",
                                   "httpx.ConnectTimeout", "Unknown product", "amount 504 is too high",
                                   "cURL error 28: Failed to connect to mail.internal port 443: Connection timed out",
                                   "java.net.ConnectException: Connection timed out", "timeout must be a number",
-                                  "fetch failed: connect ECONNREFUSED 10.0.0.1:443",
+                                  "The contract is terminated", "fetch failed: connect ECONNREFUSED 10.0.0.1:443",
                                   "ConnectionError: Failed to establish a new connection"})
             QTest::newRow(error) << false;
     }
@@ -70,6 +90,7 @@ private Q_SLOTS:
         QCOMPARE(shop.server.deadLetters(), 0);
         QCOMPARE(shop.consume(u"timed out"_s), QStringList{u"booking-1"_s});
         QCOMPARE(shop.verify().state(), Verification::State::FailedAgain);
+        QCOMPARE(await(callJournal(&shop.who.journal, repeatfailures::toResend, 1, false)).value().size(), 0U);
     }
 
     void withinTheWindowTheGroupDecides()
@@ -112,6 +133,45 @@ private Q_SLOTS:
         shop.server.backdate(shop.queue, 61min);
         QCOMPARE(shop.redrive(shop.defaultPlan(selected())), QStringList());
         QCOMPARE(shop.consume(), QStringList{u"booking-1"_s});
+    }
+
+    void aTimeoutOfAnyReaderCounts_data()
+    {
+        QTest::addColumn<QString>("billingReads");
+        QTest::addColumn<QString>("auditReads");
+        QTest::newRow("filtered") << u"refunds"_s << u"refunds"_s;
+        QTest::newRow("in a reading queue") << u"paid"_s << u"refunds"_s;
+        QTest::newRow("in the source") << u"refunds"_s << u"paid"_s;
+        QTest::newRow("in another reading queue") << u"paid"_s << u"all"_s;
+    }
+    void aTimeoutOfAnyReaderCounts()
+    {
+        QFETCH(const QString, billingReads);
+        QFETCH(const QString, auditReads);
+        QueenShop shop;
+        shop.server.addReadingQueue(u"paid"_s, shop.queue, u"status"_s, u"PAID"_s);
+        shop.server.addReadingQueue(u"all"_s, shop.queue);
+        if (billingReads == auditReads)
+            shop.server.filterGroup(shop.queue, u"billing"_s, u"status"_s, u"PAID"_s);
+        const QByteArray paid = R"({"status":"PAID"})";
+        shop.server.addDeadLetter(billingReads, u"p"_s, u"billing"_s, u"pay-1"_s, paid, u"timed out"_s);
+        shop.server.addDeadLetter(auditReads, u"p"_s, u"audit"_s, u"pay-1"_s, paid, u"HTTP 503"_s);
+        auto letters = listAll(*shop.client, auditReads);
+        std::erase_if(letters, [](const DeadLetter &each) { return each.address.group != u"audit"; });
+        const auto keys = await(surveyKeys(shop.client.get(), {}, letters));
+        QCOMPARE(keys.groupsInDoubt(letters.at(0)), QStringList{u"billing"_s});
+    }
+
+    void aTimeoutInTheTrashCounts()
+    {
+        QueenShop shop;
+        buryTimeout(shop);
+        shop.server.addDeadLetter(shop.queue, u"p"_s, u"audit"_s, u"booking-1"_s, R"({"booking":1})", u"HTTP 503"_s);
+        const auto ofAudit = shop.letters(u"audit"_s);
+        std::ignore = shop.who.run({.action = RedriveAction::Remove, .letters = shop.letters()}, *shop.client);
+        QCOMPARE(shop.server.deadLetters(), 0);
+        const auto keys = await(surveyKeys(shop.client.get(), {&shop.who.journal, shop.who.origin.broker}, ofAudit));
+        QCOMPARE(keys.groupsInDoubt(ofAudit.at(0)), QStringList{u"billing"_s});
     }
 
     void aTimeoutCountsAcrossRedrives_data()
