@@ -2184,8 +2184,8 @@
         <translation>Dieser Broker nimmt eine ID in einer Partition nie zweimal an.</translation>
     </message>
     <message>
-        <source>They can be sent with that ID from %1.</source>
-        <translation>Sie können ab %1 mit dieser ID gesendet werden.</translation>
+        <source>A copy can be sent with that ID from %1.</source>
+        <translation>Eine Kopie kann ab %1 mit dieser ID gesendet werden.</translation>
     </message>
     <message>
         <source>The first can be sent with that ID from %1, and all from %2.</source>
@@ -3795,7 +3795,7 @@
         <translation>Die Queue scheint Fehlschläge als gewöhnliche Nachrichten zu enthalten, die Queen nicht als Dead Letters zählt.</translation>
     </message>
     <message>
-        <source>Read them with a Queen client. If they are no failures, use the mark command with --live.</source>
+        <source>Read them with a Queen client. If they are not failures, use the mark command with --live.</source>
         <translation>Lesen Sie sie mit einem Queen-Client. Wenn es keine Fehlschläge sind, verwenden Sie den Befehl mark mit --live.</translation>
     </message>
     <message>

@@ -181,7 +181,7 @@ public:
             return Explanation{
                 tr("The queue seems to hold failures as ordinary messages, which Queen does not count as dead "
                    "letters."),
-                tr("Read them with a Queen client. If they are no failures, use the mark command with --live.")};
+                tr("Read them with a Queen client. If they are not failures, use the mark command with --live.")};
         if (error.code == "failures-in-topic"_L1)
             return Explanation{
                 tr("The queue is a dead-letter topic of Queen's Kafka port, which Queen does not count as dead "

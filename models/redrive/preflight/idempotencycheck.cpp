@@ -38,7 +38,7 @@ QString IdempotencyCheck::whyReplaced(const Failures &failures) const
     if (failures.lastAt == IdempotencyKeys::forever)
         return tr("This broker never accepts an ID twice in a partition.");
     if (failures.lastAt - failures.firstAt < sameTime)
-        return tr("They can be sent with that ID from %1.").arg(timeText(failures.lastAt));
+        return tr("A copy can be sent with that ID from %1.").arg(timeText(failures.lastAt));
     return tr("The first can be sent with that ID from %1, and all from %2.")
         .arg(timeText(failures.firstAt), timeText(failures.lastAt));
 }
